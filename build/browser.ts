@@ -9,7 +9,7 @@ import { chooseBrowser } from './choose-browser.ts';
 import type { BrowserEffects } from './choose-browser.ts';
 import { runQuietly } from './run-quietly.ts';
 
-const TRY_OUT_MS = 15_000;
+const PROBE_TIMEOUT_MS = 15_000;
 /** Timeout for the whole download (about 170 MB). */
 const DOWNLOAD_MS = 180_000;
 /** Short, so that a machine without network access fails fast. */
@@ -20,7 +20,7 @@ const isRoot = process.getuid?.() === 0;
 
 /** Returns the path of a working Chromium, Chrome or Edge. Rejects with NoBrowserError. */
 export function findBrowser(): Promise<string> {
-  return chooseBrowser(here);
+  return chooseBrowser(hostEffects);
 }
 
 /** Launch options for tests: no first-run UI and no background network traffic. */
@@ -42,14 +42,14 @@ export function launchOptions(executablePath: string): LaunchOptions {
   };
 }
 
-const here: BrowserEffects = {
+const hostEffects: BrowserEffects = {
   platform: process.platform,
   env: process.env,
   home: homedir(),
   exists: existsSync,
-  tryOut: async (path) => {
+  probe: async (path) => {
     // On Windows `--version` opens a window, so only the file's existence is checked.
-    if (process.platform !== 'win32') await runQuietly(path, ['--version'], TRY_OUT_MS);
+    if (process.platform !== 'win32') await runQuietly(path, ['--version'], PROBE_TIMEOUT_MS);
   },
   playwrightPath: () => chromium.executablePath(),
   playwrightInstall: async () => {
@@ -59,7 +59,7 @@ const here: BrowserEffects = {
       PLAYWRIGHT_DOWNLOAD_CONNECTION_TIMEOUT: String(CONNECT_MS),
     });
   },
-  mayApt: () => isRoot && existsSync('/etc/debian_version') && existsSync('/usr/bin/apt-get'),
+  canUseApt: () => isRoot && existsSync('/etc/debian_version') && existsSync('/usr/bin/apt-get'),
   aptInstall: async () => {
     const env = { DEBIAN_FRONTEND: 'noninteractive' };
     await runQuietly('apt-get', ['update'], APT_MS, env);

@@ -18,14 +18,14 @@ const LINUX_NAMES = [
   'microsoft-edge-stable',
 ];
 const MAC_NAMES = ['Google Chrome', 'Chromium', 'Microsoft Edge'];
-const WINDOWS_PLACES = [
+const WINDOWS_PATHS = [
   'Google\\Chrome\\Application\\chrome.exe',
   'Chromium\\Application\\chrome.exe',
   'Microsoft\\Edge\\Application\\msedge.exe',
 ];
 
 /** Returns possible browser paths, most likely first. Does not check that they exist. */
-export function likelyPlaces({ platform, env, home }: Machine): readonly string[] {
+export function candidatePaths({ platform, env, home }: Machine): readonly string[] {
   switch (platform) {
     case 'darwin':
       return MAC_NAMES.flatMap((name) =>
@@ -34,16 +34,16 @@ export function likelyPlaces({ platform, env, home }: Machine): readonly string[
         ),
       );
     case 'win32': {
-      const roots = [env.ProgramFiles, env['ProgramFiles(x86)'], env.LOCALAPPDATA].filter(isGiven);
-      return WINDOWS_PLACES.flatMap((place) => roots.map((root) => win32.join(root, place)));
+      const roots = [env.ProgramFiles, env['ProgramFiles(x86)'], env.LOCALAPPDATA].filter(isNonEmpty);
+      return WINDOWS_PATHS.flatMap((path) => roots.map((root) => win32.join(root, path)));
     }
     default: {
-      const folders = [...(env.PATH ?? '').split(':').filter(isGiven), '/snap/bin'];
+      const folders = [...(env.PATH ?? '').split(':').filter(isNonEmpty), '/snap/bin'];
       return LINUX_NAMES.flatMap((name) => folders.map((folder) => posix.join(folder, name)));
     }
   }
 }
 
-function isGiven(text: string | undefined): text is string {
+function isNonEmpty(text: string | undefined): text is string {
   return text !== undefined && text !== '';
 }

@@ -1,5 +1,5 @@
 /** Chooses the browser for e2e tests. All side effects are injected. */
-import { likelyPlaces } from './browsers.ts';
+import { candidatePaths } from './browsers.ts';
 import type { Machine } from './browsers.ts';
 
 /** A failing effect rejects, and its message is shown to the user. */
@@ -7,12 +7,12 @@ export type BrowserEffects = Machine &
   Readonly<{
     exists: (path: string) => boolean;
     /** Rejects if the executable cannot run (a stub, missing libraries). */
-    tryOut: (path: string) => Promise<void>;
+    probe: (path: string) => Promise<void>;
     /** Path of the browser that Playwright installs. */
     playwrightPath: () => string;
     playwrightInstall: () => Promise<void>;
     /** True if running as root on Debian or a derivative. */
-    mayApt: () => boolean;
+    canUseApt: () => boolean;
     aptInstall: () => Promise<void>;
   }>;
 
@@ -32,41 +32,41 @@ export async function chooseBrowser(effects: BrowserEffects): Promise<string> {
   const failures: string[] = [];
   const runs = async (path: string): Promise<boolean> => {
     try {
-      await effects.tryOut(path);
+      await effects.probe(path);
       return true;
     } catch (cause) {
-      failures.push(`${path} does not run (${said(cause)})`);
+      failures.push(`${path} does not run (${errorMessage(cause)})`);
       return false;
     }
   };
-  const installed = async (): Promise<string | null> => {
-    for (const path of likelyPlaces(effects)) {
+  const findInstalled = async (): Promise<string | null> => {
+    for (const path of candidatePaths(effects)) {
       if (effects.exists(path) && (await runs(path))) return path;
     }
     return null;
   };
 
-  const named = effects.env.PRINTRAFT_BROWSER;
-  if (named !== undefined && named !== '') {
+  const override = effects.env.PRINTRAFT_BROWSER;
+  if (override !== undefined && override !== '') {
     // Never fall back from an explicit choice.
-    if (effects.exists(named) && (await runs(named))) return named;
-    const why = failures[0] ?? `${named}, set in PRINTRAFT_BROWSER, does not exist`;
-    throw new NoBrowserError(`${why}. ${ADVICE}`);
+    if (effects.exists(override) && (await runs(override))) return override;
+    const reason = failures[0] ?? `${override}, set in PRINTRAFT_BROWSER, does not exist`;
+    throw new NoBrowserError(`${reason}. ${ADVICE}`);
   }
 
-  const found = await installed();
+  const found = await findInstalled();
   if (found !== null) return found;
 
-  const own = effects.playwrightPath();
-  if (effects.exists(own) && (await runs(own))) return own;
-  if (!effects.exists(own)) {
-    const got = await attempt(effects.playwrightInstall, "Playwright's installer failed", failures);
-    if (got && (await runs(own))) return own;
+  const bundled = effects.playwrightPath();
+  if (effects.exists(bundled) && (await runs(bundled))) return bundled;
+  if (!effects.exists(bundled)) {
+    const succeeded = await attempt(effects.playwrightInstall, "Playwright's installer failed", failures);
+    if (succeeded && (await runs(bundled))) return bundled;
   }
 
-  if (effects.mayApt()) {
-    const got = await attempt(effects.aptInstall, 'apt failed', failures);
-    const afterwards = got ? await installed() : null;
+  if (effects.canUseApt()) {
+    const succeeded = await attempt(effects.aptInstall, 'apt failed', failures);
+    const afterwards = succeeded ? await findInstalled() : null;
     if (afterwards !== null) return afterwards;
   }
   const tried = failures.length === 0 ? '' : ` Tried: ${failures.join('; ')}.`;
@@ -78,11 +78,11 @@ async function attempt(effect: () => Promise<void>, what: string, failures: stri
     await effect();
     return true;
   } catch (cause) {
-    failures.push(`${what} (${said(cause)})`);
+    failures.push(`${what} (${errorMessage(cause)})`);
     return false;
   }
 }
 
-function said(cause: unknown): string {
+function errorMessage(cause: unknown): string {
   return cause instanceof Error ? cause.message : String(cause);
 }

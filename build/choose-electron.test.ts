@@ -1,30 +1,30 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { chooseElectron, layoutOf, NoDesktopError } from './choose-electron.ts';
+import { chooseElectron, electronPaths, NoDesktopError } from './choose-electron.ts';
 import type { ElectronEffects } from './choose-electron.ts';
 
 const ROOT = join('/src', 'printraft');
-const OWN = join(ROOT, 'node_modules', 'electron', 'dist');
+const PACKAGE_DIST = join(ROOT, 'node_modules', 'electron', 'dist');
 const TOOL = join('/src', 'shared', 'tools', 'get-electron');
 const UNPACKED = join(ROOT, '.electron', 'runtime');
 
 /** A fake machine with these files. `unpacks` controls whether `TOOL` succeeds. */
-function machine(
+function fakeMachine(
   files: readonly string[],
   fields: Partial<ElectronEffects> & { unpacks?: boolean } = {},
 ): ElectronEffects & { unpacked: string[] } {
   const { unpacks = true, ...rest } = fields;
-  const there = new Set(files);
+  const existing = new Set(files);
   const unpacked: string[] = [];
   return {
     platform: 'linux',
     env: {},
     root: ROOT,
-    exists: (path) => there.has(path),
+    exists: (path) => existing.has(path),
     unpack: (program, directory) => {
       unpacked.push(`${program} ${directory}`);
       if (!unpacks) return Promise.reject(new Error('no network'));
-      there.add(join(directory, 'electron'));
+      existing.add(join(directory, 'electron'));
       return Promise.resolve();
     },
     unpacked,
@@ -34,31 +34,31 @@ function machine(
 
 describe("chooseElectron", () => {
   it("prefers ELECTRON_DIST", async () => {
-    const files = [join('/opt/e', 'electron'), join(OWN, 'electron'), TOOL];
-    const here = machine(files, { env: { ELECTRON_DIST: '/opt/e' } });
-    expect(await chooseElectron(here)).toBe('/opt/e');
-    expect(here.unpacked).toEqual([]);
+    const files = [join('/opt/e', 'electron'), join(PACKAGE_DIST, 'electron'), TOOL];
+    const effects = fakeMachine(files, { env: { ELECTRON_DIST: '/opt/e' } });
+    expect(await chooseElectron(effects)).toBe('/opt/e');
+    expect(effects.unpacked).toEqual([]);
   });
 
   it("does not fall back if ELECTRON_DIST contains no Electron", async () => {
-    const here = machine([join(OWN, 'electron'), TOOL], { env: { ELECTRON_DIST: '/opt/e' } });
-    await expect(chooseElectron(here)).rejects.toThrow(/ELECTRON_DIST is set to \/opt\/e/);
+    const effects = fakeMachine([join(PACKAGE_DIST, 'electron'), TOOL], { env: { ELECTRON_DIST: '/opt/e' } });
+    await expect(chooseElectron(effects)).rejects.toThrow(/ELECTRON_DIST is set to \/opt\/e/);
   });
 
   it("prefers the npm package download to the unpack tool", async () => {
-    const here = machine([join(OWN, 'electron'), TOOL]);
-    expect(await chooseElectron(here)).toBe(OWN);
-    expect(here.unpacked).toEqual([]);
+    const effects = fakeMachine([join(PACKAGE_DIST, 'electron'), TOOL]);
+    expect(await chooseElectron(effects)).toBe(PACKAGE_DIST);
+    expect(effects.unpacked).toEqual([]);
   });
 
   it("uses the unpack tool if it exists", async () => {
-    const here = machine([TOOL], { env: { ELECTRON_DIST: '' } });
-    expect(await chooseElectron(here)).toBe(UNPACKED);
-    expect(here.unpacked).toEqual([`${TOOL} ${UNPACKED}`]);
+    const effects = fakeMachine([TOOL], { env: { ELECTRON_DIST: '' } });
+    expect(await chooseElectron(effects)).toBe(UNPACKED);
+    expect(effects.unpacked).toEqual([`${TOOL} ${UNPACKED}`]);
   });
 
   it("rejects with the cause if the tool fails", async () => {
-    const failure = chooseElectron(machine([TOOL], { unpacks: false }));
+    const failure = chooseElectron(fakeMachine([TOOL], { unpacks: false }));
     await expect(failure).rejects.toThrow(NoDesktopError);
     await expect(failure).rejects.toThrow(/no network/);
   });
@@ -66,22 +66,22 @@ describe("chooseElectron", () => {
   it.each(['linux', 'darwin', 'win32'] as const)(
     "rejects with installation advice on a bare %s",
     async (platform) => {
-      await expect(chooseElectron(machine([], { platform }))).rejects.toThrow(
+      await expect(chooseElectron(fakeMachine([], { platform }))).rejects.toThrow(
         /Electron was not found.*ELECTRON_DIST/,
       );
     },
   );
 
   it("does not run the Linux tool on another platform", async () => {
-    const here = machine([TOOL], { platform: 'darwin' });
-    await expect(chooseElectron(here)).rejects.toThrow(NoDesktopError);
-    expect(here.unpacked).toEqual([]);
+    const effects = fakeMachine([TOOL], { platform: 'darwin' });
+    await expect(chooseElectron(effects)).rejects.toThrow(NoDesktopError);
+    expect(effects.unpacked).toEqual([]);
   });
 
   it("uses the executable name of each platform", async () => {
     for (const platform of ['darwin', 'win32'] as const) {
-      const here = machine([join(OWN, layoutOf(platform).executable)], { platform });
-      expect(await chooseElectron(here)).toBe(OWN);
+      const effects = fakeMachine([join(PACKAGE_DIST, electronPaths(platform).executable)], { platform });
+      expect(await chooseElectron(effects)).toBe(PACKAGE_DIST);
     }
   });
 });

@@ -18,7 +18,7 @@ export class NoDesktopError extends Error {
 }
 
 /** Relative paths of the executable and resources in an unpacked Electron. */
-export function layoutOf(platform: NodeJS.Platform): Readonly<{ executable: string; resources: string }> {
+export function electronPaths(platform: NodeJS.Platform): Readonly<{ executable: string; resources: string }> {
   if (platform === 'win32') return { executable: 'electron.exe', resources: 'resources' };
   if (platform !== 'darwin') return { executable: 'electron', resources: 'resources' };
   const contents = join('Electron.app', 'Contents');
@@ -31,17 +31,17 @@ export function layoutOf(platform: NodeJS.Platform): Readonly<{ executable: stri
  */
 export async function chooseElectron(effects: ElectronEffects): Promise<string> {
   const { env, root, platform, exists, unpack } = effects;
-  const { executable } = layoutOf(platform);
-  const isThere = (directory: string) => exists(join(directory, executable));
+  const { executable } = electronPaths(platform);
+  const hasElectron = (directory: string) => exists(join(directory, executable));
 
-  const named = env.ELECTRON_DIST;
-  if (named !== undefined && named !== '') {
+  const override = env.ELECTRON_DIST;
+  if (override !== undefined && override !== '') {
     // Never fall back from an explicit choice.
-    if (isThere(named)) return named;
-    throw new NoDesktopError(`ELECTRON_DIST is set to ${named}, which contains no ${executable}.`);
+    if (hasElectron(override)) return override;
+    throw new NoDesktopError(`ELECTRON_DIST is set to ${override}, which contains no ${executable}.`);
   }
-  const own = join(root, 'node_modules', 'electron', 'dist');
-  if (isThere(own)) return own;
+  const packageDist = join(root, 'node_modules', 'electron', 'dist');
+  if (hasElectron(packageDist)) return packageDist;
 
   const program = join(root, '..', 'shared', 'tools', 'get-electron');
   if (platform === 'linux' && exists(program)) {
@@ -49,10 +49,10 @@ export async function chooseElectron(effects: ElectronEffects): Promise<string> 
     try {
       await unpack(program, directory);
     } catch (cause) {
-      const why = cause instanceof Error ? cause.message : String(cause);
-      throw new NoDesktopError(`${program} failed to unpack Electron (${why}).`, { cause });
+      const reason = cause instanceof Error ? cause.message : String(cause);
+      throw new NoDesktopError(`${program} failed to unpack Electron (${reason}).`, { cause });
     }
-    if (isThere(directory)) return directory;
+    if (hasElectron(directory)) return directory;
     throw new NoDesktopError(`${program} left no ${executable} in ${directory}.`);
   }
   throw new NoDesktopError(

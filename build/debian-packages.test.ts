@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { NEEDED_COMMANDS, packagesFor, unresolved } from './debian-packages.ts';
+import { REQUIRED_COMMANDS, packagesFor, parseUnresolved } from './debian-packages.ts';
 
 const LDD = `	linux-vdso.so.1 (0x00007ffd)
 	libgtk-3.so.0 => not found
@@ -9,12 +9,12 @@ const LDD = `	linux-vdso.so.1 (0x00007ffd)
 
 describe("missing Debian packages", () => {
   it("parses unresolved libraries from ldd output", () => {
-    expect(unresolved(LDD)).toEqual(['libgtk-3.so.0', 'libasound.so.2']);
-    expect(unresolved('	libc.so.6 => /lib/libc.so.6')).toEqual([]);
+    expect(parseUnresolved(LDD)).toEqual(['libgtk-3.so.0', 'libasound.so.2']);
+    expect(parseUnresolved('	libc.so.6 => /lib/libc.so.6')).toEqual([]);
   });
 
   it("lists each package once", () => {
-    expect(packagesFor(['xvfb-run', 'Xvfb', 'ip', ...unresolved(LDD)], () => false)).toEqual([
+    expect(packagesFor(['xvfb-run', 'Xvfb', 'ip', ...parseUnresolved(LDD)], () => false)).toEqual([
       'xvfb',
       'iproute2',
       'libgtk-3-0',
@@ -28,7 +28,7 @@ describe("missing Debian packages", () => {
   });
 
   it("has a package for every required command", () => {
-    for (const command of NEEDED_COMMANDS) expect(packagesFor([command], () => false)).toHaveLength(1);
+    for (const command of REQUIRED_COMMANDS) expect(packagesFor([command], () => false)).toHaveLength(1);
   });
 
   it("ignores unknown libraries", () => {

@@ -32,12 +32,12 @@ const LIBRARIES: Readonly<Record<string, string>> = {
 };
 
 /** `ip` has a fallback: see isolation.ts. */
-export const NEEDED_COMMANDS: readonly string[] = Object.keys(COMMANDS);
+export const REQUIRED_COMMANDS: readonly string[] = Object.keys(COMMANDS);
 /** Electron loads this lazily for notifications, so `ldd` does not list it. */
-export const LOADED_LATER = 'libnotify.so.4';
+export const LAZY_LIBRARY = 'libnotify.so.4';
 
 /** The names of libraries that `ldd` did not find. */
-export function unresolved(ldd: string): readonly string[] {
+export function parseUnresolved(ldd: string): readonly string[] {
   return [...ldd.matchAll(/^\s*(\S+) => not found/gm)].map(([, name]) => name ?? '');
 }
 
@@ -47,9 +47,9 @@ export function unresolved(ldd: string): readonly string[] {
  * @param known whether apt knows a package; the 64-bit time_t transition added a t64 suffix to some
  */
 export function packagesFor(missing: readonly string[], known: (name: string) => boolean): readonly string[] {
-  const names = missing.flatMap((each) => {
-    const library = Object.keys(LIBRARIES).find((start) => each.startsWith(start));
-    return COMMANDS[each] ?? (library === undefined ? [] : LIBRARIES[library]) ?? [];
+  const names = missing.flatMap((item) => {
+    const library = Object.keys(LIBRARIES).find((prefix) => item.startsWith(prefix));
+    return COMMANDS[item] ?? (library === undefined ? [] : LIBRARIES[library]) ?? [];
   });
   return [...new Set(names)].map((name) => (known(`${name}t64`) ? `${name}t64` : name));
 }

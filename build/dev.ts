@@ -5,14 +5,14 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { createLauncher } from './dev/launcher.ts';
-import { advance, next, NOTHING_BUILT } from './dev/progress.ts';
+import { advance, nextAction, NOTHING_BUILT } from './dev/progress.ts';
 import { watchAll } from './dev/watch.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 /** Each build detects changes separately; wait for all that share the changed file. */
-const SETTLE_MS = 100;
+const DEBOUNCE_MS = 100;
 
-const say = (line: string) => process.stdout.write(`dev: ${line}\n`);
+const log = (line: string) => process.stdout.write(`dev: ${line}\n`);
 
 async function main(): Promise<void> {
   // The terminal may have been closed.
@@ -20,10 +20,10 @@ async function main(): Promise<void> {
   const launcher = createLauncher({
     entry: join(ROOT, 'dist', 'node', 'start.js'),
     args: process.argv.slice(2),
-    ended: (code) => {
+    onExit: (code) => {
       // The user quit, or another instance was already running.
       if (code === 0) process.exit(0);
-      say('The app exited. It will restart on the next change.');
+      log('The app exited. It will restart on the next change.');
     },
   });
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
@@ -31,31 +31,31 @@ async function main(): Promise<void> {
   }
 
   let progress = NOTHING_BUILT;
-  let settling: NodeJS.Timeout | undefined;
+  let debounceTimer: NodeJS.Timeout | undefined;
   const act = () => {
-    const step = next(progress);
+    const step = nextAction(progress);
     progress = step.after;
     if (step.act === 'wait') return;
     if (step.act === 'reload') {
-      say('Renderer changed; reloading.');
+      log('Renderer changed; reloading.');
       void launcher.reload();
       return;
     }
-    if (step.act === 'restart') say('App changed; restarting.');
+    if (step.act === 'restart') log('App changed; restarting.');
     void launcher.restart();
   };
-  say('Building …');
+  log('Building …');
   await watchAll(ROOT, (part, event) => {
     progress = advance(progress, part, event);
     if (event === 'failed') {
-      say(
+      log(
         progress.started
           ? `The ${part} build failed; the previous build keeps running.`
           : `The ${part} build failed.`,
       );
     }
-    clearTimeout(settling);
-    settling = setTimeout(act, SETTLE_MS);
+    clearTimeout(debounceTimer);
+    debounceTimer = setTimeout(act, DEBOUNCE_MS);
   });
 }
 

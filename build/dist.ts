@@ -10,7 +10,7 @@ import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { makeDeb } from './package/deb.ts';
 import { planDist } from './package/dist-plan.ts';
-import { electronToPack } from './package/electron-to-pack.ts';
+import { findLocalElectron } from './package/electron-to-pack.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const BUILDER = dirname(createRequire(import.meta.url).resolve('electron-builder/package.json'));
@@ -18,13 +18,13 @@ const OUTPUT = join(ROOT, 'dist', 'packages');
 
 async function main(args: readonly string[]): Promise<number> {
   const plan = planDist(args, process);
-  const electron = plan.fitsHost ? await electronToPack(ROOT) : null;
+  const electron = plan.fitsHost ? await findLocalElectron(ROOT) : null;
   const output = plan.output === null ? OUTPUT : resolve(plan.output);
-  if (electron !== null) await warnOfOther(electron.version);
-  const own = electron && [`-c.electronDist=${electron.directory}`, `-c.electronVersion=${electron.version}`];
-  const into = plan.output === null ? [] : [`-c.directories.output=${output}`];
+  if (electron !== null) await warnOnVersionMismatch(electron.version);
+  const electronArgs = electron && [`-c.electronDist=${electron.directory}`, `-c.electronVersion=${electron.version}`];
+  const outputArgs = plan.output === null ? [] : [`-c.directories.output=${output}`];
   const cli = join(BUILDER, 'cli.js');
-  const builderArgs = [cli, ...plan.passed, ...(own ?? []), ...into];
+  const builderArgs = [cli, ...plan.passed, ...(electronArgs ?? []), ...outputArgs];
   const code = spawnSync(process.execPath, builderArgs, { cwd: ROOT, stdio: 'inherit' }).status ?? 1;
   if (code !== 0 || !plan.deb) return code;
 
@@ -35,7 +35,7 @@ async function main(args: readonly string[]): Promise<number> {
 }
 
 /** Releases must ship the Electron version in package.json. */
-async function warnOfOther(version: string): Promise<void> {
+async function warnOnVersionMismatch(version: string): Promise<void> {
   const { devDependencies } = JSON.parse(await readFile(join(ROOT, 'package.json'), 'utf8')) as {
     devDependencies: { electron: string };
   };

@@ -2,10 +2,10 @@ import { mkdir, mkdtemp, readdir, readFile, realpath, rm, stat, symlink, writeFi
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { layOut } from './electron-layout.ts';
+import { stageElectron } from './electron-layout.ts';
 
 /** Creates a fake unpacked Electron and an app. */
-async function place() {
+async function setup() {
   const root = await realpath(await mkdtemp(join(tmpdir(), 'printraft-layout-')));
   onTestFinished(() => rm(root, { recursive: true, force: true }));
   const [runtime, app, directory] = ['runtime', 'project', 'out/app'].map((name) => join(root, name));
@@ -21,8 +21,8 @@ async function place() {
 }
 
 it("copies the runtime and replaces its default app", async () => {
-  const { runtime, app, directory } = await place();
-  const program = await layOut(runtime, app, directory, 'linux');
+  const { runtime, app, directory } = await setup();
+  const program = await stageElectron(runtime, app, directory, 'linux');
   expect(program).toBe(join(directory, 'electron'));
   expect((await stat(program)).mode & 0o111).toBe(0o111);
   expect(await readFile(join(directory, 'locales', 'en.pak'), 'utf8')).toBe('words');
@@ -32,28 +32,28 @@ it("copies the runtime and replaces its default app", async () => {
 });
 
 it("leaves the runtime unchanged and no temporary files behind", async () => {
-  const { runtime, app, directory } = await place();
-  await layOut(runtime, app, directory, 'linux');
+  const { runtime, app, directory } = await setup();
+  await stageElectron(runtime, app, directory, 'linux');
   expect(await readdir(join(runtime, 'resources'))).toEqual(['default_app.asar']);
   expect(await readdir(join(directory, '..'))).toEqual(['app']);
 });
 
 it("keeps an up-to-date layout, which may be in use", async () => {
-  const { runtime, app, directory } = await place();
-  await layOut(runtime, app, directory, 'linux');
+  const { runtime, app, directory } = await setup();
+  await stageElectron(runtime, app, directory, 'linux');
   await writeFile(join(directory, 'mark'), '');
-  await layOut(runtime, app, directory, 'linux');
+  await stageElectron(runtime, app, directory, 'linux');
   expect(await readdir(directory)).toContain('mark');
 });
 
 it.each(['runtime', 'app'] as const)("rebuilds the layout for a different %s", async (which) => {
-  const { root, runtime, app, directory } = await place();
-  await layOut(runtime, app, directory, 'linux');
+  const { root, runtime, app, directory } = await setup();
+  await stageElectron(runtime, app, directory, 'linux');
   const other = join(root, 'other');
   await mkdir(join(other, 'resources'), { recursive: true });
   await writeFile(join(other, 'electron'), 'a newer program', { mode: 0o755 });
   const now = { runtime, app, [which]: other };
-  await layOut(now.runtime, now.app, directory, 'linux');
+  await stageElectron(now.runtime, now.app, directory, 'linux');
   expect(await readFile(join(directory, 'electron'), 'utf8')).toBe(
     which === 'runtime' ? 'a newer program' : 'program',
   );

@@ -17,7 +17,7 @@ import {
   symlink,
 } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { layoutOf } from './choose-electron.ts';
+import { electronPaths } from './choose-electron.ts';
 
 /**
  * Creates the layout, or reuses it if it is up to date.
@@ -26,38 +26,38 @@ import { layoutOf } from './choose-electron.ts';
  * @param directory the destination; replaced if stale
  * @returns the path of the executable
  */
-export async function layOut(
+export async function stageElectron(
   runtime: string,
   app: string,
   directory: string,
   platform: NodeJS.Platform = process.platform,
 ): Promise<string> {
-  const { executable, resources } = layoutOf(platform);
+  const { executable, resources } = electronPaths(platform);
   const program = join(directory, executable);
-  const isRight =
+  const upToDate =
     (await areSame(program, join(runtime, executable))) &&
-    (await leadsTo(join(directory, resources, 'app'), app));
-  if (isRight) return program;
+    (await resolvesTo(join(directory, resources, 'app'), app));
+  if (upToDate) return program;
 
   await mkdir(dirname(directory), { recursive: true });
   // Build in a temporary directory and rename, so the layout is never partial.
-  const fresh = await mkdtemp(`${directory}-`);
-  const withoutApps = new Set(
+  const tempDir = await mkdtemp(`${directory}-`);
+  const excluded = new Set(
     ['default_app.asar', 'app.asar', 'app'].map((name) => join(runtime, resources, name)),
   );
-  await copyTree(runtime, fresh, (path) => !withoutApps.has(path));
-  await symlink(app, join(fresh, resources, 'app'), 'junction');
+  await copyTree(runtime, tempDir, (path) => !excluded.has(path));
+  await symlink(app, join(tempDir, resources, 'app'), 'junction');
   await rm(directory, { recursive: true, force: true });
-  await rename(fresh, directory);
+  await rename(tempDir, directory);
   return program;
 }
 
-async function copyTree(from: string, to: string, wanted: (path: string) => boolean): Promise<void> {
+async function copyTree(from: string, to: string, include: (path: string) => boolean): Promise<void> {
   await mkdir(to, { recursive: true });
   for (const entry of await readdir(from, { withFileTypes: true })) {
     const [source, target] = [join(from, entry.name), join(to, entry.name)];
-    if (!wanted(source)) continue;
-    if (entry.isDirectory()) await copyTree(source, target, wanted);
+    if (!include(source)) continue;
+    if (entry.isDirectory()) await copyTree(source, target, include);
     else if (entry.isSymbolicLink()) await symlink(await readlink(source), target);
     else await linkOrCopy(source, target);
   }
@@ -79,6 +79,6 @@ async function areSame(copy: string, original: string): Promise<boolean> {
   return a.ino === b.ino && a.dev === b.dev ? true : a.size === b.size && a.mtimeMs >= b.mtimeMs;
 }
 
-async function leadsTo(path: string, target: string): Promise<boolean> {
+async function resolvesTo(path: string, target: string): Promise<boolean> {
   return (await realpath(path).catch(() => null)) === (await realpath(target));
 }

@@ -7,13 +7,13 @@ import {
   TRAY_STATES,
 } from '../electron/desktop/tray/icon-files.ts';
 import type { TrayState } from '../electron/desktop/tray/icon-files.ts';
-import { BLACK, COLOURS, inColour } from './icons/colours.ts';
+import { BLACK, COLOURS, withColour } from './icons/colours.ts';
 import { draw, loadRenderer } from './icons/draw.ts';
-import type { Picture } from './icons/draw.ts';
-import { APP_SIZES, iconFiles } from './icons/files.ts';
+import type { Bitmap } from './icons/draw.ts';
+import { APP_SIZES, renderIcons } from './icons/files.ts';
 import { traySource } from './icons/sources.ts';
 
-const files = new Map((await iconFiles()).map(({ path, bytes }) => [path, bytes]));
+const files = new Map((await renderIcons()).map(({ path, bytes }) => [path, bytes]));
 await loadRenderer();
 
 /** Reads width and height from a PNG header. */
@@ -23,12 +23,12 @@ function sizeOf(png: Uint8Array): readonly [number, number] {
   return [view.getUint32(16), view.getUint32(20)];
 }
 
-async function smallest(state: TrayState, colour = COLOURS[state]): Promise<Picture> {
-  return draw(inColour(await traySource(state), colour), TRAY_SIZES[0]);
+async function smallest(state: TrayState, colour = COLOURS[state]): Promise<Bitmap> {
+  return draw(withColour(await traySource(state), colour), TRAY_SIZES[0]);
 }
 
 /** Alpha of each pixel, from 0 to 1. */
-function mask({ pixels }: Picture): readonly number[] {
+function mask({ pixels }: Bitmap): readonly number[] {
   return Array.from({ length: pixels.length / 4 }, (_, n) => pixels[4 * n + 3]! / 255);
 }
 
@@ -132,7 +132,7 @@ describe("app icons", () => {
 });
 
 it("renders deterministically", async () => {
-  for (const { path, bytes } of await iconFiles()) {
+  for (const { path, bytes } of await renderIcons()) {
     expect(Buffer.compare(bytes, files.get(path)!), path).toBe(0);
   }
 });

@@ -5,7 +5,7 @@
 import type { BrowserContext, Page } from 'playwright-core';
 
 /** Opens a blank page on a workstation's origin. It dies if any page in its process crashes. */
-export async function openOpener(context: BrowserContext, origin: string): Promise<Page> {
+export async function createOpener(context: BrowserContext, origin: string): Promise<Page> {
   const opener = await context.newPage();
   const address = `${origin}/opener`;
   // The empty icon avoids a failing favicon request. The opener policy must match the UI's for the process to
@@ -17,7 +17,7 @@ export async function openOpener(context: BrowserContext, origin: string): Promi
 }
 
 /** Opens a blank page with its own session. It shares the opener's process while it stays on that origin. */
-export async function openBy(opener: Page): Promise<Page> {
+export async function openPopup(opener: Page): Promise<Page> {
   const [page] = await Promise.all([opener.waitForEvent('popup'), opener.evaluate(() => void window.open())]);
   return page;
 }

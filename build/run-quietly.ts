@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 
 /** Number of trailing output characters included in an error. */
-const TOLD_CHARACTERS = 300;
+const ERROR_TAIL_LENGTH = 300;
 
 const execute = promisify(execFile);
 
@@ -24,6 +24,6 @@ export async function runQuietly(
     };
     if (killed === true) throw new Error(`timed out after ${timeoutMs / 1_000} s`, { cause });
     const output = `${stdout ?? ''}\n${stderr ?? ''}`.replace(/\s+/g, ' ').trim();
-    throw new Error(output.slice(-TOLD_CHARACTERS) || String(cause), { cause });
+    throw new Error(output.slice(-ERROR_TAIL_LENGTH) || String(cause), { cause });
   }
 }

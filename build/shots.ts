@@ -11,15 +11,15 @@ import { chromium } from 'playwright-core';
 import type { Browser, Page } from 'playwright-core';
 import { LANGUAGES, type Language } from '../shared/words/language.ts';
 import { findBrowser, launchOptions } from './browser.ts';
-import { lowContrasts } from './shots/contrast.ts';
-import { covered } from './shots/covered.ts';
-import { takeForDocs } from './shots/for-docs.ts';
-import { play, setUp, STAGES } from './shots/play.ts';
-import { sayIn, type Say } from './shots/say.ts';
+import { findLowContrast } from './shots/contrast.ts';
+import { findOverlaps } from './shots/covered.ts';
+import { captureForDocs } from './shots/for-docs.ts';
+import { play, startStage, STAGES } from './shots/play.ts';
+import { createTranslate, type Translate } from './shots/say.ts';
 import { SCENES } from './shots/scenes.ts';
 import type { Scene, Stage } from './shots/scenes/scene.ts';
 import type { RunningShop } from './shots/shop.ts';
-import { SETTLE_MS, untilStill } from './shots/stagehand.ts';
+import { SETTLE_MS, waitForAnimations } from './shots/stagehand.ts';
 
 const OUT = fileURLToPath(new URL('../.shots/', import.meta.url));
 const DOCS = fileURLToPath(new URL('../docs/', import.meta.url));
@@ -29,65 +29,65 @@ const SIZES = [
   { name: 'narrow', width: 390, height: 844 },
 ] as const;
 const LOCALES: Readonly<Record<Language, string>> = { en: 'en-GB', de: 'de-DE' };
-type Look = Readonly<{
+type Variant = Readonly<{
   theme: (typeof THEMES)[number];
   size: (typeof SIZES)[number];
   language: Language;
 }>;
-const LOOKS: readonly Look[] = LANGUAGES.flatMap((language) =>
+const VARIANTS: readonly Variant[] = LANGUAGES.flatMap((language) =>
   THEMES.flatMap((theme) => SIZES.map((size) => ({ theme, size, language }))),
 );
 
 async function main(): Promise<void> {
-  const words = process.argv.slice(2);
-  const isAsked = (names: readonly string[], own: string) =>
-    words.includes(own) || !words.some((word) => names.includes(word));
-  const looks = LOOKS.filter(
+  const filters = process.argv.slice(2);
+  const isSelected = (names: readonly string[], value: string) =>
+    filters.includes(value) || !filters.some((filter) => names.includes(filter));
+  const variants = VARIANTS.filter(
     ({ theme, size, language }) =>
-      isAsked(THEMES, theme) &&
-      isAsked(
+      isSelected(THEMES, theme) &&
+      isSelected(
         SIZES.map(({ name }) => name),
         size.name,
       ) &&
-      isAsked(LANGUAGES, language),
+      isSelected(LANGUAGES, language),
   );
-  const named = SCENES.filter(({ name }) => words.some((word) => name.startsWith(word)));
-  const scenes = named.length === 0 ? SCENES : named;
+  const matching = SCENES.filter(({ name }) => filters.some((filter) => name.startsWith(filter)));
+  const scenes = matching.length === 0 ? SCENES : matching;
   await mkdir(OUT, { recursive: true });
   const options = launchOptions(await findBrowser());
   // Native date fields follow the browser's language, not the page's. (Debian's Chromium only ships en-US.)
   const browser = await chromium.launch({ ...options, args: [...(options.args ?? []), '--lang=en-GB'] });
-  let complaints = 0;
+  let problemCount = 0;
   try {
-    if (words.includes('--docs')) {
-      const made = await takeForDocs(browser, DOCS);
-      process.stdout.write(`${made.join('\n')}\n`);
+    if (filters.includes('--docs')) {
+      const saved = await captureForDocs(browser, DOCS);
+      process.stdout.write(`${saved.join('\n')}\n`);
       return;
     }
     for (const stage of STAGES) {
-      const here = scenes.filter((scene) => scene.stage === stage);
-      if (here.length > 0) complaints += await takeAll(browser, stage, here, looks);
+      const stageScenes = scenes.filter((scene) => scene.stage === stage);
+      if (stageScenes.length > 0) problemCount += await captureStage(browser, stage, stageScenes, variants);
     }
   } finally {
     await browser.close();
   }
-  process.stdout.write(`${scenes.length * looks.length} screenshots in ${OUT}, ${complaints} problems\n`);
-  process.exitCode = complaints === 0 ? 0 : 1;
+  process.stdout.write(`${scenes.length * variants.length} screenshots in ${OUT}, ${problemCount} problems\n`);
+  process.exitCode = problemCount === 0 ? 0 : 1;
 }
 
 /** Captures a stage's scenes in every variant. Returns the number of problems. */
-async function takeAll(
+async function captureStage(
   browser: Browser,
   stage: Stage,
   scenes: readonly Scene[],
-  looks: readonly Look[],
+  variants: readonly Variant[],
 ): Promise<number> {
-  const shop = await setUp(stage);
-  let complaints = 0;
+  const shop = await startStage(stage);
+  let problemCount = 0;
   try {
-    for (const look of looks) {
-      const { theme, size, language } = look;
-      const say = sayIn(language);
+    for (const variant of variants) {
+      const { theme, size, language } = variant;
+      const translate = createTranslate(language);
       for (const scene of scenes) {
         // A fresh context keeps scenes independent.
         const context = await browser.newContext({
@@ -97,49 +97,49 @@ async function takeAll(
           locale: LOCALES[language],
         });
         const name = `${scene.name}-${size.name}-${theme}-${language}`;
-        const said = await take(await context.newPage(), shop, scene, say, join(OUT, `${name}.png`));
-        for (const each of said) process.stdout.write(`${name}: ${each}\n`);
-        complaints += said.length;
+        const problems = await capture(await context.newPage(), shop, scene, translate, join(OUT, `${name}.png`));
+        for (const problem of problems) process.stdout.write(`${name}: ${problem}\n`);
+        problemCount += problems.length;
         await context.close();
       }
     }
   } finally {
     await shop.stop();
   }
-  return complaints;
+  return problemCount;
 }
 
 /** Takes one screenshot and returns the problems found. */
-async function take(page: Page, shop: RunningShop, scene: Scene, say: Say, path: string): Promise<string[]> {
-  const said: string[] = [];
+async function capture(page: Page, shop: RunningShop, scene: Scene, translate: Translate, path: string): Promise<string[]> {
+  const problems: string[] = [];
   try {
-    page.on('pageerror', (error) => said.push(error.message));
+    page.on('pageerror', (error) => problems.push(error.message));
     page.on('console', (message) => {
-      if (message.type() === 'error' && !message.text().includes('WebSocket')) said.push(message.text());
+      if (message.type() === 'error' && !message.text().includes('WebSocket')) problems.push(message.text());
     });
-    await play(page, shop, scene, say);
+    await play(page, shop, scene, translate);
     await page.waitForTimeout(SETTLE_MS);
-    await untilStill(page);
-    said.push(...(await complaintsOf(page)));
+    await waitForAnimations(page);
+    problems.push(...(await findLayoutProblems(page)));
     await page.screenshot({
       path,
       fullPage: (scene.whole ?? false) && (page.viewportSize()?.width ?? 0) > 1000,
     });
   } catch (error) {
-    said.push(error instanceof Error ? error.message : String(error));
+    problems.push(error instanceof Error ? error.message : String(error));
   } finally {
     await page.close();
   }
-  return said;
+  return problems;
 }
 
-async function complaintsOf(page: Page): Promise<string[]> {
-  const low = await page.evaluate(lowContrasts, null);
-  const runsInto = await page.evaluate(covered);
+async function findLayoutProblems(page: Page): Promise<string[]> {
+  const low = await page.evaluate(findLowContrast, null);
+  const overlaps = await page.evaluate(findOverlaps);
   const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   return [
     ...low.map(({ text, ratio, wanted, where }) => `contrast ${ratio} < ${wanted}: "${text}" (${where})`),
-    ...runsInto.map((what) => `text overlaps a control: ${what}`),
+    ...overlaps.map((what) => `text overlaps a control: ${what}`),
     ...(overflow > 0 ? [`${overflow} px wider than the window`] : []),
   ];
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { failures, sumResults } from './sum-results.ts';
+import { formatFailures, sumResults } from './sum-results.ts';
 
 const results = (numPassedTests: number, numFailedTests: number, success = numFailedTests === 0) => ({
   numPassedTests,
@@ -47,7 +47,7 @@ describe("formatFailures", () => {
         ],
       },
     ];
-    expect(failures(all)).toEqual(['FAILED /a.test.ts takes\n  Error: 2']);
+    expect(formatFailures(all)).toEqual(['FAILED /a.test.ts takes\n  Error: 2']);
   });
 
   it("truncates long messages", () => {
@@ -55,8 +55,8 @@ describe("formatFailures", () => {
     const all = [
       { ...results(0, 1), testResults: [file('/a.test.ts', 'failed', [test('adds', 'failed', [long])])] },
     ];
-    const [told = ''] = failures(all);
-    expect(told.split('\n')).toHaveLength(13);
+    const [text = ''] = formatFailures(all);
+    expect(text.split('\n')).toHaveLength(13);
   });
 
   it("reports files that failed to load and suites without results", () => {
@@ -64,7 +64,7 @@ describe("formatFailures", () => {
       { ...results(0, 0, false), testResults: [file('/a.test.ts', 'failed', [], 'no such module')] },
       null,
     ];
-    expect(failures(all)).toEqual([
+    expect(formatFailures(all)).toEqual([
       'FAILED /a.test.ts\n  no such module',
       'A suite that should have run left no results.',
     ]);
@@ -72,7 +72,7 @@ describe("formatFailures", () => {
 
   it("returns nothing if all tests passed", () => {
     expect(
-      failures([{ ...results(1, 0), testResults: [file('/a.test.ts', 'passed', [test('a', 'passed')])] }]),
+      formatFailures([{ ...results(1, 0), testResults: [file('/a.test.ts', 'passed', [test('a', 'passed')])] }]),
     ).toEqual([]);
   });
 });

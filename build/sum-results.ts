@@ -24,7 +24,7 @@ const Results = z.object({
 });
 
 /** The full message appears earlier in the output. */
-const LINES_OF_A_FAILURE = 12;
+const MAX_FAILURE_LINES = 12;
 
 /**
  * Sums Vitest JSON reports; null is a suite that produced none. An unsuccessful suite counts as at least one
@@ -32,8 +32,8 @@ const LINES_OF_A_FAILURE = 12;
  */
 export function sumResults(all: readonly unknown[]): Readonly<{ passed: number; failed: number }> {
   let [passed, failed] = [0, 0];
-  for (const each of all) {
-    const results = each === null ? null : Results.parse(each);
+  for (const report of all) {
+    const results = report === null ? null : Results.parse(report);
     passed += results?.numPassedTests ?? 0;
     failed += results?.success === true ? 0 : Math.max(1, results?.numFailedTests ?? 0);
   }
@@ -44,22 +44,22 @@ export function sumResults(all: readonly unknown[]): Readonly<{ passed: number; 
  * Formats each failed test with its file, name and the start of its message. Includes files that failed
  * without a failing test.
  */
-export function failures(all: readonly unknown[]): readonly string[] {
-  return all.flatMap((each) => {
-    if (each === null) return ['A suite that should have run left no results.'];
-    return Results.parse(each).testResults.flatMap(({ name, status, message = '', assertionResults }) => {
+export function formatFailures(all: readonly unknown[]): readonly string[] {
+  return all.flatMap((report) => {
+    if (report === null) return ['A suite that should have run left no results.'];
+    return Results.parse(report).testResults.flatMap(({ name, status, message = '', assertionResults }) => {
       const failed = assertionResults.filter((test) => test.status === 'failed');
-      if (failed.length === 0) return status === 'failed' ? [told(name, '', message)] : [];
-      return failed.map((test) => told(name, test.fullName, (test.failureMessages ?? []).join('\n')));
+      if (failed.length === 0) return status === 'failed' ? [formatFailure(name, '', message)] : [];
+      return failed.map((test) => formatFailure(name, test.fullName, (test.failureMessages ?? []).join('\n')));
     });
   });
 }
 
-function told(file: string, test: string, why: string): string {
-  const lines = why.split('\n').filter((line) => line.trim() !== '');
+function formatFailure(file: string, test: string, message: string): string {
+  const lines = message.split('\n').filter((line) => line.trim() !== '');
   return [
     `FAILED ${file} ${test}`.trimEnd(),
-    ...lines.slice(0, LINES_OF_A_FAILURE).map((line) => `  ${line}`),
+    ...lines.slice(0, MAX_FAILURE_LINES).map((line) => `  ${line}`),
   ].join('\n');
 }
 
@@ -72,7 +72,7 @@ export async function printSummary(reports: readonly string[]): Promise<void> {
     }),
   );
   const { passed, failed } = sumResults(all);
-  for (const failure of failures(all)) process.stdout.write(`${failure}\n`);
+  for (const failure of formatFailures(all)) process.stdout.write(`${failure}\n`);
   process.stdout.write(`${passed} passed, ${failed} failed\n`);
   if (failed > 0) process.exitCode = 1;
 }

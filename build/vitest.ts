@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import type { TestProjectInlineConfiguration } from 'vitest/config';
-import { PATIENCE_MS } from '../renderer/testing/consoles.ts';
+import { UI_TIMEOUT_MS } from '../renderer/testing/consoles.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -69,7 +69,7 @@ export default defineConfig({
         // These timeouts only detect hangs, so they leave room for a busy machine.
         testTimeout: 300_000,
         hookTimeout: 240_000,
-        expect: { poll: { timeout: PATIENCE_MS } },
+        expect: { poll: { timeout: UI_TIMEOUT_MS } },
         ...suite,
       },
     })),

@@ -6,19 +6,19 @@ import { z } from 'zod';
 import { issueLeaf } from './membership/identity/authority.ts';
 import type { AuthorityKey } from './membership/identity/key-store.ts';
 import type { Admission, Applicant } from './membership/joining/host.ts';
-import { refusalOf } from './membership/joining/refusal.ts';
-import { memberOf } from './membership/roster/roster.ts';
+import { toJoinRejection } from './membership/joining/refusal.ts';
+import { findMember } from './membership/roster/roster.ts';
 import { type Consent, Roster, type RosterAnswer, type RosterCommand } from './membership/roster/types.ts';
-import { Founding } from './replica/envelope.ts';
+import { BootstrapRecord } from './replica/envelope.ts';
 import { Unavailable } from './workstation-interface.ts';
 import { loadX509 } from './x509.ts';
 
 /** Sent to a joiner so that it can authenticate peers before it has the log. */
-export const Welcome = z.strictObject({ founding: Founding, roster: Roster });
+export const Welcome = z.strictObject({ founding: BootstrapRecord, roster: Roster });
 export type Welcome = Readonly<z.output<typeof Welcome>>;
 
 export type AdmissionPorts = Readonly<{
-  founding: Founding;
+  founding: BootstrapRecord;
   roster: () => Roster;
   /** The latest CA key, or null if this node has not received it yet. */
   authority: () => AuthorityKey | null;
@@ -33,23 +33,23 @@ export async function admit(
   operator?: string,
 ): Promise<Admission> {
   const { node, name, key, addresses } = applicant;
-  let answer: RosterAnswer;
+  let result: RosterAnswer;
   try {
     // Load the signing library first, because a committed member must get a certificate.
     await loadX509();
     const member = { id: node, name, key, addresses };
-    answer = await ports.submit({ type: 'roster.admit', member, consent }, operator);
+    result = await ports.submit({ type: 'roster.admit', member, consent }, operator);
   } catch (cause) {
     return { ok: false, code: cause instanceof Unavailable ? 'noMajority' : 'failed' };
   }
-  if (!answer.ok) return { ok: false, code: refusalOf(answer.refusal).code };
+  if (!result.ok) return { ok: false, code: toJoinRejection(result.refusal).code };
   return grant(ports, node, publicKey);
 }
 
 async function grant(ports: AdmissionPorts, node: string, spki: Uint8Array): Promise<Admission> {
   const { founding, roster, authority } = ports;
   const signer = authority();
-  const row = memberOf(roster(), node);
+  const row = findMember(roster(), node);
   if (signer === null || row === null) return { ok: false, code: 'failed' };
   const { clusterId, epoch } = founding;
   const publicKey = Buffer.from(spki).toString('base64');

@@ -2,13 +2,13 @@ import { chromium } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
 import { runApp } from './testing/app-process.ts';
 import { freePorts } from './testing/free-ports.ts';
-import { emptyPlace } from './testing/place.ts';
+import { createTempDir } from './testing/place.ts';
 import { until } from './testing/until.ts';
 
 it("starts with a window and a workstation, and exits cleanly on SIGTERM", async () => {
   const [http, link] = await freePorts(2);
-  const at = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
-  const app = runApp({ args: ['--data', await emptyPlace(), '--found', 'A', ...at] });
+  const addressFlags = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
+  const app = runApp({ args: ['--data', await createTempDir(), '--found', 'A', ...addressFlags] });
   onTestFinished(async () => {
     await app.kill();
   });

@@ -4,19 +4,19 @@ import { resolve } from 'node:path';
 import { readClusterFile } from './cluster-file.ts';
 import { computerName } from './computer-name.ts';
 import type { Options } from './headless-options.ts';
-import type { Intent } from './intent.ts';
+import type { StartupMode } from './intent.ts';
 import { readKeyFile } from './membership/joining/key-file.ts';
 import { dataDirectory } from './storage/places.ts';
 
 /** Returns the absolute path of the data directory. */
-export function directoryOf({ data }: Pick<Options, 'data'>): string {
+export function resolveDataDir({ data }: Pick<Options, 'data'>): string {
   return resolve(
     dataDirectory({ platform: process.platform, env: process.env, home: homedir(), flag: data }),
   );
 }
 
 /** Derives the startup mode from the flags. Rejects if the cluster file or key file is invalid. */
-export async function intentOf({ found, join, key, cluster, node, name }: Options): Promise<Intent> {
+export async function resolveStartupMode({ found, join, key, cluster, node, name }: Options): Promise<StartupMode> {
   if (cluster !== undefined && node !== undefined) {
     return { kind: 'member', path: cluster, cluster: await readClusterFile(cluster), node };
   }

@@ -1,10 +1,10 @@
 /** Runs real workstations in-process so that each step of catching up can be observed. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import * as found from './found.ts';
-import type { Intent } from './intent.ts';
+import * as shopFile from './found.ts';
+import type { StartupMode } from './intent.ts';
 import { encodeFrame } from './links/frames.ts';
-import { Stranger } from './links/testing/stranger.ts';
+import { RawClient } from './links/testing/stranger.ts';
 import type { Address } from './links/types.ts';
 import { testLogger } from './logging/testing/test-logger.ts';
 import { issueLeaf } from './membership/identity/authority.ts';
@@ -14,7 +14,7 @@ import { LocalState } from './replica/local-state.ts';
 import { Replica } from './replica/replica.ts';
 import { runNode } from './run-node.ts';
 import { freePorts } from './testing/free-ports.ts';
-import { emptyPlace } from './testing/place.ts';
+import { createTempDir } from './testing/place.ts';
 import { until } from './testing/until.ts';
 import type { Workstation } from './workstation-interface.ts';
 
@@ -22,7 +22,7 @@ import type { Workstation } from './workstation-interface.ts';
 const CHANGES = 1_000;
 /** Enough that a node becomes leader before applying them all. They are only snapshotted when idle. */
 const MANY_CHANGES = 20_000;
-const AT_ONCE = 100;
+const BATCH_SIZE = 100;
 /** Longer than a shutdown takes. */
 const SLOW_DISK_MS = 2_000;
 
@@ -31,7 +31,7 @@ async function freeAddress(): Promise<Address> {
   return { host: '127.0.0.1', port };
 }
 
-async function start(intent: Intent, directory: string, link?: Address) {
+async function start(intent: StartupMode, directory: string, link?: Address) {
   const node = await runNode({
     directory,
     intent,
@@ -49,73 +49,73 @@ async function start(intent: Intent, directory: string, link?: Address) {
 /** Starts a single-node shop with `changes` entries and creates an invitation. */
 async function shopWithHistory(changes: number) {
   const link = await freeAddress();
-  const directory = await emptyPlace();
+  const directory = await createTempDir();
   const node = await start({ kind: 'found', shop: 'Northside', name: 'Office' }, directory, link);
   const office = node.workstation;
   await until('it works', () => office.health().mode === 'alone');
   const addPrinter = () => office.execute({ type: 'printer.create', maker: 'Prusa', model: 'MK4S' });
-  for (let n = 0; n < changes; n += AT_ONCE) await Promise.all(Array.from({ length: AT_ONCE }, addPrinter));
+  for (let n = 0; n < changes; n += BATCH_SIZE) await Promise.all(Array.from({ length: BATCH_SIZE }, addPrinter));
   expect(office.shop.printers.size).toBe(changes);
-  const made = await office.manage({ action: 'invite', label: '', kind: 'invitation', uses: 1, hours: 1 });
-  if (!made.ok || made.invitation === null) throw new Error('no invitation was made');
+  const result = await office.manage({ action: 'invite', label: '', kind: 'invitation', uses: 1, hours: 1 });
+  if (!result.ok || result.invitation === null) throw new Error('no invitation was made');
   const restart = async (at?: Address) => {
     await node.stop();
     return start({ kind: 'goOn' }, directory, at);
   };
-  return { office, link, invitation: made.invitation.text, restart };
+  return { office, link, invitation: result.invitation.text, restart };
 }
 
-const namesAt = (one: Workstation) => one.health().members.map(({ name }) => name);
+const memberNames = (workstation: Workstation) => workstation.health().members.map(({ name }) => name);
 
 it("a joiner keeps the current roster while replaying history, then follows the log", async () => {
   const { office, invitation } = await shopWithHistory(CHANGES);
-  const { workstation: fresh } = await start({ kind: 'goOn' }, await emptyPlace());
+  const { workstation: joiner } = await start({ kind: 'goOn' }, await createTempDir());
   const seen = new Set<string>();
-  const look = () => void seen.add(namesAt(fresh).join(', '));
-  fresh.watch({ changes: look, reset: look });
+  const record = () => void seen.add(memberNames(joiner).join(', '));
+  joiner.watch({ changes: record, reset: record });
 
-  await fresh.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
-  await until('it has caught up', () => fresh.appliedIndex >= office.appliedIndex);
+  await joiner.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
+  await until('it has caught up', () => joiner.appliedIndex >= office.appliedIndex);
   expect([...seen]).toEqual(['Office, CNC-PC']);
 
   await office.manage({ action: 'rename', id: office.health().details.node, name: 'Front desk' });
-  await expect.poll(() => namesAt(fresh)).toEqual(['Front desk', 'CNC-PC']);
+  await expect.poll(() => memberNames(joiner)).toEqual(['Front desk', 'CNC-PC']);
 });
 
 it("stopping a joiner waits for its pending shop.json write", async () => {
   const { invitation } = await shopWithHistory(0);
-  const directory = await emptyPlace();
-  const fresh = await start({ kind: 'goOn' }, directory);
-  const write = found.writeBelonging;
-  const slow = vi.spyOn(found, 'writeShopFile').mockImplementation(async (where, belonging) => {
-    if (belonging.started) await pause(SLOW_DISK_MS);
-    return write(where, belonging);
+  const directory = await createTempDir();
+  const joiner = await start({ kind: 'goOn' }, directory);
+  const write = shopFile.writeShopFile;
+  const slow = vi.spyOn(shopFile, 'writeShopFile').mockImplementation(async (dir, membership) => {
+    if (membership.started) await pause(SLOW_DISK_MS);
+    return write(dir, membership);
   });
   onTestFinished(() => slow.mockRestore());
 
-  await fresh.workstation.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
+  await joiner.workstation.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
   await until('the shop.json write', () => slow.mock.calls.some(([, { started }]) => started));
-  await fresh.stop();
-  expect(await found.readBelonging(directory)).toMatchObject({ started: true });
+  await joiner.stop();
+  expect(await shopFile.readShopFile(directory)).toMatchObject({ started: true });
 });
 
 it("a leader that is still replaying does not remove members that joined later", async () => {
   const { office, invitation, restart } = await shopWithHistory(MANY_CHANGES);
-  const fresh = await start({ kind: 'goOn' }, await emptyPlace());
-  await fresh.workstation.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
-  await until('it gets changes', () => fresh.workstation.shop.printers.size > 0);
-  await fresh.stop();
+  const joiner = await start({ kind: 'goOn' }, await createTempDir());
+  await joiner.workstation.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
+  await until('it gets changes', () => joiner.workstation.shop.printers.size > 0);
+  await joiner.stop();
   const reconfigure = vi.spyOn(Replica.prototype, 'reconfigure');
   onTestFinished(() => reconfigure.mockRestore());
   const last = office.appliedIndex;
 
-  const { workstation: again } = await restart();
-  await until('it has caught up', () => again.appliedIndex > last);
+  const { workstation: restartedNode } = await restart();
+  await until('it has caught up', () => restartedNode.appliedIndex > last);
   expect(reconfigure).not.toHaveBeenCalled();
 });
 
 /** Pauses applying on all workstations. Returns a function that resumes it. */
-function holdApplying(): () => void {
+function pauseApply(): () => void {
   const held = vi.spyOn(LocalState.prototype, 'apply').mockImplementation(() => undefined);
   onTestFinished(() => held.mockRestore());
   return () => {
@@ -128,25 +128,25 @@ function holdApplying(): () => void {
 /**
  * An attacker with a member's disk. Connects as that member, or as any ID signed with the CA key on the disk.
  */
-async function holderOf(directory: string, to: string) {
+async function impersonate(directory: string, to: string) {
   const store = createKeyStore(directory);
-  const [own, [authority], belonging] = await Promise.all([
+  const [identity, [authority], membership] = await Promise.all([
     store.readNode(),
     store.readAuthorities(),
-    found.readBelonging(directory),
+    shopFile.readShopFile(directory),
   ]);
-  if (own === null || authority === undefined || belonging === null) throw new Error('not a member');
-  const { clusterId, epoch } = belonging.founding;
-  return async (at: Address, node = own.node) => {
-    const publicKey = publicKeyOf(own.key);
+  if (identity === null || authority === undefined || membership === null) throw new Error('not a member');
+  const { clusterId, epoch } = membership.founding;
+  return async (at: Address, node = identity.node) => {
+    const publicKey = publicKeyOf(identity.key);
     const certificate = await issueLeaf(authority, { clusterId, epoch, node, publicKey });
-    const stranger = await until('it listens', async () => {
-      const dialled = await Stranger.at(at, { certificate, privateKey: own.key, chain: own.chain });
+    const attacker = await until('it listens', async () => {
+      const dialled = await RawClient.connect(at, { certificate, privateKey: identity.key, chain: identity.chain });
       return dialled.socket.destroyed ? null : dialled;
     });
-    onTestFinished(() => void stranger.socket.destroy());
-    await stranger.hello(node, to, { clusterId, epoch }).firstFrame();
-    return stranger;
+    onTestFinished(() => void attacker.socket.destroy());
+    await attacker.sendHello(node, to, { clusterId, epoch }).firstFrame();
+    return attacker;
   };
 }
 
@@ -154,12 +154,12 @@ async function holderOf(directory: string, to: string) {
 async function shopWithStolenDisk() {
   const shop = await shopWithHistory(0);
   const { office, invitation } = shop;
-  const place = await emptyPlace();
-  const fresh = await start({ kind: 'goOn' }, place);
-  await fresh.workstation.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
-  await until('it has caught up', () => fresh.workstation.appliedIndex >= office.appliedIndex);
-  const [officeId, id] = [office.health().details.node, fresh.workstation.health().details.node];
-  await fresh.stop();
+  const dataDir = await createTempDir();
+  const joiner = await start({ kind: 'goOn' }, dataDir);
+  await joiner.workstation.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
+  await until('it has caught up', () => joiner.workstation.appliedIndex >= office.appliedIndex);
+  const [officeId, id] = [office.health().details.node, joiner.workstation.health().details.node];
+  await joiner.stop();
   const submit = vi.spyOn(Replica.prototype, 'submit');
   onTestFinished(() => submit.mockRestore());
   const hasNewKey = () =>
@@ -170,7 +170,7 @@ async function shopWithStolenDisk() {
     await office.manage({ action: 'remove', id });
     await until('the shop has a new key', hasNewKey);
   };
-  return { ...shop, remove, greet: await holderOf(place, officeId) };
+  return { ...shop, remove, greet: await impersonate(dataDir, officeId) };
 }
 
 it("a node that has not replayed its log yet rejects a removed member and its CA key", async () => {
@@ -178,11 +178,11 @@ it("a node that has not replayed its log yet rejects a removed member and its CA
   await remove();
 
   const link = await freeAddress();
-  const goOn = holdApplying();
+  const resume = pauseApply();
   const restarted = restart(link);
-  const strangers = await Promise.all([greet(link), greet(link, 'made-up')]).finally(goOn);
+  const attackers = await Promise.all([greet(link), greet(link, 'made-up')]).finally(resume);
   await restarted;
-  expect(strangers.map(({ frames }) => frames)).toMatchObject([
+  expect(attackers.map(({ frames }) => frames)).toMatchObject([
     [{ refused: 'removed' }],
     [{ refused: 'refused' }],
   ]);
@@ -190,13 +190,13 @@ it("a node that has not replayed its log yet rejects a removed member and its CA
 
 it("CA rotation closes a connection opened under a forged ID", async () => {
   const { link, remove, greet } = await shopWithStolenDisk();
-  const stranger = await greet(link, 'made-up');
-  expect(stranger.frames[0]).toMatchObject({ name: 'Office' });
+  const attacker = await greet(link, 'made-up');
+  expect(attacker.frames[0]).toMatchObject({ name: 'Office' });
   // Keeps the idle timeout from closing the connection.
-  const signsOfLife = setInterval(() => stranger.socket.write(encodeFrame(null)), 1_000);
-  onTestFinished(() => clearInterval(signsOfLife));
+  const keepAlive = setInterval(() => attacker.socket.write(encodeFrame(null)), 1_000);
+  onTestFinished(() => clearInterval(keepAlive));
 
   await remove();
-  await stranger.closed;
-  expect(stranger.frames.at(-1)).toMatchObject({ refused: 'refused' });
+  await attacker.closed;
+  expect(attacker.frames.at(-1)).toMatchObject({ refused: 'refused' });
 });

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type CliResult, listen, runCli } from './cli/testing/run-cli.ts';
-import { emptyPlace, started } from './testing/place.ts';
+import { createTempDir, startEntry } from './testing/place.ts';
 import type { EntryOptions, RunningEntry } from './testing/run-entry.ts';
 import { startShop } from './testing/shop-processes.ts';
 import type { ShopProcesses } from './testing/shop-processes.ts';
@@ -20,7 +20,7 @@ const addressOf = (number: number) => shop.url(number).slice('http://'.length);
 
 /** Starts the CLI as a separate process. */
 function printraft(address: string, args: readonly string[], options: EntryOptions = {}): RunningEntry {
-  return started('printraft', args, { ...options, env: { PRINTRAFT_HTTP: address } });
+  return startEntry('printraft', args, { ...options, env: { PRINTRAFT_HTTP: address } });
 }
 
 async function resultOf(entry: RunningEntry): Promise<CliResult> {
@@ -55,7 +55,7 @@ afterAll(() => shop.stopAll());
 
 describe('against a three-node shop', () => {
   it('reports the leader and peers', async () => {
-    const leader = await shop.untilLed();
+    const leader = await shop.waitForLeader();
     // The followers may not have connected to each other yet.
     await until('all workstations online', async () => (await cli(1, 'status')).stdout.includes('3 of 3'));
     const status = await cli(1, 'status');
@@ -90,7 +90,7 @@ describe('against a three-node shop', () => {
     expect((await cli(2, line)).code).toBe(0);
     expect(await countPrinters(3, 'Once')).toBe(1);
 
-    const path = join(await emptyPlace(), 'new.csv');
+    const path = join(await createTempDir(), 'new.csv');
     await writeFile(path, 'ID,Material,Colour\n,PLA,Rust\n');
     const first = await cli(1, 'import --kind filament --key import-once', path);
     expect(first).toMatchObject({ code: 0, stderr: '' });
@@ -116,7 +116,7 @@ describe('Ctrl-C', () => {
   it('exits the menu while stdin is still open', async () => {
     const entry = printraft(addressOf(1), ['client'], { stdin: true });
     entry.type('1\n');
-    await entry.said(/Enter Printer ID: /);
+    await entry.waitForOutput(/Enter Printer ID: /);
     entry.signal('SIGINT');
     expect(await resultOf(entry)).toMatchObject({
       code: 0,
@@ -153,7 +153,7 @@ describe('cluster failures', () => {
   /** Adds a printer through the leader, and kills the leader while only its own disk has the entry. */
   async function killDuringWrite(id: string) {
     for (;;) {
-      const leader = await shop.untilLed();
+      const leader = await shop.waitForLeader();
       const others = shop.numbers.filter((number) => number !== leader);
       const signalOthers = (signal: NodeJS.Signals) => {
         for (const number of others) shop.signal(number, signal);
@@ -188,23 +188,23 @@ describe('cluster failures', () => {
     expect(code).toBe(4);
     const document = JSON.parse((await result).stdout) as { reason: string; idempotency_key: string };
     expect(document.reason).toBe('unknown');
-    await shop.untilLed();
+    await shop.waitForLeader();
     const again = `printers add --id Away --company a --model b --key ${document.idempotency_key}`;
     expect((await cli(others[0]!, again)).code).toBe(0);
     await shop.start(leader);
-    await shop.untilLed();
+    await shop.waitForLeader();
     for (const number of shop.numbers) expect(await countPrinters(number, 'Away')).toBe(1);
   });
 
   it('applies a forwarded write once if the leader crashes', async () => {
-    const leader = await shop.untilLed();
+    const leader = await shop.waitForLeader();
     const [other] = shop.numbers.filter((number) => number !== leader);
     shop.signal(leader, 'SIGSTOP');
     const result = runCli(addressOf(other!), 'printers add --id Forwarded --company a --model b'.split(' '));
     await shop.kill(leader);
     expect(await result).toMatchObject({ code: 0, stdout: 'Added printer Forwarded.\n' });
     await shop.start(leader);
-    await shop.untilLed();
+    await shop.waitForLeader();
     for (const number of shop.numbers) expect(await countPrinters(number, 'Forwarded')).toBe(1);
   });
 
@@ -233,7 +233,7 @@ describe('cluster failures', () => {
       '1 of 3 workstations online. No leader: read-only, waiting for Workstation 1 or Workstation 2.',
     );
     await Promise.all([shop.start(1), shop.start(2)]);
-    await shop.untilLed();
+    await shop.waitForLeader();
     expect(await countPrinters(3, 'Nobody')).toBe(0);
   });
 });

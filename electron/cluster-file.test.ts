@@ -18,7 +18,7 @@ const member = (id: string) => ({
   http: { host: '127.0.0.1', port: 5100 },
 });
 const members = [member('a'), member('b')];
-const good = { format: 3, v: 1, clusterId: 'f00df00df00d', shop: 'Demo', members, authority: 'MIIB' };
+const valid = { format: 3, v: 1, clusterId: 'f00df00df00d', shop: 'Demo', members, authority: 'MIIB' };
 
 async function read(content: unknown) {
   const path = join(directory, 'cluster.json');
@@ -27,29 +27,29 @@ async function read(content: unknown) {
 }
 
 it("reads a valid file", async () => {
-  expect(await read(good)).toEqual(good);
+  expect(await read(valid)).toEqual(valid);
 });
 
 it.each([
   ['not JSON', '{', /is not valid JSON\.$/],
-  ['of a newer format', { ...good, format: 4 }, /has format 4, which is newer than .* can read \(3\)\.$/],
-  ['of an earlier format', { ...good, format: 2 }, /is from an earlier version .* create a new shop/],
-  ['without members', { ...good, members: [] }, /does not describe a shop at members: .*\.$/],
-  ['with a duplicate id', { ...good, members: [member('a'), member('a')] }, / at members: ids must differ\.$/],
+  ['of a newer format', { ...valid, format: 4 }, /has format 4, which is newer than .* can read \(3\)\.$/],
+  ['of an earlier format', { ...valid, format: 2 }, /is from an earlier version .* create a new shop/],
+  ['without members', { ...valid, members: [] }, /does not describe a shop at members: .*\.$/],
+  ['with a duplicate id', { ...valid, members: [member('a'), member('a')] }, / at members: ids must differ\.$/],
   [
     'with an overlong id',
-    { ...good, members: [member('😀'.repeat(33))] },
+    { ...valid, members: [member('😀'.repeat(33))] },
     / at members\.0\.id: /,
   ],
-  ['with a control character in an id', { ...good, members: [member('a\n')] }, / at members\.0\.id: /],
-  ['with port 0', { ...good, members: [{ ...member('a'), http: { host: 'h', port: 0 } }] }, / at members\.0/],
-  ['with an unknown field', { ...good, leader: 'a' }, /does not describe a shop: .*leader/],
-  ['with a short cluster id', { ...good, clusterId: 'x' }, / at clusterId: /],
-])("rejects a file that is invalid (%s) and names it", async (_what, content, says) => {
-  const refusal = await read(content).catch((error: unknown) => error);
-  expect(refusal).toBeInstanceOf(ClusterFileError);
-  expect((refusal as ClusterFileError).message).toMatch(says);
-  expect((refusal as ClusterFileError).message).toContain(join(directory, 'cluster.json'));
+  ['with a control character in an id', { ...valid, members: [member('a\n')] }, / at members\.0\.id: /],
+  ['with port 0', { ...valid, members: [{ ...member('a'), http: { host: 'h', port: 0 } }] }, / at members\.0/],
+  ['with an unknown field', { ...valid, leader: 'a' }, /does not describe a shop: .*leader/],
+  ['with a short cluster id', { ...valid, clusterId: 'x' }, / at clusterId: /],
+])("rejects a file that is invalid (%s) and names it", async (_what, content, pattern) => {
+  const failure = await read(content).catch((error: unknown) => error);
+  expect(failure).toBeInstanceOf(ClusterFileError);
+  expect((failure as ClusterFileError).message).toMatch(pattern);
+  expect((failure as ClusterFileError).message).toContain(join(directory, 'cluster.json'));
 });
 
 it("rejects a missing file or a directory", async () => {

@@ -1,8 +1,8 @@
 /** A cluster file lists a shop's initial members. Each derives the same first log entry from it. */
 import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
-import { messageOf } from '../shared/contract/message-of.ts';
-import { Founding } from './replica/envelope.ts';
+import { errorMessage } from '../shared/contract/message-of.ts';
+import { BootstrapRecord } from './replica/envelope.ts';
 
 /** 1 and 2 were pre-release formats. */
 const FORMAT = 3;
@@ -29,7 +29,7 @@ const Member = z.strictObject({
 export const ClusterFile = z.strictObject({
   format: z.literal(FORMAT),
   /** Initial rules version, as recorded in the first entry. */
-  v: Founding.shape.v,
+  v: BootstrapRecord.shape.v,
   clusterId: z.string().min(8).max(64),
   shop: z.string().min(1).max(80),
   members: z
@@ -47,7 +47,7 @@ export class ClusterFileError extends Error {
   override readonly name = 'ClusterFileError';
 }
 
-export function clusterFileOf({ v, clusterId, shop, members, authority }: Founding): string {
+export function formatClusterFile({ v, clusterId, shop, members, authority }: BootstrapRecord): string {
   return `${JSON.stringify({ format: FORMAT, v, clusterId, shop, members, authority }, null, 2)}\n`;
 }
 
@@ -58,8 +58,8 @@ export async function readClusterFile(path: string): Promise<ClusterFile> {
     text = await readFile(path, 'utf8');
   } catch (cause) {
     const missing = cause instanceof Error && 'code' in cause && cause.code === 'ENOENT';
-    const why = missing ? 'there is no such file' : messageOf(cause);
-    throw new ClusterFileError(`The cluster file ${path} cannot be read: ${why}.`, { cause });
+    const reason = missing ? 'there is no such file' : errorMessage(cause);
+    throw new ClusterFileError(`The cluster file ${path} cannot be read: ${reason}.`, { cause });
   }
   let value: unknown;
   try {
@@ -67,13 +67,13 @@ export async function readClusterFile(path: string): Promise<ClusterFile> {
   } catch (cause) {
     throw new ClusterFileError(`The cluster file ${path} is not valid JSON.`, { cause });
   }
-  const preface = z.object({ format: z.number() }).safeParse(value);
-  if (preface.success && preface.data.format > FORMAT) {
+  const header = z.object({ format: z.number() }).safeParse(value);
+  if (header.success && header.data.format > FORMAT) {
     throw new ClusterFileError(
-      `The cluster file ${path} has format ${preface.data.format}, which is newer than this version of PrintRaft can read (${FORMAT}).`,
+      `The cluster file ${path} has format ${header.data.format}, which is newer than this version of PrintRaft can read (${FORMAT}).`,
     );
   }
-  if (preface.success && preface.data.format < FORMAT) {
+  if (header.success && header.data.format < FORMAT) {
     throw new ClusterFileError(
       `The cluster file ${path} is from an earlier version of PrintRaft that is no longer supported: create a new shop (for the demo, use --fresh).`,
     );
@@ -81,9 +81,9 @@ export async function readClusterFile(path: string): Promise<ClusterFile> {
   const parsed = ClusterFile.safeParse(value);
   if (!parsed.success) {
     const [issue] = parsed.error.issues;
-    const where = issue === undefined || issue.path.length === 0 ? '' : ` at ${issue.path.join('.')}`;
-    const what = issue?.message ?? 'unknown shape';
-    throw new ClusterFileError(`The cluster file ${path} does not describe a shop${where}: ${what}.`, {
+    const location = issue === undefined || issue.path.length === 0 ? '' : ` at ${issue.path.join('.')}`;
+    const detail = issue?.message ?? 'unknown shape';
+    throw new ClusterFileError(`The cluster file ${path} does not describe a shop${location}: ${detail}.`, {
       cause: parsed.error,
     });
   }

@@ -12,15 +12,15 @@ const Reply = z.union([
 ]);
 
 const Result = z.object({ ok: z.boolean() });
-const PASSING: ReadonlySet<string> = new Set(['unavailable', 'unknownOutcome']);
+const RETRYABLE_CODES: ReadonlySet<string> = new Set(['unavailable', 'unknownOutcome']);
 
 export class FillError extends Error {
   override readonly name = 'FillError';
 }
 
-const PATIENCE_MS = 30_000;
+const TIMEOUT_MS = 30_000;
 
-export type FillOptions = Readonly<{
+export type SeedOptions = Readonly<{
   /** Number of commands already applied. */
   from?: number;
   /** The operator that the commands are attributed to. */
@@ -34,19 +34,19 @@ export type FillOptions = Readonly<{
  * deduplicate older ones. If a record already exists, its remaining commands are skipped.
  * @param url the workstation's `http://host:port`
  */
-export async function fillShop(
+export async function seedShop(
   url: string,
   commands: readonly CommandInput[],
-  { from = 0, operator, progress }: FillOptions = {},
+  { from = 0, operator, progress }: SeedOptions = {},
 ): Promise<void> {
   const socket = await connect(url);
-  const others = new Set<string>();
+  const skipped = new Set<string>();
   try {
     await call(socket, 0, 'hello', { protocol: PROTOCOL_VERSION });
     for (const [n, command] of commands.entries()) {
-      if (n < from || others.has(recordOf(command))) continue;
-      const taken = await execute(socket, n + 1, command, operator);
-      if (!taken) others.add(recordOf(command));
+      if (n < from || skipped.has(recordKey(command))) continue;
+      const accepted = await execute(socket, n + 1, command, operator);
+      if (!accepted) skipped.add(recordKey(command));
       await progress?.(n + 1);
     }
   } finally {
@@ -55,7 +55,7 @@ export async function fillShop(
 }
 
 /** Gives `job.start J-0001` and `job.create J-0001` the same key. */
-function recordOf(command: CommandInput): string {
+function recordKey(command: CommandInput): string {
   const { id } = command as { id?: string };
   return `${command.type.split('.')[0] ?? ''} ${id ?? ''}`;
 }
@@ -63,14 +63,14 @@ function recordOf(command: CommandInput): string {
 /** Retries, because the workstation may still be starting. */
 async function connect(url: string): Promise<WebSocket> {
   const address = `${url.replace(/^http/, 'ws')}/console`;
-  for (const end = performance.now() + PATIENCE_MS; ;) {
+  for (const deadline = performance.now() + TIMEOUT_MS; ;) {
     const socket = new WebSocket(address, { origin: url });
     const failure = await new Promise<Error | null>((resolve) => {
       socket.once('open', () => resolve(null));
       socket.once('error', resolve);
     });
     if (failure === null) return socket;
-    if (performance.now() > end) throw new FillError(`cannot connect to ${url}`, { cause: failure });
+    if (performance.now() > deadline) throw new FillError(`cannot connect to ${url}`, { cause: failure });
     await delay(100);
   }
 }
@@ -85,11 +85,11 @@ async function execute(
   // Hash the command so that sample data from another version gets different keys.
   const digest = createHash('sha256').update(JSON.stringify(command)).digest('hex').slice(0, 16);
   const key = `sample-${String(id).padStart(6, '0')}-${digest}`;
-  for (const end = performance.now() + PATIENCE_MS; ;) {
+  for (const deadline = performance.now() + TIMEOUT_MS; ;) {
     const reply = await call(socket, id, 'execute', { key, command, operator });
     if ('result' in reply) return Result.parse(reply.result).ok;
     // There may be no leader yet. Retrying with the same key is safe.
-    if (!PASSING.has(reply.error.code) || performance.now() > end) {
+    if (!RETRYABLE_CODES.has(reply.error.code) || performance.now() > deadline) {
       throw new FillError(`a record was rejected: ${reply.error.message}`);
     }
     await delay(100);

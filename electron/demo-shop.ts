@@ -3,8 +3,8 @@ import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type ClusterFile, readClusterFile } from './cluster-file.ts';
-import { readBelonging, writeBelonging } from './found.ts';
-import { layOut } from './lay-out.ts';
+import { readShopFile, writeShopFile } from './found.ts';
+import { provisionShop } from './lay-out.ts';
 import { writeAtomically } from './storage/files.ts';
 import { LockedError } from './storage/errors.ts';
 import { lockDirectory } from './storage/lock.ts';
@@ -21,12 +21,12 @@ export class DemoShop {
   readonly clusterFile: string;
   readonly #root: string;
   /** Holds the number of sample commands applied. Deleted when seeding completes. */
-  readonly #filling: string;
+  readonly #progressFile: string;
 
   constructor(root: string) {
     this.#root = root;
     this.clusterFile = join(root, 'cluster.json');
-    this.#filling = join(root, 'filling');
+    this.#progressFile = join(root, 'filling');
   }
 
   directory(number: number): string {
@@ -58,17 +58,17 @@ export class DemoShop {
       link: { host, port: ports.link + n },
       http: { host, port: ports.http + n },
     }));
-    await layOut({
+    await provisionShop({
       shop: 'Demo shop',
       members,
       directoryOf: (id) => this.directory(members.findIndex((member) => member.id === id) + 1),
       clusterFile: this.clusterFile,
       before: async (founding) => {
         for (const number of NUMBERS) {
-          const belonging = { node: this.idOf(number), founding, joined: null, started: false };
-          await writeBelonging(this.directory(number), belonging);
+          const membership = { node: this.idOf(number), founding, joined: null, started: false };
+          await writeShopFile(this.directory(number), membership);
         }
-        if (filled) await this.filledTo(0);
+        if (filled) await this.saveSeedProgress(0);
       },
     });
   }
@@ -98,23 +98,23 @@ export class DemoShop {
    * old ID.
    */
   async assertPresent(number: number): Promise<void> {
-    if ((await readBelonging(this.directory(number))) !== null) return;
+    if ((await readShopFile(this.directory(number))) !== null) return;
     throw new DemoError(
       `The data for workstation ${number} is missing from ${this.directory(number)}. Use --fresh to create a new demo shop.`,
     );
   }
 
   /** Returns the number of sample commands applied, or null if no seeding is pending. */
-  async filled(): Promise<number | null> {
-    const text = await readFile(this.#filling, 'utf8').catch(() => null);
+  async seedProgress(): Promise<number | null> {
+    const text = await readFile(this.#progressFile, 'utf8').catch(() => null);
     return text === null ? null : Number.parseInt(text, 10) || 0;
   }
 
-  filledTo(count: number): Promise<void> {
-    return writeAtomically(this.#filling, `${count}\n`);
+  saveSeedProgress(count: number): Promise<void> {
+    return writeAtomically(this.#progressFile, `${count}\n`);
   }
 
-  async filledUp(): Promise<void> {
-    await rm(this.#filling, { force: true });
+  async finishSeeding(): Promise<void> {
+    await rm(this.#progressFile, { force: true });
   }
 }

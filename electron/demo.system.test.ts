@@ -6,9 +6,9 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { isFree } from './places.ts';
-import { untilAdded } from './testing/add-printer.ts';
+import { addPrinterWithRetry } from './testing/add-printer.ts';
 import { freePorts } from './testing/free-ports.ts';
-import { emptyPlace, started } from './testing/place.ts';
+import { createTempDir, startEntry } from './testing/place.ts';
 import type { RunningEntry } from './testing/run-entry.ts';
 import { until } from './testing/until.ts';
 
@@ -30,7 +30,7 @@ async function firstPort(): Promise<number> {
 }
 
 async function demo(): Promise<Demo> {
-  const cwd = await emptyPlace();
+  const cwd = await createTempDir();
   const http = await firstPort();
   const env = { PRINTRAFT_DEMO_PORTS: `${http},${http + 10}` };
   const pid = async (number: number) =>
@@ -48,7 +48,7 @@ async function demo(): Promise<Demo> {
   return {
     cwd,
     http,
-    run: (...args) => started('demo', args, { cwd, env }),
+    run: (...args) => startEntry('demo', args, { cwd, env }),
     url: (number) => `http://127.0.0.1:${http + number - 1}`,
     pid,
   };
@@ -56,14 +56,14 @@ async function demo(): Promise<Demo> {
 
 async function count(url: string, list: string): Promise<number | null> {
   try {
-    const answer: unknown = await (await fetch(`${url}/api/v1/${list}`)).json();
-    return Array.isArray(answer) ? answer.length : null;
+    const body: unknown = await (await fetch(`${url}/api/v1/${list}`)).json();
+    return Array.isArray(body) ? body.length : null;
   } catch {
     return null;
   }
 }
 
-async function sentenceOf(entry: RunningEntry): Promise<string> {
+async function fatalMessage(entry: RunningEntry): Promise<string> {
   expect((await entry.ended).code).toBe(1);
   expect(entry.stderr).toMatch(/^printraft: [^\n]+\.\n$/);
   return entry.stderr.slice('printraft: '.length, -1);
@@ -76,7 +76,7 @@ const READY_MS = 120_000;
 it("seeds a shop, survives a killed workstation and restarts it with --only", async () => {
   const { run, url, pid, cwd } = await demo();
   const first = run();
-  await first.said(READY, READY_MS);
+  await first.waitForOutput(READY, READY_MS);
   for (const number of [1, 2, 3]) expect(first.stdout).toContain(url(number));
   for (const number of [1, 2, 3])
     expect(await until('the printers', () => count(url(number), 'printers'))).toBe(8);
@@ -85,20 +85,20 @@ it("seeds a shop, survives a killed workstation and restarts it with --only", as
   expect(existsSync(join(cwd, '.demo', 'filling'))).toBe(false);
 
   const running = run();
-  expect(await sentenceOf(running)).toBe(
+  expect(await fatalMessage(running)).toBe(
     `Workstation 1 is still running (process ${await pid(1)}). Stop it first, or use --only N to restart a stopped workstation.`,
   );
-  expect(await sentenceOf(run('--fresh'))).toMatch(/^Workstation 1 is still running /);
-  expect(await sentenceOf(run('--only', '2'))).toMatch(/^Workstation 2 is still running /);
+  expect(await fatalMessage(run('--fresh'))).toMatch(/^Workstation 1 is still running /);
+  expect(await fatalMessage(run('--only', '2'))).toMatch(/^Workstation 2 is still running /);
 
   process.kill(await pid(2), 'SIGKILL');
-  await first.said(/Workstation 2 exited \(SIGKILL\)/);
-  await untilAdded(url(1), 'New-1');
+  await first.waitForOutput(/Workstation 2 exited \(SIGKILL\)/);
+  await addPrinterWithRetry(url(1), 'New-1');
   expect(first.isRunning).toBe(true);
   expect(await count(url(2), 'printers')).toBeNull();
 
   const only = run('--only', '2');
-  await only.said(READY, READY_MS);
+  await only.waitForOutput(READY, READY_MS);
   await until('number 2 has what it missed', async () => (await count(url(2), 'printers')) === 9);
   expect(await only.kill('SIGINT')).toEqual({ code: 0, signal: null });
   expect(await until('the others go on', () => count(url(3), 'printers'))).toBe(9);
@@ -107,12 +107,12 @@ it("seeds a shop, survives a killed workstation and restarts it with --only", as
   for (const number of [1, 2, 3]) await expect(pid(number)).rejects.toThrow(/ENOENT/);
 
   const again = run();
-  await again.said(READY, READY_MS);
+  await again.waitForOutput(READY, READY_MS);
   expect(await until('the printers', () => count(url(1), 'printers'))).toBe(9);
   await again.kill('SIGTERM');
 
   const fresh = run('--fresh', '--empty');
-  await fresh.said(READY, READY_MS);
+  await fresh.waitForOutput(READY, READY_MS);
   expect(await until('an empty list', () => count(url(1), 'printers'))).toBe(0);
 });
 
@@ -124,7 +124,7 @@ it("resumes interrupted seeding without duplicates", async () => {
   await first.kill('SIGTERM');
   expect(existsSync(join(cwd, '.demo', 'filling'))).toBe(true);
   const second = run();
-  await second.said(READY, READY_MS);
+  await second.waitForOutput(READY, READY_MS);
   expect(await until('the printers', () => count(url(1), 'printers'))).toBe(8);
   expect(await until('the spools', () => count(url(1), 'filaments'))).toBe(40);
   expect(await until('the jobs', () => count(url(1), 'jobs'))).toBe(60);
@@ -137,7 +137,7 @@ it("reports a port conflict and starts nothing", async () => {
   await once(server, 'listening');
   onTestFinished(() => void server.close());
   const entry = run();
-  expect(await sentenceOf(entry)).toBe(
+  expect(await fatalMessage(entry)).toBe(
     `Port ${http + 1} is already in use. Workstation 2 needs it for its console.`,
   );
   for (const number of [1, 2, 3]) expect(existsSync(join(cwd, '.demo', `${number}`, 'records'))).toBe(false);
@@ -146,13 +146,13 @@ it("reports a port conflict and starts nothing", async () => {
 it("refuses to restart a workstation whose data is missing", async () => {
   const { run, cwd } = await demo();
   const first = run('--empty');
-  await first.said(READY, READY_MS);
+  await first.waitForOutput(READY, READY_MS);
   await first.kill('SIGINT');
   const gone = join(cwd, '.demo', '3');
   await rm(gone, { recursive: true });
-  const sentence = `The data for workstation 3 is missing from ${gone}. Use --fresh to create a new demo shop.`;
-  expect(await sentenceOf(run('--only', '3'))).toBe(sentence);
-  expect(await sentenceOf(run())).toBe(sentence);
+  const message = `The data for workstation 3 is missing from ${gone}. Use --fresh to create a new demo shop.`;
+  expect(await fatalMessage(run('--only', '3'))).toBe(message);
+  expect(await fatalMessage(run())).toBe(message);
 });
 
 it.each([
@@ -160,6 +160,6 @@ it.each([
   { args: ['--only', '1'], says: 'There is no demo shop in .demo yet. Run without --only to create one.' },
 ])("rejects $args with a one-line error", async ({ args, says }) => {
   const { run, cwd } = await demo();
-  expect(await sentenceOf(run(...args))).toBe(says);
+  expect(await fatalMessage(run(...args))).toBe(says);
   expect(existsSync(join(cwd, '.demo'))).toBe(false);
 });

@@ -6,10 +6,10 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { formatAddress } from '../shared/contract/address.ts';
-import { messageOf } from '../shared/contract/message-of.ts';
+import { errorMessage } from '../shared/contract/message-of.ts';
 import { sampleShop } from '../shared/domain/sample.ts';
 import type { ClusterFile } from './cluster-file.ts';
-import { fillShop } from './demo-fill.ts';
+import { seedShop } from './demo-fill.ts';
 import { type DemoOptions, parseDemoOptions } from './demo-options.ts';
 import { DemoError, DemoShop, NUMBERS } from './demo-shop.ts';
 import { isFree } from './places.ts';
@@ -19,7 +19,7 @@ type Started = Readonly<{ number: number; url: string; child: ChildProcess }>;
 
 let stopping = false;
 
-const say = (text: string) => process.stdout.write(`${text}\n`);
+const print = (text: string) => process.stdout.write(`${text}\n`);
 
 async function main(): Promise<void> {
   const options = parseDemoOptions(process.argv.slice(2), process.env);
@@ -29,25 +29,25 @@ async function main(): Promise<void> {
 
   const started = numbers.map((number) => start(shop, number, memberOf(cluster, number)));
   stopOnSignal(started);
-  const ready = await Promise.all(started.map(answers));
-  const living = started.filter((_, n) => ready[n]);
-  const [first] = living;
+  const ready = await Promise.all(started.map(waitUntilReady));
+  const running = started.filter((_, n) => ready[n]);
+  const [first] = running;
   if (stopping) return;
   if (first === undefined) {
     process.exitCode = 1;
     return;
   }
-  if (options.only === null && !options.empty && living.length > 1) await fill(shop, first.url);
-  const who = options.only === null ? `${living.length} workstations are` : `workstation ${options.only} is`;
-  say(`${cluster.shop}: ${who} running.`);
-  for (const { number, url, child } of living) {
-    say(`  ${number}  ${memberOf(cluster, number).name.padEnd(10)} ${url}  (process ${String(child.pid)})`);
+  if (options.only === null && !options.empty && running.length > 1) await seed(shop, first.url);
+  const subject = options.only === null ? `${running.length} workstations are` : `workstation ${options.only} is`;
+  print(`${cluster.shop}: ${subject} running.`);
+  for (const { number, url, child } of running) {
+    print(`  ${number}  ${memberOf(cluster, number).name.padEnd(10)} ${url}  (process ${String(child.pid)})`);
   }
   if (options.only === null) {
-    say('Open two of these addresses. Changes you make in one appear in the other.');
-    say('To try failover, kill -9 one process and keep working. Restart it with: npm run demo -- --only N');
+    print('Open two of these addresses. Changes you make in one appear in the other.');
+    print('To try failover, kill -9 one process and keep working. Restart it with: npm run demo -- --only N');
   }
-  say('Press Ctrl-C to stop.');
+  print('Press Ctrl-C to stop.');
 }
 
 /** Checks all preconditions before anything is started. */
@@ -65,19 +65,19 @@ async function prepare(
       throw new DemoError('There is no demo shop in .demo yet. Run without --only to create one.');
     await shop.create(options.ports, !options.empty);
   } else if (options.empty) {
-    say('Using the existing shop in .demo. Use --fresh --empty to replace it with an empty one.');
+    print('Using the existing shop in .demo. Use --fresh --empty to replace it with an empty one.');
   }
   const cluster = await shop.read();
   for (const number of numbers) {
     await shop.assertPresent(number);
     const { http, link } = memberOf(cluster, number);
-    for (const [what, place] of [
+    for (const [purpose, address] of [
       ['console', http],
       ['peer connections', link],
     ] as const) {
-      if (await isFree(place)) continue;
+      if (await isFree(address)) continue;
       throw new DemoError(
-        `Port ${place.port} is already in use. Workstation ${number} needs it for its ${what}.`,
+        `Port ${address.port} is already in use. Workstation ${number} needs it for its ${purpose}.`,
       );
     }
   }
@@ -99,13 +99,13 @@ function start(shop: DemoShop, number: number, { http, link }: Member): Started 
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   child.once('exit', (code, signal) =>
-    say(`Workstation ${number} exited (${signal ?? `code ${String(code)}`}).`),
+    print(`Workstation ${number} exited (${signal ?? `code ${String(code)}`}).`),
   );
   return { number, url: `http://${formatAddress(http)}`, child };
 }
 
 /** Resolves true when the child prints its ready line, or false if it exits first. */
-function answers({ child }: Started): Promise<boolean> {
+function waitUntilReady({ child }: Started): Promise<boolean> {
   return new Promise((done) => {
     child.stdout?.once('data', () => done(true));
     child.once('exit', () => done(false));
@@ -113,15 +113,15 @@ function answers({ child }: Started): Promise<boolean> {
 }
 
 /** Loads any remaining sample data. If interrupted, the next start resumes it. */
-async function fill(shop: DemoShop, url: string): Promise<void> {
-  const from = await shop.filled();
+async function seed(shop: DemoShop, url: string): Promise<void> {
+  const from = await shop.seedProgress();
   if (from === null) return;
   try {
-    await fillShop(url, sampleShop(), { from, progress: (count) => shop.filledTo(count) });
-    await shop.filledUp();
+    await seedShop(url, sampleShop(), { from, progress: (count) => shop.saveSeedProgress(count) });
+    await shop.finishSeeding();
   } catch (cause) {
-    const why = messageOf(cause);
-    say(`Could not load all the sample data (${why}). Run npm run demo again to load the rest.`);
+    const reason = errorMessage(cause);
+    print(`Could not load all the sample data (${reason}). Run npm run demo again to load the rest.`);
   }
 }
 
@@ -135,6 +135,6 @@ function stopOnSignal(started: readonly Started[]): void {
 }
 
 main().catch((cause: unknown) => {
-  process.stderr.write(`printraft: ${messageOf(cause)}\n`);
+  process.stderr.write(`printraft: ${errorMessage(cause)}\n`);
   process.exit(1);
 });

@@ -2,13 +2,13 @@
  * Restricts a workstation for LAN devices: they can edit records, but membership changes require physical
  * access to a workstation.
  */
-import { refusedBy } from '../shared/contract/membership.ts';
-import { memberSaid } from '../shared/contract/membership-words.ts';
+import { membershipRefusal } from '../shared/contract/membership.ts';
+import { membershipMessage } from '../shared/contract/membership-words.ts';
 import type { Workstation } from './workstation-interface.ts';
 
-const REFUSED = refusedBy('notFromDevices', memberSaid('fromDevice'));
+const REFUSED = membershipRefusal('notFromDevices', membershipMessage('fromDevice'));
 
-export function forDevices(workstation: Workstation): Workstation {
+export function restrictForDevices(workstation: Workstation): Workstation {
   return {
     execute: (command, options) => workstation.execute(command, options),
     answers: (prefix) => workstation.answers(prefix),

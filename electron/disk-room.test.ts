@@ -1,38 +1,38 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { LOOK_MS, LOW_BYTES, watchRoom } from './disk-room.ts';
-import { emptyPlace } from './testing/place.ts';
+import { CHECK_INTERVAL_MS, LOW_BYTES, watchFreeSpace } from './disk-room.ts';
+import { createTempDir } from './testing/place.ts';
 
 const settled = () => new Promise((resolve) => setImmediate(resolve));
 
 it("warns while free space is low, checking at most once per interval", async () => {
   let bytes = LOW_BYTES;
-  let at = 0;
-  let looks = 0;
+  let now = 0;
+  let checks = 0;
   const free = (directory: string) => {
-    looks += 1;
+    checks += 1;
     expect(directory).toBe('/data');
     return bytes < 0 ? Promise.reject(new Error('gone')) : Promise.resolve(bytes);
   };
-  const room = watchRoom('/data', free, () => at);
-  const later = async (left: number) => {
+  const warnings = watchFreeSpace('/data', free, () => now);
+  const advance = async (left: number) => {
     bytes = left;
-    at += LOOK_MS;
-    room();
+    now += CHECK_INTERVAL_MS;
+    warnings();
     await settled();
-    return room();
+    return warnings();
   };
-  expect(await later(LOW_BYTES)).toEqual([]);
-  expect(await later(LOW_BYTES - 1)).toEqual([{ code: 'diskLow', freeBytes: LOW_BYTES - 1 }]);
-  expect(looks).toBe(2);
-  at += LOOK_MS - 1;
-  room();
-  expect(looks).toBe(2);
-  expect(await later(LOW_BYTES * 2)).toEqual([]);
-  expect(await later(-1)).toEqual([]);
+  expect(await advance(LOW_BYTES)).toEqual([]);
+  expect(await advance(LOW_BYTES - 1)).toEqual([{ code: 'diskLow', freeBytes: LOW_BYTES - 1 }]);
+  expect(checks).toBe(2);
+  now += CHECK_INTERVAL_MS - 1;
+  warnings();
+  expect(checks).toBe(2);
+  expect(await advance(LOW_BYTES * 2)).toEqual([]);
+  expect(await advance(-1)).toEqual([]);
 });
 
 it("warns if the directory is missing", async () => {
-  const room = watchRoom(join(await emptyPlace(), 'log'));
-  await expect.poll(room).toEqual([{ code: 'folderGone' }]);
+  const warnings = watchFreeSpace(join(await createTempDir(), 'log'));
+  await expect.poll(warnings).toEqual([{ code: 'folderGone' }]);
 });

@@ -5,11 +5,11 @@ import type { Logger } from './logging/logger.ts';
 export const DISK_WAIT_MS = 5_000;
 
 /** Whether a file system request is in flight. */
-export const waitsForDisk = (): boolean =>
+export const hasPendingIo = (): boolean =>
   process.getActiveResourcesInfo().some((kind) => kind.startsWith('FSReq'));
 
 /** Kills the process without waiting for pending I/O. */
-export function abandonDisk(log: Logger): void {
+export function exitWithoutWaiting(log: Logger): void {
   log.fatal('The disk is not responding; exiting without waiting for it.');
   process.kill(process.pid, 'SIGKILL');
 }

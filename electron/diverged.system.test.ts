@@ -2,7 +2,7 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { recordsOf } from './in-directory.ts';
+import { recordsDir } from './in-directory.ts';
 import { openStorage } from './storage/open.ts';
 import { Client } from './testing/load/client.ts';
 import { startShop } from './testing/shop-processes.ts';
@@ -29,12 +29,12 @@ it("a diverged node resyncs from the other two while they keep serving", async (
     );
   await write('w1', 500);
   await shop.kill(3, 'SIGTERM');
-  await alter(recordsOf(shop.directory(3)));
+  await corruptLog(recordsDir(shop.directory(3)));
   await shop.start(3);
   await write('w2', 2 * DIGEST_ENTRIES);
 
   await until('the divergence to be detected', () => Promise.resolve(/no longer matched/.test(shop.stderr(3))));
-  const shown = async (number: number) => {
+  const listPrinters = async (number: number) => {
     const client = new Client(shop.url(number));
     try {
       return await client.call({ method: 'GET', path: '/api/v1/printers' });
@@ -43,17 +43,17 @@ it("a diverged node resyncs from the other two while they keep serving", async (
     }
   };
   await until('identical state', async () => {
-    const [first, third] = [await shown(1), await shown(3)];
+    const [first, third] = [await listPrinters(1), await listPrinters(3)];
     return (
       third.kind === 'answered' && third.status === 200 && JSON.stringify(first) === JSON.stringify(third)
     );
   });
-  expect(await readdir(join(recordsOf(shop.directory(3)), 'diverged'))).not.toEqual([]);
+  expect(await readdir(join(recordsDir(shop.directory(3)), 'diverged'))).not.toEqual([]);
   expect(shop.isRunning(3)).toBe(true);
 
   // A second divergence suggests faulty hardware, so the node exits with an error.
   await shop.kill(3, 'SIGTERM');
-  await alter(recordsOf(shop.directory(3)));
+  await corruptLog(recordsDir(shop.directory(3)));
   await shop.start(3);
   await write('w3', 2 * DIGEST_ENTRIES);
   expect(await shop.process(3).ended).toMatchObject({ code: 1 });
@@ -61,7 +61,7 @@ it("a diverged node resyncs from the other two while they keep serving", async (
 });
 
 /** Alters commands in the log while keeping all checksums valid. */
-async function alter(records: string): Promise<void> {
+async function corruptLog(records: string): Promise<void> {
   const storage = await openStorage(records);
   const { hardState, entries } = storage.opened;
   const altered = entries.map((entry) =>

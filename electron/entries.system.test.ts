@@ -6,19 +6,19 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
-import { layOut } from './lay-out.ts';
-import { seal } from './storage/checksum.ts';
+import { provisionShop } from './lay-out.ts';
+import { withChecksum } from './storage/checksum.ts';
 import { addPrinter } from './testing/add-printer.ts';
 import { freePorts } from './testing/free-ports.ts';
-import { contentsOf, emptyPlace, started } from './testing/place.ts';
+import { readTree, createTempDir, startEntry } from './testing/place.ts';
 import type { RunningEntry } from './testing/run-entry.ts';
 import { until } from './testing/until.ts';
-import { WINDOWLESS } from './testing/windowless.ts';
+import { HEADLESS_ENV } from './testing/windowless.ts';
 
 const at = (port: number) => `127.0.0.1:${port}`;
 
 /** Allocates two free ports and the flags for them. */
-async function places() {
+async function freeAddresses() {
   const [http, link] = (await freePorts(2)) as [number, number];
   return { http, link, url: `http://${at(http)}`, args: ['--http', at(http), '--link', at(link)] };
 }
@@ -29,7 +29,7 @@ async function printers(url: string): Promise<unknown> {
 }
 
 /** Asserts that the process exits with 1 and a one-line error, and returns that line. */
-async function sentenceOf(entry: RunningEntry): Promise<string> {
+async function fatalMessage(entry: RunningEntry): Promise<string> {
   const { code } = await entry.ended;
   expect(entry.stderr).toMatch(/^printraft: [^\n]+\.\n$/);
   expect(entry.stdout).toBe('');
@@ -37,7 +37,7 @@ async function sentenceOf(entry: RunningEntry): Promise<string> {
   return entry.stderr.slice('printraft: '.length, -1);
 }
 
-async function takePort(port = 0): Promise<number> {
+async function occupyPort(port = 0): Promise<number> {
   const server = createServer().listen(port, '127.0.0.1');
   await once(server, 'listening');
   onTestFinished(() => void server.close());
@@ -46,62 +46,62 @@ async function takePort(port = 0): Promise<number> {
 
 async function manage(url: string, action: object): Promise<number> {
   const headers = { 'content-type': 'application/json' };
-  const answer = await fetch(`${url}/api/v2/membership`, {
+  const response = await fetch(`${url}/api/v2/membership`, {
     method: 'POST',
     headers,
     body: JSON.stringify(action),
   });
-  return answer.status;
+  return response.status;
 }
 
-const founding = (shop: string) => ({ action: 'found', shop, name: 'Office' });
+const createAction = (shop: string) => ({ action: 'found', shop, name: 'Office' });
 
 describe('npm start without a window', () => {
   it("uses PRINTRAFT_DATA, prints its URL, creates a shop on request and keeps its data across a restart", async () => {
-    const data = join(await emptyPlace(), 'deep', 'data');
-    const { url, args } = await places();
-    const first = started('start', args, { env: { ...WINDOWLESS, PRINTRAFT_DATA: data } });
-    await first.said(/Press Ctrl-C to stop/);
+    const data = join(await createTempDir(), 'deep', 'data');
+    const { url, args } = await freeAddresses();
+    const first = startEntry('start', args, { env: { ...HEADLESS_ENV, PRINTRAFT_DATA: data } });
+    await first.waitForOutput(/Press Ctrl-C to stop/);
     expect(first.stdout).toContain(`Open ${url} in a browser.`);
     expect(first.stdout).toContain(`Data is stored in ${data}.`);
     expect(await readFile(join(data, 'printraft.pid'), 'utf8')).toBe(`${first.pid}\n`);
     expect(await addPrinter(url, 'MK4S-1')).toBe(503);
-    expect(await manage(url, founding('Northside'))).toBe(200);
+    expect(await manage(url, createAction('Northside'))).toBe(200);
     await until('an empty list of printers', async () => (await fetch(`${url}/api/v1/printers`)).ok);
     expect(await printers(url)).toEqual([]);
     expect(await addPrinter(url, 'MK4S-1')).toBe(201);
     expect(await first.kill('SIGINT')).toEqual({ code: 0, signal: null });
 
-    const second = started('start', args, { env: { ...WINDOWLESS, PRINTRAFT_DATA: data } });
-    await second.said(/Press Ctrl-C to stop/);
+    const second = startEntry('start', args, { env: { ...HEADLESS_ENV, PRINTRAFT_DATA: data } });
+    await second.waitForOutput(/Press Ctrl-C to stop/);
     await until('the printers again', async () => (await fetch(`${url}/api/v1/printers`)).ok);
     expect(await printers(url)).toMatchObject([{ id: 'MK4S-1' }]);
   });
 
   it("keeps acknowledged writes after kill -9", async () => {
-    const data = await emptyPlace();
-    const { url, args } = await places();
-    const first = started('start', ['--data', data, '--found', 'A', ...args], { env: WINDOWLESS });
-    await first.said(/Press Ctrl-C to stop/);
+    const data = await createTempDir();
+    const { url, args } = await freeAddresses();
+    const first = startEntry('start', ['--data', data, '--found', 'A', ...args], { env: HEADLESS_ENV });
+    await first.waitForOutput(/Press Ctrl-C to stop/);
     await until('a written printer', async () => (await addPrinter(url, 'XL-1')) === 201);
     await first.kill();
-    const second = started('start', ['--data', data, ...args], { env: WINDOWLESS });
-    await second.said(/Press Ctrl-C to stop/);
+    const second = startEntry('start', ['--data', data, ...args], { env: HEADLESS_ENV });
+    await second.waitForOutput(/Press Ctrl-C to stop/);
     await until('the printer', async () => JSON.stringify(await printers(url)).includes('XL-1'));
   });
 
   it("resumes an existing shop and supports --help", async () => {
-    const data = await emptyPlace();
-    const { args } = await places();
-    const founder = started('headless', ['--data', data, '--found', 'Northside', ...args]);
-    await founder.said(/Northside · /);
+    const data = await createTempDir();
+    const { args } = await freeAddresses();
+    const founder = startEntry('headless', ['--data', data, '--found', 'Northside', ...args]);
+    await founder.waitForOutput(/Northside · /);
     await founder.kill('SIGTERM');
     const shop = JSON.parse(await readFile(join(data, 'shop.json'), 'utf8')) as { founding: object };
     expect(shop.founding).toMatchObject({ shop: 'Northside' });
-    const start = started('start', ['--data', data, ...args], { env: WINDOWLESS });
-    await start.said(/Press Ctrl-C to stop/);
+    const start = startEntry('start', ['--data', data, ...args], { env: HEADLESS_ENV });
+    await start.waitForOutput(/Press Ctrl-C to stop/);
 
-    const help = started('start', ['--help']);
+    const help = startEntry('start', ['--help']);
     expect((await help.ended).code).toBe(0);
     expect(help.stdout).toContain('Usage: npm start');
   });
@@ -109,10 +109,10 @@ describe('npm start without a window', () => {
 
 describe('npm run node', () => {
   it("returns 503 with a reason until it has a shop", async () => {
-    const data = await emptyPlace();
-    const { url, args } = await places();
-    const node = started('headless', ['--data', data, ...args]);
-    await node.said(/no shop yet · http:\/\//);
+    const data = await createTempDir();
+    const { url, args } = await freeAddresses();
+    const node = startEntry('headless', ['--data', data, ...args]);
+    await node.waitForOutput(/no shop yet · http:\/\//);
     const response = await fetch(`${url}/api/v1/printers`);
     expect(response.status).toBe(503);
     expect(await response.json()).toMatchObject({
@@ -125,87 +125,87 @@ describe('npm run node', () => {
   });
 
   it("creates exactly one shop under concurrent create and start-over requests", async () => {
-    const data = await emptyPlace();
-    const { url, args } = await places();
-    const node = started('headless', ['--data', data, ...args]);
-    await node.said(/no shop yet · http:\/\//);
+    const data = await createTempDir();
+    const { url, args } = await freeAddresses();
+    const node = startEntry('headless', ['--data', data, ...args]);
+    await node.waitForOutput(/no shop yet · http:\/\//);
     await manage(url, { action: 'startOver' });
     expect((await readdir(data)).filter((name) => name.startsWith('former'))).toEqual([]);
-    const asked = ['A', 'B', 'C'].map((shop) => manage(url, founding(shop)));
+    const requests = ['A', 'B', 'C'].map((shop) => manage(url, createAction(shop)));
     await Promise.race([
-      ...asked,
+      ...requests,
       until('the identity directory', () => existsSync(join(data, 'identity'))),
     ]);
     await manage(url, { action: 'startOver' });
-    expect((await Promise.all(asked)).toSorted()).toEqual([200, 409, 409]);
+    expect((await Promise.all(requests)).toSorted()).toEqual([200, 409, 409]);
     await until('a written printer', async () => (await addPrinter(url, 'P1')) === 201);
     expect(await node.kill('SIGTERM')).toEqual({ code: 0, signal: null });
-    await started('headless', ['--data', data, ...args]).said(/^[ABC] · /);
+    await startEntry('headless', ['--data', data, ...args]).waitForOutput(/^[ABC] · /);
     await until('the printer', async () => JSON.stringify(await printers(url)).includes('P1'));
   });
 
   it("completes a start-over that a crash interrupted", async () => {
-    const data = await emptyPlace();
-    const { args } = await places();
-    const founder = started('headless', ['--data', data, '--found', 'Northside', ...args]);
-    await founder.said(/Northside · /);
+    const data = await createTempDir();
+    const { args } = await freeAddresses();
+    const founder = startEntry('headless', ['--data', data, '--found', 'Northside', ...args]);
+    await founder.waitForOutput(/Northside · /);
     await founder.kill();
     await mkdir(join(data, 'former.tmp'));
     await rename(join(data, 'records'), join(data, 'former.tmp', 'records'));
-    await started('headless', ['--data', data, ...args]).said(/no shop yet · /);
-    const asides = (await readdir(data)).filter((name) => name.startsWith('former'));
-    expect(asides).toEqual([expect.stringMatching(/^former-\d{4}/)]);
-    expect((await readdir(join(data, asides[0]!))).toSorted()).toEqual(['identity', 'records', 'shop.json']);
+    await startEntry('headless', ['--data', data, ...args]).waitForOutput(/no shop yet · /);
+    const archives = (await readdir(data)).filter((name) => name.startsWith('former'));
+    expect(archives).toEqual([expect.stringMatching(/^former-\d{4}/)]);
+    expect((await readdir(join(data, archives[0]!))).toSorted()).toEqual(['identity', 'records', 'shop.json']);
   });
 
   it("resumes with the same --found name and rejects a different one", async () => {
-    const data = await emptyPlace();
-    const { url, args } = await places();
-    const found = (name: string) => started('headless', ['--data', data, '--found', name, ...args]);
+    const data = await createTempDir();
+    const { url, args } = await freeAddresses();
+    const found = (name: string) => startEntry('headless', ['--data', data, '--found', name, ...args]);
     for (let run = 0; run < 2; run += 1) {
       const node = found('Northside');
-      await node.said(/^Northside · http:\/\/127\.0\.0\.1:\d+\n$/);
+      await node.waitForOutput(/^Northside · http:\/\/127\.0\.0\.1:\d+\n$/);
       await until('a written printer', async () => (await addPrinter(url, `P${run}`)) === 201);
       await node.kill('SIGTERM');
     }
-    const before = await contentsOf(data);
-    expect(await sentenceOf(found('Southside'))).toBe(
+    const before = await readTree(data);
+    expect(await fatalMessage(found('Southside'))).toBe(
       `${data} already holds the shop "Northside": omit --found to use it, or choose another --data for a new shop.`,
     );
-    expect(await contentsOf(data)).toEqual(before);
-    const goesOn = started('headless', ['--data', data, ...args]);
-    await goesOn.said(/^Northside · /);
+    expect(await readTree(data)).toEqual(before);
+    const resumed = startEntry('headless', ['--data', data, ...args]);
+    await resumed.waitForOutput(/^Northside · /);
   });
 
   it('exits with 1 on an invalid command line, without creating any files', async () => {
-    const place = await emptyPlace();
-    const node = started('headless', ['--colour'], {
-      cwd: place,
-      env: { PRINTRAFT_DATA: join(place, 'data') },
+    const dir = await createTempDir();
+    const node = startEntry('headless', ['--colour'], {
+      cwd: dir,
+      env: { PRINTRAFT_DATA: join(dir, 'data') },
     });
-    expect(await sentenceOf(node)).toBe("Unknown option '--colour'. See --help.");
-    expect(await contentsOf(place)).toEqual(new Map());
+    expect(await fatalMessage(node)).toBe("Unknown option '--colour'. See --help.");
+    expect(await readTree(dir)).toEqual(new Map());
   });
 });
 
 describe("data directory", () => {
   it("rejects a second process and names the lock holder", async () => {
-    const data = await emptyPlace();
-    const one = await places();
-    const first = started('headless', ['--data', data, '--found', 'A', ...one.args]);
-    await first.said(/A · /);
-    const other = await places();
-    const second = started('headless', ['--data', data, ...other.args]);
-    expect(await sentenceOf(second)).toBe(`The data folder ${data} is in use by process ${first.pid}.`);
+    const data = await createTempDir();
+    const one = await freeAddresses();
+    const first = startEntry('headless', ['--data', data, '--found', 'A', ...one.args]);
+    await first.waitForOutput(/A · /);
+    const other = await freeAddresses();
+    const second = startEntry('headless', ['--data', data, ...other.args]);
+    expect(await fatalMessage(second)).toBe(`The data folder ${data} is in use by process ${first.pid}.`);
     expect(await readFile(join(data, 'printraft.pid'), 'utf8')).toBe(`${first.pid}\n`);
     expect((await fetch(`${one.url}/NodeStatus`)).ok).toBe(true);
   });
 
   it('cannot be a file', async () => {
-    const data = join(await emptyPlace(), 'data');
+    const data = join(await createTempDir(), 'data');
     await writeFile(data, 'somebody wrote this');
-    const { args } = await places();
-    expect(await sentenceOf(started('headless', ['--data', data, '--found', 'A', ...args]))).toBe(
+    const { args } = await freeAddresses();
+    expect(await fatalMessage(startEntry('headless', ['--data', data, '--found', 'A', ...args]))).toBe(
       `The data folder ${data} cannot be used: a file with that name exists.`,
     );
     expect(await readFile(data, 'utf8')).toBe('somebody wrote this');
@@ -220,36 +220,36 @@ describe("data directory", () => {
       says: /newer version of PrintRaft: please update this workstation\.$/,
     },
   ])("is left untouched if shop.json is $name", async ({ text, says }) => {
-    const data = await emptyPlace();
+    const data = await createTempDir();
     await writeFile(join(data, 'shop.json'), text);
-    const before = await contentsOf(data);
-    const { args } = await places();
-    expect(await sentenceOf(started('headless', ['--data', data, '--found', 'A', ...args]))).toMatch(says);
-    expect(await contentsOf(data)).toEqual(before);
+    const before = await readTree(data);
+    const { args } = await freeAddresses();
+    expect(await fatalMessage(startEntry('headless', ['--data', data, '--found', 'A', ...args]))).toMatch(says);
+    expect(await readTree(data)).toEqual(before);
     expect(existsSync(join(data, 'printraft.pid'))).toBe(false);
   });
 
   it("is left untouched if its records have a newer format", async () => {
-    const data = await emptyPlace();
-    const { url, args } = await places();
-    const writer = started('headless', ['--data', data, '--found', 'A', ...args]);
-    await writer.said(/A · /);
+    const data = await createTempDir();
+    const { url, args } = await freeAddresses();
+    const writer = startEntry('headless', ['--data', data, '--found', 'A', ...args]);
+    await writer.waitForOutput(/A · /);
     await until('a written printer', async () => (await addPrinter(url, 'P1')) === 201);
     await writer.kill('SIGTERM');
-    const head = JSON.stringify(seal({ format: 2, kind: 'snapshot', something: 'else' }));
+    const head = JSON.stringify(withChecksum({ format: 2, kind: 'snapshot', something: 'else' }));
     await writeFile(join(data, 'records', 'snapshots', '3-1.snap'), `${head}\nbody\nend\n`);
-    const before = await contentsOf(data);
-    expect(await sentenceOf(started('headless', ['--data', data, ...args]))).toMatch(
+    const before = await readTree(data);
+    expect(await fatalMessage(startEntry('headless', ['--data', data, ...args]))).toMatch(
       /written by a newer version of PrintRaft/,
     );
-    expect(await contentsOf(data)).toEqual(before);
+    expect(await readTree(data)).toEqual(before);
   });
 
   it("recovers the intact prefix of a corrupt log in a single-node shop and warns", async () => {
-    const data = await emptyPlace();
-    const { url, args } = await places();
-    const writer = started('headless', ['--data', data, '--found', 'A', ...args]);
-    await writer.said(/A · /);
+    const data = await createTempDir();
+    const { url, args } = await freeAddresses();
+    const writer = startEntry('headless', ['--data', data, '--found', 'A', ...args]);
+    await writer.waitForOutput(/A · /);
     for (const id of ['P1', 'P2', 'P3'])
       await until('a written printer', async () => (await addPrinter(url, id)) === 201);
     await writer.kill();
@@ -259,57 +259,57 @@ describe("data directory", () => {
     lines[last] = lines[last]!.replace('P2', 'P9');
     await writeFile(log, lines.join('\n'));
 
-    const again = started('headless', ['--data', data, ...args]);
-    await again.said(/A · /);
-    await again.said(/ has a line that does not match its checksum .* The damaged files are in .*damaged/);
+    const again = startEntry('headless', ['--data', data, ...args]);
+    await again.waitForOutput(/A · /);
+    await again.waitForOutput(/ has a line that does not match its checksum .* The damaged files are in .*damaged/);
     await until('a written printer', async () => (await addPrinter(url, 'P4')) === 201);
     expect(await printers(url)).toMatchObject([{ id: 'P1' }, { id: 'P4' }]);
     expect(await again.kill('SIGTERM')).toEqual({ code: 0, signal: null });
-    const healed = started('headless', ['--data', data, ...args]);
-    await healed.said(/A · /);
+    const healed = startEntry('headless', ['--data', data, ...args]);
+    await healed.waitForOutput(/A · /);
     expect(healed.stderr).toBe('');
   });
 
   it("is not overwritten with a new shop if shop.json is missing", async () => {
-    const data = await emptyPlace();
-    const { args } = await places();
-    const writer = started('headless', ['--data', data, '--found', 'A', ...args]);
-    await writer.said(/A · /);
+    const data = await createTempDir();
+    const { args } = await freeAddresses();
+    const writer = startEntry('headless', ['--data', data, '--found', 'A', ...args]);
+    await writer.waitForOutput(/A · /);
     await writer.kill('SIGTERM');
     await rm(join(data, 'shop.json'));
-    const before = await contentsOf(data);
-    expect(await sentenceOf(started('headless', ['--data', data, '--found', 'New', ...args]))).toBe(
+    const before = await readTree(data);
+    expect(await fatalMessage(startEntry('headless', ['--data', data, '--found', 'New', ...args]))).toBe(
       `${data} contains shop data, but shop.json is missing: restore it, or choose another --data.`,
     );
-    expect(await contentsOf(data)).toEqual(before);
+    expect(await readTree(data)).toEqual(before);
   });
 
   it("is rejected if its records belong to another shop", async () => {
-    const [own, foreign] = [await emptyPlace(), await emptyPlace()];
-    const { args } = await places();
+    const [own, foreign] = [await createTempDir(), await createTempDir()];
+    const { args } = await freeAddresses();
     for (const [data, name] of [
       [own, 'Own'],
       [foreign, 'Foreign'],
     ] as const) {
-      const writer = started('headless', ['--data', data, '--found', name, ...args]);
-      await writer.said(/ · /);
+      const writer = startEntry('headless', ['--data', data, '--found', name, ...args]);
+      await writer.waitForOutput(/ · /);
       await writer.kill('SIGTERM');
     }
     await rm(join(own, 'records'), { recursive: true });
     await cp(join(foreign, 'records'), join(own, 'records'), { recursive: true });
-    expect(await sentenceOf(started('headless', ['--data', own, ...args]))).toBe(
+    expect(await fatalMessage(startEntry('headless', ['--data', own, ...args]))).toBe(
       `The data in ${own} belongs to another shop ("Foreign"), not the one in shop.json ("Own"): restore the matching files.`,
     );
   });
 
   it("is not treated as new if its records are missing", async () => {
-    const data = await emptyPlace();
-    const { args } = await places();
-    const writer = started('headless', ['--data', data, '--found', 'A', ...args]);
-    await writer.said(/A · /);
+    const data = await createTempDir();
+    const { args } = await freeAddresses();
+    const writer = startEntry('headless', ['--data', data, '--found', 'A', ...args]);
+    await writer.waitForOutput(/A · /);
     await writer.kill('SIGTERM');
     await rm(join(data, 'records'), { recursive: true });
-    expect(await sentenceOf(started('headless', ['--data', data, ...args]))).toBe(
+    expect(await fatalMessage(startEntry('headless', ['--data', data, ...args]))).toBe(
       `The data in ${data} is missing: this workstation must rejoin the shop as a new one.`,
     );
   });
@@ -317,34 +317,34 @@ describe("data directory", () => {
 
 describe("ports", () => {
   it("reports a busy HTTP port and creates no shop", async () => {
-    const data = await emptyPlace();
-    const taken = await takePort();
+    const data = await createTempDir();
+    const taken = await occupyPort();
     const [link] = await freePorts(1);
     const args = ['--data', data, '--found', 'A', '--http', at(taken), '--link', at(link!)];
-    expect(await sentenceOf(started('headless', args))).toBe(
+    expect(await fatalMessage(startEntry('headless', args))).toBe(
       `Port ${taken} on 127.0.0.1 is in use by another program; choose another with --http HOST:PORT.`,
     );
-    expect(await contentsOf(data)).toEqual(new Map());
+    expect(await readTree(data)).toEqual(new Map());
   });
 
   it("reports a busy --link port and creates no shop", async () => {
-    const data = await emptyPlace();
-    const taken = await takePort();
+    const data = await createTempDir();
+    const taken = await occupyPort();
     const [http] = await freePorts(1);
     const args = ['--data', data, '--found', 'A', '--http', at(http!), '--link', at(taken)];
-    expect(await sentenceOf(started('headless', args))).toBe(
+    expect(await fatalMessage(startEntry('headless', args))).toBe(
       `Cannot listen for other workstations on ${at(taken)}: the port is in use by another program; choose another with --link HOST:PORT.`,
     );
-    expect(await contentsOf(data)).toEqual(new Map());
+    expect(await readTree(data)).toEqual(new Map());
   });
 
   it("uses the next free peer port if the default is busy", async () => {
     // It does not matter whether this test or another process holds the port.
-    await takePort(7100).catch(() => undefined);
-    const data = await emptyPlace();
+    await occupyPort(7100).catch(() => undefined);
+    const data = await createTempDir();
     const [http] = await freePorts(1);
-    const node = started('headless', ['--data', data, '--found', 'A', '--http', at(http!)]);
-    await node.said(/A · /);
+    const node = startEntry('headless', ['--data', data, '--found', 'A', '--http', at(http!)]);
+    await node.waitForOutput(/A · /);
     const shop = JSON.parse(await readFile(join(data, 'shop.json'), 'utf8')) as {
       founding: { members: [{ link: { port: number } }] };
     };
@@ -358,73 +358,73 @@ describe("ports", () => {
   it.each(['0.0.0.0', 'example.org'])(
     "refuses to serve unencrypted HTTP on %s",
     async (host) => {
-      const data = await emptyPlace();
+      const data = await createTempDir();
       const [own, other] = await freePorts(2);
       const args = ['--data', data, '--found', 'A', '--http', `${host}:${own!}`, '--link', at(other!)];
-      expect(await sentenceOf(started('headless', args))).toContain(
+      expect(await fatalMessage(startEntry('headless', args))).toContain(
         `only, not on ${host}; --lan-http HOST:PORT`,
       );
-      expect(await contentsOf(data)).toEqual(new Map());
+      expect(await readTree(data)).toEqual(new Map());
     },
   );
 
   it("allows the encrypted peer port on all interfaces", async () => {
-    const data = await emptyPlace();
+    const data = await createTempDir();
     const [http, link] = await freePorts(2);
     const args = ['--data', data, '--found', 'A', '--http', at(http!), '--link', `0.0.0.0:${link!}`];
-    await started('headless', args).said(/A · /);
+    await startEntry('headless', args).waitForOutput(/A · /);
   });
 });
 
 describe("node identity", () => {
   it("fails startup if it is missing or belongs to another node", async () => {
-    const [data, other] = [await emptyPlace(), await emptyPlace()];
-    const { args } = await places();
-    for (const place of [data, other]) {
-      const founder = started('headless', ['--data', place, '--found', 'A', ...args]);
-      await founder.said(/A · /);
+    const [data, other] = [await createTempDir(), await createTempDir()];
+    const { args } = await freeAddresses();
+    for (const dir of [data, other]) {
+      const founder = startEntry('headless', ['--data', dir, '--found', 'A', ...args]);
+      await founder.waitForOutput(/A · /);
       await founder.kill('SIGTERM');
     }
     await rm(join(data, 'identity'), { recursive: true });
-    expect(await sentenceOf(started('headless', ['--data', data, ...args]))).toBe(
+    expect(await fatalMessage(startEntry('headless', ['--data', data, ...args]))).toBe(
       `The identity in ${join(data, 'identity')} is missing: restore it, or rejoin the shop as a new workstation.`,
     );
     await cp(join(other, 'identity'), join(data, 'identity'), { recursive: true });
-    expect(await sentenceOf(started('headless', ['--data', data, ...args]))).toMatch(
+    expect(await fatalMessage(startEntry('headless', ['--data', data, ...args]))).toMatch(
       /^The identity in .* belongs to "n-.*", not "n-.*": restore the correct one, /,
     );
   });
 
   it("does not permanently lock out a sole workstation when restored from a backup", async () => {
-    const [data, backup] = [await emptyPlace(), await emptyPlace()];
+    const [data, backup] = [await createTempDir(), await createTempDir()];
     const identity = join(data, 'identity');
     /** Runs the node on new ports until its health contains the expected text. */
     const run = async (says: (http: number) => string, ...more: readonly string[]) => {
-      const { args, url, http } = await places();
-      const node = started('headless', ['--data', data, ...more, ...args]);
-      await node.said(/ · http/);
+      const { args, url, http } = await freeAddresses();
+      const node = startEntry('headless', ['--data', data, ...more, ...args]);
+      await node.waitForOutput(/ · http/);
       const health = async () => (await fetch(`${url}/api/v2/membership`)).text();
       await until(says(http), async () => (await health()).includes(says(http)));
       await node.kill('SIGTERM');
     };
     // The reported port comes from the log, where it is committed together with the boot counter.
-    const hasArrived = (http: number) => `"port":${http}`;
-    await run(hasArrived, '--found', 'A');
+    const portText = (http: number) => `"port":${http}`;
+    await run(portText, '--found', 'A');
     await cp(identity, backup, { recursive: true });
-    await run(hasArrived);
+    await run(portText);
     await cp(backup, identity, { recursive: true });
     await run(() => 'noShop');
-    await run(hasArrived);
+    await run(portText);
   });
 
   it("counts boots and is readable only by its owner", async () => {
-    const data = await emptyPlace();
-    const { args } = await places();
+    const data = await createTempDir();
+    const { args } = await freeAddresses();
     const file = join(data, 'identity', 'node.json');
     const boots: number[] = [];
     for (const found of [['--found', 'A'], []]) {
-      const node = started('headless', ['--data', data, ...found, ...args]);
-      await node.said(/A · /);
+      const node = startEntry('headless', ['--data', data, ...found, ...args]);
+      await node.waitForOutput(/A · /);
       const { boot } = JSON.parse(await readFile(file, 'utf8')) as { boot: { counter: number } };
       boots.push(boot.counter);
       await node.kill();
@@ -442,14 +442,14 @@ describe("cluster file", () => {
     link: { host: '127.0.0.1', port: link },
   });
   async function clusterFile(change: object = {}) {
-    const place = await emptyPlace();
+    const dir = await createTempDir();
     const [a, b, c, d] = (await freePorts(4)) as [number, number, number, number];
-    const path = join(place, 'cluster.json');
-    const data = join(place, 'data');
-    await layOut({
+    const path = join(dir, 'cluster.json');
+    const data = join(dir, 'data');
+    await provisionShop({
       shop: 'Two',
       members: [member('a', a, b), member('b', c, d)],
-      directoryOf: (id) => (id === 'a' ? data : join(place, id)),
+      directoryOf: (id) => (id === 'a' ? data : join(dir, id)),
       clusterFile: path,
     });
     const file = JSON.parse(await readFile(path, 'utf8')) as object;
@@ -459,36 +459,36 @@ describe("cluster file", () => {
 
   it("supplies the listen addresses", async () => {
     const { path, data, http } = await clusterFile();
-    const first = started('headless', ['--data', data, '--cluster', path, '--node', 'a']);
-    await first.said(new RegExp(`^Two · http://127\\.0\\.0\\.1:${http}\\n$`));
+    const first = startEntry('headless', ['--data', data, '--cluster', path, '--node', 'a']);
+    await first.waitForOutput(new RegExp(`^Two · http://127\\.0\\.0\\.1:${http}\\n$`));
     await first.kill('SIGTERM');
-    const withoutFile = started('headless', ['--data', data]);
-    await withoutFile.said(new RegExp(`^Two · http://127\\.0\\.0\\.1:${http}\\n$`));
+    const withoutFile = startEntry('headless', ['--data', data]);
+    await withoutFile.waitForOutput(new RegExp(`^Two · http://127\\.0\\.0\\.1:${http}\\n$`));
   });
 
   it("must list this node", async () => {
     const { path, data } = await clusterFile();
-    const node = started('headless', ['--data', data, '--cluster', path, '--node', 'c']);
-    expect(await sentenceOf(node)).toBe(`${path} has no member "c"; its members are a, b.`);
+    const node = startEntry('headless', ['--data', data, '--cluster', path, '--node', 'c']);
+    expect(await fatalMessage(node)).toBe(`${path} has no member "c"; its members are a, b.`);
     expect(existsSync(join(data, 'shop.json'))).toBe(false);
   });
 
   it("must match the one that the directory was created from", async () => {
     const { path, data } = await clusterFile();
-    const first = started('headless', ['--data', data, '--cluster', path, '--node', 'a']);
-    await first.said(/Two · /);
+    const first = startEntry('headless', ['--data', data, '--cluster', path, '--node', 'a']);
+    await first.waitForOutput(/Two · /);
     await first.kill('SIGTERM');
-    const before = await contentsOf(data);
+    const before = await readTree(data);
     const other = await clusterFile();
-    const node = started('headless', ['--data', data, '--cluster', other.path, '--node', 'a']);
-    expect(await sentenceOf(node)).toMatch(
+    const node = startEntry('headless', ['--data', data, '--cluster', other.path, '--node', 'a']);
+    expect(await fatalMessage(node)).toMatch(
       / already belongs to "a" of the shop "Two", which does not match /,
     );
-    const wrong = started('headless', ['--data', data, '--cluster', path, '--node', 'b']);
-    expect(await sentenceOf(wrong)).toMatch(
+    const wrong = startEntry('headless', ['--data', data, '--cluster', path, '--node', 'b']);
+    expect(await fatalMessage(wrong)).toMatch(
       / already belongs to "a" of the shop "Two", which does not match /,
     );
-    expect(await contentsOf(data)).toEqual(before);
+    expect(await readTree(data)).toEqual(before);
   });
 
   it.each([
@@ -501,15 +501,15 @@ describe("cluster file", () => {
     },
   ])("is rejected if it $name", async ({ change, says }) => {
     const { path, data } = await clusterFile(change);
-    const node = started('headless', ['--data', data, '--cluster', path, '--node', 'a']);
-    expect(await sentenceOf(node)).toMatch(says);
+    const node = startEntry('headless', ['--data', data, '--cluster', path, '--node', 'a']);
+    expect(await fatalMessage(node)).toMatch(says);
     expect(existsSync(join(data, 'shop.json'))).toBe(false);
   });
 
   it("is rejected if it is missing", async () => {
-    const path = join(await emptyPlace(), 'none.json');
-    const node = started('headless', ['--data', `${path}.data`, '--cluster', path, '--node', 'a']);
-    expect(await sentenceOf(node)).toBe(`The cluster file ${path} cannot be read: there is no such file.`);
+    const path = join(await createTempDir(), 'none.json');
+    const node = startEntry('headless', ['--data', `${path}.data`, '--cluster', path, '--node', 'a']);
+    expect(await fatalMessage(node)).toBe(`The cluster file ${path} cannot be read: there is no such file.`);
   });
 });
 
@@ -517,22 +517,22 @@ describe("shutdown", () => {
   it.each(['SIGTERM', 'SIGINT', 'SIGHUP'] as const)(
     "takes under 3 s on %s with open connections and removes the PID file",
     async (signal) => {
-      const data = await emptyPlace();
-      const { http, url, args } = await places();
-      const node = started('headless', ['--data', data, '--found', 'A', ...args]);
-      await node.said(/A · /);
+      const data = await createTempDir();
+      const { http, url, args } = await freeAddresses();
+      const node = startEntry('headless', ['--data', data, '--found', 'A', ...args]);
+      await node.waitForOutput(/A · /);
       await until('a leader', async () => (await fetch(`${url}/api/v1/printers`)).ok);
       const idle = connect(http, '127.0.0.1');
       await once(idle, 'connect');
       idle.on('error', () => undefined);
       const console = new WebSocket(`ws://${at(http)}/console`, { origin: url });
       await once(console, 'open');
-      const begun = performance.now();
+      const startedAt = performance.now();
       // Both the terminal and npm send the signal.
       node.signal(signal);
       node.signal(signal);
       expect(await node.ended).toEqual({ code: 0, signal: null });
-      expect(performance.now() - begun).toBeLessThan(3_000);
+      expect(performance.now() - startedAt).toBeLessThan(3_000);
       expect(node.stderr).toBe('');
       expect(existsSync(join(data, 'printraft.pid'))).toBe(false);
       idle.destroy();
@@ -540,9 +540,9 @@ describe("shutdown", () => {
   );
 
   it("is clean if the signal arrives during startup", async () => {
-    const data = await emptyPlace();
-    const { args } = await places();
-    const node = started('headless', ['--data', data, '--found', 'A', ...args]);
+    const data = await createTempDir();
+    const { args } = await freeAddresses();
+    const node = startEntry('headless', ['--data', data, '--found', 'A', ...args]);
     await until('it has the directory', () => existsSync(join(data, 'printraft.pid')));
     node.signal('SIGTERM');
     expect(await node.ended).toEqual({ code: 0, signal: null });
@@ -553,13 +553,13 @@ describe("shutdown", () => {
     ['an exception', 'throw new TypeError("boom")'],
     ['a rejection', 'void Promise.reject(new TypeError("boom"))'],
   ])("prints one line and writes a crash report if %s is unhandled", async (_name, fault) => {
-    const data = await emptyPlace();
-    const { args } = await places();
+    const data = await createTempDir();
+    const { args } = await freeAddresses();
     const trap = `data:text/javascript,process.on('SIGUSR2',()=>{${fault}})`;
-    const node = started('headless', ['--data', data, '--found', 'A', ...args], {
+    const node = startEntry('headless', ['--data', data, '--found', 'A', ...args], {
       nodeArgs: ['--import', trap],
     });
-    await node.said(/A · /);
+    await node.waitForOutput(/A · /);
     node.signal('SIGUSR2');
     expect((await node.ended).code).toBe(1);
     const file = join(data, 'crash.txt');

@@ -1,5 +1,5 @@
 /** User-facing descriptions of file system errors. Pure. */
-import type { Words } from '../shared/words/words.ts';
+import type { Translator } from '../shared/words/words.ts';
 
 const REASONS = {
   ENOENT: 'missing',
@@ -23,7 +23,7 @@ const REASONS = {
 const isKnown = (code: string): code is keyof typeof REASONS => Object.hasOwn(REASONS, code);
 
 /** Returns a clause such as `the disk is full`, or null if `cause` is not a system error. */
-export function fileTrouble({ t }: Pick<Words, 't'>, cause: unknown): string | null {
+export function describeFsError({ t }: Pick<Translator, 't'>, cause: unknown): string | null {
   const code = cause instanceof Error && 'code' in cause ? cause.code : null;
   // Node's own codes, such as ERR_INVALID_ARG_TYPE, indicate a bug in the caller.
   if (typeof code !== 'string' || code.startsWith('ERR_')) return null;

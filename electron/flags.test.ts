@@ -9,7 +9,7 @@ const parse = (...argv: string[]) =>
     .option('--json')
     .parse(argv, { from: 'user' });
 
-function sentenceOf(act: () => unknown): string {
+function usageMessage(act: () => unknown): string {
   try {
     act();
   } catch (error) {
@@ -38,7 +38,7 @@ describe('createProgram', () => {
     [['--jsno'], "Unknown option '--jsno'. Did you mean --json?"],
     [['--__proto__'], "Unknown option '--__proto__'."],
   ])('rejects %j', (argv, message) => {
-    expect(sentenceOf(() => parse(...argv))).toBe(`${message} See --help.`);
+    expect(usageMessage(() => parse(...argv))).toBe(`${message} See --help.`);
   });
 });
 
@@ -54,7 +54,7 @@ describe("parseAddress", () => {
   });
 
   it("names the flag or variable in its error", () => {
-    expect(sentenceOf(() => parseAddress('PRINTRAFT_HTTP', 'here'))).toBe(
+    expect(usageMessage(() => parseAddress('PRINTRAFT_HTTP', 'here'))).toBe(
       'PRINTRAFT_HTTP must be HOST:PORT with a port up to 65535, not "here".',
     );
   });

@@ -2,13 +2,13 @@ import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { BelongingError, foundShop, readBelonging, writeBelonging } from './found.ts';
-import { keepIdentity } from './founding.ts';
+import { ShopFileError, createSingleNodeShop, readShopFile, writeShopFile } from './found.ts';
+import { saveIdentity } from './founding.ts';
 import { fingerprintOf } from './membership/identity/fingerprint.ts';
 import { createKeyStore } from './membership/identity/key-store.ts';
 import { publicKeyOf } from './membership/identity/keys.ts';
-import { judgeLink } from './membership/identity/trust.ts';
-import { rosterOf } from './replica/founding-roster.ts';
+import { verifyPeer } from './membership/identity/trust.ts';
+import { initialRoster } from './replica/founding-roster.ts';
 
 let directory: string;
 beforeEach(async () => {
@@ -16,20 +16,20 @@ beforeEach(async () => {
 });
 afterEach(() => rm(directory, { recursive: true }));
 
-const place = (port: number) => ({ host: '127.0.0.1', port });
-const shop = () => foundShop('Northside', { name: 'Office', http: place(5100), link: place(7100) });
+const address = (port: number) => ({ host: '127.0.0.1', port });
+const shop = () => createSingleNodeShop('Northside', { name: 'Office', http: address(5100), link: address(7100) });
 
 describe("readShopFile", () => {
   it("returns null for an empty or missing directory", async () => {
-    expect(await readBelonging(directory)).toBeNull();
-    expect(await readBelonging(join(directory, 'not-there'))).toBeNull();
+    expect(await readShopFile(directory)).toBeNull();
+    expect(await readShopFile(join(directory, 'not-there'))).toBeNull();
   });
 
   it("returns what was written, leaving no temporary files", async () => {
-    const { belonging: own } = await shop();
-    await writeBelonging(directory, own);
-    await writeBelonging(directory, { ...own, started: true });
-    expect(await readBelonging(directory)).toEqual({ format: 3, ...own, started: true });
+    const { membership } = await shop();
+    await writeShopFile(directory, membership);
+    await writeShopFile(directory, { ...membership, started: true });
+    expect(await readShopFile(directory)).toEqual({ format: 3, ...membership, started: true });
     expect(await readdir(directory)).toEqual(['shop.json']);
   });
 
@@ -49,22 +49,22 @@ describe("readShopFile", () => {
       '{"format":1,"whatever":true}',
       /is from an earlier version of PrintRaft that is no longer supported: create a new shop /,
     ],
-  ])("rejects a file that contains %s with a one-line error that names it", async (_what, text, says) => {
+  ])("rejects a file that contains %s with a one-line error that names it", async (_what, text, pattern) => {
     await writeFile(join(directory, 'shop.json'), text);
-    const refusal = await readBelonging(directory).catch((error: unknown) => error);
-    expect(refusal).toBeInstanceOf(BelongingError);
-    const { message } = refusal as BelongingError;
-    expect(message).toMatch(says);
+    const failure = await readShopFile(directory).catch((error: unknown) => error);
+    expect(failure).toBeInstanceOf(ShopFileError);
+    const { message } = failure as ShopFileError;
+    expect(message).toMatch(pattern);
     expect(message).toContain(join(directory, 'shop.json'));
     expect(message).not.toContain('\n');
   });
 });
 
 it("createSingleNodeShop creates a unique shop with this workstation as its only member", async () => {
-  const [{ belonging: one, founded }, { belonging: other }] = [await shop(), await shop()];
+  const [{ membership: one, founded }, { membership: other }] = [await shop(), await shop()];
   const key = fingerprintOf(Buffer.from(publicKeyOf(founded.identities[0]!.key), 'base64'));
   expect(one.founding.members).toEqual([
-    { id: one.node, name: 'Office', http: place(5100), link: place(7100), key },
+    { id: one.node, name: 'Office', http: address(5100), link: address(7100), key },
   ]);
   expect(one.founding).toMatchObject({ shop: 'Northside', epoch: 0 });
   expect(one.started).toBe(false);
@@ -73,13 +73,13 @@ it("createSingleNodeShop creates a unique shop with this workstation as its only
 });
 
 it("the founder certificate verifies against the first log entry", async () => {
-  const { belonging, founded } = await shop();
+  const { membership: belonging, founded } = await shop();
   const { founding } = belonging;
   const [identity] = founded.identities;
-  await keepIdentity(directory, identity!, founded.authority);
-  const kept = await createKeyStore(directory).readNode();
-  const judged = judgeLink(rosterOf(founding), founding, Buffer.from(kept!.leaf, 'base64'), [], null);
-  expect(judged).toEqual({ ok: true, node: belonging.node });
+  await saveIdentity(directory, identity!, founded.authority);
+  const stored = await createKeyStore(directory).readNode();
+  const verdict = verifyPeer(initialRoster(founding), founding, Buffer.from(stored!.leaf, 'base64'), [], null);
+  expect(verdict).toEqual({ ok: true, node: belonging.node });
   expect(await createKeyStore(directory).readAuthorities()).toEqual([
     {
       generation: 0,

@@ -1,24 +1,24 @@
 /** `shop.json`, which records the shop that a data directory belongs to. */
-import { Troubled, trouble } from '../shared/contract/troubles.ts';
+import { SystemError, errorDetail } from '../shared/contract/troubles.ts';
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { createFounding, type Founded, type FoundingMember } from './founding.ts';
+import { bootstrapCluster, type BootstrapResult, type InitialMember } from './founding.ts';
 import { Roster } from './membership/roster/types.ts';
 import { newNodeId } from './node-id.ts';
-import { Founding } from './replica/envelope.ts';
+import { BootstrapRecord } from './replica/envelope.ts';
 import { writeAtomically } from './storage/files.ts';
 
 /** Format of the data directory as a whole. 1 and 2 were pre-release formats and cannot be migrated. */
 const FORMAT = 3;
 
-const Preface = z.object({ format: z.number() });
+const Header = z.object({ format: z.number() });
 
-const Belonging = z.object({
+const MembershipRecord = z.object({
   format: z.literal(FORMAT),
   node: z.string().min(1).max(64),
-  founding: Founding,
+  founding: BootstrapRecord,
   /** Absent for an initial member. */
   joined: Roster.nullable().default(null),
   started: z.boolean(),
@@ -29,9 +29,9 @@ const Belonging = z.object({
  * Identifies a directory's node and shop. `started` is set once the log has held the first entry. From then
  * on an empty log means data loss, and the node must not vote under its old ID.
  */
-export type Belonging = Readonly<{
+export type MembershipRecord = Readonly<{
   node: string;
-  founding: Founding;
+  founding: BootstrapRecord;
   /** The roster when this node joined, or null for an initial member. */
   joined: Roster | null;
   started: boolean;
@@ -43,7 +43,7 @@ export type Belonging = Readonly<{
 }>;
 
 /** The data directory's metadata is unusable. The message is shown to the user. */
-export class BelongingError extends Troubled {
+export class ShopFileError extends SystemError {
   override readonly name = 'ShopFileError';
 }
 
@@ -53,7 +53,7 @@ export class BelongingError extends Troubled {
  */
 export function hasObsoleteFormat(directory: string): boolean {
   try {
-    return Preface.parse(JSON.parse(readFileSync(join(directory, 'shop.json'), 'utf8'))).format < FORMAT;
+    return Header.parse(JSON.parse(readFileSync(join(directory, 'shop.json'), 'utf8'))).format < FORMAT;
   } catch {
     // `readShopFile` reports a missing or damaged file.
     return false;
@@ -61,35 +61,35 @@ export function hasObsoleteFormat(directory: string): boolean {
 }
 
 /** Returns null if the directory has no shop yet. Rejects with ShopFileError. */
-export async function readBelonging(directory: string): Promise<Belonging | null> {
+export async function readShopFile(directory: string): Promise<MembershipRecord | null> {
   const path = join(directory, 'shop.json');
   let text: string;
   try {
     text = await readFile(path, 'utf8');
   } catch (cause) {
     if (cause instanceof Error && 'code' in cause && cause.code === 'ENOENT') return null;
-    throw new BelongingError(trouble('unreadable', { path }), { cause });
+    throw new ShopFileError(errorDetail('unreadable', { path }), { cause });
   }
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch (cause) {
-    throw new BelongingError(trouble('notJson', { path }), { cause });
+    throw new ShopFileError(errorDetail('notJson', { path }), { cause });
   }
-  const format = Preface.safeParse(value);
+  const format = Header.safeParse(value);
   if (format.success && format.data.format > FORMAT) {
-    throw new BelongingError(trouble('newerOwnFile', { path }));
+    throw new ShopFileError(errorDetail('newerOwnFile', { path }));
   }
   if (format.success && format.data.format < FORMAT) {
-    throw new BelongingError(trouble('earlierShop', { path }));
+    throw new ShopFileError(errorDetail('earlierShop', { path }));
   }
-  const parsed = Belonging.safeParse(value);
+  const parsed = MembershipRecord.safeParse(value);
   if (!parsed.success) {
     const [issue] = parsed.error.issues;
     const where = issue?.path.join('.') ?? '';
     const what = issue?.message ?? 'unknown shape';
-    throw new BelongingError(
-      where === '' ? trouble('misshapen', { path, what }) : trouble('misshapenAt', { path, where, what }),
+    throw new ShopFileError(
+      where === '' ? errorDetail('misshapen', { path, what }) : errorDetail('misshapenAt', { path, where, what }),
       { cause: parsed.error },
     );
   }
@@ -97,19 +97,19 @@ export async function readBelonging(directory: string): Promise<Belonging | null
 }
 
 /** Writes `shop.json` atomically and durably. */
-export async function writeBelonging(directory: string, belonging: Belonging): Promise<void> {
+export async function writeShopFile(directory: string, membership: MembershipRecord): Promise<void> {
   await writeAtomically(
     join(directory, 'shop.json'),
-    `${JSON.stringify({ format: FORMAT, ...belonging }, null, 2)}\n`,
+    `${JSON.stringify({ format: FORMAT, ...membership }, null, 2)}\n`,
   );
 }
 
 /** Creates a shop in memory. Call `saveIdentity` before `writeShopFile`. */
-export async function foundShop(
+export async function createSingleNodeShop(
   shop: string,
-  member: Omit<FoundingMember, 'id'>,
-): Promise<Readonly<{ belonging: Belonging; founded: Founded }>> {
+  member: Omit<InitialMember, 'id'>,
+): Promise<Readonly<{ membership: MembershipRecord; founded: BootstrapResult }>> {
   const node = newNodeId();
-  const founded = await createFounding(shop, [{ id: node, ...member }]);
-  return { belonging: { node, started: false, joined: null, founding: founded.founding }, founded };
+  const founded = await bootstrapCluster(shop, [{ id: node, ...member }]);
+  return { membership: { node, started: false, joined: null, founding: founded.founding }, founded };
 }

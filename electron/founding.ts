@@ -8,27 +8,27 @@ import { createAuthority, issueLeaf } from './membership/identity/authority.ts';
 import { fingerprintOf } from './membership/identity/fingerprint.ts';
 import { type AuthorityKey, createKeyStore, type NodeIdentity } from './membership/identity/key-store.ts';
 import { createKeyPair } from './membership/identity/keys.ts';
-import type { Founding, MemberRecord } from './replica/envelope.ts';
+import type { BootstrapRecord, MemberRecord } from './replica/envelope.ts';
 
 const EPOCH = 0;
 
-export type FoundingMember = Omit<MemberRecord, 'key'>;
+export type InitialMember = Omit<MemberRecord, 'key'>;
 
-export type Founded = Readonly<{
-  founding: Founding;
+export type BootstrapResult = Readonly<{
+  founding: BootstrapRecord;
   /** In the same order as the members. */
   identities: readonly NodeIdentity[];
   authority: AuthorityKey;
 }>;
 
 /** Generates a shop with these members. Writes nothing to disk. */
-export async function createFounding(
+export async function bootstrapCluster(
   shop: string,
-  members: readonly FoundingMember[],
+  members: readonly InitialMember[],
   clusterId = randomBytes(16).toString('hex'),
-): Promise<Founded> {
+): Promise<BootstrapResult> {
   const authority = await createAuthority({ clusterId, generation: 0 });
-  const made = await Promise.all(
+  const generated = await Promise.all(
     members.map(async (member) => {
       const { privateKey, publicKey } = await createKeyPair();
       const leaf = await issueLeaf(authority, { clusterId, epoch: EPOCH, node: member.id, publicKey });
@@ -49,16 +49,16 @@ export async function createFounding(
       v: RULES_VERSION,
       epoch: EPOCH,
       shop,
-      members: made.map(({ record }) => record),
+      members: generated.map(({ record }) => record),
       authority: authority.certificate,
     },
-    identities: made.map(({ identity }) => identity),
+    identities: generated.map(({ identity }) => identity),
     authority,
   };
 }
 
 /** Durably stores a member's secrets in its data directory. Rejects with IdentityError. */
-export async function keepIdentity(
+export async function saveIdentity(
   directory: string,
   identity: NodeIdentity,
   authority: AuthorityKey,

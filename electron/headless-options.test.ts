@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { UsageError } from './flags.ts';
 import { type Options, parseOptions, parseStartOptions } from './headless-options.ts';
 
-const sentenceOf = (argv: readonly string[], parse = parseOptions): string => {
+const usageMessage = (argv: readonly string[], parse = parseOptions): string => {
   try {
     parse(argv);
   } catch (error) {
@@ -53,18 +53,18 @@ describe("invalid arguments", () => {
     ['--cluster f', '--cluster and --node must be used together.'],
     ['--node a', '--cluster and --node must be used together.'],
     ['--cluster f --node a --name B', "cannot be used with option '--name <name>'"],
-  ])('%s', (line, sentence) => {
-    expect(sentenceOf(line.split(' '))).toContain(sentence);
+  ])('%s', (line, expected) => {
+    expect(usageMessage(line.split(' '))).toContain(expected);
   });
 
   it.each([' ', 'x'.repeat(81), 'a\tb', 'a\u0007b'])("the name %j", (name) => {
-    expect(sentenceOf(['--found', name])).toBe(
+    expect(usageMessage(['--found', name])).toBe(
       '--found must have 1 to 80 characters and no control characters.',
     );
   });
 
   it.each(['cluster', 'node'])('npm start with --%s', (flag) => {
-    expect(sentenceOf([`--${flag}`, 'x'], parseStartOptions)).toContain(`Unknown option '--${flag}'`);
+    expect(usageMessage([`--${flag}`, 'x'], parseStartOptions)).toContain(`Unknown option '--${flag}'`);
   });
 });
 
@@ -75,8 +75,8 @@ it("any input either parses or gives a one-line error", () => {
   );
   fc.assert(
     fc.property(fc.array(word, { maxLength: 6 }), (argv) => {
-      const said = sentenceOf(argv);
-      expect(said).toMatch(/^[^\n]+$/);
+      const message = usageMessage(argv);
+      expect(message).toMatch(/^[^\n]+$/);
     }),
   );
 });

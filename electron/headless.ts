@@ -1,16 +1,16 @@
 /** `npm run node`: one workstation without a window. */
 import { formatAddress } from '../shared/contract/address.ts';
-import { directoryOf, intentOf } from './asked.ts';
+import { resolveDataDir, resolveStartupMode } from './asked.ts';
 import { parseOptions } from './headless-options.ts';
-import { askedLan } from './lan-address.ts';
+import { resolveLanAddress } from './lan-address.ts';
 import { die, runProcess } from './process.ts';
 
 async function main(): Promise<void> {
   const options = parseOptions(process.argv.slice(2));
   const { http, link } = options;
-  const lanHttp = askedLan(options.lanHttp);
-  const intent = await intentOf(options);
-  const running = await runProcess({ directory: directoryOf(options), http, link, lanHttp, intent });
+  const lanHttp = resolveLanAddress(options.lanHttp);
+  const intent = await resolveStartupMode(options);
+  const running = await runProcess({ directory: resolveDataDir(options), http, link, lanHttp, intent });
   process.stdout.write(`${running.shop ?? 'no shop yet'} · http://${formatAddress(running.http)}\n`);
 }
 

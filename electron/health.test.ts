@@ -1,17 +1,17 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { RULES_VERSION } from '../shared/domain/versions.ts';
-import { healthOf } from './health.ts';
-import type { Knowledge } from './health.ts';
+import { computeHealth } from './health.ts';
+import type { HealthInputs } from './health.ts';
 
-const place = { host: '127.0.0.1', port: 1 };
+const address = { host: '127.0.0.1', port: 1 };
 
 /** Inputs for node n-1 in a shop of `size`, connected to `reached` peers. */
-function knowledge(
+function inputs(
   size: number,
   reached: number,
   { leader = true, leaderlessMs = 0, settled = true, split = false, forked = false } = {},
-): Knowledge {
+): HealthInputs {
   const ids = Array.from({ length: size }, (_, n) => `n-${n + 1}`);
   const core = {
     role: 'follower',
@@ -21,7 +21,7 @@ function knowledge(
     lastIndex: 9,
     damaged: false,
     configuration: { voters: ids, outgoing: [], learners: [] },
-  } as unknown as Knowledge['status']['core'];
+  } as unknown as HealthInputs['status']['core'];
   return {
     self: 'n-1',
     shop: 'Shop',
@@ -29,8 +29,8 @@ function knowledge(
     members: ids.map((id) => ({
       id,
       name: id.toUpperCase(),
-      addresses: [place],
-      http: place,
+      addresses: [address],
+      http: address,
       pinned: false,
       leaving: null,
     })),
@@ -66,50 +66,50 @@ function knowledge(
 }
 
 /** Like `inputs`, with each peer's clock offset and rules version. */
-function hearing(
+function withPeerReports(
   size: number,
-  said: readonly (readonly [aheadMs: number | null, rules: number])[],
-): Knowledge {
-  const known = knowledge(size, said.length);
+  reported: readonly (readonly [aheadMs: number | null, rules: number])[],
+): HealthInputs {
+  const base = inputs(size, reported.length);
   const peers = new Map(
-    said.map(([clockAheadMs, rules], n) => [
+    reported.map(([clockAheadMs, rules], n) => [
       `n-${n + 2}`,
       { applied: 9, last: 9, lag: 0, damaged: false, forked: false, stalled: false, rules, clockAheadMs },
     ]),
   );
-  return { ...known, status: { ...known.status, peers } };
+  return { ...base, status: { ...base.status, peers } };
 }
 
 describe("warnings from peer reports", () => {
   const MINUTES = 60_000;
 
   it("warns if the local clock is minutes off from most peers", () => {
-    const found = (...ahead: (number | null)[]) =>
-      healthOf(
-        hearing(
+    const warnings = (...ahead: (number | null)[]) =>
+      computeHealth(
+        withPeerReports(
           ahead.length + 1,
           ahead.map((ms) => [ms, RULES_VERSION]),
         ),
       ).findings;
-    expect(found(-12 * MINUTES)).toEqual([{ code: 'clock', name: 'N-2', ms: 12 * MINUTES }]);
-    expect(found(3 * MINUTES, 4 * MINUTES)).toMatchObject([{ code: 'clock' }]);
+    expect(warnings(-12 * MINUTES)).toEqual([{ code: 'clock', name: 'N-2', ms: 12 * MINUTES }]);
+    expect(warnings(3 * MINUTES, 4 * MINUTES)).toMatchObject([{ code: 'clock' }]);
     // The outlier reports its own clock.
-    expect(found(0, 30 * MINUTES, 0)).toEqual([]);
-    expect(found(1.9 * MINUTES, null)).toEqual([]);
+    expect(warnings(0, 30 * MINUTES, 0)).toEqual([]);
+    expect(warnings(1.9 * MINUTES, null)).toEqual([]);
   });
 
   it("warns about older and newer peer versions", () => {
     expect(
-      healthOf(
-        hearing(3, [
+      computeHealth(
+        withPeerReports(3, [
           [0, RULES_VERSION - 1],
           [0, RULES_VERSION],
         ]),
       ).findings,
     ).toEqual([{ code: 'older', names: ['N-2'] }]);
     expect(
-      healthOf(
-        hearing(3, [
+      computeHealth(
+        withPeerReports(3, [
           [0, RULES_VERSION],
           [0, 99],
         ]),
@@ -118,8 +118,8 @@ describe("warnings from peer reports", () => {
   });
 
   it("names peers that hold changes this node has lost", () => {
-    const known = knowledge(3, 2);
-    const said = {
+    const base = inputs(3, 2);
+    const reported = {
       applied: 9,
       last: 9,
       lag: 0,
@@ -129,13 +129,13 @@ describe("warnings from peer reports", () => {
       rules: RULES_VERSION,
       clockAheadMs: 0,
     };
-    const { findings } = healthOf({ ...known, status: { ...known.status, peers: new Map([['n-3', said]]) } });
+    const { findings } = computeHealth({ ...base, status: { ...base.status, peers: new Map([['n-3', reported]]) } });
     expect(findings).toEqual([{ code: 'lostChanges', names: ['N-3'] }]);
   });
 
   it("ignores disconnected peers", () => {
-    const known = hearing(2, [[99 * MINUTES, 2]]);
-    expect(healthOf({ ...known, status: { ...known.status, connected: new Set() } }).findings).toEqual([]);
+    const base = withPeerReports(2, [[99 * MINUTES, 2]]);
+    expect(computeHealth({ ...base, status: { ...base.status, connected: new Set() } }).findings).toEqual([]);
   });
 });
 
@@ -153,18 +153,18 @@ describe("shop health", () => {
     ['starting', 3, 2, { leader: false, leaderlessMs: 5_000, settled: false }],
     ['starting', 3, 0, { leader: false, leaderlessMs: 500, settled: false }],
     ['readingOnly', 3, 0, { leader: false, leaderlessMs: 2_001, settled: false }],
-  ] as const)("is %s in a shop of %i with %i peers reachable, %o", (mode, size, reached, more) => {
-    expect(healthOf(knowledge(size, reached, more)).mode).toBe(mode);
+  ] as const)("is %s in a shop of %i with %i peers reachable, %o", (mode, size, reached, overrides) => {
+    expect(computeHealth(inputs(size, reached, overrides)).mode).toBe(mode);
   });
 
   it("tolerates no failures while read-only, even with all peers reachable", () => {
-    for (const why of [{ forked: true }, { split: true }, { leader: false, leaderlessMs: 2_001 }])
-      expect(healthOf(knowledge(3, 2, why)).mayFail).toBe(0);
+    for (const cause of [{ forked: true }, { split: true }, { leader: false, leaderlessMs: 2_001 }])
+      expect(computeHealth(inputs(3, 2, cause)).mayFail).toBe(0);
   });
 
   it("is contradicted if divergence cannot be resolved", () => {
-    expect(healthOf(knowledge(3, 2, { split: true })).contradicted).toBe(true);
-    expect(healthOf(knowledge(3, 0)).contradicted).toBe(false);
+    expect(computeHealth(inputs(3, 2, { split: true })).contradicted).toBe(true);
+    expect(computeHealth(inputs(3, 0)).contradicted).toBe(false);
   });
 
   it("reports either spare voters or missing voters, never both", () => {
@@ -173,7 +173,7 @@ describe("shop health", () => {
       .chain((size) => fc.tuple(fc.constant(size), fc.nat(size - 1)));
     fc.assert(
       fc.property(shops, ([size, reached]) => {
-        const { mayFail, waitingFor, mode } = healthOf(knowledge(size, reached));
+        const { mayFail, waitingFor, mode } = computeHealth(inputs(size, reached));
         const majority = Math.floor(size / 2) + 1;
         expect(reached + 1 - mayFail >= majority).toBe(waitingFor === null);
         if (waitingFor === null) return;
@@ -187,15 +187,15 @@ describe("shop health", () => {
 });
 
 it("measures lag against the cluster commit index, not the local log", () => {
-  const known = knowledge(3, 2);
-  const { members, details } = healthOf({ ...known, status: { ...known.status, lag: 500 } });
+  const base = inputs(3, 2);
+  const { members, details } = computeHealth({ ...base, status: { ...base.status, lag: 500 } });
   expect([members.find(({ self }) => self)?.lag, details.waiting.apply]).toEqual([500, 0]);
 });
 
 describe("a workstation too far behind to accept writes", () => {
-  const behind = (more: Partial<Knowledge['status']> = {}) => {
-    const known = knowledge(3, 2);
-    return healthOf({ ...known, status: { ...known.status, behindMs: 7_000, ...more } });
+  const behind = (overrides: Partial<HealthInputs['status']> = {}) => {
+    const base = inputs(3, 2);
+    return computeHealth({ ...base, status: { ...base.status, behindMs: 7_000, ...overrides } });
   };
 
   it("is read-only and reports the reason and staleness", () => {

@@ -1,20 +1,20 @@
 /** Computes shop health from this node's view. Pure. */
-import type { Finding, Health, Member, Mode } from '../shared/contract/health.ts';
+import type { HealthWarning, Health, Member, Mode } from '../shared/contract/health.ts';
 import { RULES_VERSION } from '../shared/domain/versions.ts';
 import type { Membership } from '../shared/contract/membership.ts';
 import type { MemberRow } from './membership/roster/types.ts';
-import type { Quickness } from './metrics/meters.ts';
-import { isMajority, type ReplicaStatus } from './replica/status.ts';
+import type { RecentLatencies } from './metrics/meters.ts';
+import { hasQuorum, type ReplicaStatus } from './replica/status.ts';
 
 /** Shorter leader changes are not shown to users. */
 const LEADERLESS_MS = 2_000;
 /** Smaller clock differences do not raise a warning. */
-const CLOCK_MS = 2 * 60_000;
+const MAX_CLOCK_SKEW_MS = 2 * 60_000;
 
 /** The roster fields that health reports. */
 export type KnownMember = Pick<MemberRow, 'id' | 'name' | 'addresses' | 'http' | 'pinned' | 'leaving'>;
 
-export type Knowledge = Readonly<{
+export type HealthInputs = Readonly<{
   self: string;
   status: ReplicaStatus;
   /** From the log, or from the join response until the log arrives. */
@@ -28,17 +28,17 @@ export type Knowledge = Readonly<{
   addresses: KnownMember['addresses'];
   /** A recent digest of all records. */
   digest: string;
-  findings: readonly Finding[];
-  quickness: Quickness;
+  findings: readonly HealthWarning[];
+  quickness: RecentLatencies;
   residentBytes: number;
 }>;
 
-export function healthOf(knowledge: Knowledge): Health {
-  const { self, status, shop, clusterId, findings } = knowledge;
+export function computeHealth(inputs: HealthInputs): Health {
+  const { self, status, shop, clusterId, findings } = inputs;
   const { core, reachableVoters, majority } = status;
-  const members = knowledge.members.map((member) => memberOf(knowledge, member));
-  const mode = modeOf(status, members.length);
-  const silent = members.filter((member) => member.voter && !member.self && !member.reachable);
+  const members = inputs.members.map((member) => memberHealth(inputs, member));
+  const mode = computeMode(status, members.length);
+  const unreachable = members.filter((member) => member.voter && !member.self && !member.reachable);
   return {
     mode,
     shop,
@@ -46,12 +46,12 @@ export function healthOf(knowledge: Knowledge): Health {
     mayFail: mode === 'readingOnly' && !isCatchingUp(status) ? 0 : Math.max(0, reachableVoters - majority),
     waitingFor:
       reachableVoters < majority
-        ? { count: majority - reachableVoters, names: silent.map((member) => member.name) }
+        ? { count: majority - reachableVoters, names: unreachable.map((member) => member.name) }
         : null,
     contradicted: status.split,
     staleMs: Math.round(Math.max(status.leaderlessMs, status.behindMs)),
-    findings: [...findings, ...foundOf(knowledge)],
-    membership: knowledge.membership,
+    findings: [...findings, ...replicaWarnings(inputs)],
+    membership: inputs.membership,
     lobby: null,
     details: {
       node: self,
@@ -63,18 +63,18 @@ export function healthOf(knowledge: Knowledge): Health {
       appliedIndex: status.applied,
       lastIndex: core.lastIndex,
       snapshotIndex: status.snapshotIndex,
-      digest: knowledge.digest,
+      digest: inputs.digest,
       damaged: core.damaged,
       drops: { ...status.drops },
-      quickness: knowledge.quickness,
-      residentBytes: knowledge.residentBytes,
+      quickness: inputs.quickness,
+      residentBytes: inputs.residentBytes,
       waiting: { ...status.waiting, apply: core.commit - status.applied },
       backlogs: Object.fromEntries(status.backlogs),
     },
   };
 }
 
-function modeOf(status: ReplicaStatus, members: number): Mode {
+function computeMode(status: ReplicaStatus, members: number): Mode {
   const { core, reachableVoters, majority, leaderlessMs, settled, split, forked, stalled, behindMs } = status;
   if (stalled) return 'readingOnly';
   if (reachableVoters < majority) return settled || leaderlessMs > LEADERLESS_MS ? 'readingOnly' : 'starting';
@@ -88,22 +88,22 @@ function modeOf(status: ReplicaStatus, members: number): Mode {
 /** True only if lag is the sole reason for rejecting writes; more serious causes take precedence. */
 function isCatchingUp(status: ReplicaStatus): boolean {
   const { behindMs, stalled, split, forked } = status;
-  return behindMs > 0 && isMajority(status) && !stalled && !split && !forked;
+  return behindMs > 0 && hasQuorum(status) && !stalled && !split && !forked;
 }
 
 /** Derives warnings from the replica's status and peer reports. */
-function foundOf({ status, members }: Knowledge): readonly Finding[] {
-  const heard = [...status.peers].flatMap(([id, peer]) => {
-    const member = members.find((each) => each.id === id);
+function replicaWarnings({ status, members }: HealthInputs): readonly HealthWarning[] {
+  const peers = [...status.peers].flatMap(([id, peer]) => {
+    const member = members.find((row) => row.id === id);
     return member === undefined || !status.connected.has(id) ? [] : [{ name: member.name, ...peer }];
   });
-  const apart = heard.filter(({ clockAheadMs }) => Math.abs(clockAheadMs ?? 0) > CLOCK_MS);
-  const [other] = apart;
-  const forked = heard.filter((peer) => peer.forked);
-  const stalled = heard.filter((peer) => peer.stalled);
-  const newer = heard.filter(({ rules }) => rules > RULES_VERSION);
-  const older = heard.filter(({ rules }) => rules < RULES_VERSION);
-  const names = (those: readonly Readonly<{ name: string }>[]) => those.map(({ name }) => name);
+  const skewed = peers.filter(({ clockAheadMs }) => Math.abs(clockAheadMs ?? 0) > MAX_CLOCK_SKEW_MS);
+  const [other] = skewed;
+  const forked = peers.filter((peer) => peer.forked);
+  const stalled = peers.filter((peer) => peer.stalled);
+  const newer = peers.filter(({ rules }) => rules > RULES_VERSION);
+  const older = peers.filter(({ rules }) => rules < RULES_VERSION);
+  const names = (list: readonly Readonly<{ name: string }>[]) => list.map(({ name }) => name);
   return [
     ...(status.forked ? [{ code: 'forked' } as const] : []),
     ...(forked.length > 0 ? [{ code: 'lostChanges', names: names(forked) } as const] : []),
@@ -111,7 +111,7 @@ function foundOf({ status, members }: Knowledge): readonly Finding[] {
     ...(stalled.length > 0 ? [{ code: 'disksHang', names: names(stalled) } as const] : []),
     ...(isCatchingUp(status) ? [{ code: 'behind' } as const] : []),
     // If only a minority of peers disagree, their clocks are wrong and they warn about it themselves.
-    ...(other !== undefined && apart.length * 2 >= heard.length
+    ...(other !== undefined && skewed.length * 2 >= peers.length
       ? [{ code: 'clock', name: other.name, ms: Math.abs(other.clockAheadMs ?? 0) } as const]
       : []),
     ...(newer.length > 0 ? [{ code: 'ownOlder', names: names(newer) } as const] : []),
@@ -119,25 +119,25 @@ function foundOf({ status, members }: Knowledge): readonly Finding[] {
   ];
 }
 
-function memberOf({ self, status, learned, addresses: here }: Knowledge, member: KnownMember): Member {
+function memberHealth({ self, status, learned, addresses: ownAddresses }: HealthInputs, member: KnownMember): Member {
   const { id, name, http, addresses, pinned, leaving } = member;
-  const own = id === self;
+  const isSelf = id === self;
   const peer = status.peers.get(id);
-  const reachable = own || status.connected.has(id);
-  const told = learned.get(id);
-  const lag = own ? status.lag : (peer?.lag ?? null);
+  const reachable = isSelf || status.connected.has(id);
+  const handshake = learned.get(id);
+  const lag = isSelf ? status.lag : (peer?.lag ?? null);
   return {
     id,
     name,
-    self: own,
+    self: isSelf,
     voter: status.core.configuration.voters.includes(id),
     leader: status.core.leader === id,
     reachable,
-    http: told?.http ?? http,
-    link: (own ? here[0] : undefined) ?? addresses[0] ?? null,
+    http: handshake?.http ?? http,
+    link: (isSelf ? ownAddresses[0] : undefined) ?? addresses[0] ?? null,
     pinned,
     leaving: leaving !== null,
     lag: reachable ? lag : null,
-    diskHangs: own ? status.stalled : reachable && peer?.stalled === true,
+    diskHangs: isSelf ? status.stalled : reachable && peer?.stalled === true,
   };
 }

@@ -5,18 +5,18 @@ import { errorCode, FullError, toStorageError } from './storage/errors.ts';
 import { releaseReserve } from './storage/reserve.ts';
 
 /** If the disk is full, releases the reserved space and retries once. Even taking the lock needs space. */
-export async function withRoom<T>(directory: string, work: () => Promise<T>): Promise<T> {
+export async function retryWithReserve<T>(directory: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (cause) {
-    const released = cause instanceof FullError && (await releaseReserve(recordsOf(directory)));
+    const released = cause instanceof FullError && (await releaseReserve(recordsDir(directory)));
     if (!released) throw cause;
     return work();
   }
 }
 
 /** Rejects with a StorageError or IdentityError whose message is shown to the user. */
-export async function inDirectory<T>(directory: string, work: () => Promise<T>): Promise<T> {
+export async function withStorageErrors<T>(directory: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (cause) {
@@ -26,4 +26,4 @@ export async function inDirectory<T>(directory: string, work: () => Promise<T>):
   }
 }
 
-export const recordsOf = (directory: string): string => join(directory, 'records');
+export const recordsDir = (directory: string): string => join(directory, 'records');

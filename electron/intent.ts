@@ -1,11 +1,11 @@
 /** The startup mode requested on the command line, checked against the data directory. Pure. */
-import { trouble } from '../shared/contract/troubles.ts';
+import { errorDetail } from '../shared/contract/troubles.ts';
 import { canonical } from '../shared/domain/canonical.ts';
 import type { ClusterFile } from './cluster-file.ts';
-import { type Belonging, BelongingError } from './found.ts';
-import type { Founding } from './replica/envelope.ts';
+import { type MembershipRecord, ShopFileError } from './found.ts';
+import type { BootstrapRecord } from './replica/envelope.ts';
 
-export type Intent =
+export type StartupMode =
   /** Resume the directory's shop, or wait unjoined if it has none. */
   | Readonly<{ kind: 'goOn'; name?: string | undefined }>
   /** If unjoined, join with an invitation or key file as soon as the shop is reachable. */
@@ -20,45 +20,45 @@ export type Intent =
  * Returns the membership to start with, or null if there is none yet. Throws ShopFileError if the directory
  * belongs to a different shop or node than requested.
  */
-export function belongingFor(directory: string, known: Belonging | null, intent: Intent): Belonging | null {
-  switch (intent.kind) {
+export function resolveMembership(directory: string, stored: MembershipRecord | null, mode: StartupMode): MembershipRecord | null {
+  switch (mode.kind) {
     case 'goOn':
     case 'join':
     case 'key':
-      return known;
+      return stored;
     case 'found':
-      if (known !== null && known.founding.shop !== intent.shop) {
-        throw new BelongingError(trouble('holdsShop', { directory, shop: known.founding.shop }));
+      if (stored !== null && stored.founding.shop !== mode.shop) {
+        throw new ShopFileError(errorDetail('holdsShop', { directory, shop: stored.founding.shop }));
       }
-      return known;
+      return stored;
     case 'member': {
-      const wanted = memberBelonging(intent);
-      if (known === null) return wanted;
-      if (known.node === wanted.node && isSameFounding(known.founding, wanted.founding)) return known;
-      throw new BelongingError(
-        trouble('holdsMember', {
+      const requested = membershipFromClusterFile(mode);
+      if (stored === null) return requested;
+      if (stored.node === requested.node && isSameBootstrap(stored.founding, requested.founding)) return stored;
+      throw new ShopFileError(
+        errorDetail('holdsMember', {
           directory,
-          member: known.node,
-          shop: known.founding.shop,
-          path: intent.path,
-          asked: intent.node,
+          member: stored.node,
+          shop: stored.founding.shop,
+          path: mode.path,
+          asked: mode.node,
         }),
       );
     }
   }
 }
 
-function memberBelonging({ path, cluster, node }: Intent & { kind: 'member' }): Belonging {
+function membershipFromClusterFile({ path, cluster, node }: StartupMode & { kind: 'member' }): MembershipRecord {
   const { v, clusterId, shop, members, authority } = cluster;
   const founding = { v, clusterId, epoch: 0, shop, members, authority };
   if (!members.some(({ id }) => id === node)) {
     const ids = members.map(({ id }) => id).join(', ');
-    throw new BelongingError(trouble('noMember', { path, member: node, ids }));
+    throw new ShopFileError(errorDetail('noMember', { path, member: node, ids }));
   }
   return { node, started: false, joined: null, founding };
 }
 
 /** Every member must have written the identical first log entry. */
-function isSameFounding(one: Founding, other: Founding): boolean {
-  return canonical(one) === canonical(other);
+function isSameBootstrap(a: BootstrapRecord, b: BootstrapRecord): boolean {
+  return canonical(a) === canonical(b);
 }

@@ -2,11 +2,11 @@
 import { randomBytes } from 'node:crypto';
 import { renderSVG } from 'uqr';
 import type { Address } from './links/types.ts';
-import type { Drawn } from './member-actions.ts';
-import { anchorOf } from './membership/joining/anchor.ts';
+import type { CreatedInvitation } from './member-actions.ts';
+import { toAnchor } from './membership/joining/anchor.ts';
 import { formatInvitation } from './membership/joining/invitation.ts';
 import { formatKeyFile } from './membership/joining/key-file.ts';
-import { invitationIdOf, SECRET_BYTES, verifierOf } from './membership/joining/secrets.ts';
+import { deriveInvitationId, SECRET_BYTES, deriveVerifier } from './membership/joining/secrets.ts';
 
 export type InvitingShop = Readonly<{
   shop: string;
@@ -18,12 +18,12 @@ export type InvitingShop = Readonly<{
 }>;
 
 /** @param forMs lifetime, for display only; expiry is enforced in cluster time */
-export function draw(kind: 'invitation' | 'keyFile', from: InvitingShop, forMs: number): Drawn {
+export function createInvitation(kind: 'invitation' | 'keyFile', from: InvitingShop, forMs: number): CreatedInvitation {
   const { shop, clusterId, addresses } = from;
   const secret = randomBytes(SECRET_BYTES);
-  const authority = anchorOf(from.authority);
-  const id = invitationIdOf(secret);
-  const verifier = verifierOf(secret);
+  const authority = toAnchor(from.authority);
+  const id = deriveInvitationId(secret);
+  const verifier = deriveVerifier(secret);
   if (kind === 'keyFile') {
     const until = new Date(Date.now() + forMs).toISOString();
     const text = formatKeyFile({ shop, clusterId, authority, secret: secret.toString('base64url'), until });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { UsageError } from './flags.ts';
-import { askedLan, parseLanAddress } from './lan-address.ts';
+import { resolveLanAddress, parseLanAddress } from './lan-address.ts';
 
 describe("LAN address", () => {
   it.each([
@@ -16,18 +16,18 @@ describe("LAN address", () => {
   it.each(['', 'on', ':5443', '1.2.3.4', '65536', '2001:db8::5:443', 'a b:1', '5443/', '-1'])(
     "rejects %j",
     (text) => {
-      const sentence = `--lan-http must be PORT or HOST:PORT with a port up to 65535, not "${text}".`;
-      expect(() => parseLanAddress('--lan-http', text)).toThrow(new UsageError(sentence));
+      const message = `--lan-http must be PORT or HOST:PORT with a port up to 65535, not "${text}".`;
+      expect(() => parseLanAddress('--lan-http', text)).toThrow(new UsageError(message));
     },
   );
 
   it("is off by default, and the flag overrides the environment", () => {
     const flag = { host: null, port: 1 };
-    expect(askedLan(undefined, {})).toBeNull();
-    expect(askedLan(undefined, { PRINTRAFT_LAN_HTTP: '' })).toBeNull();
-    expect(askedLan(undefined, { PRINTRAFT_LAN_HTTP: '5443' })).toEqual({ host: null, port: 5443 });
-    expect(askedLan(flag, { PRINTRAFT_LAN_HTTP: '5443' })).toEqual(flag);
-    expect(() => askedLan(undefined, { PRINTRAFT_LAN_HTTP: 'yes' })).toThrow(
+    expect(resolveLanAddress(undefined, {})).toBeNull();
+    expect(resolveLanAddress(undefined, { PRINTRAFT_LAN_HTTP: '' })).toBeNull();
+    expect(resolveLanAddress(undefined, { PRINTRAFT_LAN_HTTP: '5443' })).toEqual({ host: null, port: 5443 });
+    expect(resolveLanAddress(flag, { PRINTRAFT_LAN_HTTP: '5443' })).toEqual(flag);
+    expect(() => resolveLanAddress(undefined, { PRINTRAFT_LAN_HTTP: 'yes' })).toThrow(
       /^PRINTRAFT_LAN_HTTP must be PORT/,
     );
   });

@@ -6,20 +6,20 @@ import { describe, expect, it } from 'vitest';
 import { DeviceAdded, DeviceList } from '../shared/contract/devices.ts';
 import { freePorts } from './testing/free-ports.ts';
 import { callLan } from './testing/lan.ts';
-import { emptyPlace, started } from './testing/place.ts';
+import { createTempDir, startEntry } from './testing/place.ts';
 import { until } from './testing/until.ts';
 
 const at = (port: number) => `127.0.0.1:${port}`;
 
 /** A data directory and ports for one workstation, which can be started repeatedly. */
-async function workplace() {
-  const data = await emptyPlace();
+async function setup() {
+  const data = await createTempDir();
   const [http, link, lan] = (await freePorts(3)) as [number, number, number];
-  const places = ['--data', data, '--http', at(http), '--link', at(link)];
+  const baseArgs = ['--data', data, '--http', at(http), '--link', at(link)];
   const start = (args: readonly string[], env: Readonly<Record<string, string>> = {}) =>
-    started('headless', [...places, '--found', 'Lan', ...args], { env });
+    startEntry('headless', [...baseArgs, '--found', 'Lan', ...args], { env });
   const cli = async (...args: string[]) => {
-    const entry = started('printraft', args, { env: { PRINTRAFT_HTTP: at(http) } });
+    const entry = startEntry('printraft', args, { env: { PRINTRAFT_HTTP: at(http) } });
     const { code } = await entry.ended;
     return { code, stdout: entry.stdout, stderr: entry.stderr };
   };
@@ -34,17 +34,17 @@ async function workplace() {
 
 describe("with --lan-http", () => {
   it("accepts a device until it is removed, across restarts", async () => {
-    const { data, lan, start, cli, callable } = await workplace();
+    const { data, lan, start, cli, callable } = await setup();
     const first = start(['--lan-http', at(lan)]);
-    const [, shown = ''] = await first.said(
+    const [, shown = ''] = await first.waitForOutput(
       /Devices with a token can connect at .*; SHA-256 of the certificate: ([0-9A-F:]+)\./,
     );
     const added = await cli('devices', 'add', 'Tablet', '--json');
     expect(added).toMatchObject({ code: 0, stderr: '' });
-    const { token, url, lan: door } = DeviceAdded.parse(JSON.parse(added.stdout));
+    const { token, url, lan: listener } = DeviceAdded.parse(JSON.parse(added.stdout));
     expect(url).toBe(`https://${at(lan)}/#token=${token}`);
     const { cert } = await callable();
-    expect([shown, door.fingerprint]).toEqual(Array(2).fill(new X509Certificate(cert).fingerprint256));
+    expect([shown, listener.fingerprint]).toEqual(Array(2).fill(new X509Certificate(cert).fingerprint256));
 
     const bearer = { authorization: `Bearer ${token}` };
     const peers = async (headers = {}) => (await callLan(await callable(), 'GET', '/peers', headers)).status;
@@ -57,7 +57,7 @@ describe("with --lan-http", () => {
     expect(await first.kill('SIGTERM')).toEqual({ code: 0, signal: null });
 
     const second = start([], { PRINTRAFT_LAN_HTTP: at(lan) });
-    await second.said(/Devices with a token can connect/);
+    await second.waitForOutput(/Devices with a token can connect/);
     expect(await peers(bearer)).toBe(200);
     const listed = await cli('devices', 'list');
     expect(listed.stdout).toMatch(/^DEVICE +ADDED +LAST USED\nTablet .* \d{4}-\d\d-\d\d\n/);
@@ -70,8 +70,8 @@ describe("with --lan-http", () => {
   });
 
   it("prints the device link and certificate fingerprint", async () => {
-    const { lan, start, cli } = await workplace();
-    await start(['--lan-http', String(lan)]).said(/Devices with a token/);
+    const { lan, start, cli } = await setup();
+    await start(['--lan-http', String(lan)]).waitForOutput(/Devices with a token/);
     const { code, stdout } = await cli('devices', 'add', 'Tablet at the bench');
     expect(code).toBe(0);
     expect(stdout).toMatch(
@@ -92,13 +92,13 @@ describe("with --lan-http", () => {
 
 describe("without --lan-http", () => {
   it("does not listen or add devices, but can still remove them", async () => {
-    const { lan, start, cli, data } = await workplace();
+    const { lan, start, cli, data } = await setup();
     const opened = start(['--lan-http', at(lan)]);
-    await opened.said(/Devices with a token/);
+    await opened.waitForOutput(/Devices with a token/);
     await cli('devices', 'add', 'Tablet');
     await opened.kill('SIGTERM');
     const entry = start([]);
-    await entry.said(/Lan · /);
+    await entry.waitForOutput(/Lan · /);
     expect(entry.stderr).not.toContain('Devices');
     await expect(callLan({ port: lan, cert: '' }, 'GET', '/peers')).rejects.toThrow(/ECONNREFUSED/);
     const add = await cli('devices', 'add', 'Phone');
@@ -115,9 +115,9 @@ describe("without --lan-http", () => {
 
 describe("startup errors", () => {
   it("suggests --lan-http for a non-loopback --http", async () => {
-    const data = await emptyPlace();
+    const data = await createTempDir();
     const [http = 0] = await freePorts(1);
-    const entry = started('headless', ['--data', data, '--http', `0.0.0.0:${http}`, '--found', 'A']);
+    const entry = startEntry('headless', ['--data', data, '--http', `0.0.0.0:${http}`, '--found', 'A']);
     expect((await entry.ended).code).toBe(1);
     expect(entry.stderr).toMatch(
       /^printraft: The web interface and REST API listen on 127\.0\.0\.1, .* --lan-http HOST:PORT .*\.\n$/,
@@ -125,9 +125,9 @@ describe("startup errors", () => {
   });
 
   it("reports a busy port and creates no shop", async () => {
-    const { start, lan, data } = await workplace();
-    const other = await workplace();
-    await other.start(['--lan-http', at(lan)]).said(/Devices with a token/);
+    const { start, lan, data } = await setup();
+    const other = await setup();
+    await other.start(['--lan-http', at(lan)]).waitForOutput(/Devices with a token/);
     const entry = start(['--lan-http', at(lan)]);
     expect((await entry.ended).code).toBe(1);
     expect(entry.stderr).toBe(
@@ -137,12 +137,12 @@ describe("startup errors", () => {
   });
 
   it("fails on a corrupt device list only if --lan-http is set", async () => {
-    const { start, lan, data, cli, http } = await workplace();
+    const { start, lan, data, cli, http } = await setup();
     await writeFile(join(data, 'devices.json'), '{"format":1}');
     const entry = start(['--lan-http', at(lan)]);
     expect((await entry.ended).code).toBe(1);
     expect(entry.stderr).toMatch(/^printraft: .*devices\.json.* is damaged.*\.\n$/);
-    await start([]).said(/Lan · /);
+    await start([]).waitForOutput(/Lan · /);
     await until('an answer', async () => (await fetch(`http://${at(http)}/api/v1/jobs`)).ok);
     const list = await cli('devices', 'list');
     expect(list.code).toBe(3);
@@ -150,7 +150,7 @@ describe("startup errors", () => {
   });
 
   it("rejects an invalid PRINTRAFT_LAN_HTTP", async () => {
-    const { start } = await workplace();
+    const { start } = await setup();
     const entry = start([], { PRINTRAFT_LAN_HTTP: 'yes' });
     expect((await entry.ended).code).toBe(1);
     expect(entry.stderr).toMatch(/^printraft: PRINTRAFT_LAN_HTTP must be PORT or HOST:PORT/);

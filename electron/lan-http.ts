@@ -2,25 +2,25 @@
  * Runs the LAN HTTPS server if `--lan-http` or PRINTRAFT_LAN_HTTP is set for this start. The device list is
  * always loaded, so that devices can be removed either way.
  */
-import { causeSaid } from '../shared/contract/troubles.ts';
-import type { Finding } from '../shared/contract/health.ts';
-import type { DeviceDesk } from './http/v2/devices.ts';
-import { type Devices, DevicesError, openDevices } from './http/lan/devices.ts';
+import { thrownToReport } from '../shared/contract/troubles.ts';
+import type { HealthWarning } from '../shared/contract/health.ts';
+import type { DeviceContext } from './http/v2/devices.ts';
+import { type DeviceStore, DevicesError, openDeviceStore } from './http/lan/devices.ts';
 import type { CertificateSource } from './http/lan/certificate.ts';
-import { type Lan, startLan } from './http/lan/server.ts';
-import type { Room } from './http/concurrency-limit.ts';
-import { forDevices } from './device-view.ts';
+import { type LanServer, startLanServer } from './http/lan/server.ts';
+import type { ConcurrencyLimit } from './http/concurrency-limit.ts';
+import { restrictForDevices } from './device-view.ts';
 import type { LanAddress } from './lan-address.ts';
 import type { Logger } from './logging/logger.ts';
-import { freeLan, PlaceError } from './places.ts';
+import { probeLanAddress, ListenAddressError } from './places.ts';
 import type { Workstation } from './workstation-interface.ts';
 
 export type PreparedLan = Readonly<{
-  devices: Devices | DevicesError;
+  devices: DeviceStore | DevicesError;
   /** Null if the server is off. */
   address: LanAddress | null;
   /** Why the server is off despite being requested. */
-  findings: readonly Finding[];
+  findings: readonly HealthWarning[];
 }>;
 
 /**
@@ -29,30 +29,30 @@ export type PreparedLan = Readonly<{
  */
 export async function prepareLan(
   directory: string,
-  asked: LanAddress | null,
-  mayBeOff: boolean,
+  requested: LanAddress | null,
+  optional: boolean,
   log: Logger,
 ): Promise<PreparedLan> {
-  const devices = await openDevices(directory, log).catch((cause: unknown) => {
+  const devices = await openDeviceStore(directory, log).catch((cause: unknown) => {
     if (cause instanceof DevicesError) return cause;
     throw cause;
   });
-  if (asked === null) return { devices, address: null, findings: [] };
+  if (requested === null) return { devices, address: null, findings: [] };
   try {
     if (devices instanceof DevicesError) throw devices;
-    return { devices, address: await freeLan(asked), findings: [] };
+    return { devices, address: await probeLanAddress(requested), findings: [] };
   } catch (cause) {
-    if (!mayBeOff || !(cause instanceof DevicesError || cause instanceof PlaceError)) throw cause;
-    return { devices, address: null, findings: [offBecause('lanOff', cause)] };
+    if (!optional || !(cause instanceof DevicesError || cause instanceof ListenAddressError)) throw cause;
+    return { devices, address: null, findings: [serverOffWarning('lanOff', cause)] };
   }
 }
 
-export function offBecause(code: 'restOff' | 'lanOff', cause: unknown): Finding {
-  const { message, why } = causeSaid(cause);
+export function serverOffWarning(code: 'restOff' | 'lanOff', cause: unknown): HealthWarning {
+  const { message, why } = thrownToReport(cause);
   return { code, why: message, trouble: why };
 }
 
-export type OpenLan = Readonly<{ desk: DeviceDesk; lan: Lan | null; stop: () => Promise<void> }>;
+export type RunningLan = Readonly<{ desk: DeviceContext; lan: LanServer | null; stop: () => Promise<void> }>;
 
 /** Starts the server if it is enabled. Rejects if it cannot listen or load a certificate. */
 export async function openLan(
@@ -62,11 +62,11 @@ export async function openLan(
     console: string | null;
     build: string;
     certificate: CertificateSource;
-    imports: Room;
+    imports: ConcurrencyLimit;
     metrics: () => Promise<string>;
     log: Logger;
   }>,
-): Promise<OpenLan> {
+): Promise<RunningLan> {
   const { workstation, console, build, certificate, imports, metrics, log } = options;
   const list = () => {
     if (devices instanceof DevicesError) throw devices;
@@ -75,9 +75,9 @@ export async function openLan(
   const lan =
     address === null
       ? null
-      : await startLan({
+      : await startLanServer({
           ...address,
-          workstation: forDevices(workstation),
+          workstation: restrictForDevices(workstation),
           consoleDirectory: console,
           build,
           certificate,
@@ -87,13 +87,13 @@ export async function openLan(
           log,
         });
   if (lan !== null) {
-    const { origins, fingerprint } = lan.door();
+    const { origins, fingerprint } = lan.endpoint();
     log.info(
       `Devices with a token can connect at ${origins.join(', ')}; SHA-256 of the certificate: ${fingerprint}.`,
     );
   }
   return {
-    desk: { devices: list, lan: () => lan?.door() ?? null },
+    desk: { devices: list, lan: () => lan?.endpoint() ?? null },
     lan,
     stop: async () => {
       await lan?.close();

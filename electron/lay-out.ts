@@ -1,10 +1,10 @@
 /** Provisions a multi-node shop on one machine: each node's identity and the cluster file. */
-import { type ClusterFile, clusterFileOf } from './cluster-file.ts';
-import { createFounding, keepIdentity } from './founding.ts';
-import type { Founding } from './replica/envelope.ts';
+import { type ClusterFile, formatClusterFile } from './cluster-file.ts';
+import { bootstrapCluster, saveIdentity } from './founding.ts';
+import type { BootstrapRecord } from './replica/envelope.ts';
 import { writeAtomically } from './storage/files.ts';
 
-export type Layout = Readonly<{
+export type ProvisionOptions = Readonly<{
   shop: string;
   members: readonly Omit<ClusterFile['members'][number], 'key'>[];
   clusterId?: string;
@@ -13,13 +13,13 @@ export type Layout = Readonly<{
   /** Path of the cluster file to write. */
   clusterFile: string;
   /** Runs before the cluster file is written. That file comes last and marks the shop as complete. */
-  before?: (founding: Founding) => Promise<void>;
+  before?: (founding: BootstrapRecord) => Promise<void>;
 }>;
 
-export async function layOut(layout: Layout): Promise<void> {
-  const { shop, members, directoryOf, clusterFile, before } = layout;
-  const { founding, identities, authority } = await createFounding(shop, members, layout.clusterId);
-  for (const identity of identities) await keepIdentity(directoryOf(identity.node), identity, authority);
+export async function provisionShop(options: ProvisionOptions): Promise<void> {
+  const { shop, members, directoryOf, clusterFile, before } = options;
+  const { founding, identities, authority } = await bootstrapCluster(shop, members, options.clusterId);
+  for (const identity of identities) await saveIdentity(directoryOf(identity.node), identity, authority);
   await before?.(founding);
-  await writeAtomically(clusterFile, clusterFileOf(founding));
+  await writeAtomically(clusterFile, formatClusterFile(founding));
 }

@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import type { Action, Joining, SeenShop } from '../shared/contract/membership.ts';
-import type { Way, AttemptEvents } from './newcomer.ts';
-import { createLobby, type LobbyPorts } from './lobby.ts';
+import type { MembershipAction, JoinProgress, DiscoveredShop } from '../shared/contract/membership.ts';
+import type { JoinMethod, JoinAttemptEvents } from './newcomer.ts';
+import { createUnjoinedWorkstation, type UnjoinedPorts } from './lobby.ts';
 
-const NORTHSIDE: SeenShop = {
+const NORTHSIDE: DiscoveredShop = {
   clusterId: 'c-1',
   shop: 'Northside',
   workstations: [{ name: 'Office', address: { host: '10.0.0.1', port: 7100 } }],
 };
 
 /** An unjoined workstation whose join attempts the test controls. */
-function openLobby(fields: Partial<LobbyPorts> = {}) {
-  const attempts: { way: Way; name: string; events: AttemptEvents; said: string[] }[] = [];
+function setup(fields: Partial<UnjoinedPorts> = {}) {
+  const attempts: { way: JoinMethod; name: string; events: JoinAttemptEvents; said: string[] }[] = [];
   const done: string[] = [];
-  let seen: readonly SeenShop[] = [];
+  let seen: readonly DiscoveredShop[] = [];
   let changed: () => void = () => undefined;
-  const lobby = createLobby({
+  const lobby = createUnjoinedWorkstation({
     name: 'CNC-PC',
     former: null,
     findings: [{ code: 'restOff', why: 'The port is taken.' }],
@@ -39,7 +39,7 @@ function openLobby(fields: Partial<LobbyPorts> = {}) {
     },
     ...fields,
   });
-  const see = (...shops: readonly SeenShop[]) => {
+  const see = (...shops: readonly DiscoveredShop[]) => {
     seen = shops;
     changed();
   };
@@ -47,7 +47,7 @@ function openLobby(fields: Partial<LobbyPorts> = {}) {
   return { lobby, attempts, done, see, joining };
 }
 
-const COMPARE: Joining = {
+const COMPARE: JoinProgress = {
   phase: 'compare',
   shop: 'Northside',
   member: 'Office',
@@ -57,18 +57,18 @@ const COMPARE: Joining = {
 
 describe("unjoined workstation", () => {
   it("cancels a join when asked to create a shop, and reports if it has already joined", async () => {
-    const { lobby, attempts } = openLobby({ found: () => Promise.resolve(false) });
+    const { lobby, attempts } = setup({ found: () => Promise.resolve(false) });
     await lobby.manage({ action: 'joinWith', invitation: 'PR1', name: 'A' });
     expect(await lobby.manage({ action: 'found', shop: 'Own', name: 'A' })).toMatchObject({ code: 'inShop' });
     expect(attempts[0]?.said).toEqual(['cancel']);
   });
 
   it("lists discovered shops, takes no action on its own and serves no records", async () => {
-    const { lobby, attempts, done, see } = openLobby();
-    const told: unknown[] = [];
-    lobby.watchHealth(({ lobby: now }) => told.push(now?.shops));
+    const { lobby, attempts, done, see } = setup();
+    const updates: unknown[] = [];
+    lobby.watchHealth(({ lobby: now }) => updates.push(now?.shops));
     see(NORTHSIDE);
-    expect(told).toEqual([[NORTHSIDE]]);
+    expect(updates).toEqual([[NORTHSIDE]]);
     expect(lobby.health()).toMatchObject({
       mode: 'noShop',
       findings: [{ code: 'restOff', why: 'The port is taken.' }],
@@ -78,12 +78,12 @@ describe("unjoined workstation", () => {
   });
 
   it("creates a shop on request", async () => {
-    const { lobby, done } = openLobby();
+    const { lobby, done } = setup();
     await lobby.manage({ action: 'found', shop: 'Northside', name: 'Office' });
     expect(done).toEqual(['found Northside as Office']);
   });
 
-  it.each<[string, Action, Way]>([
+  it.each<[string, MembershipAction, JoinMethod]>([
     [
       'a discovered shop',
       { action: 'join', name: 'X', clusterId: 'c-1' },
@@ -100,20 +100,20 @@ describe("unjoined workstation", () => {
       { kind: 'invitation', text: 'PR1-ABC' },
     ],
   ])('joins %s', async (_, action, way) => {
-    const { lobby, attempts, see } = openLobby();
+    const { lobby, attempts, see } = setup();
     see(NORTHSIDE);
     expect(await lobby.manage(action)).toMatchObject({ ok: true });
     expect(attempts).toMatchObject([{ way, name: 'X' }]);
   });
 
   it("refuses to join a shop that has not been discovered", async () => {
-    const { lobby } = openLobby();
-    const answer = await lobby.manage({ action: 'join', name: 'X', clusterId: 'c-1' });
-    expect(answer).toMatchObject({ ok: false, code: 'notSeen' });
+    const { lobby } = setup();
+    const result = await lobby.manage({ action: 'join', name: 'X', clusterId: 'c-1' });
+    expect(result).toMatchObject({ ok: false, code: 'notSeen' });
   });
 
   it("shows the code and forwards confirm and cancel", async () => {
-    const { lobby, attempts, joining } = openLobby();
+    const { lobby, attempts, joining } = setup();
     await lobby.manage({ action: 'joinWith', name: 'X', invitation: 'PR1-ABC' });
     const [attempt] = attempts;
     attempt!.events.joining(COMPARE);
@@ -125,7 +125,7 @@ describe("unjoined workstation", () => {
   });
 
   it("ignores events from a superseded attempt", async () => {
-    const { lobby, attempts, joining } = openLobby();
+    const { lobby, attempts, joining } = setup();
     await lobby.manage({ action: 'joinWith', name: 'X', invitation: 'one' });
     await lobby.manage({ action: 'joinWith', name: 'X', invitation: 'two' });
     expect(attempts[0]!.said).toEqual(['cancel']);
@@ -134,10 +134,10 @@ describe("unjoined workstation", () => {
     expect(joining()).toEqual(COMPARE);
   });
 
-  it.each<Action>([{ action: 'leave' }, { action: 'approve', id: 'x' }, { action: 'remove', id: 'x' }])(
+  it.each<MembershipAction>([{ action: 'leave' }, { action: 'approve', id: 'x' }, { action: 'remove', id: 'x' }])(
     "refuses %o",
     async (action) => {
-      expect(await openLobby().lobby.manage(action)).toMatchObject({ ok: false, code: 'noShop' });
+      expect(await setup().lobby.manage(action)).toMatchObject({ ok: false, code: 'noShop' });
     },
   );
 });
@@ -145,7 +145,7 @@ describe("unjoined workstation", () => {
 describe('a former member', () => {
   it("reports its former shop and must start over first", async () => {
     const former = { shop: 'Northside', sentence: 'This workstation was removed from Northside.' };
-    const { lobby, done } = openLobby({ former });
+    const { lobby, done } = setup({ former });
     expect(lobby.health().lobby?.former).toEqual(former);
     const found = { action: 'found', shop: 'Northside', name: 'Office' } as const;
     expect(await lobby.manage(found)).toMatchObject({ ok: false, code: 'former' });

@@ -3,98 +3,98 @@
  * other requests fail with "no shop yet".
  */
 import { Tables } from '../shared/domain/tables.ts';
-import { NO_SHOP, type Finding, type Health } from '../shared/contract/health.ts';
+import { NO_SHOP, type HealthWarning, type Health } from '../shared/contract/health.ts';
 import {
-  type Action,
+  type MembershipAction,
   DONE,
-  type Joining,
-  type Lobby,
-  type Managed,
-  refusedBy,
-  type SeenShop,
+  type JoinProgress,
+  type UnjoinedState,
+  type MembershipResult,
+  membershipRefusal,
+  type DiscoveredShop,
 } from '../shared/contract/membership.ts';
-import { memberSaid } from '../shared/contract/membership-words.ts';
+import { membershipMessage } from '../shared/contract/membership-words.ts';
 import { Unavailable, type Workstation } from './workstation-interface.ts';
-import type { Way, Attempt, AttemptEvents } from './newcomer.ts';
+import type { JoinMethod, JoinAttempt, JoinAttemptEvents } from './newcomer.ts';
 
-const SENTENCE = 'no shop yet: join one or found one on this workstation';
+const NO_SHOP_MESSAGE = 'no shop yet: join one or found one on this workstation';
 
-export type LobbyPorts = Readonly<{
+export type UnjoinedPorts = Readonly<{
   name: string;
-  former: Lobby['former'];
-  findings: readonly Finding[];
-  shops: () => readonly SeenShop[];
+  former: UnjoinedState['former'];
+  findings: readonly HealthWarning[];
+  shops: () => readonly DiscoveredShop[];
   /** Subscribes to possible changes of `shops`. Returns an unsubscribe function. */
   watchShops: (listener: () => void) => () => void;
   /** Creates a shop. Resolves false if the workstation joined one in the meantime. */
   found: (shop: string, name: string) => Promise<boolean>;
   /** Starts a join attempt. On success the implementation starts the member. */
-  join: (way: Way, name: string, events: AttemptEvents) => Attempt;
+  join: (method: JoinMethod, name: string, events: JoinAttemptEvents) => JoinAttempt;
   /** Archives a former member's data. */
   startOver: () => Promise<void>;
 }>;
 
-export type LobbyWorkstation = Workstation &
+export type UnjoinedWorkstation = Workstation &
   Readonly<{
     /** Starts an unattended join. */
-    joinBy: (way: Way, name: string) => void;
+    joinBy: (method: JoinMethod, name: string) => void;
     /** Cancels any join in progress. */
     close: () => void;
   }>;
 
-export function createLobby(ports: LobbyPorts): LobbyWorkstation {
+export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorkstation {
   const shop = new Tables();
   const listeners = new Set<(health: Health) => void>();
-  let joining: Joining = { phase: 'idle' };
-  let attempt: Attempt | null = null;
+  let joining: JoinProgress = { phase: 'idle' };
+  let attempt: JoinAttempt | null = null;
 
   const health = (): Health => ({
     ...NO_SHOP,
     findings: [...ports.findings],
     lobby: { name: ports.name, shops: [...ports.shops()], joining, former: ports.former },
   });
-  const tell = () => {
+  const notify = () => {
     const now = health();
     for (const listener of [...listeners]) listener(now);
   };
-  const unwatch = ports.watchShops(tell);
-  const set = (state: Joining) => {
+  const unwatch = ports.watchShops(notify);
+  const set = (state: JoinProgress) => {
     joining = state;
-    tell();
+    notify();
   };
-  const join = (way: Way, name: string): Managed => {
+  const join = (method: JoinMethod, name: string): MembershipResult => {
     attempt?.cancel();
-    let mine: Attempt | null = null;
-    mine = ports.join(way, name, {
+    let current: JoinAttempt | null = null;
+    current = ports.join(method, name, {
       joining: (state) => {
         // Ignore events from a cancelled attempt.
-        if (mine === null || mine === attempt) set(state);
+        if (current === null || current === attempt) set(state);
       },
     });
-    attempt = mine;
+    attempt = current;
     return DONE;
   };
-  const giveUp = () => {
+  const cancelJoin = () => {
     attempt?.cancel();
     attempt = null;
     set({ phase: 'idle' });
   };
-  const refuse = () => Promise.reject(new Unavailable(SENTENCE));
+  const refuse = () => Promise.reject(new Unavailable(NO_SHOP_MESSAGE));
 
-  const manage = async (action: Action): Promise<Managed> => {
+  const manage = async (action: MembershipAction): Promise<MembershipResult> => {
     if (ports.former !== null && action.action !== 'startOver')
-      return refusedBy('former', memberSaid('former'));
+      return membershipRefusal('former', membershipMessage('former'));
     switch (action.action) {
       case 'found':
-        giveUp();
+        cancelJoin();
         return (await ports.found(action.shop, action.name))
           ? DONE
-          : refusedBy('inShop', memberSaid('inShop'));
+          : membershipRefusal('inShop', membershipMessage('inShop'));
       case 'join': {
-        const seen = ports.shops().find(({ clusterId }) => clusterId === action.clusterId);
-        if (seen === undefined) return refusedBy('notSeen', memberSaid('notSeen'));
-        const addresses = seen.workstations.map(({ address }) => address);
-        return join({ kind: 'digits', clusterId: seen.clusterId, addresses }, action.name);
+        const discovered = ports.shops().find(({ clusterId }) => clusterId === action.clusterId);
+        if (discovered === undefined) return membershipRefusal('notSeen', membershipMessage('notSeen'));
+        const addresses = discovered.workstations.map(({ address }) => address);
+        return join({ kind: 'digits', clusterId: discovered.clusterId, addresses }, action.name);
       }
       case 'joinAt':
         return join({ kind: 'digits', clusterId: null, addresses: [action.address] }, action.name);
@@ -104,13 +104,13 @@ export function createLobby(ports: LobbyPorts): LobbyWorkstation {
         attempt?.confirm();
         return DONE;
       case 'cancel':
-        giveUp();
+        cancelJoin();
         return DONE;
       case 'startOver':
         await ports.startOver();
         return DONE;
       default:
-        return refusedBy('noShop', memberSaid('noShop'));
+        return membershipRefusal('noShop', membershipMessage('noShop'));
     }
   };
 

@@ -2,26 +2,26 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { formatAddress } from '../shared/contract/address.ts';
-import { directoryOf, intentOf } from './asked.ts';
-import { keepCrash } from './crash.ts';
+import { resolveDataDir, resolveStartupMode } from './asked.ts';
+import { writeCrashReport } from './crash.ts';
 import { parseDesktopArguments } from './desktop-options.ts';
 import { runDesktop } from './desktop/app.ts';
 import { createLogFile } from './desktop/logs/log-file.ts';
 import { temporaryProfileRoot } from './desktop/profile.ts';
 import { hasObsoleteFormat } from './found.ts';
-import type { Intent } from './intent.ts';
-import { obeyStarter, tellStarter } from './launch/obey.ts';
-import { askedLan } from './lan-address.ts';
+import type { StartupMode } from './intent.ts';
+import { listenToLauncher, notifyLauncher } from './launch/obey.ts';
+import { resolveLanAddress } from './lan-address.ts';
 import { createLogger, writeToStderr } from './logging/logger.ts';
-import { consoleDirectory, die } from './process.ts';
+import { webUiDirectory, die } from './process.ts';
 import { runNode } from './run-node.ts';
 
-const beside = (file: string) => fileURLToPath(new URL(file, import.meta.url));
+const siblingPath = (file: string) => fileURLToPath(new URL(file, import.meta.url));
 
 function main(): void {
   // In an unpackaged app, argv also contains the app directory.
   const options = parseDesktopArguments(process.argv.slice(process.defaultApp ? 2 : 1));
-  const directory = directoryOf(options);
+  const directory = resolveDataDir(options);
   const profileRoot = hasObsoleteFormat(directory) ? temporaryProfileRoot(directory) : directory;
   const logs = createLogFile(join(profileRoot, 'desktop', 'logs'));
   const log = createLogger([writeToStderr, logs.write]);
@@ -31,36 +31,36 @@ function main(): void {
   let exit: (code: number) => void = (code) => process.exit(code);
   for (const event of ['uncaughtException', 'unhandledRejection'] as const) {
     process.on(event, (cause: unknown) => {
-      log.fatal(keepCrash(directory, cause));
+      log.fatal(writeCrashReport(directory, cause));
       exit(1);
     });
   }
-  const console = consoleDirectory();
+  const console = webUiDirectory();
   if (console === null) throw new Error('The web UI is not built. Run npm run build.');
   exit = runDesktop({
     directory,
     profileRoot,
     build: __BUILD__,
-    console,
-    preload: beside('preload.cjs'),
-    early: beside('scheme.cjs'),
-    icons: beside('../desktop/icons'),
+    uiDir: console,
+    preload: siblingPath('preload.cjs'),
+    early: siblingPath('scheme.cjs'),
+    icons: siblingPath('../desktop/icons'),
     hidden: options.hidden,
     start: async (fatal, startsOver) => {
       const { http, link, name } = options;
-      const lanHttp = askedLan(options.lanHttp);
+      const lanHttp = resolveLanAddress(options.lanHttp);
       // Ignore the flags after starting over: `--found` would create a second shop with the same name.
-      const intent: Intent = startsOver ? { kind: 'goOn', name } : await intentOf(options);
-      const own = { directory, http, link, lanHttp, intent, startsOver, httpMayBeOff: true };
-      const running = await runNode({ ...own, console, build: __BUILD__, log, fatal });
-      tellStarter({ rest: running.http === null ? null : formatAddress(running.http) });
+      const intent: StartupMode = startsOver ? { kind: 'goOn', name } : await resolveStartupMode(options);
+      const nodeOptions = { directory, http, link, lanHttp, intent, startsOver, httpMayBeOff: true };
+      const running = await runNode({ ...nodeOptions, console, build: __BUILD__, log, fatal });
+      notifyLauncher({ rest: running.http === null ? null : formatAddress(running.http) });
       return running;
     },
     log,
     logs,
     loginArgs: options.data === undefined ? [] : ['--data', directory],
-    steer: obeyStarter,
-    ready: () => tellStarter('ready'),
+    onControls: listenToLauncher,
+    ready: () => notifyLauncher('ready'),
   });
 }
 

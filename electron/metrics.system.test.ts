@@ -6,11 +6,11 @@ import { until } from './testing/until.ts';
 
 let shop: ShopProcesses;
 beforeAll(async () => {
-  shop = await startShop({ called: { shop: 'Shop', workstation: (number) => `PC "${number}"` } });
+  shop = await startShop({ names: { shop: 'Shop', workstation: (number) => `PC "${number}"` } });
 });
 afterAll(() => shop.stopAll());
 
-async function metricsOf(number: number): Promise<string> {
+async function scrape(number: number): Promise<string> {
   const response = await fetch(`${shop.url(number)}/metrics`);
   expect([response.status, response.headers.get('content-type')]).toEqual([
     200,
@@ -23,15 +23,15 @@ const valueOf = (text: string, line: string) =>
   Number(
     text
       .split('\n')
-      .find((each) => each.startsWith(`${line} `))
+      .find((item) => item.startsWith(`${line} `))
       ?.slice(line.length + 1),
   );
 
 describe('/metrics', () => {
   it("reports writes, fsyncs and peer state", async () => {
-    const before = await metricsOf(1);
+    const before = await scrape(1);
     for (let n = 1; n <= 5; n += 1) expect(await addPrinter(shop.url(1), `P-${n}`)).toBe(201);
-    const text = await metricsOf(1);
+    const text = await scrape(1);
     // A lower bound, because a leader also writes roster changes.
     const written = ['printraft_write_seconds_count', 'printraft_fsync_seconds_count'].map(
       (count) => valueOf(text, count) - valueOf(before, count),
@@ -43,9 +43,9 @@ describe('/metrics', () => {
     // Names are user input and must be escaped.
     expect(valueOf(text, String.raw`printraft_peer_reachable{peer="PC \"2\""}`)).toBe(1);
     for (const number of shop.numbers) {
-      const applied = async () => valueOf(await metricsOf(number), 'printraft_applied_index');
-      const isThere = async () => (await applied()) >= valueOf(text, 'printraft_applied_index');
-      await until(`workstation ${number} has it all`, isThere);
+      const applied = async () => valueOf(await scrape(number), 'printraft_applied_index');
+      const hasCaughtUp = async () => (await applied()) >= valueOf(text, 'printraft_applied_index');
+      await until(`workstation ${number} has it all`, hasCaughtUp);
     }
   });
 
@@ -54,23 +54,23 @@ describe('/metrics', () => {
       Promise.all(
         shop.numbers
           .filter((number) => shop.isRunning(number))
-          .map(async (number) => valueOf(await metricsOf(number), 'printraft_leader')),
+          .map(async (number) => valueOf(await scrape(number), 'printraft_leader')),
       );
     await until('one leads', async () => (await leaders()).filter((leads) => leads === 1).length === 1);
-    const leader = await shop.untilLed();
+    const leader = await shop.waitForLeader();
     const [other = 1] = shop.numbers.filter((number) => number !== leader);
-    const before = valueOf(await metricsOf(other), 'printraft_leader_changes_total');
+    const before = valueOf(await scrape(other), 'printraft_leader_changes_total');
     await shop.kill(leader);
-    await shop.untilLed();
-    const after = async () => valueOf(await metricsOf(other), 'printraft_leader_changes_total');
+    await shop.waitForLeader();
+    const after = async () => valueOf(await scrape(other), 'printraft_leader_changes_total');
     await until('it is counted', async () => (await after()) > before);
     await until('the peer to be reported unreachable', async () =>
-      (await metricsOf(other)).includes(String.raw`printraft_peer_reachable{peer="PC \"${leader}\""} 0`),
+      (await scrape(other)).includes(String.raw`printraft_peer_reachable{peer="PC \"${leader}\""} 0`),
     );
   });
 
   it("rejects POST", async () => {
-    const [number = 1] = shop.numbers.filter((each) => shop.isRunning(each));
+    const [number = 1] = shop.numbers.filter((item) => shop.isRunning(item));
     expect((await fetch(`${shop.url(number)}/metrics`, { method: 'POST' })).status).toBe(405);
   });
 });

@@ -1,56 +1,56 @@
 /** All workstations change address at once and multicast is blocked, so discovery cannot help. */
 import { describe, expect, it } from 'vitest';
-import { mayMakeNetworks } from './discovery/testing/namespaces.ts';
-import { computers, founded, invitation, network } from './testing/lan-people.ts';
+import { canCreateNetworks } from './discovery/testing/namespaces.ts';
+import { createComputers, bootstrapShop, createInvitation, createNetwork } from './testing/lan-people.ts';
 import type { LanWorkstation } from './testing/lan-workstation.ts';
 import { until } from './testing/until.ts';
 
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
-const selfOf = (one: LanWorkstation) =>
-  until('its answer', async () => (await one.membership())?.members.find(({ self }) => self));
+const selfOf = (node: LanWorkstation) =>
+  until('its answer', async () => (await node.membership())?.members.find(({ self }) => self));
 
 /** Returns the ID and address that the workstation reports for itself. */
-async function shownAt(one: LanWorkstation) {
-  const { id, link } = await selfOf(one);
+async function reportedAddress(node: LanWorkstation) {
+  const { id, link } = await selfOf(node);
   if (link === null) throw new Error(`${id} shows no address`);
   return { id, address: link };
 }
 
-describe.runIf(mayMakeNetworks)('a shop with a new router', () => {
+describe.runIf(canCreateNetworks)('a shop with a new router', () => {
   it("recovers once any workstation, even a learner, is given the new addresses", async () => {
-    const lan = network();
-    const first = await founded(lan);
-    const text = await invitation(first, 'invitation');
-    const joining = await computers(lan, [2, 3, 4]);
-    for (const one of joining) one.start('--join', text);
+    const lan = createNetwork();
+    const first = await bootstrapShop(lan);
+    const text = await createInvitation(first, 'invitation');
+    const joining = await createComputers(lan, [2, 3, 4]);
+    for (const node of joining) node.start('--join', text);
     const all = [first, ...joining];
-    const areWell = async () =>
-      (await Promise.all(all.map((one) => one.membership()))).every(
+    const allHealthy = async () =>
+      (await Promise.all(all.map((node) => node.membership()))).every(
         (now) => now?.mode === 'well' && now.members.filter(({ reachable }) => reachable).length === 4,
       );
-    await until('four members', areWell, PATIENCE_MS);
+    await until('four members', allHealthy, TIMEOUT_MS);
     const rows = await Promise.all(all.map(selfOf));
     const voters = all.filter((_, n) => rows[n]?.voter);
-    const [told = first] = all.filter((one) => !voters.includes(one));
+    const [learner = first] = all.filter((node) => !voters.includes(node));
     expect(voters).toHaveLength(3);
 
-    await Promise.all(all.map((one) => one.stop('SIGKILL')));
+    await Promise.all(all.map((node) => node.stop('SIGKILL')));
     for (const [n, { host }] of all.entries()) {
       host.withoutMulticast();
-      host.readdress(`10.88.0.${n + 1}/24`);
+      host.changeAddress(`10.88.0.${n + 1}/24`);
     }
-    for (const one of all) one.start();
-    await until('reading only', async () => (await told.membership())?.mode === 'readingOnly', PATIENCE_MS);
-    const shown = await Promise.all(voters.map(shownAt));
+    for (const node of all) node.start();
+    await until('reading only', async () => (await learner.membership())?.mode === 'readingOnly', TIMEOUT_MS);
+    const shown = await Promise.all(voters.map(reportedAddress));
     for (const { address } of shown) expect(address.host).toMatch(/^10\.88\./);
 
-    const { id } = await shownAt(voters[0] ?? first);
-    const { address } = await shownAt(voters[1] ?? first);
-    expect(await told.manage({ action: 'find', id, address })).toMatchObject({ code: 'notThere' });
-    for (const one of shown)
-      expect(await told.manage({ action: 'find', ...one })).toMatchObject({ ok: true });
-    await until('all reach all', areWell, PATIENCE_MS);
-    expect(await told.adds('P-found')).toBe(true);
+    const { id } = await reportedAddress(voters[0] ?? first);
+    const { address } = await reportedAddress(voters[1] ?? first);
+    expect(await learner.manage({ action: 'find', id, address })).toMatchObject({ code: 'notThere' });
+    for (const node of shown)
+      expect(await learner.manage({ action: 'find', ...node })).toMatchObject({ ok: true });
+    await until('all reach all', allHealthy, TIMEOUT_MS);
+    expect(await learner.addPrinter('P-found')).toBe(true);
   });
 });

@@ -3,22 +3,22 @@
  * with a secret retries all candidate members in rounds until it succeeds or is permanently refused.
  */
 import { formatAddress } from '../shared/contract/address.ts';
-import type { Joining } from '../shared/contract/membership.ts';
+import type { JoinProgress } from '../shared/contract/membership.ts';
 import {
-  type MembershipSaid,
-  type MembershipSaidHere,
-  memberSaid,
+  type MembershipMessage,
+  type LocalMembershipMessage,
+  membershipMessage,
 } from '../shared/contract/membership-words.ts';
-import { causeSaid } from '../shared/contract/troubles.ts';
-import type { Sighting } from './discovery/types.ts';
+import { thrownToReport } from '../shared/contract/troubles.ts';
+import type { DiscoveredPeer } from './discovery/types.ts';
 import { JoinDialError } from './links/joins.ts';
 import type { Address } from './links/types.ts';
-import type { Claim } from './membership/joining/candidate.ts';
+import type { JoinCredential } from './membership/joining/candidate.ts';
 import { parseInvitation } from './membership/joining/invitation.ts';
-import { type Join, joinAt, type JoinOptions } from './membership/joining/join.ts';
+import { type JoinAttempt as Join, startJoin, type JoinOptions } from './membership/joining/join.ts';
 import { readKeyFile } from './membership/joining/key-file.ts';
-import type { Refusal, RefusalCode } from './membership/joining/refusal.ts';
-import type { Prospect } from './prospect.ts';
+import type { Rejection, RejectionReason } from './membership/joining/refusal.ts';
+import type { PendingIdentity } from './prospect.ts';
 
 /** Delay between rounds. Discovering a peer ends it early. */
 const ROUND_MS = 2_000;
@@ -26,72 +26,72 @@ const ROUND_MS = 2_000;
  * Number of unknown-invitation refusals before giving up, since a member may have missed the invitation's
  * creation. Below the members' per-address lockout threshold.
  */
-const UNKNOWN_ROUNDS = 3;
+const MAX_UNKNOWN_INVITATION_REFUSALS = 3;
 
 /** Refusals that an unattended join retries. */
-const PASSING: readonly RefusalCode[] = [
+const RETRYABLE_CODES: readonly RejectionReason[] = [
   ...(['busy', 'noMajority', 'failed', 'timedOut', 'connectionLost', 'tooManyAttempts'] as const),
   // These are specific to one member; another may accept.
   ...(['otherShop', 'updateMember', 'malformed', 'unknownInvitation'] as const),
 ];
 
-export type Way =
+export type JoinMethod =
   | Readonly<{ kind: 'digits'; clusterId: string | null; addresses: readonly Address[] }>
   | Readonly<{ kind: 'invitation'; text: string }>
   | Readonly<{ kind: 'keyFile'; path: string }>;
 
 /** A running join attempt. */
-export type Attempt = Readonly<{
+export type JoinAttempt = Readonly<{
   /** Confirms that both screens show the same code. */
   confirm: () => void;
   cancel: () => void;
 }>;
 
-export type AttemptEvents = Readonly<{
-  joining: (state: Joining) => void;
+export type JoinAttemptEvents = Readonly<{
+  joining: (state: JoinProgress) => void;
 }>;
 
-export type NewcomerPorts = Readonly<{
-  prospect: Prospect;
+export type JoinClientPorts = Readonly<{
+  identity: PendingIdentity;
   /** The addresses at which this node will accept peers. */
   addresses: () => readonly Address[];
-  seen: () => readonly Sighting[];
+  seen: () => readonly DiscoveredPeer[];
   /** Subscribes to changes of `seen`. Returns an unsubscribe function. */
   watchSeen: (listener: () => void) => () => void;
   save: JoinOptions['save'];
   /** Called once the membership has been saved. */
   joined: () => void;
-  dial?: typeof joinAt;
+  dial?: typeof startJoin;
 }>;
 
 /** The shop to look for and the secret to present. */
 type Search = Readonly<{
-  claim: Extract<Claim, { way: 'secret' }>;
+  claim: Extract<JoinCredential, { way: 'secret' }>;
   hints: readonly Address[];
   shop: string | null;
 }>;
 
-type Try =
+type DialResult =
   | Readonly<{ kind: 'in' }>
-  | Readonly<{ kind: 'no'; refusal: Refusal }>
-  | Readonly<{ kind: 'nobody'; said: MembershipSaid }>;
+  | Readonly<{ kind: 'no'; refusal: Rejection }>
+  | Readonly<{ kind: 'nobody'; said: MembershipMessage }>;
 
 /** Starts a join attempt. Progress and failures are reported through `events`. */
-export function startJoining(ports: NewcomerPorts, way: Way, name: string, events: AttemptEvents): Attempt {
-  const newcomer = new Newcomer(ports, name, events);
-  void newcomer.run(way);
-  return newcomer;
+export function startJoining(ports: JoinClientPorts, method: JoinMethod, name: string, events: JoinAttemptEvents): JoinAttempt {
+  const client = new JoinClient(ports, name, events);
+  void client.run(method);
+  return client;
 }
 
-class Newcomer implements Attempt {
-  readonly #ports: NewcomerPorts;
+class JoinClient implements JoinAttempt {
+  readonly #ports: JoinClientPorts;
   readonly #name: string;
-  readonly #events: AttemptEvents;
+  readonly #events: JoinAttemptEvents;
   #join: Join | null = null;
   #cancelled = false;
   #wakeUp: () => void = () => undefined;
 
-  constructor(ports: NewcomerPorts, name: string, events: AttemptEvents) {
+  constructor(ports: JoinClientPorts, name: string, events: JoinAttemptEvents) {
     this.#ports = ports;
     this.#name = name;
     this.#events = events;
@@ -105,53 +105,53 @@ class Newcomer implements Attempt {
     this.#wakeUp();
   };
 
-  async run(way: Way): Promise<void> {
+  async run(method: JoinMethod): Promise<void> {
     // Return the attempt to the caller before emitting any event.
     await Promise.resolve();
-    if (way.kind === 'digits') return this.#byDigits(way.addresses, way.clusterId);
+    if (method.kind === 'digits') return this.#joinByCode(method.addresses, method.clusterId);
     try {
-      await this.#search(await searchFor(way));
+      await this.#search(await searchFor(method));
     } catch (cause) {
-      this.#failed(saidBy(cause));
+      this.#fail(describeFailure(cause));
     }
   }
 
-  async #byDigits(addresses: readonly Address[], clusterId: string | null): Promise<void> {
-    const asking = memberSaid('asking', { addresses: addresses.map(formatAddress).join(', ') });
-    this.#say({ phase: 'connecting', ...asking });
-    let last: MembershipSaid = memberSaid('outOfSight');
+  async #joinByCode(addresses: readonly Address[], clusterId: string | null): Promise<void> {
+    const asking = membershipMessage('asking', { addresses: addresses.map(formatAddress).join(', ') });
+    this.#emit({ phase: 'connecting', ...asking });
+    let last: MembershipMessage = membershipMessage('outOfSight');
     for (const address of addresses) {
-      const result = await this.#try(address, { way: 'digits', clusterId });
-      if (this.#isOver() || result.kind === 'in') return;
-      last = result.kind === 'no' ? memberSaid('notLetIn', { refusal: result.refusal }) : result.said;
+      const result = await this.#tryAddress(address, { way: 'digits', clusterId });
+      if (this.#isCancelled() || result.kind === 'in') return;
+      last = result.kind === 'no' ? membershipMessage('notLetIn', { refusal: result.refusal }) : result.said;
       // A member responded. Trying another would give an attacker a second guess.
       if (result.kind === 'no') break;
     }
-    this.#failed(last);
+    this.#fail(last);
   }
 
   async #search(search: Search): Promise<void> {
     let unknown = 0;
-    while (!this.#isOver()) {
+    while (!this.#isCancelled()) {
       const addresses = this.#addressesFor(search);
       let waitMs = ROUND_MS;
-      let why: MembershipSaidHere | null = null;
-      this.#say({ phase: 'connecting', ...waitingFor(search, null) });
+      let why: LocalMembershipMessage | null = null;
+      this.#emit({ phase: 'connecting', ...waitingMessage(search, null) });
       for (const address of addresses) {
-        const result = await this.#try(address, search.claim);
-        if (this.#isOver() || result.kind === 'in') return;
+        const result = await this.#tryAddress(address, search.claim);
+        if (this.#isCancelled() || result.kind === 'in') return;
         if (result.kind === 'nobody') continue;
         const { refusal } = result;
         if (refusal.code === 'otherShop') continue;
-        why = memberSaid('notLetIn', { refusal });
+        why = membershipMessage('notLetIn', { refusal });
         if (refusal.code === 'unknownInvitation') unknown += 1;
-        if (!PASSING.includes(refusal.code) || unknown >= UNKNOWN_ROUNDS) {
-          this.#failed(why);
+        if (!RETRYABLE_CODES.includes(refusal.code) || unknown >= MAX_UNKNOWN_INVITATION_REFUSALS) {
+          this.#fail(why);
           return;
         }
         waitMs = Math.max(waitMs, refusal.waitMs ?? 0);
       }
-      this.#say({ phase: 'connecting', ...waitingFor(search, why) });
+      this.#emit({ phase: 'connecting', ...waitingMessage(search, why) });
       await this.#pause(waitMs, why === null);
     }
   }
@@ -166,19 +166,19 @@ class Newcomer implements Attempt {
     return [...all.values()];
   }
 
-  async #try(address: Address, claim: Claim): Promise<Try> {
-    const { prospect, addresses, save, dial = joinAt } = this.#ports;
+  async #tryAddress(address: Address, claim: JoinCredential): Promise<DialResult> {
+    const { identity, addresses, save, dial = startJoin } = this.#ports;
     try {
-      this.#join = await dial(address, prospect, {
-        node: prospect.node,
+      this.#join = await dial(address, identity, {
+        node: identity.node,
         name: this.#name,
         addresses: addresses(),
         claim,
         save,
-        compare: (shown) => this.#say({ phase: 'compare', ...shown }),
+        compare: (shown) => this.#emit({ phase: 'compare', ...shown }),
       });
     } catch (cause) {
-      return { kind: 'nobody', said: saidBy(cause) };
+      return { kind: 'nobody', said: describeFailure(cause) };
     }
     if (this.#cancelled) this.#join.cancel();
     const outcome = await this.#join.outcome;
@@ -189,9 +189,9 @@ class Newcomer implements Attempt {
   }
 
   /** @param wakeOnDiscovery whether discovering a peer ends the pause */
-  #pause(ms: number, untilSeen: boolean): Promise<void> {
+  #pause(ms: number, wakeOnDiscovery: boolean): Promise<void> {
     return new Promise((resolve) => {
-      const unwatch = untilSeen ? this.#ports.watchSeen(() => this.#wakeUp()) : () => undefined;
+      const unwatch = wakeOnDiscovery ? this.#ports.watchSeen(() => this.#wakeUp()) : () => undefined;
       const timer = setTimeout(() => this.#wakeUp(), ms);
       this.#wakeUp = () => {
         clearTimeout(timer);
@@ -202,27 +202,27 @@ class Newcomer implements Attempt {
     });
   }
 
-  #isOver(): boolean {
+  #isCancelled(): boolean {
     return this.#cancelled;
   }
 
-  #failed(said: MembershipSaid): void {
-    if (!this.#cancelled) this.#say({ phase: 'failed', ...said });
+  #fail(said: MembershipMessage): void {
+    if (!this.#cancelled) this.#emit({ phase: 'failed', ...said });
   }
 
-  #say(state: Joining): void {
+  #emit(state: JoinProgress): void {
     if (!this.#cancelled) this.#events.joining(state);
   }
 }
 
 /** Rejects with KeyFileError or InvitationError. */
-async function searchFor(way: Exclude<Way, { kind: 'digits' }>): Promise<Search> {
-  if (way.kind === 'keyFile') {
-    const { clusterId, authority, id, secret, shop } = await readKeyFile(way.path);
+async function searchFor(method: Exclude<JoinMethod, { kind: 'digits' }>): Promise<Search> {
+  if (method.kind === 'keyFile') {
+    const { clusterId, authority, id, secret, shop } = await readKeyFile(method.path);
     const bytes = Buffer.from(secret, 'base64url');
     return { claim: { way: 'secret', clusterId, authority, id, secret: bytes }, hints: [], shop };
   }
-  const parsed = parseInvitation(way.text);
+  const parsed = parseInvitation(method.text);
   if (!parsed.ok) throw new InvitationError(parsed);
   const { authority, id, secret, addresses, shop } = parsed.invitation;
   return { claim: { way: 'secret', clusterId: null, authority, id, secret }, hints: addresses, shop };
@@ -231,20 +231,20 @@ async function searchFor(way: Exclude<Way, { kind: 'digits' }>): Promise<Search>
 /** Invalid invitation text. Carries a translatable form of its message. */
 class InvitationError extends Error {
   override readonly name = 'InvitationError';
-  readonly said: MembershipSaid;
+  readonly said: MembershipMessage;
 
-  constructor({ sentence, why }: MembershipSaid) {
+  constructor({ sentence, why }: MembershipMessage) {
     super(sentence);
     this.said = { sentence, why };
   }
 }
 
-function saidBy(cause: unknown): MembershipSaid {
+function describeFailure(cause: unknown): MembershipMessage {
   if (cause instanceof InvitationError || cause instanceof JoinDialError) return cause.said;
-  const { message, why } = causeSaid(cause);
-  return why === undefined ? { sentence: message } : memberSaid('trouble', { trouble: why });
+  const { message, why } = thrownToReport(cause);
+  return why === undefined ? { sentence: message } : membershipMessage('trouble', { trouble: why });
 }
 
-function waitingFor({ shop }: Search, why: MembershipSaidHere | null): MembershipSaid {
-  return why === null ? memberSaid('answers', { shop }) : memberSaid('gettingIn', { shop, why: why.why });
+function waitingMessage({ shop }: Search, why: LocalMembershipMessage | null): MembershipMessage {
+  return why === null ? membershipMessage('answers', { shop }) : membershipMessage('gettingIn', { shop, why: why.why });
 }

@@ -10,20 +10,20 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
 import { freePorts } from './testing/free-ports.ts';
-import { emptyPlace } from './testing/place.ts';
+import { createTempDir } from './testing/place.ts';
 import { until } from './testing/until.ts';
-import { WINDOWLESS } from './testing/windowless.ts';
+import { HEADLESS_ENV } from './testing/windowless.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 
 /** Runs an npm script against the test suite's build. */
 async function npm(script: readonly string[], data: string) {
   const [http, link] = await freePorts(2);
-  const own = ['--data', data, '--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
-  const child = spawn('npm', [...script, '--ignore-scripts', '--', ...own], {
+  const flags = ['--data', data, '--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
+  const child = spawn('npm', [...script, '--ignore-scripts', '--', ...flags], {
     cwd: ROOT,
     stdio: 'ignore',
-    env: { ...process.env, ...WINDOWLESS },
+    env: { ...process.env, ...HEADLESS_ENV },
   });
   onTestFinished(() => void child.kill('SIGKILL'));
   const pidFile = join(data, 'printraft.pid');
@@ -31,8 +31,8 @@ async function npm(script: readonly string[], data: string) {
     'a running workstation',
     async () => {
       if (!existsSync(pidFile)) return null;
-      const answer = await fetch(`http://127.0.0.1:${http}/api/v1/printers`).catch(() => null);
-      return answer === null ? null : Number(await readFile(pidFile, 'utf8'));
+      const response = await fetch(`http://127.0.0.1:${http}/api/v1/printers`).catch(() => null);
+      return response === null ? null : Number(await readFile(pidFile, 'utf8'));
     },
     60_000,
   );
@@ -57,7 +57,7 @@ it.each([
 ] as const)(
   "%s stops cleanly on %s and leaves no process behind",
   async (_, signal, script) => {
-    const { child, pid, pidFile } = await npm(script, await emptyPlace());
+    const { child, pid, pidFile } = await npm(script, await createTempDir());
     const ended = once(child, 'exit');
     child.kill(signal);
     await until('the end of the workstation', () => !isRunning(pid));

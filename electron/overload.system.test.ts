@@ -7,14 +7,14 @@ import type { IncomingMessage } from 'node:http';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import { WINDOW } from './replica/sessions.ts';
-import { type Answer, ask, askOn, askOver } from './testing/load/asker.ts';
-import { ConsoleLine } from './testing/load/console-line.ts';
+import { type PostResult, postPrinter, retryUntilCreated, sendPrinterBatch } from './testing/load/asker.ts';
+import { SocketClient } from './testing/load/console-line.ts';
 import { fetchMetrics } from './testing/metrics.ts';
 import { type ShopProcesses, startShop } from './testing/shop-processes.ts';
 import { until } from './testing/until.ts';
 
 /** The maximum number of UI connections per workstation. */
-const CONSOLES = 64;
+const UI_CONNECTIONS = 64;
 /** The per-connection limit. In total this is six times the in-flight window. */
 const CHANGES = 100;
 /** Printers per command, about 9 KB. */
@@ -28,22 +28,22 @@ const LATE = 700;
  */
 const MAX_GROWTH = 120e6;
 /** Normally about 8 s; this allows for a busy machine. */
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 const WHOLE_SECONDS = /^[1-9]\d*$/;
 const models = (name: string, count: number) => Array.from({ length: count }, (_, n) => `${name}-${n}`);
 
 let shop: ShopProcesses;
 let url: string;
-const lines: ConsoleLine[] = [];
+const connections: SocketClient[] = [];
 /** The first response to each REST call and UI command, by printer model. */
-const answers = new Map<string, Answer>();
-const told = new Map<string, string>();
+const responses = new Map<string, PostResult>();
+const uiErrors = new Map<string, string>();
 /** Read statuses and peak values sampled during the overload. */
 const during = { reads: new Set<number>(), changes: 0, memory: 0 };
 let memoryBefore: number;
 let oneTooMany: IncomingMessage;
-let upToDate: Answer;
+let linearizableRead: PostResult;
 
 async function load(): Promise<{ changes: number; memory: number }> {
   const valueOf = await fetchMetrics(url);
@@ -53,15 +53,15 @@ async function load(): Promise<{ changes: number; memory: number }> {
   };
 }
 
-async function read(consistency: 'linearizable' | 'local'): Promise<Answer> {
+async function read(consistency: 'linearizable' | 'local'): Promise<PostResult> {
   const response = await fetch(`${url}/api/v2/printers?limit=1&consistency=${consistency}`);
   await response.arrayBuffer();
   return { status: response.status, retryAfter: response.headers.get('retry-after') };
 }
 
-async function refusedConsole(): Promise<IncomingMessage> {
+async function openRejectedConnection(): Promise<IncomingMessage> {
   const socket = new WebSocket(`${url.replace('http', 'ws')}/console`, { origin: url });
-  const signal = AbortSignal.timeout(PATIENCE_MS);
+  const signal = AbortSignal.timeout(TIMEOUT_MS);
   const [, response] = (await once(socket, 'unexpected-response', { signal })) as [unknown, IncomingMessage];
   // ws emits an error if terminated before it opens.
   socket.on('error', () => undefined).terminate();
@@ -69,13 +69,13 @@ async function refusedConsole(): Promise<IncomingMessage> {
 }
 
 const call = async (model: string) => {
-  answers.set(model, await ask(url, model));
+  responses.set(model, await postPrinter(url, model));
 };
-const change = async (line: ConsoleLine, model: string) => {
-  told.set(model, await askOver(line, model, PRINTERS));
+const change = async (connection: SocketClient, model: string) => {
+  uiErrors.set(model, await sendPrinterBatch(connection, model, PRINTERS));
 };
 
-async function watch(): Promise<void> {
+async function sample(): Promise<void> {
   during.reads.add((await read('local')).status);
   const { changes, memory } = await load();
   during.changes = Math.max(during.changes, changes);
@@ -84,10 +84,10 @@ async function watch(): Promise<void> {
 
 beforeAll(async () => {
   shop = await startShop();
-  const leader = await shop.untilLed();
+  const leader = await shop.waitForLeader();
   url = shop.url(leader);
-  while (lines.length < CONSOLES) lines.push(await ConsoleLine.open(url));
-  oneTooMany = await refusedConsole();
+  while (connections.length < UI_CONNECTIONS) connections.push(await SocketClient.open(url));
+  oneTooMany = await openRejectedConnection();
   memoryBefore = (await load()).memory;
 
   const others = shop.numbers.filter((number) => number !== leader);
@@ -95,25 +95,25 @@ beforeAll(async () => {
   const early = models('early', EARLY).map(call);
   // The node is still leader and appends these, so their outcome is unknown.
   await until('changes under way', async () => (await load()).changes > 0);
-  let isOver = false;
+  let done = false;
   const all = Promise.all([
     ...early,
-    ...lines.flatMap((line, n) => models(`console${n}`, CHANGES).map((model) => change(line, model))),
+    ...connections.flatMap((connection, n) => models(`console${n}`, CHANGES).map((model) => change(connection, model))),
     ...models('late', LATE).map(call),
-    read('linearizable').then((answer) => (upToDate = answer)),
-  ]).finally(() => (isOver = true));
-  const watching = until('all responses', () => watch().then(() => isOver), PATIENCE_MS);
+    read('linearizable').then((answer) => (linearizableRead = answer)),
+  ]).finally(() => (done = true));
+  const watching = until('all responses', () => sample().then(() => done), TIMEOUT_MS);
   await Promise.all([all, watching]);
   for (const number of others) shop.signal(number, 'SIGCONT');
 });
 afterAll(async () => {
-  for (const line of lines) line.close();
+  for (const connection of connections) connection.close();
   await shop.stopAll();
 });
 
 describe("an overloaded workstation", () => {
   it("responds to every REST call, with Retry-After on 503", () => {
-    const all = [...answers.values()];
+    const all = [...responses.values()];
     const refused = all.filter(({ status }) => status === 503);
     console.info(`${refused.length} of ${all.length} calls were refused`);
     expect(all).toHaveLength(EARLY + LATE);
@@ -123,8 +123,8 @@ describe("an overloaded workstation", () => {
   });
 
   it("responds to every UI command", () => {
-    expect(told.size).toBe(CONSOLES * CHANGES);
-    const errors = [...new Set(told.values())];
+    expect(uiErrors.size).toBe(UI_CONNECTIONS * CHANGES);
+    const errors = [...new Set(uiErrors.values())];
     expect(errors).toContainEqual(expect.stringMatching(/^unavailable: too many changes are under way/));
     expect(errors.filter((error) => !/^(unavailable|unknownOutcome): /.test(error))).toEqual([]);
   });
@@ -132,11 +132,11 @@ describe("an overloaded workstation", () => {
   it("counts every failed write", async () => {
     const valueOf = await fetchMetrics(url);
     const inDoubt =
-      [...answers.values()].filter(({ status }) => status === 504).length +
-      [...told.values()].filter((error) => error.startsWith('unknownOutcome')).length;
+      [...responses.values()].filter(({ status }) => status === 504).length +
+      [...uiErrors.values()].filter((error) => error.startsWith('unknownOutcome')).length;
     expect(valueOf('printraft_write_failures_total{outcome="unknown"}')).toBe(inDoubt);
     expect(valueOf('printraft_write_failures_total{outcome="unavailable"}')).toBe(
-      answers.size + told.size - inDoubt,
+      responses.size + uiErrors.size - inDoubt,
     );
   });
 
@@ -147,8 +147,8 @@ describe("an overloaded workstation", () => {
 
   it("serves local reads and rejects linearizable reads with Retry-After", () => {
     expect(during.reads).toEqual(new Set([200]));
-    expect(upToDate.status).toBe(503);
-    expect(upToDate.retryAfter).toMatch(WHOLE_SECONDS);
+    expect(linearizableRead.status).toBe(503);
+    expect(linearizableRead.retryAfter).toMatch(WHOLE_SECONDS);
   });
 
   it("bounds in-flight commands and memory", () => {
@@ -159,15 +159,15 @@ describe("an overloaded workstation", () => {
   });
 
   it("applies retried keys exactly once and never applies rejected commands", async () => {
-    await Promise.all([...answers].map(([model, first]) => askOn(url, model, first)));
+    await Promise.all([...responses].map(([model, first]) => retryUntilCreated(url, model, first)));
     const refused = new Set(
-      [...told].filter(([, error]) => error.startsWith('unavailable')).map(([model]) => model),
+      [...uiErrors].filter(([, error]) => error.startsWith('unavailable')).map(([model]) => model),
     );
     for (const number of shop.numbers) {
       const response = await fetch(`${shop.url(number)}/api/v1/printers`);
-      const there = ((await response.json()) as { model: string }[]).map(({ model }) => model);
-      expect(there.filter((model) => answers.has(model)).sort()).toEqual([...answers.keys()].sort());
-      expect(there.filter((model) => refused.has(model))).toEqual([]);
+      const stored = ((await response.json()) as { model: string }[]).map(({ model }) => model);
+      expect(stored.filter((model) => responses.has(model)).sort()).toEqual([...responses.keys()].sort());
+      expect(stored.filter((model) => refused.has(model))).toEqual([]);
     }
   });
 });

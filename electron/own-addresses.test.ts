@@ -1,6 +1,6 @@
 import type { NetworkInterfaceInfo } from 'node:os';
 import { describe, expect, it } from 'vitest';
-import { AddressLosses, isLoopback, ownAddresses } from './own-addresses.ts';
+import { LostAddressTracker, isLoopback, ownAddresses } from './own-addresses.ts';
 
 const info = (address: string, internal = false): NetworkInterfaceInfo => {
   const rest = { netmask: '', mac: '', internal, cidr: null };
@@ -30,8 +30,8 @@ describe("ownAddresses", () => {
   });
 
   it("ranks self-assigned addresses after assigned ones and before bridges", () => {
-    const cards = { docker0: [info('172.17.0.1')], eth0: [info('169.254.9.9')], wlan0: [info('10.0.0.7')] };
-    const own = ownAddresses({ host: '0.0.0.0', port: 1 }, cards);
+    const interfaces = { docker0: [info('172.17.0.1')], eth0: [info('169.254.9.9')], wlan0: [info('10.0.0.7')] };
+    const own = ownAddresses({ host: '0.0.0.0', port: 1 }, interfaces);
     expect(own.map(({ host }) => host)).toEqual(['10.0.0.7', '169.254.9.9', '172.17.0.1']);
   });
 
@@ -59,15 +59,15 @@ describe("ownAddresses", () => {
     ['::1', true],
     ['0.0.0.0', false],
     ['12.7.0.1', false],
-  ])("isLoopback(%s) is %s", (host, is) => expect(isLoopback(host)).toBe(is));
+  ])("isLoopback(%s) is %s", (host, expected) => expect(isLoopback(host)).toBe(expected));
 });
 
 describe("LostAddressTracker", () => {
   const [CABLE, WIFI] = ['192.168.1.7', '192.168.1.57'];
   /** Returns the hosts lost at each poll. */
-  const lostWith = (...looks: readonly (readonly string[])[]) => {
-    const losses = new AddressLosses();
-    return looks.map((hosts) => losses.given(hosts.map((host) => ({ host, port: 7100 }))));
+  const lostWith = (...polls: readonly (readonly string[])[]) => {
+    const tracker = new LostAddressTracker();
+    return polls.map((hosts) => tracker.update(hosts.map((host) => ({ host, port: 7100 }))));
   };
 
   it("reports a lost address once if another remains", () => {

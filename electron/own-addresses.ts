@@ -1,7 +1,7 @@
 /** Derives this machine's dialable addresses from its network interfaces. Pure. */
 import type { NetworkInterfaceInfo } from 'node:os';
 import type { Address } from '../shared/contract/address.ts';
-import { likeliestFirst } from './network-cards.ts';
+import { rankAddresses } from './network-cards.ts';
 
 /** The roster's limit per member. */
 const MAX_ADDRESSES = 8;
@@ -23,25 +23,25 @@ export function isWildcard(host: string): boolean {
  */
 export function ownAddresses(bound: Address, interfaces: Interfaces): readonly Address[] {
   if (!isWildcard(bound.host)) return [bound];
-  const infos = likeliestFirst(interfaces);
+  const infos = rankAddresses(interfaces);
   const usable = infos.filter(({ internal, address }) => !internal && !/^fe80:/i.test(address));
-  const order = (family: string) =>
+  const hostsOf = (family: string) =>
     usable.filter((info) => info.family === family).map(({ address }) => address);
-  const hosts = bound.host === '::' ? [...order('IPv4'), ...order('IPv6')] : order('IPv4');
+  const hosts = bound.host === '::' ? [...hostsOf('IPv4'), ...hostsOf('IPv6')] : hostsOf('IPv4');
   return [...new Set(hosts)].slice(0, MAX_ADDRESSES).map((host) => ({ host, port: bound.port }));
 }
 
-export class AddressLosses {
-  #had: readonly Address[] = [];
+export class LostAddressTracker {
+  #previous: readonly Address[] = [];
 
   /**
    * Returns the hosts lost since the last update. Reports none while there is no address at all: nothing
    * could be redialled, and connections survive a brief Wi-Fi drop.
    */
-  given(now: readonly Address[]): readonly string[] {
-    if (now.length === 0) return [];
-    const lost = this.#had.map(({ host }) => host).filter((host) => !now.some((one) => one.host === host));
-    this.#had = now;
+  update(current: readonly Address[]): readonly string[] {
+    if (current.length === 0) return [];
+    const lost = this.#previous.map(({ host }) => host).filter((host) => !current.some((address) => address.host === host));
+    this.#previous = current;
     return lost;
   }
 }

@@ -1,34 +1,34 @@
 /** Resolves listen addresses: from flags, else from the shop's records, else the defaults. */
-import { causeSaid, type Trouble, Troubled, trouble } from '../shared/contract/troubles.ts';
+import { thrownToReport, type ErrorDetail, SystemError, errorDetail } from '../shared/contract/troubles.ts';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { assertHttpHost, httpListenError } from './http/server.ts';
 import type { LanAddress } from './lan-address.ts';
-import { assertLinkAddress, listenError } from './links/address.ts';
+import { assertTransportAddress, listenError } from './links/address.ts';
 import type { Address } from './links/types.ts';
-import type { Belonging } from './found.ts';
+import type { MembershipRecord } from './found.ts';
 
 export const DEFAULT_HTTP: Address = { host: '127.0.0.1', port: 5100 };
 export const DEFAULT_LINK: Address = { host: '0.0.0.0', port: 7100 };
 
-export type Asked = Readonly<{ http: Address | undefined; link: Address | undefined }>;
+export type RequestedAddresses = Readonly<{ http: Address | undefined; link: Address | undefined }>;
 /** `linkMayMove`: no peer expects this port, so the next free one may be used. */
-export type Places = Readonly<{ http: Address; link: Address; linkMayMove: boolean }>;
+export type ListenAddresses = Readonly<{ http: Address; link: Address; linkMayMove: boolean }>;
 
 /** In a multi-node shop, peers dial the addresses in the first log entry. Pure. */
-export function placesFor(asked: Asked, belonging: Belonging | null): Places {
-  const members = belonging?.founding.members ?? [];
-  const own = members.length > 1 ? members.find(({ id }) => id === belonging?.node) : undefined;
+export function resolveListenAddresses(requested: RequestedAddresses, membership: MembershipRecord | null): ListenAddresses {
+  const members = membership?.founding.members ?? [];
+  const self = members.length > 1 ? members.find(({ id }) => id === membership?.node) : undefined;
   return {
-    http: asked.http ?? own?.http ?? DEFAULT_HTTP,
-    link: asked.link ?? own?.link ?? DEFAULT_LINK,
-    linkMayMove: asked.link === undefined && own === undefined,
+    http: requested.http ?? self?.http ?? DEFAULT_HTTP,
+    link: requested.link ?? self?.link ?? DEFAULT_LINK,
+    linkMayMove: requested.link === undefined && self === undefined,
   };
 }
 
 /** A listen address is unavailable. The message is shown to the user. */
-export class PlaceError extends Troubled {
+export class ListenAddressError extends SystemError {
   override readonly name = 'ListenAddressError';
 }
 
@@ -36,23 +36,23 @@ export class PlaceError extends Troubled {
  * Checks that HTTP can bind, and resolves port 0. Rejects with ListenError (not loopback) or
  * ListenAddressError (in use or not permitted).
  */
-export async function freeHttp(address: Address): Promise<Address> {
+export async function probeHttpAddress(address: Address): Promise<Address> {
   const host = assertHttpHost(address.host);
   try {
     return { ...address, port: await tryListen({ ...address, host }) };
   } catch (cause) {
-    throw new PlaceError(advised(httpListenError(cause, host, address.port), '--http'), { cause });
+    throw new ListenAddressError(withFlagHint(httpListenError(cause, host, address.port), '--http'), { cause });
   }
 }
 
 /** Checks that LAN HTTPS can bind, and resolves port 0. Rejects with ListenAddressError. */
-export async function freeLan(address: LanAddress): Promise<LanAddress> {
+export async function probeLanAddress(address: LanAddress): Promise<LanAddress> {
   const { host, port } = address;
   try {
     return { host, port: await tryListen(host === null ? { port } : { host, port }) };
   } catch (cause) {
     const failure = httpListenError(cause, host ?? 'all addresses', port);
-    throw new PlaceError(advised(failure, '--lan-http'), { cause });
+    throw new ListenAddressError(withFlagHint(failure, '--lan-http'), { cause });
   }
 }
 
@@ -63,23 +63,23 @@ const LINK_TRIES = 100;
  * Returns the peer address, or the next free port if `linkMayMove` is set. Rejects if the address is invalid,
  * or with ListenAddressError if it is unavailable.
  */
-export async function freeLink({ link, linkMayMove }: Places, taken: Address): Promise<Address> {
-  assertLinkAddress(link, 'listen');
+export async function findPeerAddress({ link, linkMayMove }: ListenAddresses, taken: Address): Promise<Address> {
+  assertTransportAddress(link, 'listen');
   const last = linkMayMove ? Math.min(link.port + LINK_TRIES, 65_535) : link.port;
-  let failure: PlaceError | null = null;
+  let failure: ListenAddressError | null = null;
   for (let port = link.port; port <= last; port += 1) {
     const address = { ...link, port };
     if (port === taken.port) {
-      failure ??= new PlaceError(trouble('samePort', { port }));
+      failure ??= new ListenAddressError(errorDetail('samePort', { port }));
       continue;
     }
     try {
       return { ...link, port: await tryListen(address) };
     } catch (cause) {
-      failure ??= new PlaceError(advised(listenError(address, cause), '--link'), { cause });
+      failure ??= new ListenAddressError(withFlagHint(listenError(address, cause), '--link'), { cause });
     }
   }
-  throw failure ?? new PlaceError(trouble('noPort', { port: link.port }));
+  throw failure ?? new ListenAddressError(errorDetail('noPort', { port: link.port }));
 }
 
 /** Whether the address can be bound right now. */
@@ -102,7 +102,7 @@ async function tryListen(address: Readonly<{ host?: string; port: number }>): Pr
 }
 
 /** Adds a hint about which flag to change. */
-function advised(cause: Error, flag: string): Trouble {
-  const { message, why } = causeSaid(cause);
-  return trouble('chooseAnother', { what: why ?? message.replace(/\.$/, ''), flag });
+function withFlagHint(cause: Error, flag: string): ErrorDetail {
+  const { message, why } = thrownToReport(cause);
+  return errorDetail('chooseAnother', { what: why ?? message.replace(/\.$/, ''), flag });
 }

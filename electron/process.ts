@@ -1,24 +1,24 @@
 /** Process-level code shared by the entry points: build paths, signals and fatal errors. */
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { messageOf } from '../shared/contract/message-of.ts';
-import { keepCrash } from './crash.ts';
-import { abandonDisk, DISK_WAIT_MS, waitsForDisk } from './disk-wait.ts';
+import { errorMessage } from '../shared/contract/message-of.ts';
+import { writeCrashReport } from './crash.ts';
+import { exitWithoutWaiting, DISK_WAIT_MS, hasPendingIo } from './disk-wait.ts';
 import type { Address } from './links/types.ts';
 import { createLogger, writeToStderr } from './logging/logger.ts';
 import { type NodeOptions, type RunningNode, runNode } from './run-node.ts';
 
 /** Returns the directory of the built web UI, or null if it is not built. */
-export function consoleDirectory(): string | null {
+export function webUiDirectory(): string | null {
   const directory = fileURLToPath(new URL('../renderer/', import.meta.url));
   return existsSync(directory) ? directory : null;
 }
 
-export const say = (sentence: string) => process.stderr.write(`${sentence}\n`);
+export const printError = (message: string) => process.stderr.write(`${message}\n`);
 
 /** Prints a one-line error and exits with 1. */
 export function die(cause: unknown): never {
-  say(`printraft: ${messageOf(cause)}`);
+  printError(`printraft: ${errorMessage(cause)}`);
   process.exit(1);
 }
 
@@ -32,12 +32,12 @@ export async function runProcess(
     process.on(event, (cause: unknown) => crash(options.directory, cause));
   }
   const log = createLogger([writeToStderr]);
-  let ending = false;
-  const end = (code: number) => {
+  let stopping = false;
+  const shutDown = (code: number) => {
     // npm and the terminal may each send the same signal.
-    if (ending) return;
-    ending = true;
-    setTimeout(() => (waitsForDisk() ? abandonDisk(log) : process.exit(code)), DISK_WAIT_MS).unref();
+    if (stopping) return;
+    stopping = true;
+    setTimeout(() => (hasPendingIo() ? exitWithoutWaiting(log) : process.exit(code)), DISK_WAIT_MS).unref();
     void starting
       .then((running) => running.stop())
       .then(
@@ -46,21 +46,21 @@ export async function runProcess(
         (cause: unknown) => (code === 0 ? die(cause) : process.exit(code)),
       );
   };
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => end(0));
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => shutDown(0));
   // A headless node gets no power events, so a service manager hook signals sleep and wake.
-  const rests = (how: 'sleep' | 'wake') => {
-    void starting.then((running) => running[how]()).catch(() => undefined);
+  const onPowerEvent = (event: 'sleep' | 'wake') => {
+    void starting.then((running) => running[event]()).catch(() => undefined);
   };
-  if (process.platform !== 'win32') process.on('SIGUSR2', () => rests('sleep'));
-  process.on('SIGCONT', () => rests('wake'));
+  if (process.platform !== 'win32') process.on('SIGUSR2', () => onPowerEvent('sleep'));
+  process.on('SIGCONT', () => onPowerEvent('wake'));
   const starting = runNode({
     ...options,
-    console: consoleDirectory(),
+    console: webUiDirectory(),
     build: __BUILD__,
     log,
     fatal: (cause) => {
-      log.fatal(messageOf(cause));
-      end(1);
+      log.fatal(errorMessage(cause));
+      shutDown(1);
     },
   });
   try {
@@ -75,6 +75,6 @@ export async function runProcess(
 
 /** Handles an uncaught error: see `crash.ts`. */
 function crash(directory: string, cause: unknown): never {
-  say(`printraft: ${keepCrash(directory, cause)}`);
+  printError(`printraft: ${writeCrashReport(directory, cause)}`);
   process.exit(1);
 }

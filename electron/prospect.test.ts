@@ -5,15 +5,15 @@ import { expect, it, onTestFinished } from 'vitest';
 import { createAuthority } from './membership/identity/authority.ts';
 import { MAX_CHAIN } from './membership/identity/judge.ts';
 import { createKeyStore } from './membership/identity/key-store.ts';
-import { createProspect, keepGrant } from './prospect.ts';
+import { createPendingIdentity, saveGrant } from './prospect.ts';
 
 it("saveGrant keeps the newest certificates of a CA chain that exceeds the store limit", async () => {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-prospect-'));
   onTestFinished(() => rm(directory, { recursive: true }));
   const newest = await createAuthority({ clusterId: 'cluster-1', generation: 0 });
   const chain = [...Array.from({ length: MAX_CHAIN }, (_, n) => btoa(`earlier ${n}`)), newest.certificate];
-  const [store, prospect] = [createKeyStore(directory), await createProspect()];
+  const [store, identity] = [createKeyStore(directory), await createPendingIdentity()];
   const authorityKey = { generation: MAX_CHAIN, key: newest.privateKey };
-  await keepGrant(store, prospect, { leaf: btoa('leaf'), chain, authorityKey });
+  await saveGrant(store, identity, { leaf: btoa('leaf'), chain, authorityKey });
   expect((await store.readNode())?.chain.at(-1)).toBe(newest.certificate);
 });

@@ -1,7 +1,7 @@
 /**
  * The identity that this node joins with. Generated once, so that a retry does not create a second member.
  */
-import { selfSigned } from './membership/identity/authority.ts';
+import { createSelfSigned } from './membership/identity/authority.ts';
 import { fingerprintOf } from './membership/identity/fingerprint.ts';
 import { MAX_CHAIN } from './membership/identity/judge.ts';
 import type { AuthorityKey, KeyStore } from './membership/identity/key-store.ts';
@@ -9,7 +9,7 @@ import { createKeyPair } from './membership/identity/keys.ts';
 import type { Grant } from './membership/joining/protocol.ts';
 import { newNodeId } from './node-id.ts';
 
-export type Prospect = Readonly<{
+export type PendingIdentity = Readonly<{
   node: string;
   privateKey: string;
   /** Self-signed, which is enough to prove possession of the key. */
@@ -19,20 +19,20 @@ export type Prospect = Readonly<{
 }>;
 
 /** Rejects with CertificateError. */
-export async function createProspect(): Promise<Prospect> {
+export async function createPendingIdentity(): Promise<PendingIdentity> {
   const { privateKey, publicKey } = await createKeyPair();
   return {
     node: newNodeId(),
     privateKey,
-    certificate: await selfSigned(privateKey),
+    certificate: await createSelfSigned(privateKey),
     key: fingerprintOf(Buffer.from(publicKey, 'base64')),
   };
 }
 
 /** Durably stores the credentials granted by a shop. Rejects with IdentityError. */
-export async function keepGrant(
+export async function saveGrant(
   store: KeyStore,
-  { node, privateKey }: Prospect,
+  { node, privateKey }: PendingIdentity,
   grant: Pick<Grant, 'leaf' | 'chain' | 'authorityKey'>,
 ): Promise<void> {
   const { leaf, chain, authorityKey } = grant;

@@ -7,26 +7,26 @@ import { listDirectory } from './storage/files.ts';
 /** A member's files. shop.json moves last. */
 const PARTS = ['records', 'identity', 'shop.json'] as const;
 /** Staging directory. Its presence marks an unfinished move. */
-const UNFINISHED = 'former.tmp';
+const STAGING_DIR = 'former.tmp';
 
 /**
  * Moves the member's files into a timestamped subdirectory and returns its path. Deletes nothing. Rejects
  * with the system error; safe to retry.
  */
-export async function putAside(directory: string, now: Date = new Date()): Promise<string> {
-  const gathered = join(directory, UNFINISHED);
-  await mkdir(gathered, { mode: 0o700, recursive: true });
+export async function archiveMemberData(directory: string, now: Date = new Date()): Promise<string> {
+  const staging = join(directory, STAGING_DIR);
+  await mkdir(staging, { mode: 0o700, recursive: true });
   for (const part of PARTS) {
-    await rename(join(directory, part), join(gathered, part)).catch((cause: unknown) => {
+    await rename(join(directory, part), join(staging, part)).catch((cause: unknown) => {
       if (errorCode(cause) !== 'ENOENT') throw cause;
     });
   }
-  const aside = join(directory, `former-${now.toISOString().replace(/[:.]/g, '-')}`);
-  await rename(gathered, aside);
-  return aside;
+  const archive = join(directory, `former-${now.toISOString().replace(/[:.]/g, '-')}`);
+  await rename(staging, archive);
+  return archive;
 }
 
 /** Completes a move interrupted by a crash. Returns the archive's path, or null if none was pending. */
-export async function finishPuttingAside(directory: string): Promise<string | null> {
-  return (await listDirectory(directory)).includes(UNFINISHED) ? putAside(directory) : null;
+export async function resumeArchive(directory: string): Promise<string | null> {
+  return (await listDirectory(directory)).includes(STAGING_DIR) ? archiveMemberData(directory) : null;
 }

@@ -2,10 +2,10 @@
  * `owner.json` ties a log to its node. The log holds that node's votes, so running it under another ID could
  * invent votes or allow double voting.
  */
-import { trouble } from '../shared/contract/troubles.ts';
+import { errorDetail } from '../shared/contract/troubles.ts';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { seal, unseal } from './storage/checksum.ts';
+import { withChecksum, parseChecksummed } from './storage/checksum.ts';
 import { NewerFormatError } from './storage/errors.ts';
 import { readTextFile, writeAtomically } from './storage/files.ts';
 
@@ -18,19 +18,19 @@ const Owner = z.object({
 });
 export type Owner = Readonly<Omit<z.output<typeof Owner>, 'format'>>;
 
-const pathIn = (records: string): string => join(records, 'owner.json');
+const ownerPath = (records: string): string => join(records, 'owner.json');
 
 /**
  * Returns the owner, or null if the file is missing or corrupt.
  * @throws NewerFormatError or a system error
  */
-export async function ownerOf(records: string): Promise<Owner | null> {
-  const text = await readTextFile(pathIn(records));
-  const fields = text === null ? null : unseal(text);
+export async function readOwner(records: string): Promise<Owner | null> {
+  const text = await readTextFile(ownerPath(records));
+  const fields = text === null ? null : parseChecksummed(text);
   if (typeof fields?.format === 'number' && fields.format > FORMAT)
-    throw new NewerFormatError(trouble('newerFile', { path: pathIn(records) }));
-  const noted = Owner.safeParse(fields);
-  return noted.success ? noted.data : null;
+    throw new NewerFormatError(errorDetail('newerFile', { path: ownerPath(records) }));
+  const parsed = Owner.safeParse(fields);
+  return parsed.success ? parsed.data : null;
 }
 
 /**
@@ -38,6 +38,6 @@ export async function ownerOf(records: string): Promise<Owner | null> {
  * @param records an existing directory
  * @throws a system error
  */
-export function claimRecords(records: string, { node, clusterId, shop }: Owner): Promise<void> {
-  return writeAtomically(pathIn(records), JSON.stringify(seal({ format: FORMAT, node, clusterId, shop })));
+export function writeOwner(records: string, { node, clusterId, shop }: Owner): Promise<void> {
+  return writeAtomically(ownerPath(records), JSON.stringify(withChecksum({ format: FORMAT, node, clusterId, shop })));
 }

@@ -1,27 +1,27 @@
 /** Prepares a diverged workstation to resync from its peers. */
-import { trouble } from '../shared/contract/troubles.ts';
-import { type Belonging, writeBelonging } from './found.ts';
-import { inDirectory, recordsOf } from './in-directory.ts';
+import { errorDetail } from '../shared/contract/troubles.ts';
+import { type MembershipRecord, writeShopFile } from './found.ts';
+import { withStorageErrors, recordsDir } from './in-directory.ts';
 import { StorageError } from './storage/errors.ts';
-import { layout } from './storage/files.ts';
-import { forgetRecords, forgottenAt } from './storage/forget.ts';
+import { storagePaths } from './storage/files.ts';
+import { quarantineData, quarantinedAt } from './storage/forget.ts';
 
 /**
  * A node that diverges again this soon is likely faulty, and another resync would overwrite the first
  * archive.
  */
-const AGAIN_MS = 24 * 3_600_000;
+const MIN_RESYNC_INTERVAL_MS = 24 * 3_600_000;
 
 /**
  * Durably archives a stopped member's records.
  * @param membership the record to restart with
  * @throws StorageError, including if the last resync was less than a day ago
  */
-export async function putRecordsAside(directory: string, belonging: Belonging): Promise<void> {
-  const records = recordsOf(directory);
-  const last = await forgottenAt(records);
-  if (last !== null && Date.now() - last < AGAIN_MS)
-    throw new StorageError(trouble('divergedAgain', { records, diverged: layout(records).diverged }));
-  await inDirectory(directory, () => writeBelonging(directory, belonging));
-  await forgetRecords(records, trouble('differed'));
+export async function prepareResync(directory: string, membership: MembershipRecord): Promise<void> {
+  const records = recordsDir(directory);
+  const last = await quarantinedAt(records);
+  if (last !== null && Date.now() - last < MIN_RESYNC_INTERVAL_MS)
+    throw new StorageError(errorDetail('divergedAgain', { records, diverged: storagePaths(records).diverged }));
+  await withStorageErrors(directory, () => writeShopFile(directory, membership));
+  await quarantineData(records, errorDetail('differed'));
 }

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { untilApplied } from './replay.ts';
+import { waitForApplied } from './replay.ts';
 import type { Watcher } from './workstation-interface.ts';
 
-function replaying() {
+function fakeState() {
   const watchers = new Set<Watcher>();
   let index = 0;
   return {
@@ -24,9 +24,9 @@ function replaying() {
 }
 
 it("resolves once entries or a snapshot reach the index, then unsubscribes", async () => {
-  const state = replaying();
+  const state = fakeState();
   let done = false;
-  const waiting = untilApplied(state, 10).then(() => (done = true));
+  const waiting = waitForApplied(state, 10).then(() => (done = true));
   state.goTo(4, 'reset');
   state.goTo(9, 'changes');
   await Promise.resolve();
@@ -37,7 +37,7 @@ it("resolves once entries or a snapshot reach the index, then unsubscribes", asy
 });
 
 it("resolves immediately if the index is already applied", async () => {
-  const state = replaying();
-  await untilApplied(state, 0);
+  const state = fakeState();
+  await waitForApplied(state, 0);
   expect(state.watchers.size).toBe(0);
 });

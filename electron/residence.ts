@@ -2,28 +2,28 @@
  * Moves the workstation between the unjoined, member and former member states. Clients stay connected across
  * transitions (`workstation-proxy.ts`).
  */
-import { trouble } from '../shared/contract/troubles.ts';
+import { errorDetail } from '../shared/contract/troubles.ts';
 import { computerName } from './computer-name.ts';
-import type { Finding } from '../shared/contract/health.ts';
-import type { Lobby, SeenShop } from '../shared/contract/membership.ts';
-import { memberSaid } from '../shared/contract/membership-words.ts';
-import type { Discovery, Sighting } from './discovery/types.ts';
-import { type Belonging, BelongingError } from './found.ts';
+import type { HealthWarning } from '../shared/contract/health.ts';
+import type { UnjoinedState as Lobby, DiscoveredShop } from '../shared/contract/membership.ts';
+import { membershipMessage } from '../shared/contract/membership-words.ts';
+import type { Discovery, DiscoveredPeer } from './discovery/types.ts';
+import { type MembershipRecord, ShopFileError } from './found.ts';
 import type { Address } from './links/types.ts';
 import type { Logger } from './logging/logger.ts';
-import { createLobby, type LobbyWorkstation } from './lobby.ts';
-import { startJoining, type Way, type AttemptEvents } from './newcomer.ts';
+import { createUnjoinedWorkstation, type UnjoinedWorkstation } from './lobby.ts';
+import { startJoining, type JoinMethod, type JoinAttemptEvents } from './newcomer.ts';
 import type { Roster } from './membership/roster/types.ts';
-import { createProspect, type Prospect } from './prospect.ts';
-import { createSwitchboard, type Switchboard } from './switchboard.ts';
-import type { RunningWorkstation, Ended, MemberEvents } from './workstation.ts';
+import { createPendingIdentity, type PendingIdentity } from './prospect.ts';
+import { createWorkstationProxy, type WorkstationProxy } from './switchboard.ts';
+import type { RunningWorkstation, EndReason, MemberEvents } from './workstation.ts';
 import type { Workstation } from './workstation-interface.ts';
 import type { JoinOptions } from './membership/joining/join.ts';
 
-export type ResidencePorts = Readonly<{
+export type LifecyclePorts = Readonly<{
   /** The default workstation name. */
   name: string;
-  findings: readonly Finding[];
+  findings: readonly HealthWarning[];
   /** Null if the node is restricted to this machine. */
   discovery: Discovery | null;
   /** The peer listen address, resolved on first use and then cached. */
@@ -31,62 +31,62 @@ export type ResidencePorts = Readonly<{
   /** Returns the addresses that peers can dial for a listen address. */
   addressesOf: (link: Address) => readonly Address[];
   /** Starts the member. Events may fire before the promise resolves. */
-  startMember: (belonging: Belonging, link: Address, on: MemberEvents) => Promise<RunningWorkstation>;
+  startMember: (membership: MembershipRecord, link: Address, on: MemberEvents) => Promise<RunningWorkstation>;
   /** Durably archives a stopped member's records so that it resyncs from its peers. */
-  forget: (belonging: Belonging) => Promise<void>;
+  prepareResync: (membership: MembershipRecord) => Promise<void>;
   /** Durably marks a stopped member's disk as a clone. */
-  noteCopy: (belonging: Belonging) => Promise<void>;
+  markClone: (membership: MembershipRecord) => Promise<void>;
   /** Creates and persists a shop. */
-  found: (shop: string, name: string, link: Address) => Promise<Belonging>;
+  createShop: (shop: string, name: string, link: Address) => Promise<MembershipRecord>;
   /** Persists the credentials and membership granted to `identity`. */
-  saveGrant: (prospect: Prospect, ...grant: Parameters<JoinOptions['save']>) => Promise<Belonging>;
+  saveGrant: (identity: PendingIdentity, ...grant: Parameters<JoinOptions['save']>) => Promise<MembershipRecord>;
   /** Archives a former member's data. */
-  putAside: () => Promise<void>;
+  archive: () => Promise<void>;
   log: Logger;
   /** Called if an irreversible transition fails midway. The process must exit. */
   fatal: (cause: unknown) => void;
 }>;
 
-type Member = Readonly<{ kind: 'member'; belonging: Belonging; workstation: RunningWorkstation }>;
-type Newcomer = Readonly<{ kind: 'lobby'; workstation: LobbyWorkstation }>;
+type MemberState = Readonly<{ kind: 'member'; membership: MembershipRecord; workstation: RunningWorkstation }>;
+type UnjoinedState = Readonly<{ kind: 'lobby'; workstation: UnjoinedWorkstation }>;
 
-export class Residence {
-  readonly #ports: ResidencePorts;
-  #current: Member | Newcomer;
-  #switchboard: Switchboard | null = null;
+export class NodeLifecycle {
+  readonly #ports: LifecyclePorts;
+  #current: MemberState | UnjoinedState;
+  #proxy: WorkstationProxy | null = null;
   #stopped = false;
   /** Serialises state transitions. */
-  #turn: Promise<unknown> = Promise.resolve();
+  #queue: Promise<unknown> = Promise.resolve();
 
-  private constructor(ports: ResidencePorts, first: Newcomer) {
+  private constructor(ports: LifecyclePorts, first: UnjoinedState) {
     this.#ports = ports;
     this.#current = first;
   }
 
   /** Starts as a member if `membership` is set. Rejects if `startMember` does. */
-  static async open(ports: ResidencePorts, belonging: Belonging | null): Promise<Residence> {
-    const residence = new Residence(ports, { kind: 'lobby', workstation: createLobby(nobody(ports)) });
+  static async open(ports: LifecyclePorts, membership: MembershipRecord | null): Promise<NodeLifecycle> {
+    const lifecycle = new NodeLifecycle(ports, { kind: 'lobby', workstation: createUnjoinedWorkstation(placeholderPorts(ports)) });
     // Queued, so that events raised during startup are handled after it.
-    residence.#current = await residence.#next<Member | Newcomer>(() => {
-      if (belonging === null) return residence.#lobby(null);
-      return belonging.copy ? residence.#lobby(formerOf(belonging, 'copy')) : residence.#member(belonging);
+    lifecycle.#current = await lifecycle.#enqueue<MemberState | UnjoinedState>(() => {
+      if (membership === null) return lifecycle.#startUnjoined(null);
+      return membership.copy ? lifecycle.#startUnjoined(formerOf(membership, 'copy')) : lifecycle.#startMember(membership);
     });
-    residence.#switchboard = createSwitchboard(residence.#current.workstation);
-    return residence;
+    lifecycle.#proxy = createWorkstationProxy(lifecycle.#current.workstation);
+    return lifecycle;
   }
 
   get workstation(): Workstation {
-    return this.#board;
+    return this.#openProxy;
   }
 
   /** The shop's name, or null if unjoined. */
   get shop(): string | null {
-    return this.#current.kind === 'member' ? this.#current.belonging.founding.shop : null;
+    return this.#current.kind === 'member' ? this.#current.membership.founding.shop : null;
   }
 
   /** Starts an unattended join if unjoined. */
-  joinBy(way: Way): void {
-    if (this.#current.kind === 'lobby') this.#current.workstation.joinBy(way, this.#ports.name);
+  joinBy(method: JoinMethod): void {
+    if (this.#current.kind === 'lobby') this.#current.workstation.joinBy(method, this.#ports.name);
   }
 
   sleep(): void {
@@ -100,139 +100,139 @@ export class Residence {
 
   async stop(): Promise<void> {
     this.#stopped = true;
-    await this.#turn.catch(() => undefined);
-    await this.#leave();
+    await this.#queue.catch(() => undefined);
+    await this.#stopCurrent();
     await this.#ports.discovery?.stop();
   }
 
-  get #board(): Switchboard {
-    if (this.#switchboard === null) throw new Error('open() has not finished');
-    return this.#switchboard;
+  get #openProxy(): WorkstationProxy {
+    if (this.#proxy === null) throw new Error('open() has not finished');
+    return this.#proxy;
   }
 
-  async #leave(): Promise<void> {
+  async #stopCurrent(): Promise<void> {
     const { kind, workstation } = this.#current;
     if (kind === 'member') await workstation.stop();
     else workstation.close();
   }
 
   /** Runs `work` after earlier transitions. Rejects if the node is stopping. */
-  #next<T>(work: () => Promise<T>): Promise<T> {
-    const done = this.#turn
+  #enqueue<T>(work: () => Promise<T>): Promise<T> {
+    const done = this.#queue
       .catch(() => undefined)
       .then(() => {
-        if (this.#stopped) throw new BelongingError(trouble('stopping'));
+        if (this.#stopped) throw new ShopFileError(errorDetail('stopping'));
         return work();
       });
-    this.#turn = done;
+    this.#queue = done;
     return done;
   }
 
-  async #replace(next: () => Promise<Member | Newcomer>): Promise<void> {
-    await this.#leave();
+  async #replace(next: () => Promise<MemberState | UnjoinedState>): Promise<void> {
+    await this.#stopCurrent();
     this.#current = await next();
-    this.#switchboard?.connect(this.#current.workstation);
+    this.#proxy?.connect(this.#current.workstation);
   }
 
-  #become(belonging: Belonging): Promise<void> {
-    return this.#orEnd(this.#replace(() => this.#member(belonging)));
+  #becomeMember(membership: MembershipRecord): Promise<void> {
+    return this.#fatalOnError(this.#replace(() => this.#startMember(membership)));
   }
 
-  #end(belonging: Belonging, why: Ended): Promise<void> {
+  #endMembership(membership: MembershipRecord, why: EndReason): Promise<void> {
     // A sole member displaces no other node and has no shop to rejoin; its identity was just restored from a
     // backup.
     const staysCopy = why === 'copy' && this.#current.workstation.health().members.length > 1;
     return this.#replace(async () => {
-      if (staysCopy) await this.#ports.noteCopy(belonging).catch(this.#ports.fatal);
-      return this.#lobby(formerOf(belonging, why));
+      if (staysCopy) await this.#ports.markClone(membership).catch(this.#ports.fatal);
+      return this.#startUnjoined(formerOf(membership, why));
     });
   }
 
-  #refill(belonging: Belonging): Promise<void> {
-    const forgotten = async () => {
-      await this.#ports.forget(belonging);
-      return this.#member(belonging);
+  #resync(membership: MembershipRecord): Promise<void> {
+    const restart = async () => {
+      await this.#ports.prepareResync(membership);
+      return this.#startMember(membership);
     };
-    return this.#orEnd(this.#replace(forgotten));
+    return this.#fatalOnError(this.#replace(restart));
   }
 
-  #orEnd(change: Promise<void>): Promise<void> {
+  #fatalOnError(change: Promise<void>): Promise<void> {
     return change.catch((cause: unknown) => {
       this.#ports.fatal(cause);
       throw cause;
     });
   }
 
-  async #member(belonging: Belonging): Promise<Member> {
-    let over = false;
-    const ended = (why: Ended) => {
-      if (over) return;
-      over = true;
-      this.#next(() => this.#end(belonging, why)).catch(() => undefined);
+  async #startMember(membership: MembershipRecord): Promise<MemberState> {
+    let handled = false;
+    const ended = (why: EndReason) => {
+      if (handled) return;
+      handled = true;
+      this.#enqueue(() => this.#endMembership(membership, why)).catch(() => undefined);
     };
     const diverged = (roster: Roster) => {
-      if (over) return;
-      over = true;
+      if (handled) return;
+      handled = true;
       // Keep the roster, since the node needs it to authenticate peers once its log is gone.
-      const again = { ...belonging, joined: roster, started: true };
-      this.#next(() => this.#refill(again)).catch(() => undefined);
+      const updated = { ...membership, joined: roster, started: true };
+      this.#enqueue(() => this.#resync(updated)).catch(() => undefined);
     };
     const on = { ended, diverged };
-    const workstation = await this.#ports.startMember(belonging, await this.#ports.link(), on);
-    return { kind: 'member', belonging, workstation };
+    const workstation = await this.#ports.startMember(membership, await this.#ports.link(), on);
+    return { kind: 'member', membership, workstation };
   }
 
-  async #lobby(former: Lobby['former']): Promise<Newcomer> {
+  async #startUnjoined(former: Lobby['former']): Promise<UnjoinedState> {
     const ports = this.#ports;
     const { discovery, name, findings } = ports;
     // Created up front, so that a retry does not create a second member.
-    const prospect = await createProspect();
+    const identity = await createPendingIdentity();
     const seen = () => discovery?.seen() ?? [];
     const watchShops = (listener: () => void) => discovery?.watch(listener) ?? (() => undefined);
     let link: Address | null = null;
-    let saved: Belonging | null = null;
+    let saved: MembershipRecord | null = null;
     // Only the first of concurrent requests wins; a later one would overwrite a member's directory.
-    const isOver = () => saved !== null || this.#current.workstation !== workstation;
-    const workstation: LobbyWorkstation = createLobby({
+    const isSuperseded = () => saved !== null || this.#current.workstation !== workstation;
+    const workstation: UnjoinedWorkstation = createUnjoinedWorkstation({
       name,
       former,
       findings,
-      shops: () => shopsOf(seen()),
+      shops: () => groupByShop(seen()),
       watchShops,
-      found: (shop, chosen) =>
-        this.#next(async () => {
-          if (isOver()) return false;
-          saved = await ports.found(shop, chosen, await ports.link());
-          await this.#become(saved);
+      found: (shop, chosenName) =>
+        this.#enqueue(async () => {
+          if (isSuperseded()) return false;
+          saved = await ports.createShop(shop, chosenName, await ports.link());
+          await this.#becomeMember(saved);
           return true;
         }),
-      join: (way, chosen, events) =>
+      join: (method, chosenName, events) =>
         startJoining(
           {
-            prospect,
+            identity,
             addresses: () => (link === null ? [] : ports.addressesOf(link)),
             seen,
             watchSeen: watchShops,
             save: (...grant) =>
-              this.#next(async () => {
-                if (isOver()) throw new BelongingError(memberSaid('inShop').sentence);
-                saved = await ports.saveGrant(prospect, ...grant);
+              this.#enqueue(async () => {
+                if (isSuperseded()) throw new ShopFileError(membershipMessage('inShop').sentence);
+                saved = await ports.saveGrant(identity, ...grant);
               }),
             joined: () => {
-              const belonging = saved;
-              if (belonging === null) return;
-              this.#next(() => this.#become(belonging)).catch(() => undefined);
+              const membership = saved;
+              if (membership === null) return;
+              this.#enqueue(() => this.#becomeMember(membership)).catch(() => undefined);
             },
           },
-          way,
-          chosen,
-          aloud(events, ports.log),
+          method,
+          chosenName,
+          withLogging(events, ports.log),
         ),
       startOver: () =>
-        this.#next(async () => {
-          if (former === null || isOver()) return;
-          await ports.putAside();
-          await this.#replace(() => this.#lobby(null));
+        this.#enqueue(async () => {
+          if (former === null || isSuperseded()) return;
+          await ports.archive();
+          await this.#replace(() => this.#startUnjoined(null));
         }),
     });
     link = await ports.link().catch(() => null);
@@ -240,13 +240,13 @@ export class Residence {
   }
 }
 
-const formerOf = ({ founding }: Belonging, why: Ended): Lobby['former'] => ({
+const formerOf = ({ founding }: MembershipRecord, why: EndReason): Lobby['former'] => ({
   shop: founding.shop,
-  ...memberSaid('ended', { why }),
+  ...membershipMessage('ended', { why }),
 });
 
 /** Also logs the attempt's status messages, skipping consecutive duplicates. */
-function aloud({ joining }: AttemptEvents, log: Logger): AttemptEvents {
+function withLogging({ joining }: JoinAttemptEvents, log: Logger): JoinAttemptEvents {
   let last = '';
   return {
     joining: (state) => {
@@ -259,23 +259,23 @@ function aloud({ joining }: AttemptEvents, log: Logger): AttemptEvents {
 }
 
 /** Inert ports for use until startup has finished. */
-function nobody({ findings }: ResidencePorts): Parameters<typeof createLobby>[0] {
-  const never = () => Promise.reject(new BelongingError(trouble('starting')));
+function placeholderPorts({ findings }: LifecyclePorts): Parameters<typeof createUnjoinedWorkstation>[0] {
+  const reject = () => Promise.reject(new ShopFileError(errorDetail('starting')));
   return {
     name: computerName(),
     former: null,
     findings,
     shops: () => [],
     watchShops: () => () => undefined,
-    found: never,
+    found: reject,
     join: () => ({ confirm: () => undefined, cancel: () => undefined }),
-    startOver: never,
+    startOver: reject,
   };
 }
 
 /** Groups discovered peers by shop, omitting unjoined ones. Pure. */
-export function shopsOf(seen: readonly Sighting[]): readonly SeenShop[] {
-  const shops = new Map<string, SeenShop>();
+export function groupByShop(seen: readonly DiscoveredPeer[]): readonly DiscoveredShop[] {
+  const shops = new Map<string, DiscoveredShop>();
   for (const { clusterId, shop, name, hosts, port } of seen) {
     const [host] = hosts;
     if (clusterId === null || host === undefined) continue;

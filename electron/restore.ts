@@ -1,17 +1,17 @@
 /** Restores or bootstraps a member's Raft log. */
-import type { Configuration, Restored } from './raft/types.ts';
-import type { Founding } from './replica/envelope.ts';
+import type { Configuration, RestoredState } from './raft/types.ts';
+import type { BootstrapRecord } from './replica/envelope.ts';
 import type { Storage } from './storage/types.ts';
 
 /**
  * Returns the stored state. If storage is empty, an initial member writes the bootstrap entry, which is
  * identical on all of them; a joiner starts empty and receives the log from the leader.
  */
-export async function restoreOrFound(
+export async function restoreOrBootstrap(
   storage: Storage,
-  founding: Founding,
+  founding: BootstrapRecord,
   hasJoined: boolean,
-): Promise<Restored> {
+): Promise<RestoredState> {
   const { hardState, snapshot, entries, damaged } = storage.opened;
   if (snapshot !== null || entries.length > 0 || hardState.term > 0 || damaged) {
     return { hardState, snapshot, entries, damaged };
@@ -19,7 +19,7 @@ export async function restoreOrFound(
   if (hasJoined) return { hardState, snapshot: null, entries: [], damaged: false };
   const payload = {
     kind: 'configuration' as const,
-    configuration: configurationOf(founding),
+    configuration: initialConfiguration(founding),
     data: JSON.stringify(founding),
   };
   const first = {
@@ -32,6 +32,6 @@ export async function restoreOrFound(
 }
 
 /** The initial members as voters. A joiner learns the current voters from the log. */
-export function configurationOf(founding: Founding): Configuration {
+export function initialConfiguration(founding: BootstrapRecord): Configuration {
   return { voters: founding.members.map(({ id }) => id), outgoing: [], learners: [] };
 }

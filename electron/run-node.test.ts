@@ -3,15 +3,15 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { testLogger } from './logging/testing/test-logger.ts';
 import { runNode } from './run-node.ts';
-import { contentsOf, emptyPlace } from './testing/place.ts';
+import { readTree, createTempDir } from './testing/place.ts';
 
 it('refuses a data directory in a pre-release format without writing to it', async () => {
-  const directory = await emptyPlace();
+  const directory = await createTempDir();
   await writeFile(join(directory, 'shop.json'), '{"format":2}');
   // Leftovers of a crash, which a normal start cleans up.
   await writeFile(join(directory, 'printraft.pid'), '4711\n');
   await mkdir(join(directory, 'former.tmp'));
-  const state = async () => [await contentsOf(directory), (await stat(directory)).mtimeMs];
+  const state = async () => [await readTree(directory), (await stat(directory)).mtimeMs];
   const before = await state();
 
   const starting = runNode({

@@ -2,57 +2,57 @@
  * Runs one workstation in this process: locks its directory, opens storage, and starts the node and HTTP.
  * Stops them in reverse order.
  */
-import { trouble } from '../shared/contract/troubles.ts';
+import { errorDetail } from '../shared/contract/troubles.ts';
 import { access, rm, writeFile } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
-import type { Finding } from '../shared/contract/health.ts';
+import type { HealthWarning } from '../shared/contract/health.ts';
 import { Welcome } from './admission.ts';
 import { computerName } from './computer-name.ts';
 import { createDiscovery } from './discovery/discovery.ts';
 import {
-  type Belonging,
-  BelongingError,
-  foundShop,
+  type MembershipRecord,
+  ShopFileError,
+  createSingleNodeShop,
   hasObsoleteFormat,
-  readBelonging,
-  writeBelonging,
+  readShopFile,
+  writeShopFile,
 } from './found.ts';
-import { ownCertificate } from './http/lan/certificate.ts';
-import { keepIdentity } from './founding.ts';
-import { inDirectory, recordsOf, withRoom } from './in-directory.ts';
+import { createSelfSignedSource } from './http/lan/certificate.ts';
+import { saveIdentity } from './founding.ts';
+import { withStorageErrors, recordsDir, retryWithReserve } from './in-directory.ts';
 import type { Logger } from './logging/logger.ts';
 import { startMember } from './member.ts';
 import { startHttp } from './http/server.ts';
-import { createRoom } from './http/concurrency-limit.ts';
-import { belongingFor, type Intent } from './intent.ts';
+import { createConcurrencyLimit } from './http/concurrency-limit.ts';
+import { resolveMembership, type StartupMode } from './intent.ts';
 import type { LanAddress } from './lan-address.ts';
-import { offBecause, openLan, prepareLan } from './lan-http.ts';
+import { serverOffWarning, openLan, prepareLan } from './lan-http.ts';
 import type { Address } from './links/types.ts';
-import { Meters } from './metrics/meters.ts';
+import { Metrics } from './metrics/meters.ts';
 import { createKeyStore } from './membership/identity/key-store.ts';
 import { isLoopback, ownAddresses } from './own-addresses.ts';
 import {
-  type Asked,
+  type RequestedAddresses,
   DEFAULT_HTTP,
-  freeHttp,
-  freeLink,
-  PlaceError,
-  type Places,
-  placesFor,
+  probeHttpAddress,
+  findPeerAddress,
+  ListenAddressError,
+  type ListenAddresses,
+  resolveListenAddresses,
 } from './places.ts';
-import { keepGrant } from './prospect.ts';
-import { finishPuttingAside, putAside } from './put-aside.ts';
-import { putRecordsAside } from './refill.ts';
-import { Residence, type ResidencePorts } from './residence.ts';
-import { layout, listDirectory } from './storage/files.ts';
+import { saveGrant } from './prospect.ts';
+import { resumeArchive, archiveMemberData } from './put-aside.ts';
+import { prepareResync } from './refill.ts';
+import { NodeLifecycle, type LifecyclePorts } from './residence.ts';
+import { storagePaths, listDirectory } from './storage/files.ts';
 import { lockDirectory } from './storage/lock.ts';
 import type { Workstation } from './workstation-interface.ts';
 
-export type NodeOptions = Asked &
+export type NodeOptions = RequestedAddresses &
   Readonly<{
     directory: string;
-    intent: Intent;
+    intent: StartupMode;
     /** Archive the directory's existing member data first. */
     startsOver?: boolean;
     /** LAN HTTPS address. Off if null or undefined. */
@@ -79,9 +79,9 @@ export type RunningNode = Readonly<{
   stop(): Promise<void>;
 }>;
 
-export const pidFileOf = (directory: string): string => join(directory, 'printraft.pid');
+export const pidFilePath = (directory: string): string => join(directory, 'printraft.pid');
 
-type Undo = (() => Promise<unknown>)[];
+type Cleanups = (() => Promise<unknown>)[];
 
 /**
  * Resolves once HTTP is listening. On failure, releases everything and rejects with a typed error. A shop is
@@ -89,55 +89,55 @@ type Undo = (() => Promise<unknown>)[];
  */
 export async function runNode(options: NodeOptions): Promise<RunningNode> {
   const { directory, log } = options;
-  if (hasObsoleteFormat(directory)) throw new BelongingError(trouble('earlierShop', { path: directory }));
-  const undo: Undo = [];
+  if (hasObsoleteFormat(directory)) throw new ShopFileError(errorDetail('earlierShop', { path: directory }));
+  const cleanups: Cleanups = [];
   try {
-    await takeDirectory(directory, undo);
-    const move = options.startsOver === true ? putAside : finishPuttingAside;
-    const aside = await inDirectory<string | null>(directory, () => move(directory));
-    if (aside !== null) log.info(movedMessage(aside));
-    const known = await readBelonging(directory);
-    if (known === null) await assertNobodysRecords(directory);
-    const wanted = belongingFor(directory, known, options.intent);
-    const places = placesFor(options, wanted);
-    const mayBeOff = options.httpMayBeOff ?? false;
-    const { http, findings } = await httpOrNone(places.http, mayBeOff);
-    const prepared = await prepareLan(directory, options.lanHttp ?? null, mayBeOff, log);
-    const link = once(() => freeLink(places, http ?? places.http));
-    if (wanted !== null || options.intent.kind === 'found') await link();
-    const belonging = wanted ?? (await foundNow(directory, options.intent, http ?? places.http, link));
-    if (belonging !== null) await assertIdentity(directory, belonging);
-    if (belonging !== null && known === null)
-      await inDirectory(directory, () => writeBelonging(directory, belonging));
+    await acquireDirectory(directory, cleanups);
+    const move = options.startsOver === true ? archiveMemberData : resumeArchive;
+    const archive = await withStorageErrors<string | null>(directory, () => move(directory));
+    if (archive !== null) log.info(movedMessage(archive));
+    const stored = await readShopFile(directory);
+    if (stored === null) await assertNoOrphanedRecords(directory);
+    const requested = resolveMembership(directory, stored, options.intent);
+    const addresses = resolveListenAddresses(options, requested);
+    const optional = options.httpMayBeOff ?? false;
+    const { http, findings } = await resolveHttp(addresses.http, optional);
+    const prepared = await prepareLan(directory, options.lanHttp ?? null, optional, log);
+    const link = once(() => findPeerAddress(addresses, http ?? addresses.http));
+    if (requested !== null || options.intent.kind === 'found') await link();
+    const membership = requested ?? (await bootstrapIfRequested(directory, options.intent, http ?? addresses.http, link));
+    if (membership !== null) await assertIdentity(directory, membership);
+    if (membership !== null && stored === null)
+      await withStorageErrors(directory, () => writeShopFile(directory, membership));
 
-    const meters = new Meters();
-    const residence = await Residence.open(
-      residencePorts(
+    const meters = new Metrics();
+    const lifecycle = await NodeLifecycle.open(
+      lifecyclePorts(
         { ...options, http, findings: [...findings, ...prepared.findings], meters },
-        places,
+        addresses,
         link,
       ),
-      belonging,
+      membership,
     );
-    undo.push(() => residence.stop());
-    const { workstation } = residence;
-    if (belonging === null) await joinUnattended(residence, directory, options.intent);
-    const imports = createRoom();
+    cleanups.push(() => lifecycle.stop());
+    const { workstation } = lifecycle;
+    if (membership === null) await joinUnattended(lifecycle, directory, options.intent);
+    const imports = createConcurrencyLimit();
     const metrics = () => meters.text(workstation.health());
     const { desk, stop: stopLan } = await openLan(prepared, {
       ...options,
       workstation,
-      certificate: ownCertificate(directory),
+      certificate: createSelfSignedSource(directory),
       imports,
       metrics,
     });
-    undo.push(stopLan);
+    cleanups.push(stopLan);
     const running = {
       workstation,
-      shop: residence.shop,
-      sleep: () => residence.sleep(),
-      wake: () => residence.wake(),
-      stop: () => undoAll(undo),
+      shop: lifecycle.shop,
+      sleep: () => lifecycle.sleep(),
+      wake: () => lifecycle.wake(),
+      stop: () => runCleanups(cleanups),
     };
     if (http === null) return { ...running, http };
     const server = await startHttp({
@@ -150,120 +150,120 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
       metrics,
       log,
     });
-    undo.push(() => server.close());
+    cleanups.push(() => server.close());
     return { ...running, http: server.address };
   } catch (cause) {
     // Report the original error, not a cleanup failure.
-    await undoAll(undo).catch(() => undefined);
+    await runCleanups(cleanups).catch(() => undefined);
     throw cause;
   }
 }
 
 /** Returns the HTTP address, or null with a health warning if it is optional and unavailable. */
-async function httpOrNone(
-  wanted: Address,
-  mayBeOff: boolean,
-): Promise<{ http: Address | null; findings: readonly Finding[] }> {
+async function resolveHttp(
+  requested: Address,
+  optional: boolean,
+): Promise<{ http: Address | null; findings: readonly HealthWarning[] }> {
   try {
-    return { http: await freeHttp(wanted), findings: [] };
+    return { http: await probeHttpAddress(requested), findings: [] };
   } catch (cause) {
-    if (!mayBeOff || !(cause instanceof PlaceError)) throw cause;
-    return { http: null, findings: [offBecause('restOff', cause)] };
+    if (!optional || !(cause instanceof ListenAddressError)) throw cause;
+    return { http: null, findings: [serverOffWarning('restOff', cause)] };
   }
 }
 
 /** Runs every cleanup in reverse order, then rejects with the first failure. */
-async function undoAll(undo: Undo): Promise<void> {
+async function runCleanups(cleanups: Cleanups): Promise<void> {
   const failures: unknown[] = [];
-  for (let step = undo.pop(); step !== undefined; step = undo.pop()) {
+  for (let step = cleanups.pop(); step !== undefined; step = cleanups.pop()) {
     await step().catch((cause: unknown) => failures.push(cause));
   }
   if (failures.length > 0) throw failures[0];
 }
 
-async function takeDirectory(directory: string, undo: Undo): Promise<void> {
-  await withRoom(directory, async () => {
+async function acquireDirectory(directory: string, cleanups: Cleanups): Promise<void> {
+  await retryWithReserve(directory, async () => {
     const lock = await lockDirectory(directory);
-    undo.push(() => lock.release());
+    cleanups.push(() => lock.release());
   });
-  const pidFile = pidFileOf(directory);
-  undo.push(() => rm(pidFile, { force: true }));
-  await withRoom(directory, () => inDirectory(directory, () => writeFile(pidFile, `${process.pid}\n`)));
+  const pidFile = pidFilePath(directory);
+  cleanups.push(() => rm(pidFile, { force: true }));
+  await retryWithReserve(directory, () => withStorageErrors(directory, () => writeFile(pidFile, `${process.pid}\n`)));
 }
 
 /** A new shop must not adopt records whose `shop.json` is missing. */
-async function assertNobodysRecords(directory: string): Promise<void> {
-  const { log, snapshots } = layout(recordsOf(directory));
+async function assertNoOrphanedRecords(directory: string): Promise<void> {
+  const { log, snapshots } = storagePaths(recordsDir(directory));
   const files = [...(await listDirectory(log)), ...(await listDirectory(snapshots))];
   if (files.length === 0) return;
-  throw new BelongingError(trouble('recordsWithoutShop', { directory }));
+  throw new ShopFileError(errorDetail('recordsWithoutShop', { directory }));
 }
 
 /** Bootstraps a shop and saves this node's secrets. The shop exists once `shop.json` is written. */
-async function foundNow(
+async function bootstrapIfRequested(
   directory: string,
-  intent: Intent,
+  intent: StartupMode,
   http: Address,
   link: () => Promise<Address>,
-): Promise<Belonging | null> {
+): Promise<MembershipRecord | null> {
   if (intent.kind !== 'found') return null;
   const { shop, name } = intent;
-  const { belonging, founded } = await foundShop(shop, { name, http, link: await link() });
+  const { membership, founded } = await createSingleNodeShop(shop, { name, http, link: await link() });
   for (const identity of founded.identities)
-    await inDirectory(directory, () => keepIdentity(directory, identity, founded.authority));
-  return belonging;
+    await withStorageErrors(directory, () => saveIdentity(directory, identity, founded.authority));
+  return membership;
 }
 
 /** The node must not start with a missing or foreign key. */
-async function assertIdentity(directory: string, { node }: Belonging): Promise<void> {
+async function assertIdentity(directory: string, { node }: MembershipRecord): Promise<void> {
   const identity = await createKeyStore(directory).readNode();
   if (identity?.node === node) return;
   const path = join(directory, 'identity');
-  throw new BelongingError(
+  throw new ShopFileError(
     identity === null
-      ? trouble('identityGone', { path })
-      : trouble('identityOfAnother', { path, theirs: identity.node, own: node }),
+      ? errorDetail('identityGone', { path })
+      : errorDetail('identityOfAnother', { path, theirs: identity.node, own: node }),
   );
 }
 
-type ForMember = Omit<NodeOptions, keyof Asked> & {
+type MemberContext = Omit<NodeOptions, keyof RequestedAddresses> & {
   http: Address | null;
-  findings: readonly Finding[];
-  meters: Meters;
+  findings: readonly HealthWarning[];
+  meters: Metrics;
 };
 
 /** @param addresses discovery is disabled if the peer address is loopback */
-function residencePorts(options: ForMember, places: Places, link: () => Promise<Address>): ResidencePorts {
+function lifecyclePorts(options: MemberContext, addresses: ListenAddresses, link: () => Promise<Address>): LifecyclePorts {
   const { directory, intent, findings, log, fatal } = options;
-  const discovery = isLoopback(places.link.host) ? null : createDiscovery();
+  const discovery = isLoopback(addresses.link.host) ? null : createDiscovery();
   return {
     name: (intent.kind === 'member' ? undefined : intent.name) ?? computerName(),
     findings,
     discovery,
     link,
     addressesOf: (bound) => ownAddresses(bound, networkInterfaces()),
-    startMember: (belonging, bound, on) =>
-      startMember({ ...options, ...on, link: bound, discovery }, belonging),
-    forget: (belonging) => putRecordsAside(directory, belonging),
-    noteCopy: (belonging) =>
-      inDirectory(directory, () => writeBelonging(directory, { ...belonging, copy: true })),
-    found: async (shop, name, bound) => {
+    startMember: (membership, bound, on) =>
+      startMember({ ...options, ...on, link: bound, discovery }, membership),
+    prepareResync: (membership) => prepareResync(directory, membership),
+    markClone: (membership) =>
+      withStorageErrors(directory, () => writeShopFile(directory, { ...membership, copy: true })),
+    createShop: async (shop, name, bound) => {
       const founding = { kind: 'found', shop, name } as const;
       const http = options.http ?? DEFAULT_HTTP;
-      const belonging = await foundNow(directory, founding, http, () => Promise.resolve(bound));
-      if (belonging === null) throw new BelongingError(trouble('notFounded'));
-      await inDirectory(directory, () => writeBelonging(directory, belonging));
-      return belonging;
+      const membership = await bootstrapIfRequested(directory, founding, http, () => Promise.resolve(bound));
+      if (membership === null) throw new ShopFileError(errorDetail('notFounded'));
+      await withStorageErrors(directory, () => writeShopFile(directory, membership));
+      return membership;
     },
-    saveGrant: async (prospect, grant) => {
+    saveGrant: async (identity, grant) => {
       const { founding, roster } = Welcome.parse(grant.founding);
-      const belonging = { node: prospect.node, founding, joined: roster, started: false };
-      await inDirectory(directory, () => keepGrant(createKeyStore(directory), prospect, grant));
-      await inDirectory(directory, () => writeBelonging(directory, belonging));
-      return belonging;
+      const membership = { node: identity.node, founding, joined: roster, started: false };
+      await withStorageErrors(directory, () => saveGrant(createKeyStore(directory), identity, grant));
+      await withStorageErrors(directory, () => writeShopFile(directory, membership));
+      return membership;
     },
-    putAside: async () => {
-      log.info(movedMessage(await inDirectory(directory, () => putAside(directory))));
+    archive: async () => {
+      log.info(movedMessage(await withStorageErrors(directory, () => archiveMemberData(directory))));
     },
     log,
     fatal,
@@ -271,16 +271,16 @@ function residencePorts(options: ForMember, places: Places, link: () => Promise<
 }
 
 /** Joins with an invitation or key file from the command line or an installer, if there is one. */
-async function joinUnattended(residence: Residence, directory: string, intent: Intent): Promise<void> {
-  const left = join(directory, 'shop.key');
-  if (intent.kind === 'join') residence.joinBy({ kind: 'invitation', text: intent.invitation });
-  else if (intent.kind === 'key') residence.joinBy({ kind: 'keyFile', path: intent.path });
-  else if (await isThere(left)) residence.joinBy({ kind: 'keyFile', path: left });
+async function joinUnattended(lifecycle: NodeLifecycle, directory: string, intent: StartupMode): Promise<void> {
+  const defaultKeyFile = join(directory, 'shop.key');
+  if (intent.kind === 'join') lifecycle.joinBy({ kind: 'invitation', text: intent.invitation });
+  else if (intent.kind === 'key') lifecycle.joinBy({ kind: 'keyFile', path: intent.path });
+  else if (await exists(defaultKeyFile)) lifecycle.joinBy({ kind: 'keyFile', path: defaultKeyFile });
 }
 
-const movedMessage = (aside: string) => `Moved the previous shop's data to ${aside}.`;
+const movedMessage = (archive: string) => `Moved the previous shop's data to ${archive}.`;
 
-const isThere = (path: string): Promise<boolean> =>
+const exists = (path: string): Promise<boolean> =>
   access(path).then(
     () => true,
     () => false,

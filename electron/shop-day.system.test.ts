@@ -20,21 +20,21 @@ const OPERATORS = ['Ada', 'Ben'] as const;
 class Operator {
   readonly name: string;
   readonly #shop: ShopProcesses;
-  #at: number;
-  #said = 0;
+  #node: number;
+  #sequence = 0;
 
   constructor(name: string, shop: ShopProcesses, at: number) {
     this.name = name;
     this.#shop = shop;
-    this.#at = at;
+    this.#node = at;
   }
 
   /** Retries with the same idempotency key until a workstation responds. */
-  async does(command: SingleInput): Promise<{ status: number; body: Record<string, unknown> }> {
-    const key = `${this.name}-${++this.#said}-of-the-day`;
+  async execute(command: SingleInput): Promise<{ status: number; body: Record<string, unknown> }> {
+    const key = `${this.name}-${++this.#sequence}-of-the-day`;
     for (let tries = 0; tries < 200; tries++) {
       try {
-        const response = await fetch(`${this.#shop.url(this.#at)}/api/v2/commands`, {
+        const response = await fetch(`${this.#shop.url(this.#node)}/api/v2/commands`, {
           method: 'POST',
           headers: { 'content-type': 'application/json', 'idempotency-key': key, operator: this.name },
           body: JSON.stringify(command),
@@ -45,13 +45,13 @@ class Operator {
       } catch {
         // Try the next workstation.
       }
-      this.#at = (this.#at % 3) + 1;
+      this.#node = (this.#node % 3) + 1;
     }
     throw new Error(`${this.name} could not reach any workstation`);
   }
 
-  async mustDo(command: SingleInput): Promise<string> {
-    const { status, body } = await this.does(command);
+  async executeOk(command: SingleInput): Promise<string> {
+    const { status, body } = await this.execute(command);
     expect([command.type, status, body['detail'] ?? '']).toEqual([
       command.type,
       expect.toSatisfy((s: number) => s < 300),
@@ -60,7 +60,7 @@ class Operator {
     return String(body['id']);
   }
 
-  async lists<T>(kind: string): Promise<T[]> {
+  async list<T>(kind: string): Promise<T[]> {
     const all: T[] = [];
     for (let cursor = ''; ;) {
       const path = `/api/v2/${kind}?limit=500${cursor === '' ? '' : `&cursor=${encodeURIComponent(cursor)}`}`;
@@ -74,14 +74,14 @@ class Operator {
   async #get<T>(path: string): Promise<T> {
     for (let tries = 0; tries < 200; tries++) {
       try {
-        const response = await fetch(this.#shop.url(this.#at) + path, {
+        const response = await fetch(this.#shop.url(this.#node) + path, {
           signal: AbortSignal.timeout(10_000),
         });
         if (response.ok) return (await response.json()) as T;
       } catch {
         // Try the next workstation.
       }
-      this.#at = (this.#at % 3) + 1;
+      this.#node = (this.#node % 3) + 1;
     }
     throw new Error(`${this.name} could not reach any workstation`);
   }
@@ -97,7 +97,7 @@ it("recorded spool weights match the scale after a full day", async () => {
   const colours = ['Black', 'White', 'Orange'];
 
   for (let n = 1; n <= PRINTERS; n++)
-    await ada.mustDo({
+    await ada.executeOk({
       type: 'printer.create',
       id: `P${n}`,
       maker: 'Prusa',
@@ -107,7 +107,7 @@ it("recorded spool weights match the scale after a full day", async () => {
   for (let n = 1; n <= SPOOLS; n++) {
     const product = { material: 'PETG', colour: colours[n % 3] ?? '', emptyReelMg: REEL };
     const totalMg = 1_000 * G;
-    await ben.mustDo({
+    await ben.executeOk({
       type: 'spool.create',
       id: `S${n}`,
       filament: { product },
@@ -128,7 +128,7 @@ it("recorded spool weights match the scale after a full day", async () => {
   }));
   await Promise.all(
     OPERATORS.map(async (_, n) => {
-      for (const order of orders.filter((_one, at) => at % 2 === n)) await [ada, ben][n]?.mustDo(order);
+      for (const order of orders.filter((_one, at) => at % 2 === n)) await [ada, ben][n]?.executeOk(order);
     }),
   );
 
@@ -138,13 +138,13 @@ it("recorded spool weights match the scale after a full day", async () => {
   let refused = 0;
   /** One operator's round: ends running prints and starts queued jobs. */
   const round = async (me: Operator, mine: (printer: Printer) => boolean): Promise<boolean> => {
-    const jobs = new Map((await me.lists<Job>('jobs')).map((job) => [job.id, job]));
-    const spools = await me.lists<Spool>('spools');
-    const prints = new Map((await me.lists<Print>('prints')).map((print) => [print.id, print]));
-    for (const printer of (await me.lists<Printer>('printers')).filter(mine)) {
+    const jobs = new Map((await me.list<Job>('jobs')).map((job) => [job.id, job]));
+    const spools = await me.list<Spool>('spools');
+    const prints = new Map((await me.list<Print>('prints')).map((print) => [print.id, print]));
+    for (const printer of (await me.list<Printer>('printers')).filter(mine)) {
       const print = printer.print === null ? undefined : prints.get(printer.print);
       if (print !== undefined) {
-        await endOf(me, print, jobs.get(print.job), spools);
+        await endPrint(me, print, jobs.get(print.job), spools);
         continue;
       }
       const next = [...jobs.values()].find(({ status }) => status === 'Queued');
@@ -154,20 +154,20 @@ it("recorded spool weights match the scale after a full day", async () => {
         spools.find((at) => filament(at) && at.printer === printer.id) ??
         spools.find((at) => filament(at) && at.printer === null);
       if (from === undefined) continue;
-      const answer = await me.does({
+      const response = await me.execute({
         type: 'job.start',
         id: next.id,
         printer: printer.id,
         spool: from.id,
         cleared: true,
       });
-      if (answer.status < 300) started += 1;
+      if (response.status < 300) started += 1;
       else refused += 1;
       jobs.delete(next.id);
     }
     return [...jobs.values()].some(({ completedAt }) => completedAt === null);
   };
-  const endOf = async (
+  const endPrint = async (
     me: Operator,
     print: Print,
     job: Job | undefined,
@@ -175,8 +175,8 @@ it("recorded spool weights match the scale after a full day", async () => {
   ): Promise<void> => {
     if (job === undefined) throw new Error('a print without its job');
     // Actual use varies around the slicer's estimate.
-    const takes = Math.round(job.weightMg * (0.95 + random.between(0, 100) / 1_000));
-    const take = (spool: string, mg: number) => real.set(spool, (real.get(spool) ?? 0) - mg);
+    const actualMg = Math.round(job.weightMg * (0.95 + random.between(0, 100) / 1_000));
+    const consume = (spool: string, mg: number) => real.set(spool, (real.get(spool) ?? 0) - mg);
     if (changes < 3 && started > 6 + changes * 8) {
       // Increment before awaiting, since the other operator runs concurrently.
       changes += 1;
@@ -187,7 +187,7 @@ it("recorded spool weights match the scale after a full day", async () => {
           Number(id.slice(1)) % 3 === Number(print.spool.slice(1)) % 3,
       );
       for (const other of others) {
-        const { status } = await me.does({
+        const { status } = await me.execute({
           type: 'job.changeSpool',
           id: job.id,
           print: print.id,
@@ -196,17 +196,17 @@ it("recorded spool weights match the scale after a full day", async () => {
         });
         // The other operator has taken this spool.
         if (status >= 300) continue;
-        take(print.spool, Math.round(takes / 3));
-        take(other.id, takes - Math.round(takes / 3));
-        await me.mustDo({ type: 'job.finish', id: job.id, print: print.id });
+        consume(print.spool, Math.round(actualMg / 3));
+        consume(other.id, actualMg - Math.round(actualMg / 3));
+        await me.executeOk({ type: 'job.finish', id: job.id, print: print.id });
         return;
       }
       changes -= 1;
     }
     if (failures === 0 && started > 12) {
       failures += 1;
-      take(print.spool, Math.round(takes * 0.4));
-      await me.mustDo({
+      consume(print.spool, Math.round(actualMg * 0.4));
+      await me.executeOk({
         type: 'job.fail',
         id: job.id,
         print: print.id,
@@ -214,8 +214,8 @@ it("recorded spool weights match the scale after a full day", async () => {
       });
       return;
     }
-    take(print.spool, takes);
-    await me.mustDo({ type: 'job.finish', id: job.id, print: print.id });
+    consume(print.spool, actualMg);
+    await me.executeOk({ type: 'job.finish', id: job.id, print: print.id });
   };
 
   let rounds = 0;
@@ -227,22 +227,22 @@ it("recorded spool weights match the scale after a full day", async () => {
     open = both.some((left) => left);
   }
 
-  const jobs = await ada.lists<Job>('jobs');
+  const jobs = await ada.list<Job>('jobs');
   expect(jobs.filter(({ status }) => status === 'Done')).toHaveLength(JOBS);
   expect([changes, failures]).toEqual([3, 1]);
-  const before = await ada.lists<Spool>('spools');
+  const before = await ada.list<Spool>('spools');
   const drift = before.map((spool) => Math.abs(spool.remainingMg - (real.get(spool.id) ?? 0)));
   for (const { reservedMg, printingMg } of before) expect([reservedMg, printingMg]).toEqual([0, 0]);
   for (const [id, mg] of real)
-    await ben.mustDo({ type: 'spool.weigh', id, grossMg: REEL + mg, note: 'in the evening' });
-  for (const spool of await ada.lists<Spool>('spools'))
+    await ben.executeOk({ type: 'spool.weigh', id, grossMg: REEL + mg, note: 'in the evening' });
+  for (const spool of await ada.list<Spool>('spools'))
     expect([spool.id, spool.remainingMg]).toEqual([
       spool.id,
       Math.min(real.get(spool.id) ?? 0, spool.totalMg),
     ]);
 
-  const booked = (await ada.lists<Print>('prints')).reduce((sum, { usedMg }) => sum + usedMg, 0);
-  const activity = await ben.lists<{ operator: string; action: string }>('activity');
+  const booked = (await ada.list<Print>('prints')).reduce((sum, { usedMg }) => sum + usedMg, 0);
+  const activity = await ben.list<{ operator: string; action: string }>('activity');
   const by = (name: string) => activity.filter(({ operator }) => operator === name).length;
   expect(by('Ada') + by('Ben')).toBe(activity.length);
   expect(activity.filter(({ action }) => action === 'job.start')).toHaveLength(JOBS + failures);

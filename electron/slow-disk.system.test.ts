@@ -1,6 +1,6 @@
 /** A disk whose syncs outlast an election but are too short to count as hanging. */
 import { expect, it, onTestFinished } from 'vitest';
-import { untilAdded } from './testing/add-printer.ts';
+import { addPrinterWithRetry } from './testing/add-printer.ts';
 import { startShop } from './testing/shop-processes.ts';
 
 const SLOW = {
@@ -12,14 +12,14 @@ it("a three-node shop survives losing its leader while one follower has a very s
   const slow = new Set<number>();
   const shop = await startShop({ env: (number) => (slow.has(number) ? SLOW : {}) });
   onTestFinished(() => shop.stopAll());
-  const leader = await shop.untilLed();
+  const leader = await shop.waitForLeader();
   const [one = 1, other = 2] = shop.numbers.filter((number) => number !== leader);
   slow.add(one);
   await shop.restart(one);
-  await shop.untilLed();
+  await shop.waitForLeader();
 
   await shop.kill(leader);
-  await untilAdded(shop.url(other), 'afterwards');
+  await addPrinterWithRetry(shop.url(other), 'afterwards');
   expect(await (await fetch(`${shop.url(other)}/api/v1/printers`)).json()).toMatchObject([
     { id: 'afterwards' },
   ]);

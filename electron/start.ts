@@ -4,15 +4,15 @@
  */
 import { formatAddress } from '../shared/contract/address.ts';
 import { fileURLToPath } from 'node:url';
-import { directoryOf, intentOf } from './asked.ts';
+import { resolveDataDir, resolveStartupMode } from './asked.ts';
 import { type Options, parseStartOptions } from './headless-options.ts';
 import type { AppProcess } from './launch/app-process.ts';
-import { askedLan } from './lan-address.ts';
+import { resolveLanAddress } from './lan-address.ts';
 import { launch } from './launch/launch.ts';
 import { ToApp } from './launch/messages.ts';
-import { windowless } from './launch/sentences.ts';
+import { formatFallback } from './launch/sentences.ts';
 import { catchStopSignals } from './launch/stop-signals.ts';
-import { die, runProcess, say } from './process.ts';
+import { die, runProcess, printError } from './process.ts';
 
 const print = (line: string) => process.stdout.write(`${line}\n`);
 
@@ -32,31 +32,31 @@ async function main(): Promise<void> {
     own,
     platform: process.platform,
     env: process.env,
-    directory: directoryOf(options),
+    directory: resolveDataDir(options),
     signals,
-    say: print,
-    warn: say,
-    started: passOn,
+    print,
+    warn: printError,
+    started: forwardCommands,
   });
   if (launched.kind === 'ended') process.exit(launched.code);
   signals.close();
-  say(windowless(launched.why));
-  await runWithoutWindow(options);
+  printError(formatFallback(launched.why));
+  await runHeadless(options);
 }
 
 /** Forwards the parent's IPC commands to the app. */
-function passOn(app: AppProcess): void {
+function forwardCommands(app: AppProcess): void {
   process.on('message', (message) => {
     const { data } = ToApp.safeParse(message);
-    if (data !== undefined) app.tell(data);
+    if (data !== undefined) app.send(data);
   });
 }
 
-async function runWithoutWindow(options: Options): Promise<void> {
+async function runHeadless(options: Options): Promise<void> {
   const { http, link } = options;
-  const lanHttp = askedLan(options.lanHttp);
-  const directory = directoryOf(options);
-  const running = await runProcess({ directory, http, link, lanHttp, intent: await intentOf(options) });
+  const lanHttp = resolveLanAddress(options.lanHttp);
+  const directory = resolveDataDir(options);
+  const running = await runProcess({ directory, http, link, lanHttp, intent: await resolveStartupMode(options) });
   print(`PrintRaft is running. Open http://${formatAddress(running.http)} in a browser.`);
   print(`Data is stored in ${directory}.`);
   print('Press Ctrl-C to stop.');

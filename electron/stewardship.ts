@@ -2,32 +2,32 @@
  * Wires up the membership tasks that run next to a replica: announcing addresses, admitting joiners, rotating
  * the CA, managing voters and shutting down gracefully.
  */
-import type { Finding } from '../shared/contract/health.ts';
-import { type Action, type Managed, type Membership } from '../shared/contract/membership.ts';
+import type { HealthWarning } from '../shared/contract/health.ts';
+import { type MembershipAction, type MembershipResult, type Membership } from '../shared/contract/membership.ts';
 import { admit } from './admission.ts';
-import { draw } from './invitations.ts';
-import { isCopy } from './links/boot.ts';
-import type { Address, Hello, Links, Peer, RefusalCode } from './links/types.ts';
+import { createInvitation } from './invitations.ts';
+import { isClone } from './links/boot.ts';
+import type { Address, Hello, Transport, Peer, RejectionCode } from './links/types.ts';
 import type { Logger } from './logging/logger.ts';
 import { manageMember } from './member-actions.ts';
-import type { Aside } from './membership/asides.ts';
+import type { ControlMessage } from './membership/asides.ts';
 import { createAuthority } from './membership/identity/authority.ts';
 import type { AuthorityKey, KeyStore } from './membership/identity/key-store.ts';
 import { publicKeyOf } from './membership/identity/keys.ts';
-import type { Believed } from './membership/identity/trust.ts';
+import type { TrustState } from './membership/identity/trust.ts';
 import { signAsAuthority } from './membership/joining/authority-proof.ts';
-import { keyOfCertificate, publicKeyIn } from './membership/joining/certificate-key.ts';
-import { Desk } from './membership/joining/desk.ts';
-import { refusalSentence } from './membership/joining/refusal.ts';
-import { hasExpired, isBuried, memberOf } from './membership/roster/roster.ts';
-import { Steward } from './membership/steward.ts';
-import { Succession } from './membership/succession.ts';
+import { certificateKeyFingerprint, extractPublicKey } from './membership/joining/certificate-key.ts';
+import { JoinServer } from './membership/joining/desk.ts';
+import { formatJoinRejection } from './membership/joining/refusal.ts';
+import { hasExpired, isRevoked, findMember } from './membership/roster/roster.ts';
+import { VoterManager } from './membership/steward.ts';
+import { CaRotation } from './membership/succession.ts';
 import { TokenBuckets } from './rations/token-buckets.ts';
 import type { Replica } from './replica/replica.ts';
 import type { WireMessage } from './replica/wire.ts';
-import { Whereabouts, type WhereaboutsOptions } from './whereabouts.ts';
+import { PeerLocator, type PeerLocatorOptions } from './whereabouts.ts';
 
-export type StewardshipOptions = WhereaboutsOptions &
+export type MembershipServiceOptions = PeerLocatorOptions &
   Readonly<{
     authorities: readonly AuthorityKey[];
     store: KeyStore;
@@ -35,7 +35,7 @@ export type StewardshipOptions = WhereaboutsOptions &
      * The trust state for verifying peers: the roster, plus anything this node knew that the log has not
      * replayed yet.
      */
-    believed: () => Believed;
+    trusted: () => TrustState;
     replica: Pick<
       Replica,
       | 'core'
@@ -53,19 +53,19 @@ export type StewardshipOptions = WhereaboutsOptions &
       | 'submit'
       | 'age'
     >;
-    links: Pick<Links<WireMessage>, 'disconnect'>;
+    links: Pick<Transport<WireMessage>, 'disconnect'>;
     /** Called when health changes. */
     changed: () => void;
     log: Logger;
   }>;
 
-export class Stewardship {
-  readonly desk: Desk;
-  readonly #options: StewardshipOptions;
+export class MembershipService {
+  readonly joinServer: JoinServer;
+  readonly #options: MembershipServiceOptions;
   readonly #node: string;
-  readonly #whereabouts: Whereabouts;
-  readonly #steward: Steward;
-  readonly #succession: Succession;
+  readonly #locator: PeerLocator;
+  readonly #voterManager: VoterManager;
+  readonly #caRotation: CaRotation;
   readonly #keys = new Map<number, string>();
   /** The boot from each peer's latest handshake. */
   readonly #boots = new Map<string, Hello['boot']>();
@@ -73,13 +73,13 @@ export class Stewardship {
   #authority: string | undefined;
   #quitting = false;
 
-  constructor(options: StewardshipOptions) {
+  constructor(options: MembershipServiceOptions) {
     this.#options = options;
     this.#node = options.identity.node;
     for (const { generation, privateKey } of options.authorities) this.#keys.set(generation, privateKey);
     const { roster, replica, links } = options;
-    this.#whereabouts = new Whereabouts(options);
-    this.#steward = new Steward({
+    this.#locator = new PeerLocator(options);
+    this.#voterManager = new VoterManager({
       self: this.#node,
       view: () => replica.core,
       appliedTerm: () => replica.appliedTerm,
@@ -88,15 +88,15 @@ export class Stewardship {
       stalled: (peer) => replica.peers.get(peer)?.stalled ?? false,
       damaged: (peer) => replica.peers.get(peer)?.damaged ?? false,
       reconfigure: (change) => replica.reconfigure(change),
-      handOver: (to) => replica.handOver(to),
+      transferLeadership: (to) => replica.handOver(to),
       versions: () => ({ inForce: replica.rules, known: replica.knownRules, age: replica.age }),
-      raise: (to) => replica.raise(to),
+      upgrade: (to) => replica.raise(to),
       // Best effort: the leader samples again in an hour, and hours without a majority go unrecorded.
       sample: (online) => void options.submit({ type: 'roster.sample', online }).catch(() => undefined),
       now: () => performance.now(),
     });
-    this.#succession = this.#createSuccession();
-    this.desk = this.#createDesk();
+    this.#caRotation = this.#createCaRotation();
+    this.joinServer = this.#createJoinServer();
     this.rosterChanged();
   }
 
@@ -107,85 +107,85 @@ export class Stewardship {
 
   /** The other members and where to dial them. */
   peers(): readonly Peer[] {
-    return this.#whereabouts.peers();
+    return this.#locator.peers();
   }
 
   isMembersHost(host: string): boolean {
-    return this.#whereabouts.isMembersHost(host);
+    return this.#locator.isMembersHost(host);
   }
 
   /** This workstation's addresses, best first. May be newer than the log. */
   get addresses(): readonly Address[] {
-    return this.#whereabouts.lately;
+    return this.#locator.cachedAddresses;
   }
 
   /** @param bound the transport's listen address */
   start(bound: Address): void {
-    this.#whereabouts.start(bound);
+    this.#locator.start(bound);
   }
 
   /** Call about twice a second. */
   tick(): void {
-    if (this.#whereabouts.isStarted) this.#tick();
+    if (this.#locator.isStarted) this.#tick();
   }
 
   /** Disconnects removed members immediately and updates peer addresses. */
   rosterChanged(): void {
     const { roster, ended } = this.#options;
-    if (isBuried(roster(), this.#node)) return ended('removed');
-    this.#cutOff();
-    this.#whereabouts.rosterChanged();
-    this.#succession.tick();
+    if (isRevoked(roster(), this.#node)) return ended('removed');
+    this.#disconnectUntrusted();
+    this.#locator.rosterChanged();
+    this.#caRotation.tick();
   }
 
-  up(peer: string, hello: Hello, remoteAddress: string): void {
+  onPeerConnected(peer: string, hello: Hello, remoteAddress: string): void {
     this.#boots.set(peer, hello.boot);
-    this.#whereabouts.connected(peer, { host: remoteAddress, port: hello.link.port });
-    if (hello.quitting) this.#steward.quits(peer, true);
-    else this.#steward.isBack(peer);
+    this.#locator.connected(peer, { host: remoteAddress, port: hello.link.port });
+    if (hello.quitting) this.#voterManager.setQuitting(peer, true);
+    else this.#voterManager.markRestarted(peer);
   }
 
-  aside(from: string, aside: Aside): void {
-    switch (aside.type) {
+  onControlMessage(from: string, message: ControlMessage): void {
+    switch (message.type) {
       case 'quitting':
-        return this.#steward.quits(from, aside.quitting);
+        return this.#voterManager.setQuitting(from, message.quitting);
       case 'dialBack':
-        this.#whereabouts.dialledBack(from, aside.reached);
+        this.#locator.dialledBack(from, message.reached);
         return this.#options.changed();
       case 'introduction':
-        return this.#whereabouts.tryAt(aside.member, aside.address);
+        return this.#locator.preferAddress(message.member, message.address);
       case 'authorityKey':
       case 'authorityWanted':
-        return this.#succession.receive(from, aside);
+        return this.#caRotation.receive(from, message);
     }
   }
 
   /** Handles a peer's refusal of this node. */
-  refused(peer: string | null, code: RefusalCode): void {
+  onRefused(peer: string | null, code: RejectionCode): void {
     // Ignore unauthenticated peers.
     if (peer !== null && (code === 'removed' || code === 'copy')) this.#options.ended(code);
   }
 
   /** @param operator the selected operator's name, if any */
-  manage(action: Action, operator?: string): Promise<Managed> {
+  manage(action: MembershipAction, operator?: string): Promise<MembershipResult> {
     const { roster, replica, submit, founding } = this.#options;
-    const { requests } = this.desk;
+    const { requests } = this.joinServer;
     return manageMember(
       {
         self: this.#node,
         roster,
         isConnected: (id) => replica.helpers.has(id),
-        find: (id, address) => this.#whereabouts.find(id, address),
+        find: (id, address) => this.#locator.find(id, address),
         submit: (command) => submit(command, operator),
         decide: (id, approved) =>
           approved ? requests.approve(id, this.#node, operator) : requests.decline(id),
-        draw: (kind, forMs) => {
+        createInvitation: (kind, forMs) => {
           const { shop, clusterId } = founding;
           const newest = roster().authorities.at(-1)?.certificate ?? '';
-          const authority = keyOfCertificate(Buffer.from(newest, 'base64')) ?? '';
+          const authority = certificateKeyFingerprint(Buffer.from(newest, 'base64')) ?? '';
           const others = this.peers().flatMap(({ addresses }) => addresses.slice(0, 1));
-          const addresses = [...this.#whereabouts.own(), ...others];
-          return draw(kind, { shop, clusterId, authority, addresses }, forMs);
+          const addresses = [...this.#locator.own(), ...others];
+          return createInvitation(kind, { shop, clusterId, authority, addresses }, forMs);
         },
       },
       action,
@@ -196,22 +196,22 @@ export class Stewardship {
     const { roster, replica } = this.#options;
     const { age } = replica;
     return {
-      requests: this.desk.requests.list().map(({ id, name, host, digits }) => ({ id, name, host, digits })),
+      requests: this.joinServer.requests.list().map(({ id, name, host, digits }) => ({ id, name, host, digits })),
       invitations: roster()
-        .invitations.filter((one) => !hasExpired(one, age) && one.usesLeft !== 0)
+        .invitations.filter((invitation) => !hasExpired(invitation, age) && invitation.usesLeft !== 0)
         .map(({ id, label, kind, usesLeft, until }) => ({ id, label, kind, usesLeft, leftMs: until - age })),
-      reasons: [...this.#steward.reasons],
+      reasons: [...this.#voterManager.reasons],
     };
   }
 
   /** Health warnings about this workstation's reachability. */
-  findings(): readonly Finding[] {
-    return this.#whereabouts.findings();
+  warnings(): readonly HealthWarning[] {
+    return this.#locator.warnings();
   }
 
   /** Call before the system suspends. */
   sleep(): void {
-    this.#sayQuitting(true);
+    this.#announceQuitting(true);
     this.#options.replica.stepDown();
   }
 
@@ -219,18 +219,18 @@ export class Stewardship {
   wake(): void {
     this.#options.replica.listen();
     this.#options.discovery?.refresh();
-    this.#sayQuitting(false);
+    this.#announceQuitting(false);
   }
 
   /**
    * Transfers this node's vote and leadership. Resolves when there is nothing more to transfer, or after
    * `withinMs`.
    */
-  async retire(withinMs: number): Promise<void> {
+  async drain(withinMs: number): Promise<void> {
     const until = performance.now() + withinMs;
-    this.desk.stop();
-    this.#sayQuitting(true);
-    while (performance.now() < until && this.#steward.canBeRelieved) {
+    this.joinServer.stop();
+    this.#announceQuitting(true);
+    while (performance.now() < until && this.#voterManager.hasReplacement) {
       this.#tick();
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
@@ -238,9 +238,9 @@ export class Stewardship {
 
   /** Resolves once pending writes have finished. */
   stop(): Promise<void> {
-    this.desk.stop();
-    this.#whereabouts.stop();
-    return this.#succession.stop();
+    this.joinServer.stop();
+    this.#locator.stop();
+    return this.#caRotation.stop();
   }
 
   /**
@@ -248,68 +248,68 @@ export class Stewardship {
    * so a CA rotation also closes connections from unknown IDs; a legitimate new member redials and is
    * verified again. Connections from a superseded boot of a cloned disk are closed too.
    */
-  #cutOff(): void {
+  #disconnectUntrusted(): void {
     const { links } = this.#options;
-    const believed = this.#options.believed();
-    const authority = believed.authorities.at(-1)?.certificate;
-    const isAnother = authority !== this.#authority;
+    const trusted = this.#options.trusted();
+    const authority = trusted.authorities.at(-1)?.certificate;
+    const caChanged = authority !== this.#authority;
     this.#authority = authority;
     for (const peer of links.connected()) {
-      const [member, boot] = [memberOf(believed, peer), this.#boots.get(peer)];
-      if (isBuried(believed, peer)) links.disconnect(peer, 'removed');
-      else if (isAnother && member === null) links.disconnect(peer, 'refused');
-      else if (member !== null && boot !== undefined && isCopy(member.boot, boot))
+      const [member, boot] = [findMember(trusted, peer), this.#boots.get(peer)];
+      if (isRevoked(trusted, peer)) links.disconnect(peer, 'removed');
+      else if (caChanged && member === null) links.disconnect(peer, 'refused');
+      else if (member !== null && boot !== undefined && isClone(member.boot, boot))
         links.disconnect(peer, 'copy');
     }
   }
 
   #tick(): void {
-    if (this.#steward.tick()) this.#options.changed();
-    this.#succession.tick();
-    if (this.#quitting) this.#sayQuitting(true);
-    else void this.#whereabouts.arrive();
+    if (this.#voterManager.tick()) this.#options.changed();
+    this.#caRotation.tick();
+    if (this.#quitting) this.#announceQuitting(true);
+    else void this.#locator.register();
   }
 
-  #sayQuitting(quitting: boolean): void {
+  #announceQuitting(quitting: boolean): void {
     this.#quitting = quitting;
-    this.#steward.quits(this.#node, quitting);
+    this.#voterManager.setQuitting(this.#node, quitting);
     for (const peer of this.#options.links.connected())
       this.#options.replica.tell(peer, { type: 'quitting', quitting });
   }
 
-  #createSuccession(): Succession {
+  #createCaRotation(): CaRotation {
     const { roster, replica, links, store, founding, submit, log } = this.#options;
-    return new Succession({
+    return new CaRotation({
       roster,
-      leads: () => replica.core.role === 'leader',
+      isLeader: () => replica.core.role === 'leader',
       appliedOwnTerm: () => replica.appliedTerm === replica.core.term,
       connected: () => links.connected(),
-      tell: (to, aside) => replica.tell(to, aside),
+      send: (to, message) => replica.tell(to, message),
       submit,
       keyOf: (generation) => this.#keys.get(generation) ?? null,
-      keep: async (generation, privateKey) => {
+      storeKey: async (generation, privateKey) => {
         await store.writeAuthority({ generation, privateKey });
         this.#keys.set(generation, privateKey);
       },
-      belongs: (privateKey, certificate) => isKeyOf(privateKey, certificate),
+      keyMatches: (privateKey, certificate) => isKeyOf(privateKey, certificate),
       create: ({ authorities }) => {
         const generation = authorities.at(-1)?.generation ?? 0;
         const parent = { generation, privateKey: this.#keys.get(generation) ?? '' };
         return createAuthority({ clusterId: founding.clusterId, generation: generation + 1, parent });
       },
-      failed: (cause) => log.warn({ err: cause }, 'Could not rotate the cluster CA.'),
+      onError: (cause) => log.warn({ err: cause }, 'Could not rotate the cluster CA.'),
     });
   }
 
-  #createDesk(): Desk {
+  #createJoinServer(): JoinServer {
     const { founding, roster, submit, changed, log } = this.#options;
     const { clusterId, shop } = founding;
-    const authority = () => this.#succession.signer();
+    const authority = () => this.#caRotation.signer();
     // Rate-limit the log, since anyone can send join requests.
-    const told = new TokenBuckets({ burst: 20, perSecond: 1 / 60 });
-    return new Desk({
+    const logLimiter = new TokenBuckets({ burst: 20, perSecond: 1 / 60 });
+    return new JoinServer({
       shop: () => {
-        const own = memberOf(roster(), this.#node);
+        const own = findMember(roster(), this.#node);
         if (own === null || own.leaving !== null || this.#quitting) return null;
         const authorities = roster().authorities.map(({ certificate }) => certificate);
         return { clusterId, shop, member: own.name, authorities };
@@ -318,13 +318,13 @@ export class Stewardship {
         const key = authority();
         return key === null ? null : signAsAuthority(key.privateKey, transcript);
       },
-      verifierOf: (id) => roster().invitations.find((one) => one.id === id)?.verifier ?? null,
+      verifierOf: (id) => roster().invitations.find((invitation) => invitation.id === id)?.verifier ?? null,
       admit: (applicant, consent, publicKey, operator) =>
         admit({ founding, roster, authority, submit }, applicant, consent, publicKey, operator),
       changed,
       ended: (host, outcome) => {
-        if (outcome.ok || !told.admits(host, performance.now())) return;
-        log.warn(`Rejected a join request from ${host}: ${refusalSentence(outcome.refusal)}`);
+        if (outcome.ok || !logLimiter.tryTake(host, performance.now())) return;
+        log.warn(`Rejected a join request from ${host}: ${formatJoinRejection(outcome.refusal)}`);
       },
       now: () => performance.now(),
     });
@@ -334,7 +334,7 @@ export class Stewardship {
 function isKeyOf(privateKey: string, certificate: string): boolean {
   try {
     const own = Buffer.from(publicKeyOf(privateKey), 'base64');
-    return publicKeyIn(Buffer.from(certificate, 'base64'))?.equals(own) ?? false;
+    return extractPublicKey(Buffer.from(certificate, 'base64'))?.equals(own) ?? false;
   } catch {
     return false;
   }

@@ -5,14 +5,14 @@
 import { type Watcher, type Workstation } from './workstation-interface.ts';
 import type { Health } from '../shared/contract/health.ts';
 
-export type Switchboard = Workstation & Readonly<{ connect: (inner: Workstation) => void }>;
+export type WorkstationProxy = Workstation & Readonly<{ connect: (inner: Workstation) => void }>;
 
 /** Delegates to `first` until `connect` replaces the target and resets all watchers. */
-export function createSwitchboard(first: Workstation): Switchboard {
+export function createWorkstationProxy(first: Workstation): WorkstationProxy {
   let inner = first;
   const watchers = new Set<Watcher>();
   const listeners = new Set<(health: Health) => void>();
-  const plug = () =>
+  const subscribe = () =>
     inner.watch({
       changes: (batch) => {
         for (const watcher of [...watchers]) watcher.changes(batch);
@@ -21,25 +21,25 @@ export function createSwitchboard(first: Workstation): Switchboard {
         for (const watcher of [...watchers]) watcher.reset();
       },
     });
-  let unplug = plug();
-  const tellHealth = (health: Health) => {
+  let unsubscribe = subscribe();
+  const emitHealth = (health: Health) => {
     for (const listener of [...listeners]) listener(health);
   };
   // Health is recomputed several times a second, so subscribe only while there are listeners.
-  let leaveHealth: (() => void) | null = null;
-  const followHealth = () => {
-    leaveHealth?.();
-    leaveHealth = listeners.size === 0 ? null : inner.watchHealth(tellHealth);
+  let unsubscribeHealth: (() => void) | null = null;
+  const resubscribeHealth = () => {
+    unsubscribeHealth?.();
+    unsubscribeHealth = listeners.size === 0 ? null : inner.watchHealth(emitHealth);
   };
 
   return {
     connect(next) {
-      unplug();
+      unsubscribe();
       inner = next;
-      unplug = plug();
-      followHealth();
+      unsubscribe = subscribe();
+      resubscribeHealth();
       for (const watcher of [...watchers]) watcher.reset();
-      tellHealth(inner.health());
+      emitHealth(inner.health());
     },
     execute: (command, options) => inner.execute(command, options),
     answers: (prefix) => inner.answers(prefix),
@@ -58,9 +58,9 @@ export function createSwitchboard(first: Workstation): Switchboard {
     },
     watchHealth(listener) {
       listeners.add(listener);
-      if (listeners.size === 1) followHealth();
+      if (listeners.size === 1) resubscribeHealth();
       return () => {
-        if (listeners.delete(listener) && listeners.size === 0) followHealth();
+        if (listeners.delete(listener) && listeners.size === 0) resubscribeHealth();
       };
     },
   };

@@ -16,19 +16,19 @@ import { DeviceAdded } from '../shared/contract/devices.ts';
 import { MAX_STREAMS } from './http/v2/events.ts';
 import { encodeFrame } from './links/frames.ts';
 import { helloFrame } from './links/hello.ts';
-import { BULK_PROTOCOL, credentialsOf, JOIN_PROTOCOL, LINK_PROTOCOL, secureDial } from './links/secure.ts';
-import { helloOf } from './links/testing/nodes.ts';
+import { BULK_PROTOCOL, createCredentials, JOIN_PROTOCOL, PEER_PROTOCOL, dialTls } from './links/secure.ts';
+import { createHello } from './links/testing/nodes.ts';
 import { TestShop } from './links/testing/shop.ts';
-import { MAX_STRANGER_BYTES } from './rations/rationed-stream.ts';
+import { MAX_UNAUTHENTICATED_BYTES } from './rations/rationed-stream.ts';
 import { freePorts } from './testing/free-ports.ts';
-import { started } from './testing/place.ts';
-import { type Reached, rudeness, rudeRequests, visitRudely } from './testing/rude-visit.ts';
+import { startEntry } from './testing/place.ts';
+import { type Milestone, tlsFaults, hostileRequests, fuzzConnection } from './testing/rude-visit.ts';
 import { type ShopProcesses, startShop } from './testing/shop-processes.ts';
 
 const SEED = Number(process.env.PRINTRAFT_FUZZ_SEED ?? 1);
-const AT_ONCE = 8;
+const CONCURRENCY = 8;
 /** Non-member addresses, spread out to stay below the pre-TLS rate limit. */
-const addressOf = (visit: number) => `127.0.1.${1 + (visit % 200)}`;
+const addressOf = (session: number) => `127.0.1.${1 + (session % 200)}`;
 
 async function socketsOf(pid: number): Promise<string[]> {
   const fds = await readdir(`/proc/${pid}/fd`).catch(() => []);
@@ -50,46 +50,46 @@ const write = (shop: ShopProcesses) =>
     body: JSON.stringify({ id: crypto.randomUUID(), company: 'Prusa', model: 'MK4S' }),
   });
 
-async function bears(
+async function fuzzPort(
   shop: ShopProcesses,
   port: number,
-  dials: readonly ((line: Duplex) => TLSSocket)[],
-  words: fc.Arbitrary<string | Buffer>,
+  dials: readonly ((stream: Duplex) => TLSSocket)[],
+  payloads: fc.Arbitrary<string | Buffer>,
   count: number,
 ): Promise<void> {
-  const visit = fc.tuple(fc.constantFrom(...dials), fc.array(words, { maxLength: 3 }), rudeness);
-  const visits = fc.sample(visit, { seed: SEED, numRuns: count, unbiased: true }).entries();
+  const session = fc.tuple(fc.constantFrom(...dials), fc.array(payloads, { maxLength: 3 }), tlsFaults);
+  const sessions = fc.sample(session, { seed: SEED, numRuns: count, unbiased: true }).entries();
   const before = await socketsOf(shop.pid(1));
-  const reached: ReadonlySet<Reached>[] = [];
+  const reached: ReadonlySet<Milestone>[] = [];
   const sockets: Socket[] = [];
   onTestFinished(() => sockets.forEach((socket) => socket.destroy()));
-  const visitor = async () => {
-    for (const [n, drawn] of visits) {
+  const worker = async () => {
+    for (const [n, sample] of sessions) {
       const socket = connect({ host: '127.0.0.1', port, localAddress: addressOf(n), allowHalfOpen: true });
       sockets.push(socket.setNoDelay().on('error', () => undefined));
       await once(socket, 'connect');
-      reached.push(await visitRudely(socket, ...drawn));
+      reached.push(await fuzzConnection(socket, ...sample));
     }
   };
-  const kept = async () => {
+  const leakedSockets = async () => {
     // An event stream may notice a closed client only on its next write.
     await write(shop);
     return (await socketsOf(shop.pid(1))).filter((socket) => !before.includes(socket));
   };
   try {
-    await Promise.all(Array.from({ length: AT_ONCE }, visitor));
+    await Promise.all(Array.from({ length: CONCURRENCY }, worker));
     // Half-closed clients that still read events are legitimately served. The workstation must close all
     // others.
     for (const socket of sockets) socket.once('data', () => socket.destroy());
-    await expect.poll(kept).toEqual([]);
+    await expect.poll(leakedSockets).toEqual([]);
     expect((await write(shop)).status).toBe(201);
   } catch (cause) {
     // The process's last output is more useful than a connection error.
     const { code } = await shop.kill(1);
-    const fate = code === null ? 'was killed' : `ended with ${code}`;
-    throw new Error(`Seed ${SEED}: the process ${fate}; stderr: ${shop.stderr(1).slice(-2_000)}`, { cause });
+    const outcome = code === null ? 'was killed' : `ended with ${code}`;
+    throw new Error(`Seed ${SEED}: the process ${outcome}; stderr: ${shop.stderr(1).slice(-2_000)}`, { cause });
   }
-  const share = (what: Reached) => reached.filter((it) => it.has(what)).length / count;
+  const share = (what: Milestone) => reached.filter((it) => it.has(what)).length / count;
   expect(share('secured')).toBeGreaterThan(0.5);
   expect(share('answered')).toBeGreaterThan(0.02);
   expect(share('alerted')).toBeGreaterThan(0.02);
@@ -99,37 +99,37 @@ describe.runIf(process.platform === 'linux')("a workstation survives malformed T
   it("on the peer port", async () => {
     const shop = await workstation();
     const [, port = 0] = shop.ports(1);
-    const credentials = credentialsOf(await new TestShop().identityOf('a'));
-    const dials = [LINK_PROTOCOL, BULK_PROTOCOL, JOIN_PROTOCOL].map(
-      (protocol) => (line: Duplex) => secureDial(line, credentials, protocol),
+    const credentials = createCredentials(await new TestShop().issueIdentity('a'));
+    const dials = [PEER_PROTOCOL, BULK_PROTOCOL, JOIN_PROTOCOL].map(
+      (protocol) => (stream: Duplex) => dialTls(stream, credentials, protocol),
     );
-    const words = fc.oneof(
-      fc.constantFrom(null, 'nonsense', helloFrame(helloOf('a'), [], shop.id(1))).map(encodeFrame),
-      fc.constantFrom(100, 5_000, MAX_STRANGER_BYTES).map((bytes) => Buffer.alloc(bytes, encodeFrame(null))),
+    const payloads = fc.oneof(
+      fc.constantFrom(null, 'nonsense', helloFrame(createHello('a'), [], shop.id(1))).map(encodeFrame),
+      fc.constantFrom(100, 5_000, MAX_UNAUTHENTICATED_BYTES).map((bytes) => Buffer.alloc(bytes, encodeFrame(null))),
       fc.uint8Array({ minLength: 1 }).map((bytes) => Buffer.from(bytes)),
     );
-    await bears(shop, port, dials, words, 300);
+    await fuzzPort(shop, port, dials, payloads, 300);
   });
 
   it("on the LAN HTTPS port, including authenticated file and event requests", async () => {
     const [port = 0] = await freePorts(1);
     const shop = await workstation('--lan-http', `127.0.0.1:${port}`);
-    await shop.process(1).said(/Devices with a token/);
+    await shop.process(1).waitForOutput(/Devices with a token/);
     const env = { PRINTRAFT_HTTP: new URL(shop.url(1)).host };
-    const adding = started('printraft', ['devices', 'add', 'Tablet', '--json'], { env });
+    const adding = startEntry('printraft', ['devices', 'add', 'Tablet', '--json'], { env });
     await adding.ended;
     const { token } = DeviceAdded.parse(JSON.parse(adding.stdout));
     const dials = (['TLSv1.2', 'TLSv1.3'] as const).map((maxVersion) => {
       const secureContext = createSecureContext({ maxVersion, ca: [] });
       return (socket: Duplex) => connectTls({ socket, secureContext, rejectUnauthorized: false });
     });
-    await bears(shop, port, dials, rudeRequests(port, token), 1_000);
+    await fuzzPort(shop, port, dials, hostileRequests(port, token), 1_000);
     // An event stream that outlived its socket would hold its slot forever.
     const listen = async () => {
       const headers = { authorization: `Bearer ${token}` };
-      const asking = get(`https://127.0.0.1:${port}/api/v2/events`, { headers, rejectUnauthorized: false });
+      const request = get(`https://127.0.0.1:${port}/api/v2/events`, { headers, rejectUnauthorized: false });
       const [response] = (await once(
-        asking.on('error', () => undefined),
+        request.on('error', () => undefined),
         'response',
       )) as [IncomingMessage];
       return response.resume().statusCode;

@@ -1,29 +1,29 @@
 /** Tracks the addresses of this node and its peers, using mDNS, the log, user input and dial-back checks. */
 import { once } from 'node:events';
 import { networkInterfaces } from 'node:os';
-import type { Finding } from '../shared/contract/health.ts';
+import type { HealthWarning } from '../shared/contract/health.ts';
 import type { Discovery } from './discovery/types.ts';
-import type { TlsLinks } from './links/tls.ts';
+import type { TlsTransport } from './links/tls.ts';
 import type { Address, Peer } from './links/types.ts';
-import { reaches } from './membership/dial-back.ts';
+import { isReachable } from './membership/dial-back.ts';
 import type { NodeIdentity } from './membership/identity/key-store.ts';
-import { PeerBook } from './membership/peer-book.ts';
-import { memberOf } from './membership/roster/roster.ts';
+import { AddressBook } from './membership/peer-book.ts';
+import { findMember } from './membership/roster/roster.ts';
 import type { Roster, RosterAnswer, RosterCommand } from './membership/roster/types.ts';
-import { AddressLosses, isLoopback, ownAddresses } from './own-addresses.ts';
-import type { Founding } from './replica/envelope.ts';
+import { LostAddressTracker, isLoopback, ownAddresses } from './own-addresses.ts';
+import type { BootstrapRecord } from './replica/envelope.ts';
 import type { Replica } from './replica/replica.ts';
 import type { WireMessage } from './replica/wire.ts';
 
 /** How often to check that the roster has this node's current addresses. */
-const ARRIVE_MS = 2_000;
+const REGISTER_INTERVAL_MS = 2_000;
 /** Retry interval for unreachable peers, whose firewall may have been opened. */
 const DIAL_BACK_MS = 10_000;
 /** Covers one dial in flight, the backoff after it and one more dial. */
 const FIND_MS = 5_000;
 
-export type WhereaboutsOptions = Readonly<{
-  founding: Founding;
+export type PeerLocatorOptions = Readonly<{
+  founding: BootstrapRecord;
   identity: NodeIdentity;
   /** Null if the node is restricted to this machine. */
   discovery: Discovery | null;
@@ -31,33 +31,33 @@ export type WhereaboutsOptions = Readonly<{
   /** The current roster: from the log, or from the join response until then. */
   roster: () => Roster;
   replica: Pick<Replica, 'tell' | 'peers'>;
-  links: Pick<TlsLinks<WireMessage>, 'connected' | 'prefer' | 'addressLost'>;
+  links: Pick<TlsTransport<WireMessage>, 'connected' | 'prefer' | 'addressLost'>;
   /** Commits a roster command. Rejects with Unavailable or UnknownOutcome. */
   submit: (command: RosterCommand, operator?: string) => Promise<RosterAnswer>;
   /** Called if this node was removed or is a clone. It must stop. */
   ended: (why: 'removed' | 'copy') => void;
 }>;
 
-export class Whereabouts {
-  readonly #options: WhereaboutsOptions;
+export class PeerLocator {
+  readonly #options: PeerLocatorOptions;
   readonly #node: string;
-  readonly #book = new PeerBook();
-  readonly #losses = new AddressLosses();
+  readonly #book = new AddressBook();
+  readonly #lostAddresses = new LostAddressTracker();
   /** Whether each peer could dial this node back. */
-  readonly #reached = new Map<string, boolean>();
+  readonly #dialBackResults = new Map<string, boolean>();
   /** Time of the last failed dial-back to each peer. */
-  readonly #unreached = new Map<string, number>();
+  readonly #dialBackFailedAt = new Map<string, number>();
   /** Emits an event named after a peer's ID when it connects. */
-  readonly #linked = new EventTarget();
+  readonly #connections = new EventTarget();
   /** Set once a user supplies an address, which suggests that peers cannot discover each other either. */
   #introduces = false;
   #bound: Address | null = null;
-  #lately: readonly Address[] = [];
-  #stopLooking: (() => void) | null = null;
-  #arriving = false;
-  #lookedAt = -Infinity;
+  #cachedAddresses: readonly Address[] = [];
+  #unwatchDiscovery: (() => void) | null = null;
+  #registering = false;
+  #checkedAt = -Infinity;
 
-  constructor(options: WhereaboutsOptions) {
+  constructor(options: PeerLocatorOptions) {
     this.#options = options;
     this.#node = options.identity.node;
   }
@@ -83,24 +83,24 @@ export class Whereabouts {
   }
 
   /** The last polled value of `own`. */
-  get lately(): readonly Address[] {
-    return this.#lately;
+  get cachedAddresses(): readonly Address[] {
+    return this.#cachedAddresses;
   }
 
   /** @param bound the transport's listen address */
   start(bound: Address): void {
     this.#bound = bound;
-    this.#noteOwn();
+    this.#refreshOwnAddresses();
     const { discovery } = this.#options;
     if (discovery === null) return;
     this.#announce();
-    this.#stopLooking = discovery.watch(() => this.#looked());
-    this.#looked();
+    this.#unwatchDiscovery = discovery.watch(() => this.#onDiscovery());
+    this.#onDiscovery();
   }
 
   stop(): void {
-    this.#stopLooking?.();
-    this.#stopLooking = null;
+    this.#unwatchDiscovery?.();
+    this.#unwatchDiscovery = null;
     this.#options.discovery?.announce(null);
   }
 
@@ -115,9 +115,9 @@ export class Whereabouts {
 
   /** Records a connected peer's listen address and reports back whether it can be dialled. */
   connected(peer: string, address: Address): void {
-    this.#book.note('connected', peer, address);
+    this.#book.set('connected', peer, address);
     if (this.#introduces) this.#introduce(peer);
-    this.#linked.dispatchEvent(new Event(peer));
+    this.#connections.dispatchEvent(new Event(peer));
     if (!isLoopback(address.host)) void this.#dialBack(peer);
   }
 
@@ -130,55 +130,55 @@ export class Whereabouts {
     const { links } = this.#options;
     this.#introduces = true;
     // Even if connected: a connection to a stale address takes seconds to time out.
-    this.tryAt(peer, address);
+    this.preferAddress(peer, address);
     if (links.connected().has(peer)) return true;
     // Rejects only on timeout.
-    await once(this.#linked, peer, { signal: AbortSignal.timeout(FIND_MS) }).catch(() => undefined);
+    await once(this.#connections, peer, { signal: AbortSignal.timeout(FIND_MS) }).catch(() => undefined);
     return links.connected().has(peer);
   }
 
   /** Makes `address` the next one dialled for this member. */
-  tryAt(peer: string, address: Address): void {
-    if (memberOf(this.#options.roster(), peer) === null) return;
-    this.#book.note('told', peer, address);
+  preferAddress(peer: string, address: Address): void {
+    if (findMember(this.#options.roster(), peer) === null) return;
+    this.#book.set('told', peer, address);
     this.#options.links.prefer(peer, address);
   }
 
   /** Records the result of a peer's dial-back. */
   dialledBack(peer: string, reached: boolean): void {
-    this.#reached.set(peer, reached);
+    this.#dialBackResults.set(peer, reached);
   }
 
   /** Warns if every dial-back to this node has failed. */
-  findings(): readonly Finding[] {
-    const said = [...this.#reached.values()];
-    if (said.length === 0 || said.includes(true)) return [];
+  warnings(): readonly HealthWarning[] {
+    const results = [...this.#dialBackResults.values()];
+    if (results.length === 0 || results.includes(true)) return [];
     return [{ code: 'unreachable', port: this.#bound?.port ?? 0 }];
   }
 
   /** Commits this node's boot and addresses to the roster if they have changed. Call often; never rejects. */
-  async arrive(): Promise<void> {
-    if (performance.now() - this.#lookedAt < ARRIVE_MS) return;
+  async register(): Promise<void> {
+    if (performance.now() - this.#checkedAt < REGISTER_INTERVAL_MS) return;
     const { roster, identity, http, submit, ended } = this.#options;
-    const known = memberOf(roster(), this.#node);
+    const known = findMember(roster(), this.#node);
     if (known === null) return;
-    this.#lookedAt = performance.now();
-    const addresses = this.#noteOwn();
-    this.#dialBackAgain();
+    this.#checkedAt = performance.now();
+    const addresses = this.#refreshOwnAddresses();
+    this.#retryDialBacks();
     const { boot } = identity;
     const isKnown =
       known.boot?.counter === boot.counter &&
       known.boot.nonce === boot.nonce &&
       JSON.stringify([known.addresses, known.http]) === JSON.stringify([addresses, http]);
-    if (isKnown || this.#arriving) return;
-    this.#arriving = true;
+    if (isKnown || this.#registering) return;
+    this.#registering = true;
     try {
-      const answer = await submit({ type: 'roster.arrive', id: this.#node, boot, addresses, http });
-      if (!answer.ok && answer.refusal.code === 'copy') ended('copy');
+      const result = await submit({ type: 'roster.arrive', id: this.#node, boot, addresses, http });
+      if (!result.ok && result.refusal.code === 'copy') ended('copy');
     } catch {
       // No majority. The next call retries.
     } finally {
-      this.#arriving = false;
+      this.#registering = false;
     }
   }
 
@@ -189,42 +189,42 @@ export class Whereabouts {
   #introduce(peer: string): void {
     const { links, replica } = this.#options;
     for (const member of links.connected()) {
-      const [address] = member === peer ? [] : this.#book.by('connected', member);
+      const [address] = member === peer ? [] : this.#book.get('connected', member);
       if (address !== undefined) replica.tell(peer, { type: 'introduction', member, address });
     }
   }
 
-  #noteOwn(): readonly Address[] {
-    this.#lately = this.own();
-    this.#book.own(this.#lately);
-    for (const host of this.#losses.given(this.#lately)) this.#options.links.addressLost(host);
-    return this.#lately;
+  #refreshOwnAddresses(): readonly Address[] {
+    this.#cachedAddresses = this.own();
+    this.#book.setOwnAddresses(this.#cachedAddresses);
+    for (const host of this.#lostAddresses.update(this.#cachedAddresses)) this.#options.links.addressLost(host);
+    return this.#cachedAddresses;
   }
 
   async #dialBack(peer: string): Promise<void> {
-    this.#unreached.delete(peer);
+    this.#dialBackFailedAt.delete(peer);
     const known = this.#book.peers([peer]).flatMap(({ addresses }) => addresses);
-    const reached = await reaches(known, this.#bound?.port ?? 0);
-    if (!reached) this.#unreached.set(peer, performance.now());
+    const reached = await isReachable(known, this.#bound?.port ?? 0);
+    if (!reached) this.#dialBackFailedAt.set(peer, performance.now());
     this.#options.replica.tell(peer, { type: 'dialBack', reached });
   }
 
-  #dialBackAgain(): void {
-    for (const [peer, at] of this.#unreached) {
+  #retryDialBacks(): void {
+    for (const [peer, at] of this.#dialBackFailedAt) {
       if (performance.now() - at < DIAL_BACK_MS) continue;
       if (this.#options.replica.peers.has(peer)) void this.#dialBack(peer);
-      else this.#unreached.delete(peer);
+      else this.#dialBackFailedAt.delete(peer);
     }
   }
 
   #announce(): void {
     const { discovery, founding, roster } = this.#options;
     const { clusterId, shop } = founding;
-    const name = memberOf(roster(), this.#node)?.name ?? this.#node;
+    const name = findMember(roster(), this.#node)?.name ?? this.#node;
     discovery?.announce({ clusterId, shop, node: this.#node, name, port: this.#bound?.port ?? 0 });
   }
 
-  #looked(): void {
+  #onDiscovery(): void {
     const { discovery, founding } = this.#options;
     const ours = (discovery?.seen() ?? []).filter(({ clusterId }) => clusterId === founding.clusterId);
     this.#book.replace(

@@ -1,9 +1,9 @@
 /** The interface through which REST, the web UI, the desktop window and the tray use a workstation. */
-import type { Answer } from '../shared/domain/answers.ts';
+import type { CommandResult } from '../shared/domain/answers.ts';
 import type { CommandInput } from '../shared/domain/commands.ts';
-import type { Change, Filing, LiveState } from '../shared/domain/model.ts';
+import type { Change, ArchiveAppend, LiveState } from '../shared/domain/model.ts';
 import type { Health } from '../shared/contract/health.ts';
-import type { Action, Managed } from '../shared/contract/membership.ts';
+import type { MembershipAction, MembershipResult } from '../shared/contract/membership.ts';
 
 /**
  * The write was definitely not applied, or the read cannot be served: no majority, no leader in time,
@@ -29,7 +29,7 @@ export type ChangeBatch = Readonly<{
   to: number;
   changes: readonly Change[];
   /** Records appended to the archives. */
-  filings: readonly Filing[];
+  filings: readonly ArchiveAppend[];
 }>;
 
 export type Watcher = Readonly<{
@@ -44,9 +44,9 @@ export interface Workstation {
    * within 24 h (and 10,000 keys) returns the first result. `operator` names the user. Rejects with
    * Unavailable, UnknownOutcome or KeyReused.
    */
-  execute(command: CommandInput, options?: { key?: string; operator?: string }): Promise<Answer>;
+  execute(command: CommandInput, options?: { key?: string; operator?: string }): Promise<CommandResult>;
   /** Returns locally applied results whose idempotency key starts with `prefix`, keyed by the remainder. */
-  answers(prefix: string): ReadonlyMap<string, Answer>;
+  answers(prefix: string): ReadonlyMap<string, CommandResult>;
   /** Resolves once `shop` holds every write acknowledged before the call (ReadIndex). Rejects with Unavailable after 2 s. */
   barrier(): Promise<void>;
   /** The live local state. Read it synchronously and do not retain it. */
@@ -57,7 +57,7 @@ export interface Workstation {
    * Changes the shop's membership, or joins or creates a shop. Refusals resolve normally. Rejects with
    * Unavailable or UnknownOutcome.
    */
-  manage(action: Action, operator?: string): Promise<Managed>;
+  manage(action: MembershipAction, operator?: string): Promise<MembershipResult>;
   health(): Health;
   /** Subscribes to applied batches. Returns an unsubscribe function. */
   watch(watcher: Watcher): () => void;

@@ -3,28 +3,28 @@
  * Independent of Electron.
  */
 import { randomBytes } from 'node:crypto';
-import type { Finding, Health } from '../shared/contract/health.ts';
-import { healthOf } from './health.ts';
-import { createTlsLinks } from './links/tls.ts';
+import type { HealthWarning, Health } from '../shared/contract/health.ts';
+import { computeHealth } from './health.ts';
+import { createTlsTransport } from './links/tls.ts';
 import type { Address } from './links/types.ts';
 import type { Discovery } from './discovery/types.ts';
 import type { Logger } from './logging/logger.ts';
 import type { AuthorityKey, KeyStore, NodeIdentity } from './membership/identity/key-store.ts';
-import type { Removals } from './membership/identity/removals.ts';
-import { judgeLink } from './membership/identity/trust.ts';
-import { memberOf, wasAdmitted } from './membership/roster/roster.ts';
+import type { RevocationCache } from './membership/identity/removals.ts';
+import { verifyPeer } from './membership/identity/trust.ts';
+import { findMember, wasAdmitted } from './membership/roster/roster.ts';
 import type { Roster, RosterAnswer, RosterCommand } from './membership/roster/types.ts';
-import type { Meters } from './metrics/meters.ts';
+import type { Metrics } from './metrics/meters.ts';
 import { residentBytes } from './metrics/of-process.ts';
-import type { Founding } from './replica/envelope.ts';
+import type { BootstrapRecord } from './replica/envelope.ts';
 import { DivergedError, KeyUsedOtherwise, NotApplied, OutcomeUnknown } from './replica/errors.ts';
-import { rosterOf } from './replica/founding-roster.ts';
-import { untilApplied } from './replay.ts';
-import { configurationOf, restoreOrFound } from './restore.ts';
+import { initialRoster } from './replica/founding-roster.ts';
+import { waitForApplied } from './replay.ts';
+import { initialConfiguration, restoreOrBootstrap } from './restore.ts';
 import { Replica } from './replica/replica.ts';
 import { parseWire } from './replica/wire.ts';
 import type { Storage } from './storage/types.ts';
-import { Stewardship } from './stewardship.ts';
+import { MembershipService } from './stewardship.ts';
 import {
   KeyReused,
   Unavailable,
@@ -33,12 +33,12 @@ import {
   type Workstation,
 } from './workstation-interface.ts';
 
-export type Ended = 'removed' | 'copy';
+export type EndReason = 'removed' | 'copy';
 
 /** Events after which a member cannot keep running. */
 export type MemberEvents = Readonly<{
   /** The node was removed or is a clone, and must be stopped. */
-  ended: (why: Ended) => void;
+  ended: (why: EndReason) => void;
   /**
    * The node's state has diverged from its peers'.
    * @param roster the last known roster
@@ -48,7 +48,7 @@ export type MemberEvents = Readonly<{
 
 export type WorkstationOptions = Readonly<{
   node: string;
-  founding: Founding;
+  founding: BootstrapRecord;
   /** The roster when this node joined, or null for an initial member. */
   joined: Roster | null;
   /** The node's identity, including the current boot. */
@@ -57,7 +57,7 @@ export type WorkstationOptions = Readonly<{
   authorities: readonly AuthorityKey[];
   store: KeyStore;
   /** Known removals, including those that the log has not replayed yet. */
-  removals: Removals;
+  removals: RevocationCache;
   storage: Storage;
   /** Resolves once the caller's pending writes for this member are durable. `stop` waits for it. */
   written: () => Promise<void>;
@@ -68,8 +68,8 @@ export type WorkstationOptions = Readonly<{
   /** The peer listen address. */
   link: Address;
   /** Additional health warnings. */
-  findings: () => readonly Finding[];
-  meters: Meters;
+  findings: () => readonly HealthWarning[];
+  meters: Metrics;
   log: Logger;
   /** Called after an unrecoverable error has stopped the node. The process should exit. */
   fatal: (cause: unknown) => void;
@@ -90,7 +90,7 @@ const HEALTH_MS = 100;
 /** Minimum interval between state digests, which take up to 4 ms. */
 const DIGEST_MS = 1_000;
 /** How long `stop` waits for another node to take over. */
-const RETIRE_MS = 1_500;
+const DRAIN_TIMEOUT_MS = 1_500;
 
 /**
  * Starts the node. Resolves once it is listening and has replayed up to its stored commit index, so reads
@@ -98,14 +98,14 @@ const RETIRE_MS = 1_500;
  */
 export async function startWorkstation(options: WorkstationOptions): Promise<RunningWorkstation> {
   const { node, founding, storage, identity, joined, removals } = options;
-  const restored = await restoreOrFound(storage, founding, joined !== null);
+  const restored = await restoreOrBootstrap(storage, founding, joined !== null);
   const watchers = new Set<Watcher>();
   const healthListeners = new Set<(health: Health) => void>();
   const learned = new Map<string, { http: Address | null }>();
   // A fatal error stops replay, so startup must stop waiting for it.
-  let giveUp: () => void = () => undefined;
+  let abortStartup: () => void = () => undefined;
   const failed = new Promise<void>((resolve) => {
-    giveUp = resolve;
+    abortStartup = resolve;
   });
   const watch = (watcher: Watcher) => {
     watchers.add(watcher);
@@ -113,42 +113,42 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   };
 
   let timer: NodeJS.Timeout | null = null;
-  let healthToldAt = -Infinity;
-  const tellHealth = () => {
+  let healthEmittedAt = -Infinity;
+  const emitHealth = () => {
     timer = null;
-    healthToldAt = performance.now();
+    healthEmittedAt = performance.now();
     const now = health();
     for (const listener of [...healthListeners]) listener(now);
   };
   const healthChanged = () => {
     if (timer !== null || healthListeners.size === 0) return;
-    timer = setTimeout(tellHealth, Math.max(0, healthToldAt + HEALTH_MS - performance.now()));
+    timer = setTimeout(emitHealth, Math.max(0, healthEmittedAt + HEALTH_MS - performance.now()));
   };
 
   const { clusterId, epoch } = founding;
   // Until the log provides a roster, use the one from the join response or the bootstrap entry.
-  let roster: Roster = joined ?? rosterOf(founding);
-  removals.note(roster);
-  const believed = () => removals.believed(roster);
-  const linkIdentity = ({ authorities }: Roster) => ({
+  let roster: Roster = joined ?? initialRoster(founding);
+  removals.update(roster);
+  const trusted = () => removals.trustState(roster);
+  const tlsIdentity = ({ authorities }: Roster) => ({
     certificate: identity.leaf,
     privateKey: identity.key,
     chain: authorities.map(({ certificate }) => certificate),
   });
   // The transport calls this before the membership service exists.
   let isQuitting = () => false;
-  const links = createTlsLinks({
+  const links = createTlsTransport({
     self: () => {
       const { boot } = identity;
-      const name = memberOf(roster, node)?.name ?? node;
+      const name = findMember(roster, node)?.name ?? node;
       return { clusterId, epoch, node, name, http: options.http, boot, quitting: isQuitting() };
     },
-    identity: linkIdentity(roster),
-    judge: (leaf, chain, hello) => judgeLink(believed(), { clusterId, epoch }, leaf, chain, hello),
+    identity: tlsIdentity(roster),
+    verify: (leaf, chain, hello) => verifyPeer(trusted(), { clusterId, epoch }, leaf, chain, hello),
     listen: options.link,
-    peers: () => stewardship.peers(),
-    isMembersHost: (host) => stewardship.isMembersHost(host),
-    onJoin: (socket) => stewardship.desk.receive(socket),
+    peers: () => membershipService.peers(),
+    isMembersHost: (host) => membershipService.isMembersHost(host),
+    onJoin: (socket) => membershipService.joinServer.accept(socket),
     decode: parseWire,
     log: options.log,
   });
@@ -157,7 +157,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     boot: randomBytes(8).toString('hex'),
     storage,
     restored,
-    fallbackConfiguration: configurationOf(founding),
+    fallbackConfiguration: initialConfiguration(founding),
     links,
     meters: options.meters,
     on: {
@@ -169,26 +169,26 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
         for (const watcher of [...watchers]) watcher.reset();
       },
       status: healthChanged,
-      beat: () => stewardship.tick(),
+      beat: () => membershipService.tick(),
       roster: (now) => {
         // Skip rosters from before this node joined; they may contain members removed since.
         if (joined !== null && !wasAdmitted(now, node)) return;
-        if (now.authorities.length !== roster.authorities.length) links.setIdentity(linkIdentity(now));
+        if (now.authorities.length !== roster.authorities.length) links.setIdentity(tlsIdentity(now));
         roster = now;
-        removals.note(now);
-        stewardship.rosterChanged();
+        removals.update(now);
+        membershipService.rosterChanged();
         healthChanged();
       },
-      aside: (from, aside) => stewardship.aside(from, aside),
+      aside: (from, message) => membershipService.onControlMessage(from, message),
       up: (peer, hello, remoteAddress) => {
         learned.set(peer, { http: hello.http });
-        stewardship.up(peer, hello, remoteAddress);
+        membershipService.onPeerConnected(peer, hello, remoteAddress);
       },
-      refused: (peer, code) => stewardship.refused(peer, code),
+      refused: (peer, code) => membershipService.onRefused(peer, code),
       // Logged only after the stall, because the log file may be on the same disk.
       stalled: (ms) => options.log.warn(`A disk write took ${(ms / 1_000).toFixed(1)} s.`),
       fatal: (cause) => {
-        giveUp();
+        abortStartup();
         if (cause instanceof DivergedError) options.diverged(roster);
         else options.fatal(cause);
       },
@@ -199,65 +199,65 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     try {
       return await replica.submit(command, { operator });
     } catch (cause) {
-      throw toInterface(cause);
+      throw toApiError(cause);
     }
   };
-  const stewardship: Stewardship = new Stewardship({
+  const membershipService: MembershipService = new MembershipService({
     ...options,
     roster: () => roster,
-    believed,
+    trusted,
     replica,
     links,
     submit,
     changed: healthChanged,
   });
-  isQuitting = () => stewardship.quitting;
+  isQuitting = () => membershipService.quitting;
 
-  let told = { digest: '', at: -Infinity };
+  let cached = { digest: '', at: -Infinity };
   function health(): Health {
     const status = replica.status();
     const now = performance.now();
-    if (now - told.at >= DIGEST_MS) told = { digest: status.digest, at: now };
+    if (now - cached.at >= DIGEST_MS) cached = { digest: status.digest, at: now };
     const { shop, clusterId } = status.founding ?? founding;
-    return healthOf({
+    return computeHealth({
       self: node,
       status,
-      digest: told.digest,
+      digest: cached.digest,
       shop,
       clusterId,
       members: roster.members,
-      membership: stewardship.membership(),
+      membership: membershipService.membership(),
       learned,
-      addresses: stewardship.addresses,
-      findings: [...options.findings(), ...stewardship.findings()],
+      addresses: membershipService.addresses,
+      findings: [...options.findings(), ...membershipService.warnings()],
       quickness: options.meters.lately(),
       residentBytes: residentBytes(),
     });
   }
 
-  const known = replica.status().core.commit;
+  const storedCommit = replica.status().core.commit;
   const link = await replica.start();
-  stewardship.start(link);
-  await Promise.race([untilApplied({ appliedIndex: () => replica.appliedIndex, watch }, known), failed]);
+  membershipService.start(link);
+  await Promise.race([waitForApplied({ appliedIndex: () => replica.appliedIndex, watch }, storedCommit), failed]);
 
   return {
     link,
-    async execute(command, by = {}) {
+    async execute(command, meta = {}) {
       try {
-        return await replica.submit(command, by);
+        return await replica.submit(command, meta);
       } catch (cause) {
-        throw toInterface(cause);
+        throw toApiError(cause);
       }
     },
     answers: (prefix) => replica.answers(prefix),
-    manage: (action, operator) => stewardship.manage(action, operator),
-    sleep: () => stewardship.sleep(),
-    wake: () => stewardship.wake(),
+    manage: (action, operator) => membershipService.manage(action, operator),
+    sleep: () => membershipService.sleep(),
+    wake: () => membershipService.wake(),
     async barrier() {
       try {
         await replica.barrier();
       } catch (cause) {
-        throw toInterface(cause);
+        throw toApiError(cause);
       }
     },
     get shop() {
@@ -275,14 +275,14 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     async stop() {
       if (timer !== null) clearTimeout(timer);
       healthListeners.clear();
-      await stewardship.retire(RETIRE_MS);
-      await Promise.all([stewardship.stop(), replica.stop()]);
-      await Promise.all([removals.written(), options.written()]);
+      await membershipService.drain(DRAIN_TIMEOUT_MS);
+      await Promise.all([membershipService.stop(), replica.stop()]);
+      await Promise.all([removals.flush(), options.written()]);
     },
   };
 }
 
-function toInterface(cause: unknown): unknown {
+function toApiError(cause: unknown): unknown {
   if (cause instanceof NotApplied) return new Unavailable(cause.message, { cause });
   if (cause instanceof OutcomeUnknown) return new UnknownOutcome(cause.message, { cause });
   if (cause instanceof KeyUsedOtherwise) return new KeyReused(cause.message, { cause });

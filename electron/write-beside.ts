@@ -6,21 +6,21 @@ import { randomBytes } from 'node:crypto';
 import { open, rename, rm, stat } from 'node:fs/promises';
 
 /** A file being written. Finish it with `commit` or `discard`. */
-export type Beside = Readonly<{
-  write: (piece: string | Uint8Array) => Promise<void>;
+export type AtomicFile = Readonly<{
+  write: (chunk: string | Uint8Array) => Promise<void>;
   /** Renames the file into place. */
-  keep: () => Promise<void>;
+  commit: () => Promise<void>;
   /** Deletes the temporary file. Never rejects; does nothing after `commit`. */
-  drop: () => Promise<void>;
+  discard: () => Promise<void>;
 }>;
 
 /** The target exists and is not a regular file. */
-class NoFile extends Error {
+class NotAFileError extends Error {
   override readonly name = 'NotAFileError';
   readonly code: string;
 
-  constructor(place: string, isFolder: boolean) {
-    super(`${place} is not a regular file`);
+  constructor(path: string, isFolder: boolean) {
+    super(`${path} is not a regular file`);
     this.code = isFolder ? 'EISDIR' : NO_FILE;
   }
 }
@@ -29,33 +29,33 @@ class NoFile extends Error {
 const NO_FILE = 'NOFILE';
 
 /** This function, `write` and `commit` reject with the system error. */
-export async function openBeside(place: string): Promise<Beside> {
-  const there = await stat(place).catch(() => null);
-  if (there !== null && !there.isFile()) throw new NoFile(place, there.isDirectory());
+export async function openAtomicFile(path: string): Promise<AtomicFile> {
+  const existing = await stat(path).catch(() => null);
+  if (existing !== null && !existing.isFile()) throw new NotAFileError(path, existing.isDirectory());
   // A random suffix avoids user files and concurrent writers.
-  const beside = `${place}.${randomBytes(4).toString('hex')}.part`;
-  const handle = await open(beside, 'wx');
+  const temp = `${path}.${randomBytes(4).toString('hex')}.part`;
+  const handle = await open(temp, 'wx');
   return {
-    write: (piece) => handle.writeFile(piece),
-    async keep() {
+    write: (chunk) => handle.writeFile(chunk),
+    async commit() {
       await handle.sync();
       await handle.close();
-      await rename(beside, place);
+      await rename(temp, path);
     },
-    async drop() {
+    async discard() {
       await handle.close().catch(() => undefined);
-      await rm(beside, { force: true }).catch(() => undefined);
+      await rm(temp, { force: true }).catch(() => undefined);
     },
   };
 }
 
 /** Writes a small file atomically. Rejects with the system error. */
-export async function writeBeside(place: string, text: string): Promise<void> {
-  const beside = await openBeside(place);
+export async function writeFileAtomic(path: string, text: string): Promise<void> {
+  const temp = await openAtomicFile(path);
   try {
-    await beside.write(text);
-    await beside.keep();
+    await temp.write(text);
+    await temp.commit();
   } finally {
-    await beside.drop();
+    await temp.discard();
   }
 }

@@ -1,81 +1,81 @@
 /** Renderer entry point. Connects the stores to the workstation over the desktop bridge or a WebSocket. */
 import { createRoot } from 'react-dom/client';
-import { bridgeOf, openBridge } from './net/bridge.ts';
+import { getBridge, openBridge } from './net/bridge.ts';
 import { createTransport } from './net/connection.ts';
-import { deviceLink } from './net/device-link.ts';
+import { getDeviceRedirect } from './net/device-link.ts';
 import { shouldReload } from './net/reload.ts';
-import { consoleUrl, openWebSocket } from './net/websocket.ts';
+import { getWebSocketUrl, openWebSocket } from './net/websocket.ts';
 import { App } from './shell/app.tsx';
-import { ask } from './store/asked-action.ts';
-import { createCommander } from './store/commander.ts';
+import { requestAction } from './store/asked-action.ts';
+import { createCommandClient } from './store/commander.ts';
 import { startDrafts } from './store/drafts.ts';
-import { createDesktop } from './store/desktop.ts';
-import { createFiles } from './store/files.ts';
-import { followFreshness } from './store/freshness.ts';
-import { applyLanguage, chooseLanguage, useLanguage } from './store/language.ts';
-import { createManager } from './store/manager.ts';
-import { tellingMembers } from './store/telling-members.ts';
+import { createDesktopClient } from './store/desktop.ts';
+import { createFileClient } from './store/files.ts';
+import { trackFreshness } from './store/freshness.ts';
+import { applyLanguage, setLanguage, useLanguage } from './store/language.ts';
+import { createMembershipClient } from './store/manager.ts';
+import { withMembershipFeedback } from './store/telling-members.ts';
 import { useOperators } from './store/operator.ts';
-import { usePendings } from './store/pendings.ts';
-import { followOwn } from './store/own-activity.ts';
-import { createReader } from './store/reader.ts';
+import { usePendingCommands } from './store/pendings.ts';
+import { createActivityTracker } from './store/own-activity.ts';
+import { createArchiveReader } from './store/reader.ts';
 import { useReplica } from './store/replica.ts';
 import { saveFile } from './store/save-file.ts';
 import { startSession } from './store/session.ts';
-import { followShop } from './store/shop-here.ts';
-import { tellingDone } from './store/telling.ts';
-import { tellLeft } from './store/tell-left.ts';
-import { unanswered } from './store/unanswered.ts';
-import { prepareTrans } from './store/trans.ts';
-import { followTrends } from './store/trends.ts';
-import { followSlow } from './store/slow-pendings.ts';
+import { trackCurrentShop } from './store/shop-here.ts';
+import { withCommandFeedback } from './store/telling.ts';
+import { reportOrphanedCommands } from './store/tell-left.ts';
+import { unconfirmedCommands } from './store/unanswered.ts';
+import { initTrans } from './store/trans.ts';
+import { trackTrends } from './store/trends.ts';
+import { trackSlowCommands } from './store/slow-pendings.ts';
 import { applyTheme, useTheme } from './store/theme.ts';
 import './styles/index.css';
 
-const link = deviceLink(location);
+const link = getDeviceRedirect(location);
 if (link !== null) location.replace(link);
 
-prepareTrans();
+initTrans();
 applyTheme(useTheme.getState().theme);
-applyLanguage(useLanguage.getState().words);
+applyLanguage(useLanguage.getState().translator);
 
-const bridge = bridgeOf(window);
+const bridge = getBridge(window);
 const transport = createTransport({
   open: (listener) =>
-    bridge === null ? openWebSocket(consoleUrl(location), listener) : openBridge(bridge, listener),
-  reloads(build) {
+    bridge === null ? openWebSocket(getWebSocketUrl(location), listener) : openBridge(bridge, listener),
+  reloadIfNeeded(build) {
     const reload = shouldReload(__BUILD__, build, sessionStorage);
     if (reload) location.reload();
     return reload;
   },
 });
-followFreshness(useReplica);
-followTrends(useReplica);
-followSlow(usePendings);
-void followShop(useReplica).then(() => {
+trackFreshness(useReplica);
+trackTrends(useReplica);
+trackSlowCommands(usePendingCommands);
+void trackCurrentShop(useReplica).then(() => {
   void startDrafts();
-  void tellLeft(unanswered, () => useLanguage.getState().words);
+  void reportOrphanedCommands(unconfirmedCommands, () => useLanguage.getState().translator);
 });
-const desktop = bridge === null ? null : createDesktop(transport, chooseLanguage);
+const desktop = bridge === null ? null : createDesktopClient(transport, setLanguage);
 const session = startSession(transport, useReplica, {
   connected: () => void desktop?.connected(),
-  go: (address) => {
+  navigate: (address) => {
     location.hash = address;
   },
-  act: ask,
+  runAction: requestAction,
 });
-const reader = createReader(transport);
-const plain = createCommander(transport, usePendings, session.settled, () => useOperators.getState().picked);
-const deeds = followOwn(reader, () => ({
+const reader = createArchiveReader(transport);
+const baseCommander = createCommandClient(transport, usePendingCommands, session.settled, () => useOperators.getState().picked);
+const ownActivity = createActivityTracker(reader, () => ({
   operator: useOperators.getState().picked,
   workstation: useReplica.getState().health?.members.find(({ self }) => self)?.name ?? null,
 }));
-const commander = tellingDone(plain, reader, deeds);
-const asking = createManager(transport, () => useOperators.getState().picked);
-const manager = tellingMembers(asking, deeds, useReplica);
+const commander = withCommandFeedback(baseCommander, reader, ownActivity);
+const baseManager = createMembershipClient(transport, () => useOperators.getState().picked);
+const manager = withMembershipFeedback(baseManager, ownActivity, useReplica);
 // The desktop app blocks downloads and saves files itself.
-const own = bridge === null ? { fetch: fetch.bind(window), save: saveFile } : null;
-const files = createFiles(transport, own);
+const browserDownloads = bridge === null ? { fetch: fetch.bind(window), save: saveFile } : null;
+const files = createFileClient(transport, browserDownloads);
 
 const root = document.getElementById('root');
 if (!root) throw new Error('The page has no #root.');

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Argument, Command, InvalidArgumentError } from 'commander';
-import { messageOf } from '../../shared/contract/message-of.ts';
+import { errorMessage } from '../../shared/contract/message-of.ts';
 import { type Benchmark, BENCHMARKS, type Measurements, type Settings } from './benchmarks.ts';
 import type { Cluster } from './cluster.ts';
 import { startEtcd } from './etcd.ts';
@@ -80,4 +80,4 @@ const program = new Command('npm run bench --')
 
 // Exit explicitly so that the exit handlers kill the nodes and remove their data.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(1));
-await program.parseAsync().catch((error: unknown) => program.error(`error: ${messageOf(error)}`));
+await program.parseAsync().catch((error: unknown) => program.error(`error: ${errorMessage(error)}`));

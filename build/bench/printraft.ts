@@ -94,7 +94,7 @@ async function provision(checkout: string, directory: string): Promise<string> {
   const killGroup = () => process.kill(-demo.pid, 'SIGKILL');
   process.prependListener('exit', killGroup);
   try {
-    await demo.said(/Ctrl.C/, START_TIMEOUT_MS);
+    await demo.waitForOutput(/Ctrl.C/, START_TIMEOUT_MS);
   } finally {
     await demo.kill('SIGTERM');
     process.off('exit', killGroup);

@@ -8,7 +8,7 @@ import { until } from '../../electron/testing/until.ts';
 import { createLauncher } from './launcher.ts';
 
 /** Appends its lifecycle events to a file, one per line. */
-const LIVES = `
+const LONG_RUNNING = `
   const { appendFileSync } = require('node:fs');
   const say = (word) => appendFileSync(process.argv[2], word + '\\n');
   process.on('message', say);
@@ -18,7 +18,7 @@ const LIVES = `
 `;
 const FAILS = `require('node:fs').appendFileSync(process.argv[2], 'failed\\n'); process.exit(3);`;
 
-async function launcherOf(program: string) {
+async function setup(program: string) {
   const folder = await mkdtemp(join(tmpdir(), 'printraft-dev-'));
   const [entry, log] = [join(folder, 'start.cjs'), join(folder, 'log')];
   await writeFile(entry, program);
@@ -26,45 +26,45 @@ async function launcherOf(program: string) {
   const launcher = createLauncher({
     entry,
     args: [log],
-    ended: (code) => appendFileSync(log, `ended ${code}\n`),
+    onExit: (code) => appendFileSync(log, `ended ${code}\n`),
   });
   onTestFinished(async () => {
     await launcher.stop();
     await rm(folder, { recursive: true });
   });
-  const words = async () => (await readFile(log, 'utf8')).split('\n').slice(0, -1);
-  const untilWords = (...wanted: readonly string[]) =>
-    until(wanted.join(), async () => (await words()).join() === wanted.join());
-  return { entry, launcher, words, untilWords };
+  const events = async () => (await readFile(log, 'utf8')).split('\n').slice(0, -1);
+  const waitForEvents = (...expected: readonly string[]) =>
+    until(expected.join(), async () => (await events()).join() === expected.join());
+  return { entry, launcher, words: events, untilWords: waitForEvents };
 }
 
 describe.runIf(process.platform !== 'win32')("createLauncher", () => {
   it("restarts only after the previous process exits, and forwards reloads", async () => {
-    const { launcher, untilWords } = await launcherOf(LIVES);
+    const { launcher, untilWords: waitForEvents } = await setup(LONG_RUNNING);
     await launcher.restart();
-    await untilWords('started');
+    await waitForEvents('started');
     await launcher.restart();
-    await untilWords('started', 'stopped', 'started');
+    await waitForEvents('started', 'stopped', 'started');
     await launcher.reload();
-    await untilWords('started', 'stopped', 'started', 'reload');
+    await waitForEvents('started', 'stopped', 'started', 'reload');
   });
 
   it("reports an unexpected exit and starts again on the next request", async () => {
-    const { entry, launcher, untilWords } = await launcherOf(FAILS);
+    const { entry, launcher, untilWords: waitForEvents } = await setup(FAILS);
     await launcher.restart();
-    await untilWords('failed', 'ended 3');
-    await writeFile(entry, LIVES);
+    await waitForEvents('failed', 'ended 3');
+    await writeFile(entry, LONG_RUNNING);
     await launcher.reload();
-    await untilWords('failed', 'ended 3', 'started');
+    await waitForEvents('failed', 'ended 3', 'started');
   });
 
   it("drops a pending restart once stopped", async () => {
-    const { launcher, words, untilWords } = await launcherOf(LIVES);
+    const { launcher, words: events, untilWords: waitForEvents } = await setup(LONG_RUNNING);
     await launcher.restart();
-    await untilWords('started');
+    await waitForEvents('started');
     const restarted = launcher.restart();
     await launcher.stop();
     await restarted;
-    expect(await words()).toEqual(['started', 'stopped']);
+    expect(await events()).toEqual(['started', 'stopped']);
   });
 });

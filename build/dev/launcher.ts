@@ -18,20 +18,20 @@ export type LauncherOptions = Readonly<{
   entry: string;
   args: readonly string[];
   /** Called if the app exits on its own. */
-  ended: (code: number | null) => void;
+  onExit: (code: number | null) => void;
 }>;
 
 /** `npm start` kills a stuck app after 6 s; this timeout covers a stuck `npm start`. */
 const STOP_MS = 10_000;
 
-export function createLauncher({ entry, args, ended }: LauncherOptions): Launcher {
+export function createLauncher({ entry, args, onExit: ended }: LauncherOptions): Launcher {
   let running: ChildProcess | null = null;
-  let last = Promise.resolve();
-  let isOver = false;
-  const inTurn = (act: () => Promise<void> | void): Promise<void> => (last = last.then(act));
+  let queue = Promise.resolve();
+  let stopped = false;
+  const enqueue = (task: () => Promise<void> | void): Promise<void> => (queue = queue.then(task));
 
   const start = () => {
-    if (isOver) return;
+    if (stopped) return;
     // The child exits when the IPC channel closes, so it cannot outlive this process.
     const child = fork(entry, args, { stdio: ['ignore', 'inherit', 'inherit', 'ipc'], execArgv: [] });
     running = child;
@@ -46,32 +46,32 @@ export function createLauncher({ entry, args, ended }: LauncherOptions): Launche
     const child = running;
     running = null;
     if (child === null || child.exitCode !== null || child.signalCode !== null) return;
-    const gone = once(child, 'exit');
+    const exited = once(child, 'exit');
     // Windows has no signals, so `kill` would skip the clean shutdown.
-    if (process.platform === 'win32') tell(child, 'quit');
+    if (process.platform === 'win32') send(child, 'quit');
     else child.kill('SIGTERM');
     const timer = setTimeout(() => child.kill('SIGKILL'), STOP_MS);
-    await gone;
+    await exited;
     clearTimeout(timer);
   };
   return {
     restart: () =>
-      inTurn(async () => {
+      enqueue(async () => {
         await stop();
         start();
       }),
     reload: () =>
-      inTurn(() => {
+      enqueue(() => {
         if (running === null) start();
-        else tell(running, 'reload');
+        else send(running, 'reload');
       }),
     stop: () => {
-      isOver = true;
-      return inTurn(stop);
+      stopped = true;
+      return enqueue(stop);
     },
   };
 }
 
-function tell(child: ChildProcess, message: ToApp): void {
+function send(child: ChildProcess, message: ToApp): void {
   if (child.connected) child.send(message, () => undefined);
 }

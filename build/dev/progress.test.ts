@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { advance, next, NOTHING_BUILT, PARTS } from './progress.ts';
+import { advance, nextAction, NOTHING_BUILT, PARTS } from './progress.ts';
 import type { BuildEvent, Part, Progress } from './progress.ts';
 
 const after = (progress: Progress, ...events: readonly (readonly [Part, BuildEvent])[]) =>
   events.reduce((sum, [part, event]) => advance(sum, part, event), progress);
 
 const ALL_BUILT = PARTS.map((part) => [part, 'built'] as const);
-const running = next(after(NOTHING_BUILT, ...ALL_BUILT)).after;
+const running = nextAction(after(NOTHING_BUILT, ...ALL_BUILT)).after;
 
 describe("nextAction", () => {
   it("starts the app only once all parts are built, in any order", () => {
@@ -15,7 +15,7 @@ describe("nextAction", () => {
       fc.property(fc.shuffledSubarray([...ALL_BUILT], { minLength: PARTS.length }), (events) => {
         const last = events.length - 1;
         for (const [n] of events.entries()) {
-          const { act } = next(after(NOTHING_BUILT, ...events.slice(0, n + 1)));
+          const { act } = nextAction(after(NOTHING_BUILT, ...events.slice(0, n + 1)));
           expect(act).toBe(n === last ? 'start' : 'wait');
         }
       }),
@@ -23,23 +23,23 @@ describe("nextAction", () => {
   });
 
   it("waits if nothing changed", () => {
-    expect(next(running)).toEqual({ act: 'wait', after: running });
+    expect(nextAction(running)).toEqual({ act: 'wait', after: running });
   });
 
   it("reloads for the renderer and restarts for any other part", () => {
     for (const part of PARTS) {
       const expected = part === 'renderer' ? 'reload' : 'restart';
-      expect(next(after(running, [part, 'begun'], [part, 'built'])).act).toBe(expected);
+      expect(nextAction(after(running, [part, 'begun'], [part, 'built'])).act).toBe(expected);
     }
-    expect(next(after(running, ['renderer', 'built'], ['main', 'built'])).act).toBe('restart');
+    expect(nextAction(after(running, ['renderer', 'built'], ['main', 'built'])).act).toBe('restart');
   });
 
   it("defers changes while a build is running or has failed", () => {
     const shared = after(running, ['renderer', 'begun'], ['main', 'begun'], ['main', 'built']);
-    expect(next(shared).act).toBe('wait');
+    expect(nextAction(shared).act).toBe('wait');
     const broken = after(shared, ['renderer', 'failed']);
-    expect(next(broken).act).toBe('wait');
-    expect(next(after(broken, ['renderer', 'begun'], ['renderer', 'built'])).act).toBe('restart');
+    expect(nextAction(broken).act).toBe('wait');
+    expect(nextAction(after(broken, ['renderer', 'begun'], ['renderer', 'built'])).act).toBe('restart');
   });
 
   it("never runs inconsistent parts or misses a rebuild, in any event order", () => {
@@ -52,17 +52,17 @@ describe("nextAction", () => {
         let progress = NOTHING_BUILT;
         const missed = new Set<Part>();
         const last = new Map<Part, BuildEvent>();
-        for (const [part, what] of events) {
-          last.set(part, what);
-          if (what === 'built') missed.add(part);
-          const step = next(advance(progress, part, what));
+        for (const [part, outcome] of events) {
+          last.set(part, outcome);
+          if (outcome === 'built') missed.add(part);
+          const step = nextAction(advance(progress, part, outcome));
           progress = step.after;
           if (step.act === 'wait') continue;
-          expect(PARTS.every((each) => last.get(each) === 'built')).toBe(true);
+          expect(PARTS.every((name) => last.get(name) === 'built')).toBe(true);
           missed.clear();
         }
-        const isWhole = PARTS.every((each) => last.get(each) === 'built');
-        if (isWhole) expect([...missed]).toEqual([]);
+        const allBuilt = PARTS.every((name) => last.get(name) === 'built');
+        if (allBuilt) expect([...missed]).toEqual([]);
       }),
     );
   });

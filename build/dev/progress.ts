@@ -26,14 +26,14 @@ export function advance(progress: Progress, part: Part, event: BuildEvent): Prog
 }
 
 /** `reload`: only the renderer changed. */
-export type Next = 'wait' | 'start' | 'restart' | 'reload';
+export type DevAction = 'wait' | 'start' | 'restart' | 'reload';
 
 /** Returns the action to take and the state after it. Waits until every part is built. */
-export function next(progress: Progress): Readonly<{ act: Next; after: Progress }> {
-  const isWhole = PARTS.every((part) => progress.parts[part] === 'built');
-  if (!isWhole || progress.fresh.size === 0) return { act: 'wait', after: progress };
+export function nextAction(progress: Progress): Readonly<{ act: DevAction; after: Progress }> {
+  const allBuilt = PARTS.every((part) => progress.parts[part] === 'built');
+  if (!allBuilt || progress.fresh.size === 0) return { act: 'wait', after: progress };
   const after: Progress = { ...progress, fresh: new Set(), started: true };
   if (!progress.started) return { act: 'start', after };
-  const isPageOnly = [...progress.fresh].every((part) => part === 'renderer');
-  return { act: isPageOnly ? 'reload' : 'restart', after };
+  const rendererOnly = [...progress.fresh].every((part) => part === 'renderer');
+  return { act: rendererOnly ? 'reload' : 'restart', after };
 }

@@ -15,6 +15,6 @@ export const COLOURS: Readonly<Record<TrayState, string>> = {
 /** Colour of macOS template images. */
 export const BLACK = '#000000';
 
-export function inColour(svg: string, colour: string): string {
+export function withColour(svg: string, colour: string): string {
   return svg.replaceAll('currentColor', colour);
 }

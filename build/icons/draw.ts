@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { initWasm, Resvg } from '@resvg/resvg-wasm';
 
-export type Picture = Readonly<{
+export type Bitmap = Readonly<{
   size: number;
   png: Uint8Array;
   /** RGBA, premultiplied, row by row. */
@@ -21,7 +21,7 @@ export function loadRenderer(): Promise<void> {
 }
 
 /** Draws a square SVG at `size` pixels. `loadRenderer` must have resolved. */
-export function draw(svg: string, size: number): Picture {
+export function draw(svg: string, size: number): Bitmap {
   const resvg = new Resvg(svg, { fitTo: { mode: 'width', value: size }, font: { loadSystemFonts: false } });
   const image = resvg.render();
   try {

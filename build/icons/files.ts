@@ -6,9 +6,9 @@ import {
   TRAY_SIZES,
   TRAY_STATES,
 } from '../../electron/desktop/tray/icon-files.ts';
-import { BLACK, COLOURS, inColour } from './colours.ts';
+import { BLACK, COLOURS, withColour } from './colours.ts';
 import { draw, loadRenderer } from './draw.ts';
-import { icoFile } from './ico.ts';
+import { encodeIco } from './ico.ts';
 import { appSource, traySource } from './sources.ts';
 
 export type IconFile = Readonly<{
@@ -25,7 +25,7 @@ const LARGEST = 1024;
 const MAC_TILE = 824 / 1024;
 
 /** Renders all icons. The output is deterministic. */
-export async function iconFiles(): Promise<readonly IconFile[]> {
+export async function renderIcons(): Promise<readonly IconFile[]> {
   await loadRenderer();
   return [...(await trayIcons()), ...(await appIcons())];
 }
@@ -34,8 +34,8 @@ async function trayIcons(): Promise<readonly IconFile[]> {
   const files = await Promise.all(
     TRAY_STATES.map(async (state) => {
       const svg = await traySource(state);
-      const coloured = inColour(svg, COLOURS[state]);
-      const black = inColour(svg, BLACK);
+      const coloured = withColour(svg, COLOURS[state]);
+      const black = withColour(svg, BLACK);
       return [
         ...TRAY_SIZES.map((size) => ({ path: colourIcon(state, size), bytes: draw(coloured, size).png })),
         ...TEMPLATE_SIZES.map((size) => ({ path: templateIcon(state, size), bytes: draw(black, size).png })),
@@ -56,16 +56,16 @@ async function appIcons(): Promise<readonly IconFile[]> {
     ...pictures(APP_SIZES).map(({ size, png }) => ({ path: `app/${size}x${size}.png`, bytes: png })),
     ...pictures([LARGEST]).map(({ png }) => ({ path: 'icon.png', bytes: png })),
     { path: 'icon-mac.png', bytes: draw(withMargin(svg, MAC_TILE), LARGEST).png },
-    { path: 'icon.ico', bytes: icoFile(pictures(ICO_SIZES)) },
+    { path: 'icon.ico', bytes: encodeIco(pictures(ICO_SIZES)) },
   ];
 }
 
 /** Centres the image, scaled to `fraction` of the width. */
-function withMargin(svg: string, part: number): string {
-  const edge = (100 * (1 - part)) / 2;
+function withMargin(svg: string, fraction: number): string {
+  const edge = (100 * (1 - fraction)) / 2;
   const inner = svg.replace(
     '<svg ',
-    `<svg x="${edge}" y="${edge}" width="${100 * part}" height="${100 * part}" `,
+    `<svg x="${edge}" y="${edge}" width="${100 * fraction}" height="${100 * fraction}" `,
   );
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 100 100">${inner}</svg>`;
 }

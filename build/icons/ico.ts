@@ -1,5 +1,5 @@
 /** Windows .ico container with PNG images (supported since Vista). */
-import type { Picture } from './draw.ts';
+import type { Bitmap } from './draw.ts';
 
 const HEADER = 6;
 const ENTRY = 16;
@@ -7,12 +7,12 @@ const ENTRY = 16;
 const LARGEST = 256;
 
 /** Encodes an .ico file. Throws RangeError for an image larger than 256 pixels. */
-export function icoFile(pictures: readonly Picture[]): Uint8Array {
-  const directory = Buffer.alloc(HEADER + ENTRY * pictures.length);
+export function encodeIco(images: readonly Bitmap[]): Uint8Array {
+  const directory = Buffer.alloc(HEADER + ENTRY * images.length);
   directory.writeUInt16LE(1, 2); // 1: icons, not cursors
-  directory.writeUInt16LE(pictures.length, 4);
+  directory.writeUInt16LE(images.length, 4);
   let offset = directory.length;
-  for (const [n, { size, png }] of pictures.entries()) {
+  for (const [n, { size, png }] of images.entries()) {
     if (size > LARGEST) throw new RangeError(`an .ico file cannot hold an image of ${size} pixels`);
     const entry = HEADER + ENTRY * n;
     directory.writeUInt8(size % LARGEST, entry);
@@ -23,5 +23,5 @@ export function icoFile(pictures: readonly Picture[]): Uint8Array {
     directory.writeUInt32LE(offset, entry + 12);
     offset += png.length;
   }
-  return Buffer.concat([directory, ...pictures.map(({ png }) => png)]);
+  return Buffer.concat([directory, ...images.map(({ png }) => png)]);
 }

@@ -1,6 +1,6 @@
 /** A contact sheet of every icon at every size, for visual review. */
 import { TEMPLATE_SIZES, TRAY_SIZES, TRAY_STATES } from '../../electron/desktop/tray/icon-files.ts';
-import { BLACK, COLOURS, inColour } from './colours.ts';
+import { BLACK, COLOURS, withColour } from './colours.ts';
 import { draw, loadRenderer } from './draw.ts';
 import { appSource, traySource } from './sources.ts';
 
@@ -20,12 +20,12 @@ export async function contactSheet(): Promise<Uint8Array> {
   const rows = await Promise.all(
     TRAY_STATES.map(async (state) => {
       const svg = await traySource(state);
-      const coloured = inColour(svg, COLOURS[state]);
+      const coloured = withColour(svg, COLOURS[state]);
       return (dark: boolean) => [
         { svg: coloured, size: TRAY_SIZES[0], shown: MAGNIFIED },
         ...TRAY_SIZES.map((size) => ({ svg: coloured, size, shown: size })),
         // Mimics how macOS tints a template image.
-        ...TEMPLATE_SIZES.map((size) => ({ svg: inColour(svg, dark ? WHITE : BLACK), size, shown: size })),
+        ...TEMPLATE_SIZES.map((size) => ({ svg: withColour(svg, dark ? WHITE : BLACK), size, shown: size })),
       ];
     }),
   );

@@ -1,13 +1,13 @@
 /** Worker entry point: runs seeds until one fails, then reports the seed and the error. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { LEVELS } from '../sim/levels.ts';
-import type { Heard, Hunt } from './types.ts';
+import type { WorkerMessage, MutantRunOptions } from './types.ts';
 
-const { level, from, seeds, steps } = workerData as Hunt;
+const { level, from, seeds, steps } = workerData as MutantRunOptions;
 
-async function hunt(): Promise<Heard> {
+async function runSeeds(): Promise<WorkerMessage> {
   for (let seed = from; seed < from + seeds; seed += 1) {
-    parentPort?.postMessage({ kind: 'trying', seed } satisfies Heard);
+    parentPort?.postMessage({ kind: 'trying', seed } satisfies WorkerMessage);
     try {
       await LEVELS[level].run(seed, { steps });
     } catch (cause) {
@@ -17,4 +17,4 @@ async function hunt(): Promise<Heard> {
   return { kind: 'escaped' };
 }
 
-parentPort?.postMessage(await hunt());
+parentPort?.postMessage(await runSeeds());

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { isFullDepth } from '../../shared/testing/depth.ts';
-import { hunt, mutate, sourceOf } from './hunt.ts';
+import { runMutant, mutate, readSource } from './hunt.ts';
 import { LEVELS } from '../sim/levels.ts';
 import { MUTANTS } from './mutants.ts';
 
@@ -15,7 +15,7 @@ describe("mutants", () => {
 
   it.concurrent.each(MUTANTS)("the $level simulator catches $name ($rule)", async (mutant) => {
     expect(
-      await hunt(mutant, directory, {
+      await runMutant(mutant, directory, {
         level: mutant.level,
         from: mutant.foundAt ?? 1,
         seeds: 3_000,
@@ -31,15 +31,15 @@ describe("mutants", () => {
   it("count as caught if a seed hangs", async () => {
     const find = 'return run.timeline.asTheClock(';
     const mutant = { name: 'waits', rule: '', level: 'shop', file: 'testing/simulation/run.ts' } as const;
-    const asked = { level: 'shop', from: 1, seeds: 1, steps: 1 } as const;
+    const options = { level: 'shop', from: 1, seeds: 1, steps: 1 } as const;
     const replace = `await new Promise(() => undefined); ${find}`;
-    expect(await hunt({ ...mutant, find, replace }, directory, asked)).toMatchObject({ by: 'hang' });
+    expect(await runMutant({ ...mutant, find, replace }, directory, options)).toMatchObject({ by: 'hang' });
   });
 
   it("throw unless they match the source exactly once", async () => {
     const [mutant] = MUTANTS;
     if (mutant === undefined) throw new Error('No mutants are defined.');
-    const source = await sourceOf(mutant);
+    const source = await readSource(mutant);
     expect(mutate(source, mutant)).not.toBe(source);
     expect(() => mutate('unrelated source', mutant)).toThrow(/occurs 0 times/);
   });
@@ -48,7 +48,7 @@ describe("mutants", () => {
 it.each([
   { level: 'core', seeds: isFullDepth ? 200 : 20 },
   { level: 'shop', seeds: isFullDepth ? 20 : 2 },
-] as const)("the unmodified $level passes", async (asked) => {
-  const { steps } = LEVELS[asked.level];
-  expect(await hunt(null, directory, { ...asked, from: 1, steps })).toEqual({ kind: 'escaped' });
+] as const)("the unmodified $level passes", async (options) => {
+  const { steps } = LEVELS[options.level];
+  expect(await runMutant(null, directory, { ...options, from: 1, steps })).toEqual({ kind: 'escaped' });
 });

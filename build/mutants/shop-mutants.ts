@@ -68,8 +68,8 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     name: 'refused-though-sent',
     rule: 'a command is reported as not applied only if no leader can have accepted it',
     file: 'replica/submissions.ts',
-    find: 'if (pending.open.size === 0 && waited >= TAKE_MS) {',
-    replace: 'if (waited >= TAKE_MS) {',
+    find: 'if (pending.open.size === 0 && waited >= ACCEPT_TIMEOUT_MS) {',
+    replace: 'if (waited >= ACCEPT_TIMEOUT_MS) {',
   },
   {
     name: 'any-refusal-counts',
@@ -91,26 +91,26 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     foundAt: 92,
     rule: 'a lagging learner is not promoted (dissertation §4.2.1)',
     file: 'membership/policy/candidates.ts',
-    find: `  if (now - since < stableFor(flaps, rules)) return false;
-  if (!isClose(member, knowledge, rules)) return false;
+    find: `  if (now - since < requiredUptime(flaps, rules)) return false;
+  if (!isCaughtUp(member, input, rules)) return false;
   return caughtUpSince !== null && now - caughtUpSince >= rules.caughtUp;
 `,
-    replace: '  return now + since + flaps + (caughtUpSince ?? 0) + stableFor(flaps, rules) >= 0;\n',
+    replace: '  return now + since + flaps + (caughtUpSince ?? 0) + requiredUptime(flaps, rules) >= 0;\n',
   },
   {
     name: 'silent-voters-dropped',
     foundAt: 3,
     rule: 'unreachable voters are never dropped without replacement',
     file: 'membership/policy/voters.ts',
-    find: 'const substituted = departures.slice(0, candidates.length).map(({ member }) => member);',
-    replace: 'const substituted = departures.map(({ member }) => member);',
+    find: 'const replaced = departures.slice(0, candidates.length).map(({ member }) => member);',
+    replace: 'const replaced = departures.map(({ member }) => member);',
   },
   {
     name: 'damaged-for-ever',
     foundAt: 6,
     rule: 'a damaged voter gets its vote back',
     file: 'membership/policy/next-change.ts',
-    find: '  if (!goes && !isVoteMissing(knowledge, rules)) return null;\n',
-    replace: '  if (!goes) return null;\n',
+    find: '  if (!isQuitting && !hasRepairedMember(input, rules)) return null;\n',
+    replace: '  if (!isQuitting) return null;\n',
   },
 ];

@@ -20,9 +20,9 @@ export type Mutant = Readonly<{
 }>;
 
 /** Run `seeds` seeds starting at `from`, each for `steps` steps. */
-export type Hunt = Readonly<{ level: LevelName; from: number; seeds: number; steps: number }>;
+export type MutantRunOptions = Readonly<{ level: LevelName; from: number; seeds: number; steps: number }>;
 
-export type Heard =
+export type WorkerMessage =
   | Readonly<{ kind: 'trying'; seed: number }>
   | Readonly<{ kind: 'caught'; seed: number; by: string }>
   | Readonly<{ kind: 'escaped' }>;

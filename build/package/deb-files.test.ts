@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { CONFFILES, controlFile, debVersion, LAUNCHER } from './deb-files.ts';
 
-const FACTS = {
+const METADATA = {
   version: '1.2.0',
   architecture: 'amd64',
   maintainer: 'Somebody <somebody@example.org>',
@@ -11,16 +11,16 @@ const FACTS = {
 
 describe("controlFile", () => {
   it("has each field required by Debian Policy §5.3 exactly once", () => {
-    const lines = controlFile(FACTS).trimEnd().split('\n');
+    const lines = controlFile(METADATA).trimEnd().split('\n');
     const fields = lines.filter((line) => !line.startsWith(' ')).map((line) => line.split(':')[0]);
     for (const field of ['Package', 'Version', 'Architecture', 'Maintainer', 'Description', 'Depends']) {
-      expect(fields.filter((each) => each === field)).toEqual([field]);
+      expect(fields.filter((name) => name === field)).toEqual([field]);
     }
     expect(lines).toContain('Installed-Size: 1234');
   });
 
   it("accepts library packages with or without the t64 suffix", () => {
-    expect(controlFile(FACTS)).toContain('libgtk-3-0t64 | libgtk-3-0,');
+    expect(controlFile(METADATA)).toContain('libgtk-3-0t64 | libgtk-3-0,');
   });
 });
 

@@ -41,7 +41,7 @@ const RENAMED: readonly string[] = [
   'libgtk-3-0',
 ];
 
-export type DebFacts = Readonly<{
+export type DebMetadata = Readonly<{
   version: string;
   /** dpkg architecture: amd64, arm64. */
   architecture: string;
@@ -52,19 +52,19 @@ export type DebFacts = Readonly<{
 }>;
 
 /** The control file (Debian Policy §5.3). */
-export function controlFile(facts: DebFacts): string {
+export function controlFile(metadata: DebMetadata): string {
   const depends = DEPENDS.map((name) => (RENAMED.includes(name) ? `${name}t64 | ${name}` : name));
   return [
     'Package: printraft',
-    `Version: ${debVersion(facts.version)}`,
+    `Version: ${debVersion(metadata.version)}`,
     'Section: misc',
     'Priority: optional',
-    `Architecture: ${facts.architecture}`,
+    `Architecture: ${metadata.architecture}`,
     `Depends: ${depends.join(', ')}`,
-    `Installed-Size: ${facts.installedSize}`,
-    `Maintainer: ${facts.maintainer}`,
+    `Installed-Size: ${metadata.installedSize}`,
+    `Maintainer: ${metadata.maintainer}`,
     'Description: records of a 3D-printing shop',
-    ` ${facts.description}`,
+    ` ${metadata.description}`,
     '',
   ].join('\n');
 }

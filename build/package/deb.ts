@@ -32,7 +32,7 @@ export type DebOptions = Readonly<{
 
 /** xz takes minutes to compress 230 MB on a small machine. */
 const BUILD_MS = 1_200_000;
-const LOOK_MS = 10_000;
+const PROBE_TIMEOUT_MS = 10_000;
 /** Sizes of the hicolor icon theme. */
 const HICOLOR = ['16x16', '24x24', '32x32', '48x48', '64x64', '128x128', '256x256', '512x512'] as const;
 
@@ -45,12 +45,12 @@ export async function makeDeb({ app, root, output }: DebOptions): Promise<string
     version: string;
     description: string;
   };
-  const architecture = (await runQuietly('dpkg', ['--print-architecture'], LOOK_MS)).trim();
+  const architecture = (await runQuietly('dpkg', ['--print-architecture'], PROBE_TIMEOUT_MS)).trim();
   const tree = await mkdtemp(join(tmpdir(), 'printraft-deb-'));
   try {
     await chmod(tree, 0o755);
-    await placeFiles(tree, app, root);
-    const files = await filesBelow(tree);
+    await stageFiles(tree, app, root);
+    const files = await listFiles(tree);
     const control = controlFile({
       version: manifest.version,
       description: manifest.description,
@@ -58,9 +58,9 @@ export async function makeDeb({ app, root, output }: DebOptions): Promise<string
       maintainer: MAINTAINER,
       installedSize: Math.ceil(files.reduce((sum, { size }) => sum + size, 0) / 1024),
     });
-    await put(join(tree, 'DEBIAN', 'control'), control);
-    await put(join(tree, 'DEBIAN', 'conffiles'), CONFFILES);
-    await put(join(tree, 'DEBIAN', 'md5sums'), await md5sums(tree, files));
+    await writeText(join(tree, 'DEBIAN', 'control'), control);
+    await writeText(join(tree, 'DEBIAN', 'conffiles'), CONFFILES);
+    await writeText(join(tree, 'DEBIAN', 'md5sums'), await md5sums(tree, files));
     const file = join(output, `printraft_${debVersion(manifest.version)}_${architecture}.deb`);
     await runQuietly('dpkg-deb', ['--root-owner-group', '--build', tree, file], BUILD_MS);
     return file;
@@ -71,7 +71,7 @@ export async function makeDeb({ app, root, output }: DebOptions): Promise<string
 
 const MAINTAINER = 'The PrintRaft authors <authors@printraft.example>';
 
-async function placeFiles(tree: string, app: string, root: string): Promise<void> {
+async function stageFiles(tree: string, app: string, root: string): Promise<void> {
   const program = join(tree, 'opt', 'PrintRaft');
   await mkdir(dirname(program), { recursive: true });
   await cp(app, program, { recursive: true, verbatimSymlinks: true });
@@ -81,18 +81,18 @@ async function placeFiles(tree: string, app: string, root: string): Promise<void
   await symlink('../../opt/PrintRaft/printraft', join(tree, 'usr', 'bin', 'printraft'));
 
   const share = join(tree, 'usr', 'share');
-  await put(join(share, 'applications', 'printraft.desktop'), LAUNCHER);
+  await writeText(join(share, 'applications', 'printraft.desktop'), LAUNCHER);
   await copy(join(root, 'LICENSE'), join(share, 'doc', 'printraft', 'copyright'));
   for (const size of HICOLOR) {
-    const drawn = join(root, 'dist', 'desktop', 'icons', 'app', `${size}.png`);
-    await copy(drawn, join(share, 'icons', 'hicolor', size, 'apps', 'printraft.png'));
+    const icon = join(root, 'dist', 'desktop', 'icons', 'app', `${size}.png`);
+    await copy(icon, join(share, 'icons', 'hicolor', size, 'apps', 'printraft.png'));
   }
   const autostart = join(root, 'build', 'package', 'autostart.desktop');
   await copy(autostart, join(tree, 'etc', 'xdg', 'autostart', 'printraft.desktop'));
-  await openToAll(tree);
+  await normaliseModes(tree);
 }
 
-async function put(file: string, text: string): Promise<void> {
+async function writeText(file: string, text: string): Promise<void> {
   await mkdir(dirname(file), { recursive: true });
   await writeFile(file, text);
   await chmod(file, 0o644);
@@ -105,11 +105,11 @@ async function copy(from: string, to: string): Promise<void> {
 }
 
 /** Makes everything world-readable and writable only by root, regardless of the builder's umask. */
-async function openToAll(folder: string): Promise<void> {
+async function normaliseModes(folder: string): Promise<void> {
   await chmod(folder, 0o755);
   for (const entry of await readdir(folder, { withFileTypes: true })) {
     const path = join(folder, entry.name);
-    if (entry.isDirectory()) await openToAll(path);
+    if (entry.isDirectory()) await normaliseModes(path);
     else if (entry.isFile()) await chmod(path, sharedMode((await lstat(path)).mode));
   }
 }
@@ -118,9 +118,9 @@ function sharedMode(mode: number): number {
   return (mode & 0o4000) | ((mode & 0o100) === 0 ? 0o644 : 0o755);
 }
 
-type PlacedFile = Readonly<{ path: string; size: number }>;
+type StagedFile = Readonly<{ path: string; size: number }>;
 
-async function filesBelow(tree: string): Promise<readonly PlacedFile[]> {
+async function listFiles(tree: string): Promise<readonly StagedFile[]> {
   const entries = await readdir(tree, { recursive: true, withFileTypes: true });
   const files = entries
     .filter((entry) => entry.isFile())
@@ -129,7 +129,7 @@ async function filesBelow(tree: string): Promise<readonly PlacedFile[]> {
 }
 
 /** For `dpkg --verify`. */
-async function md5sums(tree: string, files: readonly PlacedFile[]): Promise<string> {
+async function md5sums(tree: string, files: readonly StagedFile[]): Promise<string> {
   const lines: string[] = [];
   for (const { path } of files) {
     const sum = createHash('md5')

@@ -7,13 +7,13 @@ import { runQuietly } from '../run-quietly.ts';
 
 const UNPACK_MS = 300_000;
 
-export type PackedElectron = Readonly<{ directory: string; version: string }>;
+export type LocalElectron = Readonly<{ directory: string; version: string }>;
 
 /**
  * Returns a local unpacked Electron and its version, or null if there is none. Rejects with NoDesktopError if
  * ELECTRON_DIST is invalid.
  */
-export async function electronToPack(root: string): Promise<PackedElectron | null> {
+export async function findLocalElectron(root: string): Promise<LocalElectron | null> {
   let directory: string;
   try {
     directory = await chooseElectron({
@@ -21,8 +21,8 @@ export async function electronToPack(root: string): Promise<PackedElectron | nul
       env: process.env,
       root,
       exists: existsSync,
-      unpack: async (program, into) => {
-        await runQuietly(program, [into], UNPACK_MS);
+      unpack: async (program, target) => {
+        await runQuietly(program, [target], UNPACK_MS);
       },
     });
   } catch (cause) {

@@ -4,18 +4,18 @@ import { join } from 'node:path';
 import { listPackage } from '@electron/asar';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { untilAdded } from '../../electron/testing/add-printer.ts';
+import { addPrinterWithRetry } from '../../electron/testing/add-printer.ts';
 import { runApp } from '../../electron/testing/app-process.ts';
 import type { RunningApp } from '../../electron/testing/app-process.ts';
 import { freePorts } from '../../electron/testing/free-ports.ts';
-import { emptyPlace } from '../../electron/testing/place.ts';
+import { createTempDir } from '../../electron/testing/place.ts';
 import { until } from '../../electron/testing/until.ts';
-import { iconFiles } from '../icons/files.ts';
+import { renderIcons } from '../icons/files.ts';
 import { pack } from './testing/pack.ts';
 import type { Packed } from './testing/pack.ts';
 
 /** Byte value of an enabled fuse, which @electron/fuses does not export. */
-const SET = '1'.charCodeAt(0);
+const FUSE_ENABLED = '1'.charCodeAt(0);
 
 let packed: Packed;
 let executable: string;
@@ -30,11 +30,11 @@ type Started = Readonly<{ app: RunningApp; url: string; data: string }>;
 
 /** Starts the packaged app on an empty data directory. */
 async function start(args: readonly string[] = [], env: Record<string, string> = {}): Promise<Started> {
-  const data = await emptyPlace();
+  const data = await createTempDir();
   const [http = 0, link = 0] = await freePorts(2);
-  const at = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
-  const own = ['--data', data, '--found', 'A', ...at];
-  const app = runApp({ executable, args: [...args, ...own], env });
+  const addressFlags = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
+  const baseArgs = ['--data', data, '--found', 'A', ...addressFlags];
+  const app = runApp({ executable, args: [...args, ...baseArgs], env });
   onTestFinished(async () => {
     await app.kill();
   });
@@ -44,7 +44,7 @@ async function start(args: readonly string[] = [], env: Record<string, string> =
 
 describe("packaged app", () => {
   it("contains exactly the expected files", async () => {
-    const icons = (await iconFiles())
+    const icons = (await renderIcons())
       .map(({ path }) => `/dist/desktop/icons/${path}`)
       .filter((path) => /\/(app\/|tray-)/.test(path));
     const expected = [
@@ -61,8 +61,8 @@ describe("packaged app", () => {
     const listed = listPackage(join(packed.app, 'resources', 'app.asar'), { isPack: false });
     const folders = new Set(listed.map((path) => path.slice(0, path.lastIndexOf('/'))));
     const files = listed.filter((path) => !folders.has(path));
-    const named = files.map((path) => path.replace(/(assets\/index)-[\w-]{8}\./, '$1-HASH.'));
-    expect(named.sort()).toEqual(expected.sort());
+    const normalised = files.map((path) => path.replace(/(assets\/index)-[\w-]{8}\./, '$1-HASH.'));
+    expect(normalised.sort()).toEqual(expected.sort());
   });
 
   it("omits the default Electron app", async () => {
@@ -72,7 +72,7 @@ describe("packaged app", () => {
 
   it("starts, opens its window, serves the REST API and exits", async () => {
     const { app, url } = await start();
-    await untilAdded(url, 'packed');
+    await addPrinterWithRetry(url, 'packed');
     const printers = (await (await fetch(`${url}/api/v1/printers`)).json()) as { id: string }[];
     expect(printers.map(({ id }) => id)).toEqual(['packed']);
     expect(await app.kill('SIGTERM')).toEqual({ code: 0, signal: null });
@@ -82,7 +82,7 @@ describe("packaged app", () => {
 describe("fuses", () => {
   it("are set in the executable", async () => {
     const wire = await getCurrentFuseWire(executable);
-    const on = (option: FuseV1Options) => Number(wire[option]) === SET;
+    const on = (option: FuseV1Options) => Number(wire[option]) === FUSE_ENABLED;
     expect({
       runAsNode: on(FuseV1Options.RunAsNode),
       cookieEncryption: on(FuseV1Options.EnableCookieEncryption),
@@ -105,14 +105,14 @@ describe("fuses", () => {
   });
 
   it("block run-as-Node, NODE_OPTIONS, --inspect and loading an unpacked app", async () => {
-    const place = await emptyPlace();
-    const trace = join(place, 'trace');
-    const script = join(place, 'intruder.cjs');
+    const dir = await createTempDir();
+    const trace = join(dir, 'trace');
+    const script = join(dir, 'intruder.cjs');
     await writeFile(script, `require('node:fs').writeFileSync(${JSON.stringify(trace)}, 'was here');`);
-    const beside = join(packed.app, 'resources', 'app');
-    await mkdir(beside);
-    await writeFile(join(beside, 'package.json'), '{"name":"intruder","main":"main.cjs"}');
-    await writeFile(join(beside, 'main.cjs'), await readFile(script));
+    const rogueApp = join(packed.app, 'resources', 'app');
+    await mkdir(rogueApp);
+    await writeFile(join(rogueApp, 'package.json'), '{"name":"intruder","main":"main.cjs"}');
+    await writeFile(join(rogueApp, 'main.cjs'), await readFile(script));
 
     const env = { ELECTRON_RUN_AS_NODE: '1', NODE_OPTIONS: `--require ${script}` };
     const { app, url } = await start(['--inspect=0'], env);

@@ -48,11 +48,11 @@ describe('electron-builder.yml', () => {
 
   it("references only files that exist", () => {
     const hooks = [config.beforeBuild, config.afterExtract].map(String);
-    const named = [config.nsis?.include, config.mac?.entitlements, config.mac?.entitlementsInherit, ...hooks];
-    const started = [config.deb, config.rpm]
-      .flatMap((each) => each?.fpm ?? [])
-      .map((each) => each.split('=')[0]);
-    for (const file of [...named, ...started]) {
+    const referenced = [config.nsis?.include, config.mac?.entitlements, config.mac?.entitlementsInherit, ...hooks];
+    const autostartFiles = [config.deb, config.rpm]
+      .flatMap((item) => item?.fpm ?? [])
+      .map((item) => item.split('=')[0]);
+    for (const file of [...referenced, ...autostartFiles]) {
       expect(file).toBeTruthy();
       expect(existsSync(join(ROOT, file ?? '')), `${file} exists`).toBe(true);
     }

@@ -9,18 +9,18 @@ const print = (line: string) => process.stdout.write(`${line}\n`);
 const CONTEXT = 5;
 
 /** @returns whether the output matches the file */
-async function play(file: string, write: boolean): Promise<boolean> {
+async function runFile(file: string, write: boolean): Promise<boolean> {
   const expected = await readFile(file, 'utf8');
   const actual = runScenario(expected);
   if (write) await writeFile(file, actual);
   const same = write || actual === expected;
   print(`${file}: ${write ? 'written' : same ? 'as expected' : 'not as expected'}`);
-  if (!same) tellDifference(expected.split('\n'), actual.split('\n'));
+  if (!same) printFirstDifference(expected.split('\n'), actual.split('\n'));
   return same;
 }
 
 /** Prints only the first difference, since later ones may follow from it. */
-function tellDifference(expected: readonly string[], actual: readonly string[]): void {
+function printFirstDifference(expected: readonly string[], actual: readonly string[]): void {
   const at = actual.findIndex((line, i) => line !== expected[i]);
   const first = at === -1 ? actual.length : at;
   for (const line of actual.slice(Math.max(0, first - CONTEXT), first)) print(`    ${line}`);
@@ -36,7 +36,7 @@ async function main(): Promise<void> {
     .addHelpText('after', '\nThe scenario language is described in docs/scenarios.md.')
     .parse();
   const { write } = program.opts<{ write: boolean }>();
-  for (const file of program.args) if (!(await play(file, write))) process.exitCode = 1;
+  for (const file of program.args) if (!(await runFile(file, write))) process.exitCode = 1;
 }
 
 main().catch((cause: unknown) => {

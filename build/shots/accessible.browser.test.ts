@@ -11,13 +11,13 @@ import type { Page } from 'playwright-core';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { findBrowser, launchOptions } from '../browser.ts';
-import { covered } from './covered.ts';
-import { moving } from './moving.ts';
-import { onStage } from './on-stage.ts';
+import { findOverlaps } from './covered.ts';
+import { findMotion } from './moving.ts';
+import { sceneFixture } from './on-stage.ts';
 import { STAGES } from './play.ts';
 import { SCENES } from './scenes.ts';
 import { FORMS } from './scenes/forms.ts';
-import { untilStill } from './stagehand.ts';
+import { waitForAnimations } from './stagehand.ts';
 
 /** Injected into every page; half the size of `axe.source`. */
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
@@ -26,12 +26,12 @@ const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.mi
 const ZOOMED = { width: 640, height: 450 };
 
 /** Themes differ only in colour, so the other rules run once. */
-const OF_COLOURS: RunOptions = {
+const COLOUR_RULES: RunOptions = {
   runOnly: { type: 'rule', values: ['color-contrast', 'link-in-text-block'] },
 };
 const THEMES = [
   { colorScheme: 'light', only: {} },
-  { colorScheme: 'dark', only: OF_COLOURS },
+  { colorScheme: 'dark', only: COLOUR_RULES },
 ] as const;
 
 /**
@@ -39,7 +39,7 @@ const THEMES = [
  * render in a portal outside the landmarks.
  */
 async function violations(page: Page, only: RunOptions): Promise<string[]> {
-  await untilStill(page);
+  await waitForAnimations(page);
   const { violations: found } = await page.evaluate(
     (options) =>
       (globalThis as unknown as { axe: typeof axe }).axe.run({
@@ -54,13 +54,13 @@ async function violations(page: Page, only: RunOptions): Promise<string[]> {
 }
 
 /** Maps a scene name to the form it shows. */
-const FORM_OF = new Map(Object.entries(FORMS).map(([form, { name }]) => [name, form]));
-const Desk = z.object({ state: z.object({ dialog: z.object({ form: z.string() }).nullable() }) });
+const FORM_BY_SCENE = new Map(Object.entries(FORMS).map(([form, { name }]) => [name, form]));
+const StoredUiState = z.object({ state: z.object({ dialog: z.object({ form: z.string() }).nullable() }) });
 
 /** Reads the open form from the UI state in sessionStorage. */
-async function openForm(page: Page): Promise<string | undefined> {
-  const kept = await page.evaluate(() => sessionStorage.getItem('printraft.desk'));
-  return Desk.parse(JSON.parse(kept ?? 'null')).state.dialog?.form;
+async function readOpenForm(page: Page): Promise<string | undefined> {
+  const stored = await page.evaluate(() => sessionStorage.getItem('printraft.desk'));
+  return StoredUiState.parse(JSON.parse(stored ?? 'null')).state.dialog?.form;
 }
 
 /** Horizontal overflow of the page or a dialog, in pixels. */
@@ -68,20 +68,20 @@ const overflow = (page: Page) =>
   page.evaluate(() =>
     Math.max(
       document.documentElement.scrollWidth - innerWidth,
-      ...[...document.querySelectorAll('[role=dialog]')].map((each) => each.scrollWidth - each.clientWidth),
+      ...[...document.querySelectorAll('[role=dialog]')].map((dialog) => dialog.scrollWidth - dialog.clientWidth),
     ),
   );
 
 describe.each(STAGES)("stage %s", (stage) => {
-  const play = onStage(stage, 'en');
+  const play = sceneFixture(stage, 'en');
 
   it.each(SCENES.filter((scene) => scene.stage === stage))(
     '$name is accessible in both themes',
     async (scene) => {
       const page = await play(scene);
-      const form = FORM_OF.get(scene.name);
-      if (form !== undefined) await expect.poll(() => openForm(page)).toBe(form);
-      expect(await page.evaluate(moving)).toEqual([]);
+      const form = FORM_BY_SCENE.get(scene.name);
+      if (form !== undefined) await expect.poll(() => readOpenForm(page)).toBe(form);
+      expect(await page.evaluate(findMotion)).toEqual([]);
       await page.evaluate(AXE);
       for (const { colorScheme, only } of THEMES) {
         await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
@@ -89,7 +89,7 @@ describe.each(STAGES)("stage %s", (stage) => {
       }
       await page.setViewportSize(ZOOMED);
       expect(await overflow(page)).toBeLessThanOrEqual(0);
-      expect(await page.evaluate(covered)).toEqual([]);
+      expect(await page.evaluate(findOverlaps)).toEqual([]);
     },
   );
 });
@@ -102,5 +102,5 @@ it("findMotion reports movement but not fades or slow spinners", async () => {
     <p class="appears" style="animation: appear 2s"></p>
     <p class="slides" style="transition: transform 0.2s"></p><p class="fades" style="transition: color 0.2s"></p>
     <p class="turns" style="animation: go 0.9s infinite"></p><p class="crawls" style="animation: go 4s infinite"></p>`);
-  expect(await page.evaluate(moving)).toEqual(['p.slides', 'p.turns']);
+  expect(await page.evaluate(findMotion)).toEqual(['p.slides', 'p.turns']);
 });

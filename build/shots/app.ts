@@ -8,8 +8,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
 import { z } from 'zod';
-import { fillShop } from '../../electron/demo-fill.ts';
-import { inMain, INSPECTED } from '../../electron/desktop/testing/main-process.ts';
+import { seedShop } from '../../electron/demo-fill.ts';
+import { evalInMain, INSPECT_FLAG } from '../../electron/desktop/testing/main-process.ts';
 import { ELECTRON } from '../../electron/testing/app-process.ts';
 import { createShop } from '../../electron/testing/shop-processes.ts';
 import type { ShopProcesses } from '../../electron/testing/shop-processes.ts';
@@ -22,43 +22,43 @@ const APP = 1;
 /** Lets fade-ins finish. */
 const SETTLE_MS = 600;
 
-const PICTURE = `require('electron').BrowserWindow.getAllWindows()[0].webContents.capturePage()
+const CAPTURE_SCRIPT = `require('electron').BrowserWindow.getAllWindows()[0].webContents.capturePage()
   .then((image) => image.toPNG().toString('base64'))`;
 
 /** Captures the window in both themes. */
-async function take(shop: ShopProcesses, name: string, until: string): Promise<void> {
+async function capture(shop: ShopProcesses, name: string, expectedText: string): Promise<void> {
   const browser = await chromium.connectOverCDP(await shop.app(APP).devTools());
   const [context] = browser.contexts();
   if (context === undefined) throw new Error('the app has no session');
   const page = context.pages()[0] ?? (await context.waitForEvent('page'));
-  await page.getByText(until).first().waitFor();
+  await page.getByText(expectedText).first().waitFor();
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     await page.waitForTimeout(SETTLE_MS);
     // Playwright's screenshot waits for a frame, which a virtual display may never paint.
-    const png = z.base64().parse(await inMain(shop.app(APP), PICTURE));
+    const png = z.base64().parse(await evalInMain(shop.app(APP), CAPTURE_SCRIPT));
     await writeFile(join(OUT, `${name}-${colorScheme}.png`), png, 'base64');
   }
   await browser.close();
 }
 
-async function takeAll(): Promise<void> {
+async function captureAll(): Promise<void> {
   await mkdir(OUT, { recursive: true });
   const shop = await createShop({
     apps: (number) => number === APP,
-    flags: (number) => (number === APP ? [INSPECTED] : []),
+    flags: (number) => (number === APP ? [INSPECT_FLAG] : []),
   });
   try {
     await shop.startAll();
-    await shop.untilLed();
-    await fillShop(shop.url(APP), sampleShop());
-    await take(shop, 'app-well', 'Healthy');
+    await shop.waitForLeader();
+    await seedShop(shop.url(APP), sampleShop());
+    await capture(shop, 'app-well', 'Healthy');
     await Promise.all([shop.kill(2), shop.kill(3)]);
-    await take(shop, 'app-reading-only', 'Read-only');
+    await capture(shop, 'app-reading-only', 'Read-only');
     await shop.kill(APP);
     await writeFile(join(shop.directory(APP), 'shop.json'), 'damaged');
     shop.spawn(APP);
-    await take(shop, 'app-trouble', 'Try again');
+    await capture(shop, 'app-trouble', 'Try again');
   } finally {
     await shop.stopAll();
   }
@@ -72,6 +72,6 @@ if (process.env[ELECTRON] === undefined) {
   const [file = '', ...args] = process.platform === 'linux' ? isolated(command, isRoot) : command;
   process.exitCode = spawnSync(file, args, { stdio: 'inherit', env }).status ?? 1;
 } else {
-  await takeAll();
+  await captureAll();
   process.exit(0);
 }

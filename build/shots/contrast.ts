@@ -6,29 +6,29 @@ export type LowContrast = Readonly<{ text: string; ratio: number; wanted: number
  * Returns text below `minRatio`, or if that is null below AA (4.5, or 3 for large text). Must be
  * self-contained because it is serialised into the page.
  */
-export function lowContrasts(asked: number | null): LowContrast[] {
+export function findLowContrast(minRatio: number | null): LowContrast[] {
   type Colour = readonly [number, number, number, number];
   const canvas = document.createElement('canvas').getContext('2d', { willReadFrequently: true });
   if (!canvas) throw new Error('No 2D canvas context is available.');
   canvas.canvas.width = canvas.canvas.height = 1;
-  const read = (css: string): Colour => {
+  const parseColour = (css: string): Colour => {
     canvas.clearRect(0, 0, 1, 1);
     canvas.fillStyle = css;
     canvas.fillRect(0, 0, 1, 1);
     const [r = 0, g = 0, b = 0, a = 0] = canvas.getImageData(0, 0, 1, 1).data;
     return [r, g, b, a / 255];
   };
-  const over = ([r, g, b, a]: Colour, [R, G, B]: Colour): Colour => [
+  const blend = ([r, g, b, a]: Colour, [R, G, B]: Colour): Colour => [
     r * a + R * (1 - a),
     g * a + G * (1 - a),
     b * a + B * (1 - a),
     1,
   ];
-  const behind = (element: Element | null): Colour => {
+  const backgroundOf = (element: Element | null): Colour => {
     if (!element)
-      return read(getComputedStyle(document.documentElement).colorScheme === 'dark' ? '#121212' : '#fff');
-    const own = read(getComputedStyle(element).backgroundColor);
-    return own[3] === 1 ? own : over(own, behind(element.parentElement));
+      return parseColour(getComputedStyle(document.documentElement).colorScheme === 'dark' ? '#121212' : '#fff');
+    const own = parseColour(getComputedStyle(element).backgroundColor);
+    return own[3] === 1 ? own : blend(own, backgroundOf(element.parentElement));
   };
   const luminance = ([r, g, b]: Colour) => {
     const [x, y, z] = [r, g, b].map((c) =>
@@ -48,14 +48,14 @@ export function lowContrasts(asked: number | null): LowContrast[] {
       continue;
     if (element.closest('.sr-only, script, noscript, option')) continue;
     const style = getComputedStyle(element);
-    const back = behind(element);
-    const [r, g, b, a] = read(style.color);
-    const front = over([r, g, b, a * opacityOf(element)], back);
+    const back = backgroundOf(element);
+    const [r, g, b, a] = parseColour(style.color);
+    const front = blend([r, g, b, a * opacityOf(element)], back);
     const [light, dark] = [luminance(front), luminance(back)].sort((one, other) => other - one);
     const ratio = ((light ?? 0) + 0.05) / ((dark ?? 0) + 0.05);
     const size = Number.parseFloat(style.fontSize);
     const large = size >= 24 || (size >= 18.66 && Number(style.fontWeight) >= 700);
-    const wanted = asked ?? (large ? 3 : 4.5);
+    const wanted = minRatio ?? (large ? 3 : 4.5);
     if (ratio < wanted)
       found.push({
         text: text.slice(0, 40),

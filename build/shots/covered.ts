@@ -1,5 +1,5 @@
 /** Lists text that overlaps a control. Runs in the page. */
-export function covered(): readonly string[] {
+export function findOverlaps(): readonly string[] {
   type Box = Readonly<{ left: number; top: number; right: number; bottom: number }>;
   const overlap = (one: Box, other: Box): Box => ({
     left: Math.max(one.left, other.left),
@@ -8,51 +8,51 @@ export function covered(): readonly string[] {
     bottom: Math.min(one.bottom, other.bottom),
   });
   /** Ignores overlaps no larger than a line's leading. */
-  const isSeen = ({ left, top, right, bottom }: Box) => right - left > 2 && bottom - top > 6;
+  const isVisible = ({ left, top, right, bottom }: Box) => right - left > 2 && bottom - top > 6;
   /** Fixed and sticky layers are allowed to cover the page. */
   const layerOf = (element: Element): Element | null => {
-    for (let each: Element | null = element; each !== null; each = each.parentElement)
-      if (['fixed', 'sticky'].includes(getComputedStyle(each).position)) return each;
+    for (let current: Element | null = element; current !== null; current = current.parentElement)
+      if (['fixed', 'sticky'].includes(getComputedStyle(current).position)) return current;
     return null;
   };
   /** Clips `box` to its ancestors' overflow. */
-  const shownOf = (element: Element, box: Box): Box => {
+  const clip = (element: Element, box: Box): Box => {
     let shown = box;
-    for (let each: Element | null = element; each !== null; each = each.parentElement)
-      if (getComputedStyle(each).overflowX !== 'visible')
-        shown = overlap(shown, each.getBoundingClientRect());
+    for (let current: Element | null = element; current !== null; current = current.parentElement)
+      if (getComputedStyle(current).overflowX !== 'visible')
+        shown = overlap(shown, current.getBoundingClientRect());
     return shown;
   };
   // Collapsed controls have a box but are invisible.
-  const controls = [...document.querySelectorAll('button, a, select, input')].filter((each) =>
-    each.checkVisibility(),
+  const controls = [...document.querySelectorAll('button, a, select, input')].filter((current) =>
+    current.checkVisibility(),
   );
   const buttons = controls.map((element) => ({
     element,
     layer: layerOf(element),
-    box: shownOf(element, element.getBoundingClientRect()),
+    box: clip(element, element.getBoundingClientRect()),
   }));
   const found = new Set<string>();
   const range = document.createRange();
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
-    const around = node.parentElement;
+    const parent = node.parentElement;
     if (
-      around === null ||
+      parent === null ||
       (node.nodeValue ?? '').trim() === '' ||
-      around.closest('.sr-only, option') !== null
+      parent.closest('.sr-only, option') !== null
     )
       continue;
     range.selectNodeContents(node);
-    const layer = layerOf(around);
+    const layer = layerOf(parent);
     for (const line of range.getClientRects()) {
-      const shown = shownOf(around, line);
-      if (!isSeen(shown)) continue;
+      const shown = clip(parent, line);
+      if (!isVisible(shown)) continue;
       for (const { element, ...button } of buttons) {
         // An invisible radio input covers its own label.
         const isOwn = element.contains(node) || element.closest('label')?.contains(node) === true;
         const isOther = !isOwn && button.layer === layer;
-        if (isOther && isSeen(overlap(shown, button.box)))
+        if (isOther && isVisible(overlap(shown, button.box)))
           found.add(
             `${node.nodeValue?.trim().slice(0, 40)} | ${element.getAttribute('aria-label') ?? element.textContent.slice(0, 40)}`,
           );

@@ -1,7 +1,7 @@
 /** A large shop with long and unusual names. */
 import type { CommandInput } from '../../shared/domain/commands.ts';
 
-const STRANGE = [
+const UNUSUAL_NAMES = [
   'Gehäuseunterteil_Befestigungsplatte_links_v17_FINAL_final2_wirklich-final (Kopie 3).gcode',
   'بروتوتايب حامل الهاتف النسخة الأخيرة.3mf',
   '🦊🧩 fox-puzzle 👩‍👩‍👧‍👦 family edition.gcode',
@@ -17,7 +17,7 @@ const COLOURS = [
 ] as const;
 const MATERIALS = ['PLA', 'PETG', 'ASA', 'PA'] as const;
 
-const two = (n: number) => String(n).padStart(2, '0');
+const pad2 = (n: number) => String(n).padStart(2, '0');
 const pick = <T>(from: readonly T[], n: number): T => {
   const found = from[n % from.length];
   if (found === undefined) throw new Error('Cannot pick from an empty list.');
@@ -28,7 +28,7 @@ function* printers(count: number): Generator<CommandInput> {
   for (let n = 0; n < count; n += 1)
     yield {
       type: 'printer.create',
-      id: n === 7 ? 'Werkhalle-Nord-Reihe-3-Großraumdrucker-07' : `P-${two(n + 1)}`,
+      id: n === 7 ? 'Werkhalle-Nord-Reihe-3-Großraumdrucker-07' : `P-${pad2(n + 1)}`,
       maker: pick(['Prusa', 'Bambu Lab', 'Voron'], n),
       model: pick(['MK4S', 'X1 Carbon', '2.4 350'], n),
       note:
@@ -44,10 +44,10 @@ function* filament(): Generator<CommandInput> {
   for (const material of MATERIALS)
     for (const [colour, hex] of COLOURS) {
       n += 1;
-      yield { type: 'filament.create', id: `F-${two(n)}`, maker: 'Prusament', material, colour, hex };
+      yield { type: 'filament.create', id: `F-${pad2(n)}`, maker: 'Prusament', material, colour, hex };
       yield {
         type: 'spool.create',
-        filament: { id: `F-${two(n)}` },
+        filament: { id: `F-${pad2(n)}` },
         totalMg: 1_000_000,
         remainingMg: (n * 47_000) % 1_000_000,
         count: 15,
@@ -60,8 +60,8 @@ function* jobs(count: number): Generator<CommandInput> {
   for (let n = 0; n < count; n += 1)
     yield {
       type: 'job.create',
-      id: `J-${two(n + 1)}`,
-      file: n % 4 === 0 ? pick(STRANGE, n / 4) : `order-${1000 + n}-part-${n % 7}.gcode`,
+      id: `J-${pad2(n + 1)}`,
+      file: n % 4 === 0 ? pick(UNUSUAL_NAMES, n / 4) : `order-${1000 + n}-part-${n % 7}.gcode`,
       material: pick(MATERIALS, n),
       colour: pick(COLOURS, n)[0],
       weightMg: 12_000 + (n % 9) * 1_500,

@@ -3,9 +3,9 @@ import { apply } from '../../shared/domain/apply.ts';
 import { CommandSchema } from '../../shared/domain/commands.ts';
 import { Tables } from '../../shared/domain/tables.ts';
 import { metaOf } from '../../shared/domain/testing/meta.ts';
-import { sampleDay } from './day.ts';
+import { sampleHistory } from './day.ts';
 
-const events = sampleDay();
+const events = sampleHistory();
 
 it("contains no command that is refused", () => {
   const shop = new Tables();

@@ -12,14 +12,14 @@ export type Event = Readonly<{
 const HOUR = 3_600_000;
 const MINUTE = 60_000;
 /** Screenshots are taken at 14:36 on the third day. Other times are hours since the first midnight. */
-export const LOOKED_AT_MINUTE = 14 * 60 + 36;
-const LOOKED_AT = 48 + LOOKED_AT_MINUTE / 60;
+export const CAPTURE_MINUTE = 14 * 60 + 36;
+const CAPTURE_HOUR = 48 + CAPTURE_MINUTE / 60;
 const OPENS = 7.1;
 const CLOSES = 20;
-const PEOPLE = ['Ada', 'Ben', 'Mira'] as const;
+const OPERATORS = ['Ada', 'Ben', 'Mira'] as const;
 
 /** When each printer starts its first job. */
-const BEGINS: Readonly<Record<string, number>> = {
+const FIRST_START: Readonly<Record<string, number>> = {
   'MK4S-1': 32.6,
   'MK4S-2': 32.1,
   'XL-1': 7.9,
@@ -54,16 +54,16 @@ const ORDERED: Readonly<Record<string, Readonly<{ customer?: string; priority?: 
 const estimateOf = (weightMg: number) => Math.max(1, Math.round(weightMg / 1000 / 3)) * 300;
 
 /** Returns the earliest time from `hour` at which the shop is open. */
-function attended(hour: number): number {
+function nextOpenHour(hour: number): number {
   const day = Math.floor(hour / 24) * 24;
   if (hour - day < OPENS) return day + OPENS;
   return hour - day > CLOSES ? day + 24 + OPENS : hour;
 }
 
 /** Returns all events in order. They all succeed on an empty shop. */
-export function sampleDay(): readonly Event[] {
-  const free = new Map(Object.entries(BEGINS));
-  const asked = new Map<string, number>();
+export function sampleHistory(): readonly Event[] {
+  const free = new Map(Object.entries(FIRST_START));
+  const createdAt = new Map<string, number>();
   const started = new Map<string, number>();
   const estimates = new Map<string, number>();
   let queued = 32.5;
@@ -72,20 +72,20 @@ export function sampleDay(): readonly Event[] {
       const { id = '', printer, weightMg } = command;
       const estimateSeconds = estimateOf(weightMg);
       estimates.set(id, estimateSeconds / 3600);
-      const start = STARTED[id] ?? attended(free.get(printer ?? '') ?? 0);
+      const start = STARTED[id] ?? nextOpenHour(free.get(printer ?? '') ?? 0);
       started.set(id, start);
       const isOld = Number(id.slice(2)) <= 38;
       if (!isOld) queued += 1.2;
-      const hour = isOld ? Math.max(7.2, start - 0.4 - (n % 5) / 9) : attended(queued) + n / 150;
-      asked.set(id, hour);
+      const hour = isOld ? Math.max(7.2, start - 0.4 - (n % 5) / 9) : nextOpenHour(queued) + n / 150;
+      createdAt.set(id, hour);
       return { hour, command: { ...command, ...ORDERED[id], estimateSeconds } };
     }
     if (command.type === 'job.start') return { hour: started.get(command.id) ?? 0, command };
     if (command.type === 'job.finish' || command.type === 'job.cancel') {
       const start = started.get(command.id) ?? 0;
-      const lasts = (estimates.get(command.id) ?? 0) * (command.type === 'job.finish' ? 1 : 0.2);
-      const end = attended(Math.max(start + lasts, asked.get(command.id) ?? 0) + 0.05);
-      const { printer } = created(command.id);
+      const duration = (estimates.get(command.id) ?? 0) * (command.type === 'job.finish' ? 1 : 0.2);
+      const end = nextOpenHour(Math.max(start + duration, createdAt.get(command.id) ?? 0) + 0.05);
+      const { printer } = findSampleJob(command.id);
       free.set(printer, end + 0.25 + (n % 7) / 10);
       return { hour: end, command };
     }
@@ -95,14 +95,14 @@ export function sampleDay(): readonly Event[] {
   return [...timed, cleared]
     .sort((one, other) => one.hour - other.hour)
     .map(({ hour, command }, n) => ({
-      ago: Math.max(MINUTE, Math.round((LOOKED_AT - hour) * HOUR)),
-      operator: PEOPLE[Math.floor(n / 4) % PEOPLE.length] ?? PEOPLE[0],
+      ago: Math.max(MINUTE, Math.round((CAPTURE_HOUR - hour) * HOUR)),
+      operator: OPERATORS[Math.floor(n / 4) % OPERATORS.length] ?? OPERATORS[0],
       command,
     }));
 }
 
 /** Looks up the printer that a sample job was created with. */
-function created(job: string): Readonly<{ printer: string }> {
+function findSampleJob(job: string): Readonly<{ printer: string }> {
   for (const command of sampleShop())
     if (command.type === 'job.create' && command.id === job) return { printer: command.printer ?? '' };
   throw new Error(`There is no ${job}.`);

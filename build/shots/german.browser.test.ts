@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { sampleShop } from '../../shared/domain/sample.ts';
 import { crowdedShop } from './crowded.ts';
-import { onStage } from './on-stage.ts';
+import { sceneFixture } from './on-stage.ts';
 import { STAGES } from './play.ts';
 import { SCENES } from './scenes.ts';
 
@@ -12,7 +12,7 @@ const ENGLISH =
   /(?<![\p{L}\p{N}_'’-])(the|of|is|are|and|with|from|this|that|which|its|it|for|has|have|cannot|must|to|by|be|no|yes|nobody|workstations?|spools?|printers?)(?![\p{L}\p{N}_-])/iu;
 
 /** Collects all visible and screen-reader text on the page. */
-function texts(): string[] {
+function collectTexts(): string[] {
   const found: string[] = [];
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
@@ -33,7 +33,7 @@ function texts(): string[] {
 }
 
 /** Every string in the sample data, longest first. */
-function recordsTexts(): readonly string[] {
+function sampleStrings(): readonly string[] {
   const found = new Set<string>();
   const gather = (value: unknown): void => {
     if (typeof value === 'string') found.add(value);
@@ -43,21 +43,21 @@ function recordsTexts(): readonly string[] {
   return [...found].filter(({ length }) => length > 1).sort((a, b) => b.length - a.length);
 }
 
-async function leftInEnglish(page: Page): Promise<readonly string[]> {
-  const shown = await page.evaluate(texts);
+async function findUntranslated(page: Page): Promise<readonly string[]> {
+  const shown = await page.evaluate(collectTexts);
   return shown.filter((text) => {
     // Stripping user data is slow, so do it only for text that looks English.
-    if (!ENGLISH.test(text) || PLACES_IN_JSON.includes(text)) return false;
-    return ENGLISH.test(OWN.reduce((rest, each) => rest.replaceAll(each, ''), text));
+    if (!ENGLISH.test(text) || JSON_PATHS.includes(text)) return false;
+    return ENGLISH.test(USER_TEXTS.reduce((rest, userText) => rest.replaceAll(userText, ''), text));
   });
 }
 
 /** JSON paths are shown untranslated. */
-const PLACES_IN_JSON = ['spools'];
+const JSON_PATHS = ['spools'];
 
 /** User data: records, imported files and search terms. */
-const OWN = [
-  ...recordsTexts(),
+const USER_TEXTS = [
+  ...sampleStrings(),
   'printers.csv',
   'printers of the new hall.csv',
   'Colour of the case',
@@ -65,9 +65,9 @@ const OWN = [
 ];
 
 describe.each(STAGES)("stage %s", (stage) => {
-  const play = onStage(stage, 'de');
+  const play = sceneFixture(stage, 'de');
 
   it.each(SCENES.filter((scene) => scene.stage === stage))("$name is fully translated into German", async (scene) => {
-    expect(await leftInEnglish(await play(scene))).toEqual([]);
+    expect(await findUntranslated(await play(scene))).toEqual([]);
   });
 });

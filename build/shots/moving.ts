@@ -2,7 +2,7 @@
  * Lists elements that move despite prefers-reduced-motion. Colour fades and slow spinners are allowed. Runs
  * in the page.
  */
-export function moving(): readonly string[] {
+export function findMotion(): readonly string[] {
   const SLOW_MS = 4_000;
   const moves =
     /^(all|transform|translate|rotate|scale|top|right|bottom|left|inset|width|height|margin|padding)/;

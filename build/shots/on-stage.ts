@@ -3,9 +3,9 @@ import { chromium } from 'playwright-core';
 import type { Page } from 'playwright-core';
 import { beforeAll, onTestFinished } from 'vitest';
 import { findBrowser, launchOptions } from '../browser.ts';
-import { openBy, openOpener } from '../opener.ts';
-import { play, setUp } from './play.ts';
-import { sayIn } from './say.ts';
+import { openPopup, createOpener } from '../opener.ts';
+import { play, startStage } from './play.ts';
+import { createTranslate } from './say.ts';
 import type { Scene, Stage } from './scenes/scene.ts';
 import type { RunningShop } from './shop.ts';
 
@@ -15,11 +15,11 @@ const LOCALES = { en: 'en-GB', de: 'de-DE' } as const;
  * Registers setup and teardown of `stage` for the enclosing suite.
  * @returns a function that plays a scene in a clean 1280 × 900 page, which closes when the test ends
  */
-export function onStage(stage: Stage, language: keyof typeof LOCALES): (scene: Scene) => Promise<Page> {
+export function sceneFixture(stage: Stage, language: keyof typeof LOCALES): (scene: Scene) => Promise<Page> {
   let shop: RunningShop;
   let opener: Page;
   beforeAll(async () => {
-    shop = await setUp(stage);
+    shop = await startStage(stage);
     return () => shop.stop();
   });
   beforeAll(async () => {
@@ -29,20 +29,20 @@ export function onStage(stage: Stage, language: keyof typeof LOCALES): (scene: S
       reducedMotion: 'reduce',
       locale: LOCALES[language],
     });
-    opener = await openOpener(context, shop.urls[0] ?? '');
+    opener = await createOpener(context, shop.urls[0] ?? '');
     return () => browser.close();
   });
   return async (scene) => {
-    await forgetAll(opener);
-    const page = await openBy(opener);
+    await clearStorage(opener);
+    const page = await openPopup(opener);
     onTestFinished(() => page.close());
-    await play(page, shop, scene, sayIn(language));
+    await play(page, shop, scene, createTranslate(language));
     return page;
   };
 }
 
 /** Clears all storage for the page's origin. */
-async function forgetAll(page: Page): Promise<void> {
+async function clearStorage(page: Page): Promise<void> {
   // The renderer caches localStorage and would see the CDP clear too late.
   await page.evaluate(() => localStorage.clear());
   const session = await page.context().newCDPSession(page);

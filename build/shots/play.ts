@@ -2,22 +2,22 @@
 import type { Page } from 'playwright-core';
 import { sampleShop } from '../../shared/domain/sample.ts';
 import { crowdedShop } from './crowded.ts';
-import type { Say } from './say.ts';
+import type { Translate } from './say.ts';
 import type { Scene, Stage } from './scenes/scene.ts';
-import { startShop, startShopless } from './shop.ts';
+import { startShop, startUnjoined } from './shop.ts';
 import type { RunningShop } from './shop.ts';
-import { stagehand } from './stagehand.ts';
+import { createPageDriver } from './stagehand.ts';
 
 export const STAGES: readonly Stage[] = ['busy', 'readingOnly', 'empty', 'crowded', 'shopless'];
 
 const NAMES = ['Office', 'Workshop', 'Laser-PC'];
 /** Advances the page's clock so that elapsed times are not all zero. */
 const LATER_MS = (2 * 60 + 17) * 60_000;
-const PATIENCE_MS = 10_000;
+const TIMEOUT_MS = 10_000;
 
 /** Starts and seeds a stage's workstations. The caller must stop them. */
-export async function setUp(stage: Stage): Promise<RunningShop> {
-  if (stage === 'shopless') return startShopless();
+export async function startStage(stage: Stage): Promise<RunningShop> {
+  if (stage === 'shopless') return startUnjoined();
   if (stage === 'empty') return startShop(NAMES, []);
   if (stage === 'crowded') return startShop(NAMES, crowdedShop());
   const shop = await startShop(NAMES, sampleShop());
@@ -26,22 +26,22 @@ export async function setUp(stage: Stage): Promise<RunningShop> {
 }
 
 /** Opens the UI and runs the scene's actions. */
-export async function play(page: Page, shop: RunningShop, scene: Scene, say: Say): Promise<void> {
-  page.setDefaultTimeout(PATIENCE_MS);
+export async function play(page: Page, shop: RunningShop, scene: Scene, translate: Translate): Promise<void> {
+  page.setDefaultTimeout(TIMEOUT_MS);
   // tsx inserts `__name` calls into functions that are serialised into the page.
   await page.addInitScript('globalThis.__name = (target) => target');
   const ahead = shop.ahead();
   await page.clock.setFixedTime(Date.now() + (ahead === 0 ? LATER_MS : ahead));
   await scene.before?.(page);
   await page.goto(`${shop.urls[0] ?? ''}/#/${scene.screen}`);
-  if (!scene.before) await ready(page, scene, say);
-  await scene.act?.(stagehand(page, say));
+  if (!scene.before) await waitUntilReady(page, scene, translate);
+  await scene.act?.(createPageDriver(page, translate));
 }
 
-async function ready(page: Page, { stage, screen }: Scene, say: Say): Promise<void> {
+async function waitUntilReady(page: Page, { stage, screen }: Scene, translate: Translate): Promise<void> {
   // The wall display has no navigation shell.
   if (screen === 'wall') await page.getByRole('article').first().waitFor();
-  else if (stage === 'readingOnly') await page.getByRole('region', { name: say('Notice') }).waitFor();
-  else if (stage === 'shopless') await page.getByRole('heading', { name: say('Join your shop') }).waitFor();
-  else await page.getByRole('link', { name: say(`Shop health: ${String(say('Healthy'))}`) }).waitFor();
+  else if (stage === 'readingOnly') await page.getByRole('region', { name: translate('Notice') }).waitFor();
+  else if (stage === 'shopless') await page.getByRole('heading', { name: translate('Join your shop') }).waitFor();
+  else await page.getByRole('link', { name: translate(`Shop health: ${String(translate('Healthy'))}`) }).waitFor();
 }

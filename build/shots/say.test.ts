@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { sayIn } from './say.ts';
+import { createTranslate } from './say.ts';
 
 describe("createTranslate", () => {
-  const german = sayIn('de');
+  const german = createTranslate('de');
 
   it("translates catalogue text and keeps interpolated values", () => {
     expect(german('This cannot be undone.')).toBe('Das lässt sich nicht rückgängig machen.');
@@ -14,6 +14,6 @@ describe("createTranslate", () => {
   });
 
   it("returns English unchanged", () => {
-    expect(sayIn('en')('Jobs')).toBe('Jobs');
+    expect(createTranslate('en')('Jobs')).toBe('Jobs');
   });
 });

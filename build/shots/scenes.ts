@@ -4,7 +4,7 @@ import { FORMS } from './scenes/forms.ts';
 import { IMPORTS } from './scenes/imports.ts';
 import { MEMBERSHIP } from './scenes/membership.ts';
 import { MENUS } from './scenes/menus.ts';
-import { MOMENTS } from './scenes/moments.ts';
+import { TRANSIENT_STATES } from './scenes/moments.ts';
 import type { Scene } from './scenes/scene.ts';
 import { CROWDED, EMPTY, SCREENS } from './scenes/screens.ts';
 
@@ -15,7 +15,7 @@ export const SCENES: readonly Scene[] = [
   ...Object.values(FORMS),
   ...DIALOGS,
   ...MEMBERSHIP,
-  ...MOMENTS,
+  ...TRANSIENT_STATES,
   ...EMPTY,
   ...CROWDED,
 ];

@@ -7,16 +7,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { fillShop } from '../../electron/demo-fill.ts';
-import { layOut } from '../../electron/lay-out.ts';
+import { seedShop } from '../../electron/demo-fill.ts';
+import { provisionShop } from '../../electron/lay-out.ts';
 import { freePorts } from '../../electron/testing/free-ports.ts';
 import type { CommandInput } from '../../shared/domain/commands.ts';
 import type { Event } from './day.ts';
 
 const ENTRY = fileURLToPath(new URL('../../dist/node/headless.js', import.meta.url));
-const AHEAD = new URL('ahead.mjs', import.meta.url).href;
+const CLOCK_OFFSET_MODULE = new URL('ahead.mjs', import.meta.url).href;
 /** Three processes start at once, possibly on a busy machine. */
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 export type RunningShop = Readonly<{
   /** Web UI URLs, in the order of the names. */
@@ -31,15 +31,15 @@ export type RunningShop = Readonly<{
 
 /** The first workstation's peer port. */
 type LinkPort = Readonly<{ linkPort: number }>;
-export type ShopOfDays = RunningShop & LinkPort;
+export type ShopWithHistory = RunningShop & LinkPort;
 
 /** Starts a shop and runs `commands` in it. */
 export async function startShop(
   names: readonly string[],
   commands: readonly CommandInput[],
 ): Promise<RunningShop> {
-  const shop = await startShopOfDays(names, []);
-  if (commands.length > 0) await fillShop(shop.urls[0] ?? '', commands);
+  const shop = await startShopWithHistory(names, []);
+  if (commands.length > 0) await seedShop(shop.urls[0] ?? '', commands);
   return shop;
 }
 
@@ -47,11 +47,11 @@ export async function startShop(
  * Starts a shop and replays `events`, setting the clocks to each event's time and finally to `at`.
  * @param at Unix time in ms; must be far enough ahead that no event is in the past
  */
-export async function startShopOfDays(
+export async function startShopWithHistory(
   names: readonly string[],
   events: readonly Event[],
   at = Date.now(),
-): Promise<ShopOfDays> {
+): Promise<ShopWithHistory> {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-screens-'));
   const ports = await freePorts(names.length * 2);
   const host = '127.0.0.1';
@@ -62,7 +62,7 @@ export async function startShopOfDays(
     link: { host, port: ports[2 * n + 1] ?? 0 },
   }));
   const cluster = join(directory, 'cluster.json');
-  await layOut({
+  await provisionShop({
     shop: 'Northside Prints',
     clusterId: '5c4ee0000000000000005c4ee0000000',
     members,
@@ -73,42 +73,42 @@ export async function startShopOfDays(
     start(['--data', join(directory, id), '--cluster', cluster, '--node', id], http.port, link.port),
   );
   const urls = members.map(({ http }) => `http://${host}:${http.port}`);
-  await Promise.all(urls.map(answering));
+  await Promise.all(urls.map(waitForHttp));
   let ahead = 0;
-  const turn = async (ms: number) => {
+  const setClocks = async (ms: number) => {
     ahead = ms;
-    await Promise.all(children.map((child) => turned(child, ms)));
+    await Promise.all(children.map((child) => setClockOffset(child, ms)));
   };
   for (const [n, { ago, operator, command }] of events.entries()) {
-    await turn(at - ago - Date.now());
-    await fillShop(urls[n % 2] ?? '', [command], { operator });
+    await setClocks(at - ago - Date.now());
+    await seedShop(urls[n % 2] ?? '', [command], { operator });
   }
-  if (events.length > 0) await turn(at - Date.now());
+  if (events.length > 0) await setClocks(at - Date.now());
   return {
     urls,
     linkPort: members[0]?.link.port ?? 0,
     ahead: () => ahead,
-    kill: (number) => end(children[number]),
+    kill: (number) => killChild(children[number]),
     async stop() {
-      await Promise.all(children.map(end));
+      await Promise.all(children.map(killChild));
       await rm(directory, { recursive: true, force: true });
     },
   };
 }
 
 /** Starts a workstation that has not joined a shop. */
-export async function startShopless(): Promise<RunningShop> {
+export async function startUnjoined(): Promise<RunningShop> {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-screens-'));
   const [http, link] = await freePorts(2);
   const child = start(['--data', directory], http, link);
   const url = `http://127.0.0.1:${http}`;
-  await answering(url);
+  await waitForHttp(url);
   return {
     urls: [url],
     ahead: () => 0,
-    kill: () => end(child),
+    kill: () => killChild(child),
     async stop() {
-      await end(child);
+      await killChild(child);
       await rm(directory, { recursive: true, force: true });
     },
   };
@@ -116,20 +116,20 @@ export async function startShopless(): Promise<RunningShop> {
 
 function start(args: readonly string[], http: number | undefined, link: number | undefined): ChildProcess {
   const addresses = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
-  return spawn(process.execPath, ['--import', AHEAD, ENTRY, ...args, ...addresses], {
+  return spawn(process.execPath, ['--import', CLOCK_OFFSET_MODULE, ENTRY, ...args, ...addresses], {
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
   });
 }
 
 /** Sets a running workstation's clock offset and waits for its acknowledgement. */
-async function turned(child: ChildProcess, ms: number): Promise<void> {
+async function setClockOffset(child: ChildProcess, ms: number): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return;
-  const said = once(child, 'message');
+  const ack = once(child, 'message');
   child.send(Math.round(ms));
-  await said;
+  await ack;
 }
 
-async function end(child: ChildProcess | undefined): Promise<void> {
+async function killChild(child: ChildProcess | undefined): Promise<void> {
   if (!child || child.exitCode !== null || child.signalCode !== null) return;
   const exited = once(child, 'exit');
   child.kill('SIGKILL');
@@ -137,8 +137,8 @@ async function end(child: ChildProcess | undefined): Promise<void> {
 }
 
 /** Polls until the server responds. */
-async function answering(url: string): Promise<void> {
-  for (const deadline = performance.now() + PATIENCE_MS; ;) {
+async function waitForHttp(url: string): Promise<void> {
+  for (const deadline = performance.now() + TIMEOUT_MS; ;) {
     try {
       await fetch(url);
       return;

@@ -24,40 +24,40 @@ const COLUMNS: readonly (readonly [string, (result: DaysResult) => number])[] = 
 
 const COUNTS = new Set(['changes', 'acked', 'reads']);
 
-function row(first: string, cells: readonly string[]): string {
+function formatRow(first: string, cells: readonly string[]): string {
   return [first.padEnd(6), ...cells.map((cell) => cell.padStart(9))].join('');
 }
 
-function numbers(of: (column: (result: DaysResult) => number) => number): readonly string[] {
-  return COLUMNS.map(([name, column]) => of(column).toFixed(COUNTS.has(name) ? 0 : 1));
+function formatCells(evaluate: (column: (result: DaysResult) => number) => number): readonly string[] {
+  return COLUMNS.map(([name, column]) => evaluate(column).toFixed(COUNTS.has(name) ? 0 : 1));
 }
 
 function runAll({ seed: from, seeds, days, machines, alwaysOn, five, trace }: SimDaysOptions): void {
   const results: DaysResult[] = [];
-  const again = `npm run sim:days -- --days ${days} --machines ${machines} --always-on ${alwaysOn}${five ? ' --five' : ''}`;
+  const command = `npm run sim:days -- --days ${days} --machines ${machines} --always-on ${alwaysOn}${five ? ' --five' : ''}`;
   const rules = five ? { ...defaultRules, presenceForFive: 0 } : defaultRules;
   print(`${machines} machines, ${alwaysOn} of them always on, over ${days} days`);
   const names = COLUMNS.map(([name]) => name);
-  print(row('seed', names));
+  print(formatRow('seed', names));
   for (let seed = from; seed < from + seeds; seed++) {
     try {
       const result = runDays({ seed, days, machines, alwaysOn, rules, trace: trace ? print : undefined });
       results.push(result);
       print(
-        row(
+        formatRow(
           String(seed),
-          numbers((column) => column(result)),
+          formatCells((column) => column(result)),
         ),
       );
     } catch (cause) {
-      throw new Error(`seed ${seed}: ${String(cause)}\nTo reproduce: ${again} --seed ${seed} --trace`, {
+      throw new Error(`seed ${seed}: ${String(cause)}\nTo reproduce: ${command} --seed ${seed} --trace`, {
         cause,
       });
     }
   }
   const mean = (column: (result: DaysResult) => number) =>
     results.reduce((sum, result) => sum + column(result), 0) / results.length;
-  print(row('mean', numbers(mean)));
+  print(formatRow('mean', formatCells(mean)));
   const share = (100 * mean(({ writable }) => writable)) / mean(({ best }) => best);
   print(`writable for ${share.toFixed(1)} % of the best possible; acknowledged writes lost: 0`);
 }

@@ -6,14 +6,14 @@ import { runShop } from '../../electron/testing/simulation/run.ts';
 export type LevelName = 'core' | 'shop';
 
 /** Event counts by kind. */
-export type Figures = Readonly<Record<string, number>>;
+export type RunStats = Readonly<Record<string, number>>;
 
 export type Level = Readonly<{
   /** Default number of seeds, and of steps per seed. */
   seeds: number;
   steps: number;
   /** Rejects with the first violation. */
-  run: (seed: number, options: RunOptions) => Promise<Figures>;
+  run: (seed: number, options: RunOptions) => Promise<RunStats>;
 }>;
 
 const HOUR = 3_600_000;
@@ -52,16 +52,16 @@ export const LEVELS: Readonly<Record<LevelName, Level>> = {
 };
 
 /** Sums the counts by kind, in order of first appearance. */
-export function sum(all: readonly Figures[]): Figures {
+export function sumStats(all: readonly RunStats[]): RunStats {
   const total: Record<string, number> = {};
-  for (const figures of all)
-    for (const [kind, count] of Object.entries(figures)) total[kind] = (total[kind] ?? 0) + count;
+  for (const stats of all)
+    for (const [kind, count] of Object.entries(stats)) total[kind] = (total[kind] ?? 0) + count;
   return total;
 }
 
-export function figuresLine(figures: Figures): string {
-  const words = Object.entries(figures).map(
+export function formatStats(stats: RunStats): string {
+  const parts = Object.entries(stats).map(
     ([kind, count]) => `${kind} ${Number(count.toFixed(1)).toLocaleString('en')}`,
   );
-  return words.join(' · ');
+  return parts.join(' · ');
 }

@@ -1,16 +1,16 @@
 /** `npm run sim`: runs the simulators and prints how to reproduce any failure. */
 import type { RunOptions } from '../../electron/raft/testing/run-options.ts';
-import { type Figures, figuresLine, type Level, type LevelName, LEVELS, sum } from './levels.ts';
+import { type RunStats, formatStats, type Level, type LevelName, LEVELS, sumStats } from './levels.ts';
 import { parseSim, type SimOptions } from './options.ts';
 import { shrink } from './shrink.ts';
 
 /** Trace lines printed for a failed run. */
-const LINES = 30;
+const TRACE_LINES = 30;
 
 const print = (line: string) => process.stdout.write(`${line}\n`);
 
 /** Returns the run's error message, or null if it passes. */
-async function failureOf({ run }: Level, seed: number, options: RunOptions): Promise<string | null> {
+async function tryRun({ run }: Level, seed: number, options: RunOptions): Promise<string | null> {
   try {
     await run(seed, options);
     return null;
@@ -19,17 +19,17 @@ async function failureOf({ run }: Level, seed: number, options: RunOptions): Pro
   }
 }
 
-async function tell(name: LevelName, seed: number, steps: number, options: SimOptions): Promise<void> {
+async function reportFailure(name: LevelName, seed: number, steps: number, options: SimOptions): Promise<void> {
   const level = LEVELS[name];
-  const own = { steps, nodes: options.nodes };
+  const runOptions = { steps, nodes: options.nodes };
   const without = options.shrink
-    ? await shrink(steps, async (left) => (await failureOf(level, seed, { ...own, without: left })) !== null)
+    ? await shrink(steps, async (skipped) => (await tryRun(level, seed, { ...runOptions, without: skipped })) !== null)
     : new Set<number>();
   const lines: string[] = [];
-  const why = await failureOf(level, seed, { ...own, without, trace: (line) => lines.push(line) });
-  print(`${name}, seed ${seed}: ${why ?? 'fails only sometimes, so the simulator is not deterministic'}`);
+  const failure = await tryRun(level, seed, { ...runOptions, without, trace: (line) => lines.push(line) });
+  print(`${name}, seed ${seed}: ${failure ?? 'fails only sometimes, so the simulator is not deterministic'}`);
   if (options.shrink) print(`Reduced to ${steps - without.size} of ${steps} steps:`);
-  for (const line of options.shrink ? lines : lines.slice(-LINES)) print(`  ${line.slice(0, 240)}`);
+  for (const line of options.shrink ? lines : lines.slice(-TRACE_LINES)) print(`  ${line.slice(0, 240)}`);
   const { nodes } = options;
   const flags = [
     `--level ${name}`,
@@ -44,19 +44,19 @@ async function tell(name: LevelName, seed: number, steps: number, options: SimOp
 async function runLevel(name: LevelName, options: SimOptions): Promise<boolean> {
   const level = LEVELS[name];
   const { seed: from, seeds = level.seeds, steps = level.steps, nodes } = options;
-  const all: Figures[] = [];
-  const began = process.hrtime.bigint();
+  const all: RunStats[] = [];
+  const startedAt = process.hrtime.bigint();
   for (let seed = from; seed < from + seeds; seed += 1) {
     try {
       all.push(await level.run(seed, { steps, nodes }));
     } catch {
-      await tell(name, seed, steps, options);
+      await reportFailure(name, seed, steps, options);
       return false;
     }
   }
-  const seconds = Number((process.hrtime.bigint() - began) / 1_000_000n) / 1_000;
+  const seconds = Number((process.hrtime.bigint() - startedAt) / 1_000_000n) / 1_000;
   print(`${name}: ${seeds} seeds of ${steps} steps in ${seconds.toFixed(1)} s: passed`);
-  print(`  ${figuresLine(sum(all))}`);
+  print(`  ${formatStats(sumStats(all))}`);
   return true;
 }
 

@@ -11,8 +11,8 @@ export async function shrink(
 ): Promise<ReadonlySet<number>> {
   let kept = Array.from({ length: count }, (_, step) => step);
   const without = (steps: readonly number[]) => {
-    const stay = new Set(steps);
-    return new Set(Array.from({ length: count }, (_, step) => step).filter((step) => !stay.has(step)));
+    const included = new Set(steps);
+    return new Set(Array.from({ length: count }, (_, step) => step).filter((step) => !included.has(step)));
   };
   for (let size = Math.ceil(count / 2); size >= 1; size = Math.floor(size / 2)) {
     for (let at = 0; at < kept.length;) {

@@ -17,8 +17,8 @@ describe('npm run sim', () => {
     ['--nodes', '9', '--nodes must be a whole number from 3 to 7, not "9".'],
     ['--level', 'x', 'Allowed choices are core, shop.'],
     ['--bogus', '1', '--bogus'],
-  ])("rejects %s %s", (flag, value, sentence) => {
-    expect(() => parseSim([`${flag}=${value}`])).toThrow(sentence);
+  ])("rejects %s %s", (flag, value, message) => {
+    expect(() => parseSim([`${flag}=${value}`])).toThrow(message);
   });
 });
 
@@ -38,7 +38,7 @@ describe('npm run sim:days', () => {
 describe("shrink", () => {
   it("keeps only the steps needed to fail", async () => {
     const needed = [3, 97, 98];
-    const without = await shrink(200, (left) => Promise.resolve(needed.every((step) => !left.has(step))));
+    const without = await shrink(200, (skipped) => Promise.resolve(needed.every((step) => !skipped.has(step))));
     expect(Array.from({ length: 200 }, (_, n) => n).filter((n) => !without.has(n))).toEqual(needed);
   });
 

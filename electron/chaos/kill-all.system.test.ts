@@ -3,18 +3,18 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { cutUnsynced } from '../testing/cut-unsynced.ts';
-import { rounds, timeFor } from './testing/rounds.ts';
-import { openScene } from './testing/scene.ts';
+import { simulatePowerLoss } from '../testing/cut-unsynced.ts';
+import { rounds, timeoutForRounds } from './testing/rounds.ts';
+import { startLoadedShop } from './testing/scene.ts';
 
 const ROUNDS = rounds(2);
 const RECORDER = new URL('../testing/unsynced.mjs', import.meta.url).href;
 
 it(
   "loses no acknowledged write when all workstations are killed",
-  { timeout: timeFor(ROUNDS) },
+  { timeout: timeoutForRounds(ROUNDS) },
   async () => {
-    const { shop, load, disturb, conclude } = await openScene();
+    const { shop, load, injectFault: disturb, verify: conclude } = await startLoadedShop();
     for (let round = 0; round < ROUNDS; round++) await disturb(() => shop.killAll());
     expect(await conclude()).toEqual([]);
     console.info(
@@ -25,12 +25,12 @@ it(
 
 it(
   "loses no acknowledged write when a power loss discards unsynced data on all workstations",
-  { timeout: timeFor(ROUNDS) },
+  { timeout: timeoutForRounds(ROUNDS) },
   async () => {
     const journals = await mkdtemp(join(tmpdir(), 'printraft-journals-'));
     onTestFinished(() => rm(journals, { recursive: true, force: true }));
     const journalOf = (number: number) => join(journals, String(number));
-    const { shop, load, disturb, conclude } = await openScene({
+    const { shop, load, injectFault: disturb, verify: conclude } = await startLoadedShop({
       env: (number) => ({
         NODE_OPTIONS: `--import ${RECORDER}`,
         PRINTRAFT_SYNC_JOURNAL: journalOf(number),
@@ -41,7 +41,7 @@ it(
       await disturb(async () => {
         await shop.killAll();
         for (const number of shop.numbers) {
-          const { shortened, undone } = cutUnsynced(journalOf(number), shop.directory(number), Math.random);
+          const { shortened, undone } = simulatePowerLoss(journalOf(number), shop.directory(number), Math.random);
           cuts += shortened + undone;
         }
       });

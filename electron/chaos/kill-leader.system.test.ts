@@ -1,19 +1,19 @@
 /** Repeatedly kills the leader under load. */
 import { expect, it } from 'vitest';
-import { median, ms, worst } from '../testing/figures.ts';
-import { rounds, timeFor } from './testing/rounds.ts';
-import { openScene } from './testing/scene.ts';
+import { median, formatMs, worst } from '../testing/figures.ts';
+import { rounds, timeoutForRounds } from './testing/rounds.ts';
+import { startLoadedShop } from './testing/scene.ts';
 
 const ROUNDS = rounds(3);
 
 it(
   "resumes writes within two seconds of a leader kill, with no lost writes, duplicates or stale reads",
-  { timeout: timeFor(ROUNDS) },
+  { timeout: timeoutForRounds(ROUNDS) },
   async () => {
-    const { shop, load, disturb, conclude } = await openScene();
+    const { shop, load, injectFault: disturb, verify: conclude } = await startLoadedShop();
     const gaps: number[] = [];
     for (let round = 0; round < ROUNDS; round++) {
-      const leader = await shop.untilLed();
+      const leader = await shop.waitForLeader();
       await disturb(async () => {
         const killed = performance.now();
         const next = load.acknowledgedAfter(killed);
@@ -24,7 +24,7 @@ it(
     expect(await conclude()).toEqual([]);
     const { acknowledged, reads, serverErrors } = load.history;
     console.info(
-      `leader killed ${ROUNDS} times: next write after ${ms(median(gaps))} (median), ${ms(worst(gaps))} (worst); ` +
+      `leader killed ${ROUNDS} times: next write after ${formatMs(median(gaps))} (median), ${formatMs(worst(gaps))} (worst); ` +
         `${acknowledged} writes acknowledged, ${reads} reads, ${serverErrors.length} answers of 503 or 504`,
     );
     expect(worst(gaps)).toBeLessThan(2_000);

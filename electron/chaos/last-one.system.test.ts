@@ -12,23 +12,23 @@ import { until } from '../testing/until.ts';
 it("tolerates one failure, rejects writes but serves local reads after two, and recovers", async () => {
   const shop = await startShop();
   onTestFinished(() => shop.stopAll());
-  const leader = await shop.untilLed();
+  const leader = await shop.waitForLeader();
   const [second, last] = shop.numbers.filter((number) => number !== leader) as [number, number];
   const client = new Client(shop.url(last));
   onTestFinished(() => client.close());
   const write = (id: string) =>
     client.call({ method: 'POST', path: '/api/v1/printers', body: printer(id).body, key: id });
   const list = (query = '') => client.call({ method: 'GET', path: `/api/v1/printers${query}` });
-  const shows = (reply: Awaited<ReturnType<typeof list>>) =>
+  const listedIds = (reply: Awaited<ReturnType<typeof list>>) =>
     reply.kind === 'answered' && reply.status === 200 ? idsOf(reply.body) : reply;
 
   expect(await write('before')).toMatchObject({ status: 201 });
 
   await shop.kill(leader);
-  const taken = (reply: Awaited<ReturnType<typeof write>>) =>
+  const isCreated = (reply: Awaited<ReturnType<typeof write>>) =>
     reply.kind === 'answered' && reply.status === 201;
-  await until('a write without the leader', async () => taken(await write('one-gone')));
-  expect(shows(await list())).toEqual(['before', 'one-gone']);
+  await until('a write without the leader', async () => isCreated(await write('one-gone')));
+  expect(listedIds(await list())).toEqual(['before', 'one-gone']);
 
   await shop.kill(second);
   // Until it steps down it may accept a write, whose outcome would be unknown.
@@ -37,20 +37,20 @@ it("tolerates one failure, rejects writes but serves local reads after two, and 
   expect(refused).toMatchObject({ status: 503, body: { success: false } });
   expect(JSON.stringify(refused)).toMatch(/majority|other workstations/);
   expect(await list()).toMatchObject({ status: 503, body: { success: false } });
-  const begun = performance.now();
-  expect(shows(await list('?consistency=local'))).toEqual(['before', 'one-gone']);
+  const startedAt = performance.now();
+  expect(listedIds(await list('?consistency=local'))).toEqual(['before', 'one-gone']);
   // A read that contacted the peers would wait for 2 s.
-  expect(performance.now() - begun).toBeLessThan(1_900);
+  expect(performance.now() - startedAt).toBeLessThan(1_900);
 
   await shop.start(second);
-  await until('writing again', async () => taken(await write('back')));
+  await until('writing again', async () => isCreated(await write('back')));
   await shop.start(leader);
-  await shop.untilLed();
+  await shop.waitForLeader();
   for (const number of shop.numbers) {
     const other = new Client(shop.url(number));
     const reply = await other.call({ method: 'GET', path: '/api/v1/printers' });
     other.close();
     // A write rejected for lack of a quorum is never applied later.
-    expect(shows(reply)).toEqual(['before', 'one-gone', 'back']);
+    expect(listedIds(reply)).toEqual(['before', 'one-gone', 'back']);
   }
 });

@@ -8,7 +8,7 @@ import { startShop } from '../testing/shop-processes.ts';
 
 const WRITES = 2_000;
 /** Without peers, a node cannot confirm that its most recent entries were committed. */
-const LAST_MOMENT = 200;
+const UNCONFIRMED_TAIL = 200;
 
 it("serves requests only after replaying its log", async () => {
   const shop = await startShop();
@@ -17,9 +17,9 @@ it("serves requests only after replaying its log", async () => {
     urls: shop.numbers.map((number) => shop.url(number)),
     writers: 32,
     readers: 0,
-    wish: (writer, n) => printer(`w${writer}-${n}`),
+    nextWrite: (writer, n) => printer(`w${writer}-${n}`),
   });
-  await load.acknowledge(WRITES);
+  await load.waitForAcks(WRITES);
   await load.end();
   await shop.killAll();
 
@@ -28,5 +28,5 @@ it("serves requests only after replaying its log", async () => {
   onTestFinished(() => client.close());
   const first = await client.call({ method: 'GET', path: '/api/v1/printers?consistency=local' });
   expect(first).toMatchObject({ status: 200 });
-  expect(first.kind === 'answered' && idsOf(first.body).length).toBeGreaterThan(WRITES - LAST_MOMENT);
+  expect(first.kind === 'answered' && idsOf(first.body).length).toBeGreaterThan(WRITES - UNCONFIRMED_TAIL);
 });

@@ -4,17 +4,17 @@ import {
   type FilamentRow,
   JobList,
   type JobRow,
-  LeaderAnswer,
-  NodeStatusAnswer,
-  PeersAnswer,
+  LeaderResponse,
+  NodeStatusResponse,
+  PeersResponse,
   PrinterList,
   type PrinterRow,
 } from '../../shared/contract/v1.ts';
 import type { ExportName, FileKind } from '../../shared/contract/files.ts';
-import { ImportAnswer } from '../../shared/contract/imports.ts';
+import { ImportResponse } from '../../shared/contract/imports.ts';
 import { DeviceAdded, DeviceList, DeviceRemoved } from '../../shared/contract/devices.ts';
-import { type Action, Managed, type NewInvitation } from '../../shared/contract/membership.ts';
-import { MembershipAnswer } from '../../shared/contract/membership-rest.ts';
+import { type MembershipAction, MembershipResult, type NewInvitation } from '../../shared/contract/membership.ts';
+import { MembershipResponse } from '../../shared/contract/membership-rest.ts';
 import { CliError } from './errors.ts';
 import type { RestClient } from './client.ts';
 
@@ -45,23 +45,23 @@ export type ShopApi = Readonly<{
   jobs: (status?: string) => Promise<JobRow[]>;
   addJob: (job: NewJob) => Promise<void>;
   setJobStatus: (id: string, status: string) => Promise<void>;
-  status: () => Promise<NodeStatusAnswer>;
-  leader: () => Promise<LeaderAnswer>;
-  peers: () => Promise<PeersAnswer>;
+  status: () => Promise<NodeStatusResponse>;
+  leader: () => Promise<LeaderResponse>;
+  peers: () => Promise<PeersResponse>;
   /** Returns one table as CSV, or everything as JSON. */
   exportFile: (name: ExportName | 'activity', consistency: 'linearizable' | 'local') => Promise<string>;
   /** Dry run of `importFile`. */
-  previewImport: (kind: FileKind | null, file: Uint8Array) => Promise<ImportAnswer>;
+  previewImport: (kind: FileKind | null, file: Uint8Array) => Promise<ImportResponse>;
   /** Imports a file, or nothing if it has errors. A null `kind` is detected from the contents. */
-  importFile: (kind: FileKind | null, file: Uint8Array) => Promise<ImportAnswer>;
+  importFile: (kind: FileKind | null, file: Uint8Array) => Promise<ImportResponse>;
   /** Devices belong to one workstation and are not replicated. */
   devices: () => Promise<DeviceList>;
   addDevice: (name: string) => Promise<DeviceAdded>;
   removeDevice: (name: string) => Promise<DeviceRemoved>;
   /** The shop's members, or the join state if the workstation is not in a shop. */
-  membership: () => Promise<MembershipAnswer>;
+  membership: () => Promise<MembershipResponse>;
   /** Performs a membership action. Resolves with the invitation, if it created one. */
-  manage: (action: Action) => Promise<NewInvitation | null>;
+  manage: (action: MembershipAction) => Promise<NewInvitation | null>;
 }>;
 
 const MEMBERSHIP = '/api/v2/membership';
@@ -86,9 +86,9 @@ export function createShopApi({
         ? text(`/api/v2/export?consistency=${consistency}`, EXPORT_PREFIX.json)
         : text(`/api/v2/export/${name}?consistency=${consistency}`, EXPORT_PREFIX.csv),
     previewImport: (kind, file) =>
-      query({ method: 'POST', path: `${importPath(kind)}?dryRun=true`, file }, ImportAnswer),
+      query({ method: 'POST', path: `${importPath(kind)}?dryRun=true`, file }, ImportResponse),
     importFile: (kind, file) =>
-      writeWithResult({ method: 'POST', path: importPath(kind), file }, ImportAnswer),
+      writeWithResult({ method: 'POST', path: importPath(kind), file }, ImportResponse),
     printers: () => read('/api/v1/printers', PrinterList),
     addPrinter: (printer) => write('POST', '/api/v1/printers', printer),
     filaments: () => read('/api/v1/filaments', FilamentList),
@@ -112,9 +112,9 @@ export function createShopApi({
         print_weight_in_grams: weight,
       }),
     setJobStatus: (id, status) => write('PATCH', `/api/v1/jobs/${encodeURIComponent(id)}/status`, { status }),
-    status: () => read('/NodeStatus', NodeStatusAnswer),
-    leader: () => read('/leader', LeaderAnswer).catch(noLeader),
-    peers: () => read('/peers', PeersAnswer),
+    status: () => read('/NodeStatus', NodeStatusResponse),
+    leader: () => read('/leader', LeaderResponse).catch(noLeader),
+    peers: () => read('/peers', PeersResponse),
     devices: () => read(DEVICES, DeviceList),
     addDevice: (name) =>
       writeWithoutRetry({
@@ -124,14 +124,14 @@ export function createShopApi({
         schema: DeviceAdded,
         hint: ADD_DEVICE_HINT,
       }),
-    membership: () => read(MEMBERSHIP, MembershipAnswer),
+    membership: () => read(MEMBERSHIP, MembershipResponse),
     manage: async (action) => {
       const hint = 'Check with "printraft members" or "printraft invitations".';
       const result = await writeWithoutRetry({
         method: 'POST',
         path: MEMBERSHIP,
         body: action,
-        schema: Managed,
+        schema: MembershipResult,
         hint,
       });
       if (!result.ok) throw new CliError('refused', result.sentence);

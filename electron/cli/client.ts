@@ -2,7 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
 import { Problem } from '../../shared/contract/problem.ts';
-import { RefusalAnswer, Success } from '../../shared/contract/v1.ts';
+import { RefusalResponse, Success } from '../../shared/contract/v1.ts';
 import {
   type HttpRequest,
   type Transport,
@@ -133,7 +133,7 @@ type Settled<T> = Readonly<{ kind: 'done'; value: T }> | Readonly<{ kind: 'faile
 type Unsettled = Readonly<{ kind: 'unsettled'; detail: string; cause: unknown }>;
 
 /** The error formats of `/api/v1` and `/api/v2`. */
-const ErrorBody = z.union([RefusalAnswer, Problem]);
+const ErrorBody = z.union([RefusalResponse, Problem]);
 
 function classifyResponse<S extends z.ZodType>(
   { status, text }: HttpResponse,

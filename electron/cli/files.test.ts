@@ -2,7 +2,7 @@ import { mkdir, readdir, readFile, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { MAX_UPLOAD_BYTES } from '../../shared/contract/limits.ts';
-import { emptyPlace } from '../testing/place.ts';
+import { createTempDir } from '../testing/place.ts';
 import { CliError } from './errors.ts';
 import { writeExportFile, readImportFile } from './files.ts';
 
@@ -14,7 +14,7 @@ const outcomeOf = (promise: Promise<unknown>) =>
 
 describe('writeExportFile', () => {
   it('replaces an existing file', async () => {
-    const directory = await emptyPlace();
+    const directory = await createTempDir();
     const path = join(directory, 'spools.csv');
     await writeFile(path, 'old');
     expect(await writeExportFile(path, () => Promise.resolve('new ü'))).toBe(6);
@@ -23,7 +23,7 @@ describe('writeExportFile', () => {
   });
 
   it('keeps the existing file if the download fails', async () => {
-    const directory = await emptyPlace();
+    const directory = await createTempDir();
     const path = join(directory, 'spools.csv');
     await writeFile(path, 'old');
     const failure = new CliError('unavailable', 'unreachable');
@@ -35,7 +35,7 @@ describe('writeExportFile', () => {
   });
 
   it('does not download if the file cannot be created', async () => {
-    const path = join(await emptyPlace(), 'no', 'spools.csv');
+    const path = join(await createTempDir(), 'no', 'spools.csv');
     let downloads = 0;
     const download = () => Promise.resolve(`asked ${++downloads}`);
     expect(await outcomeOf(writeExportFile(path, download))).toEqual([
@@ -46,7 +46,7 @@ describe('writeExportFile', () => {
   });
 
   it('does not replace a folder or device', async () => {
-    const directory = await emptyPlace();
+    const directory = await createTempDir();
     await mkdir(join(directory, 'folder'));
     const folder = join(directory, 'folder');
     expect(await outcomeOf(writeExportFile(folder, () => Promise.resolve('x')))).toEqual([
@@ -62,7 +62,7 @@ describe('writeExportFile', () => {
   });
 
   it('removes its temporary file if the rename fails', async () => {
-    const directory = await emptyPlace();
+    const directory = await createTempDir();
     const path = join(directory, 'spools.csv');
     // A folder with the same name appears during the download.
     const outcome = await outcomeOf(writeExportFile(path, () => mkdir(path).then(() => 'x')));
@@ -71,7 +71,7 @@ describe('writeExportFile', () => {
   });
 
   it('rethrows internal errors', async () => {
-    const directory = await emptyPlace();
+    const directory = await createTempDir();
     const fault = new TypeError('x is not a function');
     expect(await outcomeOf(writeExportFile(join(directory, 'x.csv'), () => Promise.reject(fault)))).toBe(
       fault,
@@ -81,7 +81,7 @@ describe('writeExportFile', () => {
 });
 
 it('readImportFile reports an unreadable file as a usage error', async () => {
-  const directory = await emptyPlace();
+  const directory = await createTempDir();
   expect(await outcomeOf(readImportFile(join(directory, 'x.csv')))).toEqual([
     'usage',
     `Cannot read ${join(directory, 'x.csv')}: the file or folder does not exist.`,
@@ -93,7 +93,7 @@ it('readImportFile reports an unreadable file as a usage error', async () => {
 });
 
 it('readImportFile stops just past the upload limit', async () => {
-  const path = join(await emptyPlace(), 'film.csv');
+  const path = join(await createTempDir(), 'film.csv');
   await writeFile(path, '');
   await truncate(path, 3 * 2 ** 30);
   expect((await readImportFile(path)).length).toBe(MAX_UPLOAD_BYTES + 1);

@@ -6,8 +6,8 @@ import { isExport, withoutHistory } from '../../shared/contract/everything.ts';
 import { MAX_UPLOAD_BYTES } from '../../shared/contract/limits.ts';
 import { drain } from '../../shared/domain/steps.ts';
 import { ENGLISH } from '../../shared/words/words.ts';
-import { fileTrouble } from '../file-trouble.ts';
-import { openBeside } from '../write-beside.ts';
+import { describeFsError } from '../file-trouble.ts';
+import { openAtomicFile } from '../write-beside.ts';
 import { CliError, type ErrorReason } from './errors.ts';
 
 /**
@@ -27,15 +27,15 @@ export async function readImportFile(path: string): Promise<Uint8Array> {
  * Resolves with the size in bytes. Rejects with CliError.
  */
 export async function writeExportFile(path: string, download: () => Promise<string>): Promise<number> {
-  const file = await openBeside(path).catch(rethrowAs('usage', `Cannot create ${path}`));
+  const file = await openAtomicFile(path).catch(rethrowAs('usage', `Cannot create ${path}`));
   try {
     const bytes = Buffer.from(await download());
     const failed = rethrowAs('fault', `Cannot write ${path}`);
     await file.write(bytes).catch(failed);
-    await file.keep().catch(failed);
+    await file.commit().catch(failed);
     return bytes.length;
   } finally {
-    await file.drop();
+    await file.discard();
   }
 }
 
@@ -43,7 +43,7 @@ export async function writeExportFile(path: string, download: () => Promise<stri
 const rethrowAs =
   (reason: ErrorReason, prefix: string) =>
   (cause: unknown): never => {
-    const detail = fileTrouble(ENGLISH, cause);
+    const detail = describeFsError(ENGLISH, cause);
     if (detail === null) throw cause;
     throw new CliError(reason, `${prefix}: ${detail}.`, { cause });
   };

@@ -10,7 +10,7 @@ import { shopOf } from '../../shared/transfer/testing/shops.ts';
 import { testLogger } from '../logging/testing/test-logger.ts';
 import { runNode } from '../run-node.ts';
 import { freePorts } from '../testing/free-ports.ts';
-import { emptyPlace } from '../testing/place.ts';
+import { createTempDir } from '../testing/place.ts';
 import { until } from '../testing/until.ts';
 import { listen, runCli } from './testing/run-cli.ts';
 
@@ -182,7 +182,7 @@ describe('records', () => {
 
 describe('import and export', () => {
   const write = async (name: string, text: string) => {
-    const path = join(await emptyPlace(), name);
+    const path = join(await createTempDir(), name);
     await writeFile(path, text);
     return path;
   };
@@ -212,7 +212,7 @@ describe('import and export', () => {
   });
 
   it('writes --out with a byte order mark', async () => {
-    const path = join(await emptyPlace(), 'kept.csv');
+    const path = join(await createTempDir(), 'kept.csv');
     expect(await cli('export printers --out', path)).toEqual({
       code: 0,
       stdout: `Saved ${path}.\n`,

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { type Command, CommanderError } from 'commander';
 import { formatAddress } from '../../shared/contract/address.ts';
-import { messageOf } from '../../shared/contract/message-of.ts';
+import { errorMessage } from '../../shared/contract/message-of.ts';
 import { beforeTerminator, createProgram, parseAddress, toUsageError, UsageError } from '../flags.ts';
 import type { Address } from '../links/types.ts';
 import { addDeviceCommands } from './commands/devices.ts';
@@ -161,7 +161,7 @@ type ErrorDocument = Readonly<{
 }>;
 
 function toErrorDocument(cause: unknown): ErrorDocument {
-  const base = { success: false, error: messageOf(cause) } as const;
+  const base = { success: false, error: errorMessage(cause) } as const;
   if (cause instanceof UsageError) return { ...base, reason: 'usage' };
   if (cause instanceof UnknownOutcomeError)
     return { ...base, reason: cause.reason, idempotency_key: cause.key };

@@ -2,7 +2,7 @@
 import { request } from 'node:http';
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import { formatAddress } from '../../shared/contract/address.ts';
-import { messageOf } from '../../shared/contract/message-of.ts';
+import { errorMessage } from '../../shared/contract/message-of.ts';
 import type { Address } from '../links/types.ts';
 
 export type HttpRequest = Readonly<{
@@ -121,6 +121,6 @@ function classifyError(target: string, isConnected: boolean, cause: unknown): Er
   // HPE_ codes come from Node's HTTP parser.
   if (code.startsWith('HPE_')) return new InvalidResponseError('the response is not HTTP', { cause });
   if (!isConnected) return new NotSentError(`Cannot connect to a workstation at ${target}`, { cause });
-  const detail = code === 'ECONNRESET' ? 'the connection was closed' : messageOf(cause);
+  const detail = code === 'ECONNRESET' ? 'the connection was closed' : errorMessage(cause);
   return new ResponseLostError(`the workstation at ${target} did not respond (${detail})`, { cause });
 }

@@ -10,7 +10,7 @@ import { sep } from 'node:path';
  * @param program path of this executable
  * @returns the path of the AppImage, or null if the executable is not inside one
  */
-export function appImageOf(
+export function findAppImage(
   { APPIMAGE, APPDIR }: Readonly<Record<string, string | undefined>>,
   program: string,
 ): string | null {

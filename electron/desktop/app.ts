@@ -2,37 +2,37 @@
 import { join } from 'node:path';
 import { app, Menu, powerMonitor, session } from 'electron';
 import type { PageActionId } from '../../shared/contract/actions.ts';
-import { messageOf } from '../../shared/contract/message-of.ts';
-import { ENGLISH, type Words } from '../../shared/words/words.ts';
+import { errorMessage } from '../../shared/contract/message-of.ts';
+import { ENGLISH, type Translator } from '../../shared/words/words.ts';
 import type { Logger } from '../logging/logger.ts';
 import type { Workstation } from '../workstation-interface.ts';
 import { listAssets } from './assets.ts';
-import { createBreaches } from './breaches.ts';
-import { appMenu } from './menu.ts';
-import { openMenuBar } from './menu-bar.ts';
-import { answerFrom } from './protocol.ts';
+import { createViolationReporter } from './breaches.ts';
+import { buildAppMenu } from './menu.ts';
+import { createMenuBar } from './menu-bar.ts';
+import { createProtocolHandler } from './protocol.ts';
 import { SCHEME } from './origin.ts';
 import { secureSession } from './policy.ts';
-import { followPower, type Sleeper } from './power.ts';
-import { openPresence } from './presence.ts';
-import { profileIn } from './profile.ts';
-import { type Ending, followQuit } from './quit.ts';
-import { createDeskServices } from './desk-services.ts';
-import { followLinks } from './links/follow-links.ts';
-import { HIDDEN } from './login/login.ts';
+import { watchPowerEvents, type Suspendable } from './power.ts';
+import { createStatusIndicators } from './presence.ts';
+import { ensureProfileDir } from './profile.ts';
+import { type QuitState, installQuitHandlers } from './quit.ts';
+import { createDesktopServices } from './desk-services.ts';
+import { handleDeepLinks } from './links/follow-links.ts';
+import { HIDDEN_FLAG } from './login/login.ts';
 import type { LogFile } from './logs/log-file.ts';
 import { openSettings } from './settings/settings.ts';
-import { createSpeaker } from './settings/speaker.ts';
+import { createTranslatorStore } from './settings/speaker.ts';
 import { createSaveAs } from './save-as.ts';
 import { registerScheme } from './scheme.ts';
-import { troublePage } from './trouble.ts';
-import { inTheWay, type InTheWay } from './trouble-words.ts';
-import { type ServedPage, servePage } from './viewers.ts';
+import { renderErrorPage } from './trouble.ts';
+import { describeStartupError, type ErrorDescription } from './trouble-words.ts';
+import { type RendererConnection, connectRenderer } from './viewers.ts';
 import { openWindow } from './window.ts';
 import type { AppWindow } from './window.ts';
 
 /** A running workstation. */
-export type DeskNode = Sleeper &
+export type DesktopNode = Suspendable &
   Readonly<{
     workstation: Workstation;
     stop: () => Promise<void>;
@@ -45,7 +45,7 @@ export type DesktopOptions = Readonly<{
   profileRoot: string;
   build: string;
   /** Directory of the built UI. */
-  console: string;
+  uiDir: string;
   preload: string;
   /** The built `scheme.ts`. */
   early: string;
@@ -57,34 +57,34 @@ export type DesktopOptions = Readonly<{
    * Starts the workstation. May be called again after a rejection or a call to `fatal`.
    * @param startsOver archive the existing data first and start without a shop
    */
-  start: (fatal: (cause: unknown) => void, startsOver: boolean) => Promise<DeskNode>;
+  start: (fatal: (cause: unknown) => void, startsOver: boolean) => Promise<DesktopNode>;
   log: Logger;
   /** The file that `log` writes to. */
   logs: LogFile;
   /** Arguments for starting at login, in addition to `--hidden`. */
   loginArgs: readonly string[];
   /** Receives functions to quit the app and reload the UI files, once they are available. */
-  steer: (steering: Readonly<{ quit: () => void; reload: () => void }>) => void;
+  onControls: (controls: Readonly<{ quit: () => void; reload: () => void }>) => void;
   /** Called once the window shows either the running workstation or a startup error. */
   ready: () => void;
 }>;
 
 /** Describes a startup error in the given language. */
-type Telling = (words: Words) => InTheWay;
+type ErrorFormatter = (translator: Translator) => ErrorDescription;
 
-const NOTHING_IN_THE_WAY: InTheWay = { sentence: '', help: '' };
+const NO_ERROR: ErrorDescription = { sentence: '', help: '' };
 
 /** Deep links from macOS, which can arrive before the window exists. */
-type Handed = { readonly early: string[]; open: (link: string) => void };
+type LinkInbox = { readonly early: string[]; open: (link: string) => void };
 
 /**
  * Runs the app until it quits. Must be called before Electron is ready.
  * @returns a function that exits immediately with the given code, in any state
  */
 export function runDesktop(options: DesktopOptions): (code: number) => void {
-  const ending: Ending = { begun: false };
+  const quitState: QuitState = { quitting: false };
   const exit = (code: number) => {
-    ending.begun = true;
+    quitState.quitting = true;
     options.logs.flush();
     app.exit(code);
   };
@@ -94,7 +94,7 @@ export function runDesktop(options: DesktopOptions): (code: number) => void {
     return exit;
   }
   app.setName('PrintRaft');
-  app.setPath('userData', profileIn(options.profileRoot));
+  app.setPath('userData', ensureProfileDir(options.profileRoot));
   // Defence in depth: the pages never use the network, so disable name resolution.
   app.commandLine.appendSwitch('host-resolver-rules', 'MAP * ~NOTFOUND');
   app.commandLine.appendSwitch('disable-background-networking');
@@ -108,87 +108,87 @@ export function runDesktop(options: DesktopOptions): (code: number) => void {
     return exit;
   }
   const early: string[] = [];
-  const handed: Handed = { early, open: (link) => early.push(link) };
+  const linkInbox: LinkInbox = { early, open: (link) => early.push(link) };
   app.on('open-url', (event, link) => {
     event.preventDefault();
-    handed.open(link);
+    linkInbox.open(link);
   });
   app
     .whenReady()
-    .then(() => open(options, ending, handed))
+    .then(() => open(options, quitState, linkInbox))
     .catch((cause: unknown) => {
-      options.log.fatal(messageOf(cause));
+      options.log.fatal(errorMessage(cause));
       exit(1);
     });
   return exit;
 }
 
-async function open(options: DesktopOptions, ending: Ending, handed: Handed): Promise<void> {
+async function open(options: DesktopOptions, quitState: QuitState, linkInbox: LinkInbox): Promise<void> {
   const { log, build, profileRoot } = options;
   const settings = openSettings(join(profileRoot, 'desktop', 'settings.json'));
-  const speaker = createSpeaker(settings, () => app.getPreferredSystemLanguages());
-  const breach = createBreaches(log);
-  let assets = await listAssets(options.console);
+  const translatorStore = createTranslatorStore(settings, () => app.getPreferredSystemLanguages());
+  const reportViolation = createViolationReporter(log);
+  let assets = await listAssets(options.uiDir);
   /** The current startup error, if any. */
-  let trouble: Telling | null = null;
-  let running: Promise<DeskNode> | null = null;
+  let startupError: ErrorFormatter | null = null;
+  let running: Promise<DesktopNode> | null = null;
   let workstation: Workstation | null = null;
-  const services = createDeskServices({ ...options, settings, speaker, workstation: () => workstation });
+  const services = createDesktopServices({ ...options, settings, translatorStore, workstation: () => workstation });
 
   const act = (id: PageActionId) => {
-    desk.show();
-    page?.act(id);
+    appWindow.show();
+    page?.dispatch(id);
   };
   const openLogs = () => {
     services.openLogs().catch((cause: unknown) => log.warn({ err: cause }, 'Could not open the log folder.'));
   };
-  const menuBar = openMenuBar({
-    speaker,
-    put: (shown) => {
-      const menu = appMenu({ platform: process.platform, ...shown, act, openLogs });
+  const menuBar = createMenuBar({
+    translatorStore,
+    setMenu: (shown) => {
+      const menu = buildAppMenu({ platform: process.platform, ...shown, act, openLogs });
       Menu.setApplicationMenu(Menu.buildFromTemplate(menu));
     },
   });
-  secureSession(session.defaultSession, breach);
+  secureSession(session.defaultSession, reportViolation);
   session.defaultSession.protocol.handle(
     SCHEME,
-    answerFrom(
+    createProtocolHandler(
       () => assets,
-      () => troublePage(speaker.words(), trouble?.(speaker.words()) ?? NOTHING_IN_THE_WAY),
+      () => renderErrorPage(translatorStore.words(), startupError?.(translatorStore.words()) ?? NO_ERROR),
     ),
   );
 
-  let page: ServedPage | null = null;
+  let page: RendererConnection | null = null;
   /** Route to open once the UI is being served. */
-  let address: string | null = null;
-  const openDesk = (hidden: boolean): AppWindow =>
+  let pendingRoute: string | null = null;
+  const openAppWindow = (hidden: boolean): AppWindow =>
     openWindow({
       preload: options.preload,
       stateFile: join(app.getPath('userData'), 'window.json'),
       hidden,
-      words: speaker.words,
-      breach,
+      translator: translatorStore.words,
+      reportViolation,
       log,
-      chose: (way) => {
-        if (way === 'quit') app.quit();
+      onRecoveryAction: (action) => {
+        if (action === 'quit') app.quit();
         // A compromised page could request an action that was not offered.
-        else start(way === 'startOver' && trouble?.(ENGLISH).mayStartOver === true);
+        else start(action === 'startOver' && startupError?.(ENGLISH).mayStartOver === true);
       },
-      gaveUp: () => fail(({ t }) => ({ sentence: t('desktop.trouble.window'), help: '' })),
-      isQuitting: () => ending.begun,
-      lost: () => {
-        breach('closed its window');
+      onGiveUp: () => fail(({ t }) => ({ sentence: t('desktop.trouble.window'), help: '' })),
+      isQuitting: () => quitState.quitting,
+      onUnexpectedClose: () => {
+        reportViolation('closed its window');
         // Stay in the tray, as if the user had closed the window.
-        desk = openDesk(true);
+        appWindow = openAppWindow(true);
         show();
       },
     });
-  let desk = openDesk(options.hidden);
+  let appWindow = openAppWindow(options.hidden);
   const save = createSaveAs({
-    words: speaker.words,
-    ask: (usualName) => desk.askForPlace(usualName),
-    isShown: () => !desk.window.isDestroyed() && desk.window.isVisible(),
-    breach,
+    translator: translatorStore.words,
+    promptForPath: (defaultName) => appWindow.promptForSavePath(defaultName),
+    isVisible: () => !appWindow.window.isDestroyed() && appWindow.window.isVisible(),
+    reportViolation,
     log,
   });
   let shown = Promise.resolve();
@@ -196,72 +196,72 @@ async function open(options: DesktopOptions, ending: Ending, handed: Handed): Pr
   const show = () => {
     page?.end();
     page = null;
-    if (trouble !== null || running === null) {
-      shown = desk.showTrouble();
+    if (startupError !== null || running === null) {
+      shown = appWindow.loadErrorPage();
       return;
     }
-    page = servePage(desk.window.webContents, {
+    page = connectRenderer(appWindow.window.webContents, {
       workstation: running.then(({ workstation }) => workstation),
       build,
       save,
-      desktop: services.answer,
+      desktop: services.handleRequest,
       log,
-      breach,
-      flood: () => {
+      reportViolation,
+      onFlood: () => {
         // Logged directly, because violation reports are rate-limited.
         log.error('The renderer exceeded its IPC limit; terminating it.');
-        desk.punish();
+        appWindow.killRenderer();
       },
     });
-    if (address !== null) page.go(address);
-    address = null;
-    shown = desk.showConsole();
+    if (pendingRoute !== null) page.navigate(pendingRoute);
+    pendingRoute = null;
+    shown = appWindow.loadUi();
   };
-  const goTo = (wanted: string) => {
-    if (page === null) address = wanted;
-    else page.go(wanted);
-    desk.show();
+  const goTo = (route: string) => {
+    if (page === null) pendingRoute = route;
+    else page.navigate(route);
+    appWindow.show();
   };
-  const presence = openPresence({
+  const indicators = createStatusIndicators({
     icons: options.icons,
     act,
-    show: () => desk.show(),
+    show: () => appWindow.show(),
     quit: () => app.quit(),
-    isWatched: () => !desk.window.isDestroyed() && desk.window.isFocused(),
+    isWatched: () => !appWindow.window.isDestroyed() && appWindow.window.isFocused(),
     settings,
-    speaker,
+    translatorStore,
     log,
   });
 
-  const fail = (telling: Telling) => {
-    trouble = telling;
-    log.fatal(telling(ENGLISH).sentence);
-    if (ending.begun) return;
-    presence.failed((words) => telling(words).sentence);
-    menuBar.follow(null);
+  const fail = (formatError: ErrorFormatter) => {
+    startupError = formatError;
+    log.fatal(formatError(ENGLISH).sentence);
+    if (quitState.quitting) return;
+    indicators.failed((translator) => formatError(translator).sentence);
+    menuBar.setWorkstation(null);
     show();
-    desk.show();
+    appWindow.show();
   };
-  const failFor = (cause: unknown) => fail((words) => inTheWay(words, cause));
+  const failWith = (cause: unknown) => fail((translator) => describeStartupError(translator, cause));
   const start = (startsOver = false) => {
-    trouble = null;
-    const starting = stopNode().then(() => options.start(failFor, startsOver));
+    startupError = null;
+    const starting = stopNode().then(() => options.start(failWith, startsOver));
     running = starting;
-    presence.starting();
-    menuBar.follow(null);
+    indicators.starting();
+    menuBar.setWorkstation(null);
     show();
     starting.then(
       async (node) => {
         if (running === starting) {
           workstation = node.workstation;
-          presence.follow(workstation);
-          menuBar.follow(workstation);
+          indicators.setWorkstation(workstation);
+          menuBar.setWorkstation(workstation);
         }
         await shown;
         options.ready();
       },
       async (cause: unknown) => {
-        failFor(cause);
+        failWith(cause);
         await shown;
         options.ready();
       },
@@ -276,37 +276,37 @@ async function open(options: DesktopOptions, ending: Ending, handed: Handed): Pr
     await stopping?.then((node) => node.stop()).catch(() => undefined);
   };
 
-  followPower(
+  watchPowerEvents(
     powerMonitor,
     () => running,
     () => app.quit(),
   );
-  const links = followLinks({ argv: process.argv, show: goTo, log });
-  for (const link of handed.early) links.open(link);
-  handed.open = links.open;
+  const links = handleDeepLinks({ argv: process.argv, show: goTo, log });
+  for (const link of linkInbox.early) links.open(link);
+  linkInbox.open = links.open;
   app.on('second-instance', (_event, argv) => {
     // A second instance started at login should not open the window.
-    if (!links.take(argv) && !argv.includes(HIDDEN)) desk.show();
+    if (!links.handleArgv(argv) && !argv.includes(HIDDEN_FLAG)) appWindow.show();
   });
-  app.on('activate', () => desk.show());
-  followQuit(ending, {
+  app.on('activate', () => appWindow.show());
+  installQuitHandlers(quitState, {
     closeWindow: () => {
       // Chromium writes local storage (drafts, pending commands) lazily.
       session.defaultSession.flushStorageData();
-      return desk.end();
+      return appWindow.destroy();
     },
     stop: () => {
-      presence.close();
+      indicators.close();
       return stopNode().then(options.logs.written);
     },
     log,
   });
-  options.steer({
+  options.onControls({
     quit: () => app.quit(),
     reload: () => {
-      void listAssets(options.console).then((listed) => {
+      void listAssets(options.uiDir).then((listed) => {
         assets = listed;
-        if (trouble === null) void desk.showConsole();
+        if (startupError === null) void appWindow.loadUi();
       });
     },
   });

@@ -1,23 +1,23 @@
 /** The native save dialog. */
 import { extname, join } from 'node:path';
 import { app, type BrowserWindow, dialog } from 'electron';
-import type { Words } from '../../shared/words/words.ts';
+import type { Translator } from '../../shared/words/words.ts';
 
-const KINDS = { '.csv': 'desktop.export.table', '.json': 'desktop.export.json' } as const;
-const isKind = (kind: string): kind is keyof typeof KINDS => Object.hasOwn(KINDS, kind);
+const FILTER_LABELS = { '.csv': 'desktop.export.table', '.json': 'desktop.export.json' } as const;
+const isKnownExtension = (extension: string): extension is keyof typeof FILTER_LABELS => Object.hasOwn(FILTER_LABELS, extension);
 
 /** Resolves with the chosen path, or null if the dialog was cancelled. */
-export async function askForPlace(
-  { t }: Words,
+export async function promptForSavePath(
+  { t }: Translator,
   window: BrowserWindow,
-  usualName: string,
+  defaultName: string,
 ): Promise<string | null> {
-  const kind = extname(usualName);
+  const extension = extname(defaultName);
   const { canceled, filePath } = await dialog.showSaveDialog(window, {
     title: t('desktop.export.title'),
     buttonLabel: t('desktop.export.button'),
-    defaultPath: join(app.getPath('documents'), usualName),
-    filters: [{ name: isKind(kind) ? t(KINDS[kind]) : kind, extensions: [kind.slice(1)] }],
+    defaultPath: join(app.getPath('documents'), defaultName),
+    filters: [{ name: isKnownExtension(extension) ? t(FILTER_LABELS[extension]) : extension, extensions: [extension.slice(1)] }],
     properties: ['createDirectory', 'showOverwriteConfirmation'],
   });
   return canceled || filePath === '' ? null : filePath;

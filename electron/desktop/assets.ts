@@ -4,7 +4,7 @@ import { extname, join } from 'node:path';
 
 export type Asset = Readonly<{ file: string; type: string }>;
 
-const TYPES: Readonly<Record<string, string>> = {
+const MIME_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
@@ -22,11 +22,11 @@ export async function listAssets(directory: string): Promise<ReadonlyMap<string,
   const assets = new Map<string, Asset>();
   const walk = async (path: string): Promise<void> => {
     for (const entry of await readdir(join(directory, path), { withFileTypes: true })) {
-      const below = `${path}/${entry.name}`;
-      if (entry.isDirectory()) await walk(below);
+      const childPath = `${path}/${entry.name}`;
+      if (entry.isDirectory()) await walk(childPath);
       else {
-        const type = TYPES[extname(entry.name)] ?? 'application/octet-stream';
-        assets.set(below, { file: join(directory, below), type });
+        const type = MIME_TYPES[extname(entry.name)] ?? 'application/octet-stream';
+        assets.set(childPath, { file: join(directory, childPath), type });
       }
     }
   };

@@ -5,10 +5,10 @@ import { runApp } from '../testing/app-process.ts';
 import { until } from '../testing/until.ts';
 import { startVictim } from './testing/attacker.ts';
 import type { Victim } from './testing/attacker.ts';
-import { inMain, isShown } from './testing/main-process.ts';
+import { evalInMain, isWindowVisible } from './testing/main-process.ts';
 
 /** Generous enough for a heavily loaded machine. */
-const PATIENCE_MS = 20_000;
+const TIMEOUT_MS = 20_000;
 const CONTENTS = `require('electron').BrowserWindow.getAllWindows()[0].webContents`;
 
 let victim: Victim;
@@ -18,8 +18,8 @@ beforeAll(async () => {
 });
 afterAll(() => victim.stop());
 
-const evaluate = async (expression: string) => (await victim.console()).evaluate(expression);
-const windows = () => inMain(victim.app, `require('electron').BrowserWindow.getAllWindows().length`);
+const evaluate = async (expression: string) => (await victim.uiPage()).evaluate(expression);
+const windows = () => evalInMain(victim.app, `require('electron').BrowserWindow.getAllWindows().length`);
 
 describe("permissions", () => {
   const refused = `{ name: 'NotAllowedError' }`;
@@ -37,8 +37,8 @@ describe("permissions", () => {
     ['clipboard-read', `navigator.clipboard.readText()`],
     ['midiSysex', `navigator.requestMIDIAccess({ sysex: true })`],
   ])("denies a request for %s", async (permission, expression) => {
-    expect(await evaluate(outcomeOf(expression, PATIENCE_MS))).toMatch(/^(NotAllowedError|SecurityError)$/);
-    await victim.tells(`asked for the permission "${permission}"`);
+    expect(await evaluate(outcomeOf(expression, TIMEOUT_MS))).toMatch(/^(NotAllowedError|SecurityError)$/);
+    await victim.expectLogged(`asked for the permission "${permission}"`);
   });
 
   it.each([
@@ -55,7 +55,7 @@ describe("permissions", () => {
   ])("denies access to %s", async (_what, expression) => {
     expect(await evaluate(outcomeOf(expression))).not.toBe('granted');
     expect(await evaluate('document.fullscreenElement ?? document.pointerLockElement')).toBeNull();
-    await victim.serves();
+    await victim.expectServing();
   });
 
   it("reports every queried permission as denied", async () => {
@@ -69,15 +69,15 @@ describe("permissions", () => {
     await evaluate(
       `Object.assign(document.createElement('a'), { href: URL.createObjectURL(new Blob(['x'])), download: 'x.sh' }).click()`,
     );
-    await victim.tells('started a download of blob:app://printraft/');
+    await victim.expectLogged('started a download of blob:app://printraft/');
   });
 });
 
 /** Builds an expression that yields the error name, `granted`, or `nothing` on timeout. */
-function outcomeOf(asking: string, withinMs = 1_000): string {
+function outcomeOf(request: string, timeoutMs = 1_000): string {
   return `Promise.race([
-    Promise.resolve().then(() => ${asking}).then(() => 'granted', (cause) => cause.name),
-    new Promise((done) => setTimeout(() => done('nothing'), ${withinMs})),
+    Promise.resolve().then(() => ${request}).then(() => 'granted', (cause) => cause.name),
+    new Promise((done) => setTimeout(() => done('nothing'), ${timeoutMs})),
   ])`;
 }
 
@@ -94,7 +94,7 @@ describe("iframes", () => {
       document.body.append(frame);
       setTimeout(done, 3_000);
     })`);
-    const bridges = await inMain(
+    const bridges = await evalInMain(
       victim.app,
       `Promise.all(${CONTENTS}.mainFrame.frames.map((frame) => frame.executeJavaScript('typeof printraft')))`,
     );
@@ -106,11 +106,11 @@ describe("iframes", () => {
 describe("attempts to block the app", () => {
   it.each(['alert(1)', 'confirm(1)'])("returns from %s immediately", async (expression) => {
     // Bypass DevTools, whose client would receive the dialog instead of the user.
-    const returned = await inMain(
+    const returned = await evalInMain(
       victim.app,
       `Promise.race([
         ${CONTENTS}.executeJavaScript("${expression}; 'returned'"),
-        new Promise((done) => setTimeout(() => done('held'), ${PATIENCE_MS})),
+        new Promise((done) => setTimeout(() => done('held'), ${TIMEOUT_MS})),
       ])`,
     );
     expect(returned).toBe('returned');
@@ -118,28 +118,28 @@ describe("attempts to block the app", () => {
 
   it("stays in the tray when the page closes its window, and can show a working one again", async () => {
     await evaluate(`setTimeout(() => close())`);
-    await victim.tells('closed its window');
+    await victim.expectLogged('closed its window');
     await until('there is a window again', async () => (await windows()) === 1);
-    expect(await isShown(victim.app)).toBe(false);
+    expect(await isWindowVisible(victim.app)).toBe(false);
     const second = runApp({ args: victim.args });
     await second.ended;
-    await until('the window is shown', () => isShown(victim.app));
-    const page = await victim.console();
+    await until('the window is shown', () => isWindowVisible(victim.app));
+    const page = await victim.uiPage();
     await page.reload();
-    await (await victim.console()).getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
+    await (await victim.uiPage()).getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
   });
 
   it("quits within 3 s even if the page hangs and prevents unload", async () => {
-    const page = await victim.console();
+    const page = await victim.uiPage();
     await page.evaluate(`addEventListener('beforeunload', (event) => event.preventDefault())`);
     await page.evaluate(`setTimeout(() => { for (;;); })`);
     await until('it hangs', async () => {
       const answer = page.evaluate(`'answered'`).catch(() => 'gone');
       return (await Promise.race([answer, delay(500, 'hangs')])) === 'hangs';
     });
-    await victim.serves();
-    const begun = performance.now();
+    await victim.expectServing();
+    const startedAt = performance.now();
     expect(await victim.app.kill('SIGTERM')).toEqual({ code: 0, signal: null });
-    expect(performance.now() - begun).toBeLessThan(3_000);
+    expect(performance.now() - startedAt).toBeLessThan(3_000);
   });
 });

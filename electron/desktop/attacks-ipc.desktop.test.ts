@@ -8,7 +8,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { until } from '../testing/until.ts';
 import { startVictim } from './testing/attacker.ts';
 import type { Victim } from './testing/attacker.ts';
-import { inMain } from './testing/main-process.ts';
+import { evalInMain } from './testing/main-process.ts';
 
 const RAW = `const { contextBridge, ipcRenderer } = require('electron');
 contextBridge.exposeInMainWorld('raw', {
@@ -17,7 +17,7 @@ contextBridge.exposeInMainWorld('raw', {
 });`;
 const SESSION = `require('electron').session.defaultSession`;
 const WINDOW = `require('electron').BrowserWindow.getAllWindows()[0]`;
-const IS_THERE = `!${WINDOW}.webContents.isCrashed() && !${WINDOW}.webContents.isLoading()`;
+const IS_LOADED = `!${WINDOW}.webContents.isCrashed() && !${WINDOW}.webContents.isLoading()`;
 
 let victim: Victim;
 
@@ -27,22 +27,22 @@ beforeEach(async () => {
   const file = join(victim.directory, 'raw.cjs');
   await writeFile(file, RAW);
   // The API has a different name before Electron 35.
-  await inMain(
+  await evalInMain(
     victim.app,
     `${SESSION}.registerPreloadScript
       ? ${SESSION}.registerPreloadScript({ type: 'frame', filePath: ${JSON.stringify(file)} })
       : ${SESSION}.setPreloads([${JSON.stringify(file)}])`,
   );
-  await (await victim.console()).reload();
+  await (await victim.uiPage()).reload();
 });
 afterEach(() => victim.stop());
 
-const evaluate = async (expression: string) => (await victim.console()).evaluate(expression);
+const evaluate = async (expression: string) => (await victim.uiPage()).evaluate(expression);
 
 describe("IPC messages", () => {
   it("rejects and logs invalid payloads without side effects", async () => {
     const long = `'x'.repeat(64 * 1024 + 1)`;
-    const wrong = [
+    const invalid = [
       [`viewer:send`, ''],
       [`viewer:send`, `, 1, 'x'`],
       [`viewer:send`, `, 's', {}`],
@@ -57,12 +57,12 @@ describe("IPC messages", () => {
       [`viewer:taken`, `, 's', 1.5`],
       [`viewer:taken`, `, 's', '1'`],
     ];
-    for (const [channel, args] of wrong) {
+    for (const [channel, args] of invalid) {
       await evaluate(`raw.send('${channel}'${args})`);
-      await victim.tells(`sent ${channel} with an invalid payload`);
+      await victim.expectLogged(`sent ${channel} with an invalid payload`);
     }
-    expect(await inMain(victim.app, '({}).polluted === undefined')).toBe(true);
-    await victim.console();
+    expect(await evalInMain(victim.app, '({}).polluted === undefined')).toBe(true);
+    await victim.uiPage();
   });
 
   it("returns errors for malformed, deeply nested or prototype-polluting JSON", async () => {
@@ -77,12 +77,12 @@ describe("IPC messages", () => {
       setTimeout(() => done(answered), 20_000);
     })`);
     expect(answers).toBe(7);
-    expect(await inMain(victim.app, '({}).polluted === undefined')).toBe(true);
-    await victim.serves();
+    expect(await evalInMain(victim.app, '({}).polluted === undefined')).toBe(true);
+    await victim.expectServing();
   });
 
   it("ignores messages for closed or unknown sessions", async () => {
-    const heard = await evaluate(`new Promise((done) => {
+    const received = await evaluate(`new Promise((done) => {
       let old = 0;
       raw.send('viewer:open', 'old');
       printraft.listen(() => undefined);
@@ -97,15 +97,15 @@ describe("IPC messages", () => {
       });
       printraft.send('no json');
     })`);
-    expect(heard).toBe(1);
+    expect(received).toBe(1);
     await evaluate(`raw.send('viewer:open', 'mine'); raw.send('viewer:taken', 'mine', 1e12)`);
-    await victim.tells('acknowledged data that was never sent');
+    await victim.expectLogged('acknowledged data that was never sent');
   });
 });
 
 describe("IPC senders", () => {
   it("rejects the app window when it is not showing the UI", async () => {
-    await inMain(
+    await evalInMain(
       victim.app,
       `(() => {
         const window = ${WINDOW};
@@ -113,11 +113,11 @@ describe("IPC senders", () => {
           .then(() => window.webContents.executeJavaScript('printraft.listen(() => 1)'));
       })()`,
     );
-    await victim.tells('sent viewer:open from an untrusted frame');
+    await victim.expectLogged('sent viewer:open from an untrusted frame');
   });
 
   it("rejects a subframe even at the UI URL", async () => {
-    await inMain(
+    await evalInMain(
       victim.app,
       `(() => {
         const { webContents } = ${WINDOW};
@@ -126,12 +126,12 @@ describe("IPC senders", () => {
         webContents.ipc.emit('viewer:open', { sender: webContents, senderFrame: null }, 'mine');
       })()`,
     );
-    await victim.tells('sent viewer:open from an untrusted frame');
-    await victim.tells('sent viewer:open from an untrusted frame');
+    await victim.expectLogged('sent viewer:open from an untrusted frame');
+    await victim.expectLogged('sent viewer:open from an untrusted frame');
   });
 
   it("ignores another window that uses the same preload script", async () => {
-    const heard = await inMain(
+    const received = await evalInMain(
       victim.app,
       `(async () => {
         const { app, BrowserWindow } = require('electron');
@@ -148,8 +148,8 @@ describe("IPC senders", () => {
         return heard;
       })()`,
     );
-    expect(heard).toBe('nothing');
-    await victim.serves();
+    expect(received).toBe('nothing');
+    await victim.expectServing();
   });
 });
 
@@ -161,15 +161,15 @@ describe("IPC floods", () => {
     ['messages on an unknown channel', `'nobody:knows', 'x'.repeat(60_000)`],
   ])("kills the renderer after a flood of %s and recovers", async (_what, message) => {
     const before = await memory();
-    (await victim.console()).evaluate(`raw.flood(3_000, ${message})`).catch(() => undefined);
-    await victim.tells('exceeded its IPC limit');
-    await victim.app.said(/The renderer process exited/);
+    (await victim.uiPage()).evaluate(`raw.flood(3_000, ${message})`).catch(() => undefined);
+    await victim.expectLogged('exceeded its IPC limit');
+    await victim.app.waitForOutput(/The renderer process exited/);
     // Connecting too early would attach to the dead page.
-    await until('the next page', () => inMain(victim.app, IS_THERE).then(Boolean));
-    await victim.console();
-    await victim.serves();
+    await until('the next page', () => evalInMain(victim.app, IS_LOADED).then(Boolean));
+    await victim.uiPage();
+    await victim.expectServing();
     expect((await memory()) - before).toBeLessThan(300 * 1024 * 1024);
   });
 });
 
-const memory = async () => Number(await inMain(victim.app, 'process.memoryUsage().rss'));
+const memory = async () => Number(await evalInMain(victim.app, 'process.memoryUsage().rss'));

@@ -3,10 +3,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { until } from '../testing/until.ts';
 import { startVictim } from './testing/attacker.ts';
 import type { Victim } from './testing/attacker.ts';
-import { inMain } from './testing/main-process.ts';
+import { evalInMain } from './testing/main-process.ts';
 
-const CONSOLE = 'app://printraft/index.html';
-const ELSEWHERE = 'http://127.0.0.1:9/';
+const UI_URL = 'app://printraft/index.html';
+const EXTERNAL_URL = 'http://127.0.0.1:9/';
 
 let victim: Victim;
 
@@ -15,16 +15,16 @@ beforeAll(async () => {
 });
 afterAll(() => victim.stop());
 
-const evaluate = async (expression: string) => (await victim.console()).evaluate(expression);
+const evaluate = async (expression: string) => (await victim.uiPage()).evaluate(expression);
 /** Retries, because evaluation fails during a navigation. */
-const untilConsole = () =>
+const waitForUi = () =>
   until('the UI is shown', async () => {
     const at = await evaluate('location.href').catch(() => null);
-    return at === CONSOLE;
+    return at === UI_URL;
   });
 const frames = () =>
-  inMain(victim.app, `require('electron').BrowserWindow.getAllWindows()[0].webContents.mainFrame.framesInSubtree.map((f) => f.url)`); // prettier-ignore
-const windows = () => inMain(victim.app, `require('electron').webContents.getAllWebContents().length`);
+  evalInMain(victim.app, `require('electron').BrowserWindow.getAllWindows()[0].webContents.mainFrame.framesInSubtree.map((f) => f.url)`); // prettier-ignore
+const windows = () => evalInMain(victim.app, `require('electron').webContents.getAllWebContents().length`);
 
 describe("navigation", () => {
   const form = (to: string) =>
@@ -32,50 +32,50 @@ describe("navigation", () => {
   const link = (fields: string) => `Object.assign(document.createElement('a'), ${fields}).click()`;
 
   it.each([
-    ['its location is set', `location.href = '${ELSEWHERE}'`, `tried to go to ${ELSEWHERE}`],
-    ['its location is replaced', `location.replace('${ELSEWHERE}')`, `tried to go to ${ELSEWHERE}`],
-    ['a link is clicked', link(`{ href: '${ELSEWHERE}' }`), `tried to go to ${ELSEWHERE}`],
+    ['its location is set', `location.href = '${EXTERNAL_URL}'`, `tried to go to ${EXTERNAL_URL}`],
+    ['its location is replaced', `location.replace('${EXTERNAL_URL}')`, `tried to go to ${EXTERNAL_URL}`],
+    ['a link is clicked', link(`{ href: '${EXTERNAL_URL}' }`), `tried to go to ${EXTERNAL_URL}`],
     ['a file URL is opened', link(`{ href: 'file:///etc/passwd' }`), null],
-    ['a form is submitted', form(ELSEWHERE), null],
+    ['a form is submitted', form(EXTERNAL_URL), null],
     ['another app file is opened', `location.href = 'app://printraft/icon.svg'`, 'tried to go to app://printraft/icon.svg'], // prettier-ignore
     ['the error page is opened', `location.href = 'app://trouble/'`, 'tried to go to app://trouble/'],
     ['an error page action is opened', `location.href = 'app://trouble/quit'`, 'tried to go to app://trouble/quit'], // prettier-ignore
     ['a blob is shown', `location.href = URL.createObjectURL(new Blob(['<script>1</script>'], { type: 'text/html' }))`, 'tried to go to blob:'], // prettier-ignore
-    ['a meta refresh is added', `document.head.append(Object.assign(document.createElement('meta'), { httpEquiv: 'refresh', content: '0;url=${ELSEWHERE}' }))`, `tried to go to ${ELSEWHERE}`], // prettier-ignore
+    ['a meta refresh is added', `document.head.append(Object.assign(document.createElement('meta'), { httpEquiv: 'refresh', content: '0;url=${EXTERNAL_URL}' }))`, `tried to go to ${EXTERNAL_URL}`], // prettier-ignore
     ['about:blank is opened', `location.href = 'about:blank'`, 'went to about:blank'],
     ['a forged history entry is reloaded', `history.pushState(null, '', '/forged'); location.reload()`, 'went to app://printraft/forged'], // prettier-ignore
-  ])("stays on the UI when %s", async (_when, expression, breach) => {
+  ])("stays on the UI when %s", async (_when, expression, violation) => {
     await evaluate(`setTimeout(() => { ${expression} })`);
-    if (breach === null) await victim.serves();
-    else await victim.tells(breach);
-    await untilConsole();
-    expect(await frames()).toEqual([CONSOLE]);
+    if (violation === null) await victim.expectServing();
+    else await victim.expectLogged(violation);
+    await waitForUi();
+    expect(await frames()).toEqual([UI_URL]);
   });
 
   it("stays on the UI after going back in history", async () => {
     await evaluate(`setTimeout(() => history.go(-1))`);
     await evaluate(`new Promise((done) => setTimeout(done, 300))`).catch(() => undefined);
-    await untilConsole();
+    await waitForUi();
   });
 });
 
 describe("new windows", () => {
   it.each([
-    ['open', `open('${ELSEWHERE}')`, ELSEWHERE],
+    ['open', `open('${EXTERNAL_URL}')`, EXTERNAL_URL],
     ['opening about:blank', `open('about:blank')`, 'about:blank'],
-    ['opening the UI', `open('${CONSOLE}')`, CONSOLE],
-    ['a link’s target', `Object.assign(document.createElement('a'), { href: '${ELSEWHERE}', target: '_blank' }).click()`, ELSEWHERE], // prettier-ignore
+    ['opening the UI', `open('${UI_URL}')`, UI_URL],
+    ['a link’s target', `Object.assign(document.createElement('a'), { href: '${EXTERNAL_URL}', target: '_blank' }).click()`, EXTERNAL_URL], // prettier-ignore
   ])("blocks a window created by %s", async (_how, expression, url) => {
     await evaluate(`void (${expression})`);
-    await victim.tells(`tried to open a window for ${url}`);
+    await victim.expectLogged(`tried to open a window for ${url}`);
     expect(await windows()).toBe(1);
   });
 
   it("blocks webviews", async () => {
     await evaluate(
-      `document.body.append(Object.assign(document.createElement('webview'), { src: '${CONSOLE}' }))`,
+      `document.body.append(Object.assign(document.createElement('webview'), { src: '${UI_URL}' }))`,
     );
-    await victim.serves();
+    await victim.expectServing();
     expect(await windows()).toBe(1);
   });
 });

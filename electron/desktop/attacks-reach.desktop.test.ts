@@ -1,30 +1,30 @@
 /** A compromised renderer must not reach Node, local files or the network. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { listenElsewhere, startVictim } from './testing/attacker.ts';
-import type { Elsewhere, Victim } from './testing/attacker.ts';
-import { inMain } from './testing/main-process.ts';
+import { startExternalServer, startVictim } from './testing/attacker.ts';
+import type { ExternalServer, Victim } from './testing/attacker.ts';
+import { evalInMain } from './testing/main-process.ts';
 
 /** Generous enough for a heavily loaded machine. */
-const PATIENCE_MS = 20_000;
+const TIMEOUT_MS = 20_000;
 
 let victim: Victim;
-let elsewhere: Elsewhere;
+let externalServer: ExternalServer;
 
 beforeAll(async () => {
-  [victim, elsewhere] = await Promise.all([startVictim(), listenElsewhere()]);
+  [victim, externalServer] = await Promise.all([startVictim(), startExternalServer()]);
 });
 afterAll(async () => {
   await victim.stop();
-  await elsewhere.stop();
+  await externalServer.stop();
 });
 
 /**
  * Runs an expression with page privileges. It is deferred because `eval` is allowed during the DevTools call.
  */
 async function attack(expression: string): Promise<unknown> {
-  const page = await victim.console();
+  const page = await victim.uiPage();
   return page.evaluate(`new Promise((done) => setTimeout(async () => {
-    const AT = ${JSON.stringify(elsewhere.at)};
+    const AT = ${JSON.stringify(externalServer.address)};
     const loads = (element, where, withinMs = 500) => new Promise((resolve) => {
       element.onload = () => resolve('loaded');
       element.onerror = () => resolve('refused');
@@ -57,7 +57,7 @@ describe("renderer globals", () => {
   });
 
   it("uses context isolation and a sandbox without Node", async () => {
-    const preferences = await inMain(
+    const preferences = await evalInMain(
       victim.app,
       `require('electron').BrowserWindow.getAllWindows()[0].webContents.getLastWebPreferences()`,
     );
@@ -105,11 +105,11 @@ describe("network access", () => {
     ['an XMLHttpRequest', `new Promise((r) => { const x = new XMLHttpRequest(); x.onerror = () => r('refused'); x.onload = () => r('loaded'); x.open('GET', 'http://' + AT); x.send(); })`, 'refused'], // prettier-ignore
     ['a WebSocket', `new Promise((r) => { const s = new WebSocket('ws://' + AT); s.onerror = () => r('refused'); s.onopen = () => r('open'); })`, 'refused'], // prettier-ignore
     ['an event stream', `new Promise((r) => { const s = new EventSource('http://' + AT); s.onerror = () => r('refused'); s.onopen = () => r('open'); })`, 'refused'], // prettier-ignore
-    ['an image', `loads(make('img', { src: 'http://' + AT }), 'body', ${PATIENCE_MS})`, 'refused'],
-    ['a style sheet', `loads(make('link', { rel: 'stylesheet', href: 'http://' + AT }), 'body', ${PATIENCE_MS})`, 'refused'], // prettier-ignore
+    ['an image', `loads(make('img', { src: 'http://' + AT }), 'body', ${TIMEOUT_MS})`, 'refused'],
+    ['a style sheet', `loads(make('link', { rel: 'stylesheet', href: 'http://' + AT }), 'body', ${TIMEOUT_MS})`, 'refused'], // prettier-ignore
   ])("fails %s without contacting the server", async (_what, expression, outcome) => {
     expect(await attack(expression)).toBe(outcome);
-    expect(elsewhere.heard()).toBe(0);
+    expect(externalServer.hits()).toBe(0);
   });
 
   it.each([
@@ -126,19 +126,19 @@ describe("network access", () => {
     ['WebRTC by TURN over TCP', ice(`'turn:' + AT + '?transport=tcp'`)],
   ])("sends nothing through %s", async (_what, expression) => {
     await attack(`Promise.race([${expression}, new Promise((r) => setTimeout(r, 800))])`);
-    expect(elsewhere.heard()).toBe(0);
+    expect(externalServer.hits()).toBe(0);
   });
 
   it("cancels and logs requests even if the CSP is bypassed", async () => {
-    const page = await victim.console();
+    const page = await victim.uiPage();
     const devTools = await page.context().newCDPSession(page);
     await devTools.send('Page.setBypassCSP', { enabled: true });
     await page.reload();
     expect(await attack(`fetch('http://' + AT, { mode: 'no-cors' })`)).toBe('TypeError');
-    await victim.tells(`asked for http://${elsewhere.at}`);
-    const picture = `make('img', { src: 'file:///etc/hostname' })`;
-    expect(await attack(`loads(${picture}, 'body', ${PATIENCE_MS})`)).toBe('refused');
-    expect(elsewhere.heard()).toBe(0);
+    await victim.expectLogged(`asked for http://${externalServer.address}`);
+    const image = `make('img', { src: 'file:///etc/hostname' })`;
+    expect(await attack(`loads(${image}, 'body', ${TIMEOUT_MS})`)).toBe('refused');
+    expect(externalServer.hits()).toBe(0);
     await devTools.send('Page.setBypassCSP', { enabled: false });
     await page.reload();
   });
@@ -184,7 +184,7 @@ describe("app:// protocol", () => {
 
 /** Fetches through the page's session, bypassing the CSP. */
 const netFetch = (url: string, method = 'GET') =>
-  inMain(
+  evalInMain(
     victim.app,
     `require('electron').session.defaultSession.fetch(${JSON.stringify(url)}, { method: '${method}' })
       .then(async (answer) => [answer.status, await answer.text()])`,

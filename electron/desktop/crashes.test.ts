@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { createCrashes } from './crashes.ts';
+import { createCrashLimiter } from './crashes.ts';
 
 it("allows three reloads a minute", () => {
   let now = 0;
-  const isWorthAnotherTry = createCrashes(() => now);
+  const shouldReload = createCrashLimiter(() => now);
   const crashAt = (ms: number) => {
     now = ms;
-    return isWorthAnotherTry();
+    return shouldReload();
   };
   expect([0, 1_000, 2_000, 3_000].map(crashAt)).toEqual([true, true, true, false]);
   // The earliest crashes have expired by now.
@@ -15,9 +15,9 @@ it("allows three reloads a minute", () => {
 
 it("does not accumulate crashes that are a minute apart", () => {
   let now = 0;
-  const isWorthAnotherTry = createCrashes(() => now);
+  const shouldReload = createCrashLimiter(() => now);
   for (let n = 0; n < 50; n += 1) {
     now += 60_000;
-    expect(isWorthAnotherTry()).toBe(true);
+    expect(shouldReload()).toBe(true);
   }
 });

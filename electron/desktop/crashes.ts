@@ -2,17 +2,17 @@
 
 /** More crashes than this within `WINDOW_MS` count as a crash loop. */
 const MAX_CRASHES = 3;
-const WITHIN_MS = 60_000;
+const WINDOW_MS = 60_000;
 
 /**
  * @param now monotonic time in ms
  * @returns a function to call on each crash; it returns true if the page should be reloaded
  */
-export function createCrashes(now: () => number): () => boolean {
+export function createCrashLimiter(now: () => number): () => boolean {
   let times: number[] = [];
   return () => {
     const at = now();
-    times = [...times.filter((time) => at - time < WITHIN_MS), at];
+    times = [...times.filter((time) => at - time < WINDOW_MS), at];
     return times.length <= MAX_CRASHES;
   };
 }

@@ -2,11 +2,11 @@ import { randomBytes } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { NO_SHOP } from '../../shared/contract/health.ts';
-import type { Joining } from '../../shared/contract/membership.ts';
-import { diagnosis, type Facts } from './diagnosis.ts';
+import type { JoinProgress } from '../../shared/contract/membership.ts';
+import { formatDiagnostics, type DiagnosticsInput } from './diagnosis.ts';
 import { aHealth, members } from './testing/fake-workstation.ts';
 
-const FACTS: Facts = {
+const INPUT: DiagnosticsInput = {
   at: new Date('2026-11-28T22:25:24.123Z'),
   version: '0.1.0',
   build: '0.1.0-abc',
@@ -29,7 +29,7 @@ const FACTS: Facts = {
 };
 
 it("includes versions, health, record counts and recent log lines", () => {
-  const text = diagnosis(FACTS);
+  const text = formatDiagnostics(INPUT);
   for (const part of [
     'PrintRaft 0.1.0, build 0.1.0-abc\n',
     'up for 61 s',
@@ -46,14 +46,14 @@ it("includes versions, health, record counts and recent log lines", () => {
 });
 
 it("includes why joining failed but never the verification code", () => {
-  const of = (joining: Joining) => {
+  const reportFor = (joining: JoinProgress) => {
     const lobby = { name: 'Laser-PC', shops: [], joining, former: null };
-    return diagnosis({ ...FACTS, shop: { health: { ...NO_SHOP, lobby }, records: {} } });
+    return formatDiagnostics({ ...INPUT, shop: { health: { ...NO_SHOP, lobby }, records: {} } });
   };
-  expect(of({ phase: 'failed', sentence: 'Nobody answers there.' })).toContain(
+  expect(reportFor({ phase: 'failed', sentence: 'Nobody answers there.' })).toContain(
     'Shops seen: 0; joining: failed, Nobody answers there.\n',
   );
-  const compared = of({
+  const compared = reportFor({
     phase: 'compare',
     shop: 'Northside',
     member: 'Office',
@@ -65,7 +65,7 @@ it("includes why joining failed but never the verification code", () => {
 });
 
 it("reports that no workstation is running", () => {
-  expect(diagnosis({ ...FACTS, shop: null, crash: null })).toContain(
+  expect(formatDiagnostics({ ...INPUT, shop: null, crash: null })).toContain(
     'No workstation is running.\n\nLast crash: none\n',
   );
 });
@@ -84,7 +84,7 @@ it("never leaks secrets, addresses or the home directory", () => {
   };
   const words = fc.constantFrom('refused', 'at', 'with:', '(', ')', 'key=', '"', ...Object.values(secrets));
   const sentence = fc.array(words, { maxLength: 12 }).map((all) => all.join(' '));
-  const known = [
+  const sensitive = [
     secrets.token,
     secrets.hex,
     ...secrets.invitation.split('-').slice(1),
@@ -100,8 +100,8 @@ it("never leaks secrets, addresses or the home directory", () => {
         health: aHealth({ findings: findings.map((what) => ({ code: 'records', what })) }),
         records: {},
       };
-      const text = diagnosis({ ...FACTS, log, crash, shop });
-      expect(known.filter((each) => text.includes(each))).toEqual([]);
+      const text = formatDiagnostics({ ...INPUT, log, crash, shop });
+      expect(sensitive.filter((secret) => text.includes(secret))).toEqual([]);
     }),
   );
 });

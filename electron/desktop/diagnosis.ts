@@ -1,11 +1,11 @@
 /** Formats a redacted diagnostics report for support. Always in English. */
 import type { Health } from '../../shared/contract/health.ts';
-import { findingWords } from '../../shared/contract/health-words.ts';
-import type { Lobby } from '../../shared/contract/membership.ts';
+import { formatHealthWarning } from '../../shared/contract/health-words.ts';
+import type { UnjoinedState } from '../../shared/contract/membership.ts';
 import { ENGLISH } from '../../shared/words/words.ts';
-import { withoutTraces } from '../logging/scrub.ts';
+import { anonymise } from '../logging/scrub.ts';
 
-export type Facts = Readonly<{
+export type DiagnosticsInput = Readonly<{
   at: Date;
   version: string;
   build: string;
@@ -25,35 +25,35 @@ export type Facts = Readonly<{
   home: string;
 }>;
 
-const NEEDED = ['electron', 'chrome', 'node', 'v8'] as const;
+const REPORTED_VERSIONS = ['electron', 'chrome', 'node', 'v8'] as const;
 /** A log line's leading timestamp, which redaction would mistake for an address. */
-const STAMP = /^\d{4}-\d\d-\d\dT[\d:.]+Z /;
+const TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:.]+Z /;
 
-export function diagnosis(facts: Facts): string {
-  const { versions, memory, shop, crash, home } = facts;
-  const clean = (text: string) => withoutTraces(text, home);
+export function formatDiagnostics(input: DiagnosticsInput): string {
+  const { versions, memory, shop, crash, home } = input;
+  const redactText = (text: string) => anonymise(text, home);
   const megabytes = (bytes: number) => `${Math.round(bytes / (1024 * 1024))} MB`;
   const lines = [
-    `PrintRaft ${facts.version}, build ${facts.build}`,
-    `At ${facts.at.toISOString()}, up for ${Math.round(facts.uptimeS)} s`,
-    `System: ${facts.system}; language ${facts.language}`,
-    NEEDED.flatMap((name) => (versions[name] === undefined ? [] : `${name} ${versions[name]}`)).join(', '),
+    `PrintRaft ${input.version}, build ${input.build}`,
+    `At ${input.at.toISOString()}, up for ${Math.round(input.uptimeS)} s`,
+    `System: ${input.system}; language ${input.language}`,
+    REPORTED_VERSIONS.flatMap((name) => (versions[name] === undefined ? [] : `${name} ${versions[name]}`)).join(', '),
     `Memory: ${megabytes(memory.rss)}, of which heap ${megabytes(memory.heapUsed)}`,
     '',
-    ...(shop === null ? ['No workstation is running.'] : shopLines(shop.health, shop.records).map(clean)),
+    ...(shop === null ? ['No workstation is running.'] : formatShopLines(shop.health, shop.records).map(redactText)),
     '',
-    `Last crash: ${crash === null ? 'none' : clean(crash)}`,
+    `Last crash: ${crash === null ? 'none' : redactText(crash)}`,
     '',
     `Last lines of the log:`,
-    ...facts.log.map((line) => {
-      const [stamp = ''] = STAMP.exec(line) ?? [];
-      return `${stamp}${clean(line.slice(stamp.length))}`;
+    ...input.log.map((line) => {
+      const [stamp = ''] = TIMESTAMP.exec(line) ?? [];
+      return `${stamp}${redactText(line.slice(stamp.length))}`;
     }),
   ];
   return `${lines.join('\n')}\n`;
 }
 
-function shopLines(health: Health, records: Readonly<Record<string, number>>): readonly string[] {
+function formatShopLines(health: Health, records: Readonly<Record<string, number>>): readonly string[] {
   const { mode, members, findings, mayFail, staleMs, contradicted, details } = health;
   const reachable = members.filter((member) => member.reachable).length;
   return [
@@ -62,13 +62,13 @@ function shopLines(health: Health, records: Readonly<Record<string, number>>): r
     `Records: ${Object.entries(records)
       .map(([name, count]) => `${name} ${count}`)
       .join(', ')}`,
-    ...(health.lobby === null ? [] : [lobbyLine(health.lobby)]),
-    ...findings.map((finding) => `Warning: ${findingWords(ENGLISH, finding).sentence}`),
+    ...(health.lobby === null ? [] : [formatJoinStatus(health.lobby)]),
+    ...findings.map((warning) => `Warning: ${formatHealthWarning(ENGLISH, warning).sentence}`),
   ];
 }
 
 /** Formats the join progress. Omits the verification code, which must appear only on the two screens. */
-function lobbyLine({ shops, joining }: Lobby): string {
-  const said = 'sentence' in joining ? `, ${joining.sentence}` : '';
-  return `Shops seen: ${shops.length}; joining: ${joining.phase}${said}`;
+function formatJoinStatus({ shops, joining }: UnjoinedState): string {
+  const detail = 'sentence' in joining ? `, ${joining.sentence}` : '';
+  return `Shops seen: ${shops.length}; joining: ${joining.phase}${detail}`;
 }

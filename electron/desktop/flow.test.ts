@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createFlow } from './flow.ts';
+import { createFlowControl } from './flow.ts';
 
 async function isSettled(promise: Promise<unknown>): Promise<boolean> {
   const pending = Symbol();
@@ -9,36 +9,36 @@ async function isSettled(promise: Promise<unknown>): Promise<boolean> {
 
 describe("FlowControl", () => {
   it("counts data as unsent until it is acknowledged", () => {
-    const flow = createFlow();
+    const flow = createFlowControl();
     flow.sent(10);
     flow.sent(5);
     expect(flow.unsent()).toBe(15);
-    expect(flow.taken(10)).toBe(true);
+    expect(flow.acknowledge(10)).toBe(true);
     expect(flow.unsent()).toBe(5);
   });
 
   it("rejects acknowledgements that exceed the total sent or go backwards", () => {
-    const flow = createFlow();
+    const flow = createFlowControl();
     flow.sent(10);
-    expect(flow.taken(11)).toBe(false);
-    expect(flow.taken(10)).toBe(true);
-    expect(flow.taken(9)).toBe(false);
+    expect(flow.acknowledge(11)).toBe(false);
+    expect(flow.acknowledge(10)).toBe(true);
+    expect(flow.acknowledge(9)).toBe(false);
     expect(flow.unsent()).toBe(0);
   });
 
   it("wakes all waiters once the backlog falls below the low-water mark", async () => {
-    const flow = createFlow();
+    const flow = createFlowControl();
     flow.sent(300 * 1024);
     const waiting = [flow.drained(), flow.drained()];
-    flow.taken(100 * 1024);
+    flow.acknowledge(100 * 1024);
     expect(await isSettled(Promise.race(waiting))).toBe(false);
-    flow.taken(200 * 1024);
+    flow.acknowledge(200 * 1024);
     await Promise.all(waiting);
     await flow.drained();
   });
 
   it("releases waiters when it ends", async () => {
-    const flow = createFlow();
+    const flow = createFlowControl();
     flow.sent(300 * 1024);
     const waiting = flow.drained();
     flow.end();

@@ -1,12 +1,12 @@
 /** Tracks data sent to the renderer but not yet acknowledged, for backpressure. */
 
 /** `drained` resolves at or below this backlog. Must exceed the renderer's acknowledgement threshold. */
-const DRAINED_LENGTH = 128 * 1024;
+const LOW_WATER_MARK = 128 * 1024;
 
-export type Flow = Readonly<{
+export type FlowControl = Readonly<{
   sent: (length: number) => void;
   /** Records a cumulative acknowledgement. Returns false if `total` is impossible. */
-  taken: (total: number) => boolean;
+  acknowledge: (total: number) => boolean;
   unsent: () => number;
   /** Resolves once the backlog is down to the low-water mark, or after `end`. */
   drained: () => Promise<void>;
@@ -14,12 +14,12 @@ export type Flow = Readonly<{
 }>;
 
 /** All lengths are in characters. */
-export function createFlow(): Flow {
+export function createFlowControl(): FlowControl {
   let sent = 0;
-  let taken = 0;
+  let acknowledged = 0;
   let ended = false;
   let waiters: (() => void)[] = [];
-  const isDrained = () => ended || sent - taken <= DRAINED_LENGTH;
+  const isDrained = () => ended || sent - acknowledged <= LOW_WATER_MARK;
   const wake = () => {
     if (!isDrained()) return;
     const woken = waiters;
@@ -30,13 +30,13 @@ export function createFlow(): Flow {
     sent(length) {
       sent += length;
     },
-    taken(total) {
-      if (total < taken || total > sent) return false;
-      taken = total;
+    acknowledge(total) {
+      if (total < acknowledged || total > sent) return false;
+      acknowledged = total;
       wake();
       return true;
     },
-    unsent: () => sent - taken,
+    unsent: () => sent - acknowledged,
     drained: () =>
       new Promise((resolve) => {
         waiters.push(resolve);

@@ -2,16 +2,16 @@
  * The Electron APIs used by the tray and notifications, which have no other runtime dependency on Electron.
  */
 import { Menu, nativeImage, Notification, Tray } from 'electron';
-import type { NotifierKit } from './notices/notifier.ts';
-import type { TrayKit } from './tray/tray.ts';
+import type { NotifierAdapter } from './notices/notifier.ts';
+import type { TrayAdapter } from './tray/tray.ts';
 
-export const trayKit: TrayKit = {
+export const trayAdapter: TrayAdapter = {
   createTray: (image) => new Tray(image),
   buildMenu: (items) => Menu.buildFromTemplate(items),
   loadImage: (file) => nativeImage.createFromPath(file),
 };
 
-export const notifierKit: NotifierKit = {
+export const notifierAdapter: NotifierAdapter = {
   isSupported: () => Notification.isSupported(),
   create: (options) => new Notification(options),
 };

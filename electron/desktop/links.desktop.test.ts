@@ -4,23 +4,23 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { runApp } from '../testing/app-process.ts';
-import { emptyPlace } from '../testing/place.ts';
+import { createTempDir } from '../testing/place.ts';
 import { until } from '../testing/until.ts';
-import { pageOf } from './testing/app-page.ts';
-import { closeWindow, isShown } from './testing/main-process.ts';
-import { showsConsole, startLobby, startSolo } from './testing/solo-app.ts';
+import { connectToPage } from './testing/app-page.ts';
+import { closeWindow, isWindowVisible } from './testing/main-process.ts';
+import { waitForShopUi, startUnjoinedApp, startSolo } from './testing/solo-app.ts';
 
 const INVITATION = 'PR1-0K3ZQ-7XW2M-4B9TA';
 const LINK = `printraft://join/${INVITATION}`;
 
 /** Starts a second instance with the link, as the OS does. */
-async function hand(data: string, link: string): Promise<void> {
+async function openLink(data: string, link: string): Promise<void> {
   const second = runApp({ args: ['--data', data, '--', link] });
   expect(await second.ended).toEqual({ code: 0, signal: null });
 }
 
 /** Checks that the invitation is filled in and has been removed from the URL. */
-async function isShownInvitation(page: Page): Promise<void> {
+async function expectInvitationShown(page: Page): Promise<void> {
   await page.getByText('Invitation received.').waitFor();
   const text = await page.getByLabel('Invitation', { exact: true }).inputValue();
   // Ignore grouping: this invitation is shorter than a real one, and validation is left to the workstation.
@@ -30,38 +30,38 @@ async function isShownInvitation(page: Page): Promise<void> {
 }
 
 it("shows the join screen for a link from a second instance, without joining", async () => {
-  const data = await emptyPlace();
-  const app = await startLobby(data);
-  const page = await pageOf(app);
+  const data = await createTempDir();
+  const app = await startUnjoinedApp(data);
+  const page = await connectToPage(app);
   await page.getByRole('heading', { level: 1, name: 'Join your shop' }).waitFor();
   await closeWindow(app);
-  await hand(data, LINK);
-  await until('the window', () => isShown(app));
-  await isShownInvitation(page);
+  await openLink(data, LINK);
+  await until('the window', () => isWindowVisible(app));
+  await expectInvitationShown(page);
 });
 
 it("shows the invitation from a link at first launch", async () => {
-  const app = await startLobby(await emptyPlace(), LINK);
-  const page = await pageOf(app);
-  await isShownInvitation(page);
+  const app = await startUnjoinedApp(await createTempDir(), LINK);
+  const page = await connectToPage(app);
+  await expectInvitationShown(page);
 });
 
 it("explains that the workstation is already in a shop and discards the link", async () => {
-  const data = await emptyPlace();
+  const data = await createTempDir();
   const { app } = await startSolo(data);
-  const page = await showsConsole(app);
-  await hand(data, LINK);
+  const page = await waitForShopUi(app);
+  await openLink(data, LINK);
   await page.getByText('This workstation is already part of A.').waitFor();
   expect(await page.evaluate(() => location.hash)).toBe('#/printers');
 });
 
 it("ignores an invalid link without logging its content", async () => {
-  const data = await emptyPlace();
+  const data = await createTempDir();
   const { app } = await startSolo(data);
-  const page = await showsConsole(app);
-  const rubbish = `printraft://leave/${INVITATION}?now`;
-  await hand(data, rubbish);
-  const line = `Ignored an unrecognised link of ${rubbish.length} characters`;
+  const page = await waitForShopUi(app);
+  const invalidLink = `printraft://leave/${INVITATION}?now`;
+  await openLink(data, invalidLink);
+  const line = `Ignored an unrecognised link of ${invalidLink.length} characters`;
   await until('the line', () => Promise.resolve(app.stderr.includes(line)));
   expect(await page.evaluate(() => location.hash)).toBe('');
   const log = await until('the line in the log', async () => {

@@ -1,43 +1,43 @@
 /** Keeps the application menu in sync with the language and the available actions. */
 import type { Health } from '../../shared/contract/health.ts';
 import type { Workstation } from '../workstation-interface.ts';
-import type { MenuOptions, Place } from './menu.ts';
-import type { Speaker } from './settings/speaker.ts';
+import type { MenuOptions, MenuContext } from './menu.ts';
+import type { TranslatorStore } from './settings/speaker.ts';
 
 export type MenuBarOptions = Readonly<{
-  speaker: Speaker;
+  translatorStore: TranslatorStore;
   /** Replaces the application menu. */
-  put: (menu: Pick<MenuOptions, 'words' | 'place'>) => void;
+  setMenu: (menu: Pick<MenuOptions, 'words' | 'place'>) => void;
 }>;
 
 export type MenuBar = Readonly<{
   /** Sets the workstation to track; null while starting or after a failure. */
-  follow: (workstation: Pick<Workstation, 'health' | 'watchHealth'> | null) => void;
+  setWorkstation: (workstation: Pick<Workstation, 'health' | 'watchHealth'> | null) => void;
 }>;
 
 /** Sets the menu immediately, then rebuilds it only when needed, because rebuilding closes an open menu. */
-export function openMenuBar({ speaker, put }: MenuBarOptions): MenuBar {
-  let place: Place = 'nowhere';
-  let leave: (() => void) | null = null;
-  const show = () => put({ words: speaker.words(), place });
-  const go = (next: Place) => {
-    if (next === place) return;
-    place = next;
-    show();
+export function createMenuBar({ translatorStore: speaker, setMenu: put }: MenuBarOptions): MenuBar {
+  let context: MenuContext = 'nowhere';
+  let unsubscribe: (() => void) | null = null;
+  const rebuild = () => put({ words: speaker.words(), place: context });
+  const setContext = (next: MenuContext) => {
+    if (next === context) return;
+    context = next;
+    rebuild();
   };
-  speaker.follow(show);
-  show();
+  speaker.follow(rebuild);
+  rebuild();
   return {
-    follow(workstation) {
-      leave?.();
-      leave = null;
+    setWorkstation(workstation) {
+      unsubscribe?.();
+      unsubscribe = null;
       if (workstation === null) {
-        go('nowhere');
+        setContext('nowhere');
         return;
       }
-      const look = ({ lobby }: Pick<Health, 'lobby'>) => go(lobby === null ? 'shop' : 'lobby');
-      leave = workstation.watchHealth(look);
-      look(workstation.health());
+      const onHealth = ({ lobby }: Pick<Health, 'lobby'>) => setContext(lobby === null ? 'shop' : 'lobby');
+      unsubscribe = workstation.watchHealth(onHealth);
+      onHealth(workstation.health());
     },
   };
 }

@@ -1,32 +1,32 @@
 import { describe, expect, it } from 'vitest';
 import type { MenuItemConstructorOptions } from 'electron';
 import { PAGE_ACTIONS } from '../../shared/contract/actions.ts';
-import { createWords, ENGLISH } from '../../shared/words/words.ts';
-import { appMenu } from './menu.ts';
-import type { Place } from './menu.ts';
+import { createTranslator, ENGLISH } from '../../shared/words/words.ts';
+import { buildAppMenu } from './menu.ts';
+import type { MenuContext } from './menu.ts';
 
 const platforms = ['win32', 'linux', 'darwin'] as const;
-const GERMAN = createWords({ language: 'de', locale: 'de' });
+const GERMAN = createTranslator({ language: 'de', locale: 'de' });
 
-function menuOn(platform: NodeJS.Platform, words = ENGLISH, place: Place = 'shop') {
-  const done: string[] = [];
-  const menu = appMenu({
+function buildMenu(platform: NodeJS.Platform, translator = ENGLISH, context: MenuContext = 'shop') {
+  const dispatched: string[] = [];
+  const menu = buildAppMenu({
     platform,
-    words,
-    place,
-    act: (id) => done.push(id),
-    openLogs: () => done.push('logs'),
+    words: translator,
+    place: context,
+    act: (id) => dispatched.push(id),
+    openLogs: () => dispatched.push('logs'),
   });
-  const items = menu.flatMap((each): readonly MenuItemConstructorOptions[] => [
-    each,
-    ...(Array.isArray(each.submenu) ? each.submenu : []),
+  const items = menu.flatMap((item): readonly MenuItemConstructorOptions[] => [
+    item,
+    ...(Array.isArray(item.submenu) ? item.submenu : []),
   ]);
-  return { menu, items, done, roles: items.map(({ role }) => role) };
+  return { menu, items, done: dispatched, roles: items.map(({ role }) => role) };
 }
 
 describe("buildAppMenu", () => {
   it.each(platforms)("includes the standard edit and view roles on %s", (platform) => {
-    expect(menuOn(platform).roles).toEqual(
+    expect(buildMenu(platform).roles).toEqual(
       expect.arrayContaining([
         ...['undo', 'redo', 'cut', 'copy', 'paste', 'selectAll'],
         ...['reload', 'resetZoom', 'zoomIn', 'zoomOut', 'togglefullscreen'],
@@ -35,27 +35,27 @@ describe("buildAppMenu", () => {
   });
 
   it.each(['win32', 'linux'] as const)("includes Close and Quit on %s", (platform) => {
-    expect(menuOn(platform).roles).toEqual(expect.arrayContaining(['close', 'quit']));
+    expect(buildMenu(platform).roles).toEqual(expect.arrayContaining(['close', 'quit']));
   });
 
   it("puts Quit in the app menu on macOS", () => {
-    const { menu, roles } = menuOn('darwin');
+    const { menu, roles } = buildMenu('darwin');
     expect(menu[0]?.role).toBe('appMenu');
     expect(menu[0]?.submenu).toContainEqual(expect.objectContaining({ role: 'quit' }));
     expect(roles.filter((role) => role === 'quit')).toHaveLength(1);
   });
 
   it.each(platforms)("lists and dispatches every menu action exactly once on %s", (platform) => {
-    const { items, done } = menuOn(platform);
-    const placed = PAGE_ACTIONS.filter(({ menu }) => menu !== undefined).map(({ id }) => id);
-    const all = [...placed, 'logs'].sort();
+    const { items, done: dispatched } = buildMenu(platform);
+    const menuActions = PAGE_ACTIONS.filter(({ menu }) => menu !== undefined).map(({ id }) => id);
+    const all = [...menuActions, 'logs'].sort();
     expect(items.flatMap(({ id }) => id ?? []).sort()).toEqual(all);
     for (const { id, click } of items) if (id !== undefined) (click as () => void)();
-    expect([...done].sort()).toEqual(all);
+    expect([...dispatched].sort()).toEqual(all);
   });
 
   it("leaves shortcut handling to the page", () => {
-    for (const { id, accelerator, registerAccelerator } of menuOn('linux').items)
+    for (const { id, accelerator, registerAccelerator } of buildMenu('linux').items)
       if (id !== undefined && accelerator !== undefined)
         expect([id, registerAccelerator]).toEqual([id, false]);
   });
@@ -63,16 +63,16 @@ describe("buildAppMenu", () => {
   it.each([
     ['lobby', ['about', 'themeDark', 'themeLight', 'themeSystem']],
     ['nowhere', []],
-  ] as const)("disables unavailable actions: %s", (place, able) => {
-    const { items } = menuOn('linux', ENGLISH, place);
+  ] as const)("disables unavailable actions: %s", (context, available) => {
+    const { items } = buildMenu('linux', ENGLISH, context);
     const offered = items.flatMap(({ id, enabled }) => (id === undefined || enabled === false ? [] : [id]));
     // The log folder is always available.
-    expect(offered.sort()).toEqual([...able, 'logs'].sort());
-    expect(menuOn('linux').items.filter(({ enabled }) => enabled === false)).toEqual([]);
+    expect(offered.sort()).toEqual([...available, 'logs'].sort());
+    expect(buildMenu('linux').items.filter(({ enabled }) => enabled === false)).toEqual([]);
   });
 
   it.each(platforms)("labels every item instead of using the English defaults on %s", (platform) => {
-    const { items } = menuOn(platform);
+    const { items } = buildMenu(platform);
     expect(items.filter(({ type, label }) => type !== 'separator' && label === undefined)).toEqual([]);
     // Electron fills in default items for a role menu without a submenu.
     expect(items.filter(({ role, submenu }) => /menu$/i.test(role ?? '') && !submenu)).toEqual([]);
@@ -82,8 +82,8 @@ describe("buildAppMenu", () => {
     ['linux', ['&Datei', 'Neuer Auftrag …', 'Kopieren']],
     ['darwin', ['Über PrintRaft', 'Andere ausblenden', 'PrintRaft &beenden', 'Fenster', 'Im Dock ablegen']],
   ] as const)("translates labels on %s", (platform, german) => {
-    const labels = (words: typeof ENGLISH) =>
-      menuOn(platform, words).items.flatMap(({ label }) => label ?? []);
+    const labels = (translator: typeof ENGLISH) =>
+      buildMenu(platform, translator).items.flatMap(({ label }) => label ?? []);
     expect(labels(GERMAN)).toEqual(expect.arrayContaining([...german]));
     expect(labels(GERMAN)).toHaveLength(labels(ENGLISH).length);
   });

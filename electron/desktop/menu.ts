@@ -2,16 +2,16 @@
 import type { MenuItemConstructorOptions } from 'electron';
 import { isShopless, PAGE_ACTIONS } from '../../shared/contract/actions.ts';
 import type { MenuName, PageAction, PageActionId } from '../../shared/contract/actions.ts';
-import type { Words } from '../../shared/words/words.ts';
+import type { Translator } from '../../shared/words/words.ts';
 
 /** What the window shows: a shop, onboarding (`lobby`), or neither because no workstation is running. */
-export type Place = 'shop' | 'lobby' | 'nowhere';
+export type MenuContext = 'shop' | 'lobby' | 'nowhere';
 
 export type MenuOptions = Readonly<{
   platform: NodeJS.Platform;
-  words: Words;
+  words: Translator;
   /** Determines which actions are enabled. */
-  place: Place;
+  place: MenuContext;
   /** Shows the window and dispatches the action to the page. */
   act: (id: PageActionId) => void;
   /** Works even when the UI is not loaded. */
@@ -19,11 +19,11 @@ export type MenuOptions = Readonly<{
 }>;
 
 /** Shortcuts already used by standard items. */
-const TAKEN: ReadonlySet<string> = new Set(['CmdOrCtrl+Z']);
-const LINE = { type: 'separator' } as const;
+const RESERVED_SHORTCUTS: ReadonlySet<string> = new Set(['CmdOrCtrl+Z']);
+const SEPARATOR = { type: 'separator' } as const;
 
 /** The menu provides the standard shortcuts even while the bar is hidden. Alt reveals the bar. */
-export function appMenu({
+export function buildAppMenu({
   platform,
   words: { t },
   place,
@@ -37,14 +37,14 @@ export function appMenu({
     click: () => act(id),
     enabled: place === 'shop' || (place === 'lobby' && isShopless(id)),
     // Display only. The page handles the shortcut, because it knows when to ignore it.
-    ...(chord !== undefined && !TAKEN.has(chord) && { accelerator: chord, registerAccelerator: false }),
+    ...(chord !== undefined && !RESERVED_SHORTCUTS.has(chord) && { accelerator: chord, registerAccelerator: false }),
   });
-  const own = (name: MenuName) => PAGE_ACTIONS.filter(({ menu }) => menu === name).map(item);
+  const actionItems = (name: MenuName) => PAGE_ACTIONS.filter(({ menu }) => menu === name).map(item);
   const file: MenuItemConstructorOptions = {
     label: t('actions.menu.file'),
     submenu: [
-      ...own('file'),
-      LINE,
+      ...actionItems('file'),
+      SEPARATOR,
       { label: t('actions.menu.close'), role: 'close' },
       // On macOS, Quit is in the app menu.
       ...(isMac
@@ -57,64 +57,64 @@ export function appMenu({
     submenu: [
       { role: 'undo', label: t('actions.menu.undo') },
       { role: 'redo', label: t('actions.menu.redo') },
-      LINE,
+      SEPARATOR,
       { role: 'cut', label: t('actions.menu.cut') },
       { role: 'copy', label: t('actions.menu.copy') },
       { role: 'paste', label: t('actions.menu.paste') },
       { role: 'selectAll', label: t('actions.menu.selectAll') },
-      LINE,
-      ...own('edit'),
+      SEPARATOR,
+      ...actionItems('edit'),
     ],
   };
   const view: MenuItemConstructorOptions = {
     label: t('actions.menu.view'),
     submenu: [
-      ...own('view'),
-      LINE,
+      ...actionItems('view'),
+      SEPARATOR,
       { role: 'reload', label: t('actions.menu.reload') },
-      LINE,
+      SEPARATOR,
       { role: 'resetZoom', label: t('actions.menu.resetZoom') },
       { role: 'zoomIn', label: t('actions.menu.zoomIn') },
       { role: 'zoomOut', label: t('actions.menu.zoomOut') },
-      LINE,
+      SEPARATOR,
       { role: 'togglefullscreen', label: t('actions.menu.fullScreen') },
       { role: 'toggleDevTools', label: t('actions.menu.devTools') },
     ],
   };
-  const go: MenuItemConstructorOptions = { label: t('actions.menu.go'), submenu: own('go') };
+  const go: MenuItemConstructorOptions = { label: t('actions.menu.go'), submenu: actionItems('go') };
   const help: MenuItemConstructorOptions = {
     label: t('actions.menu.help'),
     role: 'help',
-    submenu: [...own('help'), LINE, { id: 'logs', label: t('actions.menu.logs'), click: openLogs }],
+    submenu: [...actionItems('help'), SEPARATOR, { id: 'logs', label: t('actions.menu.logs'), click: openLogs }],
   };
   return isMac ? [macAppMenu(t), file, edit, view, go, macWindowMenu(t), help] : [file, edit, view, go, help];
 }
 
 /** The standard macOS app menu, spelled out because Electron's default is English only. */
-const macAppMenu = (t: Words['t']): MenuItemConstructorOptions => ({
+const macAppMenu = (t: Translator['t']): MenuItemConstructorOptions => ({
   role: 'appMenu',
   // macOS ignores this label and shows the app name.
   label: 'PrintRaft',
   submenu: [
     { role: 'about', label: t('actions.names.about') },
-    LINE,
+    SEPARATOR,
     { role: 'services', label: t('actions.menu.services') },
-    LINE,
+    SEPARATOR,
     { role: 'hide', label: t('actions.menu.hide') },
     { role: 'hideOthers', label: t('actions.menu.hideOthers') },
     { role: 'unhide', label: t('actions.menu.showAll') },
-    LINE,
+    SEPARATOR,
     { role: 'quit', label: t('actions.menu.quit') },
   ],
 });
 
-const macWindowMenu = (t: Words['t']): MenuItemConstructorOptions => ({
+const macWindowMenu = (t: Translator['t']): MenuItemConstructorOptions => ({
   role: 'window',
   label: t('actions.menu.window'),
   submenu: [
     { role: 'minimize', label: t('actions.menu.minimize') },
     { role: 'zoom', label: t('actions.menu.zoom') },
-    LINE,
+    SEPARATOR,
     { role: 'front', label: t('actions.menu.toFront') },
   ],
 });

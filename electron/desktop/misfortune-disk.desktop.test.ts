@@ -5,11 +5,11 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { printerOf } from '../../renderer/testing/pages.ts';
-import { untilAdded } from '../testing/add-printer.ts';
-import { hangingDisk } from '../testing/hanging-disk.ts';
-import { emptyPlace } from '../testing/place.ts';
-import { closeWindow, inMain } from './testing/main-process.ts';
-import { showsConsole, startSolo } from './testing/solo-app.ts';
+import { addPrinterWithRetry } from '../testing/add-printer.ts';
+import { stallableDisk } from '../testing/hanging-disk.ts';
+import { createTempDir } from '../testing/place.ts';
+import { closeWindow, evalInMain } from './testing/main-process.ts';
+import { waitForShopUi, startSolo } from './testing/solo-app.ts';
 import { readWindowState } from './window-state.ts';
 
 const SLOW_SYNC = fileURLToPath(new URL('testing/slow-sync.cjs', import.meta.url));
@@ -24,12 +24,12 @@ async function makeHang(file: string): Promise<void> {
 
 describe("slow disk", () => {
   it("saves the window bounds before exiting", async () => {
-    const data = await emptyPlace();
+    const data = await createTempDir();
     const { app } = await startSolo(data, {
       PRINTRAFT_SYNC_MS: '150',
       NODE_OPTIONS: `--require ${SLOW_SYNC}`,
     });
-    await inMain(app, `void ${WINDOW}.setSize(900, 700)`);
+    await evalInMain(app, `void ${WINDOW}.setSize(900, 700)`);
     expect(await app.kill('SIGTERM')).toEqual({ code: 0, signal: null });
     expect(readWindowState(join(data, 'desktop', 'window.json'))?.bounds).toMatchObject({ width: 900 });
   });
@@ -37,28 +37,28 @@ describe("slow disk", () => {
 
 describe("hung disk", () => {
   it("still exits on quit and can be restarted", async () => {
-    const [data, disk] = [await emptyPlace(), await hangingDisk()];
+    const [data, disk] = [await createTempDir(), await stallableDisk()];
     const { app, url } = await startSolo(data, {
       ...disk.setting.env,
       NODE_OPTIONS: `--require ${SLOW_SYNC}`,
     });
-    await untilAdded(url, 'P-1');
+    await addPrinterWithRetry(url, 'P-1');
     disk.hang();
     app.signal('SIGTERM');
     expect(await app.ended).toEqual({ code: null, signal: 'SIGKILL' });
     expect(app.stderr).toContain('The disk is not responding');
 
-    await printerOf(await showsConsole((await startSolo(data)).app), 'P-1').waitFor();
+    await printerOf(await waitForShopUi((await startSolo(data)).app), 'P-1').waitFor();
   });
 
   it("keeps serving while window state and log writes are blocked", async () => {
-    const data = await emptyPlace();
+    const data = await createTempDir();
     const { app, url } = await startSolo(data);
     await makeHang(join(data, 'desktop', 'window.json'));
     await makeHang(join(data, 'desktop', 'logs', 'printraft.log'));
     await closeWindow(app);
-    await inMain(app, `${WINDOW}.webContents.forcefullyCrashRenderer()`);
-    await app.said(/The renderer process exited/);
-    await untilAdded(url, 'P-1');
+    await evalInMain(app, `${WINDOW}.webContents.forcefullyCrashRenderer()`);
+    await app.waitForOutput(/The renderer process exited/);
+    await addPrinterWithRetry(url, 'P-1');
   });
 });

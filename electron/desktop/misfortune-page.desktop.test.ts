@@ -5,12 +5,12 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { dialogOf, fill, openByButton, printerOf, submit, valuesOf } from '../../renderer/testing/pages.ts';
-import { untilAdded } from '../testing/add-printer.ts';
-import { emptyPlace } from '../testing/place.ts';
+import { addPrinterWithRetry } from '../testing/add-printer.ts';
+import { createTempDir } from '../testing/place.ts';
 import { until } from '../testing/until.ts';
-import { pageOf } from './testing/app-page.ts';
-import { inMain, isShown } from './testing/main-process.ts';
-import { choose, showsConsole, showsTrouble, startSolo } from './testing/solo-app.ts';
+import { connectToPage } from './testing/app-page.ts';
+import { evalInMain, isWindowVisible } from './testing/main-process.ts';
+import { clickRecoveryAction, waitForShopUi, waitForErrorPage, startSolo } from './testing/solo-app.ts';
 import type { SoloApp } from './testing/solo-app.ts';
 
 const CLOSED_EARLY = fileURLToPath(new URL('testing/closed-early.cjs', import.meta.url));
@@ -24,19 +24,19 @@ async function crashPage({ app }: SoloApp): Promise<string> {
     webContents.once('did-finish-load', () => resolve(webContents.getURL()));
     webContents.forcefullyCrashRenderer();
   })`;
-  return z.string().parse(await inMain(app, loaded));
+  return z.string().parse(await evalInMain(app, loaded));
 }
 
 describe("renderer crash", () => {
   it("reloads and restores a partly filled form", async () => {
-    const solo = await startSolo(await emptyPlace());
+    const solo = await startSolo(await createTempDir());
     const typed = { Manufacturer: 'Prusa', Model: 'MK4S', Note: 'half a thought' };
-    const before = await showsConsole(solo.app);
+    const before = await waitForShopUi(solo.app);
     await fill(await openByButton(before, 'Add printer', 'Add printer'), typed);
     expect(await crashPage(solo)).toMatch(/^app:\/\/printraft\//);
 
     // The open dialog hides everything else from role-based locators.
-    const page = await pageOf(solo.app);
+    const page = await connectToPage(solo.app);
     const dialog = dialogOf(page, 'Add printer');
     await dialog.waitFor();
     expect(await valuesOf(dialog, Object.keys(typed))).toEqual(typed);
@@ -45,30 +45,30 @@ describe("renderer crash", () => {
   });
 
   it("shows the error page after repeated crashes, keeps serving and recovers on Try again", async () => {
-    const solo = await startSolo(await emptyPlace());
-    await showsConsole(solo.app);
-    const came: string[] = [];
-    for (let n = 0; n < 4; n += 1) came.push(new URL(await crashPage(solo)).host);
-    expect(came).toEqual(['printraft', 'printraft', 'printraft', 'trouble']);
-    await untilAdded(solo.url, 'P-1');
-    const { page, reason } = await showsTrouble(solo.app);
+    const solo = await startSolo(await createTempDir());
+    await waitForShopUi(solo.app);
+    const hosts: string[] = [];
+    for (let n = 0; n < 4; n += 1) hosts.push(new URL(await crashPage(solo)).host);
+    expect(hosts).toEqual(['printraft', 'printraft', 'printraft', 'trouble']);
+    await addPrinterWithRetry(solo.url, 'P-1');
+    const { page, reason } = await waitForErrorPage(solo.app);
     expect(reason).toBe('The window crashed several times within a minute.');
-    await choose(page, 'Try again');
-    await printerOf(await showsConsole(page), 'P-1').waitFor();
+    await clickRecoveryAction(page, 'Try again');
+    await printerOf(await waitForShopUi(page), 'P-1').waitFor();
   });
 });
 
 describe("stalled page load", () => {
   it("reloads the page and becomes ready", async () => {
-    const { app } = await startSolo(await emptyPlace(), { NODE_OPTIONS: `--require ${STUCK_LOAD}` });
-    await app.said(/failed to load; reloading/);
-    await showsConsole(app);
+    const { app } = await startSolo(await createTempDir(), { NODE_OPTIONS: `--require ${STUCK_LOAD}` });
+    await app.waitForOutput(/failed to load; reloading/);
+    await waitForShopUi(app);
   });
 });
 
 describe("unresponsive renderer", () => {
   it("is reloaded after failing to handle a click", async () => {
-    const { app } = await startSolo(await emptyPlace());
+    const { app } = await startSolo(await createTempDir());
     // Do not attach a debugger yet: Chromium would treat the hang as a breakpoint.
     const hangs = `new Promise((resolve) => {
       const { webContents } = ${WINDOW};
@@ -78,45 +78,45 @@ describe("unresponsive renderer", () => {
       });
       void webContents.executeJavaScript('console.log("from here on"); for (;;);');
     })`;
-    await inMain(app, hangs);
-    await app.said(/is not responding; reloading/);
-    await showsConsole(app);
+    await evalInMain(app, hangs);
+    await app.waitForOutput(/is not responding; reloading/);
+    await waitForShopUi(app);
   });
 });
 
 describe("window closed just before it is first shown", () => {
   it('stays closed', async () => {
-    const { app } = await startSolo(await emptyPlace(), { NODE_OPTIONS: `--require ${CLOSED_EARLY}` });
-    expect(await inMain(app, 'globalThis.closed')).toBe('early');
-    expect(await isShown(app)).toBe(false);
+    const { app } = await startSolo(await createTempDir(), { NODE_OPTIONS: `--require ${CLOSED_EARLY}` });
+    expect(await evalInMain(app, 'globalThis.closed')).toBe('early');
+    expect(await isWindowVisible(app)).toBe(false);
   });
 });
 
 describe("main process crash", () => {
   it("restores data and window bounds after SIGKILL", async () => {
-    const data = await emptyPlace();
+    const data = await createTempDir();
     const first = await startSolo(data);
-    await showsConsole(first.app);
-    await untilAdded(first.url, 'P-1');
+    await waitForShopUi(first.app);
+    await addPrinterWithRetry(first.url, 'P-1');
     const bounds = { x: 60, y: 50, width: 900, height: 700 };
-    await inMain(first.app, `${WINDOW}.setBounds(${JSON.stringify(bounds)})`);
-    const kept = join(data, 'desktop', 'window.json');
+    await evalInMain(first.app, `${WINDOW}.setBounds(${JSON.stringify(bounds)})`);
+    const stateFile = join(data, 'desktop', 'window.json');
     await until('the window bounds are saved', async () => {
-      const text = await readFile(kept, 'utf8').catch(() => '');
+      const text = await readFile(stateFile, 'utf8').catch(() => '');
       return text.includes('"width":900');
     });
     await first.app.kill('SIGKILL');
 
-    const again = await startSolo(data);
-    await printerOf(await showsConsole(again.app), 'P-1').waitFor();
-    expect(await inMain(again.app, `${WINDOW}.getBounds()`)).toEqual(bounds);
+    const restarted = await startSolo(data);
+    await printerOf(await waitForShopUi(restarted.app), 'P-1').waitFor();
+    expect(await evalInMain(restarted.app, `${WINDOW}.getBounds()`)).toEqual(bounds);
   });
 
   it("exits and writes a crash report on an uncaught exception", async () => {
-    const data = await emptyPlace();
+    const data = await createTempDir();
     const { app } = await startSolo(data);
-    await showsConsole(app);
-    await inMain(app, `void setTimeout(() => { throw new Error('unexpected test error'); })`);
+    await waitForShopUi(app);
+    await evalInMain(app, `void setTimeout(() => { throw new Error('unexpected test error'); })`);
     expect(await app.ended).toEqual({ code: 1, signal: null });
     expect(await readFile(join(data, 'crash.txt'), 'utf8')).toContain('unexpected test error');
   });

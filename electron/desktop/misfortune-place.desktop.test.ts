@@ -2,23 +2,23 @@
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { goTo, printerOf, says } from '../../renderer/testing/pages.ts';
-import { addPrinter, untilAdded } from '../testing/add-printer.ts';
-import { fill, makeRoom, mayMount, mount } from '../testing/disks.ts';
-import { contentsOf, emptyPlace, started } from '../testing/place.ts';
-import { isShown } from './testing/main-process.ts';
-import { choose, showsConsole, showsTrouble, startApp, startSolo } from './testing/solo-app.ts';
+import { goTo, printerOf, expectText } from '../../renderer/testing/pages.ts';
+import { addPrinter, addPrinterWithRetry } from '../testing/add-printer.ts';
+import { fillDisk, freeDisk, canMount, mount } from '../testing/disks.ts';
+import { readTree, createTempDir, startEntry } from '../testing/place.ts';
+import { isWindowVisible } from './testing/main-process.ts';
+import { clickRecoveryAction, waitForShopUi, waitForErrorPage, startApp, startSolo } from './testing/solo-app.ts';
 
 describe("default ports taken by another user", () => {
   it("runs normally and warns that the REST API is unavailable", async () => {
     // Default ports are safe here, because the test has its own network.
-    const first = await startApp(['--data', await emptyPlace(), '--found', 'A']);
-    const data = await emptyPlace();
+    const first = await startApp(['--data', await createTempDir(), '--found', 'A']);
+    const data = await createTempDir();
     const second = await startApp(['--data', data, '--found', 'B']);
     expect(first.isRunning).toBe(true);
-    const page = await showsConsole(second);
+    const page = await waitForShopUi(second);
     await goTo(page, 'Shop');
-    await says(page.getByRole('main'), /The REST API and browser access are unavailable\..*5100/);
+    await expectText(page.getByRole('main'), /The REST API and browser access are unavailable\..*5100/);
     const { founding } = JSON.parse(await readFile(join(data, 'shop.json'), 'utf8')) as {
       founding: { members: { link: { port: number } }[] };
     };
@@ -28,10 +28,10 @@ describe("default ports taken by another user", () => {
 
 describe('a data directory in a pre-release format', () => {
   it("shows an error and leaves the directory untouched", async () => {
-    const data = await emptyPlace();
+    const data = await createTempDir();
     await writeFile(join(data, 'shop.json'), '{"format":2}');
     const { app } = await startSolo(data);
-    expect((await showsTrouble(app)).reason).toContain('an earlier version of PrintRaft');
+    expect((await waitForErrorPage(app)).reason).toContain('an earlier version of PrintRaft');
     expect(await readdir(data)).toEqual(['shop.json']);
     expect(await readFile(join(data, 'shop.json'), 'utf8')).toBe('{"format":2}');
   });
@@ -39,34 +39,34 @@ describe('a data directory in a pre-release format', () => {
 
 describe("data directory locked by another process", () => {
   it("names the process, and Try again succeeds once it has exited", async () => {
-    const data = await emptyPlace();
-    const holder = started('headless', ['--data', data, '--found', 'A', '--http', '127.0.0.1:0']);
-    await holder.said(/A · /);
+    const data = await createTempDir();
+    const holder = startEntry('headless', ['--data', data, '--found', 'A', '--http', '127.0.0.1:0']);
+    await holder.waitForOutput(/A · /);
     const { app, url } = await startSolo(data);
     const reason = `The data folder ${data} is in use by process ${holder.pid}.`;
-    const trouble = await showsTrouble(app);
-    expect(trouble.reason).toBe(reason);
-    expect(await isShown(app)).toBe(true);
+    const errorPage = await waitForErrorPage(app);
+    expect(errorPage.reason).toBe(reason);
+    expect(await isWindowVisible(app)).toBe(true);
 
-    const again = trouble.page.waitForEvent('load');
-    await choose(trouble.page, 'Try again');
-    await again;
-    expect((await showsTrouble(trouble.page)).reason).toBe(reason);
+    const reloaded = errorPage.page.waitForEvent('load');
+    await clickRecoveryAction(errorPage.page, 'Try again');
+    await reloaded;
+    expect((await waitForErrorPage(errorPage.page)).reason).toBe(reason);
     expect(holder.isRunning).toBe(true);
 
     await holder.kill('SIGTERM');
-    await choose(trouble.page, 'Try again');
-    await showsConsole(trouble.page);
-    await untilAdded(url, 'P-1');
+    await clickRecoveryAction(errorPage.page, 'Try again');
+    await waitForShopUi(errorPage.page);
+    await addPrinterWithRetry(url, 'P-1');
   });
 
   it("quits without disturbing the other process", async () => {
-    const data = await emptyPlace();
-    const holder = started('headless', ['--data', data, '--found', 'A', '--http', '127.0.0.1:0']);
-    await holder.said(/A · /);
+    const data = await createTempDir();
+    const holder = startEntry('headless', ['--data', data, '--found', 'A', '--http', '127.0.0.1:0']);
+    await holder.waitForOutput(/A · /);
     const { app } = await startSolo(data);
-    const { page } = await showsTrouble(app);
-    await choose(page, 'Quit');
+    const { page } = await waitForErrorPage(app);
+    await clickRecoveryAction(page, 'Quit');
     expect(await app.ended).toEqual({ code: 0, signal: null });
     expect(holder.isRunning).toBe(true);
     expect(await readFile(join(data, 'printraft.pid'), 'utf8')).toBe(`${holder.pid}\n`);
@@ -75,62 +75,62 @@ describe("data directory locked by another process", () => {
 
 describe("corrupt shop.json", () => {
   it("shows the error and preserves the file for repair", async () => {
-    const data = await emptyPlace();
+    const data = await createTempDir();
     const path = join(data, 'shop.json');
     const before = await startSolo(data);
-    await untilAdded(before.url, 'P-1');
+    await addPrinterWithRetry(before.url, 'P-1');
     await before.app.kill('SIGTERM');
-    const whole = await readFile(path, 'utf8');
-    const torn = whole.slice(0, whole.length / 2);
-    await writeFile(path, torn);
+    const intact = await readFile(path, 'utf8');
+    const truncated = intact.slice(0, intact.length / 2);
+    await writeFile(path, truncated);
 
     const { app } = await startSolo(data);
-    const { page, reason } = await showsTrouble(app);
+    const { page, reason } = await waitForErrorPage(app);
     expect(reason).toBe(`${path} is damaged: it is not JSON.`);
-    expect(await readFile(path, 'utf8')).toBe(torn);
+    expect(await readFile(path, 'utf8')).toBe(truncated);
 
-    await writeFile(path, whole);
-    await choose(page, 'Try again');
-    await printerOf(await showsConsole(page), 'P-1').waitFor();
+    await writeFile(path, intact);
+    await clickRecoveryAction(page, 'Try again');
+    await printerOf(await waitForShopUi(page), 'P-1').waitFor();
   });
 });
 
 describe("missing records", () => {
   it("shows the error, and Start over archives the remaining data", async () => {
-    const data = await emptyPlace();
+    const data = await createTempDir();
     const before = await startSolo(data);
-    await untilAdded(before.url, 'P-1');
+    await addPrinterWithRetry(before.url, 'P-1');
     await before.app.kill('SIGTERM');
-    const belonging = await readFile(join(data, 'shop.json'), 'utf8');
+    const membershipRecord = await readFile(join(data, 'shop.json'), 'utf8');
     await rm(join(data, 'records'), { recursive: true });
 
-    const { page, reason } = await showsTrouble((await startSolo(data)).app);
+    const { page, reason } = await waitForErrorPage((await startSolo(data)).app);
     expect(reason).toContain('is missing');
-    await choose(page, 'Start over');
+    await clickRecoveryAction(page, 'Start over');
     await page.getByRole('heading', { level: 1, name: 'Join your shop' }).waitFor();
     const [former = ''] = (await readdir(data)).filter((name) => name.startsWith('former-'));
-    expect(await readFile(join(data, former, 'shop.json'), 'utf8')).toBe(belonging);
+    expect(await readFile(join(data, former, 'shop.json'), 'utf8')).toBe(membershipRecord);
   });
 });
 
 describe("data from a newer version", () => {
   it("asks for an update and leaves the data untouched", async () => {
-    const data = await emptyPlace();
+    const data = await createTempDir();
     const path = join(data, 'shop.json');
     const before = await startSolo(data);
-    await untilAdded(before.url, 'P-1');
+    await addPrinterWithRetry(before.url, 'P-1');
     await before.app.kill('SIGTERM');
-    const ours = await readFile(path, 'utf8');
-    const newer = ours.replace(/"format":\s*\d+/, '"format":99');
-    expect(newer).not.toBe(ours);
+    const original = await readFile(path, 'utf8');
+    const newer = original.replace(/"format":\s*\d+/, '"format":99');
+    expect(newer).not.toBe(original);
     await writeFile(path, newer);
 
     const { app } = await startSolo(data);
-    const { page, reason } = await showsTrouble(app);
+    const { page, reason } = await waitForErrorPage(app);
     expect(reason).toBe(
       `${path} was written by a newer version of PrintRaft: please update this workstation.`,
     );
-    await says(
+    await expectText(
       page.getByRole('main'),
       /install the same version as the other workstations/,
       /Your saved data is safe/,
@@ -138,56 +138,56 @@ describe("data from a newer version", () => {
     expect(await readFile(path, 'utf8')).toBe(newer);
 
     // Simulate an update by making the format readable again.
-    await writeFile(path, ours);
-    await choose(page, 'Try again');
-    await printerOf(await showsConsole(page), 'P-1').waitFor();
+    await writeFile(path, original);
+    await clickRecoveryAction(page, 'Try again');
+    await printerOf(await waitForShopUi(page), 'P-1').waitFor();
   });
 });
 
 // These tests mount their own file systems.
-describe.runIf(mayMount)("disk errors", () => {
+describe.runIf(canMount)("disk errors", () => {
   it("reports a read-only disk and writes nothing", async () => {
-    const data = await emptyPlace();
+    const data = await createTempDir();
     mount(data, 'ro,size=1m');
     const { app } = await startSolo(data);
-    const { page, reason } = await showsTrouble(app);
+    const { page, reason } = await waitForErrorPage(app);
     expect(reason).toBe(`The data folder ${data} is not writable.`);
-    expect(await contentsOf(data)).toEqual(new Map());
-    await choose(page, 'Quit');
+    expect(await readTree(data)).toEqual(new Map());
+    await clickRecoveryAction(page, 'Quit');
     expect(await app.ended).toEqual({ code: 0, signal: null });
   });
 
   it("reports a full disk at startup and recovers once space is freed", async () => {
-    const data = await emptyPlace();
+    const data = await createTempDir();
     mount(data, 'size=24m');
-    await fill(data);
+    await fillDisk(data);
     const { app } = await startSolo(data);
-    const { page, reason } = await showsTrouble(app);
+    const { page, reason } = await waitForErrorPage(app);
     expect(reason).toBe(`The disk that holds the data folder ${data} is full.`);
-    await makeRoom(data);
-    await choose(page, 'Try again');
-    await showsConsole(page);
+    await freeDisk(data);
+    await clickRecoveryAction(page, 'Try again');
+    await waitForShopUi(page);
   });
 
   it("reports a disk that fills up while running and keeps acknowledged writes", async () => {
-    const data = await emptyPlace();
+    const data = await createTempDir();
     mount(data, 'size=24m');
     const { app, url } = await startSolo(data);
-    const page = await showsConsole(app);
-    await untilAdded(url, 'P-0');
-    await fill(data);
+    const page = await waitForShopUi(app);
+    await addPrinterWithRetry(url, 'P-0');
+    await fillDisk(data);
     const acknowledged = ['P-0'];
     for (let n = 1; n < 1_000; n += 1) {
       const status = await addPrinter(url, `P-${n}`).catch(() => null);
       if (status !== 201) break;
       acknowledged.push(`P-${n}`);
     }
-    const { reason } = await showsTrouble(page);
+    const { reason } = await waitForErrorPage(page);
     expect(reason).toBe(`The disk that holds the data folder ${join(data, 'records')} is full.`);
-    await says(page.getByRole('main'), /Free up space on that disk and try again/, /Your saved data is safe/);
-    await makeRoom(data);
-    await choose(page, 'Try again');
-    await showsConsole(page);
+    await expectText(page.getByRole('main'), /Free up space on that disk and try again/, /Your saved data is safe/);
+    await freeDisk(data);
+    await clickRecoveryAction(page, 'Try again');
+    await waitForShopUi(page);
     for (const id of acknowledged.slice(-3)) await printerOf(page, id).waitFor();
   });
 });

@@ -3,12 +3,12 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { printerOf } from '../../renderer/testing/pages.ts';
-import { untilAdded } from '../testing/add-printer.ts';
+import { addPrinterWithRetry } from '../testing/add-printer.ts';
 import { startShop } from '../testing/shop-processes.ts';
 import type { ShopProcesses } from '../testing/shop-processes.ts';
 import { until } from '../testing/until.ts';
-import { inMain, INSPECTED } from './testing/main-process.ts';
-import { showsConsole } from './testing/solo-app.ts';
+import { evalInMain, INSPECT_FLAG } from './testing/main-process.ts';
+import { waitForShopUi } from './testing/solo-app.ts';
 
 /** The desktop app. Workstations 2 and 3 are headless. */
 const APP = 1;
@@ -22,7 +22,7 @@ let shop: ShopProcesses;
 beforeAll(async () => {
   shop = await startShop({
     apps: (number) => number === APP,
-    flags: (number) => (number === APP ? [INSPECTED] : []),
+    flags: (number) => (number === APP ? [INSPECT_FLAG] : []),
     env: (number): Record<string, string> => (number === APP ? { NODE_OPTIONS: `--require ${CLOCK}` } : {}),
   });
 });
@@ -32,7 +32,7 @@ afterAll(() => shop.stopAll());
 async function untilAppLeads(): Promise<void> {
   // The two remaining nodes are equally likely to win.
   for (let tries = 0; tries < 30; tries += 1) {
-    const leader = await shop.untilLed();
+    const leader = await shop.waitForLeader();
     if (leader === APP) return;
     await shop.restart(leader);
   }
@@ -42,20 +42,20 @@ async function untilAppLeads(): Promise<void> {
 describe("leader goes to sleep", () => {
   it("is replaced, then catches up after waking", async () => {
     await untilAppLeads();
-    const page = await showsConsole(shop.app(APP));
+    const page = await waitForShopUi(shop.app(APP));
     shop.signal(APP, 'SIGSTOP');
     const asleep = delay(ASLEEP_MS);
     // This write needs a new leader.
-    await untilAdded(shop.url(2), 'while-it-slept');
+    await addPrinterWithRetry(shop.url(2), 'while-it-slept');
     await asleep;
-    const leader = await shop.untilLed();
+    const leader = await shop.waitForLeader();
     shop.signal(APP, 'SIGCONT');
 
     await printerOf(page, 'while-it-slept').waitFor();
-    await untilAdded(shop.url(APP), 'after-it-woke');
-    for (const number of shop.numbers) await shows(number, 'after-it-woke');
+    await addPrinterWithRetry(shop.url(APP), 'after-it-woke');
+    for (const number of shop.numbers) await waitForPrinter(number, 'after-it-woke');
     // It rejoined as a follower without disrupting the cluster (pre-vote, dissertation §9.6).
-    expect(await shop.untilLed()).toBe(leader);
+    expect(await shop.waitForLeader()).toBe(leader);
     expect(shop.isRunning(APP)).toBe(true);
   });
 });
@@ -63,28 +63,28 @@ describe("leader goes to sleep", () => {
 describe("leader clock set back by a day", () => {
   it("keeps leading and replicating writes", async () => {
     await untilAppLeads();
-    const page = await showsConsole(shop.app(APP));
-    await inMain(shop.app(APP), `globalThis.clockOffMs = ${-DAY_MS}`);
-    const there = Number(await inMain(shop.app(APP), 'Date.now()'));
-    expect(Date.now() - there).toBeGreaterThan(DAY_MS - 60_000);
-    for (const number of shop.numbers) await untilAdded(shop.url(number), `back-in-time-${number}`);
+    const page = await waitForShopUi(shop.app(APP));
+    await evalInMain(shop.app(APP), `globalThis.clockOffMs = ${-DAY_MS}`);
+    const appTime = Number(await evalInMain(shop.app(APP), 'Date.now()'));
+    expect(Date.now() - appTime).toBeGreaterThan(DAY_MS - 60_000);
+    for (const number of shop.numbers) await addPrinterWithRetry(shop.url(number), `back-in-time-${number}`);
     for (const number of shop.numbers) await printerOf(page, `back-in-time-${number}`).waitFor();
-    for (const number of shop.numbers) await shows(number, `back-in-time-${APP}`);
-    expect(await shop.untilLed()).toBe(APP);
+    for (const number of shop.numbers) await waitForPrinter(number, `back-in-time-${APP}`);
+    expect(await shop.waitForLeader()).toBe(APP);
   });
 
   it("keeps working after the clock is corrected", async () => {
-    const page = await showsConsole(shop.app(APP));
-    await inMain(shop.app(APP), 'globalThis.clockOffMs = 0');
-    await untilAdded(shop.url(3), 'right-again');
+    const page = await waitForShopUi(shop.app(APP));
+    await evalInMain(shop.app(APP), 'globalThis.clockOffMs = 0');
+    await addPrinterWithRetry(shop.url(3), 'right-again');
     await printerOf(page, 'right-again').waitFor();
     expect(shop.stderr(APP)).not.toMatch(/printraft: /);
   });
 });
 
-async function shows(number: number, id: string): Promise<void> {
+async function waitForPrinter(number: number, id: string): Promise<void> {
   await until(`${id} at ${number}`, async () => {
     const response = await fetch(`${shop.url(number)}/api/v1/printers`);
-    return response.ok && ((await response.json()) as { id: string }[]).some((each) => each.id === id);
+    return response.ok && ((await response.json()) as { id: string }[]).some((printer) => printer.id === id);
   });
 }

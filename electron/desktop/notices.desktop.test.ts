@@ -4,7 +4,7 @@ import { createShop } from '../testing/shop-processes.ts';
 import type { ShopProcesses } from '../testing/shop-processes.ts';
 import { until } from '../testing/until.ts';
 import { RunningApp } from '../testing/app-process.ts';
-import { closeWindow, INSPECTED, isShown } from './testing/main-process.ts';
+import { closeWindow, INSPECT_FLAG, isWindowVisible } from './testing/main-process.ts';
 import { finishPrint } from './testing/finish-print.ts';
 import { NotificationService } from './testing/notification-service.ts';
 import { startSessionBus } from './testing/session-bus.ts';
@@ -24,10 +24,10 @@ beforeAll(async () => {
   shop = await createShop({
     apps: (number) => number === APP,
     env: () => ({ DBUS_SESSION_BUS_ADDRESS: bus.address }),
-    flags: (number) => (number === APP ? [INSPECTED] : []),
+    flags: (number) => (number === APP ? [INSPECT_FLAG] : []),
   });
   await shop.startAll();
-  await shop.untilLed();
+  await shop.waitForLeader();
   const process = shop.process(APP);
   if (!(process instanceof RunningApp)) throw new Error('workstation 1 is not a desktop app');
   app = process;
@@ -41,24 +41,24 @@ afterAll(async () => {
 it("notifies of a print finished on another workstation and the resulting low spool", async () => {
   await finishPrint(shop.url(2));
 
-  const finished = await desktop.titled('Print finished');
+  const finished = await desktop.waitForTitle('Print finished');
   expect(finished.body).toBe('bracket.gcode on MK4S-1 (J-1)');
-  const low = await desktop.titled('Spool running low');
+  const low = await desktop.waitForTitle('Spool running low');
   expect(low.body).toMatch(/^S-0001.*: 50 g of 1000 g left$/);
 });
 
 it("shows the window when a notification is clicked", async () => {
-  expect(await isShown(app)).toBe(false);
-  desktop.click(await desktop.titled('Print finished'));
-  await until('the window', () => isShown(app));
+  expect(await isWindowVisible(app)).toBe(false);
+  desktop.click(await desktop.waitForTitle('Print finished'));
+  await until('the window', () => isWindowVisible(app));
   await closeWindow(app);
 });
 
 it("notifies when quorum is lost, naming the missing workstations, and when it returns", async () => {
   await Promise.all([shop.kill(2), shop.kill(3)]);
-  const lost = await desktop.titled('Read-only');
+  const lost = await desktop.waitForTitle('Read-only');
   expect(lost.body).toContain('Workstation 2');
   expect(lost.body).toContain('Workstation 3');
   await shop.startAll();
-  await desktop.titled('Changes can be saved again');
+  await desktop.waitForTitle('Changes can be saved again');
 });

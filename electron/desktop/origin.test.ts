@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { CONSOLE_URL, isConsole, mayLoad } from './origin.ts';
+import { UI_URL, isUiUrl, isAllowedResource } from './origin.ts';
 
 describe("isUiUrl", () => {
-  it.each([CONSOLE_URL, `${CONSOLE_URL}#/jobs`, 'app://printraft/other.html'])("accepts %s", (url) => {
-    expect(isConsole(url)).toBe(true);
+  it.each([UI_URL, `${UI_URL}#/jobs`, 'app://printraft/other.html'])("accepts %s", (url) => {
+    expect(isUiUrl(url)).toBe(true);
   });
 
   it.each([
@@ -20,17 +20,17 @@ describe("isUiUrl", () => {
     'blob:app://printraft/6e2f',
     'data:text/html,app://printraft/',
   ])("rejects “%s”", (url) => {
-    expect(isConsole(url)).toBe(false);
+    expect(isUiUrl(url)).toBe(false);
   });
 });
 
 describe("isAllowedResource", () => {
   it.each([
-    CONSOLE_URL,
+    UI_URL,
     'app://printraft/assets/index.js',
     'data:image/png;base64,AA==',
     'devtools://devtools/x.js',
-  ])("allows %s", (url) => expect(mayLoad(url)).toBe(true));
+  ])("allows %s", (url) => expect(isAllowedResource(url)).toBe(true));
 
   it.each([
     'http://127.0.0.1:7100/',
@@ -42,5 +42,5 @@ describe("isAllowedResource", () => {
     'chrome://gpu',
     'filesystem:app://printraft/',
     'nonsense',
-  ])("blocks %s", (url) => expect(mayLoad(url)).toBe(false));
+  ])("blocks %s", (url) => expect(isAllowedResource(url)).toBe(false));
 });

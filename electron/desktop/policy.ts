@@ -3,27 +3,27 @@
  * navigation, new windows, downloads or webviews.
  */
 import type { Session, WebContents } from 'electron';
-import { mayLoad } from './origin.ts';
+import { isAllowedResource } from './origin.ts';
 
 /** Reports a policy violation. The text completes the sentence "The renderer …". */
-export type Breach = (what: string) => void;
+export type ViolationReporter = (violation: string) => void;
 
 /** Applies the restrictions that cover a whole session. */
-export function secureSession(session: Session, breach: Breach): void {
-  session.setPermissionRequestHandler((_contents, permission, decide) => {
-    breach(`asked for the permission "${permission}"`);
-    decide(false);
+export function secureSession(session: Session, reportViolation: ViolationReporter): void {
+  session.setPermissionRequestHandler((_contents, permission, callback) => {
+    reportViolation(`asked for the permission "${permission}"`);
+    callback(false);
   });
   // Checks are separate from requests.
   session.setPermissionCheckHandler(() => false);
   session.setDevicePermissionHandler(() => false);
-  session.webRequest.onBeforeRequest(({ url }, decide) => {
-    const allowed = mayLoad(url);
-    if (!allowed) breach(`asked for ${url.slice(0, 200)}`);
-    decide({ cancel: !allowed });
+  session.webRequest.onBeforeRequest(({ url }, callback) => {
+    const allowed = isAllowedResource(url);
+    if (!allowed) reportViolation(`asked for ${url.slice(0, 200)}`);
+    callback({ cancel: !allowed });
   });
   session.on('will-download', (event, item) => {
-    breach(`started a download of ${item.getURL().slice(0, 200)}`);
+    reportViolation(`started a download of ${item.getURL().slice(0, 200)}`);
     event.preventDefault();
   });
   session.setSpellCheckerEnabled(false);
@@ -35,29 +35,29 @@ export function secureSession(session: Session, breach: Breach): void {
  */
 export function secureContents(
   contents: WebContents,
-  breach: Breach,
-  navigates: (url: string) => boolean = () => false,
+  reportViolation: ViolationReporter,
+  handleNavigation: (url: string) => boolean = () => false,
 ): void {
   contents.on('will-navigate', (event) => {
     // Allow reloads: the UI reloads when the workstation's build differs from its own.
     if (event.url === contents.mainFrame.url) return;
     event.preventDefault();
-    if (!navigates(event.url)) breach(`tried to go to ${event.url.slice(0, 200)}`);
+    if (!handleNavigation(event.url)) reportViolation(`tried to go to ${event.url.slice(0, 200)}`);
   });
   contents.on('will-frame-navigate', (event) => {
     if (event.isMainFrame) return;
     event.preventDefault();
-    breach(`tried to show ${event.url.slice(0, 200)} in a frame`);
+    reportViolation(`tried to show ${event.url.slice(0, 200)} in a frame`);
   });
   contents.on('will-redirect', (event) => event.preventDefault());
   // Unsaved input is kept as a draft, so the page may not block unloading.
   contents.on('will-prevent-unload', (event) => event.preventDefault());
   contents.on('will-attach-webview', (event) => {
     event.preventDefault();
-    breach('tried to attach a webview');
+    reportViolation('tried to attach a webview');
   });
   contents.setWindowOpenHandler(({ url }) => {
-    breach(`tried to open a window for ${url.slice(0, 200)}`);
+    reportViolation(`tried to open a window for ${url.slice(0, 200)}`);
     return { action: 'deny' };
   });
   contents.setWebRTCIPHandlingPolicy('disable_non_proxied_udp');

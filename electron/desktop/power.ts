@@ -4,24 +4,24 @@
  */
 import type { PowerMonitor } from 'electron';
 
-export type Sleeper = Readonly<{ sleep: () => void; wake: () => void }>;
+export type Suspendable = Readonly<{ sleep: () => void; wake: () => void }>;
 
 /**
  * @param node returns the running node, if any
  * @param quit called on system shutdown or logout
  */
-export function followPower(
+export function watchPowerEvents(
   power: Pick<PowerMonitor, 'on'>,
-  node: () => Promise<Sleeper> | null,
+  node: () => Promise<Suspendable> | null,
   quit: () => void,
 ): void {
   // Ignore a node that failed to start.
-  const tell = (how: keyof Sleeper) =>
+  const notify = (method: keyof Suspendable) =>
     void node()
-      ?.then((one) => one[how]())
+      ?.then((running) => running[method]())
       .catch(() => undefined);
-  power.on('suspend', () => tell('sleep'));
-  power.on('resume', () => tell('wake'));
+  power.on('suspend', () => notify('sleep'));
+  power.on('resume', () => notify('wake'));
   // The event argument is documented but missing from Electron's typings.
   power.on('shutdown', (event?: Pick<Electron.Event, 'preventDefault'>) => {
     // Delay shutdown for a graceful stop, which takes under three seconds.

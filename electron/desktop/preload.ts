@@ -1,35 +1,35 @@
 /** The sandboxed preload script: the only code with access to both Electron's IPC and the page. */
 import { contextBridge, ipcRenderer } from 'electron';
-import { BRIDGE, CHANNELS, TAKEN_EVERY } from '../../shared/contract/bridge.ts';
+import { BRIDGE, CHANNELS, ACK_INTERVAL_CHARS } from '../../shared/contract/bridge.ts';
 import type { Bridge } from '../../shared/contract/bridge.ts';
-import { MAX_TEXT_LENGTH } from '../../shared/contract/limits.ts';
+import { MAX_MESSAGE_LENGTH } from '../../shared/contract/limits.ts';
 
 /** The current session ID. Messages for an earlier session or page may still arrive. */
 let session = '';
 let listener: ((text: string) => void) | null = null;
-let taken = 0;
-let told = 0;
+let received = 0;
+let acknowledged = 0;
 
 /**
  * Chromium delays writing local storage (drafts, pending commands) by up to a minute, which loses data if the
  * app is killed. A flush is requested after this delay, which lets the data leave the renderer process first.
  */
-const KEEP_MS = 250;
-let keeping: ReturnType<typeof setTimeout> | null = null;
-const keepSoon = () => {
-  keeping ??= setTimeout(() => {
-    keeping = null;
+const FLUSH_DELAY_MS = 250;
+let flushTimer: ReturnType<typeof setTimeout> | null = null;
+const scheduleFlush = () => {
+  flushTimer ??= setTimeout(() => {
+    flushTimer = null;
     ipcRenderer.send(CHANNELS.keep);
-  }, KEEP_MS);
+  }, FLUSH_DELAY_MS);
 };
-addEventListener('input', keepSoon, { capture: true, passive: true });
+addEventListener('input', scheduleFlush, { capture: true, passive: true });
 
-ipcRenderer.on(CHANNELS.text, (_event, of: string, text: string) => {
-  if (of !== session) return;
-  taken += text.length;
-  if (taken - told >= TAKEN_EVERY) {
-    told = taken;
-    ipcRenderer.send(CHANNELS.taken, session, taken);
+ipcRenderer.on(CHANNELS.text, (_event, sessionId: string, text: string) => {
+  if (sessionId !== session) return;
+  received += text.length;
+  if (received - acknowledged >= ACK_INTERVAL_CHARS) {
+    acknowledged = received;
+    ipcRenderer.send(CHANNELS.taken, session, received);
   }
   listener?.(text);
 });
@@ -37,15 +37,15 @@ ipcRenderer.on(CHANNELS.text, (_event, of: string, text: string) => {
 contextBridge.exposeInMainWorld(BRIDGE, {
   send(text) {
     // Check here, because the main process can reject a message only after receiving all of it.
-    if (typeof text === 'string' && text.length <= MAX_TEXT_LENGTH) {
+    if (typeof text === 'string' && text.length <= MAX_MESSAGE_LENGTH) {
       ipcRenderer.send(CHANNELS.send, session, text);
-      keepSoon();
+      scheduleFlush();
     }
   },
-  listen(to) {
+  listen(callback) {
     session = crypto.randomUUID();
-    listener = to;
-    taken = told = 0;
+    listener = callback;
+    received = acknowledged = 0;
     ipcRenderer.send(CHANNELS.open, session);
   },
 } satisfies Bridge);

@@ -1,19 +1,19 @@
 /** Status shown outside the window: the tray icon and notifications. */
 import { join } from 'node:path';
 import type { PageActionId } from '../../shared/contract/actions.ts';
-import type { Words } from '../../shared/words/words.ts';
+import type { Translator } from '../../shared/words/words.ts';
 import type { Logger } from '../logging/logger.ts';
 import type { Workstation } from '../workstation-interface.ts';
-import { notifierKit, trayKit } from './kits.ts';
-import { followNotices } from './notices/follow.ts';
+import { notifierAdapter, trayAdapter } from './kits.ts';
+import { watchNotifications } from './notices/follow.ts';
 import { createNotifier } from './notices/notifier.ts';
 import type { Settings } from './settings/settings.ts';
-import type { Speaker } from './settings/speaker.ts';
-import { followTray } from './tray/follow.ts';
+import type { TranslatorStore } from './settings/speaker.ts';
+import { syncTray } from './tray/follow.ts';
 import { failedView, startingView, type TrayView } from './tray/model.ts';
 import { openTray } from './tray/tray.ts';
 
-export type PresenceOptions = Readonly<{
+export type StatusIndicatorOptions = Readonly<{
   /** Directory of the generated icons. */
   icons: string;
   show: () => void;
@@ -23,26 +23,26 @@ export type PresenceOptions = Readonly<{
   /** Whether the window has focus. */
   isWatched: () => boolean;
   settings: Pick<Settings, 'now'>;
-  speaker: Speaker;
+  translatorStore: TranslatorStore;
   log: Logger;
 }>;
 
-export type Presence = Readonly<{
+export type StatusIndicators = Readonly<{
   /** Shows the starting state. */
   starting: () => void;
   /** Tracks this workstation, replacing any previous one. */
-  follow: (workstation: Workstation) => void;
+  setWorkstation: (workstation: Workstation) => void;
   /** Shows why no workstation is running. */
-  failed: (sentence: (words: Words) => string) => void;
+  failed: (formatReason: (translator: Translator) => string) => void;
   close: () => void;
 }>;
 
 /** Creates the tray icon in the starting state. Call once Electron is ready. Never throws. */
-export function openPresence(options: PresenceOptions): Presence {
-  const { icons, show, quit, act, isWatched, settings, speaker, log } = options;
+export function createStatusIndicators(options: StatusIndicatorOptions): StatusIndicators {
+  const { icons, show, quit, act, isWatched, settings, translatorStore: speaker, log } = options;
   const tray = openTray({
-    kit: trayKit,
-    words: speaker.words(),
+    adapter: trayAdapter,
+    translator: speaker.words(),
     platform: process.platform,
     icons,
     act: { show, quit, newJob: () => act('newJob'), wall: () => act('wall') },
@@ -50,45 +50,45 @@ export function openPresence(options: PresenceOptions): Presence {
   });
   // macOS and Windows add the app icon to notifications themselves.
   const icon = process.platform === 'linux' ? { icon: join(icons, 'app', '64x64.png') } : {};
-  const notify = createNotifier({ kit: notifierKit, ...icon, show, log });
+  const notify = createNotifier({ adapter: notifierAdapter, ...icon, show, log });
   let stops: readonly (() => void)[] = [];
   /** Starts updating the tray and returns a cleanup function. Called again when the language changes. */
-  let tell: () => () => void = () => () => undefined;
-  let untell = tell();
-  const leave = () => {
+  let bindTray: () => () => void = () => () => undefined;
+  let unbindTray = bindTray();
+  const stopNotifications = () => {
     for (const stop of stops) stop();
     stops = [];
   };
-  const retell = () => {
-    untell();
-    untell = tell();
+  const rebindTray = () => {
+    unbindTray();
+    unbindTray = bindTray();
   };
-  const telling = (next: typeof tell) => {
-    leave();
-    tell = next;
-    retell();
+  const setTraySource = (next: typeof bindTray) => {
+    stopNotifications();
+    bindTray = next;
+    rebindTray();
   };
-  const showing = (view: (words: Words) => TrayView) => () => {
+  const staticSource = (view: (translator: Translator) => TrayView) => () => {
     tray.show(view(speaker.words()));
     return () => undefined;
   };
-  const unfollow = speaker.follow(retell);
+  const unsubscribe = speaker.follow(rebindTray);
   return {
-    starting: () => telling(showing(startingView)),
-    follow: (workstation) => {
-      telling(() => followTray(speaker.words(), workstation, tray));
+    starting: () => setTraySource(staticSource(startingView)),
+    setWorkstation: (workstation) => {
+      setTraySource(() => syncTray(speaker.words(), workstation, tray));
       stops = [
-        followNotices(workstation, {
+        watchNotifications(workstation, {
           ...{ notify, isWatched, words: speaker.words },
-          wanted: (kind) => settings.now().notices[kind],
+          isEnabled: (kind) => settings.now().notices[kind],
         }),
       ];
     },
-    failed: (sentence) => telling(showing((words) => failedView(words, sentence(words)))),
+    failed: (formatReason) => setTraySource(staticSource((translator) => failedView(translator, formatReason(translator)))),
     close: () => {
-      leave();
-      untell();
-      unfollow();
+      stopNotifications();
+      unbindTray();
+      unsubscribe();
       tray.close();
     },
   };

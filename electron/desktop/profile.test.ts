@@ -2,11 +2,11 @@ import { readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { fill, mayMount, mount } from '../testing/disks.ts';
-import { emptyPlace } from '../testing/place.ts';
-import { profileIn } from './profile.ts';
+import { fillDisk, canMount, mount } from '../testing/disks.ts';
+import { createTempDir } from '../testing/place.ts';
+import { ensureProfileDir } from './profile.ts';
 
-function forThisStart(profile: string): void {
+function expectTemporary(profile: string): void {
   onTestFinished(() => rmSync(profile, { recursive: true }));
   expect(dirname(profile)).toBe(tmpdir());
   expect(readdirSync(profile)).toEqual([]);
@@ -14,25 +14,25 @@ function forThisStart(profile: string): void {
 
 describe("ensureProfileDir", () => {
   it("creates a private folder in the data directory and preserves its contents", async () => {
-    const data = await emptyPlace();
-    const profile = profileIn(data);
+    const data = await createTempDir();
+    const profile = ensureProfileDir(data);
     expect(profile).toBe(join(data, 'desktop'));
     expect(statSync(profile).mode & 0o777).toBe(0o700);
     writeFileSync(join(profile, 'kept'), 'x');
-    expect(profileIn(data)).toBe(profile);
+    expect(ensureProfileDir(data)).toBe(profile);
     expect(readdirSync(profile)).toEqual(['kept']);
   });
 
   it("falls back to a temporary folder if the path is a file", async () => {
-    const data = await emptyPlace();
+    const data = await createTempDir();
     writeFileSync(join(data, 'desktop'), 'a file');
-    forThisStart(profileIn(data));
+    expectTemporary(ensureProfileDir(data));
   });
 
-  it.runIf(mayMount)("falls back to a temporary folder if the disk is full", async () => {
-    const data = await emptyPlace();
+  it.runIf(canMount)("falls back to a temporary folder if the disk is full", async () => {
+    const data = await createTempDir();
     mount(data, 'size=1m');
-    await fill(data);
-    forThisStart(profileIn(data));
+    await fillDisk(data);
+    expectTemporary(ensureProfileDir(data));
   });
 });

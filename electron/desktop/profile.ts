@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /** More than Chromium writes before the window opens. */
-const ROOM = 256 * 1024;
+const PROBE_BYTES = 256 * 1024;
 
 /**
  * Creates a temporary stand-in for a data directory that must not be written to. The settings are copied, so that the
@@ -13,7 +13,7 @@ const ROOM = 256 * 1024;
 export function temporaryProfileRoot(directory: string): string {
   const root = mkdtempSync(join(tmpdir(), 'printraft-'));
   try {
-    copyFileSync(join(directory, 'desktop', 'settings.json'), join(profileIn(root), 'settings.json'));
+    copyFileSync(join(directory, 'desktop', 'settings.json'), join(ensureProfileDir(root), 'settings.json'));
   } catch {
     // No settings were saved: the defaults apply.
   }
@@ -25,14 +25,14 @@ export function temporaryProfileRoot(directory: string): string {
  * it is not writable (read-only or full disk, wrong owner), so that a window can still open and show the
  * error.
  */
-export function profileIn(directory: string): string {
+export function ensureProfileDir(directory: string): string {
   const profile = join(directory, 'desktop');
   try {
     mkdirSync(profile, { recursive: true, mode: 0o700 });
     // A permission check would not detect a full disk.
     const probe = join(profile, `probe-${process.pid}`);
     try {
-      writeFileSync(probe, Buffer.alloc(ROOM));
+      writeFileSync(probe, Buffer.alloc(PROBE_BYTES));
     } finally {
       rmSync(probe, { force: true });
     }

@@ -1,26 +1,26 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { emptyPlace } from '../testing/place.ts';
+import { createTempDir } from '../testing/place.ts';
 import { listAssets } from './assets.ts';
-import { answerFrom } from './protocol.ts';
+import { createProtocolHandler } from './protocol.ts';
 
-let answer: ReturnType<typeof answerFrom>;
+let handle: ReturnType<typeof createProtocolHandler>;
 
 beforeEach(async () => {
-  const place = await emptyPlace();
-  await mkdir(join(place, 'console', 'assets'), { recursive: true });
-  await writeFile(join(place, 'secret.txt'), 'of this computer');
-  await writeFile(join(place, 'console', 'index.html'), '<!doctype html>');
-  await writeFile(join(place, 'console', 'assets', 'index-1.js'), 'run()');
-  const assets = await listAssets(join(place, 'console'));
-  answer = answerFrom(
+  const dir = await createTempDir();
+  await mkdir(join(dir, 'console', 'assets'), { recursive: true });
+  await writeFile(join(dir, 'secret.txt'), 'of this computer');
+  await writeFile(join(dir, 'console', 'index.html'), '<!doctype html>');
+  await writeFile(join(dir, 'console', 'assets', 'index-1.js'), 'run()');
+  const assets = await listAssets(join(dir, 'console'));
+  handle = createProtocolHandler(
     () => assets,
     () => '<h1>No disk</h1>',
   );
 });
 
-const get = (url: string) => answer(new Request(url));
+const get = (url: string) => handle(new Request(url));
 
 describe('app://', () => {
   it.each([
@@ -55,7 +55,7 @@ describe('app://', () => {
   });
 
   it.each(['POST', 'PUT', 'DELETE', 'HEAD', 'OPTIONS'])("returns 405 for %s", async (method) => {
-    const response = await answer(new Request('app://printraft/index.html', { method }));
+    const response = await handle(new Request('app://printraft/index.html', { method }));
     expect(response.status).toBe(405);
   });
 

@@ -1,10 +1,10 @@
 /** The `app://` scheme, which serves only the UI files and the error page. */
 import { readFile } from 'node:fs/promises';
 import type { Asset } from './assets.ts';
-import { CONSOLE_HOST, TROUBLE_HOST } from './origin.ts';
+import { UI_HOST, ERROR_PAGE_HOST } from './origin.ts';
 
 /** Inline styles are allowed because dialogs set them at run time. IPC needs no `connect-src`. */
-const POLICY = [
+const CSP = [
   "default-src 'none'",
   "script-src 'self'",
   "style-src 'self' 'unsafe-inline'",
@@ -19,7 +19,7 @@ const POLICY = [
 ].join('; ');
 
 const HEADERS = {
-  'content-security-policy': POLICY,
+  'content-security-policy': CSP,
   'x-content-type-options': 'nosniff',
   'referrer-policy': 'no-referrer',
   'cross-origin-opener-policy': 'same-origin',
@@ -33,24 +33,24 @@ const HEADERS = {
  * @param assets returns the UI files
  * @param errorPage returns the complete HTML of the error page
  */
-export function answerFrom(
+export function createProtocolHandler(
   assets: () => ReadonlyMap<string, Asset>,
-  trouble: () => string,
+  errorPage: () => string,
 ): (request: Request) => Promise<Response> {
   return async ({ method, url }) => {
-    if (method !== 'GET') return refuse(405);
+    if (method !== 'GET') return errorResponse(405);
     const { host, pathname } = new URL(url);
-    if (host === TROUBLE_HOST && pathname === '/') return answer(trouble(), 'text/html; charset=utf-8');
-    const asset = host === CONSOLE_HOST ? assets().get(pathname) : undefined;
-    if (asset === undefined) return refuse(404);
-    return answer(await readFile(asset.file), asset.type);
+    if (host === ERROR_PAGE_HOST && pathname === '/') return okResponse(errorPage(), 'text/html; charset=utf-8');
+    const asset = host === UI_HOST ? assets().get(pathname) : undefined;
+    if (asset === undefined) return errorResponse(404);
+    return okResponse(await readFile(asset.file), asset.type);
   };
 }
 
-function answer(body: string | Uint8Array<ArrayBuffer>, type: string): Response {
+function okResponse(body: string | Uint8Array<ArrayBuffer>, type: string): Response {
   return new Response(body, { headers: { ...HEADERS, 'content-type': type } });
 }
 
-function refuse(status: number): Response {
+function errorResponse(status: number): Response {
   return new Response(null, { status, headers: HEADERS });
 }

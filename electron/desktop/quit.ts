@@ -1,14 +1,14 @@
 /** Graceful shutdown, with a forced exit if it takes too long. */
 import { app } from 'electron';
-import { abandonDisk, DISK_WAIT_MS, waitsForDisk } from '../disk-wait.ts';
+import { exitWithoutWaiting, DISK_WAIT_MS, hasPendingIo } from '../disk-wait.ts';
 import type { Logger } from '../logging/logger.ts';
 
 /** Time allowed for the workstation to stop, extended while disk I/O is pending. */
-const STOP_MS = 2_500;
-const LOOK_MS = 10;
+const STOP_TIMEOUT_MS = 2_500;
+const DISK_POLL_MS = 10;
 
 /** Set once quitting starts, so that nothing new is opened. */
-export type Ending = { begun: boolean };
+export type QuitState = { quitting: boolean };
 
 export type QuitSteps = Readonly<{
   /**
@@ -22,14 +22,14 @@ export type QuitSteps = Readonly<{
 }>;
 
 /** Quits on termination signals and runs the given steps on quit. */
-export function followQuit(ending: Ending, { closeWindow, stop, log }: QuitSteps): void {
+export function installQuitHandlers(quitState: QuitState, { closeWindow, stop, log }: QuitSteps): void {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => app.quit());
   let closed = Promise.resolve();
   app.on('before-quit', () => {
-    if (ending.begun) return;
-    ending.begun = true;
-    setTimeout(exitBehindDisk, STOP_MS);
-    setTimeout(() => (waitsForDisk() ? abandonDisk(log) : app.exit(0)), DISK_WAIT_MS);
+    if (quitState.quitting) return;
+    quitState.quitting = true;
+    setTimeout(exitWhenDiskIdle, STOP_TIMEOUT_MS);
+    setTimeout(() => (hasPendingIo() ? exitWithoutWaiting(log) : app.exit(0)), DISK_WAIT_MS);
     closed = closeWindow();
   });
   let stopping = false;
@@ -41,12 +41,12 @@ export function followQuit(ending: Ending, { closeWindow, stop, log }: QuitSteps
     // This event may come from within `closeWindow`, before `closed` is set.
     void stop()
       .then(() => closed)
-      .finally(exitBehindDisk);
+      .finally(exitWhenDiskIdle);
   });
 }
 
 /** Waits for pending disk I/O first, because no timer can fire while `app.exit` blocks on it. */
-function exitBehindDisk(): void {
-  if (waitsForDisk()) setTimeout(exitBehindDisk, LOOK_MS);
+function exitWhenDiskIdle(): void {
+  if (hasPendingIo()) setTimeout(exitWhenDiskIdle, DISK_POLL_MS);
   else app.exit(0);
 }

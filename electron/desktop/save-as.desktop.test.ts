@@ -6,10 +6,10 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { Bridge } from '../../shared/contract/bridge.ts';
 import { until } from '../testing/until.ts';
-import { pageOf } from './testing/app-page.ts';
+import { connectToPage } from './testing/app-page.ts';
 import { startVictim } from './testing/attacker.ts';
 import type { Victim } from './testing/attacker.ts';
-import { inMain } from './testing/main-process.ts';
+import { evalInMain } from './testing/main-process.ts';
 
 const DIALOG = `require('electron').dialog`;
 
@@ -27,10 +27,10 @@ afterAll(async () => {
 });
 
 /** Stubs the native save dialog to choose `name`, or to cancel if it is null. */
-async function hand(name: string | null): Promise<void> {
+async function stubSaveDialog(name: string | null): Promise<void> {
   const chosen =
     name === null ? { canceled: true, filePath: '' } : { canceled: false, filePath: join(folder, name) };
-  await inMain(
+  await evalInMain(
     victim.app,
     `void (globalThis.asked = [], ${DIALOG}.showSaveDialog = async (_window, asked) => {
       globalThis.asked.push(asked.defaultPath);
@@ -38,14 +38,14 @@ async function hand(name: string | null): Promise<void> {
     })`,
   );
 }
-const asked = async () => (await inMain(victim.app, 'globalThis.asked')) as string[];
-const there = (name: string) =>
+const promptedPaths = async () => (await evalInMain(victim.app, 'globalThis.asked')) as string[];
+const waitForFile = (name: string) =>
   until(`${name} is there`, async () => (await readdir(folder)).includes(name)).then(() =>
     readFile(join(folder, name), 'utf8'),
   );
 
 beforeEach(async () => {
-  page = await pageOf(victim.app);
+  page = await connectToPage(victim.app);
   // Reset to the state of a newly opened window.
   await page.evaluate(() => {
     sessionStorage.clear();
@@ -57,7 +57,7 @@ beforeEach(async () => {
 
 const goTo = (screen: string) =>
   page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: screen }).click();
-async function fromMenu(item: string): Promise<void> {
+async function clickMenuItem(item: string): Promise<void> {
   await page.getByRole('main').getByRole('button', { name: 'Import and export' }).click();
   await page.getByRole('menuitem', { name: item, exact: true }).click();
 }
@@ -77,7 +77,7 @@ describe("import and export", () => {
   });
 
   it("previews a maximum-size file repeatedly within the IPC limits", async () => {
-    await fromMenu('Import…');
+    await clickMenuItem('Import…');
     const dialog = page.getByRole('dialog', { name: 'Import' });
     const rows = `,,${'x'.repeat(400)}\n`.repeat(10_000);
     const file = join(folder, 'large.csv');
@@ -87,38 +87,38 @@ describe("import and export", () => {
       await dialog.getByText(/parts of 1000 rows/).waitFor();
     }
     await dialog.locator('footer').getByRole('button', { name: 'Close' }).click();
-    await victim.serves();
+    await victim.expectServing();
   });
 
   it("writes each export only to the chosen path", async () => {
-    await hand('wall.csv');
+    await stubSaveDialog('wall.csv');
     await goTo('Printers');
-    await fromMenu('Export as CSV');
-    expect(await there('wall.csv')).toMatch(/^\uFEFFID,Maker,Model[^]*\r\nP1,Prusa,MK4S,/);
-    expect((await asked())[0]).toMatch(/[\\/]printers\.csv$/);
+    await clickMenuItem('Export as CSV');
+    expect(await waitForFile('wall.csv')).toMatch(/^\uFEFFID,Maker,Model[^]*\r\nP1,Prusa,MK4S,/);
+    expect((await promptedPaths())[0]).toMatch(/[\\/]printers\.csv$/);
 
-    await hand('history.csv');
+    await stubSaveDialog('history.csv');
     await goTo('Activity');
     await page.getByText('added printer P1').waitFor();
-    await fromMenu('Export as CSV');
-    expect(await there('history.csv')).toMatch(/^\uFEFFnumber,time,[^]*added printer P1/);
+    await clickMenuItem('Export as CSV');
+    expect(await waitForFile('history.csv')).toMatch(/^\uFEFFnumber,time,[^]*added printer P1/);
 
-    await hand('all.json');
+    await stubSaveDialog('all.json');
     await goTo('Shop');
     await page.getByRole('button', { name: 'Export everything (JSON)' }).click();
-    expect(JSON.parse(await there('all.json'))).toMatchObject({ printers: [{ id: 'P1' }] });
+    expect(JSON.parse(await waitForFile('all.json'))).toMatchObject({ printers: [{ id: 'P1' }] });
     expect((await readdir(folder)).filter((name) => name.endsWith('.part'))).toEqual([]);
   });
 
   it("writes nothing on cancel and reports write errors", async () => {
     const before = await readdir(folder);
-    await hand(null);
+    await stubSaveDialog(null);
     await goTo('Printers');
-    await fromMenu('Export as CSV');
-    await until('the dialog was shown', async () => (await asked()).length === 1);
+    await clickMenuItem('Export as CSV');
+    await until('the dialog was shown', async () => (await promptedPaths()).length === 1);
     expect(await readdir(folder)).toEqual(before);
-    await hand(join('gone', 'wall.csv'));
-    await fromMenu('Export as CSV');
+    await stubSaveDialog(join('gone', 'wall.csv'));
+    await clickMenuItem('Export as CSV');
     await page.getByText('Not saved: the file or folder does not exist.').waitFor();
   });
 });
@@ -134,39 +134,39 @@ describe("compromised renderer", () => {
 
   it("cannot export an executable or overwrite another file", async () => {
     await writeFile(join(folder, 'run.sh.csv'), 'mine');
-    await hand('run.sh');
+    await stubSaveDialog('run.sh');
     await send({ what: 'activity', rows: [['#!/bin/sh'], ['=HYPERLINK("x")']] });
-    await until('the dialog was shown', async () => (await asked()).length === 1);
-    await hand('start.sh');
+    await until('the dialog was shown', async () => (await promptedPaths()).length === 1);
+    await stubSaveDialog('start.sh');
     // No dialog opens until the first request has been rejected.
     await until('the dialog was shown again', async () => {
       await send({ what: 'activity', rows: [['#!/bin/sh'], ['=HYPERLINK("x")']] });
-      return (await asked()).length > 0;
+      return (await promptedPaths()).length > 0;
     });
-    expect(await there('start.sh.csv')).toBe('\uFEFF#!/bin/sh\r\n"\'=HYPERLINK(""x"")"\r\n');
+    expect(await waitForFile('start.sh.csv')).toBe('\uFEFF#!/bin/sh\r\n"\'=HYPERLINK(""x"")"\r\n');
     expect(await readdir(folder)).not.toContain('start.sh');
     expect(await readFile(join(folder, 'run.sh.csv'), 'utf8')).toBe('mine');
   });
 
   it("cannot choose the path or file name", async () => {
-    await hand('no.csv');
+    await stubSaveDialog('no.csv');
     await send({ what: '../../etc/passwd' });
     await send({ what: 'printers', path: join(folder, 'no.csv'), name: 'x.sh' });
-    await until('the dialog was shown', async () => (await asked()).length > 0);
-    expect(await asked()).toEqual([expect.stringMatching(/[\\/]printers\.csv$/)]);
+    await until('the dialog was shown', async () => (await promptedPaths()).length > 0);
+    expect(await promptedPaths()).toEqual([expect.stringMatching(/[\\/]printers\.csv$/)]);
   });
 
   it("cannot start a download", async () => {
     await page.evaluate(
       `Object.assign(document.createElement('a'), { href: URL.createObjectURL(new Blob(['x'])), download: 'x.csv' }).click()`,
     );
-    await victim.tells('started a download of blob:app://printraft/');
+    await victim.expectLogged('started a download of blob:app://printraft/');
   });
 
   it("cannot open more than ten dialogs a minute", async () => {
-    await hand(null);
+    await stubSaveDialog(null);
     for (let n = 0; n < 20; n += 1) await send({ what: 'printers' });
-    await victim.tells('requested unsolicited file saves');
-    expect((await asked()).length).toBeLessThanOrEqual(10);
+    await victim.expectLogged('requested unsolicited file saves');
+    expect((await promptedPaths()).length).toBeLessThanOrEqual(10);
   });
 });

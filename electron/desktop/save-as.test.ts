@@ -7,25 +7,25 @@ import { testLogger } from '../logging/testing/test-logger.ts';
 import { createSaveAs } from './save-as.ts';
 
 let folder = '';
-let place: string | null = null;
+let chosenPath: string | null = null;
 let now = 0;
 let shown = true;
-const breach = vi.fn();
-const ask = vi.fn((_usual: string) => Promise.resolve(place));
+const reportViolation = vi.fn();
+const promptForPath = vi.fn((_defaultName: string) => Promise.resolve(chosenPath));
 
 beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'printraft-save-'));
-  [place, now, shown] = [join(folder, 'mine.csv'), 0, true];
+  [chosenPath, now, shown] = [join(folder, 'mine.csv'), 0, true];
   vi.clearAllMocks();
 });
 afterEach(() => rm(folder, { recursive: true, force: true }));
 
 const saveAs = () =>
   createSaveAs({
-    words: () => ENGLISH,
-    ask,
-    isShown: () => shown,
-    breach,
+    translator: () => ENGLISH,
+    promptForPath,
+    isVisible: () => shown,
+    reportViolation,
     log: testLogger(),
     now: () => now,
   });
@@ -34,20 +34,20 @@ const file = (...parts: string[]) => ({ name: 'printers.csv', parts });
 describe("saving a file", () => {
   it("writes the whole file to the chosen path", async () => {
     const saved = await saveAs()(file('ID,', 'Maker\r\n', 'x'.repeat(100_000)));
-    expect(ask).toHaveBeenCalledWith('printers.csv');
+    expect(promptForPath).toHaveBeenCalledWith('printers.csv');
     expect(saved).toEqual({ outcome: 'saved', name: 'mine.csv' });
     expect(await readFile(join(folder, 'mine.csv'), 'utf8')).toMatch(/^ID,Maker\r\nx{100000}$/);
     expect(await readdir(folder)).toEqual(['mine.csv']);
   });
 
   it("writes nothing if the dialog is cancelled", async () => {
-    place = null;
+    chosenPath = null;
     expect(await saveAs()(file('x'))).toEqual({ outcome: 'dismissed' });
     expect(await readdir(folder)).toEqual([]);
   });
 
   it("enforces the extension and never overwrites without confirmation", async () => {
-    place = join(folder, 'run.sh');
+    chosenPath = join(folder, 'run.sh');
     expect(await saveAs()(file('x'))).toEqual({ outcome: 'saved', name: 'run.sh.csv' });
     expect(await saveAs()(file('y'))).toMatchObject({
       sentence: 'Not saved: run.sh.csv already exists. Select it to replace it, or choose another name.',
@@ -68,7 +68,7 @@ describe("saving a file", () => {
   });
 
   it("reports a missing folder", async () => {
-    place = join(folder, 'gone', 'mine.csv');
+    chosenPath = join(folder, 'gone', 'mine.csv');
     expect(await saveAs()(file('x'))).toMatchObject({
       sentence: 'Not saved: the file or folder does not exist.',
     });
@@ -80,15 +80,15 @@ describe("dialog limits", () => {
     const save = saveAs();
     const [first, second] = await Promise.all([save(file('x')), save(file('y'))]);
     expect([first.outcome, second.outcome]).toEqual(['saved', 'failed']);
-    expect(ask).toHaveBeenCalledTimes(1);
+    expect(promptForPath).toHaveBeenCalledTimes(1);
   });
 
   it("rejects and reports requests over the per-minute limit", async () => {
-    place = null;
+    chosenPath = null;
     const save = saveAs();
     for (let n = 0; n < 12; n += 1) await save(file('x'));
-    expect(ask).toHaveBeenCalledTimes(10);
-    expect(breach).toHaveBeenCalledTimes(2);
+    expect(promptForPath).toHaveBeenCalledTimes(10);
+    expect(reportViolation).toHaveBeenCalledTimes(2);
     now = 60_000;
     expect(await save(file('x'))).toEqual({ outcome: 'dismissed' });
   });
@@ -96,7 +96,7 @@ describe("dialog limits", () => {
   it("opens no dialog while the window is hidden", async () => {
     shown = false;
     expect((await saveAs()(file('x'))).outcome).toBe('failed');
-    expect(ask).not.toHaveBeenCalled();
-    expect(breach).toHaveBeenCalledTimes(1);
+    expect(promptForPath).not.toHaveBeenCalled();
+    expect(reportViolation).toHaveBeenCalledTimes(1);
   });
 });

@@ -4,58 +4,58 @@
  */
 import { access } from 'node:fs/promises';
 import { basename, extname } from 'node:path';
-import type { Saved } from '../../shared/contract/files.ts';
+import type { SaveResult } from '../../shared/contract/files.ts';
 import type { Logger } from '../logging/logger.ts';
 import type { FileToSave, Saver } from '../viewer/files.ts';
-import { gathered } from '../viewer/slices.ts';
-import { openBeside } from '../write-beside.ts';
-import type { Words } from '../../shared/words/words.ts';
-import { fileTrouble } from '../file-trouble.ts';
+import { coalesceChunks } from '../viewer/slices.ts';
+import { openAtomicFile } from '../write-beside.ts';
+import type { Translator } from '../../shared/words/words.ts';
+import { describeFsError } from '../file-trouble.ts';
 
 /** Resolves with the chosen path, or null if cancelled. */
-export type AskForPlace = (usualName: string) => Promise<string | null>;
+export type PathPrompt = (defaultName: string) => Promise<string | null>;
 
 export type SaveAsOptions = Readonly<{
   /** Returns the translator for error messages. */
-  words: () => Words;
-  ask: AskForPlace;
+  translator: () => Translator;
+  promptForPath: PathPrompt;
   /** Whether the window is visible. */
-  isShown: () => boolean;
+  isVisible: () => boolean;
   /** Called for requests that a user is unlikely to have made. */
-  breach: (what: string) => void;
+  reportViolation: (violation: string) => void;
   log: Logger;
   /** Monotonic time in ms. */
   now?: () => number;
 }>;
 
 /** Above normal use, but low enough that the user can still reach the menu during abuse. */
-const PER_MINUTE = 10;
+const MAX_DIALOGS_PER_MINUTE = 10;
 const MINUTE_MS = 60_000;
 
-const failed = (sentence: string): Saved => ({ outcome: 'failed', sentence });
+const failed = (sentence: string): SaveResult => ({ outcome: 'failed', sentence });
 
 /** Dialogs are rate-limited and open one at a time, only while the window is visible. */
 export function createSaveAs(options: SaveAsOptions): Saver {
-  const { words, ask, isShown, breach, log, now = () => performance.now() } = options;
-  let asked: number[] = [];
+  const { translator: words, promptForPath: ask, isVisible: isShown, reportViolation: breach, log, now = () => performance.now() } = options;
+  let promptTimes: number[] = [];
   let busy = false;
   return async (file) => {
-    asked = asked.filter((at) => now() - at < MINUTE_MS);
+    promptTimes = promptTimes.filter((at) => now() - at < MINUTE_MS);
     const { t } = words();
     if (busy) return failed(t('desktop.notSaved.busy'));
-    if (!isShown() || asked.length >= PER_MINUTE) {
+    if (!isShown() || promptTimes.length >= MAX_DIALOGS_PER_MINUTE) {
       breach('requested unsolicited file saves');
       return failed(t('desktop.notSaved.tooOften'));
     }
-    asked.push(now());
+    promptTimes.push(now());
     busy = true;
     try {
-      const place = await ask(file.name);
-      return place === null ? { outcome: 'dismissed' } : await write(words(), file, place);
+      const path = await ask(file.name);
+      return path === null ? { outcome: 'dismissed' } : await write(words(), file, path);
     } catch (cause) {
       log.warn({ err: cause }, 'Could not save a file.');
       return failed(
-        t('desktop.notSaved.because', { why: fileTrouble({ t }, cause) ?? t('desktop.why.fault') }),
+        t('desktop.notSaved.because', { why: describeFsError({ t }, cause) ?? t('desktop.why.fault') }),
       );
     } finally {
       busy = false;
@@ -63,21 +63,21 @@ export function createSaveAs(options: SaveAsOptions): Saver {
   };
 }
 
-async function write({ t }: Words, { name, parts }: FileToSave, chosen: string): Promise<Saved> {
-  const kind = extname(name);
+async function write({ t }: Translator, { name, parts }: FileToSave, chosen: string): Promise<SaveResult> {
+  const extension = extname(name);
   // Enforce the CSV or JSON extension, so that an export is never an executable.
-  const isNamed = extname(chosen).toLowerCase() === kind;
-  const place = isNamed ? chosen : `${chosen}${kind}`;
-  if (!isNamed && (await exists(place)))
-    return failed(t('desktop.notSaved.taken', { name: basename(place) }));
-  const file = await openBeside(place);
+  const hasExtension = extname(chosen).toLowerCase() === extension;
+  const path = hasExtension ? chosen : `${chosen}${extension}`;
+  if (!hasExtension && (await exists(path)))
+    return failed(t('desktop.notSaved.taken', { name: basename(path) }));
+  const file = await openAtomicFile(path);
   try {
-    for await (const piece of gathered(parts)) await file.write(piece);
-    await file.keep();
+    for await (const chunk of coalesceChunks(parts)) await file.write(chunk);
+    await file.commit();
   } finally {
-    await file.drop();
+    await file.discard();
   }
-  return { outcome: 'saved', name: basename(place) };
+  return { outcome: 'saved', name: basename(path) };
 }
 
 const exists = (path: string) =>

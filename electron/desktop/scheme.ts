@@ -13,18 +13,18 @@ const APP_SCHEME: CustomScheme = {
 };
 
 /** A global flag, because two bundles contain this module. */
-const DONE = Symbol.for('printraft.scheme');
-const memory = globalThis as { [DONE]?: true };
+const REGISTERED = Symbol.for('printraft.scheme');
+const globals = globalThis as { [REGISTERED]?: true };
 
 /**
  * Idempotent.
  * @returns false if it is too late to register
  */
 export function registerScheme(): boolean {
-  if (memory[DONE] === true) return true;
+  if (globals[REGISTERED] === true) return true;
   if (app.isReady()) return false;
   protocol.registerSchemesAsPrivileged([APP_SCHEME]);
-  memory[DONE] = true;
+  globals[REGISTERED] = true;
   return true;
 }
 

@@ -6,17 +6,17 @@ import type { Page } from 'playwright-core';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { RunningApp } from '../testing/app-process.ts';
 import { freePorts } from '../testing/free-ports.ts';
-import { emptyPlace } from '../testing/place.ts';
+import { createTempDir } from '../testing/place.ts';
 import { until } from '../testing/until.ts';
-import { pageOf } from './testing/app-page.ts';
-import { closeWindow, inMain } from './testing/main-process.ts';
+import { connectToPage } from './testing/app-page.ts';
+import { closeWindow, evalInMain } from './testing/main-process.ts';
 import { finishPrint } from './testing/finish-print.ts';
 import { NotificationService } from './testing/notification-service.ts';
 import { startSessionBus } from './testing/session-bus.ts';
-import { showsConsole, startApp, startSolo } from './testing/solo-app.ts';
+import { waitForShopUi, startApp, startSolo } from './testing/solo-app.ts';
 
-async function openSettings(shown: RunningApp | Page): Promise<Page> {
-  const page = await showsConsole(shown);
+async function openSettings(target: RunningApp | Page): Promise<Page> {
+  const page = await waitForShopUi(target);
   await page.evaluate(() => {
     location.hash = '#/settings';
   });
@@ -30,7 +30,7 @@ it("applies language and notification settings immediately", async () => {
   const bus = await startSessionBus();
   onTestFinished(() => bus.stop());
   const desktop = await NotificationService.open(await bus.connect());
-  const { app, url } = await startSolo(await emptyPlace(), { DBUS_SESSION_BUS_ADDRESS: bus.address });
+  const { app, url } = await startSolo(await createTempDir(), { DBUS_SESSION_BUS_ADDRESS: bus.address });
   const page = await openSettings(app);
   await page.getByRole('switch', { name: 'Low spools' }).uncheck();
   await page.getByRole('radio', { name: 'Deutsch' }).check();
@@ -39,17 +39,17 @@ it("applies language and notification settings immediately", async () => {
   await closeWindow(app);
 
   await finishPrint(url);
-  const finished = await desktop.titled('Druck fertig');
+  const finished = await desktop.waitForTitle('Druck fertig');
   expect(finished.body).toBe('bracket.gcode auf MK4S-1 (J-1)');
   // They are batched, so a spool notification would have arrived by now.
   expect(desktop.shown.map(({ title }) => title)).toEqual(['Druck fertig']);
 });
 
 it("formats date inputs in the chosen language instead of the system language", async () => {
-  const { app, url } = await startSolo(await emptyPlace(), { LANGUAGE: 'en_US' });
+  const { app, url } = await startSolo(await createTempDir(), { LANGUAGE: 'en_US' });
   const page = await openSettings(app);
-  const typedAsDue = async (day: string, time: string) => {
-    await inMain(app, `require('electron').Menu.getApplicationMenu().getMenuItemById('newJob').click()`);
+  const typeDueDate = async (day: string, time: string) => {
+    await evalInMain(app, `require('electron').Menu.getApplicationMenu().getMenuItemById('newJob').click()`);
     const dialog = page.getByRole('dialog');
     await dialog.locator('summary').click();
     const due = dialog.locator('[name=dueAt]');
@@ -64,9 +64,9 @@ it("formats date inputs in the chosen language instead of the system language", 
     await dialog.waitFor({ state: 'detached' });
     return typed;
   };
-  expect(await typedAsDue('12312026', '0205P')).toBe('2026-12-31T14:05');
+  expect(await typeDueDate('12312026', '0205P')).toBe('2026-12-31T14:05');
   await page.getByRole('radio', { name: 'Deutsch' }).check();
-  expect(await typedAsDue('31122026', '1405')).toBe('2026-12-31T14:05');
+  expect(await typeDueDate('31122026', '1405')).toBe('2026-12-31T14:05');
   // The date filter applies to finished jobs.
   await finishPrint(url);
   await page.evaluate(() => {
@@ -80,7 +80,7 @@ it("formats date inputs in the chosen language instead of the system language", 
 
 describe("persistence", () => {
   it("restores settings after a restart", async () => {
-    const data = await emptyPlace();
+    const data = await createTempDir();
     const first = await startSolo(data);
     const page = await openSettings(first.app);
     await page.getByRole('switch', { name: 'Finished prints' }).uncheck();
@@ -90,26 +90,26 @@ describe("persistence", () => {
     await quit(first.app);
 
     const [http, link] = await freePorts(2);
-    const at = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
-    const app = await startApp(['--data', data, ...at]);
-    const again = await pageOf(app);
-    await again.evaluate(() => {
+    const listenArgs = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
+    const app = await startApp(['--data', data, ...listenArgs]);
+    const restartedPage = await connectToPage(app);
+    await restartedPage.evaluate(() => {
       location.hash = '#/settings';
     });
-    await again.getByRole('heading', { level: 1, name: 'Einstellungen' }).waitFor();
-    expect(await again.getByRole('switch', { name: 'Fertige Drucke' }).isChecked()).toBe(false);
-    expect(await again.getByRole('radio', { name: 'Deutsch' }).isChecked()).toBe(true);
+    await restartedPage.getByRole('heading', { level: 1, name: 'Einstellungen' }).waitFor();
+    expect(await restartedPage.getByRole('switch', { name: 'Fertige Drucke' }).isChecked()).toBe(false);
+    expect(await restartedPage.getByRole('radio', { name: 'Deutsch' }).isChecked()).toBe(true);
     // The route is in the URL, so it survives a reload.
-    await again.reload();
-    await again.getByRole('heading', { level: 1, name: 'Einstellungen' }).waitFor();
+    await restartedPage.reload();
+    await restartedPage.getByRole('heading', { level: 1, name: 'Einstellungen' }).waitFor();
     expect(app.stderr).not.toContain('Policy violation');
   });
 });
 
 it("toggles the autostart entry", async () => {
-  const config = await emptyPlace();
-  const env = { XDG_CONFIG_HOME: config, XDG_CONFIG_DIRS: await emptyPlace() };
-  const { app } = await startSolo(await emptyPlace(), env);
+  const config = await createTempDir();
+  const env = { XDG_CONFIG_HOME: config, XDG_CONFIG_DIRS: await createTempDir() };
+  const { app } = await startSolo(await createTempDir(), env);
   const page = await openSettings(app);
   const toggle = page.getByRole('switch', { name: 'Start at login' });
   expect(await toggle.isChecked()).toBe(false);
@@ -124,14 +124,14 @@ it("toggles the autostart entry", async () => {
 });
 
 it("copies diagnostics without addresses or keys", async () => {
-  const data = await emptyPlace();
+  const data = await createTempDir();
   const { app } = await startSolo(data);
   const page = await openSettings(app);
   await page.getByText(data, { exact: true }).waitFor();
   await page.getByRole('link', { name: /Single workstation/ }).waitFor();
   await page.getByRole('button', { name: 'Copy diagnostics' }).click();
   await page.getByText('Copied to clipboard.').waitFor();
-  const text = String(await inMain(app, `require('electron').clipboard.readText()`));
+  const text = String(await evalInMain(app, `require('electron').clipboard.readText()`));
   expect(text).toMatch(/^PrintRaft \d+\.\d+\.\d+, build /);
   expect(text).toContain('Health: alone; 1 of 1 workstations reachable');
   expect(text).toContain('Last crash: none');

@@ -5,15 +5,15 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { runApp } from '../testing/app-process.ts';
 import type { RunningApp } from '../testing/app-process.ts';
 import { freePorts } from '../testing/free-ports.ts';
-import { emptyPlace } from '../testing/place.ts';
+import { createTempDir } from '../testing/place.ts';
 import { createShop } from '../testing/shop-processes.ts';
 import type { ShopProcesses } from '../testing/shop-processes.ts';
 import { until } from '../testing/until.ts';
-import { closeWindow, INSPECTED, isShown } from './testing/main-process.ts';
+import { closeWindow, INSPECT_FLAG, isWindowVisible } from './testing/main-process.ts';
 import { startSessionBus } from './testing/session-bus.ts';
 import type { SessionBus } from './testing/session-bus.ts';
 import { openPanel } from './testing/status-notifier.ts';
-import type { Panel, PanelItem, Seen } from './testing/status-notifier.ts';
+import type { Panel, PanelItem, TraySnapshot } from './testing/status-notifier.ts';
 
 /** The desktop app. Workstations 2 and 3 are headless. */
 const APP = 1;
@@ -22,7 +22,7 @@ let bus: SessionBus;
 let panel: Panel;
 /** Icon pixels by shop state. */
 const pixels = new Map<string, string>();
-const keep = (state: string, { icon }: Seen) => pixels.set(state, icon.argb.toString('base64'));
+const recordIcon = (state: string, { icon }: TraySnapshot) => pixels.set(state, icon.argb.toString('base64'));
 
 beforeAll(async () => {
   bus = await startSessionBus();
@@ -30,15 +30,15 @@ beforeAll(async () => {
 });
 afterAll(() => bus.stop());
 
-const untilShown = (app: RunningApp, shown: boolean) =>
-  until(shown ? 'the window' : 'no window', async () => (await isShown(app)) === shown);
+const waitForVisibility = (app: RunningApp, visible: boolean) =>
+  until(visible ? 'the window' : 'no window', async () => (await isWindowVisible(app)) === visible);
 
 /** Starts a single-workstation app in the given directory. */
-async function solo(data: string, env: Record<string, string>): Promise<RunningApp> {
+async function startSoloApp(data: string, env: Record<string, string>): Promise<RunningApp> {
   const [http, link] = await freePorts(2);
-  const at = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
+  const listenArgs = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
   const app = runApp({
-    args: [INSPECTED, '--data', data, '--found', 'A', ...at],
+    args: [INSPECT_FLAG, '--data', data, '--found', 'A', ...listenArgs],
     env,
   });
   await app.ready();
@@ -58,14 +58,14 @@ describe("tray icon in a shop of three", () => {
   afterAll(() => shop.stopAll());
 
   it("shows the starting state until there is a quorum", async () => {
-    keep('starting', await item.becomes('starting', ({ tooltip }) => /start/i.test(tooltip)));
+    recordIcon('starting', await item.waitFor('starting', ({ tooltip }) => /start/i.test(tooltip)));
   });
 
   it("shows the healthy state with all three running", async () => {
     await shop.startAll();
-    const seen = await item.becomes('all well', ({ tooltip }) => /any one|healthy/i.test(tooltip));
-    keep('well', seen);
-    expect(seen.menu).toEqual([
+    const snapshot = await item.waitFor('all well', ({ tooltip }) => /any one|healthy/i.test(tooltip));
+    recordIcon('well', snapshot);
+    expect(snapshot.menu).toEqual([
       expect.any(String),
       '-',
       'No jobs printing or queued',
@@ -79,42 +79,42 @@ describe("tray icon in a shop of three", () => {
 
   it("names the missing workstation and warns about quitting when one is down", async () => {
     await shop.kill(3);
-    const seen = await item.becomes('degraded', ({ menu }) =>
+    const snapshot = await item.waitFor('degraded', ({ menu }) =>
       menu.some((label) => label.includes('turn on Workstation 3')),
     );
-    keep('degraded', seen);
-    expect(seen.menu).toContain('Quit (the shop will become read-only)');
+    recordIcon('degraded', snapshot);
+    expect(snapshot.menu).toContain('Quit (the shop will become read-only)');
   });
 
   it("shows the read-only state when two are down", async () => {
     await shop.kill(2);
-    const seen = await item.becomes('reading only', ({ tooltip }) => tooltip.includes('Read-only'));
-    keep('readingOnly', seen);
-    expect(seen.menu.join('\n')).toContain('turn on Workstation 2 or Workstation 3');
+    const snapshot = await item.waitFor('reading only', ({ tooltip }) => tooltip.includes('Read-only'));
+    recordIcon('readingOnly', snapshot);
+    expect(snapshot.menu.join('\n')).toContain('turn on Workstation 2 or Workstation 3');
   });
 
   it("restores the healthy icon when they return", async () => {
     await shop.startAll();
-    await item.becomes('well', ({ icon }) => icon.argb.toString('base64') === pixels.get('well'));
+    await item.waitFor('well', ({ icon }) => icon.argb.toString('base64') === pixels.get('well'));
   });
 });
 
 describe("tray menu", () => {
   it("restores the closed window and quits the app", async () => {
-    const data = await emptyPlace();
+    const data = await createTempDir();
     const before = panel.registrations();
-    const app = await solo(data, { DBUS_SESSION_BUS_ADDRESS: bus.address });
+    const app = await startSoloApp(data, { DBUS_SESSION_BUS_ADDRESS: bus.address });
     await until('its icon', () => Promise.resolve(panel.registrations() > before));
     const item = await panel.item();
-    keep('alone', await item.becomes('alone', ({ tooltip }) => tooltip.includes('alone')));
+    recordIcon('alone', await item.waitFor('alone', ({ tooltip }) => tooltip.includes('alone')));
 
-    await untilShown(app, true);
+    await waitForVisibility(app, true);
     await closeWindow(app);
-    await untilShown(app, false);
-    await item.press('Show PrintRaft');
-    await untilShown(app, true);
+    await waitForVisibility(app, false);
+    await item.clickMenuItem('Show PrintRaft');
+    await waitForVisibility(app, true);
 
-    await item.press('Quit');
+    await item.clickMenuItem('Quit');
     expect(await app.ended).toEqual({ code: 0, signal: null });
     expect(existsSync(join(data, 'printraft.pid'))).toBe(false);
   });
@@ -127,16 +127,16 @@ it("uses a different icon for each state", () => {
 
 describe("without a tray host", () => {
   it("still runs, and a second launch shows the window", async () => {
-    const data = await emptyPlace();
+    const data = await createTempDir();
     // The suite's default bus has no tray host.
-    const app = await solo(data, {});
+    const app = await startSoloApp(data, {});
     await closeWindow(app);
-    await untilShown(app, false);
+    await waitForVisibility(app, false);
 
     const second = runApp({ args: ['--data', data] });
     expect(await second.ended).toEqual({ code: 0, signal: null });
     expect(second.stderr).toContain('PrintRaft is already running; showing its window.');
-    await untilShown(app, true);
+    await waitForVisibility(app, true);
     expect(await app.kill('SIGTERM')).toEqual({ code: 0, signal: null });
   });
 });

@@ -1,8 +1,8 @@
 /** Translates a startup error into a message and a suggested fix. */
-import { causeSaid, causeWords, type TroubleCode } from '../../shared/contract/troubles.ts';
-import type { Words } from '../../shared/words/words.ts';
+import { thrownToReport, formatThrown, type SystemErrorCode } from '../../shared/contract/troubles.ts';
+import type { Translator } from '../../shared/words/words.ts';
 
-export type InTheWay = Readonly<{
+export type ErrorDescription = Readonly<{
   sentence: string;
   /** What to do before retrying; empty if unknown. */
   help: string;
@@ -12,7 +12,7 @@ export type InTheWay = Readonly<{
 
 type HelpKey = 'fullHelp' | 'notWritableHelp' | 'lockedHelp' | 'newerHelp' | 'startOverHelp';
 
-const HELPS: Readonly<Partial<Record<TroubleCode, HelpKey>>> = {
+const HELP_KEYS: Readonly<Partial<Record<SystemErrorCode, HelpKey>>> = {
   full: 'fullHelp',
   notWritable: 'notWritableHelp',
   locked: 'lockedHelp',
@@ -27,9 +27,9 @@ const HELPS: Readonly<Partial<Record<TroubleCode, HelpKey>>> = {
 };
 
 /** @param cause the error that stopped the workstation */
-export function inTheWay(words: Words, cause: unknown): InTheWay {
-  const code = causeSaid(cause).why?.code;
-  const help = code && HELPS[code];
-  const told = { sentence: causeWords(words, cause), help: help ? words.t(`desktop.trouble.${help}`) : '' };
-  return help === 'startOverHelp' ? { ...told, mayStartOver: true } : told;
+export function describeStartupError(translator: Translator, cause: unknown): ErrorDescription {
+  const code = thrownToReport(cause).why?.code;
+  const help = code && HELP_KEYS[code];
+  const description = { sentence: formatThrown(translator, cause), help: help ? translator.t(`desktop.trouble.${help}`) : '' };
+  return help === 'startOverHelp' ? { ...description, mayStartOver: true } : description;
 }

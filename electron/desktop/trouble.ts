@@ -1,41 +1,41 @@
 /** The script-free error page that replaces the UI, and its recovery actions. */
-import type { Words } from '../../shared/words/words.ts';
-import { SCHEME, TROUBLE_HOST } from './origin.ts';
-import type { InTheWay } from './trouble-words.ts';
+import type { Translator } from '../../shared/words/words.ts';
+import { SCHEME, ERROR_PAGE_HOST } from './origin.ts';
+import type { ErrorDescription } from './trouble-words.ts';
 
-export const TROUBLE_URL = `${SCHEME}://${TROUBLE_HOST}/`;
+export const ERROR_PAGE_URL = `${SCHEME}://${ERROR_PAGE_HOST}/`;
 
-const WAYS_OUT = ['again', 'startOver', 'quit'] as const;
-export type WayOut = (typeof WAYS_OUT)[number];
+const RECOVERY_ACTIONS = ['again', 'startOver', 'quit'] as const;
+export type RecoveryAction = (typeof RECOVERY_ACTIONS)[number];
 
 /** Returns the action for one of the page's links, or null for any other URL. */
-export const wayOut = (url: string): WayOut | null =>
-  WAYS_OUT.find((way) => url === TROUBLE_URL + way) ?? null;
+export const parseRecoveryAction = (url: string): RecoveryAction | null =>
+  RECOVERY_ACTIONS.find((action) => url === ERROR_PAGE_URL + action) ?? null;
 
 const ESCAPES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 
-function escape(text: string): string {
+function escapeHtml(text: string): string {
   return text.replace(/[&<>"]/g, (character) => ESCAPES[character] ?? character);
 }
 
-export function troublePage(
-  { t, locale }: Pick<Words, 't' | 'locale'>,
-  { sentence, help, mayStartOver }: InTheWay,
+export function renderErrorPage(
+  { t, locale }: Pick<Translator, 't' | 'locale'>,
+  { sentence, help, mayStartOver }: ErrorDescription,
 ): string {
-  const links = WAYS_OUT.filter((way) => way !== 'startOver' || mayStartOver).map(
-    (way) => `<a href="${TROUBLE_URL}${way}">${escape(t(`desktop.trouble.${way}`))}</a>`,
+  const links = RECOVERY_ACTIONS.filter((action) => action !== 'startOver' || mayStartOver).map(
+    (action) => `<a href="${ERROR_PAGE_URL}${action}">${escapeHtml(t(`desktop.trouble.${action}`))}</a>`,
   );
-  const title = escape(t('desktop.trouble.title'));
+  const title = escapeHtml(t('desktop.trouble.title'));
   return `<!doctype html>
-<html lang="${escape(locale)}">
+<html lang="${escapeHtml(locale)}">
 <meta charset="utf-8">
 <meta name="color-scheme" content="light dark">
 <title>${title}</title>
 <style>${STYLE}</style>
 <main>
 <h1>${title}</h1>
-<p role="alert">${escape(sentence)}</p>${help === '' ? '' : `\n<p class="help">${escape(help)}</p>`}
-<p>${escape(t(mayStartOver ? 'desktop.trouble.onlyOne' : 'desktop.trouble.safe'))}</p>
+<p role="alert">${escapeHtml(sentence)}</p>${help === '' ? '' : `\n<p class="help">${escapeHtml(help)}</p>`}
+<p>${escapeHtml(t(mayStartOver ? 'desktop.trouble.onlyOne' : 'desktop.trouble.safe'))}</p>
 <nav>${links.join(' ')}</nav>
 </main>
 </html>

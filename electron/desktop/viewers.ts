@@ -1,107 +1,107 @@
 /** Serves the client protocol to the renderer over IPC. */
 import type { WebContents } from 'electron';
 import { z } from 'zod';
-import type { DesktopParams, DesktopTold } from '../../shared/contract/desktop.ts';
+import type { DesktopParams, DesktopStatus } from '../../shared/contract/desktop.ts';
 import { CHANNELS } from '../../shared/contract/bridge.ts';
 import type { PageActionId } from '../../shared/contract/actions.ts';
-import { MAX_TEXT_LENGTH } from '../../shared/contract/limits.ts';
+import { MAX_MESSAGE_LENGTH } from '../../shared/contract/limits.ts';
 import type { Push } from '../../shared/contract/protocol.ts';
 import type { Logger } from '../logging/logger.ts';
 import type { Saver } from '../viewer/files.ts';
-import { createTextViewer } from '../viewer/text.ts';
-import type { TextViewer } from '../viewer/text.ts';
+import { createTextConnection } from '../viewer/text.ts';
+import type { TextConnection } from '../viewer/text.ts';
 import type { Workstation } from '../workstation-interface.ts';
-import { openDoor } from './door.ts';
-import type { Doorman } from './door.ts';
-import { createFlow } from './flow.ts';
+import { createIpcGuard } from './door.ts';
+import type { IpcGuardCallbacks } from './door.ts';
+import { createFlowControl } from './flow.ts';
 
-const Session = z.string().min(1).max(64);
-const Open = z.tuple([Session]);
-const Send = z.tuple([Session, z.string().max(MAX_TEXT_LENGTH)]);
-const Keep = z.tuple([]);
-const Taken = z.tuple([Session, z.int().nonnegative()]);
+const SessionId = z.string().min(1).max(64);
+const OpenArgs = z.tuple([SessionId]);
+const SendArgs = z.tuple([SessionId, z.string().max(MAX_MESSAGE_LENGTH)]);
+const FlushArgs = z.tuple([]);
+const AckArgs = z.tuple([SessionId, z.int().nonnegative()]);
 
-export type ViewerOptions = Readonly<{
+export type RendererConnectionOptions = Readonly<{
   /** Resolves once the workstation is running. Earlier messages are queued. */
   workstation: Promise<Workstation>;
   build: string;
   /** Saves a file to a path chosen by the user. */
   save: Saver;
   /** Handles desktop requests. Never rejects. */
-  desktop: (asked: DesktopParams) => Promise<DesktopTold>;
+  desktop: (params: DesktopParams) => Promise<DesktopStatus>;
   log: Logger;
 }> &
-  Doorman;
+  IpcGuardCallbacks;
 
-export type ServedPage = Readonly<{
+export type RendererConnection = Readonly<{
   /** Dispatches an action to the page. Does nothing if no page is connected. */
-  act: (id: PageActionId) => void;
+  dispatch: (id: PageActionId) => void;
   /** Navigates to a route, waiting for the page to load if necessary. */
-  go: (address: string) => void;
+  navigate: (route: string) => void;
   end: () => void;
 }>;
 
-type Served = Readonly<{
+type IpcSession = Readonly<{
   session: string;
   push: (push: Push) => void;
   receive: (text: string) => void;
-  taken: (total: number) => void;
+  acknowledge: (total: number) => void;
   end: () => void;
 }>;
 
 /** Serves the renderer until `end` is called. Each page load gets its own session. */
-export function servePage(contents: WebContents, options: ViewerOptions): ServedPage {
-  const door = openDoor(contents, options);
+export function connectRenderer(contents: WebContents, options: RendererConnectionOptions): RendererConnection {
+  const guard = createIpcGuard(contents, options);
   // The caller reports startup failures. Avoid an unhandled rejection before a page connects.
   options.workstation.catch(() => undefined);
-  let served: Served | null = null;
+  let current: IpcSession | null = null;
   /** Set by the session's first desktop request, after which the page handles navigation pushes. */
-  let follows = false;
-  let wanted: string | null = null;
+  let canNavigate = false;
+  let pendingRoute: string | null = null;
 
-  const lead = () => {
-    if (!follows || wanted === null) return;
-    served?.push({ push: 'go', body: { address: wanted } });
-    wanted = null;
+  const flushRoute = () => {
+    if (!canNavigate || pendingRoute === null) return;
+    current?.push({ push: 'go', body: { address: pendingRoute } });
+    pendingRoute = null;
   };
   const end = () => {
-    served?.end();
-    served = null;
-    follows = false;
+    current?.end();
+    current = null;
+    canNavigate = false;
   };
   const open = (session: string) => {
     end();
-    served = serve(contents, session, {
+    current = openSession(contents, session, {
       ...options,
-      desktop: async (asked) => {
-        const told = await options.desktop(asked);
-        follows = served?.session === session;
-        lead();
-        return told;
+      desktop: async (params) => {
+        const response = await options.desktop(params);
+        canNavigate = current?.session === session;
+        flushRoute();
+        return response;
       },
     });
   };
-  door.on(CHANNELS.open, Open, ([session]) => open(session));
-  door.on(CHANNELS.send, Send, ([session, text]) => {
-    if (served?.session === session) served.receive(text);
+  guard.on(CHANNELS.open, OpenArgs, ([session]) => open(session));
+  guard.on(CHANNELS.send, SendArgs, ([session, text]) => {
+    if (current?.session === session) current.receive(text);
   });
-  door.on(CHANNELS.taken, Taken, ([session, total]) => {
-    if (served?.session === session) served.taken(total);
+  guard.on(CHANNELS.taken, AckArgs, ([session, total]) => {
+    if (current?.session === session) current.acknowledge(total);
   });
-  door.on(CHANNELS.keep, Keep, () => contents.session.flushStorageData());
+  guard.on(CHANNELS.keep, FlushArgs, () => contents.session.flushStorageData());
   // Wait for the navigation to commit: one that has only started may still be blocked.
   contents.on('did-navigate', end);
   contents.on('render-process-gone', end);
   contents.on('destroyed', end);
   return {
-    act: (id) => served?.push({ push: 'action', body: { id } }),
-    go: (address) => {
-      wanted = address;
-      lead();
+    dispatch: (id) => current?.push({ push: 'action', body: { id } }),
+    navigate: (route) => {
+      pendingRoute = route;
+      flushRoute();
     },
     end: () => {
       end();
-      door.close();
+      guard.close();
       contents.off('did-navigate', end);
       contents.off('render-process-gone', end);
       contents.off('destroyed', end);
@@ -110,20 +110,20 @@ export function servePage(contents: WebContents, options: ViewerOptions): Served
 }
 
 /** Messages queued while the workstation starts. The UI sends only one or two. */
-const MAX_WAITING = 16;
+const MAX_QUEUED = 16;
 /** A renderer with a larger backlog is dead or hostile. */
-const MAX_UNTAKEN_LENGTH = 8 * 1024 * 1024;
+const MAX_UNACKED_LENGTH = 8 * 1024 * 1024;
 
-function serve(contents: WebContents, session: string, options: ViewerOptions): Served {
-  const { build, save, desktop, log, breach, flood } = options;
-  const flow = createFlow();
-  let viewer: TextViewer | null = null;
-  let waiting: string[] = [];
+function openSession(contents: WebContents, session: string, options: RendererConnectionOptions): IpcSession {
+  const { build, save, desktop, log, reportViolation: breach, onFlood: flood } = options;
+  const flow = createFlowControl();
+  let client: TextConnection | null = null;
+  let queued: string[] = [];
   let ended = false;
 
   const send = (text: string) => {
     if (ended || contents.isDestroyed()) return;
-    if (flow.unsent() > MAX_UNTAKEN_LENGTH) {
+    if (flow.unsent() > MAX_UNACKED_LENGTH) {
       end();
       flood();
       return;
@@ -133,21 +133,21 @@ function serve(contents: WebContents, session: string, options: ViewerOptions): 
   };
   const end = () => {
     ended = true;
-    waiting = [];
-    viewer?.close();
+    queued = [];
+    client?.close();
     flow.end();
   };
   options.workstation.then(
     (workstation) => {
       if (ended) return;
-      viewer = createTextViewer(
+      client = createTextConnection(
         workstation,
         build,
         { send, unsent: flow.unsent, drained: flow.drained, save, desktop },
         log,
       );
-      for (const text of waiting) viewer.receive(text);
-      waiting = [];
+      for (const text of queued) client.receive(text);
+      queued = [];
     },
     // The caller reports startup failures.
     () => undefined,
@@ -157,11 +157,11 @@ function serve(contents: WebContents, session: string, options: ViewerOptions): 
     push: (push) => send(JSON.stringify(push)),
     receive(text) {
       if (ended) return;
-      if (viewer !== null) viewer.receive(text);
-      else if (waiting.length < MAX_WAITING) waiting.push(text);
+      if (client !== null) client.receive(text);
+      else if (queued.length < MAX_QUEUED) queued.push(text);
     },
-    taken(total) {
-      if (!flow.taken(total)) breach('acknowledged data that was never sent');
+    acknowledge(total) {
+      if (!flow.acknowledge(total)) breach('acknowledged data that was never sent');
     },
     end,
   };

@@ -2,10 +2,10 @@
 import { readdir, readFile, readlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openAppConsoles } from '../../renderer/testing/app-consoles.ts';
-import type { Consoles } from '../../renderer/testing/consoles.ts';
+import { createDesktopDriver } from '../../renderer/testing/app-consoles.ts';
+import type { UiDriver } from '../../renderer/testing/consoles.ts';
 import { printerOf } from '../../renderer/testing/pages.ts';
-import { untilAdded } from '../testing/add-printer.ts';
+import { addPrinterWithRetry } from '../testing/add-printer.ts';
 import { startShop } from '../testing/shop-processes.ts';
 import type { ShopProcesses } from '../testing/shop-processes.ts';
 import { until } from '../testing/until.ts';
@@ -14,14 +14,14 @@ import { until } from '../testing/until.ts';
 const APP = 1;
 
 let shop: ShopProcesses;
-let consoles: Consoles;
+let uis: UiDriver;
 
 beforeAll(async () => {
   shop = await startShop({ apps: (number) => number === APP });
-  consoles = openAppConsoles((number) => shop.app(number));
+  uis = createDesktopDriver((number) => shop.app(number));
 });
 afterAll(async () => {
-  await consoles.close();
+  await uis.close();
   await shop.stopAll();
 });
 
@@ -29,14 +29,14 @@ afterAll(async () => {
 async function untilAppLeads(): Promise<void> {
   // The two remaining nodes are equally likely to win.
   for (let tries = 0; tries < 30; tries += 1) {
-    const leader = await shop.untilLed();
+    const leader = await shop.waitForLeader();
     if (leader === APP) return;
     await shop.restart(leader);
   }
   throw new Error('the app was never elected');
 }
 
-async function idsAt(number: number): Promise<readonly string[]> {
+async function printerIdsAt(number: number): Promise<readonly string[]> {
   const rows = await until(`the printers of workstation ${number}`, async () => {
     const response = await fetch(`${shop.url(number)}/api/v1/printers`);
     return response.ok && ((await response.json()) as { id: string }[]);
@@ -66,8 +66,8 @@ describe("Raft node in the desktop app", () => {
   it.runIf(process.platform === 'linux')(
     "listens in the main process, not in a child",
     async () => {
-      const held = await socketsOf(shop.pid(APP));
-      for (const port of shop.ports(APP)) expect(held).toContain(await listenerOf(port));
+      const inodes = await socketsOf(shop.pid(APP));
+      for (const port of shop.ports(APP)) expect(inodes).toContain(await listenerOf(port));
     },
   );
 
@@ -80,30 +80,30 @@ describe("Raft node in the desktop app", () => {
 
   it("can become leader and replicate writes", async () => {
     await untilAppLeads();
-    await untilAdded(shop.url(2), 'while-the-app-leads');
-    expect(await idsAt(3)).toContain('while-the-app-leads');
+    await addPrinterWithRetry(shop.url(2), 'while-the-app-leads');
+    expect(await printerIdsAt(3)).toContain('while-the-app-leads');
   });
 
   it("updates the window, which requests only app files", async () => {
-    const page = await consoles.open(APP);
-    const asked: string[] = [];
-    page.on('request', (request) => asked.push(request.url()));
+    const page = await uis.open(APP);
+    const requested: string[] = [];
+    page.on('request', (request) => requested.push(request.url()));
     await page.reload();
-    await untilAdded(shop.url(3), 'seen-in-the-window');
+    await addPrinterWithRetry(shop.url(3), 'seen-in-the-window');
     await printerOf(page, 'seen-in-the-window').waitFor();
-    expect(asked.length).toBeGreaterThan(2);
-    expect(asked.filter((url) => !url.startsWith('app://printraft/'))).toEqual([]);
-    expect(consoles.takeFaults()).toEqual([]);
+    expect(requested.length).toBeGreaterThan(2);
+    expect(requested.filter((url) => !url.startsWith('app://printraft/'))).toEqual([]);
+    expect(uis.takeFaults()).toEqual([]);
   });
 
   it("fails over when killed as leader and catches up after a restart", async () => {
     await untilAppLeads();
     await shop.kill(APP);
-    expect(await shop.untilLed()).not.toBe(APP);
-    await untilAdded(shop.url(2), 'without-the-app');
-    expect(await idsAt(3)).toContain('without-the-app');
+    expect(await shop.waitForLeader()).not.toBe(APP);
+    await addPrinterWithRetry(shop.url(2), 'without-the-app');
+    expect(await printerIdsAt(3)).toContain('without-the-app');
     await shop.start(APP);
-    await shop.untilLed();
-    expect(await idsAt(APP)).toEqual(expect.arrayContaining(['while-the-app-leads', 'without-the-app']));
+    await shop.waitForLeader();
+    expect(await printerIdsAt(APP)).toEqual(expect.arrayContaining(['while-the-app-leads', 'without-the-app']));
   });
 });

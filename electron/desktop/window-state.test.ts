@@ -2,8 +2,8 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { emptyPlace } from '../testing/place.ts';
-import { MIN_SIZE, placeFor, readWindowState, windowStateWriter } from './window-state.ts';
+import { createTempDir } from '../testing/place.ts';
+import { MIN_SIZE, initialBounds, readWindowState, createWindowStateWriter } from './window-state.ts';
 
 const SCREEN = { x: 0, y: 0, width: 1920, height: 1040 };
 const LEFT = { x: -1280, y: 200, width: 1280, height: 984 };
@@ -14,16 +14,16 @@ const at = (x: number, y: number, width = 900, height = 700) => ({
 
 describe("initialBounds", () => {
   it("leaves the position to the OS on first launch", () => {
-    expect(placeFor(null, [SCREEN])).toEqual({ width: 1280, height: 860 });
+    expect(initialBounds(null, [SCREEN])).toEqual({ width: 1280, height: 860 });
   });
 
   it("restores the saved bounds on any screen", () => {
-    expect(placeFor(at(60, 50), [SCREEN])).toEqual(at(60, 50).bounds);
-    expect(placeFor(at(-1200, 250), [SCREEN, LEFT])).toEqual(at(-1200, 250).bounds);
+    expect(initialBounds(at(60, 50), [SCREEN])).toEqual(at(60, 50).bounds);
+    expect(initialBounds(at(-1200, 250), [SCREEN, LEFT])).toEqual(at(-1200, 250).bounds);
   });
 
   it("keeps only the size if the screen is gone", () => {
-    expect(placeFor(at(-1200, 250), [SCREEN])).toEqual({ width: 900, height: 700 });
+    expect(initialBounds(at(-1200, 250), [SCREEN])).toEqual({ width: 900, height: 700 });
   });
 
   it.each([
@@ -31,16 +31,16 @@ describe("initialBounds", () => {
     ['right of it', at(1900, 50)],
     ['below it', at(60, 1030)],
     ['with its upper edge above it', at(60, -30)],
-  ])("discards an unreachable position: %s", (_where, kept) => {
-    expect(placeFor(kept, [SCREEN])).not.toHaveProperty('x');
+  ])("discards an unreachable position: %s", (_where, saved) => {
+    expect(initialBounds(saved, [SCREEN])).not.toHaveProperty('x');
   });
 
   it("is always on screen and at least the minimum size", () => {
     const side = fc.integer({ min: 1, max: 32_767 });
-    const place = fc.integer({ min: -32_767, max: 32_767 });
+    const coordinate = fc.integer({ min: -32_767, max: 32_767 });
     fc.assert(
-      fc.property(place, place, side, side, (x, y, width, height) => {
-        const opened = placeFor(at(x, y, width, height), [SCREEN, LEFT]);
+      fc.property(coordinate, coordinate, side, side, (x, y, width, height) => {
+        const opened = initialBounds(at(x, y, width, height), [SCREEN, LEFT]);
         expect(opened.width).toBeGreaterThanOrEqual(MIN_SIZE.width);
         expect(opened.height).toBeGreaterThanOrEqual(MIN_SIZE.height);
         if (opened.x === undefined || opened.y === undefined) {
@@ -49,14 +49,14 @@ describe("initialBounds", () => {
           return;
         }
         const { x: left, y: top } = opened;
-        const isOn = [SCREEN, LEFT].some(
+        const isOnScreen = [SCREEN, LEFT].some(
           (area) =>
             left < area.x + area.width &&
             left + opened.width > area.x &&
             top >= area.y &&
             top < area.y + area.height,
         );
-        expect(isOn).toBe(true);
+        expect(isOnScreen).toBe(true);
       }),
     );
   });
@@ -64,9 +64,9 @@ describe("initialBounds", () => {
 
 describe("window state file", () => {
   it("returns the last state written", async () => {
-    const file = join(await emptyPlace(), 'window.json');
+    const file = join(await createTempDir(), 'window.json');
     const state = { ...at(60, 50), maximized: true };
-    const write = windowStateWriter(file);
+    const write = createWindowStateWriter(file);
     await Promise.all([at(1, 2), at(3, 4), state].map(write));
     expect(readWindowState(file)).toEqual(state);
   });
@@ -78,14 +78,14 @@ describe("window state file", () => {
     '{"bounds":{"x":0,"y":0,"width":0,"height":700},"maximized":false}',
     '{"bounds":1}',
   ])("returns null for %s", async (text) => {
-    const file = join(await emptyPlace(), 'window.json');
+    const file = join(await createTempDir(), 'window.json');
     await writeFile(file, text);
     expect(readWindowState(file)).toBeNull();
   });
 
   it("tolerates a missing and unwritable file", async () => {
-    const file = join(await emptyPlace(), 'no', 'such', 'window.json');
-    await windowStateWriter(file)(at(0, 0));
+    const file = join(await createTempDir(), 'no', 'such', 'window.json');
+    await createWindowStateWriter(file)(at(0, 0));
     expect(readWindowState(file)).toBeNull();
   });
 });

@@ -1,13 +1,13 @@
 /** Saves and restores the window's bounds. */
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { writeBeside } from '../write-beside.ts';
+import { writeFileAtomic } from '../write-beside.ts';
 
 /** Upper bound for window sizes and positions on any platform. */
-const FARTHEST = 32_767;
-const Place = z.int().min(-FARTHEST).max(FARTHEST);
-const Size = z.int().min(1).max(FARTHEST);
-const Bounds = z.object({ x: Place, y: Place, width: Size, height: Size });
+const MAX_COORDINATE = 32_767;
+const Coordinate = z.int().min(-MAX_COORDINATE).max(MAX_COORDINATE);
+const Size = z.int().min(1).max(MAX_COORDINATE);
+const Bounds = z.object({ x: Coordinate, y: Coordinate, width: Size, height: Size });
 export type Bounds = z.infer<typeof Bounds>;
 
 const WindowState = z.object({ bounds: Bounds, maximized: z.boolean() });
@@ -15,28 +15,28 @@ export type WindowState = z.infer<typeof WindowState>;
 
 /** The smallest usable size. */
 export const MIN_SIZE = { width: 480, height: 400 } as const;
-const SIZE = { width: 1280, height: 860 } as const;
+const DEFAULT_SIZE = { width: 1280, height: 860 } as const;
 /** Pixels that must be on screen for the user to grab the window. */
-const VISIBLE = 80;
+const MIN_VISIBLE = 80;
 
 /**
  * Returns the saved bounds if they are still on a screen; otherwise only a size, which centres the window.
  * @param areas the work area of each screen
  */
-export function placeFor(
-  kept: WindowState | null,
+export function initialBounds(
+  saved: WindowState | null,
   areas: readonly Bounds[],
 ): Partial<Bounds> & { width: number; height: number } {
-  if (kept === null) return SIZE;
-  const { x, y } = kept.bounds;
-  const width = Math.max(MIN_SIZE.width, kept.bounds.width);
-  const height = Math.max(MIN_SIZE.height, kept.bounds.height);
+  if (saved === null) return DEFAULT_SIZE;
+  const { x, y } = saved.bounds;
+  const width = Math.max(MIN_SIZE.width, saved.bounds.width);
+  const height = Math.max(MIN_SIZE.height, saved.bounds.height);
   const isReachable = areas.some(
     (area) =>
-      Math.min(x + width, area.x + area.width) - Math.max(x, area.x) >= VISIBLE &&
+      Math.min(x + width, area.x + area.width) - Math.max(x, area.x) >= MIN_VISIBLE &&
       // The title bar must be reachable.
       y >= area.y &&
-      y <= area.y + area.height - VISIBLE,
+      y <= area.y + area.height - MIN_VISIBLE,
   );
   if (isReachable) return { x, y, width, height };
   const largest = (side: 'width' | 'height') => Math.max(MIN_SIZE[side], ...areas.map((area) => area[side]));
@@ -56,14 +56,14 @@ export function readWindowState(file: string): WindowState | null {
  * Returns a writer that serialises writes and skips superseded ones. The last call resolves once its state is
  * on disk. Write errors are ignored.
  */
-export function windowStateWriter(file: string): (state: WindowState) => Promise<void> {
+export function createWindowStateWriter(file: string): (state: WindowState) => Promise<void> {
   let newest: WindowState | null = null;
-  let kept = Promise.resolve();
+  let saved = Promise.resolve();
   return (state) => {
     newest = state;
-    kept = kept
-      .then(() => (state === newest ? writeBeside(file, JSON.stringify(state)) : undefined))
+    saved = saved
+      .then(() => (state === newest ? writeFileAtomic(file, JSON.stringify(state)) : undefined))
       .catch(() => undefined);
-    return kept;
+    return saved;
   };
 }

@@ -1,15 +1,15 @@
 /** The app's single window. It hides instead of closing and remembers its bounds. */
 import { BrowserWindow, nativeTheme, screen } from 'electron';
-import type { Words } from '../../shared/words/words.ts';
+import type { Translator } from '../../shared/words/words.ts';
 import type { Logger } from '../logging/logger.ts';
-import { askForPlace } from './ask-for-place.ts';
-import { createCrashes } from './crashes.ts';
-import { CONSOLE_URL } from './origin.ts';
+import { promptForSavePath } from './ask-for-place.ts';
+import { createCrashLimiter } from './crashes.ts';
+import { UI_URL } from './origin.ts';
 import { secureContents } from './policy.ts';
-import type { Breach } from './policy.ts';
-import { TROUBLE_URL, wayOut } from './trouble.ts';
-import type { WayOut } from './trouble.ts';
-import { MIN_SIZE, placeFor, readWindowState, windowStateWriter } from './window-state.ts';
+import type { ViolationReporter } from './policy.ts';
+import { ERROR_PAGE_URL, parseRecoveryAction } from './trouble.ts';
+import type { RecoveryAction } from './trouble.ts';
+import { MIN_SIZE, initialBounds, readWindowState, createWindowStateWriter } from './window-state.ts';
 
 export type WindowOptions = Readonly<{
   preload: string;
@@ -18,61 +18,61 @@ export type WindowOptions = Readonly<{
   /** Stays hidden until requested, as when started at login. */
   hidden: boolean;
   /** Returns the translator for native dialogs. */
-  words: () => Words;
-  breach: Breach;
+  translator: () => Translator;
+  reportViolation: ViolationReporter;
   log: Logger;
   /** Called when the user chooses an action on the error page. */
-  chose: (way: WayOut) => void;
+  onRecoveryAction: (action: RecoveryAction) => void;
   /** Called when the renderer keeps crashing or failing to load. */
-  gaveUp: () => void;
+  onGiveUp: () => void;
   /** While quitting, the window closes instead of hiding. */
   isQuitting: () => boolean;
   /**
    * Called if the window is destroyed while the app keeps running. A script can close it without a `close`
    * event.
    */
-  lost: () => void;
+  onUnexpectedClose: () => void;
 }>;
 
 export type AppWindow = Readonly<{
   window: BrowserWindow;
   show: () => void;
   /** Resolves once the page has loaded or the load is superseded. */
-  showConsole: () => Promise<void>;
-  showTrouble: () => Promise<void>;
+  loadUi: () => Promise<void>;
+  loadErrorPage: () => Promise<void>;
   /** Resolves with the chosen path, or null if cancelled. */
-  askForPlace: (usualName: string) => Promise<string | null>;
+  promptForSavePath: (defaultName: string) => Promise<string | null>;
   /** Kills a misbehaving renderer. The page is then reloaded. */
-  punish: () => void;
+  killRenderer: () => void;
   /**
    * Destroys the window without consulting the page, which may be hung or block unloading. Resolves once the
    * bounds are saved.
    */
-  end: () => Promise<void>;
+  destroy: () => Promise<void>;
 }>;
 
-const PAGE = { dark: '#161514', light: '#f3f2ee' } as const;
+const BACKGROUND = { dark: '#161514', light: '#f3f2ee' } as const;
 
 /**
  * Timeouts for successive load attempts, in case the renderer or a request stalls at startup. Later attempts
  * get longer to allow for a slow machine.
  */
-const LOAD_MS = [12_000, 12_000, 24_000, 48_000] as const;
+const LOAD_TIMEOUTS_MS = [12_000, 12_000, 24_000, 48_000] as const;
 
 /**
  * Grace period after `unresponsive`, which Chromium emits about 15 s after a click and sometimes spuriously
  * on wake.
  */
-const HUNG_MS = 5_000;
+const HANG_GRACE_MS = 5_000;
 
-const REST_MS = 300;
+const SAVE_DEBOUNCE_MS = 300;
 
 /** Creates the window without loading a page. */
 export function openWindow(options: WindowOptions): AppWindow {
-  const kept = readWindowState(options.stateFile);
+  const saved = readWindowState(options.stateFile);
   const window = new BrowserWindow({
-    ...placeFor(
-      kept,
+    ...initialBounds(
+      saved,
       screen.getAllDisplays().map(({ workArea }) => workArea),
     ),
     minWidth: MIN_SIZE.width,
@@ -81,7 +81,7 @@ export function openWindow(options: WindowOptions): AppWindow {
     show: false,
     autoHideMenuBar: true,
     // Shown until the page has painted.
-    backgroundColor: nativeTheme.shouldUseDarkColors ? PAGE.dark : PAGE.light,
+    backgroundColor: nativeTheme.shouldUseDarkColors ? BACKGROUND.dark : BACKGROUND.light,
     webPreferences: {
       preload: options.preload,
       sandbox: true,
@@ -94,33 +94,33 @@ export function openWindow(options: WindowOptions): AppWindow {
       disableDialogs: true,
     },
   });
-  if (kept?.maximized === true) window.maximize();
+  if (saved?.maximized === true) window.maximize();
 
-  let wanted = CONSOLE_URL;
-  let stuckInARow = 0;
+  let targetUrl = UI_URL;
+  let consecutiveTimeouts = 0;
   const load = async (url: string) => {
     if (window.isDestroyed()) return;
-    wanted = url;
-    let late: NodeJS.Timeout | undefined;
-    const stuck = new Promise<true>((resolve) => {
-      late = setTimeout(() => resolve(true), LOAD_MS[stuckInARow] ?? LOAD_MS[0]);
+    targetUrl = url;
+    let timer: NodeJS.Timeout | undefined;
+    const timeout = new Promise<true>((resolve) => {
+      timer = setTimeout(() => resolve(true), LOAD_TIMEOUTS_MS[consecutiveTimeouts] ?? LOAD_TIMEOUTS_MS[0]);
     });
     // Rejects if a newer load supersedes it or the renderer exits, which is handled below.
-    const isStuck = await Promise.race([window.loadURL(url).catch(() => false), stuck]);
-    clearTimeout(late);
-    stuckInARow = isStuck === true ? stuckInARow + 1 : 0;
-    if (isStuck !== true || wanted !== url || window.isDestroyed()) return;
-    if (stuckInARow >= LOAD_MS.length && url !== TROUBLE_URL) {
-      stuckInARow = 0;
-      options.gaveUp();
+    const timedOut = await Promise.race([window.loadURL(url).catch(() => false), timeout]);
+    clearTimeout(timer);
+    consecutiveTimeouts = timedOut === true ? consecutiveTimeouts + 1 : 0;
+    if (timedOut !== true || targetUrl !== url || window.isDestroyed()) return;
+    if (consecutiveTimeouts >= LOAD_TIMEOUTS_MS.length && url !== ERROR_PAGE_URL) {
+      consecutiveTimeouts = 0;
+      options.onGiveUp();
       return;
     }
     options.log.warn('The renderer failed to load; reloading.');
-    const there = new Promise<void>((resolve) => webContents.once('did-finish-load', () => resolve()));
+    const loaded = new Promise<void>((resolve) => webContents.once('did-finish-load', () => resolve()));
     // Killing the renderer, if there is one, triggers a reload.
     if (webContents.getOSProcessId() !== 0) webContents.forcefullyCrashRenderer();
     else void load(url);
-    await there;
+    await loaded;
   };
   const show = () => {
     if (window.isDestroyed()) return;
@@ -130,52 +130,52 @@ export function openWindow(options: WindowOptions): AppWindow {
   };
 
   const { webContents } = window;
-  secureContents(webContents, options.breach, (url) => {
-    const way = wanted === TROUBLE_URL ? wayOut(url) : null;
-    if (way !== null) options.chose(way);
-    return way !== null;
+  secureContents(webContents, options.reportViolation, (url) => {
+    const action = targetUrl === ERROR_PAGE_URL ? parseRecoveryAction(url) : null;
+    if (action !== null) options.onRecoveryAction(action);
+    return action !== null;
   });
   // Some navigations (about:blank) cannot be prevented, so revert them.
   webContents.on('did-navigate', (_event, url) => {
     // The fragment holds the UI route.
-    if (url.split('#')[0] === CONSOLE_URL || url === TROUBLE_URL) return;
-    options.breach(`went to ${url.slice(0, 200)}`);
-    void load(wanted);
+    if (url.split('#')[0] === UI_URL || url === ERROR_PAGE_URL) return;
+    options.reportViolation(`went to ${url.slice(0, 200)}`);
+    void load(targetUrl);
   });
   if (!options.hidden) window.once('ready-to-show', show);
 
-  const isWorthAnotherTry = createCrashes(() => performance.now());
+  const shouldReload = createCrashLimiter(() => performance.now());
   webContents.on('render-process-gone', (_event, { reason }) => {
     if (reason === 'clean-exit' || options.isQuitting()) return;
     options.log.error(`The renderer process exited (${reason}).`);
-    if (isWorthAnotherTry()) void load(wanted);
+    if (shouldReload()) void load(targetUrl);
     // The error page has no script, so whatever crashes it would do so again.
-    else if (wanted !== TROUBLE_URL) options.gaveUp();
+    else if (targetUrl !== ERROR_PAGE_URL) options.onGiveUp();
   });
 
-  let hung: NodeJS.Timeout | undefined;
-  const isNotHung = () => clearTimeout(hung);
+  let hangTimer: NodeJS.Timeout | undefined;
+  const clearHangTimer = () => clearTimeout(hangTimer);
   webContents.on('unresponsive', () => {
-    isNotHung();
-    hung = setTimeout(() => {
+    clearHangTimer();
+    hangTimer = setTimeout(() => {
       options.log.warn('The renderer is not responding; reloading.');
       webContents.forcefullyCrashRenderer();
-    }, HUNG_MS);
+    }, HANG_GRACE_MS);
   });
-  webContents.on('responsive', isNotHung).on('render-process-gone', isNotHung).on('destroyed', isNotHung);
+  webContents.on('responsive', clearHangTimer).on('render-process-gone', clearHangTimer).on('destroyed', clearHangTimer);
 
-  const writeState = windowStateWriter(options.stateFile);
-  const keepPlace = () => writeState({ bounds: window.getNormalBounds(), maximized: window.isMaximized() });
+  const writeState = createWindowStateWriter(options.stateFile);
+  const saveBounds = () => writeState({ bounds: window.getNormalBounds(), maximized: window.isMaximized() });
   // Save after every move instead of only on close, to survive a power failure.
-  let resting: NodeJS.Timeout | undefined;
-  const moved = () => {
-    clearTimeout(resting);
-    resting = setTimeout(() => void keepPlace(), REST_MS);
+  let saveTimer: NodeJS.Timeout | undefined;
+  const scheduleSave = () => {
+    clearTimeout(saveTimer);
+    saveTimer = setTimeout(() => void saveBounds(), SAVE_DEBOUNCE_MS);
   };
-  window.on('move', moved);
-  window.on('resize', moved);
+  window.on('move', scheduleSave);
+  window.on('resize', scheduleSave);
   window.on('close', (event) => {
-    void keepPlace();
+    void saveBounds();
     if (options.isQuitting()) return;
     event.preventDefault();
     // `ready-to-show` may already be queued.
@@ -183,21 +183,21 @@ export function openWindow(options: WindowOptions): AppWindow {
     window.hide();
   });
   window.on('closed', () => {
-    clearTimeout(resting);
-    if (!options.isQuitting()) options.lost();
+    clearTimeout(saveTimer);
+    if (!options.isQuitting()) options.onUnexpectedClose();
   });
   return {
     window,
     show,
-    showConsole: () => load(CONSOLE_URL),
-    showTrouble: () => load(TROUBLE_URL),
-    askForPlace: (usualName) => askForPlace(options.words(), window, usualName),
-    punish: () => webContents.forcefullyCrashRenderer(),
-    async end() {
+    loadUi: () => load(UI_URL),
+    loadErrorPage: () => load(ERROR_PAGE_URL),
+    promptForSavePath: (defaultName) => promptForSavePath(options.translator(), window, defaultName),
+    killRenderer: () => webContents.forcefullyCrashRenderer(),
+    async destroy() {
       if (window.isDestroyed()) return;
-      const placeKept = keepPlace();
+      const boundsSaved = saveBounds();
       window.destroy();
-      await placeKept;
+      await boundsSaved;
     },
   };
 }

@@ -1,18 +1,18 @@
 /** Discovers workstations on the LAN, using mdns-js over our own sockets, one per network link. */
 import type { DNSPacket } from 'dns-js';
-import { Drops } from './drops.ts';
-import { Inbound } from './inbound.ts';
-import { isOn } from './interfaces.ts';
+import { DropCounter } from './drops.ts';
+import { PacketReader } from './inbound.ts';
+import { isOnLink } from './interfaces.ts';
 import type { LinkSocket } from './link-socket.ts';
-import { LinkSockets, type Received } from './link-sockets.ts';
-import { Listener, type Told } from './listener.ts';
-import { Pace } from './pace.ts';
-import { writeAnswer, writeQuery } from './packet-write.ts';
+import { LinkSockets, type ReceivedDatagram } from './link-sockets.ts';
+import { ServiceBrowser, type ServiceInstance } from './listener.ts';
+import { Throttle } from './pace.ts';
+import { encodeResponse, encodeQuery } from './packet-write.ts';
 import { Repeater } from './repeater.ts';
-import { Sightings } from './sightings.ts';
-import { Speaker } from './speaker.ts';
-import { instanceOf, readTexts, textsOf } from './texts.ts';
-import type { Announcement, Discovery, Sighting } from './types.ts';
+import { PeerCache } from './sightings.ts';
+import { Advertiser } from './speaker.ts';
+import { instanceName, parseTxtRecord, toTxtRecord } from './texts.ts';
+import type { Announcement, Discovery, DiscoveredPeer } from './types.ts';
 
 export type DiscoveryOptions = Readonly<{
   /** Also use loopback, to find workstations on this machine when it has no network. */
@@ -23,93 +23,93 @@ export type DiscoveryOptions = Readonly<{
 
 const TTL_SECONDS = 120;
 /** Announcements sent per TTL, so all but one may be lost. */
-const SAID_PER_TTL = 3;
+const ANNOUNCEMENTS_PER_TTL = 3;
 /** Spreads out the announcements of nodes that started together. */
 const JITTER = 0.1;
 /** Interval for polling interfaces and expiring peers. */
-const LOOK_MS = 1_000;
+const POLL_INTERVAL_MS = 1_000;
 /** Queries are sent 1, 2, 4, … seconds apart, up to an hour (RFC 6762 §5.2). */
-const LONGEST_SILENCE_MS = 3_600_000;
+const MAX_QUERY_INTERVAL_MS = 3_600_000;
 /** Responses to shared queries are delayed by a random 20 to 120 ms (RFC 6762 §6). */
-const ANSWER_WITHIN_MS = [20, 120] as const;
+const RESPONSE_DELAY_MS = [20, 120] as const;
 /** Change notifications are batched for this long, and sent at most once per `NOTIFY_INTERVAL_MS`. */
-const TELL_AFTER_MS = 20;
-const TELL_APART_MS = 250;
-const STOP_WITHIN_MS = 500;
+const NOTIFY_DELAY_MS = 20;
+const NOTIFY_INTERVAL_MS = 250;
+const STOP_TIMEOUT_MS = 500;
 
 /** Starts listening and querying. Advertises nothing until `announce` is called. */
 export function createDiscovery(options: DiscoveryOptions = {}): Discovery {
   return new MulticastDiscovery(options);
 }
 
-type Paces = Readonly<{ say: Pace; ask: Pace }>;
+type Throttles = Readonly<{ announce: Throttle; query: Throttle }>;
 
 class MulticastDiscovery implements Discovery {
   readonly #ttl: number;
-  readonly #drops = new Drops();
-  readonly #inbound = new Inbound((reason) => this.#drops.count(reason));
-  readonly #speaker = new Speaker();
-  readonly #listener = new Listener();
-  readonly #sightings = new Sightings((reason) => this.#drops.count(reason));
+  readonly #drops = new DropCounter();
+  readonly #reader = new PacketReader((reason) => this.#drops.count(reason));
+  readonly #advertiser = new Advertiser();
+  readonly #browser = new ServiceBrowser();
+  readonly #peers = new PeerCache((reason) => this.#drops.count(reason));
   readonly #sockets: LinkSockets;
-  readonly #paces = new Map<LinkSocket, Paces>();
-  readonly #saying: Repeater;
-  readonly #asking: Repeater;
+  readonly #throttles = new Map<LinkSocket, Throttles>();
+  readonly #announceLoop: Repeater;
+  readonly #queryLoop: Repeater;
   readonly #watchers = new Set<() => void>();
-  readonly #look: NodeJS.Timeout;
-  #tell: NodeJS.Timeout | undefined;
-  #toldAt = Number.NEGATIVE_INFINITY;
-  #own: Announcement | null = null;
+  readonly #pollTimer: NodeJS.Timeout;
+  #notifyTimer: NodeJS.Timeout | undefined;
+  #notifiedAt = Number.NEGATIVE_INFINITY;
+  #announcement: Announcement | null = null;
   /** The last node ID announced. Its packets may still be in flight after it is withdrawn. */
   #self: string | null = null;
   #stopped: Promise<void> | null = null;
 
   constructor({ loopback = false, ttlSeconds = TTL_SECONDS }: DiscoveryOptions) {
     this.#ttl = ttlSeconds;
-    const interval = (ttlSeconds * 1_000) / SAID_PER_TTL;
-    this.#saying = new Repeater(
-      () => this.#each(({ say }) => say.within(0)),
+    const interval = (ttlSeconds * 1_000) / ANNOUNCEMENTS_PER_TTL;
+    this.#announceLoop = new Repeater(
+      () => this.#forEachLink(({ announce }) => announce.schedule(0)),
       // Twice, a second apart (RFC 6762 §8.3), then often enough to renew the TTL.
       (times) => (times === 1 ? Math.min(1_000, interval) : interval * (1 - Math.random() * JITTER)),
     );
-    this.#asking = new Repeater(
-      () => this.#each(({ ask }) => ask.within(0)),
-      (times) => Math.min(1_000 * 2 ** (times - 1), LONGEST_SILENCE_MS),
+    this.#queryLoop = new Repeater(
+      () => this.#forEachLink(({ query }) => query.schedule(0)),
+      (times) => Math.min(1_000 * 2 ** (times - 1), MAX_QUERY_INTERVAL_MS),
     );
     this.#sockets = new LinkSockets(loopback, {
-      received: (received) => this.#received(received),
-      opened: (socket) => this.#opened(socket),
-      closed: (socket) => this.#closed(socket),
+      received: (received) => this.#onDatagram(received),
+      opened: (socket) => this.#onOpen(socket),
+      closed: (socket) => this.#onClose(socket),
       drop: (reason) => this.#drops.count(reason),
     });
-    this.#sockets.follow();
-    this.#asking.restart();
-    this.#look = setInterval(() => this.#lookAround(), LOOK_MS).unref();
+    this.#sockets.sync();
+    this.#queryLoop.restart();
+    this.#pollTimer = setInterval(() => this.#poll(), POLL_INTERVAL_MS).unref();
   }
 
   announce(announcement: Announcement | null): void {
     if (this.#stopped !== null) return;
-    const previous = this.#own;
+    const previous = this.#announcement;
     if (JSON.stringify(previous) === JSON.stringify(announcement)) return;
-    if (previous !== null && previous.node !== announcement?.node) void this.#sayGoodbye();
-    this.#own = announcement;
-    const texts = announcement === null ? null : textsOf(announcement);
+    if (previous !== null && previous.node !== announcement?.node) void this.#sendGoodbye();
+    this.#announcement = announcement;
+    const texts = announcement === null ? null : toTxtRecord(announcement);
     if (announcement === null || texts === null) {
       if (announcement !== null) this.#drops.count('not announceable');
-      this.#speaker.set(null);
-      this.#saying.stop();
+      this.#advertiser.set(null);
+      this.#announceLoop.stop();
       return;
     }
     this.#self = announcement.node;
-    if (this.#sightings.forget(announcement.node)) this.#changed();
-    this.#speaker.set({ instance: instanceOf(announcement.node), port: announcement.port, texts });
-    this.#each(({ say }) => say.now());
-    this.#saying.restart();
+    if (this.#peers.forget(announcement.node)) this.#scheduleNotify();
+    this.#advertiser.set({ instance: instanceName(announcement.node), port: announcement.port, texts });
+    this.#forEachLink(({ announce }) => announce.runNow());
+    this.#announceLoop.restart();
   }
 
-  seen(): readonly Sighting[] {
+  seen(): readonly DiscoveredPeer[] {
     this.#expire();
-    return this.#sightings.list();
+    return this.#peers.list();
   }
 
   watch(listener: () => void): () => void {
@@ -121,8 +121,8 @@ class MulticastDiscovery implements Discovery {
 
   refresh(): void {
     if (this.#stopped !== null) return;
-    this.#lookAround();
-    this.#asking.restart();
+    this.#poll();
+    this.#queryLoop.restart();
   }
 
   drops(): Readonly<Record<string, number>> {
@@ -130,114 +130,114 @@ class MulticastDiscovery implements Discovery {
   }
 
   stop(): Promise<void> {
-    this.#stopped ??= this.#end();
+    this.#stopped ??= this.#shutDown();
     return this.#stopped;
   }
 
-  async #end(): Promise<void> {
-    clearInterval(this.#look);
-    clearTimeout(this.#tell);
-    this.#saying.stop();
-    this.#asking.stop();
+  async #shutDown(): Promise<void> {
+    clearInterval(this.#pollTimer);
+    clearTimeout(this.#notifyTimer);
+    this.#announceLoop.stop();
+    this.#queryLoop.stop();
     this.#watchers.clear();
-    const late = after(STOP_WITHIN_MS);
-    await Promise.race([this.#sayGoodbye(), late]);
-    await Promise.race([this.#sockets.close(), late]);
+    const timeout = delay(STOP_TIMEOUT_MS);
+    await Promise.race([this.#sendGoodbye(), timeout]);
+    await Promise.race([this.#sockets.close(), timeout]);
   }
 
-  #lookAround(): void {
-    this.#sockets.follow();
+  #poll(): void {
+    this.#sockets.sync();
     this.#expire();
   }
 
-  #opened(socket: LinkSocket): void {
-    const say = new Pace(() => void this.#say(socket, this.#ttl));
-    const ask = new Pace(() => void this.#ask(socket));
-    this.#paces.set(socket, { say, ask });
+  #onOpen(socket: LinkSocket): void {
+    const announce = new Throttle(() => void this.#sendAnnouncement(socket, this.#ttl));
+    const query = new Throttle(() => void this.#sendQuery(socket));
+    this.#throttles.set(socket, { announce, query });
     // The link may have new peers. Restart the repeats, since a single packet may be lost.
-    if (this.#own !== null) this.#saying.restart();
-    this.#asking.restart();
+    if (this.#announcement !== null) this.#announceLoop.restart();
+    this.#queryLoop.restart();
   }
 
-  #closed(socket: LinkSocket): void {
-    this.#stopPaces(socket);
-    this.#paces.delete(socket);
+  #onClose(socket: LinkSocket): void {
+    this.#stopThrottles(socket);
+    this.#throttles.delete(socket);
   }
 
-  #stopPaces(socket: LinkSocket): void {
-    const paces = this.#paces.get(socket);
-    paces?.say.stop();
-    paces?.ask.stop();
+  #stopThrottles(socket: LinkSocket): void {
+    const throttles = this.#throttles.get(socket);
+    throttles?.announce.stop();
+    throttles?.query.stop();
   }
 
-  #received({ bytes, host, port, socket }: Received): void {
-    const packet = this.#inbound.read({ bytes, host, port }, performance.now());
+  #onDatagram({ bytes, host, port, socket }: ReceivedDatagram): void {
+    const packet = this.#reader.read({ bytes, host, port }, performance.now());
     if (packet === null) return;
-    if (packet.header.qr === 0) this.#asked(packet, socket);
-    else for (const told of this.#listener.read(packet, host, socket.link.name)) this.#heard(told, host);
+    if (packet.header.qr === 0) this.#onQuery(packet, socket);
+    else for (const instance of this.#browser.read(packet, host, socket.link.name)) this.#onAnnouncement(instance, host);
   }
 
-  #asked({ question, answer }: DNSPacket, socket: LinkSocket): void {
-    if (!question.some((asked) => this.#speaker.isAsked(asked))) return;
-    if (answer.some((known) => this.#speaker.isKnown(known, this.#ttl))) return;
-    const [least, most] = ANSWER_WITHIN_MS;
-    this.#paces.get(socket)?.say.within(least + Math.random() * (most - least));
+  #onQuery({ question, answer }: DNSPacket, socket: LinkSocket): void {
+    if (!question.some((record) => this.#advertiser.matchesQuestion(record))) return;
+    if (answer.some((known) => this.#advertiser.isKnownAnswer(known, this.#ttl))) return;
+    const [min, max] = RESPONSE_DELAY_MS;
+    this.#throttles.get(socket)?.announce.schedule(min + Math.random() * (max - min));
   }
 
-  #heard({ fullname, port, texts, ttl }: Told, host: string): void {
-    const read = readTexts(fullname, port, texts);
-    if (read === null) return this.#drops.count('malformed announcement');
-    if (read.announcement.node === this.#self) return;
-    if (read.wasCleaned) this.#drops.count('text cleaned');
-    if (this.#sightings.heard(read.announcement, host, ttl, performance.now())) this.#changed();
+  #onAnnouncement({ fullname, port, texts, ttl }: ServiceInstance, host: string): void {
+    const parsed = parseTxtRecord(fullname, port, texts);
+    if (parsed === null) return this.#drops.count('malformed announcement');
+    if (parsed.announcement.node === this.#self) return;
+    if (parsed.wasCleaned) this.#drops.count('text cleaned');
+    if (this.#peers.record(parsed.announcement, host, ttl, performance.now())) this.#scheduleNotify();
   }
 
-  async #say(socket: LinkSocket, ttl: number): Promise<void> {
-    const packet = this.#speaker.packet();
+  async #sendAnnouncement(socket: LinkSocket, ttl: number): Promise<void> {
+    const packet = this.#advertiser.packet();
     if (packet === null) return;
     const { internal, address } = socket.link;
-    await socket.send(writeAnswer(packet, { ttl, address: internal ? null : address }));
+    await socket.send(encodeResponse(packet, { ttl, address: internal ? null : address }));
   }
 
-  async #ask(socket: LinkSocket): Promise<void> {
-    const question = this.#listener.question();
+  async #sendQuery(socket: LinkSocket): Promise<void> {
+    const question = this.#browser.query();
     if (question === null) return;
-    const fresh = this.#sightings.fresh((host) => isOn(socket.link, host), performance.now());
-    const known = fresh.map(({ node, seconds }) => ({ instance: instanceOf(node), ttl: seconds }));
+    const fresh = this.#peers.fresh((host) => isOnLink(socket.link, host), performance.now());
+    const known = fresh.map(({ node, seconds }) => ({ instance: instanceName(node), ttl: seconds }));
     // Multicast loops back, so list this node as known to avoid answering our own query.
-    if (this.#own !== null) known.unshift({ instance: instanceOf(this.#own.node), ttl: this.#ttl });
-    await socket.send(writeQuery(question, known));
+    if (this.#announcement !== null) known.unshift({ instance: instanceName(this.#announcement.node), ttl: this.#ttl });
+    await socket.send(encodeQuery(question, known));
   }
 
   /** Withdraws the announcement. Resolves once the packets are sent. */
-  async #sayGoodbye(): Promise<void> {
+  async #sendGoodbye(): Promise<void> {
     const sent = this.#sockets.all().map((socket) => {
-      this.#stopPaces(socket);
-      return this.#say(socket, 0);
+      this.#stopThrottles(socket);
+      return this.#sendAnnouncement(socket, 0);
     });
     await Promise.all(sent);
   }
 
-  #each(act: (paces: Paces) => void): void {
-    for (const paces of this.#paces.values()) act(paces);
+  #forEachLink(action: (throttles: Throttles) => void): void {
+    for (const throttles of this.#throttles.values()) action(throttles);
   }
 
   #expire(): void {
-    if (this.#sightings.expire(performance.now())) this.#changed();
+    if (this.#peers.expire(performance.now())) this.#scheduleNotify();
   }
 
-  #changed(): void {
+  #scheduleNotify(): void {
     if (this.#stopped !== null) return;
-    const wait = Math.max(TELL_AFTER_MS, this.#toldAt + TELL_APART_MS - performance.now());
-    this.#tell ??= setTimeout(() => {
-      this.#tell = undefined;
-      this.#toldAt = performance.now();
+    const wait = Math.max(NOTIFY_DELAY_MS, this.#notifiedAt + NOTIFY_INTERVAL_MS - performance.now());
+    this.#notifyTimer ??= setTimeout(() => {
+      this.#notifyTimer = undefined;
+      this.#notifiedAt = performance.now();
       for (const watcher of [...this.#watchers]) watcher();
     }, wait).unref();
   }
 }
 
 /** Resolves after `ms` without keeping the process alive. */
-function after(ms: number): Promise<void> {
+function delay(ms: number): Promise<void> {
   return new Promise((resolve) => void setTimeout(resolve, ms).unref());
 }

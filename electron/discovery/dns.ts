@@ -31,7 +31,7 @@ export const IN = 1;
 export const TOP_BIT = 0x8000;
 
 /** QR and AA, set on every response (RFC 6762 §18). */
-export const ANSWER_FLAGS = 0x8400;
+export const RESPONSE_FLAGS = 0x8400;
 
 export const HEADER_BYTES = 12;
 /** Maximum size in bytes of a label, and of a whole name including length bytes (RFC 1035 §2.3.4). */
@@ -39,6 +39,6 @@ export const MAX_LABEL = 63;
 export const MAX_NAME = 255;
 
 /** Whether `name` is our service or one of its instances. */
-export function isOurs(name: string): boolean {
+export function isServiceName(name: string): boolean {
   return name === SERVICE || name.endsWith(`.${SERVICE}`);
 }

@@ -26,7 +26,7 @@ export type DropReason =
   | 'socket failed'
   | 'send failed';
 
-export class Drops {
+export class DropCounter {
   readonly #counts = new Map<DropReason, number>();
 
   count(reason: DropReason): void {

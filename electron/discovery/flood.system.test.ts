@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import type { RunningProcess } from '../testing/running-process.ts';
 import { until } from '../testing/until.ts';
 import { type LanNode, startNode } from './testing/lan-node.ts';
-import { Host, mayMakeNetworks, Switch } from './testing/namespaces.ts';
+import { Host, canCreateNetworks, Switch } from './testing/namespaces.ts';
 import type { Stats } from './testing/node-program.ts';
 import { buildPrograms, type Programs } from './testing/programs.ts';
 
@@ -20,21 +20,21 @@ let victim: LanNode;
 let before: Stats;
 const hosts: Host[] = [];
 
-function computer(address: string): Host {
-  const made = new Host();
-  hosts.push(made);
-  made.plug(lan, address);
-  return made;
+function createHost(address: string): Host {
+  const host = new Host();
+  hosts.push(host);
+  host.plug(lan, address);
+  return host;
 }
 
 function flood(kind: string, count: number, addresses = ADDRESSES): RunningProcess {
-  const attacker = computer(`${addresses[0] ?? ''}/16`);
+  const attacker = createHost(`${addresses[0] ?? ''}/16`);
   for (const address of addresses.slice(1)) attacker.addAddress(`${address}/16`);
   return attacker.run(process.execPath, [programs.flood, kind, String(count), addresses.join(',')]);
 }
 
 /** Checks the victim's event loop delay and heap growth, and returns its stats. */
-async function harm(): Promise<Stats> {
+async function expectUnharmed(): Promise<Stats> {
   const stats = await victim.stats();
   const total = Object.values(stats.drops).reduce((sum, count) => sum + count, 0);
   const growth = Math.round((stats.heap - before.heap) / 1024);
@@ -45,7 +45,7 @@ async function harm(): Promise<Stats> {
   return stats;
 }
 
-describe.runIf(mayMakeNetworks)("discovery stays responsive and finds peers despite", () => {
+describe.runIf(canCreateNetworks)("discovery stays responsive and finds peers despite", () => {
   beforeAll(async () => {
     programs = await buildPrograms();
   });
@@ -53,9 +53,9 @@ describe.runIf(mayMakeNetworks)("discovery stays responsive and finds peers desp
 
   beforeEach(async () => {
     lan = new Switch();
-    victim = await startNode(programs.node, computer('10.77.0.1/16'), 'victim');
+    victim = await startNode(programs.node, createHost('10.77.0.1/16'), 'victim');
     before = await victim.stats();
-    victim.tell({ do: 'measure' });
+    victim.send({ do: 'measure' });
   });
   afterEach(async () => {
     await Promise.all(hosts.splice(0).map((host) => host.remove()));
@@ -64,37 +64,37 @@ describe.runIf(mayMakeNetworks)("discovery stays responsive and finds peers desp
 
   it("a flood of packets for other services", async () => {
     const flooding = flood('foreign', 30_000, ['10.77.1.1']);
-    const friend = await startNode(programs.node, computer('10.77.0.2/16'), 'friend');
-    await Promise.all([victim.sees(['friend']), friend.sees(['victim'])]);
-    await flooding.said(/^sent$/m, 60_000);
-    const { drops } = await harm();
+    const friend = await startNode(programs.node, createHost('10.77.0.2/16'), 'friend');
+    await Promise.all([victim.waitForPeers(['friend']), friend.waitForPeers(['victim'])]);
+    await flooding.waitForOutput(/^sent$/m, 60_000);
+    const { drops } = await expectUnharmed();
     expect(drops).toEqual({ 'too many from one source': expect.any(Number) as number });
   });
 
   it("an 18-byte packet that would hang the parser", async () => {
     const flooding = flood('self', 1, ['10.77.1.1']);
-    await flooding.said(/^sent$/m);
-    const friend = await startNode(programs.node, computer('10.77.0.2/16'), 'friend');
-    await Promise.all([victim.sees(['friend']), friend.sees(['victim'])]);
-    expect((await harm()).drops).toEqual({ 'bad name': 1 });
+    await flooding.waitForOutput(/^sent$/m);
+    const friend = await startNode(programs.node, createHost('10.77.0.2/16'), 'friend');
+    await Promise.all([victim.waitForPeers(['friend']), friend.waitForPeers(['victim'])]);
+    expect((await expectUnharmed()).drops).toEqual({ 'bad name': 1 });
   });
 
   it("announcements from outside its subnets", async () => {
-    const stranger = computer('192.168.9.1/24');
-    const flooding = stranger.run(process.execPath, [programs.flood, 'many', '10', '192.168.9.1']);
-    await flooding.said(/^sent$/m);
-    const friend = await startNode(programs.node, computer('10.77.0.2/16'), 'friend');
-    await Promise.all([victim.sees(['friend']), friend.sees(['victim'])]);
-    expect((await harm()).drops).toEqual({ 'not of this network': 10 });
+    const outsider = createHost('192.168.9.1/24');
+    const flooding = outsider.run(process.execPath, [programs.flood, 'many', '10', '192.168.9.1']);
+    await flooding.waitForOutput(/^sent$/m);
+    const friend = await startNode(programs.node, createHost('10.77.0.2/16'), 'friend');
+    await Promise.all([victim.waitForPeers(['friend']), friend.waitForPeers(['victim'])]);
+    expect((await expectUnharmed()).drops).toEqual({ 'not of this network': 10 });
   });
 
   it("100,000 fuzzed packets from 64 addresses", async () => {
     const flooding = flood('fuzz', 100_000);
-    const friend = await startNode(programs.node, computer('10.77.0.2/16'), 'friend');
+    const friend = await startNode(programs.node, createHost('10.77.0.2/16'), 'friend');
     const seesFriend = () => victim.seen().some(({ node }) => node === 'friend');
     await until('the friend', seesFriend);
-    await flooding.said(/^sent$/m, 60_000);
-    const { drops } = await harm();
+    await flooding.waitForOutput(/^sent$/m, 60_000);
+    const { drops } = await expectUnharmed();
     for (const reason of ['bad name', 'record of another shape', 'record beyond the packet']) {
       expect(drops[reason], reason).toBeGreaterThan(0);
     }
@@ -105,11 +105,11 @@ describe.runIf(mayMakeNetworks)("discovery stays responsive and finds peers desp
   });
 
   it("a flood of fake workstations, keeping known peers and a bounded cache", async () => {
-    const friend = await startNode(programs.node, computer('10.77.0.2/16'), 'friend');
-    await victim.sees(['friend']);
+    const friend = await startNode(programs.node, createHost('10.77.0.2/16'), 'friend');
+    await victim.waitForPeers(['friend']);
     const flooding = flood('many', 20_000);
-    await flooding.said(/^sent$/m, 60_000);
-    const { drops } = await harm();
+    await flooding.waitForOutput(/^sent$/m, 60_000);
+    const { drops } = await expectUnharmed();
     expect(victim.seen().length).toBeLessThanOrEqual(256);
     expect(victim.seen().map(({ node }) => node)).toContain('friend');
     expect(drops['too many workstations']).toBeGreaterThan(0);

@@ -2,13 +2,13 @@
 import { DNSPacket } from 'dns-js';
 import { MDNS_PORT } from './dns.ts';
 import type { DropReason } from './drops.ts';
-import { FloodGate } from './flood-gate.ts';
-import { checkPacket, recordsIn } from './packet-check.ts';
+import { PacketLimiter } from './flood-gate.ts';
+import { checkPacket, countRecords } from './packet-check.ts';
 
 export type Datagram = Readonly<{ bytes: Buffer; host: string; port: number }>;
 
-export class Inbound {
-  readonly #gate = new FloodGate();
+export class PacketReader {
+  readonly #limiter = new PacketLimiter();
   readonly #drop: (reason: DropReason) => void;
 
   constructor(drop: (reason: DropReason) => void) {
@@ -17,24 +17,24 @@ export class Inbound {
 
   /** Returns a query or response for our service, or null if the datagram is unrelated or was dropped. */
   read({ bytes, host, port }: Datagram, now: number): DNSPacket | null {
-    const admission = this.#gate.admit(host, now, recordsIn(bytes));
-    if (admission !== 'admitted') return this.#dropped(admission);
+    const admission = this.#limiter.admit(host, now, countRecords(bytes));
+    if (admission !== 'admitted') return this.#reject(admission);
     const verdict = checkPacket(bytes);
     if (verdict === 'foreign') return null;
-    if (verdict !== 'ours') return this.#dropped(verdict);
-    const packet = parsed(bytes);
-    if (packet === null) return this.#dropped('not parsed');
-    const isAnswer = packet.header.qr === 1;
-    return isAnswer && port !== MDNS_PORT ? this.#dropped('from another port') : packet;
+    if (verdict !== 'ours') return this.#reject(verdict);
+    const packet = tryParse(bytes);
+    if (packet === null) return this.#reject('not parsed');
+    const isResponse = packet.header.qr === 1;
+    return isResponse && port !== MDNS_PORT ? this.#reject('from another port') : packet;
   }
 
-  #dropped(reason: DropReason): null {
+  #reject(reason: DropReason): null {
     this.#drop(reason);
     return null;
   }
 }
 
-function parsed(bytes: Buffer): DNSPacket | null {
+function tryParse(bytes: Buffer): DNSPacket | null {
   try {
     const packet = DNSPacket.parse(bytes);
     return Array.isArray(packet) ? null : packet;

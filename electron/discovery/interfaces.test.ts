@@ -1,6 +1,6 @@
 import type { NetworkInterfaceInfo } from 'node:os';
 import { describe, expect, it } from 'vitest';
-import { isOn, linksOf } from './interfaces.ts';
+import { isOnLink, listLinks } from './interfaces.ts';
 
 const v4 = (address: string, netmask = '255.255.255.0', internal = false): NetworkInterfaceInfo => ({
   address,
@@ -24,15 +24,15 @@ const lo = v4('127.0.0.1', '255.0.0.0', true);
 describe("listLinks", () => {
   it("lists interfaces with an IPv4 address, with loopback last and only on request", () => {
     const interfaces = { lo: [lo], eth0: [v4('10.0.0.1'), v4('10.0.9.1')], wlan0: [v6('fe80::1', 3)] };
-    expect(linksOf(interfaces, false).map(({ name, address }) => [name, address])).toEqual([
+    expect(listLinks(interfaces, false).map(({ name, address }) => [name, address])).toEqual([
       ['eth0', '10.0.0.1'],
     ]);
-    expect(linksOf(interfaces, true).map(({ name }) => name)).toEqual(['eth0', 'lo']);
-    expect(linksOf({ lo: [lo] }, false)).toEqual([]);
+    expect(listLinks(interfaces, true).map(({ name }) => name)).toEqual(['eth0', 'lo']);
+    expect(listLinks({ lo: [lo] }, false)).toEqual([]);
   });
 
   it("changes the key when the address, netmask or adapter changes", () => {
-    const key = (...infos: NetworkInterfaceInfo[]) => linksOf({ eth0: infos }, false)[0]?.key;
+    const key = (...infos: NetworkInterfaceInfo[]) => listLinks({ eth0: infos }, false)[0]?.key;
     const same = key(v4('10.0.0.1'), v6('fe80::1', 3));
     expect(key(v4('10.0.0.1'), v6('fe80::1', 3))).toBe(same);
     expect(key(v4('10.0.0.2'), v6('fe80::1', 3))).not.toBe(same);
@@ -41,8 +41,8 @@ describe("listLinks", () => {
   });
 
   it("matches addresses against all subnets of a link", () => {
-    const [link] = linksOf({ eth0: [v4('192.168.1.10'), v4('10.0.0.1', '255.0.0.0')] }, false);
-    for (const address of ['192.168.1.200', '10.250.1.1']) expect(isOn(link!, address)).toBe(true);
-    for (const address of ['192.168.2.10', '11.0.0.1', '8.8.8.8']) expect(isOn(link!, address)).toBe(false);
+    const [link] = listLinks({ eth0: [v4('192.168.1.10'), v4('10.0.0.1', '255.0.0.0')] }, false);
+    for (const address of ['192.168.1.200', '10.250.1.1']) expect(isOnLink(link!, address)).toBe(true);
+    for (const address of ['192.168.2.10', '11.0.0.1', '8.8.8.8']) expect(isOnLink(link!, address)).toBe(false);
   });
 });

@@ -1,6 +1,6 @@
 /** Derives this machine's network links from the operating system's interface list. Pure. */
 import type { NetworkInterfaceInfo } from 'node:os';
-import { realFirst } from '../network-cards.ts';
+import { physicalFirst } from '../network-cards.ts';
 
 /** Maximum number of links that get a socket. Containers and virtual machines can add dozens. */
 export const MAX_LINKS = 16;
@@ -22,38 +22,38 @@ export type Link = Readonly<{
 export type Interfaces = Readonly<Record<string, readonly NetworkInterfaceInfo[] | undefined>>;
 
 /** Lists the links, with loopback last and only if requested. May return more than `MAX_LINKS`. */
-export function linksOf(interfaces: Interfaces, loopback: boolean): readonly Link[] {
-  const links = realFirst(interfaces).flatMap(([name, infos = []]) => linkOf(name, infos) ?? []);
+export function listLinks(interfaces: Interfaces, loopback: boolean): readonly Link[] {
+  const links = physicalFirst(interfaces).flatMap(([name, infos = []]) => toLink(name, infos) ?? []);
   const internal = links.filter((link) => link.internal);
   return [...links.filter((link) => !link.internal), ...(loopback ? internal : [])];
 }
 
-function linkOf(name: string, infos: readonly NetworkInterfaceInfo[]): Link | null {
-  const own = infos.filter(({ family }) => family === 'IPv4');
-  const [first] = own;
+function toLink(name: string, infos: readonly NetworkInterfaceInfo[]): Link | null {
+  const ipv4 = infos.filter(({ family }) => family === 'IPv4');
+  const [first] = ipv4;
   if (first === undefined) return null;
-  const addresses = own.map(({ address, netmask }) => `${address}/${netmask}`);
+  const addresses = ipv4.map(({ address, netmask }) => `${address}/${netmask}`);
   // A link-local scope ID is the interface index, which distinguishes adapters with the same name.
   const scopes = infos.flatMap((info) => (info.family === 'IPv6' && info.scopeid ? [info.scopeid] : []));
   return {
     name,
     address: first.address,
     internal: first.internal,
-    subnets: own.map(({ address, netmask }) => ({
-      network: number(address) & number(netmask),
-      mask: number(netmask),
+    subnets: ipv4.map(({ address, netmask }) => ({
+      network: ipv4ToInt(address) & ipv4ToInt(netmask),
+      mask: ipv4ToInt(netmask),
     })),
     key: JSON.stringify([name, first.mac, addresses, scopes]),
   };
 }
 
 /** Whether an IPv4 address is in one of the link's subnets. */
-export function isOn(link: Link, address: string): boolean {
-  const value = number(address);
+export function isOnLink(link: Link, address: string): boolean {
+  const value = ipv4ToInt(address);
   return link.subnets.some(({ network, mask }) => (value & mask) === network);
 }
 
-function number(address: string): number {
+function ipv4ToInt(address: string): number {
   let value = 0;
   for (const part of address.split('.')) value = (value << 8) | Number(part);
   return value;

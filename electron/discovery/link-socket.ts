@@ -4,7 +4,7 @@ import { GROUP, MDNS_PORT } from './dns.ts';
 import type { Link } from './interfaces.ts';
 
 /** IP TTL, which lets a receiver verify that the packet crossed no router (RFC 6762 §11). */
-const HOPS = 255;
+const MULTICAST_TTL = 255;
 
 export type LinkSocketHandlers = Readonly<{
   open: () => void;
@@ -79,7 +79,7 @@ export class LinkSocket {
       // Name the interface explicitly, since there may be no route to the group.
       this.#socket.addMembership(GROUP, this.link.address);
       this.#socket.setMulticastInterface(this.link.address);
-      this.#socket.setMulticastTTL(HOPS);
+      this.#socket.setMulticastTTL(MULTICAST_TTL);
       // Other workstations on this machine must receive the packets too.
       this.#socket.setMulticastLoopback(true);
     } catch {

@@ -1,13 +1,13 @@
 /** Keeps one socket open per network link as interfaces come and go. */
 import { networkInterfaces } from 'node:os';
 import type { DropReason } from './drops.ts';
-import { isOn, type Link, linksOf, MAX_LINKS } from './interfaces.ts';
+import { isOnLink, type Link, listLinks, MAX_LINKS } from './interfaces.ts';
 import { LinkSocket } from './link-socket.ts';
 
-export type Received = Readonly<{ bytes: Buffer; host: string; port: number; socket: LinkSocket }>;
+export type ReceivedDatagram = Readonly<{ bytes: Buffer; host: string; port: number; socket: LinkSocket }>;
 
 export type LinkSocketsHandlers = Readonly<{
-  received: (received: Received) => void;
+  received: (received: ReceivedDatagram) => void;
   /** The socket is ready to send. */
   opened: (socket: LinkSocket) => void;
   closed: (socket: LinkSocket) => void;
@@ -31,13 +31,13 @@ export class LinkSockets {
   }
 
   /** Polls the interfaces, closes the sockets of removed links and opens sockets for new or failed ones. */
-  follow(): void {
+  sync(): void {
     const links = this.#links();
     if (links === null) return;
     const wanted = new Map(links.slice(0, MAX_LINKS).map((link) => [link.key, link]));
     for (const [key, socket] of this.#sockets) {
       if (wanted.has(key)) socket.probe();
-      else void this.#forget(key, socket);
+      else void this.#remove(key, socket);
     }
     for (const [key, link] of wanted) if (!this.#sockets.has(key)) this.#open(key, link);
   }
@@ -45,7 +45,7 @@ export class LinkSockets {
   /** Returns null if interfaces cannot be listed, as in some sandboxes. */
   #links(): readonly Link[] | null {
     try {
-      return linksOf(networkInterfaces(), this.#loopback);
+      return listLinks(networkInterfaces(), this.#loopback);
     } catch {
       this.#handlers.drop('interfaces unknown');
       return null;
@@ -54,24 +54,24 @@ export class LinkSockets {
 
   /** Resolves once all sockets are closed. */
   async close(): Promise<void> {
-    const closing = [...this.#sockets].map(([key, socket]) => this.#forget(key, socket));
+    const closing = [...this.#sockets].map(([key, socket]) => this.#remove(key, socket));
     await Promise.all(closing);
   }
 
   #open(key: string, link: Link): void {
     const socket: LinkSocket = new LinkSocket(link, {
       open: () => this.#handlers.opened(socket),
-      datagram: (bytes, { address, port }) => this.#received({ bytes, host: address, port, socket }),
+      datagram: (bytes, { address, port }) => this.#onDatagram({ bytes, host: address, port, socket }),
       failed: () => {
         this.#handlers.drop('socket failed');
-        void this.#forget(key, socket);
+        void this.#remove(key, socket);
       },
       sendFailed: () => this.#handlers.drop('send failed'),
     });
     this.#sockets.set(key, socket);
   }
 
-  #forget(key: string, socket: LinkSocket): Promise<void> {
+  #remove(key: string, socket: LinkSocket): Promise<void> {
     if (this.#sockets.get(key) === socket) this.#sockets.delete(key);
     this.#handlers.closed(socket);
     return socket.close();
@@ -81,10 +81,10 @@ export class LinkSockets {
    * Every socket on port 5353 receives datagrams from all links. Only the one on the sender's subnet handles
    * them.
    */
-  #received(received: Received): void {
+  #onDatagram(received: ReceivedDatagram): void {
     const { host, socket } = received;
     if (!socket.isOpen) return;
-    if (isOn(socket.link, host)) this.#handlers.received(received);
-    else if (!this.all().some(({ link }) => isOn(link, host))) this.#handlers.drop('not of this network');
+    if (isOnLink(socket.link, host)) this.#handlers.received(received);
+    else if (!this.all().some(({ link }) => isOnLink(link, host))) this.#handlers.drop('not of this network');
   }
 }

@@ -8,21 +8,21 @@
 import { EventEmitter } from 'node:events';
 import type { DNSPacket } from 'dns-js';
 
-let taken: DNSPacket[] | null = null;
+let captured: DNSPacket[] | null = null;
 
 /** Returns the packets that mdns-js sends, on any network, while `action` runs. */
-export function packetsOf(act: () => void): readonly DNSPacket[] {
+export function capturePackets(action: () => void): readonly DNSPacket[] {
   const packets: DNSPacket[] = [];
-  taken = packets;
+  captured = packets;
   try {
-    act();
+    action();
   } finally {
-    taken = null;
+    captured = null;
   }
   return packets;
 }
 
-export class Networking extends EventEmitter {
+export class MdnsAdapter extends EventEmitter {
   /** Passes a packet to mdns-js as if it had arrived on the given link. */
   deliver(packet: DNSPacket, host: string, linkName: string): void {
     this.emit('packets', [packet], { address: host }, { networkInterface: linkName, interfaceIndex: 0 });
@@ -30,7 +30,7 @@ export class Networking extends EventEmitter {
 
   /** Called by mdns-js. Packets from its own timers are discarded, since we schedule repeats ourselves. */
   send(packet: DNSPacket): void {
-    taken?.push(packet);
+    captured?.push(packet);
   }
 
   /** Called by mdns-js to wait for the network, which is always ready. */

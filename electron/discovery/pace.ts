@@ -1,27 +1,27 @@
 /** Runs an action at most once a second (RFC 6762 §5.2, §6), coalescing the requests in between. */
-const APART_MS = 1_000;
+const MIN_INTERVAL_MS = 1_000;
 
-export class Pace {
-  readonly #act: () => void;
-  #last = Number.NEGATIVE_INFINITY;
+export class Throttle {
+  readonly #action: () => void;
+  #lastRunAt = Number.NEGATIVE_INFINITY;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(act: () => void) {
-    this.#act = act;
+  constructor(action: () => void) {
+    this.#action = action;
   }
 
   /** Runs the action after `delay` ms or a second after the last run, whichever is later. */
-  within(delay: number): void {
+  schedule(delay: number): void {
     if (this.#timer !== undefined) return;
-    const wait = Math.max(delay, this.#last + APART_MS - performance.now());
-    if (wait <= 0) this.#now();
-    else this.#timer = setTimeout(() => this.#now(), wait).unref();
+    const wait = Math.max(delay, this.#lastRunAt + MIN_INTERVAL_MS - performance.now());
+    if (wait <= 0) this.#run();
+    else this.#timer = setTimeout(() => this.#run(), wait).unref();
   }
 
   /** Runs the action immediately, bypassing the throttle. For new information. */
-  now(): void {
+  runNow(): void {
     this.stop();
-    this.#now();
+    this.#run();
   }
 
   stop(): void {
@@ -29,9 +29,9 @@ export class Pace {
     this.#timer = undefined;
   }
 
-  #now(): void {
+  #run(): void {
     this.#timer = undefined;
-    this.#last = performance.now();
-    this.#act();
+    this.#lastRunAt = performance.now();
+    this.#action();
   }
 }

@@ -42,7 +42,7 @@ describe("checkPacket", () => {
     ['beyond the packet', [0xff, 0xff, 0, 12, 0, 1]],
     ['into its own labels', [1, 97, 1, 98, 0xc0, 14, 0, 12, 0, 1]],
     ['that is truncated', [0xc0]],
-  ])("rejects a pointer %s", (_what, bytes) => {
+  ])("rejects a pointer %s", (_label, bytes) => {
     expect(checkPacket(Buffer.concat([header({ questions: 1 }), Buffer.from(bytes)]))).toBe('bad name');
   });
 
@@ -52,9 +52,9 @@ describe("checkPacket", () => {
       const data = 12 + 1 + 10;
       const pointer = (n: number) => Buffer.from([0xc0, n === 0 ? data : data + 2 * n - 1]);
       const chain = Array.from({ length: pointers - 1 }, (_, n) => pointer(n));
-      const [before, ...behind] = [pointer(pointers - 1), Buffer.from([0, 1, 0, 1, 0, 0, 0, 1, 0, 0])];
+      const [before, ...after] = [pointer(pointers - 1), Buffer.from([0, 1, 0, 1, 0, 0, 0, 1, 0, 0])];
       const first = record('', 99, Buffer.concat([Buffer.from([0]), ...chain]));
-      return Buffer.concat([header({ answers: 2 }), first, before, ...behind]);
+      return Buffer.concat([header({ answers: 2 }), first, before, ...after]);
     };
     expect(checkPacket(chained(1))).toBe('foreign');
     expect(checkPacket(chained(16))).toBe('foreign');
@@ -108,7 +108,7 @@ describe("checkPacket", () => {
     ['a target that ends before its record', 33, Buffer.from([0, 0, 0, 0, 1, 1, 0, 0])],
     ['a self-referencing pointer in its data', 12, Buffer.from([0xc0, 50])],
     ['an option that is longer than its record', 41, Buffer.from([0, 1, 0, 9])],
-  ])("rejects a packet for our service with %s", (_what, type, data) => {
+  ])("rejects a packet for our service with %s", (_label, type, data) => {
     const bytes = Buffer.concat([header({ answers: 1 }), record('x._printraft._tcp.local', type, data)]);
     expect(checkPacket(bytes)).toBe('record of another shape');
   });
@@ -134,11 +134,11 @@ describe("checkPacket (fuzzed)", () => {
     .map(({ packet, changes }) =>
       changes.reduce((bytes, { at: where, kind, value, size }) => {
         const at = where % (bytes.length + 1);
-        const [before, behind] = [bytes.subarray(0, at), bytes.subarray(at)];
-        if (kind === 'set') return Buffer.concat([before, Buffer.from([value]), behind.subarray(1)]);
-        if (kind === 'cut') return Buffer.concat([before, behind.subarray(size)]);
-        if (kind === 'put') return Buffer.concat([before, Buffer.alloc(size, value), behind]);
-        return Buffer.concat([before, bytes.subarray(value, value + size), behind]);
+        const [before, after] = [bytes.subarray(0, at), bytes.subarray(at)];
+        if (kind === 'set') return Buffer.concat([before, Buffer.from([value]), after.subarray(1)]);
+        if (kind === 'cut') return Buffer.concat([before, after.subarray(size)]);
+        if (kind === 'put') return Buffer.concat([before, Buffer.alloc(size, value), after]);
+        return Buffer.concat([before, bytes.subarray(value, value + size), after]);
       }, Buffer.from(packet)),
     );
 
@@ -159,9 +159,9 @@ describe("checkPacket (fuzzed)", () => {
 
   it("handles random bytes", () => {
     const noise = fc.uint8Array({ maxLength: 600 }).map((bytes) => Buffer.from(bytes));
-    const behindHeader = noise.map((bytes) => Buffer.concat([header({ questions: 1, answers: 2 }), bytes]));
+    const withHeader = noise.map((bytes) => Buffer.concat([header({ questions: 1, answers: 2 }), bytes]));
     fc.assert(
-      fc.property(fc.oneof(noise, behindHeader), (bytes) => {
+      fc.property(fc.oneof(noise, withHeader), (bytes) => {
         if (checkPacket(bytes) === 'ours') parse(bytes);
       }),
       { numRuns: fuzzRuns(5_000) },

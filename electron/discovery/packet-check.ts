@@ -3,7 +3,7 @@
  * pointers without limit (18 bytes can hang it) and ignores the declared length of some records, misreading
  * everything after them. It reads any packet accepted here exactly as this check does. Pure.
  */
-import { ALL_SERVICES, HEADER_BYTES, isOurs, MAX_LABEL, MAX_NAME, Type } from './dns.ts';
+import { ALL_SERVICES, HEADER_BYTES, isServiceName, MAX_LABEL, MAX_NAME, Type } from './dns.ts';
 
 export type PacketFault =
   | 'packet too long'
@@ -27,14 +27,14 @@ const MAX_POINTERS = 16;
 /** dns-js mistakes a larger TXT string length for a pointer. */
 const MAX_TEXT = 0xbf;
 /** Opcode and response code: zero in multicast DNS (RFC 6762 §18). */
-const CODES = 0x780f;
+const CODES_MASK = 0x780f;
 
 /**
  * Returns how many questions and records `checkPacket` and the parser would read, according to the header.
  */
-export function recordsIn(bytes: Buffer): number {
+export function countRecords(bytes: Buffer): number {
   if (bytes.length < HEADER_BYTES) return 0;
-  const claimed = [4, 6, 8, 10].reduce((sum, at) => sum + bytes.readUInt16BE(at), 0);
+  const claimed = [4, 6, 8, 10].reduce((sum, offset) => sum + bytes.readUInt16BE(offset), 0);
   // A packet that declares more is rejected before any record is read.
   return claimed > MAX_QUESTIONS + MAX_RECORDS ? 0 : claimed;
 }
@@ -43,34 +43,34 @@ export function recordsIn(bytes: Buffer): number {
 export function checkPacket(bytes: Buffer): PacketVerdict {
   if (bytes.length > MAX_BYTES) return 'packet too long';
   if (bytes.length < HEADER_BYTES) return 'packet too short';
-  if ((bytes.readUInt16BE(2) & CODES) !== 0) return 'neither query nor answer';
+  if ((bytes.readUInt16BE(2) & CODES_MASK) !== 0) return 'neither query nor answer';
   const questions = bytes.readUInt16BE(4);
   const records = bytes.readUInt16BE(6) + bytes.readUInt16BE(8) + bytes.readUInt16BE(10);
   if (questions > MAX_QUESTIONS || records > MAX_RECORDS) return 'too many records';
 
-  let at = HEADER_BYTES;
+  let offset = HEADER_BYTES;
   let ours = false;
   // Compression never splits a label, so this search avoids decoding names in most packets.
   const mayBeOurs = bytes.includes('_printraft') || bytes.includes('_services');
-  let fits = true;
+  let isParsable = true;
   for (let n = 0; n < questions + records; n += 1) {
-    const name = readName(bytes, at, mayBeOurs);
+    const name = readName(bytes, offset, mayBeOurs);
     if (name === null) return 'bad name';
-    ours ||= isOurs(name.text) || (n < questions && name.text === ALL_SERVICES);
-    at = name.end + (n < questions ? 4 : 10);
-    if (at > bytes.length) return 'record beyond the packet';
+    ours ||= isServiceName(name.text) || (n < questions && name.text === ALL_SERVICES);
+    offset = name.end + (n < questions ? 4 : 10);
+    if (offset > bytes.length) return 'record beyond the packet';
     const type = bytes.readUInt16BE(name.end);
-    const kind = bytes.readUInt16BE(name.end + 2);
-    fits &&= type !== 0 && kind !== 0;
+    const recordClass = bytes.readUInt16BE(name.end + 2);
+    isParsable &&= type !== 0 && recordClass !== 0;
     if (n < questions) continue;
-    const start = at;
-    at += bytes.readUInt16BE(start - 2);
-    if (at > bytes.length) return 'record beyond the packet';
-    fits &&= hasShape(bytes, type, start, at);
+    const start = offset;
+    offset += bytes.readUInt16BE(start - 2);
+    if (offset > bytes.length) return 'record beyond the packet';
+    isParsable &&= isValidRecordData(bytes, type, start, offset);
   }
-  if (at !== bytes.length) return 'bytes behind the last record';
+  if (offset !== bytes.length) return 'bytes behind the last record';
   if (!ours) return 'foreign';
-  return fits ? 'ours' : 'record of another shape';
+  return isParsable ? 'ours' : 'record of another shape';
 }
 
 type Name = Readonly<{ text: string; end: number }>;
@@ -79,31 +79,31 @@ type Name = Readonly<{ text: string; end: number }>;
  * Reads the name at `from` and returns where it ends, with its text if `decode` is set. Returns null if it
  * violates RFC 1035 §3.1 or §4.1.4.
  */
-function readName(bytes: Buffer, from: number, isSpelt = false): Name | null {
+function readName(bytes: Buffer, from: number, decode = false): Name | null {
   const labels: string[] = [];
-  let at = from;
+  let offset = from;
   let end = -1;
   /** Start of the current run of labels. A pointer must point before it, which rules out loops. */
   let run = from;
   let length = 1;
   for (let pointers = 0; ;) {
-    const head = bytes[at];
+    const head = bytes[offset];
     if (head === undefined) return null;
-    if (head === 0) return { text: labels.join('.'), end: end < 0 ? at + 1 : end };
+    if (head === 0) return { text: labels.join('.'), end: end < 0 ? offset + 1 : end };
     if (head >= 0xc0) {
-      const low = bytes[at + 1];
+      const low = bytes[offset + 1];
       if (low === undefined) return null;
       const target = ((head & 0x3f) << 8) | low;
       pointers += 1;
       if (target >= run || target < HEADER_BYTES || pointers > MAX_POINTERS) return null;
-      if (end < 0) end = at + 2;
-      at = run = target;
+      if (end < 0) end = offset + 2;
+      offset = run = target;
       continue;
     }
     length += head + 1;
-    if (head > MAX_LABEL || length > MAX_NAME || at + 1 + head > bytes.length) return null;
-    if (isSpelt) labels.push(bytes.toString('utf8', at + 1, at + 1 + head));
-    at += 1 + head;
+    if (head > MAX_LABEL || length > MAX_NAME || offset + 1 + head > bytes.length) return null;
+    if (decode) labels.push(bytes.toString('utf8', offset + 1, offset + 1 + head));
+    offset += 1 + head;
   }
 }
 
@@ -111,7 +111,7 @@ function readName(bytes: Buffer, from: number, isSpelt = false): Name | null {
  * Whether dns-js, which ignores the declared length for most types, would stop exactly at the end of the
  * record.
  */
-function hasShape(bytes: Buffer, type: number, start: number, end: number): boolean {
+function isValidRecordData(bytes: Buffer, type: number, start: number, end: number): boolean {
   const size = end - start;
   switch (type) {
     case Type.A:
@@ -132,7 +132,7 @@ function hasShape(bytes: Buffer, type: number, start: number, end: number): bool
       return admin !== null && admin.end + 20 === end;
     }
     case Type.TXT:
-      return hasTexts(bytes, start, end);
+      return isValidTxt(bytes, start, end);
     case Type.OPT:
       // dns-js reads the bytes after an empty OPT record as an option.
       return size === 0 ? end === bytes.length : size >= 4 && bytes.readUInt16BE(start + 2) === size - 4;
@@ -143,14 +143,14 @@ function hasShape(bytes: Buffer, type: number, start: number, end: number): bool
   }
 }
 
-function hasTexts(bytes: Buffer, start: number, end: number): boolean {
+function isValidTxt(bytes: Buffer, start: number, end: number): boolean {
   if (end - start === 1) return bytes[start] === 0;
-  let at = start;
-  while (at < end) {
-    const length = bytes[at];
+  let offset = start;
+  while (offset < end) {
+    const length = bytes[offset];
     // dns-js stops at an empty string.
     if (length === undefined || length === 0 || length > MAX_TEXT) return false;
-    at += 1 + length;
+    offset += 1 + length;
   }
-  return at === end && end > start;
+  return offset === end && end > start;
 }

@@ -6,7 +6,7 @@ import type { DNSPacket, PacketRecord } from 'dns-js';
 import { type Answer, AUTHORITATIVE_ANSWER, encode } from 'dns-packet';
 import { HEADER_BYTES, IN, Type } from './dns.ts';
 
-export type Saying = Readonly<{
+export type ResponseOptions = Readonly<{
   /** In seconds. 0 withdraws the announcement. */
   ttl: number;
   /** This machine's address on the link, the only one advertised there. Null for none. */
@@ -17,7 +17,7 @@ export type Saying = Readonly<{
 const QUESTION = Buffer.from([0xc0, HEADER_BYTES]);
 
 /** An answer that the querier already has. */
-export type Known = Readonly<{
+export type KnownAnswer = Readonly<{
   instance: string;
   /** Remaining TTL in seconds. */
   ttl: number;
@@ -30,7 +30,7 @@ const MAX_QUERY_BYTES = 1_440;
 const ANCOUNT_OFFSET = 6;
 
 /** Encodes a browse query with as many known answers as fit. Peers listed there do not reply (RFC 6762 §7.1). */
-export function writeQuery(packet: DNSPacket, known: readonly Known[] = []): Buffer {
+export function encodeQuery(packet: DNSPacket, known: readonly KnownAnswer[] = []): Buffer {
   const query = encode({
     type: 'query',
     questions: packet.question.map(({ name }) => ({ name, type: 'PTR' })),
@@ -47,7 +47,7 @@ export function writeQuery(packet: DNSPacket, known: readonly Known[] = []): Buf
 }
 
 /** Encoded by hand because dns-packet does not compress names: only 19 peers would fit in a query instead of 48. */
-function encodeKnownAnswer({ instance, ttl }: Known): Buffer {
+function encodeKnownAnswer({ instance, ttl }: KnownAnswer): Buffer {
   const label = Buffer.from(instance);
   const data = Buffer.concat([Buffer.of(label.length), label, QUESTION]);
   const fields = Buffer.alloc(10);
@@ -59,7 +59,7 @@ function encodeKnownAnswer({ instance, ttl }: Known): Buffer {
 }
 
 /** Encodes an announcement for one network interface. */
-export function writeAnswer(packet: DNSPacket, { ttl, address }: Saying): Buffer {
+export function encodeResponse(packet: DNSPacket, { ttl, address }: ResponseOptions): Buffer {
   const target = packet.answer.find(({ type }) => type === Type.SRV)?.target;
   return encode({
     type: 'response',

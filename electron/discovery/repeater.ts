@@ -1,19 +1,19 @@
 /** Runs an action immediately and then repeatedly, at varying intervals. */
 export class Repeater {
-  readonly #act: () => void;
+  readonly #action: () => void;
   readonly #delay: (times: number) => number;
   #timer: NodeJS.Timeout | undefined;
 
   /** @param delay returns the ms until the next run, given the number of runs since `restart` */
-  constructor(act: () => void, delay: (times: number) => number) {
-    this.#act = act;
+  constructor(action: () => void, delay: (times: number) => number) {
+    this.#action = action;
     this.#delay = delay;
   }
 
   /** Starts or restarts the sequence. */
   restart(): void {
     this.stop();
-    this.#turn(1);
+    this.#run(1);
   }
 
   stop(): void {
@@ -21,8 +21,8 @@ export class Repeater {
     this.#timer = undefined;
   }
 
-  #turn(times: number): void {
-    this.#timer = setTimeout(() => this.#turn(times + 1), this.#delay(times)).unref();
-    this.#act();
+  #run(times: number): void {
+    this.#timer = setTimeout(() => this.#run(times + 1), this.#delay(times)).unref();
+    this.#action();
   }
 }

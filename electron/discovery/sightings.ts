@@ -1,27 +1,27 @@
 /** Bounded cache of discovered peers, with an expiry time for each address. Pure. */
 import type { DropReason } from './drops.ts';
-import type { Announcement, Sighting } from './types.ts';
+import type { Announcement, DiscoveredPeer } from './types.ts';
 
 const MAX_NODES = 256;
 /** One machine can run several workstations; the demo runs three. */
-const MAX_NODES_OF_HOST = 64;
-const MAX_HOSTS_OF_NODE = 4;
+const MAX_NODES_PER_HOST = 64;
+const MAX_HOSTS_PER_NODE = 4;
 /** Longer TTLs are capped to this. */
 const MAX_TTL_SECONDS = 600;
 
-export type Fresh = Readonly<{ node: string; seconds: number }>;
+export type FreshPeer = Readonly<{ node: string; seconds: number }>;
 
-type Heard = Readonly<{ announcement: Announcement; until: number }>;
+type CacheEntry = Readonly<{ announcement: Announcement; until: number }>;
 
-export class Sightings {
+export class PeerCache {
   /** By node, then by source address, oldest first. */
-  readonly #nodes = new Map<string, Map<string, Heard>>();
-  readonly #count: (reason: DropReason) => void;
+  readonly #nodes = new Map<string, Map<string, CacheEntry>>();
+  readonly #onDrop: (reason: DropReason) => void;
   /** No entry expires before this time. */
-  #holdsUntil = Infinity;
+  #nextExpiry = Infinity;
 
-  constructor(count: (reason: DropReason) => void) {
-    this.#count = count;
+  constructor(onDrop: (reason: DropReason) => void) {
+    this.#onDrop = onDrop;
   }
 
   /**
@@ -30,20 +30,20 @@ export class Sightings {
    * @param now monotonic time in ms
    * @returns whether `list` changed
    */
-  heard(announcement: Announcement, host: string, ttl: number, now: number): boolean {
+  record(announcement: Announcement, host: string, ttl: number, now: number): boolean {
     const { node } = announcement;
     if (ttl === 0) return this.#remove(node, host);
-    const hosts = this.#nodes.get(node) ?? new Map<string, Heard>();
+    const hosts = this.#nodes.get(node) ?? new Map<string, CacheEntry>();
     const before = hosts.get(host);
-    const refusal = before === undefined ? this.#refusal(hosts, host) : null;
-    if (refusal !== null) {
-      this.#count(refusal);
+    const dropReason = before === undefined ? this.#checkLimits(hosts, host) : null;
+    if (dropReason !== null) {
+      this.#onDrop(dropReason);
       return false;
     }
     this.#nodes.set(node, hosts);
     const until = now + Math.min(ttl, MAX_TTL_SECONDS) * 1_000;
     hosts.set(host, { announcement, until });
-    this.#holdsUntil = Math.min(this.#holdsUntil, until);
+    this.#nextExpiry = Math.min(this.#nextExpiry, until);
     return before === undefined || !isSame(before.announcement, announcement);
   }
 
@@ -52,12 +52,12 @@ export class Sightings {
    * @returns whether `list` changed
    */
   expire(now: number): boolean {
-    if (now < this.#holdsUntil) return false;
-    this.#holdsUntil = Infinity;
+    if (now < this.#nextExpiry) return false;
+    this.#nextExpiry = Infinity;
     let hasChanged = false;
     for (const [node, hosts] of this.#nodes) {
       for (const [host, { until }] of hosts) {
-        if (until > now) this.#holdsUntil = Math.min(this.#holdsUntil, until);
+        if (until > now) this.#nextExpiry = Math.min(this.#nextExpiry, until);
         else if (this.#remove(node, host)) hasChanged = true;
       }
     }
@@ -76,7 +76,7 @@ export class Sightings {
    * Lists all peers, each with its newest address first. Name and port come from the oldest address, so a new
    * sender cannot change them.
    */
-  list(): readonly Sighting[] {
+  list(): readonly DiscoveredPeer[] {
     return [...this.#nodes.values()].flatMap((hosts) => {
       const [first] = hosts.values();
       return first === undefined ? [] : [{ ...first.announcement, hosts: [...hosts.keys()].reverse() }];
@@ -84,19 +84,19 @@ export class Sightings {
   }
 
   /** Lists the peers at matching addresses with their remaining TTL, longest first. */
-  fresh(isOfKind: (host: string) => boolean, now: number): readonly Fresh[] {
+  fresh(matches: (host: string) => boolean, now: number): readonly FreshPeer[] {
     const nodes = [...this.#nodes].map(([node, hosts]) => {
-      const ends = [...hosts].flatMap(([host, { until }]) => (isOfKind(host) ? [until] : []));
-      return { node, seconds: Math.floor((Math.max(0, ...ends) - now) / 1_000) };
+      const expiries = [...hosts].flatMap(([host, { until }]) => (matches(host) ? [until] : []));
+      return { node, seconds: Math.floor((Math.max(0, ...expiries) - now) / 1_000) };
     });
     return nodes.filter(({ seconds }) => seconds > 0).sort((a, b) => b.seconds - a.seconds);
   }
 
-  #refusal(hosts: ReadonlyMap<string, Heard>, host: string): DropReason | null {
-    if (hosts.size >= MAX_HOSTS_OF_NODE) return 'too many addresses of one workstation';
+  #checkLimits(hosts: ReadonlyMap<string, CacheEntry>, host: string): DropReason | null {
+    if (hosts.size >= MAX_HOSTS_PER_NODE) return 'too many addresses of one workstation';
     if (hosts.size === 0 && this.#nodes.size >= MAX_NODES) return 'too many workstations';
-    const ofHost = [...this.#nodes.values()].filter((known) => known.has(host)).length;
-    return ofHost >= MAX_NODES_OF_HOST ? 'too many workstations from one address' : null;
+    const nodesOnHost = [...this.#nodes.values()].filter((known) => known.has(host)).length;
+    return nodesOnHost >= MAX_NODES_PER_HOST ? 'too many workstations from one address' : null;
   }
 
   #remove(node: string, host: string): boolean {

@@ -3,25 +3,25 @@ import { DNSPacket, DNSRecord, type PacketRecord } from 'dns-js';
 import Advertisement from 'mdns-js/lib/advertisement.js';
 import { ServiceType } from 'mdns-js/lib/service_type.js';
 import { ALL_SERVICES, IN, SERVICE, SERVICE_TYPE, Type } from './dns.ts';
-import { Networking, packetsOf } from './networking.ts';
-import type { Texts } from './texts.ts';
+import { MdnsAdapter, capturePackets } from './networking.ts';
+import type { TxtRecord } from './texts.ts';
 
 /** Instance names derive from unique node IDs, so probing (RFC 6762 §8.1) is unnecessary. */
-const PUBLISHES_AT_ONCE = 3;
+const STATUS_SKIP_PROBES = 3;
 
-export type Spoken = Readonly<{ instance: string; port: number; texts: Texts }>;
+export type AdvertisedService = Readonly<{ instance: string; port: number; texts: TxtRecord }>;
 
-export class Speaker {
-  readonly #networking = new Networking();
-  #spoken: Spoken | null = null;
+export class Advertiser {
+  readonly #networking = new MdnsAdapter();
+  #service: AdvertisedService | null = null;
   /** Created once and then mutated, because mdns-js never releases an advertisement. */
   #advertisement: Advertisement | null = null;
 
   /** Sets the service to advertise, or null for none. */
-  set(spoken: Spoken | null): void {
-    this.#spoken = spoken;
-    if (spoken === null) return;
-    const { instance, port, texts } = spoken;
+  set(service: AdvertisedService | null): void {
+    this.#service = service;
+    if (service === null) return;
+    const { instance, port, texts } = service;
     const options = { name: instance, txt: texts };
     const advertisement =
       this.#advertisement ??
@@ -31,32 +31,32 @@ export class Speaker {
     advertisement.alias = fullName(instance);
     if (this.#advertisement === null) {
       this.#advertisement = advertisement;
-      advertisement.status = PUBLISHES_AT_ONCE;
+      advertisement.status = STATUS_SKIP_PROBES;
       advertisement.start();
     }
   }
 
   /** Builds the announcement by having mdns-js answer a query. Returns null if nothing is advertised. */
   packet(): DNSPacket | null {
-    const spoken = this.#spoken;
-    if (spoken === null) return null;
+    const service = this.#service;
+    if (service === null) return null;
     const query = new DNSPacket();
     query.question.push(new DNSRecord(SERVICE, Type.PTR, IN));
-    const packets = packetsOf(() => this.#networking.deliver(query, '', ''));
+    const packets = capturePackets(() => this.#networking.deliver(query, '', ''));
     // Comparing by identity filters out stale records and those of other advertisers.
-    return packets.find(({ answer }) => answer.some(({ data }) => data === spoken.texts)) ?? null;
+    return packets.find(({ answer }) => answer.some(({ data }) => data === service.texts)) ?? null;
   }
 
-  isAsked({ name, type }: Pick<PacketRecord, 'name' | 'type'>): boolean {
-    if (this.#spoken === null) return false;
+  matchesQuestion({ name, type }: Pick<PacketRecord, 'name' | 'type'>): boolean {
+    if (this.#service === null) return false;
     if (name === SERVICE || name === ALL_SERVICES) return type === Type.PTR || type === Type.ANY;
-    return name === fullName(this.#spoken.instance);
+    return name === fullName(this.#service.instance);
   }
 
   /** Whether a record in a query shows that the querier already has our answer (RFC 6762 §7.1). */
-  isKnown({ name, type, data, ttl = 0 }: PacketRecord, ownTtl: number): boolean {
-    if (this.#spoken === null || name !== SERVICE || type !== Type.PTR) return false;
-    return data === fullName(this.#spoken.instance) && ttl >= ownTtl / 2;
+  isKnownAnswer({ name, type, data, ttl = 0 }: PacketRecord, ownTtl: number): boolean {
+    if (this.#service === null || name !== SERVICE || type !== Type.PTR) return false;
+    return data === fullName(this.#service.instance) && ttl >= ownTtl / 2;
   }
 }
 

@@ -15,7 +15,7 @@ export type Announcement = Readonly<{
 }>;
 
 /** A received announcement and its source addresses. */
-export type Sighting = Announcement &
+export type DiscoveredPeer = Announcement &
   Readonly<{
     /**
      * Up to four source addresses, most recently discovered first. Address records in packets are ignored.
@@ -35,7 +35,7 @@ export interface Discovery {
    */
   announce(announcement: Announcement | null): void;
   /** Returns the peers whose announcements have not expired or been withdrawn, excluding this node. */
-  seen(): readonly Sighting[];
+  seen(): readonly DiscoveredPeer[];
   /** Calls `listener` when `seen` changes, at most four times a second. Returns an unsubscribe function. */
   watch(listener: () => void): () => void;
   /** Queries the LAN again now, for example after waking from sleep. */

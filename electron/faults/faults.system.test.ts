@@ -4,23 +4,23 @@
  * seeds the faults.
  */
 import { expect, it } from 'vitest';
-import { mayMakeNetworks } from '../discovery/testing/namespaces.ts';
+import { canCreateNetworks } from '../discovery/testing/namespaces.ts';
 import { Random } from '../raft/testing/random.ts';
-import { check } from '../testing/linearizability/check.ts';
+import { checkLinearizability } from '../testing/linearizability/check.ts';
 import { REGISTERS as MODEL } from '../testing/linearizability/model.ts';
 import { until } from '../testing/until.ts';
-import { heldBy } from './testing/final-state.ts';
-import { type Computer, openShop, untilLed } from './testing/lan-shop.ts';
-import { disturb, type Fault } from './testing/nemesis.ts';
-import { operationOf } from './testing/talk.ts';
+import { readStoredState } from './testing/final-state.ts';
+import { type Computer, openShop, waitForLeader } from './testing/lan-shop.ts';
+import { injectRandomFault, type Fault } from './testing/nemesis.ts';
+import { parseOperation } from './testing/talk.ts';
 
 const SECONDS = Number(process.env['PRINTRAFT_FAULT_SECONDS'] ?? 45);
 const SEED = Number(process.env['PRINTRAFT_FAULT_SEED'] ?? 1);
 const CLIENTS = 2;
 
-const printersOn = ({ workstation }: Computer) => workstation.ask('GET', '/api/v1/printers');
+const printersOn = ({ workstation }: Computer) => workstation.request('GET', '/api/v1/printers');
 
-it.runIf(mayMakeNetworks)(
+it.runIf(canCreateNetworks)(
   "stays linearizable on five workstations under process, power, network, disk and clock faults",
   { timeout: (SECONDS + 180) * 1_000 },
   async () => {
@@ -28,37 +28,37 @@ it.runIf(mayMakeNetworks)(
     const computers = await openShop();
     const agents = computers.map((computer, n) => computer.clients(n * CLIENTS, CLIENTS));
     const faults = new Map<Fault, number>();
-    const told: string[] = [];
+    const faultLog: string[] = [];
     for (const end = performance.now() + SECONDS * 1_000; performance.now() < end;) {
-      const [fault, words] = await disturb(computers, random);
+      const [fault, description] = await injectRandomFault(computers, random);
       faults.set(fault, (faults.get(fault) ?? 0) + 1);
-      told.push(words);
-      await untilLed(computers).catch((cause: unknown) => {
-        throw new Error(`After ${told.join('; ')} (seed ${SEED})`, { cause });
+      faultLog.push(description);
+      await waitForLeader(computers).catch((cause: unknown) => {
+        throw new Error(`After ${faultLog.join('; ')} (seed ${SEED})`, { cause });
       });
     }
     for (const agent of agents) agent.endInput();
     await Promise.all(agents.map(({ ended }) => ended));
 
-    const history = agents.flatMap(({ stdout }) => stdout.trim().split('\n').map(operationOf));
+    const history = agents.flatMap(({ stdout }) => stdout.trim().split('\n').map(parseOperation));
     const writes = history.filter(({ input }) => input.kind === 'write');
     const unknown = writes.filter(({ output }) => output === null);
     console.info(
       `${history.length} operations, of them ${writes.length} writes, ${unknown.length} without an answer; ` +
         [...faults].map(([fault, count]) => `${fault} ${count}`).join(', ') +
-        `; ${computers.reduce((sum, { lost }) => sum + lost, 0)} packets lost`,
+        `; ${computers.reduce((sum, { droppedPackets: lost }) => sum + lost, 0)} packets lost`,
     );
     // Guards against passing with too few completed writes.
     expect(writes.length - unknown.length).toBeGreaterThan(5 * SECONDS);
-    const verdict = check(MODEL, history);
-    expect(verdict, `seed ${SEED}: ${told.join('; ')}`).toEqual({ kind: 'linearizable' });
+    const verdict = checkLinearizability(MODEL, history);
+    expect(verdict, `seed ${SEED}: ${faultLog.join('; ')}`).toEqual({ kind: 'linearizable' });
     await until('all workstations to converge', async () => {
-      const shown = await Promise.all(computers.map(printersOn));
-      return shown.every((one) => one !== null && one === shown[0]);
+      const lists = await Promise.all(computers.map(printersOn));
+      return lists.every((list) => list !== null && list === lists[0]);
     });
     await Promise.all(computers.map(({ workstation }) => workstation.stop()));
-    const held = await Promise.all(computers.map(({ workstation }) => heldBy(workstation.data)));
-    const common = Math.min(...held.map(({ last }) => last));
-    expect(new Set(held.map(({ digestAt }) => digestAt(common))).size, `digests at entry ${common}`).toBe(1);
+    const states = await Promise.all(computers.map(({ workstation }) => readStoredState(workstation.data)));
+    const common = Math.min(...states.map(({ last }) => last));
+    expect(new Set(states.map(({ digestAt }) => digestAt(common))).size, `digests at entry ${common}`).toBe(1);
   },
 );

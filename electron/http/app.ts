@@ -11,28 +11,28 @@ import type { Workstation } from '../workstation-interface.ts';
 import { validationError, validationFailure } from './plugins/validation.ts';
 import {
   acceptOnlyJson,
-  answerUnreadable,
-  ARRIVAL_MS,
-  refuseExpectations,
-  answerInOrder,
-  closeAfterOffers,
-  UpgradingToWebSocket,
+  handleClientError,
+  REQUEST_TIMEOUTS_MS,
+  rejectUnknownExpect,
+  serialisePipelinedRequests,
+  closeAfterIgnoredUpgrade,
+  WebSocketOnlyUpgradeMessage,
 } from './plugins/protocol.ts';
-import { refusedFor } from './error-handler.ts';
+import { toHttpError } from './error-handler.ts';
 import { pathOf, securityHeaders } from './plugins/security.ts';
-import { problemBody, Refused, refusalBody, unknownRoute } from './errors.ts';
+import { problemBody, HttpError, errorBody, unknownRoute } from './errors.ts';
 import { isProxied, leaderOf } from './v1/routes.ts';
 
 /** Eight times the largest meaningful body. Parsing 1 MiB would block the event loop. */
 const MAX_BODY_BYTES = 64 * 1024;
 /** Longer than any percent-encoded id of 64 characters. */
-const MAX_PARAMETER = 2048;
+const MAX_PARAM_LENGTH = 2048;
 /** Also the listen backlog: a client dropped by the kernel takes seconds to retry. */
 export const MAX_CONNECTIONS = 1024;
 const CLOSE_TIMEOUT_MS = 2_000;
 
 /** Errors under this prefix use problem details (RFC 9457). */
-const V2 = '/api/v2/';
+const V2_PREFIX = '/api/v2/';
 
 /**
  * Creates an app without routes.
@@ -43,32 +43,32 @@ export function createApp(
   log: Logger,
   tls: ServerOptions | null = null,
 ): FastifyInstance {
-  const fail = (error: unknown, request: FastifyRequest, reply: FastifyReply) => {
+  const sendError = (error: unknown, request: FastifyRequest, reply: FastifyReply) => {
     const path = pathOf(request.url);
     const hasLeader = () => leaderOf(workstation.health()) !== null;
     const invalid = validationFailure(error, request);
-    const refused = invalid ? validationError(invalid) : refusedFor(error, isProxied(path), hasLeader, log);
-    reply.code(refused.status).headers({ 'cache-control': 'no-store', ...refused.headers });
-    return path.startsWith(V2)
-      ? reply.type(PROBLEM_TYPE).send(JSON.stringify(problemBody(refused)))
-      : reply.type('application/json; charset=utf-8').send(refusalBody(refused.message));
+    const httpError = invalid ? validationError(invalid) : toHttpError(error, isProxied(path), hasLeader, log);
+    reply.code(httpError.status).headers({ 'cache-control': 'no-store', ...httpError.headers });
+    return path.startsWith(V2_PREFIX)
+      ? reply.type(PROBLEM_TYPE).send(JSON.stringify(problemBody(httpError)))
+      : reply.type('application/json; charset=utf-8').send(errorBody(httpError.message));
   };
   const options = {
     bodyLimit: MAX_BODY_BYTES,
-    requestTimeout: ARRIVAL_MS.request,
+    requestTimeout: REQUEST_TIMEOUTS_MS.request,
     forceCloseConnections: 'idle' as const,
     return503OnClosing: false,
-    routerOptions: { maxParamLength: MAX_PARAMETER },
+    routerOptions: { maxParamLength: MAX_PARAM_LENGTH },
     frameworkErrors: (error: Error, request: FastifyRequest, reply: FastifyReply) => {
-      void fail(error, request, reply.headers(securityHeaders(undefined)));
+      void sendError(error, request, reply.headers(securityHeaders(undefined)));
     },
-    clientErrorHandler: answerUnreadable,
+    clientErrorHandler: handleClientError,
   };
   // The security hook rejects a missing Host header with a better message.
   const server = {
     requireHostHeader: false,
-    headersTimeout: ARRIVAL_MS.head,
-    IncomingMessage: UpgradingToWebSocket,
+    headersTimeout: REQUEST_TIMEOUTS_MS.head,
+    IncomingMessage: WebSocketOnlyUpgradeMessage,
   };
   const app: FastifyInstance =
     tls === null
@@ -79,12 +79,12 @@ export function createApp(
   // Response schemas only type and document a route. Enforcing them could turn a committed write into a 500.
   app.setSerializerCompiler(() => (data) => JSON.stringify(data));
   acceptOnlyJson(app);
-  refuseExpectations(app.server);
-  closeAfterOffers(app.server);
-  answerInOrder(app.server);
-  app.setErrorHandler(fail);
+  rejectUnknownExpect(app.server);
+  closeAfterIgnoredUpgrade(app.server);
+  serialisePipelinedRequests(app.server);
+  app.setErrorHandler(sendError);
   app.setNotFoundHandler((request, reply) =>
-    fail(new Refused(404, unknownRoute(request.method, pathOf(request.url))), request, reply),
+    sendError(new HttpError(404, unknownRoute(request.method, pathOf(request.url))), request, reply),
   );
   return app;
 }
@@ -93,13 +93,13 @@ export function createApp(
  * Returns a function that closes idle connections immediately and gives busy ones up to 2 s. Call before
  * listening.
  */
-export function closerOf(
+export function createCloser(
   app: FastifyInstance,
   event: 'connection' | 'secureConnection' = 'connection',
 ): () => Promise<void> {
-  const silent = trackSilent(app.server, event);
+  const unused = trackUnusedSockets(app.server, event);
   return async () => {
-    for (const socket of silent) socket.destroy();
+    for (const socket of unused) socket.destroy();
     const timer = setTimeout(() => app.server.closeAllConnections(), CLOSE_TIMEOUT_MS);
     await app.close().finally(() => clearTimeout(timer));
   };
@@ -109,20 +109,20 @@ export function closerOf(
  * Tracks connections that have sent no request. Browsers open them speculatively, and Node counts them as
  * busy.
  */
-function trackSilent(server: Server, event: string): ReadonlySet<Socket> {
-  const silent = new Set<Socket>();
+function trackUnusedSockets(server: Server, event: string): ReadonlySet<Socket> {
+  const unused = new Set<Socket>();
   server.on(event, (socket: Socket) => {
-    silent.add(socket);
-    socket.once('close', () => silent.delete(socket));
+    unused.add(socket);
+    socket.once('close', () => unused.delete(socket));
   });
-  for (const asked of ['request', 'upgrade'] as const) {
-    server.on(asked, ({ socket }: IncomingMessage) => silent.delete(socket));
+  for (const requestEvent of ['request', 'upgrade'] as const) {
+    server.on(requestEvent, ({ socket }: IncomingMessage) => unused.delete(socket));
   }
-  return silent;
+  return unused;
 }
 
 /** Returns null before the server is listening. */
-export function portOf(app: FastifyInstance): number | null {
+export function listeningPort(app: FastifyInstance): number | null {
   // A TCP server's address is never a string.
   return (app.server.address() as AddressInfo | null)?.port ?? null;
 }

@@ -5,9 +5,9 @@ import { expect, it, onTestFinished } from 'vitest';
 import { startShop } from '../testing/shop-processes.ts';
 
 /** Just under the connection limit. Node's default backlog is 511. */
-const CALLS = 1_000;
+const CONNECTIONS = 1_000;
 /** While the server is stopped, a connection either succeeds immediately or never. */
-const LIMIT_MS = 15_000;
+const TIMEOUT_MS = 15_000;
 
 // Other systems cap the backlog at a lower value.
 it.runIf(process.platform === 'linux')(
@@ -17,17 +17,17 @@ it.runIf(process.platform === 'linux')(
     onTestFinished(() => shop.stopAll());
     const [port = 0] = shop.ports(1);
     shop.signal(1, 'SIGSTOP');
-    const sockets = Array.from({ length: CALLS }, () => connect(port, '127.0.0.1'));
+    const sockets = Array.from({ length: CONNECTIONS }, () => connect(port, '127.0.0.1'));
     onTestFinished(() => sockets.forEach((socket) => socket.destroy()));
     await Promise.all(
-      sockets.map((socket) => once(socket, 'connect', { signal: AbortSignal.timeout(LIMIT_MS) })),
+      sockets.map((socket) => once(socket, 'connect', { signal: AbortSignal.timeout(TIMEOUT_MS) })),
     );
     shop.signal(1, 'SIGCONT');
-    const answers = sockets.map(async (socket) => {
+    const statusLines = sockets.map(async (socket) => {
       socket.write(`GET /peers HTTP/1.1\r\nHost: localhost:${port}\r\n\r\n`);
       const [first] = (await once(socket, 'data')) as [Buffer];
       return first.toString('latin1').split('\r\n', 1)[0];
     });
-    expect(new Set(await Promise.all(answers))).toEqual(new Set(['HTTP/1.1 200 OK']));
+    expect(new Set(await Promise.all(statusLines))).toEqual(new Set(['HTTP/1.1 200 OK']));
   },
 );

@@ -4,21 +4,21 @@
 export const MAX_IMPORTS = 3;
 
 /** All of a workstation's servers share one limit for imports. */
-export type Room = Readonly<{
+export type ConcurrencyLimit = Readonly<{
   /** Returns an idempotent release function, or null if no slot is free. */
-  enter: () => (() => void) | null;
+  tryAcquire: () => (() => void) | null;
 }>;
 
-export function createRoom(most = MAX_IMPORTS): Room {
-  let inside = 0;
+export function createConcurrencyLimit(max = MAX_IMPORTS): ConcurrencyLimit {
+  let active = 0;
   return {
-    enter: () => {
-      if (inside >= most) return null;
-      inside += 1;
-      let isIn = true;
+    tryAcquire: () => {
+      if (active >= max) return null;
+      active += 1;
+      let isHeld = true;
       return () => {
-        if (isIn) inside -= 1;
-        isIn = false;
+        if (isHeld) active -= 1;
+        isHeld = false;
       };
     },
   };

@@ -8,7 +8,7 @@ export const Consistency = z.enum(['linearizable', 'local']).optional().meta({
 });
 
 /** Waits until the local replica has every acknowledged write, unless the read is `local`. @throws Unavailable */
-export async function upToDate(
+export async function awaitConsistency(
   workstation: Workstation,
   consistency: z.output<typeof Consistency>,
 ): Promise<void> {

@@ -1,10 +1,10 @@
 /** Maps errors to an HTTP status, headers and message. */
 import type { Logger } from '../logging/logger.ts';
 import { KeyReused, Unavailable, UnknownOutcome } from '../workstation-interface.ts';
-import { Refused } from './errors.ts';
+import { HttpError } from './errors.ts';
 
 /** Messages for Fastify's built-in errors. */
-const FASTIFY_WORDS: Readonly<Record<string, string>> = {
+const FASTIFY_MESSAGES: Readonly<Record<string, string>> = {
   FST_ERR_CTP_INVALID_MEDIA_TYPE: 'Content-Type must be application/json',
   FST_ERR_CTP_BODY_TOO_LARGE: 'The body must be at most 64 KiB',
   FST_ERR_CTP_EMPTY_JSON_BODY: 'The body must be a JSON object',
@@ -15,30 +15,30 @@ const FASTIFY_WORDS: Readonly<Record<string, string>> = {
 };
 
 /** For proxied requests, `hasLeader` chooses between the original API's "No leader found" and a 503. */
-export function refusedFor(error: unknown, proxied: boolean, hasLeader: () => boolean, log: Logger): Refused {
-  if (error instanceof Refused) return error;
+export function toHttpError(error: unknown, proxied: boolean, hasLeader: () => boolean, log: Logger): HttpError {
+  if (error instanceof HttpError) return error;
   if (error instanceof Unavailable) {
-    if (proxied && !hasLeader()) return new Refused(404, `No leader found: ${error.message}`);
-    return new Refused(503, error.message, { 'retry-after': '1' });
+    if (proxied && !hasLeader()) return new HttpError(404, `No leader found: ${error.message}`);
+    return new HttpError(503, error.message, { 'retry-after': '1' });
   }
   if (error instanceof UnknownOutcome) {
-    return new Refused(504, proxied ? `leader timed out: ${error.message}` : error.message);
+    return new HttpError(504, proxied ? `leader timed out: ${error.message}` : error.message);
   }
-  if (error instanceof KeyReused) return new Refused(422, error.message, {}, 'keyReused');
-  const { code, status } = ofFastify(error);
+  if (error instanceof KeyReused) return new HttpError(422, error.message, {}, 'keyReused');
+  const { code, status } = fastifyErrorInfo(error);
   // The client disconnected mid-response. This is not worth logging, and the error is never delivered.
-  if (code === 'ERR_STREAM_PREMATURE_CLOSE') return new Refused(400, 'The connection was closed');
+  if (code === 'ERR_STREAM_PREMATURE_CLOSE') return new HttpError(400, 'The connection was closed');
   if (status >= 400 && status < 500) {
-    return new Refused(
+    return new HttpError(
       status,
-      FASTIFY_WORDS[code] ?? (error instanceof Error ? error.message : 'Bad request'),
+      FASTIFY_MESSAGES[code] ?? (error instanceof Error ? error.message : 'Bad request'),
     );
   }
   log.error({ err: error }, 'HTTP request failed.');
-  return new Refused(500, 'Internal server error');
+  return new HttpError(500, 'Internal server error');
 }
 
-function ofFastify(error: unknown): { code: string; status: number } {
+function fastifyErrorInfo(error: unknown): { code: string; status: number } {
   if (!(error instanceof Error)) return { code: '', status: 500 };
   const { code, statusCode } = error as { code?: unknown; statusCode?: unknown };
   return {

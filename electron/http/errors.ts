@@ -1,24 +1,24 @@
 import { STATUS_CODES } from 'node:http';
 import type { Problem } from '../../shared/contract/problem.ts';
 
-type More = Readonly<Pick<Problem, 'params' | 'errors'>>;
+type ProblemExtensions = Readonly<Pick<Problem, 'params' | 'errors'>>;
 
 /** An error that is sent to the client with the given status. */
-export class Refused extends Error {
+export class HttpError extends Error {
   override readonly name = 'HttpError';
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   /** Machine-readable error code. Sent only under `/api/v2`. */
   readonly code: string | undefined;
   /** Extension members for the problem details. */
-  readonly more: More;
+  readonly more: ProblemExtensions;
 
   constructor(
     status: number,
     message: string,
     headers: Readonly<Record<string, string>> = {},
     code?: string,
-    more: More = {},
+    more: ProblemExtensions = {},
   ) {
     super(message);
     this.status = status;
@@ -29,19 +29,19 @@ export class Refused extends Error {
 }
 
 /** The error body that clients of the original API expect. */
-export function refusalBody(error: string): Readonly<{ success: false; error: string }> {
+export function errorBody(error: string): Readonly<{ success: false; error: string }> {
   return { success: false, error };
 }
 
-const MAX_TOLD_PATH = 200;
+const MAX_ECHOED_PATH_LENGTH = 200;
 
 export function unknownRoute(method: string, path: string): string {
-  const told = path.length > MAX_TOLD_PATH ? `${path.slice(0, MAX_TOLD_PATH)}…` : path;
-  return `Unknown route: ${method} ${told}`;
+  const truncated = path.length > MAX_ECHOED_PATH_LENGTH ? `${path.slice(0, MAX_ECHOED_PATH_LENGTH)}…` : path;
+  return `Unknown route: ${method} ${truncated}`;
 }
 
 /** Formats an error as problem details (RFC 9457), for `/api/v2`. */
-export function problemBody({ status, message, code, more }: Refused): Problem {
+export function problemBody({ status, message, code, more }: HttpError): Problem {
   const title = STATUS_CODES[status] ?? 'Refused';
   return {
     type: 'about:blank',
@@ -54,12 +54,12 @@ export function problemBody({ status, message, code, more }: Refused): Problem {
 }
 
 /** Formats a complete HTTP error response to write directly to a socket. */
-export function rawRefusal(
+export function rawErrorResponse(
   status: number,
   error: string,
   headers: Readonly<Record<string, string>> = {},
 ): string {
-  const body = JSON.stringify(refusalBody(error));
+  const body = JSON.stringify(errorBody(error));
   return [
     `HTTP/1.1 ${status} ${STATUS_CODES[status] ?? ''}`,
     ...Object.entries(headers).map(([name, value]) => `${name}: ${value}`),

@@ -3,32 +3,32 @@ import { once } from 'node:events';
 import { type ClientRequest, createServer, get, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { createSwitchboard } from '../switchboard.ts';
+import { createWorkstationProxy } from '../switchboard.ts';
 import { call, serveSolo } from '../testing/http.ts';
 import { createSolo } from '../testing/solo.ts';
-import { ownTurn } from '../viewer/turns.ts';
+import { exclusiveTurn } from '../viewer/turns.ts';
 import { Unavailable } from '../workstation-interface.ts';
 import { createListQueue, MAX_LISTS, MAX_QUEUED } from './list-queue.ts';
-import { Refused } from './errors.ts';
-import { soon } from './v2/testing/soon.ts';
+import { HttpError } from './errors.ts';
+import { eventually } from './v2/testing/soon.ts';
 
 /** Larger than the socket buffers. */
 const LARGE = Buffer.alloc(30e6);
 
 /** Never reads the response. */
-const ask = (url: string): ClientRequest =>
+const sendRequest = (url: string): ClientRequest =>
   get(url, { agent: false }, () => undefined).on('error', () => undefined);
 
 /** Starts a server that builds one list per path and lets the test finish each. */
 async function slowLists(unreadMs?: number) {
-  const workstation = createSwitchboard(createSolo());
+  const workstation = createWorkstationProxy(createSolo());
   const enqueue = createListQueue(workstation, unreadMs);
   const begun = new Map<string, (text: string | Buffer) => void>();
   const server = createServer(({ url = '' }, response) => {
-    enqueue(response, () => new Promise<string | Buffer>((made) => begun.set(url.slice(1), made))).then(
+    enqueue(response, () => new Promise<string | Buffer>((finish) => begun.set(url.slice(1), finish))).then(
       (text) => response.end(text),
       (cause: unknown) =>
-        cause instanceof Refused
+        cause instanceof HttpError
           ? response.writeHead(cause.status, cause.headers).end()
           : response.writeHead(cause instanceof Unavailable ? 503 : 500).end(),
     );
@@ -36,15 +36,15 @@ async function slowLists(unreadMs?: number) {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => server.close().closeAllConnections());
   const caller = async (name: string) => {
-    const request = ask(`http://127.0.0.1:${(server.address() as AddressInfo).port}/${name}`);
+    const request = sendRequest(`http://127.0.0.1:${(server.address() as AddressInfo).port}/${name}`);
     const answered = new Promise<IncomingMessage>((resolve) => request.once('response', resolve));
     const [, response] = (await once(server, 'request')) as [IncomingMessage, ServerResponse];
-    await ownTurn();
+    await exclusiveTurn();
     return { request, answered, giveUp: () => (request.destroy(), once(response, 'close')) };
   };
   const first = await caller('first');
   for (let n = 1; n < MAX_LISTS; n++) await caller(`${n}`);
-  await soon(() => begun.size).toBe(MAX_LISTS);
+  await eventually(() => begun.size).toBe(MAX_LISTS);
   return { workstation, begun, caller, first, later: () => [...begun.keys()].slice(MAX_LISTS) };
 }
 
@@ -53,9 +53,9 @@ it("limits concurrent lists and starts the rest in FIFO order", async () => {
   for (const name of ['a', 'b']) await caller(name);
   expect(later()).toEqual([]);
   begun.get('first')?.('[]');
-  await soon(later).toEqual(['a']);
+  await eventually(later).toEqual(['a']);
   begun.get('a')?.('[]');
-  await soon(later).toEqual(['a', 'b']);
+  await eventually(later).toEqual(['a', 'b']);
 });
 
 it("skips requests whose client has disconnected", async () => {
@@ -63,7 +63,7 @@ it("skips requests whose client has disconnected", async () => {
   await (await caller('a')).giveUp();
   await caller('b');
   begun.get('first')?.('[]');
-  await soon(later).toEqual(['b']);
+  await eventually(later).toEqual(['b']);
 });
 
 it('returns 503 while the queue is full, and accepts requests again once a client leaves', async () => {
@@ -76,17 +76,17 @@ it('returns 503 while the queue is full, and accepts requests again once a clien
   await caller('accepted');
   await Promise.all(queued.map(({ giveUp }) => giveUp()));
   begun.get('first')?.('[]');
-  await soon(later).toEqual(['accepted']);
+  await eventually(later).toEqual(['accepted']);
 });
 
 it("holds the slot until the build finishes, even if the client disconnects", async () => {
   const { begun, caller, first, later } = await slowLists();
   await first.giveUp();
   await caller('a');
-  await ownTurn();
+  await exclusiveTurn();
   expect(later()).toEqual([]);
   begun.get('first')?.('[]');
-  await soon(later).toEqual(['a']);
+  await eventually(later).toEqual(['a']);
 });
 
 it("returns 503 if the state is replaced while the request waits", async () => {
@@ -95,7 +95,7 @@ it("returns 503 if the state is replaced while the request waits", async () => {
   workstation.connect(createSolo());
   await caller('after');
   begun.get('first')?.('[]');
-  await soon(later).toEqual(['after']);
+  await eventually(later).toEqual(['after']);
   expect(await answered).toMatchObject([{ statusCode: 503 }]);
 });
 
@@ -104,13 +104,13 @@ it("aborts an unread response and frees its slot", async () => {
   await caller('a');
   begun.get('first')?.(LARGE);
   const [response] = (await once(first.request, 'response')) as [IncomingMessage];
-  await soon(later).toEqual(['a']);
+  await eventually(later).toEqual(['a']);
   await expect(once(response.resume(), 'end')).rejects.toThrow('aborted');
 });
 
 it("frees slots within seconds if every client has stalled", async () => {
   const { begun, caller, later } = await slowLists();
-  for (const made of begun.values()) made(LARGE);
+  for (const finish of begun.values()) finish(LARGE);
   await caller('a');
   await expect.poll(later, { timeout: 10_000 }).toEqual(['a']);
 });
@@ -120,18 +120,18 @@ describe.each(['/api/v1/jobs', '/api/v2/jobs', '/api/v2/queue', '/api/v2/stock']
     const served = await serveSolo();
     onTestFinished(() => served.http.close());
     const barriers: (() => void)[] = [];
-    vi.spyOn(served.solo, 'barrier').mockImplementation(() => new Promise((pass) => barriers.push(pass)));
-    const requests = Array.from({ length: 2 * MAX_LISTS }, () => ask(served.url + path));
-    await soon(() => barriers.length).toBe(requests.length);
+    vi.spyOn(served.solo, 'barrier').mockImplementation(() => new Promise((release) => barriers.push(release)));
+    const requests = Array.from({ length: 2 * MAX_LISTS }, () => sendRequest(served.url + path));
+    await eventually(() => barriers.length).toBe(requests.length);
     for (const request of requests) request.destroy();
     // After this round trip the server has seen the disconnects.
     await call(served, 'GET', '/peers');
     const { shop } = served.solo;
-    const looks = vi.fn(() => shop);
-    Object.defineProperty(served.solo, 'shop', { get: looks });
-    for (const pass of barriers) pass();
+    const getShop = vi.fn(() => shop);
+    Object.defineProperty(served.solo, 'shop', { get: getShop });
+    for (const release of barriers) release();
     expect((await call(served, 'GET', `${path}?consistency=local`)).status).toBe(200);
-    expect(looks).toHaveBeenCalledOnce();
+    expect(getShop).toHaveBeenCalledOnce();
     expect(served.logged).toEqual([]);
   });
 });

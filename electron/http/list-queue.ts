@@ -3,10 +3,10 @@
  * event loop, so only a few run at once.
  */
 import type { ServerResponse } from 'node:http';
-import { ownTurn } from '../viewer/turns.ts';
+import { exclusiveTurn } from '../viewer/turns.ts';
 import { Unavailable, type Workstation } from '../workstation-interface.ts';
-import { breakOffUnread, whenOver, whenUnread } from './responses.ts';
-import { Refused } from './errors.ts';
+import { abortWhenStalled, onResponseClosed, onResponseStalled } from './responses.ts';
+import { HttpError } from './errors.ts';
 
 /** Lists being built or sent at once. */
 export const MAX_LISTS = 16;
@@ -23,7 +23,7 @@ const STALLED_MS = 2_000;
 export type ListQueue = <T>(response: ServerResponse, build: () => T | Promise<T>) => Promise<T>;
 
 /** @param stallTimeoutMs how long a client may stop reading before it is disconnected */
-export function createListQueue(workstation: Pick<Workstation, 'watch'>, unreadMs?: number): ListQueue {
+export function createListQueue(workstation: Pick<Workstation, 'watch'>, stallTimeoutMs?: number): ListQueue {
   const waiting = new Set<() => void>();
   const stalled = new Set<ServerResponse>();
   let active = 0;
@@ -46,9 +46,9 @@ export function createListQueue(workstation: Pick<Workstation, 'watch'>, unreadM
       advance();
     });
   const releaseWhenSent = (response: ServerResponse, closed: Promise<void>) => {
-    breakOffUnread(response, unreadMs);
+    abortWhenStalled(response, stallTimeoutMs);
     response.on('drain', () => stalled.delete(response));
-    whenUnread(response, STALLED_MS, () => {
+    onResponseStalled(response, STALLED_MS, () => {
       stalled.add(response);
       advance();
     });
@@ -61,20 +61,20 @@ export function createListQueue(workstation: Pick<Workstation, 'watch'>, unreadM
 
   return async (response, build) => {
     if (waiting.size >= MAX_QUEUED)
-      throw new Refused(
+      throw new HttpError(
         503,
         'Too many list requests are waiting. Try again shortly.',
         { 'retry-after': '1' },
         'listsBusy',
       );
-    const closed = new Promise<void>((resolve) => whenOver(response, resolve));
+    const closed = new Promise<void>((resolve) => onResponseClosed(response, resolve));
     const replaced = new AbortController();
     const reset = () =>
       replaced.abort(new Unavailable('the data was replaced while the request was waiting'));
     void closed.then(workstation.watch({ changes: () => undefined, reset }));
     await acquire(closed);
     try {
-      await ownTurn();
+      await exclusiveTurn();
       if (response.destroyed) throw disconnected();
       replaced.signal.throwIfAborted();
       return await build();

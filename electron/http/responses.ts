@@ -4,35 +4,35 @@ import { Readable } from 'node:stream';
 import type { FastifyReply } from 'fastify';
 
 /** A response that makes no progress for this long is aborted. */
-export const UNREAD_MS = 60_000;
+export const STALL_TIMEOUT_MS = 60_000;
 
 /**
  * Calls `callback` once the response is sent or its connection closes; immediately if that has already
  * happened.
  */
-export function whenOver(response: ServerResponse, then: () => void): void {
-  if (response.destroyed) then();
-  else response.once('close', then);
+export function onResponseClosed(response: ServerResponse, callback: () => void): void {
+  if (response.destroyed) callback();
+  else response.once('close', callback);
 }
 
 /** Calls `callback` whenever the client has read nothing for `ms`. */
-export function whenUnread(response: ServerResponse, ms: number, then: () => void): void {
-  const timer = setTimeout(() => (response.writableLength > 0 ? then() : timer.refresh()), ms);
+export function onResponseStalled(response: ServerResponse, ms: number, callback: () => void): void {
+  const timer = setTimeout(() => (response.writableLength > 0 ? callback() : timer.refresh()), ms);
   response.on('drain', () => timer.refresh());
-  whenOver(response, () => clearTimeout(timer));
+  onResponseClosed(response, () => clearTimeout(timer));
 }
 
-export function breakOffUnread(response: ServerResponse, ms: number = UNREAD_MS): void {
-  whenUnread(response, ms, () => response.destroy());
+export function abortWhenStalled(response: ServerResponse, ms: number = STALL_TIMEOUT_MS): void {
+  onResponseStalled(response, ms, () => response.destroy());
 }
 
 /**
  * Creates a body stream that is destroyed with the response. For HEAD, Fastify would otherwise generate the
  * whole body after responding.
  */
-export function bodyOf(response: ServerResponse, pieces: AsyncIterable<string>): Readable {
-  const body = Readable.from(pieces, { objectMode: false });
-  whenOver(response, () => body.destroy());
+export function streamBody(response: ServerResponse, chunks: AsyncIterable<string>): Readable {
+  const body = Readable.from(chunks, { objectMode: false });
+  onResponseClosed(response, () => body.destroy());
   return body;
 }
 

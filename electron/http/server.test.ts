@@ -7,11 +7,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { testLogger } from '../logging/testing/test-logger.ts';
-import { call, forge, serveSolo } from '../testing/http.ts';
+import { call, rawRequest, serveSolo } from '../testing/http.ts';
 import { createSolo } from '../testing/solo.ts';
-import { UNREAD_MS } from './responses.ts';
+import { STALL_TIMEOUT_MS } from './responses.ts';
 import { ListenError, PortTakenError, startHttp } from './server.ts';
-import { createRoom } from './concurrency-limit.ts';
+import { createConcurrencyLimit } from './concurrency-limit.ts';
 
 const cleanups: (() => unknown)[] = [];
 afterEach(async () => {
@@ -25,7 +25,7 @@ const start = (host: string, port: number) =>
     port,
     consoleDirectory: null,
     build: 'test',
-    imports: createRoom(),
+    imports: createConcurrencyLimit(),
     log: testLogger(),
   });
 const serve = async (directory: string | null) => {
@@ -93,12 +93,12 @@ describe('listening', () => {
       417,
       /Expect/,
     ],
-  ])("rejects %s with a message and keeps serving", async (_what, request, status, words) => {
+  ])("rejects %s with a message and keeps serving", async (_what, request, status, message) => {
     const served = await serve(null);
     const text = await sendRaw(served.port, request.replace('HERE', `127.0.0.1:${served.port}`));
     const [head = '', body = ''] = text.split('\r\n\r\n');
     expect(head).toMatch(new RegExp(`^HTTP/1\\.1 ${status} `));
-    expect(JSON.parse(body)).toEqual({ success: false, error: expect.stringMatching(words) as string });
+    expect(JSON.parse(body)).toEqual({ success: false, error: expect.stringMatching(message) as string });
     expect((await call(served, 'GET', '/peers')).status).toBe(200);
   });
 });
@@ -135,9 +135,9 @@ describe("web UI", () => {
       '/nothing.js',
       '/assets',
     ]) {
-      const answer = await forge(served, 'GET', path, { host: `127.0.0.1:${served.port}` });
-      expect(answer.status, path).toBeGreaterThanOrEqual(400);
-      expect(JSON.parse(answer.text), path).toMatchObject({ success: false });
+      const response = await rawRequest(served, 'GET', path, { host: `127.0.0.1:${served.port}` });
+      expect(response.status, path).toBeGreaterThanOrEqual(400);
+      expect(JSON.parse(response.text), path).toMatchObject({ success: false });
     }
     // The static route does not shadow the API.
     expect((await call(served, 'GET', '/api/v1/jobs')).body).toEqual([]);
@@ -182,16 +182,16 @@ describe("web UI", () => {
     // Larger than the socket buffers.
     writeFileSync(join(directory, 'index.html'), Buffer.alloc(30e6));
     const { url } = await serve(directory);
-    const answering = new Promise<ServerResponse>((resolve) => {
+    const pendingResponse = new Promise<ServerResponse>((resolve) => {
       const started = (message: unknown) => resolve((message as { response: ServerResponse }).response);
       subscribe('http.server.request.start', started);
       cleanups.push(() => unsubscribe('http.server.request.start', started));
     });
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     const [page] = (await once(get(url, { agent: false }), 'response')) as [IncomingMessage];
-    const response = await answering;
+    const response = await pendingResponse;
     await vi.waitFor(() => {
-      vi.advanceTimersByTime(UNREAD_MS);
+      vi.advanceTimersByTime(STALL_TIMEOUT_MS);
       expect(response.destroyed).toBe(true);
     }, 5_000);
     await expect(once(page.resume(), 'end')).rejects.toThrow('aborted');

@@ -1,24 +1,24 @@
 /** The loopback HTTP server: REST, the web UI and its WebSocket. */
 import type { IncomingMessage } from 'node:http';
-import { messageOf } from '../../shared/contract/message-of.ts';
-import { Troubled, trouble } from '../../shared/contract/troubles.ts';
+import { errorMessage } from '../../shared/contract/message-of.ts';
+import { SystemError, errorDetail } from '../../shared/contract/troubles.ts';
 import type { Logger } from '../logging/logger.ts';
 import type { Workstation } from '../workstation-interface.ts';
-import { closerOf, createApp, MAX_CONNECTIONS, portOf } from './app.ts';
-import { registerConsole } from './plugins/static-files.ts';
-import { type DeviceDesk, registerDevices } from './v2/devices.ts';
-import { claimOf, loopbackSite, refusalOf, securityHeaders } from './plugins/security.ts';
+import { createCloser, createApp, MAX_CONNECTIONS, listeningPort } from './app.ts';
+import { registerWebUi } from './plugins/static-files.ts';
+import { type DeviceContext, registerDevices } from './v2/devices.ts';
+import { requestHeadOf, loopbackSite, checkRequestOrigin, securityHeaders } from './plugins/security.ts';
 import { registerMembership } from './v2/membership.ts';
-import { refuseUnknownMethods } from './plugins/protocol.ts';
-import { Refused } from './errors.ts';
+import { rejectUnknownMethods } from './plugins/protocol.ts';
+import { HttpError } from './errors.ts';
 import { registerV1 } from './v1/routes.ts';
 import { registerMetrics } from './plugins/metrics.ts';
-import { serveSockets } from './plugins/websocket.ts';
-import type { Room } from './concurrency-limit.ts';
+import { serveWebSockets } from './plugins/websocket.ts';
+import type { ConcurrencyLimit } from './concurrency-limit.ts';
 import { registerV2 } from './v2/routes.ts';
 
 /** The server could not listen. The message is user-facing. */
-export class ListenError extends Troubled {
+export class ListenError extends SystemError {
   override readonly name: string = 'ListenError';
 }
 
@@ -37,15 +37,15 @@ export type HttpOptions = Readonly<{
   /** Build ID. A UI from a different build reloads. */
   build: string;
   /** Enables the routes for managing LAN devices, which only this server has. */
-  devices?: DeviceDesk;
+  devices?: DeviceContext;
   /** Limit on concurrent imports, shared by all servers. */
-  imports: Room;
+  imports: ConcurrencyLimit;
   /** Returns the text for `/metrics`. Omit to disable the route. */
   metrics?: () => Promise<string>;
   log: Logger;
 }>;
 
-export type Http = Readonly<{
+export type HttpServer = Readonly<{
   address: Readonly<{ host: string; port: number }>;
   /** Stops listening, closes WebSockets and event streams, and gives in-flight requests up to 2 s. */
   close: () => Promise<void>;
@@ -60,30 +60,30 @@ const LISTEN_HOSTS: Readonly<Record<string, string>> = {
 };
 
 /** Starts the server. Rejects with `PortTakenError` or `ListenError`. */
-export async function startHttp(options: HttpOptions): Promise<Http> {
+export async function startHttp(options: HttpOptions): Promise<HttpServer> {
   const { workstation, build, log } = options;
   const host = assertHttpHost(options.host);
   const app = createApp(workstation, log);
-  const port = () => portOf(app) ?? options.port;
-  const judge = (request: IncomingMessage): Refused | null => {
-    const refusal = refusalOf(claimOf(request), loopbackSite(port()));
-    return refusal === null ? null : new Refused(403, refusal);
+  const port = () => listeningPort(app) ?? options.port;
+  const authorise = (request: IncomingMessage): HttpError | null => {
+    const rejection = checkRequestOrigin(requestHeadOf(request), loopbackSite(port()));
+    return rejection === null ? null : new HttpError(403, rejection);
   };
   // The security check runs before any other handling.
   app.addHook('onRequest', (request, reply, done) => {
-    const refusal = judge(request.raw);
-    reply.headers(securityHeaders(refusal === null ? request.headers.host : undefined));
-    done(refusal ?? undefined);
+    const rejection = authorise(request.raw);
+    reply.headers(securityHeaders(rejection === null ? request.headers.host : undefined));
+    done(rejection ?? undefined);
   });
-  refuseUnknownMethods(app);
+  rejectUnknownMethods(app);
   registerV1(app, workstation, build);
   registerV2(app, workstation, build, { log, imports: options.imports });
   registerMembership(app, workstation);
   if (options.devices !== undefined) registerDevices(app, options.devices);
   if (options.metrics !== undefined) registerMetrics(app, options.metrics);
-  await registerConsole(app, options.consoleDirectory);
-  const closeSockets = serveSockets(app.server, judge, workstation, build, log);
-  const closeApp = closerOf(app);
+  await registerWebUi(app, options.consoleDirectory);
+  const closeSockets = serveWebSockets(app.server, authorise, workstation, build, log);
+  const closeApp = createCloser(app);
   const close = () => {
     closeSockets();
     return closeApp();
@@ -99,18 +99,18 @@ export async function startHttp(options: HttpOptions): Promise<Http> {
 
 /** Resolves a configured host to a listen address. Throws `ListenError` unless it is loopback. */
 export function assertHttpHost(host: string): string {
-  const own = Object.hasOwn(LISTEN_HOSTS, host) ? LISTEN_HOSTS[host] : undefined;
-  if (own !== undefined) return own;
-  throw new ListenError(trouble('notLoopback', { host }));
+  const address = Object.hasOwn(LISTEN_HOSTS, host) ? LISTEN_HOSTS[host] : undefined;
+  if (address !== undefined) return address;
+  throw new ListenError(errorDetail('notLoopback', { host }));
 }
 
 /** Converts a listen failure to a user-facing error. */
 export function httpListenError(error: unknown, host: string, port: number): ListenError {
   const code = error instanceof Error && 'code' in error ? error.code : undefined;
   if (code === 'EADDRINUSE') {
-    return new PortTakenError(trouble('portTaken', { port, host }), { cause: error });
+    return new PortTakenError(errorDetail('portTaken', { port, host }), { cause: error });
   }
-  const message = messageOf(error);
-  const why = code === 'EACCES' ? trouble('notThisPort') : message;
-  return new ListenError(trouble('cannotAnswer', { host, port, why }), { cause: error });
+  const message = errorMessage(error);
+  const why = code === 'EACCES' ? errorDetail('notThisPort') : message;
+  return new ListenError(errorDetail('cannotAnswer', { host, port, why }), { cause: error });
 }

@@ -9,57 +9,57 @@ export type AppOptions = Readonly<{
   args: readonly string[];
   env: Readonly<Record<string, string | undefined>>;
   /** Called for each line on stderr. */
-  line: (line: string) => void;
-  heard: (message: FromApp) => void;
+  onLine: (onLine: string) => void;
+  onMessage: (message: FromApp) => void;
 }>;
 
-export type AppEnd = Readonly<{ code: number | null; signal: NodeJS.Signals | null }>;
+export type AppExit = Readonly<{ code: number | null; signal: NodeJS.Signals | null }>;
 
 export type AppProcess = Readonly<{
   /** Resolves once the app has exited and stderr is drained. Rejects if it could not be spawned. */
-  ended: Promise<AppEnd>;
+  ended: Promise<AppExit>;
   /** Requests a clean shutdown. */
   stop: (signal: NodeJS.Signals) => void;
   kill: () => void;
-  tell: (message: ToApp) => void;
+  send: (message: ToApp) => void;
 }>;
 
-export function startApp({ program, args, env, line, heard }: AppOptions): AppProcess {
+export function startApp({ program, args, env, onLine, onMessage }: AppOptions): AppProcess {
   const child = spawn(program, args, {
     // Some editors' terminals set this, which would make Electron run as plain Node.
     env: { ...env, ELECTRON_RUN_AS_NODE: undefined },
     stdio: ['ignore', 'inherit', 'pipe', 'ipc'],
   });
-  if (child.stderr !== null) createInterface({ input: child.stderr }).on('line', line);
+  if (child.stderr !== null) createInterface({ input: child.stderr }).on('line', onLine);
   child.on('message', (message) => {
     const { data } = FromApp.safeParse(message);
-    if (data !== undefined) heard(data);
+    if (data !== undefined) onMessage(data);
   });
-  const tell = (message: ToApp) => {
+  const send = (message: ToApp) => {
     if (child.connected) child.send(message, () => undefined);
   };
   return {
-    ended: endOf(child),
+    ended: waitForExit(child),
     // On Windows, `kill` always terminates immediately.
     stop: (signal) => {
-      if (process.platform === 'win32') tell('quit');
+      if (process.platform === 'win32') send('quit');
       else child.kill(signal);
     },
     kill: () => void child.kill('SIGKILL'),
-    tell,
+    send,
   };
 }
 
 /** Limits the wait for stderr, which the app's children may hold open. */
-const LAST_LINES_MS = 500;
+const DRAIN_TIMEOUT_MS = 500;
 
-function endOf(child: ChildProcess): Promise<AppEnd> {
+function waitForExit(child: ChildProcess): Promise<AppExit> {
   return new Promise((resolve, reject) => {
     child.once('error', (cause) => {
       if (child.pid === undefined) reject(cause);
     });
     child.once('exit', (code, signal) => {
-      const timer = setTimeout(() => resolve({ code, signal }), LAST_LINES_MS);
+      const timer = setTimeout(() => resolve({ code, signal }), DRAIN_TIMEOUT_MS);
       child.once('close', () => {
         clearTimeout(timer);
         resolve({ code, signal });

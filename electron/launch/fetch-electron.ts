@@ -4,8 +4,8 @@ import type { ChildProcess } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { messageOf } from '../../shared/contract/message-of.ts';
-import { sentences } from './sentences.ts';
+import { errorMessage } from '../../shared/contract/message-of.ts';
+import { outputText } from './sentences.ts';
 
 export type FetchOptions = Readonly<{
   /** Path of the package's install script. */
@@ -23,26 +23,26 @@ export async function fetchElectron({ installer, env, limitMs, stop }: FetchOpti
   // A private temporary directory lets us delete a partial download if the installer is killed.
   const temporary = folder === null ? {} : { TMPDIR: folder, TEMP: folder, TMP: folder };
   try {
-    const { late, code, stderr } = await run(installer, { ...env, ...temporary }, { limitMs, stop });
-    if (late) return sentences.late(limitMs);
-    return code === 0 ? null : whyUnfetched(stderr);
+    const { timedOut, code, stderr } = await run(installer, { ...env, ...temporary }, { limitMs, stop });
+    if (timedOut) return outputText.late(limitMs);
+    return code === 0 ? null : describeDownloadFailure(stderr);
   } catch (cause) {
-    return sentences.unfetched(messageOf(cause));
+    return outputText.unfetched(errorMessage(cause));
   } finally {
     if (folder !== null) await rm(folder, { recursive: true, force: true }).catch(() => undefined);
   }
 }
 
 /** Maximum number of stderr characters kept. */
-const MAX_TEXT = 10_000;
+const MAX_STDERR_LENGTH = 10_000;
 
-type Ran = Readonly<{ late: boolean; code: number | null; stderr: string }>;
+type InstallerResult = Readonly<{ timedOut: boolean; code: number | null; stderr: string }>;
 
 function run(
   installer: string,
   env: Readonly<Record<string, string | undefined>>,
   { limitMs, stop }: Pick<FetchOptions, 'limitMs' | 'stop'>,
-): Promise<Ran> {
+): Promise<InstallerResult> {
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, [installer], {
       env,
@@ -52,35 +52,35 @@ function run(
       windowsHide: true,
     });
     let stderr = '';
-    let late = false;
-    const end = () => endWithChildren(child);
+    let timedOut = false;
+    const kill = () => killTree(child);
     const timer = setTimeout(() => {
-      late = true;
-      end();
+      timedOut = true;
+      kill();
     }, limitMs);
-    if (stop.aborted) end();
-    stop.addEventListener('abort', end);
+    if (stop.aborted) kill();
+    stop.addEventListener('abort', kill);
     child.stderr.setEncoding('utf8').on('data', (text: string) => {
-      stderr = (stderr + text).slice(-MAX_TEXT);
+      stderr = (stderr + text).slice(-MAX_STDERR_LENGTH);
     });
     const finish = () => {
       clearTimeout(timer);
-      stop.removeEventListener('abort', end);
+      stop.removeEventListener('abort', kill);
     };
     child.once('error', (cause) => {
       finish();
       reject(cause);
     });
     // Kill leftover children, which could hold stderr open.
-    child.once('exit', end);
+    child.once('exit', kill);
     child.once('close', (code) => {
       finish();
-      resolve({ late, code, stderr });
+      resolve({ timedOut, code, stderr });
     });
   });
 }
 
-function endWithChildren({ pid }: ChildProcess): void {
+function killTree({ pid }: ChildProcess): void {
   if (pid === undefined) return;
   if (process.platform === 'win32') {
     spawn('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore' }).on('error', () => undefined);
@@ -94,9 +94,9 @@ function endWithChildren({ pid }: ChildProcess): void {
 }
 
 /** Extracts the reason from the installer's stack trace. */
-export function whyUnfetched(stderr: string): string {
+export function describeDownloadFailure(stderr: string): string {
   // Node before 20.19, and 21 to 22.11, cannot `require` the ES module that the installer uses.
-  if (stderr.includes('ERR_REQUIRE_ESM')) return sentences.nodeTooOld(process.versions.node);
+  if (stderr.includes('ERR_REQUIRE_ESM')) return outputText.nodeTooOld(process.versions.node);
   const reason = /^(?:\w*Error): (.+)$/m.exec(stderr)?.[1];
-  return sentences.unfetched(reason?.trim() ?? 'unknown error');
+  return outputText.unfetched(reason?.trim() ?? 'unknown error');
 }

@@ -11,17 +11,17 @@ export function findElectron(
   platform: NodeJS.Platform,
 ): FoundElectron {
   const folder = packageFolder(root);
-  const known = folder === null ? null : readText(join(folder, 'path.txt'));
+  const recordedPath = folder === null ? null : readText(join(folder, 'path.txt'));
   const override = env.ELECTRON_OVERRIDE_DIST_PATH ?? '';
   if (override !== '') {
-    const name = known ?? usualName(platform);
+    const name = recordedPath ?? defaultExecutableName(platform);
     const program = join(override, name);
     return existsSync(program)
       ? { kind: 'there', program }
       : { kind: 'misnamed', directory: override, program: name };
   }
   if (folder === null) return { kind: 'uninstalled' };
-  const program = known === null ? null : join(folder, 'dist', known);
+  const program = recordedPath === null ? null : join(folder, 'dist', recordedPath);
   if (program !== null && existsSync(program)) return { kind: 'there', program };
   return { kind: 'fetchable', installer: join(folder, 'install.js') };
 }
@@ -34,7 +34,7 @@ function packageFolder(root: string): string | null {
   }
 }
 
-function usualName(platform: NodeJS.Platform): string {
+function defaultExecutableName(platform: NodeJS.Platform): string {
   if (platform === 'darwin') return 'Electron.app/Contents/MacOS/Electron';
   return platform === 'win32' ? 'electron.exe' : 'electron';
 }

@@ -8,7 +8,7 @@ import { fetchElectron } from './fetch-electron.ts';
 import { findElectron } from './find-electron.ts';
 import { appArguments, type AppArguments, planLaunch } from './plan.ts';
 import { type AppReport, createReport } from './report.ts';
-import { sentences } from './sentences.ts';
+import { outputText } from './sentences.ts';
 import type { StopSignals } from './stop-signals.ts';
 
 export type Limits = Readonly<{
@@ -31,23 +31,23 @@ export type LaunchOptions = AppArguments &
     limits?: Limits;
     signals: StopSignals;
     /** Writes a line to stdout; `warn` writes to stderr. */
-    say: (line: string) => void;
+    print: (line: string) => void;
     warn: (line: string) => void;
     /** Called once the app has been spawned. */
     started?: (app: AppProcess) => void;
   }>;
 
-export type Launched =
+export type LaunchResult =
   | Readonly<{ kind: 'ended'; code: number }>
   /** No window could be opened. `why` has no final full stop. */
   | Readonly<{ kind: 'windowless'; why: string }>;
 
-export async function launch(options: LaunchOptions): Promise<Launched> {
-  const { root, env, platform, signals, say, limits = LIMITS } = options;
+export async function launch(options: LaunchOptions): Promise<LaunchResult> {
+  const { root, env, platform, signals, print, limits = LIMITS } = options;
   const plan = () => planLaunch({ platform, env, electron: findElectron(root, env, platform) });
   let planned = plan();
   if (planned.kind === 'fetch') {
-    say(sentences.fetching(limits.fetchMs));
+    print(outputText.fetching(limits.fetchMs));
     const { installer } = planned;
     const why = await fetchElectron({ installer, env, limitMs: limits.fetchMs, stop: signals.stop });
     if (signals.stop.aborted) return { kind: 'ended', code: 0 };
@@ -55,45 +55,45 @@ export async function launch(options: LaunchOptions): Promise<Launched> {
     planned = plan();
   }
   if (planned.kind === 'fetch') {
-    return { kind: 'windowless', why: sentences.unfetched('the executable is still missing') };
+    return { kind: 'windowless', why: outputText.unfetched('the executable is still missing') };
   }
   return planned.kind === 'open' ? open(planned.program, options, limits) : planned;
 }
 
 /** Resolves when the app has exited. */
-async function open(program: string, options: LaunchOptions, limits: Limits): Promise<Launched> {
-  const { env, directory, signals, say, warn, started } = options;
-  const report = createReport({ say, warn, directory, verbose: (env.ELECTRON_ENABLE_LOGGING ?? '') !== '' });
+async function open(program: string, options: LaunchOptions, limits: Limits): Promise<LaunchResult> {
+  const { env, directory, signals, print, warn, started } = options;
+  const report = createReport({ print, warn, directory, verbose: (env.ELECTRON_ENABLE_LOGGING ?? '') !== '' });
   const app = startApp({ ...report, program, args: appArguments(options), env });
-  const slow = setTimeout(() => {
-    if (!report.isOpen()) warn(sentences.slow(limits.readyMs));
+  const slowTimer = setTimeout(() => {
+    if (!report.isOpen()) warn(outputText.slow(limits.readyMs));
   }, limits.readyMs);
-  let forcing: NodeJS.Timeout | undefined;
-  signals.follow((signal) => {
+  let killTimer: NodeJS.Timeout | undefined;
+  signals.subscribe((signal) => {
     app.stop(signal);
-    forcing ??= setTimeout(() => {
-      warn(sentences.forced(limits.stopMs));
+    killTimer ??= setTimeout(() => {
+      warn(outputText.forced(limits.stopMs));
       app.kill();
     }, limits.stopMs);
   });
   started?.(app);
   try {
-    const end = await app.ended;
+    const exit = await app.ended;
     // Dying from the forwarded signal counts as a clean stop; SIGKILL does not.
-    if (signals.stop.aborted) return { kind: 'ended', code: end.signal === 'SIGKILL' ? 1 : (end.code ?? 0) };
-    return judge(end, report);
+    if (signals.stop.aborted) return { kind: 'ended', code: exit.signal === 'SIGKILL' ? 1 : (exit.code ?? 0) };
+    return toLaunchResult(exit, report);
   } catch (cause) {
     const code = (cause as NodeJS.ErrnoException).code ?? String(cause);
-    return { kind: 'windowless', why: sentences.notRunnable(program, code) };
+    return { kind: 'windowless', why: outputText.notRunnable(program, code) };
   } finally {
-    clearTimeout(slow);
-    clearTimeout(forcing);
+    clearTimeout(slowTimer);
+    clearTimeout(killTimer);
   }
 }
 
-function judge(end: Awaited<AppProcess['ended']>, report: AppReport): Launched {
-  if (end.code === 0) return { kind: 'ended', code: 0 };
+function toLaunchResult(exit: Awaited<AppProcess['ended']>, report: AppReport): LaunchResult {
+  if (exit.code === 0) return { kind: 'ended', code: 0 };
   return report.isOpen()
-    ? { kind: 'ended', code: report.died(end) }
-    : { kind: 'windowless', why: report.whyNot(end) };
+    ? { kind: 'ended', code: report.reportExit(exit) }
+    : { kind: 'windowless', why: report.explainEarlyExit(exit) };
 }

@@ -3,12 +3,12 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { emptyPlace } from '../testing/place.ts';
+import { createTempDir } from '../testing/place.ts';
 import { until } from '../testing/until.ts';
 import { fetchElectron } from './fetch-electron.ts';
 import { launch } from './launch.ts';
 import type { Limits } from './launch.ts';
-import { program } from './testing/project.ts';
+import { nodeScript } from './testing/project.ts';
 
 const NEVER = new AbortController().signal;
 const isRunning = (pid: number) => {
@@ -18,7 +18,7 @@ const isRunning = (pid: number) => {
     return false;
   }
 };
-const pidIn = async (file: string) => Number(await readFile(file, 'utf8').catch(() => '')) || null;
+const readPid = async (file: string) => Number(await readFile(file, 'utf8').catch(() => '')) || null;
 
 /** An installer that hangs along with a child. Records the child's PID and the temporary directory. */
 const HANGS = `
@@ -31,7 +31,7 @@ const HANGS = `
 `;
 
 async function installer(script: string): Promise<{ place: string; file: string }> {
-  const place = await emptyPlace();
+  const place = await createTempDir();
   const file = join(place, 'install.js');
   await writeFile(file, script);
   return { place, file };
@@ -39,13 +39,13 @@ async function installer(script: string): Promise<{ place: string; file: string 
 
 it("kills a hanging download and its children at the timeout, and deletes partial files", async () => {
   const { place, file } = await installer(HANGS);
-  const began = performance.now();
+  const startedAt = performance.now();
   // Long enough for all processes to start.
   expect(await fetchElectron({ installer: file, env: process.env, limitMs: 5_000, stop: NEVER })).toMatch(
     /^The Electron download timed out after 5 s \(npx install-electron /,
   );
-  expect(performance.now() - began).toBeLessThan(30_000);
-  const child = await pidIn(join(place, 'child'));
+  expect(performance.now() - startedAt).toBeLessThan(30_000);
+  const child = await readPid(join(place, 'child'));
   await until('the end of its child', () => child !== null && !isRunning(child));
   expect(existsSync(await readFile(join(place, 'folder'), 'utf8'))).toBe(false);
 });
@@ -59,7 +59,7 @@ it("cancels a download immediately, even if aborted before it starts", async () 
     limitMs: 60_000,
     stop: controller.signal,
   });
-  const child = await until('its child', () => pidIn(join(place, 'child')));
+  const child = await until('its child', () => readPid(join(place, 'child')));
   controller.abort();
   await fetching;
   await until('the end of its child', () => !isRunning(child));
@@ -71,20 +71,20 @@ it("cancels a download immediately, even if aborted before it starts", async () 
 it("leaves no processes or temporary files after a download", async () => {
   const { place, file } = await installer(`${HANGS} process.exit(0);`);
   expect(await fetchElectron({ installer: file, env: process.env, limitMs: 60_000, stop: NEVER })).toBe(null);
-  const child = await pidIn(join(place, 'child'));
+  const child = await readPid(join(place, 'child'));
   await until('the end of its child', () => child !== null && !isRunning(child));
   expect(existsSync(await readFile(join(place, 'folder'), 'utf8'))).toBe(false);
 });
 
 /** Launches a fake app with short limits. `signal` simulates a terminal signal. */
-async function launched(script: string, limits: Partial<Limits>) {
-  const place = await emptyPlace();
+async function launchFake(script: string, limits: Partial<Limits>) {
+  const place = await createTempDir();
   const dist = join(place, 'electron');
   await mkdir(dist);
-  await writeFile(join(dist, 'electron'), program(script), { mode: 0o755 });
+  await writeFile(join(dist, 'electron'), nodeScript(script), { mode: 0o755 });
   const said: string[] = [];
   const controller = new AbortController();
-  const followers: ((signal: NodeJS.Signals) => void)[] = [];
+  const listeners: ((signal: NodeJS.Signals) => void)[] = [];
   const ended = launch({
     root: place,
     scheme: join(place, 'scheme.cjs'),
@@ -96,21 +96,21 @@ async function launched(script: string, limits: Partial<Limits>) {
     limits: { fetchMs: 1_000, readyMs: 60_000, stopMs: 60_000, ...limits },
     signals: {
       stop: controller.signal,
-      follow: (act) => void followers.push(act),
+      subscribe: (listener) => void listeners.push(listener),
       close: () => undefined,
     },
-    say: (line) => said.push(line),
+    print: (line) => said.push(line),
     warn: (line) => said.push(line),
   });
   const signal = (name: NodeJS.Signals) => {
     controller.abort();
-    for (const act of followers) act(name);
+    for (const listener of listeners) listener(name);
   };
   return { place, said, ended, signal, dist };
 }
 
 it("warns about a slow start but keeps waiting", async () => {
-  const { said, ended } = await launched(
+  const { said, ended } = await launchFake(
     'setTimeout(() => process.send("ready", () => process.exit(0)), 1500)',
     { readyMs: 200 },
   );
@@ -122,13 +122,13 @@ it("warns about a slow start but keeps waiting", async () => {
 });
 
 it("kills an app that does not stop and exits with 1", async () => {
-  const app = await launched(
+  const app = await launchFake(
     `process.on('SIGTERM', () => require('node:fs').writeFileSync(__dirname + '/told', ''));
      setInterval(() => {}, 1e6);
      require('node:fs').writeFileSync(__dirname + '/pid', String(process.pid));`,
     { stopMs: 3_000 },
   );
-  const pid = await until('its start', () => pidIn(join(app.dist, 'pid')));
+  const pid = await until('its start', () => readPid(join(app.dist, 'pid')));
   app.signal('SIGTERM');
   app.signal('SIGTERM');
   expect(await app.ended).toEqual({ kind: 'ended', code: 1 });

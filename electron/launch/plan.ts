@@ -1,5 +1,5 @@
 /** Decides whether `npm start` opens a window or runs headless. Pure. */
-import { sentences } from './sentences.ts';
+import { outputText } from './sentences.ts';
 
 /** Result of looking for the Electron executable. */
 export type FoundElectron =
@@ -11,25 +11,25 @@ export type FoundElectron =
   /** The package is not installed. */
   | Readonly<{ kind: 'uninstalled' }>;
 
-export type Facts = Readonly<{
+export type LaunchEnvironment = Readonly<{
   platform: NodeJS.Platform;
   env: Readonly<Record<string, string | undefined>>;
   electron: FoundElectron;
 }>;
 
-export type Plan =
+export type LaunchPlan =
   | Readonly<{ kind: 'open'; program: string }>
   | Readonly<{ kind: 'fetch'; installer: string }>
   /** `why` has no final full stop. */
   | Readonly<{ kind: 'windowless'; why: string }>;
 
 /** Never downloads Electron if there is no display. */
-export function planLaunch({ platform, env, electron }: Facts): Plan {
+export function planLaunch({ platform, env, electron }: LaunchEnvironment): LaunchPlan {
   const isSet = (name: string) => (env[name] ?? '') !== '';
   // macOS and Windows do not use these variables; a login session there has a display.
   const mayHaveDisplay = platform === 'darwin' || platform === 'win32';
   if (!mayHaveDisplay && !isSet('DISPLAY') && !isSet('WAYLAND_DISPLAY')) {
-    return { kind: 'windowless', why: sentences.noDisplay };
+    return { kind: 'windowless', why: outputText.noDisplay };
   }
   switch (electron.kind) {
     case 'there':
@@ -37,9 +37,9 @@ export function planLaunch({ platform, env, electron }: Facts): Plan {
     case 'fetchable':
       return { kind: 'fetch', installer: electron.installer };
     case 'misnamed':
-      return { kind: 'windowless', why: sentences.misnamed(electron.directory, electron.program) };
+      return { kind: 'windowless', why: outputText.misnamed(electron.directory, electron.program) };
     case 'uninstalled':
-      return { kind: 'windowless', why: sentences.uninstalled };
+      return { kind: 'windowless', why: outputText.uninstalled };
   }
 }
 

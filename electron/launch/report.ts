@@ -1,12 +1,12 @@
 /** Prints the desktop app's status and exit to the terminal. */
-import type { AppEnd } from './app-process.ts';
+import type { AppExit } from './app-process.ts';
 import type { FromApp } from './messages.ts';
 import { isNoise } from './noise.ts';
-import { endOf, exitCodeOf, sentences } from './sentences.ts';
-import { isCrash, whyNot } from './why-not.ts';
+import { formatExit, exitCodeOf, outputText } from './sentences.ts';
+import { isCrash, describeEarlyExit } from './why-not.ts';
 
 export type ReportOptions = Readonly<{
-  say: (line: string) => void;
+  print: (line: string) => void;
   warn: (line: string) => void;
   directory: string;
   /** Also show Chromium's log lines. */
@@ -14,47 +14,47 @@ export type ReportOptions = Readonly<{
 }>;
 
 export type AppReport = Readonly<{
-  line: (line: string) => void;
-  heard: (message: FromApp) => void;
+  onLine: (line: string) => void;
+  onMessage: (message: FromApp) => void;
   isOpen: () => boolean;
   /** Explains why the app exited before its window opened. */
-  whyNot: (end: AppEnd) => string;
+  explainEarlyExit: (exit: AppExit) => string;
   /** Reports an abnormal exit and returns the matching exit code. */
-  died: (end: AppEnd) => number;
+  reportExit: (exit: AppExit) => number;
 }>;
 
 /** Number of recent stderr lines kept for diagnosis. */
 const LAST_LINES = 40;
 
-export function createReport({ say, warn, directory, verbose }: ReportOptions): AppReport {
-  let last: readonly Readonly<{ text: string; held: boolean }>[] = [];
+export function createReport({ print, warn, directory, verbose }: ReportOptions): AppReport {
+  let recent: readonly Readonly<{ text: string; held: boolean }>[] = [];
   let isOpen = false;
   let rest: string | null | undefined;
   return {
-    line(text) {
+    onLine(text) {
       const held = !verbose && isNoise(text);
-      last = [...last.slice(1 - LAST_LINES), { text, held }];
+      recent = [...recent.slice(1 - LAST_LINES), { text, held }];
       if (!held) warn(text);
     },
-    heard(message) {
+    onMessage(message) {
       if (message !== 'ready') {
         ({ rest } = message);
         // Before `ready`, the address is printed with the startup message instead.
-        if (isOpen) say(sentences.rest(rest));
+        if (isOpen) print(outputText.rest(rest));
       } else if (!isOpen) {
         isOpen = true;
-        say(rest === undefined ? sentences.openInTrouble : sentences.open);
-        if (rest !== undefined) say(sentences.rest(rest));
-        say(sentences.records(directory));
-        say(sentences.howToStop);
+        print(rest === undefined ? outputText.openInTrouble : outputText.open);
+        if (rest !== undefined) print(outputText.rest(rest));
+        print(outputText.records(directory));
+        print(outputText.howToStop);
       }
     },
     isOpen: () => isOpen,
-    whyNot: (end) => whyNot({ ...end, lines: last.map(({ text }) => text) }),
-    died(end) {
-      if (isCrash(end)) for (const { text, held } of last) if (held) warn(text);
-      warn(sentences.died(endOf(end)));
-      return exitCodeOf(end);
+    explainEarlyExit: (exit) => describeEarlyExit({ ...exit, lines: recent.map(({ text }) => text) }),
+    reportExit(exit) {
+      if (isCrash(exit)) for (const { text, held } of recent) if (held) warn(text);
+      warn(outputText.died(formatExit(exit)));
+      return exitCodeOf(exit);
     },
   };
 }

@@ -1,11 +1,11 @@
 /** The launcher's output. Reasons have no final full stop; `formatFallback` completes them. */
 import { constants } from 'node:os';
 
-export const windowless = (why: string): string => `${why}. Starting PrintRaft without a window.`;
+export const formatFallback = (reason: string): string => `${reason}. Starting PrintRaft without a window.`;
 
 const SANDBOX = 'Electron is not allowed to create its sandbox';
 
-export const sentences = {
+export const outputText = {
   noDisplay: 'No display found (neither DISPLAY nor WAYLAND_DISPLAY is set)',
   uninstalled: 'Electron is not installed (run npm ci to install it)',
   misnamed: (directory: string, program: string) =>
@@ -15,7 +15,7 @@ export const sentences = {
     `Downloading Electron (about 120 MB, first start only, timeout ${seconds(limitMs)})…`,
   late: (limitMs: number) =>
     `The Electron download timed out after ${seconds(limitMs)} (npx install-electron retries without a timeout)`,
-  unfetched: (why: string) => `Could not download Electron (${why})`,
+  unfetched: (reason: string) => `Could not download Electron (${reason})`,
   nodeTooOld: (version: string) =>
     `Node.js ${version} cannot run the Electron installer (use 20.19, or 22.12 or later)`,
 
@@ -25,13 +25,13 @@ export const sentences = {
   helperNeeded: (helper: string) =>
     `${SANDBOX} (to fix this, run: sudo chown root '${helper}' && sudo chmod 4755 '${helper}')`,
   notRunnable: (program: string, code: string) => `Cannot run ${program} (${code})`,
-  crashed: (how: string) =>
-    `The app exited before its window opened (${how}: most likely the display or graphics driver)`,
-  ended: (how: string) => `The app exited before its window opened (${how})`,
+  crashed: (status: string) =>
+    `The app exited before its window opened (${status}: most likely the display or graphics driver)`,
+  ended: (status: string) => `The app exited before its window opened (${status})`,
 
   slow: (limitMs: number) => `Still waiting for the window after ${seconds(limitMs)}. Press Ctrl-C to quit.`,
   forced: (limitMs: number) => `The app did not stop within ${seconds(limitMs)} and was killed.`,
-  died: (how: string) => `The app exited (${how}).`,
+  died: (status: string) => `The app exited (${status}).`,
 
   open: 'The PrintRaft window is open.',
   openInTrouble:
@@ -47,7 +47,7 @@ export const sentences = {
 
 const seconds = (ms: number) => `${Math.round(ms / 1_000)} s`;
 
-export function endOf({ code, signal }: Readonly<{ code: number | null; signal: string | null }>): string {
+export function formatExit({ code, signal }: Readonly<{ code: number | null; signal: string | null }>): string {
   return signal === null ? `exit code ${code ?? 'unknown'}` : signal;
 }
 

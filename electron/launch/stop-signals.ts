@@ -6,29 +6,29 @@ export type StopSignals = Readonly<{
   /** Aborted by the first signal. */
   stop: AbortSignal;
   /** Calls `listener` for every signal, including those already received. */
-  follow: (act: (signal: NodeJS.Signals) => void) => void;
+  subscribe: (listener: (signal: NodeJS.Signals) => void) => void;
   /** Restores default signal handling. */
   close: () => void;
 }>;
 
 export function catchStopSignals(): StopSignals {
   const controller = new AbortController();
-  const came: NodeJS.Signals[] = [];
-  const followers: ((signal: NodeJS.Signals) => void)[] = [];
-  const on = (signal: NodeJS.Signals) => {
-    came.push(signal);
+  const received: NodeJS.Signals[] = [];
+  const listeners: ((signal: NodeJS.Signals) => void)[] = [];
+  const onSignal = (signal: NodeJS.Signals) => {
+    received.push(signal);
     controller.abort();
-    for (const act of followers) act(signal);
+    for (const listener of listeners) listener(signal);
   };
-  for (const signal of SIGNALS) process.on(signal, on);
+  for (const signal of SIGNALS) process.on(signal, onSignal);
   return {
     stop: controller.signal,
-    follow: (act) => {
-      followers.push(act);
-      came.forEach(act);
+    subscribe: (listener) => {
+      listeners.push(listener);
+      received.forEach(listener);
     },
     close: () => {
-      for (const signal of SIGNALS) process.off(signal, on);
+      for (const signal of SIGNALS) process.off(signal, onSignal);
     },
   };
 }

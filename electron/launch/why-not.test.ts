@@ -1,16 +1,16 @@
 /** The lines are real output from Chromium, glibc and Electron. */
 import { describe, expect, it } from 'vitest';
-import { whyNot } from './why-not.ts';
-import type { EarlyEnd } from './why-not.ts';
+import { describeEarlyExit } from './why-not.ts';
+import type { EarlyExit } from './why-not.ts';
 
-const at = '[29656:1125/205340.422554:';
-const early = (end: Partial<EarlyEnd>): EarlyEnd => ({ code: null, signal: null, lines: [], ...end });
+const prefix = '[29656:1125/205340.422554:';
+const early = (exit: Partial<EarlyExit>): EarlyExit => ({ code: null, signal: null, lines: [], ...exit });
 
 describe("describeEarlyExit", () => {
-  it.each<[string, Partial<EarlyEnd>, string]>([
+  it.each<[string, Partial<EarlyExit>, string]>([
     [
       'a display that does not answer',
-      { signal: 'SIGSEGV', lines: [`${at}ERROR:ozone_platform_x11.cc(245)] Missing X server or $DISPLAY`] },
+      { signal: 'SIGSEGV', lines: [`${prefix}ERROR:ozone_platform_x11.cc(245)] Missing X server or $DISPLAY`] },
       'Cannot connect to the display (it is not running, or access was denied)',
     ],
     [
@@ -28,7 +28,7 @@ describe("describeEarlyExit", () => {
       {
         signal: 'SIGTRAP',
         lines: [
-          `${at}FATAL:setuid_sandbox_host.cc(163)] The SUID sandbox helper binary was found, but is not configured correctly. Rather than run without sandboxing I'm aborting now. You need to make sure that /e/chrome-sandbox is owned by root and has mode 4755.`,
+          `${prefix}FATAL:setuid_sandbox_host.cc(163)] The SUID sandbox helper binary was found, but is not configured correctly. Rather than run without sandboxing I'm aborting now. You need to make sure that /e/chrome-sandbox is owned by root and has mode 4755.`,
         ],
       },
       "Electron is not allowed to create its sandbox (to fix this, run: sudo chown root '/e/chrome-sandbox' && sudo chmod 4755 '/e/chrome-sandbox')",
@@ -37,7 +37,7 @@ describe("describeEarlyExit", () => {
       'no sandbox at all',
       {
         code: 133,
-        lines: [`${at}FATAL:zygote_host_impl_linux.cc(128)] No usable sandbox! Update your kernel`],
+        lines: [`${prefix}FATAL:zygote_host_impl_linux.cc(128)] No usable sandbox! Update your kernel`],
       },
       'Electron is not allowed to create its sandbox',
     ],
@@ -53,7 +53,7 @@ describe("describeEarlyExit", () => {
     ],
     ['a plain error exit', { code: 1 }, 'The app exited before its window opened (exit code 1)'],
     ['an external kill', { signal: 'SIGKILL' }, 'The app exited before its window opened (SIGKILL)'],
-  ])("explains %s", (_, end, sentence) => {
-    expect(whyNot(early(end))).toBe(sentence);
+  ])("explains %s", (_, exit, expected) => {
+    expect(describeEarlyExit(early(exit))).toBe(expected);
   });
 });

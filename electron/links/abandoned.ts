@@ -13,12 +13,12 @@ const TURNS = 3;
  * rejects. If the result is false, the socket is left paused with all its data unread.
  */
 export async function isAbandoned(socket: Socket): Promise<boolean> {
-  const sent: Buffer[] = [];
-  const keep = (chunk: Buffer) => sent.push(chunk);
+  const chunks: Buffer[] = [];
+  const collect = (chunk: Buffer) => chunks.push(chunk);
   // An error destroys the socket, which is checked below.
-  socket.on('data', keep).on('error', () => undefined);
+  socket.on('data', collect).on('error', () => undefined);
   for (let n = 0; n < TURNS; n++) await turn();
   if (socket.readableEnded || socket.destroyed) return true;
-  socket.off('data', keep).pause().unshift(Buffer.concat(sent));
+  socket.off('data', collect).pause().unshift(Buffer.concat(chunks));
   return false;
 }

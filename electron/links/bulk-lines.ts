@@ -10,9 +10,9 @@ import type { Address, Peer } from './types.ts';
 /** A connection is closed after this many idle ticks (seconds). */
 const IDLE_TICKS = 10;
 /** Ticks between dial attempts. */
-const AGAIN_TICKS = 10;
+const RETRY_TICKS = 10;
 
-type Line = {
+type PoolEntry = {
   connection: Connection | null;
   /** Ticks since the last use. */
   idle: number;
@@ -21,10 +21,10 @@ type Line = {
   attempts: number;
 };
 
-export class BulkLines {
+export class BulkPool {
   readonly #peers: () => readonly Peer[];
   readonly #dial: (peer: NodeId, address: Address) => void;
-  readonly #lines = new Map<NodeId, Line>();
+  readonly #outgoing = new Map<NodeId, PoolEntry>();
   /** Connections that peers opened to send to this node. */
   readonly #incoming = new Map<NodeId, Connection>();
 
@@ -35,14 +35,14 @@ export class BulkLines {
   }
 
   /** Returns the connection to send on. If there is none, dials when an attempt is due and returns null. */
-  to(peer: NodeId): Connection | null {
-    const line = this.#lines.get(peer) ?? { connection: null, idle: 0, wait: 0, attempts: 0 };
-    this.#lines.set(peer, line);
-    line.idle = 0;
-    if (line.connection !== null || line.wait > 0) return line.connection;
+  acquire(peer: NodeId): Connection | null {
+    const entry = this.#outgoing.get(peer) ?? { connection: null, idle: 0, wait: 0, attempts: 0 };
+    this.#outgoing.set(peer, entry);
+    entry.idle = 0;
+    if (entry.connection !== null || entry.wait > 0) return entry.connection;
     const addresses = this.#peers().find(({ id }) => id === peer)?.addresses ?? [];
-    const address = addresses[line.attempts++ % Math.max(1, addresses.length)];
-    line.wait = AGAIN_TICKS;
+    const address = addresses[entry.attempts++ % Math.max(1, addresses.length)];
+    entry.wait = RETRY_TICKS;
     if (address !== undefined) this.#dial(peer, address);
     return null;
   }
@@ -54,34 +54,34 @@ export class BulkLines {
       this.#incoming.set(peer, connection);
       return;
     }
-    const line = this.#lines.get(peer);
-    if (line === undefined) connection.close();
-    else line.connection = connection;
+    const entry = this.#outgoing.get(peer);
+    if (entry === undefined) connection.close();
+    else entry.connection = connection;
   }
 
   closed(peer: NodeId, connection: Connection): void {
     if (this.#incoming.get(peer) === connection) this.#incoming.delete(peer);
-    const line = this.#lines.get(peer);
-    if (line?.connection === connection) line.connection = null;
+    const entry = this.#outgoing.get(peer);
+    if (entry?.connection === connection) entry.connection = null;
   }
 
   /** Returns the peer's connections in both directions. */
-  of(peer: NodeId): readonly Connection[] {
-    const own = this.#lines.get(peer)?.connection ?? null;
-    const theirs = this.#incoming.get(peer);
-    return [...(own === null ? [] : [own]), ...(theirs === undefined ? [] : [theirs])];
+  forPeer(peer: NodeId): readonly Connection[] {
+    const outgoing = this.#outgoing.get(peer)?.connection ?? null;
+    const incoming = this.#incoming.get(peer);
+    return [...(outgoing === null ? [] : [outgoing]), ...(incoming === undefined ? [] : [incoming])];
   }
 
   /** Call once a second. */
   tick(): void {
     for (const connection of this.#incoming.values()) connection.tick();
-    for (const [peer, line] of this.#lines) {
-      line.connection?.tick();
-      line.idle += 1;
-      line.wait = Math.max(0, line.wait - 1);
-      if (line.idle <= IDLE_TICKS) continue;
-      this.#lines.delete(peer);
-      line.connection?.close();
+    for (const [peer, entry] of this.#outgoing) {
+      entry.connection?.tick();
+      entry.idle += 1;
+      entry.wait = Math.max(0, entry.wait - 1);
+      if (entry.idle <= IDLE_TICKS) continue;
+      this.#outgoing.delete(peer);
+      entry.connection?.close();
     }
   }
 }

@@ -1,6 +1,6 @@
 /** A framed TLS connection with write batching, a bounded backlog and keepalives. */
 import type { TLSSocket } from 'node:tls';
-import { plainHost } from './address.ts';
+import { normaliseHost } from './address.ts';
 import { decodeBody, encodeFrame, type FrameFault, FrameReader } from './frames.ts';
 import { MAX_HELLO_BYTES } from './hello.ts';
 
@@ -34,14 +34,14 @@ export type ConnectionLimits = Readonly<{
 }>;
 
 /** A ping is sent after this many ticks without other output. */
-const MUTE_TICKS = 3;
+const PING_TICKS = 3;
 /**
  * Yield to the event loop after reading this much. Node would read up to 2 MiB per turn, so catching up after
  * a stall could block for 50 ms or more.
  */
-const TURN_BYTES = 64 * 1024;
+const YIELD_AFTER_BYTES = 64 * 1024;
 /** Also yield after this long: until V8 has optimised the code, `YIELD_AFTER_BYTES` of entries take 20 ms. */
-const TURN_MS = 1;
+const YIELD_AFTER_MS = 1;
 /** Keepalive frame. */
 const PING = encodeFrame(null);
 
@@ -59,9 +59,9 @@ export class Connection {
   #openedAt = Infinity;
   #pending: Buffer[] = [];
   #pendingBytes = 0;
-  #silent = 0;
+  #ticksSinceReceive = 0;
   /** Ticks since the last send. */
-  #mute = 0;
+  #ticksSinceSend = 0;
   /** Bytes read and time spent since the last yield. */
   #readBytes = 0;
   #readMs = 0;
@@ -79,12 +79,12 @@ export class Connection {
     this.#maxFrameBytes = limits.maxFrameBytes;
     this.#timer = setTimeout(() => this.#fail('no hello in time'), limits.helloMs);
     socket.setNoDelay(true);
-    socket.once(direction === 'dialled' ? 'secureConnect' : 'secure', () => this.#secured());
+    socket.once(direction === 'dialled' ? 'secureConnect' : 'secure', () => this.#onSecure());
     socket.on('data', (chunk: Buffer) => this.#receive(chunk));
     socket.on('end', () => this.close());
-    socket.on('error', () => this.#broken());
+    socket.on('error', () => this.#onDisconnect());
     socket.on('close', () => {
-      this.#broken();
+      this.#onDisconnect();
       handlers.gone();
     });
   }
@@ -95,8 +95,8 @@ export class Connection {
   }
 
   /** True if nothing is queued and nothing has arrived since the last tick. */
-  get isQuiet(): boolean {
-    return this.backlog === 0 && this.#silent > 0;
+  get isIdle(): boolean {
+    return this.backlog === 0 && this.#ticksSinceReceive > 0;
   }
 
   /**
@@ -109,12 +109,12 @@ export class Connection {
 
   /** Local address of the socket, or empty if it has none yet. */
   get localHost(): string {
-    return plainHost(this.#socket.localAddress);
+    return normaliseHost(this.#socket.localAddress);
   }
 
   /** Stops waiting for a hello. Every later frame is a message of at most `maxFrameBytes`. */
-  introduced(maxFrameBytes = this.#limits.maxFrameBytes): void {
-    if (this.#useless()) return;
+  markOpen(maxFrameBytes = this.#limits.maxFrameBytes): void {
+    if (this.#isClosing()) return;
     clearTimeout(this.#timer);
     this.#state = 'open';
     this.#openedAt = performance.now();
@@ -126,12 +126,12 @@ export class Connection {
    * if the backlog is full.
    */
   send(frame: Buffer): boolean {
-    if (this.#useless()) return true;
+    if (this.#isClosing()) return true;
     if (this.backlog >= this.#limits.maxBacklogBytes) return false;
     if (this.#pending.length === 0) setImmediate(() => this.#flush());
     this.#pending.push(frame);
     this.#pendingBytes += frame.length;
-    this.#mute = 0;
+    this.#ticksSinceSend = 0;
     return true;
   }
 
@@ -141,11 +141,11 @@ export class Connection {
    */
   tick(): void {
     if (this.#state !== 'open') return;
-    if (++this.#silent >= this.#limits.silentTicks) {
+    if (++this.#ticksSinceReceive >= this.#limits.silentTicks) {
       this.#fail('silent');
       return;
     }
-    if (++this.#mute >= MUTE_TICKS && this.backlog === 0) this.send(PING);
+    if (++this.#ticksSinceSend >= PING_TICKS && this.backlog === 0) this.send(PING);
   }
 
   /**
@@ -153,14 +153,14 @@ export class Connection {
    * would make the kernel reset the connection and lose the frame.
    */
   end(last: Buffer): void {
-    if (this.#useless()) return;
+    if (this.#isClosing()) return;
     if (this.#state === 'securing') {
       this.close();
       return;
     }
     this.#pending.push(last);
     this.#flush();
-    this.#retire('leaving');
+    this.#deactivate('leaving');
     this.#timer = setTimeout(() => this.close(), this.#limits.lastMs);
     this.#socket.end();
     this.#handlers.closed();
@@ -168,56 +168,56 @@ export class Connection {
 
   close(): void {
     if (this.#state === 'closed') return;
-    const told = this.#state === 'leaving';
-    this.#retire('closed');
+    const notified = this.#state === 'leaving';
+    this.#deactivate('closed');
     this.#socket.destroy();
-    if (!told) this.#handlers.closed();
+    if (!notified) this.#handlers.closed();
   }
 
-  #retire(state: 'leaving' | 'closed'): void {
+  #deactivate(state: 'leaving' | 'closed'): void {
     this.#state = state;
     clearTimeout(this.#timer);
     this.#pending = [];
     this.#pendingBytes = 0;
   }
 
-  #secured(): void {
+  #onSecure(): void {
     if (this.#state !== 'securing') return;
     this.#state = 'greeting';
     if (!this.#handlers.secured()) this.close();
   }
 
-  #broken(): void {
+  #onDisconnect(): void {
     if (this.#state === 'securing') this.#fail('handshake failed');
     else this.close();
   }
 
   #flush(): void {
-    if (this.#useless()) return;
-    const [first, ...more] = this.#pending;
+    if (this.#isClosing()) return;
+    const [first, ...rest] = this.#pending;
     if (first === undefined) return;
-    const batch = more.length === 0 ? first : Buffer.concat(this.#pending);
+    const batch = rest.length === 0 ? first : Buffer.concat(this.#pending);
     this.#pending = [];
     this.#pendingBytes = 0;
     this.#socket.write(batch);
   }
 
   #receive(chunk: Buffer): void {
-    if (this.#useless()) return;
-    this.#silent = 0;
-    const began = performance.now();
+    if (this.#isClosing()) return;
+    this.#ticksSinceReceive = 0;
+    const startedAt = performance.now();
     const fault = this.#reader.push(
       chunk,
       () => (this.#state === 'open' ? this.#maxFrameBytes : MAX_HELLO_BYTES),
-      (body) => this.#take(body),
+      (body) => this.#handleFrame(body),
     );
     if (fault !== null) this.#fail(fault);
     this.#readBytes += chunk.length;
-    this.#readMs += performance.now() - began;
-    if (this.#readBytes >= TURN_BYTES || this.#readMs >= TURN_MS) this.#giveTurn();
+    this.#readMs += performance.now() - startedAt;
+    if (this.#readBytes >= YIELD_AFTER_BYTES || this.#readMs >= YIELD_AFTER_MS) this.#yield();
   }
 
-  #giveTurn(): void {
+  #yield(): void {
     this.#readBytes = 0;
     this.#readMs = 0;
     this.#socket.pause();
@@ -225,21 +225,21 @@ export class Connection {
   }
 
   /** Dispatches one frame. Returns false to stop reading. */
-  #take(body: Uint8Array): boolean {
+  #handleFrame(body: Uint8Array): boolean {
     const decoded = decodeBody(body);
     if (!decoded.ok) {
       this.#fail('undecodable frame');
     } else if (this.#state === 'greeting') {
-      this.introduced();
+      this.markOpen();
       if (!this.#handlers.hello(decoded.value)) this.close();
     } else if (decoded.value !== null) {
       this.#handlers.message(decoded.value);
     }
-    return !this.#useless();
+    return !this.#isClosing();
   }
 
   #fail(fault: ConnectionFault): void {
-    if (this.#useless()) return;
+    if (this.#isClosing()) return;
     this.#handlers.fault(fault);
     this.close();
   }
@@ -248,7 +248,7 @@ export class Connection {
    * A method rather than an inline check, because handlers can change the state after TypeScript has narrowed
    * it.
    */
-  #useless(): boolean {
+  #isClosing(): boolean {
     return this.#state === 'closed' || this.#state === 'leaving';
   }
 }

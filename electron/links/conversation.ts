@@ -6,177 +6,177 @@
 import type { TLSSocket } from 'node:tls';
 import { formatAddress } from '../../shared/contract/address.ts';
 import type { NodeId } from '../raft/types.ts';
-import type { RationedStream } from '../rations/rationed-stream.ts';
-import { plainHost } from './address.ts';
+import type { ThrottledStream } from '../rations/rationed-stream.ts';
+import { normaliseHost } from './address.ts';
 import {
   Connection,
   type ConnectionFault,
   type ConnectionHandlers,
   type ConnectionLimits,
 } from './connection.ts';
-import { type Drops, quoted } from './drops.ts';
-import type { HeldConnections } from './held.ts';
+import { type DropCounter, quoteUntrusted } from './drops.ts';
+import type { ConnectionTracker } from './held.ts';
 import { checkHello } from './hello.ts';
-import type { JoinDoor } from './join-door.ts';
+import type { JoinListener } from './join-door.ts';
 import type { FramedHandlers } from './joins.ts';
-import type { Lane } from './lanes.ts';
+import type { Channel } from './lanes.ts';
 import type { Direction } from './peer-table.ts';
-import { parseRefusal, type Refusal } from './refusal.ts';
+import { parseRejection, type Rejection } from './refusal.ts';
 import { type Credentials, JOIN_PROTOCOL, peerCertificate } from './secure.ts';
-import type { Address, Hello, Judge, RefusalCode } from './types.ts';
+import type { Address, Hello, PeerVerifier, RejectionCode } from './types.ts';
 
-export type Dialled = Readonly<{ peer: NodeId; address: Address; protocol: string }>;
+export type DialTarget = Readonly<{ peer: NodeId; address: Address; protocol: string }>;
 
 /** Local state shared by all sessions. */
-export type OwnEnd = Readonly<{
+export type SessionContext = Readonly<{
   self: () => Omit<Hello, 'link'>;
-  judge: Judge;
+  verify: PeerVerifier;
   limits: ConnectionLimits;
   /** Keyed by ALPN protocol. */
-  lanes: ReadonlyMap<string, Lane>;
-  door: JoinDoor;
-  held: HeldConnections;
-  drops: Drops;
+  channels: ReadonlyMap<string, Channel>;
+  joinListener: JoinListener;
+  tracker: ConnectionTracker;
+  drops: DropCounter;
   /** Encodes this node's hello for the peer. */
   helloTo: (peer: NodeId) => Buffer;
   /** Sends a rejection frame and closes the connection. */
-  refuse: (connection: Connection, code: RefusalCode, sentence: string) => void;
+  reject: (connection: Connection, code: RejectionCode, sentence: string) => void;
   /**
    * Called when a peer rejects this node.
    * @param by null if the sender is not a verified member of this shop
    */
-  onRefused: (by: NodeId | null, code: RefusalCode) => void;
+  onRejected: (by: NodeId | null, code: RejectionCode) => void;
   /** Delivers a message from an authenticated peer. */
   deliver: (from: NodeId, value: unknown) => void;
 }>;
 
 /** A socket whose TLS handshake has started. */
-export type Begun = Readonly<{
+export type SessionInit = Readonly<{
   socket: TLSSocket;
   /** The stream under the TLS socket, or null if the connection is not throttled. */
-  rationed: RationedStream | null;
+  throttled: ThrottledStream | null;
   credentials: Credentials;
   /** Null for an inbound connection. */
-  dialled: Dialled | null;
+  dialled: DialTarget | null;
 }>;
 
 /** Takes ownership of the socket until it closes or the connection tracker closes it. */
-export function converse(own: OwnEnd, begun: Begun): void {
-  new Conversation(own, begun);
+export function startSession(context: SessionContext, init: SessionInit): void {
+  new Session(context, init);
 }
 
-class Conversation implements ConnectionHandlers {
+class Session implements ConnectionHandlers {
   readonly #connection: Connection;
-  readonly #own: OwnEnd;
+  readonly #context: SessionContext;
   readonly #socket: TLSSocket;
-  readonly #rationed: RationedStream | null;
+  readonly #throttled: ThrottledStream | null;
   readonly #credentials: Credentials;
-  readonly #dialled: Dialled | null;
+  readonly #dialled: DialTarget | null;
   readonly #direction: Direction;
   /** Set only for inbound connections. */
-  readonly #from: string;
+  readonly #remoteHost: string;
   /** Names the remote end in logs: its address, or its node ID once authenticated. */
   #source: string;
   #peer: NodeId | null = null;
   #certificate: Uint8Array = new Uint8Array();
-  #newcomer: FramedHandlers | null = null;
-  #isOver = false;
+  #joinHandlers: FramedHandlers | null = null;
+  #isClosed = false;
 
-  constructor(own: OwnEnd, { socket, rationed, credentials, dialled }: Begun) {
-    this.#own = own;
+  constructor(context: SessionContext, { socket, throttled, credentials, dialled }: SessionInit) {
+    this.#context = context;
     this.#socket = socket;
-    this.#rationed = rationed;
-    rationed?.carries(socket);
-    rationed?.once('excess', () => this.#exceeded());
+    this.#throttled = throttled;
+    throttled?.attachTls(socket);
+    throttled?.once('excess', () => this.#onLimitExceeded());
     this.#credentials = credentials;
     this.#dialled = dialled;
     this.#direction = dialled === null ? 'accepted' : 'dialled';
-    this.#from = plainHost(socket.remoteAddress);
+    this.#remoteHost = normaliseHost(socket.remoteAddress);
     this.#source =
       dialled === null
-        ? `a connection from ${this.#from === '' ? 'an unknown address' : this.#from}`
+        ? `a connection from ${this.#remoteHost === '' ? 'an unknown address' : this.#remoteHost}`
         : `${dialled.peer} at ${formatAddress(dialled.address)}`;
-    this.#connection = new Connection(socket, this.#direction, own.limits, this);
-    own.held.add(this.#connection, this.#direction);
+    this.#connection = new Connection(socket, this.#direction, context.limits, this);
+    context.tracker.add(this.#connection, this.#direction);
   }
 
   secured(): boolean {
-    this.#rationed?.secured();
-    const { drops } = this.#own;
+    this.#throttled?.markSecured();
+    const { drops } = this.#context;
     const source = this.#source;
     const dialled = this.#dialled;
     const { alpnProtocol } = this.#socket;
-    if (alpnProtocol === JOIN_PROTOCOL && dialled === null) return this.#admitNewcomer();
-    if (this.#lane() === undefined || (dialled !== null && alpnProtocol !== dialled.protocol)) {
+    if (alpnProtocol === JOIN_PROTOCOL && dialled === null) return this.#admitJoiner();
+    if (this.#channel() === undefined || (dialled !== null && alpnProtocol !== dialled.protocol)) {
       drops.count('other protocol', source, `Closed ${source}: unknown protocol.`);
       return false;
     }
-    const shown = peerCertificate(this.#socket);
-    if (shown === null) {
+    const certificate = peerCertificate(this.#socket);
+    if (certificate === null) {
       drops.count('no certificate', source, `Refused ${source}: no certificate.`);
-      this.#own.refuse(this.#connection, 'refused', 'no certificate');
+      this.#context.reject(this.#connection, 'refused', 'no certificate');
       return true;
     }
-    this.#certificate = shown;
-    if (dialled !== null) this.#connection.send(this.#own.helloTo(dialled.peer));
+    this.#certificate = certificate;
+    if (dialled !== null) this.#connection.send(this.#context.helloTo(dialled.peer));
     return true;
   }
 
   hello(value: unknown): boolean {
-    const { self, judge, held, drops } = this.#own;
-    held.stopAwaiting(this.#connection);
-    const refusal = parseRefusal(value);
-    if (refusal !== null) {
-      this.#wasRefused(refusal);
+    const { self, verify, tracker, drops } = this.#context;
+    tracker.clearPending(this.#connection);
+    const rejection = parseRejection(value);
+    if (rejection !== null) {
+      this.#onRejected(rejection);
       return false;
     }
     const expected = this.#dialled?.peer ?? null;
-    const result = checkHello(value, { self: self(), expected, certificate: this.#certificate, judge });
+    const result = checkHello(value, { self: self(), expected, certificate: this.#certificate, verify });
     if (result.ok) {
-      this.#introduced(result.hello);
+      this.#onAuthenticated(result.hello);
       return true;
     }
-    const { reason, code, claimed, sentence } = result.refusal;
-    const who = claimed === '' ? this.#source : `${this.#source} (${quoted(claimed)})`;
-    drops.count(reason, `${this.#source} ${claimed}`, `Refused ${who}: ${sentence}.`);
-    this.#own.refuse(this.#connection, code, sentence);
+    const { reason, code, claimed, sentence } = result.rejection;
+    const label = claimed === '' ? this.#source : `${this.#source} (${quoteUntrusted(claimed)})`;
+    drops.count(reason, `${this.#source} ${claimed}`, `Refused ${label}: ${sentence}.`);
+    this.#context.reject(this.#connection, code, sentence);
     return true;
   }
 
   message(value: unknown): void {
-    if (this.#newcomer !== null) return this.#newcomer.message(value);
+    if (this.#joinHandlers !== null) return this.#joinHandlers.message(value);
     if (this.#peer === null) return;
-    const refusal = parseRefusal(value);
-    if (refusal !== null) {
-      this.#wasRefused(refusal);
+    const rejection = parseRejection(value);
+    if (rejection !== null) {
+      this.#onRejected(rejection);
       this.#connection.close();
-    } else if (this.#lane()?.hears(this.#peer) === true) this.#own.deliver(this.#peer, value);
+    } else if (this.#channel()?.acceptsFrom(this.#peer) === true) this.#context.deliver(this.#peer, value);
   }
 
   fault(fault: ConnectionFault): void {
     // Failing to reach a peer that is switched off is normal.
     if (this.#dialled !== null && (fault === 'handshake failed' || fault === 'no hello in time')) return;
-    this.#own.drops.count(fault, this.#source, `Closed ${this.#source}: ${fault}.`);
+    this.#context.drops.count(fault, this.#source, `Closed ${this.#source}: ${fault}.`);
   }
 
   closed(): void {
-    this.#own.held.stopAwaiting(this.#connection);
-    this.#isOver = true;
-    this.#newcomer?.closed();
-    this.#lane()?.over(this.#connection, this.#direction, this.#peer, this.#dialled?.peer ?? null);
+    this.#context.tracker.clearPending(this.#connection);
+    this.#isClosed = true;
+    this.#joinHandlers?.closed();
+    this.#channel()?.onClose(this.#connection, this.#direction, this.#peer, this.#dialled?.peer ?? null);
   }
 
   gone(): void {
-    this.#own.held.gone(this.#connection);
+    this.#context.tracker.remove(this.#connection);
   }
 
-  #lane(): Lane | undefined {
-    return this.#own.lanes.get(this.#dialled?.protocol ?? String(this.#socket.alpnProtocol));
+  #channel(): Channel | undefined {
+    return this.#context.channels.get(this.#dialled?.protocol ?? String(this.#socket.alpnProtocol));
   }
 
-  #exceeded(): void {
+  #onLimitExceeded(): void {
     const source = this.#source;
-    this.#own.drops.count(
+    this.#context.drops.count(
       'too much from a stranger',
       source,
       `Closed ${source}: too much data before authentication.`,
@@ -184,30 +184,30 @@ class Conversation implements ConnectionHandlers {
     this.#connection.close();
   }
 
-  #admitNewcomer(): boolean {
-    const { held, door, drops } = this.#own;
-    held.stopAwaiting(this.#connection);
-    this.#newcomer = door.admit(this.#socket, this.#connection, this.#credentials);
-    if (this.#newcomer === null) drops.count('too many newcomers', this.#from, null);
+  #admitJoiner(): boolean {
+    const { tracker, joinListener, drops } = this.#context;
+    tracker.clearPending(this.#connection);
+    this.#joinHandlers = joinListener.admit(this.#socket, this.#connection, this.#credentials);
+    if (this.#joinHandlers === null) drops.count('too many newcomers', this.#remoteHost, null);
     // The join handler may have closed the connection synchronously.
-    else if (this.#isOver) this.#newcomer.closed();
-    return this.#newcomer !== null;
+    else if (this.#isClosed) this.#joinHandlers.closed();
+    return this.#joinHandlers !== null;
   }
 
-  #introduced(hello: Hello): void {
-    this.#rationed?.trust();
+  #onAuthenticated(hello: Hello): void {
+    this.#throttled?.trust();
     this.#peer = hello.node;
     this.#source = hello.node;
-    if (this.#dialled === null) this.#connection.send(this.#own.helloTo(hello.node));
-    const host = plainHost(this.#socket.remoteAddress);
-    this.#lane()?.introduced(this.#connection, hello, host, this.#dialled?.address ?? null);
+    if (this.#dialled === null) this.#connection.send(this.#context.helloTo(hello.node));
+    const host = normaliseHost(this.#socket.remoteAddress);
+    this.#channel()?.onAuthenticated(this.#connection, hello, host, this.#dialled?.address ?? null);
   }
 
   /** Anyone can send a rejection, so it is attributed only to a verified member of this shop. */
-  #wasRefused({ code, sentence, chain }: Refusal): void {
-    const verdict = this.#own.judge(this.#certificate, chain, null);
-    const told = `${this.#source} refused this workstation (${code}): ${quoted(sentence)}.`;
-    this.#own.drops.count('refused by a peer', this.#source, told);
-    this.#own.onRefused(verdict.ok ? verdict.node : null, code);
+  #onRejected({ code, sentence, chain }: Rejection): void {
+    const verdict = this.#context.verify(this.#certificate, chain, null);
+    const message = `${this.#source} refused this workstation (${code}): ${quoteUntrusted(sentence)}.`;
+    this.#context.drops.count('refused by a peer', this.#source, message);
+    this.#context.onRejected(verdict.ok ? verdict.node : null, code);
   }
 }

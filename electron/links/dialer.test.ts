@@ -9,10 +9,10 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-const at = (...ports: number[]): Address[] => ports.map((port) => ({ host: '127.0.0.1', port }));
+const addressesAt = (...ports: number[]): Address[] => ports.map((port) => ({ host: '127.0.0.1', port }));
 
 /** Creates a dialer for one peer that answers on port `answer`. Every attempt ends immediately. */
-function dialing(addresses: () => readonly Address[], answer: number | null = null) {
+function setup(addresses: () => readonly Address[], answer: number | null = null) {
   const dialled: Readonly<{ port: number; at: number }>[] = [];
   const dialer = new Dialer({
     peers: () => [{ id: 'b', addresses: addresses() }],
@@ -31,7 +31,7 @@ function dialing(addresses: () => readonly Address[], answer: number | null = nu
 
 describe("Dialer", () => {
   it("tries each address in turn and backs off only between rounds", async () => {
-    const { dialer, dialled, ports } = dialing(() => at(1, 2, 3));
+    const { dialer, dialled, ports } = setup(() => addressesAt(1, 2, 3));
     dialer.start();
     await vi.advanceTimersByTimeAsync(2_000);
     dialer.stop();
@@ -42,7 +42,7 @@ describe("Dialer", () => {
   });
 
   it("starts with the address that last answered", async () => {
-    const { dialer, ports } = dialing(() => at(1, 2, 3), 2);
+    const { dialer, ports } = setup(() => addressesAt(1, 2, 3), 2);
     dialer.start();
     await vi.advanceTimersByTimeAsync(1_000);
     dialer.stop();
@@ -51,11 +51,11 @@ describe("Dialer", () => {
 
   it("does not dial a peer until it has an address", async () => {
     let known: Address[] = [];
-    const { dialer, ports } = dialing(() => known);
+    const { dialer, ports } = setup(() => known);
     dialer.start();
     await vi.advanceTimersByTimeAsync(1_000);
     expect(ports()).toEqual([]);
-    known = at(9);
+    known = addressesAt(9);
     dialer.tick();
     await vi.advanceTimersByTimeAsync(50);
     dialer.stop();

@@ -19,7 +19,7 @@ export class Dialer {
   /** Rounds over the peer's addresses since it was last connected. */
   readonly #rounds = new Map<NodeId, number>();
   /** Index of the next address to try. */
-  readonly #turns = new Map<NodeId, number>();
+  readonly #nextIndex = new Map<NodeId, number>();
   /** The address to try first. */
   readonly #preferred = new Map<NodeId, Address>();
   readonly #timers = new Map<NodeId, NodeJS.Timeout>();
@@ -49,42 +49,42 @@ export class Dialer {
     const peers = this.#options.peers();
     for (const { id } of peers) {
       if (this.#options.connected(id)) this.#rounds.delete(id);
-      else this.want(id);
+      else this.schedule(id);
     }
-    this.#forget(new Set(peers.map(({ id }) => id)));
+    this.#prune(new Set(peers.map(({ id }) => id)));
   }
 
   /** Schedules a dial unless one is already scheduled or in flight. */
-  want(id: NodeId): void {
+  schedule(id: NodeId): void {
     if (!this.#running || this.#timers.has(id) || this.#dialling.has(id)) return;
     const addresses = this.#find(id)?.addresses ?? [];
     if (addresses.length === 0) return;
     this.#timers.set(
       id,
-      setTimeout(() => this.#dial(id), this.#wait(id, addresses.length)),
+      setTimeout(() => this.#dial(id), this.#delayFor(id, addresses.length)),
     );
   }
 
   /** Tries this address first, because the peer answered or was reported there. */
   prefer(id: NodeId, address: Address): void {
     this.#preferred.set(id, address);
-    this.#turns.set(id, 0);
+    this.#nextIndex.set(id, 0);
   }
 
   /** Reports that an attempt failed or its connection closed. */
   ended(id: NodeId): void {
     this.#dialling.delete(id);
-    if (!this.#options.connected(id)) this.want(id);
+    if (!this.#options.connected(id)) this.schedule(id);
   }
 
   #dial(id: NodeId): void {
     this.#timers.delete(id);
-    const addresses = this.#inTurn(id);
-    const turn = (this.#turns.get(id) ?? 0) % addresses.length;
-    const address = addresses[turn];
+    const addresses = this.#orderedAddresses(id);
+    const index = (this.#nextIndex.get(id) ?? 0) % addresses.length;
+    const address = addresses[index];
     if (address === undefined || this.#options.connected(id)) return;
-    if (turn === 0) this.#rounds.set(id, (this.#rounds.get(id) ?? 0) + 1);
-    this.#turns.set(id, turn + 1);
+    if (index === 0) this.#rounds.set(id, (this.#rounds.get(id) ?? 0) + 1);
+    this.#nextIndex.set(id, index + 1);
     this.#dialling.add(id);
     this.#options.dial(id, address);
   }
@@ -93,24 +93,24 @@ export class Dialer {
     return this.#options.peers().find((candidate) => candidate.id === id);
   }
 
-  #inTurn(id: NodeId): readonly Address[] {
+  #orderedAddresses(id: NodeId): readonly Address[] {
     const addresses = this.#find(id)?.addresses ?? [];
     const first = this.#preferred.get(id);
     const isFirst = ({ host, port }: Address) => host === first?.host && port === first.port;
     return [...addresses.filter(isFirst), ...addresses.filter((address) => !isFirst(address))];
   }
 
-  #wait(id: NodeId, addresses: number): number {
+  #delayFor(id: NodeId, addresses: number): number {
     const { minMs, maxMs, random } = this.#options;
     const rounds = this.#rounds.get(id) ?? 0;
-    const turn = (this.#turns.get(id) ?? 0) % addresses;
+    const index = (this.#nextIndex.get(id) ?? 0) % addresses;
     // Within a round the next address is tried without delay.
-    if (rounds === 0 || turn !== 0) return minMs * random();
+    if (rounds === 0 || index !== 0) return minMs * random();
     return Math.min(maxMs, minMs * 2 ** Math.min(30, rounds - 1)) * (0.5 + random() / 2);
   }
 
-  #forget(known: ReadonlySet<NodeId>): void {
-    for (const kept of [this.#rounds, this.#turns, this.#preferred])
-      for (const id of kept.keys()) if (!known.has(id)) kept.delete(id);
+  #prune(known: ReadonlySet<NodeId>): void {
+    for (const map of [this.#rounds, this.#nextIndex, this.#preferred])
+      for (const id of map.keys()) if (!known.has(id)) map.delete(id);
   }
 }

@@ -1,6 +1,6 @@
 /** Counts dropped messages and rejected connections by reason, and logs each source and reason once. */
 import type { Logger } from '../logging/logger.ts';
-import type { DropCounts, RefusalCode } from './types.ts';
+import type { DropCounts, RejectionCode } from './types.ts';
 
 export type DropReason =
   /** Outbound messages. */
@@ -31,18 +31,18 @@ export type DropReason =
   | 'too many from one address'
   | 'too many newcomers'
   | 'too much from a stranger'
-  | `refused: ${RefusalCode}`
+  | `refused: ${RejectionCode}`
   | 'refused by a peer'
   | 'silent'
   | 'forbidden address';
 
 /** Remote peers control the source names, so the set must be bounded. */
-const MAX_TOLD = 256;
-const MAX_SOURCE = 80;
+const MAX_LOGGED = 256;
+const MAX_SOURCE_LENGTH = 80;
 
-export class Drops {
+export class DropCounter {
   readonly #counts = new Map<DropReason, number>();
-  readonly #told = new Set<string>();
+  readonly #logged = new Set<string>();
   readonly #log: Logger | undefined;
 
   constructor(log?: Logger) {
@@ -53,14 +53,14 @@ export class Drops {
    * Counts a drop, and logs `message` (if any) once per reason and source.
    * @param source a peer ID or an address
    */
-  count(reason: DropReason, source: string, sentence: string | null): void {
+  count(reason: DropReason, source: string, message: string | null): void {
     this.#counts.set(reason, (this.#counts.get(reason) ?? 0) + 1);
-    if (sentence === null || this.#told.size >= MAX_TOLD) return;
-    const key = `${reason} ${source.slice(0, MAX_SOURCE)}`;
-    if (this.#told.has(key)) return;
-    this.#told.add(key);
-    const last = this.#told.size === MAX_TOLD ? ' Further drops are counted but not logged.' : '';
-    this.#log?.warn(`${sentence}${last}`);
+    if (message === null || this.#logged.size >= MAX_LOGGED) return;
+    const key = `${reason} ${source.slice(0, MAX_SOURCE_LENGTH)}`;
+    if (this.#logged.has(key)) return;
+    this.#logged.add(key);
+    const suffix = this.#logged.size === MAX_LOGGED ? ' Further drops are counted but not logged.' : '';
+    this.#log?.warn(`${message}${suffix}`);
   }
 
   counts(): DropCounts {
@@ -69,6 +69,6 @@ export class Drops {
 }
 
 /** Truncates and escapes untrusted text for a log message. */
-export function quoted(text: string): string {
-  return JSON.stringify(text.slice(0, MAX_SOURCE));
+export function quoteUntrusted(text: string): string {
+  return JSON.stringify(text.slice(0, MAX_SOURCE_LENGTH));
 }

@@ -3,11 +3,11 @@
  * MessagePack in plain JavaScript: no extension types here, no generated code, no native addon.
  */
 import { Decoder, Encoder } from '@msgpack/msgpack';
-import { isSound } from './scan.ts';
+import { isSafeToDecode } from './scan.ts';
 
 export const HEADER_BYTES = 4;
 /** The encoder reuses its buffer. It is replaced after a larger message, to release the memory. */
-const KEEP_BYTES = 2 * 1024 * 1024;
+const MAX_RETAINED_BYTES = 2 * 1024 * 1024;
 
 let encoder = newEncoder();
 const decoder = new Decoder();
@@ -25,7 +25,7 @@ export function encodeFrame(value: unknown): Buffer {
   const frame = Buffer.allocUnsafe(HEADER_BYTES + body.length);
   frame.writeUInt32BE(body.length, 0);
   frame.set(body, HEADER_BYTES);
-  if (body.length > KEEP_BYTES) encoder = newEncoder();
+  if (body.length > MAX_RETAINED_BYTES) encoder = newEncoder();
   return frame;
 }
 
@@ -53,7 +53,7 @@ const NOT_DECODABLE: Decoded = { ok: false };
  * the body's size in memory, whatever lengths it declares.
  */
 export function decodeBody(body: Uint8Array): Decoded {
-  if (!isSound(body)) return NOT_DECODABLE;
+  if (!isSafeToDecode(body)) return NOT_DECODABLE;
   try {
     // Decoding a Buffer would return binary values as Buffers instead of Uint8Arrays.
     const bytes = new Uint8Array(body.buffer, body.byteOffset, body.byteLength);
@@ -78,19 +78,19 @@ export class FrameReader {
    * `chunk`. Returns a fault, or null.
    * @param maxBytes body size limit, evaluated for each frame
    */
-  push(chunk: Uint8Array, maxBytes: () => number, take: (body: Uint8Array) => boolean): FrameFault | null {
-    let at = 0;
-    while (at < chunk.length) {
+  push(chunk: Uint8Array, maxBytes: () => number, onBody: (body: Uint8Array) => boolean): FrameFault | null {
+    let offset = 0;
+    while (offset < chunk.length) {
       if (this.#body === null) {
-        this.#header[this.#headerBytes++] = chunk[at++] ?? 0;
+        this.#header[this.#headerBytes++] = chunk[offset++] ?? 0;
         if (this.#headerBytes < HEADER_BYTES) continue;
         this.#headerBytes = 0;
         const length = new DataView(this.#header.buffer).getUint32(0);
         if (length === 0) return 'empty frame';
         if (length > maxBytes()) return 'oversized frame';
-        if (chunk.length - at >= length) {
-          at += length;
-          if (!take(chunk.subarray(at - length, at))) return null;
+        if (chunk.length - offset >= length) {
+          offset += length;
+          if (!onBody(chunk.subarray(offset - length, offset))) return null;
           continue;
         }
         // Allocate the bounded length once, however small the chunks are.
@@ -98,13 +98,13 @@ export class FrameReader {
         this.#bodyBytes = 0;
       }
       const body = this.#body;
-      const part = chunk.subarray(at, at + body.length - this.#bodyBytes);
+      const part = chunk.subarray(offset, offset + body.length - this.#bodyBytes);
       body.set(part, this.#bodyBytes);
       this.#bodyBytes += part.length;
-      at += part.length;
+      offset += part.length;
       if (this.#bodyBytes < body.length) return null;
       this.#body = null;
-      if (!take(body)) return null;
+      if (!onBody(body)) return null;
     }
     return null;
   }

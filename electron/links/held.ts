@@ -3,45 +3,45 @@ import type { Connection } from './connection.ts';
 import type { Direction } from './peer-table.ts';
 
 /** Limit on inbound connections that have not yet sent a hello. One more evicts the oldest. */
-export const MAX_GREETING = 64;
+export const MAX_PENDING_HELLOS = 64;
 /** Limit on rejected connections still flushing their final frame. Further ones are closed without it. */
-const MAX_LEAVING = 64;
+const MAX_CLOSING = 64;
 
-export class HeldConnections {
+export class ConnectionTracker {
   readonly #all = new Set<Connection>();
   /** Oldest first. */
-  readonly #greeting = new Set<Connection>();
+  readonly #pending = new Set<Connection>();
   /** Connections that are flushing their final frame. */
-  readonly #leaving = new Set<Connection>();
+  readonly #closing = new Set<Connection>();
 
   /** Call before accepting a connection. Returns true if the oldest pending connection was evicted. */
-  makeRoom(): boolean {
-    if (this.#greeting.size < MAX_GREETING) return false;
-    const [oldest] = this.#greeting;
+  evictIfFull(): boolean {
+    if (this.#pending.size < MAX_PENDING_HELLOS) return false;
+    const [oldest] = this.#pending;
     oldest?.close();
     return true;
   }
 
   add(connection: Connection, direction: Direction): void {
     this.#all.add(connection);
-    if (direction === 'accepted') this.#greeting.add(connection);
+    if (direction === 'accepted') this.#pending.add(connection);
   }
 
   /** Marks the connection as no longer waiting for a hello. */
-  stopAwaiting(connection: Connection): void {
-    this.#greeting.delete(connection);
+  clearPending(connection: Connection): void {
+    this.#pending.delete(connection);
   }
 
   /** Closes the connection after a final frame, or immediately if too many are already closing. */
-  end(connection: Connection, last: () => Buffer): void {
-    if (this.#leaving.size >= MAX_LEAVING) return connection.close();
-    this.#leaving.add(connection);
-    connection.end(last());
+  end(connection: Connection, finalFrame: () => Buffer): void {
+    if (this.#closing.size >= MAX_CLOSING) return connection.close();
+    this.#closing.add(connection);
+    connection.end(finalFrame());
   }
 
-  gone(connection: Connection): void {
+  remove(connection: Connection): void {
     this.#all.delete(connection);
-    this.#leaving.delete(connection);
+    this.#closing.delete(connection);
   }
 
   /** Closes all connections on a local address. */

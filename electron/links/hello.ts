@@ -1,7 +1,7 @@
 /** The hello is the first frame in each direction. It identifies the sender, the recipient and the shop. */
 import { z } from 'zod';
-import { type DropReason, quoted } from './drops.ts';
-import type { Hello, Judge, RefusalCode } from './types.ts';
+import { type DropReason, quoteUntrusted } from './drops.ts';
+import type { Hello, PeerVerifier, RejectionCode } from './types.ts';
 import type { NodeId } from '../raft/types.ts';
 
 const MAGIC = 'printraft';
@@ -39,8 +39,8 @@ const Frame = z.object({
 /** Builds the hello to send to node `to`. */
 export function helloFrame(self: Hello, chain: readonly string[], to: NodeId): unknown {
   const { clusterId, epoch, node, name, http, boot, link, quitting } = self;
-  const said = { to, clusterId, epoch, node, name, http, boot, link, quitting };
-  return { magic: MAGIC, version: VERSION, ...said, chain: recentChain(chain) };
+  const fields = { to, clusterId, epoch, node, name, http, boot, link, quitting };
+  return { magic: MAGIC, version: VERSION, ...fields, chain: recentChain(chain) };
 }
 
 /** Returns as many of the newest CA certificates as fit in a hello. */
@@ -51,14 +51,14 @@ export function recentChain(chain: readonly string[]): readonly string[] {
 }
 
 /** `code` is sent to the rejected peer; `reason` is counted locally. */
-export type HelloRefusal = Readonly<{
+export type HelloRejection = Readonly<{
   reason: DropReason;
-  code: RefusalCode;
+  code: RejectionCode;
   claimed: string;
   sentence: string;
 }>;
 export type HelloResult =
-  Readonly<{ ok: true; hello: Hello }> | Readonly<{ ok: false; refusal: HelloRefusal }>;
+  Readonly<{ ok: true; hello: Hello }> | Readonly<{ ok: false; rejection: HelloRejection }>;
 
 export type HelloContext = Readonly<{
   self: Pick<Hello, 'clusterId' | 'epoch' | 'node' | 'boot'>;
@@ -66,53 +66,53 @@ export type HelloContext = Readonly<{
   expected: NodeId | null;
   /** The peer's DER certificate. TLS has proved that the peer holds its key. */
   certificate: Uint8Array;
-  judge: Judge;
+  verify: PeerVerifier;
 }>;
 
 /** Validates a hello and checks it against the peer's certificate. */
 export function checkHello(value: unknown, context: HelloContext): HelloResult {
   const preface = Preface.safeParse(value);
-  if (!preface.success) return refuse('not printraft', '', 'unknown protocol');
+  if (!preface.success) return reject('not printraft', '', 'unknown protocol');
   const { version } = preface.data;
   if (version !== VERSION) {
     const sentence = `protocol version ${version}, expected ${VERSION}`;
-    return refuse('other version', '', sentence, 'update');
+    return reject('other version', '', sentence, 'update');
   }
   const frame = Frame.safeParse(value);
-  if (!frame.success) return refuse('malformed hello', '', 'its hello is malformed');
+  if (!frame.success) return reject('malformed hello', '', 'its hello is malformed');
 
   const { to, chain, ...hello } = frame.data;
   const { node } = hello;
-  const { self, expected, certificate, judge } = context;
+  const { self, expected, certificate, verify } = context;
   if (hello.clusterId !== self.clusterId)
-    return refuse('other shop', node, 'it belongs to another shop', 'otherShop');
+    return reject('other shop', node, 'it belongs to another shop', 'otherShop');
   if (hello.epoch !== self.epoch) {
     const sentence = `cluster epoch ${hello.epoch}, expected ${self.epoch}`;
-    return refuse('other epoch', node, sentence, 'otherShop');
+    return reject('other epoch', node, sentence, 'otherShop');
   }
-  const verdict = judge(certificate, chain, hello);
-  if (!verdict.ok) return refuse(`refused: ${verdict.code}`, node, verdict.sentence, verdict.code);
+  const verdict = verify(certificate, chain, hello);
+  if (!verdict.ok) return reject(`refused: ${verdict.code}`, node, verdict.sentence, verdict.code);
   if (verdict.node !== node)
-    return refuse('unknown node', node, `its certificate belongs to ${quoted(verdict.node)}`);
+    return reject('unknown node', node, `its certificate belongs to ${quoteUntrusted(verdict.node)}`);
   if (node === self.node) {
     // A peer's supposed address may lead back to this process, which is not a clone.
     const { counter, nonce } = hello.boot;
-    const isThis = counter === self.boot.counter && nonce === self.boot.nonce;
-    if (isThis) return refuse('own id', node, 'the address leads back to this node');
-    return refuse('own id', node, "it uses this node's own id", 'copy');
+    const isSelf = counter === self.boot.counter && nonce === self.boot.nonce;
+    if (isSelf) return reject('own id', node, 'the address leads back to this node');
+    return reject('own id', node, "it uses this node's own id", 'copy');
   }
   if (to !== self.node)
-    return refuse('not addressed to this node', node, `it was trying to reach ${quoted(to)}`);
+    return reject('not addressed to this node', node, `it was trying to reach ${quoteUntrusted(to)}`);
   if (expected !== null && node !== expected)
-    return refuse('unknown node', node, `${quoted(node)} is not the expected node`);
+    return reject('unknown node', node, `${quoteUntrusted(node)} is not the expected node`);
   return { ok: true, hello };
 }
 
-function refuse(
+function reject(
   reason: DropReason,
   claimed: string,
   sentence: string,
-  code: RefusalCode = 'refused',
+  code: RejectionCode = 'refused',
 ): HelloResult {
-  return { ok: false, refusal: { reason, code, claimed, sentence } };
+  return { ok: false, rejection: { reason, code, claimed, sentence } };
 }

@@ -1,15 +1,15 @@
 /** Accepts join connections on a member, limiting their number and lifetime. */
 import type { TLSSocket } from 'node:tls';
 import type { Connection } from './connection.ts';
-import { type FramedHandlers, framedSocket, MAX_JOIN_FRAME, type OnJoin } from './joins.ts';
+import { type FramedHandlers, createFramedSocket, MAX_JOIN_FRAME, type OnJoin } from './joins.ts';
 import type { Credentials } from './secure.ts';
 
 /** Maximum concurrent joiners. */
 const MAX_JOINS = 16;
 /** Long enough for a user to walk over and compare the digits. */
-const JOIN_MS = 10 * 60_000;
+const JOIN_TIMEOUT_MS = 10 * 60_000;
 
-export class JoinDoor {
+export class JoinListener {
   readonly #onJoin: OnJoin | null;
   readonly #open = new Map<Connection, NodeJS.Timeout>();
 
@@ -28,12 +28,12 @@ export class JoinDoor {
    */
   admit(socket: TLSSocket, connection: Connection, credentials: Credentials): FramedHandlers | null {
     if (this.#onJoin === null || this.#open.size >= MAX_JOINS) return null;
-    connection.introduced(MAX_JOIN_FRAME);
+    connection.markOpen(MAX_JOIN_FRAME);
     this.#open.set(
       connection,
-      setTimeout(() => connection.close(), JOIN_MS),
+      setTimeout(() => connection.close(), JOIN_TIMEOUT_MS),
     );
-    const handlers = this.#onJoin(framedSocket(socket, connection, credentials));
+    const handlers = this.#onJoin(createFramedSocket(socket, connection, credentials));
     return {
       message: handlers.message,
       closed: () => {

@@ -3,13 +3,13 @@
  * itself is in `membership/joining/`. Each side gets both certificates, for channel binding.
  */
 import { formatAddress } from '../../shared/contract/address.ts';
-import { type MembershipSaid, memberSaid, type NobodyWhy } from '../../shared/contract/membership-words.ts';
+import { type MembershipMessage, membershipMessage, type ConnectFailureCode } from '../../shared/contract/membership-words.ts';
 import type { TLSSocket } from 'node:tls';
-import { assertLinkAddress, plainHost } from './address.ts';
+import { assertTransportAddress, normaliseHost } from './address.ts';
 import { Connection, type ConnectionFault, type ConnectionHandlers } from './connection.ts';
 import { encodeFrame, HEADER_BYTES } from './frames.ts';
-import { type Credentials, credentialsOf, JOIN_PROTOCOL, peerCertificate, secureDial } from './secure.ts';
-import type { Address, LinkIdentity } from './types.ts';
+import { type Credentials, createCredentials, JOIN_PROTOCOL, peerCertificate, dialTls } from './secure.ts';
+import type { Address, TlsIdentity } from './types.ts';
 
 export const MAX_JOIN_FRAME = 16 * 1024;
 const MAX_JOIN_BACKLOG = 256 * 1024;
@@ -41,12 +41,12 @@ export type OnJoin = (socket: FramedSocket) => FramedHandlers;
 /** No PrintRaft node answered at the address. */
 export class JoinDialError extends Error {
   override readonly name = 'JoinDialError';
-  readonly said: MembershipSaid;
+  readonly said: MembershipMessage;
 
-  constructor(address: Address, why: NobodyWhy) {
-    const said = memberSaid('nobody', { address: formatAddress(address), why });
-    super(said.sentence);
-    this.said = said;
+  constructor(address: Address, why: ConnectFailureCode) {
+    const localised = membershipMessage('nobody', { address: formatAddress(address), why });
+    super(localised.sentence);
+    this.said = localised;
   }
 }
 
@@ -66,66 +66,66 @@ const defaultTiming: JoinTiming = { handshake: 5_000, ping: 1_000 };
  */
 export async function dialJoin(
   address: Address,
-  own: Pick<LinkIdentity, 'certificate' | 'privateKey'>,
+  own: Pick<TlsIdentity, 'certificate' | 'privateKey'>,
   open: OnJoin,
   timing: JoinTiming = defaultTiming,
 ): Promise<FramedSocket> {
-  assertLinkAddress(address, 'dial');
-  const credentials = credentialsOf({ ...own, chain: [] });
-  const socket = secureDial(address, credentials, JOIN_PROTOCOL);
+  assertTransportAddress(address, 'dial');
+  const credentials = createCredentials({ ...own, chain: [] });
+  const socket = dialTls(address, credentials, JOIN_PROTOCOL);
   return new Promise((resolve, reject) => {
     let handlers: FramedHandlers | null = null;
-    let ticks: NodeJS.Timeout | null = null;
-    const refuse = (why: NobodyWhy) => reject(new JoinDialError(address, why));
+    let tickTimer: NodeJS.Timeout | null = null;
+    const fail = (why: ConnectFailureCode) => reject(new JoinDialError(address, why));
     const connection = new Connection(
       socket,
       'dialled',
-      { ...limits, helloMs: timing.handshake },
+      { ...joinLimits, helloMs: timing.handshake },
       {
-        ...unused,
+        ...unusedHandlers,
         secured: () => {
           if (socket.alpnProtocol !== JOIN_PROTOCOL) return false;
-          connection.introduced(MAX_JOIN_FRAME);
-          ticks = setInterval(() => connection.tick(), timing.ping);
-          const framed = framedSocket(socket, connection, credentials);
+          connection.markOpen(MAX_JOIN_FRAME);
+          tickTimer = setInterval(() => connection.tick(), timing.ping);
+          const framed = createFramedSocket(socket, connection, credentials);
           handlers = open(framed);
           resolve(framed);
           return true;
         },
         message: (value) => handlers?.message(value),
-        fault: (fault) => refuse(dialFaults[fault] ?? 'else'),
+        fault: (fault) => fail(dialFaults[fault] ?? 'else'),
         closed: () => {
-          if (ticks !== null) clearInterval(ticks);
+          if (tickTimer !== null) clearInterval(tickTimer);
           handlers?.closed();
-          refuse('else');
+          fail('else');
         },
       },
     );
   });
 }
 
-const dialFaults: Partial<Record<ConnectionFault, NobodyWhy>> = {
+const dialFaults: Partial<Record<ConnectionFault, ConnectFailureCode>> = {
   'handshake failed': 'nothing',
   'no hello in time': 'late',
 };
 
-const limits = {
+const joinLimits = {
   maxFrameBytes: MAX_JOIN_FRAME,
   maxBacklogBytes: MAX_JOIN_BACKLOG,
   silentTicks: SILENT_TICKS,
   lastMs: 1_000,
 };
 
-const unused: Pick<ConnectionHandlers, 'hello' | 'gone'> = { hello: () => false, gone: () => undefined };
+const unusedHandlers: Pick<ConnectionHandlers, 'hello' | 'gone'> = { hello: () => false, gone: () => undefined };
 
 /** Wraps a connection in the interface that the join protocol uses. */
-export function framedSocket(
+export function createFramedSocket(
   socket: TLSSocket,
   connection: Connection,
   { identity }: Credentials,
 ): FramedSocket {
   return {
-    remoteAddress: plainHost(socket.remoteAddress),
+    remoteAddress: normaliseHost(socket.remoteAddress),
     ownCertificate: Buffer.from(identity.certificate, 'base64'),
     peerCertificate: peerCertificate(socket),
     send(value) {

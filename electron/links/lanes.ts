@@ -1,46 +1,46 @@
 /** Handlers for the two kinds of member connection, main and bulk, selected by ALPN. */
 import type { NodeId } from '../raft/types.ts';
-import { type Boot, isCopy } from './boot.ts';
-import type { BulkLines } from './bulk-lines.ts';
+import { type BootId, isClone } from './boot.ts';
+import type { BulkPool } from './bulk-lines.ts';
 import type { Connection } from './connection.ts';
 import type { Dialer } from './dialer.ts';
 import type { Direction, PeerTable } from './peer-table.ts';
 import type { Address, Hello } from './types.ts';
 
-export type Lane = Readonly<{
+export type Channel = Readonly<{
   /**
    * The peer has been authenticated.
    * @param dialled the address dialled, or null for an inbound connection
    */
-  introduced: (connection: Connection, hello: Hello, host: string, dialled: Address | null) => void;
+  onAuthenticated: (connection: Connection, hello: Hello, host: string, dialled: Address | null) => void;
   /** Whether to deliver this peer's messages. */
-  hears: (peer: NodeId) => boolean;
+  acceptsFrom: (peer: NodeId) => boolean;
   /**
    * The connection closed.
    * @param peer null if it was never authenticated
    * @param dialled the node that was dialled, if any
    */
-  over: (connection: Connection, direction: Direction, peer: NodeId | null, dialled: NodeId | null) => void;
+  onClose: (connection: Connection, direction: Direction, peer: NodeId | null, dialled: NodeId | null) => void;
 }>;
 
 const directionOf = (dialled: Address | null): Direction => (dialled === null ? 'accepted' : 'dialled');
 
 /** @param down called when the last connection to a peer closes */
-export function linkLane(
+export function createMainChannel(
   peers: PeerTable,
   dialer: Dialer,
   up: (peer: NodeId, hello: Hello, host: string) => void,
   down: (peer: NodeId) => void,
-): Lane {
-  const boots = new WeakMap<Connection, Boot>();
+): Channel {
+  const boots = new WeakMap<Connection, BootId>();
   return {
-    introduced: (connection, hello, host, dialled) => {
+    onAuthenticated: (connection, hello, host, dialled) => {
       const { node, boot } = hello;
       const direction = directionOf(dialled);
       // Keep only the later boot. Otherwise a clone and its original would alternate, or each hold one
       // direction.
-      const others = peers.of(node).filter((other) => boots.get(other)?.nonce !== boot.nonce);
-      if (others.some((other) => isCopy(boots.get(other) ?? null, boot))) return connection.close();
+      const others = peers.forPeer(node).filter((other) => boots.get(other)?.nonce !== boot.nonce);
+      if (others.some((other) => isClone(boots.get(other) ?? null, boot))) return connection.close();
       for (const other of others) other.close();
       boots.set(connection, boot);
       if (dialled !== null) dialer.prefer(node, dialled);
@@ -51,22 +51,22 @@ export function linkLane(
       if (ours?.isSettled === true) ours.close();
       if (peers.add(node, direction, connection)) up(node, hello, host);
     },
-    hears: () => true,
-    over: (connection, direction, peer, dialled) => {
+    acceptsFrom: () => true,
+    onClose: (connection, direction, peer, dialled) => {
       const last = peer !== null && peers.remove(peer, direction, connection);
       if (last) down(peer);
       if (dialled !== null) dialer.ended(dialled);
-      else if (last) dialer.want(peer);
+      else if (last) dialer.schedule(peer);
     },
   };
 }
 
-export function bulkLane(peers: PeerTable, bulk: BulkLines): Lane {
+export function createBulkChannel(peers: PeerTable, bulk: BulkPool): Channel {
   return {
-    introduced: (connection, { node }, _host, dialled) => bulk.opened(node, directionOf(dialled), connection),
+    onAuthenticated: (connection, { node }, _host, dialled) => bulk.opened(node, directionOf(dialled), connection),
     // Deliver nothing from a peer whose main connection is down.
-    hears: (peer) => peers.has(peer),
-    over: (connection, _direction, peer) => {
+    acceptsFrom: (peer) => peers.has(peer),
+    onClose: (connection, _direction, peer) => {
       if (peer !== null) bulk.closed(peer, connection);
     },
   };

@@ -3,9 +3,9 @@
  * encoding, validation and limits as on a socket, so nodes never share objects.
  */
 import type { NodeId } from '../raft/types.ts';
-import { Drops } from './drops.ts';
+import { DropCounter } from './drops.ts';
 import { decodeBody, encodeFrame, HEADER_BYTES } from './frames.ts';
-import type { Address, DropCounts, Hello, LinkEvents, Links, RefusalCode } from './types.ts';
+import type { Address, DropCounts, Hello, TransportEvents, Transport, RejectionCode } from './types.ts';
 
 export type MemoryNetworkOptions<M> = Readonly<{
   decode: (value: unknown) => M | null;
@@ -18,7 +18,7 @@ export type MemoryNetworkOptions<M> = Readonly<{
 
 export type MemoryNetwork<M> = Readonly<{
   /** Creates a node's transport. It connects to every running node of the same shop and epoch. */
-  links: (self: Hello) => Links<M>;
+  createTransport: (self: Hello) => Transport<M>;
   /** Disconnects two nodes until `heal`, dropping messages in flight. */
   cut: (a: NodeId, b: NodeId) => void;
   heal: (a: NodeId, b: NodeId) => void;
@@ -27,7 +27,7 @@ export type MemoryNetwork<M> = Readonly<{
 export function createMemoryNetwork<M>(options: MemoryNetworkOptions<M>): MemoryNetwork<M> {
   const network = new Network(options);
   return {
-    links: (self) => new MemoryLinks(self, network),
+    createTransport: (self) => new MemoryTransport(self, network),
     cut: (a, b) => network.cut(a, b),
     heal: (a, b) => network.heal(a, b),
   };
@@ -35,7 +35,7 @@ export function createMemoryNetwork<M>(options: MemoryNetworkOptions<M>): Memory
 
 class Network<M> {
   readonly options: Required<MemoryNetworkOptions<M>>;
-  readonly #running = new Map<NodeId, MemoryLinks<M>>();
+  readonly #running = new Map<NodeId, MemoryTransport<M>>();
   readonly #cuts = new Set<string>();
   #ports = 0;
 
@@ -48,36 +48,36 @@ class Network<M> {
     };
   }
 
-  join(node: MemoryLinks<M>): Address {
+  join(node: MemoryTransport<M>): Address {
     this.#running.set(node.self.node, node);
-    for (const other of this.#running.values()) this.#meet(node, other);
+    for (const other of this.#running.values()) this.#connect(node, other);
     return { host: 'memory', port: ++this.#ports };
   }
 
-  leave(node: MemoryLinks<M>): void {
+  leave(node: MemoryTransport<M>): void {
     if (this.#running.get(node.self.node) === node) this.#running.delete(node.self.node);
   }
 
   cut(a: NodeId, b: NodeId): void {
-    this.#cuts.add(pairOf(a, b));
-    this.#running.get(a)?.hangUp(b);
+    this.#cuts.add(pairKey(a, b));
+    this.#running.get(a)?.closeConnection(b);
   }
 
   heal(a: NodeId, b: NodeId): void {
-    this.#cuts.delete(pairOf(a, b));
+    this.#cuts.delete(pairKey(a, b));
     const [one, other] = [this.#running.get(a), this.#running.get(b)];
-    if (one !== undefined && other !== undefined) this.#meet(one, other);
+    if (one !== undefined && other !== undefined) this.#connect(one, other);
   }
 
-  #meet(a: MemoryLinks<M>, b: MemoryLinks<M>): void {
+  #connect(a: MemoryTransport<M>, b: MemoryTransport<M>): void {
     if (a === b) return;
     setImmediate(() => {
       const running = [a, b].every((node) => this.#running.get(node.self.node) === node);
-      if (!running || this.#cuts.has(pairOf(a.self.node, b.self.node))) return;
+      if (!running || this.#cuts.has(pairKey(a.self.node, b.self.node))) return;
       if (a.connected().has(b.self.node)) return;
       const sameShop = a.self.clusterId === b.self.clusterId;
       if (!sameShop || a.self.epoch !== b.self.epoch) {
-        for (const node of [a, b]) node.refuse(sameShop ? 'other epoch' : 'other shop');
+        for (const node of [a, b]) node.countRejection(sameShop ? 'other epoch' : 'other shop');
         return;
       }
       a.open(b);
@@ -87,29 +87,29 @@ class Network<M> {
 }
 
 /** One direction of a connection. */
-type Way<M> = { to: MemoryLinks<M>; queue: Buffer[]; bytes: number; open: boolean };
+type Pipe<M> = { to: MemoryTransport<M>; queue: Buffer[]; bytes: number; open: boolean };
 
-class MemoryLinks<M> implements Links<M> {
+class MemoryTransport<M> implements Transport<M> {
   readonly self: Hello;
   readonly #network: Network<M>;
-  readonly #ways = new Map<NodeId, Way<M>>();
-  readonly #drops = new Drops();
-  #events: LinkEvents<M> | null = null;
+  readonly #pipes = new Map<NodeId, Pipe<M>>();
+  readonly #drops = new DropCounter();
+  #events: TransportEvents<M> | null = null;
 
   constructor(self: Hello, network: Network<M>) {
     this.self = self;
     this.#network = network;
   }
 
-  start(events: LinkEvents<M>): Promise<Address> {
+  start(events: TransportEvents<M>): Promise<Address> {
     this.#events = events;
     return Promise.resolve(this.#network.join(this));
   }
 
   send(to: NodeId, message: M): void {
     const { delay, maxFrameBytes, maxBacklogBytes } = this.#network.options;
-    const way = this.#ways.get(to);
-    if (way === undefined) {
+    const pipe = this.#pipes.get(to);
+    if (pipe === undefined) {
       this.#drops.count('not connected', to, null);
       return;
     }
@@ -118,23 +118,23 @@ class MemoryLinks<M> implements Links<M> {
       this.#drops.count('message too large', to, null);
       return;
     }
-    if (way.bytes >= maxBacklogBytes) {
+    if (pipe.bytes >= maxBacklogBytes) {
       this.#drops.count('backlog full', to, null);
       return;
     }
-    way.queue.push(frame);
-    way.bytes += frame.length;
+    pipe.queue.push(frame);
+    pipe.bytes += frame.length;
     // Every timer delivers the oldest frame, which preserves order.
     const ms = delay(this.self.node, to);
-    if (ms > 0) setTimeout(() => this.#deliver(way), ms);
-    else setImmediate(() => this.#deliver(way));
+    if (ms > 0) setTimeout(() => this.#deliver(pipe), ms);
+    else setImmediate(() => this.#deliver(pipe));
   }
 
-  #deliver(way: Way<M>): void {
-    const frame = way.queue.shift();
-    if (frame === undefined || !way.open) return;
-    way.bytes -= frame.length;
-    way.to.#receive(this.self.node, frame);
+  #deliver(pipe: Pipe<M>): void {
+    const frame = pipe.queue.shift();
+    if (frame === undefined || !pipe.open) return;
+    pipe.bytes -= frame.length;
+    pipe.to.#receive(this.self.node, frame);
   }
 
   #receive(from: NodeId, frame: Buffer): void {
@@ -145,21 +145,21 @@ class MemoryLinks<M> implements Links<M> {
   }
 
   connected(): ReadonlySet<NodeId> {
-    return new Set(this.#ways.keys());
+    return new Set(this.#pipes.keys());
   }
 
-  disconnect(peer: NodeId, code: RefusalCode): void {
+  disconnect(peer: NodeId, code: RejectionCode): void {
     const other = this.#close(peer)?.to;
-    other?.refusedBy(this.self.node, code);
+    other?.rejectedBy(this.self.node, code);
   }
 
-  refusedBy(peer: NodeId, code: RefusalCode): void {
+  rejectedBy(peer: NodeId, code: RejectionCode): void {
     this.#events?.refused?.(peer, code);
     this.#close(peer);
   }
 
   backlogs(): ReadonlyMap<NodeId, number> {
-    return new Map([...this.#ways].map(([peer, { bytes }]) => [peer, bytes]));
+    return new Map([...this.#pipes].map(([peer, { bytes }]) => [peer, bytes]));
   }
 
   drops(): DropCounts {
@@ -169,35 +169,35 @@ class MemoryLinks<M> implements Links<M> {
   stop(): Promise<void> {
     this.#events = null;
     this.#network.leave(this);
-    for (const peer of [...this.#ways.keys()]) this.hangUp(peer);
+    for (const peer of [...this.#pipes.keys()]) this.closeConnection(peer);
     return Promise.resolve();
   }
 
-  refuse(reason: 'other shop' | 'other epoch'): void {
+  countRejection(reason: 'other shop' | 'other epoch'): void {
     this.#drops.count(reason, this.self.node, null);
   }
 
-  open(peer: MemoryLinks<M>): void {
-    this.#ways.set(peer.self.node, { to: peer, queue: [], bytes: 0, open: true });
+  open(peer: MemoryTransport<M>): void {
+    this.#pipes.set(peer.self.node, { to: peer, queue: [], bytes: 0, open: true });
     this.#events?.up(peer.self.node, peer.self, 'memory');
   }
 
   /** Closes both ends of the connection to the peer. */
-  hangUp(peer: NodeId): void {
+  closeConnection(peer: NodeId): void {
     const other = this.#close(peer)?.to;
     if (other !== undefined) other.#close(this.self.node);
   }
 
-  #close(peer: NodeId): Way<M> | undefined {
-    const way = this.#ways.get(peer);
-    if (way === undefined) return undefined;
-    way.open = false;
-    this.#ways.delete(peer);
+  #close(peer: NodeId): Pipe<M> | undefined {
+    const pipe = this.#pipes.get(peer);
+    if (pipe === undefined) return undefined;
+    pipe.open = false;
+    this.#pipes.delete(peer);
     this.#events?.down(peer);
-    return way;
+    return pipe;
   }
 }
 
-function pairOf(a: NodeId, b: NodeId): string {
+function pairKey(a: NodeId, b: NodeId): string {
   return JSON.stringify([a, b].sort());
 }

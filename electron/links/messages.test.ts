@@ -4,7 +4,7 @@ import type { Entry, Message, Payload } from '../raft/types.ts';
 import { decodeBody, encodeFrame, HEADER_BYTES } from './frames.ts';
 import { parseRaftMessage } from './messages.ts';
 
-const whole = fc.maxSafeNat();
+const uint = fc.maxSafeNat();
 const id = fc.string({ minLength: 1, maxLength: 64, unit: 'grapheme' }).filter((text) => text.length <= 64);
 const text = fc.string({ unit: 'grapheme', maxLength: 300 });
 const data = fc.uint8Array({ maxLength: 5_000 });
@@ -32,7 +32,7 @@ const append = fc
     prevTerm: fc.nat(),
     steps: fc.array(fc.tuple(fc.nat(3), payload), { maxLength: 20 }),
     above: fc.nat(3),
-    commit: whole,
+    commit: uint,
     mark: fc.constantFrom({}, { notice: true as const }),
   })
   .map(({ prevIndex, prevTerm, steps, above, commit, mark }) => {
@@ -46,36 +46,36 @@ const append = fc
 
 /** One arbitrary per message type. Adding a type without one is a compile error. */
 const arbitraries: { [T in Message['type']]: fc.Arbitrary<Extract<Message, { type: T }>> } = {
-  preVote: fc.record({ type: fc.constant('preVote'), term: whole, lastIndex: whole, lastTerm: whole }),
-  preVoteReply: fc.record({ type: fc.constant('preVoteReply'), term: whole, granted: fc.boolean() }),
+  preVote: fc.record({ type: fc.constant('preVote'), term: uint, lastIndex: uint, lastTerm: uint }),
+  preVoteReply: fc.record({ type: fc.constant('preVoteReply'), term: uint, granted: fc.boolean() }),
   vote: fc.record({
     type: fc.constant('vote'),
-    term: whole,
-    lastIndex: whole,
-    lastTerm: whole,
+    term: uint,
+    lastIndex: uint,
+    lastTerm: uint,
     transfer: fc.boolean(),
   }),
-  voteReply: fc.record({ type: fc.constant('voteReply'), term: whole, granted: fc.boolean() }),
+  voteReply: fc.record({ type: fc.constant('voteReply'), term: uint, granted: fc.boolean() }),
   append,
-  appendReply: fc.record({ type: fc.constant('appendReply'), term: whole, match: whole }),
+  appendReply: fc.record({ type: fc.constant('appendReply'), term: uint, match: uint }),
   appendReject: fc.record({
     type: fc.constant('appendReject'),
-    term: whole,
-    prevIndex: whole,
-    hintIndex: whole,
-    hintTerm: whole,
+    term: uint,
+    prevIndex: uint,
+    hintIndex: uint,
+    hintTerm: uint,
   }),
-  heartbeat: fc.record({ type: fc.constant('heartbeat'), term: whole, commit: whole, round: whole }),
+  heartbeat: fc.record({ type: fc.constant('heartbeat'), term: uint, commit: uint, round: uint }),
   heartbeatReply: fc.record(
     {
-      ...{ type: fc.constant('heartbeatReply'), term: whole, round: whole },
+      ...{ type: fc.constant('heartbeatReply'), term: uint, round: uint },
       ...{ patient: fc.constant(true), behind: fc.constant(true) },
     },
     { requiredKeys: ['type', 'term', 'round'] },
   ),
   snapshotChunk: fc.record({
     type: fc.constant('snapshotChunk'),
-    term: whole,
+    term: uint,
     snapshot,
     offset: fc.nat(),
     data,
@@ -83,55 +83,55 @@ const arbitraries: { [T in Message['type']]: fc.Arbitrary<Extract<Message, { typ
   }),
   snapshotReply: fc.record({
     type: fc.constant('snapshotReply'),
-    term: whole,
-    index: whole,
-    offset: whole,
+    term: uint,
+    index: uint,
+    offset: uint,
     installed: fc.boolean(),
   }),
-  timeoutNow: fc.record({ type: fc.constant('timeoutNow'), term: whole }),
-  readIndex: fc.record({ type: fc.constant('readIndex'), term: whole, ref: whole }),
+  timeoutNow: fc.record({ type: fc.constant('timeoutNow'), term: uint }),
+  readIndex: fc.record({ type: fc.constant('readIndex'), term: uint, ref: uint }),
   readIndexReply: fc.record({
     type: fc.constant('readIndexReply'),
-    term: whole,
-    ref: whole,
-    index: fc.option(whole),
+    term: uint,
+    ref: uint,
+    index: fc.option(uint),
   }),
 };
-const each: [string, fc.Arbitrary<Message>][] = Object.entries(arbitraries);
+const cases: [string, fc.Arbitrary<Message>][] = Object.entries(arbitraries);
 const message: fc.Arbitrary<Message> = fc.oneof(...Object.values(arbitraries));
 
-const overTheWire = (value: unknown) => {
+const roundTrip = (value: unknown) => {
   const decoded = decodeBody(encodeFrame(value).subarray(HEADER_BYTES));
   if (!decoded.ok) throw new Error('not decodable');
   return decoded.value;
 };
 
 /** Lists the path of every nested value. */
-function paths(value: unknown, here: readonly (string | number)[] = []): (readonly (string | number)[])[] {
-  if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return [here];
-  return [here, ...Object.entries(value).flatMap(([key, inner]) => paths(inner, [...here, key]))];
+function paths(value: unknown, prefix: readonly (string | number)[] = []): (readonly (string | number)[])[] {
+  if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return [prefix];
+  return [prefix, ...Object.entries(value).flatMap(([key, inner]) => paths(inner, [...prefix, key]))];
 }
 
 /** Returns a copy with the value at `path` replaced. */
-function replaced(value: unknown, path: readonly (string | number)[], by: unknown): unknown {
+function replaceAt(value: unknown, path: readonly (string | number)[], replacement: unknown): unknown {
   const [key, ...rest] = path;
-  if (key === undefined) return by;
+  if (key === undefined) return replacement;
   const copy: unknown = Array.isArray(value) ? [...(value as unknown[])] : { ...(value as object) };
-  const open = copy as Record<string | number, unknown>;
-  open[key] = replaced(open[key], rest, by);
+  const mutable = copy as Record<string | number, unknown>;
+  mutable[key] = replaceAt(mutable[key], rest, replacement);
   return copy;
 }
 
-const append1 = (entries: unknown, more: object = {}) =>
-  parseRaftMessage({ type: 'append', term: 5, prevIndex: 3, prevTerm: 2, commit: 0, entries, ...more });
+const parseAppend = (entries: unknown, overrides: object = {}) =>
+  parseRaftMessage({ type: 'append', term: 5, prevIndex: 3, prevTerm: 2, commit: 0, entries, ...overrides });
 const noop = (index: unknown, term: unknown) => ({ index, term, payload: { kind: 'noop' } });
 
 describe("parseRaftMessage", () => {
-  for (const [type, arbitrary] of each) {
+  for (const [type, arbitrary] of cases) {
     it(`round-trips ${type}`, () => {
       fc.assert(
         fc.property(arbitrary, (sent) => {
-          expect(parseRaftMessage(overTheWire(sent))).toEqual(sent);
+          expect(parseRaftMessage(roundTrip(sent))).toEqual(sent);
         }),
       );
     });
@@ -140,12 +140,12 @@ describe("parseRaftMessage", () => {
   it.each([NaN, -1, -0, 1.5, Infinity, 2 ** 53, '7', null, true, [7], 7n, undefined])(
     "rejects %s as a number",
     (bad) => {
-      for (const [, arbitrary] of each) {
+      for (const [, arbitrary] of cases) {
         const [valid] = fc.sample(arbitrary, { numRuns: 1, seed: 1 });
         expect(parseRaftMessage({ ...valid, term: bad })).toBeNull();
       }
-      expect(append1([noop(bad, 2)])).toBeNull();
-      expect(append1([noop(4, bad)])).toBeNull();
+      expect(parseAppend([noop(bad, 2)])).toBeNull();
+      expect(parseAppend([noop(4, bad)])).toBeNull();
     },
   );
 
@@ -153,7 +153,7 @@ describe("parseRaftMessage", () => {
     "rejects the unknown type %j",
     (type) => {
       expect(parseRaftMessage({ type, term: 1, ref: 1 })).toBeNull();
-      expect(append1([{ index: 4, term: 2, payload: { kind: type } }])).toBeNull();
+      expect(parseAppend([{ index: 4, term: 2, payload: { kind: type } }])).toBeNull();
     },
   );
 
@@ -165,27 +165,27 @@ describe("parseRaftMessage", () => {
   );
 
   it("requires contiguous entries whose terms neither decrease nor exceed the message term", () => {
-    expect(append1([noop(4, 2), noop(5, 2), noop(6, 5)])).not.toBeNull();
-    expect(append1([noop(5, 2)])).toBeNull();
-    expect(append1([noop(4, 2), noop(6, 2)])).toBeNull();
-    expect(append1([noop(4, 2), noop(4, 2)])).toBeNull();
-    expect(append1([noop(4, 3), noop(5, 2)])).toBeNull();
-    expect(append1([noop(4, 1)])).toBeNull();
-    expect(append1([noop(4, 6)])).toBeNull();
-    expect(append1([noop(1, 0)], { prevIndex: 0, prevTerm: 0 })).toBeNull();
-    expect(append1([noop(2 ** 53, 2)], { prevIndex: Number.MAX_SAFE_INTEGER })).toBeNull();
+    expect(parseAppend([noop(4, 2), noop(5, 2), noop(6, 5)])).not.toBeNull();
+    expect(parseAppend([noop(5, 2)])).toBeNull();
+    expect(parseAppend([noop(4, 2), noop(6, 2)])).toBeNull();
+    expect(parseAppend([noop(4, 2), noop(4, 2)])).toBeNull();
+    expect(parseAppend([noop(4, 3), noop(5, 2)])).toBeNull();
+    expect(parseAppend([noop(4, 1)])).toBeNull();
+    expect(parseAppend([noop(4, 6)])).toBeNull();
+    expect(parseAppend([noop(1, 0)], { prevIndex: 0, prevTerm: 0 })).toBeNull();
+    expect(parseAppend([noop(2 ** 53, 2)], { prevIndex: Number.MAX_SAFE_INTEGER })).toBeNull();
   });
 
   it("accepts at most 10,000 entries", () => {
     const entries = (count: number) => Array.from({ length: count }, (_, n) => noop(4 + n, 2));
-    expect(append1(entries(10_000))).not.toBeNull();
-    expect(append1(entries(10_001))).toBeNull();
-    expect(append1(Array(10_001).fill(null))).toBeNull();
+    expect(parseAppend(entries(10_000))).not.toBeNull();
+    expect(parseAppend(entries(10_001))).toBeNull();
+    expect(parseAppend(Array(10_001).fill(null))).toBeNull();
   });
 
   it("requires unique member IDs of 1 to 64 characters and at least one voter", () => {
     const change = (voters: unknown, learners: unknown = []) =>
-      append1([
+      parseAppend([
         {
           index: 4,
           term: 2,
@@ -206,7 +206,7 @@ describe("parseRaftMessage", () => {
 
   it("allows an outgoing voter to be a voter or learner too, but not to be listed twice", () => {
     const change = (outgoing: unknown) =>
-      append1([
+      parseAppend([
         {
           index: 4,
           term: 2,
@@ -237,11 +237,11 @@ describe("parseRaftMessage", () => {
 
   it("never throws on a mutated message, and round-trips any that it accepts", () => {
     fc.assert(
-      fc.property(message, fc.nat(), fc.anything(), (valid, where, by) => {
+      fc.property(message, fc.nat(), fc.anything(), (valid, position, replacement) => {
         const all = paths(valid);
-        const mutated = replaced(valid, all[where % all.length]!, by);
+        const mutated = replaceAt(valid, all[position % all.length]!, replacement);
         const parsed = parseRaftMessage(mutated);
-        if (parsed !== null) expect(parseRaftMessage(overTheWire(parsed))).toEqual(parsed);
+        if (parsed !== null) expect(parseRaftMessage(roundTrip(parsed))).toEqual(parsed);
       }),
       { numRuns: 2_000 },
     );

@@ -1,11 +1,11 @@
 /** Options of the TLS transport. */
 import type { Logger } from '../logging/logger.ts';
-import type { Ration } from '../rations/token-buckets.ts';
+import type { RateLimit } from '../rations/token-buckets.ts';
 import type { OnJoin } from './joins.ts';
-import type { Address, Hello, Judge, LinkIdentity, Peer } from './types.ts';
+import type { Address, Hello, PeerVerifier, TlsIdentity, Peer } from './types.ts';
 
 /** Milliseconds. */
-export type LinkTiming = Readonly<{
+export type TransportTiming = Readonly<{
   /** A connection without a hello is closed after this time. */
   hello: number;
   /**
@@ -18,23 +18,23 @@ export type LinkTiming = Readonly<{
   dialMax: number;
 }>;
 
-export const defaultTiming: LinkTiming = { hello: 2_000, ping: 1_000, dialMin: 50, dialMax: 1_000 };
+export const defaultTiming: TransportTiming = { hello: 2_000, ping: 1_000, dialMin: 50, dialMax: 1_000 };
 /**
  * Each handshake blocks the event loop for a millisecond or more, so one client must not be able to
  * monopolise it.
  */
-export const defaultAccept: Ration = { burst: 64, perSecond: 16 };
+export const defaultAcceptLimit: RateLimit = { burst: 64, perSecond: 16 };
 
-export type TlsLinksOptions<M> = Readonly<{
+export type TlsTransportOptions<M> = Readonly<{
   /** This node's hello, evaluated for each connection. The IDs must not change. */
   self: () => Omit<Hello, 'link'>;
-  identity: LinkIdentity;
+  identity: TlsIdentity;
   /** Port 0 picks a free port. */
   listen: Address;
   /** The peers to dial, evaluated before each attempt. */
   peers: () => readonly Peer[];
   /** Authorises a peer, which need not be in `peers`. */
-  judge: Judge;
+  verify: PeerVerifier;
   /** Handles join connections. If omitted, they are rejected. */
   onJoin?: OnJoin;
   /** Validates a decoded frame. Returns null if it is not a valid message. */
@@ -43,9 +43,9 @@ export type TlsLinksOptions<M> = Readonly<{
   maxFrameBytes?: number;
   /** Unsent bytes allowed per connection before messages are dropped. */
   maxBacklogBytes?: number;
-  timing?: Partial<LinkTiming>;
+  timing?: Partial<TransportTiming>;
   /** Rate limit on new connections per address. */
-  accept?: Ration;
+  accept?: RateLimit;
   /**
    * Whether a member has been verified at this host. Connections with other hosts are throttled until their
    * hello is accepted (see `ThrottledStream`) and pass through JavaScript for their whole lifetime. Defaults
@@ -53,7 +53,7 @@ export type TlsLinksOptions<M> = Readonly<{
    */
   isMembersHost?: (host: string) => boolean;
   /** Budget of event loop time, in ms, for each unverified host. */
-  strangers?: Ration;
+  strangers?: RateLimit;
   random?: () => number;
   log?: Logger;
 }>;

@@ -25,13 +25,13 @@ export class PeerTable {
   }
 
   all(): Connection[] {
-    return [...this.#pairs.values()].flatMap((pair) => both(pair));
+    return [...this.#pairs.values()].flatMap((pair) => connectionsIn(pair));
   }
 
   /** Returns the peer's connections in both directions. */
-  of(peer: NodeId): Connection[] {
+  forPeer(peer: NodeId): Connection[] {
     const pair = this.#pairs.get(peer);
-    return pair === undefined ? [] : both(pair);
+    return pair === undefined ? [] : connectionsIn(pair);
   }
 
   get(peer: NodeId, direction: Direction): Connection | null {
@@ -51,10 +51,10 @@ export class PeerTable {
    * Call periodically. Returns outbound connections left over from a simultaneous dial that stayed unused
    * between two calls. Keeping them would cost both sides a ping every few seconds.
    */
-  superfluous(): Connection[] {
+  findRedundant(): Connection[] {
     const found: Connection[] = [];
     for (const [peer, pair] of this.#pairs) {
-      const isSpare = pair.accepted !== null && peer < this.#self && pair.dialled?.isQuiet === true;
+      const isSpare = pair.accepted !== null && peer < this.#self && pair.dialled?.isIdle === true;
       const spare = isSpare ? pair.dialled : null;
       if (spare !== null && spare === pair.spare) found.push(spare);
       pair.spare = spare;
@@ -78,10 +78,10 @@ export class PeerTable {
     const pair = this.#pairs.get(peer);
     if (pair?.[direction] !== connection) return false;
     pair[direction] = null;
-    return both(pair).length === 0 && this.#pairs.delete(peer);
+    return connectionsIn(pair).length === 0 && this.#pairs.delete(peer);
   }
 }
 
-function both({ dialled, accepted }: Pair): Connection[] {
+function connectionsIn({ dialled, accepted }: Pair): Connection[] {
   return [dialled, accepted].filter((connection) => connection !== null);
 }

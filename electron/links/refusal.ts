@@ -1,22 +1,22 @@
 /** The frame sent to a rejected peer before its connection is closed. */
 import { z } from 'zod';
 import { Chain, recentChain } from './hello.ts';
-import type { RefusalCode } from './types.ts';
+import type { RejectionCode } from './types.ts';
 
 /** Unknown codes from newer versions become a generic rejection. */
 const Code = z.enum(['removed', 'copy', 'otherShop', 'update', 'refused']).catch('refused');
 
 const Frame = z.object({ refused: Code, sentence: z.string().max(400), chain: Chain });
 
-export type Refusal = Readonly<{ code: RefusalCode; sentence: string; chain: readonly string[] }>;
+export type Rejection = Readonly<{ code: RejectionCode; sentence: string; chain: readonly string[] }>;
 
 /** @param chain this node's CA chain, which the peer may need to verify the sender */
-export function refusalFrame(code: RefusalCode, sentence: string, chain: readonly string[]): unknown {
+export function rejectionFrame(code: RejectionCode, sentence: string, chain: readonly string[]): unknown {
   return { refused: code, sentence: sentence.slice(0, 400), chain: recentChain(chain) };
 }
 
 /** Returns null if the frame is not a rejection. */
-export function parseRefusal(value: unknown): Refusal | null {
+export function parseRejection(value: unknown): Rejection | null {
   if (typeof value !== 'object' || value === null || !('refused' in value)) return null;
   const parsed = Frame.safeParse(value);
   if (!parsed.success) return null;

@@ -5,22 +5,22 @@
 import { constants } from 'node:crypto';
 import { Duplex } from 'node:stream';
 import { connect, createSecureContext, type SecureContext, TLSSocket } from 'node:tls';
-import type { Address, LinkIdentity } from './types.ts';
+import type { Address, TlsIdentity } from './types.ts';
 
 /** ALPN protocol (RFC 7301) of the main connection between members. */
-export const LINK_PROTOCOL = 'printraft/2';
+export const PEER_PROTOCOL = 'printraft/2';
 /** See `BulkPool`. */
 export const BULK_PROTOCOL = 'printraft-bulk/1';
 export const JOIN_PROTOCOL = 'printraft-join/1';
 
 /** An identity with its TLS context, used for both client and server handshakes. */
-export type Credentials = Readonly<{ identity: LinkIdentity; context: SecureContext }>;
+export type Credentials = Readonly<{ identity: TlsIdentity; context: SecureContext }>;
 
 /** Throws if the certificate or key is invalid, or if they do not match. */
-export function credentialsOf(identity: LinkIdentity): Credentials {
+export function createCredentials(identity: TlsIdentity): Credentials {
   const context = createSecureContext({
-    key: pem('PRIVATE KEY', identity.privateKey),
-    cert: pem('CERTIFICATE', identity.certificate),
+    key: toPem('PRIVATE KEY', identity.privateKey),
+    cert: toPem('CERTIFICATE', identity.certificate),
     // Otherwise Node loads about 140 irrelevant public CAs, blocking the event loop for up to 100 ms.
     ca: [],
     minVersion: 'TLSv1.3',
@@ -33,7 +33,7 @@ export function credentialsOf(identity: LinkIdentity): Credentials {
 }
 
 /** Starts the server handshake on an accepted socket. Emits 'secure' when done. */
-export function secureAccepted(socket: Duplex, { context }: Credentials, protocols: string[]): TLSSocket {
+export function acceptTls(socket: Duplex, { context }: Credentials, protocols: string[]): TLSSocket {
   return new TLSSocket(socket, {
     isServer: true,
     secureContext: context,
@@ -44,7 +44,7 @@ export function secureAccepted(socket: Duplex, { context }: Credentials, protoco
 }
 
 /** Starts the client handshake, connecting first if given an address. Emits 'secureConnect' when done. */
-export function secureDial(to: Address | Duplex, { context }: Credentials, protocol: string): TLSSocket {
+export function dialTls(to: Address | Duplex, { context }: Credentials, protocol: string): TLSSocket {
   return connect({
     ...(to instanceof Duplex ? { socket: to } : to),
     secureContext: context,
@@ -61,7 +61,7 @@ export function peerCertificate(socket: TLSSocket): Uint8Array | null {
 }
 
 /** Wraps base64 DER as PEM (RFC 7468). */
-export function pem(label: string, base64: string): string {
+export function toPem(label: string, base64: string): string {
   const lines = base64.match(/.{1,64}/g) ?? [];
   return [`-----BEGIN ${label}-----`, ...lines, `-----END ${label}-----`, ''].join('\n');
 }

@@ -3,47 +3,47 @@
  * side may dial, and connections are bidirectional.
  */
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import { messageOf } from '../../shared/contract/message-of.ts';
+import { errorMessage } from '../../shared/contract/message-of.ts';
 import type { NodeId } from '../raft/types.ts';
-import { OF_A_STRANGER, RationedStream } from '../rations/rationed-stream.ts';
+import { UNAUTHENTICATED_TIME_BUDGET, ThrottledStream } from '../rations/rationed-stream.ts';
 import { TokenBuckets } from '../rations/token-buckets.ts';
 import { isAbandoned } from './abandoned.ts';
-import { assertLinkAddress, LinkAddressError, LinkListenError, listenError, plainHost } from './address.ts';
-import { BulkLines } from './bulk-lines.ts';
+import { assertTransportAddress, TransportAddressError, TransportListenError, listenError, normaliseHost } from './address.ts';
+import { BulkPool } from './bulk-lines.ts';
 import type { Connection } from './connection.ts';
-import { converse, type OwnEnd } from './conversation.ts';
+import { startSession, type SessionContext } from './conversation.ts';
 import { Dialer } from './dialer.ts';
-import { Drops, quoted } from './drops.ts';
+import { DropCounter, quoteUntrusted } from './drops.ts';
 import { encodeFrame, FrameEncoder, HEADER_BYTES } from './frames.ts';
-import { HeldConnections, MAX_GREETING } from './held.ts';
+import { ConnectionTracker, MAX_PENDING_HELLOS } from './held.ts';
 import { helloFrame } from './hello.ts';
-import { JoinDoor } from './join-door.ts';
-import { bulkLane, linkLane } from './lanes.ts';
-import { defaultAccept, defaultTiming, type LinkTiming, type TlsLinksOptions } from './options.ts';
+import { JoinListener } from './join-door.ts';
+import { createBulkChannel, createMainChannel } from './lanes.ts';
+import { defaultAcceptLimit, defaultTiming, type TransportTiming, type TlsTransportOptions } from './options.ts';
 import { PeerTable } from './peer-table.ts';
-import { refusalFrame } from './refusal.ts';
+import { rejectionFrame } from './refusal.ts';
 import {
   BULK_PROTOCOL,
   type Credentials,
-  credentialsOf,
+  createCredentials,
   JOIN_PROTOCOL,
-  LINK_PROTOCOL,
-  secureAccepted,
-  secureDial,
+  PEER_PROTOCOL,
+  acceptTls,
+  dialTls,
 } from './secure.ts';
-import type { Address, DropCounts, Hello, LinkEvents, LinkIdentity, Links, RefusalCode } from './types.ts';
+import type { Address, DropCounts, Hello, TransportEvents, TlsIdentity, Transport, RejectionCode } from './types.ts';
 
 /** Ticks (`TransportTiming.ping`) without input before a timeout. Peers ping every three. */
 const SILENT_TICKS = 7;
-const LAST_MS = 1_000;
+const FINAL_FRAME_MS = 1_000;
 /** Maximum queued bulk data in bytes: one or two snapshot chunks. */
 const MAX_BULK_BACKLOG = 192 * 1024;
-export type { TlsLinksOptions } from './options.ts';
+export type { TlsTransportOptions } from './options.ts';
 
-export type TlsLinks<M> = Links<M> &
+export type TlsTransport<M> = Transport<M> &
   Readonly<{
     /** Sets the identity used for new connections. Throws if it is invalid. */
-    setIdentity: (identity: LinkIdentity) => void;
+    setIdentity: (identity: TlsIdentity) => void;
     /** Makes the next dial to the peer use this one of its addresses. */
     prefer: (peer: NodeId, address: Address) => void;
     /** Closes and redials the connections on a local address that has gone, which TCP would not report. */
@@ -58,83 +58,83 @@ export type TlsLinks<M> = Links<M> &
  * Event handlers must not throw. Their errors are not caught, because swallowing a failed replica assertion
  * would be worse than crashing.
  */
-export function createTlsLinks<M>(options: TlsLinksOptions<M>): TlsLinks<M> {
-  return new SecureLinks(options);
+export function createTlsTransport<M>(options: TlsTransportOptions<M>): TlsTransport<M> {
+  return new TlsTransportImpl(options);
 }
 
-class SecureLinks<M> implements TlsLinks<M> {
-  readonly #options: TlsLinksOptions<M>;
-  readonly #timing: LinkTiming;
-  readonly #drops: Drops;
+class TlsTransportImpl<M> implements TlsTransport<M> {
+  readonly #options: TlsTransportOptions<M>;
+  readonly #timing: TransportTiming;
+  readonly #drops: DropCounter;
   readonly #frames = new FrameEncoder();
   readonly #peers: PeerTable;
   readonly #dialer: Dialer;
-  readonly #bulk: BulkLines;
-  readonly #held = new HeldConnections();
-  readonly #own: OwnEnd;
-  readonly #limit: TokenBuckets;
-  readonly #strangers: TokenBuckets;
+  readonly #bulk: BulkPool;
+  readonly #tracker = new ConnectionTracker();
+  readonly #context: SessionContext;
+  readonly #acceptLimiter: TokenBuckets;
+  readonly #unauthenticatedBudget: TokenBuckets;
   readonly #server: Server;
   #credentials: Credentials;
   #port: number;
-  #events: LinkEvents<M> | null = null;
+  #events: TransportEvents<M> | null = null;
   #starting: Promise<Address> | null = null;
   #stopping: Promise<void> | null = null;
-  #ticks: NodeJS.Timeout | null = null;
+  #tickTimer: NodeJS.Timeout | null = null;
 
-  constructor(options: TlsLinksOptions<M>) {
+  constructor(options: TlsTransportOptions<M>) {
     this.#options = options;
-    this.#credentials = credentialsOf(options.identity);
+    this.#credentials = createCredentials(options.identity);
     this.#port = options.listen.port;
     this.#timing = { ...defaultTiming, ...options.timing };
-    this.#drops = new Drops(options.log);
+    this.#drops = new DropCounter(options.log);
     this.#peers = new PeerTable(options.self().node);
     this.#dialer = new Dialer({
       peers: options.peers,
       connected: (id) => this.#peers.has(id),
-      dial: (peer, address) => this.#dial(peer, address, LINK_PROTOCOL),
+      dial: (peer, address) => this.#dial(peer, address, PEER_PROTOCOL),
       minMs: this.#timing.dialMin,
       maxMs: this.#timing.dialMax,
       random: options.random ?? Math.random,
     });
-    this.#bulk = new BulkLines(options.peers, (peer, address) => this.#dial(peer, address, BULK_PROTOCOL));
-    this.#own = this.#ownEnd(options);
-    this.#limit = new TokenBuckets(options.accept ?? defaultAccept);
-    this.#strangers = new TokenBuckets(options.strangers ?? OF_A_STRANGER);
+    this.#bulk = new BulkPool(options.peers, (peer, address) => this.#dial(peer, address, BULK_PROTOCOL));
+    this.#context = this.#createContext(options);
+    this.#acceptLimiter = new TokenBuckets(options.accept ?? defaultAcceptLimit);
+    this.#unauthenticatedBudget = new TokenBuckets(options.strangers ?? UNAUTHENTICATED_TIME_BUDGET);
     this.#server = createServer((socket) => void this.#accept(socket));
   }
 
-  #ownEnd(options: TlsLinksOptions<M>): OwnEnd {
+  #createContext(options: TlsTransportOptions<M>): SessionContext {
     const up = (peer: NodeId, hello: Hello, host: string) => this.#events?.up(peer, hello, host);
     return {
       self: options.self,
-      judge: options.judge,
+      verify: options.verify,
       limits: {
         maxFrameBytes: options.maxFrameBytes ?? 1024 * 1024,
         maxBacklogBytes: options.maxBacklogBytes ?? 8 * 1024 * 1024,
         helloMs: this.#timing.hello,
         silentTicks: SILENT_TICKS,
-        lastMs: LAST_MS,
+        lastMs: FINAL_FRAME_MS,
       },
-      lanes: new Map([
-        [LINK_PROTOCOL, linkLane(this.#peers, this.#dialer, up, (peer) => this.#down(peer))],
-        [BULK_PROTOCOL, bulkLane(this.#peers, this.#bulk)],
+      channels: new Map([
+        [PEER_PROTOCOL, createMainChannel(this.#peers, this.#dialer, up, (peer) => this.#onPeerDown(peer))],
+        [BULK_PROTOCOL, createBulkChannel(this.#peers, this.#bulk)],
       ]),
-      door: new JoinDoor(options.onJoin ?? null),
-      held: this.#held,
+      joinListener: new JoinListener(options.onJoin ?? null),
+      tracker: this.#tracker,
       drops: this.#drops,
-      helloTo: (peer) => this.#hello(peer),
-      refuse: (connection, code, sentence) => this.#refuse(connection, code, sentence),
-      onRefused: (by, code) => this.#events?.refused?.(by, code),
-      deliver: (from, value) => this.#message(from, value),
+      helloTo: (peer) => this.#encodeHello(peer),
+      reject: (connection, code, sentence) => this.#reject(connection, code, sentence),
+      onRejected: (by, code) => this.#events?.refused?.(by, code),
+      deliver: (from, value) => this.#onMessage(from, value),
     };
   }
 
-  setIdentity(identity: LinkIdentity): void {
-    this.#credentials = credentialsOf(identity);
+  setIdentity(identity: TlsIdentity): void {
+    this.#credentials = createCredentials(identity);
   }
 
-  start(events: LinkEvents<M>): Promise<Address> {
+  start(events: TransportEvents<M>): Promise<Address> {
     this.#events = events;
     this.#starting ??= this.#start();
     return this.#starting;
@@ -142,8 +142,8 @@ class SecureLinks<M> implements TlsLinks<M> {
 
   async #start(): Promise<Address> {
     const { listen, log } = this.#options;
-    if (this.#stopped()) throw new LinkListenError('The transport has already been stopped.');
-    assertLinkAddress(listen, 'listen');
+    if (this.#isStopped()) throw new TransportListenError('The transport has already been stopped.');
+    assertTransportAddress(listen, 'listen');
     await new Promise<void>((resolve, reject) => {
       this.#server.once('error', (cause) => reject(listenError(listen, cause)));
       this.#server.listen({ ...listen, exclusive: true }, resolve);
@@ -152,16 +152,16 @@ class SecureLinks<M> implements TlsLinks<M> {
     this.#server.on('error', (cause) => log?.error({ err: cause }, 'Could not accept a peer connection.'));
     const bound = this.#server.address();
     if (bound !== null && typeof bound === 'object') this.#port = bound.port;
-    if (!this.#stopped()) {
-      this.#ticks = setInterval(() => this.#tick(), this.#timing.ping);
+    if (!this.#isStopped()) {
+      this.#tickTimer = setInterval(() => this.#tick(), this.#timing.ping);
       this.#dialer.start();
     }
     return { host: listen.host, port: this.#port };
   }
 
-  send(to: NodeId, message: M, lane?: 'bulk'): void {
-    const link = this.#peers.preferred(to);
-    const connection = link !== null && lane === 'bulk' ? (this.#bulk.to(to) ?? link) : link;
+  send(to: NodeId, message: M, channel?: 'bulk'): void {
+    const main = this.#peers.preferred(to);
+    const connection = main !== null && channel === 'bulk' ? (this.#bulk.acquire(to) ?? main) : main;
     if (connection === null) {
       this.#drops.count('not connected', to, null);
       return;
@@ -170,19 +170,19 @@ class SecureLinks<M> implements TlsLinks<M> {
     try {
       frame = this.#frames.encode(message);
     } catch (cause) {
-      const why = messageOf(cause);
-      this.#drops.count('not encodable', to, `Could not encode a message to ${to}: ${why}.`);
+      const reason = errorMessage(cause);
+      this.#drops.count('not encodable', to, `Could not encode a message to ${to}: ${reason}.`);
       return;
     }
     const size = frame.length - HEADER_BYTES;
-    const { maxFrameBytes } = this.#own.limits;
+    const { maxFrameBytes } = this.#context.limits;
     if (size > maxFrameBytes) {
-      const told = `Dropped a ${size}-byte message to ${to}: the limit is ${maxFrameBytes} bytes.`;
-      this.#drops.count('message too large', to, told);
+      const warning = `Dropped a ${size}-byte message to ${to}: the limit is ${maxFrameBytes} bytes.`;
+      this.#drops.count('message too large', to, warning);
       return;
     }
     // Unacknowledged bulk messages are resent, and must not pile up on a slow connection.
-    const isFull = lane === 'bulk' && connection.backlog >= MAX_BULK_BACKLOG;
+    const isFull = channel === 'bulk' && connection.backlog >= MAX_BULK_BACKLOG;
     if (isFull || !connection.send(frame)) {
       this.#drops.count('backlog full', to, `Dropped messages to ${to}: its send queue is full.`);
     }
@@ -197,17 +197,17 @@ class SecureLinks<M> implements TlsLinks<M> {
   }
 
   addressLost(host: string): void {
-    this.#held.closeOn(host);
+    this.#tracker.closeOn(host);
   }
 
-  disconnect(peer: NodeId, code: RefusalCode): void {
-    const sentence = `${quoted(this.#options.self().node)} no longer accepts this peer`;
-    for (const connection of this.#bulk.of(peer)) connection.close();
-    for (const connection of this.#peers.of(peer)) this.#refuse(connection, code, sentence);
+  disconnect(peer: NodeId, code: RejectionCode): void {
+    const sentence = `${quoteUntrusted(this.#options.self().node)} no longer accepts this peer`;
+    for (const connection of this.#bulk.forPeer(peer)) connection.close();
+    for (const connection of this.#peers.forPeer(peer)) this.#reject(connection, code, sentence);
   }
 
   backlogs(): ReadonlyMap<NodeId, number> {
-    const bytes = (peer: NodeId) => this.#peers.of(peer).reduce((sum, { backlog }) => sum + backlog, 0);
+    const bytes = (peer: NodeId) => this.#peers.forPeer(peer).reduce((sum, { backlog }) => sum + backlog, 0);
     return new Map([...this.#peers.ids()].map((peer) => [peer, bytes(peer)]));
   }
 
@@ -222,9 +222,9 @@ class SecureLinks<M> implements TlsLinks<M> {
 
   async #stop(): Promise<void> {
     this.#events = null;
-    if (this.#ticks !== null) clearInterval(this.#ticks);
+    if (this.#tickTimer !== null) clearInterval(this.#tickTimer);
     this.#dialer.stop();
-    this.#held.closeAll();
+    this.#tracker.closeAll();
     await this.#starting?.catch(() => undefined); // Already reported by `start`.
     if (this.#server.listening) await new Promise((resolve) => this.#server.close(resolve));
   }
@@ -233,36 +233,36 @@ class SecureLinks<M> implements TlsLinks<M> {
    * A method rather than an inline check, because the value can change across an await after TypeScript has
    * narrowed it.
    */
-  #stopped(): boolean {
+  #isStopped(): boolean {
     return this.#stopping !== null;
   }
 
   #tick(): void {
-    for (const connection of this.#peers.superfluous()) connection.close();
+    for (const connection of this.#peers.findRedundant()) connection.close();
     for (const connection of this.#peers.all()) connection.tick();
     this.#bulk.tick();
-    this.#own.door.tick();
+    this.#context.joinListener.tick();
     this.#dialer.tick();
   }
 
-  #dial(peer: NodeId, address: Address, protocol: typeof LINK_PROTOCOL | typeof BULK_PROTOCOL): void {
+  #dial(peer: NodeId, address: Address, protocol: typeof PEER_PROTOCOL | typeof BULK_PROTOCOL): void {
     try {
-      assertLinkAddress(address, 'dial');
+      assertTransportAddress(address, 'dial');
     } catch (cause) {
-      if (!(cause instanceof LinkAddressError)) throw cause;
+      if (!(cause instanceof TransportAddressError)) throw cause;
       this.#drops.count('forbidden address', peer, cause.message);
-      if (protocol === LINK_PROTOCOL) this.#dialer.ended(peer);
+      if (protocol === PEER_PROTOCOL) this.#dialer.ended(peer);
       return;
     }
     const credentials = this.#credentials;
-    const rationed = this.#rationed(address.host, () => connect(address));
-    const socket = secureDial(rationed ?? address, credentials, protocol);
-    converse(this.#own, { socket, rationed, credentials, dialled: { peer, address, protocol } });
+    const throttled = this.#throttle(address.host, () => connect(address));
+    const socket = dialTls(throttled ?? address, credentials, protocol);
+    startSession(this.#context, { socket, throttled, credentials, dialled: { peer, address, protocol } });
   }
 
   async #accept(raw: Socket): Promise<void> {
-    const from = plainHost(raw.remoteAddress);
-    if (!this.#limit.admits(from, performance.now())) {
+    const from = normaliseHost(raw.remoteAddress);
+    if (!this.#acceptLimiter.tryTake(from, performance.now())) {
       this.#drops.count('too many from one address', from, `${from} opened too many connections.`);
       return void raw.destroy();
     }
@@ -270,43 +270,43 @@ class SecureLinks<M> implements TlsLinks<M> {
       this.#drops.count('abandoned', from, null);
       return void raw.destroy();
     }
-    if (this.#stopped()) return void raw.destroy();
-    if (this.#held.makeRoom()) {
+    if (this.#isStopped()) return void raw.destroy();
+    if (this.#tracker.evictIfFull()) {
       this.#drops.count(
         'too many without hello',
         from,
-        `More than ${MAX_GREETING} connections were waiting to authenticate.`,
+        `More than ${MAX_PENDING_HELLOS} connections were waiting to authenticate.`,
       );
     }
-    const { lanes, door } = this.#own;
-    const protocols = [...lanes.keys(), ...(door.isOpen ? [JOIN_PROTOCOL] : [])];
+    const { channels, joinListener } = this.#context;
+    const protocols = [...channels.keys(), ...(joinListener.isOpen ? [JOIN_PROTOCOL] : [])];
     const credentials = this.#credentials;
-    const rationed = this.#rationed(from, () => raw);
-    const socket = secureAccepted(rationed ?? raw, credentials, protocols);
-    converse(this.#own, { socket, rationed, credentials, dialled: null });
+    const throttled = this.#throttle(from, () => raw);
+    const socket = acceptTls(throttled ?? raw, credentials, protocols);
+    startSession(this.#context, { socket, throttled, credentials, dialled: null });
   }
 
-  #rationed(host: string, socket: () => Socket): RationedStream | null {
+  #throttle(host: string, socket: () => Socket): ThrottledStream | null {
     const isKnown = this.#options.isMembersHost?.(host) ?? false;
-    return isKnown ? null : new RationedStream(socket(), this.#strangers, host);
+    return isKnown ? null : new ThrottledStream(socket(), this.#unauthenticatedBudget, host);
   }
 
-  #down(peer: NodeId): void {
-    for (const line of this.#bulk.of(peer)) line.close();
+  #onPeerDown(peer: NodeId): void {
+    for (const connection of this.#bulk.forPeer(peer)) connection.close();
     this.#events?.down(peer);
   }
 
-  #hello(to: NodeId): Buffer {
+  #encodeHello(to: NodeId): Buffer {
     const self: Hello = { ...this.#options.self(), link: { port: this.#port } };
     return encodeFrame(helloFrame(self, this.#credentials.identity.chain, to));
   }
 
-  #refuse(connection: Connection, code: RefusalCode, sentence: string): void {
+  #reject(connection: Connection, code: RejectionCode, sentence: string): void {
     const { chain } = this.#credentials.identity;
-    this.#held.end(connection, () => encodeFrame(refusalFrame(code, sentence, chain)));
+    this.#tracker.end(connection, () => encodeFrame(rejectionFrame(code, sentence, chain)));
   }
 
-  #message(from: NodeId, value: unknown): void {
+  #onMessage(from: NodeId, value: unknown): void {
     const message = this.#decode(value);
     if (message === null) {
       this.#drops.count('malformed message', from, `${from} sent a malformed message.`);

@@ -1,7 +1,7 @@
 /** The application log: pino, written as plain text in this process. Worker transports cannot be bundled. */
 import { type BaseLogger, type Level, pino } from 'pino';
 import { z } from 'zod';
-import { withoutSecrets } from './scrub.ts';
+import { redactSecrets } from './scrub.ts';
 
 /**
  * Pass a caught error as `log.error({ err }, 'Request failed.')`; other fields are not printed. Use `fatal` only when
@@ -55,7 +55,7 @@ function toRecord({ time, level, msg, err }: PinoLine): LogRecord {
   if (err === undefined) return { time, level, message: msg };
   // Warnings are expected failures and need no stack. Any error may quote the input that caused it.
   const detail = level === 'warn' ? err.summary : (err.stack ?? err.summary);
-  return { time, level, message: `${msg} ${withoutSecrets(detail)}` };
+  return { time, level, message: `${msg} ${redactSecrets(detail)}` };
 }
 
 /** Formats a record as `2026-11-28T22:25:24.123Z WARN Message.` */

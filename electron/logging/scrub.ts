@@ -14,7 +14,7 @@ const isPath = (run: string) =>
 const isMixed = (text: string) => /[0-9+]/.test(text) && /[A-Z]/.test(text) && /[a-z]/.test(text);
 
 /** Redacts keys, tokens and invitations. */
-export function withoutSecrets(text: string): string {
+export function redactSecrets(text: string): string {
   return text
     .replace(PEM, '[key]')
     .replace(INVITATION, '[invitation]')
@@ -28,9 +28,9 @@ const isAddress = (run: string) => run.includes('::') || run.split(':').length >
 const LOCAL = /\b[\w-]+\.local\b\.?/gi;
 
 /** Redacts secrets, network addresses and the user's home directory. */
-export function withoutTraces(text: string, home: string): string {
-  const homeless = home === '' ? text : text.replaceAll(home, '~');
-  return withoutSecrets(homeless)
+export function anonymise(text: string, home: string): string {
+  const withoutHome = home === '' ? text : text.replaceAll(home, '~');
+  return redactSecrets(withoutHome)
     .replace(IPV4, '[address]')
     .replace(COLONS, (run) => (isAddress(run) ? '[address]' : run))
     .replace(LOCAL, '[address]');

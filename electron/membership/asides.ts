@@ -4,7 +4,7 @@ import { Address } from './roster/types.ts';
 
 const Generation = z.int().nonnegative();
 
-export const Aside = z.discriminatedUnion('type', [
+export const ControlMessage = z.discriminatedUnion('type', [
   /**
    * The sender is about to quit or sleep, so another member should take over as voter. False cancels this.
    */
@@ -22,4 +22,4 @@ export const Aside = z.discriminatedUnion('type', [
   /** The address of a member that the sender is connected to, in case the recipient does not know it. */
   z.strictObject({ type: z.literal('introduction'), member: z.string().min(1).max(64), address: Address }),
 ]);
-export type Aside = Readonly<z.output<typeof Aside>>;
+export type ControlMessage = Readonly<z.output<typeof ControlMessage>>;

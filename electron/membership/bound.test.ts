@@ -2,15 +2,15 @@ import { describe, expect, it } from 'vitest';
 import { bestFixed, bestPossible, type Slice } from './testing/days/bound.ts';
 
 /** Each word is one time unit, and its letters are the machines that are on. */
-function times(words: string): Slice[] {
-  return words.split(' ').map((word) => ({
+function parseSchedule(schedule: string): Slice[] {
+  return schedule.split(' ').map((word) => ({
     ms: 1,
     on: Array.from(word).reduce((mask, letter) => mask | (1 << 'ABCDE'.indexOf(letter)), 0),
   }));
 }
 
 describe("upper bound on availability", () => {
-  const best = (words: string, sizes = [3]) => bestPossible(times(words), 5, sizes);
+  const best = (schedule: string, sizes = [3]) => bestPossible(parseSchedule(schedule), 5, sizes);
 
   it.each([
     ['two of three are on all the time', 'AB AB AB', 3],
@@ -21,8 +21,8 @@ describe("upper bound on availability", () => {
     ['it is worth waiting for the longer day', 'AB CD CD CD', 3],
     ['voters cannot change without a quorum', 'ABC AD DE DE', 3],
     ['no two machines are ever on together', 'A B C', 0],
-  ])("is correct when %s", (_, words, hours) => {
-    expect(best(words)).toBe(hours);
+  ])("is correct when %s", (_, schedule, hours) => {
+    expect(best(schedule)).toBe(hours);
   });
 
   it("depends on the number of voters at a shift change", () => {
@@ -32,6 +32,6 @@ describe("upper bound on availability", () => {
   });
 
   it("exceeds that of a fixed voter set", () => {
-    expect(bestFixed(times('ABC BCD CDE DE'), 5, 3)).toBe(3);
+    expect(bestFixed(parseSchedule('ABC BCD CDE DE'), 5, 3)).toBe(3);
   });
 });

@@ -12,21 +12,21 @@ const TIMEOUT_MS = 2_000;
  * @param ownPort this node's port, to detect connecting to itself: Docker gives every machine the same bridge
  * address
  */
-export async function reaches(
+export async function isReachable(
   addresses: readonly Address[],
   ownPort: number,
   timeoutMs = TIMEOUT_MS,
 ): Promise<boolean> {
-  const tries = addresses.map((address) => connects(address, ownPort, timeoutMs));
-  return Promise.any(tries).catch(() => false);
+  const attempts = addresses.map((address) => tryConnect(address, ownPort, timeoutMs));
+  return Promise.any(attempts).catch(() => false);
 }
 
-function connects({ host, port }: Address, ownPort: number, timeoutMs: number): Promise<true> {
+function tryConnect({ host, port }: Address, ownPort: number, timeoutMs: number): Promise<true> {
   return new Promise((resolve, reject) => {
     const socket = connect({ host, port, timeout: timeoutMs });
-    const end = (act: () => void) => {
+    const end = (settle: () => void) => {
       socket.destroy();
-      act();
+      settle();
     };
     socket.once('connect', () => {
       const isSelf = port === ownPort && socket.localAddress === socket.remoteAddress;

@@ -6,16 +6,16 @@ import type { Address, Peer } from '../links/types.ts';
 import type { NodeId } from '../raft/types.ts';
 
 /** Per member. */
-const MAX_TRIED = 12;
+const MAX_ADDRESSES = 12;
 
-export type Source = 'connected' | 'told' | 'seen' | 'roster';
+export type AddressSource = 'connected' | 'told' | 'seen' | 'roster';
 /** Freshest source first. */
-const ORDER: readonly Source[] = ['connected', 'told', 'seen', 'roster'];
+const ORDER: readonly AddressSource[] = ['connected', 'told', 'seen', 'roster'];
 
 const keyOf = ({ host, port }: Address): string => `${host} ${port}`;
 
-export class PeerBook {
-  readonly #sources: Record<Source, Map<NodeId, readonly Address[]>> = {
+export class AddressBook {
+  readonly #sources: Record<AddressSource, Map<NodeId, readonly Address[]>> = {
     connected: new Map(),
     told: new Map(),
     seen: new Map(),
@@ -29,7 +29,7 @@ export class PeerBook {
    * Sets this node's addresses, which are never dialled. A member may advertise the same one (Docker's
    * bridge).
    */
-  own(addresses: readonly Address[]): void {
+  setOwnAddresses(addresses: readonly Address[]): void {
     const own = new Set(addresses.map(keyOf));
     if (own.size === this.#own.size && [...own].every((key) => this.#own.has(key))) return;
     this.#own = own;
@@ -37,19 +37,19 @@ export class PeerBook {
   }
 
   /** Replaces all addresses from one source. */
-  replace(source: Source, known: Iterable<readonly [NodeId, readonly Address[]]>): void {
-    this.#sources[source] = new Map(known);
+  replace(source: AddressSource, entries: Iterable<readonly [NodeId, readonly Address[]]>): void {
+    this.#sources[source] = new Map(entries);
     this.#merged.clear();
   }
 
   /** Sets one member's address from one source. */
-  note(source: Source, id: NodeId, address: Address): void {
+  set(source: AddressSource, id: NodeId, address: Address): void {
     this.#sources[source].set(id, [address]);
     this.#merged.delete(id);
   }
 
   /** Returns one member's addresses from one source. */
-  by(source: Source, id: NodeId): readonly Address[] {
+  get(source: AddressSource, id: NodeId): readonly Address[] {
     return this.#sources[source].get(id) ?? [];
   }
 
@@ -69,11 +69,11 @@ export class PeerBook {
   }
 
   #merge(id: NodeId): readonly Address[] {
-    const all = ORDER.flatMap((source) => this.by(source, id));
+    const all = ORDER.flatMap((source) => this.get(source, id));
     const seen = new Set(this.#own);
     const distinct = all.filter((address) => !seen.has(keyOf(address)) && seen.add(keyOf(address)));
-    const tried = distinct.slice(0, MAX_TRIED);
-    this.#merged.set(id, tried);
-    return tried;
+    const merged = distinct.slice(0, MAX_ADDRESSES);
+    this.#merged.set(id, merged);
+    return merged;
   }
 }

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import type { Configuration, CoreView, Progress } from '../raft/types.ts';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import type { MembershipChange } from './policy/types.ts';
-import { EMPTY_PRESENCE, sampled } from './roster/presence.ts';
+import { EMPTY_PRESENCE, addSample } from './roster/presence.ts';
 import { EMPTY_ROSTER, type MemberRow, type Roster } from './roster/types.ts';
-import { Steward } from './steward.ts';
+import { VoterManager } from './steward.ts';
 
-const LAST = 100;
+const LAST_INDEX = 100;
 const TERM = 2;
 
 function row(id: string): MemberRow {
@@ -21,57 +21,57 @@ class Shop {
   readonly stalled = new Set<string>();
   readonly changes: MembershipChange[] = [];
   readonly samples: string[] = [];
-  readonly handedOver: string[] = [];
+  readonly transfers: string[] = [];
   inForce = RULES_VERSION;
   readonly known = new Map<string, number>();
-  readonly raised: number[] = [];
+  readonly upgrades: number[] = [];
   presence = EMPTY_PRESENCE;
   /** Increases with every policy evaluation. */
-  asked = 0;
-  readonly steward: Steward;
+  evaluations = 0;
+  readonly voterManager: VoterManager;
   #online: readonly string[];
   /** The applied term and roster, if the leader has not applied its whole log. */
-  #past: { term: number; roster: Roster } | null = null;
+  #applied: { term: number; roster: Roster } | null = null;
 
   constructor(voters: string, learners: string) {
     const ids = Array.from(voters + learners);
     this.#online = ids.filter((id) => id !== 'A');
-    const learning = Array.from(learners);
-    const configuration = { voters: Array.from(voters), outgoing: [], learners: learning };
+    const learnerIds = Array.from(learners);
+    const configuration = { voters: Array.from(voters), outgoing: [], learners: learnerIds };
     const roster = { ...EMPTY_ROSTER, members: ids.map(row) };
-    this.steward = new Steward({
+    this.voterManager = new VoterManager({
       self: 'A',
       view: () => view(configuration),
-      appliedTerm: () => this.#past?.term ?? TERM,
+      appliedTerm: () => this.#applied?.term ?? TERM,
       roster: () =>
-        this.#past?.roster ??
+        this.#applied?.roster ??
         (this.presence === roster.presence ? roster : { ...roster, presence: this.presence }),
       connected: () => new Set(this.#online),
       damaged: (peer) => this.damaged.has(peer),
       stalled: (peer) => this.stalled.has(peer),
       reconfigure: (change) => void this.changes.push(change),
-      handOver: (to) => void this.handedOver.push(to),
+      transferLeadership: (to) => void this.transfers.push(to),
       versions: () => {
-        this.asked += 1;
+        this.evaluations += 1;
         return { inForce: this.inForce, known: this.known, age: 0 };
       },
-      raise: (to) => void this.raised.push(to),
+      upgrade: (to) => void this.upgrades.push(to),
       sample: (online) => void this.samples.push([...online].sort().join('')),
       now: () => this.now,
     });
-    this.pass(60_000);
+    this.advance(60_000);
   }
 
-  hasApplied(term: number, members: string): void {
-    this.#past = { term, roster: { ...EMPTY_ROSTER, members: Array.from(members, row) } };
+  setApplied(term: number, members: string): void {
+    this.#applied = { term, roster: { ...EMPTY_ROSTER, members: Array.from(members, row) } };
   }
 
-  goes(id: string): void {
+  disconnect(id: string): void {
     this.#online = this.#online.filter((other) => other !== id);
   }
 
-  pass(ms: number): void {
-    for (const end = this.now + ms; this.now < end; this.now += 250) this.steward.tick();
+  advance(ms: number): void {
+    for (const end = this.now + ms; this.now < end; this.now += 250) this.voterManager.tick();
   }
 
   /** The voters in the latest change. */
@@ -82,19 +82,19 @@ class Shop {
 
 function view(configuration: Configuration): CoreView {
   const members = [...configuration.voters, ...configuration.learners];
-  const progress = (): Progress => ({ state: 'replicate', match: LAST, next: LAST + 1, silentTicks: 0 });
+  const progress = (): Progress => ({ state: 'replicate', match: LAST_INDEX, next: LAST_INDEX + 1, silentTicks: 0 });
   return {
     id: 'A',
     role: 'leader',
     term: TERM,
     vote: 'A',
     leader: 'A',
-    commit: LAST,
-    applied: LAST,
+    commit: LAST_INDEX,
+    applied: LAST_INDEX,
     firstIndex: 1,
-    lastIndex: LAST,
+    lastIndex: LAST_INDEX,
     lastTerm: TERM,
-    stable: LAST,
+    stable: LAST_INDEX,
     configuration,
     configurationIndex: 7,
     configurationCommitted: true,
@@ -108,105 +108,105 @@ function view(configuration: Configuration): CoreView {
 describe("VoterManager", () => {
   it("swaps an offline voter for a caught-up learner", () => {
     const shop = new Shop('ABC', 'DE');
-    shop.goes('C');
-    shop.pass(59_000);
+    shop.disconnect('C');
+    shop.advance(59_000);
     expect(shop.voters).toBe('');
-    shop.pass(2_000);
+    shop.advance(2_000);
     expect(shop.voters).toBe('ABD');
   });
 
   it("swaps a voter with a stalled disk in the same way", () => {
     const shop = new Shop('ABC', 'DE');
-    shop.pass(601_000);
+    shop.advance(601_000);
     shop.stalled.add('C');
-    shop.pass(59_000);
+    shop.advance(59_000);
     expect(shop.voters).toBe('');
-    shop.pass(2_000);
+    shop.advance(2_000);
     expect(shop.voters).toBe('ABD');
   });
 
   it("does not penalise a brief disk stall", () => {
     const shop = new Shop('ABC', 'D');
     shop.stalled.add('D');
-    shop.pass(5_000);
+    shop.advance(5_000);
     shop.stalled.clear();
-    shop.pass(1_000);
-    shop.steward.quits('C', true);
-    shop.pass(250);
+    shop.advance(1_000);
+    shop.voterManager.setQuitting('C', true);
+    shop.advance(250);
     expect(shop.voters).toBe('ABD');
   });
 
   it("evaluates less often when idle", () => {
     const shop = new Shop('ABC', 'DE');
-    const askedIn = (ms: number) => {
-      shop.asked = 0;
-      shop.pass(ms);
-      return shop.asked;
+    const evaluationsIn = (ms: number) => {
+      shop.evaluations = 0;
+      shop.advance(ms);
+      return shop.evaluations;
     };
-    const atFirst = askedIn(20_000);
-    shop.pass(60_000);
-    expect(askedIn(20_000)).toBe(atFirst / 20);
+    const initially = evaluationsIn(20_000);
+    shop.advance(60_000);
+    expect(evaluationsIn(20_000)).toBe(initially / 20);
   });
 
   it("reacts just as quickly after a long idle period", () => {
     const [silent, quitting] = [new Shop('ABC', 'DE'), new Shop('ABC', 'DE')];
-    for (const shop of [silent, quitting]) shop.pass(601_000);
-    silent.goes('C');
-    silent.pass(60_250);
+    for (const shop of [silent, quitting]) shop.advance(601_000);
+    silent.disconnect('C');
+    silent.advance(60_250);
     expect(silent.voters).toBe('ABD');
-    quitting.steward.quits('C', true);
-    quitting.pass(250);
+    quitting.voterManager.setQuitting('C', true);
+    quitting.advance(250);
     expect(quitting.voters).toBe('ABD');
   });
 
   it("does not promote a learner with a damaged log", () => {
     const shop = new Shop('ABC', 'DE');
     shop.damaged.add('D');
-    shop.goes('C');
-    shop.pass(61_000);
+    shop.disconnect('C');
+    shop.advance(61_000);
     expect(shop.voters).toBe('ABE');
     const alone = new Shop('ABC', 'D');
     alone.damaged.add('D');
-    alone.goes('C');
-    alone.pass(600_000);
+    alone.disconnect('C');
+    alone.advance(600_000);
     expect(alone.changes).toEqual([]);
   });
 
   it("promotes a damaged learner once it is repaired", () => {
     const shop = new Shop('ABC', 'D');
     shop.damaged.add('D');
-    shop.goes('C');
-    shop.pass(120_000);
+    shop.disconnect('C');
+    shop.advance(120_000);
     shop.damaged.delete('D');
-    shop.pass(1_000);
+    shop.advance(1_000);
     expect(shop.voters).toBe('ABD');
   });
 
   it("transfers leadership for a repaired voter, pausing between retries", () => {
     const shop = new Shop('ABC', '');
     shop.damaged.add('B');
-    shop.pass(9_000);
-    expect(shop.handedOver).toEqual(['C']);
-    shop.pass(9_000);
-    expect(shop.handedOver).toEqual(['C', 'C']);
+    shop.advance(9_000);
+    expect(shop.transfers).toEqual(['C']);
+    shop.advance(9_000);
+    expect(shop.transfers).toEqual(['C', 'C']);
     shop.damaged.delete('B');
-    shop.pass(60_000);
-    expect(shop.handedOver).toHaveLength(2);
+    shop.advance(60_000);
+    expect(shop.transfers).toHaveLength(2);
   });
 
   it("retries a transfer without pausing when quitting", () => {
     const shop = new Shop('ABC', '');
-    shop.steward.quits('A', true);
-    shop.pass(1_000);
-    expect(shop.handedOver.length).toBeGreaterThan(2);
+    shop.voterManager.setQuitting('A', true);
+    shop.advance(1_000);
+    expect(shop.transfers.length).toBeGreaterThan(2);
   });
 
   it("promotes the learner with the highest presence", () => {
     const shop = new Shop('ABC', 'DE');
     const members = ['A', 'B', 'C', 'D', 'E'];
-    shop.presence = sampled(EMPTY_PRESENCE, { hour: 0, online: ['E'], members });
-    shop.goes('C');
-    shop.pass(61_000);
+    shop.presence = addSample(EMPTY_PRESENCE, { hour: 0, online: ['E'], members });
+    shop.disconnect('C');
+    shop.advance(61_000);
     expect(shop.voters).toBe('ABE');
   });
 
@@ -215,32 +215,32 @@ describe("VoterManager", () => {
     shop.inForce = RULES_VERSION - 1;
     for (const id of 'BCD') shop.known.set(id, RULES_VERSION);
     shop.known.set('C', RULES_VERSION - 1);
-    shop.pass(1_000);
-    expect(shop.raised).toEqual([]);
-    expect(shop.steward.reasons.map(({ sentence }) => sentence)).toContain(
+    shop.advance(1_000);
+    expect(shop.upgrades).toEqual([]);
+    expect(shop.voterManager.reasons.map(({ sentence }) => sentence)).toContain(
       'Update PrintRaft on C to enable this version’s new features',
     );
     shop.known.set('C', RULES_VERSION);
-    shop.pass(250);
-    expect(shop.raised).toEqual([RULES_VERSION]);
+    shop.advance(250);
+    expect(shop.upgrades).toEqual([RULES_VERSION]);
     shop.inForce = RULES_VERSION;
-    shop.pass(1_000);
-    expect(shop.raised).toEqual([RULES_VERSION]);
+    shop.advance(1_000);
+    expect(shop.upgrades).toEqual([RULES_VERSION]);
   });
 
   it("does not promote a learner that lacks the current rules version", () => {
     const shop = new Shop('ABC', 'DE');
     shop.known.set('D', RULES_VERSION - 1);
-    shop.goes('C');
-    shop.pass(61_000);
+    shop.disconnect('C');
+    shop.advance(61_000);
     expect(shop.voters).toBe('ABE');
   });
 
   it("samples presence after the grace period and then hourly", () => {
     const shop = new Shop('ABC', 'D');
     expect(shop.samples).toEqual(['ABCD']);
-    shop.goes('D');
-    shop.pass(3_600_000);
+    shop.disconnect('D');
+    shop.advance(3_600_000);
     expect(shop.samples).toEqual(['ABCD', 'ABC']);
   });
 });
@@ -251,8 +251,8 @@ describe("a leader that has not applied its whole log", () => {
     ['does not restore members that were removed later', 'ABCDX'],
   ])('%s', (_, members) => {
     const shop = new Shop('ABC', 'D');
-    shop.hasApplied(TERM - 1, members);
-    shop.pass(60_000);
+    shop.setApplied(TERM - 1, members);
+    shop.advance(60_000);
     expect(shop.changes).toEqual([]);
   });
 
@@ -260,23 +260,23 @@ describe("a leader that has not applied its whole log", () => {
     const shop = new Shop('A', 'B');
     shop.inForce = RULES_VERSION - 1;
     shop.known.set('B', RULES_VERSION - 1);
-    shop.hasApplied(TERM - 1, 'A');
-    shop.pass(1_000);
-    expect(shop.raised).toEqual([]);
+    shop.setApplied(TERM - 1, 'A');
+    shop.advance(1_000);
+    expect(shop.upgrades).toEqual([]);
   });
 
   it("proceeds once it has applied an entry of its own term, since under load it may never apply everything", () => {
     const shop = new Shop('ABC', 'D');
-    shop.hasApplied(TERM, 'ABCDE');
-    shop.pass(250);
+    shop.setApplied(TERM, 'ABCDE');
+    shop.advance(250);
     expect(shop.changes).toMatchObject([{ learners: ['D', 'E'] }]);
   });
 
   it("still transfers leadership when quitting", () => {
     const shop = new Shop('ABC', 'D');
-    shop.hasApplied(TERM - 1, 'ABC');
-    shop.steward.quits('A', true);
-    shop.pass(250);
-    expect(shop.handedOver).toHaveLength(1);
+    shop.setApplied(TERM - 1, 'ABC');
+    shop.voterManager.setQuitting('A', true);
+    shop.advance(250);
+    expect(shop.transfers).toHaveLength(1);
   });
 });

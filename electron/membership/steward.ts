@@ -5,25 +5,25 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { CoreView, Index, NodeId, Term } from '../raft/types.ts';
 import { nextChange } from './policy/next-change.ts';
-import { type MembershipSaid, memberSaid } from '../../shared/contract/membership-words.ts';
+import { type MembershipMessage, membershipMessage } from '../../shared/contract/membership-words.ts';
 import type { Reason } from '../../shared/contract/membership-reasons.ts';
-import { caughtUpSince, firstSeen, flaps, observed, type Stability } from './policy/stability.ts';
-import { defaultRules, type Knowledge, type MembershipChange, type PolicyRules } from './policy/types.ts';
+import { caughtUpSince, initialStability, countFlaps, updateStability, type Stability } from './policy/stability.ts';
+import { defaultRules, type PolicyInput, type MembershipChange, type PolicyRules } from './policy/types.ts';
 import { presenceOf } from './roster/presence.ts';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
-import { upgradeOf } from './upgrade.ts';
+import { planUpgrade } from './upgrade.ts';
 import type { Roster } from './roster/types.ts';
 
 const HOUR = 3_600_000;
 /** Interval between policy evaluations while the cluster is idle and nothing is pending. */
-const QUIET_LOOK_MS = 5_000;
+const IDLE_INTERVAL_MS = 5_000;
 /** Number of reasons kept for the UI. */
 const MAX_REASONS = 5;
 
 /** Joins and departures appear in the activity log and do not explain the current voter set. */
-const lasts = ({ kind }: Reason) => kind !== 'admitted' && kind !== 'dismissed';
+const concernsVoters = ({ kind }: Reason) => kind !== 'admitted' && kind !== 'dismissed';
 
-export type StewardPorts = Readonly<{
+export type VoterManagerPorts = Readonly<{
   self: NodeId;
   view: () => CoreView;
   roster: () => Roster;
@@ -35,11 +35,11 @@ export type StewardPorts = Readonly<{
   /** Whether the peer reports a stalled disk. It is then treated as offline. */
   stalled: (peer: NodeId) => boolean;
   reconfigure: (change: MembershipChange) => void;
-  handOver: (to: NodeId) => void;
+  transferLeadership: (to: NodeId) => void;
   /** The cluster's rules version, the newest version that each peer supports, and the log age in ms. */
   versions: () => Readonly<{ inForce: number; known: ReadonlyMap<NodeId, number>; age: number }>;
   /** Upgrades the cluster's rules version. */
-  raise: (to: number) => void;
+  upgrade: (to: number) => void;
   /** Submits a presence sample, best effort. */
   sample: (online: readonly NodeId[]) => void;
   /** Monotonic ms. */
@@ -47,8 +47,8 @@ export type StewardPorts = Readonly<{
   rules?: PolicyRules;
 }>;
 
-export class Steward {
-  readonly #ports: StewardPorts;
+export class VoterManager {
+  readonly #ports: VoterManagerPorts;
   readonly #rules: PolicyRules;
   readonly #stability = new Map<NodeId, Stability>();
   readonly #caughtUp = new Map<NodeId, number | null>();
@@ -56,78 +56,78 @@ export class Steward {
   readonly #stalledSince = new Map<NodeId, number>();
   readonly #quitting = new Set<NodeId>();
   #leading: { term: number; since: number; sampledAt: number | null } | null = null;
-  #handedOverAt = -Infinity;
+  #lastTransferAt = -Infinity;
   /** Last log index at the previous evaluation. */
   #lastIndex: Index = Infinity;
   /** Summary of the state at the last tick, compared to detect activity. */
-  #outline: readonly unknown[] = [];
-  #happenedAt = -Infinity;
-  #lookedAt = -Infinity;
+  #summary: readonly unknown[] = [];
+  #lastActivityAt = -Infinity;
+  #evaluatedAt = -Infinity;
   #reasons: readonly Reason[] = [];
   #waiting: readonly Reason[] = [];
 
-  constructor(ports: StewardPorts) {
+  constructor(ports: VoterManagerPorts) {
     this.#ports = ports;
     this.#rules = ports.rules ?? defaultRules;
   }
 
   /** Explanations of pending and recent changes, newest first. */
-  get reasons(): readonly MembershipSaid[] {
-    return this.#told().map(said);
+  get reasons(): readonly MembershipMessage[] {
+    return this.#currentReasons().map(formatReason);
   }
-  #told(): readonly Reason[] {
+  #currentReasons(): readonly Reason[] {
     return [...this.#waiting, ...this.#reasons].slice(0, MAX_REASONS);
   }
 
   /** Records that a member is about to go offline, or has cancelled that. */
-  quits(id: NodeId, quitting: boolean): void {
-    this.#happenedAt = this.#ports.now();
+  setQuitting(id: NodeId, quitting: boolean): void {
+    this.#lastActivityAt = this.#ports.now();
     if (quitting) this.#quitting.add(id);
     else this.#quitting.delete(id);
   }
 
   /** Records that a member has restarted. */
-  isBack(id: NodeId): void {
-    this.quits(id, false);
+  markRestarted(id: NodeId): void {
+    this.setQuitting(id, false);
   }
 
   /** Call a few times a second. Returns whether `reasons` changed. */
   tick(): boolean {
-    const { view, now, reconfigure, handOver } = this.#ports;
-    if (this.#watch(now()) === 'quiet' && now() - this.#lookedAt < QUIET_LOOK_MS) return false;
-    this.#lookedAt = now();
-    const core = this.#sinceLastLook(view());
+    const { view, now, reconfigure, transferLeadership } = this.#ports;
+    if (this.#detectActivity(now()) === 'quiet' && now() - this.#evaluatedAt < IDLE_INTERVAL_MS) return false;
+    this.#evaluatedAt = now();
+    const core = this.#withPreviousLastIndex(view());
     this.#observe(core, now());
-    const before = this.#told();
+    const before = this.#currentReasons();
     if (core.role !== 'leader') {
       this.#leading = null;
       this.#waiting = this.#upgrade(core);
-      return !sayTheSame(before, this.#told());
+      return !sameReasons(before, this.#currentReasons());
     }
     if (this.#leading?.term !== core.term) this.#leading = { term: core.term, since: now(), sampledAt: null };
     this.#sample(this.#leading, now());
     if (core.transferringTo !== null) return false;
-    const knowledge = this.#knowledge(core, this.#leading.since);
-    const { change, reasons, handOverTo } = nextChange(knowledge, this.#rules);
-    const told = [...reasons, ...this.#upgrade(core)];
+    const input = this.#buildPolicyInput(core, this.#leading.since);
+    const { change, reasons, handOverTo } = nextChange(input, this.#rules);
+    const allReasons = [...reasons, ...this.#upgrade(core)];
     if (change !== null) {
       reconfigure(change);
-      this.#reasons = [...told.filter(lasts), ...this.#reasons].slice(0, MAX_REASONS);
+      this.#reasons = [...allReasons.filter(concernsVoters), ...this.#reasons].slice(0, MAX_REASONS);
       this.#waiting = [];
     } else {
-      this.#waiting = told;
-      if (handOverTo !== null && this.#mayTryHandOver(now())) handOver(handOverTo);
+      this.#waiting = allReasons;
+      if (handOverTo !== null && this.#mayAttemptTransfer(now())) transferLeadership(handOverTo);
     }
-    return !sayTheSame(before, this.#told());
+    return !sameReasons(before, this.#currentReasons());
   }
 
   /** Checks whether anything has changed since the last call. */
-  #watch(now: number): 'quiet' | 'eventful' {
+  #detectActivity(now: number): 'quiet' | 'eventful' {
     const { view, roster, connected, stalled } = this.#ports;
     const { term, role, lastIndex, commit } = view();
     // Arrivals are reported through `markRestarted` or `setQuitting`, so the count is enough to detect
     // departures.
-    const outline = [
+    const summary = [
       term,
       role,
       lastIndex,
@@ -136,15 +136,15 @@ export class Steward {
       connected().size,
       [...connected()].some(stalled),
     ];
-    if (outline.some((part, i) => part !== this.#outline[i])) this.#happenedAt = now;
-    this.#outline = outline;
+    if (summary.some((part, i) => part !== this.#summary[i])) this.#lastActivityAt = now;
+    this.#summary = summary;
     // Long enough for an offline voter to have been swapped.
-    const isOver = now - this.#happenedAt >= this.#rules.silent + 3 * this.#rules.grace;
-    return isOver && this.#waiting.length === 0 ? 'quiet' : 'eventful';
+    const isIdle = now - this.#lastActivityAt >= this.#rules.silent + 3 * this.#rules.grace;
+    return isIdle && this.#waiting.length === 0 ? 'quiet' : 'eventful';
   }
 
   /** Learners receive entries in batches, so measure lag against the log as of the previous evaluation. */
-  #sinceLastLook(core: CoreView): CoreView {
+  #withPreviousLastIndex(core: CoreView): CoreView {
     const lastIndex = Math.min(this.#lastIndex, core.lastIndex);
     this.#lastIndex = core.lastIndex;
     return { ...core, lastIndex };
@@ -154,10 +154,10 @@ export class Steward {
    * Upgrades the rules version once all required members support it. Until then, reports those that do not.
    */
   #upgrade({ role, term, configuration }: CoreView): readonly Reason[] {
-    const { self, roster, appliedTerm, versions, raise } = this.#ports;
+    const { self, roster, appliedTerm, versions, upgrade } = this.#ports;
     const { inForce, known, age } = versions();
     if (inForce >= RULES_VERSION) return [];
-    const { to, missing } = upgradeOf({
+    const { to, missing } = planUpgrade({
       self,
       own: RULES_VERSION,
       configuration,
@@ -165,7 +165,7 @@ export class Steward {
       known,
       age,
     });
-    if (to > inForce && role === 'leader' && appliedTerm() === term) raise(to);
+    if (to > inForce && role === 'leader' && appliedTerm() === term) upgrade(to);
     return missing.length === 0 ? [] : [{ kind: 'upgrade', who: missing }];
   }
 
@@ -173,25 +173,25 @@ export class Steward {
    * A leadership transfer blocks writes, so retries need a pause. A quitting leader has little time and
    * retries at once.
    */
-  #mayTryHandOver(now: number): boolean {
+  #mayAttemptTransfer(now: number): boolean {
     const isLeaving = this.#quitting.has(this.#ports.self);
-    if (!isLeaving && now - this.#handedOverAt < this.#rules.grace) return false;
-    this.#handedOverAt = now;
+    if (!isLeaving && now - this.#lastTransferAt < this.#rules.grace) return false;
+    this.#lastTransferAt = now;
     return true;
   }
 
   /** Whether a remaining member could still take over from this node as leader or voter. */
-  get canBeRelieved(): boolean {
+  get hasReplacement(): boolean {
     const { self, view, connected, stalled, roster } = this.#ports;
     const { configuration, leader } = view();
     const { voters, outgoing } = configuration;
-    const stays = roster().members.filter(
+    const remaining = roster().members.filter(
       ({ id, leaving }) =>
         id !== self && leaving === null && connected().has(id) && !stalled(id) && !this.#quitting.has(id),
     );
-    if (leader === self && stays.some(({ id }) => voters.includes(id))) return true;
-    const votes = voters.includes(self) || outgoing.includes(self);
-    return votes && stays.some(({ id }) => !voters.includes(id));
+    if (leader === self && remaining.some(({ id }) => voters.includes(id))) return true;
+    const isVoter = voters.includes(self) || outgoing.includes(self);
+    return isVoter && remaining.some(({ id }) => !voters.includes(id));
   }
 
   #observe(core: CoreView, now: number): void {
@@ -206,7 +206,7 @@ export class Steward {
       const known = this.#stability.get(id);
       this.#stability.set(
         id,
-        known === undefined ? firstSeen(isOnline, now) : observed(known, isOnline, now),
+        known === undefined ? initialStability(isOnline, now) : updateStability(known, isOnline, now),
       );
       const match = id === self ? core.lastIndex : (core.progress.get(id)?.match ?? 0);
       const since = isOnline ? (this.#caughtUp.get(id) ?? null) : null;
@@ -224,13 +224,13 @@ export class Steward {
     this.#ports.sample(online.map(([id]) => id));
   }
 
-  #knowledge(core: CoreView, leadingSince: number): Knowledge {
+  #buildPolicyInput(core: CoreView, leadingSince: number): PolicyInput {
     const { roster, appliedTerm, self, now, damaged, versions } = this.#ports;
     const { inForce, known } = versions();
     const time = now();
     const { members: rows, presence } = roster();
     const members = rows.map(({ id, name, pinned, leaving }) => {
-      const stability = this.#stability.get(id) ?? firstSeen(false, time);
+      const stability = this.#stability.get(id) ?? initialStability(false, time);
       const stalledSince = this.#stalledSince.get(id);
       return {
         id,
@@ -240,7 +240,7 @@ export class Steward {
         quitting: this.#quitting.has(id),
         online: stability.online && stalledSince === undefined,
         since: stalledSince ?? stability.since,
-        flaps: flaps(stability, time),
+        flaps: countFlaps(stability, time),
         match: id === self ? core.stable : (core.progress.get(id)?.match ?? 0),
         caughtUpSince: this.#caughtUp.get(id) ?? null,
         readsVersion: (known.get(id) ?? inForce) >= inForce,
@@ -265,6 +265,6 @@ export class Steward {
 }
 
 /** Compares the formatted text too, because it rounds offline durations. */
-const sayTheSame = (some: readonly Reason[], others: readonly Reason[]) =>
-  isDeepStrictEqual(some, others) || isDeepStrictEqual(some.map(said), others.map(said));
-const said = (reason: Reason): MembershipSaid => memberSaid('reason', { reason });
+const sameReasons = (reasons: readonly Reason[], others: readonly Reason[]) =>
+  isDeepStrictEqual(reasons, others) || isDeepStrictEqual(reasons.map(formatReason), others.map(formatReason));
+const formatReason = (reason: Reason): MembershipMessage => membershipMessage('reason', { reason });

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import type { Aside } from './asides.ts';
+import type { ControlMessage } from './asides.ts';
 import { applyRoster } from './roster/roster.ts';
 import { EMPTY_ROSTER, type Roster, type RosterCommand } from './roster/types.ts';
-import { Succession } from './succession.ts';
+import { CaRotation } from './succession.ts';
 
 /** Members that share one roster. A fake key matches a certificate if the strings are equal. */
 class Shop {
   roster: Roster;
   leader = 'a';
-  readonly nodes = new Map<string, { succession: Succession; keys: Map<number, string> }>();
-  readonly away = new Set<string>();
+  readonly nodes = new Map<string, { succession: CaRotation; keys: Map<number, string> }>();
+  readonly offline = new Set<string>();
   /** In order of occurrence. */
-  readonly happened: string[] = [];
+  readonly events: string[] = [];
   readonly failures: unknown[] = [];
   /** Nodes that are replaying the log, with the roster they have reached. */
-  readonly behind = new Map<string, Roster>();
+  readonly replaying = new Map<string, Roster>();
   /** Commands held back from committing. If null, commands commit immediately. */
   uncommitted: RosterCommand[] | null = null;
   /** Resolves when a key write completes. */
@@ -33,18 +33,18 @@ class Shop {
 
   #node(id: string) {
     const keys = new Map([[0, 'secret 0']]);
-    const connected = () => [...this.nodes.keys()].filter((other) => other !== id && !this.away.has(other));
-    const succession = new Succession({
-      roster: () => this.behind.get(id) ?? this.roster,
-      appliedOwnTerm: () => !this.behind.has(id),
-      leads: () => this.leader === id,
+    const connected = () => [...this.nodes.keys()].filter((other) => other !== id && !this.offline.has(other));
+    const succession = new CaRotation({
+      roster: () => this.replaying.get(id) ?? this.roster,
+      appliedOwnTerm: () => !this.replaying.has(id),
+      isLeader: () => this.leader === id,
       connected,
-      tell: (to, aside: Aside) => {
-        this.happened.push(`${id} tells ${to} ${aside.type}`);
-        if (!this.away.has(to)) this.nodes.get(to)!.succession.receive(id, aside);
+      send: (to, message: ControlMessage) => {
+        this.events.push(`${id} tells ${to} ${message.type}`);
+        if (!this.offline.has(to)) this.nodes.get(to)!.succession.receive(id, message);
       },
       submit: (command) => {
-        this.happened.push(`${id} submits`);
+        this.events.push(`${id} submits`);
         if (this.uncommitted !== null) {
           this.uncommitted.push(command);
           return Promise.reject(new Error('outcome unknown'));
@@ -53,18 +53,18 @@ class Shop {
         return Promise.resolve();
       },
       keyOf: (generation) => keys.get(generation) ?? null,
-      keep: (generation, key) => {
-        this.happened.push(`${id} keeps ${generation}`);
+      storeKey: (generation, key) => {
+        this.events.push(`${id} keeps ${generation}`);
         keys.set(generation, key);
         return this.disk;
       },
-      belongs: (key, certificate) => key === certificate,
+      keyMatches: (key, certificate) => key === certificate,
       create: ({ authorities }) => {
         const generation = authorities.length;
         const privateKey = `secret ${++this.#created}`;
         return Promise.resolve({ generation, certificate: privateKey, privateKey });
       },
-      failed: (cause) => this.failures.push(cause),
+      onError: (cause) => this.failures.push(cause),
     });
     return { succession, keys };
   }
@@ -98,7 +98,7 @@ describe("CaRotation", () => {
     const shop = new Shop('a', 'b', 'c');
     shop.remove('c');
     await shop.tick('a', 'b');
-    expect(shop.happened.slice(0, 3)).toEqual(['a keeps 1', 'a tells b authorityKey', 'a submits']);
+    expect(shop.events.slice(0, 3)).toEqual(['a keeps 1', 'a tells b authorityKey', 'a submits']);
     await shop.tick('b');
     expect([shop.newestKeyOf('a'), shop.newestKeyOf('b')]).toEqual(['secret 1', 'secret 1']);
     expect(shop.newestKeyOf('c')).toBeUndefined();
@@ -111,7 +111,7 @@ describe("CaRotation", () => {
     const shop = new Shop('a', 'b', 'c');
     shop.remove('c');
     await Promise.all([shop.tick('a'), shop.nodes.get('a')!.succession.stop()]);
-    expect(shop.happened).toEqual([]);
+    expect(shop.events).toEqual([]);
   });
 
   it("waits for a pending key write when stopping", async () => {
@@ -129,26 +129,26 @@ describe("CaRotation", () => {
   it("sends the key on request to a member that was offline, but not to a removed one", async () => {
     const shop = new Shop('a', 'b', 'c');
     shop.remove('c');
-    shop.away.add('b');
+    shop.offline.add('b');
     await shop.tick('a');
-    shop.away.delete('b');
+    shop.offline.delete('b');
     await shop.tick('b');
     await shop.tick('b');
     expect(shop.newestKeyOf('b')).toBe('secret 1');
     await shop.tick('c');
-    expect(shop.happened).not.toContain('a tells c authorityKey');
+    expect(shop.events).not.toContain('a tells c authorityKey');
     expect(shop.newestKeyOf('c')).toBeUndefined();
   });
 
   it("waits for a leader that has the old key", async () => {
     const shop = new Shop('a', 'b', 'c');
     shop.nodes.get('a')!.keys.clear();
-    shop.away.add('b');
+    shop.offline.add('b');
     shop.remove('c');
     await shop.tick('a');
     expect(shop.roster.authorities).toHaveLength(1);
     shop.leader = 'b';
-    shop.away.clear();
+    shop.offline.clear();
     await shop.tick('b');
     expect(shop.roster.authorities).toHaveLength(2);
   });
@@ -169,9 +169,9 @@ describe("a key that does not match the newest CA", () => {
   it("is ignored and does not block the correct one", async () => {
     const shop = new Shop('a', 'b', 'c');
     shop.remove('c');
-    shop.away.add('b');
+    shop.offline.add('b');
     await shop.tick('a');
-    shop.away.delete('b');
+    shop.offline.delete('b');
     shop.nodes.get('b')!.succession.receive('a', { type: 'authorityKey', generation: 1, key: 'forged' });
     await shop.tick('b');
     await shop.tick('b');
@@ -186,10 +186,10 @@ describe("a member replaying the log", () => {
     const past = shop.roster;
     shop.remove('c');
     await shop.tick('a');
-    shop.behind.set('a', past);
+    shop.replaying.set('a', past);
     await shop.tick('c');
-    expect(shop.happened).toContain('c tells a authorityWanted');
-    expect(shop.happened).not.toContain('a tells c authorityKey');
+    expect(shop.events).toContain('c tells a authorityWanted');
+    expect(shop.events).not.toContain('a tells c authorityKey');
   });
 
   it("keeps its key when it replays the removal as leader", async () => {
@@ -197,14 +197,14 @@ describe("a member replaying the log", () => {
     shop.remove('b');
     const past = shop.roster;
     await shop.tick('a');
-    shop.behind.set('a', past);
+    shop.replaying.set('a', past);
     await shop.tick('a');
     expect(shop.newestKeyOf('a')).toBe('secret 1');
   });
 });
 
 describe("a rotation that does not commit in time", () => {
-  async function proposed(): Promise<Shop> {
+  async function withPendingRotation(): Promise<Shop> {
     const shop = new Shop('a', 'b', 'c', 'd');
     shop.remove('d');
     shop.uncommitted = [];
@@ -213,7 +213,7 @@ describe("a rotation that does not commit in time", () => {
   }
 
   it("keeps its key if it commits after a retry", async () => {
-    const shop = await proposed();
+    const shop = await withPendingRotation();
     await shop.tick('a');
     shop.commit();
     await shop.tick('a', 'b');
@@ -221,7 +221,7 @@ describe("a rotation that does not commit in time", () => {
   });
 
   it("is abandoned once a recipient of its key is removed", async () => {
-    const shop = await proposed();
+    const shop = await withPendingRotation();
     shop.uncommitted = null;
     shop.remove('c');
     await shop.tick('a');
@@ -229,7 +229,7 @@ describe("a rotation that does not commit in time", () => {
   });
 
   it("is refused if a recipient of its key is removed before it commits", async () => {
-    const shop = await proposed();
+    const shop = await withPendingRotation();
     shop.remove('c');
     shop.commit();
     await shop.tick('a');
@@ -237,18 +237,18 @@ describe("a rotation that does not commit in time", () => {
   });
 
   it("leaves members with the right key if another was generated meanwhile", async () => {
-    const shop = await proposed();
+    const shop = await withPendingRotation();
     shop.remove('c');
     await shop.tick('a');
     shop.commit();
-    for (const id of ['a', 'b', 'c']) shop.away.add(id);
+    for (const id of ['a', 'b', 'c']) shop.offline.add(id);
     await shop.tick('a', 'b');
     const key = shop.roster.authorities.at(-1)?.certificate;
     expect([shop.newestKeyOf('a'), shop.newestKeyOf('b')]).toEqual([key, key]);
   });
 
   it("is not used for signing once the rotation of another leader commits", async () => {
-    const shop = await proposed();
+    const shop = await withPendingRotation();
     const { succession } = shop.nodes.get('a')!;
     expect(succession.signer()).toEqual({ generation: 0, privateKey: 'secret 0' });
     shop.apply({ type: 'roster.succeed', generation: 1, certificate: 'another secret', tombstones: 1 });
@@ -256,7 +256,7 @@ describe("a rotation that does not commit in time", () => {
   });
 
   it("is superseded by the rotation of the next leader, even on the node that proposed it", async () => {
-    const shop = await proposed();
+    const shop = await withPendingRotation();
     shop.uncommitted = null;
     shop.leader = 'b';
     await shop.tick('b');

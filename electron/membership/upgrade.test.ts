@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { sampled } from './roster/presence.ts';
+import { addSample } from './roster/presence.ts';
 import { EMPTY_ROSTER, type Roster } from './roster/types.ts';
-import { upgradeOf } from './upgrade.ts';
+import { planUpgrade } from './upgrade.ts';
 
 const DAY = 86_400_000;
 const ids = ['a', 'b', 'c', 'd'];
@@ -16,11 +16,11 @@ const member = (id: string): Roster['members'][number] => ({
   leaving: null,
   boot: null,
 });
-const seen = (...online: string[]) => sampled(EMPTY_ROSTER.presence, { hour: 5, online, members: ids });
+const seen = (...online: string[]) => addSample(EMPTY_ROSTER.presence, { hour: 5, online, members: ids });
 const shop = (presence = seen(...ids)): Roster => ({ ...EMPTY_ROSTER, members: ids.map(member), presence });
 
 const upgrade = (known: Record<string, number>, roster = shop(), age = 15 * DAY) =>
-  upgradeOf({
+  planUpgrade({
     self: 'a',
     own: 3,
     configuration: { voters: ['a', 'b', 'c'], outgoing: [], learners: ['d'] },
@@ -52,7 +52,7 @@ describe("planUpgrade", () => {
   });
 
   it("upgrades a single-member shop immediately", () => {
-    const alone = upgradeOf({
+    const alone = planUpgrade({
       self: 'a',
       own: 3,
       configuration: { voters: ['a'], outgoing: [], learners: [] },

@@ -8,9 +8,9 @@ import { PRESENCE_HOURS, presenceOf } from './roster/presence.ts';
 import type { Roster } from './roster/types.ts';
 
 /** The length of the presence window. */
-const LATELY_MS = PRESENCE_HOURS * 3_600_000;
+const RECENT_MS = PRESENCE_HOURS * 3_600_000;
 
-export type Upgrade = Readonly<{
+export type UpgradePlan = Readonly<{
   /** Highest version that all required members support. */
   to: number;
   /** Names of the members blocking the upgrade, because they are outdated or have not reported a version. */
@@ -21,7 +21,7 @@ export type Upgrade = Readonly<{
  * Returns the highest rules version that the shop can upgrade to now.
  * @param known the newest version that each peer has reported to this node
  */
-export function upgradeOf({
+export function planUpgrade({
   self,
   own,
   configuration: { voters, outgoing },
@@ -36,11 +36,11 @@ export function upgradeOf({
   known: ReadonlyMap<NodeId, number>;
   /** Log age in ms. */
   age: number;
-}>): Upgrade {
+}>): UpgradePlan {
   // A recently admitted member may not be in any sample yet.
   const recent = roster.members.filter(
     ({ id, leaving, admittedAt }) =>
-      leaving === null && (presenceOf(roster.presence, id) > 0 || age - admittedAt < LATELY_MS),
+      leaving === null && (presenceOf(roster.presence, id) > 0 || age - admittedAt < RECENT_MS),
   );
   const needed = new Set([...voters, ...outgoing, ...recent.map(({ id }) => id)]);
   needed.delete(self);

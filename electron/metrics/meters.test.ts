@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { type Health, NO_SHOP } from '../../shared/contract/health.ts';
-import { Meters } from './meters.ts';
+import { Metrics } from './meters.ts';
 import { residentBytes } from './of-process.ts';
 
 const member = (id: string, fields: Partial<Health['members'][number]> = {}) => ({
@@ -26,13 +26,13 @@ const shop: Health = {
 
 /** Returns the value of one series in the Prometheus text. */
 const valueOf = (text: string, line: string) => {
-  const found = text.split('\n').find((each) => each.startsWith(`${line} `));
+  const found = text.split('\n').find((row) => row.startsWith(`${line} `));
   return found === undefined ? undefined : Number(found.slice(line.length + 1));
 };
 
 describe("Metrics", () => {
   it("reports workstation and shop health", async () => {
-    const text = await new Meters().text(shop);
+    const text = await new Metrics().text(shop);
     const expected = {
       'printraft_mode{mode="degraded"}': 1,
       'printraft_mode{mode="well"}': 0,
@@ -51,54 +51,54 @@ describe("Metrics", () => {
       'printraft_queue_depth{queue="apply"}': 10,
       'printraft_dropped_total{reason="backlog full"}': 3,
     };
-    const told = Object.fromEntries(Object.keys(expected).map((line) => [line, valueOf(text, line)]));
-    expect(told).toEqual(expected);
+    const actual = Object.fromEntries(Object.keys(expected).map((line) => [line, valueOf(text, line)]));
+    expect(actual).toEqual(expected);
   });
 
   it('starts drop counters at zero, so that the first drop shows as an increase', async () => {
-    expect(await new Meters().text(NO_SHOP)).toContain(
+    expect(await new Metrics().text(NO_SHOP)).toContain(
       'printraft_dropped_total{reason="own snapshot damaged"} 0',
     );
   });
 
   it("drops the series of removed members", async () => {
-    const made = new Meters();
-    await made.text(shop);
-    const text = await made.text({ ...shop, members: shop.members.slice(0, 1) });
+    const metrics = new Metrics();
+    await metrics.text(shop);
+    const text = await metrics.text({ ...shop, members: shop.members.slice(0, 1) });
     expect(valueOf(text, 'printraft_peer_reachable{peer="B"}')).toBeUndefined();
   });
 
   it("records latencies and leader changes", async () => {
-    const made = new Meters();
-    for (const ms of [0.7, 3, 300]) made.answered(ms);
-    made.written(1.5);
-    made.led();
-    const text = await made.text(NO_SHOP);
+    const metrics = new Metrics();
+    for (const ms of [0.7, 3, 300]) metrics.answered(ms);
+    metrics.written(1.5);
+    metrics.led();
+    const text = await metrics.text(NO_SHOP);
     expect(valueOf(text, 'printraft_write_seconds_bucket{le="0.001"}')).toBe(1);
     expect(valueOf(text, 'printraft_write_seconds_bucket{le="0.5"}')).toBe(3);
     expect(valueOf(text, 'printraft_write_seconds_sum')).toBeCloseTo(0.3037);
     expect(valueOf(text, 'printraft_fsync_seconds_bucket{le="0.002"}')).toBe(1);
     expect(valueOf(text, 'printraft_leader_changes_total')).toBe(1);
-    expect(made.lately()).toMatchObject({
+    expect(metrics.lately()).toMatchObject({
       write: { medianMs: 3, worstMs: 300 },
       disk: { medianMs: 1.5, worstMs: 1.5 },
     });
   });
 
   it("counts failed writes, starting at zero", async () => {
-    const made = new Meters();
-    made.failed('unavailable');
-    expect((await made.text(NO_SHOP)).match(/^printraft_write_failures_total.*/gm)).toEqual([
+    const metrics = new Metrics();
+    metrics.failed('unavailable');
+    expect((await metrics.text(NO_SHOP)).match(/^printraft_write_failures_total.*/gm)).toEqual([
       'printraft_write_failures_total{outcome="unavailable"} 1',
       'printraft_write_failures_total{outcome="unknown"} 0',
     ]);
   });
 
   it("reports event loop delay without resetting it on scrape", async () => {
-    const made = new Meters();
-    for (const ms of [0, 0.2, 300]) made.late(ms);
-    expect(made.lately().delayMs).toBeCloseTo(300, -1);
-    for (const text of [await made.text(NO_SHOP), await made.text(NO_SHOP)]) {
+    const metrics = new Metrics();
+    for (const ms of [0, 0.2, 300]) metrics.late(ms);
+    expect(metrics.lately().delayMs).toBeCloseTo(300, -1);
+    for (const text of [await metrics.text(NO_SHOP), await metrics.text(NO_SHOP)]) {
       const within = (seconds: number) =>
         valueOf(text, `printraft_event_loop_delay_seconds_bucket{le="${seconds}"}`);
       expect([within(0.2), within(0.5)]).toEqual([2, 3]);
@@ -107,14 +107,14 @@ describe("Metrics", () => {
 
   it("reports the same memory usage as Details", async () => {
     // RSS changes between calls.
-    const look = vi.spyOn(process.memoryUsage, 'rss').mockReturnValue(123_456_789);
+    const spy = vi.spyOn(process.memoryUsage, 'rss').mockReturnValue(123_456_789);
     try {
-      const text = await new Meters().text(NO_SHOP);
+      const text = await new Metrics().text(NO_SHOP);
       expect([valueOf(text, 'process_resident_memory_bytes'), residentBytes()]).toEqual([
         123_456_789, 123_456_789,
       ]);
     } finally {
-      look.mockRestore();
+      spy.mockRestore();
     }
   });
 });

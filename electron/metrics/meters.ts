@@ -4,28 +4,28 @@
  */
 import { Counter, Histogram, Registry } from 'prom-client';
 import type { Health } from '../../shared/contract/health.ts';
-import { type Meters as ReplicaMeters, WRITE_FAILURES, type WriteFailure } from '../replica/meters.ts';
-import { gaugesOfHealth } from './of-health.ts';
-import { gaugesOfProcess } from './of-process.ts';
-import { RecentTimes } from './recent-times.ts';
+import { type ReplicaMetrics as ReplicaMeters, WRITE_FAILURES, type WriteFailure } from '../replica/meters.ts';
+import { registerHealthGauges } from './of-health.ts';
+import { registerProcessGauges } from './of-process.ts';
+import { LatencyWindow } from './recent-times.ts';
 
 /** In seconds, from a write on a fast disk up to the write timeout. */
 const BUCKETS = [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5];
-const MS = 1_000;
+const MS_PER_SECOND = 1_000;
 
 /** Latencies over the last minute. */
-export type Quickness = Health['details']['quickness'];
+export type RecentLatencies = Health['details']['quickness'];
 
-export class Meters implements ReplicaMeters {
+export class Metrics implements ReplicaMeters {
   readonly #registry = new Registry();
-  readonly #writes = new RecentTimes();
-  readonly #disk = new RecentTimes();
-  readonly #delays = new RecentTimes();
+  readonly #writes = new LatencyWindow();
+  readonly #disk = new LatencyWindow();
+  readonly #delays = new LatencyWindow();
   readonly #write;
   readonly #failures;
   readonly #fsync;
   readonly #delay;
-  readonly #led;
+  readonly #leaderChanges;
   readonly #gauges: readonly ((health: Health) => void)[];
 
   constructor() {
@@ -55,17 +55,17 @@ export class Meters implements ReplicaMeters {
       buckets: BUCKETS,
       registers,
     });
-    this.#led = new Counter({
+    this.#leaderChanges = new Counter({
       name: 'printraft_leader_changes_total',
       help: 'Number of leader changes, including re-elections.',
       registers,
     });
-    this.#gauges = [gaugesOfHealth(this.#registry), gaugesOfProcess(this.#registry)];
+    this.#gauges = [registerHealthGauges(this.#registry), registerProcessGauges(this.#registry)];
   }
 
   answered(ms: number): void {
     this.#writes.add(ms);
-    this.#write.observe(ms / MS);
+    this.#write.observe(ms / MS_PER_SECOND);
   }
 
   failed(outcome: WriteFailure): void {
@@ -74,30 +74,30 @@ export class Meters implements ReplicaMeters {
 
   written(ms: number): void {
     this.#disk.add(ms);
-    this.#fsync.observe(ms / MS);
+    this.#fsync.observe(ms / MS_PER_SECOND);
   }
 
   led(): void {
-    this.#led.inc();
+    this.#leaderChanges.inc();
   }
 
   /** Called from the Raft tick timer. A dedicated timer would add a sixth to idle CPU usage. */
   late(ms: number): void {
     this.#delays.add(ms);
-    this.#delay.observe(ms / MS);
+    this.#delay.observe(ms / MS_PER_SECOND);
   }
 
-  lately(): Quickness {
+  lately(): RecentLatencies {
     return {
-      write: this.#writes.lately(),
-      disk: this.#disk.lately(),
-      delayMs: this.#delays.lately()?.worstMs ?? 0,
+      write: this.#writes.summary(),
+      disk: this.#disk.summary(),
+      delayMs: this.#delays.summary()?.worstMs ?? 0,
     };
   }
 
   /** Renders all metrics in the Prometheus text format (version 0.0.4). */
   text(health: Health): Promise<string> {
-    for (const take of this.#gauges) take(health);
+    for (const update of this.#gauges) update(health);
     return this.#registry.metrics();
   }
 }

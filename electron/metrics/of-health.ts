@@ -2,13 +2,13 @@
 import { Counter, Gauge, type Registry } from 'prom-client';
 import { type Health, Mode } from '../../shared/contract/health.ts';
 
-const MS = 1_000;
+const MS_PER_SECOND = 1_000;
 
 /**
  * Drop reasons worth alerting on. They are initialised to zero because a series that starts at 1 has no
  * `increase()`, and some occur only once (Prometheus, "Instrumentation: Avoid missing metrics").
  */
-const WATCHED = [
+const ALERT_DROP_REASONS = [
   'backlog full',
   'handshake failed',
   'no certificate',
@@ -28,12 +28,12 @@ const WATCHED = [
 ];
 
 /** Registers the gauges and returns a function that updates them. */
-export function gaugesOfHealth(registry: Registry): (health: Health) => void {
+export function registerHealthGauges(registry: Registry): (health: Health) => void {
   const registers = [registry];
   const gauge = (name: string, help: string) => new Gauge({ name, help, registers });
   const labelled = <L extends string>(name: string, help: string, label: L) =>
     new Gauge({ name, help, labelNames: [label], registers });
-  const yes = (is: boolean) => (is ? 1 : 0);
+  const toBit = (flag: boolean) => (flag ? 1 : 0);
 
   const mode = labelled('printraft_mode', '1 for the current mode of the shop, otherwise 0.', 'mode');
   const mayFail = gauge('printraft_may_fail', 'Number of further voter failures the shop can tolerate.');
@@ -41,7 +41,7 @@ export function gaugesOfHealth(registry: Registry): (health: Health) => void {
     'printraft_stale_seconds',
     'Time spent without a leader or far behind it; 0 while up to date.',
   );
-  const leads = gauge('printraft_leader', '1 if this workstation is the leader.');
+  const isLeader = gauge('printraft_leader', '1 if this workstation is the leader.');
   const term = gauge('printraft_term', 'Current term (Raft §5.1).');
   const commit = gauge('printraft_commit_index', 'Highest index known to be committed.');
   const applied = gauge('printraft_applied_index', 'Highest index applied locally.');
@@ -70,11 +70,11 @@ export function gaugesOfHealth(registry: Registry): (health: Health) => void {
     registers,
   });
 
-  return ({ mode: now, mayFail: spare, staleMs, members, details }) => {
-    for (const each of Mode.options) mode.set({ mode: each }, yes(each === now));
+  return ({ mode: currentMode, mayFail: spare, staleMs, members, details }) => {
+    for (const item of Mode.options) mode.set({ mode: item }, toBit(item === currentMode));
     mayFail.set(spare);
-    stale.set(staleMs / MS);
-    leads.set(yes(details.role === 'leader'));
+    stale.set(staleMs / MS_PER_SECOND);
+    isLeader.set(toBit(details.role === 'leader'));
     term.set(details.term);
     commit.set(details.commitIndex);
     applied.set(details.appliedIndex);
@@ -82,10 +82,10 @@ export function gaugesOfHealth(registry: Registry): (health: Health) => void {
     snapshot.set(details.snapshotIndex);
     ownLag.set(members.find(({ self }) => self)?.lag ?? 0);
     // Drop the series of removed members.
-    for (const each of [reachable, lag, backlog]) each.reset();
-    for (const { name, self, reachable: is, lag: behind } of members) {
+    for (const item of [reachable, lag, backlog]) item.reset();
+    for (const { name, self, reachable: flag, lag: behind } of members) {
       if (self) continue;
-      reachable.set({ peer: name }, yes(is));
+      reachable.set({ peer: name }, toBit(flag));
       if (behind !== null) lag.set({ peer: name }, behind);
     }
     for (const [id, bytes] of Object.entries(details.backlogs)) {
@@ -95,7 +95,7 @@ export function gaugesOfHealth(registry: Registry): (health: Health) => void {
     for (const [queue, depth] of Object.entries(details.waiting)) waiting.set({ queue }, depth);
     // The totals are kept elsewhere; this counter only mirrors them.
     dropped.reset();
-    for (const reason of WATCHED) dropped.inc({ reason }, 0);
+    for (const reason of ALERT_DROP_REASONS) dropped.inc({ reason }, 0);
     for (const [reason, count] of Object.entries(details.drops)) dropped.inc({ reason }, count);
   };
 }

@@ -8,12 +8,12 @@ const MICROSECONDS = 1e6;
 export const residentBytes = (): number => process.memoryUsage.rss();
 
 /** Registers the gauges and returns a function that updates them. */
-export function gaugesOfProcess(registry: Registry): () => void {
+export function registerProcessGauges(registry: Registry): () => void {
   const gauge = (name: string, help: string) => new Gauge({ name, help, registers: [registry] });
   const resident = gauge('process_resident_memory_bytes', 'Resident memory size in bytes.');
   const heap = gauge('nodejs_heap_size_used_bytes', 'Used heap size in bytes.');
-  const outside = gauge('nodejs_external_memory_bytes', 'Off-heap memory size in bytes.');
-  const processor = new Counter({
+  const externalMemory = gauge('nodejs_external_memory_bytes', 'Off-heap memory size in bytes.');
+  const cpu = new Counter({
     name: 'process_cpu_seconds_total',
     help: 'Total user and system CPU time in seconds.',
     registers: [registry],
@@ -29,9 +29,9 @@ export function gaugesOfProcess(registry: Registry): () => void {
     const { user, system } = process.cpuUsage();
     resident.set(residentBytes());
     heap.set(heapUsed);
-    outside.set(external);
-    processor.reset();
-    processor.inc((user + system) / MICROSECONDS);
+    externalMemory.set(external);
+    cpu.reset();
+    cpu.inc((user + system) / MICROSECONDS);
     files?.set(readdirSync('/proc/self/fd').length);
     handles.set(process.getActiveResourcesInfo().length);
   };

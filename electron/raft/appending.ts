@@ -2,10 +2,10 @@
 import { peersOf } from './configuration.ts';
 import { invariant } from './invariant.ts';
 import { entryBytes } from './log.ts';
-import { unknownPeer } from './progress.ts';
+import { createProgress } from './progress.ts';
 import { confirmReads } from './reads.ts';
 import { replicate } from './replication.ts';
-import { appendToLog, type Leading, type Server } from './server.ts';
+import { appendToLog, type LeaderState, type Server } from './server.ts';
 import type { Entry, Index, Payload } from './types.ts';
 
 /**
@@ -19,7 +19,7 @@ export function append(server: Server, payloads: readonly Payload[]): Index {
   for (const entry of entries) leading.uncommittedBytes += entryBytes(entry);
   appendToLog(server, entries);
   if (payloads.some(({ kind }) => kind === 'configuration')) {
-    meetPeers(server, leading);
+    trackPeers(server, leading);
     // The quorum may have shrunk, and pending reads may be waiting for peers that no longer get heartbeats.
     confirmReads(server);
   }
@@ -28,9 +28,9 @@ export function append(server: Server, payloads: readonly Payload[]): Index {
 }
 
 /** Tracks progress for every peer in a configuration that is active or could become active. */
-export function meetPeers(server: Server, leading: Leading): void {
+export function trackPeers(server: Server, leading: LeaderState): void {
   const { configurations, commit, id, log } = server;
   for (const configuration of configurations.inPlay(commit))
     for (const peer of peersOf(configuration, id))
-      if (!leading.peers.has(peer)) leading.peers.set(peer, unknownPeer(log.lastIndex + 1));
+      if (!leading.peers.has(peer)) leading.peers.set(peer, createProgress(log.lastIndex + 1));
 }

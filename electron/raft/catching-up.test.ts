@@ -1,84 +1,84 @@
 import { describe, expect, it } from 'vitest';
-import { Lone, type LoneOptions } from './testing/lone.ts';
+import { CoreHarness, type HarnessOptions } from './testing/lone.ts';
 
 const configuration = { voters: ['a', 'b', 'c'], outgoing: [], learners: [] };
-const [TERM, LAST, FAR] = [2, 21, 5];
+const [TERM, LAST, LAGGING_MATCH] = [2, 21, 5];
 const snapshot = { index: LAST, term: TERM, configuration };
 
 /** b is up to date; c is at `LAGGING_MATCH`, about 1,100 bytes behind. */
-function leader(options: LoneOptions = {}): Lone {
-  const lone = new Lone({ terms: Array<number>(LAST - 1).fill(1), ...options }).lead();
-  lone.sync();
-  lone.receive('b', { type: 'appendReply', term: TERM, match: LAST });
-  lone.receive('c', { type: 'appendReply', term: TERM, match: FAR });
-  return lone;
+function leader(options: HarnessOptions = {}): CoreHarness {
+  const raft = new CoreHarness({ terms: Array<number>(LAST - 1).fill(1), ...options }).becomeLeader();
+  raft.sync();
+  raft.receive('b', { type: 'appendReply', term: TERM, match: LAST });
+  raft.receive('c', { type: 'appendReply', term: TERM, match: LAGGING_MATCH });
+  return raft;
 }
 
-function keptBehind(lone: Lone): number {
-  lone.step({ type: 'compacted', snapshot });
-  return LAST + 1 - lone.view.firstIndex;
+function retainedAfterCompaction(raft: CoreHarness): number {
+  raft.step({ type: 'compacted', snapshot });
+  return LAST + 1 - raft.view.firstIndex;
 }
 
-function pass(lone: Lone, ticks: number, heard: readonly string[]): void {
+function advance(raft: CoreHarness, ticks: number, responders: readonly string[]): void {
   for (let tick = 0; tick < ticks; tick++) {
-    lone.ticks(1);
-    for (const from of heard) lone.receive(from, { type: 'heartbeatReply', term: TERM, round: 0 });
+    raft.ticks(1);
+    for (const from of responders) raft.receive(from, { type: 'heartbeatReply', term: TERM, round: 0 });
   }
 }
 
 describe("log retention after a snapshot", () => {
   it("keeps the entries a slow follower still needs", () => {
-    const lone = leader();
-    pass(lone, 30, ['b']);
-    expect(keptBehind(lone)).toBe(LAST - FAR);
+    const raft = leader();
+    advance(raft, 30, ['b']);
+    expect(retainedAfterCompaction(raft)).toBe(LAST - LAGGING_MATCH);
   });
 
   it("keeps only the usual tail if the follower needs more than the limit", () => {
-    expect(keptBehind(leader({ catchUpBytes: 1_000, keepBehindSnapshot: 2 }))).toBe(2);
+    expect(retainedAfterCompaction(leader({ catchUpBytes: 1_000, keepBehindSnapshot: 2 }))).toBe(2);
   });
 
   it("keeps nothing for an unresponsive follower", () => {
-    const lone = leader();
-    pass(lone, 100, ['b']);
-    expect(keptBehind(lone)).toBe(0);
+    const raft = leader();
+    advance(raft, 100, ['b']);
+    expect(retainedAfterCompaction(raft)).toBe(0);
   });
 
   it("keeps nothing for a disconnected follower", () => {
-    const lone = leader();
-    lone.step({ type: 'disconnected', peer: 'c' });
-    expect(keptBehind(lone)).toBe(0);
+    const raft = leader();
+    raft.step({ type: 'disconnected', peer: 'c' });
+    expect(retainedAfterCompaction(raft)).toBe(0);
   });
 
   it("keeps nothing for a follower with an apply backlog", () => {
-    const lone = leader();
-    lone.receive('c', { type: 'heartbeatReply', term: TERM, round: 0, behind: true });
-    expect(keptBehind(lone)).toBe(0);
+    const raft = leader();
+    raft.receive('c', { type: 'heartbeatReply', term: TERM, round: 0, behind: true });
+    expect(retainedAfterCompaction(raft)).toBe(0);
   });
 });
 
 describe("an unacknowledged snapshot chunk", () => {
-  function sending() {
-    const lone = leader({ catchUpBytes: 0 });
-    lone.step({ type: 'disconnected', peer: 'c' });
-    lone.step({ type: 'compacted', snapshot });
-    lone.receive('c', { type: 'appendReject', term: TERM, prevIndex: LAST, hintIndex: FAR, hintTerm: 1 });
-    const sent = () => lone.said.filter(({ type }) => type === 'sendSnapshotChunk').length;
+  function startTransfer() {
+    const raft = leader({ catchUpBytes: 0 });
+    raft.step({ type: 'disconnected', peer: 'c' });
+    raft.step({ type: 'compacted', snapshot });
+    raft.receive('c', { type: 'appendReject', term: TERM, prevIndex: LAST, hintIndex: LAGGING_MATCH, hintTerm: 1 });
+    const sent = () => raft.emitted.filter(({ type }) => type === 'sendSnapshotChunk').length;
     const ticksToNext = () => {
       let ticks = 0;
-      for (const before = sent(); sent() === before && ticks < 1_000; ticks++) pass(lone, 1, ['b', 'c']);
+      for (const before = sent(); sent() === before && ticks < 1_000; ticks++) advance(raft, 1, ['b', 'c']);
       return ticks;
     };
     const answer = (offset: number) =>
-      lone.receive('c', { type: 'snapshotReply', term: TERM, index: LAST, offset, installed: false });
+      raft.receive('c', { type: 'snapshotReply', term: TERM, index: LAST, offset, installed: false });
     return { ticksToNext, answer };
   }
 
   it("is resent with capped exponential backoff", () => {
-    expect(Array.from({ length: 6 }, sending().ticksToNext)).toEqual([8, 16, 32, 64, 128, 128]);
+    expect(Array.from({ length: 6 }, startTransfer().ticksToNext)).toEqual([8, 16, 32, 64, 128, 128]);
   });
 
   it("keeps the backoff until a chunk is acknowledged on its first attempt", () => {
-    const { ticksToNext, answer } = sending();
+    const { ticksToNext, answer } = startTransfer();
     ticksToNext();
     answer(100);
     expect(ticksToNext()).toBe(16);

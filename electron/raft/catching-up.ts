@@ -16,25 +16,25 @@ import type { Index } from './types.ts';
 const SILENT_TIMEOUTS = 10;
 
 /** Whether the latest snapshot is being sent to a responsive peer. */
-export const isSendingSnapshot = (server: Server): boolean => answering(server, 'snapshot').length > 0;
+export const isSendingSnapshot = (server: Server): boolean => responsivePeers(server, 'snapshot').length > 0;
 
 /** Highest index that can be dropped from memory, given a snapshot up to `covered`. */
-export function dispensable(server: Server, covered: Index): Index {
+export function compactionIndex(server: Server, covered: Index): Index {
   const { log, options } = server;
-  const usual = log.backFrom(covered, {
+  const usual = log.tailStart(covered, {
     entries: options.keepBehindSnapshot,
     bytes: options.keepBehindSnapshotBytes,
   });
-  const matches = answering(server, 'replicate')
+  const matches = responsivePeers(server, 'replicate')
     // A follower with an apply backlog is better served by a snapshot.
     .filter(({ behind, match }) => !behind && match >= log.baseIndex)
     .map(({ match }) => match);
   const entries = covered - Math.min(covered, ...matches);
-  const farthest = log.backFrom(covered, { entries, bytes: options.catchUpBytes });
+  const farthest = log.tailStart(covered, { entries, bytes: options.catchUpBytes });
   return Math.min(usual, ...matches.filter((match) => match >= farthest));
 }
 
-function answering({ leading, options }: Server, wanted: PeerProgress['state']): readonly PeerProgress[] {
+function responsivePeers({ leading, options }: Server, wanted: PeerProgress['state']): readonly PeerProgress[] {
   return [...(leading?.peers.values() ?? [])].filter(
     ({ state, silentTicks }) => state === wanted && silentTicks < SILENT_TIMEOUTS * options.electionTicks,
   );

@@ -2,7 +2,7 @@
 import { quorumIndex } from './configuration.ts';
 import { invariant } from './invariant.ts';
 import { entryBytes } from './log.ts';
-import { configuration, say, type Server } from './server.ts';
+import { configuration, emit, type Server } from './server.ts';
 import type { Index } from './types.ts';
 
 /** Advances the commit index and passes the newly committed entries to the state machine. */
@@ -21,7 +21,7 @@ export function applyCommitted(server: Server): void {
   if (server.leading !== null) {
     for (const entry of entries) server.leading.uncommittedBytes -= entryBytes(entry);
   }
-  say(server, { type: 'apply', entries });
+  emit(server, { type: 'apply', entries });
 }
 
 /**
@@ -30,7 +30,7 @@ export function applyCommitted(server: Server): void {
  * fig. 8).
  * @returns whether the commit index advanced
  */
-export function commitByCounting(server: Server): boolean {
+export function maybeCommit(server: Server): boolean {
   const { leading } = server;
   if (leading === null) return false;
   const index = quorumIndex(configuration(server), (id) =>

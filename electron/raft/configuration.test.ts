@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  Configurations,
+  ConfigurationHistory,
   isMember,
   isQuorum,
   isSoleVoter,
@@ -59,10 +59,10 @@ describe("quorum", () => {
   it("exists up to the quorum index and no further", () => {
     fc.assert(
       fc.property(anyConfiguration, fc.array(fc.nat(9), { minLength: 8, maxLength: 8 }), (known, matches) => {
-        const held = (id: NodeId) => matches[NODES.indexOf(id)] ?? 0;
-        const index = quorumIndex(known, held);
-        expect(isQuorum(known, (id) => held(id) >= index)).toBe(true);
-        expect(isQuorum(known, (id) => held(id) >= index + 1)).toBe(false);
+        const matchOf = (id: NodeId) => matches[NODES.indexOf(id)] ?? 0;
+        const index = quorumIndex(known, matchOf);
+        expect(isQuorum(known, (id) => matchOf(id) >= index)).toBe(true);
+        expect(isQuorum(known, (id) => matchOf(id) >= index + 1)).toBe(false);
       }),
     );
   });
@@ -100,45 +100,45 @@ describe('members', () => {
 });
 
 describe("ConfigurationHistory", () => {
-  const of = (...voters: NodeId[]): Configuration => ({ voters, outgoing: [], learners: [] });
+  const withVoters = (...voters: NodeId[]): Configuration => ({ voters, outgoing: [], learners: [] });
   const entry = (index: number, configuration: Configuration): Entry => ({
     index,
     term: 1,
     payload: { kind: 'configuration', configuration, data: `at ${index}` },
   });
   const known = () => {
-    const configurations = new Configurations(of('a'), null);
-    configurations.appended([entry(2, of('b')), entry(5, of('c'))]);
+    const configurations = new ConfigurationHistory(withVoters('a'), null);
+    configurations.appended([entry(2, withVoters('b')), entry(5, withVoters('c'))]);
     return configurations;
   };
 
   it("uses the latest configuration, committed or not, and rolls back on truncation", () => {
     const configurations = known();
-    expect(configurations.newest).toEqual({ index: 5, configuration: of('c'), data: 'at 5' });
+    expect(configurations.newest).toEqual({ index: 5, configuration: withVoters('c'), data: 'at 5' });
     configurations.truncatedFrom(5);
-    expect(configurations.newest.configuration).toEqual(of('b'));
+    expect(configurations.newest.configuration).toEqual(withVoters('b'));
     configurations.truncatedFrom(1);
-    expect(configurations.newest).toMatchObject({ index: 0, configuration: of('a') });
+    expect(configurations.newest).toMatchObject({ index: 0, configuration: withVoters('a') });
   });
 
   it("keeps the configuration at the snapshot index on compaction", () => {
     const configurations = known();
-    configurations.compacted({ index: 4, term: 1, configuration: of('b') });
+    configurations.compacted({ index: 4, term: 1, configuration: withVoters('b') });
     configurations.truncatedFrom(5);
-    expect(configurations.newest).toMatchObject({ index: 2, configuration: of('b') });
+    expect(configurations.newest).toMatchObject({ index: 2, configuration: withVoters('b') });
   });
 
   it("adopts the configuration of an installed snapshot", () => {
     const configurations = known();
-    configurations.reset({ index: 9, term: 2, configuration: of('d') });
-    expect(configurations.newest).toMatchObject({ index: 9, configuration: of('d') });
-    expect(configurations.inPlay(9)).toEqual([of('d')]);
+    configurations.reset({ index: 9, term: 2, configuration: withVoters('d') });
+    expect(configurations.newest).toMatchObject({ index: 9, configuration: withVoters('d') });
+    expect(configurations.inPlay(9)).toEqual([withVoters('d')]);
   });
 
   it("lists the configuration at the commit index and all later ones", () => {
-    expect(known().inPlay(1)).toEqual([of('a'), of('b'), of('c')]);
-    expect(known().inPlay(2)).toEqual([of('b'), of('c')]);
-    expect(known().inPlay(4)).toEqual([of('b'), of('c')]);
-    expect(known().inPlay(5)).toEqual([of('c')]);
+    expect(known().inPlay(1)).toEqual([withVoters('a'), withVoters('b'), withVoters('c')]);
+    expect(known().inPlay(2)).toEqual([withVoters('b'), withVoters('c')]);
+    expect(known().inPlay(4)).toEqual([withVoters('b'), withVoters('c')]);
+    expect(known().inPlay(5)).toEqual([withVoters('c')]);
   });
 });

@@ -19,7 +19,7 @@ export function isJoint({ outgoing }: Configuration): boolean {
 }
 
 export function isSoleVoter({ voters, outgoing }: Configuration, id: NodeId): boolean {
-  return areAll(voters, id) && (outgoing.length === 0 || areAll(outgoing, id));
+  return containsOnly(voters, id) && (outgoing.length === 0 || containsOnly(outgoing, id));
 }
 
 /** Voters of both halves, without duplicates. */
@@ -50,7 +50,7 @@ export function sameIds(a: readonly NodeId[], b: readonly NodeId[]): boolean {
   return a.length === b.length && a.every((id) => b.includes(id));
 }
 
-const areAll = (ids: readonly NodeId[], id: NodeId) => ids[0] === id && ids.every((one) => one === id);
+const containsOnly = (ids: readonly NodeId[], id: NodeId) => ids[0] === id && ids.every((one) => one === id);
 
 function isMajority(voters: readonly NodeId[], agrees: (id: NodeId) => boolean): boolean {
   return voters.filter(agrees).length > voters.length / 2;
@@ -62,12 +62,12 @@ function majorityIndex(voters: readonly NodeId[], held: (id: NodeId) => Index): 
 }
 
 /** A configuration with the index of the entry or snapshot it came from. */
-export type KnownConfiguration = Readonly<{ index: Index; configuration: Configuration; data: string }>;
+export type IndexedConfiguration = Readonly<{ index: Index; configuration: Configuration; data: string }>;
 
 /** Tracks the configurations in the log so that truncation can restore the previous one. */
-export class Configurations {
-  readonly #fallback: KnownConfiguration;
-  #known: KnownConfiguration[] = [];
+export class ConfigurationHistory {
+  readonly #fallback: IndexedConfiguration;
+  #known: IndexedConfiguration[] = [];
 
   constructor(fallback: Configuration, snapshot: SnapshotMeta | null) {
     this.#fallback = { index: 0, configuration: fallback, data: '' };
@@ -75,7 +75,7 @@ export class Configurations {
   }
 
   /** The active configuration. */
-  get newest(): KnownConfiguration {
+  get newest(): IndexedConfiguration {
     return this.#known.at(-1) ?? this.#fallback;
   }
 
@@ -83,8 +83,8 @@ export class Configurations {
    * The configuration at the commit index, followed by the uncommitted ones, which may still be truncated.
    */
   inPlay(commit: Index): readonly Configuration[] {
-    const settled = this.#known.findLastIndex(({ index }) => index <= commit);
-    const known = settled === -1 ? [this.#fallback, ...this.#known] : this.#known.slice(settled);
+    const committed = this.#known.findLastIndex(({ index }) => index <= commit);
+    const known = committed === -1 ? [this.#fallback, ...this.#known] : this.#known.slice(committed);
     return known.map(({ configuration }) => configuration);
   }
 
@@ -101,8 +101,8 @@ export class Configurations {
 
   /** Drops configurations older than the one at the snapshot index; they can never become active again. */
   compacted({ index }: SnapshotMeta): void {
-    const inForce = this.#known.findLastIndex((known) => known.index <= index);
-    this.#known.splice(0, Math.max(0, inForce));
+    const active = this.#known.findLastIndex((known) => known.index <= index);
+    this.#known.splice(0, Math.max(0, active));
   }
 
   /** Call when a snapshot replaces the log. */

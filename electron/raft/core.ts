@@ -5,9 +5,9 @@
 import { isSendingSnapshot } from './catching-up.ts';
 import { applyCommitted } from './commit.ts';
 import { isMember } from './configuration.ts';
-import { heal } from './damage.ts';
+import { maybeHeal } from './damage.ts';
 import {
-  leaderDisconnected,
+  onLeaderDisconnected,
   listen,
   onPreVote,
   onPreVoteReply,
@@ -19,22 +19,22 @@ import {
 } from './election.ts';
 import { onAppend, onHeartbeat } from './following.ts';
 import { invariant } from './invariant.ts';
-import { calmTicks } from './heartbeat.ts';
-import { handOver, transfer } from './handover.ts';
-import { peerDisconnected, propose, tickLeader } from './leadership.ts';
-import { reconfigure, settleMembership } from './membership.ts';
-import { fault, MAX_TERM_STEP } from './messages.ts';
+import { batchableTicks } from './heartbeat.ts';
+import { advanceLeadershipTransfer, transferLeadership } from './handover.ts';
+import { onPeerDisconnected, propose, tickLeader } from './leadership.ts';
+import { reconfigure, advanceMembership } from './membership.ts';
+import { validateMessage, MAX_TERM_STEP } from './messages.ts';
 import { onReadIndex, onReadIndexReply, read, tickForwardedReads } from './reads.ts';
 import {
-  countAndCommit,
-  heard,
+  commitAndBroadcast,
+  markActive,
   onAppendReject,
   onAppendReply,
   onHeartbeatReply,
   replicateTo,
 } from './replication.ts';
 import { becomeFollower } from './roles.ts';
-import { configuration, createServer, drop, hardState, say, send, type Server, view } from './server.ts';
+import { configuration, createServer, drop, hardState, emit, send, type Server, view } from './server.ts';
 import {
   compact,
   onChunkStored,
@@ -57,7 +57,7 @@ export function createCore(options: CoreOptions): Core {
   return {
     step: (input) => step(server, input),
     view: () => view(server),
-    calmTicks: () => calmTicks(server),
+    batchableTicks: () => batchableTicks(server),
     isSendingSnapshot: () => isSendingSnapshot(server),
   };
 }
@@ -67,12 +67,12 @@ function step(server: Server, input: Input): readonly Effect[] {
   // On the first step, applies the entries known to be committed before the restart.
   applyCommitted(server);
   handle(server, input);
-  settleMembership(server);
-  handOver(server);
-  heal(server);
+  advanceMembership(server);
+  advanceLeadershipTransfer(server);
+  maybeHeal(server);
   if (server.term !== term || server.role !== role || server.leader !== leader)
-    say(server, { type: 'leadership', role: server.role, term: server.term, leader: server.leader });
-  close(server);
+    emit(server, { type: 'leadership', role: server.role, term: server.term, leader: server.leader });
+  finishStep(server);
   invariant(server.term >= term, 'term decreased');
   invariant(server.commit >= commit, 'commit index decreased');
   invariant(server.applied <= server.commit, 'applied index exceeds commit index');
@@ -92,14 +92,14 @@ function handle(server: Server, input: Input): void {
     case 'message':
       return receive(server, input.from, input.message);
     case 'disconnected':
-      if (input.peer === server.leader && server.leading === null) return leaderDisconnected(server);
-      return peerDisconnected(server, input.peer);
+      if (input.peer === server.leader && server.leading === null) return onLeaderDisconnected(server);
+      return onPeerDisconnected(server, input.peer);
     case 'propose':
       return propose(server, input);
     case 'reconfigure':
       return reconfigure(server, input);
     case 'transfer':
-      return transfer(server, input.to);
+      return transferLeadership(server, input.to);
     case 'stepDown':
       return stepDown(server);
     case 'listen':
@@ -112,7 +112,7 @@ function handle(server: Server, input: Input): void {
       server.behind = input.behind;
       return;
     case 'persisted':
-      return persisted(server, input.write);
+      return onPersisted(server, input.write);
     case 'compacted':
       return compact(server, input.snapshot);
     case 'snapshotChunkStored':
@@ -125,32 +125,32 @@ function handle(server: Server, input: Input): void {
 }
 
 /** Handles a completed write: sends held messages, and counts this node's own vote or entries. */
-function persisted(server: Server, write: number): void {
+function onPersisted(server: Server, write: number): void {
   for (const { to, message } of server.durability.persisted(write)) {
     // Messages of an earlier term are obsolete.
     if (message.term < server.term) continue;
     if (to !== server.id) send(server, to, message);
     else if (message.type === 'voteReply') onVoteReply(server, to, message);
   }
-  countAndCommit(server);
+  commitAndBroadcast(server);
 }
 
 /** Ends a step by emitting a single write for all its changes. */
-function close(server: Server): void {
+function finishStep(server: Server): void {
   const { log } = server;
-  const { write, free } = server.durability.close(log.lastIndex);
+  const { write, free } = server.durability.finishStep(log.lastIndex);
   for (const { to, message } of free) send(server, to, message);
   if (write === null) return;
   const entries = log.between(write.firstIndex, log.lastIndex);
-  say(server, { type: 'persist', ...write, hardState: hardState(server), entries });
+  emit(server, { type: 'persist', ...write, hardState: hardState(server), entries });
 }
 
 function receive(server: Server, from: NodeId, message: Message): void {
-  const malformed = fault(message);
+  const malformed = validateMessage(message);
   if (malformed !== null) return drop(server, from, malformed);
   if (message.term - server.term > MAX_TERM_STEP) return drop(server, from, 'a term that is out of reach');
   if (from === server.id) return drop(server, from, 'a message under this own id');
-  if (!mayBeNew(message) && from !== server.leader && !isKnown(server, from))
+  if (!isAllowedFromNonMember(message) && from !== server.leader && !isKnown(server, from))
     return drop(server, from, 'not a member');
   switch (message.type) {
     // Election messages have their own rules for adopting a higher term.
@@ -163,15 +163,15 @@ function receive(server: Server, from: NodeId, message: Message): void {
     case 'voteReply':
       return onVoteReply(server, from, message);
     default:
-      if (message.term > server.term) becomeFollower(server, message.term, fromLeader(message) ? from : null);
-      if (message.term < server.term) return answerStale(server, from, message);
+      if (message.term > server.term) becomeFollower(server, message.term, isFromLeader(message) ? from : null);
+      if (message.term < server.term) return replyToStale(server, from, message);
       return receiveInTerm(server, from, message);
   }
 }
 
-type InTerm = Exclude<Message, MessageOf<'preVote' | 'preVoteReply' | 'vote' | 'voteReply'>>;
+type NonElectionMessage = Exclude<Message, MessageOf<'preVote' | 'preVoteReply' | 'vote' | 'voteReply'>>;
 
-function receiveInTerm(server: Server, from: NodeId, message: InTerm): void {
+function receiveInTerm(server: Server, from: NodeId, message: NonElectionMessage): void {
   switch (message.type) {
     case 'append':
       return onAppend(server, from, message);
@@ -186,11 +186,11 @@ function receiveInTerm(server: Server, from: NodeId, message: InTerm): void {
     case 'heartbeatReply':
       return onHeartbeatReply(server, from, message);
     case 'snapshotReply': {
-      const peer = heard(server, from);
+      const peer = markActive(server, from);
       if (peer === null) return;
       if (message.index > server.log.lastIndex) return drop(server, from, 'installed what was never sent');
       if (!onSnapshotReply(server, from, peer, message)) return;
-      countAndCommit(server);
+      commitAndBroadcast(server);
       return replicateTo(server, from, peer);
     }
     case 'timeoutNow':
@@ -203,14 +203,14 @@ function receiveInTerm(server: Server, from: NodeId, message: InTerm): void {
 }
 
 /** Replies to a stale message with the current term, so that a deposed leader steps down. */
-function answerStale(server: Server, to: NodeId, message: InTerm): void {
+function replyToStale(server: Server, to: NodeId, message: NonElectionMessage): void {
   const { term } = server;
-  if (fromLeader(message)) send(server, to, { type: 'heartbeatReply', term, round: 0 });
+  if (isFromLeader(message)) send(server, to, { type: 'heartbeatReply', term, round: 0 });
   if (message.type === 'readIndex')
     send(server, to, { type: 'readIndexReply', term, ref: message.ref, index: null });
 }
 
-function fromLeader({ type }: Message): boolean {
+function isFromLeader({ type }: Message): boolean {
   return type === 'append' || type === 'heartbeat' || type === 'snapshotChunk';
 }
 
@@ -218,8 +218,8 @@ function fromLeader({ type }: Message): boolean {
  * A leader or candidate may be missing from our configuration because our log is behind, and a quorum may
  * need our vote (dissertation §4.1). Other messages from non-members are dropped.
  */
-function mayBeNew(message: Message): boolean {
-  return fromLeader(message) || message.type === 'vote' || message.type === 'preVote';
+function isAllowedFromNonMember(message: Message): boolean {
+  return isFromLeader(message) || message.type === 'vote' || message.type === 'preVote';
 }
 
 /** True for members, and for removed members that have not been notified yet. */

@@ -3,10 +3,10 @@
  * repaired its vote could elect a leader that lacks committed entries.
  */
 import { isSoleVoter } from './configuration.ts';
-import { configuration, say, type Server } from './server.ts';
+import { configuration, emit, type Server } from './server.ts';
 
 export function isDamaged(server: Server): boolean {
-  return server.damagedIn !== null;
+  return server.damagedInTerm !== null;
 }
 
 /**
@@ -14,7 +14,7 @@ export function isDamaged(server: Server): boolean {
  * shop would stay read-only forever. The entry that added other voters may itself be lost, so the hard state
  * is checked as well as the log.
  */
-export function isOnItsOwn(server: Server): boolean {
+export function mustRecoverAlone(server: Server): boolean {
   const { othersVote = false } = server.options.restored.hardState;
   return isSoleVoter(configuration(server), server.id) && !othersVote;
 }
@@ -23,11 +23,11 @@ export function isOnItsOwn(server: Server): boolean {
  * Clears the damage once a leader elected after it has an entry of its own term committed and on this disk.
  * That leader's log held every committed entry, and they all precede this one (Raft §5.4).
  */
-export function heal(server: Server): void {
-  if (server.damagedIn === null || server.leader === null || server.term <= server.damagedIn) return;
+export function maybeHeal(server: Server): void {
+  if (server.damagedInTerm === null || server.leader === null || server.term <= server.damagedInTerm) return;
   // Do not wait for `stable` to reach `commit`: on a slow disk it may never do so.
   const known = Math.min(server.commit, server.durability.stable);
   if (server.log.termAt(known) !== server.term) return;
-  server.damagedIn = null;
-  say(server, { type: 'healed' });
+  server.damagedInTerm = null;
+  emit(server, { type: 'healed' });
 }

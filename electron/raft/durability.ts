@@ -8,7 +8,7 @@ import type { Index, Message, NodeId } from './types.ts';
 
 export type Outgoing = Readonly<{ to: NodeId; message: Message }>;
 
-type Write = {
+type PendingWrite = {
   readonly write: number;
   lastIndexAfter: Index;
   readonly held: Outgoing[];
@@ -23,7 +23,7 @@ export class Durability {
   #now = 0;
   /** Tick at which a write last completed. */
   #persistedAt = 0;
-  #pending: Write[] = [];
+  #pending: PendingWrite[] = [];
   /** First index changed since the last write; null if the log is unchanged. */
   #changedFrom: Index | null = null;
   #changed = false;
@@ -86,7 +86,7 @@ export class Durability {
 
   /** Holds a message until all changes so far are durable. */
   hold(to: NodeId, message: Message): void {
-    keep(this.#held, to, message);
+    enqueue(this.#held, to, message);
   }
 
   /** Whether a message of this type is waiting for a pending write. */
@@ -99,7 +99,7 @@ export class Durability {
    * `lastIndex + 1` if only the hard state changed.
    * @param lastIndex the log's current last index
    */
-  close(lastIndex: Index): Readonly<{
+  finishStep(lastIndex: Index): Readonly<{
     write: Readonly<{ write: number; firstIndex: Index }> | null;
     free: readonly Outgoing[];
   }> {
@@ -108,7 +108,7 @@ export class Durability {
     if (!this.#changed) {
       const last = this.#pending.at(-1);
       if (last === undefined) return { write: null, free: held };
-      for (const { to, message } of held) keep(last.held, to, message);
+      for (const { to, message } of held) enqueue(last.held, to, message);
       return { write: null, free: [] };
     }
     const firstIndex = this.#changedFrom ?? lastIndex + 1;
@@ -127,13 +127,13 @@ export class Durability {
     if (done.length > 0) this.#persistedAt = this.#now;
     for (const { lastIndexAfter } of done) this.#stable = Math.max(this.#stable, lastIndexAfter);
     const free: Outgoing[] = [];
-    for (const { held } of done) for (const { to, message } of held) keep(free, to, message);
+    for (const { held } of done) for (const { to, message } of held) enqueue(free, to, message);
     return free;
   }
 }
 
 /** Coalesces consecutive acknowledgements into the highest, so that they do not pile up under load. */
-function keep(held: Outgoing[], to: NodeId, message: Message): void {
+function enqueue(held: Outgoing[], to: NodeId, message: Message): void {
   const last = held.at(-1);
   if (
     message.type === 'appendReply' &&

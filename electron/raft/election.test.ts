@@ -1,69 +1,69 @@
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
-import { Lone } from './testing/lone.ts';
+import { CoreHarness } from './testing/lone.ts';
 
-const replies = (lone: Lone) => lone.sent().map(({ message }) => message);
+const replies = (raft: CoreHarness) => raft.sent().map(({ message }) => message);
 
 it("only a sole voter becomes leader immediately", () => {
   const leadsAfterATick = (voters: readonly string[]) => {
-    const lone = new Lone({ voters });
-    lone.ticks(1);
-    lone.sync();
-    return lone.view.role === 'leader';
+    const raft = new CoreHarness({ voters });
+    raft.ticks(1);
+    raft.sync();
+    return raft.view.role === 'leader';
   };
   expect([['a'], ['b'], ['a', 'b']].map(leadsAfterATick)).toEqual([true, false, false]);
 });
 
 it("a sole voter waits for its vote to be durable, however long that takes", () => {
-  const lone = new Lone({ voters: ['a'] });
-  lone.ticks(500);
-  expect(lone.view).toMatchObject({ role: 'candidate', term: 1 });
-  lone.sync();
-  expect(lone.view).toMatchObject({ role: 'leader', term: 1 });
+  const raft = new CoreHarness({ voters: ['a'] });
+  raft.ticks(500);
+  expect(raft.view).toMatchObject({ role: 'candidate', term: 1 });
+  raft.sync();
+  expect(raft.view).toMatchObject({ role: 'leader', term: 1 });
 });
 
 describe('votes', () => {
   const candidate = (voters = ['a', 'b', 'c', 'd', 'e']) => {
-    const lone = new Lone({ voters });
-    lone.ticks(20);
-    for (const from of ['b', 'c']) lone.receive(from, { type: 'preVoteReply', term: 1, granted: true });
-    lone.sync();
-    expect(lone.view).toMatchObject({ role: 'candidate', term: 1 });
-    return lone;
+    const raft = new CoreHarness({ voters });
+    raft.ticks(20);
+    for (const from of ['b', 'c']) raft.receive(from, { type: 'preVoteReply', term: 1, granted: true });
+    raft.sync();
+    expect(raft.view).toMatchObject({ role: 'candidate', term: 1 });
+    return raft;
   };
   const grant = { type: 'voteReply', term: 1, granted: true } as const;
 
   it("count once per voter, even if duplicated", () => {
-    const lone = candidate();
-    lone.receive('b', grant);
-    lone.receive('b', grant);
-    expect(lone.view.role).toBe('candidate');
-    lone.receive('c', grant);
-    expect(lone.view.role).toBe('leader');
+    const raft = candidate();
+    raft.receive('b', grant);
+    raft.receive('b', grant);
+    expect(raft.view.role).toBe('candidate');
+    raft.receive('c', grant);
+    expect(raft.view.role).toBe('leader');
   });
 
   it("exclude pre-votes, votes of earlier terms and votes from non-members", () => {
-    const lone = candidate();
-    lone.receive('b', { type: 'preVoteReply', term: 1, granted: true });
-    lone.receive('c', { type: 'preVoteReply', term: 2, granted: true });
-    lone.receive('d', { ...grant, term: 0 });
-    lone.receive('x', grant);
-    lone.receive('y', grant);
-    lone.receive('b', { ...grant, granted: false });
-    expect(lone.view.role).toBe('candidate');
+    const raft = candidate();
+    raft.receive('b', { type: 'preVoteReply', term: 1, granted: true });
+    raft.receive('c', { type: 'preVoteReply', term: 2, granted: true });
+    raft.receive('d', { ...grant, term: 0 });
+    raft.receive('x', grant);
+    raft.receive('y', grant);
+    raft.receive('b', { ...grant, granted: false });
+    expect(raft.view.role).toBe('candidate');
   });
 
   it("from learners do not count", () => {
-    const lone = new Lone({
+    const raft = new CoreHarness({
       fallbackConfiguration: { voters: ['a', 'b', 'c'], outgoing: [], learners: ['l'] },
     });
-    lone.ticks(20);
-    lone.receive('l', { type: 'preVoteReply', term: 1, granted: true });
-    expect(lone.view.role).toBe('preCandidate');
-    lone.receive('b', { type: 'preVoteReply', term: 1, granted: true });
-    lone.sync();
-    lone.receive('l', grant);
-    expect(lone.view.role).toBe('candidate');
+    raft.ticks(20);
+    raft.receive('l', { type: 'preVoteReply', term: 1, granted: true });
+    expect(raft.view.role).toBe('preCandidate');
+    raft.receive('b', { type: 'preVoteReply', term: 1, granted: true });
+    raft.sync();
+    raft.receive('l', grant);
+    expect(raft.view.role).toBe('candidate');
   });
 
   it.each([
@@ -76,11 +76,11 @@ describe('votes', () => {
   ])(
     "compare last term, then log length: term %i, index %i, granted %s",
     (lastTerm, lastIndex, granted) => {
-      const lone = new Lone({ terms: [1, 1, 3, 3] });
-      lone.receive('b', { type: 'preVote', term: 9, lastIndex, lastTerm });
-      lone.receive('b', { type: 'vote', term: 9, lastIndex, lastTerm, transfer: false });
-      lone.sync();
-      expect(replies(lone)).toEqual([
+      const raft = new CoreHarness({ terms: [1, 1, 3, 3] });
+      raft.receive('b', { type: 'preVote', term: 9, lastIndex, lastTerm });
+      raft.receive('b', { type: 'vote', term: 9, lastIndex, lastTerm, transfer: false });
+      raft.sync();
+      expect(replies(raft)).toEqual([
         { type: 'preVoteReply', term: granted ? 9 : 3, granted },
         { type: 'voteReply', term: 9, granted },
       ]);
@@ -88,11 +88,11 @@ describe('votes', () => {
   );
 
   it("go to the first candidate in each term", () => {
-    const lone = new Lone();
+    const raft = new CoreHarness();
     for (const from of ['b', 'c', 'b'])
-      lone.receive(from, { type: 'vote', term: 1, lastIndex: 0, lastTerm: 0, transfer: false });
-    lone.sync();
-    const granted = lone.said.filter(
+      raft.receive(from, { type: 'vote', term: 1, lastIndex: 0, lastTerm: 0, transfer: false });
+    raft.sync();
+    const granted = raft.emitted.filter(
       (e) => e.type === 'send' && e.message.type === 'voteReply' && e.message.granted,
     );
     expect(new Set(granted.map((effect) => 'to' in effect && effect.to))).toEqual(new Set(['b']));
@@ -101,46 +101,46 @@ describe('votes', () => {
 
 describe("with an active leader", () => {
   const follower = () => {
-    const lone = new Lone();
-    lone.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
-    lone.sync();
-    lone.sent();
-    return lone;
+    const raft = new CoreHarness();
+    raft.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
+    raft.sync();
+    raft.sent();
+    return raft;
   };
 
   it("a follower rejects votes and pre-votes and keeps its term", () => {
-    const lone = follower();
-    lone.receive('c', { type: 'preVote', term: 9, lastIndex: 9, lastTerm: 8 });
-    lone.receive('c', { type: 'vote', term: 9, lastIndex: 9, lastTerm: 8, transfer: false });
-    expect(replies(lone)).toEqual([{ type: 'preVoteReply', term: 1, granted: false }]);
-    expect(lone.view).toMatchObject({ term: 1, leader: 'b' });
+    const raft = follower();
+    raft.receive('c', { type: 'preVote', term: 9, lastIndex: 9, lastTerm: 8 });
+    raft.receive('c', { type: 'vote', term: 9, lastIndex: 9, lastTerm: 8, transfer: false });
+    expect(replies(raft)).toEqual([{ type: 'preVoteReply', term: 1, granted: false }]);
+    expect(raft.view).toMatchObject({ term: 1, leader: 'b' });
   });
 
   it("a follower grants a pre-vote to the leader itself, which must have stepped down", () => {
-    const lone = follower();
-    lone.receive('b', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
-    expect(replies(lone)).toEqual([{ type: 'preVoteReply', term: 2, granted: true }]);
+    const raft = follower();
+    raft.receive('b', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
+    expect(replies(raft)).toEqual([{ type: 'preVoteReply', term: 2, granted: true }]);
   });
 
   it("a pre-vote from the leader does not reset the election timer", () => {
-    const [asked, alone] = [follower(), follower()];
-    const campaigns = (lone: Lone) => lone.view.role === 'preCandidate';
-    for (let tick = 0; tick < 40 && !campaigns(alone); tick++) {
-      asked.receive('b', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
-      alone.ticks(1);
-      asked.ticks(1);
+    const [probed, control] = [follower(), follower()];
+    const campaigns = (raft: CoreHarness) => raft.view.role === 'preCandidate';
+    for (let tick = 0; tick < 40 && !campaigns(control); tick++) {
+      probed.receive('b', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
+      control.ticks(1);
+      probed.ticks(1);
     }
-    expect([alone, asked].map(campaigns)).toEqual([true, true]);
+    expect([control, probed].map(campaigns)).toEqual([true, true]);
   });
 
   it("a node rejoining after a long partition changes neither leader nor term", () => {
     const cluster = new Cluster({ size: 3 });
-    const leader = cluster.electThis('n1');
+    const leader = cluster.electNode('n1');
     const { term } = leader.view;
     cluster.network.partition(['n1', 'n2'], ['n3']);
     cluster.run(100);
     cluster.write('n1');
-    cluster.network.mend();
+    cluster.network.heal();
     cluster.run(50);
     expect(cluster.leader).toBe(leader);
     expect(cluster.nodes.map(({ view }) => view.term)).toEqual([term, term, term]);
@@ -150,7 +150,7 @@ describe("with an active leader", () => {
 describe("simultaneous pre-candidates", () => {
   it("elect a leader without waiting for another timeout", () => {
     const cluster = new Cluster({ size: 3, draw: () => 0 });
-    cluster.electThis('n3');
+    cluster.electNode('n3');
     cluster.write('n3');
     cluster.settle();
     cluster.crash('n3');
@@ -163,11 +163,11 @@ describe("simultaneous pre-candidates", () => {
 
   it("elect the one with the up-to-date log", () => {
     const cluster = new Cluster({ size: 3, draw: () => 0 });
-    cluster.electThis('n3');
+    cluster.electNode('n3');
     cluster.network.partition(['n1', 'n3'], ['n2']);
     cluster.write('n3');
     cluster.settle();
-    cluster.network.mend();
+    cluster.network.heal();
     cluster.crash('n3');
     cluster.tick('n1', 'n2');
     cluster.settle();
@@ -177,10 +177,10 @@ describe("simultaneous pre-candidates", () => {
 
 describe("mismatched terms", () => {
   it("a candidate adopts the higher term of a pre-vote rejection", () => {
-    const late = new Lone({ term: 10 });
+    const late = new CoreHarness({ term: 10 });
     late.receive('b', { type: 'preVote', term: 4, lastIndex: 9, lastTerm: 3 });
     expect(replies(late)).toEqual([{ type: 'preVoteReply', term: 10, granted: false }]);
-    const early = new Lone({ terms: [1, 2, 3] });
+    const early = new CoreHarness({ terms: [1, 2, 3] });
     early.ticks(20);
     early.receive('b', { type: 'preVoteReply', term: 10, granted: false });
     expect(early.view).toMatchObject({ role: 'follower', term: 10 });
@@ -188,14 +188,14 @@ describe("mismatched terms", () => {
 
   it("do not deadlock a short log with a high term and a long log with a low term", () => {
     const cluster = new Cluster({ size: 2 });
-    cluster.electThis('n1');
+    cluster.electNode('n1');
     // n2 learns of a much higher term that has no leader.
     cluster.network.partition(['n1'], ['n2']);
     cluster.write('n1', 3);
     cluster.settle();
     cluster.inject('n1', 'n2', { type: 'preVoteReply', term: 40, granted: false });
     cluster.settle();
-    cluster.network.mend();
+    cluster.network.heal();
     expect(cluster.elect().view.term).toBeGreaterThan(40);
     cluster.run(10);
     expect(cluster.node('n2').machine.commands).toHaveLength(3);
@@ -205,9 +205,9 @@ describe("mismatched terms", () => {
 describe('check-quorum', () => {
   it("a leader without a quorum for an election timeout steps down and rejects proposals", () => {
     const cluster = new Cluster({ size: 3 });
-    const leader = cluster.electThis('n1');
+    const leader = cluster.electNode('n1');
     const commands = cluster.write('n1', 1);
-    cluster.network.lose(() => true);
+    cluster.network.drop(() => true);
     cluster.isolate('n1');
     cluster.tick(...Array.from({ length: cluster.electionTicks }, () => 'n1'));
     expect(leader.view).toMatchObject({ role: 'follower', leader: null });
@@ -219,18 +219,18 @@ describe('check-quorum', () => {
 
   it("a leader stays if one of two followers responds", () => {
     const cluster = new Cluster({ size: 3 });
-    const leader = cluster.electThis('n1');
+    const leader = cluster.electNode('n1');
     cluster.network.partition(['n1', 'n2'], ['n3']);
     cluster.run(100, ['n1', 'n2']);
     expect(leader.leads).toBe(true);
   });
 
   it("a leader that stepped down waits a full timeout before campaigning", () => {
-    const lone = new Lone().lead();
-    for (let i = 0; i < 100 && lone.view.role === 'leader'; i++) lone.ticks(1);
-    expect(lone.view.role).toBe('follower');
-    lone.ticks(9);
-    expect(lone.view.role).toBe('follower');
+    const raft = new CoreHarness().becomeLeader();
+    for (let i = 0; i < 100 && raft.view.role === 'leader'; i++) raft.ticks(1);
+    expect(raft.view.role).toBe('follower');
+    raft.ticks(9);
+    expect(raft.view.role).toBe('follower');
   });
 });
 
@@ -242,7 +242,7 @@ describe("asymmetric partitions", () => {
     "leader and term are stable if %s receives nothing from %s",
     (to, from) => {
       const cluster = new Cluster({ size: 3 });
-      const before = cluster.electThis('n1').view.term;
+      const before = cluster.electNode('n1').view.term;
       cluster.network.cut(from, to);
       cluster.run(3 * cluster.electionTicks);
       const leader = cluster.leader!;
@@ -261,7 +261,7 @@ describe("asymmetric partitions", () => {
 describe("partial connectivity", () => {
   it.each(['n1', 'n2', 'n3'])("a chain n1–n2–n3 first led by %s keeps a stable leader", (first) => {
     const cluster = new Cluster({ size: 3 });
-    cluster.electThis(first);
+    cluster.electNode(first);
     cluster.network.cutBoth('n1', 'n3');
     cluster.run(5 * cluster.electionTicks);
     const leader = cluster.leader!;
@@ -273,7 +273,7 @@ describe("partial connectivity", () => {
 
   it("a star of five nodes keeps a stable leader and commits", () => {
     const cluster = new Cluster({ size: 5 });
-    cluster.electThis('n5');
+    cluster.electNode('n5');
     const ids = ['n2', 'n3', 'n4', 'n5'];
     for (const a of ids) for (const b of ids) if (a < b) cluster.network.cutBoth(a, b);
     cluster.run(10 * cluster.electionTicks);
@@ -300,9 +300,9 @@ describe("timing", () => {
 
   it("timeouts are spread over [electionTicks, 2 × electionTicks)", () => {
     const waits = Array.from({ length: 50 }, (_, i) => {
-      const lone = new Lone({ random: () => i / 50 });
+      const raft = new CoreHarness({ random: () => i / 50 });
       let ticks = 0;
-      for (; lone.view.role === 'follower'; ticks++) lone.ticks(1);
+      for (; raft.view.role === 'follower'; ticks++) raft.ticks(1);
       return ticks;
     });
     expect(Math.min(...waits)).toBe(10);
@@ -311,13 +311,13 @@ describe("timing", () => {
 
   it("a leader resuming from sleep steps down without disrupting its successor", () => {
     const cluster = new Cluster({ size: 3 });
-    const sleeper = cluster.electThis('n1');
+    const sleeper = cluster.electNode('n1');
     // Time passes for the others, but the sleeping node gets no ticks.
     cluster.isolate('n1');
     cluster.run(100, ['n2', 'n3']);
     const awake = cluster.nodes.find((node) => node.leads && node !== sleeper)!;
     const { term } = awake.view;
-    cluster.network.mend();
+    cluster.network.heal();
     cluster.read('n1');
     cluster.run(3 * cluster.electionTicks);
     expect(cluster.leader).toBe(awake);
@@ -325,11 +325,11 @@ describe("timing", () => {
   });
 
   it("a follower campaigns within disconnectTicks of its leader disconnecting", () => {
-    const lone = new Lone();
-    lone.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
-    lone.step({ type: 'disconnected', peer: 'b' });
-    expect(lone.view).toMatchObject({ role: 'follower', leader: null });
-    lone.ticks(3);
-    expect(lone.view.role).toBe('preCandidate');
+    const raft = new CoreHarness();
+    raft.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
+    raft.step({ type: 'disconnected', peer: 'b' });
+    expect(raft.view).toMatchObject({ role: 'follower', leader: null });
+    raft.ticks(3);
+    expect(raft.view.role).toBe('preCandidate');
   });
 });

@@ -1,6 +1,6 @@
 /** Leader election with pre-vote (Raft §5.2, §5.4.1; dissertation §9.6). */
 import { isQuorum, isSoleVoter, isVoter, votersOf } from './configuration.ts';
-import { isDamaged, isOnItsOwn } from './damage.ts';
+import { isDamaged, mustRecoverAlone } from './damage.ts';
 import { becomeLeader } from './leadership.ts';
 import { MAX_TERM } from './messages.ts';
 import { becomeFollower, enterTerm, resetTimer, setLeader } from './roles.ts';
@@ -10,18 +10,18 @@ import type { MessageOf, NodeId } from './types.ts';
 /**
  * A learner's leader timeout, in idle heartbeat intervals. Allows for one lost heartbeat and one late one.
  */
-const PATIENCE = 2.5;
+const LEARNER_TIMEOUT_HEARTBEATS = 2.5;
 
-type Candidacy = MessageOf<'vote' | 'preVote'>;
+type VoteRequest = MessageOf<'vote' | 'preVote'>;
 
 /** Tick handler for non-leaders: times out a silent leader. */
 export function tickElection(server: Server): void {
   server.sinceLeader += 1;
   // A candidate sends no requests until its vote is synced, so its timer starts only then.
-  server.elapsed = server.role === 'candidate' && waitsForDisk(server) ? 0 : server.elapsed + 1;
-  if (!isTimeUp(server)) return;
-  server.listening = false;
-  if (mayCampaign(server) && !waitsForDisk(server)) return startPreVote(server);
+  server.elapsed = server.role === 'candidate' && isBlockedOnDisk(server) ? 0 : server.elapsed + 1;
+  if (!hasTimedOut(server)) return;
+  server.justResumed = false;
+  if (mayCampaign(server) && !isBlockedOnDisk(server)) return startPreVote(server);
   resetTimer(server);
   becomeFollower(server, server.term, null);
 }
@@ -31,36 +31,36 @@ export function tickElection(server: Server): void {
  * would queue behind that write. Campaigning would only make others yield, and disrupt them with higher
  * terms.
  */
-const waitsForDisk = ({ durability, options }: Server): boolean =>
+const isBlockedOnDisk = ({ durability, options }: Server): boolean =>
   durability.waitedTicks >= options.electionTicks;
 
 /**
  * A sole voter campaigns immediately, so that a single-node shop is writable at once, and never times out
  * while syncing its vote.
  */
-function isTimeUp(server: Server): boolean {
+function hasTimedOut(server: Server): boolean {
   const { role, leader, elapsed, timeout, id } = server;
   if (isSoleVoter(configuration(server), id)) {
     if (role === 'candidate') return false;
     if (role === 'follower' && leader === null && mayCampaign(server)) return true;
   }
-  return elapsed >= timeout && !isPatient(server);
+  return elapsed >= timeout && !isWithinLearnerTimeout(server);
 }
 
 /**
  * Learners use a longer timeout: they get few heartbeats when idle, and a new leader contacts them
  * immediately.
  */
-function isPatient(server: Server): boolean {
-  const patience = PATIENCE * server.options.restHeartbeatTicks;
-  return server.leader !== null && server.elapsed < patience && !mayVote(server);
+function isWithinLearnerTimeout(server: Server): boolean {
+  const timeoutTicks = LEARNER_TIMEOUT_HEARTBEATS * server.options.restHeartbeatTicks;
+  return server.leader !== null && server.elapsed < timeoutTicks && !mayVote(server);
 }
 
 /** The leader's connection closed. It is probably down, so shorten the election timeout. */
-export function leaderDisconnected(server: Server): void {
+export function onLeaderDisconnected(server: Server): void {
   setLeader(server, null);
   // Sleep closes all connections, which says nothing about the leader.
-  if (server.listening) return;
+  if (server.justResumed) return;
   const { random, disconnectTicks } = server.options;
   server.elapsed = 0;
   server.timeout = 1 + Math.floor(random() * disconnectTicks);
@@ -77,7 +77,7 @@ export function stepDown(server: Server): void {
 export function listen(server: Server): void {
   stepDown(server);
   resetTimer(server);
-  server.listening = true;
+  server.justResumed = true;
 }
 
 /** Leadership transfer: skips the pre-vote, since the leader itself requested the election. */
@@ -97,7 +97,7 @@ function startPreVote(server: Server): void {
   server.role = 'preCandidate';
   server.preVotes.clear();
   server.preVotes.add(server.id);
-  if (suffice(server, server.preVotes)) return startElection(server, false);
+  if (hasQuorum(server, server.preVotes)) return startElection(server, false);
   const { lastIndex, lastTerm } = server.log;
   for (const to of otherVoters(server))
     send(server, to, { type: 'preVote', term: server.term + 1, lastIndex, lastTerm });
@@ -123,15 +123,15 @@ function startElection(server: Server, transfer: boolean): void {
  * in every term. `becomeFollower` ends the candidacy and clears the votes, so no server is elected twice in
  * one term.
  */
-const isStanding = ({ role, votes, id }: Server): boolean =>
+const hasOpenCandidacy = ({ role, votes, id }: Server): boolean =>
   role === 'candidate' || (role === 'preCandidate' && votes.has(id));
 
 /** Whether a vote is being synced. A new term would waste it, and the next vote would queue behind it. */
 const isWritingVote = ({ durability }: Server): boolean => durability.holds('voteReply');
 
 export function onPreVote(server: Server, from: NodeId, request: MessageOf<'preVote'>): void {
-  const granted = request.term > server.term && !isWritingVote(server) && !refuses(server, from, request);
-  if (granted) giveWay(server, from);
+  const granted = request.term > server.term && !isWritingVote(server) && !mustRejectVote(server, from, request);
+  if (granted) maybeYield(server, from);
   // A grant echoes the requested term; a rejection carries ours, which may be higher.
   send(server, from, { type: 'preVoteReply', term: granted ? request.term : server.term, granted });
 }
@@ -142,9 +142,9 @@ export function onPreVote(server: Server, from: NodeId, request: MessageOf<'preV
  * arrives before its grant, so with two of three voters left only one starts an election. (With five, others
  * may still grant both.) A server that can still win the current term yields only the next.
  */
-function giveWay(server: Server, to: NodeId): void {
+function maybeYield(server: Server, to: NodeId): void {
   if (server.role !== 'preCandidate' || server.id > to) return;
-  if (isStanding(server)) server.role = 'candidate';
+  if (hasOpenCandidacy(server)) server.role = 'candidate';
   else becomeFollower(server, server.term, null);
 }
 
@@ -155,20 +155,20 @@ export function onPreVoteReply(server: Server, from: NodeId, reply: MessageOf<'p
   }
   if (server.role !== 'preCandidate' || reply.term !== server.term + 1) return;
   server.preVotes.add(from);
-  if (suffice(server, server.preVotes)) startElection(server, false);
+  if (hasQuorum(server, server.preVotes)) startElection(server, false);
 }
 
 export function onVote(server: Server, from: NodeId, request: MessageOf<'vote'>): void {
   // While the leader is active, ignore the request and its term, except in a leadership transfer. The target
   // must be a voter, since a removed node may not know that it was removed.
-  const chosen = request.transfer && isVoter(configuration(server), from);
-  if (request.term > server.term && leaderIsFresh(server, from) && !chosen) return;
+  const isTransferTarget = request.transfer && isVoter(configuration(server), from);
+  if (request.term > server.term && leaderIsFresh(server, from) && !isTransferTarget) return;
   if (request.term > server.term) becomeFollower(server, request.term, null);
   const granted =
     request.term === server.term &&
     server.leader === null &&
     (server.vote === null || server.vote === from) &&
-    !refuses(server, from, request);
+    !mustRejectVote(server, from, request);
   if (!granted) return send(server, from, { type: 'voteReply', term: server.term, granted });
   if (server.vote === null) {
     server.vote = from;
@@ -180,9 +180,9 @@ export function onVote(server: Server, from: NodeId, request: MessageOf<'vote'>)
 
 export function onVoteReply(server: Server, from: NodeId, reply: MessageOf<'voteReply'>): void {
   if (reply.term > server.term) return becomeFollower(server, reply.term, null);
-  if (!isStanding(server) || reply.term !== server.term || !reply.granted) return;
+  if (!hasOpenCandidacy(server) || reply.term !== server.term || !reply.granted) return;
   server.votes.add(from);
-  if (suffice(server, server.votes)) becomeLeader(server);
+  if (hasQuorum(server, server.votes)) becomeLeader(server);
 }
 
 /**
@@ -191,11 +191,11 @@ export function onVoteReply(server: Server, from: NodeId, reply: MessageOf<'vote
  * (dissertation §4.2.2, fig. 4.6).
  */
 function mayCampaign(server: Server): boolean {
-  const knowsAll = !isDamaged(server) || isOnItsOwn(server);
-  return knowsAll && server.term < MAX_TERM && mayVote(server);
+  const isLogTrusted = !isDamaged(server) || mustRecoverAlone(server);
+  return isLogTrusted && server.term < MAX_TERM && mayVote(server);
 }
 
-function refuses(server: Server, from: NodeId, request: Candidacy): boolean {
+function mustRejectVote(server: Server, from: NodeId, request: VoteRequest): boolean {
   return isDamaged(server) || leaderIsFresh(server, from) || !isUpToDate(server, request);
 }
 
@@ -210,12 +210,12 @@ function leaderIsFresh(server: Server, from: NodeId): boolean {
 }
 
 /** Raft §5.4.1: the higher last term wins; if they are equal, the longer log. */
-function isUpToDate({ log }: Server, { lastIndex, lastTerm }: Candidacy): boolean {
+function isUpToDate({ log }: Server, { lastIndex, lastTerm }: VoteRequest): boolean {
   return lastTerm > log.lastTerm || (lastTerm === log.lastTerm && lastIndex >= log.lastIndex);
 }
 
 /** Duplicate grants count once, and grants from learners not at all. */
-function suffice(server: Server, grants: ReadonlySet<NodeId>): boolean {
+function hasQuorum(server: Server, grants: ReadonlySet<NodeId>): boolean {
   return isQuorum(configuration(server), (id) => grants.has(id));
 }
 

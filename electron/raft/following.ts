@@ -6,7 +6,7 @@ import {
   appendToLog,
   drop,
   mayVote,
-  say,
+  emit,
   send,
   sendOnceDurable,
   type Server,
@@ -18,9 +18,9 @@ import type { Entry, MessageOf, NodeId } from './types.ts';
  * Drops a message that conflicts with a committed entry, which means that some disk lost acknowledged data
  * (Raft §5.4).
  */
-export function contradicted(server: Server, leader: NodeId): void {
+export function reportCommitConflict(server: Server, leader: NodeId): void {
   drop(server, leader, 'contradicts a committed entry');
-  say(server, { type: 'contradicted' });
+  emit(server, { type: 'contradicted' });
 }
 
 /**
@@ -28,14 +28,14 @@ export function contradicted(server: Server, leader: NodeId): void {
  * @returns false, after dropping the message, if the term already has another leader
  */
 export function follow(server: Server, from: NodeId): boolean {
-  const other = server.leader !== null && server.leader !== from;
-  if (server.role === 'leader' || other) {
+  const hasOtherLeader = server.leader !== null && server.leader !== from;
+  if (server.role === 'leader' || hasOtherLeader) {
     drop(server, from, 'a second leader in one term');
     return false;
   }
   if (server.role !== 'follower' || server.leader === null) becomeFollower(server, server.term, from);
   server.sinceLeader = 0;
-  server.listening = false;
+  server.justResumed = false;
   resetTimer(server);
   return true;
 }
@@ -48,13 +48,13 @@ export function onAppend(server: Server, from: NodeId, message: MessageOf<'appen
   if (present !== prevTerm) {
     // Committed entries match on all nodes, and compacted ones cannot be compared.
     if (prevIndex <= server.commit) {
-      if (present !== null) return contradicted(server, from);
+      if (present !== null) return reportCommitConflict(server, from);
     } else return reject(server, from, message);
   }
-  const added = firstNew(server, entries);
+  const added = countMatching(server, entries);
   const next = entries[added];
   if (next !== undefined) {
-    if (next.index <= server.commit) return contradicted(server, from);
+    if (next.index <= server.commit) return reportCommitConflict(server, from);
     // Truncate only on a conflict: a stale, shorter append says nothing about later entries.
     if (next.index <= log.lastIndex) truncateLog(server, next.index);
     appendToLog(server, entries.slice(added));
@@ -79,7 +79,7 @@ export function onHeartbeat(server: Server, from: NodeId, { commit, round }: Mes
 }
 
 /** Counts the leading entries that are already in the log, or compacted and therefore committed. */
-function firstNew({ log }: Server, entries: readonly Entry[]): number {
+function countMatching({ log }: Server, entries: readonly Entry[]): number {
   const differs = entries.findIndex(
     ({ index, term }) => index >= log.baseIndex && log.termAt(index) !== term,
   );
@@ -88,7 +88,7 @@ function firstNew({ log }: Server, entries: readonly Entry[]): number {
 
 function reject(server: Server, to: NodeId, { prevIndex, prevTerm }: MessageOf<'append'>): void {
   const { log, term } = server;
-  const hintIndex = Math.max(log.baseIndex, log.lastAtMost(prevIndex, prevTerm));
+  const hintIndex = Math.max(log.baseIndex, log.findConflictByTerm(prevIndex, prevTerm));
   const hintTerm = log.termAt(hintIndex) ?? 0;
   send(server, to, { type: 'appendReject', term, prevIndex, hintIndex, hintTerm });
 }

@@ -8,29 +8,29 @@ import {
   configuration,
   hasCommittedInTerm,
   isConfigurationCommitted,
-  type Leading,
+  type LeaderState,
   send,
   type Server,
 } from './server.ts';
 import type { NodeId } from './types.ts';
 
 /** Starts transferring leadership to voter `to`. */
-export function transfer(server: Server, to: NodeId): void {
+export function transferLeadership(server: Server, to: NodeId): void {
   const { leading, id, options } = server;
   if (leading === null || to === id || !configuration(server).voters.includes(to)) return;
   if (leading.handover?.to === to) return;
-  leading.handover = { to, ticksLeft: options.electionTicks, told: false };
+  leading.handover = { to, ticksLeft: options.electionTicks, timeoutSent: false };
 }
 
 /** Aborts a transfer that has not completed within an election timeout. */
-export function tickHandover(leading: Leading): void {
+export function tickLeadershipTransfer(leading: LeaderState): void {
   if (leading.handover === null) return;
   leading.handover.ticksLeft -= 1;
   if (leading.handover.ticksLeft <= 0) leading.handover = null;
 }
 
 /** While true, the leader rejects proposals so that its successor can catch up. */
-export function isHandingOver(server: Server): boolean {
+export function isTransferringLeadership(server: Server): boolean {
   const { leading, id } = server;
   return leading !== null && (leading.handover !== null || !isVoter(configuration(server), id));
 }
@@ -39,20 +39,20 @@ export function isHandingOver(server: Server): boolean {
  * Runs after each step. Sends `timeoutNow` once the target has caught up, or steps down if this leader was
  * removed.
  */
-export function handOver(server: Server): void {
+export function advanceLeadershipTransfer(server: Server): void {
   const { leading, log } = server;
   if (leading === null) return;
-  if (isOut(server)) return stepOut(server, leading);
+  if (isRemovalCommitted(server)) return stepDownAfterRemoval(server, leading);
   const { handover } = leading;
-  if (handover === null || handover.told) return;
+  if (handover === null || handover.timeoutSent) return;
   // Acknowledged entries are durable, so the target cannot lose the log it campaigns with.
   if (leading.peers.get(handover.to)?.match !== log.lastIndex) return;
-  handover.told = true;
+  handover.timeoutSent = true;
   send(server, handover.to, { type: 'timeoutNow', term: server.term });
 }
 
 /** A removed leader keeps replicating until its removal is committed. */
-function isOut(server: Server): boolean {
+function isRemovalCommitted(server: Server): boolean {
   if (isVoter(configuration(server), server.id)) return false;
   return isConfigurationCommitted(server) && hasCommittedInTerm(server);
 }
@@ -60,13 +60,13 @@ function isOut(server: Server): boolean {
 /**
  * Only the configuration and this term's no-op were appended, so the most up-to-date voter has the whole log.
  */
-function stepOut(server: Server, leading: Leading): void {
-  send(server, furthest(server, leading), { type: 'timeoutNow', term: server.term });
+function stepDownAfterRemoval(server: Server, leading: LeaderState): void {
+  send(server, mostUpToDateVoter(server, leading), { type: 'timeoutNow', term: server.term });
   becomeFollower(server, server.term, null);
 }
 
 /** The other voter with the highest match index. */
-export function furthest(server: Server, leading: Leading): NodeId {
+export function mostUpToDateVoter(server: Server, leading: LeaderState): NodeId {
   const matchOf = (id: NodeId) => leading.peers.get(id)?.match ?? 0;
   return configuration(server).voters.reduce((a, b) => (matchOf(b) > matchOf(a) ? b : a));
 }

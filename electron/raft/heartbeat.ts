@@ -1,24 +1,24 @@
 /** Leader: heartbeats and check-quorum (Raft §5.2, dissertation §6.2). */
 import { isQuorum, isSoleVoter, isVoter, votersOf } from './configuration.ts';
-import { configuration, type Leading, mayVote, send, type Server } from './server.ts';
+import { configuration, type LeaderState, mayVote, send, type Server } from './server.ts';
 import type { PeerProgress } from './progress.ts';
 import type { Index, MessageOf } from './types.ts';
 
 /** Which learners a heartbeat round includes. In a shop of thirty, learners account for most idle traffic. */
-export type Learners = 'none' | 'busy' | 'all';
+export type LearnerScope = 'none' | 'busy' | 'all';
 
 /** Sends the heartbeats that are due on this tick. */
-export function tickHeartbeats(server: Server, leading: Leading): void {
+export function tickHeartbeats(server: Server, leading: LeaderState): void {
   const { learnerHeartbeatTicks, restHeartbeatTicks } = server.options;
   leading.heartbeatElapsed += 1;
   leading.learnerHeartbeatElapsed += 1;
-  leading.restHeartbeatElapsed += 1;
-  const isForBusy =
+  leading.idleHeartbeatElapsed += 1;
+  const isBusyDue =
     leading.learnerHeartbeatElapsed >= learnerHeartbeatTicks && hasBusyLearner(server, leading);
-  const isForAll = leading.restHeartbeatElapsed >= restHeartbeatTicks;
+  const isAllDue = leading.idleHeartbeatElapsed >= restHeartbeatTicks;
   // Reads keep resetting the voters' timer, so the learners' timers are checked separately.
-  if (leading.heartbeatElapsed < heartbeatPace(server, leading) && !isForBusy && !isForAll) return;
-  sendHeartbeats(server, leading, isForAll ? 'all' : isForBusy ? 'busy' : 'none');
+  if (leading.heartbeatElapsed < heartbeatInterval(server, leading) && !isBusyDue && !isAllDue) return;
+  sendHeartbeats(server, leading, isAllDue ? 'all' : isBusyDue ? 'busy' : 'none');
 }
 
 /**
@@ -26,7 +26,7 @@ export function tickHeartbeats(server: Server, leading: Leading): void {
  * miss heartbeats, the rest reject its pre-vote (dissertation §9.6) and keep the leader's quorum. A late
  * reply restores the normal interval.
  */
-function heartbeatPace(server: Server, { peers }: Leading): number {
+function heartbeatInterval(server: Server, { peers }: LeaderState): number {
   const { heartbeatTicks, electionTicks } = server.options;
   const slow = 2 * heartbeatTicks;
   const others = votersOf(configuration(server)).filter((id) => id !== server.id);
@@ -35,8 +35,8 @@ function heartbeatPace(server: Server, { peers }: Leading): number {
     const peer = peers.get(id);
     if (peer === undefined) continue;
     const { state, match, waitedTicks, silentTicks } = peer;
-    const isAtRest = state === 'replicate' && match === server.log.lastIndex && waitedTicks > electionTicks;
-    if (!isAtRest || silentTicks > slow) return heartbeatTicks;
+    const isIdle = state === 'replicate' && match === server.log.lastIndex && waitedTicks > electionTicks;
+    if (!isIdle || silentTicks > slow) return heartbeatTicks;
   }
   return slow;
 }
@@ -45,7 +45,7 @@ function heartbeatPace(server: Server, { peers }: Leading): number {
  * How many ticks the driver may deliver in one batch. Drops to 1 as the election timeout nears, or several
  * followers would time out together and split the vote.
  */
-export function calmTicks(server: Server): number {
+export function batchableTicks(server: Server): number {
   const { role, leader, leading, timeout, elapsed, options } = server;
   if (leading !== null) return Math.max(1, ticksToHeartbeat(server, leading));
   if (role !== 'follower' || leader === null) return 1;
@@ -55,45 +55,45 @@ export function calmTicks(server: Server): number {
 }
 
 /** Ticks until the next heartbeat to any peer. */
-function ticksToHeartbeat(server: Server, leading: Leading): number {
+function ticksToHeartbeat(server: Server, leading: LeaderState): number {
   const { learnerHeartbeatTicks, restHeartbeatTicks } = server.options;
   const toLearners = hasBusyLearner(server, leading)
     ? learnerHeartbeatTicks - leading.learnerHeartbeatElapsed
     : Infinity;
-  const toAll = restHeartbeatTicks - leading.restHeartbeatElapsed;
-  return Math.min(heartbeatPace(server, leading) - leading.heartbeatElapsed, toLearners, toAll);
+  const toAll = restHeartbeatTicks - leading.idleHeartbeatElapsed;
+  return Math.min(heartbeatInterval(server, leading) - leading.heartbeatElapsed, toLearners, toAll);
 }
 
 /** Starts a new round. A reply proves that the peer still followed this leader after the round began. */
-export function sendHeartbeats(server: Server, leading: Leading, learners: Learners): number {
+export function sendHeartbeats(server: Server, leading: LeaderState, learners: LearnerScope): number {
   leading.round += 1;
   leading.heartbeatElapsed = 0;
   if (learners !== 'none') leading.learnerHeartbeatElapsed = 0;
-  if (learners === 'all') leading.restHeartbeatElapsed = 0;
+  if (learners === 'all') leading.idleHeartbeatElapsed = 0;
   // Resend `timeoutNow` with each heartbeat in case it was lost.
-  if (leading.handover !== null) leading.handover.told = false;
+  if (leading.handover !== null) leading.handover.timeoutSent = false;
   const { term } = server;
   const { round } = leading;
   // Peers with the same commit index share one message object, which is encoded once.
-  const told = new Map<Index, MessageOf<'heartbeat'>>();
+  const messageByCommit = new Map<Index, MessageOf<'heartbeat'>>();
   for (const [to, peer] of leading.peers) {
-    const isOwed = learners === 'all' || (learners === 'busy' && !isAtRest(server, peer));
-    if (!isOwed && !isVoter(configuration(server), to)) continue;
+    const isDue = learners === 'all' || (learners === 'busy' && !isIdle(server, peer));
+    if (!isDue && !isVoter(configuration(server), to)) continue;
     // Cap at the match index: the rest of the peer's log may differ from ours.
     const commit = Math.min(peer.match, server.commit);
-    const message = told.get(commit) ?? { type: 'heartbeat', term, commit, round };
-    told.set(commit, message);
+    const message = messageByCommit.get(commit) ?? { type: 'heartbeat', term, commit, round };
+    messageByCommit.set(commit, message);
     send(server, to, message);
   }
   return round;
 }
 
-function hasBusyLearner(server: Server, { peers }: Leading): boolean {
-  const known = configuration(server);
+function hasBusyLearner(server: Server, { peers }: LeaderState): boolean {
+  const config = configuration(server);
   // Runs on most ticks; `forEach` avoids allocating a pair per peer.
   let isBusy = false;
   peers.forEach((peer, id) => {
-    isBusy ||= !isAtRest(server, peer) && !isVoter(known, id);
+    isBusy ||= !isIdle(server, peer) && !isVoter(config, id);
   });
   return isBusy;
 }
@@ -102,14 +102,14 @@ function hasBusyLearner(server: Server, { peers }: Leading): boolean {
  * Whether a learner needs neither entries nor a repeat of the commit index. Never true under a sole voter,
  * which relies on learners for a second copy.
  */
-function isAtRest(server: Server, { patient, state, match, waitedTicks }: PeerProgress): boolean {
-  const hasAll = state === 'replicate' && match === server.log.lastIndex;
-  const isQuiet = hasAll && waitedTicks > server.options.learnerHeartbeatTicks;
+function isIdle(server: Server, { patient, state, match, waitedTicks }: PeerProgress): boolean {
+  const isCaughtUp = state === 'replicate' && match === server.log.lastIndex;
+  const isQuiet = isCaughtUp && waitedTicks > server.options.learnerHeartbeatTicks;
   return patient && isQuiet && !isSoleVoter(configuration(server), server.id);
 }
 
 /** Check-quorum: whether a majority has responded within the election timeout. */
-export function hearsQuorum(server: Server, leading: Leading): boolean {
+export function isQuorumActive(server: Server, leading: LeaderState): boolean {
   return isQuorum(
     configuration(server),
     (id) =>

@@ -4,6 +4,6 @@ export class InvariantError extends Error {
 }
 
 /** A cheap assertion that stays enabled in production. */
-export function invariant(holds: boolean, message: string): asserts holds {
-  if (!holds) throw new InvariantError(message);
+export function invariant(condition: boolean, message: string): asserts condition {
+  if (!condition) throw new InvariantError(message);
 }

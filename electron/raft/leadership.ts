@@ -1,15 +1,15 @@
 /** Becoming leader, the leader's tick, and proposals (Raft §5.2, §5.3, §8). */
-import { append, meetPeers } from './appending.ts';
-import { isHandingOver, tickHandover } from './handover.ts';
-import { hearsQuorum, tickHeartbeats } from './heartbeat.ts';
+import { append, trackPeers } from './appending.ts';
+import { isTransferringLeadership, tickLeadershipTransfer } from './handover.ts';
+import { isQuorumActive, tickHeartbeats } from './heartbeat.ts';
 import { invariant } from './invariant.ts';
 import { entryBytes } from './log.ts';
 import { isOverloaded } from './pressure.ts';
-import { disconnected } from './progress.ts';
-import { replicateRest } from './replication.ts';
+import { resetOnDisconnect } from './progress.ts';
+import { tickReplication } from './replication.ts';
 import { becomeFollower, setLeader } from './roles.ts';
-import { owe, say, type Server } from './server.ts';
-import { tickTransfer } from './snapshot-sending.ts';
+import { markAwaited, emit, type Server } from './server.ts';
+import { tickSnapshotTransfer } from './snapshot-sending.ts';
 import { tickStalledDisk } from './stalled-disk.ts';
 import type { Input, NodeId } from './types.ts';
 
@@ -25,7 +25,7 @@ export function becomeLeader(server: Server): void {
     peers: new Map(),
     heartbeatElapsed: 0,
     learnerHeartbeatElapsed: 0,
-    restHeartbeatElapsed: 0,
+    idleHeartbeatElapsed: 0,
     batchElapsed: 0,
     round: 0,
     uncommittedBytes: uncommitted.reduce((bytes, entry) => bytes + entryBytes(entry), 0),
@@ -34,7 +34,7 @@ export function becomeLeader(server: Server): void {
     waitingReads: [],
     confirming: null,
   };
-  meetPeers(server, server.leading);
+  trackPeers(server, server.leading);
   append(server, [{ kind: 'noop' }]);
 }
 
@@ -44,13 +44,13 @@ export function tickLeader(server: Server): void {
   for (const [id, peer] of leading.peers) {
     peer.silentTicks += 1;
     peer.waitedTicks += 1;
-    tickTransfer(server, id, peer);
+    tickSnapshotTransfer(server, id, peer);
   }
-  if (!hearsQuorum(server, leading)) return becomeFollower(server, server.term, null);
-  tickHandover(leading);
+  if (!isQuorumActive(server, leading)) return becomeFollower(server, server.term, null);
+  tickLeadershipTransfer(leading);
   tickStalledDisk(server, leading);
   if (server.leading === null) return;
-  replicateRest(server, leading);
+  tickReplication(server, leading);
   tickHeartbeats(server, leading);
 }
 
@@ -64,18 +64,18 @@ export function propose(server: Server, { ref, payloads, askers = [] }: Propose)
     payloads.every(({ kind }) => kind !== 'configuration'),
     'configurations must be changed with reconfigure',
   );
-  if (leading === null) return say(server, { type: 'notProposed', ref, reason: 'notLeader', leader });
-  if (isHandingOver(server)) return say(server, { type: 'notProposed', ref, reason: 'transferring', leader });
+  if (leading === null) return emit(server, { type: 'notProposed', ref, reason: 'notLeader', leader });
+  if (isTransferringLeadership(server)) return emit(server, { type: 'notProposed', ref, reason: 'transferring', leader });
   if (leading.uncommittedBytes > server.options.maxUncommittedBytes || isOverloaded(server, leading))
-    return say(server, { type: 'notProposed', ref, reason: 'busy', leader });
-  for (const id of askers) owe(leading, id, server.log.lastIndex + payloads.length);
+    return emit(server, { type: 'notProposed', ref, reason: 'busy', leader });
+  for (const id of askers) markAwaited(leading, id, server.log.lastIndex + payloads.length);
   const firstIndex = server.log.lastIndex + 1;
   const lastIndex = append(server, payloads);
-  say(server, { type: 'proposed', ref, term: server.term, firstIndex, lastIndex });
+  emit(server, { type: 'proposed', ref, term: server.term, firstIndex, lastIndex });
 }
 
 /** Treats all in-flight messages to this peer as lost. */
-export function peerDisconnected(server: Server, id: NodeId): void {
+export function onPeerDisconnected(server: Server, id: NodeId): void {
   const peer = server.leading?.peers.get(id);
-  if (peer !== undefined) disconnected(peer);
+  if (peer !== undefined) resetOnDisconnect(peer);
 }

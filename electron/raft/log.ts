@@ -73,7 +73,7 @@ export class Log {
   }
 
   /** Entries starting at `from`, up to `maxBytes`, but at least one if any exist. */
-  upTo(from: Index, maxBytes: number): readonly Entry[] {
+  batchFrom(from: Index, maxBytes: number): readonly Entry[] {
     invariant(from >= this.firstIndex, `entry ${from} is not in memory`);
     const entries: Entry[] = [];
     for (let index = from, bytes = 0; index <= this.lastIndex; index++) {
@@ -89,7 +89,7 @@ export class Log {
    * The last index ≤ `index` whose term is ≤ `term`. A log ending in (index, term) cannot match this one
    * beyond it (fast backtracking, Raft §5.3). Returns an index below the base if that entry is compacted.
    */
-  lastAtMost(index: Index, term: Term): Index {
+  findConflictByTerm(index: Index, term: Term): Index {
     if (index < this.#base.index) return index;
     let low = this.#base.index - 1;
     let high = Math.min(index, this.lastIndex);
@@ -129,12 +129,12 @@ export class Log {
   }
 
   /** The lowest index such that the entries after it, up to `to`, are in memory and within both limits. */
-  backFrom(to: Index, { entries, bytes }: Readonly<{ entries: number; bytes: number }>): Index {
-    const least = Math.max(this.#base.index, to - entries);
+  tailStart(to: Index, { entries, bytes }: Readonly<{ entries: number; bytes: number }>): Index {
+    const lowest = Math.max(this.#base.index, to - entries);
     let index = to;
-    for (let kept = 0; index > least; index--) {
-      kept += entryBytes(this.#at(index));
-      if (kept > bytes) break;
+    for (let total = 0; index > lowest; index--) {
+      total += entryBytes(this.#at(index));
+      if (total > bytes) break;
     }
     return index;
   }

@@ -1,46 +1,46 @@
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
-import { Lone, type LoneOptions } from './testing/lone.ts';
+import { CoreHarness, type HarnessOptions } from './testing/lone.ts';
 import type { Configuration, Input, NodeId } from './types.ts';
 
 type Reconfigure = Extract<Input, { type: 'reconfigure' }>;
 
 /** Node a leads a, b and c, and has committed an entry of its own term. */
-const leader = (options: LoneOptions = {}) => {
-  const lone = new Lone(options).lead();
-  lone.sync();
-  if (lone.view.commit === 0) lone.receive('b', { type: 'appendReply', term: lone.view.term, match: 1 });
-  expect(lone.view).toMatchObject({ role: 'leader', commit: lone.view.lastIndex });
-  lone.sent();
-  return lone;
+const leader = (options: HarnessOptions = {}) => {
+  const raft = new CoreHarness(options).becomeLeader();
+  raft.sync();
+  if (raft.view.commit === 0) raft.receive('b', { type: 'appendReply', term: raft.view.term, match: 1 });
+  expect(raft.view).toMatchObject({ role: 'leader', commit: raft.view.lastIndex });
+  raft.sent();
+  return raft;
 };
-const change = (lone: Lone, voters: NodeId[], more: Partial<Reconfigure> = {}) =>
-  lone.step({
+const change = (raft: CoreHarness, voters: NodeId[], overrides: Partial<Reconfigure> = {}) =>
+  raft.step({
     type: 'reconfigure',
     ref: 7,
-    basedOn: lone.view.configurationIndex,
+    basedOn: raft.view.configurationIndex,
     voters,
     learners: [],
     data: 'why',
-    ...more,
+    ...overrides,
   });
-const ack = (lone: Lone, from: NodeId, match = lone.view.lastIndex) =>
-  lone.receive(from, { type: 'appendReply', term: lone.view.term, match });
-const reasonOf = (effects: ReturnType<Lone['step']>) =>
+const ack = (raft: CoreHarness, from: NodeId, match = raft.view.lastIndex) =>
+  raft.receive(from, { type: 'appendReply', term: raft.view.term, match });
+const reasonOf = (effects: ReturnType<CoreHarness['step']>) =>
   effects.map((effect) => (effect.type === 'notProposed' ? effect.reason : effect.type));
-const appended = (lone: Lone) =>
-  lone.said.flatMap((effect) =>
+const appended = (raft: CoreHarness) =>
+  raft.emitted.flatMap((effect) =>
     effect.type === 'persist' ? effect.entries.filter(({ payload }) => payload.kind === 'configuration') : [],
   );
 
 describe("a voter change", () => {
   it("enters the joint configuration as soon as it is appended (Raft §6)", () => {
-    const lone = leader();
-    const effects = change(lone, ['a', 'd', 'e'], { learners: ['b'] });
+    const raft = leader();
+    const effects = change(raft, ['a', 'd', 'e'], { learners: ['b'] });
     expect(effects).toContainEqual({
       type: 'proposed',
       ref: 7,
-      term: lone.view.term,
+      term: raft.view.term,
       firstIndex: 2,
       lastIndex: 2,
     });
@@ -49,63 +49,63 @@ describe("a voter change", () => {
       outgoing: ['a', 'b', 'c'],
       learners: ['b'],
     };
-    expect(lone.view).toMatchObject({ configuration, configurationIndex: 2, configurationCommitted: false });
-    expect([...lone.view.progress.keys()].sort()).toEqual(['b', 'c', 'd', 'e']);
-    expect(lone.sent().map(({ to }) => to)).toEqual(expect.arrayContaining(['d', 'e']));
+    expect(raft.view).toMatchObject({ configuration, configurationIndex: 2, configurationCommitted: false });
+    expect([...raft.view.progress.keys()].sort()).toEqual(['b', 'c', 'd', 'e']);
+    expect(raft.sent().map(({ to }) => to)).toEqual(expect.arrayContaining(['d', 'e']));
   });
 
   it("gives a promoted learner a full election timeout to respond", () => {
-    const lone = leader({
+    const raft = leader({
       fallbackConfiguration: { voters: ['a', 'b', 'c'], outgoing: [], learners: ['d'] },
     });
     for (let tick = 0; tick < 100; tick++) {
-      lone.receive('b', { type: 'heartbeatReply', term: lone.view.term, round: 0 });
-      lone.ticks(1);
+      raft.receive('b', { type: 'heartbeatReply', term: raft.view.term, round: 0 });
+      raft.ticks(1);
     }
-    expect(lone.view.role).toBe('leader');
-    change(lone, ['a', 'c', 'd']);
-    lone.ticks(1);
-    expect(lone.view.role).toBe('leader');
+    expect(raft.view.role).toBe('leader');
+    change(raft, ['a', 'c', 'd']);
+    raft.ticks(1);
+    expect(raft.view.role).toBe('leader');
   });
 
   it("commits with both majorities, then leaves the joint configuration with the same data", () => {
-    const lone = leader();
-    change(lone, ['a', 'd', 'e']);
-    lone.sync();
-    ack(lone, 'b');
-    expect(lone.view.commit).toBe(1);
-    ack(lone, 'd');
-    expect(lone.view).toMatchObject({
+    const raft = leader();
+    change(raft, ['a', 'd', 'e']);
+    raft.sync();
+    ack(raft, 'b');
+    expect(raft.view.commit).toBe(1);
+    ack(raft, 'd');
+    expect(raft.view).toMatchObject({
       commit: 2,
       configuration: { voters: ['a', 'd', 'e'], outgoing: [], learners: [] },
       configurationIndex: 3,
       configurationCommitted: false,
     });
-    lone.sync();
+    raft.sync();
     // Outgoing voters no longer count.
-    ack(lone, 'b');
-    ack(lone, 'c');
-    expect(lone.view.commit).toBe(2);
-    ack(lone, 'd');
-    expect(lone.view).toMatchObject({ commit: 3, configurationCommitted: true });
-    expect(appended(lone).map(({ payload }) => 'data' in payload && payload.data)).toEqual(['why', 'why']);
+    ack(raft, 'b');
+    ack(raft, 'c');
+    expect(raft.view.commit).toBe(2);
+    ack(raft, 'd');
+    expect(raft.view).toMatchObject({ commit: 3, configurationCommitted: true });
+    expect(appended(raft).map(({ payload }) => 'data' in payload && payload.data)).toEqual(['why', 'why']);
   });
 
   it("notifies removed members of the commit, then stops tracking them", () => {
-    const lone = leader();
-    change(lone, ['a', 'b']);
-    lone.sync();
-    for (const peer of ['b', 'c']) ack(lone, peer);
-    lone.sync();
-    ack(lone, 'c');
-    lone.sent();
-    ack(lone, 'b');
-    expect(lone.sent()).toContainEqual({
+    const raft = leader();
+    change(raft, ['a', 'b']);
+    raft.sync();
+    for (const peer of ['b', 'c']) ack(raft, peer);
+    raft.sync();
+    ack(raft, 'c');
+    raft.sent();
+    ack(raft, 'b');
+    expect(raft.sent()).toContainEqual({
       to: 'c',
       message: expect.objectContaining({ type: 'append', prevIndex: 3, commit: 3 }) as unknown,
     });
-    expect([...lone.view.progress.keys()]).toEqual(['b']);
-    expect(ack(lone, 'c').map(({ type }) => type)).toEqual(['dropped']);
+    expect([...raft.view.progress.keys()]).toEqual(['b']);
+    expect(ack(raft, 'c').map(({ type }) => type)).toEqual(['dropped']);
   });
 
   it("can go from one voter to three in one step", () => {
@@ -125,45 +125,45 @@ describe("a voter change", () => {
   });
 
   it("releases a read that was waiting for removed voters", () => {
-    const lone = leader({ voters: ['a', 'b'] });
-    change(lone, ['a']);
-    lone.sync();
-    lone.step({ type: 'read', ref: 1 });
-    expect(lone.said.some(({ type }) => type === 'readable')).toBe(false);
-    ack(lone, 'b', 2);
-    expect(lone.said).toContainEqual({ type: 'readable', ref: 1, index: 1 });
+    const raft = leader({ voters: ['a', 'b'] });
+    change(raft, ['a']);
+    raft.sync();
+    raft.step({ type: 'read', ref: 1 });
+    expect(raft.emitted.some(({ type }) => type === 'readable')).toBe(false);
+    ack(raft, 'b', 2);
+    expect(raft.emitted).toContainEqual({ type: 'readable', ref: 1, index: 1 });
   });
 });
 
 describe('learners', () => {
   it("are added and removed by a single entry and never count towards a quorum", () => {
-    const lone = leader();
-    change(lone, ['c', 'b', 'a'], { learners: ['d', 'e'] });
-    expect(lone.view.configuration).toEqual({ voters: ['c', 'b', 'a'], outgoing: [], learners: ['d', 'e'] });
-    lone.sync();
-    for (const learner of ['d', 'e']) ack(lone, learner);
-    expect(lone.view.commit).toBe(1);
-    ack(lone, 'c');
-    expect(lone.view).toMatchObject({ commit: 2, configurationCommitted: true });
-    change(lone, ['c', 'b', 'a'], { learners: ['e'] });
-    expect([...lone.view.progress.keys()].sort()).toEqual(['b', 'c', 'd', 'e']);
-    lone.sync();
-    ack(lone, 'c');
-    expect([...lone.view.progress.keys()].sort()).toEqual(['b', 'c', 'e']);
+    const raft = leader();
+    change(raft, ['c', 'b', 'a'], { learners: ['d', 'e'] });
+    expect(raft.view.configuration).toEqual({ voters: ['c', 'b', 'a'], outgoing: [], learners: ['d', 'e'] });
+    raft.sync();
+    for (const learner of ['d', 'e']) ack(raft, learner);
+    expect(raft.view.commit).toBe(1);
+    ack(raft, 'c');
+    expect(raft.view).toMatchObject({ commit: 2, configurationCommitted: true });
+    change(raft, ['c', 'b', 'a'], { learners: ['e'] });
+    expect([...raft.view.progress.keys()].sort()).toEqual(['b', 'c', 'd', 'e']);
+    raft.sync();
+    ack(raft, 'c');
+    expect([...raft.view.progress.keys()].sort()).toEqual(['b', 'c', 'e']);
   });
 
   it("with an empty disk catch up by snapshot if the log is compacted", () => {
     const cluster = new Cluster({ size: 3, keepBehindSnapshot: 0 });
-    cluster.electThis('n1');
+    cluster.electNode('n1');
     cluster.write('n1', 20);
     cluster.settle();
     cluster.node('n1').compact();
     cluster.settle();
-    const newcomer = cluster.join();
+    const joiner = cluster.join();
     cluster.reconfigure('n1', { voters: ['n1', 'n2', 'n3'], learners: ['n4'] });
     cluster.run(2 * cluster.electionTicks);
-    expect(newcomer.machine.commands).toEqual(cluster.node('n1').machine.commands);
-    expect(newcomer.view.configuration.learners).toEqual(['n4']);
+    expect(joiner.machine.commands).toEqual(cluster.node('n1').machine.commands);
+    expect(joiner.view.configuration.learners).toEqual(['n4']);
   });
 
   it("get continuous writes in batches, less often the more learners there are", () => {
@@ -171,7 +171,7 @@ describe('learners', () => {
       // No heartbeat falls within the test.
       const timing = { electionTicks: 100, heartbeatTicks: 50, learnerHeartbeatTicks: 50 };
       const cluster = new Cluster({ size: 3, learners, ...timing, maxAppendBytes: 10_000 });
-      cluster.electThis('n1');
+      cluster.electNode('n1');
       cluster.run(5);
       const sent = new Set<unknown>();
       for (let n = 0; n < 40; n++) {
@@ -196,7 +196,7 @@ describe('learners', () => {
 
   it("get entries immediately if their own write or read is waiting", () => {
     const cluster = new Cluster({ size: 3, learners: 25 });
-    cluster.electThis('n1');
+    cluster.electNode('n1');
     cluster.settle();
     // Use up the learners' send quota.
     for (const count of [1, 2]) {
@@ -223,61 +223,61 @@ describe('learners', () => {
 
   it("unaware of their promotion vote but do not campaign", () => {
     const cluster = new Cluster({ size: 3, learners: 1 });
-    cluster.electThis('n1');
+    cluster.electNode('n1');
     cluster.network.cutBoth('n1', 'n4');
     cluster.reconfigure('n1', { voters: ['n1', 'n2', 'n3', 'n4'] });
     cluster.settle();
     expect(cluster.node('n2').view.configuration.voters).toHaveLength(4);
     expect(cluster.node('n4').view.configuration.learners).toEqual(['n4']);
     cluster.crash('n1');
-    cluster.network.mend();
+    cluster.network.heal();
     cluster.run(10 * cluster.electionTicks, ['n4']);
     expect(cluster.node('n4').view).toMatchObject({ role: 'follower', term: 1 });
     // Three of four are needed, and three are left.
-    cluster.electThis('n3');
+    cluster.electNode('n3');
     expect(cluster.node('n4').view.vote).toBe('n3');
   });
 });
 
 describe("a membership change is rejected", () => {
   it("on a follower", () => {
-    expect(reasonOf(change(new Lone(), ['a', 'b', 'c']))).toEqual(['notLeader']);
+    expect(reasonOf(change(new CoreHarness(), ['a', 'b', 'c']))).toEqual(['notLeader']);
   });
 
   it("until an entry of the current term is committed", () => {
-    const lone = new Lone({ terms: [1, 1], commit: 2 }).lead();
-    lone.sync();
-    expect(reasonOf(change(lone, ['a', 'b']))).toEqual(['tooEarly']);
-    ack(lone, 'b');
-    expect(reasonOf(change(lone, ['a', 'b']))).toContain('proposed');
+    const raft = new CoreHarness({ terms: [1, 1], commit: 2 }).becomeLeader();
+    raft.sync();
+    expect(reasonOf(change(raft, ['a', 'b']))).toEqual(['tooEarly']);
+    ack(raft, 'b');
+    expect(reasonOf(change(raft, ['a', 'b']))).toContain('proposed');
   });
 
   it("until both entries of the previous change are committed", () => {
-    const lone = leader();
-    change(lone, ['a', 'b']);
-    expect(reasonOf(change(lone, ['a', 'c']))).toEqual(['changing']);
-    lone.sync();
-    ack(lone, 'b');
-    expect(lone.view.configuration.outgoing).toEqual([]);
-    expect(reasonOf(change(lone, ['a', 'b'], { learners: ['d'] }))).toEqual(['changing']);
-    lone.sync();
-    ack(lone, 'b');
-    expect(reasonOf(change(lone, ['a', 'b'], { learners: ['d'] }))).toContain('proposed');
+    const raft = leader();
+    change(raft, ['a', 'b']);
+    expect(reasonOf(change(raft, ['a', 'c']))).toEqual(['changing']);
+    raft.sync();
+    ack(raft, 'b');
+    expect(raft.view.configuration.outgoing).toEqual([]);
+    expect(reasonOf(change(raft, ['a', 'b'], { learners: ['d'] }))).toEqual(['changing']);
+    raft.sync();
+    ack(raft, 'b');
+    expect(reasonOf(change(raft, ['a', 'b'], { learners: ['d'] }))).toContain('proposed');
   });
 
   it("if it is based on a stale configuration", () => {
-    const lone = leader();
-    const basedOn = lone.view.configurationIndex;
-    change(lone, ['a', 'b', 'c'], { learners: ['d'] });
-    lone.sync();
-    ack(lone, 'b');
-    expect(reasonOf(change(lone, ['a', 'b', 'c'], { learners: ['e'], basedOn }))).toEqual(['stale']);
+    const raft = leader();
+    const basedOn = raft.view.configurationIndex;
+    change(raft, ['a', 'b', 'c'], { learners: ['d'] });
+    raft.sync();
+    ack(raft, 'b');
+    expect(reasonOf(change(raft, ['a', 'b', 'c'], { learners: ['e'], basedOn }))).toEqual(['stale']);
   });
 
   it("during a leadership transfer or above the uncommitted limit", () => {
-    const lone = leader({ maxUncommittedBytes: 100 });
-    lone.step({ type: 'transfer', to: 'b' });
-    expect(reasonOf(change(lone, ['a', 'b']))).toEqual(['transferring']);
+    const raft = leader({ maxUncommittedBytes: 100 });
+    raft.step({ type: 'transfer', to: 'b' });
+    expect(reasonOf(change(raft, ['a', 'b']))).toEqual(['transferring']);
     const other = leader({ maxUncommittedBytes: 100 });
     other.step({ type: 'propose', ref: 1, payloads: [{ kind: 'command', data: 'x'.repeat(200) }] });
     expect(reasonOf(change(other, ['a', 'b']))).toEqual(['busy']);
@@ -300,13 +300,13 @@ describe("a membership change is rejected", () => {
   it("if it could give two leaders disjoint majorities", () => {
     // n1 adds n5 while partitioned; n2 then tries to remove n1 and has to wait.
     const cluster = new Cluster({ size: 4, learners: 1 });
-    cluster.electThis('n1');
+    cluster.electNode('n1');
     cluster.network.partition(['n1', 'n5'], ['n2', 'n3', 'n4']);
     cluster.reconfigure('n1', { voters: ['n1', 'n2', 'n3', 'n4', 'n5'] });
     cluster.settle();
     cluster.crash('n1');
     const second = cluster.node('n2');
-    cluster.network.lose(() => true);
+    cluster.network.drop(() => true);
     for (let left = 200; left > 0 && !second.leads; left--) {
       cluster.tick('n2');
       for (const node of cluster.nodes) node.sync();
@@ -320,7 +320,7 @@ describe("a membership change is rejected", () => {
     const later = cluster.reconfigure('n2', { voters: ['n2', 'n3', 'n4'] });
     expect(cluster.clients.changedAt.has(later)).toBe(true);
     cluster.restart('n1');
-    cluster.network.mend();
+    cluster.network.heal();
     cluster.run(10 * cluster.electionTicks);
     expect(cluster.checker.configurationAt(Infinity)).toMatchObject({
       voters: ['n2', 'n3', 'n4'],
@@ -331,57 +331,57 @@ describe("a membership change is rejected", () => {
 
 describe('a joint configuration', () => {
   const joint: Configuration = { voters: ['a', 'd', 'e'], outgoing: ['a', 'b', 'c'], learners: [] };
-  const inJoint = (more: LoneOptions = {}) => new Lone({ fallbackConfiguration: joint, ...more });
-  const grant = (lone: Lone, from: NodeId, type: 'preVoteReply' | 'voteReply') =>
-    lone.receive(from, {
+  const inJoint = (overrides: HarnessOptions = {}) => new CoreHarness({ fallbackConfiguration: joint, ...overrides });
+  const grant = (raft: CoreHarness, from: NodeId, type: 'preVoteReply' | 'voteReply') =>
+    raft.receive(from, {
       type,
-      term: type === 'voteReply' ? lone.view.term : lone.view.term + 1,
+      term: type === 'voteReply' ? raft.view.term : raft.view.term + 1,
       granted: true,
     });
 
   it("requests votes from both halves and needs a majority of each", () => {
-    const lone = inJoint();
-    lone.ticks(20);
-    expect(lone.sent().map(({ to }) => to)).toEqual(['d', 'e', 'b', 'c']);
-    for (const from of ['d', 'e']) grant(lone, from, 'preVoteReply');
-    expect(lone.view.role).toBe('preCandidate');
-    grant(lone, 'b', 'preVoteReply');
-    lone.sync();
-    for (const from of ['b', 'c']) grant(lone, from, 'voteReply');
-    expect(lone.view.role).toBe('candidate');
-    grant(lone, 'e', 'voteReply');
-    expect(lone.view.role).toBe('leader');
+    const raft = inJoint();
+    raft.ticks(20);
+    expect(raft.sent().map(({ to }) => to)).toEqual(['d', 'e', 'b', 'c']);
+    for (const from of ['d', 'e']) grant(raft, from, 'preVoteReply');
+    expect(raft.view.role).toBe('preCandidate');
+    grant(raft, 'b', 'preVoteReply');
+    raft.sync();
+    for (const from of ['b', 'c']) grant(raft, from, 'voteReply');
+    expect(raft.view.role).toBe('candidate');
+    grant(raft, 'e', 'voteReply');
+    expect(raft.view.role).toBe('leader');
   });
 
   const elected = () => {
-    const lone = inJoint();
-    lone.ticks(20);
-    for (const from of ['b', 'd']) grant(lone, from, 'preVoteReply');
-    lone.sync();
-    for (const from of ['b', 'd']) grant(lone, from, 'voteReply');
-    lone.sync();
-    return lone;
+    const raft = inJoint();
+    raft.ticks(20);
+    for (const from of ['b', 'd']) grant(raft, from, 'preVoteReply');
+    raft.sync();
+    for (const from of ['b', 'd']) grant(raft, from, 'voteReply');
+    raft.sync();
+    return raft;
   };
 
   it("makes the leader step down if one half is silent for an election timeout", () => {
-    const lone = elected();
-    for (let tick = 0; tick < 30 && lone.view.role === 'leader'; tick++) {
+    const raft = elected();
+    for (let tick = 0; tick < 30 && raft.view.role === 'leader'; tick++) {
       for (const from of ['b', 'c'])
-        lone.receive(from, { type: 'heartbeatReply', term: lone.view.term, round: 0 });
-      lone.ticks(1);
+        raft.receive(from, { type: 'heartbeatReply', term: raft.view.term, round: 0 });
+      raft.ticks(1);
     }
-    expect(lone.view.role).toBe('follower');
+    expect(raft.view.role).toBe('follower');
   });
 
   it("needs both halves to confirm a read", () => {
     const cluster = new Cluster({ size: 3, learners: 2 });
-    cluster.electThis('n1');
+    cluster.electNode('n1');
     cluster.reconfigure('n1', { voters: ['n1', 'n4', 'n5'] });
     const confirm = (from: NodeId) =>
       cluster.inject(from, 'n1', { type: 'heartbeatReply', term: 1, round: rounds() });
     const rounds = () =>
       Math.max(
-        ...cluster.network.underWay.map(({ message }) => (message.type === 'heartbeat' ? message.round : 0)),
+        ...cluster.network.inFlight.map(({ message }) => (message.type === 'heartbeat' ? message.round : 0)),
       );
     const ref = cluster.read('n1');
     confirm('n2');
@@ -393,13 +393,13 @@ describe('a joint configuration', () => {
 
   it("is completed by the next leader if the first crashes", () => {
     const cluster = new Cluster({ size: 3, learners: 2 });
-    cluster.electThis('n1');
+    cluster.electNode('n1');
     cluster.reconfigure('n1', { voters: ['n3', 'n4', 'n5'] });
-    while (cluster.network.underWay.length > 0) cluster.deliver();
+    while (cluster.network.inFlight.length > 0) cluster.deliver();
     for (const { id } of cluster.nodes) if (id !== 'n1') cluster.node(id).sync();
     cluster.crash('n1');
     expect(cluster.node('n3').view.configuration.outgoing).toEqual(['n1', 'n2', 'n3']);
-    cluster.electThis('n4');
+    cluster.electNode('n4');
     cluster.settle();
     expect(cluster.checker.configurationAt(Infinity)).toEqual({
       voters: ['n3', 'n4', 'n5'],
@@ -412,47 +412,47 @@ describe('a joint configuration', () => {
     const payload = { kind: 'configuration' as const, configuration: joint, data: 'why' };
     const hardState = { term: 1, vote: null, commit: 1 };
     const restored = { hardState, snapshot: null, entries: [{ index: 1, term: 1, payload }], damaged: false };
-    const lone = new Lone({ restored });
-    lone.ticks(20);
-    for (const from of ['b', 'd']) grant(lone, from, 'preVoteReply');
-    lone.sync();
-    for (const from of ['b', 'd']) grant(lone, from, 'voteReply');
-    expect(lone.view).toMatchObject({ role: 'leader', configurationCommitted: true, lastIndex: 2 });
-    lone.sync();
-    ack(lone, 'b');
-    expect(lone.view.lastIndex).toBe(2);
-    ack(lone, 'd');
-    expect(lone.view).toMatchObject({ lastIndex: 3, configuration: { outgoing: [] } });
-    expect(appended(lone).at(-1)?.payload).toMatchObject({ data: 'why' });
+    const raft = new CoreHarness({ restored });
+    raft.ticks(20);
+    for (const from of ['b', 'd']) grant(raft, from, 'preVoteReply');
+    raft.sync();
+    for (const from of ['b', 'd']) grant(raft, from, 'voteReply');
+    expect(raft.view).toMatchObject({ role: 'leader', configurationCommitted: true, lastIndex: 2 });
+    raft.sync();
+    ack(raft, 'b');
+    expect(raft.view.lastIndex).toBe(2);
+    ack(raft, 'd');
+    expect(raft.view).toMatchObject({ lastIndex: 3, configuration: { outgoing: [] } });
+    expect(appended(raft).at(-1)?.payload).toMatchObject({ data: 'why' });
   });
 
   it("restored from a snapshot is left with empty data", () => {
     const snapshot = { index: 5, term: 1, configuration: joint };
     const hardState = { term: 1, vote: null, commit: 5 };
-    const lone = new Lone({ restored: { hardState, snapshot, entries: [], damaged: false } });
-    lone.ticks(20);
-    for (const from of ['b', 'd']) grant(lone, from, 'preVoteReply');
-    lone.sync();
-    for (const from of ['b', 'd']) grant(lone, from, 'voteReply');
-    lone.sync();
-    for (const from of ['b', 'd']) ack(lone, from);
-    expect(appended(lone).map(({ payload }) => payload)).toEqual([
+    const raft = new CoreHarness({ restored: { hardState, snapshot, entries: [], damaged: false } });
+    raft.ticks(20);
+    for (const from of ['b', 'd']) grant(raft, from, 'preVoteReply');
+    raft.sync();
+    for (const from of ['b', 'd']) grant(raft, from, 'voteReply');
+    raft.sync();
+    for (const from of ['b', 'd']) ack(raft, from);
+    expect(appended(raft).map(({ payload }) => payload)).toEqual([
       { kind: 'configuration', configuration: { ...joint, outgoing: [] }, data: '' },
     ]);
   });
 
   it("is left even during a leadership transfer", () => {
-    const lone = leader();
-    change(lone, ['a', 'b', 'd']);
-    lone.step({ type: 'transfer', to: 'b' });
-    lone.sync();
-    for (const from of ['c', 'd']) ack(lone, from);
-    expect(lone.view).toMatchObject({ transferringTo: 'b', configuration: { outgoing: [] }, lastIndex: 3 });
+    const raft = leader();
+    change(raft, ['a', 'b', 'd']);
+    raft.step({ type: 'transfer', to: 'b' });
+    raft.sync();
+    for (const from of ['c', 'd']) ack(raft, from);
+    expect(raft.view).toMatchObject({ transferringTo: 'b', configuration: { outgoing: [] }, lastIndex: 3 });
     // The target now needs one more entry.
-    ack(lone, 'b', 2);
-    expect(lone.sent().some(({ message }) => message.type === 'timeoutNow')).toBe(false);
-    ack(lone, 'b', 3);
-    expect(lone.sent().some(({ message }) => message.type === 'timeoutNow')).toBe(true);
+    ack(raft, 'b', 2);
+    expect(raft.sent().some(({ message }) => message.type === 'timeoutNow')).toBe(false);
+    ack(raft, 'b', 3);
+    expect(raft.sent().some(({ message }) => message.type === 'timeoutNow')).toBe(true);
   });
 
   it("is completed by an outgoing voter if only it has the final entry (dissertation §4.2.2, fig. 4.6)", () => {
@@ -466,7 +466,7 @@ describe('a joint configuration', () => {
       for (const node of cluster.nodes) node.sync();
     }
     expect(first.view).toMatchObject({ configuration: { voters: ['n2'], outgoing: [] }, commit: 2 });
-    cluster.network.lose(() => true);
+    cluster.network.drop(() => true);
     cluster.crash('n1');
     cluster.restart('n1');
     cluster.runUntil(() => cluster.node('n2').leads, 'n2 leads');
@@ -477,14 +477,14 @@ describe('a joint configuration', () => {
 describe("a truncated configuration", () => {
   it("is rolled back to the previous one", () => {
     const cluster = new Cluster({ size: 3, learners: 1 });
-    cluster.electThis('n1');
+    cluster.electNode('n1');
     cluster.isolate('n1');
     cluster.reconfigure('n1', { voters: ['n1', 'n4'] });
     cluster.settle();
     expect(cluster.node('n1').view.configuration.voters).toEqual(['n1', 'n4']);
     cluster.run(2 * cluster.electionTicks, ['n1']);
-    cluster.electThis('n2');
-    cluster.network.mend();
+    cluster.electNode('n2');
+    cluster.network.heal();
     cluster.run(2 * cluster.electionTicks);
     expect(cluster.node('n1').view.configuration).toEqual({
       voters: ['n1', 'n2', 'n3'],
@@ -495,25 +495,25 @@ describe("a truncated configuration", () => {
 });
 
 describe("a leader removed from the voters", () => {
-  const leaves = (learners: NodeId[] = []) => {
-    const lone = leader();
-    change(lone, ['b', 'c', 'd'], { learners });
-    lone.sync();
-    for (const from of ['b', 'c', 'd']) ack(lone, from, 2);
-    expect(lone.view).toMatchObject({ role: 'leader', lastIndex: 3, commit: 2 });
-    lone.sync();
-    lone.sent();
-    return lone;
+  const removedLeader = (learners: NodeId[] = []) => {
+    const raft = leader();
+    change(raft, ['b', 'c', 'd'], { learners });
+    raft.sync();
+    for (const from of ['b', 'c', 'd']) ack(raft, from, 2);
+    expect(raft.view).toMatchObject({ role: 'leader', lastIndex: 3, commit: 2 });
+    raft.sync();
+    raft.sent();
+    return raft;
   };
 
   it("leads without counting itself until the change commits, then transfers leadership", () => {
-    const lone = leaves();
-    ack(lone, 'c');
-    expect(lone.view).toMatchObject({ role: 'leader', commit: 2 });
-    const { term } = lone.view;
-    ack(lone, 'd');
-    expect(lone.view).toMatchObject({ role: 'follower', term, leader: null, commit: 3 });
-    const sent = lone.sent();
+    const raft = removedLeader();
+    ack(raft, 'c');
+    expect(raft.view).toMatchObject({ role: 'leader', commit: 2 });
+    const { term } = raft.view;
+    ack(raft, 'd');
+    expect(raft.view).toMatchObject({ role: 'follower', term, leader: null, commit: 3 });
+    const sent = raft.sent();
     expect(sent.filter(({ message }) => message.type === 'timeoutNow')).toEqual([
       { to: 'c', message: { type: 'timeoutNow', term } },
     ]);
@@ -538,44 +538,44 @@ describe("a leader removed from the voters", () => {
       entries: [{ index: 1, term: 1, payload }],
       damaged: false,
     };
-    const lone = new Lone({ restored, fallbackConfiguration: before });
-    lone.ticks(20);
+    const raft = new CoreHarness({ restored, fallbackConfiguration: before });
+    raft.ticks(20);
     for (const type of ['preVoteReply', 'voteReply'] as const) {
-      for (const from of ['b', 'c']) lone.receive(from, { type, term: 2, granted: true });
-      lone.sync();
+      for (const from of ['b', 'c']) raft.receive(from, { type, term: 2, granted: true });
+      raft.sync();
     }
-    expect(lone.view).toMatchObject({ role: 'leader', lastIndex: 2, commit: 0 });
+    expect(raft.view).toMatchObject({ role: 'leader', lastIndex: 2, commit: 0 });
     // Acknowledging only an entry of an earlier term commits nothing.
-    for (const from of ['b', 'c']) ack(lone, from, 1);
+    for (const from of ['b', 'c']) ack(raft, from, 1);
     // A snapshot that was still being stored shows that the entry is committed.
-    lone.step({
+    raft.step({
       type: 'snapshotStored',
       snapshot: { index: 1, term: 1, configuration: payload.configuration },
     });
-    expect(lone.view).toMatchObject({ role: 'leader', commit: 1, configurationCommitted: true });
-    for (const from of ['b', 'c']) ack(lone, from, 2);
-    expect(lone.view).toMatchObject({ role: 'follower', commit: 2 });
-    expect(lone.sent().filter(({ message }) => message.type === 'timeoutNow')).toHaveLength(1);
+    expect(raft.view).toMatchObject({ role: 'leader', commit: 1, configurationCommitted: true });
+    for (const from of ['b', 'c']) ack(raft, from, 2);
+    expect(raft.view).toMatchObject({ role: 'follower', commit: 2 });
+    expect(raft.sent().filter(({ message }) => message.type === 'timeoutNow')).toHaveLength(1);
   });
 
   it("rejects proposals so that its successor can catch up", () => {
-    const lone = leaves();
-    const refused = lone.step({ type: 'propose', ref: 1, payloads: [{ kind: 'noop' }] });
+    const raft = removedLeader();
+    const refused = raft.step({ type: 'propose', ref: 1, payloads: [{ kind: 'noop' }] });
     expect(reasonOf(refused)).toEqual(['transferring']);
   });
 
   it("never campaigns afterwards, even as a learner", () => {
     for (const learners of [[], ['a']]) {
-      const lone = leaves(learners);
-      for (const from of ['c', 'd']) ack(lone, from);
-      lone.ticks(100);
-      expect(lone.view.role).toBe('follower');
+      const raft = removedLeader(learners);
+      for (const from of ['c', 'd']) ack(raft, from);
+      raft.ticks(100);
+      expect(raft.view.role).toBe('follower');
     }
   });
 
   it("is replaced without a timeout or lost entries", () => {
     const cluster = new Cluster({ size: 3 });
-    cluster.electThis('n1');
+    cluster.electNode('n1');
     const commands = cluster.write('n1', 3);
     cluster.reconfigure('n1', { voters: ['n2', 'n3'] });
     // No time passes.
@@ -588,7 +588,7 @@ describe("a leader removed from the voters", () => {
 describe('a removed node', () => {
   const removed = () => {
     const cluster = new Cluster({ size: 4 });
-    cluster.electThis('n1');
+    cluster.electNode('n1');
     cluster.network.partition(['n4'], ['n1', 'n2', 'n3']);
     cluster.reconfigure('n1', { voters: ['n1', 'n2', 'n3'] });
     cluster.run(cluster.electionTicks);
@@ -599,7 +599,7 @@ describe('a removed node', () => {
   it("unaware of its removal campaigns without disrupting the cluster", () => {
     const cluster = removed();
     const { term } = cluster.leader!.view;
-    cluster.network.mend();
+    cluster.network.heal();
     cluster.run(20 * cluster.electionTicks);
     expect(cluster.leader).toBe(cluster.node('n1'));
     expect(cluster.nodes.map(({ view }) => view.term)).toEqual([term, term, term, term]);
@@ -609,14 +609,14 @@ describe('a removed node', () => {
   it("is not elected even if there is no leader", () => {
     const cluster = removed();
     cluster.crash('n1');
-    cluster.network.mend();
+    cluster.network.heal();
     cluster.runUntil(() => cluster.leader !== null, 'a leader');
     expect(cluster.leader?.id).toMatch(/n2|n3/);
   });
 
   it("cannot force an election with the transfer flag", () => {
     const cluster = removed();
-    cluster.network.mend();
+    cluster.network.heal();
     const { view } = cluster.node('n2');
     const vote = { type: 'vote', term: view.term + 1, lastIndex: 99, lastTerm: 9, transfer: true } as const;
     for (const to of ['n1', 'n2', 'n3']) cluster.inject('n4', to, vote);
@@ -625,17 +625,17 @@ describe('a removed node', () => {
   });
 
   it("returning with a wiped disk and its old id does not crash the leader", () => {
-    const lone = leader();
+    const raft = leader();
     for (let index = 0; index < 3; index++)
-      lone.step({ type: 'propose', ref: index, payloads: [{ kind: 'noop' }] });
-    lone.sync();
-    ack(lone, 'b');
+      raft.step({ type: 'propose', ref: index, payloads: [{ kind: 'noop' }] });
+    raft.sync();
+    ack(raft, 'b');
     // b acknowledged everything and comes back empty.
-    lone.step({ type: 'disconnected', peer: 'b' });
-    const { term, lastIndex } = lone.view;
-    lone.receive('b', { type: 'appendReject', term, prevIndex: lastIndex, hintIndex: 0, hintTerm: 0 });
-    expect(lone.view.progress.get('b')).toMatchObject({ match: 0, next: 1 });
-    expect(lone.view).toMatchObject({ role: 'leader', commit: lastIndex });
+    raft.step({ type: 'disconnected', peer: 'b' });
+    const { term, lastIndex } = raft.view;
+    raft.receive('b', { type: 'appendReject', term, prevIndex: lastIndex, hintIndex: 0, hintTerm: 0 });
+    expect(raft.view.progress.get('b')).toMatchObject({ match: 0, next: 1 });
+    expect(raft.view).toMatchObject({ role: 'leader', commit: lastIndex });
   });
 });
 
@@ -643,13 +643,13 @@ describe("candidates missing from the local configuration", () => {
   it("still get votes, which a quorum may depend on (dissertation §4.1)", () => {
     // n3 does not know about n4, n1 is down, and n4's log is longer than n2's.
     const cluster = new Cluster({ size: 3 });
-    cluster.electThis('n1');
+    cluster.electNode('n1');
     cluster.network.partition(['n3'], ['n1', 'n2']);
     cluster.join();
     cluster.reconfigure('n1', { voters: ['n1', 'n2', 'n3'], learners: ['n4'] });
     cluster.run(4);
     cluster.reconfigure('n1', { voters: ['n1', 'n2', 'n4'] });
-    while (cluster.network.underWay.length > 0) cluster.deliver();
+    while (cluster.network.inFlight.length > 0) cluster.deliver();
     cluster.node('n1').sync();
     cluster.node('n4').sync();
     expect(cluster.node('n4').view.configuration.outgoing).toEqual(['n1', 'n2', 'n3']);
@@ -657,7 +657,7 @@ describe("candidates missing from the local configuration", () => {
     cluster.write('n1');
     cluster.run(1, ['n1']);
     cluster.crash('n1');
-    cluster.network.mend();
+    cluster.network.heal();
     cluster.runUntil(() => cluster.leader?.id === 'n4', 'n4 leads', 40 * cluster.electionTicks);
     expect(cluster.node('n3').view.leader).toBe('n4');
   });

@@ -4,12 +4,12 @@
  */
 import { append } from './appending.ts';
 import { isJoint, peersOf, sameIds } from './configuration.ts';
-import { isHandingOver } from './handover.ts';
-import { hasCommittedInTerm, isConfigurationCommitted, type Leading, say, type Server } from './server.ts';
-import type { Configuration, Input, NodeId, NotProposed } from './types.ts';
+import { isTransferringLeadership } from './handover.ts';
+import { hasCommittedInTerm, isConfigurationCommitted, type LeaderState, emit, type Server } from './server.ts';
+import type { Configuration, Input, NodeId, NotProposedReason } from './types.ts';
 
 /** The transport's limits. An entry that it would reject must never enter the log. */
-const MAX_ID = 64;
+const MAX_ID_LENGTH = 64;
 const MAX_MEMBERS = 1_000;
 
 type Reconfigure = Extract<Input, { type: 'reconfigure' }>;
@@ -17,21 +17,21 @@ type Reconfigure = Extract<Input, { type: 'reconfigure' }>;
 /** Starts a membership change. Emits `proposed` or `notProposed`. */
 export function reconfigure(server: Server, change: Reconfigure): void {
   const { ref, voters, learners, data } = change;
-  const reason = whyNot(server, change);
-  if (reason !== null) return say(server, { type: 'notProposed', ref, reason, leader: server.leader });
+  const reason = rejectionReason(server, change);
+  if (reason !== null) return emit(server, { type: 'notProposed', ref, reason, leader: server.leader });
   const { voters: before } = server.configurations.newest.configuration;
   const outgoing = sameIds(before, voters) ? [] : before;
   const configuration: Configuration = { voters, outgoing, learners };
-  for (const id of voters) if (!before.includes(id)) giveTimeout(server, id);
+  for (const id of voters) if (!before.includes(id)) resetSilentTicks(server, id);
   const index = append(server, [{ kind: 'configuration', configuration, data }]);
-  say(server, { type: 'proposed', ref, term: server.term, firstIndex: index, lastIndex: index });
+  emit(server, { type: 'proposed', ref, term: server.term, firstIndex: index, lastIndex: index });
 }
 
 /**
  * Learners get few heartbeats, so a promoted one needs a fresh timeout before check-quorum counts it as
  * silent.
  */
-function giveTimeout({ leading }: Server, id: NodeId): void {
+function resetSilentTicks({ leading }: Server, id: NodeId): void {
   const peer = leading?.peers.get(id);
   if (peer !== undefined) peer.silentTicks = 0;
 }
@@ -40,7 +40,7 @@ function giveTimeout({ leading }: Server, id: NodeId): void {
  * Runs after each step and acts on a committed configuration, even one proposed by an earlier leader. A
  * leadership transfer does not delay leaving a joint configuration.
  */
-export function settleMembership(server: Server): void {
+export function advanceMembership(server: Server): void {
   const { leading, configurations } = server;
   if (leading === null || !isConfigurationCommitted(server)) return;
   const { configuration, data, index } = configurations.newest;
@@ -49,21 +49,21 @@ export function settleMembership(server: Server): void {
     append(server, [{ kind: 'configuration', configuration: { ...configuration, outgoing: [] }, data }]);
   } else if (index !== leading.settledConfiguration) {
     leading.settledConfiguration = index;
-    forgetOthers(server, leading, configuration);
+    dropRemovedPeers(server, leading, configuration);
   }
 }
 
 /** Removed peers have already been sent the commit index, on a best-effort basis. */
-function forgetOthers({ id }: Server, leading: Leading, configuration: Configuration): void {
-  const stay = new Set(peersOf(configuration, id));
-  for (const peer of leading.peers.keys()) if (!stay.has(peer)) leading.peers.delete(peer);
+function dropRemovedPeers({ id }: Server, leading: LeaderState, configuration: Configuration): void {
+  const remaining = new Set(peersOf(configuration, id));
+  for (const peer of leading.peers.keys()) if (!remaining.has(peer)) leading.peers.delete(peer);
 }
 
-function whyNot(server: Server, { basedOn, voters, learners, data }: Reconfigure): NotProposed | null {
+function rejectionReason(server: Server, { basedOn, voters, learners, data }: Reconfigure): NotProposedReason | null {
   const { leading, configurations, options } = server;
   if (leading === null) return 'notLeader';
-  if (!isLawful(voters, learners) || !data.isWellFormed()) return 'invalid';
-  if (isHandingOver(server)) return 'transferring';
+  if (!isValidMembership(voters, learners) || !data.isWellFormed()) return 'invalid';
+  if (isTransferringLeadership(server)) return 'transferring';
   if (isJoint(configurations.newest.configuration) || !isConfigurationCommitted(server)) return 'changing';
   // Otherwise changes by two leaders could commit with disjoint majorities (dissertation §4.1).
   if (!hasCommittedInTerm(server)) return 'tooEarly';
@@ -71,12 +71,12 @@ function whyNot(server: Server, { basedOn, voters, learners, data }: Reconfigure
   return leading.uncommittedBytes > options.maxUncommittedBytes ? 'busy' : null;
 }
 
-function isLawful(voters: readonly NodeId[], learners: readonly NodeId[]): boolean {
+function isValidMembership(voters: readonly NodeId[], learners: readonly NodeId[]): boolean {
   const members = [...voters, ...learners];
   if (voters.length === 0 || Math.max(voters.length, learners.length) > MAX_MEMBERS) return false;
-  return new Set(members).size === members.length && members.every(isId);
+  return new Set(members).size === members.length && members.every(isValidId);
 }
 
-function isId(id: NodeId): boolean {
-  return id.length > 0 && id.length <= MAX_ID && id.isWellFormed();
+function isValidId(id: NodeId): boolean {
+  return id.length > 0 && id.length <= MAX_ID_LENGTH && id.isWellFormed();
 }

@@ -16,44 +16,44 @@ export const MAX_TERM_STEP = 2 ** 24;
 type Fields = Readonly<Record<string, unknown>>;
 type Check = (value: unknown) => boolean;
 
-const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
-const isText: Check = (value) => typeof value === 'string';
-const isFlag: Check = (value) => typeof value === 'boolean';
-const isMark: Check = (value) => value === undefined || value === true;
+const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
+const isString: Check = (value) => typeof value === 'string';
+const isBoolean: Check = (value) => typeof value === 'boolean';
+const isOptionalTrue: Check = (value) => value === undefined || value === true;
 const isBytes: Check = (value) => value instanceof Uint8Array;
 /** A safe integer ≥ 0 that is not −0. */
 const isCount = (value: unknown): value is number =>
   Number.isSafeInteger(value) && (value as number) >= 0 && !Object.is(value, -0);
 const isCountOrNull: Check = (value) => value === null || isCount(value);
 
-const isIds = (value: unknown): value is readonly unknown[] => Array.isArray(value) && value.every(isText);
+const isIds = (value: unknown): value is readonly unknown[] => Array.isArray(value) && value.every(isString);
 
-const isSet = (ids: readonly unknown[]): boolean => new Set(ids).size === ids.length;
+const isUnique = (ids: readonly unknown[]): boolean => new Set(ids).size === ids.length;
 
 function isConfiguration(value: unknown): boolean {
-  if (!isFields(value)) return false;
+  if (!isObject(value)) return false;
   const { voters, outgoing, learners } = value;
   if (!isIds(voters) || !isIds(outgoing) || !isIds(learners)) return false;
   // A duplicate voter would let a minority form a quorum. An outgoing voter may also be a learner.
-  return voters.length > 0 && isSet([...voters, ...learners]) && isSet(outgoing);
+  return voters.length > 0 && isUnique([...voters, ...learners]) && isUnique(outgoing);
 }
 
 function isPayload(value: unknown): boolean {
-  if (!isFields(value)) return false;
+  if (!isObject(value)) return false;
   switch (value['kind']) {
     case 'noop':
       return true;
     case 'command':
-      return isText(value['data']);
+      return isString(value['data']);
     case 'configuration':
-      return isText(value['data']) && isConfiguration(value['configuration']);
+      return isString(value['data']) && isConfiguration(value['configuration']);
     default:
       return false;
   }
 }
 
 function isSnapshot(value: unknown): boolean {
-  if (!isFields(value)) return false;
+  if (!isObject(value)) return false;
   return (
     isCount(value['index']) &&
     value['index'] > 0 &&
@@ -67,16 +67,16 @@ const fields: {
   readonly [T in Message['type']]: Readonly<Record<Exclude<keyof MessageOf<T>, 'type' | 'term'>, Check>>;
 } = {
   preVote: { lastIndex: isCount, lastTerm: isCount },
-  preVoteReply: { granted: isFlag },
-  vote: { lastIndex: isCount, lastTerm: isCount, transfer: isFlag },
-  voteReply: { granted: isFlag },
-  append: { prevIndex: isCount, prevTerm: isCount, entries: Array.isArray, commit: isCount, notice: isMark },
+  preVoteReply: { granted: isBoolean },
+  vote: { lastIndex: isCount, lastTerm: isCount, transfer: isBoolean },
+  voteReply: { granted: isBoolean },
+  append: { prevIndex: isCount, prevTerm: isCount, entries: Array.isArray, commit: isCount, notice: isOptionalTrue },
   appendReply: { match: isCount },
   appendReject: { prevIndex: isCount, hintIndex: isCount, hintTerm: isCount },
   heartbeat: { commit: isCount, round: isCount },
-  heartbeatReply: { round: isCount, patient: isMark, behind: isMark },
-  snapshotChunk: { snapshot: isSnapshot, offset: isCount, data: isBytes, done: isFlag },
-  snapshotReply: { index: isCount, offset: isCount, installed: isFlag },
+  heartbeatReply: { round: isCount, patient: isOptionalTrue, behind: isOptionalTrue },
+  snapshotChunk: { snapshot: isSnapshot, offset: isCount, data: isBytes, done: isBoolean },
+  snapshotReply: { index: isCount, offset: isCount, installed: isBoolean },
   timeoutNow: {},
   readIndex: { ref: isCount },
   readIndexReply: { ref: isCount, index: isCountOrNull },
@@ -86,24 +86,24 @@ const shapes: ReadonlyMap<unknown, readonly (readonly [string, Check])[]> = new 
 );
 
 /** Returns the reason the message is invalid, or null. */
-export function fault(message: unknown): string | null {
-  if (!isFields(message)) return 'not a message';
+export function validateMessage(message: unknown): string | null {
+  if (!isObject(message)) return 'not a message';
   const shape = shapes.get(message['type']);
   if (shape === undefined) return 'a message of an unknown type';
   if (!isCount(message['term'])) return 'a term that is none';
-  for (const [field, holds] of shape) if (!holds(message[field])) return `a malformed ${field}`;
-  if (message['type'] === 'append') return entriesFault(message);
-  if (message['type'] === 'snapshotChunk') return chunkFault(message);
+  for (const [field, isValid] of shape) if (!isValid(message[field])) return `a malformed ${field}`;
+  if (message['type'] === 'append') return validateEntries(message);
+  if (message['type'] === 'snapshotChunk') return validateChunk(message);
   return null;
 }
 
 /** Entries must be contiguous from `prevIndex`, with non-decreasing terms no higher than the sender's. */
-function entriesFault({ entries, prevIndex, prevTerm, term }: Fields): string | null {
+function validateEntries({ entries, prevIndex, prevTerm, term }: Fields): string | null {
   if (!Array.isArray(entries) || !isCount(prevIndex) || !isCount(prevTerm) || !isCount(term))
     return 'not a message';
   let last = { index: prevIndex, term: prevTerm };
   for (const entry of entries as readonly unknown[]) {
-    if (!isFields(entry) || !isCount(entry['index']) || !isCount(entry['term'])) return 'a malformed entry';
+    if (!isObject(entry) || !isCount(entry['index']) || !isCount(entry['term'])) return 'a malformed entry';
     if (!isPayload(entry['payload'])) return 'a malformed entry';
     if (entry['index'] !== last.index + 1) return 'entries with a gap';
     if (entry['term'] < last.term) return 'entries whose terms fall';
@@ -112,8 +112,8 @@ function entriesFault({ entries, prevIndex, prevTerm, term }: Fields): string | 
   return last.term > term ? 'an entry from a later term than its sender' : null;
 }
 
-function chunkFault({ snapshot, data, done, term }: Fields): string | null {
-  if (!isFields(snapshot) || !(data instanceof Uint8Array)) return 'not a message';
+function validateChunk({ snapshot, data, done, term }: Fields): string | null {
+  if (!isObject(snapshot) || !(data instanceof Uint8Array)) return 'not a message';
   if (Number(snapshot['term']) > Number(term)) return 'a snapshot from a later term than its sender';
   return data.byteLength === 0 && done !== true ? 'an empty chunk' : null;
 }

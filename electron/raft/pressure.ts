@@ -6,29 +6,29 @@
  */
 import { isQuorum, isVoter } from './configuration.ts';
 import type { PeerProgress } from './progress.ts';
-import { configuration, type Leading, type Server } from './server.ts';
+import { configuration, type LeaderState, type Server } from './server.ts';
 import type { NodeId } from './types.ts';
 
 /** Whether replication to this peer is paused until it clears its apply backlog. */
-export function isSpared(server: Server, to: NodeId, { behind }: PeerProgress): boolean {
+export function isPaused(server: Server, to: NodeId, { behind }: PeerProgress): boolean {
   const { leading } = server;
   // A transfer target needs the whole log.
   if (!behind || leading === null || leading.handover?.to === to) return false;
-  const known = configuration(server);
+  const config = configuration(server);
   // A removed member is never paused: it has little time left to learn of its removal.
-  return isVoter(known, to) ? othersSuffice(server, leading) : known.learners.includes(to);
+  return isVoter(config, to) ? hasHealthyQuorum(server, leading) : config.learners.includes(to);
 }
 
 /** Whether new proposals would pile up on a node that the quorum needs. */
-export function isOverloaded(server: Server, leading: Leading): boolean {
+export function isOverloaded(server: Server, leading: LeaderState): boolean {
   if (server.behind) return true;
-  const known = configuration(server);
-  const isAnyBehind = [...leading.peers].some(([id, { behind }]) => behind && isVoter(known, id));
-  return isAnyBehind && !othersSuffice(server, leading);
+  const config = configuration(server);
+  const isAnyBehind = [...leading.peers].some(([id, { behind }]) => behind && isVoter(config, id));
+  return isAnyBehind && !hasHealthyQuorum(server, leading);
 }
 
 /** Whether the responsive, replicating voters without a backlog form a quorum. */
-function othersSuffice(server: Server, { peers }: Leading): boolean {
+function hasHealthyQuorum(server: Server, { peers }: LeaderState): boolean {
   return isQuorum(configuration(server), (id) => {
     if (id === server.id) return true;
     const peer = peers.get(id);

@@ -5,7 +5,7 @@ import type { CoreOptions, Index, Progress, SnapshotMeta } from './types.ts';
 export type InFlight = Readonly<{ last: Index; bytes: number }>;
 
 /** A snapshot that is being sent, one chunk at a time. */
-export type Transfer = {
+export type SnapshotTransfer = {
   readonly snapshot: SnapshotMeta;
   /** Offset of the chunk in flight. */
   offset: number;
@@ -13,7 +13,7 @@ export type Transfer = {
   quietTicks: number;
   timeoutTicks: number;
   /** Whether the chunk has been resent. */
-  isRepeated: boolean;
+  wasResent: boolean;
 };
 
 export type PeerProgress = {
@@ -36,11 +36,11 @@ export type PeerProgress = {
   /** In `probe`: whether a probe is in flight. */
   probing: boolean;
   /** In `snapshot`: the transfer in progress. */
-  transfer: Transfer | null;
+  transfer: SnapshotTransfer | null;
   /** Highest heartbeat round acknowledged. */
   ackedRound: number;
   /** Highest commit index sent. */
-  toldCommit: Index;
+  sentCommit: Index;
   /** The peer has confirmed that it uses the longer learner timeout. */
   patient: boolean;
   /** The peer has reported an apply backlog. */
@@ -49,13 +49,13 @@ export type PeerProgress = {
    * Sends to this peer since the last learner batch, plus one if it is a learner that had to wait for that
    * batch.
    */
-  turns: number;
+  sendsSinceBatch: number;
   /** Highest index a client of this peer is waiting to see committed. */
-  awaits: Index;
+  awaitedIndex: Index;
 };
 
 /** Initial progress, which optimistically assumes that the logs match (Raft §5.3). */
-export function unknownPeer(next: Index): PeerProgress {
+export function createProgress(next: Index): PeerProgress {
   return {
     state: 'probe',
     match: 0,
@@ -66,11 +66,11 @@ export function unknownPeer(next: Index): PeerProgress {
     probing: false,
     transfer: null,
     ackedRound: 0,
-    toldCommit: 0,
+    sentCommit: 0,
     patient: false,
     behind: false,
-    turns: 0,
-    awaits: 0,
+    sendsSinceBatch: 0,
+    awaitedIndex: 0,
   };
 }
 
@@ -92,11 +92,11 @@ export function becomeReplicate(peer: PeerProgress): void {
 export function becomeSnapshot(peer: PeerProgress, snapshot: SnapshotMeta, timeoutTicks: number): void {
   peer.state = 'snapshot';
   peer.inflight = [];
-  peer.transfer = { snapshot, offset: 0, quietTicks: 0, timeoutTicks, isRepeated: false };
+  peer.transfer = { snapshot, offset: 0, quietTicks: 0, timeoutTicks, wasResent: false };
 }
 
 /** Whether the in-flight window, limited by both count and bytes, allows another append. */
-export function hasRoom(
+export function hasInflightCapacity(
   { inflight }: PeerProgress,
   { maxInflightAppends, maxInflightBytes }: CoreOptions,
 ): boolean {
@@ -105,7 +105,7 @@ export function hasRoom(
 }
 
 /** Records that the peer has synced up to `match`. Returns whether its match index advanced. */
-export function acknowledged(peer: PeerProgress, match: Index): boolean {
+export function recordAck(peer: PeerProgress, match: Index): boolean {
   peer.inflight = peer.inflight.filter(({ last }) => last > match);
   peer.next = Math.max(peer.next, match + 1);
   if (match <= peer.match) return false;
@@ -118,9 +118,9 @@ export function acknowledged(peer: PeerProgress, match: Index): boolean {
  * In-flight messages are lost on disconnect. `match` is reset too: the peer may return with a damaged log,
  * and a rejection below `match` would be ignored as stale.
  */
-export function disconnected(peer: PeerProgress): void {
+export function resetOnDisconnect(peer: PeerProgress): void {
   peer.match = 0;
-  peer.toldCommit = 0;
+  peer.sentCommit = 0;
   // The peer may return as a voter, or without its backlog.
   peer.patient = false;
   peer.behind = false;

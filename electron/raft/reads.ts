@@ -5,31 +5,31 @@
  */
 import { isQuorum } from './configuration.ts';
 import { sendHeartbeats } from './heartbeat.ts';
-import { configuration, hasCommittedInTerm, owe, type ReadOrigin, say, send, type Server } from './server.ts';
+import { configuration, hasCommittedInTerm, markAwaited, type ReadOrigin, emit, send, type Server } from './server.ts';
 import type { Index, NodeId } from './types.ts';
 
 /** Maximum reads queued on the leader. Further reads from peers are rejected. */
-const MAX_WAITING = 10_000;
+const MAX_QUEUED_READS = 10_000;
 
 /** Handles a local read. */
 export function read(server: Server, ref: number): void {
   const { leading, leader } = server;
   if (leading !== null) {
-    if (leading.handover !== null) return say(server, { type: 'notReadable', ref });
+    if (leading.handover !== null) return emit(server, { type: 'notReadable', ref });
     leading.waitingReads.push({ from: null, ref });
     startReads(server);
   } else if (leader !== null) {
-    const wireRef = server.nextForward++;
+    const wireRef = server.nextWireRef++;
     server.forwardedReads.set(wireRef, { ref, ticksLeft: server.options.electionTicks });
     send(server, leader, { type: 'readIndex', term: server.term, ref: wireRef });
-  } else say(server, { type: 'notReadable', ref });
+  } else emit(server, { type: 'notReadable', ref });
 }
 
 /** Handles a read forwarded by a peer. */
 export function onReadIndex(server: Server, from: NodeId, ref: number): void {
   const { leading } = server;
-  if (leading === null || leading.handover !== null || leading.waitingReads.length >= MAX_WAITING)
-    return answer(server, { from, ref }, null);
+  if (leading === null || leading.handover !== null || leading.waitingReads.length >= MAX_QUEUED_READS)
+    return completeRead(server, { from, ref }, null);
   leading.waitingReads.push({ from, ref });
   startReads(server);
 }
@@ -38,7 +38,7 @@ export function onReadIndexReply(server: Server, from: NodeId, wireRef: number, 
   const forwarded = server.forwardedReads.get(wireRef);
   if (forwarded === undefined || from !== server.leader) return;
   server.forwardedReads.delete(wireRef);
-  answer(server, { from: null, ref: forwarded.ref }, index);
+  completeRead(server, { from: null, ref: forwarded.ref }, index);
 }
 
 /**
@@ -67,7 +67,7 @@ export function confirmReads(server: Server): void {
   );
   if (!confirmed) return;
   leading.confirming = null;
-  for (const origin of origins) answer(server, origin, index);
+  for (const origin of origins) completeRead(server, origin, index);
   startReads(server);
 }
 
@@ -76,12 +76,12 @@ export function failReads(server: Server): void {
   const { leading } = server;
   if (leading === null) return;
   for (const origin of [...(leading.confirming?.origins ?? []), ...leading.waitingReads])
-    answer(server, origin, null);
+    completeRead(server, origin, null);
 }
 
 /** Fails the reads forwarded to the previous leader. */
 export function failForwardedReads(server: Server): void {
-  for (const { ref } of server.forwardedReads.values()) say(server, { type: 'notReadable', ref });
+  for (const { ref } of server.forwardedReads.values()) emit(server, { type: 'notReadable', ref });
   server.forwardedReads.clear();
 }
 
@@ -91,14 +91,14 @@ export function tickForwardedReads(server: Server): void {
     forwarded.ticksLeft -= 1;
     if (forwarded.ticksLeft > 0) continue;
     server.forwardedReads.delete(wireRef);
-    say(server, { type: 'notReadable', ref: forwarded.ref });
+    emit(server, { type: 'notReadable', ref: forwarded.ref });
   }
 }
 
-function answer(server: Server, { from, ref }: ReadOrigin, index: Index | null): void {
+function completeRead(server: Server, { from, ref }: ReadOrigin, index: Index | null): void {
   if (from !== null) {
-    if (index !== null && server.leading !== null) owe(server.leading, from, index);
+    if (index !== null && server.leading !== null) markAwaited(server.leading, from, index);
     send(server, from, { type: 'readIndexReply', term: server.term, ref, index });
-  } else if (index !== null) say(server, { type: 'readable', ref, index });
-  else say(server, { type: 'notReadable', ref });
+  } else if (index !== null) emit(server, { type: 'readable', ref, index });
+  else emit(server, { type: 'notReadable', ref });
 }

@@ -1,51 +1,51 @@
 /** Leader: log replication (Raft §5.3). */
-import { commitByCounting } from './commit.ts';
+import { maybeCommit } from './commit.ts';
 import { isMember, isSoleVoter, isVoter } from './configuration.ts';
 import { entryBytes } from './log.ts';
-import { isSpared } from './pressure.ts';
+import { isPaused } from './pressure.ts';
 import {
-  acknowledged,
+  recordAck,
   becomeProbe,
   becomeReplicate,
-  hasRoom,
+  hasInflightCapacity,
   type InFlight,
   type PeerProgress,
 } from './progress.ts';
 import { confirmReads, startReads } from './reads.ts';
-import { configuration, drop, hasCommittedInTerm, type Leading, send, type Server } from './server.ts';
-import { startTransfer } from './snapshot-sending.ts';
+import { configuration, drop, hasCommittedInTerm, type LeaderState, send, type Server } from './server.ts';
+import { startSnapshotTransfer } from './snapshot-sending.ts';
 import type { MessageOf, NodeId } from './types.ts';
 
 /**
  * Appends built in this step, by kind and `prevIndex`. Peers at the same position share one object, which is
  * encoded once.
  */
-type Sent = Map<string, MessageOf<'append'>>;
+type AppendCache = Map<string, MessageOf<'append'>>;
 
 /** Whether an event or a tick triggered replication. */
-type When = 'at once' | 'with a tick';
+type Trigger = 'at once' | 'with a tick';
 
 /** Maximum sends to a learner between batches: one for an entry and one for its commit. */
-const TURNS = 2;
+const MAX_LEARNER_SENDS = 2;
 /** After this many sends to a voter since the last batch, another is expected soon. */
-const BUSY_TURNS = 6;
+const BUSY_SENDS = 6;
 /** The batch interval grows by one tick for every this many learners. */
-const LEARNERS_A_TICK = 5;
+const LEARNERS_PER_TICK = 5;
 /** Upper limit of the batch interval. */
 const MAX_BATCH_TICKS = 10;
 
 /** Sends each peer its missing entries, as far as its window allows. */
-export function replicate(server: Server, leading: Leading, when: When = 'at once'): void {
-  const already: Sent = new Map();
-  for (const [to, peer] of leading.peers) replicateTo(server, to, peer, already, when);
+export function replicate(server: Server, leading: LeaderState, trigger: Trigger = 'at once'): void {
+  const cache: AppendCache = new Map();
+  for (const [to, peer] of leading.peers) replicateTo(server, to, peer, cache, trigger);
 }
 
 export function replicateTo(
   server: Server,
   to: NodeId,
   peer: PeerProgress,
-  already: Sent = new Map(),
-  when: When = 'at once',
+  cache: AppendCache = new Map(),
+  trigger: Trigger = 'at once',
 ): void {
   switch (peer.state) {
     case 'snapshot':
@@ -53,23 +53,23 @@ export function replicateTo(
     case 'probe':
       if (peer.probing || mustWaitForVoters(server, to)) return;
       // Probe even without entries: the reply shows where the logs diverge.
-      if (sendAppend(server, to, peer, 'entries', already) === null) return;
+      if (sendAppend(server, to, peer, 'entries', cache) === null) return;
       peer.probing = true;
       peer.waitedTicks = 0;
       return;
     case 'replicate': {
-      if (hadItsTurns(server, to, peer) || isSpared(server, to, peer)) return;
-      const { next, toldCommit } = peer;
-      while (peer.next <= server.log.lastIndex && hasRoom(peer, server.options)) {
-        const sent = sendAppend(server, to, peer, 'entries', already);
+      if (isLearnerThrottled(server, to, peer) || isPaused(server, to, peer)) return;
+      const { next, sentCommit } = peer;
+      while (peer.next <= server.log.lastIndex && hasInflightCapacity(peer, server.options)) {
+        const sent = sendAppend(server, to, peer, 'entries', cache);
         if (sent === null) return;
         peer.next = sent.last + 1;
         peer.inflight.push(sent);
       }
       // No entries to send, but the commit index has advanced.
-      if (isOwedCommit(server, peer) && (when === 'with a tick' || isToldAtOnce(server, to, peer)))
-        sendAppend(server, to, peer, 'notice', already);
-      if (peer.next !== next || peer.toldCommit !== toldCommit) peer.turns += 1;
+      if (needsCommitNotice(server, peer) && (trigger === 'with a tick' || shouldNotifyNow(server, to, peer)))
+        sendAppend(server, to, peer, 'notice', cache);
+      if (peer.next !== next || peer.sentCommit !== sentCommit) peer.sendsSinceBatch += 1;
     }
   }
 }
@@ -85,19 +85,19 @@ function mustWaitForVoters(server: Server, to: NodeId): boolean {
 }
 
 /** Whether the peer was sent entries without being told that they are committed. */
-const isOwedCommit = ({ commit }: Server, { state, toldCommit, next }: PeerProgress) =>
-  state === 'replicate' && toldCommit < Math.min(commit, next - 1);
+const needsCommitNotice = ({ commit }: Server, { state, sentCommit, next }: PeerProgress) =>
+  state === 'replicate' && sentCommit < Math.min(commit, next - 1);
 
 /** Whether there are entries or a commit index to send. */
-const isOwed = (server: Server, peer: PeerProgress) =>
-  (peer.state === 'replicate' && peer.next <= server.log.lastIndex) || isOwedCommit(server, peer);
+const needsUpdate = (server: Server, peer: PeerProgress) =>
+  (peer.state === 'replicate' && peer.next <= server.log.lastIndex) || needsCommitNotice(server, peer);
 
 /**
  * The commit index waits for the next append or tick if more entries are in flight, or if writes are frequent
  * and the peer has no client waiting. Removed peers get no next tick, so they are always notified now.
  */
-function isToldAtOnce(server: Server, to: NodeId, { turns, toldCommit, awaits }: PeerProgress): boolean {
-  if (server.log.lastIndex === server.commit && (turns < BUSY_TURNS || toldCommit < awaits)) return true;
+function shouldNotifyNow(server: Server, to: NodeId, { sendsSinceBatch, sentCommit, awaitedIndex }: PeerProgress): boolean {
+  if (server.log.lastIndex === server.commit && (sendsSinceBatch < BUSY_SENDS || sentCommit < awaitedIndex)) return true;
   return !isMember(configuration(server), to);
 }
 
@@ -106,29 +106,29 @@ function isToldAtOnce(server: Server, to: NodeId, { turns, toldCommit, awaits }:
  * there are; in a shop of thirty they would otherwise cost several times as much as the quorum. Also sends
  * voters any outstanding commit index.
  */
-export function replicateRest(server: Server, leading: Leading): void {
+export function tickReplication(server: Server, leading: LeaderState): void {
   leading.batchElapsed += 1;
-  const ticks = Math.min(configuration(server).learners.length / LEARNERS_A_TICK, MAX_BATCH_TICKS);
+  const ticks = Math.min(configuration(server).learners.length / LEARNERS_PER_TICK, MAX_BATCH_TICKS);
   if (leading.batchElapsed >= ticks) {
     leading.batchElapsed = 0;
     for (const [to, peer] of leading.peers) {
       // Under continuous writes each batch carries the previous one's commit, so a second send would only
       // double the messages.
-      const wasKeptWaiting = hadItsTurns(server, to, peer) && isOwed(server, peer);
-      peer.turns = wasKeptWaiting ? TURNS - 1 : 0;
+      const wasDeferred = isLearnerThrottled(server, to, peer) && needsUpdate(server, peer);
+      peer.sendsSinceBatch = wasDeferred ? MAX_LEARNER_SENDS - 1 : 0;
     }
   }
   for (const peer of leading.peers.values())
-    if (isOwed(server, peer)) return replicate(server, leading, 'with a tick');
+    if (needsUpdate(server, peer)) return replicate(server, leading, 'with a tick');
 }
 
 /**
  * Whether a learner must wait for the next batch. Never under a sole voter, which relies on the learners'
  * disks.
  */
-function hadItsTurns(server: Server, to: NodeId, { turns, awaits, toldCommit }: PeerProgress): boolean {
+function isLearnerThrottled(server: Server, to: NodeId, { sendsSinceBatch, awaitedIndex, sentCommit }: PeerProgress): boolean {
   const known = configuration(server);
-  if (turns < TURNS || toldCommit < awaits || isVoter(known, to) || isSoleVoter(known, server.id))
+  if (sendsSinceBatch < MAX_LEARNER_SENDS || sentCommit < awaitedIndex || isVoter(known, to) || isSoleVoter(known, server.id))
     return false;
   // A removed member is never throttled: it has little time left to learn of its removal.
   return known.learners.includes(to);
@@ -137,28 +137,28 @@ function hadItsTurns(server: Server, to: NodeId, { turns, awaits, toldCommit }: 
 /**
  * Advances and broadcasts the commit index if possible. Call when a match index or the stable index changes.
  */
-export function countAndCommit(server: Server): void {
+export function commitAndBroadcast(server: Server): void {
   const { leading } = server;
-  if (leading === null || !commitByCounting(server)) return;
+  if (leading === null || !maybeCommit(server)) return;
   replicate(server, leading);
   startReads(server);
 }
 
 export function onAppendReply(server: Server, from: NodeId, { match }: MessageOf<'appendReply'>): void {
-  const peer = heard(server, from);
+  const peer = markActive(server, from);
   if (peer === null) return;
   if (match > server.log.lastIndex) return drop(server, from, 'acknowledges what was never sent');
-  const news = acknowledged(peer, match);
+  const advanced = recordAck(peer, match);
   if (peer.state === 'probe') becomeReplicate(peer);
   // The peer caught up without the snapshot.
   if (peer.state === 'snapshot' && peer.match >= server.log.baseIndex) becomeReplicate(peer);
-  if (news) countAndCommit(server);
+  if (advanced) commitAndBroadcast(server);
   replicateTo(server, from, peer);
 }
 
 /** Backtracks to where the logs may match, skipping a whole term per rejection. */
 export function onAppendReject(server: Server, from: NodeId, reject: MessageOf<'appendReject'>): void {
-  const peer = heard(server, from);
+  const peer = markActive(server, from);
   if (peer === null) return;
   const { prevIndex, hintIndex, hintTerm } = reject;
   const stale =
@@ -167,8 +167,8 @@ export function onAppendReject(server: Server, from: NodeId, reject: MessageOf<'
     // Only the latest probe counts.
     (peer.state === 'probe' && prevIndex !== peer.next - 1);
   if (stale) return;
-  const agree = Math.min(prevIndex - 1, server.log.lastAtMost(hintIndex, hintTerm));
-  becomeProbe(peer, Math.max(peer.match, agree) + 1);
+  const possibleMatch = Math.min(prevIndex - 1, server.log.findConflictByTerm(hintIndex, hintTerm));
+  becomeProbe(peer, Math.max(peer.match, possibleMatch) + 1);
   replicateTo(server, from, peer);
 }
 
@@ -178,7 +178,7 @@ export function onHeartbeatReply(server: Server, from: NodeId, reply: MessageOf<
   const { leading } = server;
   if (leading === null) return;
   if (round > leading.round) return drop(server, from, 'answers a heartbeat that was never sent');
-  const peer = heard(server, from);
+  const peer = markActive(server, from);
   if (peer === null) return;
   peer.patient = patient === true;
   peer.behind = behind === true;
@@ -199,7 +199,7 @@ export function onHeartbeatReply(server: Server, from: NodeId, reply: MessageOf<
  * Marks the peer as responsive and returns its progress, or null if this server is not leader or the peer is
  * unknown.
  */
-export function heard(server: Server, from: NodeId): PeerProgress | null {
+export function markActive(server: Server, from: NodeId): PeerProgress | null {
   const peer = server.leading?.peers.get(from) ?? null;
   if (peer !== null) peer.silentTicks = 0;
   return peer;
@@ -212,29 +212,29 @@ function sendAppend(
   server: Server,
   to: NodeId,
   peer: PeerProgress,
-  carry: 'entries' | 'nothing' | 'notice',
-  already: Sent = new Map(),
+  content: 'entries' | 'nothing' | 'notice',
+  cache: AppendCache = new Map(),
 ): InFlight | null {
   const prevIndex = peer.next - 1;
-  const known = already.get(`${carry} ${prevIndex}`);
-  if (known !== undefined) return sendThis(server, to, peer, known);
+  const known = cache.get(`${content} ${prevIndex}`);
+  if (known !== undefined) return sendAndTrack(server, to, peer, known);
   const prevTerm = server.log.termAt(prevIndex);
   if (prevTerm === null) {
-    startTransfer(server, to, peer);
+    startSnapshotTransfer(server, to, peer);
     return null;
   }
-  const entries = carry === 'entries' ? server.log.upTo(peer.next, server.options.maxAppendBytes) : [];
+  const entries = content === 'entries' ? server.log.batchFrom(peer.next, server.options.maxAppendBytes) : [];
   const { term, commit } = server;
-  const notice = carry === 'notice' ? ({ notice: true } as const) : {};
+  const notice = content === 'notice' ? ({ notice: true } as const) : {};
   const message = { type: 'append', term, prevIndex, prevTerm, entries, commit, ...notice } as const;
-  already.set(`${carry} ${prevIndex}`, message);
-  return sendThis(server, to, peer, message);
+  cache.set(`${content} ${prevIndex}`, message);
+  return sendAndTrack(server, to, peer, message);
 }
 
-function sendThis(server: Server, to: NodeId, peer: PeerProgress, message: MessageOf<'append'>): InFlight {
+function sendAndTrack(server: Server, to: NodeId, peer: PeerProgress, message: MessageOf<'append'>): InFlight {
   const { prevIndex, entries, commit } = message;
   const last = prevIndex + entries.length;
-  peer.toldCommit = Math.min(commit, last);
+  peer.sentCommit = Math.min(commit, last);
   send(server, to, message);
   return { last, bytes: entries.reduce((bytes, entry) => bytes + entryBytes(entry), 0) };
 }

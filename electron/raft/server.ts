@@ -2,7 +2,7 @@
  * The state of one server (Raft fig. 2) and shared helpers to emit effects and send messages. The sibling
  * modules implement the rules by mutating this state and emitting effects.
  */
-import { Configurations, isSoleVoter, isVoter } from './configuration.ts';
+import { ConfigurationHistory, isSoleVoter, isVoter } from './configuration.ts';
 import { Durability } from './durability.ts';
 import { Log } from './log.ts';
 import type { PeerProgress } from './progress.ts';
@@ -26,13 +26,13 @@ import type {
 export type ReadOrigin = Readonly<{ from: NodeId | null; ref: number }>;
 
 /** State kept only while leader. */
-export type Leading = {
+export type LeaderState = {
   readonly peers: Map<NodeId, PeerProgress>;
   heartbeatElapsed: number;
   /** Ticks since the last heartbeat to busy learners. */
   learnerHeartbeatElapsed: number;
   /** Ticks since the last heartbeat to idle learners. */
-  restHeartbeatElapsed: number;
+  idleHeartbeatElapsed: number;
   /** Ticks since the last learner batch. */
   batchElapsed: number;
   /** The latest heartbeat round. */
@@ -41,7 +41,7 @@ export type Leading = {
   /** Index of the last configuration for which removed peers were dropped. */
   settledConfiguration: Index;
   /** The leadership transfer in progress. `timeoutSent` is reset with each heartbeat. */
-  handover: { readonly to: NodeId; ticksLeft: number; told: boolean } | null;
+  handover: { readonly to: NodeId; ticksLeft: number; timeoutSent: boolean } | null;
   /** Reads that have no index yet. */
   waitingReads: ReadOrigin[];
   /** Reads waiting for a majority to acknowledge this heartbeat round. */
@@ -52,7 +52,7 @@ export type Server = {
   readonly id: NodeId;
   readonly options: CoreOptions;
   readonly log: Log;
-  readonly configurations: Configurations;
+  readonly configurations: ConfigurationHistory;
   readonly durability: Durability;
   term: Term;
   vote: NodeId | null;
@@ -70,11 +70,11 @@ export type Server = {
   /** Ticks since the last message from the leader. */
   sinceLeader: number;
   /** Set on resume. The timeout cannot be shortened until it expires or a leader makes contact. */
-  listening: boolean;
-  leading: Leading | null;
+  justResumed: boolean;
+  leading: LeaderState | null;
   /** Local reads forwarded to the leader, by wire ref. */
   readonly forwardedReads: Map<number, { readonly ref: number; ticksLeft: number }>;
-  nextForward: number;
+  nextWireRef: number;
   /** The snapshot being received. `storing` is true while the driver writes a chunk. */
   receiving: {
     readonly from: NodeId;
@@ -86,7 +86,7 @@ export type Server = {
   /** Whether the local apply backlog is over its limit. */
   behind: boolean;
   /** The term in which the log was found damaged; null if it is intact. */
-  damagedIn: Term | null;
+  damagedInTerm: Term | null;
   effects: Effect[];
 };
 
@@ -94,7 +94,7 @@ export type Server = {
 export function createServer(options: CoreOptions): Server {
   const { hardState, snapshot, entries, damaged } = options.restored;
   const log = new Log(snapshot, entries);
-  const configurations = new Configurations(options.fallbackConfiguration, snapshot);
+  const configurations = new ConfigurationHistory(options.fallbackConfiguration, snapshot);
   if (log.lastIndex > log.baseIndex) configurations.appended(log.between(log.baseIndex + 1, log.lastIndex));
   // A snapshot may have become durable before the term that it was received in.
   const term = Math.max(hardState.term, log.lastTerm);
@@ -108,21 +108,21 @@ export function createServer(options: CoreOptions): Server {
     vote: term === hardState.term ? hardState.vote : null,
     role: 'follower',
     leader: null,
-    commit: knownCommit(options, log, configurations.newest.configuration),
+    commit: initialCommit(options, log, configurations.newest.configuration),
     applied: log.baseIndex,
     votes: new Set(),
     preVotes: new Set(),
     elapsed: 0,
     timeout: electionTimeout(options),
     sinceLeader: 0,
-    listening: false,
+    justResumed: false,
     leading: null,
     forwardedReads: new Map(),
     // Random, so that a late reply to a read from before a restart matches nothing.
-    nextForward: Math.floor(options.random() * 2 ** 32) * 2 ** 20,
+    nextWireRef: Math.floor(options.random() * 2 ** 32) * 2 ** 20,
     receiving: null,
     behind: false,
-    damagedIn: damaged ? hardState.term : null,
+    damagedInTerm: damaged ? hardState.term : null,
     effects: [],
   };
 }
@@ -131,9 +131,9 @@ export function createServer(options: CoreOptions): Server {
  * The commit index to start from. Damage may have lost a truncation and so revived overwritten entries, so
  * nothing after the snapshot is trusted until a leader confirms it. A sole voter's log is never truncated.
  */
-function knownCommit({ id, restored }: CoreOptions, log: Log, known: Configuration): Index {
-  const alone = isSoleVoter(known, id) && restored.hardState.othersVote !== true;
-  if (restored.damaged && !alone) return log.baseIndex;
+function initialCommit({ id, restored }: CoreOptions, log: Log, config: Configuration): Index {
+  const soleVoter = isSoleVoter(config, id) && restored.hardState.othersVote !== true;
+  if (restored.damaged && !soleVoter) return log.baseIndex;
   return Math.max(log.baseIndex, Math.min(restored.hardState.commit, log.lastIndex));
 }
 
@@ -152,7 +152,7 @@ export function isConfigurationCommitted({ configurations, commit }: Server): bo
 
 /** Whether this server is a voter in any configuration that is active or could become active. */
 export function mayVote({ configurations, commit, id }: Server): boolean {
-  return configurations.inPlay(commit).some((known) => isVoter(known, id));
+  return configurations.inPlay(commit).some((config) => isVoter(config, id));
 }
 
 /** Whether an entry of the current term, and hence every earlier entry, is committed. */
@@ -162,28 +162,28 @@ export function hasCommittedInTerm({ log, commit, term }: Server): boolean {
 
 /** The hard state to persist with the log. */
 export function hardState(server: Server): HardState {
-  const { id, term, vote, commit, damagedIn, options } = server;
+  const { id, term, vote, commit, damagedInTerm: damagedIn, options } = server;
   // A damaged log may have lost the entry that added other voters.
-  const knownFromBefore = damagedIn !== null && options.restored.hardState.othersVote === true;
-  const othersVote = knownFromBefore || !isSoleVoter(configuration(server), id);
+  const hadOtherVoters = damagedIn !== null && options.restored.hardState.othersVote === true;
+  const othersVote = hadOtherVoters || !isSoleVoter(configuration(server), id);
   return { term, vote, commit, ...(othersVote ? { othersVote } : {}) };
 }
 
-export function say(server: Server, effect: Effect): void {
+export function emit(server: Server, effect: Effect): void {
   server.effects.push(effect);
 }
 
 /**
  * Records that a client of this peer is waiting for `index`, so that it is not deferred to the next batch.
  */
-export function owe({ peers }: Leading, id: NodeId, index: Index): void {
+export function markAwaited({ peers }: LeaderState, id: NodeId, index: Index): void {
   const peer = peers.get(id);
-  if (peer !== undefined) peer.awaits = Math.max(peer.awaits, index);
+  if (peer !== undefined) peer.awaitedIndex = Math.max(peer.awaitedIndex, index);
 }
 
 /** Sends immediately. Only for messages that do not depend on durable state. */
 export function send(server: Server, to: NodeId, message: Message): void {
-  say(server, { type: 'send', to, message });
+  emit(server, { type: 'send', to, message });
 }
 
 /** Sends once all changes so far are on disk. For votes and acknowledgements. */
@@ -192,7 +192,7 @@ export function sendOnceDurable(server: Server, to: NodeId, message: Message): v
 }
 
 export function drop(server: Server, from: NodeId, reason: string): void {
-  say(server, { type: 'dropped', from, reason });
+  emit(server, { type: 'dropped', from, reason });
 }
 
 /** Appends entries. Any configuration among them takes effect immediately (Raft §6). */
@@ -232,7 +232,7 @@ export function view(server: Server): CoreView {
     configurationCommitted: isConfigurationCommitted(server),
     committedInTerm: server.leading !== null && hasCommittedInTerm(server),
     transferringTo: server.leading?.handover?.to ?? null,
-    damaged: server.damagedIn !== null,
+    damaged: server.damagedInTerm !== null,
     progress,
   };
 }

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { isFullDepth } from '../../shared/testing/depth.ts';
-import { messageOf } from '../../shared/contract/message-of.ts';
+import { errorMessage } from '../../shared/contract/message-of.ts';
 import { runSeed } from './testing/swarm.ts';
 
 const FIRST = Number(process.env['PRINTRAFT_SIM_FROM'] ?? 1);
@@ -13,15 +13,15 @@ const STEPS = Number(process.env['PRINTRAFT_SIM_STEPS'] ?? 2_000);
 const GROUPS = Math.min(SEEDS, 8);
 
 /** Replays a failing seed to build an error with the end of its trace and a command to reproduce it. */
-function failure(seed: number): Error {
+function describeFailure(seed: number): Error {
   const lines: string[] = [];
   const replay = `PRINTRAFT_SIM_FROM=${seed} PRINTRAFT_SIM_SEEDS=1 PRINTRAFT_SIM_STEPS=${STEPS} npm test -- electron/raft/simulation`;
   try {
     runSeed(seed, { steps: STEPS, trace: (line) => lines.push(line) });
   } catch (cause) {
-    const what = messageOf(cause);
+    const message = errorMessage(cause);
     const last = lines.slice(-25).join('\n');
-    return new Error(`seed ${seed}: ${what}\nTo reproduce: ${replay}\nLast events:\n${last}`, { cause });
+    return new Error(`seed ${seed}: ${message}\nTo reproduce: ${replay}\nLast events:\n${last}`, { cause });
   }
   return new Error(`seed ${seed} fails only sometimes: the simulation is not deterministic`);
 }
@@ -40,7 +40,7 @@ describe("a cluster under network faults, crashes, disk damage, membership chang
           totals.reads += reads;
           totals.changes += changes;
         } catch {
-          throw failure(seed);
+          throw describeFailure(seed);
         }
       }
     },

@@ -1,7 +1,7 @@
 /** Elections in which syncing a vote takes longer than the election timeout. */
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
-import { entries, Lone } from './testing/lone.ts';
+import { entries, CoreHarness } from './testing/lone.ts';
 import type { SimNode } from './testing/node.ts';
 
 const SEEDS = Array.from({ length: 20 }, (_, n) => n + 1);
@@ -27,14 +27,14 @@ function slowDisk(node: SimNode, ticks: number): () => void {
 function afterElection(disks: readonly number[], seed: number): Cluster {
   const cluster = new Cluster({ size: disks.length + 1, seed });
   const { electionTicks } = cluster;
-  cluster.electThis('n1');
+  cluster.electNode('n1');
   cluster.crash('n1');
-  const left = cluster.live.map((node, n) => ({
+  const survivors = cluster.live.map((node, n) => ({
     node,
     tickDisk: slowDisk(node, (disks[n] ?? 0) * electionTicks),
   }));
   for (let tick = 0; tick < MAX_TIMEOUTS * electionTicks && cluster.leader === null; tick++) {
-    for (const { node, tickDisk } of left) {
+    for (const { node, tickDisk } of survivors) {
       cluster.tick(node.id);
       tickDisk();
       cluster.settle({ disk: () => true });
@@ -60,20 +60,20 @@ it.each([[[0, 0, 3, 3]], [[0, 1, 3, 6]]])(
 );
 
 it("grants no pre-vote while syncing a vote", () => {
-  const lone = new Lone();
+  const raft = new CoreHarness();
   const grants = () => {
-    lone.receive('c', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
-    return lone.sent().some(({ message }) => message.type === 'preVoteReply' && message.granted);
+    raft.receive('c', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
+    return raft.sent().some(({ message }) => message.type === 'preVoteReply' && message.granted);
   };
-  lone.receive('b', { type: 'vote', term: 1, lastIndex: 0, lastTerm: 0, transfer: false });
+  raft.receive('b', { type: 'vote', term: 1, lastIndex: 0, lastTerm: 0, transfer: false });
   expect(grants()).toBe(false);
-  lone.sync();
+  raft.sync();
   expect(grants()).toBe(true);
 });
 
 it("grants a pre-vote immediately if it is only syncing entries", () => {
-  const lone = new Lone();
-  lone.receive('b', {
+  const raft = new CoreHarness();
+  raft.receive('b', {
     type: 'append',
     term: 1,
     prevIndex: 0,
@@ -81,62 +81,62 @@ it("grants a pre-vote immediately if it is only syncing entries", () => {
     entries: entries(1, 1),
     commit: 0,
   });
-  lone.step({ type: 'disconnected', peer: 'b' });
-  lone.receive('c', { type: 'preVote', term: 2, lastIndex: 1, lastTerm: 1 });
-  expect(lone.sent()).toEqual([{ to: 'c', message: { type: 'preVoteReply', term: 2, granted: true } }]);
+  raft.step({ type: 'disconnected', peer: 'b' });
+  raft.receive('c', { type: 'preVote', term: 2, lastIndex: 1, lastTerm: 1 });
+  expect(raft.sent()).toEqual([{ to: 'c', message: { type: 'preVoteReply', term: 2, granted: true } }]);
 });
 
 describe("a timed-out candidate in a new pre-vote", () => {
-  const LATE = { type: 'voteReply', term: 1, granted: true } as const;
+  const LATE_VOTE = { type: 'voteReply', term: 1, granted: true } as const;
 
-  function timedOut(): Lone {
-    const lone = new Lone({ voters: ['a', 'b', 'c', 'd', 'e'] });
-    lone.ticks(20);
-    for (const from of ['b', 'c']) lone.receive(from, { type: 'preVoteReply', term: 1, granted: true });
-    lone.sync();
-    lone.ticks(20);
-    expect(lone.view).toMatchObject({ role: 'preCandidate', term: 1 });
-    return lone;
+  function timedOut(): CoreHarness {
+    const raft = new CoreHarness({ voters: ['a', 'b', 'c', 'd', 'e'] });
+    raft.ticks(20);
+    for (const from of ['b', 'c']) raft.receive(from, { type: 'preVoteReply', term: 1, granted: true });
+    raft.sync();
+    raft.ticks(20);
+    expect(raft.view).toMatchObject({ role: 'preCandidate', term: 1 });
+    return raft;
   }
 
   it("is still elected by late votes, even after granting a pre-vote", () => {
-    const lone = timedOut();
-    lone.receive('b', LATE);
-    lone.receive('b', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
-    lone.ticks(20);
-    lone.receive('c', LATE);
-    expect(lone.view).toMatchObject({ role: 'leader', term: 1 });
+    const raft = timedOut();
+    raft.receive('b', LATE_VOTE);
+    raft.receive('b', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
+    raft.ticks(20);
+    raft.receive('c', LATE_VOTE);
+    expect(raft.view).toMatchObject({ role: 'leader', term: 1 });
   });
 
   it("yields the next term to a simultaneous pre-candidate", () => {
-    const lone = timedOut();
-    lone.receive('b', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
-    for (const from of ['b', 'c']) lone.receive(from, { type: 'preVoteReply', term: 2, granted: true });
-    expect(lone.view.term).toBe(1);
+    const raft = timedOut();
+    raft.receive('b', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
+    for (const from of ['b', 'c']) raft.receive(from, { type: 'preVoteReply', term: 2, granted: true });
+    expect(raft.view.term).toBe(1);
   });
 
   it("counts votes and pre-votes separately", () => {
-    const lone = timedOut();
-    lone.receive('b', { type: 'preVoteReply', term: 2, granted: true });
-    lone.receive('c', LATE);
-    expect(lone.view).toMatchObject({ role: 'preCandidate', term: 1 });
+    const raft = timedOut();
+    raft.receive('b', { type: 'preVoteReply', term: 2, granted: true });
+    raft.receive('c', LATE_VOTE);
+    expect(raft.view).toMatchObject({ role: 'preCandidate', term: 1 });
   });
 
   it("does not carry votes over to the next term", () => {
-    const lone = timedOut();
-    lone.receive('b', LATE);
-    for (const from of ['c', 'd']) lone.receive(from, { type: 'preVoteReply', term: 2, granted: true });
-    lone.sync();
-    lone.receive('c', { ...LATE, term: 2 });
-    expect(lone.view).toMatchObject({ role: 'candidate', term: 2 });
+    const raft = timedOut();
+    raft.receive('b', LATE_VOTE);
+    for (const from of ['c', 'd']) raft.receive(from, { type: 'preVoteReply', term: 2, granted: true });
+    raft.sync();
+    raft.receive('c', { ...LATE_VOTE, term: 2 });
+    expect(raft.view).toMatchObject({ role: 'candidate', term: 2 });
   });
 
   it("is not elected twice in one term", () => {
-    const lone = timedOut();
-    for (const from of ['b', 'c']) lone.receive(from, LATE);
-    lone.sync();
-    lone.ticks(60);
-    for (const from of ['b', 'c', 'd']) lone.receive(from, LATE);
-    expect(lone.view).toMatchObject({ role: 'preCandidate', term: 1 });
+    const raft = timedOut();
+    for (const from of ['b', 'c']) raft.receive(from, LATE_VOTE);
+    raft.sync();
+    raft.ticks(60);
+    for (const from of ['b', 'c', 'd']) raft.receive(from, LATE_VOTE);
+    expect(raft.view).toMatchObject({ role: 'preCandidate', term: 1 });
   });
 });

@@ -1,35 +1,35 @@
 /** Follower: receives a snapshot in chunks and installs it (Raft §7, fig. 13). */
-import { dispensable } from './catching-up.ts';
+import { compactionIndex } from './catching-up.ts';
 import { advanceCommit } from './commit.ts';
-import { contradicted, follow } from './following.ts';
+import { reportCommitConflict, follow } from './following.ts';
 import { invariant } from './invariant.ts';
-import { say, sendOnceDurable, type Server } from './server.ts';
-import { restartTransfers } from './snapshot-sending.ts';
+import { emit, sendOnceDurable, type Server } from './server.ts';
+import { restartSnapshotTransfers } from './snapshot-sending.ts';
 import type { MessageOf, NodeId, SnapshotMeta } from './types.ts';
 
 export function onSnapshotChunk(server: Server, from: NodeId, chunk: MessageOf<'snapshotChunk'>): void {
   if (!follow(server, from)) return;
   const { snapshot, offset, data, done } = chunk;
-  const present = server.log.termAt(snapshot.index);
-  if (present === snapshot.term || snapshot.index <= server.commit) {
-    if (present !== null && present !== snapshot.term) return contradicted(server, from);
+  const localTerm = server.log.termAt(snapshot.index);
+  if (localTerm === snapshot.term || snapshot.index <= server.commit) {
+    if (localTerm !== null && localTerm !== snapshot.term) return reportCommitConflict(server, from);
     // The log already holds everything the snapshot covers.
     advanceCommit(server, snapshot.index);
     return reply(server, from, snapshot, 0, true);
   }
   // A chunk is still being stored. Ignore this one; the leader resends it if needed.
   if (server.receiving?.storing === true) return;
-  const receiving = receivingOf(server, from, snapshot);
+  const receiving = resumeOrStartReceiving(server, from, snapshot);
   if (receiving === null) return;
   if (offset !== receiving.offset) return reply(server, from, snapshot, receiving.offset, false);
   receiving.storing = true;
-  say(server, { type: 'storeSnapshotChunk', snapshot, offset, data, done });
+  emit(server, { type: 'storeSnapshotChunk', snapshot, offset, data, done });
 }
 
 /** The first `offset` bytes are stored. */
 export function onChunkStored(server: Server, snapshot: SnapshotMeta, offset: number): void {
   const { receiving } = server;
-  if (receiving === null || !same(receiving.snapshot, snapshot)) return;
+  if (receiving === null || !isSameSnapshot(receiving.snapshot, snapshot)) return;
   receiving.storing = false;
   receiving.offset = offset;
   replyToSender(server, snapshot, offset);
@@ -38,7 +38,7 @@ export function onChunkStored(server: Server, snapshot: SnapshotMeta, offset: nu
 /** The snapshot failed verification, so restart the transfer. */
 export function onSnapshotRejected(server: Server, snapshot: SnapshotMeta): void {
   const { receiving } = server;
-  if (receiving === null || !same(receiving.snapshot, snapshot)) return;
+  if (receiving === null || !isSameSnapshot(receiving.snapshot, snapshot)) return;
   replyToSender(server, snapshot, 0);
   server.receiving = null;
 }
@@ -57,9 +57,9 @@ export function onSnapshotStored(server: Server, snapshot: SnapshotMeta): void {
     durability.replaced(snapshot.index);
     server.commit = snapshot.index;
     server.applied = snapshot.index;
-    say(server, { type: 'restore', snapshot });
+    emit(server, { type: 'restore', snapshot });
   }
-  if (server.receiving !== null && same(server.receiving.snapshot, snapshot)) {
+  if (server.receiving !== null && isSameSnapshot(server.receiving.snapshot, snapshot)) {
     const { from, term } = server.receiving;
     server.receiving = null;
     if (from === server.leader && term === server.term) reply(server, from, snapshot, 0, true);
@@ -70,27 +70,27 @@ export function onSnapshotStored(server: Server, snapshot: SnapshotMeta): void {
 export function compact(server: Server, snapshot: SnapshotMeta): void {
   if (snapshot.index <= (server.log.snapshot?.index ?? 0)) return;
   invariant(snapshot.index <= server.applied, `snapshot ${snapshot.index} covers entries that are not applied`);
-  server.log.compact(snapshot, dispensable(server, snapshot.index));
+  server.log.compact(snapshot, compactionIndex(server, snapshot.index));
   server.configurations.compacted(snapshot);
   server.durability.covered(snapshot.index);
-  restartTransfers(server);
+  restartSnapshotTransfers(server);
 }
 
 /**
  * Returns the receive state for this snapshot, restarting if the sender, term or snapshot changed so that
  * transfers never mix. Returns null for a stale chunk of an older snapshot.
  */
-function receivingOf(server: Server, from: NodeId, snapshot: SnapshotMeta): Server['receiving'] {
+function resumeOrStartReceiving(server: Server, from: NodeId, snapshot: SnapshotMeta): Server['receiving'] {
   const { receiving, term } = server;
   if (receiving !== null && receiving.from === from && receiving.term === term) {
-    if (same(receiving.snapshot, snapshot)) return receiving;
+    if (isSameSnapshot(receiving.snapshot, snapshot)) return receiving;
     if (snapshot.index < receiving.snapshot.index) return null;
   }
   server.receiving = { from, term, snapshot, offset: 0, storing: false };
   return server.receiving;
 }
 
-function same(a: SnapshotMeta, b: SnapshotMeta): boolean {
+function isSameSnapshot(a: SnapshotMeta, b: SnapshotMeta): boolean {
   return a.index === b.index && a.term === b.term;
 }
 

@@ -1,133 +1,133 @@
 /** Log compaction and snapshot transfer. */
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
-import { entries, Lone } from './testing/lone.ts';
+import { entries, CoreHarness } from './testing/lone.ts';
 import type { SnapshotMeta, Term } from './types.ts';
 
 const configuration = { voters: ['a', 'b', 'c'], outgoing: [], learners: [] };
 const snapshotAt = (index: number, term: Term): SnapshotMeta => ({ index, term, configuration });
 const chunk = (snapshot: SnapshotMeta, offset: number, done: boolean, term = 3) =>
   ({ type: 'snapshotChunk', term, snapshot, offset, data: Uint8Array.of(1, 2, 3), done }) as const;
-const stores = (lone: Lone) => lone.said.filter(({ type }) => type === 'storeSnapshotChunk');
-const restores = (lone: Lone) => lone.said.filter(({ type }) => type === 'restore');
-const replies = (lone: Lone) =>
-  lone.sent().flatMap(({ message }) => (message.type === 'snapshotReply' ? [message] : []));
+const stores = (raft: CoreHarness) => raft.emitted.filter(({ type }) => type === 'storeSnapshotChunk');
+const restores = (raft: CoreHarness) => raft.emitted.filter(({ type }) => type === 'restore');
+const replies = (raft: CoreHarness) =>
+  raft.sent().flatMap(({ message }) => (message.type === 'snapshotReply' ? [message] : []));
 
 describe("a follower receiving a snapshot", () => {
   it("acknowledges it without storing it if its index is already committed", () => {
-    const lone = new Lone({ terms: [1, 1, 2, 2], commit: 4 });
-    lone.receive('b', chunk(snapshotAt(3, 2), 0, true));
-    lone.sync();
-    expect(stores(lone)).toEqual([]);
-    expect(replies(lone)).toEqual([{ type: 'snapshotReply', term: 3, index: 3, offset: 0, installed: true }]);
-    expect(lone.view).toMatchObject({ lastIndex: 4, commit: 4 });
+    const raft = new CoreHarness({ terms: [1, 1, 2, 2], commit: 4 });
+    raft.receive('b', chunk(snapshotAt(3, 2), 0, true));
+    raft.sync();
+    expect(stores(raft)).toEqual([]);
+    expect(replies(raft)).toEqual([{ type: 'snapshotReply', term: 3, index: 3, offset: 0, installed: true }]);
+    expect(raft.view).toMatchObject({ lastIndex: 4, commit: 4 });
   });
 
   it("commits up to it and keeps later entries if the log matches", () => {
-    const lone = new Lone({ terms: [1, 1, 2, 2] });
-    lone.receive('b', chunk(snapshotAt(3, 2), 0, true));
-    expect(stores(lone)).toEqual([]);
-    expect(lone.view).toMatchObject({ lastIndex: 4, commit: 3 });
-    expect(restores(lone)).toEqual([]);
+    const raft = new CoreHarness({ terms: [1, 1, 2, 2] });
+    raft.receive('b', chunk(snapshotAt(3, 2), 0, true));
+    expect(stores(raft)).toEqual([]);
+    expect(raft.view).toMatchObject({ lastIndex: 4, commit: 3 });
+    expect(restores(raft)).toEqual([]);
   });
 
   it("drops it if it conflicts with a committed entry", () => {
-    const lone = new Lone({ terms: [1, 1, 2, 2], commit: 4 });
-    const effects = lone.receive('b', chunk(snapshotAt(3, 3), 0, true));
+    const raft = new CoreHarness({ terms: [1, 1, 2, 2], commit: 4 });
+    const effects = raft.receive('b', chunk(snapshotAt(3, 3), 0, true));
     expect(effects).toContainEqual(expect.objectContaining({ type: 'dropped' }));
     expect(effects).toContainEqual({ type: 'contradicted' });
-    expect(replies(lone)).toEqual([]);
+    expect(replies(raft)).toEqual([]);
   });
 
   it("durably discards a conflicting log before acknowledging", () => {
-    const lone = new Lone({ terms: [1, 1, 1, 1, 1, 1] });
-    lone.receive('b', chunk(snapshotAt(4, 2), 0, true));
-    lone.sync();
-    const effects = lone.step({ type: 'snapshotStored', snapshot: snapshotAt(4, 2) });
+    const raft = new CoreHarness({ terms: [1, 1, 1, 1, 1, 1] });
+    raft.receive('b', chunk(snapshotAt(4, 2), 0, true));
+    raft.sync();
+    const effects = raft.step({ type: 'snapshotStored', snapshot: snapshotAt(4, 2) });
     expect(effects).toContainEqual({ type: 'restore', snapshot: snapshotAt(4, 2) });
     expect(effects).toContainEqual(expect.objectContaining({ type: 'persist', firstIndex: 5, entries: [] }));
-    expect(lone.view).toMatchObject({ firstIndex: 5, lastIndex: 4, lastTerm: 2, commit: 4, applied: 4 });
-    expect(replies(lone)).toEqual([]);
-    lone.sync();
-    expect(replies(lone)).toEqual([{ type: 'snapshotReply', term: 3, index: 4, offset: 0, installed: true }]);
+    expect(raft.view).toMatchObject({ firstIndex: 5, lastIndex: 4, lastTerm: 2, commit: 4, applied: 4 });
+    expect(replies(raft)).toEqual([]);
+    raft.sync();
+    expect(replies(raft)).toEqual([{ type: 'snapshotReply', term: 3, index: 4, offset: 0, installed: true }]);
   });
 
   it("keeps its log if it caught up while the snapshot was being stored", () => {
-    const lone = new Lone({ terms: [1] });
-    lone.receive('b', chunk(snapshotAt(3, 2), 0, true));
+    const raft = new CoreHarness({ terms: [1] });
+    raft.receive('b', chunk(snapshotAt(3, 2), 0, true));
     const log = [...entries(2, 2), ...entries(3, 2), ...entries(4, 3)];
-    lone.receive('b', { type: 'append', term: 3, prevIndex: 1, prevTerm: 1, entries: log, commit: 1 });
-    lone.step({ type: 'snapshotStored', snapshot: snapshotAt(3, 2) });
-    lone.sync();
-    expect(lone.view).toMatchObject({ lastIndex: 4, lastTerm: 3, commit: 3, stable: 4 });
+    raft.receive('b', { type: 'append', term: 3, prevIndex: 1, prevTerm: 1, entries: log, commit: 1 });
+    raft.step({ type: 'snapshotStored', snapshot: snapshotAt(3, 2) });
+    raft.sync();
+    expect(raft.view).toMatchObject({ lastIndex: 4, lastTerm: 3, commit: 3, stable: 4 });
   });
 
   it("stays leader if it was elected while the snapshot was being stored", () => {
-    const lone = new Lone({ terms: [1] });
-    lone.receive('b', chunk(snapshotAt(3, 2), 0, true));
+    const raft = new CoreHarness({ terms: [1] });
+    raft.receive('b', chunk(snapshotAt(3, 2), 0, true));
     const log = [...entries(2, 2), ...entries(3, 2)];
-    lone.receive('b', { type: 'append', term: 3, prevIndex: 1, prevTerm: 1, entries: log, commit: 1 });
-    lone.sync();
-    lone.step({ type: 'disconnected', peer: 'b' });
-    lone.lead();
-    lone.step({ type: 'snapshotStored', snapshot: snapshotAt(3, 2) });
-    expect(lone.view).toMatchObject({ role: 'leader', commit: 3, applied: 3, lastIndex: 4 });
+    raft.receive('b', { type: 'append', term: 3, prevIndex: 1, prevTerm: 1, entries: log, commit: 1 });
+    raft.sync();
+    raft.step({ type: 'disconnected', peer: 'b' });
+    raft.becomeLeader();
+    raft.step({ type: 'snapshotStored', snapshot: snapshotAt(3, 2) });
+    expect(raft.view).toMatchObject({ role: 'leader', commit: 3, applied: 3, lastIndex: 4 });
   });
 
   it("restarts from offset 0 when the leader changes", () => {
-    const lone = new Lone({ terms: [] });
-    lone.receive('b', chunk(snapshotAt(9, 2), 0, false));
-    lone.step({ type: 'snapshotChunkStored', snapshot: snapshotAt(9, 2), offset: 3 });
-    lone.sync();
-    expect(replies(lone)).toMatchObject([{ offset: 3, installed: false }]);
-    lone.receive('c', chunk(snapshotAt(9, 2), 3, true, 4));
-    lone.sync();
-    expect(stores(lone)).toHaveLength(1);
-    expect(replies(lone)).toMatchObject([{ term: 4, offset: 0, installed: false }]);
-    lone.receive('c', chunk(snapshotAt(9, 2), 0, true, 4));
-    expect(stores(lone).at(-1)).toMatchObject({ offset: 0, done: true });
+    const raft = new CoreHarness({ terms: [] });
+    raft.receive('b', chunk(snapshotAt(9, 2), 0, false));
+    raft.step({ type: 'snapshotChunkStored', snapshot: snapshotAt(9, 2), offset: 3 });
+    raft.sync();
+    expect(replies(raft)).toMatchObject([{ offset: 3, installed: false }]);
+    raft.receive('c', chunk(snapshotAt(9, 2), 3, true, 4));
+    raft.sync();
+    expect(stores(raft)).toHaveLength(1);
+    expect(replies(raft)).toMatchObject([{ term: 4, offset: 0, installed: false }]);
+    raft.receive('c', chunk(snapshotAt(9, 2), 0, true, 4));
+    expect(stores(raft).at(-1)).toMatchObject({ offset: 0, done: true });
   });
 
   it("replies to out-of-order and duplicate chunks with its current offset", () => {
-    const lone = new Lone({ terms: [] });
+    const raft = new CoreHarness({ terms: [] });
     const meta = snapshotAt(9, 2);
-    lone.receive('b', chunk(meta, 6, false));
-    lone.receive('b', chunk(meta, 0, false));
-    lone.receive('b', chunk(meta, 0, false));
-    lone.step({ type: 'snapshotChunkStored', snapshot: meta, offset: 3 });
-    lone.receive('b', chunk(meta, 0, false));
-    lone.sync();
-    expect(stores(lone)).toHaveLength(1);
-    expect(replies(lone).map(({ offset }) => offset)).toEqual([0, 3, 3]);
+    raft.receive('b', chunk(meta, 6, false));
+    raft.receive('b', chunk(meta, 0, false));
+    raft.receive('b', chunk(meta, 0, false));
+    raft.step({ type: 'snapshotChunkStored', snapshot: meta, offset: 3 });
+    raft.receive('b', chunk(meta, 0, false));
+    raft.sync();
+    expect(stores(raft)).toHaveLength(1);
+    expect(replies(raft).map(({ offset }) => offset)).toEqual([0, 3, 3]);
   });
 
   it("switches to a newer snapshot from the same leader, but not to an older one", () => {
-    const lone = new Lone({ terms: [] });
-    lone.receive('b', chunk(snapshotAt(9, 2), 0, false));
-    lone.step({ type: 'snapshotChunkStored', snapshot: snapshotAt(9, 2), offset: 3 });
-    lone.receive('b', chunk(snapshotAt(12, 2), 0, false));
-    lone.step({ type: 'snapshotChunkStored', snapshot: snapshotAt(12, 2), offset: 3 });
-    lone.receive('b', chunk(snapshotAt(9, 2), 3, true));
-    expect(stores(lone).map((effect) => 'snapshot' in effect && effect.snapshot.index)).toEqual([9, 12]);
+    const raft = new CoreHarness({ terms: [] });
+    raft.receive('b', chunk(snapshotAt(9, 2), 0, false));
+    raft.step({ type: 'snapshotChunkStored', snapshot: snapshotAt(9, 2), offset: 3 });
+    raft.receive('b', chunk(snapshotAt(12, 2), 0, false));
+    raft.step({ type: 'snapshotChunkStored', snapshot: snapshotAt(12, 2), offset: 3 });
+    raft.receive('b', chunk(snapshotAt(9, 2), 3, true));
+    expect(stores(raft).map((effect) => 'snapshot' in effect && effect.snapshot.index)).toEqual([9, 12]);
   });
 
   it("requests it again if verification fails", () => {
-    const lone = new Lone({ terms: [] });
+    const raft = new CoreHarness({ terms: [] });
     const meta = snapshotAt(9, 2);
-    lone.receive('b', chunk(meta, 0, false));
-    lone.step({ type: 'snapshotChunkStored', snapshot: meta, offset: 3 });
-    lone.receive('b', chunk(meta, 3, true));
-    lone.step({ type: 'snapshotRejected', snapshot: meta });
-    lone.sync();
-    expect(replies(lone).map(({ offset }) => offset)).toEqual([3, 0]);
-    lone.receive('b', chunk(meta, 0, false));
-    expect(stores(lone)).toHaveLength(3);
+    raft.receive('b', chunk(meta, 0, false));
+    raft.step({ type: 'snapshotChunkStored', snapshot: meta, offset: 3 });
+    raft.receive('b', chunk(meta, 3, true));
+    raft.step({ type: 'snapshotRejected', snapshot: meta });
+    raft.sync();
+    expect(replies(raft).map(({ offset }) => offset)).toEqual([3, 0]);
+    raft.receive('b', chunk(meta, 0, false));
+    expect(stores(raft)).toHaveLength(3);
   });
 });
 
 describe("restart after a crash during snapshot installation", () => {
   const open = (snapshot: SnapshotMeta, ...terms: Term[]) =>
-    new Lone({
+    new CoreHarness({
       restored: {
         hardState: { term: 3, vote: null, commit: 0 },
         snapshot,
@@ -155,7 +155,7 @@ describe("restart after a crash during snapshot installation", () => {
 describe('a leader with a snapshot', () => {
   const compacted = (settings = {}) => {
     const cluster = new Cluster({ size: 3, keepBehindSnapshot: 0, chunkBytes: 40, ...settings });
-    cluster.electThis('n1');
+    cluster.electNode('n1');
     cluster.run(3);
     cluster.crash('n3');
     cluster.write('n1', 10);
@@ -194,7 +194,7 @@ describe('a leader with a snapshot', () => {
     cluster.restart('n3');
     const started = () => cluster.node('n1').view.progress.get('n3')?.state === 'snapshot';
     for (let i = 0; i < 200 && !started(); i++) {
-      if (cluster.network.underWay.length > 0) cluster.deliver();
+      if (cluster.network.inFlight.length > 0) cluster.deliver();
       else cluster.tick('n1');
     }
     expect(started()).toBe(true);
@@ -203,7 +203,7 @@ describe('a leader with a snapshot', () => {
       cluster.node('n3').syncSnapshot();
     }
     cluster.write('n1', 5);
-    cluster.network.lose(({ to }) => to === 'n3');
+    cluster.network.drop(({ to }) => to === 'n3');
     cluster.settle();
     cluster.node('n1').compact();
     cluster.run(60);
@@ -220,12 +220,12 @@ describe('a leader with a snapshot', () => {
       cluster.restart('n3');
       let chunks = 0;
       for (let i = 0; i < 400; i++) {
-        const next = cluster.network.underWay[0];
+        const next = cluster.network.inFlight[0];
         if (next?.message.type === 'snapshotChunk' && ++chunks === nth) {
           cluster.network.take(0);
           cluster.crash('n1');
           cluster.restart('n1');
-          cluster.electThis('n2');
+          cluster.electNode('n2');
         } else if (next !== undefined) cluster.deliver();
         else {
           for (const node of cluster.nodes) node.sync();
@@ -244,21 +244,21 @@ describe('a leader with a snapshot', () => {
 describe('compaction', () => {
   it("retains some entries for slightly lagging followers", () => {
     const cluster = new Cluster({ size: 3, keepBehindSnapshot: 4 });
-    cluster.electThis('n1');
+    cluster.electNode('n1');
     cluster.run(3);
     cluster.network.partition(['n1', 'n2'], ['n3']);
     cluster.write('n1', 3);
     cluster.run(3);
     cluster.node('n1').compact();
     cluster.settle();
-    cluster.network.mend();
+    cluster.network.heal();
     cluster.run(10);
     expect(cluster.node('n3').machine.commands).toHaveLength(3);
     expect(cluster.node('n3').disk.snapshot).toBeNull();
   });
 
   it("throws if the snapshot covers unapplied entries", () => {
-    const lone = new Lone({ terms: [1, 1] });
-    expect(() => lone.step({ type: 'compacted', snapshot: snapshotAt(2, 1) })).toThrow('not applied');
+    const raft = new CoreHarness({ terms: [1, 1] });
+    expect(() => raft.step({ type: 'compacted', snapshot: snapshotAt(2, 1) })).toThrow('not applied');
   });
 });

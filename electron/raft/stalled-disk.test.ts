@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
-import { Lone } from './testing/lone.ts';
+import { CoreHarness } from './testing/lone.ts';
 
 /** Ticks after which a leader gives up on its stalled disk. */
 const stalledDiskTicks = 30;
@@ -8,7 +8,7 @@ const stalledDiskTicks = 30;
 /** n1 leads three nodes, and its disk completes no more writes. */
 function stalled(): Cluster {
   const cluster = new Cluster({ size: 3, stalledDiskTicks });
-  cluster.electThis('n1');
+  cluster.electNode('n1');
   cluster.run(5);
   cluster.node('n1').disk.hangs = true;
   return cluster;
@@ -41,7 +41,7 @@ describe("a leader with a stalled disk", () => {
     cluster.run(stalledDiskTicks - 2);
     for (let i = 0; i < 2 + cluster.electionTicks && cluster.node('n1').leads; i++) {
       cluster.tick('n1');
-      cluster.network.lose(({ message }) => message.type === 'timeoutNow');
+      cluster.network.drop(({ message }) => message.type === 'timeoutNow');
       cluster.settle();
     }
     expect(cluster.node('n1').leads).toBe(false);
@@ -84,48 +84,48 @@ describe("a leader with a stalled disk", () => {
 });
 
 it("measures a stall from the last completed write", () => {
-  const lone = new Lone({ stalledDiskTicks }).lead();
-  const pass = (ticks: number) => {
+  const raft = new CoreHarness({ stalledDiskTicks }).becomeLeader();
+  const advance = (ticks: number) => {
     for (let tick = 0; tick < ticks; tick++) {
-      const { term, lastIndex } = lone.view;
-      for (const from of ['b', 'c']) lone.receive(from, { type: 'appendReply', term, match: lastIndex });
-      lone.ticks(1);
+      const { term, lastIndex } = raft.view;
+      for (const from of ['b', 'c']) raft.receive(from, { type: 'appendReply', term, match: lastIndex });
+      raft.ticks(1);
     }
   };
-  const first = lone.lastWrite;
-  lone.step({ type: 'propose', ref: 1, payloads: [{ kind: 'noop' }] });
-  pass(stalledDiskTicks - 1);
-  lone.sync(first);
-  pass(stalledDiskTicks - 1);
-  expect(lone.view).toMatchObject({ role: 'leader', transferringTo: null });
-  pass(1);
-  expect(lone.view.transferringTo).toBe('b');
+  const first = raft.lastWrite;
+  raft.step({ type: 'propose', ref: 1, payloads: [{ kind: 'noop' }] });
+  advance(stalledDiskTicks - 1);
+  raft.sync(first);
+  advance(stalledDiskTicks - 1);
+  expect(raft.view).toMatchObject({ role: 'leader', transferringTo: null });
+  advance(1);
+  expect(raft.view.transferringTo).toBe('b');
 });
 
 describe("a non-leader with a stalled disk", () => {
-  const asked = (lone: Lone) => lone.sent().map(({ message }) => message.type);
+  const sentTypes = (raft: CoreHarness) => raft.sent().map(({ message }) => message.type);
 
   it("times out its leader but does not campaign until the write completes", () => {
-    const lone = new Lone();
-    lone.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
-    lone.ticks(100);
-    expect(lone.view.leader).toBeNull();
-    expect(asked(lone)).not.toContain('preVote');
-    lone.sync();
-    lone.ticks(20);
-    expect(asked(lone)).toContain('preVote');
+    const raft = new CoreHarness();
+    raft.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
+    raft.ticks(100);
+    expect(raft.view.leader).toBeNull();
+    expect(sentTypes(raft)).not.toContain('preVote');
+    raft.sync();
+    raft.ticks(20);
+    expect(sentTypes(raft)).toContain('preVote');
   });
 
   it("resumes its election once its own vote is synced", () => {
-    const lone = new Lone();
-    lone.ticks(20);
-    lone.receive('b', { type: 'preVoteReply', term: 1, granted: true });
-    lone.sent();
-    lone.ticks(100);
-    expect(asked(lone)).toEqual([]);
-    lone.sync();
-    lone.ticks(9);
-    lone.receive('b', { type: 'voteReply', term: 1, granted: true });
-    expect(lone.view).toMatchObject({ role: 'leader', term: 1 });
+    const raft = new CoreHarness();
+    raft.ticks(20);
+    raft.receive('b', { type: 'preVoteReply', term: 1, granted: true });
+    raft.sent();
+    raft.ticks(100);
+    expect(sentTypes(raft)).toEqual([]);
+    raft.sync();
+    raft.ticks(9);
+    raft.receive('b', { type: 'voteReply', term: 1, granted: true });
+    expect(raft.view).toMatchObject({ role: 'leader', term: 1 });
   });
 });

@@ -53,7 +53,7 @@ export type HardState = Readonly<{
 export type SnapshotMeta = Readonly<{ index: Index; term: Term; configuration: Configuration }>;
 
 /** State loaded from storage at startup. `entries` are contiguous and follow `snapshot`, or start at 1. */
-export type Restored = Readonly<{
+export type RestoredState = Readonly<{
   hardState: HardState;
   snapshot: SnapshotMeta | null;
   entries: readonly Entry[];
@@ -195,7 +195,7 @@ export type Effect =
    */
   | Readonly<{ type: 'apply'; entries: readonly Entry[] }>
   | Readonly<{ type: 'proposed'; ref: number; term: Term; firstIndex: Index; lastIndex: Index }>
-  | Readonly<{ type: 'notProposed'; ref: number; reason: NotProposed; leader: NodeId | null }>
+  | Readonly<{ type: 'notProposed'; ref: number; reason: NotProposedReason; leader: NodeId | null }>
   /** The read is linearizable once `index` has been applied. */
   | Readonly<{ type: 'readable'; ref: number; index: Index }>
   | Readonly<{ type: 'notReadable'; ref: number }>
@@ -221,7 +221,7 @@ export type Effect =
   | Readonly<{ type: 'dropped'; from: NodeId; reason: string }>;
 
 /** Why a proposal was rejected. All but the first three apply only to membership changes. */
-export type NotProposed =
+export type NotProposedReason =
   | 'notLeader'
   /** Too many entries are uncommitted or unapplied. */
   | 'busy'
@@ -238,7 +238,7 @@ export type NotProposed =
 
 export type CoreOptions = Readonly<{
   id: NodeId;
-  restored: Restored;
+  restored: RestoredState;
   /** Used while the log itself holds no configuration (a node that waits for its first snapshot). */
   fallbackConfiguration: Configuration;
   /** Election timeouts are drawn from [electionTicks, 2 × electionTicks). */
@@ -317,7 +317,7 @@ export type Core = Readonly<{
   /**
    * How many ticks the driver may deliver in one batch because nothing is due sooner. 1 means no batching.
    */
-  calmTicks: () => number;
+  batchableTicks: () => number;
   /** Whether taking a new snapshot would restart a transfer in progress. */
   isSendingSnapshot: () => boolean;
 }>;

@@ -5,26 +5,26 @@ import { setImmediate as turn } from 'node:timers/promises';
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { fuzzRuns } from '../../shared/testing/depth.ts';
-import { credentialsOf, secureAccepted, secureDial } from '../links/secure.ts';
+import { createCredentials, acceptTls, dialTls } from '../links/secure.ts';
 import { TestShop } from '../links/testing/shop.ts';
-import { MAX_HANDSHAKE_BYTES, MAX_STRANGER_BYTES, RationedStream } from './rationed-stream.ts';
-import { type Ration, TokenBuckets } from './token-buckets.ts';
+import { MAX_HANDSHAKE_BYTES, MAX_UNAUTHENTICATED_BYTES, ThrottledStream } from './rationed-stream.ts';
+import { type RateLimit, TokenBuckets } from './token-buckets.ts';
 
-const PLENTY: Ration = { burst: 1e6, perSecond: 1e6 };
+const UNLIMITED: RateLimit = { burst: 1e6, perSecond: 1e6 };
 
 /** Returns a stream over an accepted socket, and the client socket. */
-async function pair(time = new TokenBuckets(PLENTY)) {
+async function pair(budget = new TokenBuckets(UNLIMITED)) {
   const server = createServer();
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const other = connect((server.address() as AddressInfo).port, '127.0.0.1').on('error', () => undefined);
   const [socket] = (await once(server, 'connection')) as [Socket];
   server.close();
-  const stream = new RationedStream(socket, time, 'there');
+  const stream = new ThrottledStream(socket, budget, 'there');
   onTestFinished(() => void stream.destroy());
   return { stream, other, socket };
 }
 
-async function pauseAWhile(stream: RationedStream): Promise<void> {
+async function pauseBriefly(stream: ThrottledStream): Promise<void> {
   stream.pause();
   await turn();
   await turn();
@@ -36,16 +36,16 @@ it("delivers all data in order, regardless of pauses and of when it is trusted",
   await fc.assert(
     fc.asyncProperty(sent, fc.nat(20), fc.infiniteStream(fc.boolean()), async (sizes, trustedAt, pauses) => {
       const { stream, other } = await pair();
-      const [chunks, heard] = [sizes.map((size, n) => Buffer.alloc(size, `${n}abc`)), [] as Buffer[]];
-      stream.secured();
+      const [chunks, received] = [sizes.map((size, n) => Buffer.alloc(size, `${n}abc`)), [] as Buffer[]];
+      stream.markSecured();
       stream.on('data', (slice: Buffer) => {
-        if (heard.push(slice) === trustedAt) stream.trust();
-        if (pauses.next().value === true) void pauseAWhile(stream);
+        if (received.push(slice) === trustedAt) stream.trust();
+        if (pauses.next().value === true) void pauseBriefly(stream);
       });
       for (const chunk of chunks) other.write(chunk);
       other.end();
       await once(stream, 'end');
-      expect(Buffer.concat(heard).equals(Buffer.concat(chunks))).toBe(true);
+      expect(Buffer.concat(received).equals(Buffer.concat(chunks))).toBe(true);
     }),
     { numRuns: fuzzRuns(50) },
   );
@@ -59,21 +59,21 @@ it("forwards writes and end to the socket", async () => {
 
 it.each([
   ['before the handshake is done', MAX_HANDSHAKE_BYTES, false],
-  ['after it', MAX_STRANGER_BYTES, true],
-])("closes at the byte limit for an unauthenticated peer %s", async (_when, most, isSecured) => {
+  ['after it', MAX_UNAUTHENTICATED_BYTES, true],
+])("closes at the byte limit for an unauthenticated peer %s", async (_when, limit, isSecured) => {
   const { stream, other } = await pair();
-  if (isSecured) stream.secured();
-  let heard = 0;
-  stream.on('data', (slice: Buffer) => (heard += slice.length));
-  other.resume().write(Buffer.alloc(4 * MAX_STRANGER_BYTES));
+  if (isSecured) stream.markSecured();
+  let received = 0;
+  stream.on('data', (slice: Buffer) => (received += slice.length));
+  other.resume().write(Buffer.alloc(4 * MAX_UNAUTHENTICATED_BYTES));
   await Promise.all([once(stream, 'excess'), new Promise((resolve) => other.on('close', resolve))]);
-  expect(heard).toBeGreaterThanOrEqual(most);
-  expect(heard).toBeLessThan(most + 2_048);
+  expect(received).toBeGreaterThanOrEqual(limit);
+  expect(received).toBeLessThan(limit + 2_048);
 });
 
 it("charges processing time to the address, stalls while it is overdrawn and refunds it on trust", async () => {
-  const time = new TokenBuckets({ burst: 10, perSecond: 0.001 });
-  const { stream, other } = await pair(time);
+  const budget = new TokenBuckets({ burst: 10, perSecond: 0.001 });
+  const { stream, other } = await pair(budget);
   let slices = 0;
   stream.on('data', () => {
     slices += 1;
@@ -84,7 +84,7 @@ it("charges processing time to the address, stalls while it is overdrawn and ref
   for (let n = 0; n < 10; n++) await turn();
   expect(slices).toBe(1);
   stream.trust();
-  expect(time.waitOf('there', performance.now())).toBe(0);
+  expect(budget.delayFor('there', performance.now())).toBe(0);
 });
 
 it("closes with its socket even if it is not being read", async () => {
@@ -104,10 +104,10 @@ it("closes on writing to a disconnected peer even with unread input", async () =
 
 it("survives a corrupt TLS record right after an empty write", async () => {
   const { stream, other } = await pair();
-  const credentials = credentialsOf(await new TestShop().identityOf('a'));
-  const tls = secureAccepted(stream, credentials, ['test']).on('error', () => undefined);
-  stream.carries(tls);
-  const client = secureDial(other, credentials, 'test');
+  const credentials = createCredentials(await new TestShop().issueIdentity('a'));
+  const tls = acceptTls(stream, credentials, ['test']).on('error', () => undefined);
+  stream.attachTls(tls);
+  const client = dialTls(other, credentials, 'test');
   await once(tls, 'secure');
   tls.resume().write('something');
   await once(client, 'data');

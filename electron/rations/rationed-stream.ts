@@ -8,13 +8,13 @@ import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { setImmediate as turn, setTimeout as pause } from 'node:timers/promises';
 import type { TLSSocket } from 'node:tls';
-import type { Ration, TokenBuckets } from './token-buckets.ts';
+import type { RateLimit, TokenBuckets } from './token-buckets.ts';
 
 /**
  * Event loop ms per address: 5% sustained, with a burst of about twenty handshakes. Time is metered rather
  * than bytes, because the sender controls how much a byte costs.
  */
-export const OF_A_STRANGER: Ration = { burst: 100, perSecond: 50 };
+export const UNAUTHENTICATED_TIME_BUDGET: RateLimit = { burst: 100, perSecond: 50 };
 /**
  * Our handshakes take 1 to 3 kB. The limit matters because a certificate chain is verified in one go, however
  * it is sliced.
@@ -24,15 +24,15 @@ export const MAX_HANDSHAKE_BYTES = 8 * 1024;
  * Per connection, until it is trusted. The largest hello uses a quarter of this, and ten minutes of waiting
  * for approval 6 kB.
  */
-export const MAX_STRANGER_BYTES = 256 * 1024;
+export const MAX_UNAUTHENTICATED_BYTES = 256 * 1024;
 const SLICE_BYTES = 2 * 1024;
 /** Cap per slice, in case the machine slept while processing it. */
 const MAX_CHARGE_MS = 250;
 
 /** Emits 'excess' and closes if the peer exceeds the byte limit. Socket errors close it too. */
-export class RationedStream extends Duplex {
+export class ThrottledStream extends Duplex {
   readonly #socket: Socket;
-  readonly #time: TokenBuckets;
+  readonly #budget: TokenBuckets;
   readonly #address: string;
   #maxBytes = MAX_HANDSHAKE_BYTES;
   #bytes = 0;
@@ -43,10 +43,10 @@ export class RationedStream extends Duplex {
    * Takes ownership of `socket`, which may still be connecting.
    * @param budget event loop time in ms, charged to `address`
    */
-  constructor(socket: Socket, time: TokenBuckets, address: string) {
+  constructor(socket: Socket, budget: TokenBuckets, address: string) {
     super();
     this.#socket = socket.setNoDelay(true);
-    this.#time = time;
+    this.#budget = budget;
     this.#address = address;
     this.on('resume', () => this.#wake());
     socket.on('error', () => this.destroy());
@@ -56,7 +56,7 @@ export class RationedStream extends Duplex {
   }
 
   /** Call with the TLS socket built on this stream, to make it report the underlying socket's addresses. */
-  carries(tls: TLSSocket): void {
+  attachTls(tls: TLSSocket): void {
     for (const name of ['localAddress', 'localPort', 'remoteAddress', 'remotePort'] as const) {
       Object.defineProperty(tls, name, { get: () => this.#socket[name] });
     }
@@ -64,8 +64,8 @@ export class RationedStream extends Duplex {
   }
 
   /** Raises the byte limit after the TLS handshake. */
-  secured(): void {
-    this.#maxBytes = Math.max(this.#maxBytes, MAX_STRANGER_BYTES);
+  markSecured(): void {
+    this.#maxBytes = Math.max(this.#maxBytes, MAX_UNAUTHENTICATED_BYTES);
   }
 
   /** Lifts all limits for an authenticated peer and refunds the time charged to its address. */
@@ -79,7 +79,7 @@ export class RationedStream extends Duplex {
    */
   charge(ms: number): void {
     if (this.#isTrusted) return;
-    this.#time.charge(this.#address, ms, performance.now());
+    this.#budget.charge(this.#address, ms, performance.now());
     this.#chargedMs += ms;
   }
 
@@ -111,10 +111,10 @@ export class RationedStream extends Duplex {
     for await (const chunk of this.#chunks()) {
       for (let rest = chunk; rest.length > 0;) {
         if (!this.#isTrusted) await turn();
-        for (let wait = this.#obstacle(); wait !== null; wait = this.#obstacle()) await wait;
+        for (let wait = this.#nextWait(); wait !== null; wait = this.#nextWait()) await wait;
         if (this.destroyed) return;
         const length = this.#isTrusted ? rest.length : SLICE_BYTES;
-        this.#handOn(rest.subarray(0, length));
+        this.#pushSlice(rest.subarray(0, length));
         rest = rest.subarray(length);
       }
     }
@@ -130,17 +130,17 @@ export class RationedStream extends Duplex {
   }
 
   /** Returns a promise to await before the next slice, or null if it can be pushed now. */
-  #obstacle(): Promise<void> | null {
+  #nextWait(): Promise<void> | null {
     if (this.destroyed) return null;
     if (this.readableFlowing !== true) return new Promise((resolve) => (this.#wake = resolve));
-    const ms = this.#isTrusted ? 0 : this.#time.waitOf(this.#address, performance.now());
+    const ms = this.#isTrusted ? 0 : this.#budget.delayFor(this.#address, performance.now());
     return ms > 0 ? pause(ms, undefined, { ref: false }) : null;
   }
 
-  #handOn(slice: Buffer): void {
-    const began = performance.now();
+  #pushSlice(slice: Buffer): void {
+    const startedAt = performance.now();
     this.push(slice);
-    this.charge(Math.min(performance.now() - began, MAX_CHARGE_MS));
+    this.charge(Math.min(performance.now() - startedAt, MAX_CHARGE_MS));
     this.#bytes += slice.length;
     if (this.#bytes < this.#maxBytes) return;
     this.emit('excess');

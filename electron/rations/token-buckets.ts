@@ -3,7 +3,7 @@
 /** Beyond this, the least recently used address is evicted. */
 const MAX_ADDRESSES = 256;
 
-export type Ration = Readonly<{
+export type RateLimit = Readonly<{
   /** Bucket capacity. */
   burst: number;
   /** Refill rate. */
@@ -13,16 +13,16 @@ export type Ration = Readonly<{
 type Bucket = Readonly<{ tokens: number; at: number }>;
 
 export class TokenBuckets {
-  readonly #ration: Ration;
+  readonly #limit: RateLimit;
   /** Least recently used first. */
   readonly #buckets = new Map<string, Bucket>();
 
-  constructor(ration: Ration) {
-    this.#ration = ration;
+  constructor(limit: RateLimit) {
+    this.#limit = limit;
   }
 
   /** Takes one token if available. */
-  admits(address: string, now: number): boolean {
+  tryTake(address: string, now: number): boolean {
     const admitted = this.#tokens(address, now) >= 1;
     this.charge(address, admitted ? 1 : 0, now);
     return admitted;
@@ -30,21 +30,21 @@ export class TokenBuckets {
 
   /** Charges for work already done. The balance may go negative. */
   charge(address: string, tokens: number, now: number): void {
-    const left = this.#tokens(address, now) - tokens;
+    const balance = this.#tokens(address, now) - tokens;
     this.#buckets.delete(address);
-    this.#buckets.set(address, { tokens: left, at: now });
+    this.#buckets.set(address, { tokens: balance, at: now });
     const [oldest] = this.#buckets.keys();
     if (this.#buckets.size > MAX_ADDRESSES && oldest !== undefined) this.#buckets.delete(oldest);
   }
 
   /** Returns the ms until the balance is no longer negative. */
-  waitOf(address: string, now: number): number {
+  delayFor(address: string, now: number): number {
     const tokens = this.#tokens(address, now);
-    return tokens >= 0 ? 0 : (-tokens / this.#ration.perSecond) * 1_000;
+    return tokens >= 0 ? 0 : (-tokens / this.#limit.perSecond) * 1_000;
   }
 
   #tokens(address: string, now: number): number {
-    const { burst, perSecond } = this.#ration;
+    const { burst, perSecond } = this.#limit;
     const { tokens, at } = this.#buckets.get(address) ?? { tokens: burst, at: now };
     return Math.min(burst, tokens + ((now - at) / 1_000) * perSecond);
   }

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { type Checkpoint, verdictOf } from './agreement.ts';
+import { type Checkpoint, checkDivergence } from './agreement.ts';
 
 const VOTERS = ['a', 'b', 'c', 'd', 'e'];
 
 /** One character per node: its digest at entry 10, `.` if connected but yet to report, or `-` if offline. */
-function verdict(told: string, voters = VOTERS.slice(0, told.length), self = 'a') {
-  const nodes = VOTERS.slice(0, told.length);
-  const at = (id: string) => told[nodes.indexOf(id)] ?? '-';
+function verdict(digests: string, voters = VOTERS.slice(0, digests.length), self = 'a') {
+  const nodes = VOTERS.slice(0, digests.length);
+  const at = (id: string) => digests[nodes.indexOf(id)] ?? '-';
   const checkpoints = (id: string): Checkpoint[] =>
     at(id) === '.' || at(id) === '-' ? [] : [{ index: 10, digest: at(id) }];
   const others = nodes.filter((id) => id !== self);
-  return verdictOf(
+  return checkDivergence(
     { own: checkpoints(self), peers: new Map(others.map((id) => [id, checkpoints(id)])) },
     self,
     voters,
@@ -19,20 +19,20 @@ function verdict(told: string, voters = VOTERS.slice(0, told.length), self = 'a'
 }
 
 describe("checkDivergence", () => {
-  it.each(['x', 'xxx', 'xx-', 'x--', 'x..', 'xxy', 'xxxyy', '...', '-xx'])("finds no local divergence in %s", (told) => {
-    expect(verdict(told)).toBe('same');
+  it.each(['x', 'xxx', 'xx-', 'x--', 'x..', 'xxy', 'xxxyy', '...', '-xx'])("finds no local divergence in %s", (digests) => {
+    expect(verdict(digests)).toBe('same');
   });
 
-  it.each(['xyy', 'xyyy-', 'xyyyz', 'xxyyy'])("detects local divergence in %s", (told) => {
-    expect(verdict(told)).toBe('differs');
+  it.each(['xyy', 'xyyy-', 'xyyyz', 'xxyyy'])("detects local divergence in %s", (digests) => {
+    expect(verdict(digests)).toBe('differs');
   });
 
-  it.each(['xy-', 'xyz', 'xxyy-', 'xxyyz', 'xy'])("reports a split in %s", (told) => {
-    expect(verdict(told)).toBe('split');
+  it.each(['xy-', 'xyz', 'xxyy-', 'xxyyz', 'xy'])("reports a split in %s", (digests) => {
+    expect(verdict(digests)).toBe('split');
   });
 
-  it.each(['xy.', 'xxyy.', 'xx.yy', 'xy...'])("waits for missing reports in %s", (told) => {
-    expect(verdict(told)).toBe('open');
+  it.each(['xy.', 'xxyy.', 'xx.yy', 'xy...'])("waits for missing reports in %s", (digests) => {
+    expect(verdict(digests)).toBe('open');
   });
 
   it("compares a learner with the voters and ignores learner digests", () => {
@@ -50,7 +50,7 @@ describe("checkDivergence", () => {
       ['c', [{ index: 20, digest: 'x' }]],
     ]);
     const own = [{ index: 10, digest: 'x' }];
-    expect(verdictOf({ own, peers }, 'a', ['a', 'b', 'c'], new Set(['b', 'c']))).toBe('split');
+    expect(checkDivergence({ own, peers }, 'a', ['a', 'b', 'c'], new Set(['b', 'c']))).toBe('split');
   });
 
   it("compares digests only at the same index", () => {
@@ -59,8 +59,8 @@ describe("checkDivergence", () => {
       { index: 20, digest: 'y' },
     ];
     const peers = new Map(['b', 'c'].map((id) => [id, [{ index: 20, digest: 'x' }]]));
-    expect(verdictOf({ own, peers }, 'a', ['a', 'b', 'c'], new Set(['b', 'c']))).toBe('differs');
+    expect(checkDivergence({ own, peers }, 'a', ['a', 'b', 'c'], new Set(['b', 'c']))).toBe('differs');
     const older = { own: own.slice(0, 1), peers };
-    expect(verdictOf(older, 'a', ['a', 'b', 'c'], new Set(['b', 'c']))).toBe('same');
+    expect(checkDivergence(older, 'a', ['a', 'b', 'c'], new Set(['b', 'c']))).toBe('same');
   });
 });

@@ -12,41 +12,41 @@ export type Checkpoint = Readonly<{ index: Index; digest: string }>;
  * - `split`: digests conflict and none can reach a majority.
  * - `open`: undecided until more connected voters report.
  */
-export type Verdict = 'same' | 'differs' | 'split' | 'open';
+export type DivergenceVerdict = 'same' | 'differs' | 'split' | 'open';
 
-export type Told = Readonly<{
+export type ReportedCheckpoints = Readonly<{
   own: readonly Checkpoint[];
   /** Checkpoints by peer. Omits peers that have not reported. */
   peers: ReadonlyMap<NodeId, readonly Checkpoint[]>;
 }>;
 
 /** Compares digests at each local checkpoint and returns the worst verdict. */
-export function verdictOf(
-  told: Told,
+export function checkDivergence(
+  reported: ReportedCheckpoints,
   self: NodeId,
   voters: readonly NodeId[],
   connected: ReadonlySet<NodeId>,
-): Verdict {
-  const verdicts = told.own.map((own) => verdictAt(own, told.peers, self, voters, connected));
+): DivergenceVerdict {
+  const verdicts = reported.own.map((own) => verdictAt(own, reported.peers, self, voters, connected));
   const worst = (['differs', 'split', 'open'] as const).find((verdict) => verdicts.includes(verdict));
   return worst ?? 'same';
 }
 
 function verdictAt(
   own: Checkpoint,
-  peers: Told['peers'],
+  peers: ReportedCheckpoints['peers'],
   self: NodeId,
   voters: readonly NodeId[],
   connected: ReadonlySet<NodeId>,
-): Verdict {
+): DivergenceVerdict {
   const majority = Math.floor(voters.length / 2) + 1;
   const votes = new Map<string, number>();
   let awaited = 0;
   for (const voter of voters) {
-    const told = voter === self ? [own] : (peers.get(voter) ?? []);
-    const digest = told.find(({ index }) => index === own.index)?.digest;
+    const reported = voter === self ? [own] : (peers.get(voter) ?? []);
+    const digest = reported.find(({ index }) => index === own.index)?.digest;
     if (digest !== undefined) votes.set(digest, (votes.get(digest) ?? 0) + 1);
-    else if (connected.has(voter) && !told.some(({ index }) => index > own.index)) awaited += 1;
+    else if (connected.has(voter) && !reported.some(({ index }) => index > own.index)) awaited += 1;
   }
   const same = votes.get(own.digest) ?? 0;
   votes.delete(own.digest);

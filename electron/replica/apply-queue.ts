@@ -16,13 +16,13 @@ const SLICE_MS = 2;
 export class ApplyQueue {
   readonly #prepare: (entry: Entry) => Iterator<unknown>;
   readonly #applyEntry: (entry: Entry) => void;
-  readonly #restore: (snapshot: SnapshotMeta, goOn: () => boolean) => Promise<void>;
+  readonly #restore: (snapshot: SnapshotMeta, shouldContinue: () => boolean) => Promise<void>;
   readonly #afterSlice: () => void;
   readonly #failed: (cause: unknown) => void;
   #work: Work[] = [];
   /** Bytes of queued entries, and of unapplied entries in the current batch. */
   #waitingBytes = 0;
-  #underWayBytes = 0;
+  #inFlightBytes = 0;
   #sliceEnd = 0;
   #busy: Promise<void> | null = null;
   #stopped = false;
@@ -33,7 +33,7 @@ export class ApplyQueue {
       prepare: (entry: Entry) => Iterator<unknown>;
       applyEntry: (entry: Entry) => void;
       /** `shouldContinue` returns false once the queue has been stopped. */
-      restore: (snapshot: SnapshotMeta, goOn: () => boolean) => Promise<void>;
+      restore: (snapshot: SnapshotMeta, shouldContinue: () => boolean) => Promise<void>;
       /** Called after each slice of entries, and after each restore. */
       afterSlice: () => void;
       failed: (cause: unknown) => void;
@@ -48,7 +48,7 @@ export class ApplyQueue {
 
   /** Total size of the entries not yet applied. */
   get waitingBytes(): number {
-    return this.#waitingBytes + this.#underWayBytes;
+    return this.#waitingBytes + this.#inFlightBytes;
   }
 
   push(work: Work): void {
@@ -77,12 +77,12 @@ export class ApplyQueue {
       // Queued batches share one deadline, because the loop does not yield between them.
       this.#sliceEnd = performance.now() + SLICE_MS;
       for (let work = this.#work.shift(); work !== undefined && !this.#stopped; work = this.#work.shift()) {
-        this.#underWayBytes = bytesOf(work);
-        this.#waitingBytes -= this.#underWayBytes;
-        if ('snapshot' in work) await this.#restore(work.snapshot, () => !this.#halted());
+        this.#inFlightBytes = bytesOf(work);
+        this.#waitingBytes -= this.#inFlightBytes;
+        if ('snapshot' in work) await this.#restore(work.snapshot, () => !this.#isStopped());
         else await this.#applyAll(work.entries);
-        this.#underWayBytes = 0;
-        if (!this.#halted()) this.#afterSlice();
+        this.#inFlightBytes = 0;
+        if (!this.#isStopped()) this.#afterSlice();
       }
       this.#busy = null;
     } catch (cause) {
@@ -92,7 +92,7 @@ export class ApplyQueue {
   }
 
   /** A method, so that TypeScript does not narrow the flag across awaits. */
-  #halted(): boolean {
+  #isStopped(): boolean {
     return this.#stopped;
   }
 
@@ -105,10 +105,10 @@ export class ApplyQueue {
   async #applyAll(entries: readonly Entry[]): Promise<void> {
     for (const entry of entries) {
       const steps = this.#prepare(entry);
-      while (steps.next().done !== true) if (this.#isSliceOver() && !(await this.#goesOn())) return;
+      while (steps.next().done !== true) if (this.#isSliceOver() && !(await this.#nextSlice())) return;
       this.#applyEntry(entry);
-      this.#underWayBytes -= entryBytes(entry);
-      if (this.#isSliceOver() && !(await this.#goesOn())) return;
+      this.#inFlightBytes -= entryBytes(entry);
+      if (this.#isSliceOver() && !(await this.#nextSlice())) return;
     }
   }
 
@@ -120,10 +120,10 @@ export class ApplyQueue {
    * Ends the slice, yields to the event loop and starts the next. Returns false if the batch should be
    * abandoned.
    */
-  async #goesOn(): Promise<boolean> {
+  async #nextSlice(): Promise<boolean> {
     this.#afterSlice();
     await turn();
     this.#sliceEnd = performance.now() + SLICE_MS;
-    return !this.#halted() && !this.#isSuperseded();
+    return !this.#isStopped() && !this.#isSuperseded();
   }
 }

@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../shared/testing/depth.ts';
 import type { Activity, Job } from '../../shared/domain/model.ts';
 import { drain } from '../../shared/domain/steps.ts';
-import { fresh } from '../../shared/domain/testing/records.ts';
+import { makeRecord } from '../../shared/domain/testing/records.ts';
 import { SegmentedArchive } from './archives.ts';
 import { Digest } from './digest.ts';
 import { StateError } from './errors.ts';
-import { assertWhole } from './segments.ts';
+import { verifySegment } from './segments.ts';
 
 function archive() {
   const digest = new Digest();
@@ -15,7 +15,7 @@ function archive() {
 }
 
 const record = (id: string, note = ''): Job =>
-  fresh('jobs', {
+  makeRecord('jobs', {
     ...{ id, note, printer: 'P1', spool: 'S1', file: `${id}.gcode`, weightMg: 1_000 },
     ...{ status: 'Done', print: null, createdAt: 1, completedAt: 2 },
   });
@@ -53,13 +53,13 @@ describe("SegmentedArchive", () => {
 
   it("reaches the same state when records are prepared in advance, even if some are never added", () => {
     fc.assert(
-      fc.property(records, fc.integer({ min: 1, max: 400 }), fc.nat(3), (all, together, lost) => {
+      fc.property(records, fc.integer({ min: 1, max: 400 }), fc.nat(3), (all, batchSize, lost) => {
         const [plain, ahead] = [archive(), archive()];
         for (const one of all) plain.filed.add(one);
-        for (let at = 0; at < all.length; at += together) {
-          const batch = all.slice(at, at + together);
-          const never = Array.from({ length: lost }, () => record('lost', '.'.repeat(50_000)));
-          drain(ahead.filed.write([...batch, ...never]));
+        for (let at = 0; at < all.length; at += batchSize) {
+          const batch = all.slice(at, at + batchSize);
+          const discarded = Array.from({ length: lost }, () => record('lost', '.'.repeat(50_000)));
+          drain(ahead.filed.write([...batch, ...discarded]));
           for (const one of batch) ahead.filed.add(one);
         }
         expect(ahead.filed.freeze()).toEqual(plain.filed.freeze());
@@ -93,12 +93,12 @@ describe("SegmentedArchive", () => {
     fc.assert(
       fc.property(records, records, (before, after) => {
         const one = archive();
-        before.forEach((each) => one.filed.add(each));
+        before.forEach((job) => one.filed.add(job));
         const other = restored(one.filed);
         expect(other.digest.toString()).toBe(one.digest.toString());
-        for (const each of after) {
-          one.filed.add(each);
-          other.filed.add(each);
+        for (const job of after) {
+          one.filed.add(job);
+          other.filed.add(job);
         }
         expect(other.digest.toString()).toBe(one.digest.toString());
         expect(other.filed.freeze().segments.map(({ sha256 }) => sha256)).toEqual(
@@ -135,8 +135,8 @@ describe("SegmentedArchive", () => {
       { ...first!, bytes: Buffer.from('no deflate') },
     ];
     for (const segment of [without, fewer, ...wrong])
-      expect(() => assertWhole('jobs', segment)).toThrow(StateError);
-    expect(() => assertWhole('jobs', first!)).not.toThrow();
+      expect(() => verifySegment('jobs', segment)).toThrow(StateError);
+    expect(() => verifySegment('jobs', first!)).not.toThrow();
   });
 
   it("finds activities by number", () => {

@@ -4,21 +4,21 @@
  * hundreds of items. Segment boundaries depend on the records alone, so all nodes seal identical segments.
  */
 import { canonical } from '../../shared/domain/canonical.ts';
-import type { ArchiveName, Archived, Stretch } from '../../shared/domain/model.ts';
-import type { Filed } from '../../shared/domain/tables.ts';
-import { type Item, itemOf, type Items } from './digest.ts';
+import type { ArchiveName, Archived, RawBlock } from '../../shared/domain/model.ts';
+import type { AppendableArchive } from '../../shared/domain/tables.ts';
+import { type DigestItem, createDigestItem, type DigestSink } from './digest.ts';
 import { StateError } from './errors.ts';
-import { isFull, Packing } from './packing.ts';
-import { hasItsIds, inflate, isNumbered, type Segment, segmentItem } from './segments.ts';
+import { isFull, SegmentCompressor } from './packing.ts';
+import { hasExpectedIds, inflate, isNumbered, type Segment, segmentItem } from './segments.ts';
 
 /** Number of decompressed segments cached for sequential reads. */
-const KEPT = 4;
+const CACHED_SEGMENTS = 4;
 
 /** A point-in-time copy of an archive, for a snapshot. */
 export type FrozenArchive = Readonly<{ segments: readonly Segment[]; open: readonly string[] }>;
 
 /** A record that is not yet in a sealed segment. */
-class Open implements Item {
+class UnsealedRecord implements DigestItem {
   hash: string | null = null;
   place = 0;
   readonly archive: ArchiveName;
@@ -35,23 +35,23 @@ class Open implements Item {
   }
 }
 
-const linesOf = (records: readonly Open[]): readonly string[] => records.map(({ line }) => line);
+const linesOf = (records: readonly UnsealedRecord[]): readonly string[] => records.map(({ line }) => line);
 
-export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A]> {
+export class SegmentedArchive<A extends ArchiveName> implements AppendableArchive<Archived[A]> {
   readonly #name: A;
-  readonly #items: Items;
+  readonly #items: DigestSink;
   readonly #segments: Segment[] = [];
   /** The newest records, not yet sealed. */
-  #open: Open[] = [];
+  #open: UnsealedRecord[] = [];
   #openIds: string[] = [];
   #openCharacters = 0;
   /** Position of the newest record with each id. */
   readonly #positions = new Map<string, number>();
-  readonly #unpacked = new Map<Segment, readonly string[]>();
-  readonly #written = new WeakMap<Archived[A], string>();
-  readonly #packing = new Packing();
+  readonly #cache = new Map<Segment, readonly string[]>();
+  readonly #serialised = new WeakMap<Archived[A], string>();
+  readonly #compressor = new SegmentCompressor();
 
-  constructor(name: A, items: Items) {
+  constructor(name: A, items: DigestSink) {
     this.#name = name;
     this.#items = items;
   }
@@ -80,22 +80,22 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
   #positionOf(id: string): number | undefined {
     if (!this.#isNumbered) return this.#positions.get(id);
     const number = Number(id);
-    const isOne = Number.isInteger(number) && number >= 1 && number <= this.length && String(number) === id;
-    return isOne ? number - 1 : undefined;
+    const isValid = Number.isInteger(number) && number >= 1 && number <= this.length && String(number) === id;
+    return isValid ? number - 1 : undefined;
   }
 
   at(position: number): Archived[A] | undefined {
     const line = this.#line(position);
-    return line === undefined ? undefined : this.#record(line);
+    return line === undefined ? undefined : this.#parseRecord(line);
   }
 
   /** Returns up to one segment of text before `end`. Not cached, because a search reads each segment once. */
-  stretch(end: number): Stretch {
+  stretch(end: number): RawBlock {
     const sealed = this.#sealed;
     if (end > sealed) return { first: sealed, text: linesOf(this.#open.slice(0, end - sealed)).join('\n') };
     const segment = this.#segmentOf(end - 1);
     if (segment === undefined) return { first: 0, text: '' };
-    const text = (this.#unpacked.get(segment) ?? [inflate(segment.bytes)]).join('\n');
+    const text = (this.#cache.get(segment) ?? [inflate(segment.bytes)]).join('\n');
     // The caller reads backwards and has already seen the records from `end` on.
     const lines = end - segment.first;
     return { first: segment.first, text: lines === segment.count ? text : firstLines(text, lines) };
@@ -108,24 +108,24 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
   write(records: readonly Archived[A][]): Generator<undefined, void> {
     const lines = linesOf(this.#open);
     const filling = { first: this.#sealed, lines, characters: this.#openCharacters };
-    return this.#packing.expect(this.#linesFor(records), filling);
+    return this.#compressor.precompress(this.#linesFor(records), filling);
   }
 
   *#linesFor(records: readonly Archived[A][]): Generator<string, void> {
     for (const record of records) {
       const line = canonical(record);
-      this.#written.set(record, line);
+      this.#serialised.set(record, line);
       yield line;
     }
   }
 
   add(record: Archived[A]): void {
-    this.#addLine(record.id, this.#written.get(record) ?? canonical(record));
+    this.#addLine(record.id, this.#serialised.get(record) ?? canonical(record));
   }
 
   /** Restores an unsealed record from a snapshot. */
   restoreLine(line: string): void {
-    this.#addLine(this.#record(line).id, line);
+    this.#addLine(this.#parseRecord(line).id, line);
   }
 
   /**
@@ -136,7 +136,7 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
   restoreSegment(segment: Segment): void {
     if (segment.first !== this.length || this.#open.length > 0)
       throw new StateError(`a segment of "${this.#name}" does not follow the one before`);
-    if (!hasItsIds(this.#name, segment)) throw new StateError(`a segment of "${this.#name}" lacks ids`);
+    if (!hasExpectedIds(this.#name, segment)) throw new StateError(`a segment of "${this.#name}" lacks ids`);
     this.#seal(segment);
     segment.ids.forEach((id, i) => this.#positions.set(id, segment.first + i));
   }
@@ -147,7 +147,7 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
 
   #addLine(id: string, line: string): void {
     const position = this.length;
-    const record = new Open(this.#name, position, line);
+    const record = new UnsealedRecord(this.#name, position, line);
     this.#items.add(record);
     if (!this.#isNumbered) {
       this.#positions.set(id, position);
@@ -163,7 +163,7 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
     const first = this.#sealed;
     for (const record of this.#open) this.#items.remove(record);
     const lines = linesOf(this.#open);
-    const { sha256, bytes } = this.#packing.pack(first, lines);
+    const { sha256, bytes } = this.#compressor.compress(first, lines);
     const segment = { first, count: lines.length, ids: this.#openIds, sha256, bytes };
     this.#open = [];
     this.#openIds = [];
@@ -173,7 +173,7 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
 
   #seal(segment: Segment): void {
     this.#segments.push(segment);
-    this.#items.add(itemOf(() => segmentItem(this.#name, segment)));
+    this.#items.add(createDigestItem(() => segmentItem(this.#name, segment)));
   }
 
   #line(position: number): string | undefined {
@@ -195,18 +195,18 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
   }
 
   #lines(segment: Segment): readonly string[] {
-    const known = this.#unpacked.get(segment);
-    if (known !== undefined) return known;
-    if (this.#unpacked.size >= KEPT) {
-      const [oldest] = this.#unpacked.keys();
-      if (oldest !== undefined) this.#unpacked.delete(oldest);
+    const cached = this.#cache.get(segment);
+    if (cached !== undefined) return cached;
+    if (this.#cache.size >= CACHED_SEGMENTS) {
+      const [oldest] = this.#cache.keys();
+      if (oldest !== undefined) this.#cache.delete(oldest);
     }
     const lines = inflate(segment.bytes).split('\n');
-    this.#unpacked.set(segment, lines);
+    this.#cache.set(segment, lines);
     return lines;
   }
 
-  #record(line: string): Archived[A] {
+  #parseRecord(line: string): Archived[A] {
     return JSON.parse(line) as Archived[A];
   }
 }

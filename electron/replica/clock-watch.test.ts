@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ClockWatch } from './clock-watch.ts';
+import { ClockJumpDetector } from './clock-watch.ts';
 import { openShop } from './testing/shop.ts';
 
 const HOUR = 3_600_000;
@@ -7,11 +7,11 @@ const HOUR = 3_600_000;
 describe("ClockJumpDetector", () => {
   it("detects jumps in both directions but ignores drift", () => {
     const time = { wall: 1_700_000_000_000, monotonic: 0 };
-    const watch = new ClockWatch({ wall: () => time.wall, monotonic: () => time.monotonic });
-    const after = (off: number) => {
+    const detector = new ClockJumpDetector({ wall: () => time.wall, monotonic: () => time.monotonic });
+    const after = (offset: number) => {
       time.monotonic += 500;
-      time.wall += 500 + off;
-      return watch.wasSet();
+      time.wall += 500 + offset;
+      return detector.hasJumped();
     };
     expect([0, HOUR, 0, -HOUR, 0].map(after)).toEqual([false, true, false, true, false]);
     expect(Array.from({ length: 1_000 }, () => after(5))).not.toContain(true);
@@ -26,7 +26,7 @@ describe("a workstation that missed a peer status", () => {
     await shop.stop(one);
     // Simulates a connection left open from the previous boot, so the peer does not notice the restart.
     let hasAsked = false;
-    shop.meddle((from, to, message) => {
+    shop.intercept((from, to, message) => {
       if (message.type !== 'status') return 'pass';
       hasAsked ||= from === one && to === other && message.asks === true;
       return from === other && !hasAsked ? 'lose' : 'pass';

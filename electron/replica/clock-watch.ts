@@ -2,24 +2,24 @@
 import type { Clock } from './stamps.ts';
 
 /** Smaller changes are drift or NTP slewing. */
-const STEP_MS = 1_000;
+const JUMP_THRESHOLD_MS = 1_000;
 
-export class ClockWatch {
+export class ClockJumpDetector {
   readonly #clock: Pick<Clock, 'wall' | 'monotonic'>;
-  #lead: number;
+  #offset: number;
 
   constructor(clock: Pick<Clock, 'wall' | 'monotonic'>) {
     this.#clock = clock;
-    this.#lead = clock.wall() - clock.monotonic();
+    this.#offset = clock.wall() - clock.monotonic();
   }
 
   /**
    * Whether the clock jumped since the last call. Also true after sleep on systems that pause the monotonic
    * clock.
    */
-  wasSet(): boolean {
-    const before = this.#lead;
-    this.#lead = this.#clock.wall() - this.#clock.monotonic();
-    return Math.abs(this.#lead - before) > STEP_MS;
+  hasJumped(): boolean {
+    const before = this.#offset;
+    this.#offset = this.#clock.wall() - this.#clock.monotonic();
+    return Math.abs(this.#offset - before) > JUMP_THRESHOLD_MS;
   }
 }

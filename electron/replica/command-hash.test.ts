@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { canonical } from '../../shared/domain/canonical.ts';
-import { lean } from '../../shared/domain/lean.ts';
+import { omitDefaults } from '../../shared/domain/lean.ts';
 import { commandLogs } from '../../shared/domain/testing/commands.ts';
 import { batchHashSteps, commandHash } from './command-hash.ts';
 
@@ -15,7 +15,7 @@ describe("batch hash", () => {
   it("equals the hash of the canonical text", () => {
     fc.assert(
       fc.property(batches, (batch) => {
-        expect(commandHash(lean(batch))).toBe(hash('sha256', canonical(lean(batch))));
+        expect(commandHash(omitDefaults(batch))).toBe(hash('sha256', canonical(omitDefaults(batch))));
       }),
     );
   });
@@ -25,7 +25,7 @@ describe("batch hash", () => {
       fc.property(batches, (batch) => {
         const steps = batchHashSteps(batch);
         batch.commands.forEach(() => expect(steps.next().done).toBe(false));
-        expect(steps.next()).toEqual({ done: true, value: commandHash(lean(batch)) });
+        expect(steps.next()).toEqual({ done: true, value: commandHash(omitDefaults(batch)) });
       }),
     );
   });

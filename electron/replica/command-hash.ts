@@ -5,7 +5,7 @@
 import { createHash, hash } from 'node:crypto';
 import { canonical } from '../../shared/domain/canonical.ts';
 import type { Batch } from '../../shared/domain/commands.ts';
-import { lean } from '../../shared/domain/lean.ts';
+import { omitDefaults } from '../../shared/domain/lean.ts';
 
 /** SHA-256 of the canonical command, in hexadecimal. */
 export function commandHash(command: object): string {
@@ -16,7 +16,7 @@ export function commandHash(command: object): string {
 export function* batchHashSteps({ commands }: Batch): Generator<undefined, string> {
   const sha256 = createHash('sha256').update('{"commands":[');
   for (const [position, command] of commands.entries()) {
-    sha256.update((position === 0 ? '' : ',') + canonical(lean(command)));
+    sha256.update((position === 0 ? '' : ',') + canonical(omitDefaults(command)));
     yield;
   }
   return sha256.update('],"type":"batch"}').digest('hex');

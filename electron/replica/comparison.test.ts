@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { DivergedError, NotApplied } from './errors.ts';
-import { FORKED, SPLIT } from './status.ts';
-import { openShop, type Shop } from './testing/shop.ts';
+import { FORKED_MESSAGE, SPLIT_MESSAGE } from './status.ts';
+import { openShop, type TestCluster } from './testing/shop.ts';
 import { addPrinter } from './testing/workplace.ts';
 
-const EVERY = 8;
+const CHECKPOINT_INTERVAL = 8;
 const MODEL = 'MK4';
 
 /** Starts a shop with the given nodes and one printer. */
-async function shopOf(ids: readonly string[]): Promise<Shop> {
-  const shop = await openShop({ digestEntries: EVERY }, [...ids]);
+async function shopOf(ids: readonly string[]): Promise<TestCluster> {
+  const shop = await openShop({ digestEntries: CHECKPOINT_INTERVAL }, [...ids]);
   await shop.ready();
   await shop.settled(shop.node('a').running.submit(addPrinter(MODEL)));
   await shop.run(500);
@@ -17,7 +17,7 @@ async function shopOf(ids: readonly string[]): Promise<Shop> {
 }
 
 /** Changes the printer model in a node's log without breaking checksums, as faulty memory would. */
-async function alter(shop: Shop, id: string, model: string): Promise<void> {
+async function corruptLog(shop: TestCluster, id: string, model: string): Promise<void> {
   await shop.stop(id);
   const { storage } = shop.node(id);
   storage.entries = storage.entries.map((entry) =>
@@ -31,23 +31,23 @@ async function alter(shop: Shop, id: string, model: string): Promise<void> {
  * Writes until all nodes have passed the next checkpoint.
  * @returns the result of each write
  */
-async function write(shop: Shop, from: string, times = EVERY): Promise<unknown[]> {
-  const answers: unknown[] = [];
+async function write(shop: TestCluster, from: string, times = CHECKPOINT_INTERVAL): Promise<unknown[]> {
+  const results: unknown[] = [];
   for (let n = 0; n < times; n++)
-    answers.push(await shop.settled(shop.node(from).running.submit(addPrinter(`model ${n}`))));
+    results.push(await shop.settled(shop.node(from).running.submit(addPrinter(`model ${n}`))));
   await shop.run(500);
-  return answers;
+  return results;
 }
 
 describe("a diverged replica", () => {
   it("stops at the next checkpoint while the others continue", async () => {
     const shop = await shopOf(['a', 'b', 'c']);
-    await alter(shop, 'b', 'MINI');
+    await corruptLog(shop, 'b', 'MINI');
     await shop.start('b');
     await write(shop, 'a');
     expect(shop.node('b').fatal).toBeInstanceOf(DivergedError);
-    const answers = await write(shop, 'a');
-    expect(answers).toEqual(answers.map(() => expect.objectContaining({ ok: true }) as unknown));
+    const results = await write(shop, 'a');
+    expect(results).toEqual(results.map(() => expect.objectContaining({ ok: true }) as unknown));
     for (const id of ['a', 'c']) expect(shop.node(id).fatal).toBeNull();
   });
 
@@ -55,7 +55,7 @@ describe("a diverged replica", () => {
     const shop = await shopOf(['a', 'b', 'c']);
     const leader = shop.leader() ?? 'a';
     await shop.stop(leader);
-    for (const id of shop.followers()) await alter(shop, id, 'MINI');
+    for (const id of shop.followers()) await corruptLog(shop, id, 'MINI');
     for (const id of ['a', 'b', 'c']) await shop.start(id);
     await shop.ready();
     const writer = ['a', 'b', 'c'].find((id) => id !== leader) ?? 'a';
@@ -66,7 +66,7 @@ describe("a diverged replica", () => {
 
   it("resyncs from its peers after its data is discarded", async () => {
     const shop = await shopOf(['a', 'b', 'c']);
-    await alter(shop, 'b', 'MINI');
+    await corruptLog(shop, 'b', 'MINI');
     await shop.start('b');
     await write(shop, 'a');
     const { storage } = shop.node('b');
@@ -74,7 +74,7 @@ describe("a diverged replica", () => {
     storage.entries = [];
     storage.damaged = true;
     await shop.start('b');
-    await write(shop, 'a', 2 * EVERY);
+    await write(shop, 'a', 2 * CHECKPOINT_INTERVAL);
     expect(shop.node('b').fatal).toBeNull();
     expect(shop.node('b').printers(MODEL)).toBe(1);
     const digests = ['a', 'b', 'c'].map((id) => shop.node(id).running.status().digest);
@@ -85,14 +85,14 @@ describe("a diverged replica", () => {
 describe("replicas with conflicting digests", () => {
   it("reject writes and report a split until one digest has a majority", async () => {
     const shop = await shopOf(['a', 'b', 'c']);
-    await alter(shop, 'b', 'MINI');
+    await corruptLog(shop, 'b', 'MINI');
     await shop.stop('c');
     await shop.start('b');
     await shop.ready();
-    const answers = await write(shop, 'a');
-    const last = answers.at(-1);
+    const results = await write(shop, 'a');
+    const last = results.at(-1);
     expect(last).toBeInstanceOf(NotApplied);
-    expect((last as NotApplied).message).toContain(SPLIT);
+    expect((last as NotApplied).message).toContain(SPLIT_MESSAGE);
     for (const id of ['a', 'b']) {
       expect(shop.node(id).running.status().split).toBe(true);
       expect(shop.node(id).running.shop.printers.size).toBeGreaterThan(0);
@@ -107,16 +107,16 @@ describe("replicas with conflicting digests", () => {
 
   it("reject writes forwarded by a follower that has not detected the split", async () => {
     const shop = await shopOf(['a', 'b', 'c']);
-    await alter(shop, 'b', 'MINI');
+    await corruptLog(shop, 'b', 'MINI');
     await shop.stop('c');
     await shop.start('b');
     const leader = await shop.ready();
     const [follower = ''] = shop.followers();
-    shop.meddle((_from, to, message) => (message.type === 'digest' && to === follower ? 'lose' : 'pass'));
-    const answers = await write(shop, follower);
+    shop.intercept((_from, to, message) => (message.type === 'digest' && to === follower ? 'lose' : 'pass'));
+    const results = await write(shop, follower);
     expect(shop.node(leader).running.status().split).toBe(true);
     expect(shop.node(follower).running.status().split).toBe(false);
-    expect(answers.at(-1)).toBeInstanceOf(Error);
+    expect(results.at(-1)).toBeInstanceOf(Error);
   });
 });
 
@@ -124,31 +124,31 @@ it("a replica with entries lost elsewhere to a disk restore reports a fork, keep
   // Avoid a checkpoint, at which the replica would count as diverged and archive its data.
   const shop = await openShop({ digestEntries: 1_000 });
   const holder = await shop.ready();
-  const [restored = '', away = ''] = shop.followers();
+  const [restored = '', offline = ''] = shop.followers();
   const { hardState, entries } = shop.node(restored).storage;
-  await shop.stop(away);
+  await shop.stop(offline);
   await write(shop, holder);
   for (const id of [holder, restored]) await shop.stop(id);
   Object.assign(shop.node(restored).storage, { hardState, entries });
-  for (const id of [restored, away]) await shop.start(id);
+  for (const id of [restored, offline]) await shop.start(id);
   await shop.ready();
   await shop.start(holder);
   const { running } = shop.node(holder);
   await shop.until('the fork is detected', () => running.status().forked);
 
-  for (const asked of [() => running.barrier(), () => running.submit(addPrinter('more'))])
-    expect(await shop.settled<unknown>(asked())).toMatchObject({
-      message: expect.stringContaining(FORKED) as unknown,
+  for (const request of [() => running.barrier(), () => running.submit(addPrinter('more'))])
+    expect(await shop.settled<unknown>(request())).toMatchObject({
+      message: expect.stringContaining(FORKED_MESSAGE) as unknown,
     });
-  expect(await write(shop, away, 1)).toMatchObject([{ ok: true }]);
-  expect(running.shop.printers.size).toBe(EVERY);
-  const others = [restored, away].map((id) => shop.node(id).running);
+  expect(await write(shop, offline, 1)).toMatchObject([{ ok: true }]);
+  expect(running.shop.printers.size).toBe(CHECKPOINT_INTERVAL);
+  const others = [restored, offline].map((id) => shop.node(id).running);
   await shop.until('the others know', () => others.every(({ peers }) => peers.get(holder)?.forked));
   for (const other of others) expect(other.status()).toMatchObject({ forked: false, reachableVoters: 2 });
 });
 
 it("reports no divergence across snapshots and restarts", async () => {
-  const shop = await openShop({ digestEntries: EVERY, snapshotEntries: 20 });
+  const shop = await openShop({ digestEntries: CHECKPOINT_INTERVAL, snapshotEntries: 20 });
   await shop.ready();
   for (let round = 0; round < 4; round++) {
     await write(shop, 'a');

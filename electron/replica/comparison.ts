@@ -3,30 +3,30 @@
  * its latest checkpoints to newly connected peers.
  */
 import type { Configuration, NodeId } from '../raft/types.ts';
-import { type Checkpoint, verdictOf } from './agreement.ts';
-import { type Of, TOLD_CHECKPOINTS } from './wire.ts';
+import { type Checkpoint, checkDivergence } from './agreement.ts';
+import { type WireMessageOf, MAX_CHECKPOINTS } from './wire.ts';
 
-export type ComparisonOptions = Readonly<{
+export type DivergenceMonitorOptions = Readonly<{
   id: NodeId;
   links: Readonly<{
-    send: (to: NodeId, message: Of<'digest'>) => void;
+    send: (to: NodeId, message: WireMessageOf<'digest'>) => void;
     connected: () => ReadonlySet<NodeId>;
   }>;
   configuration: () => Configuration;
   /** Called when a majority has a different state. */
-  differs: () => void;
+  onDiverged: () => void;
   /** Called when `split` or `forked` changes. */
   changed: () => void;
 }>;
 
-export class Comparison {
-  readonly #options: ComparisonOptions;
+export class DivergenceMonitor {
+  readonly #options: DivergenceMonitorOptions;
   #own: readonly Checkpoint[] = [];
   readonly #peers = new Map<NodeId, readonly Checkpoint[]>();
   #split = false;
   #forked = false;
 
-  constructor(options: ComparisonOptions) {
+  constructor(options: DivergenceMonitorOptions) {
     this.#options = options;
   }
 
@@ -44,47 +44,47 @@ export class Comparison {
   }
 
   /** @param forked true if the leader contradicted this log; false for a new leader that has not */
-  fork(forked: boolean): void {
+  setForked(forked: boolean): void {
     if (this.#forked === forked) return;
     this.#forked = forked;
     this.#options.changed();
   }
 
   /** Records and broadcasts a local checkpoint. */
-  reached(checkpoint: Checkpoint): void {
+  addCheckpoint(checkpoint: Checkpoint): void {
     this.#own = newest([...this.#own, checkpoint]);
-    for (const peer of this.#options.links.connected()) this.#tell(peer, [checkpoint], false);
+    for (const peer of this.#options.links.connected()) this.#send(peer, [checkpoint], false);
     this.#compare();
   }
 
   /** Discards the local checkpoints after a snapshot has replaced the state. */
-  replaced(): void {
+  reset(): void {
     this.#own = [];
-    this.fork(false);
-    for (const peer of this.#options.links.connected()) this.#tell(peer, [], true);
+    this.setForked(false);
+    for (const peer of this.#options.links.connected()) this.#send(peer, [], true);
     this.#compare();
   }
 
   /** @param all whether to replace the peer's earlier checkpoints, which otherwise outlive a disconnect */
-  heard(peer: NodeId, checkpoints: readonly Checkpoint[], all: boolean): void {
+  receive(peer: NodeId, checkpoints: readonly Checkpoint[], all: boolean): void {
     const before = all ? [] : (this.#peers.get(peer) ?? []);
     this.#peers.set(peer, newest([...before, ...checkpoints]));
     this.#compare();
   }
 
-  up(peer: NodeId): void {
-    this.#tell(peer, this.#own, true);
+  onPeerUp(peer: NodeId): void {
+    this.#send(peer, this.#own, true);
   }
 
   /** Re-evaluates without waiting for the disconnected peer. */
-  down(): void {
+  onPeerDown(): void {
     this.#compare();
   }
 
   #compare(): void {
-    const { id, links, configuration, differs, changed } = this.#options;
-    const told = { own: this.#own, peers: this.#peers };
-    const verdict = verdictOf(told, id, configuration().voters, links.connected());
+    const { id, links, configuration, onDiverged: differs, changed } = this.#options;
+    const reported = { own: this.#own, peers: this.#peers };
+    const verdict = checkDivergence(reported, id, configuration().voters, links.connected());
     if (verdict === 'differs') return differs();
     // Keep the previous verdict while reports are outstanding.
     if (verdict === 'open' || this.#split === (verdict === 'split')) return;
@@ -92,10 +92,10 @@ export class Comparison {
     changed();
   }
 
-  #tell(peer: NodeId, checkpoints: readonly Checkpoint[], all: boolean): void {
+  #send(peer: NodeId, checkpoints: readonly Checkpoint[], all: boolean): void {
     this.#options.links.send(peer, { type: 'digest', checkpoints: [...checkpoints], all });
   }
 }
 
 const newest = (checkpoints: readonly Checkpoint[]): readonly Checkpoint[] =>
-  checkpoints.slice(-TOLD_CHECKPOINTS);
+  checkpoints.slice(-MAX_CHECKPOINTS);

@@ -1,7 +1,7 @@
 /** Group commit and idle traffic, counted in disk writes and messages. */
 import { describe, expect, it } from 'vitest';
 import type { WireMessage } from './wire.ts';
-import { openShop, type Shop } from './testing/shop.ts';
+import { openShop, type TestCluster } from './testing/shop.ts';
 import { addPrinter } from './testing/workplace.ts';
 
 type Cost = { writes: number; messages: number };
@@ -12,31 +12,31 @@ async function costOf(changes: number): Promise<Cost> {
   const shop = await openShop({ status: 3_600_000, heartbeat: 400, learnerHeartbeat: 400 }, ids);
   const leader = await shop.ready();
   const cost: Cost = { writes: 0, messages: 0 };
-  shop.meddle((_from, _to, message) => {
-    if (isOfTheChange(message)) cost.messages += 1;
+  shop.intercept((_from, _to, message) => {
+    if (isReplication(message)) cost.messages += 1;
     return 'pass';
   });
   for (const id of ids) countWrites(shop, id, cost);
-  const answers = Array.from({ length: changes }, (_, n) =>
+  const results = Array.from({ length: changes }, (_, n) =>
     shop.node(leader).running.submit(addPrinter(`model ${n}`)),
   );
-  await shop.settled(Promise.all(answers));
+  await shop.settled(Promise.all(results));
   await shop.until('everybody has them', () =>
     ids.every((id) => shop.node(id).running.shop.printers.size === changes),
   );
   return cost;
 }
 
-function isOfTheChange(message: WireMessage): boolean {
+function isReplication(message: WireMessage): boolean {
   return message.type === 'raft' && ['append', 'appendReply'].includes(message.message.type);
 }
 
-function countWrites(shop: Shop, id: string, cost: Cost): void {
+function countWrites(shop: TestCluster, id: string, cost: Cost): void {
   const { storage } = shop.node(id);
   const append = storage.append.bind(storage);
-  storage.append = (given) => {
-    if (given.entries.length > 0) cost.writes += 1;
-    return append(given);
+  storage.append = (batch) => {
+    if (batch.entries.length > 0) cost.writes += 1;
+    return append(batch);
   };
 }
 
@@ -63,15 +63,15 @@ describe("three idle nodes", () => {
     const leader = await shop.ready();
     // Let startup traffic finish.
     await shop.run(1_000);
-    const said = new Map<string, number>();
-    shop.meddle((from, _to, message) => {
+    const sent = new Map<string, number>();
+    shop.intercept((from, _to, message) => {
       const kind = message.type === 'raft' ? message.message.type : message.type;
-      const told = `${from === leader ? 'leader' : 'follower'}: ${kind}`;
-      said.set(told, (said.get(told) ?? 0) + 1);
+      const label = `${from === leader ? 'leader' : 'follower'}: ${kind}`;
+      sent.set(label, (sent.get(label) ?? 0) + 1);
       return 'pass';
     });
     await shop.run(60_000);
-    const { 'leader: heartbeat': heartbeats = 0, ...others } = Object.fromEntries(said);
+    const { 'leader: heartbeat': heartbeats = 0, ...others } = Object.fromEntries(sent);
     expect(others).toEqual({
       ...{ 'follower: heartbeatReply': heartbeats, 'leader: status': 2, 'follower: status': 4 },
     });
@@ -83,17 +83,17 @@ describe("three idle nodes", () => {
 
 describe("20 sequential commands within one tick", () => {
   /** The clock is frozen, so a command that waited for a tick would hang. */
-  async function inARow(at: 'leader' | 'follower') {
+  async function submitSequentially(at: 'leader' | 'follower') {
     const shop = await openShop();
     const leader = await shop.ready();
     await shop.run(100);
-    const [asker = '', other = ''] = ['a', 'b', 'c'].filter((id) => id !== leader);
+    const [submitter = '', other = ''] = ['a', 'b', 'c'].filter((id) => id !== leader);
     let notices = 0;
-    shop.meddle((_from, to, said) => {
-      if (to === other && said.type === 'raft' && 'notice' in said.message) notices += 1;
+    shop.intercept((_from, to, sent) => {
+      if (to === other && sent.type === 'raft' && 'notice' in sent.message) notices += 1;
       return 'pass';
     });
-    const { running } = shop.node(at === 'leader' ? leader : asker);
+    const { running } = shop.node(at === 'leader' ? leader : submitter);
     for (let n = 0; n < 20; n++) await running.submit(addPrinter(`model ${n}`));
     return { shop, notices, bystander: shop.node(other).running };
   }
@@ -101,7 +101,7 @@ describe("20 sequential commands within one tick", () => {
   it.each(['leader', 'follower'] as const)(
     "complete immediately on the %s, with few commit notices to the other follower",
     async (at) => {
-      const { shop, notices, bystander } = await inARow(at);
+      const { shop, notices, bystander } = await submitSequentially(at);
       expect(notices).toBeLessThanOrEqual(3);
       await shop.run(40);
       expect(bystander.shop.printers.size).toBe(20);
@@ -109,7 +109,7 @@ describe("20 sequential commands within one tick", () => {
   );
 
   it("are immediately visible to a linearizable read", async () => {
-    const { bystander } = await inARow('leader');
+    const { bystander } = await submitSequentially('leader');
     await bystander.barrier();
     expect(bystander.shop.printers.size).toBe(20);
   });

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Digest, type Item, itemOf } from './digest.ts';
+import { Digest, type DigestItem, createDigestItem } from './digest.ts';
 
 const sha256 = (item: string) => BigInt(`0x${createHash('sha256').update(item).digest('hex')}`);
 const MODULUS = 2n ** 256n;
@@ -18,18 +18,18 @@ describe("Digest", () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), fc.nat(9), (steps, waiting) => {
         const digest = new Digest(waiting);
-        const there: { text: string; item: Item }[] = [];
-        for (const one of steps) {
+        const present: { text: string; item: DigestItem }[] = [];
+        for (const operation of steps) {
           // Reading the digest must not change it.
-          if (one === 'look') digest.toString();
-          else if (one === 'make room') digest.makeRoom(2).next();
-          else if ('add' in one) {
-            const item = itemOf(() => one.add);
+          if (operation === 'look') digest.toString();
+          else if (operation === 'make room') digest.reserve(2).next();
+          else if ('add' in operation) {
+            const item = createDigestItem(() => operation.add);
             digest.add(item);
-            there.push({ text: one.add, item });
-          } else for (const { item } of there.splice(one.remove % (there.length + 1), 1)) digest.remove(item);
+            present.push({ text: operation.add, item });
+          } else for (const { item } of present.splice(operation.remove % (present.length + 1), 1)) digest.remove(item);
         }
-        const sum = there.reduce((before, { text }) => before + sha256(text), 0n) % MODULUS;
+        const sum = present.reduce((before, { text }) => before + sha256(text), 0n) % MODULUS;
         expect(digest.toString()).toBe(sum.toString(16).padStart(64, '0'));
       }),
     );
@@ -41,9 +41,9 @@ describe("Digest", () => {
 
   it("serialises a long-lived item once and a short-lived item never", () => {
     const digest = new Digest();
-    const asked: string[] = [];
+    const serialised: string[] = [];
     const add = (text: string) => {
-      const item = itemOf(() => (asked.push(text), text));
+      const item = createDigestItem(() => (serialised.push(text), text));
       digest.add(item);
       return item;
     };
@@ -51,6 +51,6 @@ describe("Digest", () => {
     for (let n = 0; n < 100_000; n++) digest.remove(add('goes'));
     digest.toString();
     digest.toString();
-    expect(asked).toEqual(['stays']);
+    expect(serialised).toEqual(['stays']);
   });
 });

@@ -9,17 +9,17 @@ const LIMBS = 8;
 const LIMB = 2 ** 32;
 
 /** Maximum number of unhashed items. Bounds the cost of reading the digest to about 4 ms. */
-export const WAITING = 2_048;
+export const MAX_PENDING_ITEMS = 2_048;
 
 export class HashSum {
   readonly #limbs = new Uint32Array(LIMBS);
 
   /** @param bytes from `hashOf` */
   add(bytes: string): void {
-    this.#take(bytes, 1);
+    this.#accumulate(bytes, 1);
   }
   remove(bytes: string): void {
-    this.#take(bytes, -1);
+    this.#accumulate(bytes, -1);
   }
 
   /** 64 hexadecimal digits. */
@@ -27,10 +27,10 @@ export class HashSum {
     return Array.from(this.#limbs, (limb) => limb.toString(16).padStart(8, '0')).join('');
   }
 
-  #take(bytes: string, times: 1 | -1): void {
+  #accumulate(bytes: string, sign: 1 | -1): void {
     let carry = 0;
     for (let i = LIMBS - 1; i >= 0; i--) {
-      const sum = (this.#limbs[i] ?? 0) + times * limbAt(bytes, i * 4) + carry;
+      const sum = (this.#limbs[i] ?? 0) + sign * limbAt(bytes, i * 4) + carry;
       this.#limbs[i] = sum; // Stored modulo 2^32.
       carry = Math.floor(sum / LIMB);
     }
@@ -41,7 +41,7 @@ export class HashSum {
 export const hashOf = (text: string): string => hash('sha256', text, 'binary');
 
 /** A piece of state covered by the digest. State holders implement this directly to save allocations. */
-export type Item = {
+export type DigestItem = {
   /** `hashOf(text())`, or null until the item is hashed. */
   hash: string | null;
   /** Position in the pending ring buffer. Set by the digest. */
@@ -50,64 +50,64 @@ export type Item = {
   readonly text: () => string;
 };
 
-export const itemOf = (text: () => string): Item => ({ hash: null, place: 0, text });
+export const createDigestItem = (text: () => string): DigestItem => ({ hash: null, place: 0, text });
 
 /** Notified exactly once when a state item is added and once when it is removed. */
-export type Items = Readonly<{
-  add: (item: Item) => void;
-  remove: (item: Item) => void;
+export type DigestSink = Readonly<{
+  add: (item: DigestItem) => void;
+  remove: (item: DigestItem) => void;
 }>;
 
-export class Digest implements Items {
+export class Digest implements DigestSink {
   /** Exposed for state that is hashed eagerly and has no item. */
   readonly sum = new HashSum();
-  readonly #mostWaiting: number;
+  readonly #maxPending: number;
   /**
    * Ring buffer of unhashed items; null for those already removed. Most items are short-lived (a result until
    * it is acknowledged, an activity until its segment is sealed) and so are never serialised or hashed.
    */
-  readonly #waiting: (Item | null)[];
+  readonly #pending: (DigestItem | null)[];
   #oldest = 0;
   /** Number of slots from the oldest item to the newest. */
-  #taken = 0;
+  #used = 0;
 
-  constructor(mostWaiting = WAITING) {
-    this.#mostWaiting = mostWaiting;
-    this.#waiting = new Array<Item | null>(mostWaiting + 1).fill(null);
+  constructor(maxPending = MAX_PENDING_ITEMS) {
+    this.#maxPending = maxPending;
+    this.#pending = new Array<DigestItem | null>(maxPending + 1).fill(null);
   }
 
-  add(item: Item): void {
-    item.place = (this.#oldest + this.#taken++) % this.#waiting.length;
-    this.#waiting[item.place] = item;
-    if (this.#taken > this.#mostWaiting) this.#countOldest();
+  add(item: DigestItem): void {
+    item.place = (this.#oldest + this.#used++) % this.#pending.length;
+    this.#pending[item.place] = item;
+    if (this.#used > this.#maxPending) this.#hashOldest();
   }
 
-  remove(item: Item): void {
+  remove(item: DigestItem): void {
     if (item.hash !== null) this.sum.remove(item.hash);
-    else this.#waiting[item.place] = null;
+    else this.#pending[item.place] = null;
   }
 
   /**
    * Hashes pending items one per step until `items` more fit, so that adding them or reading the digest is
    * cheap.
    */
-  *makeRoom(items = this.#mostWaiting): Generator<undefined, void> {
-    const enough = Math.max(0, this.#mostWaiting - items);
-    while (this.#taken > enough) if (this.#countOldest()) yield;
+  *reserve(items = this.#maxPending): Generator<undefined, void> {
+    const target = Math.max(0, this.#maxPending - items);
+    while (this.#used > target) if (this.#hashOldest()) yield;
   }
 
   /** 64 hexadecimal digits. */
   toString(): string {
-    while (this.#taken > 0) this.#countOldest();
+    while (this.#used > 0) this.#hashOldest();
     return this.sum.toString();
   }
 
   /** Returns false if the item had already been removed. */
-  #countOldest(): boolean {
-    const item = this.#waiting[this.#oldest] ?? null;
-    this.#waiting[this.#oldest] = null;
-    this.#oldest = (this.#oldest + 1) % this.#waiting.length;
-    this.#taken -= 1;
+  #hashOldest(): boolean {
+    const item = this.#pending[this.#oldest] ?? null;
+    this.#pending[this.#oldest] = null;
+    this.#oldest = (this.#oldest + 1) % this.#pending.length;
+    this.#used -= 1;
     if (item === null) return false;
     item.hash = hashOf(item.text());
     this.sum.add(item.hash);

@@ -69,8 +69,8 @@ describe("DiskQueue", () => {
     const durable: number[] = [];
     let release: () => void = () => undefined;
     const storage = {
-      append: async (given: Append) => {
-        written.push(given);
+      append: async (batch: Append) => {
+        written.push(batch);
         if (written.length === 1) await new Promise<void>((resolve) => (release = resolve));
       },
     };
@@ -84,7 +84,7 @@ describe("DiskQueue", () => {
     await Promise.resolve();
     // Conflicting entries on both sides of the snapshot index, 100.
     queue.push({ ...append(90, 20, 2), write: 2 });
-    queue.replaced();
+    queue.dropQueued();
     queue.push({ ...append(101, 0, 3), write: 3 });
     queue.push({ ...append(101, 2, 3), write: 4 });
     release();

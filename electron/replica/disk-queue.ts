@@ -26,7 +26,7 @@ export class DiskQueue {
   readonly #storage: Pick<Storage, 'append'>;
   readonly #now: () => number;
   readonly #on: DiskEvents;
-  #waiting: Write | null = null;
+  #queued: Write | null = null;
   #busy: Promise<void> | null = null;
   /** Time in ms spent waiting for the current write and for the previous one. */
   #waited = { now: 0, before: 0 };
@@ -39,7 +39,7 @@ export class DiskQueue {
   }
 
   push(write: Write): void {
-    this.#waiting = this.#waiting === null ? write : { ...merge(this.#waiting, write), write: write.write };
+    this.#queued = this.#queued === null ? write : { ...merge(this.#queued, write), write: write.write };
     this.#busy ??= this.#drain();
   }
 
@@ -48,8 +48,8 @@ export class DiskQueue {
    * gap or mix entries of two histories. The step that replaces the log pushes its own write, which
    * supersedes the dropped one.
    */
-  replaced(): void {
-    this.#waiting = null;
+  dropQueued(): void {
+    this.#queued = null;
   }
 
   /** Whether a write is queued or in flight. */
@@ -68,13 +68,13 @@ export class DiskQueue {
   /**
    * Adds time during which the process was running. Reading a clock would count system sleep as a disk stall.
    */
-  pass(ms: number): void {
+  advance(ms: number): void {
     if (this.isBusy) this.#waited.now += ms;
   }
 
   /** Number of entries queued behind the write in flight. */
-  get waiting(): number {
-    return this.#waiting?.entries.length ?? 0;
+  get queuedEntries(): number {
+    return this.#queued?.entries.length ?? 0;
   }
 
   /** Resolves when no write is in flight. */
@@ -86,12 +86,12 @@ export class DiskQueue {
     try {
       // Let writes pushed in the same event loop turn share an fsync.
       await Promise.resolve();
-      while (this.#waiting !== null) {
-        const { write, ...append } = this.#waiting;
-        this.#waiting = null;
-        const begun = this.#now();
+      while (this.#queued !== null) {
+        const { write, ...append } = this.#queued;
+        this.#queued = null;
+        const startedAt = this.#now();
         await this.#storage.append(append);
-        this.#on.written(this.#now() - begun, this.#waited.now);
+        this.#on.written(this.#now() - startedAt, this.#waited.now);
         this.#waited = { now: 0, before: this.#waited.now };
         this.#on.durable(write);
       }

@@ -3,7 +3,7 @@ import type { Core, Input } from '../raft/types.ts';
 import { Driver } from './driver.ts';
 
 /** A fake core that records its inputs and optionally throws on a tick. */
-function noting(failing = false) {
+function recordingCore(failing = false) {
   const inputs: string[] = [];
   const core = {
     step: ({ type }: Input) => {
@@ -14,11 +14,11 @@ function noting(failing = false) {
   } as unknown as Core;
   return { core, inputs };
 }
-const nothing = () => undefined;
+const noop = () => undefined;
 
 it("steps inputs added by the before hook first", () => {
-  const { core, inputs } = noting();
-  const driver: Driver = new Driver(core, nothing, nothing, ({ type }) => {
+  const { core, inputs } = recordingCore();
+  const driver: Driver = new Driver(core, noop, noop, ({ type }) => {
     if (type === 'listen') driver.input({ type: 'tick' });
   });
   driver.input({ type: 'listen' });
@@ -26,9 +26,9 @@ it("steps inputs added by the before hook first", () => {
 });
 
 it("accepts no input after a failure, including the one that triggered it", () => {
-  const { core, inputs } = noting(true);
+  const { core, inputs } = recordingCore(true);
   const failed = () => driver.halt();
-  const driver: Driver = new Driver(core, nothing, failed, ({ type }) => {
+  const driver: Driver = new Driver(core, noop, failed, ({ type }) => {
     if (type === 'listen') driver.input({ type: 'tick' });
   });
   driver.input({ type: 'listen' });

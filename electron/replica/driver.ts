@@ -6,7 +6,7 @@ import type { Core, CoreView, Effect, Input } from '../raft/types.ts';
 
 export class Driver {
   readonly #core: Core;
-  readonly #carryOut: (effect: Effect) => void;
+  readonly #handleEffect: (effect: Effect) => void;
   readonly #failed: (cause: unknown) => void;
   readonly #before: (input: Input) => void;
   #inputs: Input[] = [];
@@ -18,12 +18,12 @@ export class Driver {
   /** @param before called ahead of each input; any inputs it adds are stepped first */
   constructor(
     core: Core,
-    carryOut: (effect: Effect) => void,
+    handleEffect: (effect: Effect) => void,
     failed: (cause: unknown) => void,
     before: (input: Input) => void = () => undefined,
   ) {
     this.#core = core;
-    this.#carryOut = carryOut;
+    this.#handleEffect = handleEffect;
     this.#failed = failed;
     this.#before = before;
   }
@@ -39,7 +39,7 @@ export class Driver {
       for (let next = this.#inputs.shift(); next !== undefined; next = this.#inputs.shift()) {
         const effects = this.#core.step(next);
         this.#view = null;
-        for (const effect of effects) this.#carryOut(effect);
+        for (const effect of effects) this.#handleEffect(effect);
       }
     } catch (cause) {
       this.#failed(cause);

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAX_BATCH } from '../../shared/domain/commands.ts';
-import { lean } from '../../shared/domain/lean.ts';
+import { omitDefaults } from '../../shared/domain/lean.ts';
 import { drain } from '../../shared/domain/steps.ts';
 import { commandLogs } from '../../shared/domain/testing/commands.ts';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
@@ -18,10 +18,10 @@ function batch(commands: unknown, envelope: object = {}, body: object = {}): str
 }
 
 /** @returns whether the entry could be decoded */
-function expectTheSame(data: string): boolean {
-  const atOnce = decodeEnvelope(data);
-  expect(drain(decodeEnvelopeInSteps(data))).toStrictEqual(atOnce);
-  return atOnce !== null;
+function expectDecodersAgree(data: string): boolean {
+  const expected = decodeEnvelope(data);
+  expect(drain(decodeEnvelopeInSteps(data))).toStrictEqual(expected);
+  return expected !== null;
 }
 
 describe("decodeEnvelopeInSteps", () => {
@@ -33,8 +33,8 @@ describe("decodeEnvelopeInSteps", () => {
     const read = new Set<boolean>();
     fc.assert(
       fc.property(commandLogs, (log) => {
-        for (const commands of [log, log.slice(0, 3).map(lean)]) read.add(expectTheSame(batch(commands)));
-        for (const command of log.slice(0, 3)) expectTheSame(batch([], {}, { command }));
+        for (const commands of [log, log.slice(0, 3).map(omitDefaults)]) read.add(expectDecodersAgree(batch(commands)));
+        for (const command of log.slice(0, 3)) expectDecodersAgree(batch([], {}, { command }));
       }),
     );
     expect(read.size).toBe(2);
@@ -55,22 +55,22 @@ describe("decodeEnvelopeInSteps", () => {
     );
     fc.assert(
       fc.property(name, fc.jsonValue({ maxDepth: 1 }), (field, value) => {
-        const odd = { [field]: value };
-        expectTheSame(batch([weigh], odd));
-        expectTheSame(batch([weigh], {}, odd));
-        expectTheSame(batch([weigh, { ...weigh, ...odd }]));
-        expectTheSame(batch([value]));
-        expectTheSame(batch(value));
+        const override = { [field]: value };
+        expectDecodersAgree(batch([weigh], override));
+        expectDecodersAgree(batch([weigh], {}, override));
+        expectDecodersAgree(batch([weigh, { ...weigh, ...override }]));
+        expectDecodersAgree(batch([value]));
+        expectDecodersAgree(batch(value));
       }),
     );
   });
 
   it("rejects a batch that is empty, too long, nested or contains a standalone command", () => {
     const many = (length: number) => Array.from({ length }, () => weigh);
-    expect(expectTheSame(batch(many(MAX_BATCH)))).toBe(true);
+    expect(expectDecodersAgree(batch(many(MAX_BATCH)))).toBe(true);
     const inner = { type: 'batch', commands: [weigh] };
     for (const commands of [[], many(MAX_BATCH + 1), [inner], [weigh, { type: 'activity.undo', id: '1' }]])
-      expect(expectTheSame(batch(commands))).toBe(false);
+      expect(expectDecodersAgree(batch(commands))).toBe(false);
   });
 
   it("throws on a newer rules version", () => {

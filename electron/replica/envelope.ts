@@ -3,15 +3,15 @@
  * leader and decoded by every node that applies it.
  */
 import { z } from 'zod';
-import type { Answer } from '../../shared/domain/answers.ts';
+import type { CommandResult } from '../../shared/domain/answers.ts';
 import {
-  batchOf,
+  batchSchema,
   type CommandInput,
   CommandSchema,
   type SingleCommand,
   SingleSchema,
 } from '../../shared/domain/commands.ts';
-import { lean } from '../../shared/domain/lean.ts';
+import { omitDefaults } from '../../shared/domain/lean.ts';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import { type RosterAnswer, RosterCommand } from '../membership/roster/types.ts';
 import { NewerEntryError, StateError } from './errors.ts';
@@ -29,16 +29,16 @@ export const LogCommand = z.union([CommandSchema, RosterCommand]);
 export type LogCommand = z.output<typeof LogCommand>;
 /** A command as submitted, before defaults are applied. */
 export type LogInput = CommandInput | RosterCommand;
-export type LogAnswer = Answer | RosterAnswer;
+export type LogResult = CommandResult | RosterAnswer;
 /** The result type for command `C`. */
-export type AnswerTo<C extends LogInput> = C extends RosterCommand ? RosterAnswer : Answer;
+export type ResultFor<C extends LogInput> = C extends RosterCommand ? RosterAnswer : CommandResult;
 
 export function isRosterCommand(command: Readonly<{ type: string }>): command is RosterCommand {
   return command.type.startsWith('roster.');
 }
 
 /** Omits default values for transmission and storage. */
-export const short = (command: LogInput): LogInput => (isRosterCommand(command) ? command : lean(command));
+export const compactCommand = (command: LogInput): LogInput => (isRosterCommand(command) ? command : omitDefaults(command));
 
 /** A command with its session and sequence number. `low` is the lowest number still awaiting a result. */
 const run = {
@@ -54,9 +54,9 @@ const Run = z.object({ ...run, command: LogCommand });
 export type Run = z.output<typeof Run>;
 
 /** Upgrades the shop's rules version, once all workstations support it. */
-const Raise = z.object({ type: z.literal('raise'), to: z.int().positive() });
+const Upgrade = z.object({ type: z.literal('raise'), to: z.int().positive() });
 
-const Body = z.discriminatedUnion('type', [Open, Run, Raise]);
+const Body = z.discriminatedUnion('type', [Open, Run, Upgrade]);
 export type Body = z.output<typeof Body>;
 
 const stamps = {
@@ -70,11 +70,11 @@ const Envelope = z.object({ ...stamps, body: Body });
 export type Envelope = z.output<typeof Envelope>;
 
 /** A batch envelope before its commands are parsed, and the batch afterwards. */
-const UnreadBatch = z.object({
+const UnparsedBatch = z.object({
   ...stamps,
   body: z.object({ ...run, command: z.object({ type: z.literal('batch'), commands: z.array(z.unknown()) }) }),
 });
-const ReadBatch = batchOf(z.custom<SingleCommand>());
+const ParsedBatch = batchSchema(z.custom<SingleCommand>());
 
 /** An entry body for the leader to append. */
 export type Proposal = Exclude<Body, Run> | (Omit<Run, 'command'> & Readonly<{ command: LogInput }>);
@@ -89,7 +89,7 @@ export function encodeEnvelope(
 ): string {
   if (body.type === 'raise') return JSON.stringify({ v: body.to, at, age, body });
   if (body.type === 'open') return JSON.stringify({ v: version, at, age, body });
-  return JSON.stringify({ v: version, at, age, body: { ...body, command: short(body.command) } });
+  return JSON.stringify({ v: version, at, age, body: { ...body, command: compactCommand(body.command) } });
 }
 
 /**
@@ -98,28 +98,28 @@ export function encodeEnvelope(
  * @throws NewerEntryError if it is from a newer version, since skipping it would diverge from newer nodes
  */
 export function decodeEnvelope(data: string): Envelope | null {
-  return envelopeOf(decodeJson(data));
+  return parseEnvelope(decodeJson(data));
 }
 
 /** Like `decodeEnvelope`, but yields for each command of a batch, which may have a thousand. */
 export function* decodeEnvelopeInSteps(data: string): Generator<undefined, Envelope | null> {
   const value = decodeJson(data);
-  refuseNewer(value);
-  const unread = UnreadBatch.safeParse(value).data;
-  if (unread === undefined) return envelopeOf(value);
+  assertSupportedVersion(value);
+  const unparsed = UnparsedBatch.safeParse(value).data;
+  if (unparsed === undefined) return parseEnvelope(value);
   const commands: SingleCommand[] = [];
-  for (const each of unread.body.command.commands) {
+  for (const raw of unparsed.body.command.commands) {
     yield;
-    const parsed = SingleSchema.safeParse(each);
+    const parsed = SingleSchema.safeParse(raw);
     if (!parsed.success) return null;
     commands.push(parsed.data);
   }
-  const command = ReadBatch.safeParse({ type: 'batch', commands }).data;
-  return command === undefined ? null : { ...unread, body: { ...unread.body, command } };
+  const command = ParsedBatch.safeParse({ type: 'batch', commands }).data;
+  return command === undefined ? null : { ...unparsed, body: { ...unparsed.body, command } };
 }
 
-function envelopeOf(value: unknown): Envelope | null {
-  refuseNewer(value);
+function parseEnvelope(value: unknown): Envelope | null {
+  assertSupportedVersion(value);
   const parsed = Envelope.safeParse(value);
   return parsed.success ? parsed.data : null;
 }
@@ -128,10 +128,10 @@ function envelopeOf(value: unknown): Envelope | null {
  * Parses the bootstrap record of a configuration entry.
  * @throws NewerEntryError, StateError
  */
-export function decodeFounding(data: string): Founding {
+export function decodeBootstrapRecord(data: string): BootstrapRecord {
   const value = decodeJson(data);
-  refuseNewer(value);
-  const parsed = Founding.safeParse(value);
+  assertSupportedVersion(value);
+  const parsed = BootstrapRecord.safeParse(value);
   if (!parsed.success) throw new StateError('the log holds an unreadable list of workstations');
   return parsed.data;
 }
@@ -144,7 +144,7 @@ function decodeJson(data: string): unknown {
   }
 }
 
-function refuseNewer(value: unknown): void {
+function assertSupportedVersion(value: unknown): void {
   if (versionOf(value) > RULES_VERSION) throw new NewerEntryError();
 }
 
@@ -165,7 +165,7 @@ export const MemberRecord = z.object({
 export type MemberRecord = z.output<typeof MemberRecord>;
 
 /** The shop's description in the first log entry. */
-export const Founding = z.object({
+export const BootstrapRecord = z.object({
   /** The initial rules version. A workstation that does not support it stops here. */
   v: z.int().positive().max(RULES_VERSION),
   clusterId: z.string().min(8).max(64),
@@ -175,4 +175,4 @@ export const Founding = z.object({
   /** The shop's first CA certificate: DER, base64. */
   authority: z.string().min(1).max(4_096).optional(),
 });
-export type Founding = z.output<typeof Founding>;
+export type BootstrapRecord = z.output<typeof BootstrapRecord>;

@@ -1,5 +1,5 @@
 /** Errors for failed reads and writes, and fatal replica errors. */
-import { Troubled, trouble } from '../../shared/contract/troubles.ts';
+import { SystemError, errorDetail } from '../../shared/contract/troubles.ts';
 
 /** The request was definitely not applied. */
 export class NotApplied extends Error {
@@ -17,26 +17,26 @@ export class KeyUsedOtherwise extends Error {
 }
 
 /** The next log entry is from a newer version. Applying it under older rules would make replicas diverge. */
-export class NewerEntryError extends Troubled {
+export class NewerEntryError extends SystemError {
   override readonly name = 'NewerEntryError';
   constructor() {
-    super(trouble('newerEntry'));
+    super(errorDetail('newerEntry'));
   }
 }
 
 /** The snapshot is from a newer version. */
-export class NewerSnapshotError extends Troubled {
+export class NewerSnapshotError extends SystemError {
   override readonly name = 'NewerSnapshotError';
   constructor() {
-    super(trouble('newerRecords'));
+    super(errorDetail('newerRecords'));
   }
 }
 
 /** A majority has a different state at the same index, so this replica must resync. */
-export class DivergedError extends Troubled {
+export class DivergedError extends SystemError {
   override readonly name = 'DivergedError';
   constructor() {
-    super(trouble('diverged'));
+    super(errorDetail('diverged'));
   }
 }
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import type { Founding } from './envelope.ts';
+import type { BootstrapRecord } from './envelope.ts';
 import { StateError } from './errors.ts';
-import { foundingOf } from './founding-of.ts';
-import { Machine } from './machine.ts';
+import { readBootstrapRecord } from './founding-of.ts';
+import { StateMachine } from './machine.ts';
 
-const founding: Founding = {
+const bootstrap: BootstrapRecord = {
   v: 1,
   clusterId: 'f00df00df00d',
   epoch: 0,
@@ -15,11 +15,11 @@ const configuration = { voters: ['a'], outgoing: [], learners: [] };
 const first = {
   index: 1,
   term: 1,
-  payload: { kind: 'configuration', configuration, data: JSON.stringify(founding) },
+  payload: { kind: 'configuration', configuration, data: JSON.stringify(bootstrap) },
 } as const;
 
 /** A fake storage with the given entries and snapshot records. */
-function holding(entries: readonly (typeof first)[], snapshot: readonly string[] | null) {
+function storageWith(entries: readonly (typeof first)[], snapshot: readonly string[] | null) {
   return {
     opened: {
       hardState: { term: 1, vote: null, commit: 0 },
@@ -35,20 +35,20 @@ function holding(entries: readonly (typeof first)[], snapshot: readonly string[]
 }
 
 it("reads the record from the first log entry", async () => {
-  expect(await foundingOf(holding([first], null))).toEqual(founding);
+  expect(await readBootstrapRecord(storageWith([first], null))).toEqual(bootstrap);
 });
 
 it("reads the record from a snapshot", async () => {
-  const machine = new Machine();
+  const machine = new StateMachine();
   machine.apply(first);
-  expect(await foundingOf(holding([], [...machine.freeze().records]))).toEqual(founding);
+  expect(await readBootstrapRecord(storageWith([], [...machine.freeze().records]))).toEqual(bootstrap);
 });
 
 it("returns null for empty storage", async () => {
-  expect(await foundingOf(holding([], null))).toBeNull();
-  expect(await foundingOf(holding([], []))).toBeNull();
+  expect(await readBootstrapRecord(storageWith([], null))).toBeNull();
+  expect(await readBootstrapRecord(storageWith([], []))).toBeNull();
 });
 
 it("rejects an invalid snapshot header", async () => {
-  await expect(foundingOf(holding([], ['["state",{"v":1}]']))).rejects.toBeInstanceOf(StateError);
+  await expect(readBootstrapRecord(storageWith([], ['["state",{"v":1}]']))).rejects.toBeInstanceOf(StateError);
 });

@@ -9,7 +9,7 @@ import { canonical } from '../../shared/domain/canonical.ts';
 import type { CommandInput } from '../../shared/domain/commands.ts';
 import { job, printer, spool } from '../../shared/domain/testing/play.ts';
 import { encodeEnvelope, type Proposal } from './envelope.ts';
-import { Machine } from './machine.ts';
+import { StateMachine } from './machine.ts';
 import { firstEntry } from './testing/workplace.ts';
 
 const COMMANDS: readonly CommandInput[] = [
@@ -39,7 +39,7 @@ const COMMANDS: readonly CommandInput[] = [
 ];
 
 it('replays the golden log to the recorded answers and digests', async () => {
-  const machine = new Machine();
+  const machine = new StateMachine();
   machine.apply(firstEntry(['a']));
   const session = 'a:1';
   const bodies: Proposal[] = [

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { hashOf, HashSum } from './digest.ts';
-import { keyItem, Keys, MAX_KEYS } from './keys.ts';
+import { keyItem, IdempotencyKeys, MAX_KEYS } from './keys.ts';
 import { EXPIRY_AGE } from './sessions.ts';
 
 const answer = (id: string) => ({ ok: true, id }) as const;
 
 it("expires keys after a day and evicts the oldest at capacity", () => {
-  const keys = new Keys(new HashSum());
+  const keys = new IdempotencyKeys(new HashSum());
   const use = (key: string, age: number) => keys.once(key, 'command', age, () => answer(key));
   for (let n = 0; n < MAX_KEYS + 5; n++) use(`key ${n}`, n);
   expect([...keys.records()]).toHaveLength(MAX_KEYS);
@@ -24,7 +24,7 @@ it("keeps the digest in step with the stored keys", () => {
   fc.assert(
     fc.property(fc.array(use, { maxLength: 30 }), (uses) => {
       const digest = new HashSum();
-      const keys = new Keys(digest);
+      const keys = new IdempotencyKeys(digest);
       let age = 0;
       for (const { key, after } of uses) {
         age += after;
@@ -39,9 +39,9 @@ it("keeps the digest in step with the stored keys", () => {
 });
 
 it("recognises a key until it is evicted", () => {
-  const keys = new Keys(new HashSum());
-  const use = (n: number, says: string) => keys.once(`key ${n}`, 'command', 0, () => answer(says));
-  const answered = (says: string) => ({ kind: 'answered', answer: answer(says) });
+  const keys = new IdempotencyKeys(new HashSum());
+  const use = (n: number, resultId: string) => keys.once(`key ${n}`, 'command', 0, () => answer(resultId));
+  const answered = (resultId: string) => ({ kind: 'answered', answer: answer(resultId) });
   for (let n = 0; n < 3.5 * MAX_KEYS; n++) {
     use(n, `first ${n}`);
     if (n % 97 !== 0) continue;
@@ -57,7 +57,7 @@ it("round-trips keys and results with arbitrary text", () => {
   const text = fc.string({ unit: fc.constantFrom('a', '"', '\\', 'ü', '😀', '\n', '\ud800'), maxLength: 4 });
   fc.assert(
     fc.property(fc.uniqueArray(text), fc.constantFrom('', 'a', '"', 'ü\\', '😀'), (all, prefix) => {
-      const keys = new Keys(new HashSum());
+      const keys = new IdempotencyKeys(new HashSum());
       for (const key of all) keys.once(key, 'command', 0.1, () => answer(key));
       expect([...keys.records()]).toEqual(
         all.map((key) => ({ key, command: 'command', age: 0.1, answer: answer(key) })),

@@ -3,20 +3,20 @@
  * workstation and across restarts.
  */
 import { hashOf, type HashSum } from './digest.ts';
-import type { LogAnswer } from './envelope.ts';
+import type { LogResult } from './envelope.ts';
 import { EXPIRY_AGE, type Outcome } from './sessions.ts';
 
 /** Maximum number of keys. The oldest is evicted first. */
 export const MAX_KEYS = 10_000;
 
 /** `command`: SHA-256 of the canonical command that first came with the key. */
-export type KeyRecord = Readonly<{ key: string; command: string; age: number; answer: LogAnswer }>;
+export type KeyRecord = Readonly<{ key: string; command: string; age: number; answer: LogResult }>;
 
 /** Digest text of a key. */
 export const keyItem = ({ key, command, age, answer }: KeyRecord): string =>
   JSON.stringify(['key', key, command, age, answer]);
 
-export class Keys {
+export class IdempotencyKeys {
   /** In log order, so the oldest key comes first. */
   readonly #records = new Map<string, KeyRecord>();
   readonly #sum: HashSum;
@@ -27,7 +27,7 @@ export class Keys {
   }
 
   /** Runs `apply` unless the key has been used. Reusing a key for a different command returns `keyReused`. */
-  once(key: string, command: string, age: number, apply: () => LogAnswer): Outcome {
+  once(key: string, command: string, age: number, apply: () => LogResult): Outcome {
     this.#expire(age);
     const first = this.#records.get(key);
     if (first !== undefined) {
@@ -39,8 +39,8 @@ export class Keys {
   }
 
   /** Results for keys that start with `prefix`, indexed by the rest of the key. */
-  answers(prefix: string): ReadonlyMap<string, LogAnswer> {
-    const found = new Map<string, LogAnswer>();
+  answers(prefix: string): ReadonlyMap<string, LogResult> {
+    const found = new Map<string, LogResult>();
     for (const { key, answer } of this.#records.values())
       if (key.startsWith(prefix)) found.set(key.slice(prefix.length), answer);
     return found;

@@ -1,11 +1,11 @@
 /** The first workstation to start has no leader to learn the commit index from. */
 import { expect, it } from 'vitest';
-import { openShop, type Shop } from './testing/shop.ts';
+import { openShop, type TestCluster } from './testing/shop.ts';
 import { addPrinter } from './testing/workplace.ts';
 
 const IDS = ['a', 'b', 'c'];
 
-async function withOneChange(): Promise<Shop> {
+async function withOneChange(): Promise<TestCluster> {
   const shop = await openShop();
   const leader = await shop.ready();
   await shop.settled(shop.node(leader).running.submit(addPrinter('MK4S')));
@@ -29,9 +29,9 @@ it("persists the commit index soon after the last change, with one write per nod
   let writes = 0;
   for (const { storage } of IDS.map((id) => shop.node(id))) {
     const append = storage.append.bind(storage);
-    storage.append = (given) => {
+    storage.append = (batch) => {
       writes += 1;
-      return append(given);
+      return append(batch);
     };
   }
   await shop.run(1_500);

@@ -4,12 +4,12 @@
  */
 import type { Index } from '../raft/types.ts';
 
-export class KnownCommit {
+export class CommitIndexWriter {
   readonly #commit: () => Index;
   readonly #write: () => void;
   #written: Index;
   /** Commit index at the previous `flushIfIdle` call. */
-  #before: Index = 0;
+  #previous: Index = 0;
 
   /**
    * @param written the commit index on disk
@@ -23,15 +23,15 @@ export class KnownCommit {
   }
 
   /** Records a commit index that has been queued for writing. */
-  written(commit: Index): void {
+  markWritten(commit: Index): void {
     this.#written = commit;
   }
 
   /** Called every `timing.status` ms. Writes nothing while the commit index keeps advancing. */
-  beat(): void {
+  flushIfIdle(): void {
     const commit = this.#commit();
-    if (commit === this.#before) this.flush();
-    this.#before = commit;
+    if (commit === this.#previous) this.flush();
+    this.#previous = commit;
   }
 
   /** Persists the commit index now if it has advanced. */

@@ -1,7 +1,7 @@
 /** Tracks the known leader and how long there has been none. */
 import type { NodeId, Term } from '../raft/types.ts';
 
-export class Leadership {
+export class LeaderTracker {
   #leader: NodeId | null = null;
   #term: Term = 0;
   #lostAt: number;
@@ -30,8 +30,8 @@ export class Leadership {
    * Records the leader reported by the core.
    * @returns whether the leader changed or was re-elected, in which case requests sent to it may be lost
    */
-  is(leader: NodeId | null, term: Term, now: number): boolean {
-    const another = leader !== this.#leader || (leader !== null && term !== this.#term);
+  update(leader: NodeId | null, term: Term, now: number): boolean {
+    const changed = leader !== this.#leader || (leader !== null && term !== this.#term);
     if (leader === null && this.#leader !== null) this.#lostAt = now;
     if (leader !== null) {
       this.#settled = true;
@@ -39,7 +39,7 @@ export class Leadership {
     }
     this.#leader = leader;
     this.#term = term;
-    return another;
+    return changed;
   }
 
   /** Monotonic ms without a leader; 0 while there is one. */

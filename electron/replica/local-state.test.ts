@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { LocalState } from './local-state.ts';
-import { Machine } from './machine.ts';
+import { StateMachine } from './machine.ts';
 import { writeSnapshot } from './snapshots.ts';
 import { defaultTiming } from './options.ts';
 import { logOf, stateOf } from './testing/logs.ts';
@@ -9,7 +9,7 @@ import { MemoryStorage } from './testing/memory-storage.ts';
 it("continues when a second snapshot replaces the first before it is loaded", async () => {
   const log = logOf(Array.from({ length: 20 }, (_, n) => ({ type: 'open', node: `${n}`, session: `${n}` })));
   const storage = new MemoryStorage();
-  const source = new Machine();
+  const source = new StateMachine();
   const metas = [5, 12].map((end) => {
     for (const entry of log.slice(source.index, end)) source.apply(entry);
     return source.freeze().meta;
@@ -26,7 +26,7 @@ it("continues when a second snapshot replaces the first before it is loaded", as
     checkpoint: () => undefined,
     applied: () => undefined,
     behind: () => undefined,
-    putOff: () => false,
+    shouldDefer: () => false,
     compacted: () => undefined,
     dropped: () => undefined,
     failed: (cause) => failures.push(cause),

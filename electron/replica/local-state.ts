@@ -2,17 +2,17 @@
  * Runs this node's state machine: applies committed entries, installs received snapshots and takes periodic
  * ones. Notifies listeners once per time slice.
  */
-import type { Change, Filing } from '../../shared/domain/model.ts';
+import type { Change, ArchiveAppend } from '../../shared/domain/model.ts';
 import { entryBytes } from '../raft/log.ts';
 import type { Entry, Index, SnapshotMeta } from '../raft/types.ts';
 import type { Storage } from '../storage/types.ts';
 import type { Roster } from '../membership/roster/types.ts';
 import type { Checkpoint } from './agreement.ts';
 import { ApplyQueue } from './apply-queue.ts';
-import { Machine } from './machine.ts';
+import { StateMachine } from './machine.ts';
 import type { ReplicaOptions, Timing } from './options.ts';
 import type { Outcome } from './sessions.ts';
-import { type PutOff, type SnapshotEvents, Snapshotter } from './snapshotter.ts';
+import { type ShouldDefer, type SnapshotEvents, Snapshotter } from './snapshotter.ts';
 
 export type LocalStateEvents = Pick<ReplicaOptions['on'], 'changes' | 'reset' | 'roster'> &
   SnapshotEvents &
@@ -26,40 +26,40 @@ export type LocalStateEvents = Pick<ReplicaOptions['on'], 'changes' | 'reset' | 
     /** The apply backlog has crossed its limit, in either direction. */
     behind: (behind: boolean) => void;
     /** Called when a snapshot is due, to decide whether to defer it. */
-    putOff: PutOff;
+    shouldDefer: ShouldDefer;
   }>;
 
 type StateTiming = Pick<Timing, 'snapshotEntries' | 'snapshotBytes' | 'digestEntries' | 'unappliedBytes'>;
 
 export class LocalState {
   readonly #on: LocalStateEvents;
-  readonly #every: StateTiming;
+  readonly #timing: StateTiming;
   readonly #queue: ApplyQueue;
   readonly #snapshots: Snapshotter;
-  #machine = new Machine();
-  #toldBehind = false;
-  #toldRoster: Roster = this.#machine.roster;
-  #batch: { from: Index; changes: Change[]; filings: Filing[] } | null = null;
+  #machine = new StateMachine();
+  #reportedBehind = false;
+  #reportedRoster: Roster = this.#machine.roster;
+  #batch: { from: Index; changes: Change[]; filings: ArchiveAppend[] } | null = null;
 
-  constructor(storage: Storage, every: StateTiming, newest: SnapshotMeta | null, on: LocalStateEvents) {
+  constructor(storage: Storage, timing: StateTiming, newest: SnapshotMeta | null, on: LocalStateEvents) {
     this.#on = on;
-    this.#every = every;
-    this.#snapshots = new Snapshotter(storage, every, newest?.index ?? 0, on, on.putOff);
+    this.#timing = timing;
+    this.#snapshots = new Snapshotter(storage, timing, newest?.index ?? 0, on, on.shouldDefer);
     this.#queue = new ApplyQueue({
       prepare: (entry) => this.#prepare(entry),
       applyEntry: (entry) => this.#apply(entry),
-      restore: (snapshot, goOn) => this.#restore(snapshot, goOn),
+      restore: (snapshot, shouldContinue) => this.#restore(snapshot, shouldContinue),
       afterSlice: () => this.#afterSlice(),
       failed: on.failed,
     });
   }
 
-  get machine(): Machine {
+  get machine(): StateMachine {
     return this.#machine;
   }
   /** Whether the apply backlog exceeds its limit. */
   get isBehind(): boolean {
-    return this.#toldBehind;
+    return this.#reportedBehind;
   }
   get snapshotIndex(): Index {
     return this.#snapshots.index;
@@ -67,18 +67,18 @@ export class LocalState {
 
   apply(entries: readonly Entry[]): void {
     this.#queue.push({ entries });
-    this.#tellBehind();
+    this.#reportBacklog();
   }
 
   /** Replaces the state with a snapshot from storage. */
   restore(snapshot: SnapshotMeta): void {
     this.#queue.push({ snapshot });
-    this.#tellBehind();
+    this.#reportBacklog();
   }
 
   /** Considers a snapshot while idle, to shorten the next startup. */
-  rest(): void {
-    this.#snapshots.consider(this.#machine, 'at rest');
+  onIdle(): void {
+    this.#snapshots.snapshotIfDue(this.#machine, 'at rest');
   }
 
   /** Replaces a corrupt snapshot file. */
@@ -91,10 +91,10 @@ export class LocalState {
     await Promise.all([this.#queue.stop(), this.#snapshots.stop()]);
   }
 
-  #tellBehind(): void {
-    const isBehind = this.#queue.waitingBytes > this.#every.unappliedBytes;
-    if (isBehind === this.#toldBehind) return;
-    this.#toldBehind = isBehind;
+  #reportBacklog(): void {
+    const isBehind = this.#queue.waitingBytes > this.#timing.unappliedBytes;
+    if (isBehind === this.#reportedBehind) return;
+    this.#reportedBehind = isBehind;
     this.#on.behind(isBehind);
   }
 
@@ -104,7 +104,7 @@ export class LocalState {
   }
 
   #isCheckpoint({ index }: Entry): boolean {
-    return index % this.#every.digestEntries === 0;
+    return index % this.#timing.digestEntries === 0;
   }
 
   #apply(entry: Entry): void {
@@ -120,9 +120,9 @@ export class LocalState {
   }
 
   /** Loads the newest snapshot in storage, which may be newer than the one requested. */
-  async #restore({ index }: SnapshotMeta, goOn: () => boolean): Promise<void> {
+  async #restore({ index }: SnapshotMeta, shouldContinue: () => boolean): Promise<void> {
     if (index <= this.#machine.index) return;
-    const machine = await this.#snapshots.load(goOn);
+    const machine = await this.#snapshots.load(shouldContinue);
     if (machine === null) return;
     this.#machine = machine;
     this.#batch = null;
@@ -136,12 +136,12 @@ export class LocalState {
       this.#batch = null;
       this.#on.changes({ from, to: index, changes, filings });
     }
-    if (this.#toldRoster !== this.#machine.roster) {
-      this.#toldRoster = this.#machine.roster;
-      this.#on.roster(this.#toldRoster);
+    if (this.#reportedRoster !== this.#machine.roster) {
+      this.#reportedRoster = this.#machine.roster;
+      this.#on.roster(this.#reportedRoster);
     }
-    this.#tellBehind();
+    this.#reportBacklog();
     this.#on.applied(index);
-    this.#snapshots.consider(this.#machine);
+    this.#snapshots.snapshotIfDue(this.#machine);
   }
 }

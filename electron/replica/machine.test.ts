@@ -9,15 +9,15 @@ import type { Entry } from '../raft/types.ts';
 import { hashOf, HashSum } from './digest.ts';
 import {
   encodeEnvelope,
-  type Founding,
+  type BootstrapRecord,
   isRosterCommand,
   type LogCommand,
   type Proposal,
 } from './envelope.ts';
 import { NewerEntryError } from './errors.ts';
-import { type Applied, Machine } from './machine.ts';
+import { type ApplyResult, StateMachine } from './machine.ts';
 
-const founding: Founding = {
+const bootstrap: BootstrapRecord = {
   v: RULES_VERSION,
   clusterId: 'cluster-1',
   epoch: 0,
@@ -38,7 +38,7 @@ const configuration = { voters: ['a'], outgoing: [], learners: [] };
 /** A log with the bootstrap entry followed by these bodies, an hour apart. */
 function logOf(bodies: readonly Proposal[]): Entry[] {
   return [
-    { index: 1, term: 1, payload: { kind: 'configuration', configuration, data: JSON.stringify(founding) } },
+    { index: 1, term: 1, payload: { kind: 'configuration', configuration, data: JSON.stringify(bootstrap) } },
     { index: 2, term: 2, payload: { kind: 'noop' } },
     ...bodies.map((body, n): Entry => {
       const data = encodeEnvelope({ at: 1_000 * n, age: 3_600_000 * n, body }, RULES_VERSION);
@@ -53,24 +53,24 @@ const entryOf = (index: number, data: string): Entry => ({
   payload: { kind: 'command', data },
 });
 
-function applyAll(machine: Machine, entries: readonly Entry[]): Applied[] {
+function applyAll(machine: StateMachine, entries: readonly Entry[]): ApplyResult[] {
   return entries.map((entry) => machine.apply(entry));
 }
 
 /** Copies a state machine through its snapshot records. */
-function throughSnapshot(machine: Machine): Machine {
+function throughSnapshot(machine: StateMachine): StateMachine {
   const records = [...machine.freeze().records];
-  const copy = new Machine();
+  const copy = new StateMachine();
   for (const record of records) copy.restore(record);
-  copy.restored();
+  copy.finishRestore();
   return copy;
 }
 
-const state = (machine: Machine) =>
+const state = (machine: StateMachine) =>
   [...machine.freeze().records].map((record) => canonical(JSON.parse(record))).sort();
 
 /** Recomputes the digest from the state's records. */
-function recount(machine: Machine): string {
+function recomputeDigest(machine: StateMachine): string {
   const sum = new HashSum();
   const add = (item: string) => sum.add(hashOf(item));
   const positions = new Map<string, number>();
@@ -198,11 +198,11 @@ describe("StateMachine", () => {
     fc.assert(
       fc.property(bodies, fc.nat(), (steps, cut) => {
         const log = logOf(steps);
-        const whole = new Machine();
+        const whole = new StateMachine();
         const answers = applyAll(whole, log);
 
         const at = cut % (log.length + 1);
-        const first = new Machine();
+        const first = new StateMachine();
         const before = applyAll(first, log.slice(0, at));
         const second = at === 0 ? first : throughSnapshot(first);
         const after = applyAll(second, log.slice(at));
@@ -229,7 +229,7 @@ describe("StateMachine", () => {
     fc.assert(
       fc.property(bodies, ([openA, openB, ...steps]) => {
         const log = logOf([openA, openB, first, ...steps.map(large)] as Proposal[]);
-        const [plain, prepared] = [new Machine(), new Machine()];
+        const [plain, prepared] = [new StateMachine(), new StateMachine()];
         for (const entry of log) {
           const { digest } = prepared;
           const steps = prepared.prepare(entry);
@@ -245,9 +245,9 @@ describe("StateMachine", () => {
   it("maintains a digest equal to one recomputed from its records", () => {
     fc.assert(
       fc.property(bodies, (steps) => {
-        const machine = new Machine();
+        const machine = new StateMachine();
         applyAll(machine, logOf(steps));
-        expect(machine.digest).toBe(recount(machine));
+        expect(machine.digest).toBe(recomputeDigest(machine));
       }),
       { numRuns: fuzzRuns(200) },
     );
@@ -261,7 +261,7 @@ describe("StateMachine", () => {
       low: 1,
       command: CommandSchema.parse({ type: 'printer.create', maker: 'Prusa', model: 'MK4' }),
     };
-    const machine = new Machine();
+    const machine = new StateMachine();
     const [, , , first, second] = applyAll(
       machine,
       logOf([{ type: 'open', node: 'a', session: 'a:1' }, run, run]),
@@ -282,7 +282,7 @@ describe("StateMachine", () => {
       key: 'key-one1',
       command: create(model),
     });
-    const machine = new Machine();
+    const machine = new StateMachine();
     const applied = applyAll(
       machine,
       logOf([
@@ -304,14 +304,14 @@ describe("StateMachine", () => {
   });
 
   it("skips a malformed entry", () => {
-    const machine = new Machine();
+    const machine = new StateMachine();
     const entry: Entry = { index: 3, term: 2, payload: { kind: 'command', data: '{"v":1,"at":' } };
     applyAll(machine, logOf([]));
     expect(machine.apply(entry)).toEqual({ index: 3, changes: [], filings: [], answer: null });
   });
 
   it("throws on a newer command or configuration entry without applying it", () => {
-    const machine = new Machine();
+    const machine = new StateMachine();
     applyAll(machine, logOf([]));
     const { index, digest } = machine;
     const data = JSON.stringify({ v: RULES_VERSION + 1, at: 0, age: 0, body: { type: 'something new' } });
@@ -328,7 +328,7 @@ describe("StateMachine", () => {
   });
 
   it("isolates a frozen snapshot from later changes", () => {
-    const machine = new Machine();
+    const machine = new StateMachine();
     const log = logOf([
       { type: 'open', node: 'a', session: 'a:1' },
       ...['p1', 'p2'].map((id, n): Proposal => ({
@@ -349,14 +349,14 @@ describe("StateMachine", () => {
   });
 
   it("records membership changes in the activity log", () => {
-    const machine = new Machine();
+    const machine = new StateMachine();
     const rename: Proposal = {
       ...{ type: 'run', session: 'a:1', seq: 1, low: 1, operator: 'Ada' },
       command: { type: 'roster.rename', id: 'a', name: 'Front desk' },
     };
     applyAll(machine, logOf([{ type: 'open', node: 'a', session: 'a:1' }, rename]));
     expect(throughSnapshot(machine).digest).toBe(machine.digest);
-    const { members } = founding;
+    const { members } = bootstrap;
     expect(machine.shop.archive.activity.at(0)).toMatchObject({
       ...{ id: '1', operator: 'Ada', workstation: members[0]?.name, action: 'member.rename' },
       ...{ note: `${members[0]?.name} → Front desk`, changes: [], undoes: null },
@@ -364,7 +364,7 @@ describe("StateMachine", () => {
   });
 
   it("derives the roster from the bootstrap record, roster commands and configuration entries", () => {
-    const machine = new Machine();
+    const machine = new StateMachine();
     const run = (seq: number, command: LogCommand): Proposal => ({
       type: 'run',
       session: 'a:1',
@@ -399,20 +399,20 @@ describe("StateMachine", () => {
     });
     const { answer } = machine.apply({ ...log[5]!, index: 8 });
     expect(answer?.outcome).toMatchObject({ kind: 'answered', answer: { refusal: { code: 'removedId' } } });
-    expect(machine.founding).toEqual(founding);
+    expect(machine.founding).toEqual(bootstrap);
     expect(throughSnapshot(machine).roster).toEqual(machine.roster);
   });
 });
 
 it('keeps the conflicts of an undo list across a snapshot', () => {
   const command: Command = { type: 'activity.undo', id: ['7'] };
-  const [machine, restored] = [new Machine(), new Machine()];
+  const [machine, restored] = [new StateMachine(), new StateMachine()];
   const log = logOf([
     { type: 'open', node: 'a', session: 'a:1' },
     { type: 'run', session: 'a:1', seq: 1, low: 1, key: 'undo', command },
   ]);
   for (const entry of log) machine.apply(entry);
   for (const record of machine.freeze().records) restored.restore(record);
-  restored.restored();
+  restored.finishRestore();
   expect(restored.answers('').get('undo')).toMatchObject({ conflicts: [{ activity: '7' }] });
 });

@@ -9,65 +9,65 @@ import type {
   ArchiveName,
   Change,
   Entities,
-  Filing,
+  ArchiveAppend,
   LiveState,
   TableName,
 } from '../../shared/domain/model.ts';
 import { ARCHIVES, TABLES } from '../../shared/domain/model.ts';
 import { Tables } from '../../shared/domain/tables.ts';
-import { applyRoster, configured, memberOf, type RosterContext } from '../membership/roster/roster.ts';
-import { deedOf } from '../membership/roster/deeds.ts';
+import { applyRoster, applyConfiguration, findMember, type RosterContext } from '../membership/roster/roster.ts';
+import { toAuditEvent } from '../membership/roster/deeds.ts';
 import { EMPTY_ROSTER, type Roster, type RosterCommand } from '../membership/roster/types.ts';
 import { isMember } from '../raft/configuration.ts';
 import type { Configuration, Entry, Index, SnapshotMeta, Term } from '../raft/types.ts';
 import { SegmentedArchive } from './archives.ts';
 import { batchHashSteps, commandHash } from './command-hash.ts';
-import { Digest, type Item, itemOf } from './digest.ts';
+import { Digest, type DigestItem, createDigestItem } from './digest.ts';
 import {
   decodeEnvelope,
   decodeEnvelopeInSteps,
-  decodeFounding,
+  decodeBootstrapRecord,
   type Envelope,
-  type Founding,
+  type BootstrapRecord,
   isRosterCommand,
-  type LogAnswer,
+  type LogResult,
   type Run,
-  short,
+  compactCommand,
 } from './envelope.ts';
 import { StateError } from './errors.ts';
-import { Keys } from './keys.ts';
+import { IdempotencyKeys } from './keys.ts';
 import { parseRecord, recordLines } from './records.ts';
 import { RowDigest } from './row-digest.ts';
-import { rosterOf } from './founding-roster.ts';
+import { initialRoster } from './founding-roster.ts';
 import { type Outcome, Sessions } from './sessions.ts';
 
 /** The effects of applying one entry. `answer` is the outcome for the submitting session. */
-export type Applied = Readonly<{
+export type ApplyResult = Readonly<{
   index: Index;
   changes: readonly Change[];
-  filings: readonly Filing[];
+  filings: readonly ArchiveAppend[];
   answer: Readonly<{ session: string; seq: number; outcome: Outcome }> | null;
 }>;
 
 /** The state as of one index, to be written as snapshot records. */
-export type Frozen = Readonly<{ meta: SnapshotMeta; records: Iterable<string> }>;
+export type FrozenState = Readonly<{ meta: SnapshotMeta; records: Iterable<string> }>;
 
 /** Entry length in characters from which it may be a batch. Each command in a batch may create 100 spools. */
-const LARGE = 1_000;
+const LARGE_ENTRY_CHARS = 1_000;
 /** Whether the entry is worth passing through `prepare`. */
-const isLarge = ({ payload }: Entry): boolean => payload.kind === 'command' && payload.data.length >= LARGE;
+const isLarge = ({ payload }: Entry): boolean => payload.kind === 'command' && payload.data.length >= LARGE_ENTRY_CHARS;
 /** A command's precomputed effects, and its hash if it has an idempotency key. */
-type WorkedOut = Readonly<{ done: Done; hash: string | undefined }>;
+type Precomputed = Readonly<{ done: Done; hash: string | undefined }>;
 /** An entry that was decoded, and possibly evaluated, ahead of `apply`. */
-type Prepared = Readonly<{ entry: Entry; envelope: Envelope | null; workedOut?: WorkedOut }>;
+type Prepared = Readonly<{ entry: Entry; envelope: Envelope | null; precomputed?: Precomputed }>;
 
-const NO_CHANGES: Pick<Applied, 'changes' | 'filings'> = { changes: [], filings: [] };
-const nothing = ({ index }: Readonly<{ index: Index }>): Applied => ({ index, ...NO_CHANGES, answer: null });
+const NO_CHANGES: Pick<ApplyResult, 'changes' | 'filings'> = { changes: [], filings: [] };
+const emptyResult = ({ index }: Readonly<{ index: Index }>): ApplyResult => ({ index, ...NO_CHANGES, answer: null });
 
-export class Machine {
+export class StateMachine {
   readonly #digest = new Digest();
   /** Digest items of singleton values, by name. */
-  readonly #single = new Map<string, Item>();
+  readonly #singletons = new Map<string, DigestItem>();
   readonly #archives = {
     jobs: new SegmentedArchive('jobs', this.#digest),
     prints: new SegmentedArchive('prints', this.#digest),
@@ -75,22 +75,22 @@ export class Machine {
   };
   readonly #tables = new Tables(this.#archives);
   /** The digest declared by the snapshot being restored. */
-  #declared: string | null = null;
+  #expectedDigest: string | null = null;
   readonly #sessions = new Sessions(this.#digest);
-  readonly #keys = new Keys(this.#digest.sum);
+  readonly #keys = new IdempotencyKeys(this.#digest.sum);
   readonly #rows = new RowDigest(this.#digest, this.#tables);
   #index: Index = 0;
   #term: Term = 0;
   #configuration: Configuration = { voters: [], outgoing: [], learners: [] };
   #age = 0;
   #version = 1;
-  #founding: Founding | null = null;
+  #bootstrap: BootstrapRecord | null = null;
   #roster: Roster = EMPTY_ROSTER;
   #prepared: Prepared | null = null;
 
   constructor() {
-    this.#count('version', this.#version);
-    this.#count('roster', EMPTY_ROSTER);
+    this.#digestSingleton('version', this.#version);
+    this.#digestSingleton('roster', EMPTY_ROSTER);
   }
 
   get shop(): LiveState {
@@ -115,15 +115,15 @@ export class Machine {
   get digest(): string {
     return this.#digest.toString();
   }
-  get founding(): Founding | null {
-    return this.#founding;
+  get founding(): BootstrapRecord | null {
+    return this.#bootstrap;
   }
   /** Replaced on change, never mutated. */
   get roster(): Roster {
     return this.#roster;
   }
   /** Results for idempotency keys that start with `prefix`, indexed by the rest of the key. */
-  answers(prefix: string): ReadonlyMap<string, LogAnswer> {
+  answers(prefix: string): ReadonlyMap<string, LogResult> {
     return this.#keys.answers(prefix);
   }
   hasSession(id: string): boolean {
@@ -148,45 +148,45 @@ export class Machine {
       const records = done.filings.filter(({ archive }) => archive === name).map(({ entity }) => entity);
       yield* (this.#archives[name] as SegmentedArchive<ArchiveName>).write(records);
     }
-    yield* this.#digest.makeRoom(done.changes.length + done.filings.length);
+    yield* this.#digest.reserve(done.changes.length + done.filings.length);
     const { key, command } = envelope.body;
     const hash = key === undefined ? undefined : yield* batchHashSteps(command);
-    this.#prepared = { entry, envelope, workedOut: { done, hash } };
+    this.#prepared = { entry, envelope, precomputed: { done, hash } };
     yield;
   }
 
   /** Hashes pending items in steps ahead of a checkpoint, so that reading the digest is cheap. */
   prepareDigest(): Generator<undefined, void> {
-    return this.#digest.makeRoom();
+    return this.#digest.reserve();
   }
 
   /**
    * Applies the next entry of the log.
    * @throws NewerEntryError before anything of the entry is applied; StateError
    */
-  apply(entry: Entry): Applied {
+  apply(entry: Entry): ApplyResult {
     if (entry.index !== this.#index + 1)
       throw new StateError(`entry ${entry.index} cannot follow ${this.#index}`);
     switch (entry.payload.kind) {
       case 'noop':
         this.#advance(entry);
-        return nothing(entry);
+        return emptyResult(entry);
       case 'configuration': {
         const { configuration, data } = entry.payload;
-        const founding = data === '' ? null : decodeFounding(data);
+        const bootstrap = data === '' ? null : decodeBootstrapRecord(data);
         this.#advance(entry);
         this.#configuration = configuration;
-        if (founding !== null) this.#setFounding(founding);
-        this.#setRoster(configured(this.#roster, this.#rosterContext()));
-        return nothing(entry);
+        if (bootstrap !== null) this.#setBootstrap(bootstrap);
+        this.#setRoster(applyConfiguration(this.#roster, this.#rosterContext()));
+        return emptyResult(entry);
       }
       case 'command': {
         const prepared = this.#prepared?.entry === entry ? this.#prepared : null;
         const envelope = prepared ? prepared.envelope : decodeEnvelope(entry.payload.data);
         this.#advance(entry);
         return envelope === null
-          ? nothing(entry)
-          : this.#applyEnvelope(entry.index, envelope, prepared?.workedOut);
+          ? emptyResult(entry)
+          : this.#applyEnvelope(entry.index, envelope, prepared?.precomputed);
       }
     }
   }
@@ -198,44 +198,44 @@ export class Machine {
   }
 
   /** @param precomputed the result of `prepare`, if any */
-  #applyEnvelope(index: Index, { at, age, body }: Envelope, workedOut?: WorkedOut): Applied {
+  #applyEnvelope(index: Index, { at, age, body }: Envelope, precomputed?: Precomputed): ApplyResult {
     // Keep age monotonic: a new leader may stamp entries before applying its predecessor's last ones.
     this.#age = Math.max(this.#age, age);
     if (body.type === 'open') {
       this.#sessions.open(body.session, body.node, this.#age);
-      return nothing({ index });
+      return emptyResult({ index });
     }
     if (body.type === 'raise') {
       if (body.to > this.#version) this.#setVersion(body.to);
-      return nothing({ index });
+      return emptyResult({ index });
     }
     let done = NO_CHANGES;
-    const run = (): LogAnswer => {
+    const run = (): LogResult => {
       const { command } = body;
       if (isRosterCommand(command)) {
         const { roster, answer } = applyRoster(this.#roster, command, this.#rosterContext());
-        const filings = answer.ok ? this.#fileDeed(roster, command, this.#metaOf(index, at, body)) : [];
+        const filings = answer.ok ? this.#recordMembershipEvent(roster, command, this.#metaOf(index, at, body)) : [];
         done = { changes: [], filings };
         this.#setRoster(roster);
         return answer;
       }
       const { answer, changes, filings } =
-        workedOut?.done ?? applyCommand(this.#tables, command, this.#metaOf(index, at, body));
+        precomputed?.done ?? applyCommand(this.#tables, command, this.#metaOf(index, at, body));
       done = { changes, filings };
       this.#commit(changes, filings);
       return answer;
     };
     const outcome = this.#sessions.once(body.session, body.seq, body.low, this.#age, () =>
-      this.#once(body, run, workedOut?.hash),
+      this.#once(body, run, precomputed?.hash),
     );
     const { changes, filings } = done;
     return { index, changes, filings, answer: { session: body.session, seq: body.seq, outcome } };
   }
 
   /** @param hash the command's hash, if precomputed */
-  #once({ key, command }: Run, run: () => LogAnswer, hash?: string): Outcome {
+  #once({ key, command }: Run, run: () => LogResult, hash?: string): Outcome {
     if (key === undefined) return { kind: 'answered', answer: run() };
-    return this.#keys.once(key, hash ?? commandHash(short(command)), this.#age, run);
+    return this.#keys.once(key, hash ?? commandHash(compactCommand(command)), this.#age, run);
   }
 
   #metaOf(index: Index, at: number, run: Run): Meta {
@@ -247,41 +247,41 @@ export class Machine {
    */
   #actorOf({ session, operator = '' }: Run): Actor {
     const node = this.#sessions.nodeOf(session) ?? '';
-    return { operator, workstation: memberOf(this.#roster, node)?.name ?? node };
+    return { operator, workstation: findMember(this.#roster, node)?.name ?? node };
   }
 
   /**
    * Records a membership change in the activity log.
    * @param after the resulting roster
    */
-  #fileDeed(after: Roster, command: RosterCommand, { at, actor }: Meta): readonly Filing[] {
-    const deed = deedOf(this.#roster, after, command);
-    if (deed === null) return [];
-    const { action, about, at: workstation } = deed;
-    const who = workstation === undefined ? actor : { operator: '', workstation };
+  #recordMembershipEvent(after: Roster, command: RosterCommand, { at, actor }: Meta): readonly ArchiveAppend[] {
+    const event = toAuditEvent(this.#roster, after, command);
+    if (event === null) return [];
+    const { action, about, at: workstation } = event;
+    const author = workstation === undefined ? actor : { operator: '', workstation };
     const id = String(this.#tables.archive.activity.length + 1);
-    const entity = { id, at, ...who, action, note: about, undoes: null, changes: [] };
+    const entity = { id, at, ...author, action, note: about, undoes: null, changes: [] };
     const filings = [{ archive: 'activity', entity }] as const;
     this.#commit([], filings);
     return filings;
   }
 
   /** @param changes at most one per row, as produced by a draft */
-  #commit(changes: readonly Change[], filings: readonly Filing[] = []): void {
-    for (const change of changes) this.#rows.take(change);
+  #commit(changes: readonly Change[], filings: readonly ArchiveAppend[] = []): void {
+    for (const change of changes) this.#rows.update(change);
     this.#tables.commit(changes, filings);
   }
 
   #setVersion(version: number): void {
     this.#version = version;
-    this.#count('version', version);
+    this.#digestSingleton('version', version);
   }
 
-  #setFounding(founding: Founding): void {
-    this.#founding = founding;
-    this.#count('founding', founding);
-    if (founding.v > this.#version) this.#setVersion(founding.v);
-    this.#setRoster(rosterOf(founding));
+  #setBootstrap(bootstrap: BootstrapRecord): void {
+    this.#bootstrap = bootstrap;
+    this.#digestSingleton('founding', bootstrap);
+    if (bootstrap.v > this.#version) this.#setVersion(bootstrap.v);
+    this.#setRoster(initialRoster(bootstrap));
   }
 
   #rosterContext(): RosterContext {
@@ -291,23 +291,23 @@ export class Machine {
   #setRoster(roster: Roster): void {
     if (roster === this.#roster) return;
     this.#roster = roster;
-    this.#count('roster', roster);
+    this.#digestSingleton('roster', roster);
   }
 
   /** Replaces the digest item of a singleton value. */
-  #count(name: 'version' | 'founding' | 'roster', value: unknown): void {
-    const before = this.#single.get(name);
+  #digestSingleton(name: 'version' | 'founding' | 'roster', value: unknown): void {
+    const before = this.#singletons.get(name);
     if (before !== undefined) this.#digest.remove(before);
-    const item = itemOf(() => canonical([name, value]));
+    const item = createDigestItem(() => canonical([name, value]));
     this.#digest.add(item);
-    this.#single.set(name, item);
+    this.#singletons.set(name, item);
   }
 
   /**
    * Captures the current state. Entities are immutable, so only references are copied (2 ms for 100,000
    * rows). Records are serialised lazily while further entries are applied.
    */
-  freeze(): Frozen {
+  freeze(): FrozenState {
     const header = {
       v: this.#version,
       index: this.#index,
@@ -315,7 +315,7 @@ export class Machine {
       configuration: this.#configuration,
       age: this.#age,
       digest: this.digest,
-      founding: this.#founding,
+      founding: this.#bootstrap,
       roster: this.#roster,
     };
     const tables = TABLES.map((table): readonly [TableName, readonly Entities[TableName][]] => {
@@ -347,9 +347,9 @@ export class Machine {
         this.#configuration = record.value.configuration;
         this.#age = record.value.age;
         if (record.value.v > this.#version) this.#setVersion(record.value.v);
-        if (record.value.founding !== null) this.#setFounding(record.value.founding);
+        if (record.value.founding !== null) this.#setBootstrap(record.value.founding);
         this.#setRoster(record.value.roster);
-        this.#declared = record.value.digest;
+        this.#expectedDigest = record.value.digest;
         return;
       case 'session':
         return this.#sessions.restore(record.value);
@@ -368,8 +368,8 @@ export class Machine {
    * Checks the restored state against the snapshot's digest.
    * @throws StateError
    */
-  restored(): void {
-    if (this.digest !== this.#declared)
+  finishRestore(): void {
+    if (this.digest !== this.#expectedDigest)
       throw new StateError(`a snapshot of entry ${this.#index} does not hold the state that it says`);
   }
 }

@@ -2,7 +2,7 @@ export const WRITE_FAILURES = ['unavailable', 'unknown'] as const;
 export type WriteFailure = (typeof WRITE_FAILURES)[number];
 
 /** Metric callbacks of a replica. They must be fast and must not throw. Times are in ms. */
-export type Meters = Readonly<{
+export type ReplicaMetrics = Readonly<{
   /** Latency of a locally submitted command. */
   answered: (ms: number) => void;
   /** A command was not applied, or its outcome is unknown. */
@@ -16,7 +16,7 @@ export type Meters = Readonly<{
 }>;
 
 /** Discards all metrics. */
-export const NO_METERS: Meters = {
+export const NO_METRICS: ReplicaMetrics = {
   answered: () => undefined,
   failed: () => undefined,
   written: () => undefined,

@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest';
-import { News } from './news.ts';
+import { StatusThrottle } from './news.ts';
 
 const at = (applied: number) => ({ applied, damaged: false });
 
 describe("StatusThrottle", () => {
   it("is due after every change", () => {
-    const news = new News();
-    expect([1, 2, 3, 1].map((applied) => news.isDue(at(applied)))).toEqual([true, true, true, true]);
-    expect(news.isDue({ applied: 1, damaged: true })).toBe(true);
+    const throttle = new StatusThrottle();
+    expect([1, 2, 3, 1].map((applied) => throttle.isDue(at(applied)))).toEqual([true, true, true, true]);
+    expect(throttle.isDue({ applied: 1, damaged: true })).toBe(true);
   });
 
   it("is due every 120th call while nothing changes", () => {
-    const news = new News();
-    const told = Array.from({ length: 241 }, () => news.isDue(at(1)));
-    expect(told.flatMap((isDue, time) => (isDue ? [time] : []))).toEqual([0, 120, 240]);
+    const throttle = new StatusThrottle();
+    const results = Array.from({ length: 241 }, () => throttle.isDue(at(1)));
+    expect(results.flatMap((isDue, time) => (isDue ? [time] : []))).toEqual([0, 120, 240]);
   });
 
   it("is due again after a reset", () => {
-    const news = new News();
-    news.isDue(at(1));
-    news.forget();
-    expect([news.isDue(at(1)), news.isDue(at(1))]).toEqual([true, false]);
+    const throttle = new StatusThrottle();
+    throttle.isDue(at(1));
+    throttle.reset();
+    expect([throttle.isDue(at(1)), throttle.isDue(at(1))]).toEqual([true, false]);
   });
 });

@@ -2,7 +2,7 @@
 import { expect, it, vi } from 'vitest';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import { NewerEntryError, NewerSnapshotError } from './errors.ts';
-import { Machine } from './machine.ts';
+import { StateMachine } from './machine.ts';
 import { addPrinter, firstEntry } from './testing/workplace.ts';
 
 const NEXT = RULES_VERSION + 1;
@@ -15,7 +15,7 @@ vi.doMock('../../shared/domain/versions.ts', async (original) => ({
 // The cluster was created by the current program, before the update.
 vi.doMock('./testing/workplace.ts', async (original) => ({ ...(await original<object>()), firstEntry }));
 const { openShop } = await import('./testing/shop.ts');
-const { Machine: NextMachine } = await import('./machine.ts');
+const { StateMachine: NextMachine } = await import('./machine.ts');
 
 /** A cluster of updated nodes that has committed one write under the current rules. */
 async function updatedCluster() {
@@ -29,7 +29,7 @@ async function updatedCluster() {
     );
     await shop.settled(leader.running.submit(addPrinter('after')));
   };
-  const replayOn = (machine: Machine) => {
+  const replayOn = (machine: StateMachine) => {
     for (const entry of leader.storage.entries) machine.apply(entry);
     return machine;
   };
@@ -39,7 +39,7 @@ async function updatedCluster() {
 it('updated nodes announce the next version but keep writing the current one', async () => {
   const { leader, replayOn } = await updatedCluster();
   expect([...leader.running.knownRules.values()]).toEqual([NEXT, NEXT]);
-  expect(replayOn(new Machine()).digest).toBe(leader.running.status().digest);
+  expect(replayOn(new StateMachine()).digest).toBe(leader.running.status().digest);
 });
 
 it('an outdated node stops just before the upgrade entry', async () => {
@@ -48,7 +48,7 @@ it('an outdated node stops just before the upgrade entry', async () => {
   await upgrade();
   expect(leader.printers('after')).toBe(1);
 
-  const outdated = new Machine();
+  const outdated = new StateMachine();
   expect(() => replayOn(outdated)).toThrow(NewerEntryError);
   expect([outdated.index, outdated.digest]).toEqual(before);
 });
@@ -57,11 +57,11 @@ it('only an updated node restores a snapshot taken after the upgrade', async () 
   const { upgrade, replayOn } = await updatedCluster();
   await upgrade();
   const records = [...replayOn(new NextMachine()).freeze().records];
-  const restoreOn = (machine: Machine) => {
+  const restoreOn = (machine: StateMachine) => {
     for (const record of records) machine.restore(record);
-    machine.restored();
+    machine.finishRestore();
     return machine;
   };
   expect(restoreOn(new NextMachine()).version).toBe(NEXT);
-  expect(() => restoreOn(new Machine())).toThrow(NewerSnapshotError);
+  expect(() => restoreOn(new StateMachine())).toThrow(NewerSnapshotError);
 });

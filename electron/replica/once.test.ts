@@ -2,25 +2,25 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Digest } from './digest.ts';
-import type { LogAnswer } from './envelope.ts';
+import type { LogResult } from './envelope.ts';
 import { NotApplied, OutcomeUnknown } from './errors.ts';
-import { OwnSession } from './own-session.ts';
+import { LocalSession } from './own-session.ts';
 import { Sessions } from './sessions.ts';
-import { Submissions } from './submissions.ts';
+import { PendingWrites } from './submissions.ts';
 import { addPrinter } from './testing/workplace.ts';
-import type { Forwarded } from './wire.ts';
+import type { ForwardedWrite } from './wire.ts';
 
-type Run = Readonly<{ session: string; write: Forwarded }>;
+type Run = Readonly<{ session: string; write: ForwardedWrite }>;
 type Item = Readonly<{ open: string }> | Run;
 
 /** Models a client node, two possible leaders, the log and all in-flight messages. */
 class World {
-  readonly own = new OwnSession('a:1');
-  readonly submissions = new Submissions();
+  readonly own = new LocalSession('a:1');
+  readonly submissions = new PendingWrites();
   readonly sessions = new Sessions(new Digest());
   /** Number of times each command was applied, by name. */
   readonly applied = new Map<string, number>();
-  readonly results = new Map<string, Promise<LogAnswer | Error>>();
+  readonly results = new Map<string, Promise<LogResult | Error>>();
   readonly forwards: (Run & { to: number })[] = [];
   readonly refusals: Run[] = [];
   /** Appended by the leader and not committed. */
@@ -40,7 +40,7 @@ class World {
 
   /** @param to the presumed leader, which may be wrong */
   flush(to: number): void {
-    const state = this.own.look((id) => this.sessions.has(id));
+    const state = this.own.poll((id) => this.sessions.has(id));
     if (state === 'ended') this.submissions.sessionEnded();
     const session = this.own.id;
     if (state !== 'open') {
@@ -67,7 +67,7 @@ class World {
   /** @param seen true if the client node applies the entries, false if it receives them in a snapshot */
   commit(count: number, seen: boolean): void {
     for (const item of this.tail.splice(0, count)) this.apply(item, seen);
-    if (!seen) this.submissions.sendAgain();
+    if (!seen) this.submissions.resendAll();
   }
 
   apply(item: Item, seen: boolean): void {
@@ -85,10 +85,10 @@ class World {
   elect(leader: number | null, kept: number, noticed: boolean): void {
     this.leader = leader;
     this.tail.length = Math.min(this.tail.length, kept);
-    if (noticed) this.submissions.sendAgain();
+    if (noticed) this.submissions.resendAll();
   }
 
-  pass(ms: number): void {
+  advance(ms: number): void {
     this.now += ms;
     this.submissions.expire(this.now, () => 'no leader');
   }
@@ -120,7 +120,7 @@ const step: fc.Arbitrary<(world: World) => void> = fc.oneof(
   },
   {
     weight: 4,
-    arbitrary: fc.constantFrom(20, 500, 1_000, 2_000).map((ms) => (world: World) => world.pass(ms)),
+    arbitrary: fc.constantFrom(20, 500, 1_000, 2_000).map((ms) => (world: World) => world.advance(ms)),
   },
   // A clone of this node starts elsewhere and its session ends this one.
   {
@@ -130,31 +130,31 @@ const step: fc.Arbitrary<(world: World) => void> = fc.oneof(
 );
 
 it("applies a command at most once and never misreports its outcome", async () => {
-  const told = { answered: 0, notApplied: 0, unknown: 0 };
+  const counts = { answered: 0, notApplied: 0, unknown: 0 };
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 120, size: 'max' }), async (steps) => {
       const world = new World();
       world.sessions.open('a:1', 'a', 0);
-      for (const one of steps) one(world);
+      for (const runStep of steps) runStep(world);
       // Report "not applied" timeouts first, then deliver and append everything still in flight.
-      world.pass(2_000);
+      world.advance(2_000);
       for (world.leader ??= 0; world.forwards.length > 0;) {
         world.leader = world.forwards[0]!.to;
         world.deliver(0);
       }
       world.commit(world.tail.length, true);
-      world.pass(5_000);
+      world.advance(5_000);
       for (const [name, result] of world.results) {
         const times = world.applied.get(name) ?? 0;
         const answer = await result;
         if (answer instanceof NotApplied) {
-          told.notApplied++;
+          counts.notApplied++;
           expect(times, name).toBe(0);
         } else if (answer instanceof OutcomeUnknown) {
-          told.unknown++;
+          counts.unknown++;
           expect(times, name).toBeLessThanOrEqual(1);
         } else {
-          told.answered++;
+          counts.answered++;
           expect(answer).toEqual({ ok: true, id: name });
           expect(times, name).toBe(1);
         }
@@ -163,5 +163,5 @@ it("applies a command at most once and never misreports its outcome", async () =
     { numRuns: 400 },
   );
   // The generated histories cover every kind of outcome.
-  expect(Math.min(...Object.values(told))).toBeGreaterThan(100);
+  expect(Math.min(...Object.values(counts))).toBeGreaterThan(100);
 });

@@ -1,10 +1,10 @@
-import type { Change, Filing } from '../../shared/domain/model.ts';
-import type { Hello, Links, RefusalCode } from '../links/types.ts';
-import type { Configuration, CoreOptions, Index, NodeId, Restored } from '../raft/types.ts';
-import type { Aside } from '../membership/asides.ts';
+import type { Change, ArchiveAppend } from '../../shared/domain/model.ts';
+import type { Hello, Transport, RejectionCode } from '../links/types.ts';
+import type { Configuration, CoreOptions, Index, NodeId, RestoredState } from '../raft/types.ts';
+import type { ControlMessage } from '../membership/asides.ts';
 import type { Roster } from '../membership/roster/types.ts';
 import type { Storage } from '../storage/types.ts';
-import type { Meters } from './meters.ts';
+import type { ReplicaMetrics } from './meters.ts';
 import type { Clock } from './stamps.ts';
 import type { WireMessage } from './wire.ts';
 
@@ -62,18 +62,18 @@ export type ReplicaOptions = Readonly<{
   /** Unique per boot. Identifies this boot's session. */
   boot: string;
   storage: Storage;
-  restored: Restored;
+  restored: RestoredState;
   fallbackConfiguration: Configuration;
-  links: Links<WireMessage>;
+  links: Transport<WireMessage>;
   timing?: Timing;
   clock?: Clock;
   random?: () => number;
   /** Defaults to no metrics. */
-  meters?: Meters;
+  meters?: ReplicaMetrics;
   on: Readonly<{
     /** Committed changes were applied locally. */
     changes: (
-      batch: Readonly<{ from: Index; to: Index; changes: readonly Change[]; filings: readonly Filing[] }>,
+      batch: Readonly<{ from: Index; to: Index; changes: readonly Change[]; filings: readonly ArchiveAppend[] }>,
     ) => void;
     /** The state was replaced by a snapshot. */
     reset: () => void;
@@ -83,11 +83,11 @@ export type ReplicaOptions = Readonly<{
     beat: () => void;
     up: (peer: NodeId, hello: Hello, remoteAddress: string) => void;
     /** A peer rejected this node's connection. */
-    refused: (peer: NodeId | null, code: RefusalCode) => void;
+    refused: (peer: NodeId | null, code: RejectionCode) => void;
     /** The roster changed. Also called once after startup. */
     roster: (roster: Roster) => void;
     /** A peer sent a control message. */
-    aside: (from: NodeId, aside: Aside) => void;
+    aside: (from: NodeId, message: ControlMessage) => void;
     /** A stalled write (`timing.stalledDisk`) has finished after `ms`. */
     stalled: (ms: number) => void;
     /** The replica has stopped because its disk or state machine failed, or it diverged (`DivergedError`). */

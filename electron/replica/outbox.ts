@@ -2,21 +2,21 @@
  * Holds this node's pending writes and reads and routes them to the leader. Sends only to a reachable leader
  * with a quorum, so a request that times out unsent was definitely not applied.
  */
-import { type AnswerTo, type LogInput, short } from './envelope.ts';
-import type { Links } from '../links/types.ts';
+import { type ResultFor, type LogInput, compactCommand } from './envelope.ts';
+import type { Transport } from '../links/types.ts';
 import type { Index, NodeId } from '../raft/types.ts';
-import { OwnSession } from './own-session.ts';
-import type { Proposals } from './proposals.ts';
-import { Reads } from './reads.ts';
+import { LocalSession } from './own-session.ts';
+import type { ProposalBatcher } from './proposals.ts';
+import { PendingReads } from './reads.ts';
 import type { Outcome } from './sessions.ts';
-import { type By, type LogSeen, Submissions, type WriteMeters } from './submissions.ts';
-import { type Forwarded, inMessages, runOf, type WireMessage } from './wire.ts';
+import { type WriteContext, type LogPosition, PendingWrites, type WriteMetrics } from './submissions.ts';
+import { type ForwardedWrite, splitIntoMessages, toProposal, type WireMessage } from './wire.ts';
 
 export type OutboxOptions = Readonly<{
   id: NodeId;
   boot: string;
-  links: Pick<Links<WireMessage>, 'send'>;
-  proposals: Proposals;
+  links: Pick<Transport<WireMessage>, 'send'>;
+  proposals: ProposalBatcher;
   /** Monotonic ms. */
   now: () => number;
   /** Returns the leader if it is reachable. If this node leads, it must also reach a quorum. */
@@ -25,33 +25,33 @@ export type OutboxOptions = Readonly<{
   mayWrite: () => boolean;
   /** Whether a session is open in the locally applied state. */
   hasSession: (id: string) => boolean;
-  log: () => LogSeen;
+  log: () => LogPosition;
   /** Requests a read index from the core. */
-  askRead: (ref: number) => void;
+  requestReadIndex: (ref: number) => void;
   /** Interval in ms between requests to open the session. */
-  openEvery: number;
-  meters: WriteMeters;
+  openRetryMs: number;
+  meters: WriteMetrics;
 }>;
 
 export class Outbox {
-  readonly reads = new Reads();
+  readonly reads = new PendingReads();
   readonly #options: OutboxOptions;
-  readonly #submissions: Submissions;
-  readonly #session: OwnSession;
+  readonly #writes: PendingWrites;
+  readonly #session: LocalSession;
   #scheduled = false;
   #stopped = false;
 
   constructor(options: OutboxOptions) {
     this.#options = options;
-    this.#submissions = new Submissions(options.meters);
-    this.#session = new OwnSession(`${options.id}:${options.boot}`);
+    this.#writes = new PendingWrites(options.meters);
+    this.#session = new LocalSession(`${options.id}:${options.boot}`);
   }
 
-  submit<C extends LogInput>(command: C, by: By): Promise<AnswerTo<C>> {
-    const answer = this.#submissions.add(command, by, this.#options.now());
+  submit<C extends LogInput>(command: C, context: WriteContext): Promise<ResultFor<C>> {
+    const result = this.#writes.add(command, context, this.#options.now());
     this.schedule();
     // The result type matches the command type, but the shared session table erases it.
-    return answer as Promise<AnswerTo<C>>;
+    return result as Promise<ResultFor<C>>;
   }
 
   barrier(): Promise<void> {
@@ -62,23 +62,23 @@ export class Outbox {
 
   /** Number of commands awaiting a result. */
   get waiting(): number {
-    return this.#submissions.size;
+    return this.#writes.size;
   }
 
   /** Whether the session belongs to this boot. */
-  isOwn(session: string): boolean {
+  isOwnSession(session: string): boolean {
     return session === this.#session.id;
   }
 
   /** Handles the outcome of a locally applied command. */
   outcome(session: string, seq: number, outcome: Outcome): void {
-    if (session === this.#session.id) this.#submissions.applied(seq, outcome, this.#options.now());
+    if (session === this.#session.id) this.#writes.applied(seq, outcome, this.#options.now());
   }
 
   /** Handles attempts that the recipient did not append. */
   refused(session: string, writes: readonly Readonly<{ seq: number; attempt: number }>[]): void {
     if (session !== this.#session.id) return;
-    for (const { seq, attempt } of writes) this.#submissions.refused(seq, attempt);
+    for (const { seq, attempt } of writes) this.#writes.refused(seq, attempt);
   }
 
   /** Called when entries up to `index` have been applied locally. */
@@ -88,13 +88,13 @@ export class Outbox {
   }
 
   /** Resends pending writes, because a snapshot may have skipped over their results. */
-  replaced(): void {
-    this.#submissions.sendAgain();
+  onSnapshotInstalled(): void {
+    this.#writes.resendAll();
     this.schedule();
   }
 
-  leaderChanged(another: boolean): void {
-    if (another) this.#submissions.sendAgain();
+  leaderChanged(changed: boolean): void {
+    if (changed) this.#writes.resendAll();
     this.#session.leaderChanged();
     this.schedule();
   }
@@ -103,10 +103,10 @@ export class Outbox {
    * Expires overdue requests and sends those that are due.
    * @param reason describes why no leader is available
    */
-  tick(why: () => string): void {
+  tick(reason: () => string): void {
     const now = this.#options.now();
-    this.#submissions.expire(now, why);
-    this.reads.expire(now, why);
+    this.#writes.expire(now, reason);
+    this.reads.expire(now, reason);
     this.#flush();
   }
 
@@ -123,24 +123,24 @@ export class Outbox {
   /** Rejects all pending requests. */
   stop(): void {
     this.#stopped = true;
-    this.#submissions.stop();
+    this.#writes.stop();
     this.reads.stop();
   }
 
   #flush(): void {
     if (this.#stopped) return;
-    const session = this.#session.look(this.#options.hasSession);
-    if (session === 'ended') this.#submissions.sessionEnded();
+    const session = this.#session.poll(this.#options.hasSession);
+    if (session === 'ended') this.#writes.sessionEnded();
     // Fast path for idle ticks.
-    if (session === 'open' && this.#submissions.size === 0 && !this.reads.isAsking) return;
+    if (session === 'open' && this.#writes.size === 0 && !this.reads.hasUnsent) return;
     const leader = this.#options.leaderInReach();
     if (leader === null) return;
     const now = this.#options.now();
     const ref = this.reads.due(now);
-    if (ref !== null) this.#options.askRead(ref);
+    if (ref !== null) this.#options.requestReadIndex(ref);
     if (!this.#options.mayWrite()) return;
     if (session === 'open') this.#sendWrites(leader, now);
-    else if (this.#session.due(now, this.#options.openEvery)) this.#openSession(leader);
+    else if (this.#session.due(now, this.#options.openRetryMs)) this.#openSession(leader);
   }
 
   #openSession(leader: NodeId): void {
@@ -153,15 +153,15 @@ export class Outbox {
   #sendWrites(leader: NodeId, now: number): void {
     const { id, links, proposals, log } = this.#options;
     const session = this.#session.id;
-    for (const writes of inMessages(this.#submissions.due(now, log))) {
-      if (leader !== id) links.send(leader, { type: 'forward', session, writes: writes.map(shortened) });
+    for (const writes of splitIntoMessages(this.#writes.due(now, log))) {
+      if (leader !== id) links.send(leader, { type: 'forward', session, writes: writes.map(compactWrite) });
       else
         proposals.add(
-          writes.map((write) => runOf(session, write)),
+          writes.map((write) => toProposal(session, write)),
           () => this.refused(session, writes),
         );
     }
   }
 }
 
-const shortened = (write: Forwarded): Forwarded => ({ ...write, command: short(write.command) });
+const compactWrite = (write: ForwardedWrite): ForwardedWrite => ({ ...write, command: compactCommand(write.command) });

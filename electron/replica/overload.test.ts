@@ -16,14 +16,14 @@ const FULL_BATCH = {
 const isRaft = (message: WireMessage, type: string) =>
   message.type === 'raft' && message.message.type === type;
 
-describe.each(['the leader', 'a follower'])("with a slow quorum, on %s", (where) => {
+describe.each(['the leader', 'a follower'])("with a slow quorum, on %s", (role) => {
   async function slowShop(ms: number) {
     const shop = await openShop();
     const leader = await shop.ready();
-    const { running } = shop.node(where === 'the leader' ? leader : shop.followers()[0]!);
+    const { running } = shop.node(role === 'the leader' ? leader : shop.followers()[0]!);
     const lastIndex = () => shop.node(leader).running.core.lastIndex;
     const before = lastIndex();
-    shop.meddle((_from, _to, message) => (isRaft(message, 'appendReply') ? { later: ms } : 'pass'));
+    shop.intercept((_from, _to, message) => (isRaft(message, 'appendReply') ? { later: ms } : 'pass'));
     return { shop, running, appended: () => lastIndex() - before };
   }
 
@@ -35,18 +35,18 @@ describe.each(['the leader', 'a follower'])("with a slow quorum, on %s", (where)
 
   it("limits writes with an unknown outcome and rejects the rest as not applied", async () => {
     const { shop, running, appended } = await slowShop(8_000);
-    const asked = Array.from({ length: 10 }, () => running.submit(FULL_BATCH));
-    const errors = await shop.settled(Promise.all(asked.map((one) => one.catch((cause: unknown) => cause))));
+    const submitted = Array.from({ length: 10 }, () => running.submit(FULL_BATCH));
+    const errors = await shop.settled(Promise.all(submitted.map((one) => one.catch((cause: unknown) => cause))));
     const sent = MAX_SENT / MAX_BATCH;
     const refusal = new NotApplied('too many changes are under way on this workstation; try again');
-    expect(errors).toEqual(asked.map((_, n): unknown => (n < sent ? expect.any(OutcomeUnknown) : refusal)));
+    expect(errors).toEqual(submitted.map((_, n): unknown => (n < sent ? expect.any(OutcomeUnknown) : refusal)));
     expect(appended()).toBe(sent);
   });
 
   it("neither delays nor rejects a single command because of batches", async () => {
     const { shop, running } = await slowShop(3_000);
-    const asked = Array.from({ length: MAX_COMMANDS / MAX_BATCH }, () => running.submit(FULL_BATCH));
-    const batches = Promise.allSettled(asked);
+    const submitted = Array.from({ length: MAX_COMMANDS / MAX_BATCH }, () => running.submit(FULL_BATCH));
+    const batches = Promise.allSettled(submitted);
     expect(await shop.settled(running.submit(addPrinter('MK4')))).toMatchObject({ ok: true });
     await shop.settled(batches);
   });
@@ -57,7 +57,7 @@ it("resends a lost write even if the log is never idle", async () => {
   const leader = await shop.ready();
   const follower = shop.node(shop.followers()[0]!);
   let forwards = 0;
-  shop.meddle((_from, _to, message) => {
+  shop.intercept((_from, _to, message) => {
     if (message.type === 'forward') return forwards++ === 0 ? 'lose' : 'pass';
     return isRaft(message, 'appendReply') ? { later: 300 } : 'pass';
   });
@@ -76,7 +76,7 @@ describe("a lagging follower", () => {
     const shop = await openShop();
     const leader = shop.node(await shop.ready());
     const slow = shop.node(shop.followers()[0]!);
-    const catchUp = shop.meddle((_from, to, message) =>
+    const catchUp = shop.intercept((_from, to, message) =>
       to === slow.id && isRaft(message, 'append') ? 'lose' : 'pass',
     );
     for (const model of ['one', 'two']) await shop.settled(leader.running.submit(addPrinter(model)));
@@ -119,13 +119,13 @@ it("ignores progress reported by followers and former leaders", async () => {
   const shop = await openShop();
   const leader = await shop.ready();
   const [one = '', other = ''] = shop.followers();
-  const well = { damaged: false, forked: false, stalled: false, rules: RULES_VERSION, wall: 0 };
-  const far = { type: 'status', applied: 1_000, last: 1_000, ...well } as const;
+  const healthy = { damaged: false, forked: false, stalled: false, rules: RULES_VERSION, wall: 0 };
+  const far = { type: 'status', applied: 1_000, last: 1_000, ...healthy } as const;
   const lags = () => [one, other].map((id) => shop.node(id).running.status().lag);
-  shop.say(other, one, far);
+  shop.sendAs(other, one, far);
   await shop.run(6_000);
   expect(lags()).toEqual([0, 0]);
-  for (const id of [one, other]) shop.say(leader, id, far);
+  for (const id of [one, other]) shop.sendAs(leader, id, far);
   await shop.run(6_000);
   expect(lags()).not.toContain(0);
   await shop.stop(leader);

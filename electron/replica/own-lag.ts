@@ -6,28 +6,28 @@
 import type { Index } from '../raft/types.ts';
 
 /** A status message can overtake the entries it covers, which learners receive in batches. */
-const DUE_MS = 500;
+const GRACE_MS = 500;
 /** The 5 s write timeout minus the leader's status interval. */
-const FAR_MS = 4_500;
+const FAR_BEHIND_MS = 4_500;
 
-export type OwnLagOptions = Readonly<{
+export type LagTrackerOptions = Readonly<{
   applied: () => Index;
   commit: () => Index;
   /** Monotonic ms. */
   now: () => number;
 }>;
 
-export class OwnLag {
-  readonly #options: OwnLagOptions;
+export class LagTracker {
+  readonly #options: LagTrackerOptions;
   /** The leader's reports within `FAR_BEHIND_MS`, plus the one before. Oldest first. */
-  #heard: Readonly<{ at: number; applied: Index }>[] = [];
+  #reports: Readonly<{ at: number; applied: Index }>[] = [];
   /**
    * Time of the last report that this replica caught up with within `FAR_BEHIND_MS`. Initially the start
    * time.
    */
   #keptUpAt: number;
 
-  constructor(options: OwnLagOptions) {
+  constructor(options: LagTrackerOptions) {
     this.#options = options;
     this.#keptUpAt = options.now();
   }
@@ -35,25 +35,25 @@ export class OwnLag {
   /** Number of entries known to be committed but not applied locally. */
   get entries(): number {
     const { applied, commit } = this.#options;
-    return Math.max(0, Math.max(commit(), this.#leaderBefore(DUE_MS)) - applied());
+    return Math.max(0, Math.max(commit(), this.#leaderAppliedAgo(GRACE_MS)) - applied());
   }
 
   /** Whether a write sent now would commit but time out before being applied locally. */
-  get isFar(): boolean {
-    return this.#options.applied() < this.#leaderBefore(FAR_MS);
+  get isFarBehind(): boolean {
+    return this.#options.applied() < this.#leaderAppliedAgo(FAR_BEHIND_MS);
   }
 
   /** Time in ms since the replica last kept up (or started), or 0 unless it is far behind. */
-  get farMs(): number {
-    return this.isFar ? this.#options.now() - this.#keptUpAt : 0;
+  get farBehindMs(): number {
+    return this.isFarBehind ? this.#options.now() - this.#keptUpAt : 0;
   }
 
   /** Records the applied index reported by the leader. */
-  heard(applied: Index): void {
-    const [at, here] = [this.#options.now(), this.#options.applied()];
-    this.#keptUpAt = this.#heard.findLast((said) => said.applied <= here)?.at ?? this.#keptUpAt;
-    this.#heard = this.#heard.filter((_, n, all) => at - (all[n + 1]?.at ?? at) < FAR_MS);
-    this.#heard.push({ at, applied });
+  recordLeaderApplied(applied: Index): void {
+    const [at, localApplied] = [this.#options.now(), this.#options.applied()];
+    this.#keptUpAt = this.#reports.findLast((report) => report.applied <= localApplied)?.at ?? this.#keptUpAt;
+    this.#reports = this.#reports.filter((_, n, all) => at - (all[n + 1]?.at ?? at) < FAR_BEHIND_MS);
+    this.#reports.push({ at, applied });
   }
 
   /**
@@ -61,12 +61,12 @@ export class OwnLag {
    * @param applied the new leader's last reported index, if any
    */
   leaderChanged(applied?: Index): void {
-    this.#heard = [];
-    if (applied !== undefined) this.heard(applied);
+    this.#reports = [];
+    if (applied !== undefined) this.recordLeaderApplied(applied);
   }
 
-  #leaderBefore(ms: number): Index {
-    const then = this.#options.now() - ms;
-    return this.#heard.findLast(({ at }) => at <= then)?.applied ?? 0;
+  #leaderAppliedAgo(ms: number): Index {
+    const cutoff = this.#options.now() - ms;
+    return this.#reports.findLast(({ at }) => at <= cutoff)?.applied ?? 0;
   }
 }

@@ -10,11 +10,11 @@ export type SessionState =
   /** The session has just ended, and `id` now names its successor. */
   | 'ended';
 
-export class OwnSession {
+export class LocalSession {
   readonly #boot: string;
-  #ended = 0;
+  #generation = 0;
   #wasOpen = false;
-  #askedAt = -Infinity;
+  #requestedAt = -Infinity;
 
   /** @param boot unique across all boots of all nodes */
   constructor(boot: string) {
@@ -22,31 +22,31 @@ export class OwnSession {
   }
 
   get id(): string {
-    return this.#ended === 0 ? this.#boot : `${this.#boot}:${this.#ended}`;
+    return this.#generation === 0 ? this.#boot : `${this.#boot}:${this.#generation}`;
   }
 
   /** @param has whether a session is open in the locally applied state */
-  look(has: (id: string) => boolean): SessionState {
+  poll(has: (id: string) => boolean): SessionState {
     if (has(this.id)) {
       this.#wasOpen = true;
       return 'open';
     }
     if (!this.#wasOpen) return 'closed';
     this.#wasOpen = false;
-    this.#ended++;
-    this.#askedAt = -Infinity;
+    this.#generation++;
+    this.#requestedAt = -Infinity;
     return 'ended';
   }
 
   /** Returns true if an open request is due, and records it as sent. */
-  due(now: number, every: number): boolean {
-    if (now - this.#askedAt < every) return false;
-    this.#askedAt = now;
+  due(now: number, intervalMs: number): boolean {
+    if (now - this.#requestedAt < intervalMs) return false;
+    this.#requestedAt = now;
     return true;
   }
 
   /** Allows an immediate retry, since the last request may have been lost. */
   leaderChanged(): void {
-    this.#askedAt = -Infinity;
+    this.#requestedAt = -Infinity;
   }
 }

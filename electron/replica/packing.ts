@@ -10,27 +10,27 @@ const SEGMENT_RECORDS = 256;
 const SEGMENT_CHARACTERS = 96 * 1024;
 
 /** The unsealed records: the position of the first, and one line each. */
-type Filling = Readonly<{ first: number; lines: readonly string[]; characters: number }>;
+type OpenSegment = Readonly<{ first: number; lines: readonly string[]; characters: number }>;
 
 /** `lines`: one per record. `sha256`: hex hash of their text. `bytes`: the deflated text. */
-type Packed = Readonly<{ lines: readonly string[]; sha256: string; bytes: Buffer }>;
+type Compressed = Readonly<{ lines: readonly string[]; sha256: string; bytes: Buffer }>;
 
 export const isFull = (records: number, characters: number): boolean =>
   records >= SEGMENT_RECORDS || characters >= SEGMENT_CHARACTERS;
 
-export class Packing {
+export class SegmentCompressor {
   /** Precompressed segments by the position of their first record. */
-  readonly #packed = new Map<number, Packed>();
+  readonly #precompressed = new Map<number, Compressed>();
 
   /** Compresses, in steps, the segments that the `added` lines will fill. */
-  *expect(added: Iterable<string>, filling: Filling): Generator<undefined, void> {
-    this.#packed.clear();
+  *precompress(added: Iterable<string>, filling: OpenSegment): Generator<undefined, void> {
+    this.#precompressed.clear();
     let [first, lines, characters] = [filling.first, [...filling.lines], filling.characters];
     for (const line of added) {
       lines.push(line);
       characters += line.length + 1;
       if (isFull(lines.length, characters)) {
-        this.#packed.set(first, pack(lines));
+        this.#precompressed.set(first, compress(lines));
         [first, lines, characters] = [first + lines.length, [], 0];
       }
       yield;
@@ -38,16 +38,16 @@ export class Packing {
   }
 
   /** @param first the position of the first record */
-  pack(first: number, lines: readonly string[]): Packed {
-    const known = this.#packed.get(first);
-    this.#packed.delete(first);
+  compress(first: number, lines: readonly string[]): Compressed {
+    const cached = this.#precompressed.get(first);
+    this.#precompressed.delete(first);
     // The lines actually added may differ from those precompressed.
-    const isKnown = known?.lines.length === lines.length && known.lines.every((line, n) => line === lines[n]);
-    return isKnown ? known : pack(lines);
+    const isMatch = cached?.lines.length === lines.length && cached.lines.every((line, n) => line === lines[n]);
+    return isMatch ? cached : compress(lines);
   }
 }
 
-function pack(lines: readonly string[]): Packed {
+function compress(lines: readonly string[]): Compressed {
   const text = Buffer.from(lines.join('\n'));
   // Copied because zlib returns a view of a much larger buffer, and segments stay in memory.
   const bytes = Buffer.from(deflateRawSync(text, { level: 3 }));

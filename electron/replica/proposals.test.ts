@@ -1,17 +1,17 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import type { Proposal } from './envelope.ts';
-import { Proposals } from './proposals.ts';
+import { ProposalBatcher } from './proposals.ts';
 
 const sessionsOf = (bodies: readonly Proposal[]) =>
   bodies.map((body) => ('session' in body ? body.session : ''));
 const body = (session: string): Proposal => ({ type: 'open', node: 'a', session });
 
 /** A batcher whose fake core appends one entry per body and records the proposals. */
-function leading() {
+function setup() {
   const proposed: string[][] = [];
   let last = 0;
-  const proposals = new Proposals((ref, bodies) => {
+  const proposals = new ProposalBatcher((ref, bodies) => {
     proposed.push(sessionsOf(bodies));
     last += bodies.length;
     proposals.proposed(ref, last);
@@ -20,7 +20,7 @@ function leading() {
 }
 
 it("batches bodies from one event loop turn in order, never synchronously", async () => {
-  const { proposals, proposed } = leading();
+  const { proposals, proposed } = setup();
   proposals.add([body('1'), body('2')]);
   proposals.add([body('3')]);
   expect(proposed).toEqual([]);
@@ -29,34 +29,34 @@ it("batches bodies from one event loop turn in order, never synchronously", asyn
 });
 
 it("reports a rejection once to each submitter in that proposal only", async () => {
-  const told: string[] = [];
+  const rejected: string[] = [];
   const refs: number[] = [];
-  const proposals = new Proposals((ref) => refs.push(ref));
-  for (const name of ['a', 'b']) proposals.add([body(name)], () => told.push(name));
+  const proposals = new ProposalBatcher((ref) => refs.push(ref));
+  for (const name of ['a', 'b']) proposals.add([body(name)], () => rejected.push(name));
   await turn();
-  proposals.add([body('c')], () => told.push('c'));
+  proposals.add([body('c')], () => rejected.push('c'));
   await turn();
   proposals.proposed(refs[1]!, 3);
   proposals.notProposed(refs[1]!);
   proposals.notProposed(refs[0]!);
   proposals.notProposed(refs[0]!);
-  expect(told).toEqual(['a', 'b']);
+  expect(rejected).toEqual(['a', 'b']);
 });
 
 describe("while the previous proposal is uncommitted", () => {
   /** One entry is in flight and three are queued. */
-  async function held() {
-    const made = leading();
+  async function withQueuedBodies() {
+    const harness = setup();
     for (const name of ['0', '1', '2', '3']) {
-      made.proposals.add([body(name)]);
+      harness.proposals.add([body(name)]);
       await turn();
     }
-    expect(made.proposed).toEqual([['0']]);
-    return made;
+    expect(harness.proposed).toEqual([['0']]);
+    return harness;
   }
 
   it("batches new bodies and proposes them on commit", async () => {
-    const { proposals, proposed } = await held();
+    const { proposals, proposed } = await withQueuedBodies();
     proposals.committed(0);
     expect(proposed).toHaveLength(1);
     proposals.committed(1);
@@ -68,7 +68,7 @@ describe("while the previous proposal is uncommitted", () => {
   });
 
   it("holds bodies for at most one tick", async () => {
-    const { proposals, proposed } = await held();
+    const { proposals, proposed } = await withQueuedBodies();
     proposals.release();
     expect(proposed).toEqual([['0'], ['1', '2', '3']]);
     proposals.release();
@@ -76,7 +76,7 @@ describe("while the previous proposal is uncommitted", () => {
   });
 
   it("holds nothing while commits take longer than a tick", async () => {
-    const { proposals, proposed, last } = leading();
+    const { proposals, proposed, last } = setup();
     const add = async (name: string) => {
       proposals.add([body(name)]);
       await turn();
@@ -93,7 +93,7 @@ describe("while the previous proposal is uncommitted", () => {
   });
 
   it("does not propose twice or synchronously if the commit precedes the scheduled flush", async () => {
-    const { proposals, proposed, last } = leading();
+    const { proposals, proposed, last } = setup();
     proposals.add([body('0')]);
     await turn();
     proposals.add([body('1')]);
@@ -105,7 +105,7 @@ describe("while the previous proposal is uncommitted", () => {
 });
 
 it("does not wait for a proposal from before a leader change", async () => {
-  const { proposals, proposed } = leading();
+  const { proposals, proposed } = setup();
   proposals.add([body('1')]);
   await turn();
   proposals.leaderChanged();
@@ -116,7 +116,7 @@ it("does not wait for a proposal from before a leader change", async () => {
 
 it("does not wait for a rejected proposal", async () => {
   const proposed: string[][] = [];
-  const proposals = new Proposals((ref, bodies) => {
+  const proposals = new ProposalBatcher((ref, bodies) => {
     proposed.push(sessionsOf(bodies));
     proposals.notProposed(ref);
   });

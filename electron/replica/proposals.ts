@@ -9,25 +9,25 @@ import type { Proposal } from './envelope.ts';
 /** Called if the bodies were not appended and never will be. */
 export type Rejected = () => void;
 
-type Waiting = Readonly<{ bodies: readonly Proposal[]; rejected: Rejected; asker: NodeId | null }>;
+type QueuedBodies = Readonly<{ bodies: readonly Proposal[]; rejected: Rejected; submitter: NodeId | null }>;
 
 /**
  * Proposes bodies to the core under `ref`. Called at most once per turn, never from within `add`.
  * @param submitters the nodes waiting for these bodies
  */
-export type Propose = (ref: number, bodies: readonly Proposal[], askers: readonly NodeId[]) => void;
+export type Propose = (ref: number, bodies: readonly Proposal[], submitters: readonly NodeId[]) => void;
 
-export class Proposals {
+export class ProposalBatcher {
   readonly #propose: Propose;
-  #waiting: Waiting[] = [];
-  readonly #proposed = new Map<number, readonly Waiting[]>();
+  #queue: QueuedBodies[] = [];
+  readonly #proposed = new Map<number, readonly QueuedBodies[]>();
   /** Whether the queue is waiting for the previous proposal to commit. */
   #held = false;
   /** Last index of the previous proposal, or null if it was committed or rejected. */
   #uncommitted: Index | null = null;
   #ticks = 0;
   /** Tick count at the previous proposal. */
-  #since = 0;
+  #proposedAtTick = 0;
   /** The last commit took longer than a tick. With slow disks, held bodies would also miss the next write. */
   #isSlow = false;
   #nextRef = 1;
@@ -38,16 +38,16 @@ export class Proposals {
 
   /** Number of queued bodies. */
   get waiting(): number {
-    return this.#waiting.reduce((sum, { bodies }) => sum + bodies.length, 0);
+    return this.#queue.reduce((sum, { bodies }) => sum + bodies.length, 0);
   }
 
   /**
    * Queues bodies to be appended atomically.
    * @param submitter the peer waiting for them, if any
    */
-  add(bodies: readonly Proposal[], rejected: Rejected = () => undefined, asker: NodeId | null = null): void {
-    this.#waiting.push({ bodies, rejected, asker });
-    if (this.#waiting.length === 1) setImmediate(() => this.#look());
+  add(bodies: readonly Proposal[], rejected: Rejected = () => undefined, submitter: NodeId | null = null): void {
+    this.#queue.push({ bodies, rejected, submitter });
+    if (this.#queue.length === 1) setImmediate(() => this.#flushOrHold());
   }
 
   /** Call on every tick, so that a slow commit never holds the queue for longer. */
@@ -63,14 +63,14 @@ export class Proposals {
   proposed(ref: number, last: Index): void {
     this.#proposed.delete(ref);
     this.#uncommitted = last;
-    this.#since = this.#ticks;
+    this.#proposedAtTick = this.#ticks;
   }
 
   /** Entries up to `index` are committed. */
   committed(index: Index): void {
     if (this.#uncommitted === null || index < this.#uncommitted) return;
     this.#uncommitted = null;
-    this.#isSlow = this.#ticks - this.#since > 1;
+    this.#isSlow = this.#ticks - this.#proposedAtTick > 1;
     if (this.#held) this.#flush();
   }
 
@@ -87,21 +87,21 @@ export class Proposals {
     for (const { rejected } of batch) rejected();
   }
 
-  #look(): void {
+  #flushOrHold(): void {
     if (this.#uncommitted === null || this.#isSlow) this.#flush();
     else this.#held = true;
   }
 
   #flush(): void {
     this.#held = false;
-    const batch = this.#waiting;
-    this.#waiting = [];
+    const batch = this.#queue;
+    this.#queue = [];
     const ref = this.#nextRef++;
     this.#proposed.set(ref, batch);
     this.#propose(
       ref,
       batch.flatMap(({ bodies }) => bodies),
-      [...new Set(batch.map(({ asker }) => asker))].filter((asker) => asker !== null),
+      [...new Set(batch.map(({ submitter }) => submitter))].filter((submitter) => submitter !== null),
     );
   }
 }

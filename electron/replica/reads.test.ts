@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Reads } from './reads.ts';
+import { PendingReads } from './reads.ts';
 
 /** Tracks the state of a read's promise. */
 function watch(read: Promise<void>): { now: () => Promise<string> } {
@@ -15,11 +15,11 @@ function watch(read: Promise<void>): { now: () => Promise<string> } {
         .then(() => state),
   };
 }
-const why = () => 'no majority';
+const reason = () => 'no majority';
 
 describe('a linearizable read', () => {
   it("resolves only once its read index is applied", async () => {
-    const reads = new Reads();
+    const reads = new PendingReads();
     const read = watch(reads.add(0));
     const ref = reads.due(0)!;
     reads.readable(ref, 5, 4);
@@ -29,7 +29,7 @@ describe('a linearizable read', () => {
   });
 
   it("does not use a read index requested before it started", async () => {
-    const reads = new Reads();
+    const reads = new PendingReads();
     const first = watch(reads.add(0));
     const ref = reads.due(0)!;
     const second = watch(reads.add(1));
@@ -42,7 +42,7 @@ describe('a linearizable read', () => {
   });
 
   it("shares a request with other waiting reads and retries after a rejection", async () => {
-    const reads = new Reads();
+    const reads = new PendingReads();
     const both = [watch(reads.add(0)), watch(reads.add(0))];
     const ref = reads.due(0)!;
     expect(reads.due(0)).toBeNull();
@@ -54,17 +54,17 @@ describe('a linearizable read', () => {
   });
 
   it("times out after 2 s at any stage without affecting newer reads", async () => {
-    const reads = new Reads();
+    const reads = new PendingReads();
     const answered = watch(reads.add(0));
     reads.readable(reads.due(0)!, 9, 0);
-    const asked = watch(reads.add(0));
+    const requested = watch(reads.add(0));
     const ref = reads.due(0)!;
     const fresh = watch(reads.add(0));
     const later = watch(reads.add(1));
-    reads.expire(1_999, why);
+    reads.expire(1_999, reason);
     expect(await fresh.now()).toBe('waits');
-    reads.expire(2_000, why);
-    for (const read of [answered, asked, fresh]) expect(await read.now()).toBe('NotApplied');
+    reads.expire(2_000, reason);
+    for (const read of [answered, requested, fresh]) expect(await read.now()).toBe('NotApplied');
     reads.notReadable(ref, 2_000);
     reads.stop();
     expect(await later.now()).toBe('NotApplied');

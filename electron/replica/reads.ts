@@ -5,9 +5,9 @@
 import type { Index } from '../raft/types.ts';
 import { NotApplied } from './errors.ts';
 
-const READ_MS = 2_000;
+const READ_TIMEOUT_MS = 2_000;
 /** Delay before retrying a rejected request. */
-const AGAIN_MS = 20;
+const RETRY_DELAY_MS = 20;
 
 type Waiter = {
   readonly since: number;
@@ -15,13 +15,13 @@ type Waiter = {
   readonly reject: (error: Error) => void;
 };
 
-export class Reads {
+export class PendingReads {
   /** Reads whose index has not been requested yet. */
-  #fresh: Waiter[] = [];
+  #unsent: Waiter[] = [];
   /** Reads waiting for an index, by request reference. */
-  readonly #asked = new Map<number, Waiter[]>();
+  readonly #awaitingIndex = new Map<number, Waiter[]>();
   /** Reads waiting for their index to be applied. */
-  #answered: { index: Index; waiters: Waiter[] }[] = [];
+  #awaitingApply: { index: Index; waiters: Waiter[] }[] = [];
   #nextRef = 1;
   #notBefore = 0;
 
@@ -30,75 +30,75 @@ export class Reads {
    * @param now monotonic ms
    */
   add(now: number): Promise<void> {
-    return new Promise((resolve, reject) => this.#fresh.push({ since: now, resolve, reject }));
+    return new Promise((resolve, reject) => this.#unsent.push({ since: now, resolve, reject }));
   }
 
-  get isAsking(): boolean {
-    return this.#fresh.length > 0;
+  get hasUnsent(): boolean {
+    return this.#unsent.length > 0;
   }
 
   /** Returns the reference of a new request that covers all unsent reads, or null if none is due. */
   due(now: number): number | null {
-    if (this.#fresh.length === 0 || now < this.#notBefore) return null;
+    if (this.#unsent.length === 0 || now < this.#notBefore) return null;
     const ref = this.#nextRef++;
-    this.#asked.set(ref, this.#fresh);
-    this.#fresh = [];
+    this.#awaitingIndex.set(ref, this.#unsent);
+    this.#unsent = [];
     return ref;
   }
 
   /** Handles the read index from the leader. */
   readable(ref: number, index: Index, applied: Index): void {
-    const waiters = this.#asked.get(ref);
+    const waiters = this.#awaitingIndex.get(ref);
     if (waiters === undefined) return;
-    this.#asked.delete(ref);
-    this.#answered.push({ index, waiters });
+    this.#awaitingIndex.delete(ref);
+    this.#awaitingApply.push({ index, waiters });
     this.applied(applied);
   }
 
   /** Requeues the reads of a failed request. */
   notReadable(ref: number, now: number): void {
-    const waiters = this.#asked.get(ref);
+    const waiters = this.#awaitingIndex.get(ref);
     if (waiters === undefined) return;
-    this.#asked.delete(ref);
-    this.#fresh = waiters.concat(this.#fresh);
-    this.#notBefore = now + AGAIN_MS;
+    this.#awaitingIndex.delete(ref);
+    this.#unsent = waiters.concat(this.#unsent);
+    this.#notBefore = now + RETRY_DELAY_MS;
   }
 
   /** Resolves reads waiting for `index` or lower. */
   applied(index: Index): void {
-    if (this.#answered.length === 0) return;
-    const ready = this.#answered.filter((group) => group.index <= index);
+    if (this.#awaitingApply.length === 0) return;
+    const ready = this.#awaitingApply.filter((group) => group.index <= index);
     if (ready.length === 0) return;
-    this.#answered = this.#answered.filter((group) => group.index > index);
+    this.#awaitingApply = this.#awaitingApply.filter((group) => group.index > index);
     for (const { waiters } of ready) for (const { resolve } of waiters) resolve();
   }
 
   /** Rejects reads that have timed out. */
   expire(now: number, reason: () => string): void {
-    this.#giveUp((waiter) => now - waiter.since >= READ_MS, reason);
+    this.#rejectWhere((waiter) => now - waiter.since >= READ_TIMEOUT_MS, reason);
   }
 
   stop(): void {
-    this.#giveUp(
+    this.#rejectWhere(
       () => true,
       () => 'this workstation is shutting down',
     );
   }
 
-  #giveUp(late: (waiter: Waiter) => boolean, reason: () => string): void {
-    if (this.#fresh.length + this.#asked.size + this.#answered.length === 0) return;
+  #rejectWhere(shouldReject: (waiter: Waiter) => boolean, reason: () => string): void {
+    if (this.#unsent.length + this.#awaitingIndex.size + this.#awaitingApply.length === 0) return;
     const keep = (waiters: Waiter[]): Waiter[] => {
-      if (!waiters.some(late)) return waiters;
-      for (const waiter of waiters) if (late(waiter)) waiter.reject(new NotApplied(reason()));
-      return waiters.filter((waiter) => !late(waiter));
+      if (!waiters.some(shouldReject)) return waiters;
+      for (const waiter of waiters) if (shouldReject(waiter)) waiter.reject(new NotApplied(reason()));
+      return waiters.filter((waiter) => !shouldReject(waiter));
     };
-    this.#fresh = keep(this.#fresh);
-    for (const [ref, waiters] of this.#asked) {
-      const kept = keep(waiters);
-      if (kept.length > 0) this.#asked.set(ref, kept);
-      else this.#asked.delete(ref);
+    this.#unsent = keep(this.#unsent);
+    for (const [ref, waiters] of this.#awaitingIndex) {
+      const remaining = keep(waiters);
+      if (remaining.length > 0) this.#awaitingIndex.set(ref, remaining);
+      else this.#awaitingIndex.delete(ref);
     }
-    for (const group of this.#answered) group.waiters = keep(group.waiters);
-    this.#answered = this.#answered.filter((group) => group.waiters.length > 0);
+    for (const group of this.#awaitingApply) group.waiters = keep(group.waiters);
+    this.#awaitingApply = this.#awaitingApply.filter((group) => group.waiters.length > 0);
   }
 }

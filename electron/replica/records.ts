@@ -15,14 +15,14 @@ import {
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import { Roster } from '../membership/roster/types.ts';
 import type { FrozenArchive } from './archives.ts';
-import { Founding, type LogAnswer } from './envelope.ts';
+import { BootstrapRecord, type LogResult } from './envelope.ts';
 import { NewerSnapshotError, StateError } from './errors.ts';
 import type { KeyRecord } from './keys.ts';
 import { rowItem } from './row-digest.ts';
 import type { Segment } from './segments.ts';
 import type { Outcome, SessionRecord } from './sessions.ts';
 
-const whole = z.int().nonnegative();
+const nonNegativeInt = z.int().nonnegative();
 const text = z.string();
 const texts = z.array(text).readonly();
 
@@ -40,11 +40,11 @@ const answer = z.discriminatedUnion('ok', [
     ok: z.literal(true),
     id: text,
     ids: z.exactOptional(texts),
-    filed: z.exactOptional(z.tuple([whole, whole]).readonly()),
+    filed: z.exactOptional(z.tuple([nonNegativeInt, nonNegativeInt]).readonly()),
     conflicts: z.exactOptional(z.array(z.strictObject({ activity: text, refusal })).readonly()),
   }),
   z.strictObject({ ok: z.literal(false), refusal }),
-]) as unknown as z.ZodType<LogAnswer>;
+]) as unknown as z.ZodType<LogResult>;
 const outcome: z.ZodType<Outcome> = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('answered'), answer }),
   z.strictObject({ kind: z.literal('keyReused') }),
@@ -54,16 +54,16 @@ const outcome: z.ZodType<Outcome> = z.discriminatedUnion('kind', [
 const session: z.ZodType<SessionRecord> = z.strictObject({
   id: text,
   node: text,
-  low: whole,
+  low: nonNegativeInt,
   usedAge: z.number(),
-  answers: z.array(z.tuple([whole, outcome])),
+  answers: z.array(z.tuple([nonNegativeInt, outcome])),
 });
 const key: z.ZodType<KeyRecord> = z.strictObject({ key: text, command: text, age: z.number(), answer });
 const header = z.strictObject({
   /** The shop's rules version, which also versions the records. Their schemas reject unknown fields. */
   v: z.int().positive().max(RULES_VERSION),
-  index: whole,
-  term: whole,
+  index: nonNegativeInt,
+  term: nonNegativeInt,
   configuration: z.strictObject({
     voters: z.array(text).readonly(),
     outgoing: z.array(text).readonly(),
@@ -71,14 +71,14 @@ const header = z.strictObject({
   }),
   age: z.number().nonnegative(),
   digest: text.regex(/^[0-9a-f]{64}$/),
-  founding: Founding.nullable(),
+  founding: BootstrapRecord.nullable(),
   roster: Roster,
 });
 
 const segment = z.strictObject({
   archive: z.enum(ARCHIVES),
-  first: whole,
-  count: whole,
+  first: nonNegativeInt,
+  count: nonNegativeInt,
   ids: texts,
   sha256: text.regex(/^[0-9a-f]{64}$/),
   /** Deflated, in base64. */
@@ -102,20 +102,20 @@ export type StateRecord =
  * @throws NewerSnapshotError, StateError
  */
 export function parseRecord(line: string): StateRecord {
-  const [kind, value] = pair(line);
+  const [kind, value] = parseLine(line);
   if (kind === 'state') {
     if (versionOf(value) > RULES_VERSION) throw new NewerSnapshotError();
-    return { kind, value: checked(header, kind, value) };
+    return { kind, value: validate(header, kind, value) };
   }
-  if (kind === 'session') return { kind, value: checked(session, kind, value) };
-  if (kind === 'key') return { kind, value: checked(key, kind, value) };
+  if (kind === 'session') return { kind, value: validate(session, kind, value) };
+  if (kind === 'key') return { kind, value: validate(key, kind, value) };
   if (kind === 'segment') {
-    const { archive, bytes, ...rest } = checked(segment, kind, value);
+    const { archive, bytes, ...rest } = validate(segment, kind, value);
     return { kind, archive, segment: { ...rest, bytes: Buffer.from(bytes, 'base64') } };
   }
-  if (kind === 'archived') return { kind, ...checked(archived, kind, value) };
+  if (kind === 'archived') return { kind, ...validate(archived, kind, value) };
   if (!isTable(kind)) throw new StateError(`a snapshot has a record of the unknown kind "${kind}"`);
-  const entity = checked(rows[kind], kind, value);
+  const entity = validate(rows[kind], kind, value);
   // The schema was picked by the table; the compiler cannot see that across a union.
   return { kind: 'row', change: { table: kind, id: entity.id, entity } as Change };
 }
@@ -134,11 +134,11 @@ export function* recordLines(
   { sessions, keys, tables, archives }: Contents,
 ): Generator<string> {
   yield JSON.stringify(['state', head]);
-  for (const one of sessions) yield JSON.stringify(['session', one]);
-  for (const one of keys) yield JSON.stringify(['key', one]);
+  for (const item of sessions) yield JSON.stringify(['session', item]);
+  for (const item of keys) yield JSON.stringify(['key', item]);
   for (const [table, entities] of tables) for (const entity of entities) yield rowItem(table, entity);
   for (const [archive, { segments, open }] of archives) {
-    for (const one of segments) yield segmentLine(archive, one);
+    for (const item of segments) yield segmentLine(archive, item);
     for (const line of open) yield JSON.stringify(['archived', { archive, line }]);
   }
 }
@@ -150,7 +150,7 @@ function segmentLine(archive: ArchiveName, { first, count, ids, sha256, bytes }:
   return JSON.stringify(['segment', { archive, first, count, ids, sha256, bytes: bytes.toString('base64') }]);
 }
 
-function pair(line: string): [string, unknown] {
+function parseLine(line: string): [string, unknown] {
   let value: unknown;
   try {
     value = JSON.parse(line);
@@ -163,7 +163,7 @@ function pair(line: string): [string, unknown] {
   return [kind, inner];
 }
 
-function checked<T>(schema: z.ZodType<T>, kind: string, value: unknown): T {
+function validate<T>(schema: z.ZodType<T>, kind: string, value: unknown): T {
   const parsed = schema.safeParse(value);
   if (parsed.success) return parsed.data;
   throw new StateError(`a record of the kind "${kind}" is invalid`, { cause: parsed.error });

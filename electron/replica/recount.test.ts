@@ -4,29 +4,29 @@ import { fuzzRuns } from '../../shared/testing/depth.ts';
 import { canonical } from '../../shared/domain/canonical.ts';
 import { commandLogs } from '../../shared/domain/testing/commands.ts';
 import { StateError } from './errors.ts';
-import { Machine } from './machine.ts';
+import { StateMachine } from './machine.ts';
 import { parseRecord } from './records.ts';
-import { type KnownSegments, noteLoaded, Recount } from './recount.ts';
+import { type KnownSegments, markLoaded, SnapshotVerifier } from './recount.ts';
 import { bodiesOf, logOf } from './testing/logs.ts';
 import { addPrinter } from './testing/workplace.ts';
 
 function recordsOf(bodies: Parameters<typeof logOf>[0]): string[] {
-  const machine = new Machine();
+  const machine = new StateMachine();
   for (const entry of logOf(bodies)) machine.apply(entry);
   return [...machine.freeze().records];
 }
 
-function count(lines: readonly string[], known: KnownSegments = new Map()): void {
-  const recount = new Recount(known);
-  for (const line of lines) recount.take(line);
-  recount.assertWhole();
+function verify(lines: readonly string[], known: KnownSegments = new Map()): void {
+  const verifier = new SnapshotVerifier(known);
+  for (const line of lines) verifier.add(line);
+  verifier.assertValid();
 }
 
 describe('snapshot verification', () => {
   it('accepts the snapshot of any state', () => {
     fc.assert(
       fc.property(commandLogs, (commands) => {
-        expect(() => count(recordsOf(bodiesOf(commands)))).not.toThrow();
+        expect(() => verify(recordsOf(bodiesOf(commands)))).not.toThrow();
       }),
       { numRuns: fuzzRuns(40) },
     );
@@ -50,13 +50,13 @@ describe("a previously verified segment", () => {
   it("is recognised but must still be in order", () => {
     const lines = recordsOf(bodies);
     const known: KnownSegments = new Map();
-    count(lines, known);
+    verify(lines, known);
     expect(known.size).toBe(2);
-    count(lines, known);
+    verify(lines, known);
     const [one = 0, other = 0] = lines.flatMap((line, n) => (line.startsWith('["segment"') ? [n] : []));
-    const turned = lines.with(one, lines[other] ?? '').with(other, lines[one] ?? '');
-    expect(() => count(turned, known)).toThrow(StateError);
-    expect(() => count(lines.toSpliced(other, 1), known)).toThrow(StateError);
+    const swapped = lines.with(one, lines[other] ?? '').with(other, lines[one] ?? '');
+    expect(() => verify(swapped, known)).toThrow(StateError);
+    expect(() => verify(lines.toSpliced(other, 1), known)).toThrow(StateError);
   });
 
   it.each(['written', 'loaded'])(
@@ -64,12 +64,12 @@ describe("a previously verified segment", () => {
     (how) => {
       const lines = recordsOf(bodies);
       const known: KnownSegments = new Map();
-      if (how === 'written') count(lines, known);
-      else for (const line of lines) noteLoaded(known, line);
+      if (how === 'written') verify(lines, known);
+      else for (const line of lines) markLoaded(known, line);
       const changed = lines.map((line) =>
         line.replace(/("bytes":".{40})./, (_, start: string) => `${start}!`),
       );
-      expect(() => count(changed, known)).toThrow(StateError);
+      expect(() => verify(changed, known)).toThrow(StateError);
     },
   );
 });

@@ -11,36 +11,36 @@ import { StateError } from './errors.ts';
 import { keyItem } from './keys.ts';
 import { type Header, parseRecord } from './records.ts';
 import { rowItem } from './row-digest.ts';
-import { assertWhole, segmentItem } from './segments.ts';
+import { verifySegment, segmentItem } from './segments.ts';
 import { sessionItems } from './sessions.ts';
 
 /** A verified segment. `item` is its hash in the digest. */
-type Segment = Readonly<{ archive: ArchiveName; first: number; count: number; item: string }>;
+type VerifiedSegment = Readonly<{ archive: ArchiveName; first: number; count: number; item: string }>;
 /**
  * Segments that need no decompression, by `segmentKey`. Segments are immutable, so successive snapshots share
  * most of them. Null marks a segment loaded from a snapshot, which its writer verified.
  */
-export type KnownSegments = Map<string, Segment | null>;
+export type KnownSegments = Map<string, VerifiedSegment | null>;
 
-const PLACE = /^\["segment",\{"archive":"(\w+)","first":(\d+),/;
+const SEGMENT_PREFIX = /^\["segment",\{"archive":"(\w+)","first":(\d+),/;
 
 /** A segment's position plus a checksum of its line, to catch memory corruption. Null for other records. */
-function nameOf(line: string): string | null {
-  const place = PLACE.exec(line);
-  return place && `${place[1]} ${place[2]} ${crc32(line)}`;
+function segmentKey(line: string): string | null {
+  const match = SEGMENT_PREFIX.exec(line);
+  return match && `${match[1]} ${match[2]} ${crc32(line)}`;
 }
 
 /** Call for each line of a loaded snapshot, or the next verification decompresses the whole history. */
-export function noteLoaded(known: KnownSegments, line: string): void {
-  const name = nameOf(line);
-  if (name !== null && !known.has(name)) known.set(name, null);
+export function markLoaded(known: KnownSegments, line: string): void {
+  const key = segmentKey(line);
+  if (key !== null && !known.has(key)) known.set(key, null);
 }
 
-export class Recount {
+export class SnapshotVerifier {
   readonly #known: KnownSegments;
   readonly #sum = new HashSum();
   /** Number of records seen per archive. */
-  readonly #filed = { jobs: 0, prints: 0, activity: 0 };
+  readonly #archiveLengths = { jobs: 0, prints: 0, activity: 0 };
   /** Archives for which unsealed records have been seen. */
   readonly #open = new Set<ArchiveName>();
   #header: Header | null = null;
@@ -51,60 +51,60 @@ export class Recount {
   }
 
   /** @throws NewerSnapshotError, StateError */
-  take(line: string): void {
-    if (this.#header !== null && this.#takeKnownSegment(line)) return;
+  add(line: string): void {
+    if (this.#header !== null && this.#addKnownSegment(line)) return;
     const record = parseRecord(line);
     if ((record.kind === 'state') !== (this.#header === null))
       throw new StateError('a snapshot begins with the header of its state and has no other');
     switch (record.kind) {
       case 'state':
         this.#header = record.value;
-        return headerItems(record.value).forEach((item) => this.#count(item));
+        return headerItems(record.value).forEach((item) => this.#addItem(item));
       case 'session':
-        for (const item of sessionItems(record.value)) this.#count(item);
+        for (const item of sessionItems(record.value)) this.#addItem(item);
         return;
       case 'key':
-        return this.#count(keyItem(record.value));
+        return this.#addItem(keyItem(record.value));
       case 'row':
         // Snapshots contain no deleted rows.
-        if (record.change.entity !== null) this.#count(rowItem(record.change.table, record.change.entity));
+        if (record.change.entity !== null) this.#addItem(rowItem(record.change.table, record.change.entity));
         return;
       case 'segment': {
         const { archive, segment } = record;
-        const name = nameOf(line);
-        if (name === null || !this.#known.has(name)) assertWhole(archive, segment);
+        const key = segmentKey(line);
+        if (key === null || !this.#known.has(key)) verifySegment(archive, segment);
         const { first, count } = segment;
         const known = { archive, first, count, item: hashOf(segmentItem(archive, segment)) };
-        if (name !== null) this.#known.set(name, known);
-        return this.#takeSegment(known);
+        if (key !== null) this.#known.set(key, known);
+        return this.#addSegment(known);
       }
       case 'archived':
         JSON.parse(record.line);
         this.#open.add(record.archive);
-        return this.#count(archivedItem(record.archive, this.#filed[record.archive]++, record.line));
+        return this.#addItem(archivedItem(record.archive, this.#archiveLengths[record.archive]++, record.line));
     }
   }
 
   /** Counts a segment that an earlier snapshot already verified. Returns false for any other line. */
-  #takeKnownSegment(line: string): boolean {
-    const segment = this.#known.get(nameOf(line) ?? '') ?? null;
-    if (segment !== null) this.#takeSegment(segment);
+  #addKnownSegment(line: string): boolean {
+    const segment = this.#known.get(segmentKey(line) ?? '') ?? null;
+    if (segment !== null) this.#addSegment(segment);
     return segment !== null;
   }
 
-  #takeSegment({ archive, first, count, item }: Segment): void {
-    if (first !== this.#filed[archive] || this.#open.has(archive))
+  #addSegment({ archive, first, count, item }: VerifiedSegment): void {
+    if (first !== this.#archiveLengths[archive] || this.#open.has(archive))
       throw new StateError(`a segment of "${archive}" does not follow the one before`);
-    this.#filed[archive] += count;
+    this.#archiveLengths[archive] += count;
     this.#sum.add(item);
   }
 
-  #count(item: string): void {
+  #addItem(item: string): void {
     this.#sum.add(hashOf(item));
   }
 
   /** @throws StateError if the records do not match the header's digest */
-  assertWhole(): void {
+  assertValid(): void {
     if (this.#header !== null && this.#header.digest === this.#sum.toString()) return;
     throw new StateError(
       `a snapshot of entry ${this.#header?.index ?? 0} does not hold the state that it says`,

@@ -42,7 +42,7 @@ describe('a write', () => {
     for (const lost of ['append', 'heartbeat'] as const) {
       const leader = shop.leader() ?? first;
       const writer = shop.followers()[0] ?? follower!;
-      const end = shop.meddle((from, _to, message) =>
+      const end = shop.intercept((from, _to, message) =>
         from === leader && message.type === 'raft' && message.message.type === lost ? 'lose' : 'pass',
       );
       const answer = shop.node(writer).running.submit(addPrinter(lost));
@@ -60,15 +60,15 @@ describe('a write', () => {
     const shop = await openShop();
     await shop.ready();
     const [follower] = shop.followers();
-    for (const fate of ['lose', { later: 1_500 }] as const) {
-      let met = 0;
-      const end = shop.meddle((_from, _to, message) =>
-        message.type === 'forward' && met++ === 0 ? fate : 'pass',
+    for (const outcome of ['lose', { later: 1_500 }] as const) {
+      let forwards = 0;
+      const end = shop.intercept((_from, _to, message) =>
+        message.type === 'forward' && forwards++ === 0 ? outcome : 'pass',
       );
-      const model = JSON.stringify(fate);
+      const model = JSON.stringify(outcome);
       const answer = shop.node(follower!).running.submit(addPrinter(model));
       expect(await shop.settled(answer)).toMatchObject({ ok: true });
-      expect(met).toBe(2);
+      expect(forwards).toBe(2);
       await shop.run(2_000);
       expect(shop.node(follower!).printers(model)).toBe(1);
       end();
@@ -109,7 +109,7 @@ describe('a write', () => {
     const shop = await openShop();
     await shop.ready();
     const [follower] = shop.followers();
-    shop.meddle((_from, _to, message) => (message.type === 'forward' ? 'lose' : 'pass'));
+    shop.intercept((_from, _to, message) => (message.type === 'forward' ? 'lose' : 'pass'));
     const from = shop.now;
     expect(await shop.settled(shop.node(follower!).running.submit(addPrinter('MK4')))).toBeInstanceOf(
       OutcomeUnknown,
@@ -137,12 +137,12 @@ describe('a node', () => {
     const [follower, other] = shop.followers();
     await shop.settled(shop.node(follower!).running.submit(addPrinter('before')));
     // In flight at shutdown, and delivered after the restart.
-    const end = shop.meddle((_from, _to, message) => (message.type === 'forward' ? { later: 300 } : 'pass'));
+    const end = shop.intercept((_from, _to, message) => (message.type === 'forward' ? { later: 300 } : 'pass'));
     const cutOff = shop.node(follower!).running.submit(addPrinter('meanwhile'));
-    const fate = shop.settled(cutOff);
+    const outcome = shop.settled(cutOff);
     await shop.run(50);
     await shop.stop(follower!);
-    expect(await fate).toBeInstanceOf(OutcomeUnknown);
+    expect(await outcome).toBeInstanceOf(OutcomeUnknown);
     end();
     await shop.start(follower!);
     await shop.ready();
@@ -160,10 +160,10 @@ describe('a node', () => {
     const leader = await shop.ready();
     const [follower] = shop.followers();
     const { running } = shop.node(follower!);
-    const end = shop.meddle((_from, _to, message) => (message.type === 'forward' ? { later: 400 } : 'pass'));
+    const end = shop.intercept((_from, _to, message) => (message.type === 'forward' ? { later: 400 } : 'pass'));
     const write = shop.settled(running.submit(addPrinter('under way')));
     await shop.run(50);
-    shop.say(follower!, leader, { type: 'open', session: 'another boot' });
+    shop.sendAs(follower!, leader, { type: 'open', session: 'another boot' });
     expect(await write).toBeInstanceOf(OutcomeUnknown);
     end();
     expect(await shop.settled(running.submit(addPrinter('next')))).toMatchObject({ ok: true });
@@ -176,8 +176,8 @@ describe('a node', () => {
   it("compacts its log and sends a snapshot to a follower that was offline", async () => {
     const shop = await openShop({ snapshotEntries: 400 });
     const leader = await shop.ready();
-    const [away, other] = shop.followers();
-    await shop.stop(away!);
+    const [offline, other] = shop.followers();
+    await shop.stop(offline!);
     for (let n = 0; n < 8; n++) {
       const writes = Array.from({ length: 200 }, (_, i) => addPrinter(`${n}/${i}`));
       await shop.settled(Promise.all(writes.map((write) => shop.node(other!).running.submit(write))));
@@ -186,42 +186,42 @@ describe('a node', () => {
     expect(snapshotIndex).toBeGreaterThan(1_000);
     expect(core.firstIndex).toBeGreaterThan(snapshotIndex - 1_001);
     expect(shop.node(leader).storage.dropped).toBe(snapshotIndex);
-    await shop.start(away!);
-    await shop.until('the snapshot is installed', () => shop.node(away!).resets > 0);
+    await shop.start(offline!);
+    await shop.until('the snapshot is installed', () => shop.node(offline!).resets > 0);
     await shop.ready();
-    expect(shop.node(away!).resets).toBe(1);
-    expect(await shop.settled(shop.node(away!).running.submit(addPrinter('back')))).toMatchObject({
+    expect(shop.node(offline!).resets).toBe(1);
+    expect(await shop.settled(shop.node(offline!).running.submit(addPrinter('back')))).toMatchObject({
       ok: true,
     });
     await shop.settled(shop.node(leader).running.barrier());
     const digests = ['a', 'b', 'c'].map((id) => shop.node(id).running.status().digest);
     expect(new Set(digests).size).toBe(1);
     // It also restarts from the received snapshot and the log that follows it.
-    await shop.stop(away!);
-    await shop.start(away!);
+    await shop.stop(offline!);
+    await shop.start(offline!);
     await shop.ready();
-    expect(shop.node(away!).running.status().digest).toBe(shop.node(leader).running.status().digest);
+    expect(shop.node(offline!).running.status().digest).toBe(shop.node(leader).running.status().digest);
   });
 
   it("replaces a corrupt snapshot when a follower needs it", async () => {
     const shop = await openShop({ snapshotEntries: 100, keepBehindSnapshot: 10 });
     const { running, storage } = shop.node(await shop.ready());
-    const [away] = shop.followers();
-    await shop.stop(away!);
+    const [offline] = shop.followers();
+    await shop.stop(offline!);
     await shop.settled(
       Promise.all(Array.from({ length: 150 }, (_, n) => running.submit(addPrinter(`${n}`)))),
     );
     await shop.run(500);
-    storage.rotten = storage.snapshot;
-    await shop.start(away!);
+    storage.corruptSnapshot = storage.snapshot;
+    await shop.start(offline!);
     await shop.run(2_000);
     expect(running.status().drops).toMatchObject({ 'own snapshot damaged': 1 });
-    expect(shop.node(away!).running.status().digest).toBe(running.status().digest);
+    expect(shop.node(offline!).running.status().digest).toBe(running.status().digest);
   });
 
   describe("with a large apply backlog", () => {
     /** Starts three nodes and blocks one follower from applying entries. */
-    async function slowOne() {
+    async function withBlockedFollower() {
       const shop = await openShop({ snapshotEntries: 20, unappliedBytes: 10_000 });
       const leader = await shop.ready();
       const [slow, other] = shop.followers();
@@ -233,29 +233,29 @@ describe('a node', () => {
       const { storage } = shop.node(slow!);
       await shop.until('a snapshot', () => storage.snapshot !== null);
       await shop.stop(slow!);
-      let goOn = () => {};
-      storage.reading = new Promise((resolve) => (goOn = resolve));
+      let resume = () => {};
+      storage.reading = new Promise((resolve) => (resume = resolve));
       await shop.start(slow!);
       await shop.run(500);
       const lastOf = (id: string) => shop.node(id).running.core.lastIndex;
-      return { shop, leader, slow: slow!, other: other!, write, goOn, lastOf };
+      return { shop, leader, slow: slow!, other: other!, write, goOn: resume, lastOf };
     }
 
     it("is throttled while the others form a quorum, and catches up", async () => {
-      const { shop, leader, slow, write, goOn, lastOf } = await slowOne();
+      const { shop, leader, slow, write, goOn: resume, lastOf } = await withBlockedFollower();
       const before = lastOf(slow);
       await write(200);
       expect(lastOf(leader) - before).toBeGreaterThanOrEqual(200);
       // Its backlog limit, plus entries sent before it could signal backpressure.
       expect(lastOf(slow) - before).toBeLessThan(60);
       expect(shop.leader()).toBe(leader);
-      goOn();
+      resume();
       await shop.until('it has everything', () => shop.node(slow).running.appliedIndex >= lastOf(leader));
       expect(shop.node(slow).running.status().digest).toBe(shop.node(leader).running.status().digest);
     });
 
     it("still completes a quorum, which then accepts writes only up to its backlog limit", async () => {
-      const { shop, leader, slow, other, goOn, lastOf } = await slowOne();
+      const { shop, leader, slow, other, goOn: resume, lastOf } = await withBlockedFollower();
       await shop.stop(other);
       const write = () => shop.settled(shop.node(leader).running.submit(addPrinter('x'.repeat(80))));
       expect(await write()).toMatchObject({ ok: true });
@@ -264,7 +264,7 @@ describe('a node', () => {
       while (!(answer instanceof NotApplied) && lastOf(leader) - before < 200) answer = await write();
       expect(answer).toBeInstanceOf(NotApplied);
       expect(lastOf(slow)).toBe(lastOf(leader));
-      goOn();
+      resume();
       await shop.until('it has caught up', () => shop.node(slow).running.appliedIndex >= lastOf(leader));
       await shop.run(200);
       expect(await write()).toMatchObject({ ok: true });
@@ -275,17 +275,17 @@ describe('a node', () => {
     const shop = await openShop();
     const leader = await shop.ready();
     const [one] = shop.followers();
-    const told = (at: string) => shop.node(at).running.status().peers.get(one!)?.damaged;
-    await shop.until('the log is reported intact', () => told(leader) === false);
+    const reportedDamaged = (at: string) => shop.node(at).running.status().peers.get(one!)?.damaged;
+    await shop.until('the log is reported intact', () => reportedDamaged(leader) === false);
     await shop.stop(one!);
     shop.node(one!).storage.damaged = true;
     await shop.start(one!);
-    await shop.until('the log is reported damaged', () => told(leader) === true);
+    await shop.until('the log is reported damaged', () => reportedDamaged(leader) === true);
     // Only a leader elected after the damage can determine what was lost.
     await shop.stop(leader);
     await shop.start(leader);
     await shop.ready();
-    await shop.until('the log is repaired', () => told(shop.leader()!) === false);
+    await shop.until('the log is repaired', () => reportedDamaged(shop.leader()!) === false);
   });
 
   it("rejects pending and new requests when stopped", async () => {
@@ -293,7 +293,7 @@ describe('a node', () => {
     await shop.ready();
     const [follower] = shop.followers();
     const { running } = shop.node(follower!);
-    shop.meddle((from) => (from === follower ? 'lose' : 'pass'));
+    shop.intercept((from) => (from === follower ? 'lose' : 'pass'));
     const sent = running.submit(addPrinter('sent'));
     await shop.run(50);
     const fresh = running.submit(addPrinter('fresh'));
@@ -338,16 +338,16 @@ describe('a node', () => {
     const slow = shop.node(shop.followers()[0]!);
     let endWrite: () => void = () => undefined;
     slow.storage.writing = () => new Promise((resolve) => (endWrite = resolve));
-    const hangs: unknown[] = [];
+    const stalledSamples: unknown[] = [];
     for (let second = 1; second <= 16; second++) {
       await shop.settled(leader.running.submit(addPrinter(`model ${second}`)));
       if (second % 4 === 0) endWrite();
       await shop.run(1_000);
-      if (second > 8) hangs.push(leader.running.peers.get(slow.id)?.stalled);
+      if (second > 8) stalledSamples.push(leader.running.peers.get(slow.id)?.stalled);
     }
     slow.storage.writing = () => Promise.resolve();
     endWrite();
-    expect(hangs).toEqual(Array(8).fill(true));
+    expect(stalledSamples).toEqual(Array(8).fill(true));
   });
 
   it("is not marked as stalled by 2 s writes, even if a command waits for two", async () => {
@@ -355,24 +355,24 @@ describe('a node', () => {
     const { storage, running } = shop.node(await shop.ready());
     storage.writing = () => new Promise((resolve) => setTimeout(resolve, 2_000));
     const answers = [];
-    const hangs = [];
+    const stalledSamples = [];
     for (let n = 0; n < 20; n++) {
       answers.push(running.submit(addPrinter(`model ${n}`)));
       await shop.run(500);
-      hangs.push(running.status().stalled);
+      stalledSamples.push(running.status().stalled);
     }
     storage.writing = () => Promise.resolve();
     expect(await shop.settled(Promise.all(answers))).toMatchObject(Array(20).fill({ ok: true }));
-    expect(hangs).not.toContain(true);
+    expect(stalledSamples).not.toContain(true);
   });
 
   it("drops protocol violations, counts them by reason and continues", async () => {
     const shop = await openShop();
     const leader = await shop.ready();
-    const [liar] = shop.followers();
+    const [faulty] = shop.followers();
     const { term, lastIndex } = shop.node(leader).running.status().core;
     const message = { type: 'appendReply', term, match: lastIndex + 1_000 } as const;
-    for (let n = 0; n < 2; n++) shop.say(liar!, leader, { type: 'raft', message });
+    for (let n = 0; n < 2; n++) shop.sendAs(faulty!, leader, { type: 'raft', message });
     await shop.run(50);
     expect(shop.node(leader).running.status().drops).toMatchObject({ 'acknowledges what was never sent': 2 });
     expect(shop.leader()).toBe(leader);

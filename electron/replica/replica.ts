@@ -9,33 +9,33 @@
  * - `status/` tracks the leader, peers, lag and divergence.
  * If any component fails, the replica rejects pending requests, disconnects and reports the cause.
  */
-import type { Answer } from '../../shared/domain/answers.ts';
+import type { CommandResult } from '../../shared/domain/answers.ts';
 import type { LiveState } from '../../shared/domain/model.ts';
 import type { Address } from '../links/types.ts';
 import type { CoreView, Index, NodeId, Term } from '../raft/types.ts';
-import type { Aside } from '../membership/asides.ts';
+import type { ControlMessage } from '../membership/asides.ts';
 import type { Roster } from '../membership/roster/types.ts';
 import { NotApplied } from './errors.ts';
-import { type AnswerTo, encodeEnvelope, type LogInput, type Proposal } from './envelope.ts';
-import { Leadership } from './leadership.ts';
-import { type Meters, NO_METERS } from './meters.ts';
+import { type ResultFor, encodeEnvelope, type LogInput, type Proposal } from './envelope.ts';
+import { LeaderTracker } from './leadership.ts';
+import { type ReplicaMetrics, NO_METRICS } from './meters.ts';
 import { defaultTiming, type ReplicaOptions, type Timing } from './options.ts';
-import { assemble, type Parts } from './parts.ts';
-import { type Clock, Stamps, systemClock } from './stamps.ts';
+import { createComponents, type ReplicaComponents } from './parts.ts';
+import { type Clock, Timestamper, systemClock } from './stamps.ts';
 import {
-  FORKED,
-  isMajority,
-  OTHERS_STALLED,
+  FORKED_MESSAGE,
+  hasQuorum,
+  PEER_STALLED_MESSAGE,
   type PeerStatus,
-  type Reach,
-  reachOf,
+  type QuorumStatus,
+  quorumStatus,
   type ReplicaStatus,
-  SPLIT,
-  STALLED,
-  whyNotNow,
+  SPLIT_MESSAGE,
+  STALLED_MESSAGE,
+  unavailableReason,
 } from './status.ts';
-import { refusalOf, runOf, type WireMessage } from './wire.ts';
-import type { By } from './submissions.ts';
+import { rejectionFor, toProposal, type WireMessage } from './wire.ts';
+import type { WriteContext } from './submissions.ts';
 
 export { defaultTiming, type ReplicaOptions, type Timing } from './options.ts';
 export type { PeerStatus, ReplicaStatus } from './status.ts';
@@ -54,14 +54,14 @@ export class Replica {
   readonly #options: ReplicaOptions;
   readonly #timing: Timing;
   readonly #clock: Clock;
-  readonly #meters: Meters;
-  readonly #parts: Parts;
-  readonly #stamps: Stamps;
-  readonly #leadership: Leadership;
+  readonly #metrics: ReplicaMetrics;
+  readonly #components: ReplicaComponents;
+  readonly #timestamper: Timestamper;
+  readonly #leadership: LeaderTracker;
   /** Dropped messages and snapshots, by reason. */
   readonly #dropped = new Map<string, number>();
   /** Time in ms since `#runPeriodicTasks`. */
-  #sinceBeat = 0;
+  #sincePeriodicTasks = 0;
   #halted = false;
   #stopping: Promise<void> | null = null;
 
@@ -69,15 +69,15 @@ export class Replica {
     this.#options = options;
     this.#timing = options.timing ?? defaultTiming;
     this.#clock = options.clock ?? systemClock;
-    this.#meters = options.meters ?? NO_METERS;
-    this.#stamps = new Stamps(this.#clock);
-    this.#leadership = new Leadership(this.#clock.monotonic());
-    this.#parts = assemble(options, {
+    this.#metrics = options.meters ?? NO_METRICS;
+    this.#timestamper = new Timestamper(this.#clock);
+    this.#leadership = new LeaderTracker(this.#clock.monotonic());
+    this.#components = createComponents(options, {
       tick: (ticks) => this.#tick(ticks),
-      propose: (ref, bodies, askers) => this.#propose(ref, bodies, askers),
-      leaderInReach: () => this.#leaderInReach(),
-      lacksDisks: () => this.#lacksDisks(),
-      leadership: (leader, term) => this.#leads(leader, term),
+      propose: (ref, bodies, submitters) => this.#propose(ref, bodies, submitters),
+      leaderInReach: () => this.#reachableLeader(),
+      isQuorumStalled: () => this.#isQuorumStalled(),
+      leadership: (leader, term) => this.#onLeadershipChange(leader, term),
       dropped: (reason) => this.#dropped.set(reason, (this.#dropped.get(reason) ?? 0) + 1),
       failed: (cause) => this.#fail(cause),
     });
@@ -86,26 +86,26 @@ export class Replica {
   /** Starts the replica. Resolves with the transport's address once it is listening. */
   async start(): Promise<Address> {
     const { links, restored, on } = this.#options;
-    if (restored.snapshot !== null) this.#parts.state.restore(restored.snapshot);
+    if (restored.snapshot !== null) this.#components.state.restore(restored.snapshot);
     const address = await links.start({
       message: (from, message) => this.#receive(from, message),
       refused: on.refused,
       up: (peer, hello, remoteAddress) => {
         on.up(peer, hello, remoteAddress);
-        this.#parts.comparison.up(peer);
-        this.#parts.exchange.up(peer);
-        this.#parts.outbox.schedule();
+        this.#components.divergence.onPeerUp(peer);
+        this.#components.exchange.onPeerUp(peer);
+        this.#components.outbox.schedule();
         on.status();
       },
       down: (peer) => {
-        this.#parts.exchange.down(peer);
-        this.#parts.comparison.down();
-        this.#parts.driver.input({ type: 'disconnected', peer });
+        this.#components.exchange.onPeerDown(peer);
+        this.#components.divergence.onPeerDown();
+        this.#components.driver.input({ type: 'disconnected', peer });
         on.status();
       },
     });
     if (this.#halted) return address;
-    this.#parts.ticks.start();
+    this.#components.ticks.start();
     return address;
   }
 
@@ -116,125 +116,125 @@ export class Replica {
   }
 
   get shop(): LiveState {
-    return this.#parts.state.machine.shop;
+    return this.#components.state.machine.shop;
   }
   /** The locally applied roster. */
   get roster(): Roster {
-    return this.#parts.state.machine.roster;
+    return this.#components.state.machine.roster;
   }
   /** The locally applied log age in ms, used for expiry. */
   get age(): number {
-    return this.#parts.state.machine.age;
+    return this.#components.state.machine.age;
   }
   /** The shop's active rules version. */
   get rules(): number {
-    return this.#parts.state.machine.version;
+    return this.#components.state.machine.version;
   }
   /** The highest rules version that each peer has reported it supports. */
   get knownRules(): ReadonlyMap<NodeId, number> {
-    return this.#parts.exchange.knownRules;
+    return this.#components.exchange.knownRules;
   }
   /** The last status of each connected peer. */
   get peers(): ReadonlyMap<NodeId, PeerStatus> {
-    return this.#parts.exchange.peers;
+    return this.#components.exchange.peers;
   }
   /** Connected peers that are neither forked nor stalled. */
   get helpers(): ReadonlySet<NodeId> {
-    return this.#parts.exchange.helpers();
+    return this.#components.exchange.healthyPeers();
   }
   /** The Raft core's state. Cheaper than `status`. */
   get core(): CoreView {
-    return this.#parts.driver.view();
+    return this.#components.driver.view();
   }
   get appliedIndex(): Index {
-    return this.#parts.state.machine.index;
+    return this.#components.state.machine.index;
   }
   get appliedTerm(): Term {
-    return this.#parts.state.machine.term;
+    return this.#components.state.machine.term;
   }
 
   /** Rejects with NotApplied, OutcomeUnknown or KeyUsedOtherwise. */
-  submit<C extends LogInput>(command: C, by: By = {}): Promise<AnswerTo<C>> {
-    if (this.#halted) return Promise.reject(stopping());
-    return this.#parts.outbox.submit(command, by);
+  submit<C extends LogInput>(command: C, context: WriteContext = {}): Promise<ResultFor<C>> {
+    if (this.#halted) return Promise.reject(shutdownError());
+    return this.#components.outbox.submit(command, context);
   }
 
   /**
    * Locally applied results for idempotency keys that start with `prefix`, indexed by the rest of the key.
    */
-  answers(prefix: string): ReadonlyMap<string, Answer> {
+  answers(prefix: string): ReadonlyMap<string, CommandResult> {
     // Roster commands have no idempotency keys.
-    return this.#parts.state.machine.answers(prefix) as ReadonlyMap<string, Answer>;
+    return this.#components.state.machine.answers(prefix) as ReadonlyMap<string, CommandResult>;
   }
 
   /** Resolves once every write acknowledged before the call is applied locally. Rejects with NotApplied. */
   barrier(): Promise<void> {
-    if (this.#parts.comparison.forked) return Promise.reject(new NotApplied(FORKED));
-    return this.#halted ? Promise.reject(stopping()) : this.#parts.outbox.barrier();
+    if (this.#components.divergence.forked) return Promise.reject(new NotApplied(FORKED_MESSAGE));
+    return this.#halted ? Promise.reject(shutdownError()) : this.#components.outbox.barrier();
   }
 
   /** Sends a control message. It is dropped if the peer is not connected. */
-  tell(to: NodeId, aside: Aside): void {
-    this.#options.links.send(to, { type: 'aside', aside });
+  tell(to: NodeId, message: ControlMessage): void {
+    this.#options.links.send(to, { type: 'aside', aside: message });
   }
 
   // ---- Cluster control: requests that cannot be met now are ignored
 
   /** Proposes a configuration change. Ignored unless this node leads and no change is in progress. */
   reconfigure({ basedOn, voters, learners }: Reconfiguration): void {
-    this.#parts.driver.input({ type: 'reconfigure', ref: NO_REF, basedOn, voters, learners, data: '' });
+    this.#components.driver.input({ type: 'reconfigure', ref: NO_REF, basedOn, voters, learners, data: '' });
   }
 
   /** Upgrades the shop's rules version. Ignored unless this node leads. */
   raise(to: number): void {
-    const { role } = this.#parts.driver.view();
-    if (role === 'leader' && to > this.rules) this.#parts.proposals.add([{ type: 'raise', to }]);
+    const { role } = this.#components.driver.view();
+    if (role === 'leader' && to > this.rules) this.#components.proposals.add([{ type: 'raise', to }]);
   }
 
   /** Transfers leadership to a voter if this node leads (dissertation §3.10). */
   handOver(to: NodeId): void {
-    this.#parts.driver.input({ type: 'transfer', to });
+    this.#components.driver.input({ type: 'transfer', to });
   }
 
   /** Call before system sleep, so that peers need not wait for an election timeout. */
   stepDown(): void {
-    this.#parts.driver.input({ type: 'stepDown' });
+    this.#components.driver.input({ type: 'stepDown' });
   }
 
   /** Call after system sleep: waits a full election timeout before campaigning. */
   listen(): void {
-    this.#parts.driver.input({ type: 'listen' });
+    this.#components.driver.input({ type: 'listen' });
   }
 
   status(): ReplicaStatus {
     const { links } = this.#options;
-    const { machine, snapshotIndex } = this.#parts.state;
-    const core = this.#parts.driver.view();
+    const { machine, snapshotIndex } = this.#components.state;
+    const core = this.#components.driver.view();
     const connected = links.connected();
     return {
       core,
       applied: machine.index,
-      lag: this.#parts.lag.entries,
-      behindMs: this.#parts.lag.farMs,
+      lag: this.#components.lag.entries,
+      behindMs: this.#components.lag.farBehindMs,
       // Lazy, because it is expensive and rarely read.
       get digest() {
         return machine.digest;
       },
       founding: machine.founding,
       connected,
-      ...this.#reach(this.helpers),
+      ...this.#quorum(this.helpers),
       peers: this.peers,
       snapshotIndex,
       leaderlessMs: this.#leadership.leaderlessMs(this.#clock.monotonic()),
       settled: this.#leadership.settled,
-      split: this.#parts.comparison.split,
-      forked: this.#parts.comparison.forked,
-      stalled: this.#parts.isStalled(),
+      split: this.#components.divergence.split,
+      forked: this.#components.divergence.forked,
+      stalled: this.#components.isStalled(),
       drops: { ...links.drops(), ...Object.fromEntries(this.#dropped) },
       waiting: {
-        answer: this.#parts.outbox.waiting,
-        append: this.#parts.proposals.waiting,
-        disk: this.#parts.disk.waiting,
+        answer: this.#components.outbox.waiting,
+        append: this.#components.proposals.waiting,
+        disk: this.#components.disk.queuedEntries,
       },
       backlogs: links.backlogs(),
     };
@@ -243,110 +243,110 @@ export class Replica {
   // ---- Event handling
 
   #tick(ticks: number): void {
-    this.#parts.disk.pass(ticks * this.#timing.tick);
-    this.#sinceBeat += ticks * this.#timing.tick;
-    if (this.#sinceBeat >= this.#timing.status) {
+    this.#components.disk.advance(ticks * this.#timing.tick);
+    this.#sincePeriodicTasks += ticks * this.#timing.tick;
+    if (this.#sincePeriodicTasks >= this.#timing.status) {
       // Coalesced ticks may overshoot the interval.
-      this.#sinceBeat %= this.#timing.status;
-      this.#beat();
+      this.#sincePeriodicTasks %= this.#timing.status;
+      this.#runPeriodicTasks();
     }
-    for (let n = 0; n < ticks; n++) this.#parts.driver.input({ type: 'tick' });
-    this.#parts.proposals.release();
-    this.#parts.witness.look();
-    this.#parts.outbox.tick(() => this.#whyNot());
+    for (let n = 0; n < ticks; n++) this.#components.driver.input({ type: 'tick' });
+    this.#components.proposals.release();
+    this.#components.ackGate.releaseReady();
+    this.#components.outbox.tick(() => this.#unavailableReason());
   }
 
-  #whyNot(): string {
-    const { forked, split } = this.#parts.comparison;
-    if (forked) return FORKED;
-    if (this.#parts.isStalled()) return STALLED;
-    if (this.#lacksDisks()) return OTHERS_STALLED;
-    return split ? SPLIT : whyNotNow(this.#reach(), this.#leadership.leader);
+  #unavailableReason(): string {
+    const { forked, split } = this.#components.divergence;
+    if (forked) return FORKED_MESSAGE;
+    if (this.#components.isStalled()) return STALLED_MESSAGE;
+    if (this.#isQuorumStalled()) return PEER_STALLED_MESSAGE;
+    return split ? SPLIT_MESSAGE : unavailableReason(this.#quorum(), this.#leadership.leader);
   }
 
   #receive(from: NodeId, message: WireMessage): void {
     const { links, on } = this.#options;
     switch (message.type) {
       case 'raft':
-        this.#parts.driver.input({ type: 'message', from, message: message.message });
-        return this.#parts.witness.look();
+        this.#components.driver.input({ type: 'message', from, message: message.message });
+        return this.#components.ackGate.releaseReady();
       case 'open':
-        return this.#parts.proposals.add(
+        return this.#components.proposals.add(
           [{ type: 'open', node: from, session: message.session }],
           undefined,
           from,
         );
       case 'forward':
         // The leader checks too, because the sender may not know of the split yet.
-        if (this.#parts.comparison.split) return links.send(from, refusalOf(message));
-        return this.#parts.proposals.add(
-          message.writes.map((write) => runOf(message.session, write)),
-          () => links.send(from, refusalOf(message)),
+        if (this.#components.divergence.split) return links.send(from, rejectionFor(message));
+        return this.#components.proposals.add(
+          message.writes.map((write) => toProposal(message.session, write)),
+          () => links.send(from, rejectionFor(message)),
           from,
         );
       case 'refused':
-        return this.#parts.outbox.refused(message.session, message.writes);
+        return this.#components.outbox.refused(message.session, message.writes);
       case 'aside':
         return on.aside(from, message.aside);
       case 'digest':
-        return this.#parts.comparison.heard(from, message.checkpoints, message.all);
+        return this.#components.divergence.receive(from, message.checkpoints, message.all);
       case 'status':
-        this.#parts.exchange.heard(from, message);
-        if (from === this.#leadership.leader) this.#parts.lag.heard(message.applied);
+        this.#components.exchange.receive(from, message);
+        if (from === this.#leadership.leader) this.#components.lag.recordLeaderApplied(message.applied);
         return on.status();
     }
   }
 
-  #propose(ref: number, bodies: readonly Proposal[], askers: readonly NodeId[]): void {
+  #propose(ref: number, bodies: readonly Proposal[], submitters: readonly NodeId[]): void {
     // The core rejects proposals under backpressure, so do not waste time encoding them.
-    if (this.#parts.state.isBehind) return this.#parts.proposals.notProposed(ref);
-    const { machine } = this.#parts.state;
-    const { at, age } = this.#stamps.next(machine.age);
+    if (this.#components.state.isBehind) return this.#components.proposals.notProposed(ref);
+    const { machine } = this.#components.state;
+    const { at, age } = this.#timestamper.next(machine.age);
     const payloads = bodies.map((body) => ({
       kind: 'command' as const,
       data: encodeEnvelope({ at, age, body }, machine.version),
     }));
-    this.#parts.driver.input({ type: 'propose', ref, payloads, askers });
+    this.#components.driver.input({ type: 'propose', ref, payloads, askers: submitters });
   }
 
   /** Runs every `timing.status` ms. */
-  #beat(): void {
+  #runPeriodicTasks(): void {
     const { id, on } = this.#options;
     // The log age must advance even without writes.
-    if (this.#leadership.leader === id) this.#stamps.pass(this.#parts.state.machine.age);
-    this.#parts.knownCommit.beat();
-    this.#parts.exchange.beat();
+    if (this.#leadership.leader === id) this.#timestamper.advance(this.#components.state.machine.age);
+    this.#components.commitWriter.flushIfIdle();
+    this.#components.exchange.sendDue();
     on.status();
     on.beat();
   }
 
   // ---- Leadership
 
-  #leads(leader: NodeId | null, term: Term): void {
+  #onLeadershipChange(leader: NodeId | null, term: Term): void {
     const { elected } = this.#leadership;
-    const another = this.#leadership.is(leader, term, this.#clock.monotonic());
-    if (another) this.#parts.lag.leaderChanged(leader === null ? undefined : this.peers.get(leader)?.applied);
-    this.#parts.outbox.leaderChanged(another);
-    if (this.#leadership.elected !== elected) this.#meters.led();
+    const changed = this.#leadership.update(leader, term, this.#clock.monotonic());
+    if (changed) this.#components.lag.leaderChanged(leader === null ? undefined : this.peers.get(leader)?.applied);
+    this.#components.outbox.leaderChanged(changed);
+    if (this.#leadership.elected !== elected) this.#metrics.led();
     this.#options.on.status();
   }
 
-  #reach(peers = this.#parts.exchange.followers()): Reach {
-    return reachOf(this.#parts.driver.view().configuration, this.#options.id, peers);
+  #quorum(peers = this.#components.exchange.followers()): QuorumStatus {
+    return quorumStatus(this.#components.driver.view().configuration, this.#options.id, peers);
   }
 
-  #lacksDisks(): boolean {
-    const [followers, helpers] = [this.#parts.exchange.followers(), this.helpers];
-    if (helpers.size === followers.size) return false;
-    return isMajority(this.#reach(followers)) && !isMajority(this.#reach(helpers));
+  #isQuorumStalled(): boolean {
+    const [followers, healthy] = [this.#components.exchange.followers(), this.helpers];
+    if (healthy.size === followers.size) return false;
+    return hasQuorum(this.#quorum(followers)) && !hasQuorum(this.#quorum(healthy));
   }
 
-  #leaderInReach(): NodeId | null {
+  #reachableLeader(): NodeId | null {
     const { id, links } = this.#options;
     const { leader } = this.#leadership;
     if (leader === null) return null;
     if (leader !== id) return links.connected().has(leader) ? leader : null;
-    return isMajority(this.#reach()) ? leader : null;
+    return hasQuorum(this.#quorum()) ? leader : null;
   }
 
   // ---- Shutdown
@@ -354,18 +354,18 @@ export class Replica {
   /** Stops all input and rejects pending requests. */
   #halt(): void {
     this.#halted = true;
-    this.#parts.ticks.stop();
-    this.#parts.driver.halt();
-    this.#parts.outbox.stop();
+    this.#components.ticks.stop();
+    this.#components.driver.halt();
+    this.#components.outbox.stop();
   }
 
   async #stop(): Promise<void> {
     const { links, storage } = this.#options;
-    if (!this.#halted) this.#parts.knownCommit.flush();
+    if (!this.#halted) this.#components.commitWriter.flush();
     this.#halt();
     await links.stop();
-    await this.#parts.state.stop();
-    await this.#parts.disk.idle();
+    await this.#components.state.stop();
+    await this.#components.disk.idle();
     await storage.close();
   }
 
@@ -374,11 +374,11 @@ export class Replica {
     if (this.#halted) return;
     this.#halt();
     void this.#options.links.stop().catch(() => undefined);
-    void this.#parts.state.stop();
+    void this.#components.state.stop();
     this.#options.on.fatal(cause);
   }
 }
 
-function stopping(): Error {
+function shutdownError(): Error {
   return new NotApplied('this workstation is shutting down');
 }

@@ -14,16 +14,16 @@ it("matches the current rows for any cache size", () => {
       fc.nat(4),
       (changes, waiting, more) => {
         const digest = new Digest(waiting);
-        const there = new ShopTables();
-        const rows = new RowDigest(digest, there, waiting + more);
+        const tables = new ShopTables();
+        const rows = new RowDigest(digest, tables, waiting + more);
         for (const { id, next } of changes) {
           const entity = next === null ? null : { id, next };
           const change = { table: 'counters', id, entity } as const;
-          rows.take(change);
-          there.put(change);
+          rows.update(change);
+          tables.put(change);
         }
         const sum = new HashSum();
-        for (const row of there.counters.values()) sum.add(hashOf(canonical(['counters', row])));
+        for (const row of tables.counters.values()) sum.add(hashOf(canonical(['counters', row])));
         expect(digest.toString()).toBe(sum.toString());
       },
     ),

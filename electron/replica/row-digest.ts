@@ -1,15 +1,15 @@
 /** Keeps the digest in step with table rows. */
 import { canonical } from '../../shared/domain/canonical.ts';
 import type { Change, Entities, Shop, TableName } from '../../shared/domain/model.ts';
-import { type Digest, hashOf, type Item, WAITING } from './digest.ts';
+import { type Digest, hashOf, type DigestItem, MAX_PENDING_ITEMS } from './digest.ts';
 
 /**
  * Minimum number of recently changed rows cached per table. An uncached row is rehashed to subtract it, which
  * is only correct if it has been added to the sum, so this must be at least `MAX_PENDING_ITEMS`.
  */
-const KEPT = 8 * WAITING;
+const CACHED_ROWS = 8 * MAX_PENDING_ITEMS;
 
-class Row implements Item {
+class Row implements DigestItem {
   hash: string | null = null;
   place = 0;
   readonly table: TableName;
@@ -28,31 +28,31 @@ class Row implements Item {
  * Two generations by id. `older` is dropped when `newer` is full, so no map gets large enough for a resize to
  * block the event loop.
  */
-type Kept = { newer: Map<string, Row>; older: Map<string, Row> };
+type RowCache = { newer: Map<string, Row>; older: Map<string, Row> };
 
 export class RowDigest {
   readonly #digest: Digest;
   readonly #shop: Shop;
-  readonly #most: number;
-  readonly #kept: Partial<Record<TableName, Kept>> = {};
+  readonly #capacity: number;
+  readonly #caches: Partial<Record<TableName, RowCache>> = {};
 
   /** @param shop the tables that the digest covers */
-  constructor(digest: Digest, shop: Shop, kept = KEPT) {
+  constructor(digest: Digest, shop: Shop, cached = CACHED_ROWS) {
     this.#digest = digest;
     this.#shop = shop;
-    this.#most = kept;
+    this.#capacity = cached;
   }
 
   /** Call before applying the change to the tables, and after any earlier change to the same row. */
-  take({ table, id, entity }: Change): void {
-    const kept = (this.#kept[table] ??= { newer: new Map<string, Row>(), older: new Map<string, Row>() });
-    this.#remove(table, id, kept.newer.get(id) ?? kept.older.get(id));
-    kept.older.delete(id);
-    if (entity === null) return void kept.newer.delete(id);
-    if (kept.newer.size >= this.#most) [kept.older, kept.newer] = [kept.newer, new Map<string, Row>()];
+  update({ table, id, entity }: Change): void {
+    const cached = (this.#caches[table] ??= { newer: new Map<string, Row>(), older: new Map<string, Row>() });
+    this.#remove(table, id, cached.newer.get(id) ?? cached.older.get(id));
+    cached.older.delete(id);
+    if (entity === null) return void cached.newer.delete(id);
+    if (cached.newer.size >= this.#capacity) [cached.older, cached.newer] = [cached.newer, new Map<string, Row>()];
     const row = new Row(table, entity);
     this.#digest.add(row);
-    kept.newer.set(id, row);
+    cached.newer.set(id, row);
   }
 
   #remove(table: TableName, id: string, row: Row | undefined): void {

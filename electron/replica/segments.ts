@@ -24,19 +24,19 @@ export const segmentItem = (name: ArchiveName, { first, count, sha256, ids }: Se
 
 export const isNumbered = (name: ArchiveName) => name === 'activity';
 
-export const hasItsIds = (name: ArchiveName, { count, ids }: Segment) =>
+export const hasExpectedIds = (name: ArchiveName, { count, ids }: Segment) =>
   ids.length === (isNumbered(name) ? 0 : count);
 
 /** @throws StateError if the content does not match the hash, count or ids */
-export function assertWhole(name: ArchiveName, segment: Segment): void {
+export function verifySegment(name: ArchiveName, segment: Segment): void {
   const { bytes, sha256, count } = segment;
   const text = inflate(bytes);
-  if (hash('sha256', text) === sha256 && linesIn(text) === count && hasItsIds(name, segment)) return;
+  if (hash('sha256', text) === sha256 && countLines(text) === count && hasExpectedIds(name, segment)) return;
   throw new StateError(`a segment of "${name}" does not match its metadata`);
 }
 
 /** JSON escapes line breaks, so each line is one record. */
-function linesIn(text: string): number {
+function countLines(text: string): number {
   let lines = 1;
   for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) lines += 1;
   return lines;

@@ -3,15 +3,15 @@
  * original result. A leader change can reorder a session's commands, so a window of results is kept rather
  * than only the last sequence number.
  */
-import { type Item, itemOf, type Items } from './digest.ts';
-import type { LogAnswer } from './envelope.ts';
+import { type DigestItem, createDigestItem, type DigestSink } from './digest.ts';
+import type { LogResult } from './envelope.ts';
 
 /**
  * A command's result, a reused idempotency key, or `unknown` if this copy was skipped and no earlier result
  * is stored.
  */
 export type Outcome =
-  | Readonly<{ kind: 'answered'; answer: LogAnswer }>
+  | Readonly<{ kind: 'answered'; answer: LogResult }>
   | Readonly<{ kind: 'keyReused' }>
   | Readonly<{ kind: 'unknown' }>;
 
@@ -22,7 +22,7 @@ export const MAX_SESSIONS = 256;
 /** Log age after which keys and unused sessions expire (24 h). */
 export const EXPIRY_AGE = 24 * 3_600_000;
 /** Last use is recorded coarsely, to avoid an update per command. */
-const USE_STEP = 60_000;
+const LAST_USE_RESOLUTION_MS = 60_000;
 
 export type SessionRecord = Readonly<{
   id: string;
@@ -32,7 +32,7 @@ export type SessionRecord = Readonly<{
   answers: readonly (readonly [seq: number, outcome: Outcome])[];
 }>;
 
-type Session = { node: string; low: number; usedAge: number; item: Item; answers: Map<number, Kept> };
+type Session = { node: string; low: number; usedAge: number; item: DigestItem; answers: Map<number, StoredOutcome> };
 
 const header = (id: string, node: string, low: number, usedAge: number) =>
   JSON.stringify(['session', id, node, low, usedAge]);
@@ -44,7 +44,7 @@ export function* sessionItems(record: SessionRecord): Generator<string> {
   for (const [seq, outcome] of record.answers) yield item(record.id, seq, outcome);
 }
 
-class Kept implements Item {
+class StoredOutcome implements DigestItem {
   hash: string | null = null;
   place = 0;
   readonly session: string;
@@ -63,9 +63,9 @@ class Kept implements Item {
 
 export class Sessions {
   readonly #sessions = new Map<string, Session>();
-  readonly #items: Items;
+  readonly #items: DigestSink;
 
-  constructor(items: Items) {
+  constructor(items: DigestSink) {
     this.#items = items;
   }
 
@@ -101,7 +101,7 @@ export class Sessions {
     const first = session.answers.get(seq);
     if (first !== undefined) return first.outcome;
     const outcome = apply();
-    this.#keep(id, session, seq, outcome);
+    this.#store(id, session, seq, outcome);
     if (session.answers.size > WINDOW) this.#touch(id, session, Math.min(...session.answers.keys()) + 1, age);
     return outcome;
   }
@@ -121,25 +121,25 @@ export class Sessions {
     const item = this.#header(id, node, low, usedAge);
     const session: Session = { node, low, usedAge, item, answers: new Map() };
     this.#sessions.set(id, session);
-    for (const [seq, outcome] of answers) this.#keep(id, session, seq, outcome);
+    for (const [seq, outcome] of answers) this.#store(id, session, seq, outcome);
   }
 
-  #keep(id: string, session: Session, seq: number, outcome: Outcome): void {
-    const kept = new Kept(id, seq, outcome);
-    this.#items.add(kept);
-    session.answers.set(seq, kept);
+  #store(id: string, session: Session, seq: number, outcome: Outcome): void {
+    const stored = new StoredOutcome(id, seq, outcome);
+    this.#items.add(stored);
+    session.answers.set(seq, stored);
   }
 
-  #header(id: string, node: string, low: number, usedAge: number): Item {
-    const item = itemOf(() => header(id, node, low, usedAge));
+  #header(id: string, node: string, low: number, usedAge: number): DigestItem {
+    const item = createDigestItem(() => header(id, node, low, usedAge));
     this.#items.add(item);
     return item;
   }
 
   #touch(id: string, session: Session, low: number, age: number): void {
-    const used = age - session.usedAge >= USE_STEP ? age : session.usedAge;
+    const used = age - session.usedAge >= LAST_USE_RESOLUTION_MS ? age : session.usedAge;
     if (low === session.low && used === session.usedAge) return;
-    this.#forget(session, low);
+    this.#dropBelow(session, low);
     session.low = low;
     session.usedAge = used;
     this.#items.remove(session.item);
@@ -147,12 +147,12 @@ export class Sessions {
   }
 
   /** Drops results below `low`, iterating over the gap or the stored results, whichever is smaller. */
-  #forget(session: Session, low: number): void {
+  #dropBelow(session: Session, low: number): void {
     const drop = (seq: number) => {
-      const kept = session.answers.get(seq);
-      if (kept === undefined) return;
+      const stored = session.answers.get(seq);
+      if (stored === undefined) return;
       session.answers.delete(seq);
-      this.#items.remove(kept);
+      this.#items.remove(stored);
     };
     if (low - session.low <= session.answers.size) for (let seq = session.low; seq < low; seq++) drop(seq);
     else for (const seq of [...session.answers.keys()]) if (seq < low) drop(seq);
@@ -160,7 +160,7 @@ export class Sessions {
 
   #end(id: string, session: Session): void {
     this.#items.remove(session.item);
-    for (const kept of session.answers.values()) this.#items.remove(kept);
+    for (const stored of session.answers.values()) this.#items.remove(stored);
     this.#sessions.delete(id);
   }
 

@@ -9,7 +9,7 @@ import { addPrinter } from './testing/workplace.ts';
 const SNAPSHOT_ENTRIES = 20;
 
 /** Resolves once the first chunk has been sent. */
-async function backBehind(bytesPerSecond: number, missed: number, timing: Partial<Timing> = {}) {
+async function restartOnSlowConnection(bytesPerSecond: number, missed: number, timing: Partial<Timing> = {}) {
   const shop = await openShop({ snapshotEntries: SNAPSHOT_ENTRIES, keepBehindSnapshot: 0, ...timing });
   const leader = shop.node(await shop.ready());
   const [slow = ''] = shop.followers();
@@ -24,7 +24,7 @@ async function backBehind(bytesPerSecond: number, missed: number, timing: Partia
   await shop.run(10_000);
   const chunks: MessageOf<'snapshotChunk'>[] = [];
   let freeAt = 0;
-  shop.meddle((_from, to, wire) => {
+  shop.intercept((_from, to, wire) => {
     if (to !== slow || wire.type !== 'raft') return 'pass';
     if (wire.message.type === 'snapshotChunk') chunks.push(wire.message);
     else if (wire.message.type !== 'append') return 'pass';
@@ -42,7 +42,7 @@ async function backBehind(bytesPerSecond: number, missed: number, timing: Partia
 }
 
 it("catches up with one snapshot under constant writes, even if the transfer outlasts the snapshot interval", async () => {
-  const { write, lag, snapshotsSent, uncovered } = await backBehind(30_000, 200);
+  const { write, lag, snapshotsSent, uncovered } = await restartOnSlowConnection(30_000, 200);
   await write(400, 30);
   expect(lag()).toBeLessThan(5);
   expect(snapshotsSent()).toBe(1);
@@ -50,7 +50,7 @@ it("catches up with one snapshot under constant writes, even if the transfer out
 });
 
 it("rarely resends a chunk when each takes longer than the initial timeout", async () => {
-  const { shop, lag, chunks } = await backBehind(1_000, 40);
+  const { shop, lag, chunks } = await restartOnSlowConnection(1_000, 40);
   await shop.until('it has caught up', () => lag() === 0, 60_000);
   const distinct = new Set(chunks.map(({ offset }) => offset)).size;
   expect(distinct).toBeGreaterThan(15);
@@ -58,7 +58,7 @@ it("rarely resends a chunk when each takes longer than the initial timeout", asy
 });
 
 it("defers leader snapshots only up to the byte limit", async () => {
-  const { write, snapshotsSent } = await backBehind(1_000, 40, { catchUpBytes: 20_000 });
+  const { write, snapshotsSent } = await restartOnSlowConnection(1_000, 40, { catchUpBytes: 20_000 });
   await write(2 * SNAPSHOT_ENTRIES);
   expect(snapshotsSent()).toBe(1);
   await write(4 * SNAPSHOT_ENTRIES);
@@ -66,7 +66,7 @@ it("defers leader snapshots only up to the byte limit", async () => {
 });
 
 it("does not defer snapshots for an unresponsive follower", async () => {
-  const { shop, slow, write, uncovered } = await backBehind(1_000, 40);
+  const { shop, slow, write, uncovered } = await restartOnSlowConnection(1_000, 40);
   await shop.stop(slow);
   await write(5 * SNAPSHOT_ENTRIES, 100);
   expect(uncovered()).toBeLessThan(2 * SNAPSHOT_ENTRIES);

@@ -1,9 +1,9 @@
 /** Writes and loads state machine snapshots in slices, without blocking the event loop. */
 import { setImmediate as turn } from 'node:timers/promises';
 import type { Storage } from '../storage/types.ts';
-import type { Frozen } from './machine.ts';
-import { Machine } from './machine.ts';
-import { type KnownSegments, noteLoaded, Recount } from './recount.ts';
+import type { FrozenState } from './machine.ts';
+import { StateMachine } from './machine.ts';
+import { type KnownSegments, markLoaded, SnapshotVerifier } from './recount.ts';
 
 /** A slice ends at either limit, because a session record can be 1,000 times as long as a row. */
 const SLICE_RECORDS = 200;
@@ -19,20 +19,20 @@ const SLICE_MS = 1;
  */
 export async function writeSnapshot(
   storage: Storage,
-  frozen: Frozen,
-  goOn: () => boolean,
+  frozen: FrozenState,
+  shouldContinue: () => boolean,
   known: KnownSegments = new Map(),
 ): Promise<Readonly<{ characters: number }> | null> {
   let characters = 0;
   const writer = await storage.createSnapshot(frozen.meta);
   try {
     // A snapshot that does not match its digest must never replace the log.
-    const recount = new Recount(known);
+    const verifier = new SnapshotVerifier(known);
     for (const slice of slices(frozen.records)) {
       // Also limit by time: a well-compressed segment is short but slow to verify.
       let sliceEnd = performance.now() + SLICE_MS;
       for (const record of slice) {
-        recount.take(record);
+        verifier.add(record);
         characters += record.length;
         if (performance.now() < sliceEnd) continue;
         await turn();
@@ -40,11 +40,11 @@ export async function writeSnapshot(
       }
       await writer.write(slice);
       await turn();
-      if (goOn()) continue;
+      if (shouldContinue()) continue;
       await writer.abort();
       return null;
     }
-    recount.assertWhole();
+    verifier.assertValid();
     await writer.commit();
   } catch (cause) {
     await writer.abort();
@@ -75,26 +75,26 @@ function* slices(records: Iterable<string>): Generator<readonly string[]> {
  */
 export async function loadSnapshot(
   storage: Storage,
-  goOn: () => boolean,
+  shouldContinue: () => boolean,
   known: KnownSegments = new Map(),
-): Promise<Machine | null> {
-  const machine = new Machine();
+): Promise<StateMachine | null> {
+  const machine = new StateMachine();
   let sliceEnd = performance.now() + SLICE_MS;
-  const isDue = () => performance.now() >= sliceEnd;
-  const goesOnAfterTurn = async () => {
+  const isSliceOver = () => performance.now() >= sliceEnd;
+  const nextSlice = async () => {
     await turn();
     sliceEnd = performance.now() + SLICE_MS;
-    return goOn();
+    return shouldContinue();
   };
   for await (const records of storage.readSnapshot()) {
     for (const record of records) {
       machine.restore(record);
-      noteLoaded(known, record);
-      if (isDue() && !(await goesOnAfterTurn())) return null;
+      markLoaded(known, record);
+      if (isSliceOver() && !(await nextSlice())) return null;
     }
   }
   const hashing = machine.prepareDigest();
-  while (hashing.next().done !== true) if (isDue() && !(await goesOnAfterTurn())) return null;
-  machine.restored();
+  while (hashing.next().done !== true) if (isSliceOver() && !(await nextSlice())) return null;
+  machine.finishRestore();
   return machine;
 }

@@ -2,18 +2,18 @@
 import type { Index, SnapshotMeta } from '../raft/types.ts';
 import { SnapshotTooLargeError } from '../storage/errors.ts';
 import type { Storage } from '../storage/types.ts';
-import type { Frozen, Machine } from './machine.ts';
+import type { FrozenState, StateMachine } from './machine.ts';
 import type { Timing } from './options.ts';
 import type { KnownSegments } from './recount.ts';
 import { loadSnapshot, writeSnapshot } from './snapshots.ts';
 
 /** When idle, snapshot at a tenth of the entry threshold, to shorten replay at the next startup. */
-const AT_REST = 10;
+const IDLE_THRESHOLD_DIVISOR = 10;
 
-type SnapshotEvery = Pick<Timing, 'snapshotEntries' | 'snapshotBytes'>;
+type SnapshotThresholds = Pick<Timing, 'snapshotEntries' | 'snapshotBytes'>;
 
 /** Whether to defer a due snapshot, given the bytes applied since the last one. */
-export type PutOff = (bytes: number) => boolean;
+export type ShouldDefer = (bytes: number) => boolean;
 
 export type SnapshotEvents = Readonly<{
   /** A snapshot of this state is durable. */
@@ -29,13 +29,13 @@ export type SnapshotEvents = Readonly<{
  */
 export class Snapshotter {
   readonly #storage: Storage;
-  readonly #every: SnapshotEvery;
+  readonly #thresholds: SnapshotThresholds;
   readonly #on: SnapshotEvents;
-  readonly #putOff: PutOff;
+  readonly #shouldDefer: ShouldDefer;
   readonly #knownSegments: KnownSegments = new Map();
   #index: Index;
   /** Index of the last attempt, so that a full disk does not cause an immediate retry. */
-  #begun: Index = 0;
+  #attemptedIndex: Index = 0;
   /** Bytes applied since the last attempt started. */
   #bytes = 0;
   /** Size of the last local snapshot, in characters. */
@@ -46,16 +46,16 @@ export class Snapshotter {
   /** @param index index of the newest snapshot in storage */
   constructor(
     storage: Storage,
-    every: SnapshotEvery,
+    thresholds: SnapshotThresholds,
     index: Index,
     on: SnapshotEvents,
-    putOff: PutOff = () => false,
+    shouldDefer: ShouldDefer = () => false,
   ) {
     this.#storage = storage;
-    this.#every = every;
+    this.#thresholds = thresholds;
     this.#index = index;
     this.#on = on;
-    this.#putOff = putOff;
+    this.#shouldDefer = shouldDefer;
   }
 
   /** Last index covered by the newest snapshot. */
@@ -64,8 +64,8 @@ export class Snapshotter {
   }
 
   /** Loads the newest snapshot in storage, local or received. See `loadSnapshot`. */
-  async load(goOn: () => boolean): Promise<Machine | null> {
-    const machine = await loadSnapshot(this.#storage, goOn, this.#knownSegments);
+  async load(shouldContinue: () => boolean): Promise<StateMachine | null> {
+    const machine = await loadSnapshot(this.#storage, shouldContinue, this.#knownSegments);
     if (machine === null) return null;
     this.#index = Math.max(this.#index, machine.index);
     this.#bytes = 0;
@@ -78,22 +78,22 @@ export class Snapshotter {
   }
 
   /** Starts a snapshot if one is due and none is in progress. The threshold is lower when idle. */
-  consider(machine: Machine, when: 'at work' | 'at rest' = 'at work'): void {
-    const { snapshotEntries, snapshotBytes } = this.#every;
-    const entries = when === 'at rest' ? snapshotEntries / AT_REST : snapshotEntries;
+  snapshotIfDue(machine: StateMachine, when: 'at work' | 'at rest' = 'at work'): void {
+    const { snapshotEntries, snapshotBytes } = this.#thresholds;
+    const entries = when === 'at rest' ? snapshotEntries / IDLE_THRESHOLD_DIVISOR : snapshotEntries;
     const isLarge = this.#bytes >= Math.max(snapshotBytes, this.#size);
-    const isDue = machine.index - Math.max(this.#index, this.#begun) >= entries || isLarge;
-    if (isDue && !this.#putOff(this.#bytes)) this.#begin(machine);
+    const isDue = machine.index - Math.max(this.#index, this.#attemptedIndex) >= entries || isLarge;
+    if (isDue && !this.#shouldDefer(this.#bytes)) this.#begin(machine);
   }
 
   /** Replaces a corrupt snapshot file from the in-memory state. */
-  renew(machine: Machine): void {
+  renew(machine: StateMachine): void {
     if (machine.index >= this.#index && this.#begin(machine)) this.#on.dropped('own snapshot damaged');
   }
 
-  #begin(machine: Machine): boolean {
+  #begin(machine: StateMachine): boolean {
     if (this.#stopped || this.#busy !== null) return false;
-    this.#begun = machine.index;
+    this.#attemptedIndex = machine.index;
     this.#bytes = 0;
     this.#busy = this.#take(machine.freeze());
     return true;
@@ -105,10 +105,10 @@ export class Snapshotter {
     await this.#busy;
   }
 
-  async #take(frozen: Frozen): Promise<void> {
+  async #take(frozen: FrozenState): Promise<void> {
     try {
-      const goOn = () => !this.#stopped;
-      const written = await writeSnapshot(this.#storage, frozen, goOn, this.#knownSegments);
+      const shouldContinue = () => !this.#stopped;
+      const written = await writeSnapshot(this.#storage, frozen, shouldContinue, this.#knownSegments);
       if (written !== null) {
         const { meta } = frozen;
         this.#size = written.characters;

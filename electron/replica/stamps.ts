@@ -7,19 +7,19 @@ export type Clock = Readonly<{
   wall: () => number;
   monotonic: () => number;
   /** Like `setInterval`: missed calls are not repeated. Returns a function that cancels the timer. */
-  every: (ms: number, work: () => void) => () => void;
+  every: (ms: number, callback: () => void) => () => void;
 }>;
 
 export const systemClock: Clock = {
   wall: () => Date.now(),
   monotonic: () => performance.now(),
-  every: (ms, work) => {
-    const timer = setInterval(work, ms);
+  every: (ms, callback) => {
+    const timer = setInterval(callback, ms);
     return () => clearInterval(timer);
   },
 };
 
-export class Stamps {
+export class Timestamper {
   readonly #clock: Pick<Clock, 'wall' | 'monotonic'>;
   #age = 0;
   #last: number;
@@ -31,12 +31,12 @@ export class Stamps {
 
   /** @param atLeast the state machine's age, from which a new leader continues */
   next(atLeast: number): { at: number; age: number } {
-    this.pass(atLeast);
+    this.advance(atLeast);
     return { at: this.#clock.wall(), age: Math.round(this.#age) };
   }
 
   /** Call periodically, or the cap would discard most of the time between writes. */
-  pass(atLeast: number): void {
+  advance(atLeast: number): void {
     const now = this.#clock.monotonic();
     const step = Math.min(MAX_STEP_MS, Math.max(0, now - this.#last));
     this.#last = now;

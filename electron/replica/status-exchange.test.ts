@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../raft/types.ts';
 import { StatusExchange } from './status-exchange.ts';
 import { openShop } from './testing/shop.ts';
-import type { Of } from './wire.ts';
+import type { WireMessageOf } from './wire.ts';
 
-const THEIRS: Of<'status'> = {
+const PEER_STATUS: WireMessageOf<'status'> = {
   type: 'status',
   applied: 7,
   last: 7,
@@ -16,7 +16,7 @@ const THEIRS: Of<'status'> = {
 };
 
 /** An exchange that has already swapped statuses with `b` and `c`. */
-function acquainted() {
+function setup() {
   const own = { applied: 1, last: 1, damaged: false, forked: false, stalled: false };
   const backlogs = new Map([
     ['b', 0],
@@ -24,7 +24,7 @@ function acquainted() {
   ]);
   const time = { wall: 0 };
   const sent: NodeId[] = [];
-  const lastTo = new Map<NodeId, Of<'status'>>();
+  const lastTo = new Map<NodeId, WireMessageOf<'status'>>();
   const exchange = new StatusExchange({
     links: {
       send: (to, message) => {
@@ -38,94 +38,94 @@ function acquainted() {
     own: () => own,
     commit: () => own.applied,
   });
-  const toldInBeat = () => {
-    exchange.beat();
+  const nextRecipients = () => {
+    exchange.sendDue();
     return sent.splice(0);
   };
-  for (const peer of backlogs.keys()) exchange.heard(peer, THEIRS);
-  toldInBeat();
-  return { exchange, own, time, backlogs, sent, lastTo, toldInBeat };
+  for (const peer of backlogs.keys()) exchange.receive(peer, PEER_STATUS);
+  nextRecipients();
+  return { exchange, own, time, backlogs, sent, lastTo, toldInBeat: nextRecipients };
 }
 
 describe("peer lag", () => {
   it("excludes entries committed since the last report", () => {
-    const { exchange, own } = acquainted();
-    for (let beat = 0; beat < 10; beat++) {
-      exchange.heard('b', { ...THEIRS, applied: own.applied - 1 });
+    const { exchange, own } = setup();
+    for (let round = 0; round < 10; round++) {
+      exchange.receive('b', { ...PEER_STATUS, applied: own.applied - 1 });
       own.applied += 500;
-      exchange.beat();
+      exchange.sendDue();
       expect(exchange.peers.get('b')?.lag).toBe(1);
     }
   });
 
   it("grows if the peer stops reporting", () => {
-    const { exchange, own } = acquainted();
-    own.applied = THEIRS.applied + 40;
-    for (let beat = 0; beat < 4; beat++) exchange.beat();
+    const { exchange, own } = setup();
+    own.applied = PEER_STATUS.applied + 40;
+    for (let round = 0; round < 4; round++) exchange.sendDue();
     expect(exchange.peers.get('b')?.lag).toBe(40);
   });
 });
 
 describe("replica status", () => {
   it("is broadcast once per change", () => {
-    const { own, toldInBeat } = acquainted();
-    expect(toldInBeat()).toEqual([]);
+    const { own, toldInBeat: nextRecipients } = setup();
+    expect(nextRecipients()).toEqual([]);
     own.applied++;
-    expect([toldInBeat(), toldInBeat()]).toEqual([['b', 'c'], []]);
+    expect([nextRecipients(), nextRecipients()]).toEqual([['b', 'c'], []]);
   });
 
   it("is sent to a new peer without waking the others", () => {
-    const { exchange, backlogs, toldInBeat } = acquainted();
+    const { exchange, backlogs, toldInBeat: nextRecipients } = setup();
     backlogs.set('d', 0);
-    exchange.up('d');
-    exchange.heard('d', THEIRS);
-    expect([toldInBeat(), toldInBeat()]).toEqual([['d'], []]);
+    exchange.onPeerUp('d');
+    exchange.receive('d', PEER_STATUS);
+    expect([nextRecipients(), nextRecipients()]).toEqual([['d'], []]);
   });
 
   it("is requested from a new peer until it replies", () => {
-    const { exchange, backlogs, lastTo, toldInBeat } = acquainted();
+    const { exchange, backlogs, lastTo, toldInBeat: nextRecipients } = setup();
     backlogs.set('d', 0);
-    exchange.up('d');
-    expect([toldInBeat(), toldInBeat()]).toEqual([['d'], ['d']]);
+    exchange.onPeerUp('d');
+    expect([nextRecipients(), nextRecipients()]).toEqual([['d'], ['d']]);
     expect(lastTo.get('d')?.asks).toBe(true);
-    exchange.heard('d', THEIRS);
-    expect([toldInBeat(), toldInBeat()]).toEqual([['d'], []]);
+    exchange.receive('d', PEER_STATUS);
+    expect([nextRecipients(), nextRecipients()]).toEqual([['d'], []]);
   });
 
   it("is sent on request without a request in return", () => {
-    const { exchange, backlogs, sent, lastTo, toldInBeat } = acquainted();
+    const { exchange, backlogs, sent, lastTo, toldInBeat: nextRecipients } = setup();
     backlogs.set('d', 0);
-    exchange.heard('d', { ...THEIRS, asks: true });
+    exchange.receive('d', { ...PEER_STATUS, asks: true });
     expect(sent.splice(0)).toEqual(['d']);
     expect(lastTo.get('d')).not.toHaveProperty('asks');
-    expect(toldInBeat()).toEqual([]);
+    expect(nextRecipients()).toEqual([]);
   });
 
   it("is resent while a connection is congested, and once afterwards", () => {
-    const { own, time, backlogs, lastTo, toldInBeat } = acquainted();
+    const { own, time, backlogs, lastTo, toldInBeat: nextRecipients } = setup();
     backlogs.set('b', 8_000_000);
     own.damaged = true;
-    expect([toldInBeat(), toldInBeat()]).toEqual([['b', 'c'], ['b']]);
+    expect([nextRecipients(), nextRecipients()]).toEqual([['b', 'c'], ['b']]);
     backlogs.set('b', 0);
     time.wall = 500;
-    expect([toldInBeat(), toldInBeat()]).toEqual([['b'], []]);
+    expect([nextRecipients(), nextRecipients()]).toEqual([['b'], []]);
     expect(lastTo.get('b')).toMatchObject({ damaged: true, wall: 500 });
   });
 
   it("is sent once if the backlog is small", () => {
-    const { own, backlogs, toldInBeat } = acquainted();
+    const { own, backlogs, toldInBeat: nextRecipients } = setup();
     backlogs.set('b', 80);
     own.applied++;
-    expect([toldInBeat(), toldInBeat()]).toEqual([['b', 'c'], []]);
+    expect([nextRecipients(), nextRecipients()]).toEqual([['b', 'c'], []]);
   });
 
   it("is resent to a peer that requested it during congestion", () => {
-    const { exchange, backlogs, sent, toldInBeat } = acquainted();
+    const { exchange, backlogs, sent, toldInBeat: nextRecipients } = setup();
     backlogs.set('b', 8_000_000);
-    exchange.heard('b', { ...THEIRS, asks: true });
+    exchange.receive('b', { ...PEER_STATUS, asks: true });
     expect(sent.splice(0)).toEqual(['b']);
     backlogs.set('b', 0);
-    expect([toldInBeat(), toldInBeat()]).toEqual([['b'], []]);
+    expect([nextRecipients(), nextRecipients()]).toEqual([['b'], []]);
   });
 });
 
@@ -145,12 +145,12 @@ describe("idle workstations after a partition", () => {
 
 describe("a disconnected peer", () => {
   it("is forgotten except for its supported rules version", () => {
-    const { exchange, backlogs, toldInBeat } = acquainted();
-    exchange.up('b');
+    const { exchange, backlogs, toldInBeat: nextRecipients } = setup();
+    exchange.onPeerUp('b');
     backlogs.delete('b');
-    exchange.down('b');
+    exchange.onPeerDown('b');
     expect([...exchange.peers.keys()]).toEqual(['c']);
     expect(exchange.knownRules.get('b')).toBe(2);
-    expect(toldInBeat()).toEqual([]);
+    expect(nextRecipients()).toEqual([]);
   });
 });

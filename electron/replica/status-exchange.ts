@@ -1,20 +1,20 @@
 /** Sends this replica's status to its peers and stores theirs. */
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import type { Index, NodeId } from '../raft/types.ts';
-import { ClockWatch } from './clock-watch.ts';
-import { News } from './news.ts';
+import { ClockJumpDetector } from './clock-watch.ts';
+import { StatusThrottle } from './news.ts';
 import type { Clock } from './stamps.ts';
 import type { PeerStatus } from './status.ts';
-import type { Of } from './wire.ts';
+import type { WireMessageOf } from './wire.ts';
 
 /** Backlog above which a connection is congested. A small backlog is normal. */
 const CONGESTED_BYTES = 64 * 1024;
 /** Status intervals after which a peer should have reported applying a committed entry. */
-const OVERDUE_BEATS = 3;
+const OVERDUE_INTERVALS = 3;
 
 export type StatusExchangeOptions = Readonly<{
   links: Readonly<{
-    send: (to: NodeId, message: Of<'status'>) => void;
+    send: (to: NodeId, message: WireMessageOf<'status'>) => void;
     connected: () => ReadonlySet<NodeId>;
     backlogs: () => ReadonlyMap<NodeId, number>;
   }>;
@@ -27,18 +27,18 @@ export type StatusExchangeOptions = Readonly<{
 
 export class StatusExchange {
   readonly #options: StatusExchangeOptions;
-  readonly #clockWatch: ClockWatch;
-  readonly #news = new News();
+  readonly #clockJumps: ClockJumpDetector;
+  readonly #throttle = new StatusThrottle();
   readonly #peers = new Map<NodeId, PeerStatus>();
   readonly #knownRules = new Map<NodeId, number>();
   /** Peers that get the next status even if it is unchanged. */
-  readonly #owed = new Set<NodeId>();
+  readonly #pendingPeers = new Set<NodeId>();
   /** The commit index at recent intervals, oldest first. */
   readonly #commits: Index[] = [];
 
   constructor(options: StatusExchangeOptions) {
     this.#options = options;
-    this.#clockWatch = new ClockWatch(options.clock);
+    this.#clockJumps = new ClockJumpDetector(options.clock);
   }
 
   /** The last status of each connected peer. */
@@ -52,7 +52,7 @@ export class StatusExchange {
   }
 
   /** Followers whose disks are not stalled. They can acknowledge writes. */
-  helpers(): ReadonlySet<NodeId> {
+  healthyPeers(): ReadonlySet<NodeId> {
     return this.#without('stalled', this.followers());
   }
 
@@ -65,69 +65,69 @@ export class StatusExchange {
    * Call every `timing.status` ms. Sends a changed status to all peers and an unchanged one only to pending
    * peers. Requests a reply if a peer's clock offset is unknown.
    */
-  beat(): void {
-    if (this.#clockWatch.wasSet()) this.#forgetClocks();
-    this.#countOverdue();
+  sendDue(): void {
+    if (this.#clockJumps.hasJumped()) this.#resetClockOffsets();
+    this.#updateOverdueLag();
     const message = this.#message();
-    const isDue = this.#news.isDue({ ...message, wall: 0 });
-    const peers = isDue ? this.#options.links.connected() : this.#owed;
+    const isDue = this.#throttle.isDue({ ...message, wall: 0 });
+    const peers = isDue ? this.#options.links.connected() : this.#pendingPeers;
     if (peers.size === 0) return;
     const isKnown = (peer: NodeId) => typeof this.#peers.get(peer)?.clockAheadMs === 'number';
-    this.#tell([...peers], (peer) => (isKnown(peer) ? message : { ...message, asks: true }));
+    this.#send([...peers], (peer) => (isKnown(peer) ? message : { ...message, asks: true }));
   }
 
-  heard(peer: NodeId, { applied, last, damaged, forked, stalled, rules, wall, asks }: Of<'status'>): void {
+  receive(peer: NodeId, { applied, last, damaged, forked, stalled, rules, wall, asks }: WireMessageOf<'status'>): void {
     const clockAheadMs = wall - this.#options.clock.wall();
     const lag = Math.max(0, this.#options.commit() - applied);
     this.#peers.set(peer, { applied, last, lag, damaged, forked, stalled, rules, clockAheadMs });
     this.#knownRules.set(peer, rules);
-    if (asks === true) this.#tell([peer], () => this.#message());
+    if (asks === true) this.#send([peer], () => this.#message());
   }
 
-  up(peer: NodeId): void {
-    this.#owed.add(peer);
+  onPeerUp(peer: NodeId): void {
+    this.#pendingPeers.add(peer);
   }
 
-  down(peer: NodeId): void {
+  onPeerDown(peer: NodeId): void {
     this.#peers.delete(peer);
-    this.#owed.delete(peer);
+    this.#pendingPeers.delete(peer);
   }
 
-  #without(trouble: 'forked' | 'stalled', peers: ReadonlySet<NodeId>): ReadonlySet<NodeId> {
-    const isWell = (peer: NodeId) => this.#peers.get(peer)?.[trouble] !== true;
+  #without(flag: 'forked' | 'stalled', peers: ReadonlySet<NodeId>): ReadonlySet<NodeId> {
+    const isHealthy = (peer: NodeId) => this.#peers.get(peer)?.[flag] !== true;
     // Runs for every write, so avoid allocating while all peers are healthy.
-    for (const peer of peers) if (!isWell(peer)) return new Set([...peers].filter(isWell));
+    for (const peer of peers) if (!isHealthy(peer)) return new Set([...peers].filter(isHealthy));
     return peers;
   }
 
-  #tell(peers: readonly NodeId[], messageFor: (peer: NodeId) => Of<'status'>): void {
+  #send(peers: readonly NodeId[], messageFor: (peer: NodeId) => WireMessageOf<'status'>): void {
     const { links } = this.#options;
     const backlogs = links.backlogs();
     for (const peer of peers) {
       links.send(peer, messageFor(peer));
       // Resend if congestion may have dropped the message or the peer has not replied yet.
       const isCongested = (backlogs.get(peer) ?? 0) > CONGESTED_BYTES;
-      if (isCongested || !this.#peers.has(peer)) this.#owed.add(peer);
-      else this.#owed.delete(peer);
+      if (isCongested || !this.#peers.has(peer)) this.#pendingPeers.add(peer);
+      else this.#pendingPeers.delete(peer);
     }
   }
 
-  #message(): Of<'status'> {
+  #message(): WireMessageOf<'status'> {
     const { own, clock } = this.#options;
     return { type: 'status', ...own(), rules: RULES_VERSION, wall: clock.wall() };
   }
 
   /** Updates the lag of silent peers: one that has stopped applying sends no new status. */
-  #countOverdue(): void {
-    if (this.#commits.push(this.#options.commit()) <= OVERDUE_BEATS) return;
+  #updateOverdueLag(): void {
+    if (this.#commits.push(this.#options.commit()) <= OVERDUE_INTERVALS) return;
     const due = this.#commits.shift() ?? 0;
-    this.#peers.forEach((said, peer) => {
-      if (due - said.applied > said.lag) this.#peers.set(peer, { ...said, lag: due - said.applied });
+    this.#peers.forEach((status, peer) => {
+      if (due - status.applied > status.lag) this.#peers.set(peer, { ...status, lag: due - status.applied });
     });
   }
 
-  #forgetClocks(): void {
-    this.#news.forget();
-    for (const [peer, said] of this.#peers) this.#peers.set(peer, { ...said, clockAheadMs: null });
+  #resetClockOffsets(): void {
+    this.#throttle.reset();
+    for (const [peer, status] of this.#peers) this.#peers.set(peer, { ...status, clockAheadMs: null });
   }
 }

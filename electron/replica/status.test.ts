@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { reachOf, whyNotNow } from './status.ts';
+import { quorumStatus, unavailableReason } from './status.ts';
 
 const all = { reachableVoters: 3, majority: 2 };
 
 it("distinguishes a missing quorum from a missing leader", () => {
   const alone = { reachableVoters: 1, majority: 2 };
-  expect(whyNotNow(alone, null)).toMatch(/^no majority: only 1 .* 2 are needed$/);
-  expect(whyNotNow(all, null)).toMatch(/^no leader found yet/);
+  expect(unavailableReason(alone, null)).toMatch(/^no majority: only 1 .* 2 are needed$/);
+  expect(unavailableReason(all, null)).toMatch(/^no leader found yet/);
 });
 
 it("reports catching up if a leader is known", () => {
-  expect(whyNotNow(all, 'workstation-1')).toMatch(/catching up/);
+  expect(unavailableReason(all, 'workstation-1')).toMatch(/catching up/);
 });
 
 describe("quorumStatus", () => {
@@ -22,11 +22,11 @@ describe("quorumStatus", () => {
   const connected = new Set(['b', 'x']);
 
   it("counts reachable voters, including this node if it votes", () => {
-    expect(reachOf(configuration(['a', 'b', 'c']), 'a', connected)).toEqual({
+    expect(quorumStatus(configuration(['a', 'b', 'c']), 'a', connected)).toEqual({
       reachableVoters: 2,
       majority: 2,
     });
-    expect(reachOf(configuration(['b', 'c', 'd']), 'a', connected)).toEqual({
+    expect(quorumStatus(configuration(['b', 'c', 'd']), 'a', connected)).toEqual({
       reachableVoters: 1,
       majority: 2,
     });
@@ -38,7 +38,7 @@ describe("quorumStatus", () => {
       ['a', 'c', 'd'],
     ];
     const lacking = { reachableVoters: 1, majority: 2 };
-    expect(reachOf(configuration(near, far), 'a', connected)).toEqual(lacking);
-    expect(reachOf(configuration(far, near), 'a', connected)).toEqual(lacking);
+    expect(quorumStatus(configuration(near, far), 'a', connected)).toEqual(lacking);
+    expect(quorumStatus(configuration(far, near), 'a', connected)).toEqual(lacking);
   });
 });

@@ -1,6 +1,6 @@
 /** Replica status types and unavailability messages. */
 import type { Configuration, CoreView, Index, NodeId } from '../raft/types.ts';
-import type { Founding } from './envelope.ts';
+import type { BootstrapRecord } from './envelope.ts';
 
 /** A peer's self-reported status. */
 export type PeerStatus = Readonly<{
@@ -32,7 +32,7 @@ export type ReplicaStatus = Readonly<{
   /** Time since the replica last kept up, if it lags too far to accept writes. Otherwise 0. */
   behindMs: number;
   digest: string;
-  founding: Founding | null;
+  founding: BootstrapRecord | null;
   connected: ReadonlySet<NodeId>;
   /** Reachable, healthy voters, including this node. */
   reachableVoters: number;
@@ -56,48 +56,48 @@ export type ReplicaStatus = Readonly<{
   backlogs: ReadonlyMap<NodeId, number>;
 }>;
 
-export type Reach = Pick<ReplicaStatus, 'reachableVoters' | 'majority'>;
+export type QuorumStatus = Pick<ReplicaStatus, 'reachableVoters' | 'majority'>;
 
-export const isMajority = ({ reachableVoters, majority }: Reach): boolean => reachableVoters >= majority;
+export const hasQuorum = ({ reachableVoters, majority }: QuorumStatus): boolean => reachableVoters >= majority;
 
 /** A joint configuration needs two majorities (Raft §6). Returns the one with fewer voters to spare. */
-export function reachOf(
+export function quorumStatus(
   { voters, outgoing }: Configuration,
   self: NodeId,
   connected: ReadonlySet<NodeId>,
-): Reach {
-  const reachOfHalf = (half: readonly NodeId[]): Reach => ({
+): QuorumStatus {
+  const statusOf = (half: readonly NodeId[]): QuorumStatus => ({
     reachableVoters: half.filter((voter) => voter === self || connected.has(voter)).length,
     majority: Math.floor(half.length / 2) + 1,
   });
-  const spare = ({ reachableVoters, majority }: Reach) => reachableVoters - majority;
-  const reach = reachOfHalf(voters);
-  if (outgoing.length === 0) return reach;
-  const before = reachOfHalf(outgoing);
-  return spare(before) < spare(reach) ? before : reach;
+  const spare = ({ reachableVoters, majority }: QuorumStatus) => reachableVoters - majority;
+  const incoming = statusOf(voters);
+  if (outgoing.length === 0) return incoming;
+  const before = statusOf(outgoing);
+  return spare(before) < spare(incoming) ? before : incoming;
 }
 
 /** Shown while digests conflict without a majority. */
-export const SPLIT =
+export const SPLIT_MESSAGE =
   'the workstations hold different records, and it takes most of them to tell whose are right: switch on those that are off';
 
 /** Shown on a workstation whose log has forked. */
-export const FORKED =
+export const FORKED_MESSAGE =
   'this workstation holds changes that the others have lost, and cannot follow them: its Shop screen says what to do';
 
 /** Shown on a workstation whose disk is stalled. */
-export const STALLED =
+export const STALLED_MESSAGE =
   'the disk of this workstation does not answer: work at another workstation, if there is one';
 
 /** Shown if the quorum depends on a peer whose disk is stalled. */
-export const OTHERS_STALLED =
+export const PEER_STALLED_MESSAGE =
   'no majority: the disk of another workstation does not answer; the Shop screen says where';
 
 /**
  * Explains to the user, as a sentence fragment, why reads and writes are unavailable.
  * @param leader the leader known to this node
  */
-export function whyNotNow({ reachableVoters, majority }: Reach, leader: NodeId | null): string {
+export function unavailableReason({ reachableVoters, majority }: QuorumStatus, leader: NodeId | null): string {
   if (reachableVoters < majority) {
     return `no majority: only ${reachableVoters} of the workstations that decide can be reached, ${majority} are needed`;
   }

@@ -3,16 +3,16 @@
  * leader and is still applied only once. A write completes when its entry is applied locally.
  */
 import type { Index } from '../raft/types.ts';
-import type { LogAnswer, LogInput } from './envelope.ts';
+import type { LogResult, LogInput } from './envelope.ts';
 import { KeyUsedOtherwise, NotApplied, OutcomeUnknown } from './errors.ts';
-import { type Meters, NO_METERS } from './meters.ts';
+import { type ReplicaMetrics, NO_METRICS } from './meters.ts';
 import { type Outcome, WINDOW } from './sessions.ts';
-import type { Forwarded } from './wire.ts';
+import type { ForwardedWrite } from './wire.ts';
 
 /** A write that no leader has accepted by then fails as not applied. */
-const TAKE_MS = 2_000;
+const ACCEPT_TIMEOUT_MS = 2_000;
 /** A write that a leader may have accepted fails with an unknown outcome after this time. */
-const OUTCOME_MS = 5_000;
+const OUTCOME_TIMEOUT_MS = 5_000;
 /** An attempt that is not in the log by then is resent, since the transport may have dropped it. */
 const RESEND_MS = 1_000;
 
@@ -32,12 +32,12 @@ export const MAX_SENT = 2_000;
 const TOO_MANY = 'too many changes are under way on this workstation; try again';
 
 /** The locally applied index and the last known log index. */
-export type LogSeen = Readonly<{ applied: Index; last: Index }>;
+export type LogPosition = Readonly<{ applied: Index; last: Index }>;
 
-export type WriteMeters = Pick<Meters, 'answered' | 'failed'>;
+export type WriteMetrics = Pick<ReplicaMetrics, 'answered' | 'failed'>;
 
 /** The idempotency key and operator of a write. */
-export type By = Readonly<{ key?: string | undefined; operator?: string | undefined }>;
+export type WriteContext = Readonly<{ key?: string | undefined; operator?: string | undefined }>;
 
 type Pending = {
   readonly seq: number;
@@ -48,7 +48,7 @@ type Pending = {
   readonly commands: number;
   readonly before: number;
   readonly since: number;
-  readonly resolve: (answer: LogAnswer) => void;
+  readonly resolve: (answer: LogResult) => void;
   readonly reject: (error: Error) => void;
   /** Number of times it was sent. */
   attempts: number;
@@ -60,17 +60,17 @@ type Pending = {
    * The last log index `RESEND_MS` after sending; null until then. Unless lost, the write is at or before
    * this index.
    */
-  within: Index | null;
+  expectedByIndex: Index | null;
 };
 
-export class Submissions {
+export class PendingWrites {
   readonly #pending = new Map<number, Pending>();
-  readonly #meters: WriteMeters;
+  readonly #metrics: WriteMetrics;
   #next = 1;
   #commands = 0;
 
-  constructor(meters: WriteMeters = NO_METERS) {
-    this.#meters = meters;
+  constructor(metrics: WriteMetrics = NO_METRICS) {
+    this.#metrics = metrics;
   }
 
   get size(): number {
@@ -81,14 +81,14 @@ export class Submissions {
    * Queues a write for the next `due` call.
    * @param now monotonic ms
    */
-  add(command: LogInput, by: By, now: number): Promise<LogAnswer> {
+  add(command: LogInput, context: WriteContext, now: number): Promise<LogResult> {
     const low = this.#low();
     const before = this.#commands;
     const commands = command.type === 'batch' ? command.commands.length : 1;
     const after = before + commands;
     const inWindow = after - (this.#pending.get(low)?.before ?? before);
     if (this.#next - low >= WINDOW || (commands > 1 && inWindow > MAX_COMMANDS)) {
-      this.#meters.failed('unavailable');
+      this.#metrics.failed('unavailable');
       return Promise.reject(new NotApplied(TOO_MANY));
     }
     this.#commands = after;
@@ -96,8 +96,8 @@ export class Submissions {
       const seq = this.#next++;
       this.#pending.set(seq, {
         seq,
-        key: by.key,
-        operator: by.operator,
+        key: context.key,
+        operator: context.operator,
         command,
         commands,
         before,
@@ -107,7 +107,7 @@ export class Submissions {
         attempts: 0,
         open: new Set(),
         sentAt: null,
-        within: null,
+        expectedByIndex: null,
       });
     });
   }
@@ -122,9 +122,9 @@ export class Submissions {
    * Returns the writes to send now and marks them as sent.
    * @param log called only for overdue writes
    */
-  due(now: number, log: () => LogSeen): Forwarded[] {
+  due(now: number, log: () => LogPosition): ForwardedWrite[] {
     const low = this.#low();
-    const writes: Forwarded[] = [];
+    const writes: ForwardedWrite[] = [];
     let ahead = 0;
     for (const pending of this.#pending.values()) {
       if (pending.commands > 1 && ahead >= MAX_SENT) continue;
@@ -135,11 +135,11 @@ export class Submissions {
         // worse (congestion collapse, RFC 896). Resend only once the log is applied past where the write
         // would be.
         const { applied, last } = log();
-        pending.within = Math.min(pending.within ?? last, last);
-        if (applied < pending.within) continue;
+        pending.expectedByIndex = Math.min(pending.expectedByIndex ?? last, last);
+        if (applied < pending.expectedByIndex) continue;
       }
       pending.sentAt = now;
-      pending.within = null;
+      pending.expectedByIndex = null;
       pending.attempts++;
       pending.open.add(pending.attempts);
       const { seq, key, operator, command, attempts: attempt } = pending;
@@ -149,7 +149,7 @@ export class Submissions {
   }
 
   /** Marks all writes for resending, because an attempt or its result may have been lost. */
-  sendAgain(): void {
+  resendAll(): void {
     for (const pending of this.#pending.values()) pending.sentAt = null;
   }
 
@@ -171,15 +171,15 @@ export class Submissions {
   applied(seq: number, outcome: Outcome, now: number): void {
     const pending = this.#pending.get(seq);
     if (pending === undefined) return;
-    if (outcome.kind !== 'unknown') this.#meters.answered(now - pending.since);
+    if (outcome.kind !== 'unknown') this.#metrics.answered(now - pending.since);
     switch (outcome.kind) {
       case 'answered':
         this.#pending.delete(seq);
         return pending.resolve(outcome.answer);
       case 'keyReused':
-        return this.#give(pending, new KeyUsedOtherwise('this Idempotency-Key was used for another change'));
+        return this.#reject(pending, new KeyUsedOtherwise('this Idempotency-Key was used for another change'));
       case 'unknown':
-        return this.#give(pending, new OutcomeUnknown('it is not known whether the change was made'));
+        return this.#reject(pending, new OutcomeUnknown('it is not known whether the change was made'));
     }
   }
 
@@ -187,7 +187,7 @@ export class Submissions {
   sessionEnded(): void {
     for (const pending of this.#pending.values()) {
       if (pending.open.size === 0) continue;
-      this.#give(pending, new OutcomeUnknown('it is not known whether the change was made'));
+      this.#reject(pending, new OutcomeUnknown('it is not known whether the change was made'));
     }
   }
 
@@ -200,16 +200,16 @@ export class Submissions {
     for (const pending of this.#pending.values()) {
       const waited = now - pending.since;
       if (pending.open.size > 0) sent += pending.commands;
-      if (pending.open.size === 0 && waited >= TAKE_MS) {
-        this.#give(pending, new NotApplied(sent >= MAX_SENT ? TOO_MANY : reason()));
-      } else if (waited >= OUTCOME_MS) {
-        this.#give(
+      if (pending.open.size === 0 && waited >= ACCEPT_TIMEOUT_MS) {
+        this.#reject(pending, new NotApplied(sent >= MAX_SENT ? TOO_MANY : reason()));
+      } else if (waited >= OUTCOME_TIMEOUT_MS) {
+        this.#reject(
           pending,
           new OutcomeUnknown(
             'this workstation saw no confirmation in time; the change may be made all the same',
           ),
         );
-      } else if (waited < TAKE_MS) return;
+      } else if (waited < ACCEPT_TIMEOUT_MS) return;
     }
   }
 
@@ -220,14 +220,14 @@ export class Submissions {
         pending.open.size === 0
           ? new NotApplied('this workstation is shutting down')
           : new OutcomeUnknown('this workstation shut down before the change was confirmed');
-      this.#give(pending, error);
+      this.#reject(pending, error);
     }
   }
 
-  #give(pending: Pending, error: Error): void {
+  #reject(pending: Pending, error: Error): void {
     this.#pending.delete(pending.seq);
-    if (error instanceof NotApplied) this.#meters.failed('unavailable');
-    if (error instanceof OutcomeUnknown) this.#meters.failed('unknown');
+    if (error instanceof NotApplied) this.#metrics.failed('unavailable');
+    if (error instanceof OutcomeUnknown) this.#metrics.failed('unknown');
     pending.reject(error);
   }
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { occasionOf, Ticks } from './ticks.ts';
+import { classifyInput, Ticker } from './ticks.ts';
 
 /** A manual clock with a single timer. Counts how often the timer fires. */
-class HandClock {
+class ManualClock {
   now = 0;
   calls = 0;
   #timer: { at: number; ms: number; work: () => void } | null = null;
@@ -26,7 +26,7 @@ class HandClock {
     timer.work();
   }
 
-  pass(ms: number): void {
+  advance(ms: number): void {
     const end = this.now + ms;
     for (let timer = this.#timer; timer !== null && timer.at <= end; timer = this.#timer) {
       this.now = timer.at;
@@ -38,14 +38,14 @@ class HandClock {
   }
 }
 
-function started(calm = () => 5) {
-  const clock = new HandClock();
+function setup(maxBatch = () => 5) {
+  const clock = new ManualClock();
   let count = 0;
-  const ticks = new Ticks({
+  const ticks = new Ticker({
     clock,
     tick: 20,
     silence: 400,
-    calm,
+    calm: maxBatch,
     work: (ticks) => (count += ticks),
   });
   ticks.start();
@@ -54,7 +54,7 @@ function started(calm = () => 5) {
     /** Advances time and returns the ticks and timer calls during it. */
     within: (ms: number) => {
       const before = { count, calls: clock.calls };
-      clock.pass(ms);
+      clock.advance(ms);
       return { ticks: count - before.count, calls: clock.calls - before.calls };
     },
     clock,
@@ -64,54 +64,54 @@ function started(calm = () => 5) {
 
 describe("Ticker", () => {
   it("coalesces ticks after one idle second without losing any", () => {
-    const { within } = started();
+    const { within } = setup();
     expect(within(1_000)).toEqual({ ticks: 50, calls: 50 });
     expect(within(1_000)).toEqual({ ticks: 50, calls: 10 });
   });
 
   it("calls the idle callback repeatedly while idle", () => {
-    const clock = new HandClock();
-    let rests = 0;
-    const ticks = new Ticks({
+    const clock = new ManualClock();
+    let idleCalls = 0;
+    const ticks = new Ticker({
       ...{ clock, tick: 20, silence: 400, calm: () => 5, work: () => undefined },
-      rest: () => (rests += 1),
+      onIdle: () => (idleCalls += 1),
     });
     ticks.start();
-    clock.pass(980);
-    expect(rests).toBe(0);
-    clock.pass(20);
-    expect(rests).toBe(1);
-    ticks.stir();
-    clock.pass(900);
-    expect(rests).toBe(1);
-    clock.pass(1_000);
-    expect(rests).toBeGreaterThan(5);
+    clock.advance(980);
+    expect(idleCalls).toBe(0);
+    clock.advance(20);
+    expect(idleCalls).toBe(1);
+    ticks.onActivity();
+    clock.advance(900);
+    expect(idleCalls).toBe(1);
+    clock.advance(1_000);
+    expect(idleCalls).toBeGreaterThan(5);
   });
 
   it("does not coalesce while work is due", () => {
-    let calm = 1;
-    const { within } = started(() => calm);
+    let maxBatch = 1;
+    const { within } = setup(() => maxBatch);
     expect(within(2_000)).toEqual({ ticks: 100, calls: 100 });
-    calm = 5;
+    maxBatch = 5;
     within(20);
     expect(within(1_000)).toEqual({ ticks: 50, calls: 10 });
   });
 
   it("delivers elapsed ticks on activity and stops coalescing", () => {
-    const { ticks, within, count } = started();
+    const { ticks, within, count } = setup();
     within(2_050);
     const before = count();
-    ticks.stir();
+    ticks.onActivity();
     expect(count() - before).toBe(2);
-    ticks.stir();
+    ticks.onActivity();
     expect(count() - before).toBe(2);
     expect(within(1_000)).toEqual({ ticks: 50, calls: 50 });
   });
 
   it("keeps its phase on activity", () => {
-    const { ticks, within } = started();
+    const { ticks, within } = setup();
     within(2_047);
-    ticks.stir();
+    ticks.onActivity();
     expect(within(12).ticks).toBe(0);
     expect(within(1).ticks).toBe(1);
     expect(within(19).ticks).toBe(0);
@@ -119,12 +119,12 @@ describe("Ticker", () => {
   });
 
   it("delivers ticks on heartbeats and fires the timer only when they stop", () => {
-    const { ticks, within, clock, count } = started();
+    const { ticks, within, clock, count } = setup();
     within(2_000);
     const before = { count: count(), calls: clock.calls };
     for (let n = 0; n < 50; n++) {
       within(n % 2 === 0 ? 99 : 101);
-      ticks.awake();
+      ticks.onHeartbeat();
     }
     expect(clock.calls - before.calls).toBe(0);
     expect(count() - before.count).toBeGreaterThanOrEqual(249);
@@ -134,29 +134,29 @@ describe("Ticker", () => {
   });
 
   it("stops coalescing by the next heartbeat once a request is pending", () => {
-    let calm = 5;
-    const { ticks, within } = started(() => calm);
+    let maxBatch = 5;
+    const { ticks, within } = setup(() => maxBatch);
     within(2_000);
-    calm = 1;
+    maxBatch = 1;
     within(90);
-    ticks.awake();
+    ticks.onHeartbeat();
     expect(within(200)).toEqual({ ticks: 10, calls: 10 });
   });
 
   it("does not count system sleep", () => {
-    const { ticks, within, clock, count } = started();
+    const { ticks, within, clock, count } = setup();
     within(2_000);
     const before = count();
     clock.now += 3_600_000;
-    ticks.stir();
+    ticks.onActivity();
     expect(count() - before).toBe(5);
   });
 
   it("does not count ticks deferred by a heartbeat after system sleep", () => {
-    const { ticks, within, clock, count } = started();
+    const { ticks, within, clock, count } = setup();
     within(2_000);
     within(100);
-    ticks.awake();
+    ticks.onHeartbeat();
     const before = count();
     clock.sleep(3_600_000);
     expect(count() - before).toBe(5);
@@ -173,7 +173,7 @@ describe("Ticker", () => {
         return () => undefined;
       },
     };
-    const ticks = new Ticks({
+    const ticks = new Ticker({
       ...{ clock, tick: 20, silence: 400, calm: () => 1, work: () => undefined },
       late: (ms) => late.push(ms),
     });
@@ -187,22 +187,22 @@ describe("Ticker", () => {
 
   it("reports a delay while idle even if input arrives before the timer fires", () => {
     const late: number[] = [];
-    const clock = new HandClock();
-    const ticks = new Ticks({
+    const clock = new ManualClock();
+    const ticks = new Ticker({
       ...{ clock, tick: 20, silence: 400, calm: () => 5, work: () => undefined },
       late: (ms) => late.push(ms),
     });
     ticks.start();
-    clock.pass(2_050);
+    clock.advance(2_050);
     clock.now += 600;
-    ticks.stir();
+    ticks.onActivity();
     expect(late.filter((ms) => ms > 0)).toEqual([550]);
   });
 
   it("stops, even from within a tick", () => {
-    const clock = new HandClock();
+    const clock = new ManualClock();
     let count = 0;
-    const ticks = new Ticks({
+    const ticks = new Ticker({
       ...{ clock, tick: 20, silence: 400, calm: () => 5 },
       work: () => {
         count += 1;
@@ -210,18 +210,18 @@ describe("Ticker", () => {
       },
     });
     ticks.start();
-    clock.pass(5_000);
-    ticks.stir();
+    clock.advance(5_000);
+    ticks.onActivity();
     expect(count).toBe(53);
   });
 });
 
 it("classifies heartbeats, routine inputs and activity", () => {
   const message = (type: 'heartbeat' | 'heartbeatReply' | 'append') =>
-    ({ type: 'message', from: 'a', message: { type } }) as Parameters<typeof occasionOf>[0];
-  expect(occasionOf({ type: 'tick' })).toBe('routine');
-  expect(occasionOf(message('heartbeat'))).toBe('heartbeat');
-  expect(occasionOf(message('heartbeatReply'))).toBe('routine');
-  expect(occasionOf(message('append'))).toBe('news');
-  expect(occasionOf({ type: 'disconnected', peer: 'a' })).toBe('news');
+    ({ type: 'message', from: 'a', message: { type } }) as Parameters<typeof classifyInput>[0];
+  expect(classifyInput({ type: 'tick' })).toBe('routine');
+  expect(classifyInput(message('heartbeat'))).toBe('heartbeat');
+  expect(classifyInput(message('heartbeatReply'))).toBe('routine');
+  expect(classifyInput(message('append'))).toBe('news');
+  expect(classifyInput({ type: 'disconnected', peer: 'a' })).toBe('news');
 });

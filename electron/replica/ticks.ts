@@ -6,20 +6,20 @@ import type { Input } from '../raft/types.ts';
 import type { Clock } from './stamps.ts';
 
 /** Idle time before ticks are coalesced. */
-const QUIET_MS = 1_000;
+const IDLE_AFTER_MS = 1_000;
 
 /**
  * Classifies an input as real activity (`news`), a heartbeat that wakes a follower anyway, or routine
  * traffic. Heartbeat replies are routine, because the leader's next heartbeat must not depend on them.
  */
-export function occasionOf(input: Input): 'news' | 'heartbeat' | 'routine' {
+export function classifyInput(input: Input): 'news' | 'heartbeat' | 'routine' {
   if (input.type === 'tick') return 'routine';
   if (input.type !== 'message') return 'news';
   const { type } = input.message;
   return type === 'heartbeat' ? 'heartbeat' : type === 'heartbeatReply' ? 'routine' : 'news';
 }
 
-export type TicksOptions = Readonly<{
+export type TickerOptions = Readonly<{
   clock: Pick<Clock, 'monotonic' | 'every'>;
   /** Tick length in ms. */
   tick: number;
@@ -30,114 +30,114 @@ export type TicksOptions = Readonly<{
   /** Receives the number of elapsed ticks. */
   work: (ticks: number) => void;
   /** Called repeatedly while the node is idle. */
-  rest?: () => void;
+  onIdle?: () => void;
   /** Receives how late each timer call was, in ms. */
   late?: (ms: number) => void;
 }>;
 
-export class Ticks {
-  readonly #options: TicksOptions;
+export class Ticker {
+  readonly #options: TickerOptions;
   /** Ticks per timer call. */
-  #together = 1;
+  #batchSize = 1;
   /** Ticks in the next timer call. */
-  #awaited = 1;
+  #nextBatch = 1;
   /** Ticks since the last activity. */
-  #quiet = 0;
+  #idleTicks = 0;
   #last = 0;
   /** When the timer should fire next, or Infinity once its delay has been reported. */
   #due = Infinity;
-  #end: (() => void) | null = null;
+  #cancelTimer: (() => void) | null = null;
 
-  constructor(options: TicksOptions) {
+  constructor(options: TickerOptions) {
     this.#options = options;
   }
 
   start(): void {
-    this.#pace(1);
+    this.#schedule(1);
   }
 
   /**
    * Stops coalescing and delivers the elapsed ticks. Keeps the tick phase: resetting it would synchronise all
    * followers of a lost leader and split the vote.
    */
-  stir(): void {
-    this.#quiet = 0;
-    if (this.#end === null || this.#together === 1) return;
+  onActivity(): void {
+    this.#idleTicks = 0;
+    if (this.#cancelTimer === null || this.#batchSize === 1) return;
     const { clock, tick } = this.#options;
     const since = clock.monotonic() - this.#last;
-    const owed = Math.min(Math.floor(since / tick), this.#awaited);
-    this.#pace(1, 1, since % tick);
-    this.#pass(owed);
+    const elapsedTicks = Math.min(Math.floor(since / tick), this.#nextBatch);
+    this.#schedule(1, 1, since % tick);
+    this.#deliver(elapsedTicks);
   }
 
   /**
    * Delivers the elapsed ticks and postpones the timer until just before a missing heartbeat would matter. An
    * idle follower then wakes only for heartbeats.
    */
-  awake(): void {
-    if (this.#end === null || this.#together === 1) return;
+  onHeartbeat(): void {
+    if (this.#cancelTimer === null || this.#batchSize === 1) return;
     const { clock, tick, silence, calm } = this.#options;
     // A request has become pending.
-    if (calm() === 1) return this.stir();
+    if (calm() === 1) return this.onActivity();
     const since = clock.monotonic() - this.#last;
-    const owed = Math.min(Math.floor(since / tick), this.#awaited);
-    if (owed < this.#together - 1) return;
-    const awaited = Math.max(this.#together, Math.floor(silence / tick));
-    this.#pace(this.#together, awaited, since % tick);
-    this.#pass(owed);
-    this.#options.rest?.();
+    const elapsedTicks = Math.min(Math.floor(since / tick), this.#nextBatch);
+    if (elapsedTicks < this.#batchSize - 1) return;
+    const nextBatch = Math.max(this.#batchSize, Math.floor(silence / tick));
+    this.#schedule(this.#batchSize, nextBatch, since % tick);
+    this.#deliver(elapsedTicks);
+    this.#options.onIdle?.();
   }
 
   stop(): void {
-    this.#end?.();
-    this.#end = null;
+    this.#cancelTimer?.();
+    this.#cancelTimer = null;
   }
 
   /**
    * @param nextBatch ticks in the first timer call
    * @param passed ms already elapsed of the first tick
    */
-  #pace(together: number, awaited = together, passed = 0): void {
+  #schedule(batchSize: number, nextBatch = batchSize, passed = 0): void {
     const { clock, tick, silence } = this.#options;
-    const first = awaited * tick - passed;
+    const first = nextBatch * tick - passed;
     const now = clock.monotonic();
     // Node may handle I/O before overdue timers, so a delay can first show here.
-    if (now > this.#due) this.#tell(now);
-    this.#end?.();
-    this.#together = together;
-    this.#awaited = awaited;
+    if (now > this.#due) this.#reportDelay(now);
+    this.#cancelTimer?.();
+    this.#batchSize = batchSize;
+    this.#nextBatch = nextBatch;
     this.#last = now - passed;
     this.#due = now + first;
-    this.#end = clock.every(first, () => {
-      const called = clock.monotonic();
+    this.#cancelTimer = clock.every(first, () => {
+      const firedAt = clock.monotonic();
       // The system was asleep and could not receive heartbeats.
-      const wasAway = called - this.#due > silence;
-      this.#tell(called);
-      if (first !== together * tick) this.#pace(together);
-      this.#called(wasAway ? together : awaited);
+      const wasAsleep = firedAt - this.#due > silence;
+      this.#reportDelay(firedAt);
+      if (first !== batchSize * tick) this.#schedule(batchSize);
+      this.#onTimer(wasAsleep ? batchSize : nextBatch);
     });
   }
 
-  #tell(now: number): void {
+  #reportDelay(now: number): void {
     this.#options.late?.(Math.max(0, now - this.#due));
     this.#due = Infinity;
   }
 
   /** Delivers only the scheduled ticks, however late: sleep must not count towards an election timeout. */
-  #called(ticks: number): void {
+  #onTimer(ticks: number): void {
     const { clock, tick, calm } = this.#options;
     this.#last = clock.monotonic();
-    this.#due = this.#last + this.#together * tick;
-    this.#pass(ticks);
-    if (this.#end === null) return;
-    const together = this.#quiet * tick >= QUIET_MS ? calm() : 1;
-    if (together !== this.#together) this.#pace(together);
-    if (together > 1) this.#options.rest?.();
+    this.#due = this.#last + this.#batchSize * tick;
+    this.#deliver(ticks);
+    if (this.#cancelTimer === null) return;
+    const batchSize = this.#idleTicks * tick >= IDLE_AFTER_MS ? calm() : 1;
+    if (batchSize !== this.#batchSize) this.#schedule(batchSize);
+    if (batchSize > 1) this.#options.onIdle?.();
   }
 
-  #pass(ticks: number): void {
+  #deliver(ticks: number): void {
     if (ticks === 0) return;
-    this.#quiet += ticks;
+    this.#idleTicks += ticks;
     this.#options.work(ticks);
   }
 }

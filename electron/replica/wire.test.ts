@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../shared/testing/depth.ts';
 import { decodeBody, encodeFrame, HEADER_BYTES } from '../links/frames.ts';
 import { commandLogs } from '../../shared/domain/testing/commands.ts';
-import { lean } from '../../shared/domain/lean.ts';
-import { FORWARD_WRITES, inMessages, parseWire, refusalOf } from './wire.ts';
+import { omitDefaults } from '../../shared/domain/lean.ts';
+import { FORWARD_WRITES, splitIntoMessages, parseWire, rejectionFor } from './wire.ts';
 
 const type = fc.constantFrom('raft', 'open', 'forward', 'refused', 'status', 'other');
-const nearly = fc.record(
+const almostValid = fc.record(
   {
     type,
     session: fc.anything(),
@@ -22,7 +22,7 @@ const nearly = fc.record(
 describe("wire messages", () => {
   it("parses any input to a message or null", () => {
     fc.assert(
-      fc.property(fc.oneof(fc.anything({ withNullPrototype: true }), nearly), (value) => {
+      fc.property(fc.oneof(fc.anything({ withNullPrototype: true }), almostValid), (value) => {
         const message = parseWire(value);
         if (message !== null) expect(parseWire(message)).toEqual(message);
       }),
@@ -39,10 +39,10 @@ describe("wire messages", () => {
     fc.assert(
       fc.property(writes, (some) => {
         const message = { type: 'forward' as const, session: 'a:1', writes: some };
-        const short = some.map((write) => ({ ...write, command: lean(write.command) }));
+        const short = some.map((write) => ({ ...write, command: omitDefaults(write.command) }));
         const decoded = decodeBody(encodeFrame({ ...message, writes: short }).subarray(HEADER_BYTES));
         expect(decoded.ok && parseWire(decoded.value)).toEqual(message);
-        expect(parseWire(refusalOf(message))).toEqual(refusalOf(message));
+        expect(parseWire(rejectionFor(message))).toEqual(rejectionFor(message));
       }),
       { numRuns: fuzzRuns(30) },
     );
@@ -98,7 +98,7 @@ describe("wire messages", () => {
       ...{ seq: n + 1, attempt: 1, low: 1 },
       ...{ key: id, operator: '😀'.repeat(80), command },
     }));
-    const messages = [...inMessages(due)];
+    const messages = [...splitIntoMessages(due)];
     expect(messages.flat()).toEqual(due);
     for (const writes of messages) {
       expect(encodeFrame({ type: 'forward', session: id, writes }).length).toBeLessThan(1024 * 1024);

@@ -1,12 +1,12 @@
 /** Messages between replicas: Raft messages, forwarded writes, status and digests. */
 import { z } from 'zod';
-import { Aside } from '../membership/asides.ts';
+import { ControlMessage } from '../membership/asides.ts';
 import { parseRaftMessage } from '../links/messages.ts';
 import type { Message } from '../raft/types.ts';
 import { Key, LogCommand, type LogInput, Operator, type Proposal, SessionId } from './envelope.ts';
 
 /** A write forwarded to the leader. `attempt` distinguishes resends. */
-const Forwarded = z.object({
+const ForwardedWrite = z.object({
   seq: z.int().positive(),
   attempt: z.int().positive(),
   low: z.int().positive(),
@@ -14,12 +14,12 @@ const Forwarded = z.object({
   operator: Operator.optional(),
   command: LogCommand,
 });
-export type Forwarded = Omit<z.output<typeof Forwarded>, 'command'> & Readonly<{ command: LogInput }>;
+export type ForwardedWrite = Omit<z.output<typeof ForwardedWrite>, 'command'> & Readonly<{ command: LogInput }>;
 
 const Refused = z.object({ seq: z.int().positive(), attempt: z.int().positive() });
 
 /** Converts a forwarded write to an entry body, without the attempt number. */
-export function runOf(session: string, { seq, low, command, key, operator }: Forwarded): Proposal {
+export function toProposal(session: string, { seq, low, command, key, operator }: ForwardedWrite): Proposal {
   return { type: 'run', session, seq, low, command, key, operator };
 }
 
@@ -39,8 +39,8 @@ const isLong = (command: LogInput): boolean =>
   (command.type === 'job.cancel' && (command.used?.length ?? 0) > SHORT_PRINTS);
 
 /** Splits writes, in order, into groups that fit one message. A large write is sent alone. */
-export function* inMessages(due: readonly Forwarded[]): Generator<readonly Forwarded[]> {
-  let writes: Forwarded[] = [];
+export function* splitIntoMessages(due: readonly ForwardedWrite[]): Generator<readonly ForwardedWrite[]> {
+  let writes: ForwardedWrite[] = [];
   for (const write of due) {
     const alone = isLong(write.command);
     if (writes.length > 0 && (alone || writes.length === FORWARD_WRITES)) {
@@ -54,7 +54,7 @@ export function* inMessages(due: readonly Forwarded[]): Generator<readonly Forwa
 }
 
 /** Number of checkpoints sent to a newly connected peer. */
-export const TOLD_CHECKPOINTS = 16;
+export const MAX_CHECKPOINTS = 16;
 
 const Checkpoint = z.object({ index: z.int().positive(), digest: z.string().regex(/^[0-9a-f]{64}$/) });
 
@@ -64,7 +64,7 @@ const Wire = z.discriminatedUnion('type', [
   z.object({
     type: z.literal('forward'),
     session: SessionId,
-    writes: z.array(Forwarded).min(1).max(FORWARD_WRITES),
+    writes: z.array(ForwardedWrite).min(1).max(FORWARD_WRITES),
   }),
   /** These attempts were definitely not appended. */
   z.object({
@@ -93,22 +93,22 @@ const Wire = z.discriminatedUnion('type', [
   /** State digests, oldest first. With `all` they replace those sent earlier; otherwise they add to them. */
   z.object({
     type: z.literal('digest'),
-    checkpoints: z.array(Checkpoint).max(TOLD_CHECKPOINTS),
+    checkpoints: z.array(Checkpoint).max(MAX_CHECKPOINTS),
     all: z.boolean(),
   }),
-  z.object({ type: z.literal('aside'), aside: Aside }),
+  z.object({ type: z.literal('aside'), aside: ControlMessage }),
 ]);
 
-type Said = z.output<typeof Wire>;
+type ParsedWire = z.output<typeof Wire>;
 export type WireMessage =
-  | Exclude<Said, { type: 'forward' }>
-  | Readonly<{ type: 'forward'; session: string; writes: readonly Forwarded[] }>
+  | Exclude<ParsedWire, { type: 'forward' }>
+  | Readonly<{ type: 'forward'; session: string; writes: readonly ForwardedWrite[] }>
   | Readonly<{ type: 'raft'; message: Message }>;
 
-export type Of<T extends WireMessage['type']> = Extract<WireMessage, { type: T }>;
+export type WireMessageOf<T extends WireMessage['type']> = Extract<WireMessage, { type: T }>;
 
 /** Builds the reply for forwarded writes that were not appended. */
-export function refusalOf({ session, writes }: Of<'forward'>): Of<'refused'> {
+export function rejectionFor({ session, writes }: WireMessageOf<'forward'>): WireMessageOf<'refused'> {
   return { type: 'refused', session, writes: writes.map(({ seq, attempt }) => ({ seq, attempt })) };
 }
 

@@ -4,16 +4,16 @@
  */
 import type { CoreView, Index } from '../raft/types.ts';
 
-export const WITNESS_MS = 500;
+export const MAX_ACK_DELAY_MS = 500;
 /** Learners silent for this many ticks are ignored. */
-const FRESH_TICKS = 25;
+const MAX_SILENT_TICKS = 25;
 
-type Held = Readonly<{ index: Index; until: number; release: () => void }>;
+type PendingAck = Readonly<{ index: Index; until: number; release: () => void }>;
 
-export class Witness {
+export class LearnerAckGate {
   readonly #view: () => CoreView;
   readonly #now: () => number;
-  #held: Held[] = [];
+  #pending: PendingAck[] = [];
 
   /** @param now monotonic ms */
   constructor(view: () => CoreView, now: () => number) {
@@ -26,30 +26,30 @@ export class Witness {
    * for.
    */
   hold(index: Index, release: () => void): void {
-    const match = witnessed(this.#view());
+    const match = highestLearnerMatch(this.#view());
     if (match === null || match >= index) return release();
-    this.#held.push({ index, until: this.#now() + WITNESS_MS, release });
+    this.#pending.push({ index, until: this.#now() + MAX_ACK_DELAY_MS, release });
   }
 
   /** Call periodically, and whenever a peer may have acknowledged entries. */
-  look(): void {
-    if (this.#held.length === 0) return;
-    const match = witnessed(this.#view()) ?? Infinity;
+  releaseReady(): void {
+    if (this.#pending.length === 0) return;
+    const match = highestLearnerMatch(this.#view()) ?? Infinity;
     const now = this.#now();
-    const done = this.#held.filter(({ index, until }) => index <= match || until <= now);
+    const done = this.#pending.filter(({ index, until }) => index <= match || until <= now);
     if (done.length === 0) return;
-    this.#held = this.#held.filter((held) => !done.includes(held));
+    this.#pending = this.#pending.filter((ack) => !done.includes(ack));
     for (const { release } of done) release();
   }
 }
 
 /** Highest match index among responsive learners, or null if there is no need to wait. */
-function witnessed({ id, role, configuration, progress }: CoreView): Index | null {
+function highestLearnerMatch({ id, role, configuration, progress }: CoreView): Index | null {
   const { voters, outgoing, learners } = configuration;
   if (role !== 'leader' || outgoing.length > 0 || voters.length !== 1 || voters[0] !== id) return null;
-  const there = learners
+  const matches = learners
     .map((learner) => progress.get(learner))
-    .filter((peer) => peer?.state === 'replicate' && peer.silentTicks < FRESH_TICKS)
+    .filter((peer) => peer?.state === 'replicate' && peer.silentTicks < MAX_SILENT_TICKS)
     .map((peer) => peer?.match ?? 0);
-  return there.length === 0 ? null : Math.max(...there);
+  return matches.length === 0 ? null : Math.max(...matches);
 }

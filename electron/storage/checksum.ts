@@ -10,14 +10,14 @@ export type Fields = Readonly<Record<string, unknown>>;
 const checksum = (json: string): string => hash('sha256', json).slice(0, 16);
 
 /** Adds the checksum, as `crc`, over all other fields. */
-export function seal<T extends Fields>(fields: T): T & { readonly crc: string } {
+export function withChecksum<T extends Fields>(fields: T): T & { readonly crc: string } {
   return { ...fields, crc: checksum(JSON.stringify(fields)) };
 }
 
 /**
  * Returns the fields without `crc`, or null if the text is not a JSON object or the checksum does not match.
  */
-export function unseal(text: string): Fields | null {
+export function parseChecksummed(text: string): Fields | null {
   let parsed: unknown;
   try {
     parsed = JSON.parse(text);

@@ -2,10 +2,10 @@
  * Crash consistency. Records the file operations of a random workload, then builds and opens the states that
  * a power failure could leave after each operation.
  */
-import { crashEverywhere, recordLife } from './testing/crash/everywhere.ts';
+import { checkAllCrashPoints, recordWorkload } from './testing/crash/everywhere.ts';
 import { describe, expect, it } from 'vitest';
 import { isFullDepth } from '../../shared/testing/depth.ts';
-import { Lost } from './testing/crash/check.ts';
+import { DataLossError } from './testing/crash/check.ts';
 import type { Sync } from './testing/crash/disk.ts';
 
 /** To run more: `PRINTRAFT_CRASH_SEEDS=100 npm test -- electron/storage/crash`. */
@@ -17,13 +17,13 @@ const STEPS = 24;
 
 describe('after a power failure at any moment', () => {
   it.each(SEEDS)("acknowledged writes survive and nothing is invented (seed %i)", async (seed) => {
-    const recorded = await recordLife(seed, STEPS);
+    const recorded = await recordWorkload(seed, STEPS);
     expect(recorded.failure).toBeNull();
-    const { states, again } = await crashEverywhere(recorded, seed);
+    const { states, nestedStates } = await checkAllCrashPoints(recorded, seed);
     console.info(
-      `seed ${seed}: ${recorded.trace.ops.length} operations, ${states} crash states, ${again} of them during recovery`,
+      `seed ${seed}: ${recorded.trace.ops.length} operations, ${states} crash states, ${nestedStates} of them during recovery`,
     );
-    expect(again).toBeGreaterThan(100);
+    expect(nestedStates).toBeGreaterThan(100);
   });
 });
 
@@ -36,13 +36,13 @@ describe("the crash test detects a dropped fsync", () => {
     ['of the snapshots’ directory', (sync) => sync.kind === 'syncDirectory' && sync.path === 'snapshots'],
     ['of the data directory', (sync) => sync.kind === 'syncDirectory' && sync.path === '.'],
     ['of the quarantine directory', (sync) => sync.kind === 'syncDirectory' && sync.path === 'diverged'],
-  ])('%s', async (_, deaf) => {
+  ])('%s', async (_, isSyncDropped) => {
     const outcome = async (seed: number): Promise<unknown> => {
-      const recorded = await recordLife(seed, STEPS);
-      return crashEverywhere(recorded, seed, 0, deaf).catch((cause: unknown) => cause);
+      const recorded = await recordWorkload(seed, STEPS);
+      return checkAllCrashPoints(recorded, seed, 0, isSyncDropped).catch((cause: unknown) => cause);
     };
     let found: unknown;
-    for (let seed = 1; seed <= 6 && !(found instanceof Lost); seed++) found = await outcome(seed);
-    expect(found).toBeInstanceOf(Lost);
+    for (let seed = 1; seed <= 6 && !(found instanceof DataLossError); seed++) found = await outcome(seed);
+    expect(found).toBeInstanceOf(DataLossError);
   });
 });

@@ -5,16 +5,16 @@
 import { copyFile, readFile, rename } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { z } from 'zod';
-import { Coded } from '../../shared/contract/coded.ts';
-import { trouble, troubleSaid, type TroubleSaid, type Trouble } from '../../shared/contract/troubles.ts';
+import { MessageCode } from '../../shared/contract/coded.ts';
+import { errorDetail, toErrorReport, type ErrorReport, type ErrorDetail } from '../../shared/contract/troubles.ts';
 import type { Entry, HardState, Index } from '../raft/types.ts';
-import { seal, unseal } from './checksum.ts';
-import { padded, toDocument, toLine } from './document.ts';
+import { withChecksum, parseChecksummed } from './checksum.ts';
+import { padWriteNumber, toDocument, toLine } from './document.ts';
 import { NewerFormatError } from './errors.ts';
 import {
   fsyncDirectory,
   fsyncFile,
-  layout,
+  storagePaths,
   makeDirectory,
   readTextFile,
   removeFile,
@@ -22,10 +22,10 @@ import {
 } from './files.ts';
 import { segmentPath, type LogScan } from './log-scan.ts';
 import type { SnapshotScan } from './snapshots.ts';
-import { tidyLog } from './tidy-log.ts';
+import { cleanUpLog } from './tidy-log.ts';
 
 /** The contents of a data directory and any damage to it, as reported by `inspect`. */
-export type Found = Readonly<{
+export type Inspection = Readonly<{
   scan: LogScan;
   snapshots: SnapshotScan;
   hardState: HardState;
@@ -35,55 +35,55 @@ export type Found = Readonly<{
   /** The log on disk does not connect to the snapshot, so the next append resets it. */
   superseded: boolean;
   /** Damage found by this inspection. */
-  findings: readonly Trouble[];
+  findings: readonly ErrorDetail[];
   /** Earlier damage that has not been healed; null if there is no marker. */
-  marked: readonly TroubleSaid[] | null;
+  marked: readonly ErrorReport[] | null;
 }>;
 
-const MARK_FORMAT = 1;
+const MARKER_FORMAT = 1;
 /** Bounds the marker's size on a disk that keeps failing. */
 const MAX_FINDINGS = 50;
 
-const mark = z.object({
-  format: z.literal(MARK_FORMAT),
+const markerSchema = z.object({
+  format: z.literal(MARKER_FORMAT),
   /** English messages, which any version can display. */
   findings: z.array(z.string()),
   /** The same errors as translatable codes, if available. */
-  whys: z.array(Coded.nullable().catch(null)).catch([]),
+  whys: z.array(MessageCode.nullable().catch(null)).catch([]),
 });
 
 /**
  * Returns the errors in the damage marker, or null if there is none. An unreadable marker still counts.
  * @throws NewerFormatError
  */
-export async function readMark(directory: string): Promise<readonly TroubleSaid[] | null> {
-  const path = layout(directory).mark;
+export async function readDamageMarker(directory: string): Promise<readonly ErrorReport[] | null> {
+  const path = storagePaths(directory).mark;
   const text = await readTextFile(path);
   if (text === null) return null;
-  const fields = unseal(text);
-  if (typeof fields?.format === 'number' && fields.format > MARK_FORMAT) {
-    throw new NewerFormatError(trouble('newerFile', { path }));
+  const fields = parseChecksummed(text);
+  if (typeof fields?.format === 'number' && fields.format > MARKER_FORMAT) {
+    throw new NewerFormatError(errorDetail('newerFile', { path }));
   }
-  const parsed = mark.safeParse(fields);
-  if (!parsed.success) return [troubleSaid(trouble('unreadable', { path }))];
+  const parsed = markerSchema.safeParse(fields);
+  if (!parsed.success) return [toErrorReport(errorDetail('unreadable', { path }))];
   const { findings, whys } = parsed.data;
   return findings.map((message, n) => ({ message, why: whys[n] ?? undefined }));
 }
 
 /** Durably records that acknowledged data may be lost, replacing any existing marker. */
-export async function writeMark(directory: string, findings: readonly TroubleSaid[]): Promise<void> {
+export async function writeDamageMarker(directory: string, findings: readonly ErrorReport[]): Promise<void> {
   const last = findings.slice(-MAX_FINDINGS);
   const fields = {
-    format: MARK_FORMAT,
+    format: MARKER_FORMAT,
     findings: last.map(({ message }) => message),
     whys: last.map(({ why }) => why ?? null),
   };
-  await writeAtomically(layout(directory).mark, JSON.stringify(seal(fields)));
+  await writeAtomically(storagePaths(directory).mark, JSON.stringify(withChecksum(fields)));
 }
 
 /** Durably removes the marker. */
-export async function removeMark(directory: string): Promise<void> {
-  if (await removeFile(layout(directory).mark)) await fsyncDirectory(directory);
+export async function removeDamageMarker(directory: string): Promise<void> {
+  if (await removeFile(storagePaths(directory).mark)) await fsyncDirectory(directory);
 }
 
 /**
@@ -91,42 +91,42 @@ export async function removeMark(directory: string): Promise<void> {
  * after a crash between any two steps, the next open finds the marker, either the same damage or a valid log,
  * and the latest term and vote in the last line.
  */
-export async function repair(directory: string, found: Found): Promise<void> {
-  const { scan, snapshots, hardState } = found;
-  const places = layout(directory);
+export async function repair(directory: string, inspection: Inspection): Promise<void> {
+  const { scan, snapshots, hardState } = inspection;
+  const paths = storagePaths(directory);
   const number = scan.highestNumber + 1;
-  const aside = (path: string): string => join(places.damaged, `${padded(number)}-${basename(path)}`);
+  const backupPath = (path: string): string => join(paths.damaged, `${padWriteNumber(number)}-${basename(path)}`);
 
-  const kept = found.findings.map((what) =>
-    troubleSaid(trouble('foundLies', { what, directory: places.damaged })),
+  const errors = inspection.findings.map((what) =>
+    toErrorReport(errorDetail('foundLies', { what, directory: paths.damaged })),
   );
-  await writeMark(directory, [...(found.marked ?? []), ...kept]);
-  await makeDirectory(places.damaged);
+  await writeDamageMarker(directory, [...(inspection.marked ?? []), ...errors]);
+  await makeDirectory(paths.damaged);
 
   // No torn line may precede the one written next.
-  if (scan.damage === null) await tidyLog(places.log, scan);
-  const document = toDocument(number, hardState, found.lastIndex + 1, [], {
-    reset: found.lastIndex === (snapshots.newest?.meta.index ?? 0),
+  if (scan.damage === null) await cleanUpLog(paths.log, scan);
+  const document = toDocument(number, hardState, inspection.lastIndex + 1, [], {
+    reset: inspection.lastIndex === (snapshots.newest?.meta.index ?? 0),
     ...(scan.lastWrite === null ? {} : { previous: scan.lastWrite }),
   });
-  await writeAtomically(segmentPath(places.log, number), toLine(document));
+  await writeAtomically(segmentPath(paths.log, number), toLine(document));
 
   const { damage } = scan;
   if (damage !== null) {
     const first = scan.segments.findIndex(({ path }) => path === damage.file);
     const [segment, ...later] = scan.segments.slice(first);
     if (segment !== undefined && segment.documents > 0) {
-      await copyFile(segment.path, aside(segment.path));
-      await fsyncFile(aside(segment.path));
-      await fsyncDirectory(places.damaged);
+      await copyFile(segment.path, backupPath(segment.path));
+      await fsyncFile(backupPath(segment.path));
+      await fsyncDirectory(paths.damaged);
       await writeAtomically(segment.path, (await readFile(segment.path)).subarray(0, segment.bytes));
     } else if (segment !== undefined) {
-      await rename(segment.path, aside(segment.path));
+      await rename(segment.path, backupPath(segment.path));
     }
-    for (const { path } of later) await rename(path, aside(path));
-    await fsyncDirectory(places.log);
+    for (const { path } of later) await rename(path, backupPath(path));
+    await fsyncDirectory(paths.log);
   }
-  for (const { path } of snapshots.damaged) await rename(path, aside(path));
-  await fsyncDirectory(places.snapshots);
-  await fsyncDirectory(places.damaged);
+  for (const { path } of snapshots.damaged) await rename(path, backupPath(path));
+  await fsyncDirectory(paths.snapshots);
+  await fsyncDirectory(paths.damaged);
 }

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../shared/testing/depth.ts';
 import type { Entry, Payload } from '../raft/types.ts';
-import { seal, unseal } from './checksum.ts';
+import { withChecksum, parseChecksummed } from './checksum.ts';
 import { readLine, toDocument, toDocuments, toLine } from './document.ts';
 
 const line = (entries: unknown) => toLine(toDocument(1, hardState, 1, [JSON.stringify(entries)]));
@@ -24,16 +24,16 @@ describe("othersVote", () => {
   });
 
   it("counts as damage unless it is true or absent", () => {
-    const fields = unseal(toLine(toDocument(1, hardState, 1, [])));
-    expect(readLine(JSON.stringify(seal({ ...fields })))).not.toBe('damaged');
-    expect(readLine(JSON.stringify(seal({ ...fields, others: false })))).toBe('damaged');
+    const fields = parseChecksummed(toLine(toDocument(1, hardState, 1, [])));
+    expect(readLine(JSON.stringify(withChecksum({ ...fields })))).not.toBe('damaged');
+    expect(readLine(JSON.stringify(withChecksum({ ...fields, others: false })))).toBe('damaged');
   });
 });
 
 describe("toDocuments", () => {
   const plain = fc.constantFrom('"', '\\', 'a', ' ', '~', '/');
-  const strange = fc.constantFrom('\n', '\u001f', '\u007f', '\u0085', '\u2028', '\ud800', 'é', '🖨');
-  const text = fc.oneof(fc.string({ unit: plain }), fc.string({ unit: fc.oneof(plain, strange) }));
+  const special = fc.constantFrom('\n', '\u001f', '\u007f', '\u0085', '\u2028', '\ud800', 'é', '🖨');
+  const text = fc.oneof(fc.string({ unit: plain }), fc.string({ unit: fc.oneof(plain, special) }));
   const payload = fc.oneof(
     text.map((data): Payload => ({ kind: 'command', data })),
     fc.constantFrom<Payload>({ kind: 'noop' }, { kind: 'configuration', configuration, data: '"x"' }),
@@ -45,7 +45,7 @@ describe("toDocuments", () => {
     fc.assert(
       fc.property(fc.array(payload), text, (payloads, vote) => {
         const entries = numbered(payloads);
-        const document = seal({
+        const document = withChecksum({
           ...{ _id: '0000000000000005', firstIndex: 7, n: entries.length, term: 3, vote, commit: 1 },
           ...{ es: JSON.stringify(entries), v: 1, reset: true },
         });
@@ -59,7 +59,7 @@ describe("toDocuments", () => {
 
   it("keeps every entry once and in order, regardless of size and escaping", () => {
     const long = fc
-      .tuple(fc.oneof(plain, strange), fc.nat(140_000))
+      .tuple(fc.oneof(plain, special), fc.nat(140_000))
       .map(([unit, times]): Payload => ({ kind: 'command', data: unit.repeat(times) }));
     fc.assert(
       fc.property(fc.array(fc.oneof(long, payload)), (payloads) => {

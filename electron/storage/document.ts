@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import type { Entry, HardState, Index, SnapshotMeta } from '../raft/types.ts';
-import { type Fields, seal, unseal } from './checksum.ts';
+import { type Fields, withChecksum, parseChecksummed } from './checksum.ts';
 import type { Append } from './types.ts';
 
 const LOG_FORMAT = 1;
@@ -50,7 +50,7 @@ const fields = z.object({
 type Document = Readonly<z.infer<typeof fields>>;
 
 /** An entry, or a placeholder for one left unparsed because a snapshot covers it. */
-export type Held = Entry | 'covered';
+export type StoredEntry = Entry | 'covered';
 
 /** A document as stored in NeDB. */
 export type LogDocument = Document & Readonly<{ crc: string }>;
@@ -62,7 +62,7 @@ export type Write = Readonly<{
   reset: boolean;
   hardState: HardState;
   firstIndex: Index;
-  entries: readonly Held[];
+  entries: readonly StoredEntry[];
 }>;
 
 export const snapshotMeta: z.ZodType<SnapshotMeta> = z.object({
@@ -72,7 +72,7 @@ export const snapshotMeta: z.ZodType<SnapshotMeta> = z.object({
 });
 
 /** Zero-pads a write number for `_id` and file names, so that it sorts correctly as text. */
-export const padded = (number: number): string => String(number).padStart(16, '0');
+export const padWriteNumber = (number: number): string => String(number).padStart(16, '0');
 
 /** NeDB treats these as line breaks, but `JSON.stringify` does not escape them. */
 const LINE_ENDS = /[\u0085\u2028\u2029]/g;
@@ -81,7 +81,7 @@ const LINE_ENDS = /[\u0085\u2028\u2029]/g;
 export const escapeLineEnds = (json: string): string =>
   json.replace(LINE_ENDS, (found) => `\\u${found.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
-type Marks = Readonly<{ reset?: boolean; previous?: number }>;
+type DocumentOptions = Readonly<{ reset?: boolean; previous?: number }>;
 
 /**
  * Builds the checksummed document for write `number`.
@@ -92,10 +92,10 @@ export function toDocument(
   { term, vote, commit, othersVote }: HardState,
   firstIndex: Index,
   entries: readonly string[],
-  { reset, previous }: Marks = {},
+  { reset, previous }: DocumentOptions = {},
 ): LogDocument {
-  return seal<Document>({
-    _id: padded(number),
+  return withChecksum<Document>({
+    _id: padWriteNumber(number),
     firstIndex,
     n: entries.length,
     term,
@@ -149,10 +149,10 @@ function* serialiseInBatches(entries: readonly Entry[]): Generator<readonly stri
  * @param covered snapshot index; entries before it need not be parsed
  */
 export function readLine(line: string, covered: Index = 0): Write | 'newer' | 'damaged' {
-  const sealed = unseal(line);
-  if (sealed === null) return 'damaged';
-  if (typeof sealed.v === 'number' && sealed.v > LOG_FORMAT) return 'newer';
-  return readDocument(sealed, covered);
+  const verified = parseChecksummed(line);
+  if (verified === null) return 'damaged';
+  if (typeof verified.v === 'number' && verified.v > LOG_FORMAT) return 'newer';
+  return readDocument(verified, covered);
 }
 
 /** Decodes a document whose checksum has been verified. `covered` is as for `readLine`. */
@@ -185,9 +185,9 @@ const entryList = z.array(entry);
 function readEntries({ es, n, firstIndex }: Document): readonly Entry[] | null {
   try {
     const entries = entryList.parse(JSON.parse(es));
-    const isWhole =
+    const isComplete =
       entries.length === n && entries.every(({ index }, offset) => index === firstIndex + offset);
-    return isWhole ? entries : null;
+    return isComplete ? entries : null;
   } catch {
     return null;
   }

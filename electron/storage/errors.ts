@@ -1,9 +1,9 @@
 /** Storage errors. Each message is one sentence suitable for showing to users. */
-import { messageOf } from '../../shared/contract/message-of.ts';
-import { Troubled, trouble } from '../../shared/contract/troubles.ts';
+import { errorMessage } from '../../shared/contract/message-of.ts';
+import { SystemError, errorDetail } from '../../shared/contract/troubles.ts';
 
 /** Any failure of the data directory. `cause` is the underlying system or NeDB error. */
-export class StorageError extends Troubled {
+export class StorageError extends SystemError {
   override name = 'StorageError';
 }
 
@@ -48,23 +48,23 @@ export function errorCode(error: unknown): string {
   return typeof error.code === 'string' ? error.code : '';
 }
 
-export const isFull = (error: unknown): boolean => ['ENOSPC', 'EDQUOT', 'EFBIG'].includes(errorCode(error));
+export const isDiskFull = (error: unknown): boolean => ['ENOSPC', 'EDQUOT', 'EFBIG'].includes(errorCode(error));
 
 /** Wraps an error from an operation on `directory` in a `StorageError`. */
 export function toStorageError(directory: string, cause: unknown): StorageError {
   if (cause instanceof StorageError) return cause;
-  if (isFull(cause)) return new FullError(trouble('full', { directory }), { cause });
+  if (isDiskFull(cause)) return new FullError(errorDetail('full', { directory }), { cause });
   switch (errorCode(cause)) {
     case 'EROFS':
     case 'EACCES':
     case 'EPERM':
-      return new ReadOnlyError(trouble('notWritable', { directory }), { cause });
+      return new ReadOnlyError(errorDetail('notWritable', { directory }), { cause });
     case 'ENOTDIR':
     case 'EEXIST':
-      return new StorageError(trouble('fileInPlace', { directory }), { cause });
+      return new StorageError(errorDetail('fileInPlace', { directory }), { cause });
     default: {
-      const detail = messageOf(cause);
-      return new StorageError(trouble('failed', { directory, detail }), { cause });
+      const detail = errorMessage(cause);
+      return new StorageError(errorDetail('failed', { directory, detail }), { cause });
     }
   }
 }

@@ -47,7 +47,7 @@ export async function writeAtomically(path: string, data: string | Uint8Array, m
 }
 
 /** Durably truncates a file to `bytes`. */
-export async function cutFile(path: string, bytes: number): Promise<void> {
+export async function truncateFile(path: string, bytes: number): Promise<void> {
   const handle = await open(path, 'r+');
   try {
     await handle.truncate(bytes);
@@ -73,9 +73,9 @@ export async function makeDirectory(directory: string): Promise<void> {
   const first = await mkdir(directory, { recursive: true });
   if (first === undefined) return;
   // `first` is the topmost new directory. Sync the parent of each new one.
-  for (let made = directory; ; made = dirname(made)) {
-    await fsyncDirectory(dirname(made));
-    if (made === first || made === dirname(made)) return;
+  for (let created = directory; ; created = dirname(created)) {
+    await fsyncDirectory(dirname(created));
+    if (created === first || created === dirname(created)) return;
   }
 }
 
@@ -110,7 +110,7 @@ export async function fileSize(path: string): Promise<number | null> {
 }
 
 /** Paths inside a node's data directory. */
-export const layout = (directory: string) => ({
+export const storagePaths = (directory: string) => ({
   log: join(directory, 'log'),
   snapshots: join(directory, 'snapshots'),
   damaged: join(directory, 'damaged'),

@@ -1,36 +1,36 @@
-import { trouble, troubleWords } from '../../shared/contract/troubles.ts';
+import { errorDetail, formatErrorDetail } from '../../shared/contract/troubles.ts';
 import { ENGLISH } from '../../shared/words/words.ts';
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { VoteLostError } from './errors.ts';
-import { forgetRecords, forgottenAt } from './forget.ts';
+import { quarantineData, quarantinedAt } from './forget.ts';
 import {
   appendEach,
-  contents,
+  readAllFiles,
   emptyDirectory,
   entries,
-  flip,
-  hard,
+  flipBits,
+  hardStateOf,
   meta,
   recordsOf,
   segments,
   snapshotFiles,
   takeSnapshot,
-  using,
+  withStorage,
 } from './storage.fixture.ts';
 
-const FINDING = trouble('diverged');
+const REASON = errorDetail('diverged');
 
 /** Creates several segments with a snapshot in the middle. */
 async function shopDirectory(): Promise<string> {
   const directory = await emptyDirectory();
-  await using(directory, async (storage) => {
+  await withStorage(directory, async (storage) => {
     await appendEach(storage, entries(1, 20, 1));
     await takeSnapshot(storage, meta(20, 1));
     await appendEach(storage, entries(21, 40, 2));
     await storage.append({
-      hardState: { ...hard(3, 'b', 30), othersVote: true },
+      hardState: { ...hardStateOf(3, 'b', 30), othersVote: true },
       firstIndex: 41,
       entries: [],
     });
@@ -40,41 +40,41 @@ async function shopDirectory(): Promise<string> {
 
 it("leaves only the term, the vote and a damage marker", async () => {
   const directory = await shopDirectory();
-  expect(await forgottenAt(directory)).toBeNull();
-  await forgetRecords(directory, FINDING);
-  expect(Math.abs(Date.now() - ((await forgottenAt(directory)) ?? 0))).toBeLessThan(60_000);
-  const opened = await using(directory);
+  expect(await quarantinedAt(directory)).toBeNull();
+  await quarantineData(directory, REASON);
+  expect(Math.abs(Date.now() - ((await quarantinedAt(directory)) ?? 0))).toBeLessThan(60_000);
+  const opened = await withStorage(directory);
   expect(opened).toMatchObject({ snapshot: null, entries: [], damaged: true });
-  expect(opened.hardState).toEqual({ ...hard(3, 'b'), othersVote: true });
-  const told = `${troubleWords(ENGLISH, FINDING)} The previous data is in ${join(directory, 'diverged')}.`;
-  expect(opened.findings).toMatchObject([{ message: told }]);
+  expect(opened.hardState).toEqual({ ...hardStateOf(3, 'b'), othersVote: true });
+  const expected = `${formatErrorDetail(ENGLISH, REASON)} The previous data is in ${join(directory, 'diverged')}.`;
+  expect(opened.findings).toMatchObject([{ message: expected }]);
 });
 
 it("preserves the old files unchanged", async () => {
   const directory = await shopDirectory();
   const before = [
-    ...(await contents(join(directory, 'log'))),
-    ...(await contents(join(directory, 'snapshots'))),
+    ...(await readAllFiles(join(directory, 'log'))),
+    ...(await readAllFiles(join(directory, 'snapshots'))),
   ];
-  await forgetRecords(directory, FINDING);
-  const kept = await contents(join(directory, 'diverged'));
-  expect([...kept.values()].sort()).toEqual(before.map(([, text]) => text).sort());
+  await quarantineData(directory, REASON);
+  const quarantined = await readAllFiles(join(directory, 'diverged'));
+  expect([...quarantined.values()].sort()).toEqual(before.map(([, text]) => text).sort());
 });
 
 it("can be refilled from index 1 or from a snapshot, then healed", async () => {
   const directory = await shopDirectory();
-  await forgetRecords(directory, FINDING);
-  await using(directory, (storage) => appendEach(storage, entries(1, 5, 3)));
-  expect((await using(directory)).entries).toEqual(entries(1, 5, 3));
+  await quarantineData(directory, REASON);
+  await withStorage(directory, (storage) => appendEach(storage, entries(1, 5, 3)));
+  expect((await withStorage(directory)).entries).toEqual(entries(1, 5, 3));
 
-  await forgetRecords(directory, FINDING);
-  await using(directory, async (storage) => {
+  await quarantineData(directory, REASON);
+  await withStorage(directory, async (storage) => {
     await takeSnapshot(storage, meta(50, 4), ['fetched']);
-    await storage.append({ hardState: hard(4), firstIndex: 51, entries: entries(51, 52, 4) });
+    await storage.append({ hardState: hardStateOf(4), firstIndex: 51, entries: entries(51, 52, 4) });
     expect(await recordsOf(storage)).toEqual(['fetched']);
     await storage.healed();
   });
-  const healed = await using(directory);
+  const healed = await withStorage(directory);
   expect(healed).toMatchObject({
     snapshot: meta(50, 4),
     entries: entries(51, 52, 4),
@@ -85,13 +85,13 @@ it("can be refilled from index 1 or from a snapshot, then healed", async () => {
 
 it("keeps only the most recent quarantine", async () => {
   const directory = await shopDirectory();
-  await forgetRecords(directory, FINDING);
-  await using(directory, (storage) => appendEach(storage, entries(1, 3, 5)));
-  await forgetRecords(directory, FINDING);
-  const kept = await readdir(join(directory, 'diverged'));
+  await quarantineData(directory, REASON);
+  await withStorage(directory, (storage) => appendEach(storage, entries(1, 3, 5)));
+  await quarantineData(directory, REASON);
+  const quarantined = await readdir(join(directory, 'diverged'));
   // The segment started by the first quarantine.
-  expect(kept).toHaveLength(1);
-  expect((await using(directory)).hardState).toEqual(hard(5, 'a'));
+  expect(quarantined).toHaveLength(1);
+  expect((await withStorage(directory)).hardState).toEqual(hardStateOf(5, 'a'));
   expect(await snapshotFiles(directory)).toEqual([]);
   expect(await segments(directory)).toHaveLength(1);
 });
@@ -100,8 +100,8 @@ it("throws and changes nothing if the term and vote are unreadable", async () =>
   const directory = await shopDirectory();
   const last = (await segments(directory)).at(-1) ?? '';
   // Corrupt the last line.
-  await flip(last, (await stat(last)).size - 40, 1);
-  const before = await contents(directory);
-  await expect(forgetRecords(directory, FINDING)).rejects.toThrow(VoteLostError);
-  expect(await contents(directory)).toEqual(before);
+  await flipBits(last, (await stat(last)).size - 40, 1);
+  const before = await readAllFiles(directory);
+  await expect(quarantineData(directory, REASON)).rejects.toThrow(VoteLostError);
+  expect(await readAllFiles(directory)).toEqual(before);
 });

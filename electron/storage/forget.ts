@@ -1,14 +1,14 @@
 /** Quarantines data that is intact on disk but known to be wrong. */
-import { type Trouble, trouble, troubleSaid } from '../../shared/contract/troubles.ts';
+import { type ErrorDetail, errorDetail, toErrorReport } from '../../shared/contract/troubles.ts';
 import { mkdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { writeMark } from './damage.ts';
+import { writeDamageMarker } from './damage.ts';
 import { toDocument, toLine } from './document.ts';
 import { toStorageError } from './errors.ts';
-import { fsyncDirectory, layout, listDirectory, writeAtomically } from './files.ts';
+import { fsyncDirectory, storagePaths, listDirectory, writeAtomically } from './files.ts';
 import { inspect } from './inspect.ts';
 import { segmentPath } from './log-scan.ts';
-import { tidyLog } from './tidy-log.ts';
+import { cleanUpLog } from './tidy-log.ts';
 
 /**
  * Moves the log and snapshots of a closed data directory to `diverged/` and marks it as damaged, so that
@@ -17,50 +17,50 @@ import { tidyLog } from './tidy-log.ts';
  * @param reason shown to the user
  * @throws StorageError
  */
-export async function forgetRecords(directory: string, finding: Trouble): Promise<void> {
+export async function quarantineData(directory: string, reason: ErrorDetail): Promise<void> {
   try {
-    await forget(directory, finding);
+    await quarantine(directory, reason);
   } catch (error) {
     throw toStorageError(directory, error);
   }
 }
 
 /** Time of the last quarantine in epoch ms, or null if there was none. */
-export async function forgottenAt(directory: string): Promise<number | null> {
-  const aside = await stat(layout(directory).diverged).catch(() => null);
+export async function quarantinedAt(directory: string): Promise<number | null> {
+  const aside = await stat(storagePaths(directory).diverged).catch(() => null);
   return aside?.mtimeMs ?? null;
 }
 
-async function forget(directory: string, finding: Trouble): Promise<void> {
-  const found = await inspect(directory);
-  const places = layout(directory);
-  await writeMark(directory, [
-    ...(found.marked ?? []),
-    troubleSaid(trouble('hereLies', { what: finding, directory: places.diverged })),
+async function quarantine(directory: string, reason: ErrorDetail): Promise<void> {
+  const inspection = await inspect(directory);
+  const paths = storagePaths(directory);
+  await writeDamageMarker(directory, [
+    ...(inspection.marked ?? []),
+    toErrorReport(errorDetail('hereLies', { what: reason, directory: paths.diverged })),
   ]);
 
-  const { scan } = found;
-  if (scan.damage === null) await tidyLog(places.log, scan);
+  const { scan } = inspection;
+  if (scan.damage === null) await cleanUpLog(paths.log, scan);
   const number = scan.highestNumber + 1;
-  const document = toDocument(number, { ...found.hardState, commit: 0 }, 1, [], {
+  const document = toDocument(number, { ...inspection.hardState, commit: 0 }, 1, [], {
     reset: true,
     ...(scan.lastWrite === null ? {} : { previous: scan.lastWrite }),
   });
-  const begun = segmentPath(places.log, number);
-  await writeAtomically(begun, toLine(document));
+  const newSegment = segmentPath(paths.log, number);
+  await writeAtomically(newSegment, toLine(document));
 
-  await rm(places.diverged, { recursive: true, force: true });
-  await mkdir(places.diverged);
+  await rm(paths.diverged, { recursive: true, force: true });
+  await mkdir(paths.diverged);
   await fsyncDirectory(directory);
   // A deleted older snapshot must not reappear after the newest is moved.
-  await fsyncDirectory(places.snapshots);
+  await fsyncDirectory(paths.snapshots);
   const aside = async (from: string, name: string) => {
-    await rename(join(from, name), join(places.diverged, name));
+    await rename(join(from, name), join(paths.diverged, name));
     // Move oldest first and sync each move, so that the remaining log stays contiguous.
-    await fsyncDirectory(places.diverged);
+    await fsyncDirectory(paths.diverged);
     await fsyncDirectory(from);
   };
-  for (const name of await listDirectory(places.snapshots)) await aside(places.snapshots, name);
-  for (const name of [...(await listDirectory(places.log))].sort())
-    if (name !== basename(begun)) await aside(places.log, name);
+  for (const name of await listDirectory(paths.snapshots)) await aside(paths.snapshots, name);
+  for (const name of [...(await listDirectory(paths.log))].sort())
+    if (name !== basename(newSegment)) await aside(paths.log, name);
 }

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { appendEach, emptyDirectory, entries, using } from './storage.fixture.ts';
+import { appendEach, emptyDirectory, entries, withStorage } from './storage.fixture.ts';
 
 const FILLER = fileURLToPath(new URL('./testing/fill-disk.ts', import.meta.url));
 
@@ -15,18 +15,18 @@ it("reports a full disk, stops writing and loses no acknowledged entry", async (
   const child = spawn('sh', ['-c', limited, process.execPath, FILLER, directory], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
-  const ended = once(child, 'exit');
-  const said = (await text(child.stdout)).trimEnd().split('\n');
+  const exited = once(child, 'exit');
+  const output = (await text(child.stdout)).trimEnd().split('\n');
   // The lock is held until the process exits.
-  await ended;
-  const [acknowledged, sentence, afterwards] = said;
+  await exited;
+  const [acknowledged, firstError, secondError] = output;
   expect(Number(acknowledged)).toBeGreaterThan(3);
-  expect(sentence).toBe(`FullError: The disk that holds the data folder ${directory} is full.`);
-  expect(afterwards).toMatch(/^StorageError: .* an earlier write failed\.$/);
+  expect(firstError).toBe(`FullError: The disk that holds the data folder ${directory} is full.`);
+  expect(secondError).toMatch(/^StorageError: .* an earlier write failed\.$/);
 
   const last = Number(acknowledged);
-  const opened = await using(directory, (storage) => appendEach(storage, entries(last + 1, last + 1, 2)));
+  const opened = await withStorage(directory, (storage) => appendEach(storage, entries(last + 1, last + 1, 2)));
   expect(opened.damaged).toBe(false);
   expect(opened.entries.map(({ index }) => index)).toEqual(Array.from({ length: last }, (_, at) => at + 1));
-  expect((await using(directory)).entries).toHaveLength(last + 1);
+  expect((await withStorage(directory)).entries).toHaveLength(last + 1);
 });

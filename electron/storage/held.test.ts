@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { retryWhileHeld } from './held.ts';
+import { retryWhileLocked } from './held.ts';
 
 const failure = (code: string) => Object.assign(new Error(code), { code });
 
@@ -7,7 +7,7 @@ describe("retryWhileLocked", () => {
   it("retries on Windows until the file is released", async () => {
     const replace = vi.fn<() => Promise<void>>().mockResolvedValue();
     replace.mockRejectedValueOnce(failure('EPERM')).mockRejectedValueOnce(failure('EBUSY'));
-    await retryWhileHeld(replace, 'win32');
+    await retryWhileLocked(replace, 'win32');
     expect(replace).toHaveBeenCalledTimes(3);
   });
 
@@ -17,7 +17,7 @@ describe("retryWhileLocked", () => {
     ['linux', 'EPERM', 1],
   ] as const)('fails on %s with %s at attempt %i', async (platform, code, attempts) => {
     const replace = vi.fn<() => Promise<void>>().mockRejectedValue(failure(code));
-    await expect(retryWhileHeld(replace, platform)).rejects.toMatchObject({ code });
+    await expect(retryWhileLocked(replace, platform)).rejects.toMatchObject({ code });
     expect(replace).toHaveBeenCalledTimes(attempts);
   });
 });

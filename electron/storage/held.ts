@@ -2,14 +2,14 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { errorCode } from './errors.ts';
 
-const HELD = ['EPERM', 'EBUSY', 'EACCES'];
+const LOCKED_CODES = ['EPERM', 'EBUSY', 'EACCES'];
 const ATTEMPTS = 10;
 
 /**
  * Runs `replace`, retrying on Windows for about a second while the file is locked. Rejects with the last
  * error.
  */
-export async function retryWhileHeld<T>(
+export async function retryWhileLocked<T>(
   replace: () => Promise<T>,
   platform: NodeJS.Platform = process.platform,
 ): Promise<T> {
@@ -17,8 +17,8 @@ export async function retryWhileHeld<T>(
     try {
       return await replace();
     } catch (error) {
-      const isHeld = platform === 'win32' && HELD.includes(errorCode(error));
-      if (!isHeld || attempt === ATTEMPTS) throw error;
+      const isLocked = platform === 'win32' && LOCKED_CODES.includes(errorCode(error));
+      if (!isLocked || attempt === ATTEMPTS) throw error;
       await pause(attempt * 20);
     }
   }

@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import type { Index, Term } from '../raft/types.ts';
-import { cutUnsynced } from '../testing/cut-unsynced.ts';
+import { simulatePowerLoss } from '../testing/cut-unsynced.ts';
 import { openStorage } from './open.ts';
 import { emptyDirectory, recordsOf } from './storage.fixture.ts';
 import type { Report } from './testing/append-loop.ts';
@@ -20,21 +20,21 @@ type Append = Extract<Report, { kind: 'append' }>;
 /** The acknowledged state: each entry's term and the latest hard state. */
 class Acknowledged {
   terms: Term[] = [];
-  hard: { term: Term; vote: string | null } = { term: 0, vote: null };
+  hardState: { term: Term; vote: string | null } = { term: 0, vote: null };
   snapshot: Index = 0;
   /** The append in flight, if any. */
-  open: Append | null = null;
+  inFlight: Append | null = null;
 
-  take(report: Report): void {
+  record(report: Report): void {
     if (report.kind === 'snapshot') this.snapshot = report.index;
     else if (report.done) {
-      this.terms = this.with(report, report.n);
-      this.hard = { term: report.term, vote: report.vote };
-      this.open = null;
-    } else this.open = report;
+      this.terms = this.termsAfter(report, report.n);
+      this.hardState = { term: report.term, vote: report.vote };
+      this.inFlight = null;
+    } else this.inFlight = report;
   }
 
-  with(append: Append, n: number): Term[] {
+  termsAfter(append: Append, n: number): Term[] {
     return [...this.terms.slice(0, append.firstIndex - 1), ...Array.from({ length: n }, () => append.term)];
   }
 }
@@ -46,15 +46,15 @@ async function killAfter(directory: string, count: number, journal: string | nul
     stdio: ['ignore', 'pipe', 'inherit'],
     env: { ...process.env, ...(journal === null ? {} : { PRINTRAFT_SYNC_JOURNAL: journal }) },
   });
-  const ended = once(child, 'exit');
+  const exited = once(child, 'exit');
   const reports: Report[] = [];
   for await (const line of createInterface({ input: child.stdout })) {
     const report = JSON.parse(line) as Report;
     reports.push(report);
-    if (reports.filter((said) => said.kind === 'append' && said.done).length >= count) child.kill('SIGKILL');
+    if (reports.filter((item) => item.kind === 'append' && item.done).length >= count) child.kill('SIGKILL');
   }
   // The lock is held until the process exits.
-  await ended;
+  await exited;
   return reports;
 }
 
@@ -73,35 +73,35 @@ async function verify(directory: string, acknowledged: Acknowledged): Promise<vo
   for (const { index, term, payload } of entries) {
     expect(payload).toEqual({ kind: 'command', data: dataOf(index, term) });
   }
-  const { open } = acknowledged;
+  const { inFlight } = acknowledged;
   const found = [...acknowledged.terms.slice(0, covered), ...entries.map(({ term }) => term)];
   const isAcknowledged = JSON.stringify(found) === JSON.stringify(acknowledged.terms);
   // The in-flight write may be complete, partial or absent. Nothing else may differ.
   if (!isAcknowledged) {
-    expect(open).not.toBeNull();
-    const count = found.length - (open!.firstIndex - 1);
-    expect(count).toBeLessThanOrEqual(open!.n);
-    expect(found).toEqual(acknowledged.with(open!, count));
+    expect(inFlight).not.toBeNull();
+    const count = found.length - (inFlight!.firstIndex - 1);
+    expect(count).toBeLessThanOrEqual(inFlight!.n);
+    expect(found).toEqual(acknowledged.termsAfter(inFlight!, count));
   }
   const { term, vote } = hardState;
   expect([
-    acknowledged.hard,
-    ...(open === null ? [] : [{ term: open.term, vote: open.vote }]),
+    acknowledged.hardState,
+    ...(inFlight === null ? [] : [{ term: inFlight.term, vote: inFlight.vote }]),
   ]).toContainEqual({
     term,
     vote,
   });
   acknowledged.terms = found;
-  acknowledged.hard = { term, vote };
+  acknowledged.hardState = { term, vote };
   acknowledged.snapshot = covered;
-  acknowledged.open = null;
+  acknowledged.inFlight = null;
 }
 
 it("a killed process loses no acknowledged write", async () => {
   const directory = await emptyDirectory();
   const acknowledged = new Acknowledged();
   for (const count of [1, 17, 40, 90, 150]) {
-    for (const report of await killAfter(directory, count, null)) acknowledged.take(report);
+    for (const report of await killAfter(directory, count, null)) acknowledged.record(report);
     await verify(directory, acknowledged);
   }
   expect(acknowledged.terms.length).toBeGreaterThan(500);
@@ -114,8 +114,8 @@ it("a power cut loses no acknowledged write", async () => {
   const random = seeded(4711);
   let [shortened, undone] = [0, 0];
   for (const count of [1, 17, 40, 90, 150]) {
-    for (const report of await killAfter(directory, count, journal)) acknowledged.take(report);
-    const cut = cutUnsynced(journal, directory, random);
+    for (const report of await killAfter(directory, count, journal)) acknowledged.record(report);
+    const cut = simulatePowerLoss(journal, directory, random);
     shortened += cut.shortened;
     undone += cut.undone;
     await verify(directory, acknowledged);

@@ -5,15 +5,15 @@
 import { createHash } from 'node:crypto';
 
 /** Large, because each write is a round trip to the thread pool. */
-export const GATHERED_BYTES = 512 * 1024;
+export const BUFFER_BYTES = 512 * 1024;
 /** Maximum UTF-8 bytes per UTF-16 code unit. */
-const MOST_BYTES = 3;
+const MAX_BYTES_PER_UNIT = 3;
 const NEWLINE = 0x0a;
 
 export class LineWriter {
   readonly #write: (bytes: Uint8Array) => Promise<void>;
   readonly #hash = createHash('sha256');
-  readonly #buffer = Buffer.allocUnsafeSlow(GATHERED_BYTES);
+  readonly #buffer = Buffer.allocUnsafeSlow(BUFFER_BYTES);
   /** Bytes of the buffer that are filled, and that have been hashed. */
   #used = 0;
   #hashed = 0;
@@ -26,14 +26,14 @@ export class LineWriter {
   /** Appends lines, each followed by a newline. Calls must not overlap. */
   async add(lines: readonly string[]): Promise<void> {
     for (const line of lines) {
-      const most = MOST_BYTES * line.length + 1;
-      if (this.#used + most > GATHERED_BYTES) await this.#flush();
-      if (most > GATHERED_BYTES) await this.#writeAlone(Buffer.from(line));
+      const maxBytes = MAX_BYTES_PER_UNIT * line.length + 1;
+      if (this.#used + maxBytes > BUFFER_BYTES) await this.#flush();
+      if (maxBytes > BUFFER_BYTES) await this.#writeUnbuffered(Buffer.from(line));
       else this.#used += this.#buffer.write(line, this.#used);
       this.#buffer[this.#used++] = NEWLINE;
     }
     // Hash each slice now; hashing a full buffer would block the event loop for longer.
-    this.#hashGathered();
+    this.#hashPending();
   }
 
   /** Flushes and returns the hex SHA-256 of everything written. */
@@ -43,18 +43,18 @@ export class LineWriter {
   }
 
   async #flush(): Promise<void> {
-    this.#hashGathered();
+    this.#hashPending();
     if (this.#used > 0) await this.#write(this.#buffer.subarray(0, this.#used));
     this.#used = 0;
     this.#hashed = 0;
   }
 
-  #hashGathered(): void {
+  #hashPending(): void {
     this.#hash.update(this.#buffer.subarray(this.#hashed, this.#used));
     this.#hashed = this.#used;
   }
 
-  #writeAlone(bytes: Uint8Array): Promise<void> {
+  #writeUnbuffered(bytes: Uint8Array): Promise<void> {
     this.#hash.update(bytes);
     return this.#write(bytes);
   }

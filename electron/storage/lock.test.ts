@@ -14,7 +14,7 @@ import { emptyDirectory } from './storage.fixture.ts';
 const HOLDER = fileURLToPath(new URL('./testing/lock-holder.ts', import.meta.url));
 
 /** Spawns processes that race for the lock and report the result. */
-function holders(directory: string, count: number) {
+function spawnContenders(directory: string, count: number) {
   return Array.from({ length: count }, () => {
     const child = spawn(process.execPath, ['--import', 'tsx', HOLDER, directory], {
       stdio: ['pipe', 'pipe', 'inherit'],
@@ -40,17 +40,17 @@ describe("lockDirectory", () => {
   it("has exactly one winner among racing processes, including when the holder died", async () => {
     const directory = await emptyDirectory();
     for (let round = 0; round < 2; round += 1) {
-      const contenders = holders(directory, 4);
+      const contenders = spawnContenders(directory, 4);
       await Promise.all(contenders.map(({ next }) => next()));
       for (const { child } of contenders) child.stdin.write('go\n');
       const answers = await Promise.all(contenders.map(({ next }) => next()));
       const winners = contenders.filter((_, index) => answers[index] === 'locked');
       expect(winners).toHaveLength(1);
-      const sentence = `The data folder ${directory} is in use by process ${winners[0]!.child.pid}.`;
-      expect(answers.filter((answer) => answer === sentence)).toHaveLength(3);
-      const ended = contenders.map(({ child }) => once(child, 'exit'));
+      const message = `The data folder ${directory} is in use by process ${winners[0]!.child.pid}.`;
+      expect(answers.filter((answer) => answer === message)).toHaveLength(3);
+      const exited = contenders.map(({ child }) => once(child, 'exit'));
       for (const { child } of contenders) child.kill('SIGKILL');
-      await Promise.all(ended);
+      await Promise.all(exited);
     }
     const lock = await lockDirectory(directory);
     await lock.release();
@@ -69,9 +69,9 @@ describe("lockDirectory", () => {
     ],
     ['of a dead process', async () => ({ pid: 2 ** 22 + 1, boot: await bootId(), start: '1' })],
     ['truncated by a power failure', () => Promise.resolve('')],
-  ])("takes over a stale lock %s", async (_name, left) => {
+  ])("takes over a stale lock %s", async (_name, staleContents) => {
     const directory = await emptyDirectory();
-    await writeFile(join(directory, 'lock-7'), JSON.stringify(await left()));
+    await writeFile(join(directory, 'lock-7'), JSON.stringify(await staleContents()));
     const lock = await lockDirectory(directory);
     expect(JSON.parse(await readFile(join(directory, 'lock-8'), 'utf8'))).toMatchObject({ pid: process.pid });
     await lock.release();

@@ -1,5 +1,5 @@
 /** Keeps a second process out of a data directory. */
-import { trouble } from '../../shared/contract/troubles.ts';
+import { errorDetail } from '../../shared/contract/troubles.ts';
 import { randomUUID } from 'node:crypto';
 import { link, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -11,9 +11,9 @@ import { bootId, startTime } from './process-stamp.ts';
 
 export type Lock = Readonly<{ release(): Promise<void> }>;
 
-const holder = z.object({ pid: z.int().positive(), boot: z.string(), start: z.string() });
+const holderSchema = z.object({ pid: z.int().positive(), boot: z.string(), start: z.string() });
 
-type Holder = z.infer<typeof holder>;
+type Holder = z.infer<typeof holderSchema>;
 
 const NAME = /^lock-(\d{1,15})$/;
 
@@ -38,23 +38,23 @@ export async function lockDirectory(directory: string): Promise<Lock> {
  * outdated listing cannot win with an old number.
  */
 async function lockByFile(directory: string): Promise<Lock> {
-  const me = await myself();
+  const self = await currentHolder();
   const temporary = join(directory, `lock.${process.pid}.${randomUUID()}`);
   try {
-    await writeFile(temporary, JSON.stringify(me), { flag: 'wx' });
+    await writeFile(temporary, JSON.stringify(self), { flag: 'wx' });
     for (;;) {
-      const highest = Math.max(0, ...(await numbers(directory)));
+      const highest = Math.max(0, ...(await listLockNumbers(directory)));
       if (highest > 0) await assertFree(directory, join(directory, `lock-${highest}`));
-      const mine = highest + 1;
-      const path = join(directory, `lock-${mine}`);
-      if (!(await createdBy(() => link(temporary, path)))) continue;
-      const present = await numbers(directory);
-      if (present.some((number) => number > mine)) {
+      const candidate = highest + 1;
+      const path = join(directory, `lock-${candidate}`);
+      if (!(await tryCreate(() => link(temporary, path)))) continue;
+      const present = await listLockNumbers(directory);
+      if (present.some((number) => number > candidate)) {
         // This number was free only because a later holder deleted it. Retry.
         await removeFile(path);
         continue;
       }
-      for (const number of present) if (number < mine) await removeFile(join(directory, `lock-${number}`));
+      for (const number of present) if (number < candidate) await removeFile(join(directory, `lock-${number}`));
       return { release: () => release(directory, path) };
     }
   } finally {
@@ -74,14 +74,14 @@ async function release(directory: string, path: string): Promise<void> {
 
 async function assertFree(directory: string, path: string): Promise<void> {
   const text = await readTextFile(path);
-  const found = text === null ? null : read(text);
+  const found = text === null ? null : parseHolder(text);
   // Released, or truncated by a power failure. A live holder's file is always complete.
   if (found === null) return;
   if (found.boot !== (await bootId()) || found.start !== (await startTime(found.pid))) return;
-  throw new LockedError(trouble('locked', { directory, pid: found.pid }));
+  throw new LockedError(errorDetail('locked', { directory, pid: found.pid }));
 }
 
-async function createdBy(create: () => Promise<void>): Promise<boolean> {
+async function tryCreate(create: () => Promise<void>): Promise<boolean> {
   try {
     await create();
     return true;
@@ -91,22 +91,22 @@ async function createdBy(create: () => Promise<void>): Promise<boolean> {
   }
 }
 
-async function numbers(directory: string): Promise<readonly number[]> {
+async function listLockNumbers(directory: string): Promise<readonly number[]> {
   return (await listDirectory(directory)).flatMap((name) => {
     const match = NAME.exec(name);
     return match === null ? [] : [Number(match[1])];
   });
 }
 
-async function myself(): Promise<Holder> {
+async function currentHolder(): Promise<Holder> {
   const start = await startTime(process.pid);
-  if (start === null) throw new StorageError(trouble('noStartTime'));
+  if (start === null) throw new StorageError(errorDetail('noStartTime'));
   return { pid: process.pid, boot: await bootId(), start };
 }
 
-function read(text: string): Holder | null {
+function parseHolder(text: string): Holder | null {
   try {
-    return holder.parse(JSON.parse(text));
+    return holderSchema.parse(JSON.parse(text));
   } catch {
     return null;
   }

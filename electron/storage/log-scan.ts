@@ -2,16 +2,16 @@
  * A read-only integrity scan of the log. It must run before NeDB loads a file, because NeDB silently drops
  * bad lines and rewrites the file, destroying the evidence.
  */
-import { type Trouble, trouble } from '../../shared/contract/troubles.ts';
+import { type ErrorDetail, errorDetail } from '../../shared/contract/troubles.ts';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setImmediate as turn } from 'node:timers/promises';
 import type { HardState, Index } from '../raft/types.ts';
 import type { Write } from './document.ts';
-import { padded, readLine } from './document.ts';
+import { padWriteNumber, readLine } from './document.ts';
 import { NewerFormatError } from './errors.ts';
 import { listDirectory } from './files.ts';
-import type { Replayed } from './replay.ts';
+import type { ReplayedLog } from './replay.ts';
 import { replay } from './replay.ts';
 
 /** One segment file. */
@@ -27,12 +27,12 @@ export type SegmentInfo = {
 };
 
 /** Corruption in `file`. The intact prefix ends at byte `offset`. */
-export type LogDamage = Readonly<{ file: string; offset: number; reason: Trouble }>;
+export type LogDamage = Readonly<{ file: string; offset: number; reason: ErrorDetail }>;
 
 export type LogScan = Readonly<{
   /** All segments, oldest first. Their counts stop at the damage. */
   segments: readonly SegmentInfo[];
-  log: Replayed;
+  log: ReplayedLog;
   /** From the last line; null if there is none or it is damaged. */
   hardState: HardState | null;
   /** Number of the last intact write before any damage; null if there is none. */
@@ -65,7 +65,7 @@ export async function scanLog(directory: string, covered: Index = 0): Promise<Lo
 
 class Scan implements LogScan {
   readonly segments: SegmentInfo[] = [];
-  readonly log: Replayed = { base: null, entries: [] };
+  readonly log: ReplayedLog = { base: null, entries: [] };
   hardState: HardState | null = null;
   lastWrite: number | null = null;
   highestNumber = 0;
@@ -84,29 +84,29 @@ class Scan implements LogScan {
     this.segments.push(segment);
     this.highestNumber = Math.max(this.highestNumber, firstWrite);
     let start = 0;
-    let rested = 0;
+    let lastYield = 0;
     for (let end = data.indexOf(NEWLINE); end !== -1; end = data.indexOf(NEWLINE, start)) {
-      this.#line(segment, data.toString('utf8', start, end), start, end + 1);
+      this.#scanLine(segment, data.toString('utf8', start, end), start, end + 1);
       start = end + 1;
-      if (start - rested < SLICE_BYTES) continue;
-      rested = start;
+      if (start - lastYield < SLICE_BYTES) continue;
+      lastYield = start;
       await turn();
     }
-    if (start < data.length) this.#tail(segment, data, start, isLast);
-    else if (data.length === 0 && !isLast) this.#damaged(segment, 0, trouble('empty'));
+    if (start < data.length) this.#scanTail(segment, data, start, isLast);
+    else if (data.length === 0 && !isLast) this.#recordDamage(segment, 0, errorDetail('empty'));
   }
 
-  #line(segment: SegmentInfo, line: string, start: number, end: number): void {
+  #scanLine(segment: SegmentInfo, line: string, start: number, end: number): void {
     this.written = true;
     const write = readLine(line, this.#covered);
-    if (write === 'newer') throw newer(segment.path);
+    if (write === 'newer') throw newerFormatError(segment.path);
     if (write === 'damaged') {
-      this.#damaged(segment, start, trouble('badLine'));
+      this.#recordDamage(segment, start, errorDetail('badLine'));
       return;
     }
     if (this.damage === null) {
-      if (!this.#follows(segment, write)) this.#damaged(segment, start, trouble('doesNotFollow'));
-      else this.#take(segment, write, end);
+      if (!this.#follows(segment, write)) this.#recordDamage(segment, start, errorDetail('doesNotFollow'));
+      else this.#applyWrite(segment, write, end);
     }
     this.hardState = write.hardState;
     this.highestNumber = Math.max(this.highestNumber, write.number);
@@ -117,9 +117,9 @@ class Scan implements LogScan {
     return this.lastWrite === null || (write.previous === this.lastWrite && write.number > this.lastWrite);
   }
 
-  #take(segment: SegmentInfo, write: Write, end: number): void {
+  #applyWrite(segment: SegmentInfo, write: Write, end: number): void {
     if (!replay(this.log, write)) {
-      this.#damaged(segment, segment.bytes, trouble('leavesOut'));
+      this.#recordDamage(segment, segment.bytes, errorDetail('leavesOut'));
       return;
     }
     this.lastWrite = write.number;
@@ -128,33 +128,33 @@ class Scan implements LogScan {
     segment.maxIndex = Math.max(segment.maxIndex, write.firstIndex - 1 + write.entries.length);
   }
 
-  #tail(segment: SegmentInfo, data: Buffer, start: number, isLast: boolean): void {
+  #scanTail(segment: SegmentInfo, data: Buffer, start: number, isLast: boolean): void {
     if (!isLast) {
       this.written = true;
-      this.#damaged(segment, start, trouble('endsInLine'));
+      this.#recordDamage(segment, start, errorDetail('endsInLine'));
       return;
     }
     // A crash leaves a prefix of a line. A complete line plus one byte means that the line break is corrupt.
     const write = readLine(data.toString('utf8', start, data.length - 1));
-    if (write === 'newer' || readLine(data.toString('utf8', start)) === 'newer') throw newer(segment.path);
+    if (write === 'newer' || readLine(data.toString('utf8', start)) === 'newer') throw newerFormatError(segment.path);
     if (write === 'damaged') {
       this.torn = { file: segment.path, offset: start };
       return;
     }
     this.written = true;
-    this.#damaged(segment, start, trouble('badEnd'));
+    this.#recordDamage(segment, start, errorDetail('badEnd'));
     this.hardState = write.hardState;
     this.highestNumber = Math.max(this.highestNumber, write.number);
   }
 
-  #damaged(segment: SegmentInfo, offset: number, reason: Trouble): void {
+  #recordDamage(segment: SegmentInfo, offset: number, reason: ErrorDetail): void {
     this.damage ??= { file: segment.path, offset, reason };
     this.hardState = null;
   }
 }
 
-const newer = (path: string): NewerFormatError => new NewerFormatError(trouble('newerFile', { path }));
+const newerFormatError = (path: string): NewerFormatError => new NewerFormatError(errorDetail('newerFile', { path }));
 
 /** The path of the segment that begins with this write. */
 export const segmentPath = (directory: string, firstWrite: number): string =>
-  join(directory, `${padded(firstWrite)}.db`);
+  join(directory, `${padWriteNumber(firstWrite)}.db`);

@@ -1,5 +1,5 @@
 /** The segmented log: appends to the newest segment, rolls over when it is full, and drops old ones. */
-import { trouble } from '../../shared/contract/troubles.ts';
+import { errorDetail } from '../../shared/contract/troubles.ts';
 import type { Entry, Index, SnapshotMeta } from '../raft/types.ts';
 import { readDocument, toDocuments, toLine } from './document.ts';
 import { StorageError } from './errors.ts';
@@ -7,7 +7,7 @@ import { fsyncDirectory, removeFile } from './files.ts';
 import { dirname } from 'node:path';
 import type { SegmentInfo } from './log-scan.ts';
 import { segmentPath } from './log-scan.ts';
-import { afterSnapshot, replay, type Replayed, startsAfresh } from './replay.ts';
+import { afterSnapshot, replay, type ReplayedLog, resetsLog } from './replay.ts';
 import { readSegment, Segment } from './segment.ts';
 import type { Append } from './types.ts';
 
@@ -44,9 +44,9 @@ export class Log {
   /** Reuses the last segment only if it is small, since NeDB rewrites each file it loads. */
   static async open(directory: string, segmentBytes: number, state: LogState): Promise<Log> {
     const last = state.segments.at(-1);
-    const goesOn = last !== undefined && last.bytes <= segmentBytes / 8;
-    const current = goesOn ? last : emptySegment(directory, state.lastWrite + 1);
-    const segments = goesOn ? state.segments : [...state.segments, current];
+    const reuseLast = last !== undefined && last.bytes <= segmentBytes / 8;
+    const current = reuseLast ? last : emptySegment(directory, state.lastWrite + 1);
+    const segments = reuseLast ? state.segments : [...state.segments, current];
     return new Log(directory, segmentBytes, { ...state, segments }, await Segment.open(current.path));
   }
 
@@ -58,14 +58,14 @@ export class Log {
   async append(append: Append, snapshot: SnapshotMeta | null): Promise<void> {
     const { firstIndex, entries } = append;
     const log = { lastIndex: this.#lastIndex, superseded: this.#superseded };
-    const reset = startsAfresh(firstIndex, log, snapshot);
+    const reset = resetsLog(firstIndex, log, snapshot);
     if (firstIndex < 1 || (firstIndex > this.#lastIndex + 1 && !reset)) {
       throw new StorageError(`The log ends at ${this.#lastIndex}: cannot append at ${firstIndex}.`);
     }
     if (entries.some((entry, offset) => entry.index !== firstIndex + offset)) {
       throw new StorageError(`The entries to append from ${firstIndex} are not contiguous.`);
     }
-    const current = await this.#current();
+    const current = await this.#writableSegment();
     // Each document is synced before the next is written, so a power failure can only tear the last line.
     for (const document of toDocuments(append, this.#lastWrite + 1, reset)) {
       await this.#open.append(document);
@@ -98,7 +98,7 @@ export class Log {
     await this.#open.close();
   }
 
-  async #current(): Promise<SegmentInfo> {
+  async #writableSegment(): Promise<SegmentInfo> {
     const current = this.#segments.at(-1);
     if (current !== undefined && (current.bytes < this.#segmentBytes || current.documents === 0))
       return current;
@@ -121,14 +121,14 @@ export async function loadEntries(
   const covered = snapshot?.index ?? 0;
   const first = segments.findIndex(({ maxIndex }) => maxIndex > covered);
   if (superseded || first === -1) return [];
-  const log: Replayed = { base: null, entries: [] };
+  const log: ReplayedLog = { base: null, entries: [] };
   for (const { path, documents } of segments.slice(first)) {
     let replayed = 0;
     for (const document of await readSegment(path)) {
       const write = readDocument(document, covered);
       if (write !== 'damaged' && replay(log, write)) replayed += 1;
     }
-    if (replayed !== documents) throw new StorageError(trouble('logNotKept', { path }));
+    if (replayed !== documents) throw new StorageError(errorDetail('logNotKept', { path }));
   }
   return afterSnapshot(log, snapshot).entries;
 }

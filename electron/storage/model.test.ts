@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { fuzzRuns } from '../../shared/testing/depth.ts';
 import type { Entry, HardState, Index, SnapshotMeta, Term } from '../raft/types.ts';
 import { openStorage } from './open.ts';
-import { emptyDirectory, meta, recordsOf, small, takeSnapshot } from './storage.fixture.ts';
+import { emptyDirectory, meta, recordsOf, SMALL_SEGMENTS, takeSnapshot } from './storage.fixture.ts';
 import type { Storage } from './types.ts';
 
 /** The expected entries, hard state and snapshot. */
@@ -64,16 +64,16 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 2, arbitrary: fc.record({ kind: fc.constant('reopen' as const) }) },
 );
 
-async function append(model: Model, storage: Storage, of: Extract<Step, { kind: 'append' }>): Promise<void> {
-  const firstIndex = Math.max(model.covered, model.last - of.back) + 1;
-  const least = Math.max(model.hardState.term, model.snapshot?.term ?? 0);
-  const term: Term = least + (of.newTerm || least === 0 ? 1 : 0);
-  const fresh = Array.from({ length: of.count }, (_, offset): Entry => ({
+async function append(model: Model, storage: Storage, operation: Extract<Step, { kind: 'append' }>): Promise<void> {
+  const firstIndex = Math.max(model.covered, model.last - operation.back) + 1;
+  const minTerm = Math.max(model.hardState.term, model.snapshot?.term ?? 0);
+  const term: Term = minTerm + (operation.newTerm || minTerm === 0 ? 1 : 0);
+  const fresh = Array.from({ length: operation.count }, (_, offset): Entry => ({
     index: firstIndex + offset,
     term,
-    payload: { kind: 'command', data: of.text },
+    payload: { kind: 'command', data: operation.text },
   }));
-  const hardState = { term, vote: of.vote, commit: model.covered };
+  const hardState = { term, vote: operation.vote, commit: model.covered };
   await storage.append({ hardState, firstIndex, entries: fresh });
   model.entries.length = firstIndex - 1 - model.base;
   model.entries.push(...fresh);
@@ -83,30 +83,30 @@ async function append(model: Model, storage: Storage, of: Extract<Step, { kind: 
 async function snapshot(
   model: Model,
   storage: Storage,
-  of: Extract<Step, { kind: 'snapshot' }>,
+  operation: Extract<Step, { kind: 'snapshot' }>,
 ): Promise<void> {
-  const index = model.covered + Math.floor((model.last - model.covered) * of.part);
+  const index = model.covered + Math.floor((model.last - model.covered) * operation.part);
   const entry = model.at(index);
   if (entry === undefined || index <= model.covered) return;
   model.snapshot = meta(index, entry.term);
   model.hardState = { ...model.hardState, commit: Math.max(model.hardState.commit, index) };
   await takeSnapshot(storage, model.snapshot);
-  if (of.drop) await storage.dropThrough(index);
+  if (operation.drop) await storage.dropThrough(index);
 }
 
 /**
  * Installs a snapshot from another leader, which replaces the whole log. Unless `written`, the follow-up
  * write is skipped, as after a crash.
  */
-async function received(
+async function receiveSnapshot(
   model: Model,
   storage: Storage,
-  of: Extract<Step, { kind: 'received' }>,
+  operation: Extract<Step, { kind: 'received' }>,
 ): Promise<void> {
-  const index = model.last + of.ahead;
+  const index = model.last + operation.ahead;
   // A node persists a term before it receives a snapshot. A snapshot without one looks like a lost log.
   if (index <= model.covered || model.hardState.term === 0) return;
-  const from = await openStorage(await emptyDirectory(), small);
+  const from = await openStorage(await emptyDirectory(), SMALL_SEGMENTS);
   const term = Math.max(model.hardState.term, model.snapshot?.term ?? 0) + 1;
   await takeSnapshot(from, meta(index, term));
   const chunk = await from.readSnapshotChunk(meta(index, term), 0);
@@ -116,7 +116,7 @@ async function received(
   model.snapshot = meta(index, term);
   model.base = index;
   model.entries = [];
-  if (!of.written) return;
+  if (!operation.written) return;
   model.hardState = { term, vote: null, commit: index };
   await storage.append({ hardState: model.hardState, firstIndex: index + 1, entries: [] });
 }
@@ -134,10 +134,10 @@ it("matches the model after any appends, truncations, snapshots and reopens", as
       const directory = await emptyDirectory();
       const model = new Model();
       let storage = await openStorage(directory, { segmentBytes: 1000 });
-      for (const taken of [...steps, { kind: 'reopen' } as const]) {
-        if (taken.kind === 'append') await append(model, storage, taken);
-        else if (taken.kind === 'snapshot') await snapshot(model, storage, taken);
-        else if (taken.kind === 'received') await received(model, storage, taken);
+      for (const operation of [...steps, { kind: 'reopen' } as const]) {
+        if (operation.kind === 'append') await append(model, storage, operation);
+        else if (operation.kind === 'snapshot') await snapshot(model, storage, operation);
+        else if (operation.kind === 'received') await receiveSnapshot(model, storage, operation);
         else {
           await storage.close();
           storage = await openStorage(directory, { segmentBytes: 1000 });

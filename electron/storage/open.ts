@@ -1,15 +1,15 @@
 /** Opens a node's data directory, repairing it if needed. */
-import { trouble } from '../../shared/contract/troubles.ts';
-import { repair, type Found } from './damage.ts';
+import { errorDetail } from '../../shared/contract/troubles.ts';
+import { repair, type Inspection } from './damage.ts';
 import { FullError, StorageError, toStorageError } from './errors.ts';
-import { layout, makeDirectory } from './files.ts';
+import { storagePaths, makeDirectory } from './files.ts';
 import { inspect } from './inspect.ts';
 import { loadEntries, Log } from './log.ts';
 import type { FreeBytes } from './reserve.ts';
-import { freeBytes, keepReserve, releaseReserve } from './reserve.ts';
-import { Snapshots, tidySnapshots } from './snapshots.ts';
+import { freeBytes, ensureReserve, releaseReserve } from './reserve.ts';
+import { Snapshots, cleanUpSnapshots } from './snapshots.ts';
 import { Store } from './store.ts';
-import { tidyLog } from './tidy-log.ts';
+import { cleanUpLog } from './tidy-log.ts';
 import type { Storage } from './types.ts';
 
 export type StorageOptions = Readonly<{
@@ -30,11 +30,11 @@ export async function openStorage(directory: string, options: StorageOptions = {
   const segmentBytes = options.segmentBytes ?? SEGMENT_BYTES;
   const free = options.freeBytes ?? freeBytes;
   try {
-    const found = await inspect(directory);
+    const inspection = await inspect(directory);
     await makeDirectories(directory);
     if ((await free(directory)) < segmentBytes) await releaseReserve(directory);
-    const store = await withReserve(directory, () => start(directory, found, segmentBytes, free));
-    await keepReserve(directory, segmentBytes, free);
+    const store = await retryWithoutReserve(directory, () => createStore(directory, inspection, segmentBytes, free));
+    await ensureReserve(directory, segmentBytes, free);
     return store;
   } catch (error) {
     throw toStorageError(directory, error);
@@ -42,14 +42,14 @@ export async function openStorage(directory: string, options: StorageOptions = {
 }
 
 async function makeDirectories(directory: string): Promise<void> {
-  const places = layout(directory);
+  const paths = storagePaths(directory);
   await makeDirectory(directory);
-  await makeDirectory(places.log);
-  await makeDirectory(places.snapshots);
+  await makeDirectory(paths.log);
+  await makeDirectory(paths.snapshots);
 }
 
 /** Releases the reserve and retries once if space runs out: a quota can be full even if the disk is not. */
-async function withReserve<T>(directory: string, work: () => Promise<T>): Promise<T> {
+async function retryWithoutReserve<T>(directory: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
@@ -59,32 +59,32 @@ async function withReserve<T>(directory: string, work: () => Promise<T>): Promis
   }
 }
 
-async function start(
+async function createStore(
   directory: string,
-  before: Found,
+  before: Inspection,
   segmentBytes: number,
   free: FreeBytes,
 ): Promise<Store> {
-  const found = before.findings.length === 0 ? before : await repaired(directory, before);
-  const places = layout(directory);
-  await tidyLog(places.log, found.scan);
-  const { newest } = found.snapshots;
+  const inspection = before.findings.length === 0 ? before : await repairAndInspect(directory, before);
+  const paths = storagePaths(directory);
+  await cleanUpLog(paths.log, inspection.scan);
+  const { newest } = inspection.snapshots;
   const snapshot = newest?.meta ?? null;
-  await tidySnapshots(places.snapshots, snapshot);
-  const { scan, hardState, lastIndex, superseded, marked } = found;
+  await cleanUpSnapshots(paths.snapshots, snapshot);
+  const { scan, hardState, lastIndex, superseded, marked } = inspection;
   // Empty segments were deleted; `Log.open` creates a new one if needed.
   const segments = scan.segments.filter(({ documents }) => documents > 0);
   const state = { segments, lastIndex, lastWrite: scan.lastWrite ?? 0, superseded };
   const entries = await loadEntries(state, snapshot);
-  const log = await Log.open(places.log, segmentBytes, state);
+  const log = await Log.open(paths.log, segmentBytes, state);
   const snapshots = new Snapshots(directory, newest, free, () => log.supersede());
   const opened = { hardState, snapshot, entries, damaged: marked !== null, findings: marked ?? [] };
   return new Store(directory, opened, log, snapshots);
 }
 
-async function repaired(directory: string, damaged: Found): Promise<Found> {
+async function repairAndInspect(directory: string, damaged: Inspection): Promise<Inspection> {
   await repair(directory, damaged);
-  const found = await inspect(directory);
-  if (found.findings.length === 0) return found;
-  throw new StorageError(trouble('unrepaired', { directory }));
+  const inspection = await inspect(directory);
+  if (inspection.findings.length === 0) return inspection;
+  throw new StorageError(errorDetail('unrepaired', { directory }));
 }

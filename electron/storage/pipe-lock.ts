@@ -1,5 +1,5 @@
 /** The Windows lock: a named pipe, which the system releases when its holder exits. */
-import { trouble } from '../../shared/contract/troubles.ts';
+import { errorDetail } from '../../shared/contract/troubles.ts';
 import { createHash } from 'node:crypto';
 import { realpath } from 'node:fs/promises';
 import { connect, createServer } from 'node:net';
@@ -27,7 +27,7 @@ export async function lockPipe(directory: string, name: string): Promise<{ relea
     });
   } catch (error) {
     if (errorCode(error) !== 'EADDRINUSE') throw error;
-    throw new LockedError(trouble('locked', { directory, pid: await holderOf(name) }), {
+    throw new LockedError(errorDetail('locked', { directory, pid: await readHolderPid(name) }), {
       cause: error,
     });
   }
@@ -36,7 +36,7 @@ export async function lockPipe(directory: string, name: string): Promise<{ relea
   return { release: () => new Promise((resolve) => server.close(() => resolve())) };
 }
 
-function holderOf(name: string): Promise<string> {
+function readHolderPid(name: string): Promise<string> {
   return new Promise((resolve) => {
     let text = '';
     const socket = connect(name);

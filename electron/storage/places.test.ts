@@ -33,6 +33,6 @@ it.each([
     { platform: 'linux', env: { PRINTRAFT_DATA: '' }, home, flag: '' },
     '/home/eva/.local/share/printraft',
   ],
-] as const)("dataDirectory: %s", (_name, given, expected) => {
-  expect(dataDirectory(given)).toBe(expected);
+] as const)("dataDirectory: %s", (_name, options, expected) => {
+  expect(dataDirectory(options)).toBe(expected);
 });

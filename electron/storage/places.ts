@@ -6,17 +6,17 @@ import { posix, win32 } from 'node:path';
  * returned unchanged.
  */
 export function dataDirectory(
-  given: Readonly<{
+  options: Readonly<{
     platform: NodeJS.Platform;
     env: Readonly<Record<string, string | undefined>>;
     home: string;
     flag?: string | undefined;
   }>,
 ): string {
-  const { platform, env, home, flag } = given;
+  const { platform, env, home, flag } = options;
   if (flag !== undefined && flag !== '') return flag;
-  const named = env.PRINTRAFT_DATA;
-  if (named !== undefined && named !== '') return named;
+  const fromEnv = env.PRINTRAFT_DATA;
+  if (fromEnv !== undefined && fromEnv !== '') return fromEnv;
   if (platform === 'win32') {
     const local = env.LOCALAPPDATA;
     return win32.join(

@@ -1,21 +1,21 @@
 /** Rebuilds the log from its documents and reconciles it with a snapshot. */
 import type { Entry, Index, SnapshotMeta } from '../raft/types.ts';
-import type { Write, Held } from './document.ts';
+import type { Write, StoredEntry } from './document.ts';
 
 /** The entries after `base`; a log whose oldest segments were dropped starts at a base above 0. */
-export type Replayed = { base: Index | null; readonly entries: Held[] };
+export type ReplayedLog = { base: Index | null; readonly entries: StoredEntry[] };
 
 /**
  * Applies a write, which replaces all entries from its first index. Returns false if it would leave a gap.
  */
-export function replay(log: Replayed, write: Write): boolean {
-  const follows = write.firstIndex - 1;
-  if (log.base === null || write.reset || follows < log.base) {
-    log.base = follows;
+export function replay(log: ReplayedLog, write: Write): boolean {
+  const prevIndex = write.firstIndex - 1;
+  if (log.base === null || write.reset || prevIndex < log.base) {
+    log.base = prevIndex;
     log.entries.length = 0;
   }
-  if (follows > log.base + log.entries.length) return false;
-  log.entries.length = follows - log.base;
+  if (prevIndex > log.base + log.entries.length) return false;
+  log.entries.length = prevIndex - log.base;
   for (const entry of write.entries) log.entries.push(entry);
   return true;
 }
@@ -24,13 +24,13 @@ export function replay(log: Replayed, write: Write): boolean {
  * Whether a write resets the log (Raft §7): it directly follows the snapshot, and the existing log either
  * ends earlier or was `superseded` by a received snapshot.
  */
-export function startsAfresh(
+export function resetsLog(
   firstIndex: Index,
   log: Readonly<{ lastIndex: Index; superseded: boolean }>,
   snapshot: SnapshotMeta | null,
 ): boolean {
-  const isBehindSnapshot = firstIndex === (snapshot?.index ?? 0) + 1;
-  return isBehindSnapshot && (log.superseded || firstIndex > log.lastIndex + 1);
+  const followsSnapshot = firstIndex === (snapshot?.index ?? 0) + 1;
+  return followsSnapshot && (log.superseded || firstIndex > log.lastIndex + 1);
 }
 
 /**
@@ -39,7 +39,7 @@ export function startsAfresh(
  * `superseded`: the log conflicts with the snapshot or ends before it, and is discarded.
  */
 export function afterSnapshot(
-  log: Replayed,
+  log: ReplayedLog,
   snapshot: SnapshotMeta | null,
 ): Readonly<{ entries: readonly Entry[]; missing: boolean; superseded: boolean }> {
   const index = snapshot?.index ?? 0;

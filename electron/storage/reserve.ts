@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto';
 import { open, rename, statfs } from 'node:fs/promises';
 import { FullError, toStorageError } from './errors.ts';
-import { fileSize, fsyncDirectory, layout, removeFile } from './files.ts';
+import { fileSize, fsyncDirectory, storagePaths, removeFile } from './files.ts';
 
 /** Returns the free bytes on a directory's file system. */
 export type FreeBytes = (directory: string) => Promise<number>;
@@ -17,14 +17,14 @@ export const freeBytes: FreeBytes = async (directory) => {
 
 /** Deletes the reserve. Returns false if there was none. */
 export async function releaseReserve(directory: string): Promise<boolean> {
-  const released = await removeFile(layout(directory).reserve);
+  const released = await removeFile(storagePaths(directory).reserve);
   if (released) await fsyncDirectory(directory);
   return released;
 }
 
 /** Creates the reserve if it is missing and at least twice its size is free. */
-export async function keepReserve(directory: string, bytes: number, free: FreeBytes): Promise<void> {
-  const path = layout(directory).reserve;
+export async function ensureReserve(directory: string, bytes: number, free: FreeBytes): Promise<void> {
+  const path = storagePaths(directory).reserve;
   if ((await fileSize(path)) === bytes || (await free(directory)) < 2 * bytes) return;
   const temporary = `${path}.tmp`;
   try {

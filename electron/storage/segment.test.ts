@@ -3,14 +3,14 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { toDocuments, toLine } from './document.ts';
 import { readSegment, Segment } from './segment.ts';
-import { emptyDirectory, entries, hard } from './storage.fixture.ts';
+import { emptyDirectory, entries, hardStateOf } from './storage.fixture.ts';
 
 /** Includes every character that NeDB treats as a line break. */
 const TEXT = 'Ä\u0085\u2028\u2029\u000b\f\r\n\0"\\ 🖨 \ud800 $x.y';
 
 const documents = [9, 10, 11].flatMap((n) => [
   ...toDocuments(
-    { hardState: hard(n, TEXT), firstIndex: n, entries: entries(n, n + 4, n, TEXT) },
+    { hardState: hardStateOf(n, TEXT), firstIndex: n, entries: entries(n, n + 4, n, TEXT) },
     n,
     n === 9,
   ),

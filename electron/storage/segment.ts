@@ -6,11 +6,11 @@ import { open } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import Datastore from 'nedb-promises';
-import { trouble } from '../../shared/contract/troubles.ts';
+import { errorDetail } from '../../shared/contract/troubles.ts';
 import { escapeLineEnds, type LogDocument } from './document.ts';
 import { errorCode, StorageError } from './errors.ts';
 import { fsyncDirectory } from './files.ts';
-import { retryWhileHeld } from './held.ts';
+import { retryWhileLocked } from './held.ts';
 
 /** The segment being appended to. NeDB never syncs an insert, so this holds its own file handle for fdatasync. */
 export class Segment {
@@ -71,7 +71,7 @@ function createDatastore(path: string): Datastore<LogDocument> {
 
 async function loadForAppending(path: string): Promise<Datastore<LogDocument>> {
   try {
-    return await retryWhileHeld(async () => {
+    return await retryWhileLocked(async () => {
       // A datastore caches a failed load, so each attempt needs a new one.
       const store = createDatastore(path);
       await store.load();
@@ -80,6 +80,6 @@ async function loadForAppending(path: string): Promise<Datastore<LogDocument>> {
   } catch (cause) {
     if (errorCode(cause) !== '') throw cause;
     // When a sync fails, NeDB throws an error without the system's error code.
-    throw new StorageError(trouble('logNotKept', { path }), { cause });
+    throw new StorageError(errorDetail('logNotKept', { path }), { cause });
   }
 }

@@ -9,10 +9,10 @@ import { emptyDirectory, meta } from './storage.fixture.ts';
 const KB = 1024;
 /** Size of the first read. */
 const READ_BYTES = 128 * KB;
-const nothing = () => Promise.resolve();
+const noop = () => Promise.resolve();
 
 async function write(path: string, records: readonly string[]): Promise<void> {
-  const writer = await createSnapshotFile(path, meta(3, 1), nothing, nothing);
+  const writer = await createSnapshotFile(path, meta(3, 1), noop, noop);
   await writer.write(records);
   await writer.commit();
 }

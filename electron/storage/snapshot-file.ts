@@ -2,13 +2,13 @@
  * The snapshot file format: a checksummed header line, one line per record, and a trailer with the SHA-256 of
  * everything before it. Files are written and read in slices.
  */
-import { type Trouble, trouble } from '../../shared/contract/troubles.ts';
+import { type ErrorDetail, errorDetail } from '../../shared/contract/troubles.ts';
 import { createHash } from 'node:crypto';
 import { open } from 'node:fs/promises';
 import { crc32 } from 'node:zlib';
 import { z } from 'zod';
 import type { SnapshotMeta } from '../raft/types.ts';
-import { seal, unseal } from './checksum.ts';
+import { withChecksum, parseChecksummed } from './checksum.ts';
 import { snapshotMeta } from './document.ts';
 import { DamagedSnapshotError, NewerFormatError, StorageError } from './errors.ts';
 import { LineWriter } from './line-writer.ts';
@@ -24,7 +24,7 @@ const NEWLINE = 0x0a;
 const MAX_LINE_BYTES = 16 * 1024 * 1024;
 
 /** A verified file's metadata, and the CRC-32 of the bytes its SHA-256 covers. */
-export type Verified = Readonly<{ meta: SnapshotMeta; crc: number }>;
+export type VerifiedSnapshot = Readonly<{ meta: SnapshotMeta; crc: number }>;
 
 const trailer = z.strictObject({ sha256: z.string(), records: z.int().min(0) });
 
@@ -36,14 +36,14 @@ const trailer = z.strictObject({ sha256: z.string(), records: z.int().min(0) });
 export async function createSnapshotFile(
   path: string,
   meta: SnapshotMeta,
-  settle: () => Promise<void>,
-  discard: () => Promise<void>,
+  onCommit: () => Promise<void>,
+  onAbort: () => Promise<void>,
 ): Promise<SnapshotWriter> {
   const handle = await open(path, 'w');
   const file = new LineWriter((bytes) => handle.writeFile(bytes));
   let count = 0;
   const { index, term, configuration } = meta;
-  await file.add([JSON.stringify(seal({ format: SNAPSHOT_FORMAT, kind: KIND, index, term, configuration }))]);
+  await file.add([JSON.stringify(withChecksum({ format: SNAPSHOT_FORMAT, kind: KIND, index, term, configuration }))]);
   return {
     async write(records) {
       if (records.some((record) => record.includes('\n'))) {
@@ -56,11 +56,11 @@ export async function createSnapshotFile(
       await handle.writeFile(`${JSON.stringify({ sha256: await file.end(), records: count })}\n`);
       await handle.sync();
       await handle.close();
-      await settle();
+      await onCommit();
     },
     async abort() {
       await handle.close();
-      await discard();
+      await onAbort();
     },
   };
 }
@@ -72,18 +72,18 @@ export async function createSnapshotFile(
  * @throws DamagedSnapshotError, NewerFormatError
  */
 export async function* readSnapshotFile(path: string, crc?: number): AsyncGenerator<readonly string[], void> {
-  for await (const piece of checked(path, crc)) {
-    const records = piece.toString('utf8', 0, piece.length - 1).split('\n');
+  for await (const block of readVerifiedBlocks(path, crc)) {
+    const records = block.toString('utf8', 0, block.length - 1).split('\n');
     for (let from = 0; from < records.length; from += MAX_SLICE_RECORDS)
       yield records.slice(from, from + MAX_SLICE_RECORDS);
   }
 }
 
 /** Verifies the whole file in slices. Throws like `readSnapshotFile`. */
-export async function verifySnapshotFile(path: string): Promise<Verified> {
-  const pieces = checked(path);
+export async function verifySnapshotFile(path: string): Promise<VerifiedSnapshot> {
+  const blocks = readVerifiedBlocks(path);
   for (;;) {
-    const { done, value } = await pieces.next();
+    const { done, value } = await blocks.next();
     if (done === true) return value;
   }
 }
@@ -102,77 +102,77 @@ export async function readFileChunk(path: string, offset: number): Promise<Chunk
 }
 
 /** Like `readSnapshotFile`, but yields raw blocks of record lines. */
-async function* checked(path: string, knownCrc?: number): AsyncGenerator<Buffer, Verified> {
+async function* readVerifiedBlocks(path: string, knownCrc?: number): AsyncGenerator<Buffer, VerifiedSnapshot> {
   const hash = knownCrc === undefined ? createHash('sha256') : null;
   let crc = 0;
   let meta: SnapshotMeta | null = null;
   let records = 0;
   let last: Buffer | null = null;
-  for await (const { bytes, isLast } of lines(path)) {
+  for await (const { bytes, isLast } of readLineBlocks(path)) {
     if (isLast) {
       last = bytes;
       break;
     }
     hash?.update(bytes);
     crc = crc32(bytes, crc);
-    let piece = bytes;
+    let block = bytes;
     if (meta === null) {
       const end = bytes.indexOf(NEWLINE);
-      meta = header(path, bytes.subarray(0, end));
-      piece = bytes.subarray(end + 1);
-      if (piece.length === 0) continue;
+      meta = parseHeader(path, bytes.subarray(0, end));
+      block = bytes.subarray(end + 1);
+      if (block.length === 0) continue;
     }
-    for (let end = piece.indexOf(NEWLINE); end !== -1; end = piece.indexOf(NEWLINE, end + 1)) records += 1;
-    yield piece;
+    for (let end = block.indexOf(NEWLINE); end !== -1; end = block.indexOf(NEWLINE, end + 1)) records += 1;
+    yield block;
   }
-  if (last === null || meta === null) throw damaged(path, trouble('incomplete'));
-  const end = trailer.safeParse(parsed(last)).data;
-  const isAsWritten = hash === null ? crc === knownCrc : hash.digest('hex') === end?.sha256;
-  if (isAsWritten && end?.records === records) return { meta, crc };
-  throw damaged(path, trouble('badChecksum'));
+  if (last === null || meta === null) throw damagedError(path, errorDetail('incomplete'));
+  const end = trailer.safeParse(tryParseJson(last)).data;
+  const checksumMatches = hash === null ? crc === knownCrc : hash.digest('hex') === end?.sha256;
+  if (checksumMatches && end?.records === records) return { meta, crc };
+  throw damagedError(path, errorDetail('badChecksum'));
 }
 
-function header(path: string, line: Buffer): SnapshotMeta {
-  const fields = unseal(line.toString('utf8'));
-  if (fields?.kind !== KIND) throw damaged(path, trouble('badFirstLine'));
+function parseHeader(path: string, line: Buffer): SnapshotMeta {
+  const fields = parseChecksummed(line.toString('utf8'));
+  if (fields?.kind !== KIND) throw damagedError(path, errorDetail('badFirstLine'));
   if (typeof fields.format === 'number' && fields.format > SNAPSHOT_FORMAT) {
-    throw new NewerFormatError(trouble('newerFile', { path }));
+    throw new NewerFormatError(errorDetail('newerFile', { path }));
   }
   const result = snapshotMeta.safeParse(fields);
-  if (!result.success) throw damaged(path, trouble('badFirstLine'));
+  if (!result.success) throw damagedError(path, errorDetail('badFirstLine'));
   return result.data;
 }
 
-type Piece = Readonly<{ bytes: Buffer; isLast: boolean }>;
+type Block = Readonly<{ bytes: Buffer; isLast: boolean }>;
 
 /** Yields blocks of complete lines, then the last line alone without its newline. */
-async function* lines(path: string): AsyncGenerator<Piece> {
+async function* readLineBlocks(path: string): AsyncGenerator<Block> {
   const handle = await open(path, 'r');
   try {
     /** The last complete line, which may be the trailer, and any partial line after it. */
-    let held = Buffer.alloc(0);
+    let carry = Buffer.alloc(0);
     for (;;) {
       // A long line is copied on every read, so grow the read size with it.
-      const room = READ_BYTES + Math.floor(held.length / 8);
-      const buffer = Buffer.allocUnsafe(held.length + room);
-      held.copy(buffer);
-      const { bytesRead } = await handle.read(buffer, held.length, room, null);
+      const readSize = READ_BYTES + Math.floor(carry.length / 8);
+      const buffer = Buffer.allocUnsafe(carry.length + readSize);
+      carry.copy(buffer);
+      const { bytesRead } = await handle.read(buffer, carry.length, readSize, null);
       if (bytesRead === 0) break;
-      const there = buffer.subarray(0, held.length + bytesRead);
-      if (there.length > MAX_LINE_BYTES) throw damaged(path, trouble('endlessLine'));
-      const last = there.subarray(0, there.lastIndexOf(NEWLINE)).lastIndexOf(NEWLINE) + 1;
-      if (last > 0) yield { bytes: there.subarray(0, last), isLast: false };
-      held = there.subarray(last);
+      const filled = buffer.subarray(0, carry.length + bytesRead);
+      if (filled.length > MAX_LINE_BYTES) throw damagedError(path, errorDetail('endlessLine'));
+      const last = filled.subarray(0, filled.lastIndexOf(NEWLINE)).lastIndexOf(NEWLINE) + 1;
+      if (last > 0) yield { bytes: filled.subarray(0, last), isLast: false };
+      carry = filled.subarray(last);
     }
-    if (held.length === 0) return;
-    if (held.at(-1) !== NEWLINE) throw damaged(path, trouble('incomplete'));
-    yield { bytes: held.subarray(0, -1), isLast: true };
+    if (carry.length === 0) return;
+    if (carry.at(-1) !== NEWLINE) throw damagedError(path, errorDetail('incomplete'));
+    yield { bytes: carry.subarray(0, -1), isLast: true };
   } finally {
     await handle.close();
   }
 }
 
-function parsed(line: Buffer): unknown {
+function tryParseJson(line: Buffer): unknown {
   try {
     return JSON.parse(line.toString('utf8'));
   } catch {
@@ -180,5 +180,5 @@ function parsed(line: Buffer): unknown {
   }
 }
 
-const damaged = (path: string, what: Trouble): DamagedSnapshotError =>
-  new DamagedSnapshotError(trouble('snapshotDamaged', { path, what }));
+const damagedError = (path: string, what: ErrorDetail): DamagedSnapshotError =>
+  new DamagedSnapshotError(errorDetail('snapshotDamaged', { path, what }));

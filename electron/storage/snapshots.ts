@@ -1,25 +1,25 @@
 /** The snapshot directory: the newest durable snapshot, one being written, one being received. */
-import { type Trouble, trouble } from '../../shared/contract/troubles.ts';
+import { type ErrorDetail, errorDetail } from '../../shared/contract/troubles.ts';
 import { open, rename } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { SnapshotMeta } from '../raft/types.ts';
-import { DamagedSnapshotError, errorCode, isFull, SnapshotTooLargeError } from './errors.ts';
-import { fsyncDirectory, layout, listDirectory, removeFile } from './files.ts';
+import { DamagedSnapshotError, errorCode, isDiskFull, SnapshotTooLargeError } from './errors.ts';
+import { fsyncDirectory, storagePaths, listDirectory, removeFile } from './files.ts';
 import { type FreeBytes, releaseReserve } from './reserve.ts';
 import {
   createSnapshotFile,
   readFileChunk,
   readSnapshotFile,
-  type Verified,
+  type VerifiedSnapshot,
   verifySnapshotFile,
 } from './snapshot-file.ts';
 import type { Chunk, SnapshotWriter } from './types.ts';
 
 /** The newest valid snapshot, and any damaged ones that are newer. */
 export type SnapshotScan = Readonly<{
-  newest: Verified | null;
-  damaged: readonly Readonly<{ path: string; why: Trouble }>[];
+  newest: VerifiedSnapshot | null;
+  damaged: readonly Readonly<{ path: string; why: ErrorDetail }>[];
 }>;
 
 const NAME = /^(\d{1,16})-(\d{1,16})\.snap$/;
@@ -29,7 +29,7 @@ const NAME = /^(\d{1,16})-(\d{1,16})\.snap$/;
  */
 const SYNC_BYTES = 1024 * 1024;
 
-const nameOf = (meta: SnapshotMeta): string => `${meta.index}-${meta.term}.snap`;
+const fileNameOf = (meta: SnapshotMeta): string => `${meta.index}-${meta.term}.snap`;
 
 /**
  * Finds the newest valid snapshot without modifying anything.
@@ -42,52 +42,52 @@ export async function scanSnapshots(directory: string): Promise<SnapshotScan> {
       return match === null ? [] : [{ name, index: Number(match[1]), term: Number(match[2]) }];
     })
     .sort((a, b) => b.index - a.index || b.term - a.term);
-  const damaged: { path: string; why: Trouble }[] = [];
+  const damaged: { path: string; why: ErrorDetail }[] = [];
   for (const { name } of found) {
     const path = join(directory, name);
     try {
       const newest = await verifySnapshotFile(path);
-      if (nameOf(newest.meta) === name) return { newest, damaged };
-      damaged.push({ path, why: trouble('snapshotDamaged', { path, what: trouble('otherName') }) });
+      if (fileNameOf(newest.meta) === name) return { newest, damaged };
+      damaged.push({ path, why: errorDetail('snapshotDamaged', { path, what: errorDetail('otherName') }) });
     } catch (error) {
       if (!(error instanceof DamagedSnapshotError)) throw error;
-      damaged.push({ path, why: error.trouble ?? trouble('damaged', { path }) });
+      damaged.push({ path, why: error.trouble ?? errorDetail('damaged', { path }) });
     }
   }
   return { newest: null, damaged };
 }
 
 /** Deletes older snapshots and temporary files left by a crash. */
-export async function tidySnapshots(directory: string, newest: SnapshotMeta | null): Promise<void> {
-  const keep = newest === null ? null : nameOf(newest);
+export async function cleanUpSnapshots(directory: string, newest: SnapshotMeta | null): Promise<void> {
+  const keep = newest === null ? null : fileNameOf(newest);
   for (const name of await listDirectory(directory)) {
     if (name !== keep && (NAME.test(name) || name.endsWith('.tmp'))) await removeFile(join(directory, name));
   }
 }
 
-type Kept = {
+type StoredSnapshot = {
   readonly meta: SnapshotMeta;
   /** Absent if this process wrote the snapshot. */
   readonly crc?: number;
   /** Whether it has been sent in full since the last verification. */
   wasSent?: boolean;
   /** The latest verification. Rejects if the file is corrupt. */
-  looked?: Promise<unknown>;
+  verification?: Promise<unknown>;
 };
 type Incoming = { readonly meta: SnapshotMeta; readonly handle: FileHandle; size: number; synced: number };
 
 export class Snapshots {
-  readonly #data: string;
+  readonly #dataDirectory: string;
   readonly #directory: string;
   readonly #free: FreeBytes;
-  readonly #installed: (meta: SnapshotMeta) => void;
-  #newest: Kept | null;
+  readonly #onInstalled: (meta: SnapshotMeta) => void;
+  #newest: StoredSnapshot | null;
   #incoming: Incoming | null = null;
   #writing = 0;
   /** The free space when a snapshot last failed to fit. */
-  #tooLittle: Readonly<{ bytes: number; error: SnapshotTooLargeError }> | null = null;
+  #lastDiskFull: Readonly<{ bytes: number; error: SnapshotTooLargeError }> | null = null;
   readonly #writers = new Set<SnapshotWriter>();
-  #settling: Promise<void> = Promise.resolve();
+  #publishQueue: Promise<void> = Promise.resolve();
 
   /**
    * @param data the data directory
@@ -95,15 +95,15 @@ export class Snapshots {
    */
   constructor(
     data: string,
-    newest: Verified | null,
+    newest: VerifiedSnapshot | null,
     free: FreeBytes,
-    installed: (meta: SnapshotMeta) => void,
+    onInstalled: (meta: SnapshotMeta) => void,
   ) {
-    this.#data = data;
-    this.#directory = layout(data).snapshots;
+    this.#dataDirectory = data;
+    this.#directory = storagePaths(data).snapshots;
     this.#newest = newest;
     this.#free = free;
-    this.#installed = installed;
+    this.#onInstalled = onInstalled;
   }
 
   get newest(): SnapshotMeta | null {
@@ -112,34 +112,34 @@ export class Snapshots {
 
   async create(meta: SnapshotMeta): Promise<SnapshotWriter> {
     // A failed attempt briefly fills the disk, which could make a log write fail.
-    if (this.#tooLittle !== null && (await this.#free(this.#data)) <= this.#tooLittle.bytes)
-      throw this.#tooLittle.error;
-    this.#tooLittle = null;
+    if (this.#lastDiskFull !== null && (await this.#free(this.#dataDirectory)) <= this.#lastDiskFull.bytes)
+      throw this.#lastDiskFull.error;
+    this.#lastDiskFull = null;
     this.#writing += 1;
     const path = join(this.#directory, `writing-${this.#writing}.tmp`);
-    const settle = async () => {
+    const onCommit = async () => {
       this.#writers.delete(writer);
-      await this.#settle(path, { meta });
+      await this.#publish(path, { meta });
     };
-    const discard = async () => {
+    const onAbort = async () => {
       this.#writers.delete(writer);
       await removeFile(path);
     };
-    const writer: SnapshotWriter = await createSnapshotFile(path, meta, settle, discard).catch(
+    const writer: SnapshotWriter = await createSnapshotFile(path, meta, onCommit, onAbort).catch(
       async (cause: unknown) => {
-        throw isFull(cause) ? await this.#foundNoRoom(cause) : cause;
+        throw isDiskFull(cause) ? await this.#recordDiskFull(cause) : cause;
       },
     );
     this.#writers.add(writer);
-    const failed = async (cause: unknown) => {
+    const onError = async (cause: unknown) => {
       // A failure during installation leaves the state unknown, so it is not recoverable.
-      if (!isFull(cause) || !this.#writers.has(writer)) throw cause;
+      if (!isDiskFull(cause) || !this.#writers.has(writer)) throw cause;
       await writer.abort();
-      throw await this.#foundNoRoom(cause);
+      throw await this.#recordDiskFull(cause);
     };
     return {
-      write: (records) => writer.write(records).catch(failed),
-      commit: () => writer.commit().catch(failed),
+      write: (records) => writer.write(records).catch(onError),
+      commit: () => writer.commit().catch(onError),
       abort: () => writer.abort(),
     };
   }
@@ -149,25 +149,25 @@ export class Snapshots {
   }
 
   async chunk(meta: SnapshotMeta, offset: number): Promise<Chunk | null> {
-    const kept = this.#newest;
-    if (kept?.meta.index !== meta.index || kept.meta.term !== meta.term) return null;
+    const stored = this.#newest;
+    if (stored?.meta.index !== meta.index || stored.meta.term !== meta.term) return null;
     const path = this.#path(meta);
     try {
       if (offset === 0) {
         // A restart after a complete transfer suggests corruption. Verify the file to avoid resending it
         // forever.
-        if (kept.wasSent === true) kept.looked = verifySnapshotFile(path);
-        kept.wasSent = false;
-        await kept.looked;
+        if (stored.wasSent === true) stored.verification = verifySnapshotFile(path);
+        stored.wasSent = false;
+        await stored.verification;
       }
       const chunk = await readFileChunk(path, offset);
-      if (chunk?.done === true) kept.wasSent = true;
+      if (chunk?.done === true) stored.wasSent = true;
       return chunk;
     } catch (cause) {
       // A newer snapshot has just replaced it.
-      if (this.#newest !== kept) return null;
+      if (this.#newest !== stored) return null;
       if (errorCode(cause) !== 'ENOENT') throw cause;
-      throw new DamagedSnapshotError(trouble('damaged', { path }), { cause });
+      throw new DamagedSnapshotError(errorDetail('damaged', { path }), { cause });
     }
   }
 
@@ -180,10 +180,10 @@ export class Snapshots {
     try {
       if (!(await this.#receive(meta, offset, data, done))) return 'rejected';
     } catch (cause) {
-      if (!isFull(cause)) throw cause;
+      if (!isDiskFull(cause)) throw cause;
       await this.#stopReceiving();
       await removeFile(this.#incomingPath());
-      if (await releaseReserve(this.#data)) return 'rejected';
+      if (await releaseReserve(this.#dataDirectory)) return 'rejected';
       throw cause;
     }
     return done ? await this.#install(meta) : 'stored';
@@ -195,9 +195,9 @@ export class Snapshots {
     await this.#stopReceiving();
   }
 
-  async #foundNoRoom(cause: unknown): Promise<SnapshotTooLargeError> {
-    const error = new SnapshotTooLargeError(trouble('full', { directory: this.#data }), { cause });
-    this.#tooLittle = { bytes: await this.#free(this.#data), error };
+  async #recordDiskFull(cause: unknown): Promise<SnapshotTooLargeError> {
+    const error = new SnapshotTooLargeError(errorDetail('full', { directory: this.#dataDirectory }), { cause });
+    this.#lastDiskFull = { bytes: await this.#free(this.#dataDirectory), error };
     return error;
   }
 
@@ -231,7 +231,7 @@ export class Snapshots {
 
   async #install(meta: SnapshotMeta): Promise<'installed' | 'rejected'> {
     await this.#stopReceiving();
-    let verified: Verified;
+    let verified: VerifiedSnapshot;
     try {
       verified = await verifySnapshotFile(this.#incomingPath());
     } catch (error) {
@@ -239,23 +239,23 @@ export class Snapshots {
       throw error;
     }
     if (!isSame(verified.meta, meta)) return 'rejected';
-    await this.#settle(this.#incomingPath(), verified);
-    this.#installed(meta);
+    await this.#publish(this.#incomingPath(), verified);
+    this.#onInstalled(meta);
     return 'installed';
   }
 
   /**
    * Moves a finished file into place. Serialised, since a local and a received snapshot can finish together.
    */
-  #settle(path: string, kept: Kept): Promise<void> {
-    const settled = this.#settling.then(() => this.#replace(path, kept));
-    this.#settling = settled.catch(() => undefined);
-    return settled;
+  #publish(path: string, stored: StoredSnapshot): Promise<void> {
+    const published = this.#publishQueue.then(() => this.#replace(path, stored));
+    this.#publishQueue = published.catch(() => undefined);
+    return published;
   }
 
   /** Discards the file if a newer snapshot has been installed meanwhile. */
-  async #replace(path: string, kept: Kept): Promise<void> {
-    const { meta } = kept;
+  async #replace(path: string, stored: StoredSnapshot): Promise<void> {
+    const { meta } = stored;
     const before = this.newest;
     if (before !== null && before.index > meta.index) {
       await removeFile(path);
@@ -263,12 +263,12 @@ export class Snapshots {
     }
     await rename(path, this.#path(meta));
     await fsyncDirectory(this.#directory);
-    this.#newest = kept;
-    if (before !== null && nameOf(before) !== nameOf(meta)) await removeFile(this.#path(before));
+    this.#newest = stored;
+    if (before !== null && fileNameOf(before) !== fileNameOf(meta)) await removeFile(this.#path(before));
   }
 
   #path(meta: SnapshotMeta): string {
-    return join(this.#directory, nameOf(meta));
+    return join(this.#directory, fileNameOf(meta));
   }
 
   #incomingPath(): string {

@@ -16,10 +16,10 @@ export async function emptyDirectory(): Promise<string> {
 }
 
 /** Opens storage, runs `work` and closes it. Returns the state found on opening. */
-export async function using(
+export async function withStorage(
   directory: string,
   work: (storage: Storage) => Promise<void> = async () => {},
-  options: StorageOptions = small,
+  options: StorageOptions = SMALL_SEGMENTS,
 ): Promise<Opened> {
   const storage = await openStorage(directory, options);
   try {
@@ -31,9 +31,9 @@ export async function using(
 }
 
 /** Small segments, and therefore a small reserve file. */
-export const small: StorageOptions = { segmentBytes: 2048 };
+export const SMALL_SEGMENTS: StorageOptions = { segmentBytes: 2048 };
 
-export const hard = (term: Term, vote: string | null = null, commit: Index = 0): HardState => ({
+export const hardStateOf = (term: Term, vote: string | null = null, commit: Index = 0): HardState => ({
   term,
   vote,
   commit,
@@ -50,7 +50,7 @@ export function entries(first: Index, last: Index, term: Term, data = 'x'): Entr
 /** Appends each entry in a separate write. */
 export async function appendEach(storage: Storage, list: readonly Entry[]): Promise<void> {
   for (const entry of list) {
-    await storage.append({ hardState: hard(entry.term, 'a'), firstIndex: entry.index, entries: [entry] });
+    await storage.append({ hardState: hardStateOf(entry.term, 'a'), firstIndex: entry.index, entries: [entry] });
   }
 }
 
@@ -62,10 +62,10 @@ export const meta = (index: Index, term: Term): SnapshotMeta => ({
 
 export async function takeSnapshot(
   storage: Storage,
-  of: SnapshotMeta,
-  records: readonly string[] = [`state at ${of.index}`],
+  snapshot: SnapshotMeta,
+  records: readonly string[] = [`state at ${snapshot.index}`],
 ): Promise<void> {
-  const writer = await storage.createSnapshot(of);
+  const writer = await storage.createSnapshot(snapshot);
   for (let at = 0; at < records.length; at += 1000) await writer.write(records.slice(at, at + 1000));
   await writer.commit();
 }
@@ -87,7 +87,7 @@ export async function snapshotFiles(directory: string): Promise<string[]> {
 }
 
 /** Flips bits of one byte of a file. */
-export async function flip(path: string, offset: number, bits: number): Promise<void> {
+export async function flipBits(path: string, offset: number, bits: number): Promise<void> {
   const byte = (await readFile(path))[offset] ?? 0;
   const handle = await open(path, 'r+');
   await handle.write(Uint8Array.of(byte ^ bits), 0, 1, offset);
@@ -95,7 +95,7 @@ export async function flip(path: string, offset: number, bits: number): Promise<
 }
 
 /** Maps every file under a directory to its contents. */
-export async function contents(directory: string): Promise<Map<string, string>> {
+export async function readAllFiles(directory: string): Promise<Map<string, string>> {
   const files = await readdir(directory, { recursive: true, withFileTypes: true });
   const all = new Map<string, string>();
   for (const file of files) {

@@ -1,7 +1,7 @@
 /** Implements `Storage` for an open data directory, and rejects further use after a failed write. */
-import { trouble } from '../../shared/contract/troubles.ts';
+import { errorDetail } from '../../shared/contract/troubles.ts';
 import type { Index, SnapshotMeta } from '../raft/types.ts';
-import { removeMark } from './damage.ts';
+import { removeDamageMarker } from './damage.ts';
 import { NewerFormatError, SnapshotTooLargeError, StorageError, toStorageError } from './errors.ts';
 import type { Log } from './log.ts';
 import type { Snapshots } from './snapshots.ts';
@@ -69,7 +69,7 @@ export class Store implements Storage {
   }
 
   healed(): Promise<void> {
-    return this.#write(() => removeMark(this.#directory));
+    return this.#write(() => removeDamageMarker(this.#directory));
   }
 
   async close(): Promise<void> {
@@ -90,10 +90,10 @@ export class Store implements Storage {
    */
   async #write<T>(work: () => Promise<T>): Promise<T> {
     this.#assertUsable();
-    const working = work();
-    this.#pending.add(working);
+    const promise = work();
+    this.#pending.add(promise);
     try {
-      return await working;
+      return await promise;
     } catch (cause) {
       const error = toStorageError(this.#directory, cause);
       // Rejecting a newer-format snapshot or aborting an oversized one leaves the state intact.
@@ -101,13 +101,13 @@ export class Store implements Storage {
         this.#failure ??= error;
       throw error;
     } finally {
-      this.#pending.delete(working);
+      this.#pending.delete(promise);
     }
   }
 
   #assertUsable(): void {
-    if (this.#closed) throw new StorageError(trouble('closed', { directory: this.#directory }));
+    if (this.#closed) throw new StorageError(errorDetail('closed', { directory: this.#directory }));
     if (this.#failure === null) return;
-    throw new StorageError(trouble('unused', { directory: this.#directory }), { cause: this.#failure });
+    throw new StorageError(errorDetail('unused', { directory: this.#directory }), { cause: this.#failure });
   }
 }

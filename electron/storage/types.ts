@@ -1,4 +1,4 @@
-import type { TroubleSaid } from '../../shared/contract/troubles.ts';
+import type { ErrorReport } from '../../shared/contract/troubles.ts';
 import type { Entry, HardState, Index, SnapshotMeta } from '../raft/types.ts';
 
 /** The contents of one group commit. */
@@ -15,7 +15,7 @@ export type Opened = Readonly<{
   /** Whether corruption was found, now or earlier, and has not been healed. */
   damaged: boolean;
   /** Describes the damage and where the copies are, for logs and the UI. */
-  findings: readonly TroubleSaid[];
+  findings: readonly ErrorReport[];
 }>;
 
 /**

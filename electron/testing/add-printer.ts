@@ -14,6 +14,6 @@ export async function addPrinter(url: string, id: string): Promise<number> {
 }
 
 /** Retries until the printer is added, since a workstation may have no leader just after startup. */
-export async function untilAdded(url: string, id: string): Promise<void> {
+export async function addPrinterWithRetry(url: string, id: string): Promise<void> {
   await until(`printer ${id}`, async () => (await addPrinter(url, id).catch(() => 0)) === 201);
 }

@@ -19,7 +19,7 @@ const SANDBOX = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
  * Test machines have no GPU. If Chromium discovers that during the first page load, it kills its GPU process
  * and sometimes loses the page.
  */
-const DRAWS_BY_ITSELF = ['--disable-gpu'];
+const SOFTWARE_RENDERING = ['--disable-gpu'];
 
 /** Starts the app. Requires a display. Await `ready` before using it. */
 export function runApp(options: AppOptions): RunningApp {
@@ -31,7 +31,7 @@ export class RunningApp extends RunningProcess {
     if (executable === undefined) {
       throw new Error(`${ELECTRON} is not set: run the suite with npm test -- --project desktop`);
     }
-    super(executable, [...SANDBOX, ...DRAWS_BY_ITSELF, '--remote-debugging-port=0', ...args], {
+    super(executable, [...SANDBOX, ...SOFTWARE_RENDERING, '--remote-debugging-port=0', ...args], {
       ...rest,
       ipc: true,
       group: true,
@@ -40,12 +40,12 @@ export class RunningApp extends RunningProcess {
 
   /** Resolves once the window is open and the workstation is running or shows a startup error. */
   ready(): Promise<void> {
-    return this.sent('ready');
+    return this.waitForMessage('ready');
   }
 
   /** The DevTools endpoint, for Playwright's `connectOverCDP`. */
   async devTools(): Promise<string> {
-    const [, address = ''] = await this.said(/DevTools listening on (ws:\S+)/);
+    const [, address = ''] = await this.waitForOutput(/DevTools listening on (ws:\S+)/);
     return address;
   }
 }

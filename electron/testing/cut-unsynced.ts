@@ -31,7 +31,7 @@ type Line =
 /** A directory entry change, and the directories not synced since. */
 type Pending = { readonly change: Change; readonly directories: Set<string> };
 
-export type Cut = Readonly<{
+export type PowerLossResult = Readonly<{
   /** Number of truncated files. */
   shortened: number;
   /** Number of reverted creations, renames and removals. */
@@ -44,14 +44,14 @@ export type Cut = Readonly<{
  * covered, newest first. Then removes the journal, so what remains counts as durable.
  * @param random uniform in [0, 1)
  */
-export function cutUnsynced(journalPath: string, directory: string, random: () => number): Cut {
+export function simulatePowerLoss(journalPath: string, directory: string, random: () => number): PowerLossResult {
   const { durable, pending } = readJournal(journalPath);
   const root = resolve(directory) + sep;
   const undone = undo(
-    pending.filter(({ change }) => namesOf(change).some((path) => path.startsWith(root))),
+    pending.filter(({ change }) => pathsOf(change).some((path) => path.startsWith(root))),
     random,
   );
-  const shortened = shorten(directory, durable, random);
+  const shortened = truncateUnsynced(directory, durable, random);
   rmSync(journalPath, { force: true });
   rmSync(`${journalPath}.graves`, { recursive: true, force: true });
   return { shortened, undone };
@@ -79,13 +79,13 @@ function readJournal(path: string): { durable: Map<number, number>; pending: Pen
       default:
         // A hard link reuses a known inode.
         if (line.op === 'create' && !durable.has(line.ino)) durable.set(line.ino, 0);
-        pending.push({ change: line, directories: new Set(namesOf(line).map(dirname)) });
+        pending.push({ change: line, directories: new Set(pathsOf(line).map(dirname)) });
     }
   }
   return { durable, pending };
 }
 
-function namesOf(change: Change): readonly string[] {
+function pathsOf(change: Change): readonly string[] {
   return change.op === 'rename' ? [change.from, change.to] : [change.path];
 }
 
@@ -100,18 +100,18 @@ function undo(pending: readonly Pending[], random: () => number): number {
   const settled = new Set<string>();
   let undone = 0;
   for (const { change } of [...pending].reverse()) {
-    const names = namesOf(change);
+    const names = pathsOf(change);
     if (names.some((name) => settled.has(name)) || random() < 0.5) {
       for (const name of names) settled.add(name);
       continue;
     }
-    takeBack(change);
+    revert(change);
     undone += 1;
   }
   return undone;
 }
 
-function takeBack(change: Change): void {
+function revert(change: Change): void {
   switch (change.op) {
     case 'create':
     case 'mkdir':
@@ -119,28 +119,28 @@ function takeBack(change: Change): void {
       break;
     case 'rename':
       if (existsSync(change.to) && existsSync(dirname(change.from))) renameSync(change.to, change.from);
-      if (change.over !== null && existsSync(dirname(change.to))) exhume(change.over, change.to);
+      if (change.over !== null && existsSync(dirname(change.to))) restoreBackup(change.over, change.to);
       break;
     case 'unlink':
-      if (change.grave !== null && existsSync(dirname(change.path))) exhume(change.grave, change.path);
+      if (change.grave !== null && existsSync(dirname(change.path))) restoreBackup(change.grave, change.path);
   }
 }
 
 /** Copies rather than renames, because the backup may be on another file system. */
-function exhume(grave: string, path: string): void {
-  copyFileSync(grave, path);
-  rmSync(grave);
+function restoreBackup(backup: string, path: string): void {
+  copyFileSync(backup, path);
+  rmSync(backup);
 }
 
-function shorten(directory: string, durable: ReadonlyMap<number, number>, random: () => number): number {
+function truncateUnsynced(directory: string, durable: ReadonlyMap<number, number>, random: () => number): number {
   let shortened = 0;
   for (const item of readdirSync(directory, { withFileTypes: true, recursive: true })) {
     if (!item.isFile()) continue;
     const path = join(item.parentPath, item.name);
     const { ino, size } = statSync(path);
-    const kept = durable.get(ino) ?? size;
-    if (kept >= size) continue;
-    truncateSync(path, random() < 0.5 ? kept : kept + Math.floor(random() * (size - kept + 1)));
+    const syncedSize = durable.get(ino) ?? size;
+    if (syncedSize >= size) continue;
+    truncateSync(path, random() < 0.5 ? syncedSize : syncedSize + Math.floor(random() * (size - syncedSize + 1)));
     shortened += 1;
   }
   return shortened;

@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 
 /** Mounting needs root on Linux. Elsewhere, tests use faults that need no privileges. */
-export const mayMount = process.platform === 'linux' && process.getuid?.() === 0;
+export const canMount = process.platform === 'linux' && process.getuid?.() === 0;
 
 /**
  * Mounts a tmpfs and returns a function that unmounts it.
  * @param options mount options, such as `size=24m` or `ro`
  */
-export function mountUntil(directory: string, options: string): () => void {
+export function mountTmpfs(directory: string, options: string): () => void {
   execFileSync('mount', ['-t', 'tmpfs', '-o', options, 'none', directory]);
   const unmount = () => {
     process.off('exit', unmount);
@@ -24,14 +24,14 @@ export function mountUntil(directory: string, options: string): () => void {
 
 /** Mounts a tmpfs until the test ends. */
 export function mount(directory: string, options: string): void {
-  onTestFinished(mountUntil(directory, options));
+  onTestFinished(mountTmpfs(directory, options));
 }
 
-const filmIn = (directory: string) => join(directory, 'somebody-elses-film');
+const fillerPath = (directory: string) => join(directory, 'somebody-elses-film');
 
 /** Uses up all free space in the directory's file system. */
-export async function fill(directory: string): Promise<void> {
-  const handle = await open(filmIn(directory), 'a');
+export async function fillDisk(directory: string): Promise<void> {
+  const handle = await open(fillerPath(directory), 'a');
   try {
     for (let size = 64 * 1024; size >= 1; size = Math.floor(size / 2)) {
       try {
@@ -46,6 +46,6 @@ export async function fill(directory: string): Promise<void> {
 }
 
 /** Frees the space used by `fillDisk`. */
-export async function makeRoom(directory: string): Promise<void> {
-  await rm(filmIn(directory));
+export async function freeDisk(directory: string): Promise<void> {
+  await rm(fillerPath(directory));
 }

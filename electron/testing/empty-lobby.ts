@@ -1,8 +1,8 @@
-import { createLobby, type LobbyWorkstation } from '../lobby.ts';
+import { createUnjoinedWorkstation, type UnjoinedWorkstation } from '../lobby.ts';
 
 /** An unjoined workstation that discovers no shops. */
-export function createEmptyLobby(): LobbyWorkstation {
-  return createLobby({
+export function createUnjoinedStub(): UnjoinedWorkstation {
+  return createUnjoinedWorkstation({
     name: 'CNC-PC',
     former: null,
     findings: [],

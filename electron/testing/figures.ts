@@ -12,6 +12,6 @@ export const median = (sample: readonly number[]): number => quantile(sample, 0.
 export const worst = (sample: readonly number[]): number => quantile(sample, 1);
 
 /** Formats milliseconds, with one decimal below 10 ms. */
-export function ms(value: number): string {
+export function formatMs(value: number): string {
   return value < 10 ? `${value.toFixed(1)} ms` : `${Math.round(value)} ms`;
 }

@@ -10,15 +10,15 @@ const BLOCK = 1_000;
 const BLOCKS = 21;
 
 /** Parallel test processes use different blocks. */
-const own = FIRST + (process.pid % BLOCKS) * BLOCK;
+const blockStart = FIRST + (process.pid % BLOCKS) * BLOCK;
 let next = Math.floor(Math.random() * BLOCK);
 
 /** Returns `count` ports currently free on 127.0.0.1. Reuses a port only after cycling through the block. */
 export async function freePorts(count: number): Promise<number[]> {
   const ports: number[] = [];
   for (let tries = 0; ports.length < count; tries += 1) {
-    if (tries > BLOCK) throw new Error(`of ${BLOCK} ports from ${own} on, ${count} are not free`);
-    const port = own + (next++ % BLOCK);
+    if (tries > BLOCK) throw new Error(`of ${BLOCK} ports from ${blockStart} on, ${count} are not free`);
+    const port = blockStart + (next++ % BLOCK);
     if (await isFree({ host: '127.0.0.1', port })) ports.push(port);
   }
   return ports;

@@ -5,10 +5,10 @@
 import { execFileSync } from 'node:child_process';
 import { closeSync, openSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { emptyPlace } from './place.ts';
+import { createTempDir } from './place.ts';
 
-export async function hangingDisk() {
-  const pipe = join(await emptyPlace(), 'pipe');
+export async function stallableDisk() {
+  const pipe = join(await createTempDir(), 'pipe');
   return {
     setting: {
       node: ['--import', new URL('./slow-sync.mjs', import.meta.url).href],
@@ -17,9 +17,9 @@ export async function hangingDisk() {
     hang: () => void execFileSync('mkfifo', [pipe]),
     /** Unblocks waiting readers with EOF and removes the pipe. */
     recover() {
-      const held = openSync(pipe, 'r+');
+      const fd = openSync(pipe, 'r+');
       unlinkSync(pipe);
-      closeSync(held);
+      closeSync(fd);
     },
   };
 }

@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { Health } from '../../shared/contract/health.ts';
-import { MembershipAnswer } from '../../shared/contract/membership-rest.ts';
-import { type Action, Managed } from '../../shared/contract/membership.ts';
+import { MembershipResponse } from '../../shared/contract/membership-rest.ts';
+import { type MembershipAction, MembershipResult } from '../../shared/contract/membership.ts';
 import { PROTOCOL_VERSION } from '../../shared/contract/protocol.ts';
 import type { Host } from '../discovery/testing/namespaces.ts';
 import { DIST } from './run-entry.ts';
@@ -14,7 +14,7 @@ const ENTRY = join(DIST, 'node', 'headless.js');
 const Problem = z.object({ code: z.string().default('badRequest'), detail: z.string() });
 const PATH = '/api/v2/membership';
 /** Sends a request and prints the response body. */
-const ASK = `
+const REQUEST_SCRIPT = `
 const [url, method, body, key] = process.argv.slice(1);
 const headers = {
   ...(body === undefined ? {} : { 'content-type': 'application/json' }),
@@ -24,7 +24,7 @@ fetch(url, { method, headers, body }).then((answer) => answer.text()).then(conso
 `;
 
 /** Prints the health status that the UI receives. */
-const LOOK = `
+const HEALTH_SCRIPT = `
 const { WebSocket } = require('ws');
 const socket = new WebSocket('ws://127.0.0.1:5100/console', { origin: 'http://127.0.0.1:5100' });
 const ask = (id, request, params) => socket.send(JSON.stringify({ id, request, params }));
@@ -38,23 +38,23 @@ socket.on('message', (text) => {
 `;
 
 /** Node flags and environment variables for the process. */
-type Setting = Readonly<{ node?: readonly string[]; env?: Readonly<Record<string, string>> }>;
+type SpawnOptions = Readonly<{ node?: readonly string[]; env?: Readonly<Record<string, string>> }>;
 
 export class LanWorkstation {
   readonly host: Host;
   readonly data: string;
-  readonly #setting: Setting;
+  readonly #options: SpawnOptions;
   #process: RunningProcess | null = null;
 
-  constructor(host: Host, data: string, setting: Setting = {}) {
+  constructor(host: Host, data: string, options: SpawnOptions = {}) {
     this.host = host;
     this.data = data;
-    this.#setting = setting;
+    this.#options = options;
   }
 
   /** Starts the process without any peer addresses. */
   start(...args: readonly string[]): RunningProcess {
-    const { node = [], env = {} } = this.#setting;
+    const { node = [], env = {} } = this.#options;
     const command = [...node, ENTRY, '--data', this.data, ...args];
     this.#process = this.host.run(process.execPath, command, env);
     return this.#process;
@@ -71,40 +71,40 @@ export class LanWorkstation {
   }
 
   /** Returns null if the workstation is not responding. */
-  async membership(): Promise<MembershipAnswer | null> {
-    const text = await this.ask('GET', PATH);
-    return text === null ? null : MembershipAnswer.parse(JSON.parse(text));
+  async membership(): Promise<MembershipResponse | null> {
+    const text = await this.request('GET', PATH);
+    return text === null ? null : MembershipResponse.parse(JSON.parse(text));
   }
 
   /** The health warnings shown in the UI. */
-  async findings(): Promise<Health['findings']> {
-    const looking = this.host.run(process.execPath, ['-e', LOOK]);
-    const { code } = await looking.ended;
-    return code === 0 ? (JSON.parse(looking.stdout) as Health).findings : [];
+  async healthWarnings(): Promise<Health['findings']> {
+    const child = this.host.run(process.execPath, ['-e', HEALTH_SCRIPT]);
+    const { code } = await child.ended;
+    return code === 0 ? (JSON.parse(child.stdout) as Health).findings : [];
   }
 
-  async manage(action: Action): Promise<Managed> {
-    const text = await this.ask('POST', PATH, action);
+  async manage(action: MembershipAction): Promise<MembershipResult> {
+    const text = await this.request('POST', PATH, action);
     if (text === null) throw new Error('The workstation is not responding.');
-    const answer: unknown = JSON.parse(text);
-    const refused = Problem.safeParse(answer).data;
-    if (refused !== undefined) return { ok: false, code: refused.code, sentence: refused.detail };
-    return Managed.parse(answer);
+    const body: unknown = JSON.parse(text);
+    const problem = Problem.safeParse(body).data;
+    if (problem !== undefined) return { ok: false, code: problem.code, sentence: problem.detail };
+    return MembershipResult.parse(body);
   }
 
   /** Adds a printer with an idempotency key, so it is safe to retry. Returns whether it succeeded. */
-  async adds(id: string): Promise<boolean> {
+  async addPrinter(id: string): Promise<boolean> {
     const printer = { id, company: 'Prusa', model: 'MK4S' };
-    return /"success":\s*true/.test((await this.ask('POST', '/api/v1/printers', printer, `add ${id}`)) ?? '');
+    return /"success":\s*true/.test((await this.request('POST', '/api/v1/printers', printer, `add ${id}`)) ?? '');
   }
 
   /** Returns the response body, or null on a network error. */
-  async ask(method: 'GET' | 'POST', path: string, body?: unknown, key?: string): Promise<string | null> {
+  async request(method: 'GET' | 'POST', path: string, body?: unknown, key?: string): Promise<string | null> {
     const url = `http://127.0.0.1:5100${path}`;
     const sent = body === undefined ? [] : [JSON.stringify(body), ...(key === undefined ? [] : [key])];
-    const args = ['-e', ASK, url, method, ...sent];
-    const asking = this.host.run(process.execPath, args);
-    const { code } = await asking.ended;
-    return code === 0 ? asking.stdout : null;
+    const args = ['-e', REQUEST_SCRIPT, url, method, ...sent];
+    const child = this.host.run(process.execPath, args);
+    const { code } = await child.ended;
+    return code === 0 ? child.stdout : null;
   }
 }

@@ -6,16 +6,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
 import { testLogger } from '../logging/testing/test-logger.ts';
-import { type Devices, openDevices } from '../http/lan/devices.ts';
-import { type LanCertificate, ownCertificate } from '../http/lan/certificate.ts';
-import { type Lan, type LanOptions, startLan } from '../http/lan/server.ts';
-import { createRoom } from '../http/concurrency-limit.ts';
+import { type DeviceStore, openDeviceStore } from '../http/lan/devices.ts';
+import { type LanCertificate, createSelfSignedSource } from '../http/lan/certificate.ts';
+import { type LanServer, type LanOptions, startLanServer } from '../http/lan/server.ts';
+import { createConcurrencyLimit } from '../http/concurrency-limit.ts';
 import { createSolo, type Solo } from './solo.ts';
 
-export type ServedLan = Readonly<{
+export type LanTestServer = Readonly<{
   solo: Solo;
-  devices: Devices;
-  lan: Lan;
+  devices: DeviceStore;
+  lan: LanServer;
   port: number;
   /** Host and port, as in a browser's Host header. */
   own: string;
@@ -24,22 +24,22 @@ export type ServedLan = Readonly<{
   close: () => Promise<void>;
 }>;
 
-export async function serveLan(options: Partial<LanOptions> = {}): Promise<ServedLan> {
+export async function serveLan(options: Partial<LanOptions> = {}): Promise<LanTestServer> {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-lan-'));
   const solo = createSolo();
   const logged: string[] = [];
   const log = testLogger(logged);
-  const devices = await openDevices(directory, log);
-  const made: LanCertificate = await ownCertificate(directory)({ addresses: [], names: ['cnc-pc.local'] });
-  const lan = await startLan({
+  const devices = await openDeviceStore(directory, log);
+  const certificate: LanCertificate = await createSelfSignedSource(directory)({ addresses: [], names: ['cnc-pc.local'] });
+  const lan = await startLanServer({
     workstation: solo,
     host: '127.0.0.1',
     port: 0,
     consoleDirectory: null,
     build: 'test',
     devices,
-    imports: createRoom(),
-    certificate: () => Promise.resolve(made),
+    imports: createConcurrencyLimit(),
+    certificate: () => Promise.resolve(certificate),
     names: () => ({ addresses: ['127.0.0.1'], names: ['cnc-pc.local'] }),
     log,
     ...options,
@@ -50,31 +50,31 @@ export async function serveLan(options: Partial<LanOptions> = {}): Promise<Serve
     await rm(directory, { recursive: true, force: true });
   };
   const { port } = lan;
-  return { solo, devices, lan, port, own: `127.0.0.1:${port}`, cert: made.cert, logged, close };
+  return { solo, devices, lan, port, own: `127.0.0.1:${port}`, cert: certificate.cert, logged, close };
 }
 
-export type Answer = Readonly<{ status: number; text: string; headers: IncomingHttpHeaders }>;
+export type LanResponse = Readonly<{ status: number; text: string; headers: IncomingHttpHeaders }>;
 
 /**
  * TLS options that verify `cert` for 127.0.0.1. Node would otherwise verify it against a forged Host header.
  */
-export const trusting = (cert: string) => ({
+export const tlsOptionsFor = (cert: string) => ({
   ca: cert,
   servername: '',
-  checkServerIdentity: (_host: string, seen: PeerCertificate) => checkServerIdentity('127.0.0.1', seen),
+  checkServerIdentity: (_host: string, peerCertificate: PeerCertificate) => checkServerIdentity('127.0.0.1', peerCertificate),
 });
 
 /** Sends a request with arbitrary headers over a new, verified connection. */
 export function callLan(
-  { port, cert }: Pick<ServedLan, 'port' | 'cert'>,
+  { port, cert }: Pick<LanTestServer, 'port' | 'cert'>,
   method: string,
   path: string,
   headers: Record<string, string> = {},
   body = '',
-): Promise<Answer> {
+): Promise<LanResponse> {
   return new Promise((resolve, reject) => {
-    const sent = request(
-      { host: '127.0.0.1', port, method, path, headers, ...trusting(cert), agent: false },
+    const outgoing = request(
+      { host: '127.0.0.1', port, method, path, headers, ...tlsOptionsFor(cert), agent: false },
       (response) => {
         let text = '';
         response.setEncoding('utf8');
@@ -85,7 +85,7 @@ export function callLan(
         );
       },
     );
-    sent.on('error', reject);
-    sent.end(body);
+    outgoing.on('error', reject);
+    outgoing.end(body);
   });
 }

@@ -5,7 +5,7 @@
 export async function fetchMetrics(url: string): Promise<(name: string) => number> {
   const lines = (await (await fetch(`${url}/metrics`)).text()).split('\n');
   return (name) => {
-    const line = lines.find((each) => each.startsWith(`${name} `));
+    const line = lines.find((candidate) => candidate.startsWith(`${name} `));
     if (line === undefined) throw new Error(`There is no metric ${name}.`);
     return Number(line.slice(name.length));
   };

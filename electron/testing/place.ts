@@ -7,14 +7,14 @@ import type { EntryName, EntryOptions, RunningEntry } from './run-entry.ts';
 import { runEntry } from './run-entry.ts';
 
 /** Creates an empty directory that is removed when the test ends. */
-export async function emptyPlace(): Promise<string> {
+export async function createTempDir(): Promise<string> {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-cli-'));
   onTestFinished(() => rm(directory, { recursive: true, force: true }));
   return directory;
 }
 
 /** Starts an entry point and kills it when the test ends. */
-export function started(name: EntryName, args: readonly string[], options: EntryOptions = {}): RunningEntry {
+export function startEntry(name: EntryName, args: readonly string[], options: EntryOptions = {}): RunningEntry {
   const entry = runEntry(name, { ...options, args });
   onTestFinished(async () => {
     // SIGKILL would orphan the demo's workstations, which hold its pipes open.
@@ -24,7 +24,7 @@ export function started(name: EntryName, args: readonly string[], options: Entry
 }
 
 /** Reads every file under a directory except lock and pid files. */
-export async function contentsOf(directory: string): Promise<ReadonlyMap<string, string>> {
+export async function readTree(directory: string): Promise<ReadonlyMap<string, string>> {
   const names = await readdir(directory, { recursive: true });
   const files = new Map<string, string>();
   for (const name of names.sort()) {

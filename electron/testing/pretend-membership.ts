@@ -5,25 +5,25 @@
 import { renderSVG } from 'uqr';
 import type { Health, Member } from '../../shared/contract/health.ts';
 import {
-  type Action,
+  type MembershipAction,
   DONE,
-  type Joining,
-  type Lobby,
-  type Managed,
+  type JoinProgress,
+  type UnjoinedState,
+  type MembershipResult,
   type Membership,
-  refusedBy,
+  membershipRefusal,
 } from '../../shared/contract/membership.ts';
-import { memberSaid } from '../../shared/contract/membership-words.ts';
+import { membershipMessage } from '../../shared/contract/membership-words.ts';
 import type { Solo } from './solo.ts';
 
 export const INVITATION = 'PR2-7KQ4M-XW3TD-9HVNE-2PRAZ-J6YB8-CG5FS-UQ4MX-W3TD9-HVNE2-PRAZJ-6YB8C-G5FSU';
 const EMPTY: Membership = { requests: [], invitations: [], reasons: [] };
-const IDLE: Joining = { phase: 'idle' };
+const IDLE: JoinProgress = { phase: 'idle' };
 
 /** Puts the workstation in a shop, with overrides for `membership`. */
-export function pretendShop(
+export function fakeMembership(
   solo: Solo,
-  told: Partial<Membership> = {},
+  overrides: Partial<Membership> = {},
   others: readonly Member[] = [],
 ): void {
   const change = (patch: Partial<Membership>) => {
@@ -32,7 +32,7 @@ export function pretendShop(
   };
   const members = (edit: (member: Member) => Member | null) =>
     solo.setHealth({ members: solo.health().members.flatMap((member) => edit(member) ?? []) });
-  const now = () => solo.health().membership ?? EMPTY;
+  const current = () => solo.health().membership ?? EMPTY;
 
   solo.setHealth({
     mode: 'alone',
@@ -40,29 +40,29 @@ export function pretendShop(
     lobby: null,
     members: [...solo.health().members, ...others],
   });
-  change(told);
-  solo.answerManage((action): Managed => {
+  change(overrides);
+  solo.onManage((action): MembershipResult => {
     switch (action.action) {
       case 'approve':
       case 'decline':
-        if (!now().requests.some(({ id }) => id === action.id))
-          return refusedBy('noRequest', memberSaid('noRequest'));
-        change({ requests: now().requests.filter(({ id }) => id !== action.id) });
+        if (!current().requests.some(({ id }) => id === action.id))
+          return membershipRefusal('noRequest', membershipMessage('noRequest'));
+        change({ requests: current().requests.filter(({ id }) => id !== action.id) });
         return DONE;
       case 'invite': {
-        const id = `i-${now().invitations.length + 1}`;
+        const id = `i-${current().invitations.length + 1}`;
         const { label, kind, uses, hours } = action;
         const opened = { id, label, kind, usesLeft: uses, leftMs: hours * 3_600_000 };
-        change({ invitations: [...now().invitations, opened] });
+        change({ invitations: [...current().invitations, opened] });
         const qr = kind === 'invitation' ? renderSVG(INVITATION) : null;
         return { ok: true, invitation: { id, text: INVITATION, qr } };
       }
       case 'revoke':
-        change({ invitations: now().invitations.filter(({ id }) => id !== action.id) });
+        change({ invitations: current().invitations.filter(({ id }) => id !== action.id) });
         return DONE;
       case 'rename':
         if (solo.health().members.some(({ id, name }) => id !== action.id && name === action.name))
-          return refusedBy('nameTaken', memberSaid('nameTaken', { name: action.name }));
+          return membershipRefusal('nameTaken', membershipMessage('nameTaken', { name: action.name }));
         members((member) => (member.id === action.id ? { ...member, name: action.name } : member));
         return DONE;
       case 'pin':
@@ -73,33 +73,33 @@ export function pretendShop(
         members((member) => (member.id === action.id ? { ...member, leaving: true } : member));
         return DONE;
       case 'leave':
-        if (solo.health().members.length === 1) return refusedBy('lastMember', memberSaid('lastMember'));
-        pretendLobby(solo, {
-          former: { shop: solo.health().shop, ...memberSaid('ended', { why: 'removed' }) },
+        if (solo.health().members.length === 1) return membershipRefusal('lastMember', membershipMessage('lastMember'));
+        fakeUnjoined(solo, {
+          former: { shop: solo.health().shop, ...membershipMessage('ended', { why: 'removed' }) },
         });
         return DONE;
       default:
-        return refusedBy('inShop', memberSaid('inShop'));
+        return membershipRefusal('inShop', membershipMessage('inShop'));
     }
   });
 }
 
 /** Makes the workstation unjoined, with overrides for `lobby`. Tests advance a join with `setJoining`. */
-export function pretendLobby(solo: Solo, told: Partial<Lobby> = {}): void {
-  const lobby: Lobby = { name: 'Laser-PC', shops: [], joining: IDLE, former: null, ...told };
+export function fakeUnjoined(solo: Solo, overrides: Partial<UnjoinedState> = {}): void {
+  const lobby: UnjoinedState = { name: 'Laser-PC', shops: [], joining: IDLE, former: null, ...overrides };
   solo.setHealth({ mode: 'noShop', shop: '', members: [], membership: null, lobby });
-  solo.answerManage((action: Action): Managed => {
+  solo.onManage((action: MembershipAction): MembershipResult => {
     switch (action.action) {
       case 'found':
-        solo.setHealth({ members: alone(action.name) });
-        pretendShop(solo);
+        solo.setHealth({ members: soleMember(action.name) });
+        fakeMembership(solo);
         solo.setHealth({ shop: action.shop });
         return DONE;
       case 'join':
       case 'joinAt':
         setJoining(solo, {
           phase: 'connecting',
-          ...memberSaid('asking', { addresses: '192.168.1.20:7100' }),
+          ...membershipMessage('asking', { addresses: '192.168.1.20:7100' }),
         });
         setJoining(solo, {
           phase: 'compare',
@@ -111,10 +111,10 @@ export function pretendLobby(solo: Solo, told: Partial<Lobby> = {}): void {
         return DONE;
       case 'joinWith':
         if (action.invitation !== INVITATION)
-          setJoining(solo, { phase: 'failed', ...memberSaid('mistyped') });
+          setJoining(solo, { phase: 'failed', ...membershipMessage('mistyped') });
         else {
-          solo.setHealth({ members: alone(action.name) });
-          pretendShop(solo);
+          solo.setHealth({ members: soleMember(action.name) });
+          fakeMembership(solo);
         }
         return DONE;
       case 'confirm': {
@@ -126,22 +126,22 @@ export function pretendLobby(solo: Solo, told: Partial<Lobby> = {}): void {
         setJoining(solo, IDLE);
         return DONE;
       case 'startOver':
-        pretendLobby(solo, { shops: lobby.shops });
+        fakeUnjoined(solo, { shops: lobby.shops });
         return DONE;
       default:
-        return refusedBy('noShop', memberSaid('noShop'));
+        return membershipRefusal('noShop', membershipMessage('noShop'));
     }
   });
 }
 
 /** Sets the state of the join attempt. */
-export function setJoining(solo: Solo, joining: Joining): void {
+export function setJoining(solo: Solo, joining: JoinProgress): void {
   const { lobby } = solo.health();
   if (lobby !== null) solo.setHealth({ lobby: { ...lobby, joining } });
 }
 
 /** Builds a peer member with optional overrides. */
-export function aColleague(name: string, fields: Partial<Member> = {}): Member {
+export function peerMember(name: string, fields: Partial<Member> = {}): Member {
   return {
     id: `node-${name}`,
     name,
@@ -159,6 +159,6 @@ export function aColleague(name: string, fields: Partial<Member> = {}): Member {
   };
 }
 
-function alone(name: string): Health['members'] {
-  return [aColleague(name, { id: 'node-1', self: true, leader: true })];
+function soleMember(name: string): Health['members'] {
+  return [peerMember(name, { id: 'node-1', self: true, leader: true })];
 }

@@ -5,7 +5,7 @@ import { RunningProcess } from './running-process.ts';
 import type { ProcessOptions } from './running-process.ts';
 
 export type EntryName = 'headless' | 'start' | 'demo' | 'printraft';
-export type { Ended } from './running-process.ts';
+export type { ExitStatus } from './running-process.ts';
 export type RunningEntry = RunningProcess;
 
 export type EntryOptions = Omit<ProcessOptions, 'ipc'> &
@@ -23,7 +23,7 @@ export const DIST = process.env.PRINTRAFT_TEST_DIST ?? fileURLToPath(new URL('..
 export function runEntry(name: EntryName, options: EntryOptions = {}): RunningEntry {
   const { args = [], nodeArgs = [], shell, ...rest } = options;
   const command = [process.execPath, ...nodeArgs, join(DIST, 'node', `${name}.js`), ...args];
-  const [file = '', ...its] =
+  const [file = '', ...spawnArgs] =
     shell === undefined ? command : ['sh', '-c', `${shell}; exec "$0" "$@"`, ...command];
-  return new RunningProcess(file, its, rest);
+  return new RunningProcess(file, spawnArgs, rest);
 }

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { setImmediate as turn } from 'node:timers/promises';
 
-export type Ended = Readonly<{ code: number | null; signal: NodeJS.Signals | null }>;
+export type ExitStatus = Readonly<{ code: number | null; signal: NodeJS.Signals | null }>;
 
 export type ProcessOptions = Readonly<{
   /** Merged into this process's environment. `undefined` unsets a variable. */
@@ -18,7 +18,7 @@ export type ProcessOptions = Readonly<{
 }>;
 
 /** Allows for process startup on a busy machine. */
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 const alive = new Set<ChildProcess>();
 // Leave no orphans if the test run exits early.
@@ -36,7 +36,7 @@ function killGroup(leader: number): void {
 
 export class RunningProcess {
   /** Resolves once the process has exited and all its output has been read. */
-  readonly ended: Promise<Ended>;
+  readonly ended: Promise<ExitStatus>;
   readonly #child: ChildProcess;
   #stdout = '';
   #stderr = '';
@@ -61,26 +61,26 @@ export class RunningProcess {
     child.stdin?.on('error', () => undefined);
     child.stdout?.setEncoding('utf8').on('data', (text: string) => {
       this.#stdout += text;
-      this.#tell();
+      this.#notify();
     });
     child.stderr?.setEncoding('utf8').on('data', (text: string) => {
       this.#stderr += text;
-      this.#tell();
+      this.#notify();
     });
     child.on('message', (message) => {
       this.#messages.push(message);
-      this.#tell();
+      this.#notify();
     });
     this.ended = new Promise((resolve, reject) => {
       child.once('error', reject);
       // Chromium's helper processes share the pipes and may outlive the app, so `close` may never fire.
       child.once(ipc ? 'exit' : 'close', (code: number | null, signal: NodeJS.Signals | null) => {
         alive.delete(child);
-        void this.#heardOut().then(() => {
+        void this.#drainOutput().then(() => {
           if (ipc && child.connected) child.disconnect();
           this.#isEnded = true;
           resolve({ code, signal });
-          this.#tell();
+          this.#notify();
         });
       });
     });
@@ -118,55 +118,55 @@ export class RunningProcess {
   }
 
   /** Resolves once the process has exited. */
-  async kill(signal: NodeJS.Signals = 'SIGKILL'): Promise<Ended> {
+  async kill(signal: NodeJS.Signals = 'SIGKILL'): Promise<ExitStatus> {
     if (!this.#isEnded) this.#child.kill(signal);
     return this.ended;
   }
 
   /** Resolves with the first match in stdout or stderr. Rejects on exit or after `limitMs`. */
-  said(pattern: RegExp, limitMs = PATIENCE_MS): Promise<RegExpExecArray> {
-    const found = () => pattern.exec(this.#stdout) ?? pattern.exec(this.#stderr);
-    return this.#comes(`did not print ${String(pattern)}`, found, limitMs);
+  waitForOutput(pattern: RegExp, limitMs = TIMEOUT_MS): Promise<RegExpExecArray> {
+    const find = () => pattern.exec(this.#stdout) ?? pattern.exec(this.#stderr);
+    return this.#waitFor(`did not print ${String(pattern)}`, find, limitMs);
   }
 
   /** Resolves once the process has sent this IPC message. Rejects like `waitForOutput`. */
-  async sent(message: unknown, limitMs = PATIENCE_MS): Promise<void> {
-    const found = () => (this.#messages.includes(message) ? message : null);
-    await this.#comes(`did not send ${String(message)}`, found, limitMs);
+  async waitForMessage(message: unknown, limitMs = TIMEOUT_MS): Promise<void> {
+    const find = () => (this.#messages.includes(message) ? message : null);
+    await this.#waitFor(`did not send ${String(message)}`, find, limitMs);
   }
 
   /** Resolves once the output and messages buffered at exit have been read. */
-  async #heardOut(): Promise<void> {
-    const heard = () => this.#stdout.length + this.#stderr.length + this.#messages.length;
-    for (let before = -1; before !== heard();) {
-      before = heard();
+  async #drainOutput(): Promise<void> {
+    const received = () => this.#stdout.length + this.#stderr.length + this.#messages.length;
+    for (let before = -1; before !== received();) {
+      before = received();
       // Wait two turns, because this turn's poll phase may be over.
       await turn();
       await turn();
     }
   }
 
-  #comes<T>(otherwise: string, found: () => T | null, limitMs: number): Promise<T> {
+  #waitFor<T>(failure: string, find: () => T | null, limitMs: number): Promise<T> {
     return new Promise((resolve, reject) => {
       const finish = (act: () => void) => {
         clearTimeout(timer);
-        this.#listeners.delete(look);
+        this.#listeners.delete(check);
         act();
       };
       const fail = (when: string) =>
-        reject(new Error(`${otherwise} ${when}; output: ${this.#stdout}${this.#stderr}`));
-      const look = () => {
-        const it = found();
-        if (it !== null) finish(() => resolve(it));
+        reject(new Error(`${failure} ${when}; output: ${this.#stdout}${this.#stderr}`));
+      const check = () => {
+        const match = find();
+        if (match !== null) finish(() => resolve(match));
         else if (this.#isEnded) finish(() => fail('before it ended'));
       };
       const timer = setTimeout(() => finish(() => fail(`within ${limitMs} ms`)), limitMs);
-      this.#listeners.add(look);
-      look();
+      this.#listeners.add(check);
+      check();
     });
   }
 
-  #tell(): void {
+  #notify(): void {
     for (const listener of [...this.#listeners]) listener();
   }
 }

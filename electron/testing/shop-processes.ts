@@ -3,18 +3,18 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { layOut } from '../lay-out.ts';
+import { provisionShop } from '../lay-out.ts';
 import { RunningApp, runApp } from './app-process.ts';
 import { freePorts } from './free-ports.ts';
 import { runEntry } from './run-entry.ts';
-import { type Ended, RunningProcess } from './running-process.ts';
+import { type ExitStatus, RunningProcess } from './running-process.ts';
 import { until } from './until.ts';
 
 export type ShopOptions = Readonly<{
   /** Number of workstations, which are numbered from 1. */
   workstations?: number;
   /** Names of the shop and its workstations. */
-  called?: Readonly<{ shop: string; workstation: (number: number) => string }>;
+  names?: Readonly<{ shop: string; workstation: (number: number) => string }>;
   /** Extra environment variables, evaluated at each start. */
   env?: (number: number) => Readonly<Record<string, string>>;
   /** Selects the workstations that run the desktop app. The rest are headless. */
@@ -27,21 +27,21 @@ export type ShopOptions = Readonly<{
   flags?: (number: number) => readonly string[];
 }>;
 
-const PLAIN = { shop: 'Test shop', workstation: (number: number) => `Workstation ${number}` };
+const DEFAULT_NAMES = { shop: 'Test shop', workstation: (number: number) => `Workstation ${number}` };
 
-type Starting = Required<Pick<ShopOptions, 'env' | 'apps' | 'flags' | 'program' | 'runtime'>>;
-type Place = Readonly<{ host: string; port: number }>;
-type Member = Readonly<{ id: string; name: string; http: Place; link: Place }>;
+type SpawnOptions = Required<Pick<ShopOptions, 'env' | 'apps' | 'flags' | 'program' | 'runtime'>>;
+type Address = Readonly<{ host: string; port: number }>;
+type Member = Readonly<{ id: string; name: string; http: Address; link: Address }>;
 
 const NodeStatus = z.object({ leader: z.object({ node_id: z.string() }).nullable() });
 /** A process paused by SIGSTOP accepts connections but never responds. */
-const ANSWER_MS = 2_000;
+const RESPONSE_TIMEOUT_MS = 2_000;
 
 /** Provisions the shop without starting it. */
 export async function createShop(options: ShopOptions = {}): Promise<ShopProcesses> {
   const {
     workstations = 3,
-    called = PLAIN,
+    names = DEFAULT_NAMES,
     env = () => ({}),
     apps = () => false,
     flags = () => [],
@@ -50,15 +50,15 @@ export async function createShop(options: ShopOptions = {}): Promise<ShopProcess
   } = options;
   const directory = await mkdtemp(join(tmpdir(), 'printraft-shop-'));
   const ports = await freePorts(2 * workstations);
-  const at = (port: number | undefined): Place => ({ host: '127.0.0.1', port: port ?? 0 });
+  const at = (port: number | undefined): Address => ({ host: '127.0.0.1', port: port ?? 0 });
   const members = Array.from({ length: workstations }, (_, n) => ({
     id: `workstation-${n + 1}`,
-    name: called.workstation(n + 1),
+    name: names.workstation(n + 1),
     http: at(ports[2 * n]),
     link: at(ports[2 * n + 1]),
   }));
-  await layOut({
-    shop: called.shop,
+  await provisionShop({
+    shop: names.shop,
     members,
     directoryOf: (id) => join(directory, String(members.findIndex((member) => member.id === id) + 1)),
     clusterFile: join(directory, 'cluster.json'),
@@ -71,7 +71,7 @@ export async function startShop(options: ShopOptions = {}): Promise<ShopProcesse
   const shop = await createShop(options);
   try {
     await shop.startAll();
-    await shop.untilLed();
+    await shop.waitForLeader();
     return shop;
   } catch (cause) {
     await shop.stopAll();
@@ -84,13 +84,13 @@ export class ShopProcesses {
   readonly root: string;
   readonly numbers: readonly number[];
   readonly #members: readonly Member[];
-  readonly #starting: Starting;
+  readonly #spawnOptions: SpawnOptions;
   readonly #processes = new Map<number, RunningProcess>();
 
-  constructor(root: string, members: readonly Member[], starting: Starting) {
+  constructor(root: string, members: readonly Member[], spawnOptions: SpawnOptions) {
     this.root = root;
     this.#members = members;
-    this.#starting = starting;
+    this.#spawnOptions = spawnOptions;
     this.numbers = members.map((_, n) => n + 1);
   }
 
@@ -100,7 +100,7 @@ export class ShopProcesses {
   async start(number: number): Promise<void> {
     const child = this.spawn(number);
     if (child instanceof RunningApp) await child.ready();
-    else await child.said(/ · http:\/\//);
+    else await child.waitForOutput(/ · http:\/\//);
   }
 
   /** Starts the process without waiting for it. */
@@ -108,7 +108,7 @@ export class ShopProcesses {
     const { id, http, link } = this.#member(number);
     if (this.isRunning(number)) throw new Error(`workstation ${number} is running`);
     const args = [
-      ...this.#starting.flags(number),
+      ...this.#spawnOptions.flags(number),
       '--data',
       this.directory(number),
       '--cluster',
@@ -116,13 +116,13 @@ export class ShopProcesses {
     ];
     args.push('--node', id, '--http', `${http.host}:${http.port}`, '--link', `${link.host}:${link.port}`);
     // This variable makes Node load all root certificates at startup, which a workstation does not need.
-    const env = { NODE_EXTRA_CA_CERTS: undefined, ...this.#starting.env(number) };
-    const program = this.#starting.program(number);
-    const child = this.#starting.apps(number)
+    const env = { NODE_EXTRA_CA_CERTS: undefined, ...this.#spawnOptions.env(number) };
+    const program = this.#spawnOptions.program(number);
+    const child = this.#spawnOptions.apps(number)
       ? runApp({ args, env })
       : program === null
         ? runEntry('headless', { args, env })
-        : new RunningProcess(this.#starting.runtime, [program, ...args], { env });
+        : new RunningProcess(this.#spawnOptions.runtime, [program, ...args], { env });
     this.#processes.set(number, child);
     return child;
   }
@@ -132,7 +132,7 @@ export class ShopProcesses {
   }
 
   /** Resolves once the process has exited. Keeps its data directory. */
-  kill(number: number, signal: NodeJS.Signals = 'SIGKILL'): Promise<Ended> {
+  kill(number: number, signal: NodeJS.Signals = 'SIGKILL'): Promise<ExitStatus> {
     return this.process(number).kill(signal);
   }
 
@@ -218,7 +218,7 @@ export class ShopProcesses {
   }
 
   /** Resolves with the leader's number once all workstations agree. */
-  untilLed(): Promise<number> {
+  waitForLeader(): Promise<number> {
     return until('a leader that all agree on', () => this.leader());
   }
 
@@ -226,7 +226,7 @@ export class ShopProcesses {
   async #leaderAt(number: number): Promise<string | null | undefined> {
     try {
       const response = await fetch(`${this.url(number)}/NodeStatus`, {
-        signal: AbortSignal.timeout(ANSWER_MS),
+        signal: AbortSignal.timeout(RESPONSE_TIMEOUT_MS),
       });
       return NodeStatus.parse(await response.json()).leader?.node_id ?? null;
     } catch (cause) {

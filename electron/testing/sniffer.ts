@@ -17,8 +17,8 @@ with open(sys.argv[1], 'wb') as out:
 `;
 
 /** Whether Python is available. */
-export const maySniff = spawnSync('python3', ['--version']).status === 0;
-if (!maySniff) console.warn('NOT TESTED: packet capture requires python3.');
+export const canSniff = spawnSync('python3', ['--version']).status === 0;
+if (!canSniff) console.warn('NOT TESTED: packet capture requires python3.');
 
 /** Resolves once capturing has started. `upTo` waits for `text` to appear and returns the capture. */
 export async function sniff(
@@ -26,7 +26,7 @@ export async function sniff(
   file: string,
 ): Promise<Readonly<{ upTo: (text: string) => Promise<Buffer> }>> {
   const tap = new RunningProcess('ip', ['netns', 'exec', lan.namespace, 'python3', '-c', LISTEN, file]);
-  await tap.said(/ready/);
+  await tap.waitForOutput(/ready/);
   return {
     async upTo(text) {
       await until(`"${text}" on the network`, async () => (await readFile(file)).includes(text));

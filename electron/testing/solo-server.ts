@@ -6,7 +6,7 @@
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { startHttp } from '../http/server.ts';
-import { createRoom } from '../http/concurrency-limit.ts';
+import { createConcurrencyLimit } from '../http/concurrency-limit.ts';
 import { Mode } from '../../shared/contract/health.ts';
 import { sampleShop } from '../../shared/domain/sample.ts';
 import { createLogger, writeToStderr } from '../logging/logger.ts';
@@ -23,7 +23,7 @@ const { address } = await startHttp({
   port: Number(process.argv[2] ?? 5100),
   consoleDirectory: fileURLToPath(new URL('../../dist/renderer', import.meta.url)),
   build: 'solo',
-  imports: createRoom(),
+  imports: createConcurrencyLimit(),
   log: createLogger([writeToStderr]),
 });
 console.log(`http://${address.host}:${address.port}`);

@@ -2,13 +2,13 @@
  * A standalone in-memory workstation for API and UI tests: the real domain logic without disk, log or
  * network.
  */
-import { type Action, DONE, type Managed } from '../../shared/contract/membership.ts';
+import { type MembershipAction, DONE, type MembershipResult } from '../../shared/contract/membership.ts';
 import { KeyReused, Unavailable } from '../workstation-interface.ts';
 import type { ChangeBatch, Watcher, Workstation } from '../workstation-interface.ts';
 import { apply } from '../../shared/domain/apply.ts';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import { Tables } from '../../shared/domain/tables.ts';
-import type { Answer } from '../../shared/domain/answers.ts';
+import type { CommandResult } from '../../shared/domain/answers.ts';
 import { type CommandInput, CommandSchema } from '../../shared/domain/commands.ts';
 import { type Health, type Member, NO_SHOP } from '../../shared/contract/health.ts';
 
@@ -21,9 +21,9 @@ export type Solo = Workstation & {
   /** Overrides fields of `health`. */
   setHealth(patch: Partial<Health>): void;
   /** Actions passed to `manage` so far. */
-  readonly managed: readonly Action[];
+  readonly managed: readonly MembershipAction[];
   /** Sets the handler for `manage`. By default every action succeeds without effect. */
-  answerManage(answer: (action: Action) => Managed | Promise<Managed>): void;
+  onManage(answer: (action: MembershipAction) => MembershipResult | Promise<MembershipResult>): void;
   /** Makes the next `execute` reject with `error`. */
   failNext(error: Error): void;
   /** Notifies watchers that the whole state was replaced. */
@@ -49,7 +49,7 @@ const self: Member = {
   diskHangs: false,
 };
 
-const alone: Health = {
+const initialHealth: Health = {
   ...NO_SHOP,
   mode: 'alone',
   shop: 'Sample shop',
@@ -68,10 +68,10 @@ export function createSolo(): Solo {
   const tables = new Tables();
   const watchers = new Set<Watcher>();
   const healthListeners = new Set<(health: Health) => void>();
-  const answers = new Map<string, { command: string; answer: Answer }>();
-  const managed: Action[] = [];
-  let answerTo: (action: Action) => Managed | Promise<Managed> = () => DONE;
-  let health = alone;
+  const answers = new Map<string, { command: string; answer: CommandResult }>();
+  const managed: MembershipAction[] = [];
+  let manageHandler: (action: MembershipAction) => MembershipResult | Promise<MembershipResult> = () => DONE;
+  let health = initialHealth;
   let index = 0;
   let nextFailure: Error | null = null;
 
@@ -90,11 +90,11 @@ export function createSolo(): Solo {
       lastIndex: index,
     },
   });
-  const tellHealth = () => {
+  const notifyHealth = () => {
     for (const listener of healthListeners) listener(currentHealth());
   };
 
-  const run = (input: CommandInput, key: string | undefined, operator = ''): Answer => {
+  const run = (input: CommandInput, key: string | undefined, operator = ''): CommandResult => {
     requireLeader();
     if (nextFailure) {
       const failure = nextFailure;
@@ -118,8 +118,8 @@ export function createSolo(): Solo {
     tables.commit(changes, filings);
     index += 1;
     if (key !== undefined) answers.set(key, { command: text, answer });
-    const told: ChangeBatch = { ...batch, changes, filings };
-    for (const watcher of watchers) watcher.changes(told);
+    const changeBatch: ChangeBatch = { ...batch, changes, filings };
+    for (const watcher of watchers) watcher.changes(changeBatch);
     return answer;
   };
 
@@ -136,11 +136,11 @@ export function createSolo(): Solo {
       ),
     manage: async (action) => {
       managed.push(action);
-      return answerTo(action);
+      return manageHandler(action);
     },
     managed,
-    answerManage(answer) {
-      answerTo = answer;
+    onManage(answer) {
+      manageHandler = answer;
     },
     barrier: () =>
       new Promise((resolve) => {
@@ -168,11 +168,11 @@ export function createSolo(): Solo {
     },
     setMode(mode) {
       health = { ...health, mode };
-      tellHealth();
+      notifyHealth();
     },
     setHealth(patch) {
       health = { ...health, ...patch };
-      tellHealth();
+      notifyHealth();
     },
     failNext(error) {
       nextFailure = error;

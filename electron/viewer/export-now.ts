@@ -6,14 +6,14 @@ import { type ExportedFile, exportFile } from '../../shared/transfer/export-file
  * Exports from a read snapshot taken when the first part is read, so the file is consistent however long it
  * takes.
  */
-export function exportNow(what: ExportName | 'activity', shop: LiveState): ExportedFile {
+export function exportConsistently(name: ExportName | 'activity', shop: LiveState): ExportedFile {
   function* parts(): Generator<string, void> {
-    const still = shop.still();
+    const snapshot = shop.still();
     try {
-      yield* exportFile(what, still).parts;
+      yield* exportFile(name, snapshot).parts;
     } finally {
-      still.end();
+      snapshot.end();
     }
   }
-  return { ...exportFile(what, shop), parts: parts() };
+  return { ...exportFile(name, shop), parts: parts() };
 }

@@ -1,23 +1,23 @@
 /** Import and export requests over a client connection. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Planned } from '../../shared/contract/files.ts';
-import { MAX_FILE_BYTES, MAX_LONG_TEXT_LENGTH, MAX_TEXT_LENGTH } from '../../shared/contract/limits.ts';
-import { partsOf } from '../../shared/contract/long-text.ts';
+import type { ImportPreview } from '../../shared/contract/files.ts';
+import { MAX_FILE_BYTES, MAX_CHUNKED_LENGTH, MAX_MESSAGE_LENGTH } from '../../shared/contract/limits.ts';
+import { splitIntoChunks } from '../../shared/contract/long-text.ts';
 import { PROTOCOL_VERSION, type RequestName, type Results } from '../../shared/contract/protocol.ts';
-import { noPlan } from '../../shared/transfer/file.ts';
+import { failedFilePlan } from '../../shared/transfer/file.ts';
 import { testLogger } from '../logging/testing/test-logger.ts';
 import { createSolo } from '../testing/solo.ts';
 import type { Solo } from '../testing/solo.ts';
 import type { Saver } from './files.ts';
-import { toldOf } from './plan-file.ts';
-import { createTextViewer } from './text.ts';
+import { toApiSummary } from './plan-file.ts';
+import { createTextConnection } from './text.ts';
 
-type Told<R> = Readonly<{ result: R; error?: Readonly<{ code: string; message: string }> }>;
+type TestReply<R> = Readonly<{ result: R; error?: Readonly<{ code: string; message: string }> }>;
 
 /** Opens the client side of a connection. */
 function open(solo: Solo, save?: Saver, log = testLogger()) {
   const told: string[] = [];
-  const viewer = createTextViewer(
+  const viewer = createTextConnection(
     solo,
     'build',
     {
@@ -30,12 +30,12 @@ function open(solo: Solo, save?: Saver, log = testLogger()) {
   );
   viewer.receive(JSON.stringify({ id: 0, request: 'hello', params: { protocol: PROTOCOL_VERSION } }));
   let id = 0;
-  const ask = async <R extends RequestName>(request: R, params: unknown): Promise<Told<Results[R]>> => {
+  const ask = async <R extends RequestName>(request: R, params: unknown): Promise<TestReply<Results[R]>> => {
     const asked = ++id;
-    for (const part of partsOf(JSON.stringify({ id: asked, request, params }))) viewer.receive(part);
+    for (const part of splitIntoChunks(JSON.stringify({ id: asked, request, params }))) viewer.receive(part);
     for (;;) {
       const answer = told.find((text) => text.startsWith(`{"id":${asked},`));
-      if (answer !== undefined) return JSON.parse(answer) as Told<Results[R]>;
+      if (answer !== undefined) return JSON.parse(answer) as TestReply<Results[R]>;
       await new Promise(setImmediate);
     }
   };
@@ -43,15 +43,15 @@ function open(solo: Solo, save?: Saver, log = testLogger()) {
 }
 
 let solo: Solo;
-let screen: ReturnType<typeof open>;
+let client: ReturnType<typeof open>;
 beforeEach(() => {
   solo = createSolo();
-  screen = open(solo);
+  client = open(solo);
 });
 
 const base64 = (text: string | Uint8Array) => Buffer.from(text).toString('base64');
-const plan = async (file: string | Uint8Array, kind: string | null = null): Promise<Planned> =>
-  (await screen.ask('plan', { kind, file: base64(file) })).result;
+const plan = async (file: string | Uint8Array, kind: string | null = null): Promise<ImportPreview> =>
+  (await client.ask('plan', { kind, file: base64(file) })).result;
 
 const PRINTERS = 'ID,Maker,Model\nP1,Prusa,MK4S\nP2,Voron,2.4\n';
 
@@ -67,11 +67,11 @@ describe("an import preview", () => {
     });
     expect(solo.shop.printers.size).toBe(0);
     const command = { type: 'batch', commands: planned.commands };
-    const answer = (await screen.ask('execute', { key: 'import-1', command, operator: 'Ada' })).result;
+    const answer = (await client.ask('execute', { key: 'import-1', command, operator: 'Ada' })).result;
     expect(answer.ok).toBe(true);
     expect([...solo.shop.printers.keys()]).toEqual(['P1', 'P2']);
     // A retry, as after a lost connection, is not applied twice.
-    await screen.ask('execute', { key: 'import-1', command, operator: 'Ada' });
+    await client.ask('execute', { key: 'import-1', command, operator: 'Ada' });
     expect(solo.shop.archive.activity.length).toBe(2);
     expect(await plan(PRINTERS)).toMatchObject({ counts: { creates: 0, same: 2 }, commands: [] });
   });
@@ -96,8 +96,8 @@ describe("an import preview", () => {
     ],
   ])("of a file %s reports the error and its position, and returns no commands", async (_what, file, error) => {
     const planned = await plan(file);
-    const { message, ...place } = error;
-    expect(planned.errors[0]).toMatchObject(place);
+    const { message, ...position } = error;
+    expect(planned.errors[0]).toMatchObject(position);
     expect(planned.errors[0]?.message).toMatch(message ?? /./);
     expect(planned.commands).toEqual([]);
   });
@@ -108,7 +108,7 @@ describe("an import preview", () => {
     const [whole] = (await plan('')).errors;
     expect(whole?.why).toEqual({ code: 'empty', params: {} });
     // API clients get only the English message.
-    const told = toldOf({ ...noPlan([cell!]), warnings: [whole!] });
+    const told = toApiSummary({ ...failedFilePlan([cell!]), warnings: [whole!] });
     for (const note of [...told.errors, ...told.warnings]) expect(note).not.toHaveProperty('why');
   });
 
@@ -122,21 +122,21 @@ describe("an import preview", () => {
   it("accepts a maximum-size file and rejects a larger one", async () => {
     const note = 'x'.repeat(MAX_FILE_BYTES - PRINTERS.length - 1);
     expect(await plan(`${PRINTERS}"${note}`)).toMatchObject({ kind: 'printers', commands: [] });
-    const more = await screen.ask('plan', { kind: null, file: base64('x'.repeat(MAX_FILE_BYTES + 3)) });
+    const more = await client.ask('plan', { kind: null, file: base64('x'.repeat(MAX_FILE_BYTES + 3)) });
     expect(more.error).toMatchObject({ code: 'badRequest' });
   });
 });
 
 describe("request validation", () => {
-  const last = () => screen.told.at(-1) ?? '';
+  const last = () => client.told.at(-1) ?? '';
 
   it("rejects an oversized multipart message and keeps the connection usable", async () => {
-    for (let n = 0; n <= MAX_LONG_TEXT_LENGTH / MAX_TEXT_LENGTH; n += 1)
-      screen.viewer.receive(`+${'x'.repeat(MAX_TEXT_LENGTH - 1)}`);
-    screen.viewer.receive('.');
+    for (let n = 0; n <= MAX_CHUNKED_LENGTH / MAX_MESSAGE_LENGTH; n += 1)
+      client.viewer.receive(`+${'x'.repeat(MAX_MESSAGE_LENGTH - 1)}`);
+    client.viewer.receive('.');
     expect(last()).toContain('too long');
     const rows = Array.from({ length: 900 }, (_, n) => `P${n},Prusa,${'x'.repeat(80)}\n`).join('');
-    expect(rows.length).toBeGreaterThan(MAX_TEXT_LENGTH);
+    expect(rows.length).toBeGreaterThan(MAX_MESSAGE_LENGTH);
     expect(await plan(`ID,Maker,Model\n${rows}`)).toMatchObject({
       kind: 'printers',
       counts: { creates: 900 },
@@ -145,9 +145,9 @@ describe("request validation", () => {
 
   it("does not leak preview slots when too many requests are pending", async () => {
     const pages = Array.from({ length: 100 }, () =>
-      screen.ask('page', { archive: 'jobs', before: null, limit: 1 }),
+      client.ask('page', { archive: 'jobs', before: null, limit: 1 }),
     );
-    const files = [1, 2].map(() => screen.ask('plan', { kind: null, file: base64(PRINTERS) }));
+    const files = [1, 2].map(() => client.ask('plan', { kind: null, file: base64(PRINTERS) }));
     expect((await Promise.all(files)).map(({ error }) => error?.code)).toEqual([
       'unavailable',
       'unavailable',
@@ -157,36 +157,36 @@ describe("request validation", () => {
   });
 
   it("limits concurrent previews and abandons them on close", async () => {
-    const asked = [1, 2, 3].map(() => screen.ask('plan', { kind: null, file: base64(PRINTERS) }));
+    const asked = [1, 2, 3].map(() => client.ask('plan', { kind: null, file: base64(PRINTERS) }));
     const answers = await Promise.all(asked);
     expect(answers.map(({ error }) => error?.code)).toEqual([undefined, undefined, 'unavailable']);
     expect(await plan(PRINTERS)).toMatchObject({ kind: 'printers' });
 
     const logged: string[] = [];
-    const left = open(solo, undefined, testLogger(logged));
-    const before = left.told.length;
-    void left.ask('plan', { kind: null, file: base64(PRINTERS) });
-    left.viewer.close();
+    const closed = open(solo, undefined, testLogger(logged));
+    const before = closed.told.length;
+    void closed.ask('plan', { kind: null, file: base64(PRINTERS) });
+    closed.viewer.close();
     for (let n = 0; n < 5; n += 1) await new Promise(setImmediate);
-    expect([left.told.length, logged]).toEqual([before, []]);
+    expect([closed.told.length, logged]).toEqual([before, []]);
   });
 
   it("accepts long messages only for files and batches", async () => {
-    const action = { action: 'found', shop: 'x'.repeat(MAX_TEXT_LENGTH) };
-    for (const part of partsOf(JSON.stringify({ id: 9, request: 'manage', params: { action } })))
-      screen.viewer.receive(part);
+    const action = { action: 'found', shop: 'x'.repeat(MAX_MESSAGE_LENGTH) };
+    for (const part of splitIntoChunks(JSON.stringify({ id: 9, request: 'manage', params: { action } })))
+      client.viewer.receive(part);
     expect(last()).toContain('too long');
     const note = 'x'.repeat(500);
     const commands = Array.from({ length: 1_000 }, (_, n) => ({
       ...{ type: 'printer.create', id: `P${n}`, maker: 'm'.repeat(80), model: 'x'.repeat(80), note },
     }));
-    const large = await screen.ask('execute', { key: 'too-large', command: { type: 'batch', commands } });
+    const large = await client.ask('execute', { key: 'too-large', command: { type: 'batch', commands } });
     expect(large.error).toMatchObject({ code: 'badRequest' });
     expect(solo.shop.printers.size).toBe(0);
   });
 
   it("rejects save requests from a client without a save dialog", async () => {
-    expect((await screen.ask('save', { what: 'printers' })).error).toMatchObject({ code: 'badRequest' });
+    expect((await client.ask('save', { what: 'printers' })).error).toMatchObject({ code: 'badRequest' });
   });
 });
 
@@ -196,11 +196,11 @@ describe("saving an export", () => {
     ['everything', 'printraft.json', /^\{"format":"printraft-export"/],
   ])("saves %s from the desktop app", async (what, name, content) => {
     const saved: string[] = [];
-    screen = open(solo, (file) => {
+    client = open(solo, (file) => {
       saved.push(file.name, [...file.parts].join(''));
       return Promise.resolve({ outcome: 'saved', name: file.name });
     });
-    const answer = (await screen.ask('save', { what })).result;
+    const answer = (await client.ask('save', { what })).result;
     expect(answer).toEqual({ outcome: 'saved', name });
     expect(saved[0]).toBe(name);
     expect(saved[1]).toMatch(content);
@@ -208,7 +208,7 @@ describe("saving an export", () => {
 
   it("escapes formulas in client-supplied rows", async () => {
     let text = '';
-    screen = open(solo, (file) => {
+    client = open(solo, (file) => {
       text = [...file.parts].join('');
       return Promise.resolve({ outcome: 'dismissed' });
     });
@@ -216,7 +216,7 @@ describe("saving an export", () => {
       ['number', 'what'],
       ['1', "=cmd|' /C calc'!A0"],
     ];
-    await screen.ask('save', { what: 'activity', rows });
+    await client.ask('save', { what: 'activity', rows });
     expect(text).toBe("\uFEFFnumber,what\r\n1,'=cmd|' /C calc'!A0\r\n");
   });
 });

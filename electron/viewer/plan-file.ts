@@ -1,8 +1,8 @@
 /** Dry run of a file import: what it would create and change, and any errors. */
-import { type FileKind, type FileNote, type Planned, TOLD } from '../../shared/contract/files.ts';
+import { type FileKind, type FileNote, type ImportPreview, MAX_LISTED } from '../../shared/contract/files.ts';
 import type { LiveState } from '../../shared/domain/model.ts';
-import { type FilePlan, fileSteps } from '../../shared/transfer/file.ts';
-import { inSlices } from './slices.ts';
+import { type FilePlan, planFileSteps } from '../../shared/transfer/file.ts';
+import { runInSlices } from './slices.ts';
 
 /**
  * Plans an import in time slices. A file too large for one batch is reported as a plan error.
@@ -14,26 +14,26 @@ export async function planFile(
   shop: LiveState,
   signal?: AbortSignal,
 ): Promise<FilePlan> {
-  const still = shop.still();
+  const snapshot = shop.still();
   try {
-    return await inSlices(fileSteps(kind, bytes, still), signal);
+    return await runInSlices(planFileSteps(kind, bytes, snapshot), signal);
   } finally {
-    still.end();
+    snapshot.end();
   }
 }
 
 /** Summarises a plan for API clients, with counts and truncated lists. */
-export function toldOf(plan: FilePlan): Omit<Planned, 'kind' | 'sure' | 'commands'> {
+export function toApiSummary(plan: FilePlan): Omit<ImportPreview, 'kind' | 'sure' | 'commands'> {
   const { creates, changes, same, errors, warnings, ignored, left, leftOut } = plan;
   return {
     counts: {
       ...{ creates: creates.length, changes: changes.length, same: same.length },
       ...{ errors: errors.length, warnings: warnings.length },
     },
-    creates: creates.slice(0, TOLD),
-    changes: changes.slice(0, TOLD),
-    errors: errors.slice(0, TOLD).map(inEnglish),
-    warnings: warnings.slice(0, TOLD).map(inEnglish),
+    creates: creates.slice(0, MAX_LISTED),
+    changes: changes.slice(0, MAX_LISTED),
+    errors: errors.slice(0, MAX_LISTED).map(withoutCode),
+    warnings: warnings.slice(0, MAX_LISTED).map(withoutCode),
     ignored,
     ...(left !== undefined && { left }),
     ...(leftOut !== undefined && { leftOut }),
@@ -41,9 +41,9 @@ export function toldOf(plan: FilePlan): Omit<Planned, 'kind' | 'sure' | 'command
 }
 
 /** Like `toApiSummary`, but keeps the codes that the UI translates. */
-export function shownOf(plan: FilePlan): ReturnType<typeof toldOf> {
+export function toUiSummary(plan: FilePlan): ReturnType<typeof toApiSummary> {
   const { errors, warnings } = plan;
-  return { ...toldOf(plan), errors: errors.slice(0, TOLD), warnings: warnings.slice(0, TOLD) };
+  return { ...toApiSummary(plan), errors: errors.slice(0, MAX_LISTED), warnings: warnings.slice(0, MAX_LISTED) };
 }
 
-const inEnglish = ({ why: _, ...note }: FileNote): FileNote => note;
+const withoutCode = ({ why: _, ...note }: FileNote): FileNote => note;

@@ -2,7 +2,7 @@ import type { z } from 'zod';
 import type { Requests, Results } from '../../shared/contract/protocol.ts';
 import type { Workstation } from '../workstation-interface.ts';
 
-type Asked = z.output<(typeof Requests)['read']>;
+type ReadParams = z.output<(typeof Requests)['read']>;
 
 /**
  * Reads one record, or null if the id is unknown. Rejects with Unavailable if a linearizable read is not
@@ -10,7 +10,7 @@ type Asked = z.output<(typeof Requests)['read']>;
  */
 export async function readRecord(
   workstation: Pick<Workstation, 'shop' | 'barrier' | 'appliedIndex'>,
-  { table, id, consistency }: Asked,
+  { table, id, consistency }: ReadParams,
 ): Promise<Results['read']> {
   if (consistency === 'linearizable') await workstation.barrier();
   return { index: workstation.appliedIndex, record: workstation.shop[table].get(id) ?? null };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fresh } from '../../shared/domain/testing/records.ts';
+import { makeRecord } from '../../shared/domain/testing/records.ts';
 import { SegmentedArchive } from '../replica/archives.ts';
 import { Digest } from '../replica/digest.ts';
 import { MemoryArchive } from '../../shared/domain/archive.ts';
@@ -10,7 +10,7 @@ import { searchJobs } from './search.ts';
 const DAY = 86_400_000;
 
 function done(n: number, fields: Partial<Job> = {}): Job {
-  return fresh('jobs', {
+  return makeRecord('jobs', {
     ...{ id: `J-${n}`, printer: 'MK4S-1', spool: 'S-1', file: `part-${n}.gcode`, weightMg: 1_000, note: '' },
     ...{ status: 'Done', print: null, createdAt: n, completedAt: n * DAY },
     ...fields,
@@ -20,27 +20,27 @@ function done(n: number, fields: Partial<Job> = {}): Job {
 /** Two shops with these jobs: one with a segmented archive and one with a plain list. */
 function shopsOf(jobs: readonly Job[]) {
   const items = new Digest();
-  const kept = new SegmentedArchive('jobs', items);
+  const segmented = new SegmentedArchive('jobs', items);
   const list = new MemoryArchive<Job>();
-  for (const job of jobs) [kept, list].forEach((archive) => archive.add(job));
-  return [kept, list].map((archive) => {
+  for (const job of jobs) [segmented, list].forEach((archive) => archive.add(job));
+  return [segmented, list].map((archive) => {
     const tables = new Tables();
     return Object.assign(tables, { archive: { ...tables.archive, jobs: archive } });
   });
 }
 
 const known = { maker: '', model: '', note: '', print: null, openJobs: 0, retired: true, createdAt: 1 };
-const aPrinter = fresh('printers', { ...known, id: 'XL-1' });
+const aPrinter = makeRecord('printers', { ...known, id: 'XL-1' });
 
 const ALL = { text: '', status: null, from: null, to: null, before: null, limit: 50 } as const;
 /** Keeps searches from reaching their time limit. */
-const stands = () => 0;
-type Asked = Partial<Parameters<typeof searchJobs>[1]>;
+const frozenClock = () => 0;
+type SearchParams = Partial<Parameters<typeof searchJobs>[1]>;
 
-async function found(jobs: readonly Job[], asked: Asked): Promise<readonly string[]> {
+async function findIds(jobs: readonly Job[], params: SearchParams): Promise<readonly string[]> {
   const [first, ...others] = await Promise.all(
     shopsOf(jobs).map(async (shop) => {
-      const { records } = await searchJobs({ shop }, { ...ALL, ...asked }, stands);
+      const { records } = await searchJobs({ shop }, { ...ALL, ...params }, frozenClock);
       return records.map(({ id }) => id);
     }),
   );
@@ -57,41 +57,41 @@ describe("searchJobs", () => {
       ...many.slice(1, 600),
       done(601, { note: 'for ADA\nback\\slash' }),
     ];
-    expect(await found(jobs, { text: 'part-60' })).toEqual(['J-601', 'J-600', 'J-60']);
-    expect(await found(jobs, { text: ' straße & "s' })).toEqual(['J-1']);
-    expect(await found(jobs, { text: 'ada\nb' })).toEqual(['J-601']);
-    expect(await found(jobs, { text: 'k\\s' })).toEqual(['J-601']);
-    expect(await found(jobs, { text: 'mk4s', limit: 2 })).toEqual(['J-601', 'J-600']);
-    expect(await found(jobs, { text: 'completedAt' })).toEqual([]);
+    expect(await findIds(jobs, { text: 'part-60' })).toEqual(['J-601', 'J-600', 'J-60']);
+    expect(await findIds(jobs, { text: ' straße & "s' })).toEqual(['J-1']);
+    expect(await findIds(jobs, { text: 'ada\nb' })).toEqual(['J-601']);
+    expect(await findIds(jobs, { text: 'k\\s' })).toEqual(['J-601']);
+    expect(await findIds(jobs, { text: 'mk4s', limit: 2 })).toEqual(['J-601', 'J-600']);
+    expect(await findIds(jobs, { text: 'completedAt' })).toEqual([]);
   });
 
   it("filters by status and completion time", async () => {
     const jobs = [...many.slice(0, 9), done(10, { status: 'Cancelled' })];
-    expect(await found(jobs, { status: 'Cancelled' })).toEqual(['J-10']);
-    expect(await found(jobs, { from: 3 * DAY, to: 5 * DAY })).toEqual(['J-4', 'J-3']);
+    expect(await findIds(jobs, { status: 'Cancelled' })).toEqual(['J-10']);
+    expect(await findIds(jobs, { from: 3 * DAY, to: 5 * DAY })).toEqual(['J-4', 'J-3']);
   });
 
   it("matches only the latest version of a job archived twice", async () => {
     const jobs = [done(1, { note: 'red' }), done(2), done(1, { note: 'blue' })];
-    expect(await found(jobs, { text: 'red' })).toEqual([]);
-    expect(await found(jobs, { text: 'blue' })).toEqual(['J-1']);
+    expect(await findIds(jobs, { text: 'red' })).toEqual([]);
+    expect(await findIds(jobs, { text: 'blue' })).toEqual(['J-1']);
   });
 
   it("finds an unassigned job by the printer that printed it", async () => {
     const [, shop] = shopsOf([done(1, { printer: null, print: 'P-1' }), done(2)]);
     const print = { id: 'P-1', job: 'J-1', printer: 'XL-1', spool: 'S-1', startedAt: 1, endedAt: 2 };
-    shop!.archive.prints.add(fresh('prints', { ...print, outcome: 'done', usedMg: 1 }));
+    shop!.archive.prints.add(makeRecord('prints', { ...print, outcome: 'done', usedMg: 1 }));
     shop!.printers.set('XL-1', aPrinter);
-    const { records } = await searchJobs({ shop: shop! }, { ...ALL, text: 'xl' }, stands);
+    const { records } = await searchJobs({ shop: shop! }, { ...ALL, text: 'xl' }, frozenClock);
     expect(records.map(({ id }) => id)).toEqual(['J-1']);
   });
 
   it("matches several words across fields, including the filament", async () => {
     const jobs = [done(1, { note: 'red hinge' }), done(2, { spool: 'S-2' }), done(3, { note: 'hinge' })];
-    expect(await found(jobs, { text: 'part-1 hinge' })).toEqual(['J-1']);
+    expect(await findIds(jobs, { text: 'part-1 hinge' })).toEqual(['J-1']);
     const [, shop] = shopsOf(jobs);
     const orange = { id: 'F-1', maker: 'Prusament', material: 'PLA', colour: 'Prusa Orange', hex: null };
-    shop!.filaments.set('F-1', fresh('filaments', { ...orange, spools: 1, retired: true, createdAt: 1 }));
+    shop!.filaments.set('F-1', makeRecord('filaments', { ...orange, spools: 1, retired: true, createdAt: 1 }));
     const left = {
       totalMg: 1_000,
       remainingMg: 0,
@@ -101,11 +101,11 @@ describe("searchJobs", () => {
       createdAt: 1,
       note: '',
     };
-    shop!.spools.set('S-2', fresh('spools', { ...left, id: 'S-2', filament: 'F-1', printer: null }));
-    const ask = async (text: string) =>
-      (await searchJobs({ shop: shop! }, { ...ALL, text }, stands)).records.map(({ id }) => id);
-    expect(await ask('Prusa Orange part')).toEqual(['J-2']);
-    expect(await ask('orange hinge')).toEqual([]);
+    shop!.spools.set('S-2', makeRecord('spools', { ...left, id: 'S-2', filament: 'F-1', printer: null }));
+    const search = async (text: string) =>
+      (await searchJobs({ shop: shop! }, { ...ALL, text }, frozenClock)).records.map(({ id }) => id);
+    expect(await search('Prusa Orange part')).toEqual(['J-2']);
+    expect(await search('orange hinge')).toEqual([]);
   });
 
   it("returns a cursor at the time limit and resumes from it", async () => {
@@ -116,16 +116,16 @@ describe("searchJobs", () => {
     const ids: string[] = [];
     const ends: number[] = [];
     for (let before: number | null = many.length; before !== null;) {
-      const answer = await searchJobs({ shop: shop! }, { ...ALL, text: 'part-7', before }, clock);
-      expect(answer.length).toBe(1_000);
-      ids.push(...answer.records.map(({ id }) => id));
-      if (answer.next !== null) ends.push(answer.next);
-      before = answer.next;
+      const page = await searchJobs({ shop: shop! }, { ...ALL, text: 'part-7', before }, clock);
+      expect(page.length).toBe(1_000);
+      ids.push(...page.records.map(({ id }) => id));
+      if (page.next !== null) ends.push(page.next);
+      before = page.next;
     }
     expect(ends.length).toBeGreaterThan(5);
     expect(ends).toEqual([...ends].sort((a, b) => b - a));
-    const wanted = many.filter(({ file }) => file.includes('part-7')).map(({ id }) => id);
-    expect(ids).toEqual(wanted.reverse());
+    const expected = many.filter(({ file }) => file.includes('part-7')).map(({ id }) => id);
+    expect(ids).toEqual(expected.reverse());
   });
 
   it("runs one slice per event loop turn across concurrent searches", async () => {
@@ -153,8 +153,8 @@ describe("searchJobs", () => {
     };
     setImmediate(turn);
     // Any unassigned job could have been printed on this printer, so all are read.
-    const look = () => searchJobs({ shop: shop! }, { ...ALL, text: 'xl' }, () => now);
-    await Promise.all(Array.from({ length: 20 }, look));
+    const search = () => searchJobs({ shop: shop! }, { ...ALL, text: 'xl' }, () => now);
+    await Promise.all(Array.from({ length: 20 }, search));
     isOver = true;
     await new Promise(setImmediate);
     expect(turns.reduce((sum, ms) => sum + ms, 0)).toBeGreaterThan(50);

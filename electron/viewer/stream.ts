@@ -4,7 +4,7 @@ import type { ChangeBatch, Workstation } from '../workstation-interface.ts';
 import type { Push, Reply } from '../../shared/contract/protocol.ts';
 import { TABLES } from '../../shared/domain/model.ts';
 import type { Change, Shop } from '../../shared/domain/model.ts';
-import { ownTurn } from './turns.ts';
+import { exclusiveTurn } from './turns.ts';
 
 /** The outgoing side of a client connection, with back-pressure. */
 export type StreamPort = Readonly<{
@@ -25,7 +25,7 @@ export const MAX_UNSENT_BYTES = 1024 * 1024;
 /** Sending state or archive pages pauses above this backlog. */
 export const WAIT_AT_BYTES = MAX_UNSENT_BYTES / 2;
 /** Maximum number of changes buffered while the initial state is sent. */
-const MAX_KEPT_CHANGES = 20_000;
+const MAX_BUFFERED_CHANGES = 20_000;
 
 /** One client's subscription. */
 export type Subscription = Readonly<{
@@ -43,7 +43,7 @@ export function createSubscription(workstation: Workstation, port: StreamPort, l
   let next: 'none' | 'wanted' | 'unwanted' = 'none';
   const begin = async () => {
     await stream?.sent;
-    await ownTurn();
+    await exclusiveTurn();
     stream = next === 'wanted' ? streamShop(workstation, port, log) : null;
     next = 'none';
   };
@@ -70,23 +70,23 @@ type Stream = Readonly<{ stop: () => void; sent: Promise<void> }>;
 function streamShop(workstation: Workstation, port: StreamPort, log: Logger): Stream {
   let live = true;
   let following = false;
-  let kept: ChangeBatch[] = [];
-  let keptChanges = 0;
-  const stops: (() => void)[] = [];
+  let buffered: ChangeBatch[] = [];
+  let bufferedChanges = 0;
+  const unsubscribers: (() => void)[] = [];
 
   const stop = () => {
     live = false;
-    kept = [];
-    for (const undo of stops.splice(0)) undo();
+    buffered = [];
+    for (const unsubscribe of unsubscribers.splice(0)) unsubscribe();
   };
-  const cut = (reason: 'behind' | 'snapshot') => {
+  const resetClient = (reason: 'behind' | 'snapshot') => {
     if (!live) return;
     stop();
     port.send({ push: 'reset', body: { reason } });
   };
   const push = (message: Push) => {
     if (!live) return;
-    if (port.unsent() > MAX_UNSENT_BYTES) cut('behind');
+    if (port.unsent() > MAX_UNSENT_BYTES) resetClient('behind');
     else port.send(message);
   };
 
@@ -95,14 +95,14 @@ function streamShop(workstation: Workstation, port: StreamPort, log: Logger): St
       push({ push: 'changes', body: batch });
       return;
     }
-    kept.push(batch);
-    keptChanges += batch.changes.length;
-    if (keptChanges > MAX_KEPT_CHANGES) cut('behind');
+    buffered.push(batch);
+    bufferedChanges += batch.changes.length;
+    if (bufferedChanges > MAX_BUFFERED_CHANGES) resetClient('behind');
   };
 
   const run = async () => {
-    stops.push(workstation.watch({ changes: onChanges, reset: () => cut('snapshot') }));
-    stops.push(workstation.watchHealth((health) => push({ push: 'health', body: health })));
+    unsubscribers.push(workstation.watch({ changes: onChanges, reset: () => resetClient('snapshot') }));
+    unsubscribers.push(workstation.watchHealth((health) => push({ push: 'health', body: health })));
     push({ push: 'health', body: workstation.health() });
     const index = workstation.appliedIndex;
     let first = true;
@@ -110,11 +110,11 @@ function streamShop(workstation: Workstation, port: StreamPort, log: Logger): St
       push({ push: 'state', body: { index, first, done, rows } });
       first = false;
       if (port.unsent() > WAIT_AT_BYTES) await port.drained();
-      await ownTurn();
+      await exclusiveTurn();
       if (!live) return;
     }
     following = true;
-    for (const batch of kept.splice(0)) {
+    for (const batch of buffered.splice(0)) {
       if (batch.to <= index) continue;
       push({ push: 'changes', body: { ...batch, from: Math.max(batch.from, index) } });
     }
@@ -130,14 +130,14 @@ type Slice = Readonly<{ rows: readonly Change[]; done: boolean }>;
 
 /** Captures the current state in slices. Entities are immutable, so copying references is enough. */
 function slices(shop: Shop): Generator<Slice> {
-  return cutUp(
+  return splitIntoSlices(
     TABLES.map((table) => ({ table, entities: Array.from<{ id: string }>(shop[table].values()) })),
   );
 }
 
 type Snapshot = readonly Readonly<{ table: Change['table']; entities: readonly { id: string }[] }>[];
 
-function* cutUp(tables: Snapshot): Generator<Slice> {
+function* splitIntoSlices(tables: Snapshot): Generator<Slice> {
   let rows: Change[] = [];
   let characters = 0;
   for (const { table, entities } of tables) {

@@ -1,17 +1,17 @@
 /** A client connection over JSON text, for WebSocket and IPC. A message may arrive in several parts. */
 import { hasTooManyValues } from '../../shared/contract/json-bounds.ts';
-import { longestOf, MAX_LONG_TEXT_LENGTH, MAX_TEXT_LENGTH } from '../../shared/contract/limits.ts';
-import { createGatherer } from '../../shared/contract/long-text.ts';
+import { maxRequestLength, MAX_CHUNKED_LENGTH, MAX_MESSAGE_LENGTH } from '../../shared/contract/limits.ts';
+import { createReassembler } from '../../shared/contract/long-text.ts';
 import { Envelope } from '../../shared/contract/protocol.ts';
 import type { Logger } from '../logging/logger.ts';
 import type { Workstation } from '../workstation-interface.ts';
-import { createViewer, NO_ID } from './viewer.ts';
-import type { ViewerPort } from './viewer.ts';
+import { createClientConnection, NO_ID } from './viewer.ts';
+import type { ClientPort } from './viewer.ts';
 
 /** A ClientPort that sends text. */
-export type TextPort = Omit<ViewerPort, 'send'> & Readonly<{ send: (text: string) => void }>;
+export type TextPort = Omit<ClientPort, 'send'> & Readonly<{ send: (text: string) => void }>;
 
-export type TextViewer = Readonly<{
+export type TextConnection = Readonly<{
   /** Handles one incoming message or part. Never throws. */
   receive: (text: string) => void;
   /** Closes the connection. Nothing is sent afterwards. */
@@ -19,48 +19,48 @@ export type TextViewer = Readonly<{
 }>;
 
 /** Opens a connection. See `createClientConnection` for `build`. */
-export function createTextViewer(
+export function createTextConnection(
   workstation: Workstation,
   build: string,
   port: TextPort,
   log: Logger,
-): TextViewer {
-  const viewer = createViewer(
+): TextConnection {
+  const connection = createClientConnection(
     workstation,
     build,
     { ...port, send: (message) => port.send(JSON.stringify(message)) },
     log,
   );
-  const gather = createGatherer(MAX_LONG_TEXT_LENGTH);
-  const refuse = (message: string) =>
+  const reassemble = createReassembler(MAX_CHUNKED_LENGTH);
+  const reject = (message: string) =>
     port.send(JSON.stringify({ id: NO_ID, error: { code: 'badRequest', message } }));
-  const take = (text: string) => {
+  const handleText = (text: string) => {
     const message = parse(text);
-    if (!message.ok) refuse('The frame must be JSON.');
-    else if (isTooLong(text, message.value)) refuse('The request is too long.');
-    else viewer.receive(message.value);
+    if (!message.ok) reject('The frame must be JSON.');
+    else if (isTooLong(text, message.value)) reject('The request is too long.');
+    else connection.receive(message.value);
   };
   return {
     receive(part) {
-      const gathered = gather(part);
-      if (gathered.kind === 'tooLong') refuse('The request is too long.');
-      if (gathered.kind !== 'whole') return;
-      if (hasTooManyValues(gathered.text)) refuse('The request is too long.');
-      else take(gathered.text);
+      const assembled = reassemble(part);
+      if (assembled.kind === 'tooLong') reject('The request is too long.');
+      if (assembled.kind !== 'whole') return;
+      if (hasTooManyValues(assembled.text)) reject('The request is too long.');
+      else handleText(assembled.text);
     },
-    close: viewer.close,
+    close: connection.close,
   };
 }
 
 /** Created once, because compiling a schema costs as much as parsing 100 messages. */
-const RequestOf = Envelope.pick({ request: true });
+const RequestNameSchema = Envelope.pick({ request: true });
 
 /** Whether the text exceeds the length limit for its request type. */
 function isTooLong({ length }: string, message: unknown): boolean {
   // Within the limit of every request type.
-  if (length <= MAX_TEXT_LENGTH) return false;
-  const envelope = RequestOf.safeParse(message);
-  return !envelope.success || length > longestOf(envelope.data.request);
+  if (length <= MAX_MESSAGE_LENGTH) return false;
+  const envelope = RequestNameSchema.safeParse(message);
+  return !envelope.success || length > maxRequestLength(envelope.data.request);
 }
 
 function parse(text: string): { ok: true; value: unknown } | { ok: false } {

@@ -5,7 +5,7 @@
 const waiting: (() => void)[] = [];
 
 /** Resolves in a later event loop turn that no other caller shares. */
-export function ownTurn(): Promise<void> {
+export function exclusiveTurn(): Promise<void> {
   return new Promise((resolve) => {
     waiting.push(resolve);
     if (waiting.length === 1) setImmediate(next);

@@ -8,8 +8,8 @@ import type { Page, Push, Reply } from '../../shared/contract/protocol.ts';
 import type { Change } from '../../shared/domain/model.ts';
 import { TABLES } from '../../shared/domain/model.ts';
 import { MAX_UNSENT_BYTES, WAIT_AT_BYTES } from './stream.ts';
-import { ownTurn } from './turns.ts';
-import { createViewer, NO_ID } from './viewer.ts';
+import { exclusiveTurn } from './turns.ts';
+import { createClientConnection, NO_ID } from './viewer.ts';
 
 type Message = Push | Reply;
 
@@ -17,15 +17,15 @@ type Message = Push | Reply;
 function open(solo: Solo) {
   const messages: Message[] = [];
   let unsent = 0;
-  let heard: (() => void)[] = [];
+  let listeners: (() => void)[] = [];
   const draining: (() => void)[] = [];
-  const viewer = createViewer(
+  const viewer = createClientConnection(
     solo,
     'build-1',
     {
       send: (message) => {
         messages.push(message);
-        for (const listener of heard.splice(0)) listener();
+        for (const listener of listeners.splice(0)) listener();
       },
       unsent: () => unsent,
       drained: () => new Promise((resolve) => draining.push(resolve)),
@@ -47,7 +47,7 @@ function open(solo: Solo) {
       for (;;) {
         const found = messages.find(test);
         if (found) return found;
-        await new Promise<void>((resolve) => (heard = [...heard, resolve]));
+        await new Promise<void>((resolve) => (listeners = [...listeners, resolve]));
       }
     },
     hello: () => viewer.receive({ id: 0, request: 'hello', params: { protocol: PROTOCOL_VERSION } }),
@@ -224,7 +224,7 @@ describe("ClientConnection", () => {
     const counting = (async () => {
       for (; turns < 10; turns += 1) await nextTurn();
     })();
-    await ownTurn();
+    await exclusiveTurn();
     expect(turns).toBeLessThan(5);
     await counting;
   });
@@ -237,7 +237,7 @@ describe("ClientConnection", () => {
     hello();
     for (let n = 0; n < 20; n += 1) {
       subscribe(n);
-      await ownTurn();
+      await exclusiveTurn();
     }
     expect(pushes().filter(isPush('state'))).toHaveLength(1);
     messages.length = 0;
@@ -251,8 +251,8 @@ describe("ClientConnection", () => {
     const { hello, viewer, until } = open(solo);
     hello();
     const command = { type: 'printer.create', id: 'P1', maker: 'm', model: 'x' };
-    const execute = (id: number, key: string, what: unknown = command) => {
-      viewer.receive({ id, request: 'execute', params: { key, command: what } });
+    const execute = (id: number, key: string, input: unknown = command) => {
+      viewer.receive({ id, request: 'execute', params: { key, command: input } });
       return until((message) => 'id' in message && message.id === id);
     };
     expect(await execute(1, 'key-00001')).toEqual({ id: 1, result: { ok: true, id: 'P1' } });
@@ -338,10 +338,10 @@ describe("ClientConnection", () => {
   });
 
   it("forwards valid membership actions and rejects invalid ones", async () => {
-    const asked: unknown[] = [];
+    const actions: unknown[] = [];
     const managed = { ok: false, code: 'lastMember', sentence: 'It is the only one.' } as const;
     const manage = (action: unknown) => {
-      asked.push(action);
+      actions.push(action);
       return Promise.resolve(managed);
     };
     const { hello, viewer, messages } = open({ ...createSolo(), manage });
@@ -354,7 +354,7 @@ describe("ClientConnection", () => {
       id: 3,
       error: expect.objectContaining({ code: 'badRequest' }) as unknown,
     });
-    expect(asked).toEqual([{ action: 'leave' }]);
+    expect(actions).toEqual([{ action: 'leave' }]);
   });
 
   it("records the operator and pages through activities, newest first", async () => {
@@ -388,9 +388,9 @@ describe("ClientConnection", () => {
 
   it("shortens pages of large records to stay within the backlog limit", async () => {
     const solo = createSolo();
-    const reels = { filament: { product: { material: 'PLA', colour: 'Red' } }, totalMg: 1, remainingMg: 1 };
+    const spools = { filament: { product: { material: 'PLA', colour: 'Red' } }, totalMg: 1, remainingMg: 1 };
     for (let n = 0; n < 20; n += 1)
-      await solo.execute({ type: 'spool.create', ...reels, count: 100, note: 'n'.repeat(500) });
+      await solo.execute({ type: 'spool.create', ...spools, count: 100, note: 'n'.repeat(500) });
     const { hello, viewer, until } = open(solo);
     hello();
     const ids: number[] = [];
@@ -410,19 +410,19 @@ describe("ClientConnection", () => {
     const { viewer, replies, until, hello } = open(solo);
     hello();
     await addPrinter(solo, 'P-1');
-    const ask = async (id: number, params: object) => {
+    const read = async (id: number, params: object) => {
       viewer.receive({ id, request: 'read', params });
       await until((message) => 'id' in message && message.id === id);
       return replies().find((reply) => reply.id === id);
     };
     const record = solo.shop.printers.get('P-1');
-    expect(await ask(1, { table: 'printers', id: 'P-1' })).toEqual({ id: 1, result: { index: 1, record } });
-    expect(await ask(2, { table: 'printers', id: 'P-2' })).toMatchObject({ result: { record: null } });
+    expect(await read(1, { table: 'printers', id: 'P-1' })).toEqual({ id: 1, result: { index: 1, record } });
+    expect(await read(2, { table: 'printers', id: 'P-2' })).toMatchObject({ result: { record: null } });
     solo.setMode('readingOnly');
-    expect(await ask(3, { table: 'printers', id: 'P-1' })).toMatchObject({ error: { code: 'unavailable' } });
+    expect(await read(3, { table: 'printers', id: 'P-1' })).toMatchObject({ error: { code: 'unavailable' } });
     const local = { table: 'printers', id: 'P-1', consistency: 'local' };
-    expect(await ask(4, local)).toEqual({ id: 4, result: { index: 1, record } });
-    expect(await ask(5, { table: 'keys', id: 'P-1' })).toMatchObject({ error: { code: 'badRequest' } });
+    expect(await read(4, local)).toEqual({ id: 4, result: { index: 1, record } });
+    expect(await read(5, { table: 'keys', id: 'P-1' })).toMatchObject({ error: { code: 'badRequest' } });
   });
 
   it("searches archived jobs", async () => {

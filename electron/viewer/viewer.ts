@@ -6,30 +6,30 @@ import { z } from 'zod';
 import { CommandSchema } from '../../shared/domain/commands.ts';
 import type { Logger } from '../logging/logger.ts';
 import { Unavailable, type Workstation } from '../workstation-interface.ts';
-import type { DesktopParams, DesktopTold } from '../../shared/contract/desktop.ts';
+import type { DesktopParams, DesktopStatus } from '../../shared/contract/desktop.ts';
 import { Envelope, PROTOCOL_VERSION, Requests } from '../../shared/contract/protocol.ts';
 import type { Failure, Reply, RequestName, Results } from '../../shared/contract/protocol.ts';
 import { MAX_CHANGE_BYTES } from '../../shared/contract/limits.ts';
 import { batchBytes } from '../../shared/transfer/file.ts';
-import { abridged } from './abridged.ts';
-import { describe } from './describe.ts';
-import { failureOf } from './failures.ts';
-import { fileOf, planOf, type Saver } from './files.ts';
+import { truncateCommand } from './abridged.ts';
+import { formatIssues } from './describe.ts';
+import { toFailure } from './failures.ts';
+import { buildExport, previewImport, type Saver } from './files.ts';
 import { readPage } from './pages.ts';
 import { readRecord } from './read-record.ts';
 import { searchJobs } from './search.ts';
 import { createSubscription, WAIT_AT_BYTES, type StreamPort } from './stream.ts';
 
 /** The outgoing side of the connection. */
-export type ViewerPort = StreamPort &
+export type ClientPort = StreamPort &
   Readonly<{
     /** Shows a save dialog. Desktop app only; browsers download over HTTP. */
     save?: Saver;
     /** Handles requests to the desktop app from its own window. Never rejects. */
-    desktop?: (asked: DesktopParams) => Promise<DesktopTold>;
+    desktop?: (params: DesktopParams) => Promise<DesktopStatus>;
   }>;
 
-export type Viewer = Readonly<{
+export type ClientConnection = Readonly<{
   /** Handles one untrusted message. Never throws. */
   receive: (message: unknown) => void;
   /** Closes the connection. Nothing is sent afterwards. */
@@ -42,26 +42,26 @@ const MAX_PENDING = 100;
 const MAX_PLANS = 2;
 
 /** Requests that are handled asynchronously. */
-type Answered = Exclude<RequestName, 'hello' | 'subscribe'>;
+type AsyncRequest = Exclude<RequestName, 'hello' | 'subscribe'>;
 
 /** The request schemas. Oversized commands are truncated first, so that rejecting them is cheap. */
 const BoundedRequests = {
   ...Requests,
-  execute: Requests.execute.extend({ command: z.preprocess(abridged, CommandSchema) }),
+  execute: Requests.execute.extend({ command: z.preprocess(truncateCommand, CommandSchema) }),
 };
 
 /** The reply id for a message without a valid id. */
 export const NO_ID = -1;
 
 /** Opens a connection. `build` identifies this build, so that a web UI from another one reloads. */
-export function createViewer(workstation: Workstation, build: string, port: ViewerPort, log: Logger): Viewer {
+export function createClientConnection(workstation: Workstation, build: string, port: ClientPort, log: Logger): ClientConnection {
   let closed = false;
-  let greeted = false;
+  let handshakeDone = false;
   let pending = 0;
   let plans = 0;
-  const leaving = new AbortController();
+  const closing = new AbortController();
   const subscription = createSubscription(workstation, port, log);
-  let reading: Promise<unknown> = Promise.resolve();
+  let readQueue: Promise<unknown> = Promise.resolve();
 
   const reply = (message: Reply) => {
     if (!closed) port.send(message);
@@ -71,19 +71,19 @@ export function createViewer(workstation: Workstation, build: string, port: View
   const succeed = (id: number, result: Results[RequestName]) => reply({ id, result });
 
   /** Runs a request and replies with its result, unless too many are pending. */
-  const carryOut = <R extends Answered>(id: number, work: () => Promise<Results[R]>) => {
+  const runRequest = <R extends AsyncRequest>(id: number, work: () => Promise<Results[R]>) => {
     if (pending >= MAX_PENDING) {
       fail(id, 'unavailable', `More than ${MAX_PENDING} requests are pending on this connection.`);
       return;
     }
-    void answerWith(id, work);
+    void replyWith(id, work);
   };
-  const answerWith = async (id: number, work: () => Promise<Results[RequestName]>) => {
+  const replyWith = async (id: number, work: () => Promise<Results[RequestName]>) => {
     pending += 1;
     try {
       succeed(id, await work());
     } catch (error) {
-      const failure = failureOf(error);
+      const failure = toFailure(error);
       if (failure.code === 'internal') log.error({ err: error }, 'Client command failed.');
       fail(id, failure.code, failure.message);
     } finally {
@@ -92,84 +92,84 @@ export function createViewer(workstation: Workstation, build: string, port: View
   };
 
   /** Runs large reads one at a time with back-pressure, because 100 pages or previews take many megabytes. */
-  const inTurn = <T>(work: () => Promise<T>): Promise<T> => {
-    const done = reading.then(async () => {
+  const enqueueRead = <T>(work: () => Promise<T>): Promise<T> => {
+    const done = readQueue.then(async () => {
       if (port.unsent() > WAIT_AT_BYTES) await port.drained();
-      leaving.signal.throwIfAborted();
+      closing.signal.throwIfAborted();
       return work();
     });
-    reading = done.catch(() => undefined);
+    readQueue = done.catch(() => undefined);
     return done;
   };
 
   /** Request handlers. Their parameters are already validated. */
-  const answer: { readonly [R in Answered]: (id: number, params: z.output<(typeof Requests)[R]>) => void } = {
+  const handlers: { readonly [R in AsyncRequest]: (id: number, params: z.output<(typeof Requests)[R]>) => void } = {
     execute: (id, { command, key, operator }) => {
       if (command.type === 'batch' && batchBytes(command.commands) > MAX_CHANGE_BYTES)
         fail(id, 'badRequest', `params.command: must be at most ${MAX_CHANGE_BYTES} bytes`);
       else
-        carryOut<'execute'>(id, () =>
+        runRequest<'execute'>(id, () =>
           workstation.execute(command, operator === undefined ? { key } : { key, operator }),
         );
     },
-    read: (id, asked) => carryOut<'read'>(id, () => readRecord(workstation, asked)),
-    page: (id, asked) => carryOut<'page'>(id, () => inTurn(() => readPage(workstation, asked))),
-    search: (id, asked) => carryOut<'search'>(id, () => inTurn(() => searchJobs(workstation, asked))),
-    manage: (id, { action, operator }) => carryOut<'manage'>(id, () => workstation.manage(action, operator)),
-    plan: (id, asked) => {
+    read: (id, params) => runRequest<'read'>(id, () => readRecord(workstation, params)),
+    page: (id, params) => runRequest<'page'>(id, () => enqueueRead(() => readPage(workstation, params))),
+    search: (id, params) => runRequest<'search'>(id, () => enqueueRead(() => searchJobs(workstation, params))),
+    manage: (id, { action, operator }) => runRequest<'manage'>(id, () => workstation.manage(action, operator)),
+    plan: (id, params) => {
       if (plans >= MAX_PLANS) fail(id, 'unavailable', 'Too many import previews are in progress.');
       else
-        carryOut<'plan'>(id, () => {
+        runRequest<'plan'>(id, () => {
           plans += 1;
-          return inTurn(() => planOf(workstation, asked, leaving.signal)).finally(() => (plans -= 1));
+          return enqueueRead(() => previewImport(workstation, params, closing.signal)).finally(() => (plans -= 1));
         });
     },
-    save: (id, asked) => {
+    save: (id, params) => {
       const { save } = port;
       if (save === undefined) fail(id, 'badRequest', 'request: this client cannot show a save dialog');
-      else carryOut<'save'>(id, () => save(fileOf(workstation.shop, asked)));
+      else runRequest<'save'>(id, () => save(buildExport(workstation.shop, params)));
     },
-    desktop: (id, asked) => {
+    desktop: (id, params) => {
       const { desktop } = port;
       if (desktop === undefined) fail(id, 'badRequest', 'request: only available in the desktop app');
-      else carryOut<'desktop'>(id, () => desktop(asked));
+      else runRequest<'desktop'>(id, () => desktop(params));
     },
   };
-  const take = (id: number, request: Answered, params: unknown) => {
+  const dispatch = (id: number, request: AsyncRequest, params: unknown) => {
     const parsed = BoundedRequests[request].safeParse(params);
     // TypeScript cannot correlate a request with its parameters across the union.
-    if (parsed.success) (answer[request] as (id: number, params: unknown) => void)(id, parsed.data);
-    else fail(id, 'badRequest', describe(parsed.error));
+    if (parsed.success) (handlers[request] as (id: number, params: unknown) => void)(id, parsed.data);
+    else fail(id, 'badRequest', formatIssues(parsed.error));
   };
 
-  const read = (message: unknown) => {
+  const handleMessage = (message: unknown) => {
     const envelope = Envelope.safeParse(message);
     if (!envelope.success) {
-      fail(idOf(message), 'badRequest', describe(envelope.error));
+      fail(idOf(message), 'badRequest', formatIssues(envelope.error));
       return;
     }
     const { id, request, params } = envelope.data;
     if (request === 'hello') {
       const hello = Requests.hello.safeParse(params);
       if (!hello.success) {
-        fail(id, 'badRequest', describe(hello.error));
+        fail(id, 'badRequest', formatIssues(hello.error));
         return;
       }
-      greeted = hello.data.protocol === PROTOCOL_VERSION;
+      handshakeDone = hello.data.protocol === PROTOCOL_VERSION;
       succeed(id, { protocol: PROTOCOL_VERSION, build });
       return;
     }
-    if (!greeted) {
+    if (!handshakeDone) {
       fail(id, 'badRequest', `request: must be hello with protocol ${PROTOCOL_VERSION} first`);
       return;
     }
     if (request !== 'subscribe') {
-      take(id, request, params);
+      dispatch(id, request, params);
       return;
     }
     const subscribe = Requests.subscribe.safeParse(params);
     if (!subscribe.success) {
-      fail(id, 'badRequest', describe(subscribe.error));
+      fail(id, 'badRequest', formatIssues(subscribe.error));
       return;
     }
     subscription.renew();
@@ -180,25 +180,25 @@ export function createViewer(workstation: Workstation, build: string, port: View
     receive(message) {
       if (closed) return;
       try {
-        read(message);
+        handleMessage(message);
       } catch (error) {
         log.error({ err: error }, 'Could not read a client request.');
-        fail(idOf(message), 'internal', failureOf(error).message);
+        fail(idOf(message), 'internal', toFailure(error).message);
       }
     },
     close() {
       closed = true;
-      leaving.abort(new Unavailable('The window is closed.'));
+      closing.abort(new Unavailable('The window is closed.'));
       subscription.end();
     },
   };
 }
 
 /** Created once, because compiling a schema costs as much as parsing 100 messages. */
-const IdOf = Envelope.pick({ id: true });
+const IdSchema = Envelope.pick({ id: true });
 
 /** The id of a malformed message, or NO_ID. */
 function idOf(message: unknown): number {
-  const id = IdOf.safeParse(message);
+  const id = IdSchema.safeParse(message);
   return id.success ? id.data.id : NO_ID;
 }

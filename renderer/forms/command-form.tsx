@@ -3,26 +3,26 @@ import type { ComponentProps, ReactNode } from 'react';
 import { FormProvider } from 'react-hook-form';
 import type { z } from 'zod';
 import type { CommandInput } from '../../shared/domain/commands.ts';
-import { sentence } from '../../shared/contract/words.ts';
+import { formatRefusal } from '../../shared/contract/words.ts';
 import { BusyButton } from '../parts/busy-button.tsx';
 import { FormHealth } from '../parts/form-health.tsx';
-import { FormSaid } from '../parts/form-said.tsx';
+import { FormError } from '../parts/form-said.tsx';
 import { Modal } from '../parts/modal.tsx';
 import { newKey } from '../store/commander.ts';
 import type { Outcome } from '../store/commander.ts';
-import { useCommander } from '../store/commander-context.ts';
-import { useWords } from '../store/language.ts';
-import { closeDialog, keepDraft, noticesFromNow, useDesk } from '../store/desk.ts';
-import type { Doubt, setNotice } from '../store/desk.ts';
-import { leaveForm } from '../store/leave-form.ts';
-import { outcomeWords } from '../view/outcome.ts';
+import { useCommandClient } from '../store/commander-context.ts';
+import { useTranslator } from '../store/language.ts';
+import { closeDialog, saveDraft, createShopNotifier, useUiStore } from '../store/desk.ts';
+import type { UnconfirmedCommand, setNotice } from '../store/desk.ts';
+import { closeForm } from '../store/leave-form.ts';
+import { formatOutcome } from '../view/outcome.ts';
 import { REFUSED } from './fields.tsx';
-import { Unfinished } from './unfinished.tsx';
-import { useKeptForm } from './kept-form.ts';
-import { refusedField, refusedPart } from './refused-field.ts';
+import { DraftPrompt } from './unfinished.tsx';
+import { useDraftForm } from './kept-form.ts';
+import { refusedField, unwrapBatchRefusal } from './refused-field.ts';
 import type { Values } from './resolver.ts';
-import { changedMeanwhile, Meanwhile } from './meanwhile.ts';
-import { saidAtFirst } from './said-at-first.ts';
+import { findConcurrentEdits, ConcurrentEditsContext } from './meanwhile.ts';
+import { formatDraftWarning } from './said-at-first.ts';
 
 type CommandFormProps<Body> = Readonly<{
   title: string;
@@ -41,13 +41,13 @@ type CommandFormProps<Body> = Readonly<{
   children?: ReactNode;
 }>;
 
-const NOTHING: Values = {};
+const NO_CHANGES: Values = {};
 
 /**
  * Blocks input while the command is in flight, since it would be lost when the dialog closes. `disabled`
  * would drop the focus.
  */
-const HELD: ComponentProps<'fieldset'> = {
+const BLOCK_INPUT: ComponentProps<'fieldset'> = {
   'aria-busy': true,
   onBeforeInput: (event) => event.preventDefault(),
   onKeyDown: (event) => {
@@ -62,52 +62,52 @@ const HELD: ComponentProps<'fieldset'> = {
  */
 export function CommandForm<Body>(props: CommandFormProps<Body>) {
   const { title, description, submit, danger = false, edits = false, schema, command, children } = props;
-  const commander = useCommander();
-  const words = useWords();
+  const commander = useCommandClient();
+  const words = useTranslator();
   const { t } = words;
-  const footId = useId();
-  const { form, defaults, draft, typed } = useKeptForm(schema, props.defaults);
-  const [dialog] = useState(() => useDesk.getState().dialog);
-  const [doubt, setDoubt] = useState<Doubt | null>(draft?.doubt ?? null);
+  const messageId = useId();
+  const { form, defaults, draft, getDirtyValues: typed } = useDraftForm(schema, props.defaults);
+  const [dialog] = useState(() => useUiStore.getState().dialog);
+  const [unconfirmed, setUnconfirmed] = useState<UnconfirmedCommand | null>(draft?.doubt ?? null);
   const [busy, setBusy] = useState(false);
-  const [said, setSaid] = useState<string | null>(saidAtFirst(words, draft));
+  const [message, setMessage] = useState<string | null>(formatDraftWarning(words, draft));
   const { getValues, setError } = form;
 
   /** The user may have closed this dialog and opened another while the command was in flight. */
-  const isOpen = () => useDesk.getState().dialog === dialog;
+  const isOpen = () => useUiStore.getState().dialog === dialog;
 
-  const told = (outcome: Exclude<Outcome, { kind: 'accepted' }>) =>
-    words.t('forms.outcome', { title, outcome: outcomeWords(words, outcome) });
+  const formatNotice = (outcome: Exclude<Outcome, { kind: 'accepted' }>) =>
+    words.t('forms.outcome', { title, outcome: formatOutcome(words, outcome) });
   // A command in flight reports its own outcome.
-  const close = () => leaveForm(busy ? null : doubt, told({ kind: 'unknown' }));
+  const close = () => closeForm(busy ? null : unconfirmed, formatNotice({ kind: 'unknown' }));
 
-  const show = (outcome: Exclude<Outcome, { kind: 'accepted' }>, tried: Doubt, say: typeof setNotice) => {
-    const next = outcome.kind === 'unknown' ? tried : null;
+  const showFailure = (outcome: Exclude<Outcome, { kind: 'accepted' }>, attempt: UnconfirmedCommand, notify: typeof setNotice) => {
+    const next = outcome.kind === 'unknown' ? attempt : null;
     if (!isOpen()) {
-      say('page', { text: told(outcome), doubt: next });
+      notify('page', { text: formatNotice(outcome), doubt: next });
       return;
     }
-    setDoubt(next);
-    keepDraft({ values: typed(), doubt: next });
+    setUnconfirmed(next);
+    saveDraft({ values: typed(), doubt: next });
     if (outcome.kind !== 'refused') {
-      setSaid(outcomeWords(words, outcome));
+      setMessage(formatOutcome(words, outcome));
       return;
     }
-    const refusal = refusedPart(outcome.refusal);
+    const refusal = unwrapBatchRefusal(outcome.refusal);
     const field = refusedField(refusal, new Set(Object.keys(defaults)));
-    if (field === null) setSaid(sentence(words, refusal));
-    else setError(field, { type: REFUSED, message: sentence(words, refusal) }, { shouldFocus: true });
+    if (field === null) setMessage(formatRefusal(words, refusal));
+    else setError(field, { type: REFUSED, message: formatRefusal(words, refusal) }, { shouldFocus: true });
   };
 
-  const send = async (tried: Doubt) => {
+  const send = async (attempt: UnconfirmedCommand) => {
     setBusy(true);
-    setSaid(null);
+    setMessage(null);
     // After a reload the page must retry with this key instead of sending a new command.
-    keepDraft({ values: typed(), doubt: tried });
-    const say = noticesFromNow();
-    const outcome = await commander.send(tried.command, tried.key);
+    saveDraft({ values: typed(), doubt: attempt });
+    const notify = createShopNotifier();
+    const outcome = await commander.send(attempt.command, attempt.key);
     setBusy(false);
-    if (outcome.kind !== 'accepted') show(outcome, tried, say);
+    if (outcome.kind !== 'accepted') showFailure(outcome, attempt, notify);
     else if (isOpen()) closeDialog();
   };
 
@@ -119,34 +119,34 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
       <FormProvider {...form}>
         <form
           noValidate
-          aria-describedby={footId}
+          aria-describedby={messageId}
           onSubmit={(event) => {
             event.preventDefault();
             if (busy) return;
-            if (doubt) void send(doubt);
+            if (unconfirmed) void send(unconfirmed);
             else void form.handleSubmit(onValid)(event);
           }}
         >
-          {children !== undefined && <Unfinished />}
+          {children !== undefined && <DraftPrompt />}
           {children !== undefined && (
-            <fieldset className="fields" disabled={doubt !== null} {...(busy ? HELD : {})}>
-              <Meanwhile
+            <fieldset className="fields" disabled={unconfirmed !== null} {...(busy ? BLOCK_INPUT : {})}>
+              <ConcurrentEditsContext
                 value={
-                  edits && !busy && doubt === null ? changedMeanwhile(defaults, props.defaults) : NOTHING
+                  edits && !busy && unconfirmed === null ? findConcurrentEdits(defaults, props.defaults) : NO_CHANGES
                 }
               >
                 {children}
-              </Meanwhile>
+              </ConcurrentEditsContext>
             </fieldset>
           )}
           <FormHealth fields={children !== undefined} />
-          <FormSaid id={footId} sentence={said} />
+          <FormError id={messageId} message={message} />
           <footer className="modal-foot">
             <button type="button" className="button" onClick={close}>
-              {t(doubt ? 'forms.close' : danger ? 'forms.keep' : 'forms.cancel')}
+              {t(unconfirmed ? 'forms.close' : danger ? 'forms.keep' : 'forms.cancel')}
             </button>
             <BusyButton type="submit" kind={danger ? 'danger' : 'primary'} busy={busy}>
-              {doubt ? t('forms.checkAgain') : submit}
+              {unconfirmed ? t('forms.checkAgain') : submit}
             </BusyButton>
           </footer>
         </form>

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { CommandInput } from '../../shared/domain/commands.ts';
 import { CommandForm } from './command-form.tsx';
 
-const nothing = z.object({});
+const emptySchema = z.object({});
 
 type ConfirmFormProps = Readonly<{
   title: string;
@@ -19,7 +19,7 @@ export function ConfirmForm({ title, description, submit, command }: ConfirmForm
       description={description}
       submit={submit}
       danger
-      schema={nothing}
+      schema={emptySchema}
       defaults={{}}
       command={() => command}
     />

@@ -5,15 +5,15 @@ import { type Printer, printerFields } from '../../shared/domain/printers/schema
 import type { Spool } from '../../shared/domain/spools/schema.ts';
 import { formValues } from './entity-form.ts';
 import { spoolFormFields } from './schemas.ts';
-import type { Decimal } from './values.ts';
+import type { DecimalSeparator } from './values.ts';
 
-export const printerDefaults = (decimal: Decimal, printer: Printer | null) =>
+export const printerDefaults = (decimal: DecimalSeparator, printer: Printer | null) =>
   formValues(printerFields, decimal, printer);
 
-export const filamentDefaults = (decimal: Decimal, filament: Filament | null) =>
+export const filamentDefaults = (decimal: DecimalSeparator, filament: Filament | null) =>
   formValues(editableFilamentFields, decimal, filament);
 
-export const spoolDefaults = (decimal: Decimal, spool: Spool | null) =>
+export const spoolDefaults = (decimal: DecimalSeparator, spool: Spool | null) =>
   formValues(spoolFormFields, decimal, spool);
 
-export const jobDefaults = (decimal: Decimal, job: Job | null) => formValues(jobFields, decimal, job);
+export const jobDefaults = (decimal: DecimalSeparator, job: Job | null) => formValues(jobFields, decimal, job);

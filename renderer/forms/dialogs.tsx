@@ -1,11 +1,11 @@
 import { useEffect } from 'react';
 import { Modal } from '../parts/modal.tsx';
-import { Leave, MemberDialog, type MemberForms } from '../screens/shop/member-dialogs.tsx';
+import { LeaveShopDialog, MemberDialog, type MemberForms } from '../screens/shop/member-dialogs.tsx';
 import { AddWorkstation } from '../screens/shop/add-workstation.tsx';
-import { closeDialog, useDesk } from '../store/desk.ts';
+import { closeDialog, useUiStore } from '../store/desk.ts';
 import type { OpenDialog } from '../store/desk.ts';
 import { ImportDialog } from '../imports/import-dialog.tsx';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { useReplica } from '../store/replica.ts';
 import { ConfirmForm } from './confirm-form.tsx';
 import { AddFilament, EditFilament } from './filament-forms.tsx';
@@ -17,15 +17,15 @@ import { CancelJob, ChangeSpool, FailJob } from './print-forms.tsx';
 import { AddPrinter, EditPrinter } from './printer-forms.tsx';
 import { AddSpool, EditSpool, WeighSpool } from './spool-forms.tsx';
 import { StartAnyway } from './start-anyway.tsx';
-import { WeighSeveral } from './weigh-several.tsx';
+import { WeighSpools } from './weigh-several.tsx';
 
 /** Dialogs that can open before any records have loaded. */
 const WITHOUT_RECORDS: ReadonlySet<OpenDialog['form']> = new Set(['operator.add', 'shop.enter']);
 
 /** Renders the open dialog, if any. After a reload, record forms wait for the records to load. */
 export function Dialogs() {
-  const dialog = useDesk((desk) => desk.dialog);
-  const draftId = useDesk((desk) => desk.draftId);
+  const dialog = useUiStore((desk) => desk.dialog);
+  const draftId = useUiStore((desk) => desk.draftId);
   const loaded = useReplica(({ index }) => index !== null);
   if (!dialog || (!loaded && !WITHOUT_RECORDS.has(dialog.form))) return null;
   return <Form key={`${draftId} ${JSON.stringify(dialog)}`} dialog={dialog} />;
@@ -63,7 +63,7 @@ function Form({ dialog }: Readonly<{ dialog: OpenDialog }>) {
     case 'spools.retire':
       return <RetireSpools ids={dialog.ids} />;
     case 'spools.weigh':
-      return <WeighSeveral ids={dialog.ids} />;
+      return <WeighSpools ids={dialog.ids} />;
     case 'job.start':
       return <StartForm {...dialog} />;
     case 'job.edit':
@@ -77,9 +77,9 @@ function Form({ dialog }: Readonly<{ dialog: OpenDialog }>) {
     case 'shop.invite':
       return <AddWorkstation />;
     case 'shop.leave':
-      return <Leave />;
+      return <LeaveShopDialog />;
     case 'shop.enter':
-      return <Entered />;
+      return <DiscardOnboardingDraft />;
     case 'member.rename':
     case 'member.find':
     case 'member.replace':
@@ -88,12 +88,12 @@ function Form({ dialog }: Readonly<{ dialog: OpenDialog }>) {
   }
 }
 
-type About<F extends string> = Readonly<{ form: F; id: string }>;
+type RecordFormProps<F extends string> = Readonly<{ form: F; id: string }>;
 
-function PrinterForm({ form, id }: About<'printer.edit' | 'printer.retire'>) {
-  const { t } = useWords();
+function PrinterForm({ form, id }: RecordFormProps<'printer.edit' | 'printer.retire'>) {
+  const { t } = useTranslator();
   const printer = useReplica(({ tables }) => tables.printers.get(id));
-  if (!printer) return <Gone what="printer" id={id} />;
+  if (!printer) return <NotFoundDialog what="printer" id={id} />;
   if (form === 'printer.edit') return <EditPrinter printer={printer} />;
   return (
     <ConfirmForm
@@ -105,10 +105,10 @@ function PrinterForm({ form, id }: About<'printer.edit' | 'printer.retire'>) {
   );
 }
 
-function FilamentForm({ form, id }: About<'filament.edit' | 'filament.retire'>) {
-  const { t } = useWords();
+function FilamentForm({ form, id }: RecordFormProps<'filament.edit' | 'filament.retire'>) {
+  const { t } = useTranslator();
   const filament = useReplica(({ tables }) => tables.filaments.get(id));
-  if (!filament) return <Gone what="filament" id={id} />;
+  if (!filament) return <NotFoundDialog what="filament" id={id} />;
   if (form === 'filament.edit') return <EditFilament filament={filament} />;
   return (
     <ConfirmForm
@@ -120,10 +120,10 @@ function FilamentForm({ form, id }: About<'filament.edit' | 'filament.retire'>) 
   );
 }
 
-function SpoolForm({ form, id }: About<'spool.weigh' | 'spool.edit' | 'spool.move' | 'spool.retire'>) {
-  const { t } = useWords();
+function SpoolForm({ form, id }: RecordFormProps<'spool.weigh' | 'spool.edit' | 'spool.move' | 'spool.retire'>) {
+  const { t } = useTranslator();
   const spool = useReplica(({ tables }) => tables.spools.get(id));
-  if (!spool) return <Gone what="spool" id={id} />;
+  if (!spool) return <NotFoundDialog what="spool" id={id} />;
   if (form === 'spool.weigh') return <WeighSpool spool={spool} />;
   if (form === 'spool.edit') return <EditSpool spool={spool} />;
   if (form === 'spool.move') return <MoveSpool spool={spool} />;
@@ -137,15 +137,15 @@ function SpoolForm({ form, id }: About<'spool.weigh' | 'spool.edit' | 'spool.mov
   );
 }
 
-function JobForm({ form, id }: About<'job.edit' | 'job.cancel'>) {
+function JobForm({ form, id }: RecordFormProps<'job.edit' | 'job.cancel'>) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
-  if (!job) return <Gone what="job" id={id} />;
+  if (!job) return <NotFoundDialog what="job" id={id} />;
   return form === 'job.edit' ? <EditJob job={job} /> : <CancelJob job={job} />;
 }
 
 function StartForm({ id, printer, spool }: Readonly<{ id: string; printer: string; spool: string }>) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
-  return job ? <StartAnyway job={job} printer={printer} spool={spool} /> : <Gone what="job" id={id} />;
+  return job ? <StartAnyway job={job} printer={printer} spool={spool} /> : <NotFoundDialog what="job" id={id} />;
 }
 
 type PrintFormProps = Readonly<{ form: 'job.fail' | 'job.changeSpool'; id: string; print: string }>;
@@ -153,42 +153,42 @@ type PrintFormProps = Readonly<{ form: 'job.fail' | 'job.changeSpool'; id: strin
 function PrintForm({ form, id, print: printId }: PrintFormProps) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
   const print = useReplica(({ tables }) => tables.prints.get(printId));
-  if (!job || !print) return <Gone what="print" id={id} />;
+  if (!job || !print) return <NotFoundDialog what="print" id={id} />;
   return form === 'job.fail' ? <FailJob job={job} print={print} /> : <ChangeSpool job={job} print={print} />;
 }
 
 function SlotForm({ printer: id, slot }: Readonly<{ printer: string; slot: number }>) {
   const printer = useReplica(({ tables }) => tables.printers.get(id));
-  return printer ? <LoadSlot printer={printer} slot={slot} /> : <Gone what="printer" id={id} />;
+  return printer ? <LoadSlot printer={printer} slot={slot} /> : <NotFoundDialog what="printer" id={id} />;
 }
 
-function MemberForm({ form, id }: About<MemberForms>) {
+function MemberForm({ form, id }: RecordFormProps<MemberForms>) {
   const members = useReplica(({ health }) => health?.members);
   if (members === undefined) return null;
-  const member = members.find((each) => each.id === id);
+  const member = members.find((candidate) => candidate.id === id);
   return member ? (
     <MemberDialog form={form} member={member} members={members} />
   ) : (
-    <Gone what="member" id={id} />
+    <NotFoundDialog what="member" id={id} />
   );
 }
 
 /** Discards the onboarding draft once this workstation is in a shop. */
-function Entered() {
-  const isIn = useReplica(({ health }) => health !== null && health.mode !== 'noShop');
+function DiscardOnboardingDraft() {
+  const hasJoined = useReplica(({ health }) => health !== null && health.mode !== 'noShop');
   useEffect(() => {
-    if (isIn) closeDialog();
-  }, [isIn]);
+    if (hasJoined) closeDialog();
+  }, [hasJoined]);
   return null;
 }
 
-type GoneProps = Readonly<{
+type NotFoundDialogProps = Readonly<{
   what: 'printer' | 'filament' | 'spool' | 'job' | 'print' | 'member';
   id: string;
 }>;
 
-function Gone({ what, id }: GoneProps) {
-  const { t } = useWords();
+function NotFoundDialog({ what, id }: NotFoundDialogProps) {
+  const { t } = useTranslator();
   return (
     <Modal title={t('forms.gone.title')} description={t(`forms.gone.${what}`, { id })} onClose={closeDialog}>
       <footer className="modal-foot">

@@ -12,25 +12,25 @@ import {
   valueSchema,
   valueType,
 } from '../../shared/domain/fields.ts';
-import { durationText, listText, momentText, numbersText, numberText } from './texts.ts';
+import { formatDurationInput, formatListInput, formatDateTimeInput, formatNumberListInput, formatNumberInput } from './texts.ts';
 import {
   amount,
   amounts,
   blankAsNull,
-  type Decimal,
+  type DecimalSeparator,
   DENSITY,
   duration,
   GRAMS,
   grams,
   list,
-  localMoment,
+  localDateTime,
   MILLIMETRES,
   MONEY,
   WHOLE,
 } from './values.ts';
 
 /** Parses the text of each input field and validates it with the same rules as the command. */
-export function formSchema<F extends FieldMap>(fields: F, decimal: Decimal) {
+export function formSchema<F extends FieldMap>(fields: F, decimal: DecimalSeparator) {
   const shape = mapFields(inputFields(fields), (field) => {
     const { parser } = codecFor(field, decimal);
     return valueType(field.schema).isNullable ? blankAsNull(parser) : parser;
@@ -39,7 +39,7 @@ export function formSchema<F extends FieldMap>(fields: F, decimal: Decimal) {
 }
 
 /** The initial text of each input field: the record's values, or the defaults if `record` is null. */
-export function formValues<F extends FieldMap>(fields: F, decimal: Decimal, record: RecordOf<F> | null) {
+export function formValues<F extends FieldMap>(fields: F, decimal: DecimalSeparator, record: RecordOf<F> | null) {
   return mapFields(inputFields(fields), (field, name) => {
     const value: unknown = record === null ? defaultOf(field) : record[name];
     return value === null || value === undefined ? '' : codecFor(field, decimal).format(value as never);
@@ -49,12 +49,12 @@ export function formValues<F extends FieldMap>(fields: F, decimal: Decimal, reco
 /** Converts between text and a value that is not null. The value's type depends on the field. */
 type Codec = Readonly<{ parser: z.ZodType<unknown, string>; format: (value: never) => string }>;
 
-function codecFor(field: Field, decimal: Decimal): Codec {
+function codecFor(field: Field, decimal: DecimalSeparator): Codec {
   const { scalar, isList } = valueType(field.schema);
   if (scalar instanceof z.ZodNumber) return numberCodec(field, isList, decimal);
   if (scalar instanceof z.ZodBoolean) return CHECKBOX;
   const schema = valueSchema(field);
-  if (isList) return { parser: list(schema), format: listText };
+  if (isList) return { parser: list(schema), format: formatListInput };
   return { parser: schema as z.ZodType<unknown, string>, format: String };
 }
 
@@ -65,18 +65,18 @@ const CHECKBOX: Codec = {
 
 const DISPLAY_UNITS = { mg: GRAMS, um: MILLIMETRES, mgPerCm3: DENSITY, cents: MONEY };
 
-function numberCodec(field: Field, isList: boolean, decimal: Decimal): Codec {
+function numberCodec(field: Field, isList: boolean, decimal: DecimalSeparator): Codec {
   const schema = valueSchema(field) as z.ZodType<number, number>;
-  if (field.unit === 'epochMs') return { parser: localMoment(schema), format: momentText };
-  if (field.unit === 'seconds') return { parser: duration(schema), format: durationText };
+  if (field.unit === 'epochMs') return { parser: localDateTime(schema), format: formatDateTimeInput };
+  if (field.unit === 'seconds') return { parser: duration(schema), format: formatDurationInput };
   const unit = field.unit === undefined ? WHOLE : DISPLAY_UNITS[field.unit];
   if (isList)
     return {
       parser: amounts(schema, unit, decimal),
-      format: (values: readonly number[]) => numbersText(values, decimal, unit.factor),
+      format: (values: readonly number[]) => formatNumberListInput(values, decimal, unit.factor),
     };
   return {
     parser: unit === GRAMS ? grams(schema, decimal) : amount(schema, unit, decimal),
-    format: (value: number) => numberText(value, decimal, unit.factor),
+    format: (value: number) => formatNumberInput(value, decimal, unit.factor),
   };
 }

@@ -9,7 +9,7 @@ const sources = readdirSync(RENDERER, { recursive: true, encoding: 'utf8' })
   .map((path) => ({ path, text: readFileSync(new URL(path, RENDERER), 'utf8') }));
 
 /** Search boxes, filters and controls that apply immediately have nothing to submit. */
-const NO_FORM = [
+const EXEMPT = [
   'features/imports/file-drop.tsx',
   'features/imports/plan-view.tsx',
   'components/check-box.tsx',
@@ -23,7 +23,7 @@ const NO_FORM = [
   'features/settings/settings-controls.tsx',
 ];
 /** Files with form fields, and the call that persists their input. */
-const KEPT = {
+const PERSISTED = {
   // Relies on react-hook-form, which only `useDraftForm` sets up.
   'components/forms/fields.tsx': /useFormContext/,
   'features/filament/forms/weigh-spools.tsx': /useWeighing/,
@@ -38,13 +38,13 @@ it("every input is in a form that persists its draft, or is exempt", () => {
   const withFields = sources.filter(({ text }) =>
     /<(?:input|select|textarea)\b|'textarea'|createElement\(\s*'(?:input|select)'/.test(text),
   );
-  expect(withFields.map(({ path }) => path).sort()).toEqual([...NO_FORM, ...Object.keys(KEPT)].sort());
+  expect(withFields.map(({ path }) => path).sort()).toEqual([...EXEMPT, ...Object.keys(PERSISTED)].sort());
   for (const { path, text } of withFields)
-    if (path in KEPT) expect(text, path).toMatch(KEPT[path as keyof typeof KEPT]);
+    if (path in PERSISTED) expect(text, path).toMatch(PERSISTED[path as keyof typeof PERSISTED]);
 });
 
 it("only useDraftForm calls useForm", () => {
-  const using = (what: RegExp) => sources.filter(({ text }) => what.test(text)).map(({ path }) => path);
-  expect(using(/\buseForm\b/)).toEqual(['components/forms/use-draft-form.ts']);
+  const filesMatching = (pattern: RegExp) => sources.filter(({ text }) => pattern.test(text)).map(({ path }) => path);
+  expect(filesMatching(/\buseForm\b/)).toEqual(['components/forms/use-draft-form.ts']);
   expect(readFileSync(new URL('components/forms/use-draft-form.ts', RENDERER), 'utf8')).toMatch(/useForm</);
 });

@@ -1,11 +1,11 @@
 import { useId } from 'react';
 import type { ComponentProps, ReactNode } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
-import type { Words } from '../../shared/words/words.ts';
-import { useWords } from '../store/language.ts';
-import { issueWords } from './issue-words.ts';
-import { useMeanwhile } from './meanwhile.ts';
-import type { Wrong } from './resolver.ts';
+import type { Translator } from '../../shared/words/words.ts';
+import { useTranslator } from '../store/language.ts';
+import { formatIssue } from './issue-words.ts';
+import { useConcurrentEditHint } from './meanwhile.ts';
+import type { FormFieldError } from './resolver.ts';
 
 /** Error type whose message is a full sentence. Other errors without an issue are appended to the label. */
 export const REFUSED = 'refused';
@@ -18,7 +18,7 @@ type FieldProps = Readonly<{
   width?: 2 | 3 | 4 | 6;
 }>;
 
-type Described = Readonly<{ id: string; 'aria-invalid': boolean; 'aria-describedby': string | undefined }>;
+type ControlProps = Readonly<{ id: string; 'aria-invalid': boolean; 'aria-describedby': string | undefined }>;
 
 function Field({
   name,
@@ -26,43 +26,43 @@ function Field({
   hint,
   width = 6,
   children,
-}: FieldProps & { children: (of: Described) => ReactNode }) {
+}: FieldProps & { children: (control: ControlProps) => ReactNode }) {
   const id = useId();
   const { formState } = useFormContext<Record<string, string>>();
-  const words = useWords();
-  const said = wrongWords(words, formState.errors[name], label, name);
-  const changed = useMeanwhile(name);
-  const more = changed ?? hint;
-  const below = said !== undefined || more !== undefined;
+  const words = useTranslator();
+  const errorText = formatFieldError(words, formState.errors[name], label, name);
+  const concurrentEdit = useConcurrentEditHint(name);
+  const helpText = concurrentEdit ?? hint;
+  const hasDescription = errorText !== undefined || helpText !== undefined;
   return (
     <div className="field" data-width={width}>
       <label htmlFor={id}>{label}</label>
       {children({
         id,
-        'aria-invalid': said !== undefined,
-        'aria-describedby': below ? `${id}-below` : undefined,
+        'aria-invalid': errorText !== undefined,
+        'aria-describedby': hasDescription ? `${id}-below` : undefined,
       })}
-      {below && (
-        <p id={`${id}-below`} className={said === undefined ? 'hint' : 'field-error'}>
-          {said ?? more}
+      {hasDescription && (
+        <p id={`${id}-below`} className={errorText === undefined ? 'hint' : 'field-error'}>
+          {errorText ?? helpText}
         </p>
       )}
     </div>
   );
 }
 
-function wrongWords(words: Words, error: Wrong | undefined, label: string, name: string): string | undefined {
+function formatFieldError(words: Translator, error: FormFieldError | undefined, label: string, name: string): string | undefined {
   if (!error) return undefined;
-  if (error.issue) return issueWords(words, error.issue, label, name);
+  if (error.issue) return formatIssue(words, error.issue, label, name);
   if (error.message === undefined) return words.t('forms.issues.wrong', { field: label });
   return error.type === REFUSED ? error.message : `${label} ${error.message}.`;
 }
 
-type TextInputProps = ComponentProps<'input'> & Readonly<{ of: Described; name: string }>;
+type TextInputProps = ComponentProps<'input'> & Readonly<{ control: ControlProps; name: string }>;
 
-function TextInput({ of, name, ...more }: TextInputProps) {
+function TextInput({ control, name, ...helpText }: TextInputProps) {
   const { register } = useFormContext<Record<string, string>>();
-  return <input {...of} {...register(name)} type="text" autoComplete="off" spellCheck={false} {...more} />;
+  return <input {...control} {...register(name)} type="text" autoComplete="off" spellCheck={false} {...helpText} />;
 }
 
 type TextFieldProps = FieldProps &
@@ -75,8 +75,8 @@ type TextFieldProps = FieldProps &
 
 export function TextField({ placeholder, defaultValue, numeric = false, ...field }: TextFieldProps) {
   const kind = numeric ? ({ inputMode: 'decimal', className: 'numeric' } as const) : {};
-  const own = { name: field.name, placeholder, defaultValue, ...kind };
-  return <Field {...field}>{(of) => <TextInput of={of} {...own} />}</Field>;
+  const inputProps = { name: field.name, placeholder, defaultValue, ...kind };
+  return <Field {...field}>{(control) => <TextInput control={control} {...inputProps} />}</Field>;
 }
 
 /** Free text with suggestions. Focus selects the text, since most users replace it. */
@@ -87,12 +87,12 @@ export function SuggestField({
   const listId = useId();
   return (
     <Field {...field}>
-      {(of) => (
+      {(control) => (
         <>
-          <TextInput of={of} name={field.name} list={listId} onFocus={(event) => event.target.select()} />
+          <TextInput control={control} name={field.name} list={listId} onFocus={(event) => event.target.select()} />
           <datalist id={listId}>
-            {suggestions.map((each) => (
-              <option key={each} value={each} />
+            {suggestions.map((suggestion) => (
+              <option key={suggestion} value={suggestion} />
             ))}
           </datalist>
         </>
@@ -105,8 +105,8 @@ export function SelectField({ children, ...field }: FieldProps & Readonly<{ chil
   const { register } = useFormContext<Record<string, string>>();
   return (
     <Field {...field}>
-      {(of) => (
-        <select {...of} {...register(field.name)}>
+      {(control) => (
+        <select {...control} {...register(field.name)}>
           {children}
         </select>
       )}
@@ -115,25 +115,25 @@ export function SelectField({ children, ...field }: FieldProps & Readonly<{ chil
 }
 
 /** Native date and time input. */
-export function MomentField(field: FieldProps) {
+export function DateTimeField(field: FieldProps) {
   const { register } = useFormContext<Record<string, string>>();
-  const { locale } = useWords();
+  const { locale } = useTranslator();
   return (
     <Field {...field}>
-      {(of) => <input {...of} {...register(field.name)} lang={locale} type="datetime-local" />}
+      {(control) => <input {...control} {...register(field.name)} lang={locale} type="datetime-local" />}
     </Field>
   );
 }
 
 /** A checkbox stored as `yes` or an empty string, since all form values are text. */
-export function CheckField({ name, label }: Pick<FieldProps, 'name' | 'label'>) {
+export function CheckboxField({ name, label }: Pick<FieldProps, 'name' | 'label'>) {
   const { setValue } = useFormContext<Record<string, string>>();
-  const ticked = useWatch<Record<string, string>>({ name }) === 'yes';
+  const checked = useWatch<Record<string, string>>({ name }) === 'yes';
   return (
     <label className="check field-check">
       <input
         type="checkbox"
-        checked={ticked}
+        checked={checked}
         onChange={(event) => setValue(name, event.target.checked ? 'yes' : '', { shouldDirty: true })}
       />
       {label}
@@ -143,24 +143,24 @@ export function CheckField({ name, label }: Pick<FieldProps, 'name' | 'label'>) 
 
 /** A hex colour input next to the native colour picker. */
 export function ColourValueField(field: FieldProps) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const { setValue } = useFormContext<Record<string, string>>();
-  const typed = useWatch<Record<string, string>>({ name: field.name });
-  const valid = typeof typed === 'string' && /^#[0-9a-f]{6}$/i.test(typed.trim());
+  const value = useWatch<Record<string, string>>({ name: field.name });
+  const valid = typeof value === 'string' && /^#[0-9a-f]{6}$/i.test(value.trim());
   return (
     <Field {...field}>
-      {(of) => (
+      {(control) => (
         <span className="colour-value">
           <input
             type="color"
             aria-label={t('forms.pickColour')}
             data-unknown={!valid}
-            value={valid ? typed.trim().toLowerCase() : '#808080'}
+            value={valid ? value.trim().toLowerCase() : '#808080'}
             onChange={(event) =>
               setValue(field.name, event.target.value, { shouldDirty: true, shouldValidate: true })
             }
           />
-          <TextInput of={of} name={field.name} placeholder={t('forms.hexExample')} />
+          <TextInput control={control} name={field.name} placeholder={t('forms.hexExample')} />
         </span>
       )}
     </Field>

@@ -1,6 +1,6 @@
 import type { Filament } from '../../shared/domain/model.ts';
-import { useWords } from '../store/language.ts';
-import { changedOnly } from './changed-only.ts';
+import { useTranslator } from '../store/language.ts';
+import { pickChanged } from './changed-only.ts';
 import { CommandForm } from './command-form.tsx';
 import { filamentDefaults } from './defaults.ts';
 import { TextField } from './fields.tsx';
@@ -8,7 +8,7 @@ import { emptyProduct, ProductDetails, ProductFields } from './product-fields.ts
 import { useSchemas } from './use-schemas.ts';
 
 export function AddFilament() {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const { filamentCreate, decimal } = useSchemas();
   return (
     <CommandForm
@@ -27,7 +27,7 @@ export function AddFilament() {
 }
 
 export function EditFilament({ filament }: Readonly<{ filament: Filament }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const { filamentEdit, decimal } = useSchemas();
   const { id, material } = filament;
   return (
@@ -38,7 +38,7 @@ export function EditFilament({ filament }: Readonly<{ filament: Filament }>) {
       edits
       schema={filamentEdit}
       defaults={filamentDefaults(decimal, filament)}
-      command={(body, changed) => ({ type: 'filament.edit', id, ...changedOnly(body, changed) })}
+      command={(body, changed) => ({ type: 'filament.edit', id, ...pickChanged(body, changed) })}
     >
       <ProductFields material={false} />
       <ProductDetails />

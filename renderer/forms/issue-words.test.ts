@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { z } from 'zod';
-import { createWords, ENGLISH } from '../../shared/words/words.ts';
+import { createTranslator, ENGLISH } from '../../shared/words/words.ts';
 import { formsOf } from '../testing/forms.ts';
-import { issueWords } from './issue-words.ts';
+import { formatIssue } from './issue-words.ts';
 import { decimalOf } from './use-schemas.ts';
 
-const GERMAN = createWords({ language: 'de', locale: 'de' });
+const GERMAN = createTranslator({ language: 'de', locale: 'de' });
 
 /** Inputs that cover every kind of validation failure. */
-const BAD = [
+const INVALID_INPUTS = [
   ...['', ' ', '__proto__', 'a\u0000b', 'a\u202eb', '\ud800', 'x'.repeat(2_000), 'NaN', '1e308', 'red'],
   ...['-1', '0', '0,001', '0.5', '0,5', '1.5', '1,5', '65', '501', '9'.repeat(300), '1.000', '1,000'],
   ...['1969-01-01T00:00', '2300-01-01T00:00', '9999:59', '2:70', '0:00', '-99', '99', '#12345'],
@@ -18,7 +18,7 @@ const BAD = [
 /** Yields every issue that the forms report for the invalid inputs. */
 function* issuesOf(language: 'en' | 'de') {
   for (const [kind, { fields, schema }] of Object.entries(formsOf(language === 'en' ? '.' : ',')))
-    for (const bad of BAD)
+    for (const bad of INVALID_INPUTS)
       for (const form of [
         { of: 'new', withReel: 'yes', retry: '' },
         { of: 'listed', withReel: '', retry: '' },
@@ -36,7 +36,7 @@ describe("formatIssue", () => {
       if (issue.code === 'custom' && issue.message === 'Invalid input') continue;
       compared += 1;
       // The API writes 10000, the UI 10,000.
-      expect(issueWords(ENGLISH, issue, 'It', name).replace(/(\d),(?=\d{3})/g, '$1')).toBe(
+      expect(formatIssue(ENGLISH, issue, 'It', name).replace(/(\d),(?=\d{3})/g, '$1')).toBe(
         `It ${issue.message}.`,
       );
     }
@@ -44,10 +44,10 @@ describe("formatIssue", () => {
   });
 
   it("gives a specific, fully translated message in German", () => {
-    const said = new Set<string>();
-    for (const { issue, name } of issuesOf('de')) said.add(issueWords(GERMAN, issue, 'Feld', name));
-    expect(said.size).toBeGreaterThan(30);
-    for (const sentence of said) {
+    const messages = new Set<string>();
+    for (const { issue, name } of issuesOf('de')) messages.add(formatIssue(GERMAN, issue, 'Feld', name));
+    expect(messages.size).toBeGreaterThan(30);
+    for (const sentence of messages) {
       expect(sentence).toMatch(/^Feld.+\.$/);
       expect(sentence).not.toMatch(
         /\b(must|be|not|at (most|least)|number|than|is|write|the)\b|ist ungültig|forms\./,
@@ -56,15 +56,15 @@ describe("formatIssue", () => {
   });
 
   it("formats numbers for the locale", () => {
-    const said = [...issuesOf('de')].map(({ issue, name }) => issueWords(GERMAN, issue, 'Feld', name));
-    expect(said).toContain('Feld muss eine Zahl wie 120 oder 12,5 sein.');
-    expect(said).toContain('Feld ist mehrdeutig: 1000 oder 1,0 eingeben.');
-    expect(said).toContain('Feld: höchstens 10.000 mm.');
+    const messages = [...issuesOf('de')].map(({ issue, name }) => formatIssue(GERMAN, issue, 'Feld', name));
+    expect(messages).toContain('Feld muss eine Zahl wie 120 oder 12,5 sein.');
+    expect(messages).toContain('Feld ist mehrdeutig: 1000 oder 1,0 eingeben.');
+    expect(messages).toContain('Feld: höchstens 10.000 mm.');
   });
 
   it("falls back to a generic message for an unknown reason", () => {
     const issue: z.core.$ZodIssue = { code: 'custom', path: [], message: 'odd', params: { reason: 'odd' } };
-    expect(issueWords(ENGLISH, issue, 'It', 'note')).toBe('It is not valid.');
+    expect(formatIssue(ENGLISH, issue, 'It', 'note')).toBe('It is not valid.');
   });
 });
 

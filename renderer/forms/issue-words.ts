@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import { MAX_MG } from '../../shared/domain/quantities.ts';
-import type { Words } from '../../shared/words/words.ts';
+import type { Translator } from '../../shared/words/words.ts';
 
 type Issue = z.core.$ZodIssue;
 
@@ -16,12 +16,12 @@ const Params = z.discriminatedUnion('reason', [
   z.object({ reason: z.literal('twoWays'), typed: z.string() }),
 ]);
 
-const COUNTED = { copies: 'copies', count: 'spools', slots: 'slots' } as const;
-const LISTED = { tags: 'tags', nozzlesUm: 'nozzles', materials: 'materials', moreHexes: 'colours' } as const;
+const COUNT_FIELDS = { copies: 'copies', count: 'spools', slots: 'slots' } as const;
+const LIST_FIELDS = { tags: 'tags', nozzlesUm: 'nozzles', materials: 'materials', moreHexes: 'colours' } as const;
 
 /** Infers a field's unit from its name. */
-function measureOf(name: string) {
-  if (isKey(COUNTED, name)) return COUNTED[name];
+function unitOf(name: string) {
+  if (isKey(COUNT_FIELDS, name)) return COUNT_FIELDS[name];
   if (name === 'densityMgPerCm3') return 'density';
   if (name === 'estimateSeconds') return 'seconds';
   if (name.endsWith('Mm')) return 'mm';
@@ -32,41 +32,41 @@ function measureOf(name: string) {
 const isKey = <T extends object>(table: T, key: string): key is Extract<keyof T, string> =>
   Object.hasOwn(table, key);
 const isWeight = (name: string) => name.endsWith('Mg') || /^used\d+$/.test(name);
-const isMoment = (name: string) => name.endsWith('At');
+const isTimestamp = (name: string) => name.endsWith('At');
 
 /**
  * @param field the field's label, which starts the sentence
  * @param name the field's name in the form
  */
-export function issueWords(words: Words, issue: Issue, field: string, name: string): string {
+export function formatIssue(words: Translator, issue: Issue, field: string, name: string): string {
   const { t } = words;
   switch (issue.code) {
     case 'custom':
-      return customWords(words, issue.params, field);
+      return formatCustomIssue(words, issue.params, field);
     case 'too_small':
-      return tooSmall(words, issue, field, name);
+      return formatTooSmall(words, issue, field, name);
     case 'too_big':
-      return tooBig(words, issue, field, name);
+      return formatTooBig(words, issue, field, name);
     case 'invalid_format':
       return t('forms.issues.colour', { field });
     case 'invalid_type': {
-      const measure = measureOf(name);
-      const isCounted = measure !== 'um' && measure !== 'density' && measure !== 'seconds';
-      return isCounted ? t(`forms.issues.whole.${measure}`, { field }) : t('forms.issues.wrong', { field });
+      const unit = unitOf(name);
+      const isCounted = unit !== 'um' && unit !== 'density' && unit !== 'seconds';
+      return isCounted ? t(`forms.issues.whole.${unit}`, { field }) : t('forms.issues.wrong', { field });
     }
     default:
       return t('forms.issues.wrong', { field });
   }
 }
 
-function customWords({ t, number, money }: Words, given: unknown, field: string): string {
-  const { data } = Params.safeParse(given);
+function formatCustomIssue({ t, number, money }: Translator, params: unknown, field: string): string {
+  const { data } = Params.safeParse(params);
   if (data === undefined) return t('forms.issues.wrong', { field });
   if (data.reason === 'twoWays') {
     const [whole = '', decimals = ''] = data.typed.split(/[.,]/);
-    const least = Number(`${whole}.${decimals}`);
+    const asDecimal = Number(`${whole}.${decimals}`);
     // Show at least one decimal place: a bare 1 would not illustrate the format.
-    const small = Number.isInteger(least) ? number(least + 0.5).replace(/5$/, '0') : number(least);
+    const small = Number.isInteger(asDecimal) ? number(asDecimal + 0.5).replace(/5$/, '0') : number(asDecimal);
     return t('forms.issues.twoWays', { field, thousands: whole + decimals, decimals: small });
   }
   if (data.reason !== 'number' && data.reason !== 'numbers')
@@ -82,22 +82,22 @@ function customWords({ t, number, money }: Words, given: unknown, field: string)
   return t('forms.issues.number.one', { field, example });
 }
 
-function tooSmall(
-  { t, number }: Words,
+function formatTooSmall(
+  { t, number }: Translator,
   { origin, minimum }: z.core.$ZodIssueTooSmall,
   field: string,
   name: string,
 ): string {
   if (origin === 'string') return t('forms.issues.empty', { field });
-  if (isMoment(name)) return t('forms.issues.tooEarly', { field });
+  if (isTimestamp(name)) return t('forms.issues.tooEarly', { field });
   if (name === 'priority') return t('forms.issues.priority', { field });
   if (isWeight(name) || name === 'priceCents')
     return t(Number(minimum) > 0 ? 'forms.issues.nothing' : 'forms.issues.negative', { field });
-  return t(`forms.issues.least.${measureOf(name)}`, { field, least: number(Number(minimum)) });
+  return t(`forms.issues.least.${unitOf(name)}`, { field, least: number(Number(minimum)) });
 }
 
-function tooBig(
-  { t, number }: Words,
+function formatTooBig(
+  { t, number }: Translator,
   { origin, maximum }: z.core.$ZodIssueTooBig,
   field: string,
   name: string,
@@ -105,10 +105,10 @@ function tooBig(
   const most = number(Number(maximum));
   if (origin === 'string') return t('forms.issues.tooLong', { field, most });
   if (origin === 'array')
-    return t(`forms.issues.tooMany.${isKey(LISTED, name) ? LISTED[name] : 'any'}`, { field, most });
-  if (isMoment(name)) return t('forms.issues.tooLate', { field });
+    return t(`forms.issues.tooMany.${isKey(LIST_FIELDS, name) ? LIST_FIELDS[name] : 'any'}`, { field, most });
+  if (isTimestamp(name)) return t('forms.issues.tooLate', { field });
   if (name === 'priority') return t('forms.issues.priority', { field });
   if (name === 'priceCents') return t('forms.issues.tooDear', { field });
   if (isWeight(name)) return t('forms.issues.tooHeavy', { field, most: number(MAX_MG / 1_000_000) });
-  return t(`forms.issues.most.${measureOf(name)}`, { field, most });
+  return t(`forms.issues.most.${unitOf(name)}`, { field, most });
 }

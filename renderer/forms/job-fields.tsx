@@ -1,11 +1,11 @@
 import { useWatch } from 'react-hook-form';
 import { SpoolBar } from '../parts/spool-bar.tsx';
-import { SpoolLine } from '../parts/spool-line.tsx';
-import { useWords } from '../store/language.ts';
+import { SpoolLabel } from '../parts/spool-line.tsx';
+import { useTranslator } from '../store/language.ts';
 import { useReplica } from '../store/replica.ts';
 import { freeMg } from '../view/filaments.ts';
-import { prioritiesFor, priorityWords } from '../view/job-words.ts';
-import { MomentField, SelectField, TextField } from './fields.tsx';
+import { priorityOptions, formatPriority } from '../view/job-words.ts';
+import { DateTimeField, SelectField, TextField } from './fields.tsx';
 import { MoreFields } from './more-fields.tsx';
 import { ColourOptions, MaterialOptions, PrinterOptions, SpoolOptions } from './options.tsx';
 
@@ -13,7 +13,7 @@ const useValue = (name: string): string => useWatch<Record<string, string>>({ na
 
 /** Printer and spool selectors. Either can be left as "any compatible". */
 export function SourceFields() {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const spool = useValue('spool');
   return (
     <>
@@ -23,13 +23,13 @@ export function SourceFields() {
       <SelectField name="spool" label={t('forms.fields.spool')}>
         <SpoolOptions none={t('forms.choose.anyThatFits')} />
       </SelectField>
-      {spool === '' ? <AskedMaterial /> : <ChosenSpool id={spool} />}
+      {spool === '' ? <MaterialFields /> : <SelectedSpool id={spool} />}
     </>
   );
 }
 
-function AskedMaterial() {
-  const { t } = useWords();
+function MaterialFields() {
+  const { t } = useTranslator();
   const material = useValue('material');
   const colour = useValue('colour');
   return (
@@ -45,13 +45,13 @@ function AskedMaterial() {
 }
 
 /** Live remaining weight of the selected spool. */
-function ChosenSpool({ id }: Readonly<{ id: string }>) {
-  const { t, grams } = useWords();
+function SelectedSpool({ id }: Readonly<{ id: string }>) {
+  const { t, grams } = useTranslator();
   const spool = useReplica(({ tables }) => tables.spools.get(id));
   if (!spool) return null;
   return (
     <div className="chosen-spool" role="status">
-      <SpoolLine id={spool.id} />
+      <SpoolLabel id={spool.id} />
       <SpoolBar spool={spool} />
       <span>{t('forms.job.freeForNew', { free: grams(Math.max(0, freeMg(spool))) })}</span>
     </div>
@@ -60,7 +60,7 @@ function ChosenSpool({ id }: Readonly<{ id: string }>) {
 
 /** Weight per copy and number of copies. */
 export function AmountFields() {
-  const { t } = useWords();
+  const { t } = useTranslator();
   return (
     <>
       <TextField name="weightMg" label={t('forms.fields.needed')} width={3} numeric />
@@ -69,7 +69,7 @@ export function AmountFields() {
   );
 }
 
-const MORE = [
+const ORDER_FIELDS = [
   ...['dueAt', 'priority', 'estimateSeconds', 'customer', 'nozzleUm', 'plate', 'tags'],
   ...['widthMm', 'depthMm', 'heightMm'],
 ];
@@ -79,15 +79,15 @@ const MORE = [
  * @param priority the job's current priority
  */
 export function OrderFields({ priority }: Readonly<{ priority: number }>) {
-  const words = useWords();
+  const words = useTranslator();
   const { t } = words;
   return (
-    <MoreFields names={MORE}>
-      <MomentField name="dueAt" label={t('forms.fields.due')} width={4} />
+    <MoreFields names={ORDER_FIELDS}>
+      <DateTimeField name="dueAt" label={t('forms.fields.due')} width={4} />
       <SelectField name="priority" label={t('forms.fields.priority')} width={2}>
-        {prioritiesFor(priority).map((each) => (
-          <option key={each} value={String(each)}>
-            {priorityWords(words, each)}
+        {priorityOptions(priority).map((option) => (
+          <option key={option} value={String(option)}>
+            {formatPriority(words, option)}
           </option>
         ))}
       </SelectField>

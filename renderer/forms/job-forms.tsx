@@ -1,20 +1,20 @@
 import { useState } from 'react';
 import type { Job } from '../../shared/domain/model.ts';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { isOpen } from '../view/jobs.ts';
-import { changedOnly } from './changed-only.ts';
+import { pickChanged } from './changed-only.ts';
 import { CommandForm } from './command-form.tsx';
 import { jobDefaults } from './defaults.ts';
 import { TextField } from './fields.tsx';
 import { AmountFields, OrderFields, SourceFields } from './job-fields.tsx';
-import { jobWords } from './job-schemas.ts';
+import { endedJobEdit } from './job-schemas.ts';
 import { useSchemas } from './use-schemas.ts';
 
 type NewJobProps = Readonly<{ printer?: string | undefined; spool?: string | undefined }>;
 
 /** Preselects the printer or spool that the form was opened from. */
 export function NewJob({ printer, spool }: NewJobProps) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const { jobCreate, decimal } = useSchemas();
   return (
     <CommandForm
@@ -35,12 +35,12 @@ export function NewJob({ printer, spool }: NewJobProps) {
 }
 
 export function EditJob({ job }: Readonly<{ job: Job }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const { jobEdit, decimal } = useSchemas();
   const { id } = job;
   // Keep the form and its input if the job ends meanwhile; the shop refuses edits that no longer apply.
   const [wasOpen] = useState(isOpen(job.status));
-  if (!wasOpen) return <EditWords job={job} />;
+  if (!wasOpen) return <EditEndedJob job={job} />;
   return (
     <CommandForm
       title={t('forms.job.edit', { id })}
@@ -52,7 +52,7 @@ export function EditJob({ job }: Readonly<{ job: Job }>) {
         // These three fields define the filament source and must be sent together.
         const source = ['spool', 'material', 'colour'];
         const touched = (name: string) => changed(name) || (source.includes(name) && source.some(changed));
-        return { type: 'job.edit', id, ...changedOnly(body, touched) };
+        return { type: 'job.edit', id, ...pickChanged(body, touched) };
       }}
     >
       <TextField name="file" label={t('forms.fields.file')} />
@@ -65,17 +65,17 @@ export function EditJob({ job }: Readonly<{ job: Job }>) {
 }
 
 /** Only the text fields of an ended job are editable. */
-export function EditWords({ job }: Readonly<{ job: Job }>) {
-  const { t } = useWords();
+export function EditEndedJob({ job }: Readonly<{ job: Job }>) {
+  const { t } = useTranslator();
   const { id, file, note, customer } = job;
   return (
     <CommandForm
       title={t('forms.job.edit', { id })}
       submit={t('forms.save')}
       edits
-      schema={jobWords}
+      schema={endedJobEdit}
       defaults={{ file, note, customer }}
-      command={(body, changed) => ({ type: 'job.edit', id, ...changedOnly(body, changed) })}
+      command={(body, changed) => ({ type: 'job.edit', id, ...pickChanged(body, changed) })}
     >
       <TextField name="file" label={t('forms.fields.file')} />
       <TextField name="note" label={t('forms.fields.note')} />

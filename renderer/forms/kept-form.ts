@@ -2,26 +2,26 @@ import { useEffect, useState } from 'react';
 import { useForm } from 'react-hook-form';
 import type { UseFormReturn } from 'react-hook-form';
 import type { z } from 'zod';
-import { keepDraft, useDesk } from '../store/desk.ts';
+import { saveDraft, useUiStore } from '../store/desk.ts';
 import type { Draft } from '../store/desk.ts';
-import { resolverOf } from './resolver.ts';
+import { createResolver } from './resolver.ts';
 import type { Values } from './resolver.ts';
 
-export type KeptForm<Body> = Readonly<{
+export type DraftForm<Body> = Readonly<{
   form: UseFormReturn<Values, unknown, Body>;
   /** Initial field values. */
   defaults: Values;
   /** The saved draft at the time the form opened. */
   draft: Draft | null;
   /** Returns only the edited values, so untouched fields show current data when the draft is restored. */
-  typed: () => Values;
+  getDirtyValues: () => Values;
 }>;
 
 /** Form state for the open dialog. Restores its draft and saves every change to it. */
-export function useKeptForm<Body>(schema: z.ZodType<Body>, atFirst: Values): KeptForm<Body> {
-  const [defaults] = useState(atFirst);
-  const [{ draft }] = useState(() => useDesk.getState());
-  const form = useForm<Values, unknown, Body>({ defaultValues: defaults, resolver: resolverOf(schema) });
+export function useDraftForm<Body>(schema: z.ZodType<Body>, initialValues: Values): DraftForm<Body> {
+  const [defaults] = useState(initialValues);
+  const [{ draft }] = useState(() => useUiStore.getState());
+  const form = useForm<Values, unknown, Body>({ defaultValues: defaults, resolver: createResolver(schema) });
   const { subscribe, setValue, getValues } = form;
   useEffect(() => {
     for (const [name, value] of Object.entries(draft?.values ?? {})) {
@@ -30,11 +30,11 @@ export function useKeptForm<Body>(schema: z.ZodType<Body>, atFirst: Values): Kep
     return subscribe({
       formState: { values: true },
       callback: ({ values }) =>
-        keepDraft({ values: typedIn(values, defaults), doubt: useDesk.getState().draft?.doubt ?? null }),
+        saveDraft({ values: pickDirty(values, defaults), doubt: useUiStore.getState().draft?.doubt ?? null }),
     });
   }, [draft, defaults, setValue, subscribe]);
-  return { form, defaults, draft, typed: () => typedIn(getValues(), defaults) };
+  return { form, defaults, draft, getDirtyValues: () => pickDirty(getValues(), defaults) };
 }
 
-const typedIn = (values: Values, defaults: Values): Values =>
+const pickDirty = (values: Values, defaults: Values): Values =>
   Object.fromEntries(Object.entries(values).filter(([name, value]) => value !== defaults[name]));

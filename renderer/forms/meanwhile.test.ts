@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { changedMeanwhile } from './meanwhile.ts';
+import { findConcurrentEdits } from './meanwhile.ts';
 
 it("findConcurrentEdits returns the fields that changed since the form opened", () => {
-  const atFirst = { note: '', group: 'Hall 1', model: 'XL' };
-  expect(changedMeanwhile(atFirst, atFirst)).toEqual({});
-  expect(changedMeanwhile(atFirst, { note: 'Oiled', group: '', model: 'XL' })).toEqual({
+  const initial = { note: '', group: 'Hall 1', model: 'XL' };
+  expect(findConcurrentEdits(initial, initial)).toEqual({});
+  expect(findConcurrentEdits(initial, { note: 'Oiled', group: '', model: 'XL' })).toEqual({
     note: 'Oiled',
     group: '',
   });

@@ -2,8 +2,8 @@ import { ChevronRight } from 'lucide-react';
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { useFormContext } from 'react-hook-form';
-import { useDesk } from '../store/desk.ts';
-import { useWords } from '../store/language.ts';
+import { useUiStore } from '../store/desk.ts';
+import { useTranslator } from '../store/language.ts';
 
 type MoreFieldsProps = Readonly<{
   /** Names of the contained fields. The section expands if one is invalid. */
@@ -13,22 +13,22 @@ type MoreFieldsProps = Readonly<{
 
 /** Collapsible section for rarely changed fields. */
 export function MoreFields({ names, children }: MoreFieldsProps) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   // Start expanded if the draft has input for any of these fields.
   const [open, setOpen] = useState(() =>
-    names.some((name) => name in (useDesk.getState().draft?.values ?? {})),
+    names.some((name) => name in (useUiStore.getState().draft?.values ?? {})),
   );
   const { formState, setFocus } = useFormContext<Record<string, string>>();
-  const wrong = names.find((name) => formState.errors[name] !== undefined);
+  const invalidField = names.find((name) => formState.errors[name] !== undefined);
   return (
     <details
       className="more-fields"
-      open={open || wrong !== undefined}
+      open={open || invalidField !== undefined}
       onToggle={(event) => {
         setOpen(event.currentTarget.open);
         // The invalid field could not be focused while it was hidden.
-        const told = document.activeElement?.getAttribute('aria-invalid') === 'true';
-        if (event.currentTarget.open && wrong !== undefined && !told) setFocus(wrong);
+        const isErrorFocused = document.activeElement?.getAttribute('aria-invalid') === 'true';
+        if (event.currentTarget.open && invalidField !== undefined && !isErrorFocused) setFocus(invalidField);
       }}
     >
       <summary>

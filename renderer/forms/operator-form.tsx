@@ -2,18 +2,18 @@ import { FormProvider } from 'react-hook-form';
 import { z } from 'zod';
 import { Modal } from '../parts/modal.tsx';
 import { closeDialog } from '../store/desk.ts';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { OperatorName, pickOperator } from '../store/operator.ts';
 import { TextField } from './fields.tsx';
-import { useKeptForm } from './kept-form.ts';
-import { Unfinished } from './unfinished.tsx';
+import { useDraftForm } from './kept-form.ts';
+import { DraftPrompt } from './unfinished.tsx';
 
 const schema = z.object({ name: OperatorName });
 
 /** Adds an operator name, which can then be selected from the menu. */
 export function OperatorForm() {
-  const { t } = useWords();
-  const { form } = useKeptForm(schema, { name: '' });
+  const { t } = useTranslator();
+  const { form } = useDraftForm(schema, { name: '' });
   return (
     <Modal
       title={t('shell.operator.ask')}
@@ -30,7 +30,7 @@ export function OperatorForm() {
             })(event)
           }
         >
-          <Unfinished />
+          <DraftPrompt />
           <fieldset className="fields">
             <TextField name="name" label={t('shell.operator.name')} placeholder="Ada" />
           </fieldset>

@@ -6,38 +6,38 @@ import { memo, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import { productName } from '../../shared/contract/words.ts';
 import type { Filament, Shop, Spool } from '../../shared/domain/model.ts';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { useReplica } from '../store/replica.ts';
 import { coloursOf, filamentsInOrder, freeMg, materialsOf, spoolsOf } from '../view/filaments.ts';
-import { waitingFor } from '../view/jobs.ts';
-import { printersInOrder, slotsOf, stateOf } from '../view/printers.ts';
+import { waitingJobCounts } from '../view/jobs.ts';
+import { printersInOrder, slotsOf, getPrinterState } from '../view/printers.ts';
 
 /**
  * Options for the `printer` field.
  * @param none label of the empty option
  */
 export function PrinterOptions({ none }: Readonly<{ none: string }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const printers = useReplica(({ tables }) => tables.printers);
   const chosen = useWatch<Record<string, string>>({ name: 'printer' });
-  const waits = useReplica(({ tables }) => waitingFor(tables.jobs));
+  const queuedCounts = useReplica(({ tables }) => waitingJobCounts(tables.jobs));
   return (
     <>
       <option value="">{none}</option>
       {printersInOrder(printers)
         .filter((printer) => !printer.retired || printer.id === chosen)
         .map((printer) => {
-          const waiting = waits.get(printer.id) ?? 0;
-          const said = {
+          const waiting = queuedCounts.get(printer.id) ?? 0;
+          const params = {
             printer: printer.id,
             name: `${printer.maker} ${printer.model}`,
-            state: t(`forms.choose.state.${stateOf(printer)}`),
+            state: t(`forms.choose.state.${getPrinterState(printer)}`),
           };
           return (
             <option key={printer.id} value={printer.id}>
               {waiting > 0
-                ? t('forms.choose.printerWaiting', { ...said, waiting: String(waiting) })
-                : t('forms.choose.printerState', said)}
+                ? t('forms.choose.printerWaiting', { ...params, waiting: String(waiting) })
+                : t('forms.choose.printerState', params)}
             </option>
           );
         })}
@@ -52,7 +52,7 @@ type SpoolOptionsProps = Readonly<{
 }>;
 
 /** Spools rendered per batch. */
-const STEP = 250;
+const BATCH_SIZE = 250;
 
 /**
  * Options for the `spool` field: active spools grouped by filament, with free weight and location. Renders in
@@ -62,12 +62,12 @@ export function SpoolOptions({ none, instead }: SpoolOptionsProps) {
   const filaments = useReplica(({ tables }) => tables.filaments);
   const spools = useReplica(({ tables }) => tables.spools);
   const chosen = useWatch<Record<string, string>>({ name: 'spool' });
-  const [drawn, setDrawn] = useState(STEP);
+  const [renderedCount, setRenderedCount] = useState(BATCH_SIZE);
   useEffect(() => {
-    if (drawn >= spools.size) return;
-    const next = setTimeout(() => setDrawn(drawn + STEP));
+    if (renderedCount >= spools.size) return;
+    const next = setTimeout(() => setRenderedCount(renderedCount + BATCH_SIZE));
     return () => clearTimeout(next);
-  }, [drawn, spools.size]);
+  }, [renderedCount, spools.size]);
   const first = useRef<HTMLOptionElement>(null);
   // A select ignores a value set before its option exists.
   useLayoutEffect(() => {
@@ -79,7 +79,7 @@ export function SpoolOptions({ none, instead }: SpoolOptionsProps) {
       <option ref={first} value="">
         {none}
       </option>
-      {groupsOf(filamentsInOrder(filaments), spools, drawn, chosen).map((group) => (
+      {groupsOf(filamentsInOrder(filaments), spools, renderedCount, chosen).map((group) => (
         <SpoolGroup key={group.filament.id} {...group} except={instead?.spool} printer={instead?.printer} />
       ))}
     </>
@@ -90,15 +90,15 @@ export function SpoolOptions({ none, instead }: SpoolOptionsProps) {
 function groupsOf(
   filaments: readonly Filament[],
   spools: Shop['spools'],
-  drawn: number,
+  renderedCount: number,
   chosen: string,
 ): readonly Omit<SpoolGroupProps, 'except' | 'printer'>[] {
   const groups = [];
   let before = 0;
   for (const filament of filaments) {
     const all = spoolsOf(spools, filament.id);
-    const own = all.some(({ id }) => id === chosen) ? chosen : '';
-    if (before < drawn || own !== '') groups.push({ filament, all, chosen: own, isDrawn: before < drawn });
+    const selectedInGroup = all.some(({ id }) => id === chosen) ? chosen : '';
+    if (before < renderedCount || selectedInGroup !== '') groups.push({ filament, all, chosen: selectedInGroup, isDrawn: before < renderedCount });
     before += all.length;
   }
   return groups;
@@ -119,7 +119,7 @@ type SpoolGroupProps = Readonly<{
 /** Memoised so later batches do not re-render it. */
 const SpoolGroup = memo(function SpoolGroup(props: SpoolGroupProps) {
   const { filament, all, chosen, isDrawn, except, printer } = props;
-  const { t, roughly } = useWords();
+  const { t, roughly } = useTranslator();
   const name = productName(filament);
   const isElsewhere = (spool: Spool) =>
     printer !== undefined && spool.printingMg > 0 && spool.printer !== null && spool.printer !== printer;
@@ -131,12 +131,12 @@ const SpoolGroup = memo(function SpoolGroup(props: SpoolGroupProps) {
   return (
     <optgroup label={name}>
       {shown.map((spool) => {
-        const said = { spool: spool.id, name, free: roughly(Math.max(0, freeMg(spool))) };
+        const params = { spool: spool.id, name, free: roughly(Math.max(0, freeMg(spool))) };
         return (
           <option key={spool.id} value={spool.id}>
             {spool.printer === null
-              ? t('forms.choose.spoolFree', said)
-              : t('forms.choose.spoolFreeIn', { ...said, printer: spool.printer })}
+              ? t('forms.choose.spoolFree', params)
+              : t('forms.choose.spoolFreeIn', { ...params, printer: spool.printer })}
           </option>
         );
       })}
@@ -146,14 +146,14 @@ const SpoolGroup = memo(function SpoolGroup(props: SpoolGroupProps) {
 
 /** The shop's materials, plus the selected one. */
 export function MaterialOptions({ chosen }: Readonly<{ chosen: string }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const filaments = useReplica(({ tables }) => tables.filaments);
   const materials = materialsOf(filaments);
-  const offered = chosen === '' || materials.includes(chosen) ? materials : [...materials, chosen];
+  const options = chosen === '' || materials.includes(chosen) ? materials : [...materials, chosen];
   return (
     <>
       <option value="">{t('forms.choose.material')}</option>
-      {offered.map((material) => (
+      {options.map((material) => (
         <option key={material}>{material}</option>
       ))}
     </>
@@ -162,14 +162,14 @@ export function MaterialOptions({ chosen }: Readonly<{ chosen: string }>) {
 
 /** The shop's colours of a material, plus the selected one. */
 export function ColourOptions({ material, chosen }: Readonly<{ material: string; chosen: string }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const filaments = useReplica(({ tables }) => tables.filaments);
   const colours = coloursOf(filaments, material);
-  const offered = chosen === '' || colours.includes(chosen) ? colours : [...colours, chosen];
+  const options = chosen === '' || colours.includes(chosen) ? colours : [...colours, chosen];
   return (
     <>
       <option value="">{t('forms.choose.anyColour')}</option>
-      {offered.map((colour) => (
+      {options.map((colour) => (
         <option key={colour}>{colour}</option>
       ))}
     </>
@@ -178,7 +178,7 @@ export function ColourOptions({ material, chosen }: Readonly<{ material: string;
 
 /** Options for the `to` field: the shelf or an empty slot. A slot's value is `PRINTER/SLOT`. */
 export function SlotOptions({ spool }: Readonly<{ spool: string }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const printers = useReplica(({ tables }) => tables.printers);
   const chosen = useWatch<Record<string, string>>({ name: 'to' });
   return (
@@ -190,8 +190,8 @@ export function SlotOptions({ spool }: Readonly<{ spool: string }>) {
           <optgroup key={printer.id} label={printer.id}>
             {slotsOf(printer)
               .filter(
-                (each) =>
-                  each.spool === null || each.spool === spool || `${printer.id}/${each.slot}` === chosen,
+                (entry) =>
+                  entry.spool === null || entry.spool === spool || `${printer.id}/${entry.slot}` === chosen,
               )
               .map(({ slot }) => (
                 <option key={slot} value={`${printer.id}/${slot}`}>

@@ -1,6 +1,6 @@
 import { useWatch } from 'react-hook-form';
 import type { Printer, Spool } from '../../shared/domain/model.ts';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { CommandForm } from './command-form.tsx';
 import { SelectField, TextField } from './fields.tsx';
 import { SlotOptions, SpoolOptions } from './options.tsx';
@@ -8,7 +8,7 @@ import { spoolLoad, spoolMove } from './schemas.ts';
 
 /** Puts a spool into an empty slot. */
 export function LoadSlot({ printer, slot }: Readonly<{ printer: Printer; slot: number }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const { id } = printer;
   return (
     <CommandForm
@@ -31,7 +31,7 @@ export function LoadSlot({ printer, slot }: Readonly<{ printer: Printer; slot: n
 
 /** Moves a spool to a shelf or a printer slot. */
 export function MoveSpool({ spool }: Readonly<{ spool: Spool }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const { id, printer, slot, location } = spool;
   return (
     <CommandForm
@@ -44,13 +44,13 @@ export function MoveSpool({ spool }: Readonly<{ spool: Spool }>) {
       <SelectField name="to" label={t('forms.fields.whereTo')}>
         <SlotOptions spool={id} />
       </SelectField>
-      <Shelf />
+      <ShelfField />
     </CommandForm>
   );
 }
 
-function Shelf() {
-  const { t } = useWords();
+function ShelfField() {
+  const { t } = useTranslator();
   const to = useWatch<Record<string, string>>({ name: 'to' });
   if (to !== '') return null;
   return (

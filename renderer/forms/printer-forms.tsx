@@ -1,15 +1,15 @@
 import type { Printer } from '../../shared/domain/model.ts';
-import { useWords } from '../store/language.ts';
-import { changedOnly } from './changed-only.ts';
+import { useTranslator } from '../store/language.ts';
+import { pickChanged } from './changed-only.ts';
 import { CommandForm } from './command-form.tsx';
 import { printerDefaults } from './defaults.ts';
 import { TextField } from './fields.tsx';
 import { MoreFields } from './more-fields.tsx';
-import { numbersText } from './texts.ts';
+import { formatNumberListInput } from './texts.ts';
 import { useSchemas } from './use-schemas.ts';
 
 export function AddPrinter() {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const { printerCreate, decimal } = useSchemas();
   return (
     <CommandForm
@@ -23,13 +23,13 @@ export function AddPrinter() {
       <TextField name="model" label={t('forms.fields.model')} width={3} placeholder="MK4S" />
       <TextField name="id" label={t('forms.fields.id')} hint={t('forms.printer.idHint')} />
       <TextField name="note" label={t('forms.fields.note')} />
-      <MachineFields />
+      <CapabilityFields />
     </CommandForm>
   );
 }
 
 export function EditPrinter({ printer }: Readonly<{ printer: Printer }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const { printerEdit, decimal } = useSchemas();
   const { id } = printer;
   return (
@@ -39,33 +39,33 @@ export function EditPrinter({ printer }: Readonly<{ printer: Printer }>) {
       edits
       schema={printerEdit}
       defaults={printerDefaults(decimal, printer)}
-      command={(body, changed) => ({ type: 'printer.edit', id, ...changedOnly(body, changed) })}
+      command={(body, changed) => ({ type: 'printer.edit', id, ...pickChanged(body, changed) })}
     >
       <TextField name="maker" label={t('forms.fields.maker')} width={3} />
       <TextField name="model" label={t('forms.fields.model')} width={3} />
       <TextField name="note" label={t('forms.fields.note')} />
-      <MachineFields />
+      <CapabilityFields />
     </CommandForm>
   );
 }
 
-const MACHINE = [
+const CAPABILITY_FIELDS = [
   ...['slots', 'nozzlesUm', 'plate', 'widthMm', 'depthMm', 'heightMm'],
   ...['materials', 'tags', 'group'],
 ];
 
 /** Printer capabilities, used to match jobs to printers. */
-function MachineFields() {
-  const { t } = useWords();
+function CapabilityFields() {
+  const { t } = useTranslator();
   const { decimal } = useSchemas();
   return (
-    <MoreFields names={MACHINE}>
+    <MoreFields names={CAPABILITY_FIELDS}>
       <TextField name="slots" label={t('forms.fields.slots')} width={2} numeric />
       <TextField
         name="nozzlesUm"
         label={t('forms.fields.nozzles')}
         width={2}
-        placeholder={numbersText([400, 600], decimal, 1_000)}
+        placeholder={formatNumberListInput([400, 600], decimal, 1_000)}
       />
       <TextField
         name="plate"

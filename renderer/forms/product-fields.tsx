@@ -1,5 +1,5 @@
 import { MATERIALS } from '../../shared/domain/model.ts';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { useReplica } from '../store/replica.ts';
 import { materialsOf } from '../view/filaments.ts';
 import { ColourValueField, SuggestField, TextField } from './fields.tsx';
@@ -9,7 +9,7 @@ export const emptyProduct = { maker: '', material: 'PLA', colour: '', hex: '' };
 
 /** Fields that identify a filament. The material cannot change after creation. */
 export function ProductFields({ material = true }: Readonly<{ material?: boolean }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   return (
     <>
       <TextField
@@ -32,7 +32,7 @@ export function ProductFields({ material = true }: Readonly<{ material?: boolean
 
 /** Free-text material. Suggests common materials and those already in the shop. */
 function MaterialField() {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const known = useReplica(({ tables }) => materialsOf(tables.filaments));
   const suggestions = [...new Set<string>([...MATERIALS, ...known])];
   return (
@@ -47,7 +47,7 @@ const DETAILS = [
 
 /** Optional filament properties. */
 export function ProductDetails() {
-  const { t, number, money } = useWords();
+  const { t, number, money } = useTranslator();
   return (
     <MoreFields names={DETAILS}>
       <TextField name="netMg" label={t('forms.fields.netMg')} width={3} numeric placeholder="1000" />

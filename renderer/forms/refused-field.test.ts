@@ -16,7 +16,7 @@ const spool = new Set([
   'note',
 ]);
 const filament = new Set(['maker', 'material', 'colour', 'hex', 'id']);
-const nothing = new Set<string>();
+const noFields = new Set<string>();
 
 type Case = readonly [fields: ReadonlySet<string>, refusal: Refusal, field: string | null];
 
@@ -43,7 +43,7 @@ const CASES: {
     [filament, { code: 'duplicateProduct', params: { id: 'F-1' } }, 'colour'],
     [new Set(['maker', 'colour', 'hex']), { code: 'duplicateProduct', params: { id: 'F-1' } }, 'colour'],
   ],
-  inUse: [[nothing, { code: 'inUse', params: { kind: 'spool', id: 'S-1', by: 'jobs' } }, null]],
+  inUse: [[noFields, { code: 'inUse', params: { kind: 'spool', id: 'S-1', by: 'jobs' } }, null]],
   insufficientFilament: [
     [
       job,
@@ -53,10 +53,10 @@ const CASES: {
   ],
   printerBusy: [
     [job, { code: 'printerBusy', params: { printer: 'P-1', job: 'J-2' } }, 'printer'],
-    [nothing, { code: 'printerBusy', params: { printer: 'P-1', job: 'J-2' } }, null],
+    [noFields, { code: 'printerBusy', params: { printer: 'P-1', job: 'J-2' } }, null],
   ],
   invalidTransition: [
-    [nothing, { code: 'invalidTransition', params: { job: 'J-1', from: 'Done', to: 'Running' } }, null],
+    [noFields, { code: 'invalidTransition', params: { job: 'J-1', from: 'Done', to: 'Running' } }, null],
   ],
   notRetired: [[job, { code: 'notRetired', params: { kind: 'spool', id: 'S-1' } }, null]],
   insufficientStock: [
@@ -113,6 +113,6 @@ describe.each(Object.entries(CASES))("refusedField: %s", (_code, cases) => {
   });
 
   it("never returns a field that the form lacks", () => {
-    for (const [, refusal] of cases) expect(refusedField(refusal, nothing)).toBeNull();
+    for (const [, refusal] of cases) expect(refusedField(refusal, noFields)).toBeNull();
   });
 });

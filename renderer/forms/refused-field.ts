@@ -2,8 +2,8 @@
 import type { Refusal } from '../../shared/domain/answers.ts';
 
 /** Returns the inner refusal of a batch, which the user sees as one action. */
-export function refusedPart(refusal: Refusal): Refusal {
-  return refusal.code === 'inBatch' ? refusedPart(refusal.params.refusal) : refusal;
+export function unwrapBatchRefusal(refusal: Refusal): Refusal {
+  return refusal.code === 'inBatch' ? unwrapBatchRefusal(refusal.params.refusal) : refusal;
 }
 
 /** Returns the field that the refusal concerns, or null to show it as a form-level error. */

@@ -10,8 +10,8 @@ import { filamentDefaults, jobDefaults, printerDefaults, spoolDefaults } from '.
 import { ENGLISH } from '../../shared/words/words.ts';
 import { formsOf } from '../testing/forms.ts';
 import type { Form } from '../testing/forms.ts';
-import { issueWords } from './issue-words.ts';
-import { numberText } from './texts.ts';
+import { formatIssue } from './issue-words.ts';
+import { formatNumberInput } from './texts.ts';
 import { SCHEMAS } from './use-schemas.ts';
 
 const schemas = SCHEMAS['.'];
@@ -74,23 +74,23 @@ function textFor(field: string): fc.Arbitrary<string> {
 const valuesOf = ({ fields }: Form) =>
   fc.record(Object.fromEntries(fields.map((field) => [field, textFor(field)] as const)));
 
-describe.each(Object.entries(formsOf('.')))("%s form", (type, each) => {
+describe.each(Object.entries(formsOf('.')))("%s form", (type, entry) => {
   it("only produces commands that the contract accepts unchanged", () => {
     let accepted = 0;
     fc.assert(
-      fc.property(valuesOf(each), (values) => {
-        const parsed = each.schema.safeParse(values);
+      fc.property(valuesOf(entry), (values) => {
+        const parsed = entry.schema.safeParse(values);
         if (!parsed.success) return;
         accepted += 1;
-        const command = each.command(parsed.data as never);
+        const command = entry.command(parsed.data as never);
         if (command.type !== 'batch' && !type.includes(' '))
           expect(type).toContain(command.type.split('.')[0]);
-        const taken = CommandSchema.safeParse(command);
-        expect(taken.error).toBeUndefined();
+        const validated = CommandSchema.safeParse(command);
+        expect(validated.error).toBeUndefined();
         // The form has already trimmed everything, so the contract only adds defaults.
-        expect(taken.data).toMatchObject(command);
+        expect(validated.data).toMatchObject(command);
         // The command survives a JSON round trip.
-        expect(CommandSchema.parse(JSON.parse(JSON.stringify(command)))).toEqual(taken.data);
+        expect(CommandSchema.parse(JSON.parse(JSON.stringify(command)))).toEqual(validated.data);
       }),
       { numRuns: 300 },
     );
@@ -99,11 +99,11 @@ describe.each(Object.entries(formsOf('.')))("%s form", (type, each) => {
 
   it("reports every issue on one of its fields, as a full sentence", () => {
     fc.assert(
-      fc.property(valuesOf(each), (values) => {
-        for (const issue of each.schema.safeParse(values).error?.issues ?? []) {
+      fc.property(valuesOf(entry), (values) => {
+        for (const issue of entry.schema.safeParse(values).error?.issues ?? []) {
           if (values.of === 'neither') return;
-          expect(each.fields).toContain(issue.path[0]);
-          expect(issueWords(ENGLISH, issue, 'It', String(issue.path[0]))).toMatch(/^It (must|is|can) .+\.$/);
+          expect(entry.fields).toContain(issue.path[0]);
+          expect(formatIssue(ENGLISH, issue, 'It', String(issue.path[0]))).toMatch(/^It (must|is|can) .+\.$/);
         }
       }),
       { numRuns: fuzzRuns(300) },
@@ -112,7 +112,7 @@ describe.each(Object.entries(formsOf('.')))("%s form", (type, each) => {
 });
 
 describe("unusual text", () => {
-  const STRANGE = {
+  const UNUSUAL_TEXT = {
     '300 characters': 'x'.repeat(300),
     'right-to-left text': 'שלום עולם',
     'emoji sequences': '👩🏽‍🚀🧵',
@@ -123,11 +123,11 @@ describe("unusual text", () => {
     'a lone surrogate': 'a\ud800',
   } as const;
   // Selects and checkboxes.
-  const CHOSEN = new Set(['of', 'withReel', 'retry', 'to', 'printer', 'spool', 'filament']);
+  const NON_TEXT_FIELDS = new Set(['of', 'withReel', 'retry', 'to', 'printer', 'spool', 'filament']);
 
   describe.each(Object.entries(formsOf('.')))("%s form", (_type, { fields, schema }) => {
-    it.each(Object.entries(STRANGE))("%s: every field preserves it or reports an error", (_what, typed) => {
-      for (const name of fields.filter((each) => !CHOSEN.has(each)))
+    it.each(Object.entries(UNUSUAL_TEXT))("%s: every field preserves it or reports an error", (_what, typed) => {
+      for (const name of fields.filter((entry) => !NON_TEXT_FIELDS.has(entry)))
         for (const kind of [
           { of: 'new', withReel: 'yes' },
           { of: 'listed', withReel: '' },
@@ -137,15 +137,15 @@ describe("unusual text", () => {
             ...kind,
             [name]: typed,
           });
-          const own = parsed.error?.issues.filter(({ path }) => path[0] === name) ?? [];
-          const alone = own.length === 0 ? fieldOf(schema, name, kind)?.safeParse(typed) : undefined;
+          const fieldIssues = parsed.error?.issues.filter(({ path }) => path[0] === name) ?? [];
+          const fieldResult = fieldIssues.length === 0 ? fieldOf(schema, name, kind)?.safeParse(typed) : undefined;
           // Materials are stored in upper case. Lists are split at commas, but these inputs have none.
-          if (alone?.success)
-            expect(JSON.stringify(alone.data).toLowerCase()).toContain(
+          if (fieldResult?.success)
+            expect(JSON.stringify(fieldResult.data).toLowerCase()).toContain(
               JSON.stringify(typed).toLowerCase().slice(1, -1),
             );
-          for (const issue of own)
-            expect(issueWords(ENGLISH, issue, 'It', name)).toMatch(/^It (must|is) .+\.$/);
+          for (const issue of fieldIssues)
+            expect(formatIssue(ENGLISH, issue, 'It', name)).toMatch(/^It (must|is) .+\.$/);
         }
     });
   });
@@ -190,7 +190,7 @@ describe("parity with the contract", () => {
           ...jobDefaults('.', null),
           id: '',
           file: 'a.gcode',
-          weightMg: numberText(weightMg, '.', 1_000),
+          weightMg: formatNumberInput(weightMg, '.', 1_000),
         };
         const command = { type: 'job.create', file: 'a.gcode', weightMg };
         const named = { printer: 'P-1', spool: 'S-1' };
@@ -274,8 +274,8 @@ describe("spool form", () => {
   });
 
   it("accepts optional opened and dried dates", () => {
-    const said = { ...amounts, openedAt: '2027-03-01T08:30', driedAt: '' };
-    expect(make({ of: 'listed', filament: 'F-1', ...emptyProduct, ...said })).toMatchObject({
+    const withDates = { ...amounts, openedAt: '2027-03-01T08:30', driedAt: '' };
+    expect(make({ of: 'listed', filament: 'F-1', ...emptyProduct, ...withDates })).toMatchObject({
       openedAt: new Date(2027, 2, 1, 8, 30).getTime(),
       driedAt: null,
     });

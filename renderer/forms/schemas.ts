@@ -10,17 +10,17 @@ import { printerFields } from '../../shared/domain/printers/schema.ts';
 import { editableSpoolFields } from '../../shared/domain/spools/schema.ts';
 import { Id } from '../../shared/domain/text.ts';
 import { formSchema } from './entity-form.ts';
-import { amount, type Decimal, grams, optionalId, WHOLE } from './values.ts';
+import { amount, type DecimalSeparator, grams, optionalId, WHOLE } from './values.ts';
 
 const spool = Commands['spool.create'].shape;
 const text = z.string();
 
-export function printerSchemas(decimal: Decimal) {
+export function printerSchemas(decimal: DecimalSeparator) {
   const printerEdit = formSchema(printerFields, decimal);
   return { printerEdit, printerCreate: printerEdit.extend({ id: optionalId }) };
 }
 
-export function filamentSchemas(decimal: Decimal) {
+export function filamentSchemas(decimal: DecimalSeparator) {
   return {
     filamentEdit: formSchema(editableFilamentFields, decimal),
     filamentCreate: formSchema(filamentFields, decimal).extend({ id: optionalId }),
@@ -46,7 +46,7 @@ export const spoolLoad = z.object({ spool: Id });
 
 const weightOf = <W extends object>({ withReel: _, ...weight }: W & { withReel: string }) => weight;
 
-export function spoolSchemas(decimal: Decimal) {
+export function spoolSchemas(decimal: DecimalSeparator) {
   const spoolEdit = formSchema(spoolFormFields, decimal);
   const product = formSchema(filamentFields, decimal).pick({
     maker: true,

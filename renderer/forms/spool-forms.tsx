@@ -2,22 +2,22 @@ import { useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import { productName } from '../../shared/contract/words.ts';
 import type { Spool } from '../../shared/domain/model.ts';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { useReplica } from '../store/replica.ts';
 import { filamentsInOrder } from '../view/filaments.ts';
-import { changedOnly } from './changed-only.ts';
+import { pickChanged } from './changed-only.ts';
 import { CommandForm } from './command-form.tsx';
 import { spoolDefaults } from './defaults.ts';
-import { CheckField, MomentField, SelectField, TextField } from './fields.tsx';
+import { CheckboxField, DateTimeField, SelectField, TextField } from './fields.tsx';
 import { MoreFields } from './more-fields.tsx';
 import { emptyProduct, ProductFields } from './product-fields.tsx';
-import { numberText } from './texts.ts';
+import { formatNumberInput } from './texts.ts';
 import { useSchemas } from './use-schemas.ts';
-import { weighing } from './weighing.ts';
+import { buildWeighCommand } from './weighing.ts';
 
 /** Preselects `filament` if given. */
 export function AddSpool({ filament }: Readonly<{ filament?: string | undefined }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const { spoolCreate, decimal } = useSchemas();
   const hasFilaments = useReplica(({ tables }) => tables.filaments.size > 0);
   const defaults = {
@@ -39,7 +39,7 @@ export function AddSpool({ filament }: Readonly<{ filament?: string | undefined 
       defaults={defaults}
       command={(body) => ({ type: 'spool.create', ...body })}
     >
-      <WhichFilament />
+      <FilamentFields />
       <TextField name="totalMg" label={t('forms.fields.totalMg')} width={3} numeric />
       <TextField
         name="remainingMg"
@@ -66,15 +66,15 @@ export function AddSpool({ filament }: Readonly<{ filament?: string | undefined 
           numeric
           placeholder={t('forms.asFilament')}
         />
-        <MomentField name="openedAt" label={t('forms.fields.opened')} width={3} />
-        <MomentField name="driedAt" label={t('forms.fields.dried')} width={3} />
+        <DateTimeField name="openedAt" label={t('forms.fields.opened')} width={3} />
+        <DateTimeField name="driedAt" label={t('forms.fields.dried')} width={3} />
       </MoreFields>
     </CommandForm>
   );
 }
 
-function WhichFilament() {
-  const { t } = useWords();
+function FilamentFields() {
+  const { t } = useTranslator();
   const filaments = useReplica(({ tables }) => tables.filaments);
   const of = useWatch<Record<string, string>>({ name: 'of' });
   const chosen = useWatch<Record<string, string>>({ name: 'filament' });
@@ -90,10 +90,10 @@ function WhichFilament() {
         <SelectField name="filament" label={t('forms.fields.filament')}>
           <option value="">{t('forms.choose.filament')}</option>
           {filamentsInOrder(filaments)
-            .filter((each) => !each.retired || each.id === chosen)
-            .map((each) => (
-              <option key={each.id} value={each.id}>
-                {productName(each)} ({each.id})
+            .filter((option) => !option.retired || option.id === chosen)
+            .map((option) => (
+              <option key={option.id} value={option.id}>
+                {productName(option)} ({option.id})
               </option>
             ))}
         </SelectField>
@@ -107,7 +107,7 @@ function WhichFilament() {
  * for it and saves it.
  */
 export function WeighSpool({ spool }: Readonly<{ spool: Spool }>) {
-  const { t, grams } = useWords();
+  const { t, grams } = useTranslator();
   const { spoolWeigh, spoolWeighReel, decimal } = useSchemas();
   const { id, reservedMg } = spool;
   const known = useReplica(
@@ -128,13 +128,13 @@ export function WeighSpool({ spool }: Readonly<{ spool: Spool }>) {
       edits
       schema={reelMg === null ? spoolWeighReel : spoolWeigh}
       defaults={{
-        remainingMg: numberText(spool.remainingMg, decimal, 1_000),
+        remainingMg: formatNumberInput(spool.remainingMg, decimal, 1_000),
         ...{ grossMg: '', emptyReelMg: '', withReel: '', note: '' },
       }}
-      command={(body) => weighing(id, body)}
+      command={(body) => buildWeighCommand(id, body)}
     >
-      <Weight reelMg={reelMg} />
-      <CheckField name="withReel" label={t('forms.fields.withReel')} />
+      <WeightFields reelMg={reelMg} />
+      <CheckboxField name="withReel" label={t('forms.fields.withReel')} />
       <TextField
         name="note"
         label={t('forms.fields.note')}
@@ -144,8 +144,8 @@ export function WeighSpool({ spool }: Readonly<{ spool: Spool }>) {
   );
 }
 
-function Weight({ reelMg }: Readonly<{ reelMg: number | null }>) {
-  const { t, grams } = useWords();
+function WeightFields({ reelMg }: Readonly<{ reelMg: number | null }>) {
+  const { t, grams } = useTranslator();
   const withReel = useWatch<Record<string, string>>({ name: 'withReel' }) === 'yes';
   if (!withReel)
     return (
@@ -174,7 +174,7 @@ function Weight({ reelMg }: Readonly<{ reelMg: number | null }>) {
 }
 
 export function EditSpool({ spool }: Readonly<{ spool: Spool }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const { spoolEdit, decimal } = useSchemas();
   return (
     <CommandForm
@@ -183,7 +183,7 @@ export function EditSpool({ spool }: Readonly<{ spool: Spool }>) {
       edits
       schema={spoolEdit}
       defaults={spoolDefaults(decimal, spool)}
-      command={(body, changed) => ({ type: 'spool.edit', id: spool.id, ...changedOnly(body, changed) })}
+      command={(body, changed) => ({ type: 'spool.edit', id: spool.id, ...pickChanged(body, changed) })}
     >
       <TextField name="note" label={t('forms.fields.note')} />
       <TextField name="lot" label={t('forms.fields.lot')} width={3} />
@@ -194,13 +194,13 @@ export function EditSpool({ spool }: Readonly<{ spool: Spool }>) {
         numeric
         placeholder={t('forms.asFilament')}
       />
-      <MomentField
+      <DateTimeField
         name="openedAt"
         label={t('forms.fields.opened')}
         width={3}
         hint={t('forms.spool.openedHint')}
       />
-      <MomentField
+      <DateTimeField
         name="driedAt"
         label={t('forms.fields.dried')}
         width={3}

@@ -3,32 +3,32 @@ import { useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import type { Job } from '../../shared/domain/model.ts';
 import { Id } from '../../shared/domain/text.ts';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { useReplica } from '../store/replica.ts';
-import { inTheWay } from '../view/overrule.ts';
+import { getStartBlockers } from '../view/overrule.ts';
 import { CommandForm } from './command-form.tsx';
 import { SelectField } from './fields.tsx';
 import { PrinterOptions, SpoolOptions } from './options.tsx';
 
-const place = z.object({ printer: Id, spool: Id });
+const schema = z.object({ printer: Id, spool: Id });
 
 type StartAnywayProps = Readonly<{ job: Job; printer: string; spool: string }>;
 
 /** Lets an operator override compatibility checks and start a job. */
 export function StartAnyway({ job, printer, spool }: StartAnywayProps) {
   const { id, file } = job;
-  const words = useWords();
+  const words = useTranslator();
   const { t } = words;
   return (
     <CommandForm
       title={t('forms.job.start.title', { id })}
       description={t('forms.job.start.description', { file })}
       submit={t('forms.job.start.submit')}
-      schema={place}
+      schema={schema}
       defaults={{ printer: job.printer ?? printer, spool: job.spool ?? spool }}
       command={(chosen) => {
-        const found = inTheWay(words, useReplica.getState().tables, { job: id, ...chosen });
-        return { type: 'job.start', id, ...chosen, cleared: found?.plate === true, anyway: true };
+        const blockers = getStartBlockers(words, useReplica.getState().tables, { job: id, ...chosen });
+        return { type: 'job.start', id, ...chosen, cleared: blockers?.plate === true, anyway: true };
       }}
     >
       <SelectField name="printer" label={t('forms.fields.printer')}>
@@ -46,21 +46,21 @@ export function StartAnyway({ job, printer, spool }: StartAnywayProps) {
 function Reasons({ job }: Readonly<{ job: string }>) {
   const [printer = '', spool = ''] = useWatch<Record<string, string>>({ name: ['printer', 'spool'] });
   const tables = useReplica((replica) => replica.tables);
-  const words = useWords();
+  const words = useTranslator();
   const { t } = words;
-  const found = inTheWay(words, tables, { job, printer, spool });
+  const blockers = getStartBlockers(words, tables, { job, printer, spool });
   return (
     <div role="status" className="reasons-overruled">
-      {found !== null && found.overruled.length === 0 && found.final.length === 0 && (
+      {blockers !== null && blockers.overruled.length === 0 && blockers.final.length === 0 && (
         <p className="muted">{t('forms.job.start.nothing')}</p>
       )}
       <ReasonList
         title={t('forms.job.start.overruled')}
         icon={TriangleAlert}
-        reasons={found?.overruled ?? []}
+        reasons={blockers?.overruled ?? []}
         final={false}
       />
-      <ReasonList title={t('forms.job.start.final')} icon={CircleAlert} reasons={found?.final ?? []} final />
+      <ReasonList title={t('forms.job.start.final')} icon={CircleAlert} reasons={blockers?.final ?? []} final />
     </div>
   );
 }
@@ -73,7 +73,7 @@ type ReasonListProps = Readonly<{
 }>;
 
 function ReasonList({ title, icon: Icon, reasons, final }: ReasonListProps) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   if (reasons.length === 0) return null;
   return (
     <section className="overruled" data-final={final} aria-label={title}>

@@ -1,11 +1,11 @@
 import { History } from 'lucide-react';
-import { useOffered } from '../store/drafts.ts';
-import { useWords } from '../store/language.ts';
+import { useRecoverableDraft } from '../store/drafts.ts';
+import { useTranslator } from '../store/language.ts';
 
 /** Offers to restore a draft of this form left by a closed window. */
-export function Unfinished() {
-  const { t, dateAndTime } = useWords();
-  const offered = useOffered();
+export function DraftPrompt() {
+  const { t, dateAndTime } = useTranslator();
+  const offered = useRecoverableDraft();
   // Screen readers only announce a live region that existed before its content.
   return (
     <div role="status" className="unfinished">
@@ -13,10 +13,10 @@ export function Unfinished() {
         <p>
           <History aria-hidden size={15} />
           <span>{t('forms.unfinished.said', { when: dateAndTime(offered.at) })}</span>
-          <button type="button" className="button small" onClick={offered.goOn}>
+          <button type="button" className="button small" onClick={offered.restore}>
             {t('forms.unfinished.goOn')}
           </button>
-          <button type="button" className="button small quiet" onClick={offered.forget}>
+          <button type="button" className="button small quiet" onClick={offered.discard}>
             {t('forms.unfinished.forget')}
           </button>
         </p>

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { MAX_MG } from '../../shared/domain/commands.ts';
 import { ENGLISH } from '../../shared/words/words.ts';
-import { issueWords } from './issue-words.ts';
-import { listText, numbersText, numberText } from './texts.ts';
+import { formatIssue } from './issue-words.ts';
+import { formatListInput, formatNumberListInput, formatNumberInput } from './texts.ts';
 import { amounts, blankAsNull, grams, list, MILLIMETRES, optionalId } from './values.ts';
 
 const mg = z.int().min(0, 'must not be negative').max(MAX_MG, 'must be at most 100 kg');
@@ -12,9 +12,9 @@ const amount = grams(mg, '.');
 const german = grams(mg, ',');
 
 /** Returns the first issue in English, or `accepted`. */
-function refusal(schema: z.ZodType, typed: unknown): string {
+function errorFor(schema: z.ZodType, typed: unknown): string {
   const [issue] = schema.safeParse(typed).error?.issues ?? [];
-  return issue ? issueWords(ENGLISH, issue, 'It', 'weightMg') : 'accepted';
+  return issue ? formatIssue(ENGLISH, issue, 'It', 'weightMg') : 'accepted';
 }
 
 describe("grams", () => {
@@ -46,7 +46,7 @@ describe("grams", () => {
     '1 2',
     '.5',
   ])("rejects %s", (typed) => {
-    expect(refusal(amount, typed)).toBe('It must be a number like 120 or 12.5.');
+    expect(errorFor(amount, typed)).toBe('It must be a number like 120 or 12.5.');
   });
 
   it.each([
@@ -54,8 +54,8 @@ describe("grams", () => {
     ['1,000', '1.000'],
     [' 999,125 ', '999.125'],
   ])("rejects as ambiguous %s in English and %s in German", (english, other) => {
-    expect(refusal(amount, english)).toMatch(/^It is ambiguous: enter \d+ or \d+\.\d+\.$/);
-    expect(refusal(german, other)).toContain('is ambiguous');
+    expect(errorFor(amount, english)).toMatch(/^It is ambiguous: enter \d+ or \d+\.\d+\.$/);
+    expect(errorFor(german, other)).toContain('is ambiguous');
     // With the locale's own decimal separator there is no ambiguity.
     expect(amount.parse(other)).toBe(german.parse(english));
   });
@@ -67,26 +67,26 @@ describe("grams", () => {
       expect(schema.parse('1.25')).toBe(1_250);
       expect(schema.parse('1,25')).toBe(1_250);
       expect(schema.parse('1000')).toBe(1_000_000);
-      expect(refusal(schema, '1.000.000')).toMatch(/must be a number/);
+      expect(errorFor(schema, '1.000.000')).toMatch(/must be a number/);
     }
   });
 
   it("reports arbitrarily large values as too large", () => {
-    expect(refusal(amount, '100000.001')).toBe('It must be at most 100 kg.');
-    expect(refusal(amount, '999999999999999')).toBe('It must be at most 100 kg.');
-    expect(refusal(amount, '9'.repeat(400))).toBe('It must be at most 100 kg.');
+    expect(errorFor(amount, '100000.001')).toBe('It must be at most 100 kg.');
+    expect(errorFor(amount, '999999999999999')).toBe('It must be at most 100 kg.');
+    expect(errorFor(amount, '9'.repeat(400))).toBe('It must be at most 100 kg.');
   });
 
   it("reports blank input as empty", () => {
-    expect(refusal(amount, '')).toBe('It must not be empty.');
-    expect(refusal(amount, '   ')).toBe('It must not be empty.');
+    expect(errorFor(amount, '')).toBe('It must not be empty.');
+    expect(errorFor(amount, '   ')).toBe('It must not be empty.');
   });
 
   it("round-trips any formatted amount", () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: MAX_MG }), (mg) => {
-        expect(amount.parse(numberText(mg, '.', 1_000))).toBe(mg);
-        expect(german.parse(numberText(mg, ',', 1_000))).toBe(mg);
+        expect(amount.parse(formatNumberInput(mg, '.', 1_000))).toBe(mg);
+        expect(german.parse(formatNumberInput(mg, ',', 1_000))).toBe(mg);
       }),
     );
   });
@@ -111,10 +111,10 @@ describe("optionalId", () => {
 
   it("trims the id and applies the contract's rules", () => {
     expect(optionalId.parse(' MK4S-1 ')).toBe('MK4S-1');
-    expect(refusal(optionalId, 'x'.repeat(65))).toBe('It must be at most 64 characters.');
-    expect(refusal(optionalId, '__proto__')).toBe('It is a reserved word.');
-    expect(refusal(optionalId, 'a\u0000b')).toBe('It must not contain control characters.');
-    expect(refusal(optionalId, '\ud800')).toBe('It must be well-formed Unicode.');
+    expect(errorFor(optionalId, 'x'.repeat(65))).toBe('It must be at most 64 characters.');
+    expect(errorFor(optionalId, '__proto__')).toBe('It is a reserved word.');
+    expect(errorFor(optionalId, 'a\u0000b')).toBe('It must not contain control characters.');
+    expect(errorFor(optionalId, '\ud800')).toBe('It must be well-formed Unicode.');
   });
 });
 
@@ -127,8 +127,8 @@ describe("amounts", () => {
       const several = amounts(schema, MILLIMETRES, decimal);
       for (const text of [...Object.values(typed), '0.4;0.6'])
         expect(several.parse(text)).toEqual([400, 600]);
-      expect(several.parse(numbersText([400, 600], decimal, 1_000))).toEqual([400, 600]);
-      expect(several.parse(numbersText([400], decimal, 1_000))).toEqual([400]);
+      expect(several.parse(formatNumberListInput([400, 600], decimal, 1_000))).toEqual([400, 600]);
+      expect(several.parse(formatNumberListInput([400], decimal, 1_000))).toEqual([400]);
       expect(several.parse('')).toEqual([]);
     }
   });
@@ -139,7 +139,7 @@ describe("amounts", () => {
   });
 
   it("shows an example for invalid input", () => {
-    expect(refusal(amounts(schema, MILLIMETRES, '.'), '0.4 and 0.6')).toBe(
+    expect(errorFor(amounts(schema, MILLIMETRES, '.'), '0.4 and 0.6')).toBe(
       'It must be numbers like 0.4, 0.6.',
     );
   });
@@ -149,11 +149,11 @@ it("blankAsNull parses blank input as null", () => {
   const known = blankAsNull(z.string().max(2).nullable());
   expect(known.parse(' ')).toBeNull();
   expect(known.parse(' ab ')).toBe('ab');
-  expect(refusal(known, 'abc')).toBe('It must be at most 2 characters.');
+  expect(errorFor(known, 'abc')).toBe('It must be at most 2 characters.');
 });
 
 it("list round-trips items that contain commas", () => {
   const words = list(z.array(z.string()));
   for (const tags of [[], ['dry', 'fast'], ['PLA, dry'], ['PLA, dry', 'fast']])
-    expect(words.parse(listText(tags))).toEqual(tags);
+    expect(words.parse(formatListInput(tags))).toEqual(tags);
 });

@@ -12,9 +12,9 @@ export const optionalId = z
 const NUMBER = /^-?\d+(?:[.,]\d{0,3})?$/;
 
 /** The locale's decimal separator. */
-export type Decimal = '.' | ',';
+export type DecimalSeparator = '.' | ',';
 /** Matches input whose separator could mean thousands or decimals, such as `1.000` in German. */
-const EITHER: Readonly<Record<Decimal, RegExp>> = {
+const AMBIGUOUS: Readonly<Record<DecimalSeparator, RegExp>> = {
   '.': /^-?[1-9]\d{0,2},\d{3}$/,
   ',': /^-?[1-9]\d{0,2}\.\d{3}$/,
 };
@@ -38,41 +38,41 @@ export type Reason =
   | Readonly<{ reason: 'twoWays'; typed: string }>;
 
 /** Returns the number in its stored unit, or the reason it is invalid. */
-function read(text: string, { factor, example }: Unit, decimal: Decimal): number | Reason {
+function parseNumber(text: string, { factor, example }: Unit, decimal: DecimalSeparator): number | Reason {
   const trimmed = text.trim();
   if (trimmed === '') return { reason: 'empty' };
-  if (EITHER[decimal].test(trimmed)) return { reason: 'twoWays', typed: trimmed };
+  if (AMBIGUOUS[decimal].test(trimmed)) return { reason: 'twoWays', typed: trimmed };
   if (!NUMBER.test(trimmed)) return { reason: 'number', example };
   const value = Number(trimmed.replace(',', '.')) * factor;
   // Clamp so the schema reports huge values as too large rather than as not a number.
-  const most = Math.min(Number.MAX_SAFE_INTEGER, Math.max(Number.MIN_SAFE_INTEGER, value));
+  const clamped = Math.min(Number.MAX_SAFE_INTEGER, Math.max(Number.MIN_SAFE_INTEGER, value));
   // Measurements are rounded; a fractional count is left to fail validation.
-  return factor === 1 ? most : Math.round(most);
+  return factor === 1 ? clamped : Math.round(clamped);
 }
 
-const wrong = (context: z.RefinementCtx, reason: Reason) =>
+const addCustomIssue = (context: z.RefinementCtx, reason: Reason) =>
   context.addIssue({ code: 'custom', params: reason });
 
 /** Reports a nested schema's first issue on the field itself, since sub-paths have no input. */
-function pass(context: z.RefinementCtx, { issues: [first] }: z.ZodError): void {
+function forwardIssue(context: z.RefinementCtx, { issues: [first] }: z.ZodError): void {
   if (first) context.addIssue({ ...first, path: [] });
 }
 
 /** Parses a number, converts it to the stored unit and validates it with `schema`. */
-export function amount<S extends z.ZodType<number, number>>(schema: S, unit: Unit, decimal: Decimal) {
+export function amount<S extends z.ZodType<number, number>>(schema: S, unit: Unit, decimal: DecimalSeparator) {
   return z
     .string()
     .transform((text, context) => {
-      const value = read(text, unit, decimal);
+      const value = parseNumber(text, unit, decimal);
       if (typeof value === 'number') return value;
-      wrong(context, value);
+      addCustomIssue(context, value);
       return z.NEVER;
     })
     .pipe(schema);
 }
 
 /** Parses a non-negative weight in grams. */
-export function grams<S extends z.ZodType<number, number>>(schema: S, decimal: Decimal) {
+export function grams<S extends z.ZodType<number, number>>(schema: S, decimal: DecimalSeparator) {
   return z
     .string()
     .refine((text) => !text.trim().startsWith('-'), {
@@ -88,7 +88,7 @@ export function blankAsNull<T>(schema: z.ZodType<T, string> | z.ZodType<T, strin
     if (trimmed === '') return null;
     const parsed = schema.safeParse(trimmed);
     if (parsed.success) return parsed.data;
-    pass(context, parsed.error);
+    forwardIssue(context, parsed.error);
     return z.NEVER;
   });
 }
@@ -96,36 +96,36 @@ export function blankAsNull<T>(schema: z.ZodType<T, string> | z.ZodType<T, strin
 /** Parses a comma- or semicolon-separated list. */
 export function list<S extends z.ZodType>(schema: S) {
   return z.string().transform((text, context): z.output<S> => {
-    const parsed = schema.safeParse(parts(text, text.includes(';') ? ';' : ','));
+    const parsed = schema.safeParse(splitItems(text, text.includes(';') ? ';' : ','));
     if (parsed.success) return parsed.data;
-    pass(context, parsed.error);
+    forwardIssue(context, parsed.error);
     return z.NEVER;
   });
 }
 
 /** Parses a list of numbers. With decimal commas, the separator is a semicolon or a comma plus a space. */
-export function amounts<S extends z.ZodType>(schema: S, unit: Unit, decimal: Decimal) {
+export function amounts<S extends z.ZodType>(schema: S, unit: Unit, decimal: DecimalSeparator) {
   return z.string().transform((text, context): z.output<S> => {
-    const items = parts(text, text.includes(';') ? ';' : decimal === ',' ? /,\s+/ : ',').map((each) =>
-      read(each, unit, decimal),
+    const items = splitItems(text, text.includes(';') ? ';' : decimal === ',' ? /,\s+/ : ',').map((item) =>
+      parseNumber(item, unit, decimal),
     );
-    const unread = items.find((each) => typeof each !== 'number');
-    if (unread !== undefined) {
-      wrong(context, unread.reason === 'number' ? { ...unread, reason: 'numbers' } : unread);
+    const invalid = items.find((item) => typeof item !== 'number');
+    if (invalid !== undefined) {
+      addCustomIssue(context, invalid.reason === 'number' ? { ...invalid, reason: 'numbers' } : invalid);
       return z.NEVER;
     }
     const parsed = schema.safeParse(items);
     if (parsed.success) return parsed.data;
-    pass(context, parsed.error);
+    forwardIssue(context, parsed.error);
     return z.NEVER;
   });
 }
 
-const parts = (text: string, separator: string | RegExp) =>
+const splitItems = (text: string, separator: string | RegExp) =>
   text
     .split(separator)
-    .map((each) => each.trim())
-    .filter((each) => each !== '');
+    .map((item) => item.trim())
+    .filter((item) => item !== '');
 
 const HOURS = /^(\d{1,4}):([0-5]\d)$/;
 
@@ -136,20 +136,20 @@ export function duration<S extends z.ZodType<number, number>>(schema: S) {
     .transform((text, context) => {
       const [, hours, minutes] = HOURS.exec(text.trim()) ?? [];
       if (hours !== undefined && minutes !== undefined) return (Number(hours) * 60 + Number(minutes)) * 60;
-      wrong(context, { reason: 'duration' });
+      addCustomIssue(context, { reason: 'duration' });
       return z.NEVER;
     })
     .pipe(schema);
 }
 
 /** Parses a local date and time into epoch milliseconds. */
-export function localMoment<S extends z.ZodType<number, number>>(schema: S) {
+export function localDateTime<S extends z.ZodType<number, number>>(schema: S) {
   return z
     .string()
     .transform((text, context) => {
       const at = /^\d{4,}-\d\d-\d\dT\d\d:\d\d/.test(text) ? new Date(text).getTime() : Number.NaN;
       if (!Number.isNaN(at)) return at;
-      wrong(context, { reason: 'moment' });
+      addCustomIssue(context, { reason: 'moment' });
       return z.NEVER;
     })
     .pipe(schema);

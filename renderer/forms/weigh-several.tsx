@@ -2,75 +2,75 @@ import { useId, useLayoutEffect, useRef } from 'react';
 import type { Spool } from '../../shared/domain/model.ts';
 import { BusyButton } from '../parts/busy-button.tsx';
 import { FormHealth } from '../parts/form-health.tsx';
-import { FormSaid } from '../parts/form-said.tsx';
+import { FormError } from '../parts/form-said.tsx';
 import { Modal } from '../parts/modal.tsx';
-import { SpoolLine } from '../parts/spool-line.tsx';
+import { SpoolLabel } from '../parts/spool-line.tsx';
 import { closeDialog } from '../store/desk.ts';
-import { useWords } from '../store/language.ts';
-import { leaveForm } from '../store/leave-form.ts';
+import { useTranslator } from '../store/language.ts';
+import { closeForm } from '../store/leave-form.ts';
 import { useReplica } from '../store/replica.ts';
-import { outcomeWords } from '../view/outcome.ts';
-import { Unfinished } from './unfinished.tsx';
+import { formatOutcome } from '../view/outcome.ts';
+import { DraftPrompt } from './unfinished.tsx';
 import { useWeighing } from './use-weighing.ts';
-import type { WeighingHere } from './use-weighing.ts';
+import type { WeighingController } from './use-weighing.ts';
 
 /** Weighs spools one by one; Enter saves and advances. Each weight is a separate command. */
-export function WeighSeveral({ ids }: Readonly<{ ids: readonly string[] }>) {
-  const words = useWords();
+export function WeighSpools({ ids }: Readonly<{ ids: readonly string[] }>) {
+  const words = useTranslator();
   const { t, number } = words;
-  const here = useWeighing(ids);
+  const controller = useWeighing(ids);
   const close = () => {
-    const outcome = outcomeWords(words, { kind: 'unknown' });
+    const outcome = formatOutcome(words, { kind: 'unknown' });
     // A command in flight reports its own outcome.
-    leaveForm(
-      here.busy ? null : here.doubt,
+    closeForm(
+      controller.busy ? null : controller.unconfirmed,
       t('forms.outcome', { title: t('filament.weighing.title'), outcome }),
     );
   };
-  const { at, weighed } = here.weighing;
+  const { at, weighed } = controller.weighing;
   const id = ids[at];
   const spool = useReplica(({ tables }) => (id === undefined ? undefined : tables.spools.get(id)));
   return (
     <Modal title={t('filament.weighing.title')} description={t('filament.weighing.text')} onClose={close}>
       {id === undefined ? (
-        <Over weighed={weighed} />
+        <WeighingSummary weighed={weighed} />
       ) : (
         <form
           noValidate
           onSubmit={(event) => {
             event.preventDefault();
-            here.save();
+            controller.save();
           }}
         >
-          <Unfinished />
+          <DraftPrompt />
           <div className="weighing-spool">
-            <SpoolLine id={id} />
+            <SpoolLabel id={id} />
             <span className="muted">
               {t('filament.weighing.step', { at: number(at + 1), all: number(ids.length) })}
             </span>
           </div>
           {spool === undefined || spool.retired ? (
             <p role="alert">
-              {t('filament.weighing.gone', { id })} {here.said}
+              {t('filament.weighing.gone', { id })} {controller.errorMessage}
             </p>
           ) : (
-            <Scales key={id} spool={spool} here={here} />
+            <WeightFields key={id} spool={spool} controller={controller} />
           )}
           <FormHealth fields />
           <p role="status" className="muted weighing-saved">
-            {here.saved}
+            {controller.saved}
           </p>
           <footer className="modal-foot">
-            <button type="button" className="button weighing-back" disabled={at === 0} onClick={here.back}>
+            <button type="button" className="button weighing-back" disabled={at === 0} onClick={controller.back}>
               {t('filament.weighing.back')}
             </button>
-            <button type="button" className="button" onClick={here.skip}>
+            <button type="button" className="button" onClick={controller.skip}>
               {t('filament.weighing.skip')}
             </button>
             {spool !== undefined && !spool.retired && (
-              <BusyButton type="submit" kind="primary" busy={here.busy}>
+              <BusyButton type="submit" kind="primary" busy={controller.busy}>
                 {t(
-                  here.doubt
+                  controller.unconfirmed
                     ? 'filament.weighing.again'
                     : at + 1 < ids.length
                       ? 'filament.weighing.next'
@@ -85,8 +85,8 @@ export function WeighSeveral({ ids }: Readonly<{ ids: readonly string[] }>) {
   );
 }
 
-function Over({ weighed }: Readonly<{ weighed: number }>) {
-  const { t, number } = useWords();
+function WeighingSummary({ weighed }: Readonly<{ weighed: number }>) {
+  const { t, number } = useTranslator();
   const close = useRef<HTMLButtonElement>(null);
   useLayoutEffect(() => close.current?.focus(), []);
   return (
@@ -105,16 +105,16 @@ function Over({ weighed }: Readonly<{ weighed: number }>) {
   );
 }
 
-function Scales({ spool, here }: Readonly<{ spool: Spool; here: WeighingHere }>) {
-  const { t, grams } = useWords();
+function WeightFields({ spool, controller }: Readonly<{ spool: Spool; controller: WeighingController }>) {
+  const { t, grams } = useTranslator();
   const fieldId = useId();
   const field = useRef<HTMLInputElement>(null);
-  const { weight, withReel } = here.weighing;
+  const { weight, withReel } = controller.weighing;
   const reelMg = useReplica(
     ({ tables }) => spool.emptyReelMg ?? tables.filaments.get(spool.filament)?.emptyReelMg ?? null,
   );
   // Focus the input for each new spool and after an error.
-  useLayoutEffect(() => field.current?.focus(), [here.said]);
+  useLayoutEffect(() => field.current?.focus(), [controller.errorMessage]);
   const reelHint =
     reelMg === null ? t('filament.weighing.noReel') : t('filament.weighing.reel', { reel: grams(reelMg) });
   return (
@@ -123,7 +123,7 @@ function Scales({ spool, here }: Readonly<{ spool: Spool; here: WeighingHere }>)
         {t('filament.weighing.now', { remaining: grams(spool.remainingMg), total: grams(spool.totalMg) })}{' '}
         {spool.reservedMg > 0 && t('filament.weighing.reserved', { amount: grams(spool.reservedMg) })}
       </p>
-      <fieldset className="fields" disabled={here.doubt !== null}>
+      <fieldset className="fields" disabled={controller.unconfirmed !== null}>
         <div className="field">
           <label htmlFor={fieldId}>{t(withReel ? 'filament.weighing.gross' : 'filament.weighing.net')}</label>
           <input
@@ -135,11 +135,11 @@ function Scales({ spool, here }: Readonly<{ spool: Spool; here: WeighingHere }>)
             className="numeric"
             autoComplete="off"
             // `disabled` would drop the focus.
-            readOnly={here.busy}
+            readOnly={controller.busy}
             value={weight}
-            aria-invalid={here.said !== null}
+            aria-invalid={controller.errorMessage !== null}
             aria-describedby={`${fieldId}-below ${fieldId}-said`}
-            onChange={(event) => here.type(event.target.value)}
+            onChange={(event) => controller.setWeight(event.target.value)}
           />
           <p id={`${fieldId}-below`} className="hint">
             {withReel ? reelHint : t('filament.weighing.netHint')}
@@ -149,13 +149,13 @@ function Scales({ spool, here }: Readonly<{ spool: Spool; here: WeighingHere }>)
           <input
             type="checkbox"
             checked={withReel}
-            aria-disabled={here.busy}
-            onChange={(event) => here.weighWithReel(event.target.checked)}
+            aria-disabled={controller.busy}
+            onChange={(event) => controller.setWithReel(event.target.checked)}
           />
           {t('filament.weighing.withReel')}
         </label>
       </fieldset>
-      <FormSaid id={`${fieldId}-said`} sentence={here.said} />
+      <FormError id={`${fieldId}-said`} message={controller.errorMessage} />
     </>
   );
 }

@@ -1,18 +1,18 @@
 import { expect, it } from 'vitest';
-import { refusedField, refusedPart } from './refused-field.ts';
+import { refusedField, unwrapBatchRefusal } from './refused-field.ts';
 import { SCHEMAS } from './use-schemas.ts';
-import { weighing } from './weighing.ts';
+import { buildWeighCommand } from './weighing.ts';
 
 const typed = { withReel: 'yes', remainingMg: '', grossMg: '1012,5', emptyReelMg: '212', note: 'new scales' };
 
 it("builds a single command if the reel weight is known", () => {
-  expect(weighing('S-1', SCHEMAS[','].spoolWeigh.parse(typed))).toEqual({
+  expect(buildWeighCommand('S-1', SCHEMAS[','].spoolWeigh.parse(typed))).toEqual({
     ...{ type: 'spool.weigh', id: 'S-1', grossMg: 1_012_500, note: 'new scales' },
   });
 });
 
 it("saves a newly entered reel weight in the same batch", () => {
-  expect(weighing('S-1', SCHEMAS[','].spoolWeighReel.parse(typed))).toEqual({
+  expect(buildWeighCommand('S-1', SCHEMAS[','].spoolWeighReel.parse(typed))).toEqual({
     type: 'batch',
     commands: [
       { type: 'spool.edit', id: 'S-1', emptyReelMg: 212_000 },
@@ -23,14 +23,14 @@ it("saves a newly entered reel weight in the same batch", () => {
 
 it("requires the reel weight only for a gross weight", () => {
   const without = { ...typed, withReel: '', remainingMg: '400', grossMg: '', emptyReelMg: '' };
-  expect(weighing('S-1', SCHEMAS['.'].spoolWeighReel.parse(without))).toMatchObject({ remainingMg: 400_000 });
+  expect(buildWeighCommand('S-1', SCHEMAS['.'].spoolWeighReel.parse(without))).toMatchObject({ remainingMg: 400_000 });
   const { error } = SCHEMAS['.'].spoolWeighReel.safeParse({ ...typed, grossMg: '900', emptyReelMg: '' });
   expect(error?.issues.map(({ path }) => path[0])).toEqual(['emptyReelMg']);
 });
 
 it("maps a refusal inside the batch to its field", () => {
   const refusal = { code: 'underReel', params: { spool: 'S-1', emptyReelMg: 212_000 } } as const;
-  const part = refusedPart({ code: 'inBatch', params: { at: 1, refusal } });
+  const part = unwrapBatchRefusal({ code: 'inBatch', params: { at: 1, refusal } });
   expect(part).toEqual(refusal);
   expect(refusedField(part, new Set(['grossMg', 'emptyReelMg']))).toBe('grossMg');
 });

@@ -9,7 +9,7 @@ type Weighing = Readonly<{
 }>;
 
 /** Builds the weigh command. A new reel weight is saved atomically with it. */
-export function weighing(id: string, { emptyReelMg, ...weight }: Weighing): CommandInput {
+export function buildWeighCommand(id: string, { emptyReelMg, ...weight }: Weighing): CommandInput {
   const weigh = { type: 'spool.weigh', id, ...weight } as const;
   if (emptyReelMg === undefined) return weigh;
   return { type: 'batch', commands: [{ type: 'spool.edit', id, emptyReelMg }, weigh] };

@@ -1,11 +1,11 @@
 import { FileUp } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { Trans } from 'react-i18next';
-import { useWords } from '../store/language.ts';
-import type { Chosen } from './import-steps.ts';
+import { useTranslator } from '../store/language.ts';
+import type { SelectedFile } from './import-steps.ts';
 
 type FileDropProps = Readonly<{
-  chosen: Chosen | null;
+  chosen: SelectedFile | null;
   /** Whether another file may be chosen now. */
   enabled: boolean;
   onFile: (file: File) => void;
@@ -14,10 +14,10 @@ type FileDropProps = Readonly<{
 /** Drop zone and file picker. Shows the selected file's name. */
 export function FileDrop({ chosen, enabled, onFile }: FileDropProps) {
   const input = useRef<HTMLInputElement>(null);
-  const { t, dateAndTime } = useWords();
-  const over = useWindowDrop(enabled, onFile);
+  const { t, dateAndTime } = useTranslator();
+  const isDragOver = useWindowDrop(enabled, onFile);
   return (
-    <div className="file-drop" data-over={over} data-chosen={chosen !== null}>
+    <div className="file-drop" data-over={isDragOver} data-chosen={chosen !== null}>
       <FileUp aria-hidden size={chosen === null ? 26 : 18} />
       {chosen === null ? (
         <p>
@@ -65,24 +65,24 @@ export function FileDrop({ chosen, enabled, onFile }: FileDropProps) {
  * dialog.
  */
 function useWindowDrop(enabled: boolean, onFile: (file: File) => void): boolean {
-  const [over, setOver] = useState(false);
-  const taking = useRef({ enabled, onFile });
+  const [isDragOver, setDragOver] = useState(false);
+  const latest = useRef({ enabled, onFile });
   useEffect(() => {
-    taking.current = { enabled, onFile };
+    latest.current = { enabled, onFile };
   });
   useEffect(() => {
     const drag = (event: DragEvent) => {
       event.preventDefault();
-      setOver(taking.current.enabled);
+      setDragOver(latest.current.enabled);
     };
     const leave = (event: DragEvent) => {
-      if (event.relatedTarget === null) setOver(false);
+      if (event.relatedTarget === null) setDragOver(false);
     };
     const drop = (event: DragEvent) => {
       event.preventDefault();
-      setOver(false);
+      setDragOver(false);
       const [file] = event.dataTransfer?.files ?? [];
-      if (file !== undefined && taking.current.enabled) taking.current.onFile(file);
+      if (file !== undefined && latest.current.enabled) latest.current.onFile(file);
     };
     addEventListener('dragover', drag);
     addEventListener('dragleave', leave);
@@ -93,5 +93,5 @@ function useWindowDrop(enabled: boolean, onFile: (file: File) => void): boolean 
       removeEventListener('drop', drop);
     };
   }, []);
-  return over;
+  return isDragOver;
 }

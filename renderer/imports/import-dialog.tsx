@@ -1,21 +1,21 @@
 import { CircleCheck, LoaderCircle } from 'lucide-react';
 import { BusyButton } from '../parts/busy-button.tsx';
 import { FormHealth } from '../parts/form-health.tsx';
-import { FormSaid } from '../parts/form-said.tsx';
+import { FormError } from '../parts/form-said.tsx';
 import { Modal } from '../parts/modal.tsx';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { FileDrop } from './file-drop.tsx';
 import { isReady } from './import-steps.ts';
 import { PlanView } from './plan-view.tsx';
-import { type Import, useImport } from './use-import.ts';
+import { type ImportController, useImport } from './use-import.ts';
 
 /** Lets the user select a file, preview its changes and import it atomically. */
 export function ImportDialog() {
-  const bring = useImport();
-  const { step, choose, close } = bring;
-  const { t } = useWords();
+  const importer = useImport();
+  const { step, choose, close } = importer;
+  const { t } = useTranslator();
   const { chosen } = step;
-  const isFree = step.step === 'choose' || step.step === 'looked' || step.step === 'done';
+  const canChooseFile = step.step === 'choose' || step.step === 'looked' || step.step === 'done';
   return (
     <Modal
       title={t('imports.title')}
@@ -25,22 +25,22 @@ export function ImportDialog() {
       wide
       onClose={close}
     >
-      <FileDrop chosen={chosen} enabled={isFree} onFile={choose} />
-      <Said bring={bring} />
+      <FileDrop chosen={chosen} enabled={canChooseFile} onFile={choose} />
+      <ImportStatus importer={importer} />
       {(step.step === 'looked' || (step.step === 'sending' && step.planned !== null)) &&
         step.planned !== null && (
-          <PlanView planned={step.planned} enabled={step.step === 'looked'} onKind={bring.takeAs} />
+          <PlanView planned={step.planned} enabled={step.step === 'looked'} onKind={importer.setKind} />
         )}
       <FormHealth fields={false} />
-      <Foot bring={bring} />
+      <ImportFooter importer={importer} />
     </Modal>
   );
 }
 
 /** Progress or result. The live regions are always mounted so screen readers announce them. */
-function Said({ bring: { step } }: Readonly<{ bring: Import }>) {
-  const { t } = useWords();
-  const wrong = step.step === 'choose' || step.step === 'looked' ? step.said : null;
+function ImportStatus({ importer: { step } }: Readonly<{ importer: ImportController }>) {
+  const { t } = useTranslator();
+  const error = step.step === 'choose' || step.step === 'looked' ? step.said : null;
   return (
     <>
       <div role="status" className="import-status">
@@ -57,29 +57,29 @@ function Said({ bring: { step } }: Readonly<{ bring: Import }>) {
           </p>
         )}
       </div>
-      <FormSaid sentence={step.step === 'doubt' ? step.words : wrong} />
+      <FormError message={step.step === 'doubt' ? step.words : error} />
     </>
   );
 }
 
-function Foot({ bring: { step, send, close } }: Readonly<{ bring: Import }>) {
-  const { t } = useWords();
+function ImportFooter({ importer: { step, send, close } }: Readonly<{ importer: ImportController }>) {
+  const { t } = useTranslator();
   const isDone = step.step === 'done';
-  const isNothing = step.step === 'looked' && !isReady(step);
+  const hasNothingToImport = step.step === 'looked' && !isReady(step);
   const { left, leftOut } = ('planned' in step ? step.planned : null) ?? {};
-  const whole = leftOut === undefined ? 'imports.importAll' : 'imports.importRest';
-  const bringIn = left === undefined ? whole : 'imports.importPart';
+  const finalKey = leftOut === undefined ? 'imports.importAll' : 'imports.importRest';
+  const submitKey = left === undefined ? finalKey : 'imports.importPart';
   return (
     <footer className="modal-foot">
       {!isDone && (
         <button type="button" className="button" onClick={close}>
-          {t(isNothing || step.step === 'doubt' ? 'imports.close' : 'imports.cancel')}
+          {t(hasNothingToImport || step.step === 'doubt' ? 'imports.close' : 'imports.cancel')}
         </button>
       )}
       {/* The same button serves every step, so it keeps the focus. */}
       {(isReady(step) || step.step === 'sending' || step.step === 'doubt' || isDone) && (
         <BusyButton kind="primary" busy={step.step === 'sending'} onClick={isDone ? close : send}>
-          {t(isDone ? 'imports.done' : step.step === 'doubt' ? 'imports.checkAgain' : bringIn)}
+          {t(isDone ? 'imports.done' : step.step === 'doubt' ? 'imports.checkAgain' : submitKey)}
         </BusyButton>
       )}
     </footer>

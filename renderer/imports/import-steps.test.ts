@@ -1,40 +1,40 @@
 import { describe, expect, it } from 'vitest';
-import type { Planned } from '../../shared/contract/files.ts';
+import type { ImportPreview } from '../../shared/contract/files.ts';
 import { ENGLISH } from '../../shared/words/words.ts';
 import {
   afterLoad,
-  afterLook,
-  afterLoss,
+  afterPreview,
+  afterFileLost,
   afterSend,
-  CHOOSE,
+  INITIAL_STEP,
   commandOf,
   draftOf,
   isReady,
 } from './import-steps.ts';
 
 const CHOSEN = { name: 'printers.csv', file: null, kind: null };
-const planned: Planned = {
+const planned: ImportPreview = {
   ...{ kind: 'printers', sure: true, creates: [{ line: 2, id: 'P1' }], changes: [], errors: [] },
   ...{ warnings: [], ignored: [], counts: { creates: 1, changes: 0, same: 0, errors: 0, warnings: 0 } },
   commands: [{ type: 'printer.create', id: 'P1', maker: 'Prusa', model: 'MK4S' }],
 };
-const looked = afterLook(ENGLISH, CHOSEN, { ok: true, planned });
+const previewed = afterPreview(ENGLISH, CHOSEN, { ok: true, planned });
 
 describe("preview", () => {
   it("can be submitted as one batch", () => {
-    expect(isReady(looked)).toBe(true);
+    expect(isReady(previewed)).toBe(true);
     expect(commandOf(planned)).toEqual({ type: 'batch', commands: planned.commands });
   });
 
   it("cannot be submitted without commands", () => {
-    expect(isReady(afterLook(ENGLISH, CHOSEN, { ok: true, planned: { ...planned, commands: [] } }))).toBe(
+    expect(isReady(afterPreview(ENGLISH, CHOSEN, { ok: true, planned: { ...planned, commands: [] } }))).toBe(
       false,
     );
-    expect(isReady(CHOOSE)).toBe(false);
+    expect(isReady(INITIAL_STEP)).toBe(false);
   });
 
   it("returns to file selection with the reason if it fails", () => {
-    expect(afterLook(ENGLISH, CHOSEN, { ok: false, why: { code: 'unreadable' } })).toMatchObject({
+    expect(afterPreview(ENGLISH, CHOSEN, { ok: false, why: { code: 'unreadable' } })).toMatchObject({
       step: 'choose',
       said: expect.stringMatching(/cannot be read/) as string,
     });
@@ -45,19 +45,19 @@ describe("after a reload", () => {
   const values = { name: 'printers.csv' };
 
   it("starts over without a draft, or previews the saved file as its saved kind", () => {
-    expect(afterLoad(ENGLISH, null)).toBe(CHOOSE);
-    expect(afterLoad(ENGLISH, { values: {}, doubt: null })).toBe(CHOOSE);
+    expect(afterLoad(ENGLISH, null)).toBe(INITIAL_STEP);
+    expect(afterLoad(ENGLISH, { values: {}, doubt: null })).toBe(INITIAL_STEP);
     const chosen = { ...CHOSEN, kind: 'spools' } as const;
     expect(afterLoad(ENGLISH, { values: draftOf(chosen), doubt: null })).toEqual({ step: 'looking', chosen });
   });
 
   it("asks for the file again if it is missing", () => {
-    expect(afterLoss(ENGLISH, CHOSEN, null)).toMatchObject({
+    expect(afterFileLost(ENGLISH, CHOSEN, null)).toMatchObject({
       step: 'choose',
       said: expect.stringMatching(/Choose printers\.csv again/) as string,
     });
     // Must not claim that nothing was imported if the outcome is unknown.
-    expect(afterLoss(ENGLISH, CHOSEN, 'It was sent.')).toMatchObject({ said: 'It was sent.' });
+    expect(afterFileLost(ENGLISH, CHOSEN, 'It was sent.')).toMatchObject({ said: 'It was sent.' });
   });
 
   it("offers to check on an unconfirmed import", () => {

@@ -1,15 +1,15 @@
 /** The import dialog's state machine, as pure functions. */
-import { FILE_KINDS, type FileKind, type Planned } from '../../shared/contract/files.ts';
-import type { Words } from '../../shared/words/words.ts';
+import { FILE_KINDS, type FileKind, type ImportPreview } from '../../shared/contract/files.ts';
+import type { Translator } from '../../shared/words/words.ts';
 import type { CommandInput } from '../../shared/domain/commands.ts';
 import type { Outcome } from '../store/commander.ts';
 import type { Draft } from '../store/desk.ts';
 import type { DraftValues } from '../store/draft-shelf.ts';
-import type { Looked } from '../store/files.ts';
-import { notLookedWords } from '../view/file-words.ts';
-import { doneWords, notBroughtIn } from '../view/import-words.ts';
+import type { PreviewResult } from '../store/files.ts';
+import { formatPreviewError } from '../view/file-words.ts';
+import { formatImportResult, formatImportFailure } from '../view/import-words.ts';
 
-export type Chosen = Readonly<{
+export type SelectedFile = Readonly<{
   name: string;
   /** Null if it was selected in an earlier window and has not been restored from storage. */
   file: File | null;
@@ -19,26 +19,26 @@ export type Chosen = Readonly<{
   kept?: true;
 }>;
 
-export type Step =
-  | Readonly<{ step: 'choose'; said: string | null; chosen: Chosen | null }>
-  | Readonly<{ step: 'looking'; chosen: Chosen }>
-  | Readonly<{ step: 'looked'; chosen: Chosen; planned: Planned; said: string | null }>
-  | Readonly<{ step: 'sending'; chosen: Chosen; planned: Planned | null }>
+export type ImportStep =
+  | Readonly<{ step: 'choose'; said: string | null; chosen: SelectedFile | null }>
+  | Readonly<{ step: 'looking'; chosen: SelectedFile }>
+  | Readonly<{ step: 'looked'; chosen: SelectedFile; planned: ImportPreview; said: string | null }>
+  | Readonly<{ step: 'sending'; chosen: SelectedFile; planned: ImportPreview | null }>
   /** The outcome is unknown. Retrying with the same key resolves it. */
-  | Readonly<{ step: 'doubt'; chosen: Chosen; words: string }>
+  | Readonly<{ step: 'doubt'; chosen: SelectedFile; words: string }>
   /** `partly`: some records were skipped. */
-  | Readonly<{ step: 'done'; chosen: Chosen; words: string; partly?: true }>;
+  | Readonly<{ step: 'done'; chosen: SelectedFile; words: string; partly?: true }>;
 
-export const CHOOSE: Step = { step: 'choose', said: null, chosen: null };
+export const INITIAL_STEP: ImportStep = { step: 'choose', said: null, chosen: null };
 
 /** The draft values for a selected file. Its content is stored separately. */
-export const draftOf = ({ name, kind }: Chosen): DraftValues => ({ name, ...(kind !== null && { kind }) });
+export const draftOf = ({ name, kind }: SelectedFile): DraftValues => ({ name, ...(kind !== null && { kind }) });
 
 /** Returns the step to resume at after a reload. */
-export function afterLoad(words: Words, draft: Draft | null): Step {
+export function afterLoad(words: Translator, draft: Draft | null): ImportStep {
   const name = draft?.values['name'];
-  if (name === undefined) return CHOOSE;
-  const kind = FILE_KINDS.find((each) => each === draft?.values['kind']) ?? null;
+  if (name === undefined) return INITIAL_STEP;
+  const kind = FILE_KINDS.find((candidate) => candidate === draft?.values['kind']) ?? null;
   const chosen = { name, file: null, kind };
   return draft?.doubt ? afterSend(words, chosen, null, { kind: 'unknown' }) : { step: 'looking', chosen };
 }
@@ -47,37 +47,37 @@ export function afterLoad(words: Words, draft: Draft | null): Step {
  * Returns the step for a file that could not be restored.
  * @param message warning to show if an earlier import is unconfirmed
  */
-export function afterLoss(words: Words, { name }: Chosen, said: string | null): Step {
-  return { step: 'choose', said: said ?? words.t('imports.chooseAgain', { file: name }), chosen: null };
+export function afterFileLost(words: Translator, { name }: SelectedFile, message: string | null): ImportStep {
+  return { step: 'choose', said: message ?? words.t('imports.chooseAgain', { file: name }), chosen: null };
 }
 
 /** Wraps the plan in one atomic batch. */
-export function commandOf({ commands }: Planned): CommandInput {
+export function commandOf({ commands }: ImportPreview): CommandInput {
   return { type: 'batch', commands };
 }
 
 /** @param message the reason for previewing the file again, if any */
-export function afterLook(words: Words, chosen: Chosen, looked: Looked, said: string | null = null): Step {
-  return looked.ok
-    ? { step: 'looked', chosen, planned: looked.planned, said }
-    : { step: 'choose', said: notLookedWords(words, looked.why), chosen };
+export function afterPreview(words: Translator, chosen: SelectedFile, preview: PreviewResult, message: string | null = null): ImportStep {
+  return preview.ok
+    ? { step: 'looked', chosen, planned: preview.planned, said: message }
+    : { step: 'choose', said: formatPreviewError(words, preview.why), chosen };
 }
 
 /** @param planned the submitted plan, or null after a reload */
-export function afterSend(words: Words, chosen: Chosen, planned: Planned | null, outcome: Outcome): Step {
+export function afterSend(words: Translator, chosen: SelectedFile, planned: ImportPreview | null, outcome: Outcome): ImportStep {
   switch (outcome.kind) {
     case 'accepted':
       return {
         step: 'done',
         chosen,
-        words: planned === null ? words.t('imports.did.all') : doneWords(words, planned),
+        words: planned === null ? words.t('imports.did.all') : formatImportResult(words, planned),
         ...(planned?.leftOut !== undefined && { partly: true as const }),
       };
     case 'unknown':
       return { step: 'doubt', chosen, words: words.t('imports.unknown') };
     default: {
-      const said = notBroughtIn(words, outcome);
-      return planned === null ? { step: 'choose', said, chosen } : { step: 'looked', chosen, planned, said };
+      const message = formatImportFailure(words, outcome);
+      return planned === null ? { step: 'choose', said: message, chosen } : { step: 'looked', chosen, planned, said: message };
     }
   }
 }
@@ -86,10 +86,10 @@ export function afterSend(words: Words, chosen: Chosen, planned: Planned | null,
  * Whether more of the file may remain to be imported.
  * @param planned the submitted plan, if known
  */
-export const goesOn = ({ kind }: Chosen, planned: Planned | null): boolean =>
+export const hasMoreParts = ({ kind }: SelectedFile, planned: ImportPreview | null): boolean =>
   planned === null ? kind === 'everything' : planned.left !== undefined;
 
 /** Whether the step has a plan that can be submitted. */
-export function isReady(step: Step): step is Extract<Step, { step: 'looked' }> {
+export function isReady(step: ImportStep): step is Extract<ImportStep, { step: 'looked' }> {
   return step.step === 'looked' && step.planned.commands.length > 0;
 }

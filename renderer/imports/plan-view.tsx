@@ -1,13 +1,13 @@
 import { CircleAlert, TriangleAlert } from 'lucide-react';
 import { useId } from 'react';
 import { FILE_KINDS } from '../../shared/contract/files.ts';
-import type { FileKind, FileNote, Planned } from '../../shared/contract/files.ts';
-import { Sentence } from '../parts/sentence.tsx';
-import { useWords } from '../store/language.ts';
-import { noteWords, placeWords, planWords, rowsOf, wholeOf } from '../view/import-words.ts';
+import type { FileKind, FileNote, ImportPreview } from '../../shared/contract/files.ts';
+import { TextWithIds } from '../parts/sentence.tsx';
+import { useTranslator } from '../store/language.ts';
+import { formatImportIssue, formatFilePosition, formatImportPlan, toPreviewRows, formatFileError } from '../view/import-words.ts';
 
 type PlanViewProps = Readonly<{
-  planned: Planned;
+  planned: ImportPreview;
   enabled: boolean;
   /** Called when the user overrides the detected file kind. */
   onKind: (kind: FileKind) => void;
@@ -15,7 +15,7 @@ type PlanViewProps = Readonly<{
 
 /** Import preview: a summary followed by the changes per record, or by the errors. */
 export function PlanView({ planned, enabled, onKind }: PlanViewProps) {
-  const words = useWords();
+  const words = useTranslator();
   const { t } = words;
   const { errors, warnings, ignored, counts } = planned;
   return (
@@ -23,13 +23,13 @@ export function PlanView({ planned, enabled, onKind }: PlanViewProps) {
       <KindField planned={planned} enabled={enabled} onKind={onKind} />
       <p className="plan-summary" role="status" data-wrong={counts.errors > 0}>
         {counts.errors > 0 && <CircleAlert aria-hidden size={16} />}
-        {planWords(words, planned)}
+        {formatImportPlan(words, planned)}
       </p>
       {ignored.length > 0 && (
         <p className="muted plan-ignored">{t('imports.ignored', { columns: ignored.join(', ') })}</p>
       )}
       {counts.errors > 0 ? (
-        wholeOf(words, planned) === null && (
+        formatFileError(words, planned) === null && (
           <Notes title={t('imports.whatIsWrong')} notes={errors} more={counts.errors - errors.length} wrong />
         )
       ) : (
@@ -44,7 +44,7 @@ export function PlanView({ planned, enabled, onKind }: PlanViewProps) {
 
 function KindField({ planned: { kind, sure }, enabled, onKind }: PlanViewProps) {
   const id = useId();
-  const { t } = useWords();
+  const { t } = useTranslator();
   return (
     <div className="field plan-kind">
       <label htmlFor={id}>{t('imports.what')}</label>
@@ -54,14 +54,14 @@ function KindField({ planned: { kind, sure }, enabled, onKind }: PlanViewProps) 
         disabled={!enabled}
         aria-describedby={sure ? undefined : `${id}-below`}
         onChange={(event) => {
-          const chosen = FILE_KINDS.find((each) => each === event.target.value);
+          const chosen = FILE_KINDS.find((option) => option === event.target.value);
           if (chosen !== undefined) onKind(chosen);
         }}
       >
         {kind === null && <option value="">{t('imports.notRecognised')}</option>}
-        {FILE_KINDS.map((each) => (
-          <option key={each} value={each}>
-            {t(`imports.kinds.${each}`)}
+        {FILE_KINDS.map((option) => (
+          <option key={option} value={option}>
+            {t(`imports.kinds.${option}`)}
           </option>
         ))}
       </select>
@@ -78,7 +78,7 @@ type NotesProps = Readonly<{ title: string; notes: readonly FileNote[]; more: nu
 
 function Notes({ title, notes, more, wrong = false }: NotesProps) {
   const id = useId();
-  const words = useWords();
+  const words = useTranslator();
   const { t, number } = words;
   return (
     <section aria-labelledby={id}>
@@ -90,8 +90,8 @@ function Notes({ title, notes, more, wrong = false }: NotesProps) {
         {notes.map((note, n) => (
           // Messages are not unique.
           <li key={`${n} ${note.message}`}>
-            {placeWords(words, note) !== '' && <span className="plan-place">{placeWords(words, note)}</span>}
-            <span>{noteWords(words, note)}</span>
+            {formatFilePosition(words, note) !== '' && <span className="plan-place">{formatFilePosition(words, note)}</span>}
+            <span>{formatImportIssue(words, note)}</span>
           </li>
         ))}
         {more > 0 && <li className="muted">{t('imports.more', { number: number(more) })}</li>}
@@ -100,8 +100,8 @@ function Notes({ title, notes, more, wrong = false }: NotesProps) {
   );
 }
 
-function Rows({ planned }: Readonly<{ planned: Planned }>) {
-  const words = useWords();
+function Rows({ planned }: Readonly<{ planned: ImportPreview }>) {
+  const words = useTranslator();
   const { t, number } = words;
   const { creates, changes, counts } = planned;
   const more = counts.creates + counts.changes - creates.length - changes.length;
@@ -117,16 +117,16 @@ function Rows({ planned }: Readonly<{ planned: Planned }>) {
           </tr>
         </thead>
         <tbody>
-          {rowsOf(words, planned).map(({ where, id, isNew, words: said }, n) => (
+          {toPreviewRows(words, planned).map(({ where, id, isNew, words: description }, n) => (
             <tr key={`${n} ${id}`}>
               <th scope="row">
-                <Sentence>{id}</Sentence>
+                <TextWithIds>{id}</TextWithIds>
               </th>
               <td>
                 <span className="plan-mark" data-new={isNew}>
                   {t(isNew ? 'imports.isNew' : 'imports.changes')}
                 </span>{' '}
-                {said}
+                {description}
               </td>
               <td className="muted">{where}</td>
             </tr>

@@ -1,35 +1,35 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
-import type { FileKind, Planned } from '../../shared/contract/files.ts';
+import type { FileKind, ImportPreview } from '../../shared/contract/files.ts';
 import { newKey } from '../store/commander.ts';
-import { useCommander } from '../store/commander-context.ts';
-import { closeDialog, keepDraft, noticesFromNow, useDesk } from '../store/desk.ts';
-import { saidAtFirst } from '../forms/said-at-first.ts';
-import { useWords } from '../store/language.ts';
-import type { Doubt } from '../store/desk.ts';
+import { useCommandClient } from '../store/commander-context.ts';
+import { closeDialog, saveDraft, createShopNotifier, useUiStore } from '../store/desk.ts';
+import { formatDraftWarning } from '../forms/said-at-first.ts';
+import { useTranslator } from '../store/language.ts';
+import type { UnconfirmedCommand } from '../store/desk.ts';
 import { useFiles } from '../store/files.ts';
-import { keepFile, keptFile } from '../store/kept-file.ts';
-import { leaveForm } from '../store/leave-form.ts';
+import { saveDraftFile, loadDraftFile } from '../store/kept-file.ts';
+import { closeForm } from '../store/leave-form.ts';
 import { useReplica } from '../store/replica.ts';
-import { outcomeWords } from '../view/outcome.ts';
+import { formatOutcome } from '../view/outcome.ts';
 import {
   afterLoad,
-  afterLook,
-  afterLoss,
-  type Chosen,
+  afterPreview,
+  afterFileLost,
+  type SelectedFile,
   afterSend,
   commandOf,
   draftOf,
-  goesOn,
+  hasMoreParts,
   isReady,
-  type Step,
+  type ImportStep,
 } from './import-steps.ts';
 
-export type Import = Readonly<{
-  step: Step;
+export type ImportController = Readonly<{
+  step: ImportStep;
   /** Previews a file. */
   choose: (file: File) => void;
   /** Previews the file again as another kind. */
-  takeAs: (kind: FileKind) => void;
+  setKind: (kind: FileKind) => void;
   /** Submits the import, or retries an unconfirmed one. */
   send: () => void;
   close: () => void;
@@ -39,96 +39,96 @@ export type Import = Readonly<{
  * Drives an import from file selection to outcome. The file, command and idempotency key are persisted until
  * the dialog closes, so an import resumes after a crash and is applied at most once.
  */
-export function useImport(): Import {
+export function useImport(): ImportController {
   const files = useFiles();
-  const commander = useCommander();
-  const [{ dialog, draft, draftId }] = useState(() => useDesk.getState());
-  const doubt = useRef<Doubt | null>(draft?.doubt ?? null);
+  const commander = useCommandClient();
+  const [{ dialog, draft, draftId }] = useState(() => useUiStore.getState());
+  const unconfirmed = useRef<UnconfirmedCommand | null>(draft?.doubt ?? null);
   /** The import may have been applied, and it is too late to check. */
   const lost = useRef(draft?.lost === true);
-  const words = useWords();
-  const [step, setStep] = useState<Step>(() => afterLoad(words, draft));
+  const words = useTranslator();
+  const [step, setStep] = useState<ImportStep>(() => afterLoad(words, draft));
   const connected = useReplica(({ connection }) => connection === 'connected');
   /** Used to discard the results of superseded previews. */
-  const looks = useRef(0);
+  const latestPreviewId = useRef(0);
 
-  const look = async (chosen: Chosen, why: string | null = null) => {
+  const preview = async (chosen: SelectedFile, reason: string | null = null) => {
     if (chosen.file === null) return;
-    const kept = { values: draftOf(chosen), doubt: null, ...(lost.current && { lost: true as const }) };
-    const said = why ?? saidAtFirst(words, kept);
-    keepDraft(kept);
-    const own = ++looks.current;
+    const nextDraft = { values: draftOf(chosen), doubt: null, ...(lost.current && { lost: true as const }) };
+    const message = reason ?? formatDraftWarning(words, nextDraft);
+    saveDraft(nextDraft);
+    const previewId = ++latestPreviewId.current;
     setStep({ step: 'looking', chosen });
-    const looked = await files.look(chosen.file, chosen.kind);
-    if (own === looks.current) setStep(afterLook(words, chosen, looked, said));
+    const result = await files.preview(chosen.file, chosen.kind);
+    if (previewId === latestPreviewId.current) setStep(afterPreview(words, chosen, result, message));
   };
 
-  const goOn = useEffectEvent((file: File | null) => {
+  const resume = useEffectEvent((file: File | null) => {
     // Another file has been selected in the meantime.
-    if (looks.current > 0 || step.chosen === null || step.chosen.file !== null) return;
+    if (latestPreviewId.current > 0 || step.chosen === null || step.chosen.file !== null) return;
     const chosen = { ...step.chosen, file, kept: true } as const;
     if (step.step !== 'looking') setStep({ ...step, chosen });
-    else if (file?.name !== chosen.name) setStep(afterLoss(words, chosen, saidAtFirst(words, draft)));
-    else void look(chosen);
+    else if (file?.name !== chosen.name) setStep(afterFileLost(words, chosen, formatDraftWarning(words, draft)));
+    else void preview(chosen);
   });
   useEffect(() => {
-    let isOver = false;
+    let cancelled = false;
     // The preview needs a connection to the workstation.
     if (draftId !== null && connected)
-      void keptFile(draftId).then((file) => {
-        if (!isOver) goOn(file);
+      void loadDraftFile(draftId).then((file) => {
+        if (!cancelled) resume(file);
       });
     return () => {
-      isOver = true;
+      cancelled = true;
     };
   }, [draftId, connected]);
 
-  const told = ({ name }: Chosen, outcome: Parameters<typeof outcomeWords>[1]) =>
-    words.t('imports.notice', { file: name, what: outcomeWords(words, outcome) });
+  const formatNotice = ({ name }: SelectedFile, outcome: Parameters<typeof formatOutcome>[1]) =>
+    words.t('imports.notice', { file: name, what: formatOutcome(words, outcome) });
 
-  const send = async (chosen: Chosen, planned: Planned | null, tried: Doubt) => {
-    doubt.current = tried;
-    keepDraft({ values: draftOf(chosen), doubt: tried });
+  const send = async (chosen: SelectedFile, planned: ImportPreview | null, attempt: UnconfirmedCommand) => {
+    unconfirmed.current = attempt;
+    saveDraft({ values: draftOf(chosen), doubt: attempt });
     setStep({ step: 'sending', chosen, planned });
-    const say = noticesFromNow();
-    const outcome = await commander.send(tried.command, tried.key);
-    if (useDesk.getState().dialog !== dialog) {
+    const notify = createShopNotifier();
+    const outcome = await commander.send(attempt.command, attempt.key);
+    if (useUiStore.getState().dialog !== dialog) {
       if (outcome.kind !== 'accepted')
-        say('page', {
-          text: told(chosen, outcome),
-          doubt: outcome.kind === 'unknown' ? tried : null,
+        notify('page', {
+          text: formatNotice(chosen, outcome),
+          doubt: outcome.kind === 'unknown' ? attempt : null,
         });
       return;
     }
     if (outcome.kind !== 'unknown') {
-      doubt.current = null;
+      unconfirmed.current = null;
       lost.current = false;
-      keepDraft({ values: outcome.kind === 'accepted' ? {} : draftOf(chosen), doubt: null });
+      saveDraft({ values: outcome.kind === 'accepted' ? {} : draftOf(chosen), doubt: null });
     }
-    if (outcome.kind === 'accepted' && goesOn(chosen, planned)) {
-      if (chosen.file === null) setStep(afterLoss(words, chosen, null));
-      else await look(chosen);
+    if (outcome.kind === 'accepted' && hasMoreParts(chosen, planned)) {
+      if (chosen.file === null) setStep(afterFileLost(words, chosen, null));
+      else await preview(chosen);
       return;
     }
     const next = afterSend(words, chosen, planned, outcome);
     setStep(next);
     // The plan is stale (a concurrent change) or was lost in a reload, so compute a new one.
     if ((next.step === 'looked' && outcome.kind === 'refused') || next.step === 'choose')
-      await look({ ...chosen, kind: planned?.kind ?? chosen.kind }, next.said);
+      await preview({ ...chosen, kind: planned?.kind ?? chosen.kind }, next.said);
   };
 
   return {
     step,
     choose(file) {
       lost.current = false;
-      void look({ name: file.name, file, kind: null });
-      void keepFile(useDesk.getState().draftId, file);
+      void preview({ name: file.name, file, kind: null });
+      void saveDraftFile(useUiStore.getState().draftId, file);
     },
-    takeAs: (kind) => {
-      if (step.step === 'looked') void look({ ...step.chosen, kind });
+    setKind: (kind) => {
+      if (step.step === 'looked') void preview({ ...step.chosen, kind });
     },
     send: () => {
-      if (step.step === 'doubt' && doubt.current !== null) void send(step.chosen, null, doubt.current);
+      if (step.step === 'doubt' && unconfirmed.current !== null) void send(step.chosen, null, unconfirmed.current);
       else if (isReady(step)) {
         const { chosen, planned } = step;
         // Saved in the draft so that, after a crash, we know that more parts remain.
@@ -137,7 +137,7 @@ export function useImport(): Import {
       }
     },
     close() {
-      if (step.step === 'doubt') leaveForm(doubt.current, told(step.chosen, { kind: 'unknown' }));
+      if (step.step === 'doubt') closeForm(unconfirmed.current, formatNotice(step.chosen, { kind: 'unknown' }));
       else closeDialog();
     },
   };

@@ -1,9 +1,9 @@
 /** The Activity screen: filters, grouped entries and links to records. */
 import { describe, expect, it } from 'vitest';
-import { startJourney } from '../testing/journey.ts';
-import { button, dialogOf, fill, gone, goTo, openByMenu, says, submit, toastsOf } from '../testing/pages.ts';
+import { setupE2e } from '../testing/journey.ts';
+import { button, dialogOf, fill, waitForDetached, goTo, openByMenu, expectText, submit, toastsOf } from '../testing/pages.ts';
 
-const journey = startJourney(
+const journey = setupE2e(
   [
     { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
     { type: 'printer.edit', id: 'MK4S-1', note: 'By the door' },
@@ -16,7 +16,7 @@ const spools = (count: number) =>
 
 describe("Activity screen", () => {
   it("groups an import into one expandable row", async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await goTo(page, 'Filament');
     // With no filament yet, the empty state has the Import button.
     await button(page.getByRole('main'), 'Import…').click();
@@ -26,38 +26,38 @@ describe("Activity screen", () => {
       .setInputFiles({ name: 'spools.csv', mimeType: 'text/csv', buffer: Buffer.from(spools(12)) });
     await button(dialog, 'Import all').click();
     await button(dialog, 'Done').click();
-    await gone(dialog);
+    await waitForDetached(dialog);
     await goTo(page, 'Activity');
     const line = page.getByRole('listitem', { name: /^Entries \d+ to \d+$/ });
-    await says(line, /added 12 spools at once/);
+    await expectText(line, /added 12 spools at once/);
     expect(await line.getByRole('listitem').count()).toBe(0);
     await line.getByText('added 12 spools at once').click();
-    await says(line, /added spool S-0001/, /added spool S-0012/);
+    await expectText(line, /added spool S-0001/, /added spool S-0012/);
   });
 
   it("undoes the whole group with one click", async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await goTo(page, 'Activity');
     const line = page.getByRole('listitem', { name: /^Entries / }).filter({ hasText: 'added 12 spools' });
     await button(line, 'Undo all').click();
-    await says(toastsOf(page), 'You undid 12 changes');
-    await gone(button(line, 'Undo all'));
+    await expectText(toastsOf(page), 'You undid 12 changes');
+    await waitForDetached(button(line, 'Undo all'));
     await goTo(page, 'Filament');
-    await says(page.getByRole('main'), 'All filament is retired');
+    await expectText(page.getByRole('main'), 'All filament is retired');
   });
 
   it("filters by type and time", async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await goTo(page, 'Activity');
     await page.getByLabel('Type', { exact: true }).selectOption({ label: 'Printers' });
     await page.getByLabel('Time', { exact: true }).selectOption({ label: 'Today' });
-    await says(page.getByRole('main'), /edited printer MK4S-1: note none → By the door/);
+    await expectText(page.getByRole('main'), /edited printer MK4S-1: note none → By the door/);
     // The filtered list renders asynchronously.
-    await gone(page.getByText('added 12 spools at once'));
+    await waitForDetached(page.getByText('added 12 spools at once'));
   });
 
   it("lists membership changes", async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await goTo(page, 'Shop');
     const name = 'Workstation 3';
     const card = page.getByRole('article', { name: `Workstation ${name}`, exact: true });
@@ -66,14 +66,14 @@ describe("Activity screen", () => {
     await submit(rename, 'Rename');
     await goTo(page, 'Activity');
     await page.getByLabel('Type', { exact: true }).selectOption({ label: 'Workstations' });
-    await says(
+    await expectText(
       page.getByRole('main'),
       /Someone at Workstation 2 renamed a workstation: Workstation 3 → Front desk/,
     );
   });
 
   it("links to the affected printer", async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await goTo(page, 'Activity');
     await page.getByRole('link', { name: 'MK4S-1', exact: true }).first().click();
     await expect.poll(() => page.url()).toMatch(/#\/printers\/MK4S-1$/);

@@ -1,9 +1,9 @@
 import type { Locator, Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { startJourney } from '../testing/journey.ts';
+import { setupE2e } from '../testing/journey.ts';
 import {
   button,
-  countSending,
+  countSubmissions,
   fieldOf,
   filamentOf,
   fill,
@@ -12,13 +12,13 @@ import {
   openByButton,
   openByMenu,
   printerOf,
-  refusedAt,
+  expectFieldError,
   spoolOf,
   submit,
 } from '../testing/pages.ts';
-import { recordsOf } from '../testing/records-of.ts';
+import { fetchRecords } from '../testing/records-of.ts';
 
-const journey = startJourney([
+const journey = setupE2e([
   { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
   { type: 'filament.create', id: 'F-1', maker: 'eSun', material: 'PLA', colour: 'Red', hex: null },
   {
@@ -43,10 +43,10 @@ const journey = startJourney([
 /** A few cases of each kind. The schema unit tests cover the rules exhaustively. */
 const empty = ['', /must not be empty/] as const;
 const control = ['a\u0007b', /must not contain control characters/] as const;
-const backwards = ['a\u202eb', /must not contain control characters/] as const;
+const bidiOverride = ['a\u202eb', /must not contain control characters/] as const;
 const tooLong = (limit: number) => ['x'.repeat(limit + 1), `must be at most ${limit} characters`] as const;
 const id = [['__proto__', /is a reserved word/], control, tooLong(64)] as const;
-const name = [empty, tooLong(80), backwards] as const;
+const name = [empty, tooLong(80), bidiOverride] as const;
 const note = [tooLong(500), control] as const;
 const notANumber = ['-1', '1e308', 'NaN'].map(
   (text) => [text, /must be a number like 120 or 12\.5/] as const,
@@ -82,16 +82,16 @@ const count = [
   ['0', /must be at least 1 spool\./],
   ['501', /must be at most 500 spools/],
 ] as const;
-const twoWays = ['1,000', /is ambiguous: enter 1000 or 1\.0/] as const;
+const ambiguous = ['1,000', /is ambiguous: enter 1000 or 1\.0/] as const;
 const colourValue = ['red', '#12345'].map((text) => [text, /must be a colour/] as const);
 
-type Bad = readonly (readonly [value: string, why: string | RegExp])[];
+type InvalidCases = readonly (readonly [value: string, why: string | RegExp])[];
 type Form = Readonly<{
   open: (page: Page) => Promise<Locator>;
   submit: string;
   /** Valid values for the fields not under test. */
   good: Readonly<Record<string, string>>;
-  bad: Readonly<Record<string, Bad>>;
+  bad: Readonly<Record<string, InvalidCases>>;
 }>;
 
 const main = (page: Page) => page.getByRole('main');
@@ -122,7 +122,7 @@ const FORMS: Readonly<Record<string, Form>> = {
         'Spool slots': slots,
         'Nozzles (mm)': nozzles,
       },
-      ...{ 'Build plate': [tooLong(40), backwards], 'Width (mm)': measure, Materials: [tooLong(40)] },
+      ...{ 'Build plate': [tooLong(40), bidiOverride], 'Width (mm)': measure, Materials: [tooLong(40)] },
       ...{ Tags: tags, Group: [tooLong(40), control] },
     },
   },
@@ -138,7 +138,7 @@ const FORMS: Readonly<Record<string, Form>> = {
     good: { Manufacturer: 'eSun', Colour: 'Blue', 'Hex colour': '', ID: '' },
     bad: {
       ...{ Manufacturer: [tooLong(80), control], Colour: name, 'Hex colour': colourValue, ID: id },
-      ...{ 'Empty spool (g)': [...notANumber, tooMuch, twoWays], 'Article number': [tooLong(80)] },
+      ...{ 'Empty spool (g)': [...notANumber, tooMuch, ambiguous], 'Article number': [tooLong(80)] },
       'Price per spool': [['free', /must be a number like 24\.90/]],
       'Bed (°C)': [['601', /must be at most 600 °C/]],
       'Additional colours': [['#fff', /must be a colour like #1a2b3c/]],
@@ -161,7 +161,7 @@ const FORMS: Readonly<Record<string, Form>> = {
     bad: {
       Filament: [empty],
       'Initial weight (g)': [...grams, ['0', /must be more than 0/]],
-      'Remaining (g)': [...notANumber, tooMuch, twoWays],
+      'Remaining (g)': [...notANumber, tooMuch, ambiguous],
       ...{ Lot: [tooLong(80), control], Location: [tooLong(80)], Quantity: count },
       ID: id,
       Note: note,
@@ -171,14 +171,14 @@ const FORMS: Readonly<Record<string, Form>> = {
     open: async (page) => openByButton(head(await on(page, 'Filament')), 'Add spool', 'Add spool'),
     submit: 'Add spool',
     good: { 'Filament to use': 'new', Manufacturer: 'eSun', Material: 'PLA', Colour: 'Blue' },
-    bad: { Manufacturer: [tooLong(80), backwards], Material: [empty, tooLong(40)], Colour: name },
+    bad: { Manufacturer: [tooLong(80), bidiOverride], Material: [empty, tooLong(40)], Colour: name },
   },
   'Move spool': {
     open: async (page) =>
       openByMenu(spoolOf(await on(page, 'Filament'), 'S-1'), 'S-1', 'Move…', 'Move spool S-1'),
     submit: 'Move',
     good: { Location: '' },
-    bad: { Location: [tooLong(80), control, backwards] },
+    bad: { Location: [tooLong(80), control, bidiOverride] },
   },
   'Edit spool': {
     open: async (page) =>
@@ -239,29 +239,29 @@ async function send(dialog: Locator, label: string, submit: string): Promise<voi
 
 describe.each(Object.entries(FORMS))('%s', (_title, form) => {
   it("shows errors on invalid fields, keeps the input and sends nothing", async () => {
-    const { shop, consoles } = journey();
-    const before = await recordsOf(shop, 1);
+    const { shop, ui: consoles } = journey();
+    const before = await fetchRecords(shop, 1);
     const page = await consoles.open(1);
     const dialog = await form.open(page);
-    const sent = await countSending(dialog);
+    const sent = await countSubmissions(dialog);
     await fill(dialog, form.good);
     for (const [label, bad] of Object.entries(form.bad)) {
-      for (const [value, why] of bad) {
+      for (const [value, message] of bad) {
         await fill(dialog, { [label]: value });
         await send(dialog, label, form.submit);
-        await refusedAt(dialog, label, why);
+        await expectFieldError(dialog, label, message);
         expect(await fieldOf(dialog, label).inputValue()).toBe(value);
       }
       await fill(dialog, { [label]: form.good[label] ?? '' });
     }
     await expect.poll(() => dialog.locator('[aria-invalid=true]').count()).toBe(0);
     expect(await sent()).toBe(0);
-    expect(await recordsOf(shop, 1)).toBe(before);
+    expect(await fetchRecords(shop, 1)).toBe(before);
   });
 });
 
 it("renders markup in names as plain text", async () => {
-  const { consoles } = journey();
+  const { ui: consoles } = journey();
   const page = await consoles.open(2);
   const dialog = await openByButton(page, 'Add printer', 'Add printer');
   const markup = '<img src=x onerror=alert(1)>';
@@ -271,7 +271,7 @@ it("renders markup in names as plain text", async () => {
     ID: '<b>XSS</b>',
     Note: '"><script>alert(1)</script>',
   });
-  const sent = await countSending(dialog);
+  const sent = await countSubmissions(dialog);
   await submit(dialog, 'Add printer');
   expect(await sent()).toBe(1);
   const card = printerOf(page, '<b>XSS</b>');

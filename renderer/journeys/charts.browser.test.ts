@@ -1,14 +1,14 @@
 /** The metrics charts on the Shop screen. */
 import { expect, it } from 'vitest';
-import { fillShop } from '../../electron/demo-fill.ts';
-import { startBrowserJourney } from '../testing/journey.ts';
+import { seedShop } from '../../electron/demo-fill.ts';
+import { setupBrowserE2e } from '../testing/journey.ts';
 import { goTo } from '../testing/pages.ts';
 
-const journey = startBrowserJourney([]);
+const journey = setupBrowserE2e([]);
 
 /** Opens a workstation's details and returns a function that locates a metric by name. */
 async function metricsOf(workstation: number) {
-  const page = await journey().consoles.open(workstation);
+  const page = await journey().ui.open(workstation);
   await goTo(page, 'Shop');
   await page.getByText('Details', { exact: true }).click();
   const charts = page.getByRole('region', { name: 'This workstation in the last five minutes' });
@@ -22,10 +22,10 @@ it("charts recent throughput, latency and memory", async () => {
   const peakOf = (name: string) => chartOf(name).getAttribute('aria-label');
   const soon = { timeout: 20_000 };
 
-  let made = 0;
+  let created = 0;
   const afterAChange = async () => {
-    const id = `P-${++made}`;
-    await fillShop(shop.url(1), [{ type: 'printer.create', id, maker: 'Prusa', model: 'MK4S', note: '' }]);
+    const id = `P-${++created}`;
+    await seedShop(shop.url(1), [{ type: 'printer.create', id, maker: 'Prusa', model: 'MK4S', note: '' }]);
     return peakOf('Changes applied');
   };
   await expect.poll(afterAChange, soon).toMatch(/[1-9][\d.]* per second/);

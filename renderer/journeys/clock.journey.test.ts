@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { TICK_MS } from '../store/now.ts';
-import { startJourney } from '../testing/journey.ts';
+import { setupE2e } from '../testing/journey.ts';
 import {
   button,
   fieldOf,
@@ -10,14 +10,14 @@ import {
   goTo,
   openByButton,
   printerOf,
-  says,
+  expectText,
   submit,
   toastsOf,
 } from '../testing/pages.ts';
 
 const HOUR_MS = 3_600_000;
 
-const journey = startJourney(
+const journey = setupE2e(
   [
     { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
     { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL', note: '' },
@@ -36,7 +36,7 @@ const journey = startJourney(
 );
 
 /** Text that indicates a broken time calculation. */
-const NONSENSE = /NaN|Invalid|Infinity|undefined|-\d+ (s|min|h|days?)\b|-\d+%/;
+const BROKEN_TIME = /NaN|Invalid|Infinity|undefined|-\d+ (s|min|h|days?)\b|-\d+%/;
 
 /** Offsets the page's clock without affecting timers. */
 async function setClock(page: Page, byMs: number): Promise<void> {
@@ -55,7 +55,7 @@ async function setClock(page: Page, byMs: number): Promise<void> {
 }
 
 /** Shortens the page's clock tick to 500 ms. */
-async function hurry(page: Page): Promise<void> {
+async function speedUpTicks(page: Page): Promise<void> {
   await page.addInitScript((tick) => {
     const every = window.setInterval.bind(window);
     Reflect.set(window, 'setInterval', (work: () => void, ms: number) => every(work, ms === tick ? 500 : ms));
@@ -64,17 +64,17 @@ async function hurry(page: Page): Promise<void> {
 }
 
 it("keeps working when the clock is set back an hour", async () => {
-  const page = await journey().consoles.open(1);
-  await hurry(page);
+  const page = await journey().ui.open(1);
+  await speedUpTicks(page);
   const card = printerOf(page, 'MK4S-1');
-  await says(card, /% \(estimated\)/);
+  await expectText(card, /% \(estimated\)/);
 
   // Jump half an hour into the print, then back to before it started.
   await setClock(page, HOUR_MS / 2);
-  await says(card, /2[45]% \(estimated\)/);
+  await expectText(card, /2[45]% \(estimated\)/);
   await setClock(page, -HOUR_MS / 2);
-  await says(card, /\b0% \(estimated\)/);
-  expect(await page.locator('body').innerText()).not.toMatch(NONSENSE);
+  await expectText(card, /\b0% \(estimated\)/);
+  expect(await page.locator('body').innerText()).not.toMatch(BROKEN_TIME);
 
   // A new action still shows a toast, can be undone and sorts first in the activity list.
   await button(printerOf(page, 'XL-1'), 'More actions for XL-1').click();
@@ -83,26 +83,26 @@ it("keeps working when the clock is set back an hour", async () => {
   await done.first().waitFor();
   await setClock(page, -HOUR_MS);
   await button(toastsOf(page), 'Undo').click();
-  await says(printerOf(page, 'XL-1'), 'Idle');
+  await expectText(printerOf(page, 'XL-1'), 'Idle');
   await goTo(page, 'Activity');
-  await says(page.getByRole('listitem', { name: /^Entry / }).first(), 'undid');
+  await expectText(page.getByRole('listitem', { name: /^Entry / }).first(), 'undid');
   expect(await page.locator('main h2').allInnerTexts()).toHaveLength(1);
   for (const screen of ['Filament', 'Jobs', 'Shop', 'Settings', 'Printers'] as const) {
     await goTo(page, screen);
-    expect(await page.locator('body').innerText()).not.toMatch(NONSENSE);
+    expect(await page.locator('body').innerText()).not.toMatch(BROKEN_TIME);
   }
 });
 
 it("restores a draft saved before the clock was set back", async () => {
-  const page = await journey().consoles.open(1);
+  const page = await journey().ui.open(1);
   await setClock(page, HOUR_MS);
   const dialog = await openByButton(page, 'Add printer', 'Add printer');
   await fill(dialog, { Manufacturer: 'Creality', Model: 'K1', Note: 'from the future' });
   // The new page has the real clock, an hour behind the draft's timestamp.
-  const again = await journey().consoles.reopen(1, page);
-  const kept = again.getByRole('dialog', { name: 'Add printer', exact: true });
-  await kept.waitFor();
-  expect(await fieldOf(kept, 'Note').inputValue()).toBe('from the future');
-  await submit(kept, 'Add printer');
-  await again.getByRole('article').filter({ hasText: 'from the future' }).waitFor();
+  const reopened = await journey().ui.reopen(1, page);
+  const restored = reopened.getByRole('dialog', { name: 'Add printer', exact: true });
+  await restored.waitFor();
+  expect(await fieldOf(restored, 'Note').inputValue()).toBe('from the future');
+  await submit(restored, 'Add printer');
+  await reopened.getByRole('article').filter({ hasText: 'from the future' }).waitFor();
 });

@@ -1,21 +1,21 @@
 import type { Page } from 'playwright-core';
 import { afterEach, describe, expect, it } from 'vitest';
-import { PATIENCE_MS } from '../testing/consoles.ts';
-import { startJourney } from '../testing/journey.ts';
+import { UI_TIMEOUT_MS } from '../testing/consoles.ts';
+import { setupE2e } from '../testing/journey.ts';
 import {
   button,
   dialogOf,
-  gone,
+  waitForDetached,
   goTo,
   noticeOf,
   printerOf,
-  says,
+  expectText,
   spoolOf,
   submit,
   toastsOf,
 } from '../testing/pages.ts';
 
-const journey = startJourney([
+const journey = setupE2e([
   { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
   { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL', note: 'By the window' },
   {
@@ -29,7 +29,7 @@ const journey = startJourney([
 
 const addressOf = (page: Page) => page.evaluate(() => location.hash);
 const untilTagFocused = (page: Page, tag: string) =>
-  expect.poll(() => page.evaluate(() => document.activeElement?.tagName), { timeout: PATIENCE_MS }).toBe(tag);
+  expect.poll(() => page.evaluate(() => document.activeElement?.tagName), { timeout: UI_TIMEOUT_MS }).toBe(tag);
 
 async function openPalette(page: Page) {
   await page.keyboard.press('Control+k');
@@ -40,7 +40,7 @@ async function openPalette(page: Page) {
 
 describe("command palette", () => {
   it("reveals a record hidden by the screen's filters", async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await goTo(page, 'Filament');
     await button(page, 'All spools').click();
     await page.getByRole('combobox', { name: 'Material' }).selectOption('PETG');
@@ -55,20 +55,20 @@ describe("command palette", () => {
   });
 
   it("finds a printer by its note and opens its page", async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await printerOf(page, 'XL-1').waitFor();
     const palette = await openPalette(page);
     await page.keyboard.type('window');
     // The option is selected shortly after it appears; Enter does nothing until then.
     await palette.getByRole('option', { name: 'XL-1', selected: true }).waitFor();
     await page.keyboard.press('Enter');
-    await gone(palette);
+    await waitForDetached(palette);
     await expect.poll(() => addressOf(page)).toBe('#/printers/XL-1');
     await untilTagFocused(page, 'H1');
   });
 
   it("opens the new job form, and closes on Esc", async () => {
-    const page = await journey().consoles.open(2);
+    const page = await journey().ui.open(2);
     await printerOf(page, 'XL-1').waitFor();
     const palette = await openPalette(page);
     await page.keyboard.type('new j');
@@ -80,17 +80,17 @@ describe("command palette", () => {
     await page.keyboard.press('Control+k');
     expect(await palette.count()).toBe(0);
     await page.keyboard.press('Escape');
-    await gone(dialog);
+    await waitForDetached(dialog);
     await openPalette(page);
     await page.keyboard.press('Escape');
-    await gone(palette);
+    await waitForDetached(palette);
     await untilTagFocused(page, 'MAIN');
   });
 });
 
 describe("single-key shortcuts", () => {
   it("navigate and open dialogs, except while typing or when disabled", async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await printerOf(page, 'XL-1').waitFor();
     await page.keyboard.press('g');
     await page.keyboard.press('f');
@@ -103,10 +103,10 @@ describe("single-key shortcuts", () => {
     await search.blur();
     await page.keyboard.press('?');
     const list = dialogOf(page, 'Keyboard shortcuts');
-    await says(list, 'New job…', 'Weigh spool…');
+    await expectText(list, 'New job…', 'Weigh spool…');
     await list.getByRole('checkbox').uncheck();
     await page.keyboard.press('Escape');
-    await gone(list);
+    await waitForDetached(list);
     await page.keyboard.press('n');
     const palette = await openPalette(page);
     await page.keyboard.type('keyboard');
@@ -114,7 +114,7 @@ describe("single-key shortcuts", () => {
     await page.keyboard.press('Enter');
     await list.getByRole('checkbox').check();
     await page.keyboard.press('Escape');
-    await gone(list);
+    await waitForDetached(list);
     await page.keyboard.press('n');
     await dialogOf(page, 'New job').waitFor();
     await page.keyboard.press('Escape');
@@ -134,65 +134,65 @@ describe("undo", () => {
     // The current weight is preselected, so typing replaces it.
     await page.keyboard.type(grams);
     await submit(dialog, 'Save weight');
-    await says(spoolOf(page, 'S-TEAL'), new RegExp(`${grams} g of 1000 g`));
+    await expectText(spoolOf(page, 'S-TEAL'), new RegExp(`${grams} g of 1000 g`));
   }
 
   it("shows a toast with a keyboard-accessible Undo button", async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await goTo(page, 'Filament');
     await weigh(page, '78');
     const toasts = toastsOf(page);
-    await says(toasts, /You weighed spool S-TEAL: 800 g → 78 g/);
+    await expectText(toasts, /You weighed spool S-TEAL: 800 g → 78 g/);
     await page.keyboard.press('F8');
     await expect
       .poll(() => toasts.evaluate((region) => region.contains(document.activeElement)), {
-        timeout: PATIENCE_MS,
+        timeout: UI_TIMEOUT_MS,
       })
       .toBe(true);
     await button(toasts, 'Undo').press('Enter');
-    await says(spoolOf(page, 'S-TEAL'), /800 g of 1000 g/);
-    await says(toasts, /You undid/);
+    await expectText(spoolOf(page, 'S-TEAL'), /800 g of 1000 g/);
+    await expectText(toasts, /You undid/);
     // Nothing is left to undo, so no toast offers it.
     await expect.poll(() => button(toasts, 'Undo').count()).toBe(0);
     await page.keyboard.press('Control+z');
-    await says(toasts, 'Nothing to undo in this window.');
+    await expectText(toasts, 'Nothing to undo in this window.');
   });
 
   it("Ctrl+Z undoes the latest change first, unless a field has the focus", async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await goTo(page, 'Filament');
     await weigh(page, '700');
     await weigh(page, '600');
     // The toast shows that the change can now be undone.
-    await says(toastsOf(page), /600 g/);
+    await expectText(toastsOf(page), /600 g/);
     const search = page.getByRole('searchbox', { name: 'Search filament' });
     await search.fill('teal');
     await page.keyboard.press('Control+z');
-    await says(spoolOf(page, 'S-TEAL'), /600 g of 1000 g/);
+    await expectText(spoolOf(page, 'S-TEAL'), /600 g of 1000 g/);
     await search.fill('');
     await search.blur();
     await page.keyboard.press('Control+z');
-    await says(spoolOf(page, 'S-TEAL'), /700 g of 1000 g/);
+    await expectText(spoolOf(page, 'S-TEAL'), /700 g of 1000 g/);
     await page.keyboard.press('Control+z');
-    await says(spoolOf(page, 'S-TEAL'), /800 g of 1000 g/);
+    await expectText(spoolOf(page, 'S-TEAL'), /800 g of 1000 g/);
   });
 
   it("Ctrl+Z undoes the latest change even before its toast appears", async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await goTo(page, 'Filament');
     await weigh(page, '500');
-    await says(toastsOf(page), /500 g/);
+    await expectText(toastsOf(page), /500 g/);
     await goTo(page, 'Printers');
     const printer = printerOf(page, 'XL-1');
     await button(printer, 'More actions for XL-1').click();
     await page.getByRole('menuitem', { name: 'Start maintenance', exact: true }).click();
     // The change is applied, but its toast may not be showing yet.
-    await says(printer, 'Maintenance');
+    await expectText(printer, 'Maintenance');
     await page.keyboard.press('Control+z');
-    await says(toastsOf(page), /undid/);
-    await says(printer, 'Idle');
+    await expectText(toastsOf(page), /undid/);
+    await expectText(printer, 'Idle');
     await goTo(page, 'Filament');
-    await says(spoolOf(page, 'S-TEAL'), /500 g of 1000 g/);
+    await expectText(spoolOf(page, 'S-TEAL'), /500 g of 1000 g/);
   });
 });
 
@@ -200,12 +200,12 @@ describe("outage banner", () => {
   afterEach(() => journey().shop.startAll());
 
   it("names the missing workstations, gives advice and links to Shop", async () => {
-    const { shop, consoles } = journey();
+    const { shop, ui: consoles } = journey();
     const page = await consoles.open(1);
     await printerOf(page, 'XL-1').waitFor();
     await Promise.all([shop.kill(2), shop.kill(3)]);
     const notice = noticeOf(page);
-    await says(
+    await expectText(
       notice,
       /^Read-only: waiting for Workstation 2 or Workstation 3\./,
       'Turn on Workstation 2 or Workstation 3 or check the network.',
@@ -215,6 +215,6 @@ describe("outage banner", () => {
     // The link is hidden on the screen it points to.
     expect(await notice.getByRole('link').count()).toBe(0);
     await shop.startAll();
-    await gone(notice);
+    await waitForDetached(notice);
   });
 });

@@ -2,22 +2,22 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterEach, beforeEach, describe, expect, inject, it } from 'vitest';
 import type { OpenDialog } from '../store/desk.ts';
-import { PATIENCE_MS } from '../testing/consoles.ts';
-import { closeAndOpen, startJourney } from '../testing/journey.ts';
-import { isKeptOnDisk } from '../testing/kept-on-disk.ts';
+import { UI_TIMEOUT_MS } from '../testing/consoles.ts';
+import { closeAndReopen, setupE2e } from '../testing/journey.ts';
+import { isInLocalStorageOnDisk } from '../testing/kept-on-disk.ts';
 import {
   button,
   dialogOf,
   fieldOf,
   filamentOf,
-  gone,
+  waitForDetached,
   goTo,
   jobOf,
   openByButton,
   openByMenu,
   printerOf,
-  says,
-  sendButton,
+  expectText,
+  submitButton,
   spoolOf,
 } from '../testing/pages.ts';
 import type { ScreenName } from '../testing/pages.ts';
@@ -25,7 +25,7 @@ import type { ScreenName } from '../testing/pages.ts';
 const spool = (id: string, remainingMg: number) =>
   ({ type: 'spool.create', id, filament: { id: 'F-1' }, totalMg: 1_000_000, remainingMg, note: '' }) as const;
 
-const journey = startJourney([
+const journey = setupE2e([
   { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
   { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL', note: '', slots: 2 },
   { type: 'filament.create', id: 'F-1', maker: 'eSun', material: 'PLA', colour: 'Red', hex: null },
@@ -43,7 +43,7 @@ const journey = startJourney([
 type Fields = Readonly<Record<string, string>>;
 
 /** Distinctive values, by field name. */
-const TYPED: Fields = {
+const INPUTS: Fields = {
   ...{
     maker: 'Creality',
     model: 'K1 <b>Max</b>',
@@ -71,7 +71,7 @@ type Form = Readonly<{
   /** Values that make the submission fail, by a shop refusal if possible. */
   refused: Fields;
   /** The expected error, or null if no input is refused. */
-  why: RegExp | null;
+  expectedError: RegExp | null;
 }>;
 
 const screen = async (page: Page, name: ScreenName) => {
@@ -82,7 +82,7 @@ const screen = async (page: Page, name: ScreenName) => {
 };
 const head = async (page: Page) => (await screen(page, 'Filament')).locator('header.screen-head');
 const jobs = async (page: Page) => (await screen(page, 'Jobs')).getByRole('main');
-const taken = /There is already a \w+ with the ID \S+/;
+const duplicateId = /There is already a \w+ with the ID \S+/;
 
 const job = async (page: Page, id: string) => jobOf(await screen(page, 'Jobs'), id);
 const spoolRow = async (page: Page, id: string) => spoolOf(await screen(page, 'Filament'), id);
@@ -100,117 +100,117 @@ async function withTwoSpools(page: Page, action: string, title: string): Promise
 }
 
 /** Confirmations and the import dialog have no text input. */
-type Untyped = 'import' | `${string}.retire` | 'member.remove' | 'shop.leave';
+type FormsWithoutInput = 'import' | `${string}.retire` | 'member.remove' | 'shop.leave';
 /** The onboarding page, which the first-run tests cover. */
-type OfNewcomers = 'shop.enter';
+type OnboardingForm = 'shop.enter';
 
 /** The type requires an entry for every form with fields. */
 const FORMS: {
-  [F in Exclude<OpenDialog['form'], Untyped | OfNewcomers>]: Form;
+  [F in Exclude<OpenDialog['form'], FormsWithoutInput | OnboardingForm>]: Form;
 } & Readonly<Record<string, Form>> = {
   'printer.create': {
     title: 'Add printer',
     open: (page) => openByButton(page, 'Add printer', 'Add printer'),
-    ...{ refused: { id: 'MK4S-1' }, why: taken },
+    ...{ refused: { id: 'MK4S-1' }, expectedError: duplicateId },
   },
   'printer.edit': {
     title: 'Edit printer MK4S-1',
     open: (page) => openByMenu(printerOf(page, 'MK4S-1'), 'MK4S-1', 'Edit', 'Edit printer MK4S-1'),
-    ...{ refused: { maker: '' }, why: /must not be empty/ },
+    ...{ refused: { maker: '' }, expectedError: /must not be empty/ },
   },
   'filament.create': {
     title: 'Add filament',
     open: async (page) => openByButton(await head(page), 'Add filament', 'Add filament'),
-    ...{ refused: { maker: 'eSun', material: 'PLA', colour: 'RED' }, why: /already exists as F-1/ },
+    ...{ refused: { maker: 'eSun', material: 'PLA', colour: 'RED' }, expectedError: /already exists as F-1/ },
   },
   'filament.edit': {
     title: 'Edit filament F-1',
     open: async (page) =>
       openByMenu(filamentOf(await screen(page, 'Filament'), 'F-1'), 'F-1', 'Edit', 'Edit filament F-1'),
-    ...{ refused: { hex: 'teal' }, why: /must be a colour/ },
+    ...{ refused: { hex: 'teal' }, expectedError: /must be a colour/ },
   },
   'spool.create': {
     title: 'Add spool',
     open: async (page) => openByButton(await head(page), 'Add spool', 'Add spool'),
-    ...{ refused: { id: 'S-1', count: '1' }, why: taken },
+    ...{ refused: { id: 'S-1', count: '1' }, expectedError: duplicateId },
   },
   'spool.create, New filament': {
     title: 'Add spool',
     open: async (page) => openByButton(await head(page), 'Add spool', 'Add spool'),
-    ...{ refused: { of: 'new', id: 'S-1', count: '1' }, why: taken },
+    ...{ refused: { of: 'new', id: 'S-1', count: '1' }, expectedError: duplicateId },
   },
   'spool.edit': {
     title: 'Edit spool S-2',
     open: async (page) => openByMenu(await spoolRow(page, 'S-2'), 'S-2', 'Edit', 'Edit spool S-2'),
-    ...{ refused: { emptyReelMg: '1,000' }, why: /is ambiguous: enter 1000 or 1\.0/ },
+    ...{ refused: { emptyReelMg: '1,000' }, expectedError: /is ambiguous: enter 1000 or 1\.0/ },
   },
   'spool.weigh': {
     title: 'Weigh spool S-2',
     open: async (page) => openByButton(await spoolRow(page, 'S-2'), 'Weigh', 'Weigh spool S-2'),
     ...{
       refused: { grossMg: '100' },
-      why: /S-2 weighs 187\.5 g when empty/,
+      expectedError: /S-2 weighs 187\.5 g when empty/,
     },
   },
   'spool.move': {
     title: 'Move spool S-2',
     open: async (page) => openByMenu(await spoolRow(page, 'S-2'), 'S-2', 'Move…', 'Move spool S-2'),
-    ...{ refused: { location: 'x'.repeat(81) }, why: /at most 80 characters/ },
+    ...{ refused: { location: 'x'.repeat(81) }, expectedError: /at most 80 characters/ },
   },
   'spool.load': {
     title: 'Load MK4S-1',
     open: (page) => openByButton(printerOf(page, 'MK4S-1'), 'Load slot 1', 'Load MK4S-1'),
-    ...{ refused: { spool: 'S-1' }, why: /Spool S-1 is printing now/ },
+    ...{ refused: { spool: 'S-1' }, expectedError: /Spool S-1 is printing now/ },
   },
   'job.create': {
     title: 'New job',
     open: async (page) => openByButton(await jobs(page), 'New job', 'New job'),
-    ...{ refused: { id: 'J-1' }, why: taken },
+    ...{ refused: { id: 'J-1' }, expectedError: duplicateId },
   },
   'job.create, of any spool': {
     title: 'New job',
     open: async (page) => openByButton(await jobs(page), 'New job', 'New job'),
-    ...{ refused: { spool: '', material: 'PLA', colour: 'Red', id: 'J-1' }, why: taken },
+    ...{ refused: { spool: '', material: 'PLA', colour: 'Red', id: 'J-1' }, expectedError: duplicateId },
   },
   'job.edit': {
     title: 'Edit job J-2',
     open: async (page) => openByMenu(await job(page, 'J-2'), 'J-2', 'Edit', 'Edit job J-2'),
-    ...{ refused: { weightMg: '5000' }, why: /g needed/ },
+    ...{ refused: { weightMg: '5000' }, expectedError: /g needed/ },
   },
   'job.start': {
     title: 'Start J-2 anyway',
     open: async (page) => openByMenu(await job(page, 'J-2'), 'J-2', 'Start anyway…', 'Start J-2 anyway'),
-    ...{ refused: { printer: 'XL-1' }, why: /XL-1 is still printing J-1/ },
+    ...{ refused: { printer: 'XL-1' }, expectedError: /XL-1 is still printing J-1/ },
   },
   'job.fail': {
     title: 'J-1 failed on XL-1?',
     open: (page) => openByButton(printerOf(page, 'XL-1'), 'Failed…', 'J-1 failed on XL-1?'),
-    ...{ refused: { usedMg: '-1' }, why: /must be a number like 120/ },
+    ...{ refused: { usedMg: '-1' }, expectedError: /must be a number like 120/ },
   },
   'job.changeSpool': {
     title: 'Change spool for J-1',
     open: (page) => openByMenu(printerOf(page, 'XL-1'), 'XL-1', 'Change spool…', 'Change spool for J-1'),
-    ...{ refused: { spool: 'S-EMPTY' }, why: /Spool S-EMPTY has only/ },
+    ...{ refused: { spool: 'S-EMPTY' }, expectedError: /Spool S-EMPTY has only/ },
   },
   'job.cancel': {
     title: 'Cancel job J-1?',
     open: async (page) => openByButton(await job(page, 'J-1'), 'Cancel job', 'Cancel job J-1?'),
-    ...{ refused: { used0: 'much' }, why: /must be a number like 120/ },
+    ...{ refused: { used0: 'much' }, expectedError: /must be a number like 120/ },
   },
   'spools.move': {
     title: 'Move 2 spools',
     open: (page) => withTwoSpools(page, 'Move to…', 'Move 2 spools'),
-    ...{ refused: { location: 'x'.repeat(81) }, why: /at most 80 characters/ },
+    ...{ refused: { location: 'x'.repeat(81) }, expectedError: /at most 80 characters/ },
   },
   'spools.edit': {
     title: 'Edit 2 spools',
     open: (page) => withTwoSpools(page, 'Edit…', 'Edit 2 spools'),
-    ...{ refused: { lot: 'x'.repeat(81) }, why: /at most 80 characters/ },
+    ...{ refused: { lot: 'x'.repeat(81) }, expectedError: /at most 80 characters/ },
   },
   'spools.weigh': {
     title: 'Weigh spools',
     open: (page) => withTwoSpools(page, 'Weigh one by one…', 'Weigh spools'),
-    ...{ refused: { weight: 'abc' }, why: /must be a number like 120/ },
+    ...{ refused: { weight: 'abc' }, expectedError: /must be a number like 120/ },
   },
   'operator.add': {
     title: 'Select operator',
@@ -221,12 +221,12 @@ const FORMS: {
       await dialog.waitFor();
       return dialog;
     },
-    ...{ refused: { name: 'x'.repeat(81) }, why: /at most 80 characters/ },
+    ...{ refused: { name: 'x'.repeat(81) }, expectedError: /at most 80 characters/ },
   },
   'shop.invite': {
     title: 'Add a workstation',
     open: async (page) => openByButton(await screen(page, 'Shop'), 'Add a workstation', 'Add a workstation'),
-    ...{ refused: {}, why: null },
+    ...{ refused: {}, expectedError: null },
   },
   'member.rename': {
     title: 'Rename Workstation 2',
@@ -237,7 +237,7 @@ const FORMS: {
         'Rename…',
         'Rename Workstation 2',
       ),
-    ...{ refused: { name: 'Workstation 3' }, why: /Another workstation is already named "Workstation 3"/ },
+    ...{ refused: { name: 'Workstation 3' }, expectedError: /Another workstation is already named "Workstation 3"/ },
   },
   'member.find': {
     title: 'Find Workstation 1',
@@ -245,10 +245,10 @@ const FORMS: {
     async open(page) {
       await journey().shop.kill(1);
       const card = await workstation(page, 'Workstation 1');
-      await says(card, /Offline/);
+      await expectText(card, /Offline/);
       return openByMenu(card, 'Workstation 1', 'Find by address…', 'Find Workstation 1');
     },
-    ...{ refused: { address: '127.0.0.1:9' }, why: /Workstation 1 is not responding at 127\.0\.0\.1:9\./ },
+    ...{ refused: { address: '127.0.0.1:9' }, expectedError: /Workstation 1 is not responding at 127\.0\.0\.1:9\./ },
   },
   'member.replace': {
     title: 'Replace Workstation 1',
@@ -261,12 +261,12 @@ const FORMS: {
         'Replace Workstation 1',
       ),
     // Any selection would be accepted.
-    ...{ refused: {}, why: null },
+    ...{ refused: {}, expectedError: null },
   },
 };
 
 /** Returns all field values by name; checkboxes by label. */
-const heldBy = (dialog: Locator): Promise<Readonly<Record<string, string>>> =>
+const readFields = (dialog: Locator): Promise<Readonly<Record<string, string>>> =>
   dialog.evaluate((element) => {
     const fields = [...element.querySelectorAll<HTMLInputElement | HTMLSelectElement>('input, select')];
     return Object.fromEntries(
@@ -285,32 +285,32 @@ async function fillAll(dialog: Locator, refused: Fields): Promise<void> {
   for (const box of await dialog.getByRole('checkbox').all()) await box.click();
   const done = new Set<string>();
   const names = () =>
-    dialog.locator('[name]').evaluateAll((all) => all.map((each) => each.getAttribute('name') ?? ''));
+    dialog.locator('[name]').evaluateAll((all) => all.map((item) => item.getAttribute('name') ?? ''));
   for (;;) {
-    const name = (await names()).find((each) => !done.has(each));
+    const name = (await names()).find((item) => !done.has(item));
     if (name === undefined) return;
     done.add(name);
-    const value = refused[name] ?? TYPED[name];
+    const value = refused[name] ?? INPUTS[name];
     const field = dialog.locator(`[name=${name}]`);
-    const isList = (await field.evaluate((element) => element.tagName)) === 'SELECT';
+    const isSelect = (await field.evaluate((element) => element.tagName)) === 'SELECT';
     // Workstation ids are random.
-    if (isList && name === 'by')
+    if (isSelect && name === 'by')
       await field.selectOption((await field.locator('option').nth(1).getAttribute('value')) ?? '');
     else if (value === undefined) throw new Error(`nothing to type into ${name}`);
-    else if (isList) await field.selectOption(value);
+    else if (isSelect) await field.selectOption(value);
     else await field.fill(value);
   }
 }
 
 /** Waits for the dialog to show the given values, and returns it. */
-async function isAsItWas(
+async function expectRestored(
   page: Page,
   title: string,
-  held: Readonly<Record<string, string>>,
+  values: Readonly<Record<string, string>>,
 ): Promise<Locator> {
   const dialog = dialogOf(page, title);
   await dialog.waitFor();
-  await expect.poll(() => heldBy(dialog), { timeout: PATIENCE_MS }).toEqual(held);
+  await expect.poll(() => readFields(dialog), { timeout: UI_TIMEOUT_MS }).toEqual(values);
   return dialog;
 }
 
@@ -318,7 +318,7 @@ const isApp = inject('world') === 'desktop';
 
 beforeEach(async () => {
   await journey().shop.startAll();
-  await journey().shop.untilLed();
+  await journey().shop.waitForLeader();
 });
 afterEach(async () => {
   await journey().shop.startAll();
@@ -327,25 +327,25 @@ afterEach(async () => {
 describe('every form', () => {
   it.each(Object.entries(FORMS).map(([kind, form], at) => [kind, form, form.at ?? (at % 3) + 1] as const))(
     "%s keeps its input through a refusal, a crash and a closed window",
-    async (_kind, { open, title, refused, why }, number) => {
-      const first = await journey().consoles.open(number);
+    async (_kind, { open, title, refused, expectedError: why }, number) => {
+      const first = await journey().ui.open(number);
       const filled = await open(first);
       await fillAll(filled, refused);
-      const held = await heldBy(filled);
+      const values = await readFields(filled);
       if (why !== null) {
-        await sendButton(filled).click();
-        await says(filled, why);
-        expect(await heldBy(filled)).toEqual(held);
+        await submitButton(filled).click();
+        await expectText(filled, why);
+        expect(await readFields(filled)).toEqual(values);
       }
 
-      const crashed = await journey().consoles.crash(number, first);
-      await isAsItWas(crashed, title, held);
-      const opened = await closeAndOpen(journey(), number, crashed);
-      const dialog = await isAsItWas(opened, title, held);
+      const crashed = await journey().ui.crash(number, first);
+      await expectRestored(crashed, title, values);
+      const opened = await closeAndReopen(journey(), number, crashed);
+      const dialog = await expectRestored(opened, title, values);
 
       // Closing the dialog discards the draft, like Cancel.
       await button(dialog, 'Close').first().click();
-      await gone(dialog);
+      await waitForDetached(dialog);
       await opened.reload();
       await opened.getByRole('navigation', { name: 'Screens' }).waitFor();
       expect(await opened.getByRole('dialog').count()).toBe(0);
@@ -358,60 +358,60 @@ describe("leader failure", () => {
   it.each(['printer.create', 'filament.edit', 'job.create'] as const)(
     "%s keeps its input",
     async (kind) => {
-      const { shop, consoles } = journey();
-      const leader = await shop.untilLed();
+      const { shop, ui: consoles } = journey();
+      const leader = await shop.waitForLeader();
       const page = await consoles.open(shop.numbers.find((number) => number !== leader) ?? 1);
       const dialog = await FORMS[kind].open(page);
       await fillAll(dialog, {});
-      const held = await heldBy(dialog);
+      const values = await readFields(dialog);
       await shop.kill(leader);
-      await shop.untilLed();
-      await isAsItWas(page, FORMS[kind].title, held);
+      await shop.waitForLeader();
+      await expectRestored(page, FORMS[kind].title, values);
     },
   );
 });
 
 describe.runIf(isApp)("killing the app", () => {
   it("keeps input typed just before", async () => {
-    const { shop, consoles } = journey();
+    const { shop, ui: consoles } = journey();
     const page = await consoles.open(1);
     const dialog = await FORMS['job.create'].open(page);
     const file = fieldOf(dialog, 'File');
-    const isKept = (text: string) => isKeptOnDisk(shop.directory(1), text);
+    const isPersisted = (text: string) => isInLocalStorageOnDisk(shop.directory(1), text);
     await file.pressSequentially('half-');
-    await expect.poll(() => isKept('half-')).toBe(true);
+    await expect.poll(() => isPersisted('half-')).toBe(true);
     await file.pressSequentially('typed.gcode');
-    const held = await heldBy(dialog);
+    const values = await readFields(dialog);
     // Chromium would take five seconds to flush on its own.
-    await expect.poll(() => isKept('half-typed.gcode'), { timeout: 3_000 }).toBe(true);
+    await expect.poll(() => isPersisted('half-typed.gcode'), { timeout: 3_000 }).toBe(true);
     await shop.restart(1, 'SIGKILL');
-    await isAsItWas(await consoles.reopen(1, page), 'New job', held);
+    await expectRestored(await consoles.reopen(1, page), 'New job', values);
   });
 });
 
 describe.skipIf(isApp)('two tabs', () => {
   it("keep separate drafts, and a closed tab's draft is offered in the same form", async () => {
-    const { consoles } = journey();
+    const { ui: consoles } = journey();
     const one = await consoles.open(1);
     const other = await consoles.open(1);
-    const left = await FORMS['spool.edit'].open(one);
-    await fillAll(left, { note: 'typed in one' });
-    const held = await heldBy(left);
-    const going = await FORMS['printer.create'].open(other);
-    await fillAll(going, { note: 'typed in the other' });
+    const abandoned = await FORMS['spool.edit'].open(one);
+    await fillAll(abandoned, { note: 'typed in one' });
+    const values = await readFields(abandoned);
+    const active = await FORMS['printer.create'].open(other);
+    await fillAll(active, { note: 'typed in the other' });
     await one.close();
 
-    const theirs = await heldBy(going);
-    expect(theirs.note).toBe('typed in the other');
-    await button(going, 'Cancel').click();
-    const again = await FORMS['spool.edit'].open(other);
-    await says(again.locator('.unfinished'), /You have an unsaved draft/);
-    expect((await heldBy(again)).note).toBe('');
-    await button(again, 'Restore draft').click();
-    const dialog = await isAsItWas(other, 'Edit spool S-2', held);
+    const otherValues = await readFields(active);
+    expect(otherValues.note).toBe('typed in the other');
+    await button(active, 'Cancel').click();
+    const reopened = await FORMS['spool.edit'].open(other);
+    await expectText(reopened.locator('.unfinished'), /You have an unsaved draft/);
+    expect((await readFields(reopened)).note).toBe('');
+    await button(reopened, 'Restore draft').click();
+    const dialog = await expectRestored(other, 'Edit spool S-2', values);
 
     await button(dialog, 'Cancel').click();
-    await gone(dialog);
+    await waitForDetached(dialog);
     const fresh = await FORMS['spool.edit'].open(other);
     await expect.poll(() => fresh.locator('.unfinished').innerText()).toBe('');
   });

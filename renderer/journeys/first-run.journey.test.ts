@@ -1,30 +1,30 @@
 /** First run: from a fresh install to a working shop. */
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { countEffort } from '../testing/effort.ts';
+import { countInteractions } from '../testing/effort.ts';
 import {
   addFirstPrinter,
-  attemptOf,
+  joinProgress,
   invitationField,
   invite,
-  isMember,
+  waitUntilJoined,
   joinWith,
 } from '../testing/joining.ts';
-import { startNewcomers } from '../testing/newcomers.ts';
-import { button, dialogOf, goTo, printerOf, says } from '../testing/pages.ts';
+import { setupOnboarding } from '../testing/newcomers.ts';
+import { button, dialogOf, goTo, printerOf, expectText } from '../testing/pages.ts';
 
-const { consoles, newcomer, member, closeAndOpen } = startNewcomers();
+const { ui: consoles, joiner: newcomer, member, closeAndReopen: closeAndOpen } = setupOnboarding();
 
 it("creates a shop with one field and one click, and adds a printer without an operator prompt", async () => {
   const page = await newcomer();
-  await says(page.getByRole('main'), /A shop holds your team’s printers, filament and jobs/);
+  await expectText(page.getByRole('main'), /A shop holds your team’s printers, filament and jobs/);
   await button(page, 'Create shop').click();
-  await says(page.getByRole('main'), /Shop name must not be empty/);
+  await expectText(page.getByRole('main'), /Shop name must not be empty/);
 
-  const effort = await countEffort(page);
+  const effort = await countInteractions(page);
   await page.getByLabel('Shop name').fill('Southside');
   await button(page, 'Create shop').click();
-  await isMember(page);
+  await waitUntilJoined(page);
   expect(await effort()).toEqual({ clicks: 1, fields: 1 });
   await expect.poll(() => page.title()).toBe('Printers · Southside · PrintRaft');
   await addFirstPrinter(page);
@@ -39,21 +39,21 @@ it("keeps onboarding input, except the invitation, across a crash and a new wind
   const page = await newcomer();
   for (const [label, text] of Object.entries(typed)) await page.getByLabel(label, { exact: true }).fill(text);
   await invitationField(page).fill('PR1-ABCDE-FGH');
-  const holds = async (window: Page) => {
+  const expectRestored = async (window: Page) => {
     for (const [label, text] of Object.entries({ ...typed, Invitation: '' }))
       await expect.poll(() => window.getByLabel(label, { exact: true }).inputValue()).toBe(text);
   };
   const crashed = await consoles().crash(page.number, page);
-  await holds(crashed);
+  await expectRestored(crashed);
   const opened = await closeAndOpen(page.number, crashed);
-  await holds(opened);
+  await expectRestored(opened);
   await button(opened, 'Create shop').click();
-  await isMember(opened);
+  await waitUntilJoined(opened);
   await opened.reload();
-  await isMember(opened);
+  await waitUntilJoined(opened);
   expect(await opened.getByRole('dialog').count()).toBe(0);
-  const left = () => opened.evaluate(() => Object.keys(localStorage).filter((key) => /draft/.test(key)));
-  await expect.poll(left).toEqual([]);
+  const draftKeys = () => opened.evaluate(() => Object.keys(localStorage).filter((key) => /draft/.test(key)));
+  await expect.poll(draftKeys).toEqual([]);
 });
 
 describe("invitation field", () => {
@@ -67,37 +67,37 @@ describe("invitation field", () => {
       '<img src=x onerror=alert(1)><b>PRINT</b>',
     ]) {
       await joinWith(page, rubbish);
-      await says(page.getByRole('main'), 'No invitation found in this text. Invitations start with "PR1-".');
+      await expectText(page.getByRole('main'), 'No invitation found in this text. Invitations start with "PR1-".');
       expect(await field.inputValue()).toBe(rubbish);
       expect(await field.getAttribute('aria-invalid')).toBe('true');
     }
     await joinWith(page, 'PR1-ABCDE-FGH');
-    await says(attemptOf(page), /invitation is incomplete/);
-    await button(attemptOf(page), 'Back').click();
+    await expectText(joinProgress(page), /invitation is incomplete/);
+    await button(joinProgress(page), 'Back').click();
     expect(await field.inputValue()).toBe('PR1-ABCDE-FGH');
   });
 
   it("accepts an invitation quoted and wrapped in an email", async () => {
-    const [office, fresh] = await Promise.all([member(), newcomer()]);
+    const [office, joiner] = await Promise.all([member(), newcomer()]);
     const text = await invite(office);
     const quoted = (text.match(/.{1,40}/g) ?? []).map((line) => `> ${line}`).join('\n');
-    await joinWith(fresh, `Ann wrote:\n> "\n${quoted}"\n\nSee you!`);
-    await isMember(fresh);
+    await joinWith(joiner, `Ann wrote:\n> "\n${quoted}"\n\nSee you!`);
+    await waitUntilJoined(joiner);
   });
 });
 
 it("adds and removes sample data", async () => {
   const page = await member();
-  await says(
+  await expectText(
     page.getByRole('main'),
     'No printers yet',
     /Add your printers.*Add your spools.*Queue your first job/s,
   );
   await page.getByRole('link', { name: 'Open Jobs' }).click();
-  await says(page.getByRole('main'), 'No jobs yet');
+  await expectText(page.getByRole('main'), 'No jobs yet');
   await goTo(page, 'Printers');
   await button(page, 'Try it with sample data').click();
-  await says(printerOf(page, 'Demo-MK4S-1'), 'By the window', 'cable_tray_left.gcode');
+  await expectText(printerOf(page, 'Demo-MK4S-1'), 'By the window', 'cable_tray_left.gcode');
   await goTo(page, 'Shop');
   await button(page, 'Remove sample data').click();
   await button(dialogOf(page, 'Remove sample data'), 'Remove sample data').click();

@@ -2,13 +2,13 @@
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { RECENT_JOBS } from '../../shared/domain/filing.ts';
-import { startJourney } from '../testing/journey.ts';
-import { button, goTo, jobOf, says } from '../testing/pages.ts';
+import { setupE2e } from '../testing/journey.ts';
+import { button, goTo, jobOf, expectText } from '../testing/pages.ts';
 
 /** Number of archived jobs. */
 const OLDER = 30;
 
-const journey = startJourney(
+const journey = setupE2e(
   [
     {
       type: 'spool.create',
@@ -45,7 +45,7 @@ const older = (page: Page) => page.getByRole('region', { name: 'Older jobs' });
 const search = (page: Page) => page.getByRole('searchbox', { name: 'Search jobs' });
 
 async function jobs(): Promise<Page> {
-  const page = await journey().consoles.open(1);
+  const page = await journey().ui.open(1);
   await goTo(page, 'Jobs');
   return page;
 }
@@ -63,12 +63,12 @@ it("finds an archived job by customer, file, printer or note", async () => {
   ] as const) {
     await search(page).pressSequentially(typed);
     await jobOf(page, found).waitFor();
-    await says(older(page), 'One older job found.');
+    await expectText(older(page), 'One older job found.');
     await search(page).fill('');
     await button(page, 'Show older').waitFor();
   }
   await search(page).fill('nothing like it');
-  await says(older(page), `No matches in ${OLDER} older jobs.`);
+  await expectText(older(page), `No matches in ${OLDER} older jobs.`);
 });
 
 it("finds archived and cancelled jobs from the board", async () => {
@@ -78,13 +78,13 @@ it("finds archived and cancelled jobs from the board", async () => {
   expect(await older(page).count()).toBe(0);
   await search(page).fill('ada & co');
   await jobOf(page, 'J-1').waitFor();
-  await says(older(page), 'One older job found.');
+  await expectText(older(page), 'One older job found.');
   await search(page).fill(`part-${RECENT_JOBS + OLDER - 1}.`);
   await page
     .getByRole('table', { name: 'Cancelled jobs' })
     .getByRole('row', { name: `Job J-${RECENT_JOBS + OLDER - 1}`, exact: true })
     .waitFor();
-  await says(page.getByRole('region', { name: 'Queued' }), /No matches/);
+  await expectText(page.getByRole('region', { name: 'Queued' }), /No matches/);
   await search(page).fill('');
   await button(page, 'Table').click();
   await button(page, 'Show older').waitFor();
@@ -108,12 +108,12 @@ it("filters jobs by status and date", async () => {
   const tomorrow = new Date(today.getFullYear(), today.getMonth(), today.getDate() + 1);
   await day('from', tomorrow);
   await page.getByText('No matches in recent jobs.').waitFor();
-  await says(older(page), `No matches in ${OLDER} older jobs.`);
+  await expectText(older(page), `No matches in ${OLDER} older jobs.`);
   await button(page, 'Any time').click();
   const yesterday = new Date(today.getFullYear(), today.getMonth(), today.getDate() - 1);
   await day('from', yesterday);
-  await says(older(page), `${OLDER} older jobs found.`);
+  await expectText(older(page), `${OLDER} older jobs found.`);
   await page.getByRole('group', { name: 'Show' }).getByRole('button', { name: 'Done' }).click();
-  await says(older(page), 'One older job found.');
+  await expectText(older(page), 'One older job found.');
   await jobOf(page, 'J-1').waitFor();
 });

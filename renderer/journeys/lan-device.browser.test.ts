@@ -3,20 +3,20 @@ import { fileURLToPath } from 'node:url';
 import { chromium, type Browser, type BrowserContext, type Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { findBrowser, launchOptions } from '../../build/browser.ts';
-import { OWN_WATCHERS } from '../../electron/testing/http.ts';
-import { serveLan, type ServedLan } from '../../electron/testing/lan.ts';
-import { serveStrangeSite, type StrangeSite } from '../testing/strange-site.ts';
+import { SERVER_WATCHERS } from '../../electron/testing/http.ts';
+import { serveLan, type LanTestServer } from '../../electron/testing/lan.ts';
+import { serveThirdPartySite, type ThirdPartySite } from '../testing/strange-site.ts';
 
 const DIST = process.env.PRINTRAFT_TEST_DIST ?? fileURLToPath(new URL('../../dist', import.meta.url));
 
 let browser: Browser;
-let served: ServedLan;
+let served: LanTestServer;
 let tablet: BrowserContext;
 let page: Page;
 let origin: string;
 /** Requested URLs and page errors. */
-let asked: string[];
-let complaints: string[];
+let requestedUrls: string[];
+let pageErrors: string[];
 
 beforeAll(async () => {
   browser = await chromium.launch(launchOptions(await findBrowser()));
@@ -28,22 +28,22 @@ beforeEach(async () => {
   // Assume that the user has verified the certificate fingerprint.
   tablet = await browser.newContext({ ignoreHTTPSErrors: true });
   page = await tablet.newPage();
-  asked = [];
-  complaints = [];
-  page.on('request', (request) => asked.push(request.url()));
-  page.on('pageerror', (error) => complaints.push(error.message));
+  requestedUrls = [];
+  pageErrors = [];
+  page.on('request', (request) => requestedUrls.push(request.url()));
+  page.on('pageerror', (error) => pageErrors.push(error.message));
   page.on('console', (message) => {
-    if (/content security policy/i.test(message.text())) complaints.push(message.text());
+    if (/content security policy/i.test(message.text())) pageErrors.push(message.text());
   });
 });
 afterEach(async () => {
   await tablet.close();
   await served.close();
-  expect(complaints).toEqual([]);
+  expect(pageErrors).toEqual([]);
 });
 
-const console = () => page.getByRole('heading', { level: 1, name: 'Printers' });
-const refused = () => page.getByRole('heading', { name: 'This device does not have access yet' });
+const printersHeading = () => page.getByRole('heading', { level: 1, name: 'Printers' });
+const noAccessHeading = () => page.getByRole('heading', { name: 'This device does not have access yet' });
 const addPrinter = (id: string) =>
   served.solo.execute({ type: 'printer.create', id, maker: 'Prusa', model: 'MK4S', note: '' });
 
@@ -51,7 +51,7 @@ describe("token URL", () => {
   it("opens the live UI and hides the token from the URL and from scripts", async () => {
     const { token } = await served.devices.add('Tablet');
     await page.goto(`${origin}/#token=${token}`);
-    await console().waitFor();
+    await printersHeading().waitFor();
     await addPrinter('MK4S-1');
     await page.getByText('MK4S-1').first().waitFor();
     expect(page.url()).not.toContain(token);
@@ -61,7 +61,7 @@ describe("token URL", () => {
     // The token is not in the history either.
     await page.goBack().catch(() => null);
     expect(page.url()).not.toContain(token);
-    expect(asked.filter((url) => url.split('#')[0]?.includes(token))).toEqual([]);
+    expect(requestedUrls.filter((url) => url.split('#')[0]?.includes(token))).toEqual([]);
 
     const again = await tablet.newPage();
     await again.goto(origin);
@@ -71,7 +71,7 @@ describe("token URL", () => {
   it("replaces the browser's existing device session", async () => {
     const first = await served.devices.add('Old');
     await page.goto(`${origin}/#token=${first.token}`);
-    await console().waitFor();
+    await printersHeading().waitFor();
     const second = await served.devices.add('New');
     const other = await tablet.newPage();
     await other.goto(`${origin}/#token=${second.token}`);
@@ -87,54 +87,54 @@ describe("without a valid token", () => {
   it("shows instructions, rejects a bad token and accepts a pasted one", async () => {
     const { token } = await served.devices.add('Tablet');
     await page.goto(origin);
-    await refused().waitFor();
+    await noAccessHeading().waitFor();
     await page.getByText('printraft devices add NAME').waitFor();
     await page.getByLabel('Token').fill('nonsense');
     await page.getByRole('button', { name: 'Connect this device' }).click();
     await page.getByText(/^This token is not valid/).waitFor();
     await page.getByLabel('Token').fill(` ${origin}/#token=${token} `);
     await page.getByRole('button', { name: 'Connect this device' }).click();
-    await console().waitFor();
+    await printersHeading().waitFor();
   });
 
   it("disconnects a removed device immediately", async () => {
     const { token } = await served.devices.add('Tablet');
     await page.goto(`${origin}/#token=${token}`);
-    await console().waitFor();
-    await expect.poll(() => served.solo.watchers).toBe(OWN_WATCHERS + 1);
+    await printersHeading().waitFor();
+    await expect.poll(() => served.solo.watchers).toBe(SERVER_WATCHERS + 1);
     await served.devices.remove('Tablet');
-    await expect.poll(() => served.solo.watchers).toBe(OWN_WATCHERS);
+    await expect.poll(() => served.solo.watchers).toBe(SERVER_WATCHERS);
     await page.reload();
-    await refused().waitFor();
+    await noAccessHeading().waitFor();
   });
 });
 
 describe("a cross-site page", () => {
-  let site: StrangeSite;
+  let site: ThirdPartySite;
   // Another port on 127.0.0.1 would still be same-site.
-  const elsewhere = () => `http://localhost:${site.port}`;
+  const crossSiteOrigin = () => `http://localhost:${site.port}`;
   beforeAll(async () => {
-    site = await serveStrangeSite();
+    site = await serveThirdPartySite();
   });
   afterAll(() => site.close());
 
   it("cannot read, write or open a socket despite the cookie", async () => {
     const { token } = await served.devices.add('Tablet');
     await page.goto(`${origin}/#token=${token}`);
-    await console().waitFor();
+    await printersHeading().waitFor();
     const evil = await tablet.newPage();
-    await evil.goto(elsewhere());
+    await evil.goto(crossSiteOrigin());
     const outcomes = await evil.evaluate(async (at) => {
       const body = JSON.stringify({ id: 'EVIL-1', company: 'a', model: 'b' });
-      const tried = async (init: RequestInit) =>
+      const tryFetch = async (init: RequestInit) =>
         fetch(`${at}/api/v1/printers`, { credentials: 'include', ...init }).then(
-          (answer) => (answer.type === 'opaque' ? 'opaque' : 'read'),
+          (response) => (response.type === 'opaque' ? 'opaque' : 'read'),
           () => 'refused',
         );
       return [
-        await tried({}),
-        await tried({ method: 'POST', mode: 'no-cors', body, headers: { 'content-type': 'text/plain' } }),
-        await tried({ method: 'POST', body, headers: { 'content-type': 'application/json' } }),
+        await tryFetch({}),
+        await tryFetch({ method: 'POST', mode: 'no-cors', body, headers: { 'content-type': 'text/plain' } }),
+        await tryFetch({ method: 'POST', body, headers: { 'content-type': 'application/json' } }),
         await new Promise<string>((resolve) => {
           const socket = new WebSocket(`${at.replace('https', 'wss')}/console`);
           socket.onopen = () => resolve('open');
@@ -149,9 +149,9 @@ describe("a cross-site page", () => {
   it("can link to the UI on an authorised device", async () => {
     const { token } = await served.devices.add('Tablet');
     await page.goto(`${origin}/#token=${token}`);
-    await console().waitFor();
-    await page.goto(elsewhere());
+    await printersHeading().waitFor();
+    await page.goto(crossSiteOrigin());
     await page.evaluate((at) => location.assign(at), origin);
-    await console().waitFor();
+    await printersHeading().waitFor();
   });
 });

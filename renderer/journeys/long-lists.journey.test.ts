@@ -1,13 +1,13 @@
 import type { Locator } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { startJourney } from '../testing/journey.ts';
+import { setupE2e } from '../testing/journey.ts';
 import { hasFocus, untilFocused } from '../testing/keyboard.ts';
-import { button, goTo, says } from '../testing/pages.ts';
+import { button, goTo, expectText } from '../testing/pages.ts';
 
 const JOBS = 160;
 const SPOOLS = 120;
 
-const journey = startJourney(
+const journey = setupE2e(
   [
     {
       type: 'spool.create',
@@ -28,33 +28,33 @@ const journey = startJourney(
 const MAX_ROWS = 70;
 
 const rowsOf = (table: Locator) => table.locator('tbody').getByRole('row');
-const rowAt = (table: Locator, place: number) => table.locator(`tr[aria-rowindex="${place + 1}"]`);
+const rowAt = (table: Locator, position: number) => table.locator(`tr[aria-rowindex="${position + 1}"]`);
 
 describe('a long list', () => {
   it.each([
     ['Jobs', 'Queued jobs', JOBS, `J-${JOBS - 5}`],
     ['Filament', 'Spools of F-0001', SPOOLS, `S-0${SPOOLS - 5}`],
   ] as const)('on %s mounts only the rows near the viewport', async (screen, name, length, id) => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await goTo(page, screen);
     const table = page.getByRole('table', { name, exact: true });
     await rowAt(table, 5).waitFor();
     expect(await table.getAttribute('aria-rowcount')).toBe(String(length + 1));
     expect(await rowsOf(table).count()).toBeLessThan(MAX_ROWS);
     await rowsOf(table).last().scrollIntoViewIfNeeded();
-    await says(rowAt(table, length - 5), id);
+    await expectText(rowAt(table, length - 5), id);
     expect(await rowAt(table, 5).count()).toBe(0);
     expect(await rowsOf(table).count()).toBeLessThan(MAX_ROWS);
   });
 
   it('extends a selection by keyboard and keeps the focus when the row scrolls out of view', async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await goTo(page, 'Filament');
     await button(page, 'All spools').click();
     const table = page.getByRole('table', { name: 'All spools', exact: true });
     await rowAt(table, 1).getByRole('checkbox').check();
-    for (let place = 1; place < 60; place += 1) await page.keyboard.press('Shift+ArrowDown');
-    await says(page.getByRole('region', { name: 'Selected spools' }), '60 selected');
+    for (let position = 1; position < 60; position += 1) await page.keyboard.press('Shift+ArrowDown');
+    await expectText(page.getByRole('region', { name: 'Selected spools' }), '60 selected');
     await page.evaluate(() => scrollTo(0, 0));
     await rowAt(table, 55).waitFor({ state: 'detached' });
     expect(await rowAt(table, 5).getByRole('checkbox').isChecked()).toBe(true);
@@ -63,18 +63,18 @@ describe('a long list', () => {
   });
 
   it('moves a job past the rows that were mounted when it was picked up', async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await goTo(page, 'Jobs');
     const table = page.getByRole('table', { name: 'Queued jobs', exact: true });
     const hint = page.locator('.sort-hint');
     await button(table, 'Move J-3').focus();
     const target = (await rowsOf(table).count()) + 5;
     await page.keyboard.press('Space');
-    await says(hint, 'J-3');
-    const place = async () => Number(/(\d+) of/.exec(await hint.innerText())?.[1]);
+    await expectText(hint, 'J-3');
+    const position = async () => Number(/(\d+) of/.exec(await hint.innerText())?.[1]);
     for (let next = 4; next <= target; next += 1) {
       await page.keyboard.press('ArrowDown');
-      await expect.poll(place).toBe(next);
+      await expect.poll(position).toBe(next);
     }
     await page.keyboard.press('Space');
     await expect.poll(() => rowAt(table, target).getByRole('rowheader').innerText()).toBe('J-3');

@@ -1,10 +1,10 @@
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { startJourney } from '../testing/journey.ts';
+import { setupE2e } from '../testing/journey.ts';
 import { pressInMenu, tabTo, untilFocused } from '../testing/keyboard.ts';
-import { button, dialogOf, fieldOf, gone, goTo, printerOf, says } from '../testing/pages.ts';
+import { button, dialogOf, fieldOf, waitForDetached, goTo, printerOf, expectText } from '../testing/pages.ts';
 
-const journey = startJourney(
+const journey = setupE2e(
   [{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' }],
   { workstations: 1 },
 );
@@ -12,8 +12,8 @@ const journey = startJourney(
 /** Luminance of the background and the text, from 0 to 255. */
 async function lightness(page: Page): Promise<{ page: number; text: number }> {
   return page.evaluate(() => {
-    const shades = getComputedStyle(document.body);
-    const [paper, ink] = [shades.backgroundColor, shades.color].map((colour) => {
+    const style = getComputedStyle(document.body);
+    const [background, foreground] = [style.backgroundColor, style.color].map((colour) => {
       const context = document.createElement('canvas').getContext('2d');
       if (!context) throw new Error('no canvas');
       context.fillStyle = colour;
@@ -21,14 +21,14 @@ async function lightness(page: Page): Promise<{ page: number; text: number }> {
       const [red = 0, green = 0, blue = 0] = context.getImageData(0, 0, 1, 1).data;
       return 0.2126 * red + 0.7152 * green + 0.0722 * blue;
     });
-    return { page: paper ?? -1, text: ink ?? -1 };
+    return { page: background ?? -1, text: foreground ?? -1 };
   });
 }
 
 async function isLight(page: Page): Promise<boolean> {
-  const { page: paper, text } = await lightness(page);
-  expect(Math.abs(paper - text)).toBeGreaterThan(120);
-  return paper > text;
+  const { page: background, text } = await lightness(page);
+  expect(Math.abs(background - text)).toBeGreaterThan(120);
+  return background > text;
 }
 
 async function choose(page: Page, theme: string): Promise<void> {
@@ -38,14 +38,14 @@ async function choose(page: Page, theme: string): Promise<void> {
 
 describe("theme", () => {
   it("follows the system by default", async () => {
-    const page = await journey().consoles.open(1, { colorScheme: 'light' });
+    const page = await journey().ui.open(1, { colorScheme: 'light' });
     expect(await isLight(page)).toBe(true);
     await page.emulateMedia({ colorScheme: 'dark' });
     expect(await isLight(page)).toBe(false);
   });
 
   it("keeps an explicit choice across system changes and reloads", async () => {
-    const page = await journey().consoles.open(1, { colorScheme: 'light' });
+    const page = await journey().ui.open(1, { colorScheme: 'light' });
     await choose(page, 'Dark');
     expect(await isLight(page)).toBe(false);
     await page.reload();
@@ -60,7 +60,7 @@ describe("theme", () => {
 
   it("renders every screen without errors in both themes", async () => {
     for (const colorScheme of ['light', 'dark'] as const) {
-      const page = await journey().consoles.open(1, { colorScheme });
+      const page = await journey().ui.open(1, { colorScheme });
       for (const screen of ['Filament', 'Jobs', 'Activity', 'Shop', 'Printers'] as const) {
         await goTo(page, screen);
         expect(await isLight(page)).toBe(colorScheme === 'light');
@@ -71,7 +71,7 @@ describe("theme", () => {
 
 describe("keyboard navigation", () => {
   it("adds a printer and restores the focus", async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await tabTo(page, 'Add printer');
     await page.keyboard.press('Enter');
     const dialog = dialogOf(page, 'Add printer');
@@ -83,13 +83,13 @@ describe("keyboard navigation", () => {
     expect(await fieldOf(dialog, 'ID').inputValue()).toBe('MINI-1');
     await page.keyboard.press('Shift+Tab');
     await page.keyboard.press('Enter');
-    await gone(dialog);
-    await says(printerOf(page, 'MINI-1'), /Prusa MINI\+/, /By the door/);
+    await waitForDetached(dialog);
+    await expectText(printerOf(page, 'MINI-1'), /Prusa MINI\+/, /By the door/);
     await untilFocused(page, 'Add printer');
   });
 
   it("opens a form from a menu and closes it with Esc", async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await tabTo(page, 'More actions for MK4S-1');
     await page.keyboard.press('Enter');
     await untilFocused(page, 'New job');
@@ -98,7 +98,7 @@ describe("keyboard navigation", () => {
     const dialog = dialogOf(page, 'Edit printer MK4S-1');
     await dialog.waitFor();
     await page.keyboard.press('Escape');
-    await gone(dialog);
+    await waitForDetached(dialog);
     await untilFocused(page, 'More actions for MK4S-1');
   });
 });

@@ -1,9 +1,9 @@
 /** Forms must submit what the user saw and intended, despite concurrent changes. */
 import type { Locator } from 'playwright-core';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { fillShop } from '../../electron/demo-fill.ts';
+import { seedShop } from '../../electron/demo-fill.ts';
 import type { CommandInput } from '../../shared/domain/commands.ts';
-import { startJourney } from '../testing/journey.ts';
+import { setupE2e } from '../testing/journey.ts';
 import {
   button,
   fieldOf,
@@ -12,9 +12,9 @@ import {
   jobOf,
   openByButton,
   openByMenu,
-  refusedAt,
-  says,
-  sendButton,
+  expectFieldError,
+  expectText,
+  submitButton,
   spoolOf,
   submit,
 } from '../testing/pages.ts';
@@ -40,7 +40,7 @@ const start = (name: string): CommandInput => ({
   anyway: true,
 });
 
-const journey = startJourney([
+const journey = setupE2e([
   { type: 'filament.create', id: 'F-1', maker: 'eSun', material: 'PLA', colour: 'Red', hex: null },
   ...['cancel', 'weigh', 'edit', 'wait'].flatMap((name) => job(name)),
   ...job('short', { estimateSeconds: 20 }),
@@ -49,17 +49,17 @@ const journey = startJourney([
   ...['S-old', 'S-mine', 'S-theirs'].map(spool),
 ]);
 
-const elsewhere = (...commands: readonly CommandInput[]) => fillShop(journey().shop.url(2), commands);
+const runElsewhere = (...commands: readonly CommandInput[]) => seedShop(journey().shop.url(2), commands);
 
 async function screen(name: 'Jobs' | 'Filament') {
-  const page = await journey().consoles.open(1);
+  const page = await journey().ui.open(1);
   await goTo(page, name);
   if (name === 'Filament') await button(page, 'By filament').click();
   return page;
 }
 const editJob = async (id: string) =>
   openByMenu(jobOf(await screen('Jobs'), id), id, 'Edit', `Edit job ${id}`);
-const chosenIn = (dialog: Locator, label: string) => fieldOf(dialog, label).locator('option:checked');
+const selectedOption = (dialog: Locator, label: string) => fieldOf(dialog, label).locator('option:checked');
 
 async function recordOf(path: string): Promise<unknown> {
   return (await fetch(`${journey().shop.url(1)}/api/v2/${path}`)).json();
@@ -69,8 +69,8 @@ describe("concurrent changes", () => {
   it("the cancel form asks for filament usage if the job starts", async () => {
     const row = jobOf(await screen('Jobs'), 'J-cancel');
     const dialog = await openByButton(row, 'Cancel job', 'Cancel job J-cancel?');
-    await elsewhere(start('cancel'));
-    await says(dialog, /Stop the print on the printer/);
+    await runElsewhere(start('cancel'));
+    await expectText(dialog, /Stop the print on the printer/);
     await dialog.getByRole('textbox').fill('7');
     await submit(dialog, 'Cancel job');
     expect(await recordOf('spools/S-cancel')).toMatchObject({ remainingMg: 893_000 });
@@ -81,14 +81,14 @@ describe("concurrent changes", () => {
       ...{ type: 'job.start', id: 'J-two', printer: `P-${name}`, spool: `S-${name}` },
       ...{ cleared: true, anyway: true },
     });
-    await elsewhere(...['one', 'two'].flatMap((name) => [printer(`P-${name}`), spool(`S-${name}`)]));
+    await runElsewhere(...['one', 'two'].flatMap((name) => [printer(`P-${name}`), spool(`S-${name}`)]));
     const order = { file: 'c.gcode', material: 'PLA', weightMg: 200_000, copies: 2 };
-    await elsewhere({ type: 'job.create', id: 'J-two', ...order }, copy('one'));
+    await runElsewhere({ type: 'job.create', id: 'J-two', ...order }, copy('one'));
     const page = await screen('Jobs');
     const dialog = await openByButton(jobOf(page, 'J-two'), 'Cancel job', 'Cancel job J-two?');
     await dialog.getByRole('textbox').fill('12');
-    await elsewhere(copy('two'));
-    await says(dialog, 'P-two');
+    await runElsewhere(copy('two'));
+    await expectText(dialog, 'P-two');
     await page.keyboard.type('5');
     await submit(dialog, 'Cancel job');
     expect(await recordOf('spools/S-one')).toMatchObject({ remainingMg: 775_000 });
@@ -98,38 +98,38 @@ describe("concurrent changes", () => {
   it("the weigh form warns if a print changes the remaining weight", async () => {
     const row = spoolOf(await screen('Filament'), 'S-weigh');
     const dialog = await openByButton(row, 'Weigh', 'Weigh spool S-weigh');
-    await elsewhere({ type: 'job.finish', id: 'J-weigh' });
-    await says(dialog, 'Someone else just changed this to: 850');
+    await runElsewhere({ type: 'job.finish', id: 'J-weigh' });
+    await expectText(dialog, 'Someone else just changed this to: 850');
   });
 
   it("an edit is refused, not dropped, if the job has ended", async () => {
     const dialog = await editJob('J-edit');
     await fill(dialog, { Copies: '5' });
-    await elsewhere({ type: 'job.finish', id: 'J-edit' }, { type: 'job.edit', id: 'J-edit', note: 'theirs' });
-    await says(dialog, 'changed this to: theirs');
-    await sendButton(dialog).click();
-    await says(dialog.getByRole('alert'), 'J-edit');
+    await runElsewhere({ type: 'job.finish', id: 'J-edit' }, { type: 'job.edit', id: 'J-edit', note: 'theirs' });
+    await expectText(dialog, 'changed this to: theirs');
+    await submitButton(dialog).click();
+    await expectText(dialog.getByRole('alert'), 'J-edit');
     expect(await fieldOf(dialog, 'Copies').inputValue()).toBe('5');
   });
 
   it("a retired printer and spool stay selected and are refused", async () => {
     const dialog = await openByButton((await screen('Jobs')).getByRole('main'), 'New job', 'New job');
     await fill(dialog, { File: 'b.gcode', Printer: 'P-old', Spool: 'S-old', 'Filament needed (g)': '5' });
-    await elsewhere({ type: 'spool.retire', id: 'S-old' }, { type: 'printer.retire', id: 'P-old' });
-    await expect.poll(() => chosenIn(dialog, 'Printer').textContent()).toMatch(/^P-old .* retired$/);
-    expect(await chosenIn(dialog, 'Spool').textContent()).toMatch(/^S-old/);
-    await sendButton(dialog).click();
-    await refusedAt(dialog, 'Printer', /retired/);
+    await runElsewhere({ type: 'spool.retire', id: 'S-old' }, { type: 'printer.retire', id: 'P-old' });
+    await expect.poll(() => selectedOption(dialog, 'Printer').textContent()).toMatch(/^P-old .* retired$/);
+    expect(await selectedOption(dialog, 'Spool').textContent()).toMatch(/^S-old/);
+    await submitButton(dialog).click();
+    await expectFieldError(dialog, 'Printer', /retired/);
   });
 
   it("a move is refused if the selected slot is taken", async () => {
     const row = spoolOf(await screen('Filament'), 'S-mine');
     const dialog = await openByMenu(row, 'S-mine', 'Move…', 'Move spool S-mine');
     await dialog.getByRole('combobox').selectOption('P-slot/1');
-    await elsewhere({ type: 'spool.move', id: 'S-theirs', printer: 'P-slot', slot: 1 });
+    await runElsewhere({ type: 'spool.move', id: 'S-theirs', printer: 'P-slot', slot: 1 });
     await expect.poll(() => dialog.page().locator('main').textContent()).toContain('P-slot');
-    await sendButton(dialog).click();
-    await says(dialog, 'S-theirs');
+    await submitButton(dialog).click();
+    await expectText(dialog, 'S-theirs');
   });
 });
 
@@ -138,8 +138,8 @@ describe("form input", () => {
     const dialog = await editJob('J-wait');
     await fill(dialog, { Due: '' });
     await fieldOf(dialog, 'Due').pressSequentially('01012027');
-    await sendButton(dialog).click();
-    await refusedAt(dialog, 'Due', /must be a date and a time/);
+    await submitButton(dialog).click();
+    await expectFieldError(dialog, 'Due', /must be a date and a time/);
   });
 
   it("preserves a print time of under a minute", async () => {
@@ -157,7 +157,7 @@ describe("form input", () => {
     onTestFinished(() => signal('SIGCONT'));
     signal('SIGSTOP');
     await dialog.page().keyboard.press('Enter');
-    await expect.poll(() => sendButton(dialog).getAttribute('aria-busy')).toBe('true');
+    await expect.poll(() => submitButton(dialog).getAttribute('aria-busy')).toBe('true');
     await dialog.page().keyboard.type(' later');
     expect(await fieldOf(dialog, 'Note').inputValue()).toBe('sent');
   });

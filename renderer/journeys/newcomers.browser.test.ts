@@ -4,16 +4,16 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Page } from 'playwright-core';
-import { countEffort } from '../testing/effort.ts';
-import { addFirstPrinter, invitationField, invite, isMember, requestAt } from '../testing/joining.ts';
+import { countInteractions } from '../testing/effort.ts';
+import { addFirstPrinter, invitationField, invite, waitUntilJoined, joinRequest } from '../testing/joining.ts';
 import { hasFocus } from '../testing/keyboard.ts';
-import { startNewcomers } from '../testing/newcomers.ts';
-import { button, says } from '../testing/pages.ts';
+import { setupOnboarding } from '../testing/newcomers.ts';
+import { button, expectText } from '../testing/pages.ts';
 
-const { newcomer, member } = startNewcomers();
+const { joiner: newcomer, member } = setupOnboarding();
 
 /** Fakes a discovered shop at that address, since discovery is off on loopback. */
-async function sees(page: Page, link: string): Promise<void> {
+async function fakeDiscoveredShop(page: Page, link: string): Promise<void> {
   const [host, port] = link.split(':');
   const address = { host, port: Number(port) };
   const shops = [{ clusterId: 'seen', shop: 'Northside', workstations: [{ name: 'Office', address }] }];
@@ -23,12 +23,12 @@ async function sees(page: Page, link: string): Promise<void> {
       route.send(String(text).replaceAll('"shops":[]', `"shops":${JSON.stringify(shops)}`)),
     );
     route.onMessage((text) => {
-      const asked = JSON.parse(String(text)) as { params?: { action?: { action: string; name: string } } };
-      const { action } = asked.params ?? {};
+      const request = JSON.parse(String(text)) as { params?: { action?: { action: string; name: string } } };
+      const { action } = request.params ?? {};
       if (action?.action !== 'join') server.send(text);
       else
         server.send(
-          JSON.stringify({ ...asked, params: { action: { action: 'joinAt', name: action.name, address } } }),
+          JSON.stringify({ ...request, params: { action: { action: 'joinAt', name: action.name, address } } }),
         );
     });
   });
@@ -36,61 +36,61 @@ async function sees(page: Page, link: string): Promise<void> {
 }
 
 it("joins a discovered shop with two clicks and one approval", async () => {
-  const [office, fresh] = await Promise.all([member(), newcomer()]);
-  await sees(fresh, office.link);
-  const shops = fresh.getByRole('region', { name: 'Shops on this network' });
-  await says(shops, 'Northside', '1 workstation found at 127.0.0.1');
-  const efforts = await Promise.all([fresh, office].map(countEffort));
+  const [office, joiner] = await Promise.all([member(), newcomer()]);
+  await fakeDiscoveredShop(joiner, office.link);
+  const shops = joiner.getByRole('region', { name: 'Shops on this network' });
+  await expectText(shops, 'Northside', '1 workstation found at 127.0.0.1');
+  const efforts = await Promise.all([joiner, office].map(countInteractions));
   await button(shops, 'Join Northside').click();
-  await button(fresh, 'Codes match').click();
-  await button(requestAt(office), 'Approve').click();
-  await isMember(fresh);
+  await button(joiner, 'Codes match').click();
+  await button(joinRequest(office), 'Approve').click();
+  await waitUntilJoined(joiner);
   expect(await Promise.all(efforts.map((effort) => effort()))).toEqual([
     { clicks: 2, fields: 0 },
     { clicks: 1, fields: 0 },
   ]);
-  await addFirstPrinter(fresh);
+  await addFirstPrinter(joiner);
 });
 
 describe("invitation link", () => {
   it("prefills the invitation and waits for the user to submit it", async () => {
-    const [office, fresh] = await Promise.all([member(), newcomer()]);
+    const [office, joiner] = await Promise.all([member(), newcomer()]);
     const text = await invite(office);
-    await fresh.evaluate(
-      (handed) => location.assign(`#/join/${encodeURIComponent(handed)}`),
+    await joiner.evaluate(
+      (invitation) => location.assign(`#/join/${encodeURIComponent(invitation)}`),
       `printraft://join/${text}`,
     );
-    const field = invitationField(fresh);
-    await says(fresh.getByRole('main'), 'Invitation received.');
+    const field = invitationField(joiner);
+    await expectText(joiner.getByRole('main'), 'Invitation received.');
     expect(await field.inputValue()).toBe(text);
-    expect(fresh.url()).not.toContain('PR1');
+    expect(joiner.url()).not.toContain('PR1');
     await hasFocus(field);
-    await fresh.keyboard.press('Enter');
-    await isMember(fresh);
+    await joiner.keyboard.press('Enter');
+    await waitUntilJoined(joiner);
   });
 
   it("prefills the invitation on initial page load", async () => {
-    const [office, fresh] = await Promise.all([member(), newcomer()]);
+    const [office, joiner] = await Promise.all([member(), newcomer()]);
     const text = await invite(office);
-    await fresh.evaluate((handed) => history.replaceState(null, '', `#/join/${handed}`), text);
-    await fresh.reload();
-    await says(fresh.getByRole('main'), 'Invitation received.');
-    expect(await invitationField(fresh).inputValue()).toBe(text);
+    await joiner.evaluate((invitation) => history.replaceState(null, '', `#/join/${invitation}`), text);
+    await joiner.reload();
+    await expectText(joiner.getByRole('main'), 'Invitation received.');
+    expect(await invitationField(joiner).inputValue()).toBe(text);
   });
 });
 
 it("shows join errors in German", async () => {
-  const fresh = await newcomer();
-  await fresh.evaluate(() => localStorage.setItem('printraft.language', 'de'));
-  await fresh.reload();
-  await fresh.getByLabel('Einladung').fill('PR1-nonsense');
-  await button(fresh, 'Einladung nutzen').click();
-  const joining = fresh.getByRole('region', { name: 'Beitritt' });
-  await says(joining, /Das Ende oder ein Teil der Einladung fehlt/);
+  const joiner = await newcomer();
+  await joiner.evaluate(() => localStorage.setItem('printraft.language', 'de'));
+  await joiner.reload();
+  await joiner.getByLabel('Einladung').fill('PR1-nonsense');
+  await button(joiner, 'Einladung nutzen').click();
+  const joining = joiner.getByRole('region', { name: 'Beitritt' });
+  await expectText(joining, /Das Ende oder ein Teil der Einladung fehlt/);
   await button(joining, 'Zurück').click();
-  await fresh.getByLabel('Adresse eines Arbeitsplatzes').fill('127.0.0.1:1');
-  await button(fresh, 'Verbinden').click();
-  await says(joining, /Keine Verbindung zu einem Arbeitsplatz unter 127\.0\.0\.1:1/);
+  await joiner.getByLabel('Adresse eines Arbeitsplatzes').fill('127.0.0.1:1');
+  await button(joiner, 'Verbinden').click();
+  await expectText(joining, /Keine Verbindung zu einem Arbeitsplatz unter 127\.0\.0\.1:1/);
 });
 
 it("keeps the language chosen during onboarding", async () => {

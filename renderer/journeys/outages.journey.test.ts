@@ -1,18 +1,18 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { until } from '../../electron/testing/until.ts';
-import { startJourney } from '../testing/journey.ts';
-import { unseen } from '../testing/layout.ts';
+import { setupE2e } from '../testing/journey.ts';
+import { findHiddenFormMessages } from '../testing/layout.ts';
 import {
   button,
   dialogOf,
   fieldOf,
   fill,
-  gone,
+  waitForDetached,
   noticeOf,
   openByButton,
   printerOf,
-  says,
-  sendButton,
+  expectText,
+  submitButton,
   submit,
   valuesOf,
 } from '../testing/pages.ts';
@@ -21,19 +21,19 @@ import {
   fillPrinterForm,
   PRINTER_LABELS,
   printerFields,
-  sendUntilTaken,
+  submitUntilAccepted,
 } from '../testing/printer-form.ts';
 
-const journey = startJourney([
+const journey = setupE2e([
   { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
 ]);
 
 /** Too short to fit a form with an error message. */
 const SMALL = { width: 390, height: 480 };
-const others = (number: number) => journey().shop.numbers.filter((each) => each !== number);
+const others = (number: number) => journey().shop.numbers.filter((other) => other !== number);
 
 beforeEach(async () => {
-  await journey().shop.untilLed();
+  await journey().shop.waitForLeader();
 });
 afterEach(async () => {
   for (const number of journey().shop.numbers) {
@@ -45,10 +45,10 @@ afterEach(async () => {
 describe("leader failure", () => {
   it("keeps a filled form and submits it to the new leader", async () => {
     const { shop } = journey();
-    const leader = await shop.untilLed();
+    const leader = await shop.waitForLeader();
     const dialog = await fillPrinterForm(journey(), others(leader)[0]!, 'kept');
     await shop.kill(leader);
-    await shop.untilLed();
+    await shop.waitForLeader();
     expect(await valuesOf(dialog, PRINTER_LABELS)).toEqual(printerFields('kept'));
     await submit(dialog, 'Add printer');
     await printerOf(dialog.page(), 'PR-0001').waitFor();
@@ -58,10 +58,10 @@ describe("leader failure", () => {
 
   it("applies an in-flight command exactly once", async () => {
     const { shop } = journey();
-    const leader = await shop.untilLed();
+    const leader = await shop.waitForLeader();
     const dialog = await fillPrinterForm(journey(), others(leader)[1]!, 'moment');
     const killed = shop.kill(leader);
-    await sendUntilTaken(dialog);
+    await submitUntilAccepted(dialog);
     await killed;
     await shop.start(leader);
     expect(await countPrinters(shop, 'moment')).toEqual([1, 1, 1]);
@@ -70,12 +70,12 @@ describe("leader failure", () => {
 
 describe("quorum loss", () => {
   it("shows records read-only, names the missing workstations, keeps form input and recovers", async () => {
-    const { shop, consoles } = journey();
+    const { shop, ui: consoles } = journey();
     const page = await consoles.open(1);
     await Promise.all([shop.kill(2), shop.kill(3)]);
-    await says(noticeOf(page), /^Read-only: waiting for Workstation 2 or Workstation 3\./);
+    await expectText(noticeOf(page), /^Read-only: waiting for Workstation 2 or Workstation 3\./);
     await page.getByRole('link', { name: 'Shop health: Read-only' }).waitFor();
-    await says(printerOf(page, 'MK4S-1'), /Prusa MK4S/);
+    await expectText(printerOf(page, 'MK4S-1'), /Prusa MK4S/);
 
     // A leader takes a moment to notice that it has lost quorum.
     await until('there is no leader', async () => (await shop.leader()) === null);
@@ -83,12 +83,12 @@ describe("quorum loss", () => {
     const dialog = await openByButton(page, 'Add printer', 'Add printer');
     await fill(dialog, printerFields('majority'));
     await button(dialog, 'Add printer').click();
-    await says(dialog.getByRole('alert'), /Not saved: the shop cannot save changes right now/);
-    await expect.poll(() => page.evaluate(unseen)).toEqual([]);
+    await expectText(dialog.getByRole('alert'), /Not saved: the shop cannot save changes right now/);
+    await expect.poll(() => page.evaluate(findHiddenFormMessages)).toEqual([]);
     expect(await valuesOf(dialog, PRINTER_LABELS)).toEqual(printerFields('majority'));
 
     await shop.start(2);
-    await gone(noticeOf(page));
+    await waitForDetached(noticeOf(page));
     await submit(dialog, 'Add printer');
     await shop.start(3);
     expect(await countPrinters(shop, 'majority')).toEqual([1, 1, 1]);
@@ -101,10 +101,10 @@ describe("page reload", () => {
     const dialog = await fillPrinterForm(journey(), 1, 'reloaded');
     const page = dialog.page();
     await page.reload();
-    const again = dialogOf(page, 'Add printer');
-    await again.waitFor();
-    expect(await valuesOf(again, PRINTER_LABELS)).toEqual(printerFields('reloaded'));
-    await submit(again, 'Add printer');
+    const restored = dialogOf(page, 'Add printer');
+    await restored.waitFor();
+    expect(await valuesOf(restored, PRINTER_LABELS)).toEqual(printerFields('reloaded'));
+    await submit(restored, 'Add printer');
     expect(await countPrinters(shop, 'reloaded')).toEqual([1, 1, 1]);
   });
 
@@ -115,15 +115,15 @@ describe("page reload", () => {
     // Pause the other nodes so the command stays in flight.
     for (const number of others(1)) shop.signal(number, 'SIGSTOP');
     await button(dialog, 'Add printer').click();
-    await expect.poll(() => sendButton(dialog).getAttribute('aria-busy')).toBe('true');
+    await expect.poll(() => submitButton(dialog).getAttribute('aria-busy')).toBe('true');
     await page.reload();
-    const again = dialogOf(page, 'Add printer');
-    await again.waitFor();
-    await says(again.getByRole('alert'), /change could not be confirmed/);
-    expect(await fieldOf(again, 'Model').inputValue()).toBe('under way');
+    const restored = dialogOf(page, 'Add printer');
+    await restored.waitFor();
+    await expectText(restored.getByRole('alert'), /change could not be confirmed/);
+    expect(await fieldOf(restored, 'Model').inputValue()).toBe('under way');
     for (const number of others(1)) shop.signal(number, 'SIGCONT');
-    await shop.untilLed();
-    await sendUntilTaken(again);
+    await shop.waitForLeader();
+    await submitUntilAccepted(restored);
     expect(await countPrinters(shop, 'under way')).toEqual([1, 1, 1]);
   });
 });

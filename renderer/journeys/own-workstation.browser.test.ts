@@ -1,21 +1,21 @@
 /** Browser only: a desktop window closes with its workstation. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { startBrowserJourney } from '../testing/journey.ts';
-import { button, gone, noticeOf, printerOf, says, valuesOf } from '../testing/pages.ts';
+import { setupBrowserE2e } from '../testing/journey.ts';
+import { button, waitForDetached, noticeOf, printerOf, expectText, valuesOf } from '../testing/pages.ts';
 import {
   countPrinters,
   fillPrinterForm,
   PRINTER_LABELS,
   printerFields,
-  untilTaken,
+  retryUntilAccepted,
 } from '../testing/printer-form.ts';
 
-const journey = startBrowserJourney([
+const journey = setupBrowserE2e([
   { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
 ]);
 
 beforeEach(async () => {
-  await journey().shop.untilLed();
+  await journey().shop.waitForLeader();
 });
 afterEach(async () => {
   await journey().shop.startAll();
@@ -23,14 +23,14 @@ afterEach(async () => {
 
 describe("when the page's own workstation is killed", () => {
   it("shows a banner, keeps the records and reconnects", async () => {
-    const { shop, consoles } = journey();
+    const { shop, ui: consoles } = journey();
     const page = await consoles.open(2);
     await shop.kill(2);
-    await says(noticeOf(page), /^Read-only: PrintRaft is not responding on this workstation/);
+    await expectText(noticeOf(page), /^Read-only: PrintRaft is not responding on this workstation/);
     await page.getByRole('link', { name: 'Shop health: Not connected' }).waitFor();
-    await says(printerOf(page, 'MK4S-1'), /Prusa MK4S/);
+    await expectText(printerOf(page, 'MK4S-1'), /Prusa MK4S/);
     await shop.start(2);
-    await gone(noticeOf(page));
+    await waitForDetached(noticeOf(page));
     await page.getByRole('link', { name: 'Shop health: Healthy' }).waitFor();
   });
 
@@ -38,11 +38,11 @@ describe("when the page's own workstation is killed", () => {
     const { shop } = journey();
     const dialog = await fillPrinterForm(journey(), 3, 'own workstation');
     await shop.kill(3);
-    await says(noticeOf(dialog.page()), /is not responding/);
+    await expectText(noticeOf(dialog.page()), /is not responding/);
     expect(await valuesOf(dialog, PRINTER_LABELS)).toEqual(printerFields('own workstation'));
     await button(dialog, 'Add printer').click();
     await shop.start(3);
-    await untilTaken(dialog);
+    await retryUntilAccepted(dialog);
     expect(await countPrinters(shop, 'own workstation')).toEqual([1, 1, 1]);
   });
 });

@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { startJourney } from '../testing/journey.ts';
+import { setupE2e } from '../testing/journey.ts';
 import { tabTo, untilFocused } from '../testing/keyboard.ts';
-import { gone, printerOf, says } from '../testing/pages.ts';
+import { waitForDetached, printerOf, expectText } from '../testing/pages.ts';
 
 const printer = (id: string, group: string) =>
   ({ type: 'printer.create', id, maker: 'Prusa', model: 'MK4S', note: '', group }) as const;
@@ -16,7 +16,7 @@ const job = (id: string, more: object) =>
     ...more,
   }) as const;
 
-const journey = startJourney(
+const journey = setupE2e(
   [
     printer('MK4S-1', 'Hall 1'),
     printer('MK4S-2', 'Hall 1'),
@@ -47,29 +47,29 @@ const goToAddress = (page: Page, hash: string) =>
 
 describe("printer page", () => {
   it("is fully usable by keyboard", async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await tabTo(page, 'MK4S-1');
     await page.keyboard.press('Enter');
     await headingOf(page, 'MK4S-1').waitFor();
     await untilFocused(page, 'MK4S-1');
-    const part = (name: string) => page.getByRole('region', { name, exact: true });
-    await says(part('Status of MK4S-1'), 'Plate to clear', 'J-ANY-bracket.gcode');
-    expect(await part('Queue').getByRole('listitem').allInnerTexts()).toEqual([
+    const region = (name: string) => page.getByRole('region', { name, exact: true });
+    await expectText(region('Status of MK4S-1'), 'Plate to clear', 'J-ANY-bracket.gcode');
+    expect(await region('Queue').getByRole('listitem').allInnerTexts()).toEqual([
       expect.stringContaining('J-ANY'),
       expect.stringMatching(/J-NAMED\s+For this printer/),
     ]);
-    await says(part('Print history'), 'J-OLD-bracket.gcode', '20 g');
-    await says(part('About'), 'Hall 1', 'Any material');
+    await expectText(region('Print history'), 'J-OLD-bracket.gcode', '20 g');
+    await expectText(region('About'), 'Hall 1', 'Any material');
     await tabTo(page, 'Plate is clear');
     await page.keyboard.press('Enter');
-    await says(part('Status of MK4S-1'), 'Idle');
+    await expectText(region('Status of MK4S-1'), 'Idle');
     await page.goBack();
     await headingOf(page, 'Printers').waitFor();
     await untilFocused(page, 'MK4S-1');
   });
 
   it("shows a not-found message with a link back", async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await goToAddress(page, '#/printers/NO-SUCH');
     await headingOf(page, 'Printer NO-SUCH not found').waitFor();
     await page.getByRole('link', { name: 'All printers' }).click();
@@ -78,26 +78,26 @@ describe("printer page", () => {
 });
 
 it("shows print progress, labelled as an estimate", async () => {
-  const page = await journey().consoles.open(1);
+  const page = await journey().ui.open(1);
   const card = printerOf(page, 'XL-1');
-  await says(card, /^\d+% \(estimated\) · ETA /m);
+  await expectText(card, /^\d+% \(estimated\) · ETA /m);
   const bar = card.getByRole('progressbar', { name: 'Estimated progress of J-NOW' });
   expect(Number(await bar.getAttribute('aria-valuenow'))).toBeLessThan(100);
 });
 
 describe("printer groups", () => {
   it("stay collapsed after a reload and filter by group and status", async () => {
-    const page = await journey().consoles.open(1);
-    const fold = page.getByRole('button', { name: /^Hall 1/ });
-    await fold.click();
-    await gone(printerOf(page, 'MK4S-1'));
+    const page = await journey().ui.open(1);
+    const toggle = page.getByRole('button', { name: /^Hall 1/ });
+    await toggle.click();
+    await waitForDetached(printerOf(page, 'MK4S-1'));
     await page.reload();
     await printerOf(page, 'XL-1').waitFor();
-    expect(await fold.getAttribute('aria-expanded')).toBe('false');
-    await fold.click();
+    expect(await toggle.getAttribute('aria-expanded')).toBe('false');
+    await toggle.click();
     await printerOf(page, 'MK4S-1').waitFor();
     await page.getByLabel('Group', { exact: true }).selectOption({ label: 'Hall 1' });
-    await gone(printerOf(page, 'XL-1'));
+    await waitForDetached(printerOf(page, 'XL-1'));
     await page.getByLabel('Status', { exact: true }).selectOption({ label: 'Printing' });
     await page.getByText('No printers match these filters.').waitFor();
     await page.getByRole('button', { name: 'Show all' }).click();
@@ -106,12 +106,12 @@ describe("printer groups", () => {
 });
 
 it("opens and closes the wall display by keyboard", async () => {
-  const page = await journey().consoles.open(1);
+  const page = await journey().ui.open(1);
   await tabTo(page, 'Wall display');
   await page.keyboard.press('Enter');
   await page.getByRole('link', { name: 'Close wall display' }).waitFor();
   expect(await page.getByRole('navigation').count()).toBe(0);
-  await says(printerOf(page, 'XL-1'), 'Printing', 'J-NOW-bracket.gcode', /left/, /≈ \d+%/);
+  await expectText(printerOf(page, 'XL-1'), 'Printing', 'J-NOW-bracket.gcode', /left/, /≈ \d+%/);
   expect(await page.title()).toMatch(/^Wall display · /);
   await page.keyboard.press('Escape');
   await headingOf(page, 'Printers').waitFor();

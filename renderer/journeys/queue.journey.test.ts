@@ -1,15 +1,15 @@
 /** Manual queue ordering and the board view. */
 import type { Locator, Page } from 'playwright-core';
 import { describe, expect, inject, it } from 'vitest';
-import { startJourney } from '../testing/journey.ts';
-import { button, goTo, jobOf, says } from '../testing/pages.ts';
+import { setupE2e } from '../testing/journey.ts';
+import { button, goTo, jobOf, expectText } from '../testing/pages.ts';
 
 const job = (id: string, more: object = {}) => ({
   ...({ type: 'job.create', id, file: `${id}.gcode`, material: 'PLA', weightMg: 1_000 } as const),
   ...more,
 });
 
-const journey = startJourney([
+const journey = setupE2e([
   {
     type: 'spool.create',
     id: 'S-1',
@@ -26,7 +26,7 @@ const journey = startJourney([
 ]);
 
 async function jobs(number: 1 | 2 | 3): Promise<Page> {
-  const page = await journey().consoles.open(number);
+  const page = await journey().ui.open(number);
   await goTo(page, 'Jobs');
   await button(page, 'Table').click();
   return page;
@@ -35,20 +35,20 @@ async function jobs(number: 1 | 2 | 3): Promise<Page> {
 const handleOf = (page: Page, id: string) => button(page.getByRole('main'), `Move ${id}`);
 
 /** Waits until the jobs are in that order, in the table or on the board. */
-async function ordered(page: Page, wanted: string): Promise<void> {
+async function expectOrder(page: Page, expected: string): Promise<void> {
   const order = async () => {
     const names = await handlesIn(page).evaluateAll((all) =>
-      all.map((each) => each.getAttribute('aria-label')),
+      all.map((element) => element.getAttribute('aria-label')),
     );
     return names.map((name) => (name ?? '').replace(/^Move J-/, '')).join(' ');
   };
-  await expect.poll(order).toBe(wanted);
+  await expect.poll(order).toBe(expected);
 }
 const handlesIn = (page: Page) => page.getByRole('main').getByRole('button', { name: /^Move J-/ });
 
 /** Waits for a screen reader announcement about the move. */
-const told = (page: Page, what: string | RegExp) =>
-  says(
+const expectAnnouncement = (page: Page, what: string | RegExp) =>
+  expectText(
     page
       .getByRole('status')
       .filter({ hasText: /position|Position/ })
@@ -57,7 +57,7 @@ const told = (page: Page, what: string | RegExp) =>
   );
 
 /** Dispatches keys to a job's handle in a single tick, faster than any user could. */
-const pressed = (page: Page, id: string, codes: readonly string[]) =>
+const pressKeys = (page: Page, id: string, codes: readonly string[]) =>
   handleOf(page, id).evaluate((handle, all) => {
     for (const code of all)
       handle.dispatchEvent(new KeyboardEvent('keydown', { code, bubbles: true, cancelable: true }));
@@ -78,75 +78,75 @@ async function choose(page: Page, id: string, item: string): Promise<void> {
 }
 
 /** Keyboard-only runs use menus instead of dragging. */
-const byKeys = inject('hand') === 'keyboard';
+const isKeyboardOnly = inject('hand') === 'keyboard';
 
 describe("queue", () => {
   it("reorders by keyboard and announces each step", async () => {
     const page = await jobs(1);
-    await ordered(page, 'HIGH A B C D HELD');
+    await expectOrder(page, 'HIGH A B C D HELD');
     await handleOf(page, 'J-C').focus();
     await page.keyboard.press('Space');
-    await told(page, 'Job J-C picked up, position 4 of 6.');
+    await expectAnnouncement(page, 'Job J-C picked up, position 4 of 6.');
     await page.keyboard.press('ArrowUp');
-    await told(page, 'Position 3 of 6, before J-B.');
+    await expectAnnouncement(page, 'Position 3 of 6, before J-B.');
     await page.keyboard.press('Space');
-    await ordered(page, 'HIGH A C B D HELD');
+    await expectOrder(page, 'HIGH A C B D HELD');
     // The handle keeps the focus.
     await expect
-      .poll(() => handleOf(page, 'J-C').evaluate((each) => each === document.activeElement))
+      .poll(() => handleOf(page, 'J-C').evaluate((element) => element === document.activeElement))
       .toBe(true);
 
     // A job moved ahead of one with another priority takes that priority.
     await page.keyboard.press('Space');
-    await told(page, 'Job J-C picked up, position 3 of 6.');
+    await expectAnnouncement(page, 'Job J-C picked up, position 3 of 6.');
     await page.keyboard.press('ArrowUp');
-    await told(page, 'Position 2 of 6, before J-A.');
+    await expectAnnouncement(page, 'Position 2 of 6, before J-A.');
     await page.keyboard.press('ArrowUp');
-    await told(page, 'Position 1 of 6, before J-HIGH. Priority changes to High.');
+    await expectAnnouncement(page, 'Position 1 of 6, before J-HIGH. Priority changes to High.');
     await page.keyboard.press('Escape');
-    await ordered(page, 'HIGH A C B D HELD');
+    await expectOrder(page, 'HIGH A C B D HELD');
   });
 
   it("handles rapid key presses", async () => {
     const page = await jobs(1);
-    await ordered(page, 'HIGH A C B D HELD');
-    await pressed(page, 'J-D', ['Space', 'ArrowUp', 'ArrowUp', 'Escape']);
-    await told(page, 'Move cancelled: job J-D stays at position 5 of 6.');
-    await ordered(page, 'HIGH A C B D HELD');
-    await pressed(page, 'J-D', ['Space', 'ArrowUp', 'Space']);
-    await told(page, 'Job J-D dropped at position 4 of 6.');
-    await ordered(page, 'HIGH A C D B HELD');
+    await expectOrder(page, 'HIGH A C B D HELD');
+    await pressKeys(page, 'J-D', ['Space', 'ArrowUp', 'ArrowUp', 'Escape']);
+    await expectAnnouncement(page, 'Move cancelled: job J-D stays at position 5 of 6.');
+    await expectOrder(page, 'HIGH A C B D HELD');
+    await pressKeys(page, 'J-D', ['Space', 'ArrowUp', 'Space']);
+    await expectAnnouncement(page, 'Job J-D dropped at position 4 of 6.');
+    await expectOrder(page, 'HIGH A C D B HELD');
   });
 
-  it.skipIf(byKeys)("reorders by mouse and replicates the order", async () => {
-    const [page, elsewhere] = [await jobs(1), await jobs(2)];
+  it.skipIf(isKeyboardOnly)("reorders by mouse and replicates the order", async () => {
+    const [page, otherPage] = [await jobs(1), await jobs(2)];
     await drag(page, handleOf(page, 'J-D'), handleOf(page, 'J-A'));
-    await says(page.locator('.sort-hint'), 'Position 2 of 6, before J-A.');
+    await expectText(page.locator('.sort-hint'), 'Position 2 of 6, before J-A.');
     await page.mouse.up();
-    await ordered(page, 'HIGH D A C B HELD');
-    await ordered(elsewhere, 'HIGH D A C B HELD');
+    await expectOrder(page, 'HIGH D A C B HELD');
+    await expectOrder(otherPage, 'HIGH D A C B HELD');
     await drag(page, handleOf(page, 'J-A'), handleOf(page, 'J-HIGH'));
-    await says(page.locator('.sort-hint'), 'Position 1 of 6, before J-HIGH.');
+    await expectText(page.locator('.sort-hint'), 'Position 1 of 6, before J-HIGH.');
     await page.mouse.up();
-    await ordered(page, 'A HIGH D C B HELD');
-    await says(jobOf(page, 'J-A'), 'High');
+    await expectOrder(page, 'A HIGH D C B HELD');
+    await expectText(jobOf(page, 'J-A'), 'High');
   });
 
-  it.runIf(byKeys)("reorders by menu and replicates the order", async () => {
-    const [page, elsewhere] = [await jobs(1), await jobs(2)];
+  it.runIf(isKeyboardOnly)("reorders by menu and replicates the order", async () => {
+    const [page, otherPage] = [await jobs(1), await jobs(2)];
     await choose(page, 'J-D', 'Move up');
-    await ordered(page, 'HIGH A D C B HELD');
+    await expectOrder(page, 'HIGH A D C B HELD');
     await choose(page, 'J-D', 'Move up');
-    await ordered(elsewhere, 'HIGH D A C B HELD');
+    await expectOrder(otherPage, 'HIGH D A C B HELD');
     await choose(page, 'J-A', 'Move to top');
-    await ordered(page, 'A HIGH D C B HELD');
-    await says(jobOf(page, 'J-A'), 'High');
+    await expectOrder(page, 'A HIGH D C B HELD');
+    await expectText(jobOf(page, 'J-A'), 'High');
   });
 
   it("moves a job to the bottom from its menu", async () => {
     const page = await jobs(3);
     await choose(page, 'J-D', 'Move to bottom');
-    await ordered(page, 'A HIGH C B D HELD');
+    await expectOrder(page, 'A HIGH C B D HELD');
   });
 
   it("disables reordering while filtered and explains why", async () => {
@@ -166,23 +166,23 @@ describe("board", () => {
     const column = (name: string) => page.getByRole('region', { name, exact: true });
     const card = (name: string, id: string) =>
       column(name).getByRole('article', { name: `Job ${id}`, exact: true });
-    await says(card('Queued', 'J-HELD'), 'J-HELD.gcode', 'On hold');
-    await says(card('Queued', 'J-C'), 'Can print on MK4S-1');
+    await expectText(card('Queued', 'J-HELD'), 'J-HELD.gcode', 'On hold');
+    await expectText(card('Queued', 'J-C'), 'Can print on MK4S-1');
     await button(card('Queued', 'J-C'), 'Start').click();
     await card('Printing', 'J-C').waitFor();
-    await says(card('Printing', 'J-C'), 'MK4S-1', 'S-1');
-    await says(card('Queued', 'J-B'), 'MK4S-1: printing');
+    await expectText(card('Printing', 'J-C'), 'MK4S-1', 'S-1');
+    await expectText(card('Queued', 'J-B'), 'MK4S-1: printing');
     await button(card('Printing', 'J-C'), 'Finish').click();
     await card('Done today', 'J-C').waitFor();
-    await says(column('Printing'), 'Nothing is printing.');
+    await expectText(column('Printing'), 'Nothing is printing.');
 
     await handleOf(page, 'J-D').focus();
     await page.keyboard.press('Space');
-    await told(page, 'Job J-D picked up');
+    await expectAnnouncement(page, 'Job J-D picked up');
     await page.keyboard.press('ArrowUp');
-    await told(page, 'before J-B');
+    await expectAnnouncement(page, 'before J-B');
     await page.keyboard.press('Space');
-    await ordered(page, 'A HIGH D B HELD');
+    await expectOrder(page, 'A HIGH D B HELD');
 
     await page.reload();
     await column('Queued').waitFor();
@@ -192,18 +192,18 @@ describe("board", () => {
 describe('a move that cannot be saved', () => {
   it("is reverted with an error message", async () => {
     const page = await jobs(1);
-    await ordered(page, 'A HIGH D B HELD');
+    await expectOrder(page, 'A HIGH D B HELD');
     const { shop } = journey();
     await Promise.all([shop.kill(2), shop.kill(3)]);
     await handleOf(page, 'J-B').focus();
     await page.keyboard.press('Space');
-    await told(page, 'Job J-B picked up');
+    await expectAnnouncement(page, 'Job J-B picked up');
     await page.keyboard.press('ArrowUp');
-    await told(page, 'before J-D');
+    await expectAnnouncement(page, 'before J-D');
     await page.keyboard.press('Space');
-    await told(page, 'Job J-B dropped at position 3 of 5.');
-    await says(jobOf(page, 'J-B'), /change could not be confirmed|Not saved: /);
-    await ordered(page, 'A HIGH D B HELD');
+    await expectAnnouncement(page, 'Job J-B dropped at position 3 of 5.');
+    await expectText(jobOf(page, 'J-B'), /change could not be confirmed|Not saved: /);
+    await expectOrder(page, 'A HIGH D B HELD');
     await shop.startAll();
   });
 });

@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest';
-import { startJourney } from '../testing/journey.ts';
+import { setupE2e } from '../testing/journey.ts';
 import {
   button,
   dialogOf,
   fieldOf,
   filamentOf,
   fill,
-  gone,
+  waitForDetached,
   goTo,
   jobOf,
   openByButton,
   openByMenu,
   printerOf,
-  refusedAt,
-  says,
+  expectFieldError,
+  expectText,
   spoolOf,
   submit,
   toastsOf,
 } from '../testing/pages.ts';
 
-const journey = startJourney([
+const journey = setupE2e([
   { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
   { type: 'printer.create', id: 'OLD-1', maker: 'Anet', model: 'A8', note: '' },
   { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL', note: '' },
@@ -43,27 +43,27 @@ const journey = startJourney([
 
 describe("creating records", () => {
   it("shows a new printer on another workstation without a reload", async () => {
-    const { consoles } = journey();
-    const [here, there] = await Promise.all([consoles.open(1), consoles.open(2)]);
-    await printerOf(there, 'MK4S-1').waitFor();
-    const dialog = await openByButton(here, 'Add printer', 'Add printer');
+    const { ui: consoles } = journey();
+    const [page, otherPage] = await Promise.all([consoles.open(1), consoles.open(2)]);
+    await printerOf(otherPage, 'MK4S-1').waitFor();
+    const dialog = await openByButton(page, 'Add printer', 'Add printer');
     await fill(dialog, { Manufacturer: 'Voron', Model: '2.4 350', ID: 'Voron-24', Note: 'Enclosed' });
     await submit(dialog, 'Add printer');
-    await printerOf(here, 'Voron-24').waitFor();
-    await says(printerOf(there, 'Voron-24'), /Voron 2\.4 350/, /Enclosed/);
+    await printerOf(page, 'Voron-24').waitFor();
+    await expectText(printerOf(otherPage, 'Voron-24'), /Voron 2\.4 350/, /Enclosed/);
   });
 
   it("generates an id if none is entered", async () => {
-    const page = await journey().consoles.open(3);
+    const page = await journey().ui.open(3);
     const dialog = await openByButton(page, 'Add printer', 'Add printer');
     await fill(dialog, { Manufacturer: 'Creality', Model: 'K1 Max' });
     await submit(dialog, 'Add printer');
-    await says(page.getByRole('main'), /Creality K1 Max/);
+    await expectText(page.getByRole('main'), /Creality K1 Max/);
     await page.getByRole('article', { name: /^Printer PR-\d{4}$/ }).waitFor();
   });
 
   it("adds a filament and a spool of it", async () => {
-    const page = await journey().consoles.open(2);
+    const page = await journey().ui.open(2);
     await goTo(page, 'Filament');
     const filament = await openByButton(page, 'Add filament', 'Add filament');
     await fill(filament, {
@@ -75,35 +75,35 @@ describe("creating records", () => {
     });
     await submit(filament, 'Add filament');
     const card = filamentOf(page, 'F-RED');
-    await says(card, /Fire Engine Red/, /eSun ABS/);
+    await expectText(card, /Fire Engine Red/, /eSun ABS/);
 
     const spool = await openByButton(card, 'Add spool', 'Add spool');
     expect(await fieldOf(spool, 'Filament').inputValue()).toBe('F-RED');
     await fill(spool, { 'Initial weight (g)': '1000', 'Remaining (g)': '412,5', ID: 'S-RED' });
     await submit(spool, 'Add spool');
-    await says(spoolOf(page, 'S-RED'), /413 g of 1000 g/);
+    await expectText(spoolOf(page, 'S-RED'), /413 g of 1000 g/);
 
     const weigh = await openByButton(spoolOf(page, 'S-RED'), 'Weigh', 'Weigh spool S-RED');
     await fill(weigh, { 'Remaining (g)': '80' });
     await submit(weigh, 'Save weight');
-    await says(spoolOf(page, 'S-RED'), /80 g of 1000 g/, /Low/);
+    await expectText(spoolOf(page, 'S-RED'), /80 g of 1000 g/, /Low/);
   });
 
   it("adds a spool together with a new filament", async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await goTo(page, 'Filament');
     const dialog = await openByButton(page.locator('header.screen-head'), 'Add spool', 'Add spool');
     await fill(dialog, { 'Filament to use': 'new' });
     await fill(dialog, { Manufacturer: 'Polymaker', Material: 'PETG', Colour: 'Teal', ID: 'S-TEAL' });
     await submit(dialog, 'Add spool');
     const card = page.getByRole('article').filter({ has: spoolOf(page, 'S-TEAL') });
-    await says(card, /Teal/, /Polymaker PETG/);
+    await expectText(card, /Teal/, /Polymaker PETG/);
   });
 });
 
 describe("jobs", () => {
   it("creates, edits, starts and finishes a job and deducts its filament", async () => {
-    const { consoles } = journey();
+    const { ui: consoles } = journey();
     const [page, wall] = await Promise.all([consoles.open(1), consoles.open(3)]);
     await goTo(page, 'Jobs');
     const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');
@@ -115,50 +115,50 @@ describe("jobs", () => {
       ID: 'J-LIFE',
     });
     await submit(dialog, 'Create job');
-    await says(jobOf(page, 'J-LIFE'), /Queued/, /bracket-v3\.gcode/, /120\.5 g/);
+    await expectText(jobOf(page, 'J-LIFE'), /Queued/, /bracket-v3\.gcode/, /120\.5 g/);
 
     const edit = await openByMenu(jobOf(page, 'J-LIFE'), 'J-LIFE', 'Edit', 'Edit job J-LIFE');
     await fill(edit, { Note: 'for Ada' });
     await submit(edit, 'Save');
-    await says(jobOf(page, 'J-LIFE'), /for Ada/);
+    await expectText(jobOf(page, 'J-LIFE'), /for Ada/);
 
     await button(printerOf(wall, 'MK4S-1'), 'Start').click();
-    await says(printerOf(wall, 'MK4S-1'), /Printing/, /J-LIFE/);
-    await says(jobOf(page, 'J-LIFE'), /Printing/);
+    await expectText(printerOf(wall, 'MK4S-1'), /Printing/, /J-LIFE/);
+    await expectText(jobOf(page, 'J-LIFE'), /Printing/);
 
     await button(jobOf(page, 'J-LIFE'), 'Finish').click();
-    await says(jobOf(page, 'J-LIFE'), /Done/);
-    await says(printerOf(wall, 'MK4S-1'), /Plate to clear/);
+    await expectText(jobOf(page, 'J-LIFE'), /Done/);
+    await expectText(printerOf(wall, 'MK4S-1'), /Plate to clear/);
     await button(printerOf(wall, 'MK4S-1'), 'Plate is clear').click();
-    await says(printerOf(wall, 'MK4S-1'), /Idle/);
+    await expectText(printerOf(wall, 'MK4S-1'), /Idle/);
     await goTo(wall, 'Filament');
-    await says(spoolOf(wall, 'S-BLACK'), /880 g of 1000 g/);
+    await expectText(spoolOf(wall, 'S-BLACK'), /880 g of 1000 g/);
   });
 
   it("confirms cancellation and releases the reservation", async () => {
-    const page = await journey().consoles.open(2);
+    const page = await journey().ui.open(2);
     const card = printerOf(page, 'XL-1');
     const dialog = await openByButton(card, 'New job', 'New job');
     expect(await fieldOf(dialog, 'Printer').inputValue()).toBe('XL-1');
     await fill(dialog, { File: 'vase.gcode', Spool: 'S-WHITE', 'Filament needed (g)': '300', ID: 'J-VASE' });
     await submit(dialog, 'Create job');
-    await says(card, /Next\s+J-VASE/);
+    await expectText(card, /Next\s+J-VASE/);
     await goTo(page, 'Jobs');
     await button(jobOf(page, 'J-VASE'), 'Cancel job').click();
-    const ask = dialogOf(page, 'Cancel job J-VASE?');
-    await button(ask, 'Keep').click();
-    await gone(ask);
-    await says(jobOf(page, 'J-VASE'), /Queued/);
+    const confirmation = dialogOf(page, 'Cancel job J-VASE?');
+    await button(confirmation, 'Keep').click();
+    await waitForDetached(confirmation);
+    await expectText(jobOf(page, 'J-VASE'), /Queued/);
     await button(jobOf(page, 'J-VASE'), 'Cancel job').click();
-    await submit(ask, 'Cancel job');
-    await says(jobOf(page, 'J-VASE'), /Cancelled/);
+    await submit(confirmation, 'Cancel job');
+    await expectText(jobOf(page, 'J-VASE'), /Cancelled/);
     await goTo(page, 'Filament');
-    await says(spoolOf(page, 'S-WHITE'), /1000 g of 1000 g/);
+    await expectText(spoolOf(page, 'S-WHITE'), /1000 g of 1000 g/);
     expect(await spoolOf(page, 'S-WHITE').innerText()).not.toContain('reserved');
   });
 
   it("explains in the row why a job cannot start", async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await goTo(page, 'Jobs');
     for (const id of ['J-FIRST', 'J-SECOND']) {
       const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');
@@ -172,16 +172,16 @@ describe("jobs", () => {
       await submit(dialog, 'Create job');
     }
     await button(jobOf(page, 'J-FIRST'), 'Start').click();
-    await says(jobOf(page, 'J-FIRST'), /Printing/);
+    await expectText(jobOf(page, 'J-FIRST'), /Printing/);
     await button(jobOf(page, 'J-SECOND'), 'Start').click();
-    await says(jobOf(page, 'J-SECOND').getByRole('status'), /XL-1 is still printing J-FIRST\./);
-    await says(jobOf(page, 'J-SECOND'), /Queued/);
+    await expectText(jobOf(page, 'J-SECOND').getByRole('status'), /XL-1 is still printing J-FIRST\./);
+    await expectText(jobOf(page, 'J-SECOND'), /Queued/);
   });
 });
 
 describe("retiring", () => {
   it("hides a retired spool and filament by default", async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await goTo(page, 'Filament');
     const dialog = await openByButton(page.locator('header.screen-head'), 'Add spool', 'Add spool');
     await fill(dialog, { 'Filament to use': 'new', Colour: 'Old Grey', ID: 'S-OLD' });
@@ -191,36 +191,36 @@ describe("retiring", () => {
       await openByMenu(spoolOf(page, 'S-OLD'), 'S-OLD', 'Retire', 'Retire spool S-OLD?'),
       'Retire spool',
     );
-    await gone(spoolOf(page, 'S-OLD'));
+    await waitForDetached(spoolOf(page, 'S-OLD'));
     const id = (await card.getAttribute('aria-label'))?.replace('Filament ', '') ?? '';
     await submit(await openByMenu(card, id, 'Retire', `Retire filament ${id}?`), 'Retire filament');
-    await gone(card);
+    await waitForDetached(card);
     await page.getByRole('checkbox', { name: 'Show retired' }).check();
-    await says(spoolOf(page, 'S-OLD'), /Retired/);
+    await expectText(spoolOf(page, 'S-OLD'), /Retired/);
   });
 
   it("refuses to retire a printer with open jobs", async () => {
-    const page = await journey().consoles.open(2);
-    const ask = await openByMenu(printerOf(page, 'XL-1'), 'XL-1', 'Retire', 'Retire printer XL-1?');
-    await button(ask, 'Retire printer').click();
-    await says(ask.getByRole('alert'), /Printer XL-1 still has jobs\./);
-    await button(ask, 'Keep').click();
-    await gone(ask);
+    const page = await journey().ui.open(2);
+    const confirmation = await openByMenu(printerOf(page, 'XL-1'), 'XL-1', 'Retire', 'Retire printer XL-1?');
+    await button(confirmation, 'Retire printer').click();
+    await expectText(confirmation.getByRole('alert'), /Printer XL-1 still has jobs\./);
+    await button(confirmation, 'Keep').click();
+    await waitForDetached(confirmation);
     await printerOf(page, 'XL-1').waitFor();
   });
 
   it("can be undone, and removes the printer from the job form", async () => {
-    const page = await journey().consoles.open(3);
+    const page = await journey().ui.open(3);
     const retire = async () => {
-      const ask = await openByMenu(printerOf(page, 'OLD-1'), 'OLD-1', 'Retire', 'Retire printer OLD-1?');
-      await submit(ask, 'Retire printer');
-      await gone(printerOf(page, 'OLD-1'));
+      const confirmation = await openByMenu(printerOf(page, 'OLD-1'), 'OLD-1', 'Retire', 'Retire printer OLD-1?');
+      await submit(confirmation, 'Retire printer');
+      await waitForDetached(printerOf(page, 'OLD-1'));
     };
     await retire();
-    await says(toastsOf(page), /You retired printer OLD-1/);
+    await expectText(toastsOf(page), /You retired printer OLD-1/);
     await button(toastsOf(page), 'Undo').click();
     await printerOf(page, 'OLD-1').waitFor();
-    await says(toastsOf(page), /You undid “retired printer OLD-1”/);
+    await expectText(toastsOf(page), /You undid “retired printer OLD-1”/);
     await retire();
     await goTo(page, 'Jobs');
     const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');
@@ -232,19 +232,19 @@ describe("retiring", () => {
 
 describe("refusals", () => {
   it("shows a duplicate id on the ID field and keeps the input", async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     const dialog = await openByButton(page, 'Add printer', 'Add printer');
     await fill(dialog, { Manufacturer: 'Prusa', Model: 'XL', ID: 'XL-1', Note: 'second' });
     await button(dialog, 'Add printer').click();
-    await refusedAt(dialog, 'ID', /There is already a printer with the ID XL-1\./);
+    await expectFieldError(dialog, 'ID', /There is already a printer with the ID XL-1\./);
     expect(await fieldOf(dialog, 'Note').inputValue()).toBe('second');
     await fill(dialog, { ID: 'XL-2' });
     await submit(dialog, 'Add printer');
-    await says(printerOf(page, 'XL-2'), /second/);
+    await expectText(printerOf(page, 'XL-2'), /second/);
   });
 
   it("shows insufficient filament on the weight field", async () => {
-    const page = await journey().consoles.open(2);
+    const page = await journey().ui.open(2);
     await goTo(page, 'Jobs');
     const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');
     await fill(dialog, {
@@ -254,16 +254,16 @@ describe("refusals", () => {
       'Filament needed (g)': '5000',
     });
     await button(dialog, 'Create job').click();
-    await refusedAt(dialog, 'Filament needed (g)', /5000 g needed/);
+    await expectFieldError(dialog, 'Filament needed (g)', /5000 g needed/);
     expect(await fieldOf(dialog, 'File').inputValue()).toBe('big.gcode');
   });
 
   it("shows a duplicate filament on the colour field", async () => {
-    const page = await journey().consoles.open(3);
+    const page = await journey().ui.open(3);
     await goTo(page, 'Filament');
     const dialog = await openByButton(page, 'Add filament', 'Add filament');
     await fill(dialog, { Manufacturer: 'prusament', Material: 'PLA', Colour: 'GALAXY BLACK' });
     await button(dialog, 'Add filament').click();
-    await refusedAt(dialog, 'Colour', /already exists as F-0001/);
+    await expectFieldError(dialog, 'Colour', /already exists as F-0001/);
   });
 });

@@ -1,13 +1,13 @@
 import { describe, expect, inject, it } from 'vitest';
-import { startJourney } from '../testing/journey.ts';
-import { button, dialogOf, fieldOf, gone, goTo, says } from '../testing/pages.ts';
+import { setupE2e } from '../testing/journey.ts';
+import { button, dialogOf, fieldOf, waitForDetached, goTo, expectText } from '../testing/pages.ts';
 
-const journey = startJourney([], { workstations: 1 });
+const journey = setupE2e([], { workstations: 1 });
 const isApp = inject('world') === 'desktop';
 
 describe("settings", () => {
   it("apply theme and language immediately and persist them", async () => {
-    const page = await journey().consoles.open(1, { colorScheme: 'light' });
+    const page = await journey().ui.open(1, { colorScheme: 'light' });
     await goTo(page, 'Settings');
     const theme = page.getByRole('radiogroup', { name: 'Theme' });
     await theme.getByRole('radio', { name: 'Dark' }).check();
@@ -31,33 +31,33 @@ describe("settings", () => {
   });
 
   it("remove and deselect an operator", async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await button(page, 'Select operator').click();
     await page.getByRole('menuitem', { name: 'Add a name' }).click();
     const dialog = dialogOf(page, 'Select operator');
     await fieldOf(dialog, 'Name').fill('Ada');
     await button(dialog, 'Use this name').click();
-    await gone(dialog);
+    await waitForDetached(dialog);
     await goTo(page, 'Settings');
     const people = page.getByRole('region', { name: 'Operators' });
-    await says(people, 'Ada', 'current operator');
+    await expectText(people, 'Ada', 'current operator');
     await button(people, 'Remove Ada').click();
-    await says(people, 'Ada was removed from the list.', 'No operators yet');
+    await expectText(people, 'Ada was removed from the list.', 'No operators yet');
     await button(page, 'Select operator').waitFor();
   });
 
   it(isApp ? 'show the desktop sections' : 'hide the desktop sections', async () => {
-    const page = await journey().consoles.open(1);
+    const page = await journey().ui.open(1);
     await goTo(page, 'Settings');
     await page.getByRole('region', { name: 'Appearance' }).waitFor();
-    const ofTheApp = page.getByRole('region', { name: /^(Notifications|Start|About PrintRaft)$/ });
+    const desktopSections = page.getByRole('region', { name: /^(Notifications|Start|About PrintRaft)$/ });
     if (!isApp) {
-      await says(page.getByRole('region', { name: 'About PrintRaft' }), /Build/);
-      expect(await ofTheApp.count()).toBe(1);
+      await expectText(page.getByRole('region', { name: 'About PrintRaft' }), /Build/);
+      expect(await desktopSections.count()).toBe(1);
       expect(await page.getByRole('button', { name: /diagnostics|logs/ }).count()).toBe(0);
       return;
     }
-    await expect.poll(() => ofTheApp.count()).toBe(3);
+    await expect.poll(() => desktopSections.count()).toBe(3);
     const finished = page.getByRole('switch', { name: 'Finished prints' });
     expect(await finished.isChecked()).toBe(true);
     await finished.press('Space');

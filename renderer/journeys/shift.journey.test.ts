@@ -1,25 +1,25 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
-import { startJourney } from '../testing/journey.ts';
+import { setupE2e } from '../testing/journey.ts';
 import {
   button,
   dialogOf,
   fieldOf,
   fill,
   goTo,
-  gone,
+  waitForDetached,
   jobOf,
   openByButton,
   openByMenu,
   printerOf,
-  says,
+  expectText,
   spoolOf,
   submit,
   toastOf,
 } from '../testing/pages.ts';
 
-const journey = startJourney([
+const journey = setupE2e([
   {
     type: 'spool.create',
     id: 'S-TEAL',
@@ -35,15 +35,15 @@ async function choose(page: Page, of: string, item: string): Promise<void> {
 }
 
 it("runs a full shift, from selecting an operator to reviewing and undoing activity", async () => {
-  const { consoles } = journey();
+  const { ui: consoles } = journey();
   const page = await consoles.open(1);
 
   // Select an operator.
   await button(page, 'Select operator').click();
   await page.getByRole('menuitem', { name: 'Add a name…' }).click();
-  const who = dialogOf(page, 'Select operator');
-  await fill(who, { Name: 'Ada' });
-  await submit(who, 'Use this name');
+  const operatorDialog = dialogOf(page, 'Select operator');
+  await fill(operatorDialog, { Name: 'Ada' });
+  await submit(operatorDialog, 'Use this name');
   await button(page, 'Operator: Ada').waitFor();
 
   // Add a two-slot printer and load slot 2.
@@ -60,7 +60,7 @@ it("runs a full shift, from selecting an operator to reviewing and undoing activ
   const slot = await openByButton(card, 'Load slot 2', 'Load slot 2 of XL-1');
   await fill(slot, { Spool: 'S-TEAL' });
   await submit(slot, 'Load');
-  await says(card, /PETG Teal/, /1000 g/);
+  await expectText(card, /PETG Teal/, /1000 g/);
 
   // Queue two copies for any compatible printer and spool.
   await goTo(page, 'Jobs');
@@ -76,12 +76,12 @@ it("runs a full shift, from selecting an operator to reviewing and undoing activ
   });
   await submit(job, 'Create job');
   const row = jobOf(page, 'J-CLIP');
-  await says(row, /Queued/, /0 of 2/, /PETG Teal/, /2 × 100 g/);
+  await expectText(row, /Queued/, /0 of 2/, /PETG Teal/, /2 × 100 g/);
   expect(await button(row, 'Start').getAttribute('title')).toBe('Start on XL-1 with S-TEAL');
 
   // Start and fail a print. It has just begun, so the suggested usage is low; correct it.
   await button(row, 'Start').click();
-  await says(row, /Printing/, /XL-1/);
+  await expectText(row, /Printing/, /XL-1/);
   await goTo(page, 'Printers');
   await button(card, 'Failed…').click();
   const failed = dialogOf(page, 'J-CLIP failed on XL-1?');
@@ -89,44 +89,44 @@ it("runs a full shift, from selecting an operator to reviewing and undoing activ
   expect(await fieldOf(failed, 'Queue this copy again').isChecked()).toBe(true);
   await fill(failed, { 'Filament used (g)': '12.5' });
   await submit(failed, 'Mark as failed');
-  await says(card, /Plate to clear/, /Next\s+J-CLIP/);
+  await expectText(card, /Plate to clear/, /Next\s+J-CLIP/);
 
   // Clear the plate on its own first, and later as part of a start.
   await button(card, 'Plate is clear').click();
-  await says(card, /Idle/);
+  await expectText(card, /Idle/);
   await button(card, 'Start').click();
-  await says(card, /Printing/);
+  await expectText(card, /Printing/);
   await button(card, 'Finish').click();
-  await says(card, /Plate to clear/);
+  await expectText(card, /Plate to clear/);
   // Undo a premature finish, then finish again.
   await button(toastOf(page, 'You finished job'), 'Undo').click();
-  await says(card, /Printing/);
+  await expectText(card, /Printing/);
   await button(card, 'Finish').click();
-  await says(card, /Plate to clear/);
+  await expectText(card, /Plate to clear/);
   await button(card, 'Plate is clear, start').click();
-  await says(card, /Printing/, /1 of 2, 1 failed/);
+  await expectText(card, /Printing/, /1 of 2, 1 failed/);
   await button(card, 'Finish').click();
   await goTo(page, 'Jobs');
-  await says(row, /Done/, /2 of 2, 1 failed/);
+  await expectText(row, /Done/, /2 of 2, 1 failed/);
   await goTo(page, 'Filament');
-  await says(spoolOf(page, 'S-TEAL'), /788 g of 1000 g/, /In XL-1, slot 2/);
+  await expectText(spoolOf(page, 'S-TEAL'), /788 g of 1000 g/, /In XL-1, slot 2/);
 
   // Undo a weighing from its toast, and an edit from the Activity screen.
   const weigh = await openByButton(spoolOf(page, 'S-TEAL'), 'Weigh', 'Weigh spool S-TEAL');
   await fill(weigh, { 'Remaining (g)': '78', Note: 'misread' });
   await submit(weigh, 'Save weight');
-  await says(spoolOf(page, 'S-TEAL'), /78 g of 1000 g/);
+  await expectText(spoolOf(page, 'S-TEAL'), /78 g of 1000 g/);
   await button(toastOf(page, 'You weighed spool'), 'Undo').click();
-  await says(spoolOf(page, 'S-TEAL'), /788 g of 1000 g/);
+  await expectText(spoolOf(page, 'S-TEAL'), /788 g of 1000 g/);
   await goTo(page, 'Printers');
   const edit = await openByMenu(card, 'XL-1', 'Edit', 'Edit printer XL-1');
   await fill(edit, { Note: 'By the door' });
   await submit(edit, 'Save');
-  await says(card, /By the door/);
+  await expectText(card, /By the door/);
 
   await goTo(page, 'Activity');
   const main = page.getByRole('main');
-  await says(
+  await expectText(
     main,
     /Ada added printer XL-1/,
     /Ada loaded spool S-TEAL into XL-1, slot 2/,
@@ -142,8 +142,8 @@ it("runs a full shift, from selecting an operator to reviewing and undoing activ
   );
   const entry = main.getByRole('listitem').filter({ hasText: 'Ada edited printer XL-1' });
   await button(entry, 'Undo').click();
-  await says(main, /Ada undid “edited printer XL-1: note none → By the door”/);
-  await says(entry.first(), /undone/);
+  await expectText(main, /Ada undid “edited printer XL-1: note none → By the door”/);
+  await expectText(entry.first(), /undone/);
   await goTo(page, 'Printers');
   await expect.poll(() => card.innerText()).not.toContain('By the door');
 
@@ -160,26 +160,26 @@ it("runs a full shift, from selecting an operator to reviewing and undoing activ
   }
 
   // Search the same activity on another workstation.
-  const there = await consoles.open(2);
-  await goTo(there, 'Activity');
-  await there.getByRole('searchbox', { name: 'Search activity' }).fill('weighed');
-  await says(there.getByRole('main'), /Ada weighed spool S-TEAL/);
-  await expect.poll(() => there.getByRole('main').innerText()).not.toContain('cleared the plate');
+  const otherPage = await consoles.open(2);
+  await goTo(otherPage, 'Activity');
+  await otherPage.getByRole('searchbox', { name: 'Search activity' }).fill('weighed');
+  await expectText(otherPage.getByRole('main'), /Ada weighed spool S-TEAL/);
+  await expect.poll(() => otherPage.getByRole('main').innerText()).not.toContain('cleared the plate');
 });
 
 it("starts and ends printer maintenance", async () => {
-  const page = await journey().consoles.open(2);
+  const page = await journey().ui.open(2);
   const card = printerOf(page, 'XL-1');
   await choose(page, 'XL-1', 'Start maintenance');
-  await says(card, /Maintenance/);
+  await expectText(card, /Maintenance/);
   await choose(page, 'XL-1', 'End maintenance');
-  await says(card, /Idle/);
+  await expectText(card, /Idle/);
   await button(card, 'Unload S-TEAL').click();
-  await gone(button(card, 'Unload S-TEAL'));
+  await waitForDetached(button(card, 'Unload S-TEAL'));
 });
 
 it("starts a job on an incompatible printer by overriding the warnings", async () => {
-  const page = await journey().consoles.open(2);
+  const page = await journey().ui.open(2);
   await goTo(page, 'Jobs');
   const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');
   await fill(dialog, { File: 'w.gcode', Material: 'PETG', 'Filament needed (g)': '1', ID: 'J-WIDE' });
@@ -188,18 +188,18 @@ it("starts a job on an incompatible printer by overriding the warnings", async (
   await choose(page, 'J-WIDE', 'Start anyway…');
   const start = dialogOf(page, 'Start J-WIDE anyway');
   await fill(start, { Printer: 'XL-1', Spool: 'S-TEAL' });
-  await says(start, /Warnings to ignore:/, /needs a 0\.8 mm nozzle, has 0\.4, 0\.6 mm/);
+  await expectText(start, /Warnings to ignore:/, /needs a 0\.8 mm nozzle, has 0\.4, 0\.6 mm/);
   await submit(start, 'Start anyway');
-  await says(jobOf(page, 'J-WIDE'), /Printing/, /XL-1/);
+  await expectText(jobOf(page, 'J-WIDE'), /Printing/, /XL-1/);
   await button(jobOf(page, 'J-WIDE'), 'Finish').click();
-  await says(jobOf(page, 'J-WIDE'), /Done/);
+  await expectText(jobOf(page, 'J-WIDE'), /Done/);
   await goTo(page, 'Printers');
   await button(printerOf(page, 'XL-1'), 'Plate is clear').click();
-  await says(printerOf(page, 'XL-1'), /Idle/);
+  await expectText(printerOf(page, 'XL-1'), /Idle/);
 });
 
 it("reorders, holds and resumes queued jobs", async () => {
-  const page = await journey().consoles.open(3);
+  const page = await journey().ui.open(3);
   await goTo(page, 'Jobs');
   for (const id of ['J-A', 'J-B', 'J-C']) {
     const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');
@@ -210,17 +210,17 @@ it("reorders, holds and resumes queued jobs", async () => {
   const queue = page.getByRole('table', { name: 'Queued jobs' });
   const order = async () =>
     (await queue.getByRole('rowheader').allInnerTexts()).map((text) => text.trim()).join(' ');
-  const ordered = (wanted: string) => expect.poll(order).toBe(wanted);
-  await ordered('J-A J-B J-C');
+  const expectOrder = (expected: string) => expect.poll(order).toBe(expected);
+  await expectOrder('J-A J-B J-C');
   await choose(page, 'J-C', 'Move to top');
-  await ordered('J-C J-A J-B');
+  await expectOrder('J-C J-A J-B');
   await choose(page, 'J-C', 'Move down');
-  await ordered('J-A J-C J-B');
+  await expectOrder('J-A J-C J-B');
   await choose(page, 'J-B', 'Move up');
-  await ordered('J-A J-B J-C');
+  await expectOrder('J-A J-B J-C');
   await choose(page, 'J-B', 'Hold');
-  await says(jobOf(page, 'J-B'), /On hold/);
-  await gone(button(jobOf(page, 'J-B'), 'Start'));
+  await expectText(jobOf(page, 'J-B'), /On hold/);
+  await waitForDetached(button(jobOf(page, 'J-B'), 'Start'));
   await button(jobOf(page, 'J-B'), 'Resume').click();
   await button(jobOf(page, 'J-B'), 'Start').waitFor();
   await choose(page, 'J-A', 'Print again');

@@ -2,14 +2,14 @@
 import type { Page } from 'playwright-core';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { CommandInput } from '../../shared/domain/commands.ts';
-import { PATIENCE_MS } from '../testing/consoles.ts';
-import { startJourney } from '../testing/journey.ts';
-import { overflowing, turnedAround } from '../testing/layout.ts';
-import { noticeOf, speak } from '../testing/pages.ts';
-import type { Tongue } from '../testing/pages.ts';
+import { UI_TIMEOUT_MS } from '../testing/consoles.ts';
+import { setupE2e } from '../testing/journey.ts';
+import { findOverflow, findBidiErrors } from '../testing/layout.ts';
+import { noticeOf, switchLanguage } from '../testing/pages.ts';
+import type { UiLanguage } from '../testing/pages.ts';
 
 /** Generates a name of at most `limit` characters. */
-type Naming = (kind: string, limit: number) => string;
+type NameGenerator = (kind: string, limit: number) => string;
 
 const HEBREW: Readonly<Record<string, string>> = {
   ...{ shop: 'דפוס', workstation1: 'תחנהראשונה', workstation2: 'תחנהשנייה', workstation3: 'תחנהשלישית' },
@@ -27,15 +27,15 @@ const HEBREW: Readonly<Record<string, string>> = {
   ...{ J1: 'עבודה', J2: 'משימה', J3: 'הזמנה', J4: 'מטלה', file: 'קובץ', customer: 'לקוח', operator: 'עדה' },
 };
 /** Single words, so each name runs opposite to the text around it. */
-const rightToLeft: Naming = (kind) => HEBREW[kind] ?? `עוד${HEBREW[kind.replace(/\d/g, '')] ?? 'משהו'}`;
+const rightToLeft: NameGenerator = (kind) => HEBREW[kind] ?? `עוד${HEBREW[kind.replace(/\d/g, '')] ?? 'משהו'}`;
 
 /** Maximum length, with markup characters and no break opportunities. */
-const endless: Naming = (kind, limit) => `${kind}<b>&${'W'.repeat(limit)}`.slice(0, limit);
-const emoji: Naming = (kind, limit) =>
+const endless: NameGenerator = (kind, limit) => `${kind}<b>&${'W'.repeat(limit)}`.slice(0, limit);
+const emoji: NameGenerator = (kind, limit) =>
   `${kind}${'👩‍👩‍👧‍👦'.repeat(limit)}`.slice(0, limit - (limit % 11)).replace(/[\u200d\ud800-\udbff]+$/u, '');
 
 /** Two printers, three spools, jobs in every state. */
-function records(name: Naming): readonly CommandInput[] {
+function records(name: NameGenerator): readonly CommandInput[] {
   const id = (which: string) => name(which, 64);
   const printer = (which: string): CommandInput => ({
     ...{ type: 'printer.create', id: id(which), maker: name('maker', 80), model: name('model', 80) },
@@ -80,61 +80,61 @@ function records(name: Naming): readonly CommandInput[] {
   ];
 }
 
-type Keep = Readonly<Record<string, string>>;
+type StorageValues = Readonly<Record<string, string>>;
 /** Routes to visit after Printers. */
 const SCREENS = ['#/wall', '#/filament', '#/jobs', '#/activity', '#/shop', '#/settings'];
 /** Screens with an alternative view, and the storage values that select it. */
 const VIEWS = ['#/filament', '#/jobs'] as const;
-const OF_VIEWS: Keep = { 'printraft.filament.view': 'spools', 'printraft.jobs': 'board' };
+const VIEW_STORAGE: StorageValues = { 'printraft.filament.view': 'spools', 'printraft.jobs': 'board' };
 
 /** Loads a route with local storage reset to the language plus `storage`. */
-async function visit(page: Page, address: string, keep: Keep): Promise<void> {
+async function visit(page: Page, address: string, storage: StorageValues): Promise<void> {
   await page.evaluate(
-    ([hash, kept]) => {
+    ([hash, entries]) => {
       for (const key of Object.keys(localStorage))
         if (key !== 'printraft.language') localStorage.removeItem(key);
-      for (const [key, value] of Object.entries(kept)) localStorage.setItem(key, value);
+      for (const [key, value] of Object.entries(entries)) localStorage.setItem(key, value);
       location.hash = hash;
     },
-    [address, keep] as const,
+    [address, storage] as const,
   );
   await page.reload();
-  await unfold(page);
+  await expandAll(page);
 }
 
 /** Navigates without reloading. */
-async function goOn(page: Page, address: string): Promise<void> {
+async function navigate(page: Page, address: string): Promise<void> {
   const before = await page.getByRole('heading', { level: 1 }).elementHandle();
   await page.evaluate((hash) => (location.hash = hash), address);
   await before.waitForElementState('hidden');
-  await unfold(page);
+  await expandAll(page);
 }
 
 /** Waits for the screen's content and expands all collapsed sections. */
-async function unfold(page: Page): Promise<void> {
+async function expandAll(page: Page): Promise<void> {
   await page.locator('main :is(article, tr, li, section, dl)').first().waitFor();
-  await page.evaluate(() => document.querySelectorAll('details').forEach((each) => (each.open = true)));
+  await page.evaluate(() => document.querySelectorAll('details').forEach((details) => (details.open = true)));
 }
 
 const NAMINGS = { rightToLeft, endless, emoji };
 
 describe.each(Object.entries(NAMINGS))('names: %s', (kind, name) => {
-  const flaws = async (page: Page) => [
-    ...(await page.evaluate(overflowing)),
-    ...(kind === 'rightToLeft' ? await page.evaluate(turnedAround) : []),
+  const layoutIssues = async (page: Page) => [
+    ...(await page.evaluate(findOverflow)),
+    ...(kind === 'rightToLeft' ? await page.evaluate(findBidiErrors) : []),
   ];
   const operators = JSON.stringify({ picked: name('operator', 80), known: [name('operator', 80)] });
 
-  const journey = startJourney(records(name), {
-    called: { shop: name('shop', 60), workstation: (n) => name(`workstation${n}`, 60) },
+  const journey = setupE2e(records(name), {
+    names: { shop: name('shop', 60), workstation: (n) => name(`workstation${n}`, 60) },
   });
   let page: Page;
-  const open = async (width: number, language: Tongue = 'en') => {
-    page = await journey().consoles.open(1);
-    await journey().consoles.resize(page, { width, height: 900 });
-    if (language !== 'en') await speak(page, language);
+  const open = async (width: number, language: UiLanguage = 'en') => {
+    page = await journey().ui.open(1);
+    await journey().ui.resize(page, { width, height: 900 });
+    if (language !== 'en') await switchLanguage(page, language);
   };
-  afterEach(() => speak(page, 'en'));
+  afterEach(() => switchLanguage(page, 'en'));
 
   it.each([
     ['wide', 1280, 'en'],
@@ -145,18 +145,18 @@ describe.each(Object.entries(NAMINGS))('names: %s', (kind, name) => {
     await open(width, language);
     const found: Record<string, readonly string[]> = {};
     const printer = `#/printers/${encodeURIComponent(name('P1', 64))}`;
-    for (const [how, keep, first, ...others] of [
+    for (const [how, storage, first, ...others] of [
       ['default view', {}, '#/printers', ...SCREENS, printer],
-      ['alternative view', OF_VIEWS, ...VIEWS],
+      ['alternative view', VIEW_STORAGE, ...VIEWS],
     ] as const) {
-      await visit(page, first, { 'printraft.operators': operators, ...keep });
-      found[`${first} ${how}`] = await flaws(page);
+      await visit(page, first, { 'printraft.operators': operators, ...storage });
+      found[`${first} ${how}`] = await layoutIssues(page);
       for (const address of others) {
-        await goOn(page, address);
-        found[`${address} ${how}`] = await flaws(page);
+        await navigate(page, address);
+        found[`${address} ${how}`] = await layoutIssues(page);
       }
     }
-    expect(Object.entries(found).filter(([, wrong]) => wrong.length > 0)).toEqual([]);
+    expect(Object.entries(found).filter(([, issues]) => issues.length > 0)).toEqual([]);
     // Markup is rendered as text.
     expect(await page.locator('main b:text("W")').count()).toBe(0);
   });
@@ -167,8 +167,8 @@ describe.each(Object.entries(NAMINGS))('names: %s', (kind, name) => {
     async (width) => {
       await open(width);
       const found: Record<string, readonly string[]> = {};
-      const look = async (what: string) => {
-        found[what] = await flaws(page);
+      const checkAndClose = async (what: string) => {
+        found[what] = await layoutIssues(page);
         await page.keyboard.press('Escape');
       };
       await visit(page, '#/printers', { 'printraft.operators': operators });
@@ -178,7 +178,7 @@ describe.each(Object.entries(NAMINGS))('names: %s', (kind, name) => {
       for (let n = 0; n < count; n += 1) {
         await menus.nth(n).click();
         await page.getByRole('menu').waitFor();
-        await look(`menu ${n}`);
+        await checkAndClose(`menu ${n}`);
       }
       for (const [address, label] of [
         ['#/printers', 'Failed…'],
@@ -191,14 +191,14 @@ describe.each(Object.entries(NAMINGS))('names: %s', (kind, name) => {
         await visit(page, address, { 'printraft.operators': operators });
         await page.getByRole('button', { name: label, exact: true }).first().click();
         await page.getByRole('dialog').waitFor();
-        await look(`${address} ${label}`);
+        await checkAndClose(`${address} ${label}`);
       }
       await visit(page, '#/printers', { 'printraft.operators': operators });
       await page.keyboard.press('Control+k');
       await page.getByRole('dialog').waitFor();
       await page.keyboard.type(name('P1', 64).slice(0, 4));
-      await look('palette');
-      expect(Object.entries(found).filter(([, wrong]) => wrong.length > 0)).toEqual([]);
+      await checkAndClose('palette');
+      expect(Object.entries(found).filter(([, issues]) => issues.length > 0)).toEqual([]);
     },
   );
 
@@ -214,12 +214,12 @@ describe.each(Object.entries(NAMINGS))('names: %s', (kind, name) => {
       .getByRole('listitem')
       .first()
       .waitFor();
-    const done = await flaws(page);
+    const done = await layoutIssues(page);
     await Promise.all([2, 3].map((number) => journey().shop.kill(number)));
-    await noticeOf(page).waitFor({ timeout: 2 * PATIENCE_MS });
-    const notice = await flaws(page);
-    await speak(page, 'de');
+    await noticeOf(page).waitFor({ timeout: 2 * UI_TIMEOUT_MS });
+    const notice = await layoutIssues(page);
+    await switchLanguage(page, 'de');
     await visit(page, '#/shop', {});
-    expect({ done, notice, shop: await flaws(page) }).toEqual({ done: [], notice: [], shop: [] });
+    expect({ done, notice, shop: await layoutIssues(page) }).toEqual({ done: [], notice: [], shop: [] });
   });
 });

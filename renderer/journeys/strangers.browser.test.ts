@@ -1,17 +1,17 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { startBrowserJourney } from '../testing/journey.ts';
-import { recordsOf } from '../testing/records-of.ts';
-import { serveStrangeSite } from '../testing/strange-site.ts';
-import type { StrangeSite } from '../testing/strange-site.ts';
+import { setupBrowserE2e } from '../testing/journey.ts';
+import { fetchRecords } from '../testing/records-of.ts';
+import { serveThirdPartySite } from '../testing/strange-site.ts';
+import type { ThirdPartySite } from '../testing/strange-site.ts';
 
-const journey = startBrowserJourney([
+const journey = setupBrowserE2e([
   { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: 'secret' },
 ]);
 
-let site: StrangeSite;
+let site: ThirdPartySite;
 beforeAll(async () => {
-  site = await serveStrangeSite();
+  site = await serveThirdPartySite();
 });
 afterAll(() => site.close());
 
@@ -31,7 +31,7 @@ function opensSocket(page: Page, origin: string): Promise<boolean> {
 type Call = Readonly<{ path: string; method: string; type?: string; mode: RequestMode; body?: string }>;
 
 /** Returns the response text, or null if the browser blocks the request. */
-function reads(page: Page, origin: string, { path, method, type, mode, body }: Call): Promise<string | null> {
+function fetchText(page: Page, origin: string, { path, method, type, mode, body }: Call): Promise<string | null> {
   const headers: Record<string, string> = type === undefined ? {} : { 'content-type': type };
   return page.evaluate(
     async ({ url, ...init }) => {
@@ -68,17 +68,17 @@ const WRITES: readonly Call[] = (
 ).map(([type, mode]) => ({ path: '/api/v1/printers', method: 'POST', type, mode, body }));
 
 it("allows the UI's own origin to connect and read", async () => {
-  const { shop, consoles } = journey();
+  const { shop, ui: consoles } = journey();
   const page = await consoles.open(1);
   expect(await opensSocket(page, shop.url(1))).toBe(true);
   for (const call of READS.filter(({ mode }) => mode === 'cors')) {
-    expect(await reads(page, shop.url(1), call)).not.toBeNull();
+    expect(await fetchText(page, shop.url(1), call)).not.toBeNull();
   }
-  expect(await reads(page, shop.url(1), READS[0]!)).toContain('MK4S-1');
+  expect(await fetchText(page, shop.url(1), READS[0]!)).toContain('MK4S-1');
 });
 
 describe.each(['127.0.0.1', 'localhost'])("a cross-origin page on %s", (host) => {
-  const open = () => journey().consoles.openElsewhere(`http://${host}:${site.port}/`);
+  const open = () => journey().ui.openExternal(`http://${host}:${site.port}/`);
 
   it("cannot open the UI WebSocket", async () => {
     const page = await open();
@@ -90,15 +90,15 @@ describe.each(['127.0.0.1', 'localhost'])("a cross-origin page on %s", (host) =>
   it("cannot read responses", async () => {
     const { shop } = journey();
     const page = await open();
-    for (const call of READS) expect((await reads(page, shop.url(1), call)) ?? '').toBe('');
+    for (const call of READS) expect((await fetchText(page, shop.url(1), call)) ?? '').toBe('');
   });
 
   it("cannot write by script or form", async () => {
     const { shop } = journey();
-    const before = await recordsOf(shop, 2);
+    const before = await fetchRecords(shop, 2);
     const page = await open();
-    for (const call of WRITES) expect((await reads(page, shop.url(1), call)) ?? '').toBe('');
-    const answered = page.waitForResponse((response) => response.request().method() === 'POST');
+    for (const call of WRITES) expect((await fetchText(page, shop.url(1), call)) ?? '').toBe('');
+    const pendingResponse = page.waitForResponse((response) => response.request().method() === 'POST');
     await page.evaluate(
       (action) => {
         const form = document.createElement('form');
@@ -108,14 +108,14 @@ describe.each(['127.0.0.1', 'localhost'])("a cross-origin page on %s", (host) =>
       },
       `${shop.url(1)}/api/v1/printers`,
     );
-    expect((await answered).status()).toBe(403);
-    expect(await recordsOf(shop, 2)).toBe(before);
+    expect((await pendingResponse).status()).toBe(403);
+    expect(await fetchRecords(shop, 2)).toBe(before);
   });
 
   it("cannot frame the UI", async () => {
     const { shop } = journey();
     const page = await open();
-    const answered = page.waitForResponse((response) => response.url().startsWith(shop.url(1)));
+    const pendingResponse = page.waitForResponse((response) => response.url().startsWith(shop.url(1)));
     await page.evaluate(
       (src) => {
         const frame = document.createElement('iframe');
@@ -124,7 +124,7 @@ describe.each(['127.0.0.1', 'localhost'])("a cross-origin page on %s", (host) =>
       },
       `${shop.url(1)}/`,
     );
-    expect((await answered).status()).toBe(403);
+    expect((await pendingResponse).status()).toBe(403);
   });
 
   it("can link to the UI", async () => {

@@ -1,12 +1,12 @@
 /** Wall display layout on a television and in smaller windows. */
 import type { Page } from 'playwright-core';
 import { afterEach, describe, expect, inject, it } from 'vitest';
-import { lowContrasts } from '../../build/shots/contrast.ts';
+import { findLowContrast } from '../../build/shots/contrast.ts';
 import type { CommandInput } from '../../shared/domain/commands.ts';
-import { startJourney } from '../testing/journey.ts';
-import { button, dialogOf, fieldOf, gone, says, speak } from '../testing/pages.ts';
-import type { Tongue } from '../testing/pages.ts';
-import { PATIENCE_MS } from '../testing/consoles.ts';
+import { setupE2e } from '../testing/journey.ts';
+import { button, dialogOf, fieldOf, waitForDetached, expectText, switchLanguage } from '../testing/pages.ts';
+import type { UiLanguage } from '../testing/pages.ts';
+import { UI_TIMEOUT_MS } from '../testing/consoles.ts';
 
 const PRINTERS = 24;
 const TELEVISION = { width: 1920, height: 1080 };
@@ -35,7 +35,7 @@ function activity(n: number): readonly CommandInput[] {
   ];
 }
 
-const journey = startJourney([
+const journey = setupE2e([
   ...numbers.map(
     (n) =>
       ({ type: 'printer.create', id: `Printer-${n + 1}`, maker: 'Prusa', model: 'MK4S', note: '' }) as const,
@@ -57,11 +57,11 @@ let page: Page;
 async function openWall(
   size: typeof TELEVISION,
   colorScheme: 'light' | 'dark',
-  language: Tongue = 'en',
+  language: UiLanguage = 'en',
 ): Promise<void> {
-  page = await journey().consoles.open(1, { colorScheme });
-  await journey().consoles.resize(page, size);
-  if (language !== 'en') await speak(page, language);
+  page = await journey().ui.open(1, { colorScheme });
+  await journey().ui.resize(page, size);
+  if (language !== 'en') await switchLanguage(page, language);
   await page.clock.install({ time: Date.now() + LATER_MS });
   await page.evaluate(() => (location.hash = '#/wall'));
   await page.reload();
@@ -69,10 +69,10 @@ async function openWall(
 }
 
 // Windows share the language setting, so reset it.
-afterEach(() => speak(page, 'en'));
+afterEach(() => switchLanguage(page, 'en'));
 
 /** Returns the essential tile texts that are clipped or overflow their tile. */
-function cutTexts(): readonly string[] {
+function clippedTexts(): readonly string[] {
   return [...document.querySelectorAll<HTMLElement>('.tile')].flatMap((tile) => {
     const around = tile.getBoundingClientRect();
     return [...tile.querySelectorAll<HTMLElement>('h2, .state, .tile-time')].flatMap((text) => {
@@ -103,9 +103,9 @@ describe('24 printers on a television', () => {
     ['en', 'dark', ['Failed', 'Plate to clear', 'Printing', 'Idle', 'Maintenance']],
     ['de', 'light', ['Fehldruck', 'Platte räumen', 'Im Druck', 'Frei', 'Wartung']],
     ['de', 'dark', ['Fehldruck', 'Platte räumen', 'Im Druck', 'Frei', 'Wartung']],
-  ] as const)("are legible from a distance without scrolling: %s, %s", async (language, theme, words) => {
+  ] as const)("are legible from a distance without scrolling: %s, %s", async (language, theme, labels) => {
     await openWall(TELEVISION, theme, language);
-    await expect.poll(() => page.getByRole('article').count(), { timeout: PATIENCE_MS }).toBe(PRINTERS);
+    await expect.poll(() => page.getByRole('article').count(), { timeout: UI_TIMEOUT_MS }).toBe(PRINTERS);
     for (const tile of await page.getByRole('article').all()) {
       const box = await tile.boundingBox();
       expect(box).not.toBeNull();
@@ -117,10 +117,10 @@ describe('24 printers on a television', () => {
     expect(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight)).toBe(0);
     const states = await statesOf(page);
     // Printers that need attention come first.
-    expect([...new Set(states.map(({ text }) => text))]).toEqual(words);
+    expect([...new Set(states.map(({ text }) => text))]).toEqual(labels);
     expect(Math.min(...states.map(({ px }) => px))).toBeGreaterThanOrEqual(28);
-    expect(await page.evaluate(cutTexts)).toEqual([]);
-    expect(await page.evaluate(lowContrasts, 7)).toEqual([]);
+    expect(await page.evaluate(clippedTexts)).toEqual([]);
+    expect(await page.evaluate(findLowContrast, 7)).toEqual([]);
   });
 });
 
@@ -128,7 +128,7 @@ describe("paginated wall", () => {
   it("changes page automatically, by key and by button, and can be paused", async () => {
     await openWall({ width: 1280, height: 800 }, 'light');
     const first = page.getByRole('article', { name: 'Printer Printer-1', exact: true });
-    const shows = (text: string) => says(page.getByRole('main'), text);
+    const shows = (text: string) => expectText(page.getByRole('main'), text);
     await shows('Page 1 of 2');
     expect(await first.count()).toBe(1);
     await page.keyboard.press('ArrowRight');
@@ -149,7 +149,7 @@ describe("paginated wall", () => {
   it("ignores keys while a dialog is open", async () => {
     await openWall({ width: 1280, height: 800 }, 'light');
     const main = page.getByRole('main');
-    await says(main, 'Page 1 of 2');
+    await expectText(main, 'Page 1 of 2');
     await page.keyboard.press('n');
     const dialog = dialogOf(page, 'New job');
     await dialog.waitFor();
@@ -159,8 +159,8 @@ describe("paginated wall", () => {
     await page.keyboard.press('ArrowRight');
     expect(await file.inputValue()).toBe('left arm');
     await page.keyboard.press('Escape');
-    await gone(dialog);
-    await says(main, 'Page 1 of 2', 'Pause');
+    await waitForDetached(dialog);
+    await expectText(main, 'Page 1 of 2', 'Pause');
     await page.keyboard.press('Escape');
     await page.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
   });
@@ -168,7 +168,7 @@ describe("paginated wall", () => {
   it("toggles full screen, or shows the F11 hint on desktop", async () => {
     await openWall(TELEVISION, 'light');
     if (inject('world') === 'desktop') {
-      await says(page.getByRole('main'), 'F11');
+      await expectText(page.getByRole('main'), 'F11');
       return;
     }
     await button(page, 'Full screen').click();
@@ -183,8 +183,8 @@ it("shows the read-only banner on the wall", async () => {
   await Promise.all([shop.kill(2), shop.kill(3)]);
   await page.getByRole('region', { name: 'Notice', exact: true }).waitFor();
   expect(await page.getByRole('article').count()).toBe(PRINTERS);
-  expect(await page.evaluate(lowContrasts, 7)).toEqual([]);
+  expect(await page.evaluate(findLowContrast, 7)).toEqual([]);
   // The banner shrinks the tiles, and their text is refitted shortly after.
-  await expect.poll(() => page.evaluate(cutTexts)).toEqual([]);
+  await expect.poll(() => page.evaluate(clippedTexts)).toEqual([]);
   await shop.startAll();
 });

@@ -4,7 +4,7 @@ import { useEffect } from 'react';
 const JOIN = /^#\/join\/(.+)$/s;
 
 /** Removes the invitation from the URL and returns it, or null if there is none. */
-function handedOver(): string | null {
+function consumeJoinLink(): string | null {
   const [, text = null] = JOIN.exec(location.hash) ?? [];
   // An invitation is a secret, so keep it out of the URL and the history.
   if (text !== null) history.replaceState(null, '', location.pathname + location.search);
@@ -15,14 +15,14 @@ function handedOver(): string | null {
  * Calls `onInvitation` with the raw text of the current or any later join link. It may be encoded or have
  * surrounding text.
  */
-export function useHandedOver(take: (text: string) => void): void {
+export function useJoinLink(onInvitation: (text: string) => void): void {
   useEffect(() => {
-    const look = () => {
-      const text = handedOver();
-      if (text !== null) take(text);
+    const check = () => {
+      const text = consumeJoinLink();
+      if (text !== null) onInvitation(text);
     };
-    look();
-    addEventListener('hashchange', look);
-    return () => removeEventListener('hashchange', look);
-  }, [take]);
+    check();
+    addEventListener('hashchange', check);
+    return () => removeEventListener('hashchange', check);
+  }, [onInvitation]);
 }

@@ -2,33 +2,33 @@ import { Info } from 'lucide-react';
 import { useState } from 'react';
 import { isShopless } from '../../shared/contract/actions.ts';
 import type { ShoplessActionId } from '../../shared/contract/actions.ts';
-import { Problem } from '../parts/problem.tsx';
+import { ErrorAlert } from '../parts/problem.tsx';
 import { LanguageMenu } from '../shell/language-menu.tsx';
 import { THEME_ACTIONS } from '../shell/page-actions.ts';
 import { ThemeMenu } from '../shell/theme-menu.tsx';
-import { useAskedFor } from '../shell/use-asked.ts';
-import { useAskApp } from '../store/ask-app.ts';
-import { useDesktop } from '../store/desktop.ts';
-import { useWords } from '../store/language.ts';
+import { useMenuActionHandler } from '../shell/use-asked.ts';
+import { useDesktopRequest } from '../store/ask-app.ts';
+import { useDesktopStore } from '../store/desktop.ts';
+import { useTranslator } from '../store/language.ts';
 import { AboutDialog } from './about-dialog.tsx';
 
-type LobbyHeadProps = Readonly<{
+type OnboardingHeaderProps = Readonly<{
   title: string;
   /** Whether this workstation has never been in a shop. */
   isNew: boolean;
 }>;
 
 /** Page title and the settings available before joining a shop. Also handles their app menu items. */
-export function LobbyHead({ title, isNew }: LobbyHeadProps) {
-  const { t } = useWords();
-  const { ask, problem } = useAskApp();
-  const about = useDesktop(({ told }) => told?.about ?? null);
-  const [isAbout, setAbout] = useState(false);
+export function OnboardingHeader({ title, isNew }: OnboardingHeaderProps) {
+  const { t } = useTranslator();
+  const { ask, problem } = useDesktopRequest();
+  const about = useDesktopStore(({ state: told }) => told?.about ?? null);
+  const [isAboutOpen, setAboutOpen] = useState(false);
   const actions: Readonly<Record<ShoplessActionId, () => void>> = {
     ...THEME_ACTIONS,
-    about: () => setAbout(true),
+    about: () => setAboutOpen(true),
   };
-  useAskedFor((id) => {
+  useMenuActionHandler((id) => {
     if (isShopless(id)) actions[id]();
   });
   return (
@@ -55,8 +55,8 @@ export function LobbyHead({ title, isNew }: LobbyHeadProps) {
           )}
         </div>
       </header>
-      <Problem sentence={problem} />
-      {isAbout && about !== null && <AboutDialog about={about} onClose={() => setAbout(false)} />}
+      <ErrorAlert message={problem} />
+      {isAboutOpen && about !== null && <AboutDialog about={about} onClose={() => setAboutOpen(false)} />}
     </>
   );
 }

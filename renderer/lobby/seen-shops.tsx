@@ -1,18 +1,18 @@
 import { LogIn, Radar, Store } from 'lucide-react';
-import type { SeenShop } from '../../shared/contract/membership.ts';
+import type { DiscoveredShop } from '../../shared/contract/membership.ts';
 import { BusyButton } from '../parts/busy-button.tsx';
-import { useWords } from '../store/language.ts';
-import { fromWords, workstationWords } from '../view/lobby.ts';
+import { useTranslator } from '../store/language.ts';
+import { formatDiscoverySource, formatWorkstationNames } from '../view/lobby.ts';
 
-type SeenShopsProps = Readonly<{
-  shops: readonly SeenShop[];
+type DiscoveredShopsProps = Readonly<{
+  shops: readonly DiscoveredShop[];
   busy: boolean;
-  join: (shop: SeenShop) => void;
+  join: (shop: DiscoveredShop) => void;
 }>;
 
 /** Shops discovered on the local network. */
-export function SeenShops({ shops, busy, join }: SeenShopsProps) {
-  const words = useWords();
+export function DiscoveredShops({ shops, busy, join }: DiscoveredShopsProps) {
+  const words = useTranslator();
   const { t } = words;
   return (
     <section aria-label={t('lobby.seen.title')}>
@@ -32,8 +32,8 @@ export function SeenShops({ shops, busy, join }: SeenShopsProps) {
                 <h3 className="truncate" title={shop.shop}>
                   {shop.shop}
                 </h3>
-                <p className="muted truncate">{workstationWords(words, shop)}</p>
-                <p className="muted">{fromWords(words, shop)}</p>
+                <p className="muted truncate">{formatWorkstationNames(words, shop)}</p>
+                <p className="muted">{formatDiscoverySource(words, shop)}</p>
               </div>
               <BusyButton
                 kind="primary"

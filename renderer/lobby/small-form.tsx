@@ -1,14 +1,14 @@
 import { useId, useRef, useState } from 'react';
 import type { KeyboardEvent, ReactNode } from 'react';
 import { BusyButton } from '../parts/busy-button.tsx';
-import type { Checked } from '../view/lobby.ts';
+import type { ValidationResult } from '../view/lobby.ts';
 
-type SmallFormProps<T> = Readonly<{
+type InlineFormProps<T> = Readonly<{
   label: string;
   hint: string;
   placeholder?: string;
   /** Renders a textarea, for pasted text with line breaks. */
-  several?: boolean;
+  multiline?: boolean;
   submit: string;
   icon: ReactNode;
   kind?: 'primary' | 'plain';
@@ -16,19 +16,19 @@ type SmallFormProps<T> = Readonly<{
   /** Controlled value. The parent persists it. */
   text: string;
   onText: (text: string) => void;
-  check: (text: string) => Checked<T>;
+  check: (text: string) => ValidationResult<T>;
   send: (value: T) => void;
 }>;
 
 /** A single field with a submit button. Shows validation errors after submission. */
-export function SmallForm<T>(props: SmallFormProps<T>) {
-  const { label, hint, placeholder, several = false, submit, icon, kind = 'plain', busy } = props;
+export function InlineForm<T>(props: InlineFormProps<T>) {
+  const { label, hint, placeholder, multiline: several = false, submit, icon, kind = 'plain', busy } = props;
   const { text, onText, check, send } = props;
   const id = useId();
   const field = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
-  const [sent, setSent] = useState(false);
+  const [submitted, setSubmitted] = useState(false);
   const checked = check(text);
-  const wrong = sent && !checked.ok ? checked.sentence : null;
+  const error = submitted && !checked.ok ? checked.sentence : null;
   const Field = several ? 'textarea' : 'input';
   return (
     <form
@@ -37,7 +37,7 @@ export function SmallForm<T>(props: SmallFormProps<T>) {
       onSubmit={(event) => {
         event.preventDefault();
         if (busy) return;
-        setSent(true);
+        setSubmitted(true);
         if (checked.ok) send(checked.value);
         else field.current?.focus();
       }}
@@ -52,7 +52,7 @@ export function SmallForm<T>(props: SmallFormProps<T>) {
           spellCheck={false}
           placeholder={placeholder}
           value={text}
-          aria-invalid={wrong !== null}
+          aria-invalid={error !== null}
           aria-describedby={`${id}-below`}
           onKeyDown={(event: KeyboardEvent<HTMLElement>) => {
             if (event.key !== 'Enter' || event.shiftKey) return;
@@ -60,12 +60,12 @@ export function SmallForm<T>(props: SmallFormProps<T>) {
             field.current?.form?.requestSubmit();
           }}
           onChange={(event) => {
-            setSent(false);
+            setSubmitted(false);
             onText(event.target.value);
           }}
         />
-        <p id={`${id}-below`} className={wrong === null ? 'hint' : 'field-error'}>
-          {wrong ?? hint}
+        <p id={`${id}-below`} className={error === null ? 'hint' : 'field-error'}>
+          {error ?? hint}
         </p>
       </div>
       <BusyButton type="submit" kind={kind} busy={busy} icon={icon}>

@@ -1,25 +1,25 @@
 import { Check, CircleAlert, LoaderCircle } from 'lucide-react';
-import type { Joining } from '../../shared/contract/membership.ts';
-import { membershipWords } from '../../shared/contract/membership-words.ts';
+import type { JoinProgress as Joining } from '../../shared/contract/membership.ts';
+import { formatMembershipMessage } from '../../shared/contract/membership-words.ts';
 import { BusyButton } from '../parts/busy-button.tsx';
-import { useWords } from '../store/language.ts';
-import type { Managing } from '../store/manager-context.ts';
-import { grouped } from '../view/lobby.ts';
+import { useTranslator } from '../store/language.ts';
+import type { MembershipActionState } from '../store/manager-context.ts';
+import { groupDigits } from '../view/lobby.ts';
 
-type UnderWayProps = Readonly<{
+type JoinProgressProps = Readonly<{
   joining: Exclude<Joining, { phase: 'idle' }>;
-  managing: Managing;
+  managing: MembershipActionState;
 }>;
 
 /** Shows the state of the current join attempt. */
-export function UnderWay({ joining, managing }: UnderWayProps) {
-  const { t } = useWords();
+export function JoinProgress({ joining, managing }: JoinProgressProps) {
+  const { t } = useTranslator();
   const { busy, sentence, manage } = managing;
   const cancel = () => void manage({ action: 'cancel' });
   return (
     <section className="card lobby-attempt" aria-label={t('lobby.underWay.title')}>
       <div role="status" className="lobby-told">
-        <Told joining={joining} />
+        <JoinStatus joining={joining} />
       </div>
       {sentence !== null && <p role="alert">{sentence}</p>}
       <div className="lobby-actions">
@@ -41,30 +41,30 @@ export function UnderWay({ joining, managing }: UnderWayProps) {
   );
 }
 
-function Told({ joining }: Pick<UnderWayProps, 'joining'>) {
-  const words = useWords();
+function JoinStatus({ joining }: Pick<JoinProgressProps, 'joining'>) {
+  const words = useTranslator();
   switch (joining.phase) {
     case 'connecting':
       return (
         <>
           <LoaderCircle aria-hidden size={22} className="spin" />
-          <p>{membershipWords(words, joining)}</p>
+          <p>{formatMembershipMessage(words, joining)}</p>
         </>
       );
     case 'failed':
       return (
         <>
           <CircleAlert aria-hidden size={22} className="tone" data-tone="bad" />
-          <p>{membershipWords(words, joining)}</p>
+          <p>{formatMembershipMessage(words, joining)}</p>
         </>
       );
     case 'compare':
-      return <Compare {...joining} />;
+      return <CompareCodes {...joining} />;
   }
 }
 
-function Compare({ shop, member, digits, confirmed }: Extract<Joining, { phase: 'compare' }>) {
-  const { t } = useWords();
+function CompareCodes({ shop, member, digits, confirmed }: Extract<Joining, { phase: 'compare' }>) {
+  const { t } = useTranslator();
   return (
     <>
       <h2 className="truncate">{shop}</h2>
@@ -72,7 +72,7 @@ function Compare({ shop, member, digits, confirmed }: Extract<Joining, { phase: 
         className="lobby-digits"
         aria-label={t('lobby.underWay.digits', { digits: digits.split('').join(' ') })}
       >
-        {grouped(digits)}
+        {groupDigits(digits)}
       </p>
       {confirmed ? (
         <p>

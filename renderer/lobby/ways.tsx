@@ -1,49 +1,49 @@
 import { CircleAlert, KeyRound, LogIn, Plus } from 'lucide-react';
 import { useCallback, useRef, useState } from 'react';
-import type { Action, Lobby } from '../../shared/contract/membership.ts';
-import { useWords } from '../store/language.ts';
-import type { Managing } from '../store/manager-context.ts';
+import type { MembershipAction, UnjoinedState } from '../../shared/contract/membership.ts';
+import { useTranslator } from '../store/language.ts';
+import type { MembershipActionState } from '../store/manager-context.ts';
 import { checkAddress, checkName } from '../view/lobby.ts';
-import type { Checked } from '../view/lobby.ts';
-import { useHandedOver } from './handed-over.ts';
-import { invitationFrom } from './invitation-from.ts';
-import { SeenShops } from './seen-shops.tsx';
-import { SmallForm } from './small-form.tsx';
-import type { Typed } from './typed-here.ts';
+import type { ValidationResult } from '../view/lobby.ts';
+import { useJoinLink } from './handed-over.ts';
+import { extractInvitation } from './invitation-from.ts';
+import { DiscoveredShops } from './seen-shops.tsx';
+import { InlineForm } from './small-form.tsx';
+import type { OnboardingValues } from './typed-here.ts';
 
-type WaysProps = Readonly<{
-  lobby: Lobby;
-  managing: Managing;
-  typed: Typed;
-  onTyped: (typed: Partial<Typed>) => void;
+type JoinOptionsProps = Readonly<{
+  lobby: UnjoinedState;
+  managing: MembershipActionState;
+  values: OnboardingValues;
+  onTyped: (typed: Partial<OnboardingValues>) => void;
 }>;
 
 /** The options for joining or creating a shop. Each requires an explicit user action. */
-export function Ways({ lobby, managing, typed, onTyped }: WaysProps) {
-  const words = useWords();
+export function JoinOptions({ lobby, managing, values: typed, onTyped }: JoinOptionsProps) {
+  const words = useTranslator();
   const { t } = words;
   const { busy, sentence, manage } = managing;
   const others = useRef<HTMLElement>(null);
   const nameField = useRef<HTMLInputElement>(null);
-  const [handed, setHanded] = useState<'invitation' | 'nothing' | null>(null);
+  const [linkResult, setLinkResult] = useState<'invitation' | 'nothing' | null>(null);
   const name = typed.name ?? lobby.name;
   const checked = checkName(words, 'name', name);
-  const act = (action: (name: string) => Action) => {
+  const act = (action: (name: string) => MembershipAction) => {
     if (checked.ok) void manage(action(checked.value));
     else nameField.current?.focus();
   };
-  const take = useCallback(
+  const handleJoinLink = useCallback(
     (text: string) => {
-      const invitation = invitationFrom(text);
-      setHanded(invitation === null ? 'nothing' : 'invitation');
+      const invitation = extractInvitation(text);
+      setLinkResult(invitation === null ? 'nothing' : 'invitation');
       if (invitation !== null) onTyped({ invitation });
       others.current?.querySelector('textarea')?.focus();
     },
     [onTyped],
   );
-  useHandedOver(take);
-  const checkInvitation = (text: string): Checked<string> => {
-    const found = invitationFrom(text);
+  useJoinLink(handleJoinLink);
+  const checkInvitation = (text: string): ValidationResult<string> => {
+    const found = extractInvitation(text);
     if (found !== null) return { ok: true, value: found };
     return {
       ok: false,
@@ -75,14 +75,14 @@ export function Ways({ lobby, managing, typed, onTyped }: WaysProps) {
           {sentence}
         </p>
       )}
-      <SeenShops
+      <DiscoveredShops
         shops={lobby.shops}
         busy={busy}
         join={({ clusterId }) => act((chosen) => ({ action: 'join', name: chosen, clusterId }))}
       />
       <section aria-label={t('lobby.found.title')} className="lobby-others">
         <h2 className="section-title">{t('lobby.found.title')}</h2>
-        <SmallForm
+        <InlineForm
           label={t('lobby.found.label')}
           hint={t('lobby.found.hint')}
           placeholder={t('lobby.found.placeholder')}
@@ -99,18 +99,18 @@ export function Ways({ lobby, managing, typed, onTyped }: WaysProps) {
       <section ref={others} aria-label={t('lobby.others')} className="lobby-others">
         <h2 className="section-title">{t('lobby.others')}</h2>
         <div role="status">
-          {handed !== null && (
+          {linkResult !== null && (
             <p className="lobby-handed">
               <KeyRound aria-hidden size={16} />
-              {t(handed === 'invitation' ? 'lobby.invitation.handed' : 'lobby.invitation.handedNone')}
+              {t(linkResult === 'invitation' ? 'lobby.invitation.handed' : 'lobby.invitation.handedNone')}
             </p>
           )}
         </div>
-        <SmallForm
+        <InlineForm
           label={t('lobby.invitation.label')}
           hint={t('lobby.invitation.hint')}
           placeholder="PR1-…"
-          several
+          multiline
           submit={t('lobby.invitation.submit')}
           icon={<KeyRound aria-hidden size={15} />}
           busy={busy}
@@ -119,7 +119,7 @@ export function Ways({ lobby, managing, typed, onTyped }: WaysProps) {
           check={checkInvitation}
           send={(invitation) => act((chosen) => ({ action: 'joinWith', name: chosen, invitation }))}
         />
-        <SmallForm
+        <InlineForm
           label={t('lobby.address.label')}
           hint={t('lobby.address.hint')}
           placeholder="192.168.1.7"

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Bridge } from '../../shared/contract/bridge.ts';
-import { bridgeOf, openBridge } from './bridge.ts';
+import { getBridge, openBridge } from './bridge.ts';
 
 function fakeBridge() {
   const sent: string[] = [];
@@ -13,50 +13,50 @@ function fakeBridge() {
 }
 
 function open(bridge: Bridge) {
-  const told: unknown[] = [];
-  const line = openBridge(bridge, {
-    opened: () => told.push('opened'),
-    text: (data) => told.push(data),
-    closed: () => told.push('closed'),
+  const events: unknown[] = [];
+  const channel = openBridge(bridge, {
+    opened: () => events.push('opened'),
+    text: (data) => events.push(data),
+    closed: () => events.push('closed'),
   });
-  return { line, told };
+  return { line: channel, told: events };
 }
 
 describe("openBridge", () => {
   it("reports the channel as open only after returning it", async () => {
-    const { told } = open(fakeBridge().bridge);
-    expect(told).toEqual([]);
+    const { told: events } = open(fakeBridge().bridge);
+    expect(events).toEqual([]);
     await Promise.resolve();
-    expect(told).toEqual(['opened']);
+    expect(events).toEqual(['opened']);
   });
 
   it("carries messages in both directions", async () => {
     const { bridge, sent, listeners } = fakeBridge();
-    const { line, told } = open(bridge);
+    const { line: channel, told: events } = open(bridge);
     await Promise.resolve();
-    line.send('up');
+    channel.send('up');
     listeners[0]!('down');
     expect(sent).toEqual(['up']);
-    expect(told).toEqual(['opened', 'down']);
+    expect(events).toEqual(['opened', 'down']);
   });
 
   it("emits nothing after close, even messages in flight", async () => {
     const { bridge, listeners } = fakeBridge();
-    const { line, told } = open(bridge);
-    line.close();
+    const { line: channel, told: events } = open(bridge);
+    channel.close();
     await Promise.resolve();
     listeners[0]!('late');
-    expect(told).toEqual([]);
+    expect(events).toEqual([]);
   });
 });
 
 describe("getBridge", () => {
   it("returns the bridge in the desktop app", () => {
     const { bridge } = fakeBridge();
-    expect(bridgeOf({ printraft: bridge })).toBe(bridge);
+    expect(getBridge({ printraft: bridge })).toBe(bridge);
   });
 
   it("returns null in a browser", () => {
-    expect(bridgeOf({})).toBeNull();
+    expect(getBridge({})).toBeNull();
   });
 });

@@ -1,16 +1,16 @@
 /** A channel over the preload bridge, which connects the desktop window to the main process. */
 import { BRIDGE } from '../../shared/contract/bridge.ts';
 import type { Bridge } from '../../shared/contract/bridge.ts';
-import type { Line, LineListener } from './line.ts';
+import type { Channel, ChannelListener } from './line.ts';
 
 /** Returns the preload bridge, or null in a browser. */
-export function bridgeOf(page: object): Bridge | null {
+export function getBridge(page: object): Bridge | null {
   // Safe cast: the preload script is checked against the same type.
   return BRIDGE in page ? (page[BRIDGE] as Bridge) : null;
 }
 
 /** Opens a channel. The other end never closes it, because the page exits with the main process. */
-export function openBridge(bridge: Bridge, listener: LineListener): Line {
+export function openBridge(bridge: Bridge, listener: ChannelListener): Channel {
   let closed = false;
   bridge.listen((text) => {
     if (!closed) listener.text(text);

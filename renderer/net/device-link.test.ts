@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { deviceLink } from './device-link.ts';
+import { getDeviceRedirect } from './device-link.ts';
 
 it("redirects a token URL to the token exchange page", () => {
-  expect(deviceLink({ protocol: 'https:', hash: '#token=abc' })).toBe('/device#token=abc');
+  expect(getDeviceRedirect({ protocol: 'https:', hash: '#token=abc' })).toBe('/device#token=abc');
 });
 
 it.each([
@@ -11,5 +11,5 @@ it.each([
   ['http:', '#token=abc'],
   ['app:', '#token=abc'],
 ])("does not redirect %s with %j", (protocol, hash) => {
-  expect(deviceLink({ protocol, hash })).toBeNull();
+  expect(getDeviceRedirect({ protocol, hash })).toBeNull();
 });

@@ -4,6 +4,6 @@
  * Returns the URL of the page that exchanges the token and strips it from the address bar, or null if there
  * is no token. Only the HTTPS (LAN) listener serves that page.
  */
-export function deviceLink({ protocol, hash }: Pick<Location, 'protocol' | 'hash'>): string | null {
+export function getDeviceRedirect({ protocol, hash }: Pick<Location, 'protocol' | 'hash'>): string | null {
   return protocol === 'https:' && hash.startsWith('#token=') ? `/device${hash}` : null;
 }

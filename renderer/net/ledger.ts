@@ -6,16 +6,16 @@ import { RequestFailure } from './transport.ts';
 export const EXECUTE_DEADLINE_MS = 10_000;
 
 /** A request in wire format. */
-export type Outgoing = Readonly<{ id: number; request: RequestName; params: unknown }>;
+export type OutgoingRequest = Readonly<{ id: number; request: RequestName; params: unknown }>;
 
-type Waiting = Readonly<{
-  outgoing: Outgoing;
+type PendingRequest = Readonly<{
+  outgoing: OutgoingRequest;
   resolve: (result: unknown) => void;
   reject: (failure: RequestFailure) => void;
   timer: ReturnType<typeof setTimeout> | undefined;
-}> & { sent: boolean; /** Whether the connection dropped while the request was pending. */ cut: boolean };
+}> & { sent: boolean; /** Whether the connection dropped while the request was pending. */ interrupted: boolean };
 
-export type Ledger = Readonly<{
+export type PendingRequests = Readonly<{
   /** Sends a request and resolves with its result. */
   add: (request: RequestName, params: unknown) => Promise<unknown>;
   result: (id: number, result: unknown) => void;
@@ -31,17 +31,17 @@ export type Ledger = Readonly<{
  * @param onUnresponsive called when an `execute` times out on an uninterrupted connection, which is then
  * probably dead
  */
-export function createLedger(
-  send: (outgoing: Outgoing) => boolean,
-  silent: () => void,
+export function createPendingRequests(
+  send: (outgoing: OutgoingRequest) => boolean,
+  onUnresponsive: () => void,
   deadlineMs: number = EXECUTE_DEADLINE_MS,
-): Ledger {
-  const waiting = new Map<number, Waiting>();
+): PendingRequests {
+  const pending = new Map<number, PendingRequest>();
   let nextId = 1;
 
-  const take = (id: number): Waiting | undefined => {
-    const entry = waiting.get(id);
-    waiting.delete(id);
+  const take = (id: number): PendingRequest | undefined => {
+    const entry = pending.get(id);
+    pending.delete(id);
     clearTimeout(entry?.timer);
     return entry;
   };
@@ -54,7 +54,7 @@ export function createLedger(
         : new RequestFailure('unavailable', 'The workstation could not be reached.'),
     );
     // A newer connection has not had the full timeout to respond.
-    if (entry.sent && !entry.cut) silent();
+    if (entry.sent && !entry.interrupted) onUnresponsive();
   };
 
   return {
@@ -62,24 +62,24 @@ export function createLedger(
       const outgoing = { id: nextId++, request, params };
       return new Promise((resolve, reject) => {
         const timer = request === 'execute' ? setTimeout(() => expire(outgoing.id), deadlineMs) : undefined;
-        const entry: Waiting = { outgoing, resolve, reject, timer, sent: false, cut: false };
-        waiting.set(outgoing.id, entry);
+        const entry: PendingRequest = { outgoing, resolve, reject, timer, sent: false, interrupted: false };
+        pending.set(outgoing.id, entry);
         entry.sent = send(outgoing);
         if (entry.sent || request === 'execute') return;
-        waiting.delete(outgoing.id);
+        pending.delete(outgoing.id);
         reject(new RequestFailure('unavailable', 'The workstation could not be reached.'));
       });
     },
     result: (id, result) => take(id)?.resolve(result),
     error: (id, { code, message }) => take(id)?.reject(new RequestFailure(code, message)),
     resume() {
-      for (const entry of waiting.values()) {
+      for (const entry of pending.values()) {
         if (entry.outgoing.request === 'execute' && send(entry.outgoing)) entry.sent = true;
       }
     },
     interrupt() {
-      for (const [id, entry] of [...waiting]) {
-        entry.cut = true;
+      for (const [id, entry] of [...pending]) {
+        entry.interrupted = true;
         if (entry.outgoing.request === 'execute') continue;
         // The request was sent (or it would have failed already), so a membership change may have been
         // applied.

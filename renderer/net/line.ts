@@ -1,11 +1,11 @@
 /** A two-way text channel to the workstation. */
-export type Line = Readonly<{
+export type Channel = Readonly<{
   send: (text: string) => void;
   /** The listener is not called after this. */
   close: () => void;
 }>;
 
-export type LineListener = Readonly<{
+export type ChannelListener = Readonly<{
   /** The channel is ready to send. Never called before `OpenChannel` returns. */
   opened: () => void;
   /** A message arrived. It is a string unless the peer violates the protocol. */
@@ -14,4 +14,4 @@ export type LineListener = Readonly<{
   closed: () => void;
 }>;
 
-export type OpenLine = (listener: LineListener) => Line;
+export type OpenChannel = (listener: ChannelListener) => Channel;

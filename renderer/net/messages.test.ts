@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { aHealth } from '../testing/records.ts';
-import { readFrame, readMessage } from './messages.ts';
+import { parseFrame, parseMessage } from './messages.ts';
 
 const row = { table: 'printers', id: 'MK4S-1', entity: { id: 'MK4S-1', maker: 'Prusa' } };
 
@@ -16,18 +16,18 @@ describe("push messages", () => {
     const health = { push: 'health', body: aHealth() };
     const action = { push: 'action', body: { id: 'newJob' } };
     for (const push of [state, changes, reset, health, action]) {
-      expect(readFrame(JSON.stringify(push))).toEqual({ kind: 'push', push });
+      expect(parseFrame(JSON.stringify(push))).toEqual({ kind: 'push', push });
     }
   });
 
   it("rejects unknown and main-process actions", () => {
     for (const id of ['quit', 'constructor', 7, null])
-      expect(readMessage({ push: 'action', body: { id } })).toBeNull();
+      expect(parseMessage({ push: 'action', body: { id } })).toBeNull();
   });
 
   it("drops rows of unknown tables", () => {
     const body = { from: 1, to: 2, changes: [{ table: 'cameras', id: 'C-1', entity: {} }, row] };
-    const read = readMessage({ push: 'changes', body });
+    const read = parseMessage({ push: 'changes', body });
     expect(read).toEqual({ kind: 'push', push: { push: 'changes', body: { ...body, changes: [row] } } });
   });
 
@@ -36,37 +36,37 @@ describe("push messages", () => {
       { table: '__proto__', id: 'x', entity: {} },
       { table: 'constructor', id: 'x', entity: {} },
     ];
-    const read = readMessage({ push: 'changes', body: { from: 1, to: 2, changes } });
+    const read = parseMessage({ push: 'changes', body: { from: 1, to: 2, changes } });
     expect(read).toMatchObject({ push: { body: { changes: [] } } });
   });
 });
 
 describe("replies", () => {
   it("parses any result, or an error with a code", () => {
-    expect(readMessage({ id: 3, result: { ok: true, id: 'P-1' } })).toEqual({
+    expect(parseMessage({ id: 3, result: { ok: true, id: 'P-1' } })).toEqual({
       kind: 'result',
       id: 3,
       result: { ok: true, id: 'P-1' },
     });
     const error = { code: 'unavailable', message: 'no majority' };
-    expect(readMessage({ id: 3, error })).toEqual({ kind: 'error', id: 3, error });
+    expect(parseMessage({ id: 3, error })).toEqual({ kind: 'error', id: 3, error });
   });
 });
 
 describe("invalid input", () => {
   it("returns null", () => {
     for (const text of ['', '{', 'null', '[]', '7', '{"push":"dance","body":{}}', '{"id":"1"}']) {
-      expect(readFrame(text)).toBeNull();
+      expect(parseFrame(text)).toBeNull();
     }
-    for (const frame of [null, undefined, new ArrayBuffer(4), { id: 1 }]) expect(readFrame(frame)).toBeNull();
-    expect(readMessage({ id: 1, error: { code: 'strange', message: '' } })).toBeNull();
+    for (const frame of [null, undefined, new ArrayBuffer(4), { id: 1 }]) expect(parseFrame(frame)).toBeNull();
+    expect(parseMessage({ id: 1, error: { code: 'strange', message: '' } })).toBeNull();
   });
 
   it('never throws', () => {
     fc.assert(
       fc.property(fc.oneof(fc.string(), fc.json(), fc.anything()), (frame) => {
-        readFrame(frame);
-        readMessage(frame);
+        parseFrame(frame);
+        parseMessage(frame);
       }),
     );
   });

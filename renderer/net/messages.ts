@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import { PageActionSchema } from '../../shared/contract/actions.ts';
-import { PageAddress } from '../../shared/contract/desktop.ts';
+import { HashRoute } from '../../shared/contract/desktop.ts';
 import { Health } from '../../shared/contract/health.ts';
 import type { Failure, Push } from '../../shared/contract/protocol.ts';
 import { TABLES } from '../../shared/domain/model.ts';
@@ -29,7 +29,7 @@ const PushMessage = z.discriminatedUnion('push', [
   z.object({ push: z.literal('reset'), body: z.object({ reason: z.enum(['behind', 'snapshot']) }) }),
   z.object({ push: z.literal('health'), body: Health }),
   z.object({ push: z.literal('action'), body: z.object({ id: PageActionSchema }) }),
-  z.object({ push: z.literal('go'), body: z.object({ address: PageAddress }) }),
+  z.object({ push: z.literal('go'), body: z.object({ address: HashRoute }) }),
 ]);
 
 const ReplyMessage = z.object({
@@ -43,13 +43,13 @@ const ReplyMessage = z.object({
     .optional(),
 });
 
-export type Incoming =
+export type IncomingMessage =
   | Readonly<{ kind: 'push'; push: Push }>
   | Readonly<{ kind: 'result'; id: number; result: unknown }>
   | Readonly<{ kind: 'error'; id: number; error: Failure }>;
 
 /** Returns the validated message, or null if it is not part of the protocol. */
-export function readMessage(message: unknown): Incoming | null {
+export function parseMessage(message: unknown): IncomingMessage | null {
   const push = PushMessage.safeParse(message);
   if (push.success) return { kind: 'push', push: push.data };
   const reply = ReplyMessage.safeParse(message);
@@ -59,10 +59,10 @@ export function readMessage(message: unknown): Incoming | null {
 }
 
 /** Like `parseMessage`, for a JSON text frame. */
-export function readFrame(text: unknown): Incoming | null {
+export function parseFrame(text: unknown): IncomingMessage | null {
   if (typeof text !== 'string') return null;
   try {
-    return readMessage(JSON.parse(text));
+    return parseMessage(JSON.parse(text));
   } catch {
     return null;
   }

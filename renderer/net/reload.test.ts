@@ -7,10 +7,10 @@ it('does not reload for its own build', () => {
 });
 
 it("reloads once per different build", () => {
-  const memory = memoryStorage();
-  expect(shouldReload('a', 'b', memory)).toBe(true);
-  expect(shouldReload('a', 'b', memory)).toBe(false);
-  expect(shouldReload('a', 'c', memory)).toBe(true);
+  const storage = memoryStorage();
+  expect(shouldReload('a', 'b', storage)).toBe(true);
+  expect(shouldReload('a', 'b', storage)).toBe(false);
+  expect(shouldReload('a', 'c', storage)).toBe(true);
 });
 
 it("does not reload if storage is unavailable", () => {

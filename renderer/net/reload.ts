@@ -7,14 +7,14 @@ const KEY = 'printraft.reloadedFor';
  * does not fetch that build (a stale cache, or a development server).
  */
 export function shouldReload(
-  own: string,
-  theirs: string,
-  memory: Pick<Storage, 'getItem' | 'setItem'>,
+  clientBuild: string,
+  serverBuild: string,
+  storage: Pick<Storage, 'getItem' | 'setItem'>,
 ): boolean {
-  if (own === theirs) return false;
+  if (clientBuild === serverBuild) return false;
   try {
-    if (memory.getItem(KEY) === theirs) return false;
-    memory.setItem(KEY, theirs);
+    if (storage.getItem(KEY) === serverBuild) return false;
+    storage.setItem(KEY, serverBuild);
     return true;
   } catch {
     // Without storage, reloading could loop for ever.

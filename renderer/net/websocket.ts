@@ -1,12 +1,12 @@
 /** A channel over a WebSocket, used by the web UI. */
-import type { Line, LineListener } from './line.ts';
+import type { Channel, ChannelListener } from './line.ts';
 
 /** Returns the WebSocket URL on the host that served the page. */
-export function consoleUrl(location: Pick<Location, 'protocol' | 'host'>): string {
+export function getWebSocketUrl(location: Pick<Location, 'protocol' | 'host'>): string {
   return `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}/console`;
 }
 
-export function openWebSocket(url: string, listener: LineListener): Line {
+export function openWebSocket(url: string, listener: ChannelListener): Channel {
   const socket = new WebSocket(url);
   socket.onopen = () => listener.opened();
   socket.onmessage = (event: { data: unknown }) => listener.text(event.data);

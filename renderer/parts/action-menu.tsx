@@ -2,7 +2,7 @@ import { ChevronRight, Ellipsis } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { useRef } from 'react';
 import type { ReactNode } from 'react';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { MenuContent } from './menu-content.tsx';
 
 export type MenuAction = Readonly<{
@@ -28,14 +28,14 @@ type ActionMenuProps = Readonly<{
 }>;
 
 /** The `…` menu of a card or row. `label` is its accessible name. */
-export function ActionMenu({ label, actions, trigger: shown }: ActionMenuProps) {
+export function ActionMenu({ label, actions, trigger: triggerContent }: ActionMenuProps) {
   const trigger = useRef<HTMLButtonElement>(null);
   const chosen = useRef<(() => void) | null>(null);
-  const { t } = useWords();
+  const { t } = useTranslator();
   if (Array.isArray(actions) && actions.length === 0) return null;
   return (
     <DropdownMenu.Root modal={false}>
-      {shown === undefined ? (
+      {triggerContent === undefined ? (
         <DropdownMenu.Trigger
           ref={trigger}
           className="button icon quiet"
@@ -46,7 +46,7 @@ export function ActionMenu({ label, actions, trigger: shown }: ActionMenuProps) 
         </DropdownMenu.Trigger>
       ) : (
         <DropdownMenu.Trigger ref={trigger} className="button" title={label}>
-          {shown}
+          {triggerContent}
         </DropdownMenu.Trigger>
       )}
       <MenuContent

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 
-type EmptyProps = Readonly<{
+type EmptyStateProps = Readonly<{
   icon: ReactNode;
   title: string;
   children: ReactNode;
@@ -10,7 +10,7 @@ type EmptyProps = Readonly<{
 }>;
 
 /** Placeholder for a screen without records, with an optional call to action. */
-export function Empty({ icon, title, children, action, level = 2 }: EmptyProps) {
+export function EmptyState({ icon, title, children, action, level = 2 }: EmptyStateProps) {
   const Heading = level === 1 ? 'h1' : 'h2';
   return (
     <div className="empty">

@@ -1,11 +1,11 @@
 import { Fragment } from 'react';
-import { fileParts } from '../view/file-parts.ts';
+import { splitFileName } from '../view/file-parts.ts';
 
 /** A bidi-isolated file name that wraps between its segments. */
 export function FileName({ file }: Readonly<{ file: string }>) {
   return (
     <bdi>
-      {fileParts(file).map((part, n) => (
+      {splitFileName(file).map((part, n) => (
         <Fragment key={n}>
           {part}
           <wbr />

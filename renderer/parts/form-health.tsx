@@ -1,11 +1,11 @@
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { ToneIcon } from './tone-icon.tsx';
-import { useHealthWords } from './use-health-words.ts';
+import { useHealthSummary } from './use-health-words.ts';
 
 /** Repeats the outage banner inside a form, because the dialog covers it. */
 export function FormHealth({ fields }: Readonly<{ fields: boolean }>) {
-  const { t } = useWords();
-  const { tone, sentence, urgent } = useHealthWords();
+  const { t } = useTranslator();
+  const { tone, sentence, urgent } = useHealthSummary();
   return (
     <div role="status" className="form-health">
       {urgent && (

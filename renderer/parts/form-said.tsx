@@ -1,21 +1,21 @@
 import { CircleAlert } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 
-type FormSaidProps = Readonly<{
+type FormErrorProps = Readonly<{
   /** Target for `aria-describedby`. */
   id?: string;
   /** The error, or null for none. */
-  sentence: string | null;
+  message: string | null;
 }>;
 
 /** A form-level error that scrolls itself into view. */
-export function FormSaid({ id, sentence }: FormSaidProps) {
-  const place = useRef<HTMLDivElement>(null);
+export function FormError({ id, message: sentence }: FormErrorProps) {
+  const container = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (sentence !== null) place.current?.scrollIntoView({ block: 'nearest' });
+    if (sentence !== null) container.current?.scrollIntoView({ block: 'nearest' });
   }, [sentence]);
   return (
-    <div ref={place} id={id} role="alert" className="form-said">
+    <div ref={container} id={id} role="alert" className="form-said">
       {sentence !== null && (
         <p>
           <CircleAlert aria-hidden size={14} />

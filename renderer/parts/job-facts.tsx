@@ -1,11 +1,11 @@
 import type { Job } from '../../shared/domain/model.ts';
-import { asksWords } from '../../shared/contract/words.ts';
-import { useWords } from '../store/language.ts';
-import { copiesWords } from '../view/job-words.ts';
+import { formatRequiredFilament } from '../../shared/contract/words.ts';
+import { useTranslator } from '../store/language.ts';
+import { formatCopies } from '../view/job-words.ts';
 import { FileName } from './file-name.tsx';
-import { SpoolLine } from './spool-line.tsx';
+import { SpoolLabel } from './spool-line.tsx';
 
-type JobFactsProps = Readonly<{
+type JobSummaryProps = Readonly<{
   job: Job;
   /** The actual or proposed spool. Defaults to the job's spool or its material requirement. */
   spool?: string | null;
@@ -14,8 +14,8 @@ type JobFactsProps = Readonly<{
 }>;
 
 /** A job's file, spool and weight. */
-export function JobFacts({ job, spool = null, weightMg = job.weightMg }: JobFactsProps) {
-  const { grams } = useWords();
+export function JobSummary({ job, spool = null, weightMg = job.weightMg }: JobSummaryProps) {
+  const { grams } = useTranslator();
   const from = spool ?? job.spool;
   return (
     <div className="job-facts">
@@ -23,7 +23,7 @@ export function JobFacts({ job, spool = null, weightMg = job.weightMg }: JobFact
         <FileName file={job.file} />
       </p>
       <p className="job-spool">
-        {from === null ? <span className="truncate">{asksWords(job)}</span> : <SpoolLine id={from} />}
+        {from === null ? <span className="truncate">{formatRequiredFilament(job)}</span> : <SpoolLabel id={from} />}
         <span className="amount">{grams(weightMg)}</span>
       </p>
     </div>
@@ -32,7 +32,7 @@ export function JobFacts({ job, spool = null, weightMg = job.weightMg }: JobFact
 
 /** A job's id, copy progress and note on one line. */
 export function JobLabel({ job }: Readonly<{ job: Job }>) {
-  const copies = copiesWords(useWords(), job);
+  const copies = formatCopies(useTranslator(), job);
   return (
     <>
       <span className="id">{job.id}</span>

@@ -2,8 +2,8 @@ import { X } from 'lucide-react';
 import { Dialog } from 'radix-ui';
 import { useRef } from 'react';
 import type { ReactNode } from 'react';
-import { useWords } from '../store/language.ts';
-import { Sentence } from './sentence.tsx';
+import { useTranslator } from '../store/language.ts';
+import { TextWithIds } from './sentence.tsx';
 
 type ModalProps = Readonly<{
   title: string;
@@ -15,7 +15,7 @@ type ModalProps = Readonly<{
 }>;
 
 /** The first field, or else the first footer button, which is the safe one. */
-const FIRST = '[data-first], fieldset :is(input, select), footer button';
+const INITIAL_FOCUS = '[data-first], fieldset :is(input, select), footer button';
 
 /**
  * A dialog that traps the focus, closes on Esc and restores the focus to its opener. Outside clicks are
@@ -24,7 +24,7 @@ const FIRST = '[data-first], fieldset :is(input, select), footer button';
 export function Modal({ title, description, wide = false, onClose, children }: ModalProps) {
   const opener = useRef<Element | null>(null);
   const content = useRef<HTMLDivElement>(null);
-  const { t } = useWords();
+  const { t } = useTranslator();
   return (
     <Dialog.Root open onOpenChange={(open) => !open && onClose()}>
       <Dialog.Portal>
@@ -36,7 +36,7 @@ export function Modal({ title, description, wide = false, onClose, children }: M
           {...(description === undefined ? { 'aria-describedby': undefined } : {})}
           onOpenAutoFocus={(event) => {
             opener.current = document.activeElement;
-            const first = content.current?.querySelector<HTMLElement>(FIRST);
+            const first = content.current?.querySelector<HTMLElement>(INITIAL_FOCUS);
             if (!first) return;
             event.preventDefault();
             first.focus();
@@ -59,7 +59,7 @@ export function Modal({ title, description, wide = false, onClose, children }: M
           </header>
           {description !== undefined && (
             <Dialog.Description className="modal-description">
-              <Sentence>{description}</Sentence>
+              <TextWithIds>{description}</TextWithIds>
             </Dialog.Description>
           )}
           {children}

@@ -1,24 +1,24 @@
 import { CircleAlert, RefreshCw, X } from 'lucide-react';
-import { useAct, useTakeBack } from '../store/commander-context.ts';
-import { useDesk } from '../store/desk.ts';
-import { useWords } from '../store/language.ts';
+import { useRunCommand, useUndo } from '../store/commander-context.ts';
+import { useUiStore } from '../store/desk.ts';
+import { useTranslator } from '../store/language.ts';
 import { dismissNotice } from '../store/notices.ts';
 
 /** Shows a failed action's error next to its record until it is dismissed or retried. */
-export function NoticeLine({ scope }: Readonly<{ scope: string }>) {
-  const notice = useDesk(({ notices }) => notices[scope]);
-  const act = useAct();
-  const takeBack = useTakeBack();
-  const { t } = useWords();
+export function InlineNotice({ scope }: Readonly<{ scope: string }>) {
+  const notice = useUiStore(({ notices }) => notices[scope]);
+  const act = useRunCommand();
+  const runUndo = useUndo();
+  const { t } = useTranslator();
   const { doubt = null, undo = [] } = notice ?? {};
-  const askAgain = () => {
+  const retry = () => {
     if (doubt !== null) act(doubt.command, scope, doubt.key);
     else {
       dismissNotice(scope);
-      takeBack(undo, scope);
+      runUndo(undo, scope);
     }
   };
-  const again = doubt !== null || undo.length > 0 ? askAgain : null;
+  const onRetry = doubt !== null || undo.length > 0 ? retry : null;
   // Screen readers only announce a live region that existed before its content.
   return (
     <div role="status" className="notice-region">
@@ -26,8 +26,8 @@ export function NoticeLine({ scope }: Readonly<{ scope: string }>) {
         <div className="notice">
           <CircleAlert aria-hidden size={14} />
           <span className="notice-text">{notice.text}</span>
-          {again !== null && (
-            <button type="button" className="button small" onClick={again}>
+          {onRetry !== null && (
+            <button type="button" className="button small" onClick={onRetry}>
               <RefreshCw aria-hidden size={13} />
               {t('parts.checkAgain')}
             </button>

@@ -1,7 +1,7 @@
 import { CircleAlert } from 'lucide-react';
 
 /** An error message that screen readers announce. Empty for null. */
-export function Problem({ sentence }: Readonly<{ sentence: string | null }>) {
+export function ErrorAlert({ message: sentence }: Readonly<{ message: string | null }>) {
   return (
     // Screen readers only announce a live region that existed before its content.
     <div role="alert">

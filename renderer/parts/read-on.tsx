@@ -1,18 +1,18 @@
 import { ArrowDown } from 'lucide-react';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { BusyButton } from './busy-button.tsx';
 
-type ReadOnProps = Readonly<{
+type LoadMoreProps = Readonly<{
   /** Whether older items exist. */
-  more: boolean;
-  reading: boolean;
+  hasMore: boolean;
+  loading: boolean;
   failed: boolean;
-  onRead: () => void;
+  onLoad: () => void;
 }>;
 
 /** Footer of a paginated list. */
-export function ReadOn({ more, reading, failed, onRead }: ReadOnProps) {
-  const { t } = useWords();
+export function LoadMore({ hasMore: more, loading: reading, failed, onLoad: onRead }: LoadMoreProps) {
+  const { t } = useTranslator();
   return (
     <div className="read-on">
       {more && (

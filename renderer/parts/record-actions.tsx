@@ -1,28 +1,28 @@
 import { Archive, ArchiveRestore, Pencil, Plus } from 'lucide-react';
-import { useAct } from '../store/commander-context.ts';
+import { useRunCommand } from '../store/commander-context.ts';
 import { openDialog } from '../store/desk.ts';
-import { useWords } from '../store/language.ts';
-import type { Words } from '../../shared/words/words.ts';
+import { useTranslator } from '../store/language.ts';
+import type { Translator } from '../../shared/words/words.ts';
 import type { MenuAction } from './action-menu.tsx';
 
-type Kept = Readonly<{ id: string; retired: boolean }>;
+type RetirableRecord = Readonly<{ id: string; retired: boolean }>;
 type RecordKind = 'printer' | 'spool' | 'filament';
 
 /**
  * Menu actions for a printer, spool or filament. Built lazily, because a long list has hundreds of menus that
  * are never opened.
  */
-export function useRecordActions(kind: RecordKind, kept: Kept): () => readonly MenuAction[] {
-  const act = useAct();
-  const { t } = useWords();
-  return () => recordActions(kind, kept, t, act);
+export function useRecordActions(kind: RecordKind, record: RetirableRecord): () => readonly MenuAction[] {
+  const act = useRunCommand();
+  const { t } = useTranslator();
+  return () => recordActions(kind, record, t, act);
 }
 
 function recordActions(
   kind: RecordKind,
-  { id, retired }: Kept,
-  t: Words['t'],
-  act: ReturnType<typeof useAct>,
+  { id, retired }: RetirableRecord,
+  t: Translator['t'],
+  act: ReturnType<typeof useRunCommand>,
 ): readonly MenuAction[] {
   const edit: MenuAction = {
     label: t('parts.edit'),

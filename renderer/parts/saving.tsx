@@ -1,18 +1,18 @@
 import { LoaderCircle } from 'lucide-react';
 import type { CommandInput } from '../../shared/domain/commands.ts';
-import { useWords } from '../store/language.ts';
-import type { Words } from '../../shared/words/words.ts';
-import { pendingFor, usePendings } from '../store/pendings.ts';
-import type { Subject } from '../store/pendings.ts';
+import { useTranslator } from '../store/language.ts';
+import type { Translator } from '../../shared/words/words.ts';
+import { pendingFor, usePendingCommands } from '../store/pendings.ts';
+import type { RecordType } from '../store/pendings.ts';
 
 /** Shows an indicator while a command for this record is pending. */
-export function Saving({ subject, id }: Readonly<{ subject: Subject; id: string }>) {
-  const pending = usePendings((pendings) => pendingFor(pendings, subject, id) !== undefined);
-  return pending ? <SavingWord /> : null;
+export function SavingIndicator({ subject, id }: Readonly<{ subject: RecordType; id: string }>) {
+  const pending = usePendingCommands((pendings) => pendingFor(pendings, subject, id) !== undefined);
+  return pending ? <SavingLabel /> : null;
 }
 
-function SavingWord() {
-  const { t } = useWords();
+function SavingLabel() {
+  const { t } = useTranslator();
   return (
     <span className="saving">
       <LoaderCircle aria-hidden size={13} className="spin" />
@@ -22,9 +22,9 @@ function SavingWord() {
 }
 
 /** Lists records of one kind whose creation is pending. */
-export function SavingNew({ subject }: Readonly<{ subject: Subject }>) {
-  const words = useWords();
-  const byKey = usePendings((pendings) => pendings.byKey);
+export function PendingRecords({ subject }: Readonly<{ subject: RecordType }>) {
+  const words = useTranslator();
+  const byKey = usePendingCommands((pendings) => pendings.byKey);
   const names = [...byKey].flatMap(([key, command]) => {
     const name = command.type === `${subject}.create` ? nameOf(words, command) : null;
     return name === null ? [] : [{ key, name }];
@@ -34,14 +34,14 @@ export function SavingNew({ subject }: Readonly<{ subject: Subject }>) {
     <ul className="saving-new" aria-label={words.t('parts.savingNew')}>
       {names.map(({ key, name }) => (
         <li key={key}>
-          <SavingWord /> {name}
+          <SavingLabel /> {name}
         </li>
       ))}
     </ul>
   );
 }
 
-function nameOf({ t }: Words, command: CommandInput): string | null {
+function nameOf({ t }: Translator, command: CommandInput): string | null {
   switch (command.type) {
     case 'printer.create':
       return command.id ?? `${command.maker} ${command.model}`;

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 
-type ScreenHeadProps = Readonly<{ title: string; summary: string; children?: ReactNode }>;
+type ScreenHeaderProps = Readonly<{ title: string; summary: string; children?: ReactNode }>;
 
 /** A screen's title, summary and actions. */
-export function ScreenHead({ title, summary, children }: ScreenHeadProps) {
+export function ScreenHeader({ title, summary, children }: ScreenHeaderProps) {
   return (
     <header className="screen-head">
       <div className="screen-title">

@@ -1,8 +1,8 @@
-import { sentenceParts } from '../view/sentence-parts.ts';
+import { splitAtIds } from '../view/sentence-parts.ts';
 
 /** Renders text without line breaks inside ids such as `J-0059`. */
-export function Sentence({ children }: Readonly<{ children: string }>) {
-  return sentenceParts(children).map((part, n) =>
+export function TextWithIds({ children }: Readonly<{ children: string }>) {
+  return splitAtIds(children).map((part, n) =>
     n % 2 === 0 ? (
       part
     ) : (

@@ -1,12 +1,12 @@
 import { CircleAlert, TriangleAlert } from 'lucide-react';
 import type { Spool } from '../../shared/domain/model.ts';
-import { useWords } from '../store/language.ts';
-import { freeMg, markOf } from '../view/filaments.ts';
+import { useTranslator } from '../store/language.ts';
+import { freeMg, getSpoolWarning } from '../view/filaments.ts';
 
 /** A spool's remaining weight as a bar and as text. The reserved part is hatched and low stock is flagged. */
 export function SpoolBar({ spool }: Readonly<{ spool: Spool }>) {
-  const { t, roughly } = useWords();
-  const mark = markOf(spool);
+  const { t, roughly } = useTranslator();
+  const mark = getSpoolWarning(spool);
   const share = (mg: number) => `${(100 * Math.min(1, Math.max(0, mg / spool.totalMg))).toFixed(1)}%`;
   const Icon = mark === 'low' ? TriangleAlert : CircleAlert;
   return (

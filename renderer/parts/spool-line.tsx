@@ -1,11 +1,11 @@
 import { productName } from '../../shared/contract/words.ts';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { useReplica } from '../store/replica.ts';
 import { Swatch } from './swatch.tsx';
 
 /** A spool's id with its filament's colour and name. */
-export function SpoolLine({ id }: Readonly<{ id: string }>) {
-  const { t } = useWords();
+export function SpoolLabel({ id }: Readonly<{ id: string }>) {
+  const { t } = useTranslator();
   const spool = useReplica(({ tables }) => tables.spools.get(id));
   const filament = useReplica(({ tables }) => (spool ? tables.filaments.get(spool.filament) : undefined));
   const name = filament ? productName(filament) : t('filament.spool.unknownFilament');

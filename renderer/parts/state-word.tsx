@@ -10,10 +10,10 @@ import {
   Wrench,
 } from 'lucide-react';
 import type { JobStatus } from '../../shared/domain/model.ts';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import type { PrinterState } from '../view/printers.ts';
 
-type Named = JobStatus | PrinterState;
+type Status = JobStatus | PrinterState;
 
 const ICONS = {
   Queued: Clock,
@@ -28,15 +28,15 @@ const ICONS = {
   failed: TriangleAlert,
 } as const;
 
-type StateWordProps = Readonly<{
-  state: Named | 'failed';
+type StatusBadgeProps = Readonly<{
+  state: Status | 'failed';
   /** Overrides the label, for tight spaces. */
   children?: string;
 }>;
 
 /** Shows a state by icon, label and colour, never by colour alone. */
-export function StateWord({ state, children }: StateWordProps) {
-  const { t } = useWords();
+export function StatusBadge({ state, children }: StatusBadgeProps) {
+  const { t } = useTranslator();
   const Icon = ICONS[state];
   return (
     <span className="state" data-state={state.toLowerCase()}>

@@ -1,4 +1,4 @@
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 
 type SwatchProps = Readonly<{
   hex: string | null;
@@ -9,7 +9,7 @@ type SwatchProps = Readonly<{
 
 /** A decorative colour square. Always pair it with the colour's name. */
 export function Swatch({ hex, more = [], large = false }: SwatchProps) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   return (
     <span
       aria-hidden
@@ -17,16 +17,16 @@ export function Swatch({ hex, more = [], large = false }: SwatchProps) {
       data-large={large}
       data-unknown={hex === null}
       title={hex === null ? t('filament.spool.unknownColour') : [hex, ...more].join(', ')}
-      style={hex === null ? undefined : { background: paint([hex, ...more]) }}
+      style={hex === null ? undefined : { background: toBackground([hex, ...more]) }}
     />
   );
 }
 
 /** Returns a CSS background of equal-width stripes. */
-function paint(colours: readonly string[]): string {
+function toBackground(colours: readonly string[]): string {
   const [only = ''] = colours;
   if (colours.length === 1) return only;
   const share = 100 / colours.length;
-  const stops = colours.map((hex, at) => `${hex} ${at * share}% ${(at + 1) * share}%`);
+  const stops = colours.map((hex, index) => `${hex} ${index * share}% ${(index + 1) * share}%`);
   return `linear-gradient(135deg, ${stops.join(', ')})`;
 }

@@ -1,8 +1,8 @@
 import { useSyncExternalStore } from 'react';
-import { useWords } from '../store/language.ts';
-import { createNow } from '../store/now.ts';
+import { useTranslator } from '../store/language.ts';
+import { createClock } from '../store/now.ts';
 
-const now = createNow();
+const now = createClock();
 
 /** The current time, updated every 20 seconds by one shared timer. */
 export function useNow(): number {
@@ -10,8 +10,8 @@ export function useNow(): number {
 }
 
 /** Shows a timestamp as a time of day or a date. */
-export function Moment({ at }: Readonly<{ at: number }>) {
-  const { exactMoment, moment } = useWords();
+export function Timestamp({ at }: Readonly<{ at: number }>) {
+  const { exactMoment, moment } = useTranslator();
   return (
     <time dateTime={new Date(at).toISOString()} title={exactMoment(at)}>
       {moment(at, useNow())}
@@ -20,8 +20,8 @@ export function Moment({ at }: Readonly<{ at: number }>) {
 }
 
 /** Shows the time elapsed since `at`. */
-export function Since({ at }: Readonly<{ at: number }>) {
-  const { t, exactMoment, span } = useWords();
+export function Elapsed({ at }: Readonly<{ at: number }>) {
+  const { t, exactMoment, span } = useTranslator();
   const ago = useNow() - at;
   return (
     <time dateTime={new Date(at).toISOString()} title={t('parts.since', { moment: exactMoment(at) })}>

@@ -1,11 +1,11 @@
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { useReplica } from '../store/replica.ts';
-import type { HealthWords } from '../../shared/contract/health-words.ts';
-import { healthWords } from '../view/health.ts';
+import type { HealthSummary } from '../../shared/contract/health-words.ts';
+import { formatHealth } from '../view/health.ts';
 
 /** The shop's current health, formatted for display. */
-export function useHealthWords(): HealthWords {
+export function useHealthSummary(): HealthSummary {
   const health = useReplica((replica) => replica.health);
   const connection = useReplica((replica) => replica.connection);
-  return healthWords(useWords(), health, connection);
+  return formatHealth(useTranslator(), health, connection);
 }

@@ -6,13 +6,13 @@
 import type { CommandInput, SingleInput } from '../../shared/domain/commands.ts';
 import type { Shop } from '../../shared/domain/model.ts';
 import type { CATALOGUE } from '../../shared/words/catalogue.ts';
-import type { Words } from '../../shared/words/words.ts';
+import type { Translator } from '../../shared/words/words.ts';
 
 const HOUR_MS = 3_600_000;
 const g = (grams: number) => Math.round(grams * 1_000);
 
 type Note = keyof typeof CATALOGUE.en.shop.samples.notes;
-type Machine = readonly [
+type PrinterSpec = readonly [
   name: string,
   maker: string,
   model: string,
@@ -23,7 +23,7 @@ type Machine = readonly [
   note?: Exclude<Note, 'order'>,
 ];
 
-const PRINTERS: readonly Machine[] = [
+const PRINTERS: readonly PrinterSpec[] = [
   ['MK4S-1', 'Prusa', 'MK4S', 'front', 1, 400, ['PLA', 'PETG'], 'window'],
   ['MK4S-2', 'Prusa', 'MK4S', 'front', 1, 400, ['PLA', 'PETG']],
   ['A1-1', 'Bambu Lab', 'A1 mini', 'front', 4, 400, ['PLA', 'PETG', 'TPU']],
@@ -32,9 +32,9 @@ const PRINTERS: readonly Machine[] = [
   ['Voron-1', 'Voron', '2.4 350', 'workshop', 1, 400, ['ABS', 'ASA'], 'enclosed'],
 ];
 
-type Product = readonly [maker: string, material: string, colour: string, hex: string];
+type FilamentSpec = readonly [maker: string, material: string, colour: string, hex: string];
 
-const FILAMENTS: readonly Product[] = [
+const FILAMENTS: readonly FilamentSpec[] = [
   ['Prusament', 'PLA', 'Galaxy Black', '#2a2a2e'],
   ['Prusament', 'PETG', 'Prusa Orange', '#ff6f1e'],
   ['Prusament', 'ASA', 'Signal White', '#f2f2ee'],
@@ -46,14 +46,14 @@ const FILAMENTS: readonly Product[] = [
 ];
 
 /** `at`: the printer and slot the spool is loaded in, or its shelf letter. */
-type Reel = readonly [
+type SpoolSpec = readonly [
   filament: number,
   grams: number,
   at: string | readonly [string, number],
   note?: 'low' | 'sealed' | 'dry',
 ];
 
-const SPOOLS: readonly Reel[] = [
+const SPOOLS: readonly SpoolSpec[] = [
   [1, 812, ['MK4S-1', 1]],
   [2, 640, ['MK4S-2', 1]],
   [4, 455, ['A1-1', 1]],
@@ -71,7 +71,7 @@ const SPOOLS: readonly Reel[] = [
 ];
 
 /** `dueHours` is relative to now. `on`: the printer and spool number of a running job. */
-type Order = readonly [
+type JobSpec = readonly [
   file: string,
   grams: number,
   minutes: number,
@@ -88,7 +88,7 @@ type Order = readonly [
   }>,
 ];
 
-const JOBS: readonly Order[] = [
+const JOBS: readonly JobSpec[] = [
   ['cable_tray_left.gcode', 126, 310, 'PLA', { on: ['MK4S-1', 1], copies: 2 }],
   ['bracket_v4_x2.gcode', 96, 205, 'PETG', { on: ['MK4S-2', 2], order: '1052', dueHours: 30 }],
   ['planter_teal.3mf', 310, 540, 'PETG', { on: ['X1C-1', 5], brim: true }],
@@ -102,7 +102,7 @@ const JOBS: readonly Order[] = [
 ];
 
 /** The prefix works in every language and avoids clashes with real records. */
-const id = (what: string) => `Demo-${what}`;
+const id = (suffix: string) => `Demo-${suffix}`;
 const numbered = (kind: string, n: number) => id(`${kind}${String(n + 1).padStart(2, '0')}`);
 const filamentId = (n: number) => numbered('F', n);
 const spoolId = (n: number) => numbered('S', n);
@@ -120,11 +120,11 @@ const filamentIdSet: ReadonlySet<string> = new Set(filamentIds);
  * Builds the command that adds the samples to an empty shop.
  * @param now epoch ms; due dates are relative to it
  */
-export function sampleRecords({ t }: Pick<Words, 't'>, now: number): CommandInput {
-  const note = (which?: Exclude<Note, 'order'>) =>
-    which === undefined ? {} : { note: t(`shop.samples.notes.${which}`) };
+export function addSamplesCommand({ t }: Pick<Translator, 't'>, now: number): CommandInput {
+  const note = (key?: Exclude<Note, 'order'>) =>
+    key === undefined ? {} : { note: t(`shop.samples.notes.${key}`) };
   const commands: SingleInput[] = [
-    ...PRINTERS.map(([name, maker, model, group, slots, nozzleUm, materials, said]): SingleInput => ({
+    ...PRINTERS.map(([name, maker, model, group, slots, nozzleUm, materials, noteKey]): SingleInput => ({
       type: 'printer.create',
       id: id(name),
       maker,
@@ -133,7 +133,7 @@ export function sampleRecords({ t }: Pick<Words, 't'>, now: number): CommandInpu
       slots,
       nozzlesUm: [nozzleUm],
       materials: [...materials],
-      ...note(said),
+      ...note(noteKey),
     })),
     ...FILAMENTS.map(([maker, material, colour, hex], n): SingleInput => ({
       type: 'filament.create',
@@ -146,25 +146,25 @@ export function sampleRecords({ t }: Pick<Words, 't'>, now: number): CommandInpu
       emptyReelMg: g(200),
       ...(n === 0 && { reorderBelowMg: g(1_500) }),
     })),
-    ...SPOOLS.flatMap((reel, n) =>
-      spoolCommands(reel, n, (letter) => t('shop.samples.shelf', { letter }), note),
+    ...SPOOLS.flatMap((spec, n) =>
+      spoolCommands(spec, n, (letter) => t('shop.samples.shelf', { letter }), note),
     ),
-    ...JOBS.map(([file, grams, minutes, material, more = {}], n): SingleInput => ({
+    ...JOBS.map(([file, grams, minutes, material, options = {}], n): SingleInput => ({
       type: 'job.create',
       id: jobId(n),
       file,
       weightMg: g(grams),
       estimateSeconds: minutes * 60,
       material,
-      copies: more.copies ?? 1,
-      priority: more.priority ?? 0,
-      ...(more.colour !== undefined && { colour: more.colour }),
-      ...(more.dueHours !== undefined && { dueAt: now + more.dueHours * HOUR_MS }),
-      ...(more.order !== undefined && {
+      copies: options.copies ?? 1,
+      priority: options.priority ?? 0,
+      ...(options.colour !== undefined && { colour: options.colour }),
+      ...(options.dueHours !== undefined && { dueAt: now + options.dueHours * HOUR_MS }),
+      ...(options.order !== undefined && {
         customer: t('shop.samples.customer'),
-        note: t('shop.samples.notes.order', { number: more.order }),
+        note: t('shop.samples.notes.order', { number: options.order }),
       }),
-      ...(more.brim === true && note('brim')),
+      ...(options.brim === true && note('brim')),
     })),
     ...JOBS.flatMap(([, , , , { on, held } = {}], n): SingleInput[] => [
       ...(on === undefined
@@ -177,22 +177,22 @@ export function sampleRecords({ t }: Pick<Words, 't'>, now: number): CommandInpu
 }
 
 function spoolCommands(
-  [filament, grams, at, said]: Reel,
+  [filament, grams, at, noteKey]: SpoolSpec,
   n: number,
   shelf: (letter: string) => string,
-  note: (which?: 'low' | 'sealed' | 'dry') => object,
+  note: (key?: 'low' | 'sealed' | 'dry') => object,
 ): readonly SingleInput[] {
-  const made: SingleInput = {
+  const create: SingleInput = {
     type: 'spool.create',
     id: spoolId(n),
     filament: { id: filamentId(filament - 1) },
     totalMg: g(1_000),
     remainingMg: g(grams),
     ...(typeof at === 'string' && { location: shelf(at) }),
-    ...note(said),
+    ...note(noteKey),
   };
-  if (typeof at === 'string') return [made];
-  return [made, { type: 'spool.move', id: spoolId(n), printer: id(at[0]), slot: at[1] }];
+  if (typeof at === 'string') return [create];
+  return [create, { type: 'spool.move', id: spoolId(n), printer: id(at[0]), slot: at[1] }];
 }
 
 type Tables = Pick<Shop, 'printers' | 'filaments' | 'spools' | 'jobs' | 'prints'>;
@@ -203,28 +203,28 @@ type Tables = Pick<Shop, 'printers' | 'filaments' | 'spools' | 'jobs' | 'prints'
  */
 export type SampleState = 'offer' | 'there' | 'inUse' | 'none';
 
-export function sampleState(shop: Tables): SampleState {
+export function getSampleState(shop: Tables): SampleState {
   const { printers, filaments, spools, jobs } = shop;
   if (printers.size + filaments.size + spools.size + jobs.size === 0) return 'offer';
-  const isThere =
-    printerIds.some((each) => printers.get(each)?.retired === false) ||
-    spoolIds.some((each) => spools.get(each)?.retired === false) ||
-    filamentIds.some((each) => filaments.get(each)?.retired === false);
-  if (!isThere) return 'none';
+  const hasSamples =
+    printerIds.some((sampleId) => printers.get(sampleId)?.retired === false) ||
+    spoolIds.some((sampleId) => spools.get(sampleId)?.retired === false) ||
+    filamentIds.some((sampleId) => filaments.get(sampleId)?.retired === false);
+  if (!hasSamples) return 'none';
   return isInUse(shop) ? 'inUse' : 'there';
 }
 
-const among = (ids: ReadonlySet<string>, one: string | null) => one !== null && ids.has(one);
+const contains = (ids: ReadonlySet<string>, candidate: string | null) => candidate !== null && ids.has(candidate);
 
 /** Whether any real record refers to a sample. */
 function isInUse({ jobs, spools, prints }: Tables): boolean {
-  for (const { id: own, printer, spool, completedAt } of jobs.values()) {
-    if (completedAt !== null || jobIdSet.has(own)) continue;
-    if (among(printerIdSet, printer) || among(spoolIdSet, spool)) return true;
+  for (const { id: recordId, printer, spool, completedAt } of jobs.values()) {
+    if (completedAt !== null || jobIdSet.has(recordId)) continue;
+    if (contains(printerIdSet, printer) || contains(spoolIdSet, spool)) return true;
   }
-  for (const { id: own, filament, printer, retired } of spools.values()) {
-    if (retired || spoolIdSet.has(own)) continue;
-    if (filamentIdSet.has(filament) || among(printerIdSet, printer)) return true;
+  for (const { id: recordId, filament, printer, retired } of spools.values()) {
+    if (retired || spoolIdSet.has(recordId)) continue;
+    if (filamentIdSet.has(filament) || contains(printerIdSet, printer)) return true;
   }
   for (const { job, printer, spool, outcome } of prints.values()) {
     if (outcome !== 'running' || jobIdSet.has(job)) continue;
@@ -234,17 +234,17 @@ function isInUse({ jobs, spools, prints }: Tables): boolean {
 }
 
 /** Builds the command that cancels or retires the remaining samples. Valid only in state `there`. */
-export function withoutSamples({ printers, filaments, spools, jobs }: Tables): CommandInput {
-  const cancelled = jobIds.filter((each) => jobs.get(each)?.completedAt === null);
+export function removeSamplesCommand({ printers, filaments, spools, jobs }: Tables): CommandInput {
+  const cancelled = jobIds.filter((sampleId) => jobs.get(sampleId)?.completedAt === null);
   const live = (table: ReadonlyMap<string, Readonly<{ retired: boolean }>>, ids: readonly string[]) =>
-    ids.filter((each) => table.get(each)?.retired === false);
+    ids.filter((sampleId) => table.get(sampleId)?.retired === false);
   return {
     type: 'batch',
     commands: [
-      ...cancelled.map((each): SingleInput => ({ type: 'job.cancel', id: each })),
-      ...live(spools, spoolIds).map((each): SingleInput => ({ type: 'spool.retire', id: each })),
-      ...live(filaments, filamentIds).map((each): SingleInput => ({ type: 'filament.retire', id: each })),
-      ...live(printers, printerIds).map((each): SingleInput => ({ type: 'printer.retire', id: each })),
+      ...cancelled.map((sampleId): SingleInput => ({ type: 'job.cancel', id: sampleId })),
+      ...live(spools, spoolIds).map((sampleId): SingleInput => ({ type: 'spool.retire', id: sampleId })),
+      ...live(filaments, filamentIds).map((sampleId): SingleInput => ({ type: 'filament.retire', id: sampleId })),
+      ...live(printers, printerIds).map((sampleId): SingleInput => ({ type: 'printer.retire', id: sampleId })),
     ],
   };
 }

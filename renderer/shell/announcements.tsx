@@ -1,32 +1,32 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Health } from '../../shared/contract/health.ts';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { useReplica } from '../store/replica.ts';
-import { changesWords, companyOf } from '../view/membership.ts';
-import { printsTold } from '../view/prints-told.ts';
+import { formatMembershipChanges, toMembershipSnapshot } from '../view/membership.ts';
+import { formatPrintChanges } from '../view/prints-told.ts';
 
 /** Number of announcements kept in the live region. */
-const KEPT = 4;
+const MAX_MESSAGES = 4;
 
 /** Announces membership changes, join requests and print starts and ends to screen readers. */
 export function Announcements() {
-  const words = useWords();
-  const [said, setSaid] = useState<readonly Readonly<{ n: number; text: string }>[]>([]);
+  const words = useTranslator();
+  const [messages, setMessages] = useState<readonly Readonly<{ n: number; text: string }>[]>([]);
   const count = useRef(0);
-  const say = (texts: readonly string[]) => {
+  const announce = (texts: readonly string[]) => {
     if (texts.length === 0) return;
-    const next = texts.slice(-KEPT).map((text) => ({ n: (count.current += 1), text }));
-    setSaid((earlier) => [...earlier, ...next].slice(-KEPT));
+    const next = texts.slice(-MAX_MESSAGES).map((text) => ({ n: (count.current += 1), text }));
+    setMessages((earlier) => [...earlier, ...next].slice(-MAX_MESSAGES));
   };
   // A workstation that is catching up replays old membership changes; do not announce them.
   const health = useReplica((replica) => (isBehind(replica.health) ? null : replica.health));
-  useChanges(health, (before, now) => say(changesWords(words, companyOf(before), companyOf(now))));
+  useChanges(health, (previous, next) => announce(formatMembershipChanges(words, toMembershipSnapshot(previous), toMembershipSnapshot(next))));
   const shop = useReplica(({ index, tables }) => (index === null ? null : tables));
-  useChanges(shop, (before, now) => say(printsTold(words, before, now)));
+  useChanges(shop, (previous, next) => announce(formatPrintChanges(words, previous, next)));
   return (
     // Announce only added messages.
     <div role="status" aria-atomic="false" className="sr-only">
-      {said.map(({ n, text }) => (
+      {messages.map(({ n, text }) => (
         <p key={n}>{text}</p>
       ))}
     </div>
@@ -36,15 +36,15 @@ export function Announcements() {
 const isBehind = (health: Health | null) => (health?.members.find(({ self }) => self)?.lag ?? 0) > 0;
 
 /** Calls `onChange` with the previous and current value on every change, ignoring null. */
-function useChanges<T>(now: T | null, told: (before: T, now: T) => void): void {
-  const before = useRef<T | null>(null);
-  const latest = useRef(told);
+function useChanges<T>(next: T | null, onChange: (previous: T, next: T) => void): void {
+  const previous = useRef<T | null>(null);
+  const latest = useRef(onChange);
   useEffect(() => {
-    latest.current = told;
+    latest.current = onChange;
   });
   useEffect(() => {
-    if (now === null) return;
-    if (before.current !== null) latest.current(before.current, now);
-    before.current = now;
-  }, [now]);
+    if (next === null) return;
+    if (previous.current !== null) latest.current(previous.current, next);
+    previous.current = next;
+  }, [next]);
 }

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { Dialogs } from '../forms/dialogs.tsx';
-import { LobbyPage } from '../lobby/lobby-page.tsx';
+import { OnboardingPage } from '../lobby/lobby-page.tsx';
 import { ActivityScreen } from '../screens/activity/activity-screen.tsx';
 import { FilamentScreen } from '../screens/filament/filament-screen.tsx';
 import { JobsScreen } from '../screens/jobs/jobs-screen.tsx';
@@ -8,30 +8,30 @@ import { PrintersScreen } from '../screens/printers/printers-screen.tsx';
 import { WallScreen } from '../screens/printers/wall-screen.tsx';
 import { SettingsScreen } from '../screens/settings/settings-screen.tsx';
 import { ShopScreen } from '../screens/shop/shop-screen.tsx';
-import { CommanderContext } from '../store/commander-context.ts';
+import { CommandClientContext } from '../store/commander-context.ts';
 import { closeDialog } from '../store/desk.ts';
-import { useWords } from '../store/language.ts';
-import type { TellingManager } from '../store/telling-members.ts';
-import { ManagerContext } from '../store/manager-context.ts';
+import { useTranslator } from '../store/language.ts';
+import type { UndoableMembershipClient } from '../store/telling-members.ts';
+import { MembershipClientContext } from '../store/manager-context.ts';
 import { closeOverlay } from '../store/overlay.ts';
-import { type Desktop, DesktopContext } from '../store/desktop.ts';
-import { type Files, FilesContext } from '../store/files.ts';
-import { type Reader, ReaderContext, type Searcher } from '../store/reader.ts';
+import { type DesktopClient, DesktopContext } from '../store/desktop.ts';
+import { type FileClient, FilesContext } from '../store/files.ts';
+import { type ArchiveReader, ArchiveReaderContext, type ArchiveSearcher } from '../store/reader.ts';
 import { useReplica } from '../store/replica.ts';
-import type { TellingCommander } from '../store/telling.ts';
+import type { UndoableCommandClient } from '../store/telling.ts';
 import { Announcements } from './announcements.tsx';
 import { Banner } from './banner.tsx';
 import { DialogBoundary, PageBoundary } from './error-boundaries.tsx';
-import { useFocusKeeper } from './focus-keeper.ts';
+import { useFocusRecovery } from './focus-keeper.ts';
 import { JoinLink } from './join-link.tsx';
 import { JoinRequests } from './join-requests.tsx';
 import { Overlays } from './overlays.tsx';
 import { usePageFocus } from './page-focus.ts';
-import { addressOf, useAddress, useRoute, useWall } from './route.ts';
+import { routeHref, useHash, useRoute, useWallRoute } from './route.ts';
 import type { Screen } from './route.ts';
 import { Sidebar } from './sidebar.tsx';
 import { Toasts } from './toasts.tsx';
-import { Waiting } from './waiting.tsx';
+import { LoadingScreen } from './waiting.tsx';
 
 const SCREENS: Readonly<Record<Screen, () => React.ReactNode>> = {
   printers: PrintersScreen,
@@ -43,41 +43,41 @@ const SCREENS: Readonly<Record<Screen, () => React.ReactNode>> = {
 };
 
 type AppProps = Readonly<{
-  commander: TellingCommander;
-  manager: TellingManager;
-  reader: Reader & Searcher;
-  files: Files;
-  desktop: Desktop | null;
+  commander: UndoableCommandClient;
+  manager: UndoableMembershipClient;
+  reader: ArchiveReader & ArchiveSearcher;
+  files: FileClient;
+  desktop: DesktopClient | null;
 }>;
 
 /** The root component. */
 export function App({ commander, manager, reader, files, desktop }: AppProps) {
   const lobby = useReplica(({ health }) => health?.lobby ?? null);
-  const address = useAddress();
-  useFocusKeeper();
+  const address = useHash();
+  useFocusRecovery();
   return (
-    <CommanderContext value={commander}>
-      <ManagerContext value={manager}>
-        <ReaderContext value={reader}>
+    <CommandClientContext value={commander}>
+      <MembershipClientContext value={manager}>
+        <ArchiveReaderContext value={reader}>
           <FilesContext value={files}>
             <DesktopContext value={desktop}>
               <PageBoundary address={address}>
-                {lobby === null ? <Place /> : <LobbyPage lobby={lobby} />}
+                {lobby === null ? <ShopApp /> : <OnboardingPage lobby={lobby} />}
               </PageBoundary>
             </DesktopContext>
           </FilesContext>
-        </ReaderContext>
-      </ManagerContext>
-    </CommanderContext>
+        </ArchiveReaderContext>
+      </MembershipClientContext>
+    </CommandClientContext>
   );
 }
 
 /** The UI of a joined workstation: the wall display or the regular screens. */
-function Place() {
-  const group = useWall();
+function ShopApp() {
+  const group = useWallRoute();
   return (
     <>
-      {group === undefined ? <Console /> : <WallScreen group={group} banner={<Banner />} />}
+      {group === undefined ? <AppFrame /> : <WallScreen group={group} banner={<Banner />} />}
       <Toasts />
       <DialogBoundary onClose={closeDialog}>
         <Dialogs />
@@ -89,18 +89,18 @@ function Place() {
   );
 }
 
-function Console() {
-  const { t } = useWords();
+function AppFrame() {
+  const { t } = useTranslator();
   const { screen, item } = useRoute();
   const main = useRef<HTMLElement>(null);
   const shop = useReplica(({ health }) => health?.shop ?? '');
 
   useEffect(() => {
-    const named = [item ?? '', t(`shell.screens.${screen}`), shop, 'PrintRaft'];
-    document.title = named.filter((part) => part !== '').join(' · ');
+    const titleParts = [item ?? '', t(`shell.screens.${screen}`), shop, 'PrintRaft'];
+    document.title = titleParts.filter((part) => part !== '').join(' · ');
   }, [t, screen, item, shop]);
 
-  usePageFocus(main, addressOf(screen, item));
+  usePageFocus(main, routeHref(screen, item));
 
   return (
     <>
@@ -115,8 +115,8 @@ function Console() {
           <JoinLink />
           <Announcements />
           <main ref={main} tabIndex={-1}>
-            <PageBoundary address={addressOf(screen, item)}>
-              <Shown screen={screen} />
+            <PageBoundary address={routeHref(screen, item)}>
+              <ActiveScreen screen={screen} />
             </PageBoundary>
           </main>
         </div>
@@ -125,9 +125,9 @@ function Console() {
   );
 }
 
-function Shown({ screen }: Readonly<{ screen: Screen }>) {
+function ActiveScreen({ screen }: Readonly<{ screen: Screen }>) {
   const loaded = useReplica(({ index }) => index !== null);
   const Content = SCREENS[screen];
   // Settings are local and do not need the records to load.
-  return loaded || screen === 'settings' ? <Content /> : <Waiting />;
+  return loaded || screen === 'settings' ? <Content /> : <LoadingScreen />;
 }

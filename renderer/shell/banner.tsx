@@ -1,25 +1,25 @@
 import { MonitorCheck } from 'lucide-react';
 import { Trans } from 'react-i18next';
-import { NoticeLine } from '../parts/notice-line.tsx';
-import { Moment, Since } from '../parts/time.tsx';
+import { InlineNotice } from '../parts/notice-line.tsx';
+import { Timestamp, Elapsed } from '../parts/time.tsx';
 import { ToneIcon } from '../parts/tone-icon.tsx';
 import { useFreshness } from '../store/freshness.ts';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { useReplica } from '../store/replica.ts';
-import { troublesOf } from '../view/troubles.ts';
-import type { Trouble } from '../view/troubles.ts';
+import { selectAlerts } from '../view/troubles.ts';
+import type { BannerAlert } from '../view/troubles.ts';
 import { ReloadButton } from './reload-button.tsx';
 import { useScreen } from './route.ts';
 
 /** Shows ongoing shop-wide problems and the age of the displayed data on every screen. */
 export function Banner() {
-  const words = useWords();
+  const words = useTranslator();
   const health = useReplica((replica) => replica.health);
   const connection = useReplica((replica) => replica.connection);
   const loaded = useReplica(({ index }) => index !== null);
   // Until the records load, the loading screen shows the problem instead.
-  const troubles = loaded ? troublesOf(words, health, connection) : [];
-  const [worst] = troubles;
+  const alerts = loaded ? selectAlerts(words, health, connection) : [];
+  const [worst] = alerts;
   return (
     <>
       <div
@@ -30,7 +30,7 @@ export function Banner() {
       >
         {/* Screen readers only announce a live region that existed before its content. */}
         <div role="status" className="banner-lines">
-          {troubles.map(({ key, tone, sentence, help }) => (
+          {alerts.map(({ key, tone, sentence, help }) => (
             <p key={key} data-tone={tone}>
               <ToneIcon tone={tone} size={16} />
               <span>
@@ -40,16 +40,16 @@ export function Banner() {
             </p>
           ))}
         </div>
-        {worst !== undefined && <Age />}
-        <Ways troubles={troubles} />
+        {worst !== undefined && <DataAge />}
+        <BannerActions alerts={alerts} />
       </div>
-      <NoticeLine scope="page" />
+      <InlineNotice scope="page" />
     </>
   );
 }
 
-function Age() {
-  const { t } = useWords();
+function DataAge() {
+  const { t } = useTranslator();
   const until = useFreshness((freshness) => freshness.until);
   if (until === null) return null;
   return (
@@ -57,21 +57,21 @@ function Age() {
       <Trans
         t={t}
         i18nKey="shell.banner.shown"
-        components={{ moment: <Moment at={until} />, since: <Since at={until} /> }}
+        components={{ moment: <Timestamp at={until} />, since: <Elapsed at={until} /> }}
       />
     </p>
   );
 }
 
 /** The alerts' recovery actions, deduplicated. */
-function Ways({ troubles }: Readonly<{ troubles: readonly Trouble[] }>) {
-  const { t } = useWords();
+function BannerActions({ alerts }: Readonly<{ alerts: readonly BannerAlert[] }>) {
+  const { t } = useTranslator();
   const screen = useScreen();
-  const leadsTo = (way: Trouble['way']) => troubles.some((trouble) => trouble.way === way);
+  const hasAction = (action: BannerAlert['way']) => alerts.some((item) => item.way === action);
   return (
     <>
-      {leadsTo('reload') && <ReloadButton />}
-      {leadsTo('shop') && screen !== 'shop' && (
+      {hasAction('reload') && <ReloadButton />}
+      {hasAction('shop') && screen !== 'shop' && (
         <a href="#/shop" className="button small">
           <MonitorCheck aria-hidden size={13} />
           {t('shell.banner.shop')}

@@ -2,9 +2,9 @@
 import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
-import { Empty } from '../parts/empty.tsx';
+import { EmptyState } from '../parts/empty.tsx';
 import { Modal } from '../parts/modal.tsx';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { ReloadButton } from './reload-button.tsx';
 
 type PageBoundaryProps = Readonly<{ address: string; children: ReactNode }>;
@@ -14,13 +14,13 @@ type PageBoundaryProps = Readonly<{ address: string; children: ReactNode }>;
  * @param address the current route; the boundary resets when it changes
  */
 export function PageBoundary({ address, children }: PageBoundaryProps) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   return (
     <ErrorBoundary
       resetKeys={[address]}
       fallbackRender={({ error }) => (
         <div role="alert">
-          <Empty
+          <EmptyState
             level={1}
             icon={<TriangleAlert aria-hidden size={28} />}
             title={t('shell.broken.title')}
@@ -32,7 +32,7 @@ export function PageBoundary({ address, children }: PageBoundaryProps) {
             }
           >
             {t('shell.broken.text')}
-          </Empty>
+          </EmptyState>
         </div>
       )}
     >
@@ -45,7 +45,7 @@ type DialogBoundaryProps = Readonly<{ onClose: () => void; children: ReactNode }
 
 /** Wraps a dialog. A reload would reopen it, so the fallback offers to close it. */
 export function DialogBoundary({ onClose, children }: DialogBoundaryProps) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   return (
     <ErrorBoundary
       onReset={onClose}

@@ -2,18 +2,18 @@
 import { useEffect } from 'react';
 
 /** Repeated items, for which a sibling is a good fallback. */
-const ALIKE = 'article, tr, li';
+const ITEMS = 'article, tr, li';
 /** Elements that can take over the focus from a removed descendant. */
-const THINGS = `${ALIKE}, [role=group], section[aria-label], section[aria-labelledby], [role=dialog], main`;
+const CONTAINERS = `${ITEMS}, [role=group], section[aria-label], section[aria-labelledby], [role=dialog], main`;
 /** These restore the focus themselves when they close. */
-const OVER = '[role=dialog], [role=menu]';
+const OVERLAYS = '[role=dialog], [role=menu]';
 
 /**
  * When the focused element is removed, moves the focus to its container, wherever that is now rendered, or
  * else to a sibling container. Never picks another button, so pressing Enter twice cannot trigger a second
  * action.
  */
-export function useFocusKeeper(): void {
+export function useFocusRecovery(): void {
   useEffect(() => {
     let last: Element | null = null;
     const remember = ({ target }: FocusEvent) => {
@@ -38,8 +38,8 @@ export function useFocusKeeper(): void {
       );
       if (record === undefined) return;
       last = null;
-      if (!lost.isConnected && lost.closest(OVER) !== null) return;
-      focusOn(lost.isConnected ? lost : heirOf(lost, record));
+      if (!lost.isConnected && lost.closest(OVERLAYS) !== null) return;
+      focusOn(lost.isConnected ? lost : findFallback(lost, record));
     });
     addEventListener('focusin', remember);
     addEventListener('pointerdown', forget, true);
@@ -53,28 +53,28 @@ export function useFocusKeeper(): void {
 }
 
 /** Finds the best remaining element to focus. */
-function heirOf(lost: Element, { target, nextSibling, previousSibling }: MutationRecord): Element | null {
-  const thing = lost.closest(THINGS);
-  return shownAgain(thing) ?? besideOf(thing, [nextSibling, previousSibling]) ?? around(target);
+function findFallback(lost: Element, { target, nextSibling, previousSibling }: MutationRecord): Element | null {
+  const container = lost.closest(CONTAINERS);
+  return findRelocated(container) ?? findSibling(container, [nextSibling, previousSibling]) ?? findAncestor(target);
 }
 
 /** Finds the same container elsewhere, such as a job that moved to another table. */
-function shownAgain(thing: Element | null): Element | null {
-  const label = thing?.getAttribute('aria-label') ?? null;
-  if (thing === null || label === null) return null;
-  return document.querySelector(`${thing.tagName}[aria-label="${CSS.escape(label)}"]`);
+function findRelocated(container: Element | null): Element | null {
+  const label = container?.getAttribute('aria-label') ?? null;
+  if (container === null || label === null) return null;
+  return document.querySelector(`${container.tagName}[aria-label="${CSS.escape(label)}"]`);
 }
 
-function besideOf(thing: Element | null, siblings: readonly (Node | null)[]): Element | null {
-  if (thing?.matches(ALIKE) !== true) return null;
-  const isLike = (node: Node | null): node is Element =>
-    node instanceof Element && node.isConnected && node.matches(ALIKE);
-  return siblings.find(isLike) ?? null;
+function findSibling(container: Element | null, siblings: readonly (Node | null)[]): Element | null {
+  if (container?.matches(ITEMS) !== true) return null;
+  const isItem = (node: Node | null): node is Element =>
+    node instanceof Element && node.isConnected && node.matches(ITEMS);
+  return siblings.find(isItem) ?? null;
 }
 
-function around(node: Node): Element | null {
-  const thing = node instanceof Element && node.isConnected ? node.closest(THINGS) : null;
-  return thing ?? document.querySelector('main');
+function findAncestor(node: Node): Element | null {
+  const container = node instanceof Element && node.isConnected ? node.closest(CONTAINERS) : null;
+  return container ?? document.querySelector('main');
 }
 
 /** Also works on elements that are not normally focusable. */

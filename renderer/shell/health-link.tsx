@@ -1,11 +1,11 @@
 import { ToneIcon } from '../parts/tone-icon.tsx';
-import { useHealthWords } from '../parts/use-health-words.ts';
-import { useWords } from '../store/language.ts';
+import { useHealthSummary } from '../parts/use-health-words.ts';
+import { useTranslator } from '../store/language.ts';
 
 /** A short health status that links to the Shop screen. */
 export function HealthLink() {
-  const { t } = useWords();
-  const { tone, short, sentence } = useHealthWords();
+  const { t } = useTranslator();
+  const { tone, short, sentence } = useHealthSummary();
   return (
     <a
       href="#/shop"

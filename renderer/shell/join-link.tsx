@@ -1,14 +1,14 @@
 import { useEffect } from 'react';
 import { setNotice } from '../store/desk.ts';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { useReplica } from '../store/replica.ts';
-import { useAddress } from './route.ts';
+import { useHash } from './route.ts';
 
 /** Shows a notice and discards a join link opened on a workstation that is already in a shop. */
 export function JoinLink() {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const shop = useReplica(({ health }) => health?.shop ?? '');
-  const isInvited = useAddress().startsWith('#/join');
+  const isInvited = useHash().startsWith('#/join');
   useEffect(() => {
     // Keep the invitation until we know that there is a shop.
     if (!isInvited || shop === '') return;

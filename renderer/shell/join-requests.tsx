@@ -3,10 +3,10 @@ import { Trans } from 'react-i18next';
 import { useState } from 'react';
 import type { JoinRequest } from '../../shared/contract/membership.ts';
 import { BusyButton } from '../parts/busy-button.tsx';
-import { useWords } from '../store/language.ts';
-import { useManaging } from '../store/manager-context.ts';
+import { useTranslator } from '../store/language.ts';
+import { useMembershipAction } from '../store/manager-context.ts';
 import { useReplica } from '../store/replica.ts';
-import { grouped } from '../view/lobby.ts';
+import { groupDigits } from '../view/lobby.ts';
 
 /** Pending join requests. Shown on every screen because they expire within minutes. */
 export function JoinRequests() {
@@ -26,8 +26,8 @@ const Name = ({ text }: Readonly<{ text: string }>) => <strong className="trunca
 const Host = ({ text }: Readonly<{ text: string }>) => <span className="muted">{text}</span>;
 
 function Request({ request }: Readonly<{ request: JoinRequest }>) {
-  const { t } = useWords();
-  const { busy, sentence, manage } = useManaging();
+  const { t } = useTranslator();
+  const { busy, sentence, manage } = useMembershipAction();
   const { id, name, host, digits } = request;
   const [approved, setApproved] = useState(false);
   const approve = async () => setApproved((await manage({ action: 'approve', id })).ok);
@@ -49,7 +49,7 @@ function Request({ request }: Readonly<{ request: JoinRequest }>) {
         {sentence !== null && <p role="alert">{sentence}</p>}
       </div>
       <p className="join-digits" aria-label={t('shell.join.digits', { digits: digits.split('').join(' ') })}>
-        {grouped(digits)}
+        {groupDigits(digits)}
       </p>
       <div className="join-request-actions">
         <BusyButton

@@ -1,14 +1,14 @@
 import type { PageAction } from '../../shared/contract/actions.ts';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { useSingleKeys } from '../store/single-keys.ts';
-import { capsOf } from '../view/keys.ts';
+import { getKeyCaps } from '../view/keys.ts';
 import { KEYBOARD } from './use-shortcuts.ts';
 
 /** Shows an action's shortcuts as key caps. */
 export function KeyCaps({ action }: Readonly<{ action: PageAction }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const singleKeys = useSingleKeys(({ on }) => on);
-  const { single, chord } = capsOf(action, KEYBOARD);
+  const { single, chord } = getKeyCaps(action, KEYBOARD);
   const shown = singleKeys ? single : [];
   return (
     <span className="keys">

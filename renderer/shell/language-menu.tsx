@@ -1,12 +1,12 @@
 import { Languages } from 'lucide-react';
 import { ChoiceMenu } from '../parts/choice-menu.tsx';
-import { speak } from '../store/ask-app.ts';
-import type { AskApp } from '../store/ask-app.ts';
-import { useLanguage, useWords } from '../store/language.ts';
+import { changeLanguage } from '../store/ask-app.ts';
+import type { DesktopRequestFn } from '../store/ask-app.ts';
+import { useLanguage, useTranslator } from '../store/language.ts';
 import { languageOptions } from '../view/language-options.ts';
 
-export function LanguageMenu({ ask }: Readonly<{ ask: AskApp }>) {
-  const words = useWords();
+export function LanguageMenu({ ask }: Readonly<{ ask: DesktopRequestFn }>) {
+  const words = useTranslator();
   const { t } = words;
   const choice = useLanguage((state) => state.choice);
   return (
@@ -16,7 +16,7 @@ export function LanguageMenu({ ask }: Readonly<{ ask: AskApp }>) {
       icon={<Languages aria-hidden size={16} />}
       options={languageOptions(words)}
       value={choice}
-      choose={(language) => speak(ask, language)}
+      choose={(language) => changeLanguage(ask, language)}
     />
   );
 }

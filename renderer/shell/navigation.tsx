@@ -1,5 +1,5 @@
 import { History, Layers, ListChecks, MonitorCheck, Printer, SlidersHorizontal } from 'lucide-react';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { useReplica } from '../store/replica.ts';
 import { jobCounts } from '../view/jobs.ts';
 import { freePrinters } from '../view/printers.ts';
@@ -16,16 +16,16 @@ const ICONS = {
 } as const;
 
 export function Navigation({ screen }: Readonly<{ screen: Screen }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   return (
     <nav aria-label={t('shell.screensLabel')} className="nav">
-      {SCREENS.map((each) => {
-        const Icon = ICONS[each];
+      {SCREENS.map((target) => {
+        const Icon = ICONS[target];
         return (
-          <a key={each} href={`#/${each}`} aria-current={each === screen ? 'page' : undefined}>
+          <a key={target} href={`#/${target}`} aria-current={target === screen ? 'page' : undefined}>
             <Icon aria-hidden size={17} />
-            {t(`shell.screens.${each}`)}
-            <Count screen={each} />
+            {t(`shell.screens.${target}`)}
+            <Count screen={target} />
           </a>
         );
       })}
@@ -35,7 +35,7 @@ export function Navigation({ screen }: Readonly<{ screen: Screen }>) {
 
 /** Count badge. Hidden from screen readers because each screen states the same numbers. */
 function Count({ screen }: Readonly<{ screen: Screen }>) {
-  const { t, number } = useWords();
+  const { t, number } = useTranslator();
   const text = useReplica(({ tables, index }) => {
     if (index === null) return '';
     if (screen === 'printers')

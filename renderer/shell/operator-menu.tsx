@@ -3,12 +3,12 @@ import { DropdownMenu } from 'radix-ui';
 import { useRef } from 'react';
 import { MenuContent } from '../parts/menu-content.tsx';
 import { openDialog } from '../store/desk.ts';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { pickOperator, useOperators } from '../store/operator.ts';
 
 /** Selects the operator that subsequent changes are attributed to. */
 export function OperatorMenu() {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const { picked, known } = useOperators();
   const trigger = useRef<HTMLButtonElement>(null);
   const wantsName = useRef(false);
@@ -35,9 +35,9 @@ export function OperatorMenu() {
       >
         <DropdownMenu.RadioGroup value={picked}>
           {known.map((name) => (
-            <Choice key={name} name={name} icon={<UserRound aria-hidden size={15} />} label={name} />
+            <OperatorItem key={name} name={name} icon={<UserRound aria-hidden size={15} />} label={name} />
           ))}
-          <Choice name="" icon={<UserRoundX aria-hidden size={15} />} label={t('shell.operator.nobody')} />
+          <OperatorItem name="" icon={<UserRoundX aria-hidden size={15} />} label={t('shell.operator.nobody')} />
         </DropdownMenu.RadioGroup>
         <DropdownMenu.Separator className="menu-line" />
         <DropdownMenu.Item className="menu-item" onSelect={() => (wantsName.current = true)}>
@@ -49,9 +49,9 @@ export function OperatorMenu() {
   );
 }
 
-type ChoiceProps = Readonly<{ name: string; label: string; icon: React.ReactNode }>;
+type OperatorItemProps = Readonly<{ name: string; label: string; icon: React.ReactNode }>;
 
-function Choice({ name, label, icon }: ChoiceProps) {
+function OperatorItem({ name, label, icon }: OperatorItemProps) {
   return (
     <DropdownMenu.RadioItem value={name} className="menu-item" onSelect={() => pickOperator(name)}>
       {icon}

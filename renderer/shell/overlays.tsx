@@ -1,6 +1,6 @@
 import { closeOverlay, useOverlay } from '../store/overlay.ts';
 import { usePageActions } from './page-actions.ts';
-import { Palette } from './palette.tsx';
+import { CommandPalette } from './palette.tsx';
 import { ShortcutsDialog } from './shortcuts-dialog.tsx';
 import { useShortcuts } from './use-shortcuts.ts';
 
@@ -12,7 +12,7 @@ export function Overlays() {
   switch (open) {
     case 'palette':
     case 'weigh':
-      return <Palette key={open} weigh={open === 'weigh'} actions={actions} onClose={closeOverlay} />;
+      return <CommandPalette key={open} weigh={open === 'weigh'} actions={actions} onClose={closeOverlay} />;
     case 'shortcuts':
       return <ShortcutsDialog onClose={closeOverlay} />;
     case null:

@@ -1,13 +1,13 @@
 import { useRef } from 'react';
 import type { PageActionId } from '../../shared/contract/actions.ts';
 import { useExport } from '../parts/files-menu.tsx';
-import { useCommander, useTakeBack } from '../store/commander-context.ts';
+import { useCommandClient, useUndo } from '../store/commander-context.ts';
 import { openDialog } from '../store/desk.ts';
-import { isUnderWay, tellNothing, useDeeds } from '../store/done.ts';
+import { isUndoInFlight, reportNothingToUndo, useUndoStore } from '../store/done.ts';
 import { openOverlay } from '../store/overlay.ts';
-import { usePendings } from '../store/pendings.ts';
-import { seek } from '../store/sought.ts';
-import { chooseTheme } from '../store/theme.ts';
+import { usePendingCommands } from '../store/pendings.ts';
+import { requestSectionFocus } from '../store/sought.ts';
+import { setTheme } from '../store/theme.ts';
 
 const go = (address: string) => () => {
   location.hash = address;
@@ -15,15 +15,15 @@ const go = (address: string) => () => {
 
 /** Theme actions, which are also available during onboarding. */
 export const THEME_ACTIONS = {
-  themeSystem: () => chooseTheme('system'),
-  themeLight: () => chooseTheme('light'),
-  themeDark: () => chooseTheme('dark'),
+  themeSystem: () => setTheme('system'),
+  themeLight: () => setTheme('light'),
+  themeDark: () => setTheme('dark'),
 } as const;
 
 /** Handlers for every action that runs in the renderer. */
 export function usePageActions(): Readonly<Record<PageActionId, () => void>> {
-  const takeBack = useTakeBack();
-  const { settled } = useCommander();
+  const runUndo = useUndo();
+  const { settled } = useCommandClient();
   const isWaiting = useRef(false);
   const save = useExport();
   return {
@@ -46,7 +46,7 @@ export function usePageActions(): Readonly<Record<PageActionId, () => void>> {
     settings: go('#/settings'),
     about() {
       location.hash = '#/settings';
-      seek('about');
+      requestSectionFocus('about');
     },
     ...THEME_ACTIONS,
     search() {
@@ -63,10 +63,10 @@ export function usePageActions(): Readonly<Record<PageActionId, () => void>> {
         isWaiting.current = false;
         // The last change was not confirmed and shows its own error. Do not undo the one before it.
         if (!isDone) return;
-        const { byKey } = usePendings.getState();
-        const last = useDeeds.getState().undoable.findLast((each) => !isUnderWay(each, byKey));
-        if (last === undefined) tellNothing();
-        else takeBack(last);
+        const { byKey } = usePendingCommands.getState();
+        const last = useUndoStore.getState().undoable.findLast((ids) => !isUndoInFlight(ids, byKey));
+        if (last === undefined) reportNothingToUndo();
+        else runUndo(last);
       });
     },
   };

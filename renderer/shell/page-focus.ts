@@ -1,9 +1,9 @@
 /** Moves the focus on navigation, for keyboard and screen reader users. */
 import { type RefObject, useLayoutEffect } from 'react';
-import { wallOf } from './route.ts';
+import { parseWallRoute } from './route.ts';
 
 /** Null before the first render. */
-let shown: string | null = null;
+let lastAddress: string | null = null;
 
 /**
  * Focuses the new page's heading, or else its container. When returning from a record page or the wall,
@@ -14,11 +14,11 @@ let shown: string | null = null;
 export function usePageFocus(main: RefObject<HTMLElement | null>, address: string): void {
   // A layout effect, so it runs before focus recovery reacts to the old page's removal.
   useLayoutEffect(() => {
-    const before = shown;
-    shown = address;
+    const before = lastAddress;
+    lastAddress = address;
     const page = main.current;
     if (before === null || before === address || page === null) return;
-    const isBack = before.startsWith(`${address}/`) || wallOf(before) !== undefined;
+    const isBack = before.startsWith(`${address}/`) || parseWallRoute(before) !== undefined;
     const link = isBack ? page.querySelector<HTMLElement>(`a[href="${CSS.escape(before)}"]`) : null;
     if (link !== null) {
       link.focus();

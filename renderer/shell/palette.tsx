@@ -4,15 +4,15 @@ import { Dialog } from 'radix-ui';
 import { useRef, useState } from 'react';
 import type { PageActionId } from '../../shared/contract/actions.ts';
 import { openDialog } from '../store/desk.ts';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { useReplica } from '../store/replica.ts';
 import { showRecord } from '../store/show-record.ts';
-import { offersFor, spoolsFor } from '../view/palette.ts';
-import type { Offer } from '../view/palette.ts';
-import type { Found } from '../view/finder.ts';
+import { searchPalette, searchSpools } from '../view/palette.ts';
+import type { PaletteSection } from '../view/palette.ts';
+import type { RecordMatch } from '../view/finder.ts';
 import { KeyCaps } from './key-caps.tsx';
 
-type PaletteProps = Readonly<{
+type CommandPaletteProps = Readonly<{
   /** Restricts the palette to picking a spool to weigh. */
   weigh: boolean;
   actions: Readonly<Record<PageActionId, () => void>>;
@@ -22,23 +22,23 @@ type PaletteProps = Readonly<{
 const ICONS = { printer: Printer, job: ListChecks, spool: Layers, filament: Layers } as const;
 
 /** Searches all actions and records by name. */
-export function Palette({ weigh, actions, onClose }: PaletteProps) {
-  const words = useWords();
+export function CommandPalette({ weigh, actions, onClose }: CommandPaletteProps) {
+  const words = useTranslator();
   const { t } = words;
   const tables = useReplica((replica) => replica.tables);
   const [text, setText] = useState('');
   const opener = useRef<Element | null>(null);
-  const chosen = useRef<(() => void) | null>(null);
-  const offers = weigh ? spoolsFor(tables, text) : offersFor(words, tables, text);
+  const pendingAction = useRef<(() => void) | null>(null);
+  const sections = weigh ? searchSpools(tables, text) : searchPalette(words, tables, text);
   /**
    * Defers the action until the palette has closed, so a dialog it opens restores the focus to the right
    * element.
    */
   const choose = (run: () => void) => {
-    chosen.current = run;
+    pendingAction.current = run;
     onClose();
   };
-  const open = (found: Found) =>
+  const open = (found: RecordMatch) =>
     choose(weigh ? () => openDialog({ form: 'spool.weigh', id: found.id }) : () => showRecord(found));
   return (
     <Dialog.Root open onOpenChange={(next) => !next && onClose()}>
@@ -55,7 +55,7 @@ export function Palette({ weigh, actions, onClose }: PaletteProps) {
             const back = opener.current;
             if (back instanceof HTMLElement && back.isConnected && back !== document.body) back.focus();
             else document.querySelector('main')?.focus({ preventScroll: true });
-            chosen.current?.();
+            pendingAction.current?.();
           }}
         >
           <Dialog.Title className="sr-only">
@@ -72,10 +72,10 @@ export function Palette({ weigh, actions, onClose }: PaletteProps) {
             </div>
             <Command.List label={t('actions.palette')}>
               <Command.Empty>{t('actions.search.none')}</Command.Empty>
-              {offers.map((offer) => (
-                <Offered
-                  key={offer.kind === 'actions' ? (offer.group ?? 'actions') : offer.of}
-                  offer={offer}
+              {sections.map((section) => (
+                <ResultGroup
+                  key={section.kind === 'actions' ? (section.group ?? 'actions') : section.of}
+                  section={section}
                   onAction={(id) => choose(actions[id])}
                   onRecord={open}
                 />
@@ -92,19 +92,19 @@ export function Palette({ weigh, actions, onClose }: PaletteProps) {
   );
 }
 
-type OfferedProps = Readonly<{
-  offer: Offer;
+type ResultGroupProps = Readonly<{
+  section: PaletteSection;
   onAction: (id: PageActionId) => void;
-  onRecord: (found: Found) => void;
+  onRecord: (found: RecordMatch) => void;
 }>;
 
-function Offered({ offer, onAction, onRecord }: OfferedProps) {
-  const { t } = useWords();
-  if (offer.kind === 'actions') {
-    const heading = offer.group === null ? t('actions.palette') : t(`actions.groups.${offer.group}`);
+function ResultGroup({ section, onAction, onRecord }: ResultGroupProps) {
+  const { t } = useTranslator();
+  if (section.kind === 'actions') {
+    const heading = section.group === null ? t('actions.palette') : t(`actions.groups.${section.group}`);
     return (
       <Command.Group heading={heading}>
-        {offer.actions.map((action) => (
+        {section.actions.map((action) => (
           <Command.Item key={action.id} value={`action:${action.id}`} onSelect={() => onAction(action.id)}>
             <span className="truncate">{t(`actions.names.${action.id}`)}</span>
             <KeyCaps action={action} />
@@ -113,10 +113,10 @@ function Offered({ offer, onAction, onRecord }: OfferedProps) {
       </Command.Group>
     );
   }
-  const Icon = ICONS[offer.of];
+  const Icon = ICONS[section.of];
   return (
-    <Command.Group heading={t(`actions.search.found.${offer.of}`)}>
-      {offer.records.map((found) => (
+    <Command.Group heading={t(`actions.search.found.${section.of}`)}>
+      {section.records.map((found) => (
         <Command.Item key={found.id} value={`${found.kind}:${found.id}`} onSelect={() => onRecord(found)}>
           <Icon aria-hidden size={14} />
           <span className="id">{found.id}</span>

@@ -1,15 +1,15 @@
 import { LoaderCircle } from 'lucide-react';
-import { useWords } from '../store/language.ts';
-import { useSlow } from '../store/slow-pendings.ts';
-import { useSlowWork } from '../store/slow-work.ts';
-import { pendingWords } from '../view/pending-words.ts';
+import { useTranslator } from '../store/language.ts';
+import { useSlowCommands } from '../store/slow-pendings.ts';
+import { useSlowTasks } from '../store/slow-work.ts';
+import { formatPending } from '../view/pending-words.ts';
 
 /** Shows commands and exports that are taking noticeably long. */
-export function PendingNote() {
-  const words = useWords();
-  const commands = useSlow((slow) => slow.commands);
-  const { files, members } = useSlowWork();
-  const { sentence, what } = pendingWords(words, commands);
+export function PendingIndicator() {
+  const words = useTranslator();
+  const commands = useSlowCommands((slow) => slow.commands);
+  const { files, members } = useSlowTasks();
+  const { sentence, what } = formatPending(words, commands);
   return (
     // Screen readers only announce a live region that existed before its content.
     <div role="status" className="pending-note">

@@ -8,32 +8,32 @@ export type Screen = (typeof SCREENS)[number];
 export type Route = Readonly<{ screen: Screen; item: string | null }>;
 
 /** Falls back to the Printers screen for an unknown route. */
-export function routeOf(hash: string): Route {
-  const [, wanted, item = ''] = /^#?\/?([^/]*)(?:\/(.*))?$/s.exec(hash) ?? [];
-  const screen = SCREENS.find((each) => each === wanted);
+export function parseRoute(hash: string): Route {
+  const [, segment, item = ''] = /^#?\/?([^/]*)(?:\/(.*))?$/s.exec(hash) ?? [];
+  const screen = SCREENS.find((candidate) => candidate === segment);
   if (screen === undefined) return { screen: 'printers', item: null };
-  return { screen, item: item === '' ? null : decoded(item) };
+  return { screen, item: item === '' ? null : tryDecode(item) };
 }
 
 /** The hash for a screen or one of its records. */
-export function addressOf(screen: Screen, item: string | null = null): string {
+export function routeHref(screen: Screen, item: string | null = null): string {
   return item === null ? `#/${screen}` : `#/${screen}/${encodeURIComponent(item)}`;
 }
 
 /** The hash for the wall display, optionally for one group (`''` for ungrouped printers). */
-export function wallAddress(group: string | null = null): string {
+export function wallHref(group: string | null = null): string {
   return group === null ? '#/wall' : `#/wall/${encodeURIComponent(group)}`;
 }
 
 /** Returns the wall's printer group, null for all printers, or undefined if this is not a wall route. */
-export function wallOf(hash: string): string | null | undefined {
+export function parseWallRoute(hash: string): string | null | undefined {
   const [matches, group] = /^#?\/?wall(?:\/(.*))?$/s.exec(hash) ?? [];
   if (matches === undefined) return undefined;
-  return group === undefined ? null : decoded(group);
+  return group === undefined ? null : tryDecode(group);
 }
 
 /** Returns malformed input unchanged. */
-function decoded(part: string): string {
+function tryDecode(part: string): string {
   try {
     return decodeURIComponent(part);
   } catch {
@@ -49,17 +49,17 @@ function subscribe(listener: () => void): () => void {
 const hash = () => location.hash;
 
 /** The raw location hash. */
-export function useAddress(): string {
+export function useHash(): string {
   return useSyncExternalStore(subscribe, hash);
 }
 
 export function useRoute(): Route {
-  return routeOf(useAddress());
+  return parseRoute(useHash());
 }
 
 /** See `parseWallRoute`. */
-export function useWall(): string | null | undefined {
-  return wallOf(useSyncExternalStore(subscribe, hash));
+export function useWallRoute(): string | null | undefined {
+  return parseWallRoute(useSyncExternalStore(subscribe, hash));
 }
 
 export function useScreen(): Screen {

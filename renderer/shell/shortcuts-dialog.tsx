@@ -1,35 +1,35 @@
 import { ACTION_GROUPS, PAGE_ACTIONS } from '../../shared/contract/actions.ts';
 import { CheckBox } from '../parts/check-box.tsx';
 import { Modal } from '../parts/modal.tsx';
-import { useWords } from '../store/language.ts';
-import { switchSingleKeys, useSingleKeys } from '../store/single-keys.ts';
-import { capsOf } from '../view/keys.ts';
+import { useTranslator } from '../store/language.ts';
+import { setSingleKeysEnabled, useSingleKeys } from '../store/single-keys.ts';
+import { getKeyCaps } from '../view/keys.ts';
 import { KeyCaps } from './key-caps.tsx';
 import { TOASTS_KEY } from './toasts.tsx';
 import { KEYBOARD } from './use-shortcuts.ts';
 
 /** Lists the keyboard shortcuts, with a toggle for the single-key ones. */
 export function ShortcutsDialog({ onClose }: Readonly<{ onClose: () => void }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const singleKeys = useSingleKeys(({ on }) => on);
   const withKeys = PAGE_ACTIONS.filter((action) => {
-    const { single, chord } = capsOf(action, KEYBOARD);
+    const { single, chord } = getKeyCaps(action, KEYBOARD);
     return chord !== null || (singleKeys && single.length > 0);
   });
   return (
     <Modal title={t('actions.keys.title')} description={t('actions.keys.description')} onClose={onClose}>
       <fieldset className="keys-switch">
-        <CheckBox label={t('actions.keys.single')} checked={singleKeys} onChange={switchSingleKeys} />
+        <CheckBox label={t('actions.keys.single')} checked={singleKeys} onChange={setSingleKeysEnabled} />
         <p className="hint">{t('actions.keys.singleHint')}</p>
       </fieldset>
       {ACTION_GROUPS.map((group) => {
-        const those = withKeys.filter((action) => action.group === group);
-        if (those.length === 0) return null;
+        const groupActions = withKeys.filter((action) => action.group === group);
+        if (groupActions.length === 0) return null;
         return (
           <section key={group} className="keys-group" aria-label={t(`actions.groups.${group}`)}>
             <h3 className="section-title">{t(`actions.groups.${group}`)}</h3>
             <dl>
-              {those.map((action) => (
+              {groupActions.map((action) => (
                 <div key={action.id}>
                   <dt>{t(`actions.names.${action.id}`)}</dt>
                   <dd>

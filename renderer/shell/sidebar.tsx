@@ -1,26 +1,26 @@
 import { Search } from 'lucide-react';
-import { useWords } from '../store/language.ts';
+import { useTranslator } from '../store/language.ts';
 import { openOverlay } from '../store/overlay.ts';
 import { useReplica } from '../store/replica.ts';
 import { HealthLink } from './health-link.tsx';
 import { Navigation } from './navigation.tsx';
-import { PendingNote } from './pending-note.tsx';
+import { PendingIndicator } from './pending-note.tsx';
 import type { Screen } from './route.ts';
 import { OperatorMenu } from './operator-menu.tsx';
 import { ThemeMenu } from './theme-menu.tsx';
 
 /** Shop name, navigation, operator and health status. */
 export function Sidebar({ screen }: Readonly<{ screen: Screen }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const shop = useReplica(({ health }) => health?.shop ?? '');
-  const here = useReplica(({ health }) => health?.members.find((member) => member.self)?.name ?? '');
+  const workstationName = useReplica(({ health }) => health?.members.find((member) => member.self)?.name ?? '');
   return (
     <header className="side">
       <div className="side-shop">
         <img src="./icon.svg" alt="" width={28} height={28} />
         <p>
           <strong className="truncate">{shop === '' ? 'PrintRaft' : shop}</strong>
-          {here !== '' && <span className="truncate muted">{here}</span>}
+          {workstationName !== '' && <span className="truncate muted">{workstationName}</span>}
         </p>
         <button
           type="button"
@@ -33,7 +33,7 @@ export function Sidebar({ screen }: Readonly<{ screen: Screen }>) {
         </button>
       </div>
       <Navigation screen={screen} />
-      <PendingNote />
+      <PendingIndicator />
       <div className="side-foot">
         <OperatorMenu />
         <HealthLink />

@@ -1,26 +1,26 @@
 import { Monitor, Moon, Sun } from 'lucide-react';
 import { ChoiceMenu } from '../parts/choice-menu.tsx';
-import { useWords } from '../store/language.ts';
-import { THEMES, chooseTheme, useTheme } from '../store/theme.ts';
+import { useTranslator } from '../store/language.ts';
+import { THEMES, setTheme, useTheme } from '../store/theme.ts';
 
 const ICONS = { system: Monitor, light: Sun, dark: Moon } as const;
 
 /** Selects the light, dark or system theme. */
 export function ThemeMenu() {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const theme = useTheme((state) => state.theme);
-  const Chosen = ICONS[theme];
+  const CurrentIcon = ICONS[theme];
   return (
     <ChoiceMenu
       label={t('shell.theme.label')}
       title={t('shell.theme.title', { name: t(`shell.theme.${theme}`) })}
-      icon={<Chosen aria-hidden size={16} />}
+      icon={<CurrentIcon aria-hidden size={16} />}
       options={THEMES.map((value) => {
         const Icon = ICONS[value];
         return { value, label: t(`shell.theme.${value}`), icon: <Icon aria-hidden size={15} /> };
       })}
       value={theme}
-      choose={chooseTheme}
+      choose={setTheme}
     />
   );
 }

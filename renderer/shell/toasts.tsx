@@ -1,45 +1,45 @@
 import { CircleCheck, Undo2, X } from 'lucide-react';
 import { createContext, useContext, useEffect, useRef, useState } from 'react';
 import { toast, Toaster } from 'sonner';
-import type { Words } from '../../shared/words/words.ts';
-import { Sentence } from '../parts/sentence.tsx';
-import { useTakeBack } from '../store/commander-context.ts';
-import { dismiss, useDeeds } from '../store/done.ts';
-import type { Done } from '../store/done.ts';
-import { useWords } from '../store/language.ts';
-import { manyWords } from '../view/activity-together.ts';
-import { ownDeedWords, ownUndoWords } from '../view/activity-words.ts';
-import { removalWords } from '../view/taken-back.ts';
+import type { Translator } from '../../shared/words/words.ts';
+import { TextWithIds } from '../parts/sentence.tsx';
+import { useUndo } from '../store/commander-context.ts';
+import { dismissToast, useUndoStore } from '../store/done.ts';
+import type { CompletedAction } from '../store/done.ts';
+import { useTranslator } from '../store/language.ts';
+import { formatBatch } from '../view/activity-together.ts';
+import { formatOwnAction, formatOwnUndo } from '../view/activity-words.ts';
+import { formatUndoHint } from '../view/taken-back.ts';
 import { useCountdown } from './use-countdown.ts';
 
 /** The change remains available on the Activity screen afterwards. */
-const SHOWN_MS = 12_000;
+const TOAST_DURATION_MS = 12_000;
 /** Focuses the toasts; Esc returns. */
 export const TOASTS_KEY = 'F8';
 
 /** True while the toasts are hovered or focused, which pauses their timers. */
-const Held = createContext(false);
+const PausedContext = createContext(false);
 
 /** Toasts for this window's recent changes, with Undo buttons. */
 export function Toasts() {
-  const { t } = useWords();
-  const told = useDeeds((deeds) => deeds.told);
+  const { t } = useTranslator();
+  const toasts = useUndoStore((state) => state.toasts);
   const [hovered, setHovered] = useState(false);
   const [focused, setFocused] = useState(false);
-  const shown = useRef<ReadonlySet<string>>(new Set());
+  const shownIds = useRef<ReadonlySet<string>>(new Set());
   useEffect(() => {
-    const now = new Set(told.map(({ id }) => id));
-    for (const id of shown.current) if (!now.has(id)) toast.dismiss(id);
-    for (const done of told) {
+    const currentIds = new Set(toasts.map(({ id }) => id));
+    for (const id of shownIds.current) if (!currentIds.has(id)) toast.dismiss(id);
+    for (const done of toasts) {
       const { id } = done;
-      if (!shown.current.has(id)) toast.custom(() => <DoneToast done={done} />, { id, duration: Infinity });
+      if (!shownIds.current.has(id)) toast.custom(() => <ChangeToast done={done} />, { id, duration: Infinity });
     }
-    shown.current = now;
-  }, [told]);
+    shownIds.current = currentIds;
+  }, [toasts]);
   useEffect(
     () =>
-      useDeeds.subscribe((deeds) => {
-        if (deeds.told.length > 0) return;
+      useUndoStore.subscribe((state) => {
+        if (state.toasts.length > 0) return;
         // Removed elements fire no `pointerleave` or `blur`.
         setHovered(false);
         setFocused(false);
@@ -47,7 +47,7 @@ export function Toasts() {
     [],
   );
   return (
-    <Held value={hovered || focused}>
+    <PausedContext value={hovered || focused}>
       <div
         onPointerMove={() => setHovered(true)}
         onPointerLeave={() => setHovered(false)}
@@ -65,31 +65,31 @@ export function Toasts() {
           swipeDirections={[]}
         />
       </div>
-    </Held>
+    </PausedContext>
   );
 }
 
-function didWords(words: Words, did: Done['did']): string {
+function formatToast(words: Translator, did: CompletedAction['did']): string {
   if ('nothing' in did) return words.t('shell.toasts.nothing');
-  if ('original' in did) return ownUndoWords(words, did.original);
-  if ('changes' in did) return ownDeedWords(words, did);
-  return words.t('activity.own', { deed: manyWords(words, did) });
+  if ('original' in did) return formatOwnUndo(words, did.original);
+  if ('changes' in did) return formatOwnAction(words, did);
+  return words.t('activity.own', { deed: formatBatch(words, did) });
 }
 
-function DoneToast({ done }: Readonly<{ done: Done }>) {
+function ChangeToast({ done }: Readonly<{ done: CompletedAction }>) {
   const { id, did } = done;
-  const words = useWords();
+  const words = useTranslator();
   const { t } = words;
-  const takeBack = useTakeBack();
-  const held = useContext(Held);
+  const runUndo = useUndo();
+  const paused = useContext(PausedContext);
   // Some of the changes may already have been undone.
-  const undo = useDeeds(({ told }) => told.find((each) => each.id === id)?.undo) ?? done.undo;
+  const undo = useUndoStore(({ toasts }) => toasts.find((item) => item.id === id)?.undo) ?? done.undo;
   const undoable = undo.length > 0 && done.member?.back !== null;
   const action = 'changes' in did ? did.action : null;
-  const removal = undoable && action !== null ? removalWords(words, action) : null;
-  useCountdown(SHOWN_MS, held, () => dismiss(id));
+  const removal = undoable && action !== null ? formatUndoHint(words, action) : null;
+  useCountdown(TOAST_DURATION_MS, paused, () => dismissToast(id));
   const close = () => {
-    dismiss(id);
+    dismissToast(id);
     // Move the focus before the button is removed.
     document.querySelector('main')?.focus({ preventScroll: true });
   };
@@ -102,7 +102,7 @@ function DoneToast({ done }: Readonly<{ done: Done }>) {
       )}
       <div>
         <p>
-          <Sentence>{didWords(words, did)}</Sentence>
+          <TextWithIds>{formatToast(words, did)}</TextWithIds>
         </p>
         {removal !== null && <small className="muted">{removal}</small>}
       </div>
@@ -112,7 +112,7 @@ function DoneToast({ done }: Readonly<{ done: Done }>) {
             type="button"
             className="button small"
             onClick={() => {
-              takeBack(undo);
+              runUndo(undo);
               close();
             }}
           >

@@ -1,22 +1,22 @@
 /** Actions triggered from the desktop app's menu or tray. */
 import { useEffect, useRef } from 'react';
 import type { PageActionId } from '../../shared/contract/actions.ts';
-import { useAsked } from '../store/asked-action.ts';
+import { useRequestedAction } from '../store/asked-action.ts';
 
 /** Radix mounts these only while they are open. */
-export const OVER = '[role=dialog], [role=alertdialog], [role=menu]';
+export const OVERLAY_SELECTOR = '[role=dialog], [role=alertdialog], [role=menu]';
 
 /** Calls `handler` for each menu action while the component is mounted. */
-export function useAskedFor(act: (id: PageActionId) => void): void {
-  const latest = useRef(act);
+export function useMenuActionHandler(handler: (id: PageActionId) => void): void {
+  const latest = useRef(handler);
   useEffect(() => {
-    latest.current = act;
+    latest.current = handler;
   });
   useEffect(
     () =>
-      useAsked.subscribe(({ asked }) => {
+      useRequestedAction.subscribe(({ requested: asked }) => {
         // Ignore menu actions while a dialog is open, to protect its input.
-        if (asked !== null && document.querySelector(OVER) === null) latest.current(asked.id);
+        if (asked !== null && document.querySelector(OVERLAY_SELECTOR) === null) latest.current(asked.id);
       }),
     [],
   );

@@ -1,19 +1,19 @@
 import { useEffect, useRef } from 'react';
 
 /** Calls `onEnd` after `ms`, not counting time spent `paused`. */
-export function useCountdown(ms: number, held: boolean, end: () => void): void {
-  const left = useRef(ms);
-  const latest = useRef(end);
+export function useCountdown(ms: number, paused: boolean, onEnd: () => void): void {
+  const remaining = useRef(ms);
+  const latest = useRef(onEnd);
   useEffect(() => {
-    latest.current = end;
+    latest.current = onEnd;
   });
   useEffect(() => {
-    if (held) return;
-    const began = performance.now();
-    const timer = setTimeout(() => latest.current(), left.current);
+    if (paused) return;
+    const startedAt = performance.now();
+    const timer = setTimeout(() => latest.current(), remaining.current);
     return () => {
       clearTimeout(timer);
-      left.current -= performance.now() - began;
+      remaining.current -= performance.now() - startedAt;
     };
-  }, [held]);
+  }, [paused]);
 }

@@ -1,16 +1,16 @@
 import { useEffect, useRef } from 'react';
 import type { PageActionId } from '../../shared/contract/actions.ts';
-import { bridgeOf } from '../net/bridge.ts';
+import { getBridge } from '../net/bridge.ts';
 import { closeOverlay, useOverlay } from '../store/overlay.ts';
 import { useSingleKeys } from '../store/single-keys.ts';
-import { keyed } from '../view/keys.ts';
-import type { Around, Begun } from '../view/keys.ts';
-import { OVER, useAskedFor } from './use-asked.ts';
+import { matchShortcut } from '../view/keys.ts';
+import type { ShortcutContext, PendingSequence } from '../view/keys.ts';
+import { OVERLAY_SELECTOR, useMenuActionHandler } from './use-asked.ts';
 
 /** The platform determines the modifier keys and which shortcuts a browser reserves. */
 export const KEYBOARD = {
   isMac: navigator.platform.startsWith('Mac'),
-  inApp: bridgeOf(window) !== null,
+  inApp: getBridge(window) !== null,
 } as const;
 
 const FIELDS =
@@ -23,30 +23,30 @@ export function useShortcuts(actions: Readonly<Record<PageActionId, () => void>>
     latest.current = actions;
   });
   useEffect(() => {
-    let begun: Begun = null;
+    let sequence: PendingSequence = null;
     const listener = (event: KeyboardEvent) => {
       // Ignore auto-repeat.
       if (event.defaultPrevented || event.isComposing || event.repeat) return;
       // A bare modifier must not interrupt a key sequence.
       if (['Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) return;
       const { key, ctrlKey, metaKey, altKey, shiftKey, timeStamp: at } = event;
-      const told = keyed({ key, ctrlKey, metaKey, altKey, shiftKey, at }, aroundOf(event), begun);
-      begun = told.begun;
-      if (told.action === null) return;
+      const match = matchShortcut({ key, ctrlKey, metaKey, altKey, shiftKey, at }, getKeyContext(event), sequence);
+      sequence = match.begun;
+      if (match.action === null) return;
       event.preventDefault();
-      if (told.action === 'palette' && isPaletteOpen()) closeOverlay();
-      else latest.current[told.action]();
+      if (match.action === 'palette' && isPaletteOpen()) closeOverlay();
+      else latest.current[match.action]();
     };
     addEventListener('keydown', listener);
     return () => removeEventListener('keydown', listener);
   }, []);
-  useAskedFor((id) => actions[id]());
+  useMenuActionHandler((id) => actions[id]());
 }
 
 /** Whether the screen should handle the key: no overlay is open and no text field has the focus. */
 export function isForScreen(event: KeyboardEvent): boolean {
   if (event.defaultPrevented || event.isComposing) return false;
-  const { typing, over } = aroundOf(event);
+  const { typing, over } = getKeyContext(event);
   return !typing && over === 'nothing';
 }
 
@@ -55,11 +55,11 @@ function isPaletteOpen(): boolean {
   return open === 'palette' || open === 'weigh';
 }
 
-function aroundOf({ target }: KeyboardEvent): Around {
+function getKeyContext({ target }: KeyboardEvent): ShortcutContext {
   return {
     ...KEYBOARD,
     singleKeys: useSingleKeys.getState().on,
     typing: target instanceof Element && target.closest(FIELDS) !== null,
-    over: isPaletteOpen() ? 'palette' : document.querySelector(OVER) === null ? 'nothing' : 'dialog',
+    over: isPaletteOpen() ? 'palette' : document.querySelector(OVERLAY_SELECTOR) === null ? 'nothing' : 'dialog',
   };
 }

@@ -1,13 +1,13 @@
 import { ToneIcon } from '../parts/tone-icon.tsx';
-import { useHealthWords } from '../parts/use-health-words.ts';
-import { useWords } from '../store/language.ts';
+import { useHealthSummary } from '../parts/use-health-words.ts';
+import { useTranslator } from '../store/language.ts';
 import { useReplica } from '../store/replica.ts';
 import { ReloadButton } from './reload-button.tsx';
 
 /** Replaces the screen until the records load and explains the wait. */
-export function Waiting() {
-  const { t } = useWords();
-  const { tone, short, sentence } = useHealthWords();
+export function LoadingScreen() {
+  const { t } = useTranslator();
+  const { tone, short, sentence } = useHealthSummary();
   const mode = useReplica(({ health }) => health?.mode);
   const connection = useReplica((replica) => replica.connection);
   return (

@@ -1,39 +1,39 @@
 /** Runs a button's command and shows any failure next to it. */
 import type { CommandInput } from '../../shared/domain/commands.ts';
-import type { Words } from '../../shared/words/words.ts';
-import { outcomeWords } from '../view/outcome.ts';
-import type { Commander, Outcome } from './commander.ts';
-import { clearMessage, noticesFromNow, useDesk } from './desk.ts';
+import type { Translator } from '../../shared/words/words.ts';
+import { formatOutcome } from '../view/outcome.ts';
+import type { CommandClient, Outcome } from './commander.ts';
+import { clearMessage, createShopNotifier, useUiStore } from './desk.ts';
 import { dismissNotice } from './notices.ts';
-import type { Unanswered } from './unanswered.ts';
+import type { UnconfirmedStorage } from './unanswered.ts';
 
-type Acting = Readonly<{
-  commander: Commander;
-  words: Words;
-  unanswered: Pick<Unanswered, 'put' | 'remove'>;
+type RunCommandDeps = Readonly<{
+  commander: CommandClient;
+  words: Translator;
+  unanswered: Pick<UnconfirmedStorage, 'put' | 'remove'>;
 }>;
 
 /** The scope shown above every screen, shared by unrelated notices. */
-const PAGE = 'page';
+const PAGE_SCOPE = 'page';
 
 /** Sends the command and shows any failure at `scope`. Resolves with the outcome; never rejects. */
-export async function actAt(
-  { commander, words, unanswered }: Acting,
+export async function runCommand(
+  { commander: commandClient, words: translator, unanswered }: RunCommandDeps,
   command: CommandInput,
   scope: string,
   key: string,
 ): Promise<Outcome> {
-  const said = useDesk.getState().notices[scope];
+  const current = useUiStore.getState().notices[scope];
   // A new command on a record supersedes its unconfirmed one.
-  if (scope === PAGE && said?.doubt?.key !== key) clearMessage(scope);
+  if (scope === PAGE_SCOPE && current?.doubt?.key !== key) clearMessage(scope);
   else dismissNotice(scope, key, unanswered);
   unanswered.put(key, command);
-  const say = noticesFromNow();
-  const outcome = await commander.send(command, key);
+  const notify = createShopNotifier();
+  const outcome = await commandClient.send(command, key);
   if (outcome.kind !== 'unknown') unanswered.remove(key);
   if (outcome.kind !== 'accepted')
-    say(scope, {
-      text: outcomeWords(words, outcome),
+    notify(scope, {
+      text: formatOutcome(translator, outcome),
       doubt: outcome.kind === 'unknown' ? { key, command } : null,
     });
   return outcome;

@@ -5,19 +5,19 @@ import { ShopTables } from '../../shared/domain/tables.ts';
 import type { Job } from '../../shared/domain/model.ts';
 import { aJob } from '../testing/records.ts';
 import { openArchive } from './archive.ts';
-import { createReader, readAll } from './reader.ts';
-import type { Reader } from './reader.ts';
+import { createArchiveReader, readAll } from './reader.ts';
+import type { ArchiveReader } from './reader.ts';
 import type { Replica } from './replica.ts';
 
 /** Creates an archive of `count` jobs, in pages of three. */
-function archiveOf(count: number) {
+function setup(count: number) {
   const jobs: Job[] = Array.from({ length: count }, (_, at) => aJob({ id: `J-${at + 1}` }));
-  let asked = 0;
-  let works = true;
-  const reader: Reader = {
+  let requestCount = 0;
+  let healthy = true;
+  const reader: ArchiveReader = {
     page: (_archive, before) => {
-      asked += 1;
-      if (!works) return Promise.reject(new Error('gone'));
+      requestCount += 1;
+      if (!healthy) return Promise.reject(new Error('gone'));
       const end = Math.min(before ?? jobs.length, jobs.length);
       const start = Math.max(0, end - 3);
       const records = jobs.slice(start, end).reverse();
@@ -29,7 +29,7 @@ function archiveOf(count: number) {
   }));
   const archive = openArchive(reader, replica, 'jobs', 0);
   const ids = () => archive.store.getState().shown?.records.map(({ id }) => Number(id.slice(2)));
-  const file = () => {
+  const appendJob = () => {
     jobs.push(aJob({ id: `J-${jobs.length + 1}` }));
     replica.setState(({ index }) => ({ index: (index ?? 0) + 1 }));
   };
@@ -38,14 +38,14 @@ function archiveOf(count: number) {
     replica,
     archive,
     ids,
-    file,
-    asked: () => asked,
-    breaks: (now: boolean) => (works = !now),
+    file: appendJob,
+    asked: () => requestCount,
+    breaks: (now: boolean) => (healthy = !now),
   };
 }
 
 it("loads older pages until the predicate is met or the archive ends", async () => {
-  const { archive, ids } = archiveOf(11);
+  const { archive, ids } = setup(11);
   const stop = archive.follow();
   await vi.waitFor(() => expect(ids()).toEqual([11, 10, 9]));
   await archive.older(({ records }) => records.some(({ id }) => id === 'J-5'));
@@ -56,54 +56,54 @@ it("loads older pages until the predicate is met or the archive ends", async () 
 });
 
 it("loads the newest page, older pages on demand, and new records while following", async () => {
-  const { archive, ids, file, asked } = archiveOf(7);
+  const { archive, ids, file: appendJob, asked: requestCount } = setup(7);
   const stop = archive.follow();
   await vi.waitFor(() => expect(ids()).toEqual([7, 6, 5]));
   await archive.older();
   expect(ids()).toEqual([7, 6, 5, 4, 3, 2]);
-  file();
+  appendJob();
   await vi.waitFor(() => expect(ids()).toEqual([8, 7, 6, 5, 4, 3, 2]));
   await archive.older();
   await archive.older();
   expect(ids()).toEqual([8, 7, 6, 5, 4, 3, 2, 1]);
   stop();
-  const before = asked();
-  file();
+  const before = requestCount();
+  appendJob();
   await new Promise((resolve) => setTimeout(resolve, 5));
-  expect(asked()).toBe(before);
+  expect(requestCount()).toBe(before);
 });
 
 it("coalesces a burst of changes into one refresh", async () => {
-  const { archive, ids, file, asked } = archiveOf(2);
+  const { archive, ids, file: appendJob, asked: requestCount } = setup(2);
   const stop = archive.follow();
-  for (let n = 0; n < 20; n += 1) file();
+  for (let n = 0; n < 20; n += 1) appendJob();
   await vi.waitFor(() => expect(ids()).toEqual([22, 21, 20]));
-  expect(asked()).toBeLessThanOrEqual(3);
+  expect(requestCount()).toBeLessThanOrEqual(3);
   stop();
 });
 
 it("reports a failed read and retries on the next change", async () => {
-  const { archive, ids, file, breaks } = archiveOf(1);
+  const { archive, ids, file: appendJob, breaks } = setup(1);
   breaks(true);
   const stop = archive.follow();
   await vi.waitFor(() => expect(archive.store.getState().failed).toBe(true));
   breaks(false);
-  file();
+  appendJob();
   await vi.waitFor(() => expect(ids()).toEqual([2, 1]));
   expect(archive.store.getState().failed).toBe(false);
   stop();
 });
 
 it("reads the whole archive and can be cancelled", async () => {
-  const { reader } = archiveOf(8);
+  const { reader } = setup(8);
   expect(await readAll(reader, 'jobs')).toHaveLength(8);
   expect(await readAll(reader, 'jobs', () => false)).toHaveLength(3);
 });
 
 it("fills a page even if the workstation returns smaller batches", async () => {
-  const inThrees = archiveOf(10).reader;
+  const inThrees = setup(10).reader;
   const request = (_name: string, { archive, before }: Params<'page'>) => inThrees.page(archive, before);
-  const { page } = createReader({ request: request as never });
+  const { page } = createArchiveReader({ request: request as never });
   const newest = await page('jobs', null, 6);
   expect(newest.records.map(({ id }) => id)).toEqual(['J-10', 'J-9', 'J-8', 'J-7', 'J-6', 'J-5']);
   expect(await page('jobs', newest.next, 6)).toMatchObject({

@@ -4,7 +4,7 @@ import type { StoreApi } from 'zustand';
 import type { Page } from '../../shared/contract/protocol.ts';
 import type { ArchiveName } from '../../shared/domain/model.ts';
 import { withNewest, withOlder } from '../view/pages.ts';
-import type { Reader } from './reader.ts';
+import type { ArchiveReader } from './reader.ts';
 import type { Replica } from './replica.ts';
 
 export type ArchiveView<A extends ArchiveName> = Readonly<{
@@ -16,7 +16,7 @@ export type ArchiveView<A extends ArchiveName> = Readonly<{
   failed: boolean;
 }>;
 
-export type OpenArchive<A extends ArchiveName> = Readonly<{
+export type ArchiveHandle<A extends ArchiveName> = Readonly<{
   store: StoreApi<ArchiveView<A>>;
   /** Loads older pages until `isEnough` returns true; one page by default. */
   older: (isEnough?: (shown: Page<A>) => boolean) => Promise<void>;
@@ -25,29 +25,29 @@ export type OpenArchive<A extends ArchiveName> = Readonly<{
 }>;
 
 /** Minimum interval between refreshes. */
-const PAUSE_MS = 400;
+const REFRESH_INTERVAL_MS = 400;
 /** Maximum pages per load, however few records match. */
-const PAGES = 50;
+const MAX_PAGES_PER_LOAD = 50;
 
 export function openArchive<A extends ArchiveName>(
-  reader: Pick<Reader, 'page'>,
+  reader: Pick<ArchiveReader, 'page'>,
   replica: Pick<StoreApi<Replica>, 'subscribe'>,
   archive: A,
-  pauseMs = PAUSE_MS,
-): OpenArchive<A> {
+  pauseMs = REFRESH_INTERVAL_MS,
+): ArchiveHandle<A> {
   const store = createStore<ArchiveView<A>>(() => ({ shown: null, reading: false, failed: false }));
 
   const follow = () => {
     let stopped = false;
     let busy = false;
-    let again = false;
+    let refreshQueued = false;
     const refresh = async () => {
       if (busy) {
-        again = true;
+        refreshQueued = true;
         return;
       }
       busy = true;
-      again = false;
+      refreshQueued = false;
       try {
         const newest = await reader.page(archive, null);
         if (!stopped) store.setState(({ shown }) => ({ shown: withNewest(shown, newest), failed: false }));
@@ -57,7 +57,7 @@ export function openArchive<A extends ArchiveName>(
       }
       setTimeout(() => {
         busy = false;
-        if (again && !stopped) void refresh();
+        if (refreshQueued && !stopped) void refresh();
       }, pauseMs);
     };
     const unsubscribe = replica.subscribe((next, before) => {
@@ -76,10 +76,10 @@ export function openArchive<A extends ArchiveName>(
     if (shown === null || shown.next === null) return false;
     try {
       const older = await reader.page(archive, shown.next);
-      const now = store.getState().shown;
+      const current = store.getState().shown;
       // Discard the page if the list was reset in the meantime.
-      const isSame = now?.next === shown.next;
-      store.setState({ ...(isSame && { shown: withOlder(now, older) }), failed: false });
+      const isSame = current?.next === shown.next;
+      store.setState({ ...(isSame && { shown: withOlder(current, older) }), failed: false });
       return isSame;
     } catch {
       store.setState({ failed: true });
@@ -94,9 +94,9 @@ export function openArchive<A extends ArchiveName>(
       const { shown, reading } = store.getState();
       if (reading || shown === null || shown.next === null) return;
       store.setState({ reading: true });
-      for (let pages = 0; pages < PAGES && (await readPage()); pages += 1) {
-        const now = store.getState().shown;
-        if (now === null || isEnough(now)) break;
+      for (let pages = 0; pages < MAX_PAGES_PER_LOAD && (await readPage()); pages += 1) {
+        const current = store.getState().shown;
+        if (current === null || isEnough(current)) break;
       }
       store.setState({ reading: false });
     },

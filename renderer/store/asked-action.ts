@@ -3,8 +3,8 @@ import { create } from 'zustand';
 import type { PageActionId } from '../../shared/contract/actions.ts';
 
 /** Each request is a new object, so the same action can be requested twice. */
-export const useAsked = create<{ asked: Readonly<{ id: PageActionId }> | null }>()(() => ({ asked: null }));
+export const useRequestedAction = create<{ requested: Readonly<{ id: PageActionId }> | null }>()(() => ({ requested: null }));
 
-export function ask(id: PageActionId): void {
-  useAsked.setState({ asked: { id } });
+export function requestAction(id: PageActionId): void {
+  useRequestedAction.setState({ requested: { id } });
 }

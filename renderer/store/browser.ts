@@ -1,6 +1,6 @@
 /** Safe access to browser storage and Web Locks. */
-import { createClaims } from './claims.ts';
-import type { Claims } from './claims.ts';
+import { createWindowLocks } from './claims.ts';
+import type { WindowLocks } from './claims.ts';
 
 /** Returns `localStorage`, or null if it is unavailable. */
 export function browserStorage(): Storage | null {
@@ -14,4 +14,4 @@ export function browserStorage(): Storage | null {
 // Web Locks need a secure context, and `navigator` may be missing outside a browser.
 const hasLocks = typeof navigator !== 'undefined' && 'locks' in navigator;
 /** The locks held by this window. */
-export const browserClaims: Claims = createClaims(hasLocks ? navigator.locks : null);
+export const windowLocks: WindowLocks = createWindowLocks(hasLocks ? navigator.locks : null);

@@ -4,22 +4,22 @@
  */
 
 /** A closed or crashed page may release its locks shortly after the next page has started. */
-export const LET_GO_MS = 2_000;
+export const LOCK_RELEASE_GRACE_MS = 2_000;
 
-export type Claims = Readonly<{
+export type WindowLocks = Readonly<{
   /**
    * Resolves with whether this page now holds the lock.
    * @param timeoutMs how long to wait for another page to release it
    */
-  take: (id: string, patienceMs?: number) => Promise<boolean>;
+  acquire: (id: string, timeoutMs?: number) => Promise<boolean>;
   has: (id: string) => boolean;
   release: (id: string) => void;
 }>;
 
-const NAME = 'printraft.draft.';
+const LOCK_PREFIX = 'printraft.draft.';
 
 /** @param locks null if Web Locks are unavailable (an insecure context); no lock is then ever acquired */
-export function createClaims(locks: Pick<LockManager, 'request'> | null): Claims {
+export function createWindowLocks(locks: Pick<LockManager, 'request'> | null): WindowLocks {
   const held = new Map<string, () => void>();
   return {
     has: (id) => held.has(id),
@@ -27,12 +27,12 @@ export function createClaims(locks: Pick<LockManager, 'request'> | null): Claims
       held.get(id)?.();
       held.delete(id);
     },
-    take(id, patienceMs = 0) {
+    acquire(id, timeoutMs = 0) {
       if (held.has(id)) return Promise.resolve(true);
       if (locks === null) return Promise.resolve(false);
-      const waiting = patienceMs > 0 ? { signal: AbortSignal.timeout(patienceMs) } : { ifAvailable: true };
+      const options = timeoutMs > 0 ? { signal: AbortSignal.timeout(timeoutMs) } : { ifAvailable: true };
       return new Promise((resolve) => {
-        const holding = locks.request(NAME + id, waiting, (lock) => {
+        const request = locks.request(LOCK_PREFIX + id, options, (lock) => {
           if (lock === null) {
             resolve(false);
             return undefined;
@@ -43,7 +43,7 @@ export function createClaims(locks: Pick<LockManager, 'request'> | null): Claims
           });
         });
         // Timed out.
-        void holding.catch(() => resolve(false));
+        void request.catch(() => resolve(false));
       });
     },
   };

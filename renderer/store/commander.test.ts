@@ -5,72 +5,72 @@ import type { ErrorCode } from '../../shared/contract/protocol.ts';
 import { Requests } from '../../shared/contract/protocol.ts';
 import { RequestFailure } from '../net/transport.ts';
 import { fakeTransport } from '../testing/transport.ts';
-import { createCommander, newKey } from './commander.ts';
+import { createCommandClient, newKey } from './commander.ts';
 import { pendingFor } from './pendings.ts';
-import type { Pendings } from './pendings.ts';
+import type { PendingCommands } from './pendings.ts';
 
 const start: CommandInput = { type: 'job.start', id: 'J-1' };
 
-function commanding(settled: () => Promise<void> = () => Promise.resolve()) {
+function setup(settled: () => Promise<void> = () => Promise.resolve()) {
   const transport = fakeTransport();
-  const pendings = createStore<Pendings>(() => ({ byKey: new Map() }));
-  const commander = createCommander(transport, pendings, settled);
-  const waiting = () => [...pendings.getState().byKey.keys()];
-  return { transport, pendings, commander, waiting };
+  const pendings = createStore<PendingCommands>(() => ({ byKey: new Map() }));
+  const commandClient = createCommandClient(transport, pendings, settled);
+  const pendingKeys = () => [...pendings.getState().byKey.keys()];
+  return { transport, pendings, commander: commandClient, waiting: pendingKeys };
 }
 
 describe("CommandClient", () => {
   it("keeps a command pending until its effect is rendered", async () => {
     let show = () => {};
-    const { transport, commander, waiting } = commanding(() => new Promise((resolve) => (show = resolve)));
-    const outcome = commander.send(start, 'key-1');
-    expect(waiting()).toEqual(['key-1']);
-    transport.asked[0]!.resolve({ ok: true, id: 'J-1' });
+    const { transport, commander: commandClient, waiting: pendingKeys } = setup(() => new Promise((resolve) => (show = resolve)));
+    const outcome = commandClient.send(start, 'key-1');
+    expect(pendingKeys()).toEqual(['key-1']);
+    transport.requests[0]!.resolve({ ok: true, id: 'J-1' });
     await Promise.resolve();
     await Promise.resolve();
-    expect(waiting()).toEqual(['key-1']);
+    expect(pendingKeys()).toEqual(['key-1']);
     show();
     expect(await outcome).toEqual({ kind: 'accepted', id: 'J-1' });
-    expect(waiting()).toEqual([]);
+    expect(pendingKeys()).toEqual([]);
   });
 
   it("sends a command with the given key", async () => {
-    const { transport, commander } = commanding();
-    const outcome = commander.send(start, 'key-1');
-    expect(transport.asked[0]).toMatchObject({
+    const { transport, commander: commandClient } = setup();
+    const outcome = commandClient.send(start, 'key-1');
+    expect(transport.requests[0]).toMatchObject({
       request: 'execute',
       params: { key: 'key-1', command: start },
     });
-    transport.asked[0]!.resolve({ ok: true, id: 'J-1' });
+    transport.requests[0]!.resolve({ ok: true, id: 'J-1' });
     await outcome;
   });
 
   it("includes the operator if one is selected", () => {
     const transport = fakeTransport();
-    const pendings = createStore<Pendings>(() => ({ byKey: new Map() }));
+    const pendings = createStore<PendingCommands>(() => ({ byKey: new Map() }));
     let operator = '';
-    const commander = createCommander(
+    const commandClient = createCommandClient(
       transport,
       pendings,
       () => Promise.resolve(),
       () => operator,
     );
-    void commander.send(start, 'key-1');
+    void commandClient.send(start, 'key-1');
     operator = 'Ada';
-    void commander.send(start, 'key-2');
-    expect(transport.asked.map(({ params }) => params)).toEqual([
+    void commandClient.send(start, 'key-2');
+    expect(transport.requests.map(({ params }) => params)).toEqual([
       { key: 'key-1', command: start },
       { key: 'key-2', command: start, operator: 'Ada' },
     ]);
   });
 
   it("returns the refusal of a rejected command", async () => {
-    const { transport, commander, waiting } = commanding();
+    const { transport, commander: commandClient, waiting: pendingKeys } = setup();
     const refusal = { code: 'printerBusy', params: { printer: 'MK4S-1', job: 'J-2' } };
-    const outcome = commander.send(start, 'key-1');
-    transport.asked[0]!.resolve({ ok: false, refusal });
+    const outcome = commandClient.send(start, 'key-1');
+    transport.requests[0]!.resolve({ ok: false, refusal });
     expect(await outcome).toEqual({ kind: 'refused', refusal });
-    expect(waiting()).toEqual([]);
+    expect(pendingKeys()).toEqual([]);
   });
 
   it.each<[ErrorCode, string]>([
@@ -79,20 +79,20 @@ describe("CommandClient", () => {
     ['badRequest', 'failed'],
     ['internal', 'failed'],
   ])("maps %s to %s and clears the pending command", async (code, kind) => {
-    const { transport, commander, waiting } = commanding();
-    const outcome = commander.send(start, 'key-1');
-    transport.asked[0]!.reject(new RequestFailure(code, 'command.id: is wrong'));
+    const { transport, commander: commandClient, waiting: pendingKeys } = setup();
+    const outcome = commandClient.send(start, 'key-1');
+    transport.requests[0]!.reject(new RequestFailure(code, 'command.id: is wrong'));
     expect(await outcome).toMatchObject({ kind });
-    expect(waiting()).toEqual([]);
+    expect(pendingKeys()).toEqual([]);
   });
 
   it("leaves other pending commands alone", async () => {
-    const { transport, commander, waiting } = commanding();
-    const first = commander.send(start, 'key-1');
-    void commander.send({ type: 'job.start', id: 'J-2' }, 'key-2');
-    transport.asked[0]!.resolve({ ok: true, id: 'J-1' });
+    const { transport, commander: commandClient, waiting: pendingKeys } = setup();
+    const first = commandClient.send(start, 'key-1');
+    void commandClient.send({ type: 'job.start', id: 'J-2' }, 'key-2');
+    transport.requests[0]!.resolve({ ok: true, id: 'J-1' });
     await first;
-    expect(waiting()).toEqual(['key-2']);
+    expect(pendingKeys()).toEqual(['key-2']);
   });
 });
 

@@ -4,7 +4,7 @@ import type { Accepted, Refusal } from '../../shared/domain/answers.ts';
 import type { CommandInput } from '../../shared/domain/commands.ts';
 import { RequestFailure } from '../net/transport.ts';
 import type { Transport } from '../net/transport.ts';
-import type { Pendings } from './pendings.ts';
+import type { PendingCommands } from './pendings.ts';
 
 export type Outcome =
   | (Readonly<{ kind: 'accepted' }> & Accepted)
@@ -19,7 +19,7 @@ export type Outcome =
    */
   | Readonly<{ kind: 'failed'; message: string; internal?: boolean }>;
 
-export type Commander = Readonly<{
+export type CommandClient = Readonly<{
   /** Never rejects. Resending a command with the same `key` returns its original outcome. */
   send: (command: CommandInput, key: string) => Promise<Outcome>;
 }>;
@@ -35,29 +35,29 @@ export function newKey(): string {
  * A command stays in `pendingStore` until it is answered and `settled` resolves, by which time its effect is
  * rendered. `operator` returns the current operator, or an empty string.
  */
-export function createCommander(
+export function createCommandClient(
   transport: Transport,
-  pendings: StoreApi<Pendings>,
+  pendingStore: StoreApi<PendingCommands>,
   settled: () => Promise<void>,
   operator: () => string = () => '',
-): Commander {
+): CommandClient {
   return {
     async send(command, key) {
-      pendings.setState(({ byKey }) => ({ byKey: new Map(byKey).set(key, command) }));
+      pendingStore.setState(({ byKey }) => ({ byKey: new Map(byKey).set(key, command) }));
       try {
-        const answer = await transport.request('execute', {
+        const response = await transport.request('execute', {
           key,
           command,
           ...(operator() !== '' && { operator: operator() }),
         });
         await settled();
-        if (!answer.ok) return { kind: 'refused', refusal: answer.refusal };
-        const { ok: _, ...accepted } = answer;
+        if (!response.ok) return { kind: 'refused', refusal: response.refusal };
+        const { ok: _, ...accepted } = response;
         return { kind: 'accepted', ...accepted };
       } catch (error) {
-        return outcomeOf(error);
+        return errorToOutcome(error);
       } finally {
-        pendings.setState(({ byKey }) => {
+        pendingStore.setState(({ byKey }) => {
           const rest = new Map(byKey);
           rest.delete(key);
           return { byKey: rest };
@@ -67,7 +67,7 @@ export function createCommander(
   };
 }
 
-function outcomeOf(error: unknown): Outcome {
+function errorToOutcome(error: unknown): Outcome {
   if (!(error instanceof RequestFailure)) return { kind: 'failed', message: String(error) };
   if (error.code === 'unavailable') return { kind: 'unavailable' };
   if (error.code === 'unknownOutcome') return { kind: 'unknown' };

@@ -19,50 +19,50 @@ const draft = { values: { maker: 'Prusa' }, doubt: null };
 it("keeps the open dialog and its draft across a reload", async () => {
   const before = await load();
   before.openDialog({ form: 'printer.create' });
-  before.keepDraft(draft);
+  before.saveDraft(draft);
   const after = await load();
-  expect(after.useDesk).not.toBe(before.useDesk);
-  expect(after.useDesk.getState()).toMatchObject({ dialog: { form: 'printer.create' }, draft });
+  expect(after.useUiStore).not.toBe(before.useUiStore);
+  expect(after.useUiStore.getState()).toMatchObject({ dialog: { form: 'printer.create' }, draft });
 });
 
 it("keeps an unconfirmed command and its key across a reload", async () => {
   const doubt = { key: 'key-00000001', command: { type: 'job.start', id: 'J-1' } } as const;
   const before = await load();
   before.openDialog({ form: 'job.edit', id: 'J-1' });
-  before.keepDraft({ ...draft, doubt });
-  expect((await load()).useDesk.getState().draft?.doubt).toEqual(doubt);
+  before.saveDraft({ ...draft, doubt });
+  expect((await load()).useUiStore.getState().draft?.doubt).toEqual(doubt);
 });
 
 it("opens a dialog with no draft and discards the draft on close", async () => {
-  const { useDesk, openDialog, closeDialog, keepDraft } = await load();
+  const { useUiStore: useUiStore, openDialog, closeDialog, saveDraft: saveDraft } = await load();
   openDialog({ form: 'printer.create' });
-  keepDraft(draft);
+  saveDraft(draft);
   openDialog({ form: 'filament.create' });
-  expect(useDesk.getState().draft).toBeNull();
-  keepDraft(draft);
+  expect(useUiStore.getState().draft).toBeNull();
+  saveDraft(draft);
   closeDialog();
-  expect(useDesk.getState()).toMatchObject({ dialog: null, draft: null });
-  expect((await load()).useDesk.getState()).toMatchObject({ dialog: null, draft: null });
+  expect(useUiStore.getState()).toMatchObject({ dialog: null, draft: null });
+  expect((await load()).useUiStore.getState()).toMatchObject({ dialog: null, draft: null });
 });
 
 it("keeps notices per scope and drops them on reload", async () => {
-  const { useDesk, setNotice } = await load();
+  const { useUiStore: useUiStore, setNotice } = await load();
   setNotice('job:J-1', { text: 'MK4S-1 is still printing J-2.', doubt: null });
   setNotice('page', { text: 'Not saved.', doubt: null });
   setNotice('page', null);
-  expect(useDesk.getState().notices['job:J-1']?.text).toContain('J-2');
-  expect(useDesk.getState().notices.page).toBeUndefined();
-  expect((await load()).useDesk.getState().notices).toEqual({});
+  expect(useUiStore.getState().notices['job:J-1']?.text).toContain('J-2');
+  expect(useUiStore.getState().notices.page).toBeUndefined();
+  expect((await load()).useUiStore.getState().notices).toEqual({});
 });
 
 it("gives each opened dialog a unique draft id that survives a reload", async () => {
-  const { useDesk, openDialog, closeDialog } = await load();
+  const { useUiStore: useUiStore, openDialog, closeDialog } = await load();
   openDialog({ form: 'printer.create' });
-  const first = useDesk.getState().draftId;
+  const first = useUiStore.getState().draftId;
   expect(first).toMatch(/^[0-9a-f]{32}$/);
-  expect((await load()).useDesk.getState().draftId).toBe(first);
+  expect((await load()).useUiStore.getState().draftId).toBe(first);
   openDialog({ form: 'printer.create' });
-  expect(useDesk.getState().draftId).not.toBe(first);
+  expect(useUiStore.getState().draftId).not.toBe(first);
   closeDialog();
-  expect(useDesk.getState().draftId).toBeNull();
+  expect(useUiStore.getState().draftId).toBeNull();
 });

@@ -41,12 +41,12 @@ export type OpenDialog =
     }>;
 
 /** A command with an unknown outcome. Resending it with its key reveals the outcome. */
-export type Doubt = Readonly<{ key: string; command: CommandInput }>;
+export type UnconfirmedCommand = Readonly<{ key: string; command: CommandInput }>;
 
 /** `values` holds only the fields that differ from the form's initial values. */
 export type Draft = Readonly<{
   values: Readonly<Record<string, string>>;
-  doubt: Doubt | null;
+  doubt: UnconfirmedCommand | null;
   /** The draft was submitted too long ago to look up the outcome. */
   lost?: true;
 }>;
@@ -54,18 +54,18 @@ export type Draft = Readonly<{
 /** The outcome of an action, shown next to the record it concerns. */
 export type Notice = Readonly<{
   text: string;
-  doubt: Doubt | null;
+  doubt: UnconfirmedCommand | null;
   /** Activities whose undo has an unknown outcome and can be retried. */
   undo?: readonly string[];
 }>;
 
 /** Whether the notice offers a retry. Other notices never permanently replace such a notice. */
-const isOpen = ({ doubt, undo = [] }: Notice): boolean => doubt !== null || undo.length > 0;
+const isUnconfirmed = ({ doubt, undo = [] }: Notice): boolean => doubt !== null || undo.length > 0;
 /** Whether both notices concern the same unconfirmed command. */
-const isSame = (said: Notice, { doubt, undo = [] }: Notice): boolean =>
-  said.doubt !== null ? said.doubt.key === doubt?.key : said.undo?.some((id) => undo.includes(id)) === true;
+const isSameCommand = (current: Notice, { doubt, undo = [] }: Notice): boolean =>
+  current.doubt !== null ? current.doubt.key === doubt?.key : current.undo?.some((id) => undo.includes(id)) === true;
 
-export type Desk = Readonly<{
+export type UiState = Readonly<{
   dialog: OpenDialog | null;
   /** The open dialog's input and submission state. */
   draft: Draft | null;
@@ -79,8 +79,8 @@ export type Desk = Readonly<{
   waiting: Readonly<Partial<Record<string, readonly Notice[]>>>;
 }>;
 
-export const useDesk = create<Desk>()(
-  persist<Desk, [], [], Pick<Desk, 'dialog' | 'draft' | 'draftId' | 'shop'>>(
+export const useUiStore = create<UiState>()(
+  persist<UiState, [], [], Pick<UiState, 'dialog' | 'draft' | 'draftId' | 'shop'>>(
     () => ({ dialog: null, draft: null, draftId: null, shop: null, notices: {}, waiting: {} }),
     {
       name: 'printraft.desk',
@@ -92,17 +92,17 @@ export const useDesk = create<Desk>()(
 );
 
 export function openDialog(dialog: OpenDialog): void {
-  useDesk.setState({ dialog, draft: null, draftId: newKey() });
+  useUiStore.setState({ dialog, draft: null, draftId: newKey() });
 }
 
 /** Closes the dialog and discards its draft. */
 export function closeDialog(): void {
-  useDesk.setState({ dialog: null, draft: null, draftId: null });
+  useUiStore.setState({ dialog: null, draft: null, draftId: null });
 }
 
-export function keepDraft(draft: Draft): void {
+export function saveDraft(draft: Draft): void {
   try {
-    useDesk.setState({ draft });
+    useUiStore.setState({ draft });
   } catch (cause) {
     if (!(cause instanceof DOMException)) throw cause;
     // Storage quota exceeded. The draft is still in memory.
@@ -114,16 +114,16 @@ export function keepDraft(draft: Draft): void {
  * queued again so that it is not lost.
  */
 export function setNotice(scope: string, notice: Notice | null): void {
-  useDesk.setState(({ notices, waiting }) => {
-    const [said, others] = [notices[scope], waiting[scope] ?? []];
+  useUiStore.setState(({ notices, waiting }) => {
+    const [current, queued] = [notices[scope], waiting[scope] ?? []];
     if (notice === null) {
-      const [next, ...rest] = others;
+      const [next, ...rest] = queued;
       return { notices: { ...notices, [scope]: next }, waiting: { ...waiting, [scope]: rest } };
     }
-    const stays = said !== undefined && isOpen(said) && !isSame(said, notice);
+    const requeue = current !== undefined && isUnconfirmed(current) && !isSameCommand(current, notice);
     return {
       notices: { ...notices, [scope]: notice },
-      waiting: { ...waiting, [scope]: stays ? [said, ...others] : others },
+      waiting: { ...waiting, [scope]: requeue ? [current, ...queued] : queued },
     };
   });
 }
@@ -132,22 +132,22 @@ export function setNotice(scope: string, notice: Notice | null): void {
  * Returns a `setNotice` that does nothing once the shop has changed. In another shop the ids would refer to
  * different records, and a retry would apply the command there.
  */
-export function noticesFromNow(): typeof setNotice {
-  const { shop } = useDesk.getState();
+export function createShopNotifier(): typeof setNotice {
+  const { shop } = useUiStore.getState();
   return (scope, notice) => {
-    if (useDesk.getState().shop === shop) setNotice(scope, notice);
+    if (useUiStore.getState().shop === shop) setNotice(scope, notice);
   };
 }
 
 /** Shows the notice once the earlier ones at `scope` have been dismissed. */
 export function queueNotice(scope: string, notice: Notice): void {
-  const { notices, waiting } = useDesk.getState();
+  const { notices, waiting } = useUiStore.getState();
   if (notices[scope] === undefined) setNotice(scope, notice);
-  else useDesk.setState({ waiting: { ...waiting, [scope]: [...(waiting[scope] ?? []), notice] } });
+  else useUiStore.setState({ waiting: { ...waiting, [scope]: [...(waiting[scope] ?? []), notice] } });
 }
 
 /** Clears the notice at `scope` unless it is unconfirmed. */
 export function clearMessage(scope: string): void {
-  const said = useDesk.getState().notices[scope];
-  if (said !== undefined && !isOpen(said)) setNotice(scope, null);
+  const current = useUiStore.getState().notices[scope];
+  if (current !== undefined && !isUnconfirmed(current)) setNotice(scope, null);
 }

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { DesktopTold } from '../../shared/contract/desktop.ts';
-import { USUAL_SETTINGS } from '../../shared/contract/desktop.ts';
+import type { DesktopStatus } from '../../shared/contract/desktop.ts';
+import { DEFAULT_SETTINGS } from '../../shared/contract/desktop.ts';
 import { RequestFailure } from '../net/transport.ts';
 import { fakeTransport } from '../testing/transport.ts';
-import { createDesktop, useDesktop } from './desktop.ts';
+import { createDesktopClient, useDesktopStore } from './desktop.ts';
 
-const TOLD: DesktopTold = {
-  settings: { ...USUAL_SETTINGS, language: 'de' },
+const STATE: DesktopStatus = {
+  settings: { ...DEFAULT_SETTINGS, language: 'de' },
   startAtLogin: { on: true, fixed: false, sentence: null },
   languages: ['de-AT', 'en'],
   about: { version: '0.1.0', build: 'b', records: '/srv/shop' },
@@ -15,66 +15,66 @@ const TOLD: DesktopTold = {
 
 it("stores the desktop state and applies its language", async () => {
   const transport = fakeTransport();
-  const heard: unknown[] = [];
-  const asked = createDesktop(transport, (...language) => heard.push(language)).ask({ ask: 'look' });
-  expect(transport.asked[0]).toMatchObject({ request: 'desktop', params: { ask: 'look' } });
-  transport.asked[0]?.resolve(TOLD);
-  expect(await asked).toEqual(TOLD);
-  expect(useDesktop.getState().told).toEqual(TOLD);
-  expect(heard).toEqual([['de', ['de-AT', 'en']]]);
+  const applied: unknown[] = [];
+  const response = createDesktopClient(transport, (...language) => applied.push(language)).ask({ ask: 'look' });
+  expect(transport.requests[0]).toMatchObject({ request: 'desktop', params: { ask: 'look' } });
+  transport.requests[0]?.resolve(STATE);
+  expect(await response).toEqual(STATE);
+  expect(useDesktopStore.getState().state).toEqual(STATE);
+  expect(applied).toEqual([['de', ['de-AT', 'en']]]);
 });
 
 it.each([
   [
     'the request fails',
     (fake: ReturnType<typeof fakeTransport>) =>
-      fake.asked[0]?.reject(new RequestFailure('unavailable', 'gone')),
+      fake.requests[0]?.reject(new RequestFailure('unavailable', 'gone')),
   ],
   [
     'the response is invalid',
-    (fake: ReturnType<typeof fakeTransport>) => fake.asked[0]?.resolve({ settings: 7 }),
+    (fake: ReturnType<typeof fakeTransport>) => fake.requests[0]?.resolve({ settings: 7 }),
   ],
-])("keeps the last state if %s", async (_what, answer) => {
-  useDesktop.setState({ told: TOLD });
+])("keeps the last state if %s", async (_what, respond) => {
+  useDesktopStore.setState({ state: STATE });
   const transport = fakeTransport();
-  const asked = createDesktop(transport, () => expect.unreachable()).ask({ ask: 'openLogs' });
-  answer(transport);
-  expect(await asked).toBeNull();
-  expect(useDesktop.getState().told).toEqual(TOLD);
+  const response = createDesktopClient(transport, () => expect.unreachable()).ask({ ask: 'openLogs' });
+  respond(transport);
+  expect(await response).toBeNull();
+  expect(useDesktopStore.getState().state).toEqual(STATE);
 });
 
 describe("language choice", () => {
-  const desk = () => {
+  const setup = () => {
     const transport = fakeTransport();
-    const heard: string[] = [];
-    const desktop = createDesktop(transport, (choice) => heard.push(choice));
+    const applied: string[] = [];
+    const desktop = createDesktopClient(transport, (choice) => applied.push(choice));
     const choose = (language: 'de' | 'en') => desktop.ask({ ask: 'change', change: { language } });
-    const answer = (nth: number, language: 'de' | 'en') =>
-      transport.asked[nth]?.resolve({ ...TOLD, settings: { ...USUAL_SETTINGS, language } });
-    return { transport, heard, desktop, choose, answer };
+    const respond = (nth: number, language: 'de' | 'en') =>
+      transport.requests[nth]?.resolve({ ...STATE, settings: { ...DEFAULT_SETTINGS, language } });
+    return { transport, heard: applied, desktop, choose, answer: respond };
   };
 
   it("is sent on connect if it was made while the app was unreachable", async () => {
-    const { transport, heard, desktop, choose, answer } = desk();
+    const { transport, heard: applied, desktop, choose, answer: respond } = setup();
     const chosen = choose('de');
-    transport.asked[0]?.reject(new RequestFailure('unavailable', 'not yet'));
+    transport.requests[0]?.reject(new RequestFailure('unavailable', 'not yet'));
     expect(await chosen).toBeNull();
 
     const connected = desktop.connected();
-    expect(transport.asked[1]?.params).toEqual({ ask: 'change', change: { language: 'de' } });
-    answer(1, 'de');
+    expect(transport.requests[1]?.params).toEqual({ ask: 'change', change: { language: 'de' } });
+    respond(1, 'de');
     await connected;
-    expect(heard).toEqual(['de']);
+    expect(applied).toEqual(['de']);
     // The choice is sent only once.
     void desktop.connected();
-    expect(transport.asked[2]?.params).toEqual({ ask: 'look' });
+    expect(transport.requests[2]?.params).toEqual({ ask: 'look' });
   });
 
   it("is not overwritten by responses to older requests", async () => {
-    const { heard, desktop, choose, answer } = desk();
+    const { heard: applied, desktop, choose, answer: respond } = setup();
     const all = [desktop.connected(), choose('de'), choose('en'), choose('de')];
-    for (const [nth, language] of (['en', 'de', 'en', 'de'] as const).entries()) answer(nth, language);
+    for (const [nth, language] of (['en', 'de', 'en', 'de'] as const).entries()) respond(nth, language);
     await Promise.all(all);
-    expect(heard).toEqual(['de']);
+    expect(applied).toEqual(['de']);
   });
 });

@@ -1,45 +1,45 @@
 /** The desktop app's settings, as last reported by the main process. */
 import { createContext, useContext } from 'react';
 import { create } from 'zustand';
-import { DesktopTold } from '../../shared/contract/desktop.ts';
+import { DesktopStatus } from '../../shared/contract/desktop.ts';
 import type { DesktopParams } from '../../shared/contract/desktop.ts';
 import type { LanguageChoice } from '../../shared/words/language.ts';
 import type { Transport } from '../net/transport.ts';
 
 /** Null until the first response, and always null in a browser. */
-export const useDesktop = create<{ told: DesktopTold | null }>()(() => ({ told: null }));
+export const useDesktopStore = create<{ state: DesktopStatus | null }>()(() => ({ state: null }));
 
-export type Desktop = Readonly<{
+export type DesktopClient = Readonly<{
   /** Resolves with the resulting state, or null if the request fails. Never rejects. */
-  ask: (asked: DesktopParams) => Promise<DesktopTold | null>;
+  ask: (params: DesktopParams) => Promise<DesktopStatus | null>;
   /** Call after every connect to synchronise the settings. Never rejects. */
   connected: () => Promise<unknown>;
 }>;
 
 /** Receives the app's language setting and the system's preferred languages. */
-export type HearLanguage = (choice: LanguageChoice, preferred: readonly string[]) => void;
+export type LanguageListener = (choice: LanguageChoice, preferred: readonly string[]) => void;
 
 /** Returns the language that a request sets, or null. If such a request fails, it is resent on connect. */
-export const languageIn = (asked: DesktopParams): LanguageChoice | null =>
-  asked.ask === 'change' && 'language' in asked.change ? asked.change.language : null;
+export const requestedLanguage = (params: DesktopParams): LanguageChoice | null =>
+  params.ask === 'change' && 'language' in params.change ? params.change.language : null;
 
 /**
  * Calls `onLanguage` after every response so that the window follows the app's language, unless a newer
  * choice is still pending.
  */
-export function createDesktop(transport: Pick<Transport, 'request'>, hear: HearLanguage): Desktop {
+export function createDesktopClient(transport: Pick<Transport, 'request'>, onLanguage: LanguageListener): DesktopClient {
   /** The latest choice, until the app acknowledges it. */
-  let untold: Readonly<{ language: LanguageChoice }> | null = null;
-  const ask = async (asked: DesktopParams): Promise<DesktopTold | null> => {
-    const language = languageIn(asked);
+  let pendingChoice: Readonly<{ language: LanguageChoice }> | null = null;
+  const ask = async (params: DesktopParams): Promise<DesktopStatus | null> => {
+    const language = requestedLanguage(params);
     const chosen = language === null ? null : { language };
-    if (chosen !== null) untold = chosen;
+    if (chosen !== null) pendingChoice = chosen;
     try {
-      const told = DesktopTold.parse(await transport.request('desktop', asked));
-      useDesktop.setState({ told });
-      if (untold === chosen) untold = null;
-      if (untold === null) hear(told.settings.language, told.languages);
-      return told;
+      const state = DesktopStatus.parse(await transport.request('desktop', params));
+      useDesktopStore.setState({ state });
+      if (pendingChoice === chosen) pendingChoice = null;
+      if (pendingChoice === null) onLanguage(state.settings.language, state.languages);
+      return state;
     } catch {
       return null;
     }
@@ -47,13 +47,13 @@ export function createDesktop(transport: Pick<Transport, 'request'>, hear: HearL
   return {
     ask,
     connected: () =>
-      ask(untold === null ? { ask: 'look' } : { ask: 'change', change: { language: untold.language } }),
+      ask(pendingChoice === null ? { ask: 'look' } : { ask: 'change', change: { language: pendingChoice.language } }),
   };
 }
 
-export const DesktopContext = createContext<Desktop | null>(null);
+export const DesktopContext = createContext<DesktopClient | null>(null);
 
 /** Returns the desktop client, or null in a browser. */
-export function useApp(): Desktop | null {
+export function useDesktopClient(): DesktopClient | null {
   return useContext(DesktopContext);
 }

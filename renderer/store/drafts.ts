@@ -5,20 +5,20 @@
  */
 import { useEffect, useState } from 'react';
 import { z } from 'zod';
-import { browserClaims, browserStorage } from './browser.ts';
-import { LET_GO_MS } from './claims.ts';
-import type { Claims } from './claims.ts';
+import { windowLocks, browserStorage } from './browser.ts';
+import { LOCK_RELEASE_GRACE_MS } from './claims.ts';
+import type { WindowLocks } from './claims.ts';
 import { newKey } from './commander.ts';
-import { useDesk } from './desk.ts';
+import { useUiStore } from './desk.ts';
 import type { Draft, OpenDialog } from './desk.ts';
-import { createDraftShelf } from './draft-shelf.ts';
-import type { DraftShelf, KeptDraft } from './draft-shelf.ts';
-import { dropFiles } from './kept-file.ts';
-import { shopHere } from './shop-here.ts';
+import { createDraftStorage } from './draft-shelf.ts';
+import type { DraftStorage, StoredDraft } from './draft-shelf.ts';
+import { deleteDraftFiles } from './kept-file.ts';
+import { getCurrentShopId } from './shop-here.ts';
 
 const text = z.string();
 /** The parameters of each dialog. The mapped type keeps this exhaustive. */
-const ABOUT: { [F in OpenDialog['form']]: z.ZodRawShape } = {
+const DIALOG_PARAMS: { [F in OpenDialog['form']]: z.ZodRawShape } = {
   'printer.create': {},
   'filament.create': {},
   import: {},
@@ -51,147 +51,147 @@ const ABOUT: { [F in OpenDialog['form']]: z.ZodRawShape } = {
   'member.replace': { id: text },
   'member.remove': { id: text },
 };
-const Form = z.object({ form: z.enum(Object.keys(ABOUT) as OpenDialog['form'][]) });
+const Form = z.object({ form: z.enum(Object.keys(DIALOG_PARAMS) as OpenDialog['form'][]) });
 
-const DIALOG = 'dialog:';
-const ofDialog = (dialog: OpenDialog) => DIALOG + JSON.stringify(dialog);
+const DIALOG_PREFIX = 'dialog:';
+const toDialogKey = (dialog: OpenDialog) => DIALOG_PREFIX + JSON.stringify(dialog);
 
 /** Parses a draft's `of` key. Returns null if it is not a valid dialog. */
-export function dialogOf(of: string): OpenDialog | null {
-  if (!of.startsWith(DIALOG)) return null;
+export function parseDialogKey(of: string): OpenDialog | null {
+  if (!of.startsWith(DIALOG_PREFIX)) return null;
   try {
-    const found: unknown = JSON.parse(of.slice(DIALOG.length));
+    const found: unknown = JSON.parse(of.slice(DIALOG_PREFIX.length));
     const { form } = Form.parse(found);
     // The table pairs each form with its parameters, which TypeScript cannot correlate across the union.
-    return z.object({ form: z.literal(form), ...ABOUT[form] }).parse(found) as unknown as OpenDialog;
+    return z.object({ form: z.literal(form), ...DIALOG_PARAMS[form] }).parse(found) as unknown as OpenDialog;
   } catch {
     return null;
   }
 }
 
-export type Drafts = Readonly<{ shelf: DraftShelf; claims: Claims }>;
+export type DraftDeps = Readonly<{ draftStorage: DraftStorage; locks: WindowLocks }>;
 
 /** Locks and returns the newest orphaned draft that matches. */
 async function adopt(
-  { shelf, claims }: Drafts,
-  wanted: (draft: KeptDraft) => boolean,
-): Promise<readonly [id: string, draft: KeptDraft] | null> {
-  for (const [id, draft] of shelf.all()) {
-    if (claims.has(id) || !wanted(draft) || !(await claims.take(id))) continue;
+  { draftStorage, locks: claims }: DraftDeps,
+  matches: (draft: StoredDraft) => boolean,
+): Promise<readonly [id: string, draft: StoredDraft] | null> {
+  for (const [id, draft] of draftStorage.all()) {
+    if (claims.has(id) || !matches(draft) || !(await claims.acquire(id))) continue;
     // The previous owner may have submitted it in the meantime.
-    const still = shelf.all().find(([each]) => each === id);
-    if (still) return still;
+    const current = draftStorage.all().find(([storedId]) => storedId === id);
+    if (current) return current;
     claims.release(id);
   }
   return null;
 }
 
-const draftOf = ({ of: _, at: __, ...draft }: KeptDraft): Draft => draft;
-const isSame = (kept: KeptDraft | undefined, { values, doubt, lost }: Draft) =>
-  kept !== undefined &&
-  JSON.stringify([kept.values, kept.doubt, kept.lost]) === JSON.stringify([values, doubt, lost]);
+const draftOf = ({ of: _, at: __, ...draft }: StoredDraft): Draft => draft;
+const isSame = (stored: StoredDraft | undefined, { values, doubt, lost }: Draft) =>
+  stored !== undefined &&
+  JSON.stringify([stored.values, stored.doubt, stored.lost]) === JSON.stringify([values, doubt, lost]);
 
-type Desk = Pick<typeof useDesk, 'getState' | 'setState' | 'subscribe'>;
+type UiStore = Pick<typeof useUiStore, 'getState' | 'setState' | 'subscribe'>;
 
 /** Starts persisting the open dialog's draft, and restores one left by a closed window. */
-export async function keepDialogs(drafts: Drafts, desk: Desk, now: () => number = Date.now): Promise<void> {
-  const { shelf, claims } = drafts;
+export async function persistDrafts(drafts: DraftDeps, ui: UiStore, now: () => number = Date.now): Promise<void> {
+  const { draftStorage, locks: claims } = drafts;
   const put = () => {
-    const { dialog, draft, draftId } = desk.getState();
+    const { dialog, draft, draftId } = ui.getState();
     if (dialog === null || draftId === null || !claims.has(draftId)) return;
     const isEmpty = draft === null || (draft.doubt === null && Object.keys(draft.values).length === 0);
-    if (isEmpty) shelf.remove(draftId);
+    if (isEmpty) draftStorage.remove(draftId);
     // Restoring a draft must not update its timestamp.
-    else if (!isSame(shelf.all().find(([id]) => id === draftId)?.[1], draft))
-      shelf.put(draftId, { of: ofDialog(dialog), at: now(), ...draft });
+    else if (!isSame(draftStorage.all().find(([id]) => id === draftId)?.[1], draft))
+      draftStorage.put(draftId, { of: toDialogKey(dialog), at: now(), ...draft });
   };
-  const claim = async (id: string, patienceMs = 0) => {
-    const isOurs = await claims.take(id, patienceMs);
-    if (!isOurs || desk.getState().draftId === id) put();
+  const claim = async (id: string, timeoutMs = 0) => {
+    const acquired = await claims.acquire(id, timeoutMs);
+    if (!acquired || ui.getState().draftId === id) put();
     else {
       // The dialog was closed while waiting for the lock.
-      shelf.remove(id);
+      draftStorage.remove(id);
       claims.release(id);
     }
-    return isOurs;
+    return acquired;
   };
-  desk.subscribe((desk, before) => {
-    if (before.draftId !== null && before.draftId !== desk.draftId && claims.has(before.draftId)) {
-      shelf.remove(before.draftId);
+  ui.subscribe((ui, before) => {
+    if (before.draftId !== null && before.draftId !== ui.draftId && claims.has(before.draftId)) {
+      draftStorage.remove(before.draftId);
       claims.release(before.draftId);
     }
-    if (desk.draftId !== null && desk.draftId !== before.draftId) void claim(desk.draftId);
-    else if (desk.draft !== before.draft) put();
+    if (ui.draftId !== null && ui.draftId !== before.draftId) void claim(ui.draftId);
+    else if (ui.draft !== before.draft) put();
   });
 
-  const { dialog, draftId: own } = desk.getState();
-  if (dialog !== null && own === null) {
+  const { dialog, draftId: ownId } = ui.getState();
+  if (dialog !== null && ownId === null) {
     // The dialog was opened by an older build without draft ids.
-    desk.setState({ draftId: newKey() });
+    ui.setState({ draftId: newKey() });
     return;
   }
-  if (own !== null) {
+  if (ownId !== null) {
     // A duplicated tab leaves the draft to the original and takes a new id.
-    if (!(await claim(own, LET_GO_MS)) && desk.getState().draftId === own)
-      desk.setState({ draftId: newKey() });
+    if (!(await claim(ownId, LOCK_RELEASE_GRACE_MS)) && ui.getState().draftId === ownId)
+      ui.setState({ draftId: newKey() });
     return;
   }
-  const left = await adopt(drafts, ({ of }) => dialogOf(of) !== null);
-  if (left === null) return;
-  const [id, kept] = left;
-  if (desk.getState().dialog === null)
-    desk.setState({ dialog: dialogOf(kept.of), draft: draftOf(kept), draftId: id });
+  const orphan = await adopt(drafts, ({ of }) => parseDialogKey(of) !== null);
+  if (orphan === null) return;
+  const [id, stored] = orphan;
+  if (ui.getState().dialog === null)
+    ui.setState({ dialog: parseDialogKey(stored.of), draft: draftOf(stored), draftId: id });
   else claims.release(id);
 }
 
-const shelf = createDraftShelf(browserStorage(), shopHere);
-const here: Drafts = {
-  shelf: {
-    ...shelf,
+const draftStorage = createDraftStorage(browserStorage(), getCurrentShopId);
+const windowDrafts: DraftDeps = {
+  draftStorage: {
+    ...draftStorage,
     remove(id) {
-      shelf.remove(id);
-      const left = new Set(shelf.ids());
-      void dropFiles((draft) => !left.has(draft));
+      draftStorage.remove(id);
+      const orphan = new Set(draftStorage.ids());
+      void deleteDraftFiles((draft) => !orphan.has(draft));
     },
   },
-  claims: browserClaims,
+  locks: windowLocks,
 };
 
 /** Runs `persistDrafts` for this window. Call once the shop is known. */
-export const startDrafts = (): Promise<void> => keepDialogs(here, useDesk);
+export const startDrafts = (): Promise<void> => persistDrafts(windowDrafts, useUiStore);
 
-export type Offered = Readonly<{ at: number; goOn: () => void; forget: () => void }>;
+export type RecoverableDraft = Readonly<{ at: number; restore: () => void; discard: () => void }>;
 
 /** Returns an orphaned draft of the open form and record, if the form was opened empty. */
-export function useOffered(): Offered | null {
-  const [left, setLeft] = useState<readonly [string, KeptDraft] | null>(null);
+export function useRecoverableDraft(): RecoverableDraft | null {
+  const [orphan, setOrphan] = useState<readonly [string, StoredDraft] | null>(null);
   useEffect(() => {
-    const { dialog, draft } = useDesk.getState();
+    const { dialog, draft } = useUiStore.getState();
     if (dialog === null || draft !== null) return undefined;
-    let isOver = false;
+    let cancelled = false;
     let claimed: string | null = null;
-    void adopt(here, ({ of }) => of === ofDialog(dialog)).then((found) => {
+    void adopt(windowDrafts, ({ of }) => of === toDialogKey(dialog)).then((found) => {
       if (found === null) return;
-      if (isOver) here.claims.release(found[0]);
+      if (cancelled) windowDrafts.locks.release(found[0]);
       else {
         [claimed] = found;
-        setLeft(found);
+        setOrphan(found);
       }
     });
     return () => {
-      isOver = true;
-      if (claimed !== null && claimed !== useDesk.getState().draftId) here.claims.release(claimed);
+      cancelled = true;
+      if (claimed !== null && claimed !== useUiStore.getState().draftId) windowDrafts.locks.release(claimed);
     };
   }, []);
-  if (left === null) return null;
-  const [id, kept] = left;
+  if (orphan === null) return null;
+  const [id, stored] = orphan;
   return {
-    at: kept.at,
-    goOn: () => useDesk.setState({ draft: draftOf(kept), draftId: id }),
-    forget() {
-      here.shelf.remove(id);
-      here.claims.release(id);
-      setLeft(null);
+    at: stored.at,
+    restore: () => useUiStore.setState({ draft: draftOf(stored), draftId: id }),
+    discard() {
+      windowDrafts.draftStorage.remove(id);
+      windowDrafts.locks.release(id);
+      setOrphan(null);
     },
   };
 }

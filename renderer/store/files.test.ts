@@ -2,13 +2,13 @@ import { describe, expect, it, vi } from 'vitest';
 import { MAX_FILE_BYTES } from '../../shared/contract/limits.ts';
 import { RequestFailure } from '../net/transport.ts';
 import { fakeTransport } from '../testing/transport.ts';
-import { createFiles } from './files.ts';
+import { createFileClient } from './files.ts';
 
-const open = (own: Parameters<typeof createFiles>[1] = null) => {
+const open = (browser: Parameters<typeof createFileClient>[1] = null) => {
   const transport = fakeTransport();
-  return { transport, files: createFiles(transport, own) };
+  return { transport, files: createFileClient(transport, browser) };
 };
-const asked = async ({ asked: requests }: ReturnType<typeof fakeTransport>) => {
+const firstRequest = async ({ requests }: ReturnType<typeof fakeTransport>) => {
   await vi.waitFor(() => expect(requests).toHaveLength(1));
   return requests[0]!; // Checked by `waitFor` above.
 };
@@ -17,8 +17,8 @@ describe("import preview", () => {
   it("sends every byte of the file", async () => {
     const { transport, files } = open();
     const bytes = Uint8Array.from({ length: 100_000 }, (_, n) => n % 256);
-    void files.look(new Blob([bytes]), 'jobs');
-    const { request, params } = await asked(transport);
+    void files.preview(new Blob([bytes]), 'jobs');
+    const { request, params } = await firstRequest(transport);
     expect(request).toBe('plan');
     expect(params).toMatchObject({ kind: 'jobs' });
     expect((params as { file: string }).file === Buffer.from(bytes).toString('base64')).toBe(true);
@@ -26,15 +26,15 @@ describe("import preview", () => {
 
   it("reports why a file cannot be previewed", async () => {
     const { transport, files } = open();
-    const large = await files.look(new Blob([new Uint8Array(MAX_FILE_BYTES + 1)]), null);
+    const large = await files.preview(new Blob([new Uint8Array(MAX_FILE_BYTES + 1)]), null);
     expect(large).toMatchObject({
       why: { code: 'tooLarge', bytes: MAX_FILE_BYTES + 1 },
     });
-    const gone = { size: 3, arrayBuffer: () => Promise.reject(new Error('gone')) } as unknown as Blob;
-    expect(await files.look(gone, null)).toEqual({ ok: false, why: { code: 'unreadable' } });
-    const cut = files.look(new Blob(['x']), null);
-    (await asked(transport)).reject(new RequestFailure('unavailable', 'The connection was lost.'));
-    expect(await cut).toEqual({ ok: false, why: { code: 'unavailable' } });
+    const unreadable = { size: 3, arrayBuffer: () => Promise.reject(new Error('gone')) } as unknown as Blob;
+    expect(await files.preview(unreadable, null)).toEqual({ ok: false, why: { code: 'unreadable' } });
+    const interrupted = files.preview(new Blob(['x']), null);
+    (await firstRequest(transport)).reject(new RequestFailure('unavailable', 'The connection was lost.'));
+    expect(await interrupted).toEqual({ ok: false, why: { code: 'unavailable' } });
   });
 });
 
@@ -61,7 +61,7 @@ describe("export", () => {
   it("delegates to the save dialog in the desktop app", async () => {
     const { transport, files } = open();
     const saving = files.save('jobs');
-    const { request, params, resolve } = await asked(transport);
+    const { request, params, resolve } = await firstRequest(transport);
     expect([request, params]).toEqual(['save', { what: 'jobs' }]);
     resolve({ outcome: 'failed', sentence: 'Not saved: the disk is full.' });
     expect(await saving).toEqual({ code: 'said', sentence: 'Not saved: the disk is full.' });

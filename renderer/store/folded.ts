@@ -3,23 +3,23 @@ import { create } from 'zustand';
 import { z } from 'zod';
 
 const KEY = 'printraft.folded';
-const Kept = z.array(z.string());
+const StoredGroups = z.array(z.string());
 
-function stored(): ReadonlySet<string> {
+function loadGroups(): ReadonlySet<string> {
   try {
-    return new Set(Kept.parse(JSON.parse(localStorage.getItem(KEY) ?? '[]')));
+    return new Set(StoredGroups.parse(JSON.parse(localStorage.getItem(KEY) ?? '[]')));
   } catch {
     return new Set();
   }
 }
 
-export const useFolded = create<{ groups: ReadonlySet<string> }>()(() => ({ groups: stored() }));
+export const useCollapsedGroups = create<{ groups: ReadonlySet<string> }>()(() => ({ groups: loadGroups() }));
 
-export function fold(group: string, folded: boolean): void {
-  const groups = new Set(useFolded.getState().groups);
-  if (folded) groups.add(group);
+export function setGroupCollapsed(group: string, collapsed: boolean): void {
+  const groups = new Set(useCollapsedGroups.getState().groups);
+  if (collapsed) groups.add(group);
   else groups.delete(group);
-  useFolded.setState({ groups });
+  useCollapsedGroups.setState({ groups });
   try {
     localStorage.setItem(KEY, JSON.stringify([...groups]));
   } catch {

@@ -7,7 +7,7 @@ import type { Replica } from './replica.ts';
 export const useFreshness = create<{ until: number | null }>()(() => ({ until: null }));
 
 /** Updates the freshness from the replica until the returned function is called. */
-export function followFreshness(replica: StoreApi<Replica>, now: () => number = Date.now): () => void {
+export function trackFreshness(replica: StoreApi<Replica>, now: () => number = Date.now): () => void {
   return replica.subscribe((next, before) => {
     if (next.connection === before.connection && next.health === before.health) return;
     useFreshness.setState(({ until }) => ({ until: freshUntil(until, next, now()) }));

@@ -4,12 +4,12 @@
  */
 import { createStore } from 'zustand';
 import type { StoreApi } from 'zustand';
-import { mentions, wantedIn, wordsIn } from '../../shared/domain/job-search.ts';
+import { matchesTerms, normaliseQuery, splitTerms } from '../../shared/domain/job-search.ts';
 import type { Job } from '../../shared/domain/model.ts';
-import type { HistoryQuery, Searcher } from './reader.ts';
+import type { HistoryQuery, ArchiveSearcher } from './reader.ts';
 import type { Replica } from './replica.ts';
 
-export type HistoryView = Readonly<{
+export type HistorySearchState = Readonly<{
   found: readonly Job[];
   looking: boolean;
   /** Whether the last request failed. */
@@ -18,99 +18,99 @@ export type HistoryView = Readonly<{
   looked: Readonly<{ through: number; of: number }> | null;
 }>;
 
-export type History = Readonly<{
-  store: StoreApi<HistoryView>;
+export type HistorySearch = Readonly<{
+  store: StoreApi<HistorySearchState>;
   /** Starts a new search; null clears it. */
-  look: (query: HistoryQuery | null) => void;
+  setQuery: (query: HistoryQuery | null) => void;
   /** Loads more results, or retries after a failure. */
   more: () => void;
   /** Adds newly archived jobs and retries after a reconnect, until the returned function is called. */
   follow: () => () => void;
 }>;
 
-const STEP = 50;
+const PAGE_SIZE = 50;
 /** Minimum interval between checks for newly archived jobs. */
-const PAUSE_MS = 2_000;
+const REFRESH_INTERVAL_MS = 2_000;
 
-const NOTHING: HistoryView = { found: [], looking: false, failed: false, looked: null };
+const EMPTY: HistorySearchState = { found: [], looking: false, failed: false, looked: null };
 
-export function openHistory(
-  { search }: Searcher,
+export function createHistorySearch(
+  { search }: ArchiveSearcher,
   replica: Pick<StoreApi<Replica>, 'getState' | 'subscribe'>,
-  pauseMs = PAUSE_MS,
-): History {
-  const store = createStore<HistoryView>(() => NOTHING);
+  pauseMs = REFRESH_INTERVAL_MS,
+): HistorySearch {
+  const store = createStore<HistorySearchState>(() => EMPTY);
   let query: HistoryQuery | null = null;
   /** The cursor; null starts at the newest job. */
   let next: number | null = null;
-  let goal = STEP;
-  let asking = false;
+  let targetCount = PAGE_SIZE;
+  let fetching = false;
 
-  const ask = async () => {
-    if (asking) return;
-    asking = true;
+  const fetchResults = async () => {
+    if (fetching) return;
+    fetching = true;
     while (query !== null && store.getState().looking) {
-      const asked = query;
+      const sentQuery = query;
       const isFirst = store.getState().looked === null;
-      const room = isFirst ? STEP : Math.max(1, goal - store.getState().found.length);
+      const limit = isFirst ? PAGE_SIZE : Math.max(1, targetCount - store.getState().found.length);
       try {
-        const answer = await search(asked, next, room);
-        if (query !== asked) continue;
+        const response = await search(sentQuery, next, limit);
+        if (query !== sentQuery) continue;
         // A refresh may already have added some of these jobs.
-        const found = distinct([...(isFirst ? [] : store.getState().found), ...answer.records]);
-        next = answer.next;
-        const looked = { through: answer.length - (next ?? 0), of: answer.length };
-        store.setState({ found, looked, looking: next !== null && found.length < goal, failed: false });
+        const found = distinct([...(isFirst ? [] : store.getState().found), ...response.records]);
+        next = response.next;
+        const looked = { through: response.length - (next ?? 0), of: response.length };
+        store.setState({ found, looked, looking: next !== null && found.length < targetCount, failed: false });
       } catch {
-        if (query === asked) store.setState({ looking: false, failed: true });
+        if (query === sentQuery) store.setState({ looking: false, failed: true });
       }
     }
-    asking = false;
+    fetching = false;
   };
 
   const more = () => {
     const { looking, found, looked } = store.getState();
     if (query === null || looking || (looked !== null && next === null)) return;
-    if (looked !== null && found.length >= goal) goal = found.length + STEP;
+    if (looked !== null && found.length >= targetCount) targetCount = found.length + PAGE_SIZE;
     store.setState({ looking: true, failed: false });
-    void ask();
+    void fetchResults();
   };
 
   return {
     store,
-    look(wanted) {
-      if (isSame(query, wanted)) return;
-      query = wanted;
+    setQuery(newQuery) {
+      if (isSame(query, newQuery)) return;
+      query = newQuery;
       next = null;
-      goal = STEP;
-      if (wanted === null) store.setState(NOTHING);
+      targetCount = PAGE_SIZE;
+      if (newQuery === null) store.setState(EMPTY);
       else {
         // Keep the results that still match until the response arrives.
-        const still = wordsIn(wantedIn(wanted.text));
+        const terms = splitTerms(normaliseQuery(newQuery.text));
         const { tables } = replica.getState();
         store.setState(({ found }) => ({
-          ...{ ...NOTHING, looking: true, found: found.filter((job) => mentions(job, still, tables)) },
+          ...{ ...EMPTY, looking: true, found: found.filter((job) => matchesTerms(job, terms, tables)) },
         }));
       }
-      void ask();
+      void fetchResults();
     },
     more,
     follow() {
       let timer: ReturnType<typeof setTimeout> | undefined;
-      const takeIn = async () => {
+      const refresh = async () => {
         timer = undefined;
-        const asked = query;
-        if (asked === null || store.getState().looked === null) return;
+        const sentQuery = query;
+        if (sentQuery === null || store.getState().looked === null) return;
         try {
-          const { records } = await search(asked, null, STEP);
-          if (query === asked) store.setState(({ found }) => ({ found: distinct([...records, ...found]) }));
+          const { records } = await search(sentQuery, null, PAGE_SIZE);
+          if (query === sentQuery) store.setState(({ found }) => ({ found: distinct([...records, ...found]) }));
         } catch {
           // Retried on the next change.
         }
       };
       const unsubscribe = replica.subscribe((now, before) => {
         if (now.live && !before.live && store.getState().failed) more();
-        if (now.index !== before.index && query !== null) timer ??= setTimeout(() => void takeIn(), pauseMs);
+        if (now.index !== before.index && query !== null) timer ??= setTimeout(() => void refresh(), pauseMs);
       });
       return () => {
         clearTimeout(timer);
@@ -128,6 +128,6 @@ function distinct(jobs: readonly Job[]): readonly Job[] {
   return [...byId.values()];
 }
 
-function isSame(one: HistoryQuery | null, other: HistoryQuery | null): boolean {
-  return JSON.stringify(one) === JSON.stringify(other);
+function isSame(a: HistoryQuery | null, b: HistoryQuery | null): boolean {
+  return JSON.stringify(a) === JSON.stringify(b);
 }

@@ -9,18 +9,18 @@ export type JobsView = Readonly<{ view: JobView; from: string; to: string }>;
 
 const KEY = 'printraft.jobs';
 
-function stored(): JobView {
+function loadView(): JobView {
   try {
-    const kept = localStorage.getItem(KEY);
-    return JOB_VIEWS.find((view) => view === kept) ?? 'table';
+    const saved = localStorage.getItem(KEY);
+    return JOB_VIEWS.find((view) => view === saved) ?? 'table';
   } catch {
     return 'table';
   }
 }
 
-export const useJobsView = create<JobsView>()(() => ({ view: stored(), from: '', to: '' }));
+export const useJobsView = create<JobsView>()(() => ({ view: loadView(), from: '', to: '' }));
 
-export function chooseJobView(view: JobView): void {
+export function setJobView(view: JobView): void {
   useJobsView.setState({ view });
   try {
     localStorage.setItem(KEY, view);
@@ -29,6 +29,6 @@ export function chooseJobView(view: JobView): void {
   }
 }
 
-export function chooseDays(days: Partial<Pick<JobsView, 'from' | 'to'>>): void {
+export function setDateRange(days: Partial<Pick<JobsView, 'from' | 'to'>>): void {
   useJobsView.setState(days);
 }

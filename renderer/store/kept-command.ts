@@ -7,7 +7,7 @@ import { CommandSchema } from '../../shared/domain/commands.ts';
 import type { CommandInput } from '../../shared/domain/commands.ts';
 
 /** Idempotency keys last a day. A later retry would apply the command again. */
-export const MAX_DOUBT_MS = 86_400_000 / 2;
+export const MAX_RETRY_AGE_MS = 86_400_000 / 2;
 /** In characters. Fits any single form, but not a batch of hundreds of commands. */
 const MAX_LENGTH = 32_768;
 
@@ -15,23 +15,23 @@ const MAX_LENGTH = 32_768;
 export const SentCommand = z.custom<CommandInput>((command) => CommandSchema.safeParse(command).success);
 
 /** The shop id: empty on an unjoined workstation, absent in entries from older versions. */
-export const OfShop = { shop: z.string().optional() };
-export type OfShop = Readonly<{ shop?: string | undefined }>;
+export const ShopScoped = { shop: z.string().optional() };
+export type ShopScoped = Readonly<{ shop?: string | undefined }>;
 
 /** Returns the current shop id, or null if it is not yet known. */
-export type ShopHere = () => string | null;
+export type GetShopId = () => string | null;
 
 /** Whether an entry may be shown or retried in the current shop. */
-export const isOf = ({ shop }: OfShop, here: string | null): boolean => shop === undefined || shop === here;
+export const belongsToShop = ({ shop }: ShopScoped, shopId: string | null): boolean => shop === undefined || shop === shopId;
 
 /** Returns the ids of the entries whose keys start with `prefix`. */
-export function idsIn(storage: Storage, prefix: string): readonly string[] {
+export function listStoredIds(storage: Storage, prefix: string): readonly string[] {
   const names = Array.from({ length: storage.length }, (_, n) => storage.key(n) ?? '');
   return names.filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length));
 }
 
 /** Returns the entry, or null if it is missing or invalid. */
-export function readKept<T>(schema: z.ZodType<T>, storage: Storage | null, name: string): T | null {
+export function readStored<T>(schema: z.ZodType<T>, storage: Storage | null, name: string): T | null {
   try {
     return schema.safeParse(JSON.parse(storage?.getItem(name) ?? '')).data ?? null;
   } catch {
@@ -42,8 +42,8 @@ export function readKept<T>(schema: z.ZodType<T>, storage: Storage | null, name:
 /**
  * Stores an entry for the current shop. Returns false if it is too large or storage is unavailable or full.
  */
-export function writeKept(storage: Storage | null, name: string, what: object, here: string | null): boolean {
-  const text = JSON.stringify({ ...what, ...(here !== null && { shop: here }) });
+export function writeStored(storage: Storage | null, name: string, value: object, shopId: string | null): boolean {
+  const text = JSON.stringify({ ...value, ...(shopId !== null && { shop: shopId }) });
   if (text.length > MAX_LENGTH) return false;
   try {
     storage?.setItem(name, text);

@@ -9,30 +9,30 @@ let opened: ReturnType<typeof createStore> | null = null;
 const files = () => (opened ??= createStore('printraft', 'files'));
 
 /** Does nothing if `draftId` is null. Never rejects. */
-export async function keepFile(draft: string | null, file: File): Promise<void> {
-  if (draft === null) return;
+export async function saveDraftFile(draftId: string | null, file: File): Promise<void> {
+  if (draftId === null) return;
   try {
-    await set(draft, file, files());
+    await set(draftId, file, files());
   } catch {
     // Storage is full or unavailable. Delete the previous file so that it is not restored instead.
-    await dropFiles((id) => id === draft);
+    await deleteDraftFiles((id) => id === draftId);
   }
 }
 
 /** Returns the file as it was when chosen, or null if it is unavailable. Never rejects. */
-export async function keptFile(draft: string): Promise<File | null> {
+export async function loadDraftFile(draftId: string): Promise<File | null> {
   try {
-    return (await get<File>(draft, files())) ?? null;
+    return (await get<File>(draftId, files())) ?? null;
   } catch {
     return null;
   }
 }
 
 /** Deletes the files whose draft id satisfies `isStale`. Never rejects. */
-export async function dropFiles(isGone: (draft: string) => boolean): Promise<void> {
+export async function deleteDraftFiles(isStale: (draftId: string) => boolean): Promise<void> {
   try {
-    const gone = (await keys<string>(files())).filter(isGone);
-    if (gone.length > 0) await delMany(gone, files());
+    const stale = (await keys<string>(files())).filter(isStale);
+    if (stale.length > 0) await delMany(stale, files());
   } catch {
     // Left for the next clean-up.
   }

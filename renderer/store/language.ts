@@ -3,54 +3,54 @@
  * the app setting takes precedence because it also covers menus and notifications.
  */
 import { create } from 'zustand';
-import { LANGUAGE_CHOICES, speechFor } from '../../shared/words/language.ts';
+import { LANGUAGE_CHOICES, resolveLocale } from '../../shared/words/language.ts';
 import type { LanguageChoice } from '../../shared/words/language.ts';
-import { createWords } from '../../shared/words/words.ts';
-import type { Words } from '../../shared/words/words.ts';
+import { createTranslator } from '../../shared/words/words.ts';
+import type { Translator } from '../../shared/words/words.ts';
 
 const KEY = 'printraft.language';
 
-function stored(): LanguageChoice {
+function loadChoice(): LanguageChoice {
   try {
-    const kept = localStorage.getItem(KEY);
-    return LANGUAGE_CHOICES.find((choice) => choice === kept) ?? 'system';
+    const saved = localStorage.getItem(KEY);
+    return LANGUAGE_CHOICES.find((choice) => choice === saved) ?? 'system';
   } catch {
     return 'system';
   }
 }
 
-type Speaking = Readonly<{
+type LanguageState = Readonly<{
   choice: LanguageChoice;
   /** The system's BCP 47 tags, most preferred first. */
   preferred: readonly string[];
-  words: Words;
+  translator: Translator;
 }>;
 
-export const useLanguage = create<Speaking>()(() => {
-  const choice = stored();
+export const useLanguage = create<LanguageState>()(() => {
+  const choice = loadChoice();
   const preferred = typeof navigator === 'undefined' ? [] : navigator.languages;
-  return { choice, preferred, words: createWords(speechFor(choice, preferred)) };
+  return { choice, preferred, translator: createTranslator(resolveLocale(choice, preferred)) };
 });
 
 /** Returns the translator. The component re-renders when the language changes. */
-export function useWords(): Words {
-  return useLanguage(({ words }) => words);
+export function useTranslator(): Translator {
+  return useLanguage(({ translator }) => translator);
 }
 
 /** Sets the document language for the browser and screen readers. */
-export function applyLanguage({ locale }: Words): void {
+export function applyLanguage({ locale }: Translator): void {
   document.documentElement.lang = locale;
 }
 
 /** @param preferred overrides the system languages reported by the browser */
-export function chooseLanguage(choice: LanguageChoice, preferred?: readonly string[]): void {
-  const known = useLanguage.getState();
-  const speech = speechFor(choice, preferred ?? known.preferred);
-  const isSame = speech.language === known.words.language && speech.locale === known.words.locale;
+export function setLanguage(choice: LanguageChoice, preferred?: readonly string[]): void {
+  const current = useLanguage.getState();
+  const resolved = resolveLocale(choice, preferred ?? current.preferred);
+  const isSame = resolved.language === current.translator.language && resolved.locale === current.translator.locale;
   // A new translator would re-render everything.
-  const words = isSame ? known.words : createWords(speech);
-  useLanguage.setState({ choice, preferred: preferred ?? known.preferred, words });
-  applyLanguage(words);
+  const translator = isSame ? current.translator : createTranslator(resolved);
+  useLanguage.setState({ choice, preferred: preferred ?? current.preferred, translator });
+  applyLanguage(translator);
   try {
     localStorage.setItem(KEY, choice);
   } catch {

@@ -1,14 +1,14 @@
 /** Closes a form whose submission may still be unconfirmed. */
-import { closeDialog, type Doubt, setNotice } from './desk.ts';
-import { unanswered } from './unanswered.ts';
+import { closeDialog, type UnconfirmedCommand, setNotice } from './desk.ts';
+import { unconfirmedCommands } from './unanswered.ts';
 
 /**
  * @param unconfirmed if not null, is persisted and offered for retry in a page-level notice
  * @param text the text of that notice
  */
-export function leaveForm(doubt: Doubt | null, text: string): void {
+export function closeForm(unconfirmed: UnconfirmedCommand | null, text: string): void {
   closeDialog();
-  if (doubt === null) return;
-  unanswered.put(doubt.key, doubt.command);
-  setNotice('page', { text, doubt });
+  if (unconfirmed === null) return;
+  unconfirmedCommands.put(unconfirmed.key, unconfirmed.command);
+  setNotice('page', { text, doubt: unconfirmed });
 }

@@ -1,31 +1,31 @@
 import { createContext, useContext, useState } from 'react';
-import type { Action, Managed } from '../../shared/contract/membership.ts';
-import { membershipWords } from '../../shared/contract/membership-words.ts';
-import { useWords } from './language.ts';
-import type { TellingManager } from './telling-members.ts';
+import type { MembershipAction, MembershipResult } from '../../shared/contract/membership.ts';
+import { formatMembershipMessage } from '../../shared/contract/membership-words.ts';
+import { useTranslator } from './language.ts';
+import type { UndoableMembershipClient } from './telling-members.ts';
 
-export const ManagerContext = createContext<TellingManager | null>(null);
+export const MembershipClientContext = createContext<UndoableMembershipClient | null>(null);
 
-export type Managing = Readonly<{
+export type MembershipActionState = Readonly<{
   /** Whether a request is in flight. */
   busy: boolean;
   /** The last request's error, or null. */
   sentence: string | null;
   /** Sends the action and resolves with the localised result. */
-  manage: (action: Action) => Promise<Managed>;
+  manage: (action: MembershipAction) => Promise<MembershipResult>;
 }>;
 
 /** Returns the client that makes and undoes membership changes. */
-export function useManager(): TellingManager {
-  const manager = useContext(ManagerContext);
-  if (!manager) throw new Error('Missing MembershipClientContext provider.');
-  return manager;
+export function useMembershipClient(): UndoableMembershipClient {
+  const client = useContext(MembershipClientContext);
+  if (!client) throw new Error('Missing MembershipClientContext provider.');
+  return client;
 }
 
 /** Runs membership actions one at a time, with busy and error state. */
-export function useManaging(): Managing {
-  const manager = useManager();
-  const words = useWords();
+export function useMembershipAction(): MembershipActionState {
+  const client = useMembershipClient();
+  const translator = useTranslator();
   const [busy, setBusy] = useState(false);
   const [sentence, setSentence] = useState<string | null>(null);
   return {
@@ -34,11 +34,11 @@ export function useManaging(): Managing {
     manage: async (action) => {
       setBusy(true);
       setSentence(null);
-      const said = await manager.manage(action);
-      const answer = said.ok ? said : { ...said, sentence: membershipWords(words, said) };
+      const response = await client.manage(action);
+      const result = response.ok ? response : { ...response, sentence: formatMembershipMessage(translator, response) };
       setBusy(false);
-      if (!answer.ok) setSentence(answer.sentence);
-      return answer;
+      if (!result.ok) setSentence(result.sentence);
+      return result;
     },
   };
 }

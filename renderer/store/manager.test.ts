@@ -3,24 +3,24 @@ import { DONE } from '../../shared/contract/membership.ts';
 import type { ErrorCode } from '../../shared/contract/protocol.ts';
 import { RequestFailure } from '../net/transport.ts';
 import { fakeTransport } from '../testing/transport.ts';
-import { createManager } from './manager.ts';
+import { createMembershipClient } from './manager.ts';
 
 describe("MembershipClient", () => {
   it("sends the action and returns the response", async () => {
     const transport = fakeTransport();
-    const answer = createManager(transport).manage({ action: 'approve', id: 'r-1' });
-    expect(transport.asked[0]).toMatchObject({
+    const answer = createMembershipClient(transport).manage({ action: 'approve', id: 'r-1' });
+    expect(transport.requests[0]).toMatchObject({
       request: 'manage',
       params: { action: { action: 'approve', id: 'r-1' } },
     });
-    transport.asked[0]!.resolve(DONE);
+    transport.requests[0]!.resolve(DONE);
     expect(await answer).toEqual(DONE);
   });
 
   it("includes the selected operator", () => {
     const transport = fakeTransport();
-    void createManager(transport, () => 'Ada').manage({ action: 'leave' });
-    expect(transport.asked[0]).toMatchObject({ params: { operator: 'Ada' } });
+    void createMembershipClient(transport, () => 'Ada').manage({ action: 'leave' });
+    expect(transport.requests[0]).toMatchObject({ params: { operator: 'Ada' } });
   });
 
   it.each<[ErrorCode, string]>([
@@ -29,8 +29,8 @@ describe("MembershipClient", () => {
     ['badRequest', 'name: must not be empty'],
   ])("turns a %s failure into a message", async (code, sentence) => {
     const transport = fakeTransport();
-    const answer = createManager(transport).manage({ action: 'leave' });
-    transport.asked[0]!.reject(new RequestFailure(code, 'name: must not be empty'));
+    const answer = createMembershipClient(transport).manage({ action: 'leave' });
+    transport.requests[0]!.reject(new RequestFailure(code, 'name: must not be empty'));
     expect(await answer).toMatchObject({ ok: false, code, sentence });
   });
 });

@@ -3,10 +3,10 @@
  * membership change is undone by sending its inverse.
  */
 import type { Member } from '../../shared/contract/health.ts';
-import { type Action, type Managed, type Refused, refusedBy } from '../../shared/contract/membership.ts';
-import { memberSaid } from '../../shared/contract/membership-words.ts';
+import { type MembershipAction, type MembershipResult, type MembershipRefusal, membershipRefusal } from '../../shared/contract/membership.ts';
+import { membershipMessage } from '../../shared/contract/membership-words.ts';
 import type { Activity } from '../../shared/domain/model.ts';
-import type { MemberDeed } from './done.ts';
+import type { MemberChange } from './done.ts';
 
 export type Members = readonly Pick<Member, 'id' | 'name' | 'pinned'>[];
 
@@ -17,21 +17,21 @@ const nameOf = (id: string, members: Members): string | undefined =>
  * Returns a predicate for the activity that `action` records, or null if the action gets no toast.
  * @param members the members before the action
  */
-export function filedFor(action: Action, members: Members): ((activity: Activity) => boolean) | null {
-  const is = (kind: string, isNoted: (note: string) => boolean) => (activity: Activity) =>
-    activity.action === `member.${kind}` && isNoted(activity.note);
+export function activityMatcherFor(action: MembershipAction, members: Members): ((activity: Activity) => boolean) | null {
+  const matcher = (kind: string, matchesNote: (note: string) => boolean) => (activity: Activity) =>
+    activity.action === `member.${kind}` && matchesNote(activity.note);
   switch (action.action) {
     case 'rename':
-      return is('rename', (note) => note.endsWith(` → ${action.name}`));
+      return matcher('rename', (note) => note.endsWith(` → ${action.name}`));
     case 'pin':
-      return is(action.pinned ? 'pin' : 'unpin', (note) => note === nameOf(action.id, members));
+      return matcher(action.pinned ? 'pin' : 'unpin', (note) => note === nameOf(action.id, members));
     case 'remove':
     case 'replace':
-      return is(action.action, (note) => note === nameOf(action.id, members));
+      return matcher(action.action, (note) => note === nameOf(action.id, members));
     case 'invite':
-      return is('invite', (note) => note === action.label);
+      return matcher('invite', (note) => note === action.label);
     case 'revoke':
-      return is('revoke', () => true);
+      return matcher('revoke', () => true);
     default:
       return null;
   }
@@ -41,7 +41,7 @@ export function filedFor(action: Action, members: Members): ((activity: Activity
  * Returns the inverse action, or null if there is none.
  * @param members the members before the action
  */
-export function opposite(action: Action, answer: Managed, members: Members): Action | null {
+export function inverseAction(action: MembershipAction, answer: MembershipResult, members: Members): MembershipAction | null {
   if (action.action === 'invite')
     return answer.ok && answer.invitation !== null ? { action: 'revoke', id: answer.invitation.id } : null;
   if (action.action !== 'rename' && action.action !== 'pin') return null;
@@ -52,14 +52,14 @@ export function opposite(action: Action, answer: Managed, members: Members): Act
 }
 
 /** Returns the action that undoes the change now, or a refusal. A later rename is never overwritten. */
-export function wayBack({ filed, sent, back }: MemberDeed, members: Members): Action | Refused {
-  if (back === null) return refusedBy('notUndoable', memberSaid('notUndoable'));
+export function resolveUndoAction({ filed, sent, back }: MemberChange, members: Members): MembershipAction | MembershipRefusal {
+  if (back === null) return membershipRefusal('notUndoable', membershipMessage('notUndoable'));
   if (sent.action !== 'rename' && sent.action !== 'pin') return back;
-  const now = nameOf(sent.id, members);
-  if (now === undefined) {
+  const currentName = nameOf(sent.id, members);
+  if (currentName === undefined) {
     const name = sent.action === 'rename' ? sent.name : filed.note;
-    return refusedBy('notAMember', memberSaid('notAMember', { id: name }));
+    return membershipRefusal('notAMember', membershipMessage('notAMember', { id: name }));
   }
-  if (sent.action === 'pin' || now === sent.name) return back;
-  return refusedBy('renamedSince', memberSaid('renamedSince', { name: now }));
+  if (sent.action === 'pin' || currentName === sent.name) return back;
+  return membershipRefusal('renamedSince', membershipMessage('renamedSince', { name: currentName }));
 }

@@ -1,7 +1,7 @@
-import { setNotice, useDesk } from './desk.ts';
+import { setNotice, useUiStore } from './desk.ts';
 import { undoKey } from './done.ts';
-import { unanswered } from './unanswered.ts';
-import type { Unanswered } from './unanswered.ts';
+import { unconfirmedCommands } from './unanswered.ts';
+import type { UnconfirmedStorage } from './unanswered.ts';
 
 /**
  * Dismisses the notice at `scope` and discards its unconfirmed command, so that later windows do not report
@@ -10,11 +10,11 @@ import type { Unanswered } from './unanswered.ts';
  */
 export function dismissNotice(
   scope: string,
-  asked: string | null = null,
-  kept: Pick<Unanswered, 'remove'> = unanswered,
+  retryKey: string | null = null,
+  storage: Pick<UnconfirmedStorage, 'remove'> = unconfirmedCommands,
 ): void {
-  const { doubt = null, undo = [] } = useDesk.getState().notices[scope] ?? {};
-  if (doubt !== null && doubt.key !== asked) kept.remove(doubt.key);
-  if (undo.length > 0) kept.remove(undoKey(...undo));
+  const { doubt = null, undo = [] } = useUiStore.getState().notices[scope] ?? {};
+  if (doubt !== null && doubt.key !== retryKey) storage.remove(doubt.key);
+  if (undo.length > 0) storage.remove(undoKey(...undo));
   setNotice(scope, null);
 }

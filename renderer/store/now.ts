@@ -2,20 +2,20 @@
 
 export const TICK_MS = 20_000;
 
-export type Now = Readonly<{
+export type Clock = Readonly<{
   /** Calls `listener` on every tick. Returns an unsubscribe function. */
   subscribe: (listener: () => void) => () => void;
   /** Returns the time of the last tick, in epoch ms. */
   get: () => number;
 }>;
 
-export function createNow(everyMs = TICK_MS): Now {
+export function createClock(intervalMs = TICK_MS): Clock {
   let now = Date.now();
   let timer: ReturnType<typeof setInterval> | undefined;
   const listeners = new Set<() => void>();
-  const look = () => {
+  const tick = () => {
     now = Date.now();
-    for (const each of listeners) each();
+    for (const notify of listeners) notify();
   };
   return {
     get: () => now,
@@ -23,7 +23,7 @@ export function createNow(everyMs = TICK_MS): Now {
       if (listeners.size === 0) {
         // The time went stale while there were no subscribers.
         now = Date.now();
-        timer = setInterval(look, everyMs);
+        timer = setInterval(tick, intervalMs);
       }
       listeners.add(listener);
       return () => {

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
-import { readOperators, withoutName, withPicked } from './operator.ts';
+import { parseOperators, withoutName, withPicked } from './operator.ts';
 
-const nobody = { picked: '', known: [] };
+const empty = { picked: '', known: [] };
 
 it.each([null, '', '[]', 'null', '{"picked":3,"known":"x"}', '{"picked":" Ada ","known":[" Ada ",4,""]}'])(
   "treats invalid stored data as no operators: %s",
-  (kept) => expect(readOperators(kept)).toEqual(nobody),
+  (stored) => expect(parseOperators(stored)).toEqual(empty),
 );
 
 it("keeps a bounded list of unique names, most recent first", () => {
-  let operators = withPicked(withPicked(withPicked(nobody, 'Ada'), 'Grace'), 'Ada');
+  let operators = withPicked(withPicked(withPicked(empty, 'Ada'), 'Grace'), 'Ada');
   expect(operators).toEqual({ picked: 'Ada', known: ['Ada', 'Grace'] });
-  expect(readOperators(JSON.stringify(operators))).toEqual(operators);
+  expect(parseOperators(JSON.stringify(operators))).toEqual(operators);
   operators = withPicked(operators, '');
   expect(operators).toEqual({ picked: '', known: ['Ada', 'Grace'] });
   for (let n = 0; n < 30; n += 1) operators = withPicked(operators, `Name ${n}`);

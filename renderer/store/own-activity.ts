@@ -1,26 +1,26 @@
 /** Tracks this window's actions until they are reported, and finds the activities they recorded. */
 import type { Activity } from '../../shared/domain/model.ts';
-import type { Reader } from './reader.ts';
+import type { ArchiveReader } from './reader.ts';
 
 /** Returns this window's actor as named in activities. `workstation` is null until known. */
-type Own = () => Readonly<{ operator: string; workstation: string | null }>;
+type GetActor = () => Readonly<{ operator: string; workstation: string | null }>;
 
 /** An actor and the activity count before its action (`after`; Infinity if it cannot be read). */
-export type By = ReturnType<Own> & Readonly<{ after: Promise<number> }>;
+export type ActivityCheckpoint = ReturnType<GetActor> & Readonly<{ after: Promise<number> }>;
 
-export type OwnDeeds = Readonly<{
+export type ActivityTracker = Readonly<{
   /** Call before sending: the action's activity will be recorded after this point. */
-  fromNow: () => By;
+  fromNow: () => ActivityCheckpoint;
   /**
    * Returns the actor's first matching activity since the checkpoint that no other in-flight action has
    * claimed, or null if the action changed nothing.
    */
-  filed: (by: By, isIt: (activity: Activity) => boolean) => Promise<Activity | null | 'unread'>;
+  filed: (since: ActivityCheckpoint, matches: (activity: Activity) => boolean) => Promise<Activity | null | 'unread'>;
   /**
    * Makes `settled` wait for an action.
    * @param reported resolves with whether the action succeeded, once it is reported; never rejects
    */
-  follow: (told: Promise<boolean>) => void;
+  follow: (reported: Promise<boolean>) => void;
   /**
    * Resolves once all tracked actions are reported, with whether the last one succeeded (true if there are
    * none).
@@ -29,10 +29,10 @@ export type OwnDeeds = Readonly<{
 }>;
 
 /** An action's activity is usually within the first page after its checkpoint. */
-const LOOKED_AT = 20;
+const PAGE_SIZE = 20;
 
-export function followOwn(reader: Reader, own: Own): OwnDeeds {
-  let underWay: Promise<boolean> | null = null;
+export function createActivityTracker(reader: ArchiveReader, getActor: GetActor): ActivityTracker {
+  let inFlight: Promise<boolean> | null = null;
   /** Activities already matched to an action. Repeating an action records two that look alike. */
   const claimed = new Set<string>();
   return {
@@ -41,9 +41,9 @@ export function followOwn(reader: Reader, own: Own): OwnDeeds {
         ({ length }) => length,
         () => Infinity,
       );
-      return { ...own(), after };
+      return { ...getActor(), after };
     },
-    async filed({ operator, workstation, after }, isIt) {
+    async filed({ operator, workstation, after }, matches) {
       const length = await after;
       if (length === Infinity) return 'unread';
       const isOwn = (activity: Activity) =>
@@ -51,31 +51,31 @@ export function followOwn(reader: Reader, own: Own): OwnDeeds {
         !claimed.has(activity.id) &&
         activity.operator === operator &&
         (workstation === null || activity.workstation === workstation) &&
-        isIt(activity);
+        matches(activity);
       try {
-        for (let from = length; ; from += LOOKED_AT) {
-          const page = await reader.page('activity', from + LOOKED_AT, LOOKED_AT);
+        for (let from = length; ; from += PAGE_SIZE) {
+          const page = await reader.page('activity', from + PAGE_SIZE, PAGE_SIZE);
           const found = page.records.findLast(isOwn);
           if (found !== undefined) {
             claimed.add(found.id);
             return found;
           }
-          if (from + LOOKED_AT >= page.length) return null;
+          if (from + PAGE_SIZE >= page.length) return null;
         }
       } catch {
         return 'unread';
       }
     },
-    follow(told) {
-      const all: Promise<boolean> = Promise.all([underWay, told]).then(([, done]) => {
-        if (underWay === all) {
-          underWay = null;
+    follow(reported) {
+      const all: Promise<boolean> = Promise.all([inFlight, reported]).then(([, done]) => {
+        if (inFlight === all) {
+          inFlight = null;
           claimed.clear();
         }
         return done;
       });
-      underWay = all;
+      inFlight = all;
     },
-    settled: () => underWay ?? Promise.resolve(true),
+    settled: () => inFlight ?? Promise.resolve(true),
   };
 }

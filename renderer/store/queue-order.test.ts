@@ -2,26 +2,26 @@ import { expect, it } from 'vitest';
 import type { CommandInput } from '../../shared/domain/commands.ts';
 import { ShopTables } from '../../shared/domain/tables.ts';
 import { aJob, table } from '../testing/records.ts';
-import { movesNow, movesUnderWay, withMoves } from './queue-order.ts';
+import { selectAvailableMoves, selectPendingMoves, withMoves } from './queue-order.ts';
 
 const QUEUE = ['J-1', 'J-2', 'J-3'].map((id, rank) => aJob({ id, rank }));
 
 /** Returns the displayed order while these commands are in flight. */
-function shown(...commands: readonly CommandInput[]): string {
+function displayedOrder(...commands: readonly CommandInput[]): string {
   const byKey = new Map(commands.map((command, n) => [`key-${n}`, command]));
-  return withMoves(QUEUE, movesUnderWay({ byKey }))
+  return withMoves(QUEUE, selectPendingMoves({ byKey }))
     .map(({ id }) => id)
     .join(' ');
 }
 
 it("shows a move optimistically while it is pending", () => {
-  expect(shown({ type: 'job.move', id: 'J-3', before: 'J-1' })).toBe('J-3 J-1 J-2');
-  expect(shown()).toBe('J-1 J-2 J-3');
+  expect(displayedOrder({ type: 'job.move', id: 'J-3', before: 'J-1' })).toBe('J-3 J-1 J-2');
+  expect(displayedOrder()).toBe('J-1 J-2 J-3');
 });
 
 it("applies pending moves in order and ignores other commands", () => {
   expect(
-    shown(
+    displayedOrder(
       { type: 'job.move', id: 'J-1', before: null },
       { type: 'job.hold', id: 'J-2', held: true },
       { type: 'job.move', id: 'J-3', before: 'J-2' },
@@ -31,19 +31,19 @@ it("applies pending moves in order and ignores other commands", () => {
 
 it("computes the next move from the optimistic position", () => {
   const tables = Object.assign(new ShopTables(), { jobs: table(...QUEUE) });
-  const first = movesNow(tables, { byKey: new Map() }, 'J-3');
+  const first = selectAvailableMoves(tables, { byKey: new Map() }, 'J-3');
   expect(first.up).toBe('J-2');
-  const underWay = new Map([['key', { type: 'job.move', id: 'J-3', before: 'J-2' }] as const]);
-  expect(movesNow(tables, { byKey: underWay }, 'J-3')).toEqual({ top: 'J-1', up: 'J-1', down: null });
+  const inFlight = new Map([['key', { type: 'job.move', id: 'J-3', before: 'J-2' }] as const]);
+  expect(selectAvailableMoves(tables, { byKey: inFlight }, 'J-3')).toEqual({ top: 'J-1', up: 'J-1', down: null });
 });
 
 it("skips running jobs when moving a queued job", () => {
   const printing = aJob({ id: 'J-0', rank: 1.5, status: 'Running', copies: 3, running: 1 });
   const tables = Object.assign(new ShopTables(), { jobs: table(...QUEUE, printing) });
   const none = { byKey: new Map() };
-  expect(movesNow(tables, none, 'J-3')).toEqual({ top: 'J-1', up: 'J-2' });
+  expect(selectAvailableMoves(tables, none, 'J-3')).toEqual({ top: 'J-1', up: 'J-2' });
   // Its remaining copies are still queued.
-  expect(movesNow(tables, none, 'J-0')).toEqual({ top: 'J-1', up: 'J-2', down: null });
+  expect(selectAvailableMoves(tables, none, 'J-0')).toEqual({ top: 'J-1', up: 'J-2', down: null });
   const alone = Object.assign(new ShopTables(), { jobs: table(...QUEUE, { ...printing, copies: 1 }) });
-  expect(movesNow(alone, none, 'J-0')).toEqual({});
+  expect(selectAvailableMoves(alone, none, 'J-0')).toEqual({});
 });

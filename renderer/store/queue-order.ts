@@ -1,25 +1,25 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Job, Shop } from '../../shared/domain/model.ts';
-import { waiting } from '../../shared/domain/promises.ts';
+import { waitingCopies } from '../../shared/domain/promises.ts';
 import { inQueueOrder } from '../../shared/domain/queue.ts';
-import { type Move, moved, type Moves, movesOf } from '../view/sorting.ts';
-import { type Pendings, usePendings } from './pendings.ts';
+import { type Move, applyMove, type Moves, availableMoves } from '../view/sorting.ts';
+import { type PendingCommands, usePendingCommands } from './pendings.ts';
 
 /** Returns the pending moves, oldest first. */
-export function movesUnderWay({ byKey }: Pendings): readonly Move[] {
+export function selectPendingMoves({ byKey }: PendingCommands): readonly Move[] {
   return [...byKey.values()].flatMap((command) => (command.type === 'job.move' ? [command] : []));
 }
 
 export const withMoves = (queue: readonly Job[], moves: readonly Move[]): readonly Job[] =>
-  moves.reduce(moved, queue);
+  moves.reduce(applyMove, queue);
 
 /**
  * Returns the queue with pending moves applied optimistically. A refused move reverts by itself.
  * @param queue in committed order
  */
 export function useQueueOrder(queue: readonly Job[]): readonly Job[] {
-  const moves = usePendings(useShallow(movesUnderWay));
+  const moves = usePendingCommands(useShallow(selectPendingMoves));
   return useMemo(() => withMoves(queue, moves), [queue, moves]);
 }
 
@@ -27,9 +27,9 @@ export function useQueueOrder(queue: readonly Job[]): readonly Job[] {
  * Returns a job's possible moves from its displayed position. Running jobs are skipped: they are listed
  * separately, so moving past one would have no visible effect.
  */
-export function movesNow({ jobs }: Shop, pendings: Pendings, id: string): Moves {
+export function selectAvailableMoves({ jobs }: Shop, pending: PendingCommands, id: string): Moves {
   const isInQueue = (job: Job) =>
-    job.status === 'Queued' || (job.id === id && job.status === 'Running' && waiting(job) > 0);
+    job.status === 'Queued' || (job.id === id && job.status === 'Running' && waitingCopies(job) > 0);
   const queue = [...jobs.values()].filter(isInQueue).sort(inQueueOrder);
-  return movesOf(withMoves(queue, movesUnderWay(pendings)), id);
+  return availableMoves(withMoves(queue, selectPendingMoves(pending)), id);
 }

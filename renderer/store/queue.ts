@@ -10,71 +10,71 @@ import { useReplica } from './replica.ts';
 /** Below this cost, updates are not throttled. */
 const CHEAP_MS = 8;
 /** Maximum fraction of main-thread time spent on the queue. */
-const SHARE = 0.2;
+const TIME_BUDGET = 0.2;
 
-type Told = Readonly<{ tables: Shop }>;
+type TablesState = Readonly<{ tables: Shop }>;
 
 /**
  * Mirrors the tables, throttled in proportion to the cost of computing the queue.
  * @param costMs returns the duration of the last computation
  */
-export function calmed(
-  source: Pick<StoreApi<Told>, 'getState' | 'subscribe'>,
+export function throttleTables(
+  source: Pick<StoreApi<TablesState>, 'getState' | 'subscribe'>,
   costMs: () => number,
-): StoreApi<Told> {
-  const calm = create<Told>()(() => ({ tables: source.getState().tables }));
-  let waits = false;
-  const take = () => calm.setState({ tables: source.getState().tables });
+): StoreApi<TablesState> {
+  const throttled = create<TablesState>()(() => ({ tables: source.getState().tables }));
+  let scheduled = false;
+  const sync = () => throttled.setState({ tables: source.getState().tables });
   source.subscribe(({ tables }) => {
-    if (waits || !mayMatter(calm.getState().tables, tables)) return;
+    if (scheduled || !mayAffectQueue(throttled.getState().tables, tables)) return;
     const cost = costMs();
-    if (cost < CHEAP_MS) return take();
-    waits = true;
+    if (cost < CHEAP_MS) return sync();
+    scheduled = true;
     setTimeout(() => {
-      waits = false;
-      take();
-    }, cost / SHARE);
+      scheduled = false;
+      sync();
+    }, cost / TIME_BUDGET);
   });
-  return calm;
+  return throttled;
 }
 
 /** Whether the queue may have changed. No rule reads `note`. */
-export function mayMatter(before: Shop, now: Shop): boolean {
-  return TABLES.some((table) => before[table] !== now[table] && differ(before[table], now[table]));
+export function mayAffectQueue(before: Shop, after: Shop): boolean {
+  return TABLES.some((table) => before[table] !== after[table] && differ(before[table], after[table]));
 }
 
-function differ(before: ReadonlyMap<string, object>, now: ReadonlyMap<string, object>): boolean {
-  if (before.size !== now.size) return true;
-  for (const [id, entity] of now) {
-    const known = before.get(id);
-    if (known !== entity && (known === undefined || differInMoreThanNotes(known, entity))) return true;
+function differ(before: ReadonlyMap<string, object>, after: ReadonlyMap<string, object>): boolean {
+  if (before.size !== after.size) return true;
+  for (const [id, entity] of after) {
+    const previous = before.get(id);
+    if (previous !== entity && (previous === undefined || differInMoreThanNotes(previous, entity))) return true;
   }
   return false;
 }
 
 /** Structural sharing makes equal arrays identical, so a shallow comparison is enough. */
-function differInMoreThanNotes(before: object, now: object): boolean {
-  const known = new Map<string, unknown>(Object.entries(before));
-  const fields = Object.entries(now) as [string, unknown][];
+function differInMoreThanNotes(before: object, after: object): boolean {
+  const previous = new Map<string, unknown>(Object.entries(before));
+  const fields = Object.entries(after) as [string, unknown][];
   return (
-    fields.length !== known.size || fields.some(([key, value]) => key !== 'note' && known.get(key) !== value)
+    fields.length !== previous.size || fields.some(([key, value]) => key !== 'note' && previous.get(key) !== value)
   );
 }
 
 /** Duration of the first selection on the latest tables, which is the one that computes the queue. */
 let costMs = 0;
-let asked: Shop | null = null;
+let lastTables: Shop | null = null;
 
 function timed<T>(tables: Shop, select: (tables: Shop) => T): T {
-  if (tables === asked) return select(tables);
-  asked = tables;
-  const began = performance.now();
+  if (tables === lastTables) return select(tables);
+  lastTables = tables;
+  const start = performance.now();
   const selected = select(tables);
-  costMs = performance.now() - began;
+  costMs = performance.now() - start;
   return selected;
 }
 
-const current = calmed(useReplica, () => costMs);
+const current = throttleTables(useReplica, () => costMs);
 
 /** Runs a queue selector on the throttled tables. */
 export function useQueue<T>(select: (tables: Shop) => T): T {

@@ -4,7 +4,7 @@ import { type Page, type Params, MAX_PAGE } from '../../shared/contract/protocol
 import type { ArchiveName } from '../../shared/domain/model.ts';
 import type { Transport } from '../net/transport.ts';
 
-export type Reader = Readonly<{
+export type ArchiveReader = Readonly<{
   /**
    * Returns `limit` records, or all that remain. Rejects with `RequestFailure`.
    * @param before the previous page's cursor; null for the newest
@@ -15,7 +15,7 @@ export type Reader = Readonly<{
 /** Search criteria for archived jobs. */
 export type HistoryQuery = Omit<Params<'search'>, 'before' | 'limit'>;
 
-export type Searcher = Readonly<{
+export type ArchiveSearcher = Readonly<{
   /**
    * Rejects with `RequestFailure`.
    * @param before the previous page's cursor; null for the newest
@@ -23,29 +23,29 @@ export type Searcher = Readonly<{
   search: (query: HistoryQuery, before: number | null, limit: number) => Promise<Page<'jobs'>>;
 }>;
 
-const USUAL = 100;
+const DEFAULT_PAGE_SIZE = 100;
 
-export function createReader(transport: Pick<Transport, 'request'>): Reader & Searcher {
-  const page = async (archive: ArchiveName, before: number | null, limit = USUAL): Promise<Page> => {
+export function createArchiveReader(transport: Pick<Transport, 'request'>): ArchiveReader & ArchiveSearcher {
+  const page = async (archive: ArchiveName, before: number | null, limit = DEFAULT_PAGE_SIZE): Promise<Page> => {
     const first = await transport.request('page', { archive, before, limit });
-    const lacking = limit - first.records.length;
+    const remaining = limit - first.records.length;
     // A page of large records takes several responses.
-    if (lacking <= 0 || first.next === null || first.records.length === 0) return first;
-    const { records, next } = await page(archive, first.next, lacking);
+    if (remaining <= 0 || first.next === null || first.records.length === 0) return first;
+    const { records, next } = await page(archive, first.next, remaining);
     return { records: [...first.records, ...records], next, length: first.length };
   };
   return {
     // Safe cast: the records come from the requested archive.
-    page: page as Reader['page'],
+    page: page as ArchiveReader['page'],
     search: (query, before, limit) => transport.request('search', { ...query, before, limit }),
   };
 }
 
 /** Reads a whole archive, newest first. Checks `shouldContinue` after each page. */
 export async function readAll<A extends ArchiveName>(
-  reader: Reader,
+  reader: ArchiveReader,
   archive: A,
-  keepOn: () => boolean = () => true,
+  shouldContinue: () => boolean = () => true,
 ): Promise<Page<A>['records']> {
   const pages: Page<A>['records'][] = [];
   let before: number | null = null;
@@ -53,14 +53,14 @@ export async function readAll<A extends ArchiveName>(
     const page: Page<A> = await reader.page(archive, before, MAX_PAGE);
     pages.push(page.records);
     before = page.next;
-  } while (before !== null && keepOn());
+  } while (before !== null && shouldContinue());
   return pages.flat();
 }
 
-export const ReaderContext = createContext<(Reader & Searcher) | null>(null);
+export const ArchiveReaderContext = createContext<(ArchiveReader & ArchiveSearcher) | null>(null);
 
-export function useReader(): Reader & Searcher {
-  const reader = useContext(ReaderContext);
+export function useArchiveReader(): ArchiveReader & ArchiveSearcher {
+  const reader = useContext(ArchiveReaderContext);
   if (!reader) throw new Error('Missing ArchiveReaderContext provider.');
   return reader;
 }

@@ -5,12 +5,12 @@ import type { Push } from '../../shared/contract/protocol.ts';
 import type { Change } from '../../shared/domain/model.ts';
 import type { Transport } from '../net/transport.ts';
 import type { Replica } from './replica.ts';
-import { AWAITING, follow } from './stream.ts';
+import { AWAITING, reduceStream } from './stream.ts';
 import type { Stream } from './stream.ts';
 import { withChanges } from './tables.ts';
 
 /** Changes are batched because copying a large table takes milliseconds. */
-const SHOW_EVERY_MS = 50;
+const FLUSH_INTERVAL_MS = 50;
 
 export type Session = Readonly<{
   /** Resolves once all received changes are in the store and any new subscription has loaded. */
@@ -22,32 +22,32 @@ export type Session = Readonly<{
 export type AppListener = Readonly<{
   connected: () => void;
   /** The app requests navigation to this route. */
-  go: (address: string) => void;
+  navigate: (address: string) => void;
   /** The app menu or tray triggered this action. */
-  act: (id: PageActionId) => void;
+  runAction: (id: PageActionId) => void;
 }>;
-const NOBODY: AppListener = { connected: () => undefined, go: () => undefined, act: () => undefined };
+const NOOP_LISTENER: AppListener = { connected: () => undefined, navigate: () => undefined, runAction: () => undefined };
 
 /** Starts syncing. The session is the store's only writer. */
 export function startSession(
   transport: Transport,
   store: StoreApi<Replica>,
-  app: AppListener = NOBODY,
+  app: AppListener = NOOP_LISTENER,
 ): Session {
   let stream: Stream = AWAITING;
-  let unshown: Change[] = [];
+  let buffered: Change[] = [];
   let index = 0;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const flush = () => {
     clearTimeout(timer);
     timer = undefined;
-    if (unshown.length === 0) {
+    if (buffered.length === 0) {
       if (stream.phase === 'live') store.setState({ index });
       return;
     }
-    const changes = unshown;
-    unshown = [];
+    const changes = buffered;
+    buffered = [];
     store.setState(({ tables }) => ({ tables: withChanges(tables, changes), index }));
   };
   const flushLater = () => {
@@ -55,8 +55,8 @@ export function startSession(
     flush();
     timer = setTimeout(() => {
       timer = undefined;
-      if (unshown.length > 0 || store.getState().index !== index) flushLater();
-    }, SHOW_EVERY_MS);
+      if (buffered.length > 0 || store.getState().index !== index) flushLater();
+    }, FLUSH_INTERVAL_MS);
   };
   const subscribe = () => {
     stream = AWAITING;
@@ -65,22 +65,22 @@ export function startSession(
     transport.request('subscribe', {}).catch(() => undefined);
   };
 
-  const take = (push: Push) => {
+  const handlePush = (push: Push) => {
     if (push.push === 'health') {
       store.setState({ health: push.body });
       return;
     }
     if (push.push === 'action') {
-      app.act(push.body.id);
+      app.runAction(push.body.id);
       return;
     }
     if (push.push === 'go') {
-      app.go(push.body.address);
+      app.navigate(push.body.address);
       return;
     }
-    const step = follow(stream, push);
+    const step = reduceStream(stream, push);
     stream = step.stream;
-    switch (step.told.kind) {
+    switch (step.effect.kind) {
       case 'nothing':
         return;
       case 'resubscribe':
@@ -88,13 +88,13 @@ export function startSession(
         subscribe();
         return;
       case 'state':
-        unshown = [];
-        index = step.told.index;
-        store.setState({ tables: step.told.tables, index, live: true });
+        buffered = [];
+        index = step.effect.index;
+        store.setState({ tables: step.effect.tables, index, live: true });
         return;
       case 'changes':
-        unshown.push(...step.told.changes);
-        index = step.told.index;
+        buffered.push(...step.effect.changes);
+        index = step.effect.index;
         flushLater();
     }
   };
@@ -113,7 +113,7 @@ export function startSession(
         live: false,
       }));
     },
-    push: take,
+    push: handlePush,
   });
 
   return {

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
-import { sharing } from './sharing.ts';
+import { shareStructure } from './sharing.ts';
 
 const before = { id: 'a', loaded: ['S-1', null], of: { deep: [1, 2] }, note: '' };
 
 it("returns the previous value if the new one is deeply equal", () => {
-  expect(sharing(before, structuredClone(before))).toBe(before);
+  expect(shareStructure(before, structuredClone(before))).toBe(before);
 });
 
 it("reuses equal parts and replaces changed ones", () => {
-  const now = sharing(before, { ...structuredClone(before), loaded: ['S-1', 'S-2'], note: 'hot' });
-  expect(now).toEqual({ ...before, loaded: ['S-1', 'S-2'], note: 'hot' });
-  expect(now.of).toBe(before.of);
-  expect(now.loaded).not.toBe(before.loaded);
+  const result = shareStructure(before, { ...structuredClone(before), loaded: ['S-1', 'S-2'], note: 'hot' });
+  expect(result).toEqual({ ...before, loaded: ['S-1', 'S-2'], note: 'hot' });
+  expect(result.of).toBe(before.of);
+  expect(result.loaded).not.toBe(before.loaded);
 });
 
 it.each([
@@ -22,14 +22,14 @@ it.each([
   ['an array replacing an object', { 0: 'a' }, ['a']],
   ['null replacing an object', { a: 1 }, null],
   ['an object replacing null', null, { a: 1 }],
-])("detects %s", (_, known, told) => {
-  const now: unknown = sharing<unknown>(known, told);
-  expect(now).toEqual(told);
-  expect(now).not.toBe(known);
+])("detects %s", (_, previous, next) => {
+  const result: unknown = shareStructure<unknown>(previous, next);
+  expect(result).toEqual(next);
+  expect(result).not.toBe(previous);
 });
 
 it("treats Object.prototype names as ordinary keys", () => {
-  const told = JSON.parse('{"__proto__": {"a": 1}}') as object;
-  expect(Object.keys(sharing({}, told))).toEqual(['__proto__']);
-  expect(sharing({ toString: 1 }, { valueOf: 1 })).toEqual({ valueOf: 1 });
+  const next = JSON.parse('{"__proto__": {"a": 1}}') as object;
+  expect(Object.keys(shareStructure({}, next))).toEqual(['__proto__']);
+  expect(shareStructure({ toString: 1 }, { valueOf: 1 })).toEqual({ valueOf: 1 });
 });

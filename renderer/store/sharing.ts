@@ -5,18 +5,18 @@
  * Mutates neither.
  * @param next plain JSON-like data
  */
-export function sharing<T>(before: unknown, now: T): T {
-  if (!isParted(before) || !isParted(now) || Array.isArray(before) !== Array.isArray(now)) return now;
-  const known = new Map(Object.entries(before));
-  const parts = Object.entries(now).map(([key, value]) => [key, sharing(known.get(key), value)] as const);
+export function shareStructure<T>(previous: unknown, next: T): T {
+  if (!isContainer(previous) || !isContainer(next) || Array.isArray(previous) !== Array.isArray(next)) return next;
+  const previousEntries = new Map(Object.entries(previous));
+  const parts = Object.entries(next).map(([key, value]) => [key, shareStructure(previousEntries.get(key), value)] as const);
   const isSame =
-    parts.length === known.size &&
-    parts.every(([key, part]) => known.has(key) && Object.is(part, known.get(key)));
+    parts.length === previousEntries.size &&
+    parts.every(([key, part]) => previousEntries.has(key) && Object.is(part, previousEntries.get(key)));
   // Safe casts: the result has the same data and shape as `next`.
-  if (isSame) return before as T;
-  return (Array.isArray(now) ? parts.map(([, part]) => part) : Object.fromEntries(parts)) as T;
+  if (isSame) return previous as T;
+  return (Array.isArray(next) ? parts.map(([, part]) => part) : Object.fromEntries(parts)) as T;
 }
 
 /** True for objects and arrays. */
-const isParted = (value: unknown): value is Readonly<Record<string, unknown>> =>
+const isContainer = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;

@@ -3,7 +3,7 @@ import { create } from 'zustand';
 
 const KEY = 'printraft.singleKeys';
 
-function stored(): boolean {
+function loadSetting(): boolean {
   try {
     return localStorage.getItem(KEY) !== 'off';
   } catch {
@@ -11,9 +11,9 @@ function stored(): boolean {
   }
 }
 
-export const useSingleKeys = create<{ on: boolean }>()(() => ({ on: stored() }));
+export const useSingleKeys = create<{ on: boolean }>()(() => ({ on: loadSetting() }));
 
-export function switchSingleKeys(on: boolean): void {
+export function setSingleKeysEnabled(on: boolean): void {
   useSingleKeys.setState({ on });
   try {
     localStorage.setItem(KEY, on ? 'on' : 'off');

@@ -2,44 +2,44 @@
 import { create } from 'zustand';
 import type { StoreApi } from 'zustand';
 import type { CommandInput } from '../../shared/domain/commands.ts';
-import type { Pendings } from './pendings.ts';
+import type { PendingCommands } from './pendings.ts';
 
 /** Shorter waits need no indicator. */
 export const SLOW_MS = 1_000;
 
-export const useSlow = create<{ commands: readonly CommandInput[] }>()(() => ({ commands: [] }));
+export const useSlowCommands = create<{ commands: readonly CommandInput[] }>()(() => ({ commands: [] }));
 
 /** Updates `slow` from the pending commands until the returned function is called. */
-export function followSlow(
-  pendings: StoreApi<Pendings>,
-  slow: StoreApi<{ commands: readonly CommandInput[] }> = useSlow,
+export function trackSlowCommands(
+  pendingStore: StoreApi<PendingCommands>,
+  slow: StoreApi<{ commands: readonly CommandInput[] }> = useSlowCommands,
 ): () => void {
-  const late = new Map<string, ReturnType<typeof setTimeout>>();
-  const isLate = new Set<string>();
-  const show = () => {
-    const { byKey } = pendings.getState();
-    const commands = [...byKey].flatMap(([key, command]) => (isLate.has(key) ? [command] : []));
+  const timers = new Map<string, ReturnType<typeof setTimeout>>();
+  const slowKeys = new Set<string>();
+  const publish = () => {
+    const { byKey } = pendingStore.getState();
+    const commands = [...byKey].flatMap(([key, command]) => (slowKeys.has(key) ? [command] : []));
     if (commands.length > 0 || slow.getState().commands.length > 0) slow.setState({ commands });
   };
-  const unsubscribe = pendings.subscribe(({ byKey }) => {
+  const unsubscribe = pendingStore.subscribe(({ byKey }) => {
     for (const key of byKey.keys()) {
-      if (late.has(key)) continue;
+      if (timers.has(key)) continue;
       const timer = setTimeout(() => {
-        isLate.add(key);
-        show();
+        slowKeys.add(key);
+        publish();
       }, SLOW_MS);
-      late.set(key, timer);
+      timers.set(key, timer);
     }
-    for (const [key, timer] of late) {
+    for (const [key, timer] of timers) {
       if (byKey.has(key)) continue;
       clearTimeout(timer);
-      late.delete(key);
-      isLate.delete(key);
+      timers.delete(key);
+      slowKeys.delete(key);
     }
-    show();
+    publish();
   });
   return () => {
     unsubscribe();
-    for (const timer of late.values()) clearTimeout(timer);
+    for (const timer of timers.values()) clearTimeout(timer);
   };
 }

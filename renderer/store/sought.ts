@@ -3,25 +3,25 @@ import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 import { create } from 'zustand';
 
-export type Part = 'about';
+export type SectionId = 'about';
 
-const useSought = create<{ sought: Part | null }>()(() => ({ sought: null }));
+const useSectionFocusStore = create<{ requested: SectionId | null }>()(() => ({ requested: null }));
 
 /** Call when navigating to the screen that contains the section. */
-export function seek(sought: Part): void {
-  useSought.setState({ sought });
+export function requestSectionFocus(requested: SectionId): void {
+  useSectionFocusStore.setState({ requested });
 }
 
 /** Returns a ref for the section, which is focused and scrolled into view on request. */
-export function useFound<T extends HTMLElement>(part: Part): RefObject<T | null> {
+export function useSectionFocus<T extends HTMLElement>(section: SectionId): RefObject<T | null> {
   const element = useRef<T>(null);
-  const isSought = useSought(({ sought }) => sought === part);
+  const isRequested = useSectionFocusStore(({ requested }) => requested === section);
   // Runs after the layout effect that focuses a new page's heading.
   useEffect(() => {
-    if (!isSought) return;
-    useSought.setState({ sought: null });
+    if (!isRequested) return;
+    useSectionFocusStore.setState({ requested: null });
     element.current?.focus({ preventScroll: true });
     element.current?.scrollIntoView();
-  }, [isSought]);
+  }, [isRequested]);
   return element;
 }

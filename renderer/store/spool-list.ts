@@ -1,8 +1,8 @@
 /** The filament screen's view (by product or as a spool list), and the list's filter, order and selection. */
 import { create } from 'zustand';
-import { NOTHING } from '../view/selection.ts';
+import { EMPTY_SELECTION } from '../view/selection.ts';
 import type { Selection } from '../view/selection.ts';
-import { orderAfter } from '../view/spool-list.ts';
+import { toggleSort } from '../view/spool-list.ts';
 import type { Column, SpoolFilter, SpoolOrder } from '../view/spool-list.ts';
 
 export const VIEWS = ['products', 'spools'] as const;
@@ -11,28 +11,28 @@ export type View = (typeof VIEWS)[number];
 /** Search and “Show retired” apply to the whole screen and live in the filters store. */
 export type ListFilter = Omit<SpoolFilter, 'search' | 'retired'>;
 
-type SpoolList = Readonly<{ view: View; filter: ListFilter; order: SpoolOrder; selection: Selection }>;
+type SpoolListState = Readonly<{ view: View; filter: ListFilter; order: SpoolOrder; selection: Selection }>;
 
 const KEY = 'printraft.filament.view';
 export const NO_FILTER: ListFilter = { material: '', place: '', little: false };
 
-function stored(): View {
+function loadView(): View {
   try {
-    const kept = localStorage.getItem(KEY);
-    return VIEWS.find((view) => view === kept) ?? 'products';
+    const saved = localStorage.getItem(KEY);
+    return VIEWS.find((view) => view === saved) ?? 'products';
   } catch {
     return 'products';
   }
 }
 
-export const useSpoolList = create<SpoolList>()(() => ({
-  view: stored(),
+export const useSpoolList = create<SpoolListState>()(() => ({
+  view: loadView(),
   filter: NO_FILTER,
   order: { column: 'product', descending: false },
-  selection: NOTHING,
+  selection: EMPTY_SELECTION,
 }));
 
-export function chooseView(view: View): void {
+export function setView(view: View): void {
   useSpoolList.setState({ view });
   try {
     localStorage.setItem(KEY, view);
@@ -51,9 +51,9 @@ export function setOrder(order: SpoolOrder): void {
 
 /** Toggles from the latest order, which the list may not have rendered yet. */
 export function sortBy(column: Column): void {
-  useSpoolList.setState(({ order }) => ({ order: orderAfter(order, column) }));
+  useSpoolList.setState(({ order }) => ({ order: toggleSort(order, column) }));
 }
 
-export function select(change: (selection: Selection) => Selection): void {
+export function updateSelection(change: (selection: Selection) => Selection): void {
   useSpoolList.setState(({ selection }) => ({ selection: change(selection) }));
 }

@@ -9,7 +9,7 @@ import { allRows } from '../../shared/domain/testing/all-rows.ts';
 import { metaOf } from '../../shared/domain/testing/meta.ts';
 import { commandLogs } from '../../shared/domain/testing/commands.ts';
 import { aPrinter } from '../testing/records.ts';
-import { AWAITING, follow } from './stream.ts';
+import { AWAITING, reduceStream } from './stream.ts';
 import type { Stream, StreamPush } from './stream.ts';
 import { withChanges } from './tables.ts';
 
@@ -25,25 +25,25 @@ const changes = (from: number, to: number, ...changed: Change[]): StreamPush => 
 const reset: StreamPush = { push: 'reset', body: { reason: 'behind' } };
 
 /** Returns the kind of effect that each push produces. */
-function told(...pushes: StreamPush[]) {
+function effectsOf(...pushes: StreamPush[]) {
   let stream: Stream = AWAITING;
   return pushes.map((push) => {
-    const step = follow(stream, push);
+    const step = reduceStream(stream, push);
     stream = step.stream;
-    return step.told.kind;
+    return step.effect.kind;
   });
 }
 
 describe("reduceStream", () => {
   it("emits nothing until the last state chunk arrives", () => {
-    expect(told(state(7, true, false, put('a')), state(7, false, true, put('b')))).toEqual([
+    expect(effectsOf(state(7, true, false, put('a')), state(7, false, true, put('b')))).toEqual([
       'nothing',
       'state',
     ]);
   });
 
   it("accepts contiguous changes from the index of the state", () => {
-    expect(told(state(7, true, true), changes(7, 9), changes(9, 10))).toEqual([
+    expect(effectsOf(state(7, true, true), changes(7, 9), changes(9, 10))).toEqual([
       'state',
       'changes',
       'changes',
@@ -51,18 +51,18 @@ describe("reduceStream", () => {
   });
 
   it("resubscribes on missing, duplicate or premature changes", () => {
-    expect(told(state(7, true, true), changes(8, 9)).at(-1)).toBe('resubscribe');
-    expect(told(state(7, true, true), changes(7, 8), changes(7, 8)).at(-1)).toBe('resubscribe');
-    expect(told(state(7, true, false), changes(7, 8)).at(-1)).toBe('resubscribe');
+    expect(effectsOf(state(7, true, true), changes(8, 9)).at(-1)).toBe('resubscribe');
+    expect(effectsOf(state(7, true, true), changes(7, 8), changes(7, 8)).at(-1)).toBe('resubscribe');
+    expect(effectsOf(state(7, true, false), changes(7, 8)).at(-1)).toBe('resubscribe');
   });
 
   it("resubscribes on mixed or trailing state chunks", () => {
-    expect(told(state(7, true, false), state(8, false, true)).at(-1)).toBe('resubscribe');
-    expect(told(state(7, true, true), state(7, false, true)).at(-1)).toBe('resubscribe');
+    expect(effectsOf(state(7, true, false), state(8, false, true)).at(-1)).toBe('resubscribe');
+    expect(effectsOf(state(7, true, true), state(7, false, true)).at(-1)).toBe('resubscribe');
   });
 
   it("resubscribes after a reset and ignores the rest of the old stream", () => {
-    const after = told(
+    const after = effectsOf(
       state(7, true, true),
       reset,
       changes(7, 8),
@@ -73,12 +73,12 @@ describe("reduceStream", () => {
   });
 
   it("restarts on a first chunk in any phase", () => {
-    const step = follow(
-      follow(AWAITING, state(3, true, false, put('old'))).stream,
+    const step = reduceStream(
+      reduceStream(AWAITING, state(3, true, false, put('old'))).stream,
       state(5, true, true, put('new')),
     );
-    expect(step.told).toMatchObject({ kind: 'state', index: 5 });
-    expect(step.told.kind === 'state' && [...step.told.tables.printers.keys()]).toEqual(['new']);
+    expect(step.effect).toMatchObject({ kind: 'state', index: 5 });
+    expect(step.effect.kind === 'state' && [...step.effect.tables.printers.keys()]).toEqual(['new']);
   });
 });
 
@@ -106,23 +106,23 @@ describe("under arbitrary delivery faults", () => {
       fc.property(commandLogs, fc.array(event, { maxLength: 120, size: 'max' }), (commands, events) => {
         const source = new Source(commands);
         const page = new Page(() => source.subscribe());
-        for (const each of events) {
-          if (each === 'write') source.write();
-          else if (each === 'deliver') page.take(source.line.shift());
-          else if (each === 'cut') source.cut();
-          else if (each === 'reconnect') {
-            source.line.length = 0;
+        for (const next of events) {
+          if (next === 'write') source.write();
+          else if (next === 'deliver') page.receive(source.outbox.shift());
+          else if (next === 'cut') source.cut();
+          else if (next === 'reconnect') {
+            source.outbox.length = 0;
             page.reconnect();
-          } else if (typeof each === 'object') source.chunk = each.chunk;
-          else spoil(source.line, each);
+          } else if (typeof next === 'object') source.chunk = next.chunk;
+          else injectFault(source.outbox, next);
           if (page.index !== null) expect(rowsOf(page.tables)).toEqual(rowsOf(source.at(page.index)));
         }
-        while (source.line.length > 0) page.take(source.line.shift());
+        while (source.outbox.length > 0) page.receive(source.outbox.shift());
         source.write();
-        while (source.line.length > 0) page.take(source.line.shift());
+        while (source.outbox.length > 0) page.receive(source.outbox.shift());
         // One more write exposes a gap at the very end.
         source.writeSomething();
-        while (source.line.length > 0) page.take(source.line.shift());
+        while (source.outbox.length > 0) page.receive(source.outbox.shift());
         expect(page.index).toBe(source.index);
         expect(rowsOf(page.tables)).toEqual(rowsOf(source.at(source.index)));
       }),
@@ -131,18 +131,18 @@ describe("under arbitrary delivery faults", () => {
   });
 
   /** Drops or duplicates the next queued changes. */
-  function spoil(line: StreamPush[], how: 'lose changes' | 'double changes') {
-    const at = line.findIndex(({ push }) => push === 'changes');
-    const found = line[at];
+  function injectFault(outbox: StreamPush[], fault: 'lose changes' | 'double changes') {
+    const at = outbox.findIndex(({ push }) => push === 'changes');
+    const found = outbox[at];
     if (found === undefined) return;
-    line.splice(at, 1, ...(how === 'lose changes' ? [] : [found, found]));
+    outbox.splice(at, 1, ...(fault === 'lose changes' ? [] : [found, found]));
   }
 
   /** A fake workstation with its state at every index and a queue of pushes for one page. */
   class Source {
-    readonly line: StreamPush[] = [];
+    readonly outbox: StreamPush[] = [];
     chunk = 2;
-    private following = false;
+    private subscribed = false;
     private readonly whole = new Tables();
     private readonly states: Shop[] = [new ShopTables()];
     private readonly commands: Parameters<typeof apply>[1][];
@@ -169,21 +169,21 @@ describe("under arbitrary delivery faults", () => {
       const applied = apply(this.whole, CommandSchema.parse(command), metaOf(from + 1));
       this.whole.commit(applied.changes, applied.filings);
       this.states.push(withChanges(shop, applied.changes));
-      if (this.following) this.line.push(changes(from, from + 1, ...applied.changes));
+      if (this.subscribed) this.outbox.push(changes(from, from + 1, ...applied.changes));
     }
     cut() {
-      if (this.following) this.line.push(reset);
-      this.following = false;
+      if (this.subscribed) this.outbox.push(reset);
+      this.subscribed = false;
     }
     subscribe() {
       const rows = [...allRows(this.at(this.index))];
       let first = true;
       do {
         const part = rows.splice(0, this.chunk);
-        this.line.push(state(this.index, first, rows.length === 0, ...part));
+        this.outbox.push(state(this.index, first, rows.length === 0, ...part));
         first = false;
       } while (rows.length > 0);
-      this.following = true;
+      this.subscribed = true;
     }
   }
 
@@ -204,14 +204,14 @@ describe("under arbitrary delivery faults", () => {
       this.index = null;
       this.subscribe();
     }
-    take(push: StreamPush | undefined) {
+    receive(push: StreamPush | undefined) {
       if (push === undefined) return;
-      const step = follow(this.stream, push);
+      const step = reduceStream(this.stream, push);
       this.stream = step.stream;
-      if (step.told.kind === 'resubscribe') this.reconnect();
-      if (step.told.kind === 'state') this.tables = step.told.tables;
-      if (step.told.kind === 'changes') this.tables = withChanges(this.tables, step.told.changes);
-      if (step.told.kind === 'state' || step.told.kind === 'changes') this.index = step.told.index;
+      if (step.effect.kind === 'resubscribe') this.reconnect();
+      if (step.effect.kind === 'state') this.tables = step.effect.tables;
+      if (step.effect.kind === 'changes') this.tables = withChanges(this.tables, step.effect.changes);
+      if (step.effect.kind === 'state' || step.effect.kind === 'changes') this.index = step.effect.index;
       if (this.stream.phase !== 'live') this.index = null;
     }
   }

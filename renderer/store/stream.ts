@@ -12,7 +12,7 @@ export type Stream =
   | Readonly<{ phase: 'loading'; index: number; staged: Tables }>
   | Readonly<{ phase: 'live'; index: number }>;
 
-export type Told =
+export type StreamEffect =
   | Readonly<{ kind: 'nothing' }>
   /** The full state has arrived. */
   | Readonly<{ kind: 'state'; tables: Shop; index: number }>
@@ -20,17 +20,17 @@ export type Told =
   /** There is a gap, so subscribe again. */
   | Readonly<{ kind: 'resubscribe' }>;
 
-export type Step = Readonly<{ stream: Stream; told: Told }>;
+export type Step = Readonly<{ stream: Stream; effect: StreamEffect }>;
 
 export const AWAITING: Stream = { phase: 'awaiting' };
-const nothing: Told = { kind: 'nothing' };
-const resubscribe: Step = { stream: AWAITING, told: { kind: 'resubscribe' } };
+const nothing: StreamEffect = { kind: 'nothing' };
+const resubscribe: Step = { stream: AWAITING, effect: { kind: 'resubscribe' } };
 
 /** The pushes that make up the stream. The session handles the others. */
 export type StreamPush = Exclude<Push, { push: 'health' | 'action' | 'go' }>;
 
 /** Processes one push. A loading stream owns its staged tables and mutates them in place. */
-export function follow(stream: Stream, push: StreamPush): Step {
+export function reduceStream(stream: Stream, push: StreamPush): Step {
   if (push.push === 'reset') return resubscribe;
   return push.push === 'state' ? onState(stream, push.body) : onChanges(stream, push.body);
 }
@@ -39,20 +39,20 @@ function onState(stream: Stream, body: Extract<StreamPush, { push: 'state' }>['b
   const { index, first, done, rows } = body;
   let staged = new Tables();
   if (!first) {
-    if (stream.phase === 'awaiting') return { stream, told: nothing };
+    if (stream.phase === 'awaiting') return { stream, effect: nothing };
     if (stream.phase === 'live' || stream.index !== index) return resubscribe;
     staged = stream.staged;
   }
   staged.commit(rows);
-  if (!done) return { stream: { phase: 'loading', index, staged }, told: nothing };
-  return { stream: { phase: 'live', index }, told: { kind: 'state', tables: staged, index } };
+  if (!done) return { stream: { phase: 'loading', index, staged }, effect: nothing };
+  return { stream: { phase: 'live', index }, effect: { kind: 'state', tables: staged, index } };
 }
 
 function onChanges(stream: Stream, body: Extract<StreamPush, { push: 'changes' }>['body']): Step {
-  if (stream.phase === 'awaiting') return { stream, told: nothing };
+  if (stream.phase === 'awaiting') return { stream, effect: nothing };
   if (stream.phase === 'loading' || body.from !== stream.index) return resubscribe;
   return {
     stream: { phase: 'live', index: body.to },
-    told: { kind: 'changes', changes: body.changes, index: body.to },
+    effect: { kind: 'changes', changes: body.changes, index: body.to },
   };
 }

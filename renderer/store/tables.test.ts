@@ -31,9 +31,9 @@ it("preserves the identity of untouched tables", () => {
 });
 
 it("preserves the identity of unchanged records and nested arrays", () => {
-  const told = (note: string) => structuredClone({ ...before.printers.get('a')!, note });
-  expect(withChanges(before, [{ table: 'printers', id: 'a', entity: told('') }])).toBe(before);
-  const after = withChanges(before, [{ table: 'printers', id: 'a', entity: told('hot') }]);
+  const withNote = (note: string) => structuredClone({ ...before.printers.get('a')!, note });
+  expect(withChanges(before, [{ table: 'printers', id: 'a', entity: withNote('') }])).toBe(before);
+  const after = withChanges(before, [{ table: 'printers', id: 'a', entity: withNote('hot') }]);
   expect(after.printers.get('a')!.note).toBe('hot');
   expect(after.printers.get('a')!.loaded).toBe(before.printers.get('a')!.loaded);
   expect(withChanges(before, [{ table: 'printers', id: 'nobody', entity: null }])).toBe(before);

@@ -1,7 +1,7 @@
 /** Immutable updates of the replica's tables. */
 import type { Change, Shop } from '../../shared/domain/model.ts';
 import { ShopTables } from '../../shared/domain/tables.ts';
-import { sharing } from './sharing.ts';
+import { shareStructure } from './sharing.ts';
 
 /**
  * Applies the changes with structural sharing: unchanged tables, records and nested arrays keep their
@@ -13,7 +13,7 @@ export function withChanges(tables: Shop, changes: readonly Change[]): Shop {
   for (const change of changes) {
     const { table, id } = change;
     const before = next[table].get(id);
-    const entity = sharing(before, change.entity);
+    const entity = shareStructure(before, change.entity);
     if (entity === (before ?? null)) continue;
     if (!touched.has(table)) Object.assign(next, { [table]: new Map<string, unknown>(next[table]) });
     touched.add(table);

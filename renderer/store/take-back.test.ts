@@ -1,33 +1,33 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { Play, printer, spool } from '../../shared/domain/testing/play.ts';
+import { ShopFixture, printer, spool } from '../../shared/domain/testing/play.ts';
 import { MAX_UNDO } from '../../shared/domain/undo.ts';
-import type { Commander } from './commander.ts';
-import { forget, forgetDeeds, undoKey } from './done.ts';
-import { takeBackAll } from './take-back.ts';
+import type { CommandClient } from './commander.ts';
+import { removeUndoable, resetUndoStore, undoKey } from './done.ts';
+import { undoActivities } from './take-back.ts';
 
 /** A window whose commands reach the shop asynchronously. */
-function connect(shop: Play) {
-  const send = vi.fn<Commander['send']>(async (command) => {
+function connect(shop: ShopFixture) {
+  const send = vi.fn<CommandClient['send']>(async (command) => {
     await Promise.resolve();
     const answer = shop.try(command);
     return answer.ok ? { kind: 'accepted', ...answer } : { kind: 'refused', ...answer };
   });
-  const onSettled = vi.fn(forget);
+  const onSettled = vi.fn(removeUndoable);
   return {
     send,
     onSettled,
-    undo: (ids: readonly string[]) => takeBackAll({ send }, ids, undoKey, onSettled),
+    undo: (ids: readonly string[]) => undoActivities({ send }, ids, undoKey, onSettled),
   };
 }
 
 const newestFirst = (length: number) => Array.from({ length }, (_, n) => String(length - n));
-const withPrinters = (ids: readonly string[]) => new Play().do(...ids.map((id) => printer(`P${id}`)));
+const withPrinters = (ids: readonly string[]) => new ShopFixture().do(...ids.map((id) => printer(`P${id}`)));
 
 describe('undoing several activities', () => {
-  beforeEach(forgetDeeds);
+  beforeEach(resetUndoStore);
 
   it('keeps an edit that is committed while the undo is in flight', async () => {
-    const shop = new Play().do(spool('S1'), spool('S2'));
+    const shop = new ShopFixture().do(spool('S1'), spool('S2'));
     shop.do({ type: 'batch', commands: ['S1', 'S2'].map((id) => ({ type: 'spool.edit', id, note: 'dry' })) });
     const { undo, onSettled } = connect(shop);
     const inFlight = undo(['4', '3']);
@@ -51,13 +51,13 @@ describe('undoing several activities', () => {
     const ids = newestFirst(7);
     const filament = { product: { material: 'PLA', colour: 'Red' } };
     const create = { type: 'spool.create', filament, totalMg: 1, remainingMg: 1, count: 200 } as const;
-    const { undo, send } = connect(new Play().do(...ids.map(() => create)));
+    const { undo, send } = connect(new ShopFixture().do(...ids.map(() => create)));
     expect(await undo(ids)).toMatchObject({ back: ids });
     expect(send).toHaveBeenLastCalledWith({ type: 'activity.undo', id: ['2', '1'] }, expect.any(String));
   });
 
   it('stops when the shop is unavailable and leaves the activities undoable', async () => {
-    const { undo, send, onSettled } = connect(new Play());
+    const { undo, send, onSettled } = connect(new ShopFixture());
     send.mockResolvedValue({ kind: 'unavailable' });
     expect(await undo(newestFirst(MAX_UNDO + 1))).toMatchObject({
       back: [],

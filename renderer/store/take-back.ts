@@ -1,9 +1,9 @@
 import type { Refusal } from '../../shared/domain/answers.ts';
 import { MAX_UNDO } from '../../shared/domain/undo.ts';
-import type { Commander, Outcome } from './commander.ts';
+import type { CommandClient, Outcome } from './commander.ts';
 
 /** The result of undoing several activities. */
-export type TakenBack = Readonly<{
+export type UndoSummary = Readonly<{
   /** The activities that were undone. */
   back: readonly string[];
   /** One refusal for each activity that cannot be undone. */
@@ -18,7 +18,7 @@ export type TakenBack = Readonly<{
 export function undoResult(
   activities: readonly string[],
   outcome: Outcome,
-): Pick<TakenBack, 'back' | 'refused'> & Readonly<{ settled: readonly string[] }> {
+): Pick<UndoSummary, 'back' | 'refused'> & Readonly<{ settled: readonly string[] }> {
   if (outcome.kind === 'refused')
     return { back: [], refused: activities.map(() => outcome.refusal), settled: activities };
   if (outcome.kind !== 'accepted') return { back: [], refused: [], settled: [] };
@@ -35,19 +35,19 @@ export function undoResult(
  * @param keyOf the idempotency key for a list of activities, the same until they are settled
  * @param onSettled called for each activity that was undone or refused
  */
-export async function takeBackAll(
-  commander: Commander,
+export async function undoActivities(
+  commandClient: CommandClient,
   activities: readonly string[],
   keyOf: (...activities: readonly string[]) => string,
   onSettled: (activity: string) => void,
-): Promise<TakenBack> {
+): Promise<UndoSummary> {
   const back: string[] = [];
   const refused: Refusal[] = [];
-  for (let at = 0; at < activities.length;) {
-    const ids = activities.slice(at, at + MAX_UNDO);
+  for (let offset = 0; offset < activities.length;) {
+    const ids = activities.slice(offset, offset + MAX_UNDO);
     // A lone activity shares its key with its own Undo button, so the command has to be the same too.
     const [first = ''] = ids;
-    const outcome = await commander.send(
+    const outcome = await commandClient.send(
       { type: 'activity.undo', id: ids.length === 1 ? first : ids },
       keyOf(...ids),
     );
@@ -58,7 +58,7 @@ export async function takeBackAll(
     back.push(...result.back);
     refused.push(...result.refused);
     for (const id of result.settled) onSettled(id);
-    at += result.settled.length;
+    offset += result.settled.length;
   }
   return { back, refused, unknown: [], stopped: null };
 }

@@ -1,13 +1,13 @@
 /** Reports unconfirmed commands left by earlier windows. */
-import type { Words } from '../../shared/words/words.ts';
-import { pendingWords } from '../view/pending-words.ts';
+import type { Translator } from '../../shared/words/words.ts';
+import { formatPending } from '../view/pending-words.ts';
 import { queueNotice } from './desk.ts';
-import type { Unanswered } from './unanswered.ts';
+import type { UnconfirmedStorage } from './unanswered.ts';
 
 /** Queues the notices at page scope, because their records may not be on any screen. */
-export async function tellLeft({ left }: Pick<Unanswered, 'left'>, words: () => Words): Promise<void> {
+export async function reportOrphanedCommands({ left }: Pick<UnconfirmedStorage, 'left'>, translator: () => Translator): Promise<void> {
   for (const { command, doubt } of await left()) {
-    const { what } = pendingWords(words(), [command]);
-    queueNotice('page', { text: words().t('shell.pending.left', { what }), doubt });
+    const { what } = formatPending(translator(), [command]);
+    queueNotice('page', { text: translator().t('shell.pending.left', { what }), doubt });
   }
 }

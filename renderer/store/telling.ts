@@ -1,83 +1,83 @@
 /** Adds toasts and undo to commands. */
 import type { CommandInput, SingleInput } from '../../shared/domain/commands.ts';
 import type { Activity } from '../../shared/domain/model.ts';
-import type { Commander, Outcome } from './commander.ts';
-import type { Many } from '../view/activity-together.ts';
-import { type Done, forget, tellDone, undoKey } from './done.ts';
-import type { OwnDeeds } from './own-activity.ts';
-import type { Reader } from './reader.ts';
-import { takeBackAll, undoResult } from './take-back.ts';
-import type { TakenBack } from './take-back.ts';
-import { unanswered } from './unanswered.ts';
+import type { CommandClient, Outcome } from './commander.ts';
+import type { BatchSummary } from '../view/activity-together.ts';
+import { type CompletedAction, removeUndoable, reportCompleted, undoKey } from './done.ts';
+import type { ActivityTracker } from './own-activity.ts';
+import type { ArchiveReader } from './reader.ts';
+import { undoActivities, undoResult } from './take-back.ts';
+import type { UndoSummary } from './take-back.ts';
+import { unconfirmedCommands } from './unanswered.ts';
 
-type Telling = Readonly<{
-  tell: (done: Done) => void;
+type FeedbackSink = Readonly<{
+  report: (done: CompletedAction) => void;
   forget: (id: string) => void;
 }>;
 
-export type TellingCommander = Commander &
+export type UndoableCommandClient = CommandClient &
   Readonly<{
     /** Undoes the activities in order and shows one toast. Never rejects. */
-    takeBack: (activities: readonly string[]) => Promise<TakenBack>;
+    undo: (activities: readonly string[]) => Promise<UndoSummary>;
     /** Resolves once all of this window's actions are reported, so that the undo stack is current. */
-    settled: OwnDeeds['settled'];
+    settled: ActivityTracker['settled'];
   }>;
 
 /** Wraps a client. A failure to report never affects the command's outcome. */
-export function tellingDone(
-  commander: Commander,
-  reader: Reader,
-  { fromNow, filed, follow, settled }: OwnDeeds,
-  telling: Telling = { tell: tellDone, forget },
-): TellingCommander {
+export function withCommandFeedback(
+  client: CommandClient,
+  reader: ArchiveReader,
+  { fromNow, filed, follow, settled }: ActivityTracker,
+  sink: FeedbackSink = { report: reportCompleted, forget: removeUndoable },
+): UndoableCommandClient {
   /**
    * Returns a function that finds what the command did. Call before sending, to take the activity checkpoint.
    */
-  const finderOf = (command: CommandInput): ((outcome: Accepted) => Promise<Done | null | 'unread'>) => {
-    if (command.type === 'batch') return (outcome) => together(reader, command, outcome);
-    const by = fromNow();
-    return ({ id }) => alone(command, id, (isIt) => filed(by, isIt));
+  const prepareLookup = (command: CommandInput): ((outcome: Accepted) => Promise<CompletedAction | null | 'unread'>) => {
+    if (command.type === 'batch') return (outcome) => describeBatch(reader, command, outcome);
+    const checkpoint = fromNow();
+    return ({ id }) => describeCommand(command, id, (matches) => filed(checkpoint, matches));
   };
 
   /** Resolves with whether the command's effect is known. */
-  const tellFound = async (found: Promise<Done | null | 'unread'>): Promise<boolean> => {
+  const reportAction = async (found: Promise<CompletedAction | null | 'unread'>): Promise<boolean> => {
     const done = await found;
-    if (done !== null && done !== 'unread') telling.tell(done);
+    if (done !== null && done !== 'unread') sink.report(done);
     return done !== 'unread';
   };
 
   /** An undo is not itself undoable: the next Ctrl+Z applies to the previous action. */
-  const tellBack = async (activities: readonly string[]): Promise<void> => {
-    const did = await tookBack(reader, activities);
-    if (did !== null) telling.tell({ id: `undo ${activities.join(' ')}`, did, undo: [] });
+  const reportUndo = async (activities: readonly string[]): Promise<void> => {
+    const did = await describeUndo(reader, activities);
+    if (did !== null) sink.report({ id: `undo ${activities.join(' ')}`, did, undo: [] });
   };
 
   /** Persists each command until it is answered, so that the next window can retry it. */
-  const sendTracked: Commander['send'] = async (command, key) => {
-    unanswered.put(key, command);
-    const outcome = await commander.send(command, key);
-    if (outcome.kind !== 'unknown') unanswered.remove(key);
+  const sendTracked: CommandClient['send'] = async (command, key) => {
+    unconfirmedCommands.put(key, command);
+    const outcome = await client.send(command, key);
+    if (outcome.kind !== 'unknown') unconfirmedCommands.remove(key);
     return outcome;
   };
 
   return {
     async send(command, key) {
       if (command.type === 'activity.undo') {
-        const outcome = await commander.send(command, key);
+        const outcome = await client.send(command, key);
         const result = undoResult([command.id].flat(), outcome);
-        for (const id of result.settled) telling.forget(id);
-        void tellBack(result.back);
+        for (const id of result.settled) sink.forget(id);
+        void reportUndo(result.back);
         return outcome;
       }
-      const find = finderOf(command);
-      const sent = commander.send(command, key);
-      follow(sent.then((outcome) => outcome.kind === 'accepted' && tellFound(find(outcome))));
+      const find = prepareLookup(command);
+      const sent = client.send(command, key);
+      follow(sent.then((outcome) => outcome.kind === 'accepted' && reportAction(find(outcome))));
       return sent;
     },
-    async takeBack(activities) {
-      const taken = await takeBackAll({ send: sendTracked }, activities, undoKey, telling.forget);
-      void tellBack(taken.back);
-      return taken;
+    async undo(activities) {
+      const summary = await undoActivities({ send: sendTracked }, activities, undoKey, sink.forget);
+      void reportUndo(summary.back);
+      return summary;
     },
     settled,
   };
@@ -86,7 +86,7 @@ export function tellingDone(
 type Accepted = Extract<Outcome, { kind: 'accepted' }>;
 
 /** Describes an undo for its toast. Returns null if nothing was undone or the activity cannot be read. */
-async function tookBack(reader: Reader, activities: readonly string[]): Promise<Done['did'] | null> {
+async function describeUndo(reader: ArchiveReader, activities: readonly string[]): Promise<CompletedAction['did'] | null> {
   const [only, ...others] = activities;
   if (only === undefined) return null;
   if (others.length > 0) return { action: 'activity.undo', count: activities.length };
@@ -104,18 +104,18 @@ async function tookBack(reader: Reader, activities: readonly string[]): Promise<
  * @param recordId the id in the response
  * @param find returns the command's first matching activity
  */
-async function alone(
+async function describeCommand(
   command: SingleInput,
-  made: string,
-  find: (isIt: (activity: Activity) => boolean) => Promise<Activity | null | 'unread'>,
-): Promise<Done | null | 'unread'> {
-  const found = await find((activity) => activity.action === command.type && isAbout(activity, made));
+  recordId: string,
+  find: (matches: (activity: Activity) => boolean) => Promise<Activity | null | 'unread'>,
+): Promise<CompletedAction | null | 'unread'> {
+  const found = await find((activity) => activity.action === command.type && affectsRecord(activity, recordId));
   if (found === null || found === 'unread') return found;
   return { id: found.id, did: found, undo: [found.id] };
 }
 
 /** @param id the record id in the command's response */
-function isAbout({ action, changes }: Activity, id: string): boolean {
+function affectsRecord({ action, changes }: Activity, id: string): boolean {
   if (changes.some((change) => change.id === id)) return true;
   // Starting another copy of a running job, or changing its spool, changes only its prints.
   return action.startsWith('job.') && !changes.some(({ table }) => table === 'jobs');
@@ -124,11 +124,11 @@ function isAbout({ action, changes }: Activity, id: string): boolean {
 type Batch = Extract<CommandInput, { type: 'batch' }>;
 
 /** Describes what a batch did. Returns null if it changed nothing. */
-async function together(
-  reader: Reader,
+async function describeBatch(
+  reader: ArchiveReader,
   { commands }: Batch,
   { filed: [begin, end] = [0, 0] }: Accepted,
-): Promise<Done | null | 'unread'> {
+): Promise<CompletedAction | null | 'unread'> {
   if (end <= begin) return null;
   const id = `${begin}–${end}`;
   const undo = Array.from({ length: end - begin }, (_, n) => String(end - n));
@@ -145,11 +145,11 @@ async function together(
 }
 
 /** @param effective how many of the commands changed something; a create always does */
-function summarise(commands: readonly SingleInput[], effective: number): Many {
+function summarise(commands: readonly SingleInput[], effective: number): BatchSummary {
   const creates = commands.filter(({ type }) => type.endsWith('.create'));
   const relevant = creates.length === effective ? creates : commands;
   const [action = null, ...others] = new Set(relevant.map(({ type }) => type));
   if (others.length > 0) return { action: null, count: effective };
   if (action !== 'spool.create') return { action, count: effective };
-  return { action, count: creates.reduce((sum, each) => sum + ('count' in each ? (each.count ?? 1) : 1), 0) };
+  return { action, count: creates.reduce((sum, create) => sum + ('count' in create ? (create.count ?? 1) : 1), 0) };
 }

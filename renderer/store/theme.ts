@@ -6,16 +6,16 @@ export type Theme = (typeof THEMES)[number];
 
 const KEY = 'printraft.theme';
 
-function stored(): Theme {
+function loadTheme(): Theme {
   try {
-    const kept = localStorage.getItem(KEY);
-    return THEMES.find((theme) => theme === kept) ?? 'system';
+    const saved = localStorage.getItem(KEY);
+    return THEMES.find((theme) => theme === saved) ?? 'system';
   } catch {
     return 'system';
   }
 }
 
-export const useTheme = create<{ theme: Theme }>()(() => ({ theme: stored() }));
+export const useTheme = create<{ theme: Theme }>()(() => ({ theme: loadTheme() }));
 
 /** Sets the `data-theme` attribute that the stylesheets use. */
 export function applyTheme(theme: Theme): void {
@@ -23,7 +23,7 @@ export function applyTheme(theme: Theme): void {
   else document.documentElement.dataset.theme = theme;
 }
 
-export function chooseTheme(theme: Theme): void {
+export function setTheme(theme: Theme): void {
   useTheme.setState({ theme });
   applyTheme(theme);
   try {

@@ -2,15 +2,15 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { Trans } from 'react-i18next';
 import { afterEach, expect, it, vi } from 'vitest';
-import { createWords, ENGLISH } from '../../shared/words/words.ts';
-import { prepareTrans } from './trans.ts';
+import { createTranslator, ENGLISH } from '../../shared/words/words.ts';
+import { initTrans } from './trans.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
 it("renders messages with embedded components in any language, without warnings", () => {
-  const complaints = vi.spyOn(console, 'warn');
-  prepareTrans();
-  const drawn = ({ t }: typeof ENGLISH) =>
+  const warn = vi.spyOn(console, 'warn');
+  initTrans();
+  const render = ({ t }: typeof ENGLISH) =>
     renderToStaticMarkup(
       createElement(Trans, {
         t,
@@ -18,7 +18,7 @@ it("renders messages with embedded components in any language, without warnings"
         components: { moment: createElement('time', { dateTime: '1' }), since: createElement('b') },
       }),
     );
-  expect(drawn(ENGLISH)).toBe('Last synced <time dateTime="1"></time>, <b></b> ago.');
-  expect(drawn(createWords({ language: 'de', locale: 'de' }))).toMatch(/^Zuletzt synchronisiert: <time/);
-  expect(complaints).not.toHaveBeenCalled();
+  expect(render(ENGLISH)).toBe('Last synced <time dateTime="1"></time>, <b></b> ago.');
+  expect(render(createTranslator({ language: 'de', locale: 'de' }))).toMatch(/^Zuletzt synchronisiert: <time/);
+  expect(warn).not.toHaveBeenCalled();
 });

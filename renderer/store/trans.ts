@@ -3,14 +3,14 @@ import { createInstance } from 'i18next';
 import { setI18n } from 'react-i18next';
 
 /** Call once before the first render. The instance has no messages; they come from `useTranslator`. */
-export function prepareTrans(): void {
-  const habits = createInstance({
+export function initTrans(): void {
+  const instance = createInstance({
     fallbackLng: false,
     resources: {},
     // React already escapes values.
     interpolation: { escapeValue: false },
     initAsync: false,
   });
-  void habits.init();
-  setI18n(habits);
+  void instance.init();
+  setI18n(instance);
 }

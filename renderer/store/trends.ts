@@ -7,7 +7,7 @@ import type { Replica } from './replica.ts';
 export const useTrends = create<Trends>()(() => NO_TRENDS);
 
 /** Records health samples until the returned function is called. */
-export function followTrends(replica: StoreApi<Replica>): () => void {
+export function trackTrends(replica: StoreApi<Replica>): () => void {
   return replica.subscribe(({ health }, before) => {
     if (health === null || health === before.health) return;
     useTrends.setState((trends) => withHealth(trends, health, Date.now()));

@@ -1,31 +1,31 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { openDialog, useDesk } from './desk.ts';
-import { forgetTyped, keepTyped, withTyped } from './typed.ts';
+import { openDialog, useUiStore } from './desk.ts';
+import { clearDraftFields, saveDraftFields, withDraftFields } from './typed.ts';
 
-const atFirst = { label: '', uses: '1' };
-const kept = () => useDesk.getState().draft?.values;
+const initial = { label: '', uses: '1' };
+const draftValues = () => useUiStore.getState().draft?.values;
 
 describe("draft fields", () => {
   beforeEach(() => openDialog({ form: 'shop.invite' }));
 
   it("stores only the fields that differ from their initial values", () => {
-    keepTyped(atFirst, { label: 'Cellar' });
-    keepTyped(atFirst, { uses: '5' });
-    expect(kept()).toEqual({ label: 'Cellar', uses: '5' });
-    keepTyped(atFirst, { uses: '1' });
-    expect(kept()).toEqual({ label: 'Cellar' });
-    forgetTyped();
-    expect(kept()).toEqual({});
+    saveDraftFields(initial, { label: 'Cellar' });
+    saveDraftFields(initial, { uses: '5' });
+    expect(draftValues()).toEqual({ label: 'Cellar', uses: '5' });
+    saveDraftFields(initial, { uses: '1' });
+    expect(draftValues()).toEqual({ label: 'Cellar' });
+    clearDraftFields();
+    expect(draftValues()).toEqual({});
   });
 
   it("stores a field that was cleared", () => {
-    keepTyped({ name: 'Office' }, { name: '' });
-    expect(kept()).toEqual({ name: '' });
-    expect(withTyped({ name: 'Office' }, kept())).toEqual({ name: '' });
+    saveDraftFields({ name: 'Office' }, { name: '' });
+    expect(draftValues()).toEqual({ name: '' });
+    expect(withDraftFields({ name: 'Office' }, draftValues())).toEqual({ name: '' });
   });
 
   it("restores only fields that exist", () => {
-    expect(withTyped(atFirst, { uses: 'any', gone: 'x' })).toEqual({ label: '', uses: 'any' });
-    expect(withTyped(atFirst)).toEqual(atFirst);
+    expect(withDraftFields(initial, { uses: 'any', gone: 'x' })).toEqual({ label: '', uses: 'any' });
+    expect(withDraftFields(initial)).toEqual(initial);
   });
 });

@@ -3,29 +3,29 @@ import type { CommandInput } from '../../shared/domain/commands.ts';
 import { ENGLISH } from '../../shared/words/words.ts';
 import { sharedLocks } from '../testing/locks.ts';
 import { memoryStorage } from '../testing/storage.ts';
-import { createClaims } from './claims.ts';
-import { setNotice, useDesk } from './desk.ts';
-import { tellLeft } from './tell-left.ts';
-import { createUnanswered } from './unanswered.ts';
+import { createWindowLocks } from './claims.ts';
+import { setNotice, useUiStore } from './desk.ts';
+import { reportOrphanedCommands } from './tell-left.ts';
+import { createUnconfirmedStorage } from './unanswered.ts';
 
 const HOUR_MS = 3_600_000;
 const finish: CommandInput = { type: 'job.finish', id: 'J-1' };
 
 /** Simulates a browser whose windows share storage and locks. */
-function browser() {
+function fakeBrowser() {
   const storage = memoryStorage();
   const locks = sharedLocks();
   let time = 1_000_000_000_000;
   let shop = 'shop-a';
   const open = () => {
-    const own = locks();
-    const unanswered = createUnanswered(
+    const pageLocks = locks();
+    const unanswered = createUnconfirmedStorage(
       storage,
-      createClaims(own),
+      createWindowLocks(pageLocks),
       () => shop,
       () => time,
     );
-    return { ...unanswered, end: () => own.end() };
+    return { ...unanswered, end: () => pageLocks.end() };
   };
   return {
     open,
@@ -38,7 +38,7 @@ const settle = () => new Promise((resolve) => setTimeout(resolve, 0));
 
 describe("an unconfirmed command", () => {
   it("is removed once answered", async () => {
-    const { open, storage } = browser();
+    const { open, storage } = fakeBrowser();
     const first = open();
     first.put('key', finish);
     first.remove('key');
@@ -49,7 +49,7 @@ describe("an unconfirmed command", () => {
   });
 
   it("passes to the next window with its key", async () => {
-    const { open } = browser();
+    const { open } = fakeBrowser();
     const first = open();
     first.put('key', finish);
     await settle();
@@ -62,14 +62,14 @@ describe("an unconfirmed command", () => {
   });
 
   it("is not adopted while its window is open", async () => {
-    const { open } = browser();
+    const { open } = fakeBrowser();
     open().put('key', finish);
     await settle();
     expect(await open().left()).toEqual([]);
   });
 
   it("keeps its original timestamp across retries", async () => {
-    const { open, pass } = browser();
+    const { open, pass } = fakeBrowser();
     const first = open();
     first.put('key', finish);
     pass(11 * HOUR_MS);
@@ -83,19 +83,19 @@ describe("an unconfirmed command", () => {
   it.each([
     ['1 hour', -1, true],
     ['a month', -720, false],
-  ])("is retryable after the clock is set back by %s (%i h): %s", async (_, hours, canAsk) => {
-    const { open, pass } = browser();
+  ])("is retryable after the clock is set back by %s (%i h): %s", async (_, hours, canRetry) => {
+    const { open, pass } = fakeBrowser();
     const first = open();
     first.put('key', finish);
     await settle();
     first.end();
     pass(hours * HOUR_MS);
     const [left] = await open().left();
-    expect(left?.doubt !== null).toBe(canAsk);
+    expect(left?.doubt !== null).toBe(canRetry);
   });
 
   it("is discarded if its stored data is corrupt", async () => {
-    const { open, storage } = browser();
+    const { open, storage } = fakeBrowser();
     storage.setItem('printraft.act.a', '{');
     storage.setItem('printraft.act.b', JSON.stringify({ at: 1, command: { type: 'rm' } }));
     expect(await open().left()).toEqual([]);
@@ -103,15 +103,15 @@ describe("an unconfirmed command", () => {
   });
 
   it("is neither reported nor retried in another shop", async () => {
-    const { open, storage, join, pass } = browser();
+    const { open, storage, join, pass } = fakeBrowser();
     const first = open();
     first.put('key', finish);
     await settle();
     first.end();
     join('shop-b');
-    const there = open();
-    expect(await there.left()).toEqual([]);
-    there.end();
+    const otherShopWindow = open();
+    expect(await otherShopWindow.left()).toEqual([]);
+    otherShopWindow.end();
     join('shop-a');
     const back = open();
     expect(await back.left()).toMatchObject([{ doubt: { key: 'key' } }]);
@@ -124,7 +124,7 @@ describe("an unconfirmed command", () => {
 });
 
 describe("reportOrphanedCommands", () => {
-  beforeEach(() => useDesk.setState({ notices: {}, waiting: {} }));
+  beforeEach(() => useUiStore.setState({ notices: {}, waiting: {} }));
 
   it("queues one page-level notice per command", async () => {
     const start: CommandInput = { type: 'job.start', id: 'J-2' };
@@ -134,16 +134,16 @@ describe("reportOrphanedCommands", () => {
         { command: finish, doubt: { key: 'one', command: finish } },
         { command: start, doubt: { key: 'other', command: start } },
       ]);
-    await tellLeft({ left }, () => ENGLISH);
-    const said = () => useDesk.getState().notices.page;
-    expect(said()).toMatchObject({ doubt: null });
-    expect(said()?.text).toContain('before this change was confirmed: job J-1.');
+    await reportOrphanedCommands({ left }, () => ENGLISH);
+    const pageNotice = () => useUiStore.getState().notices.page;
+    expect(pageNotice()).toMatchObject({ doubt: null });
+    expect(pageNotice()?.text).toContain('before this change was confirmed: job J-1.');
     setNotice('page', null);
-    expect(said()?.doubt?.key).toBe('one');
+    expect(pageNotice()?.doubt?.key).toBe('one');
     setNotice('page', null);
-    expect(said()?.doubt?.key).toBe('other');
-    expect(said()?.text).toContain('job J-2.');
+    expect(pageNotice()?.doubt?.key).toBe('other');
+    expect(pageNotice()?.text).toContain('job J-2.');
     setNotice('page', null);
-    expect(said()).toBeUndefined();
+    expect(pageNotice()).toBeUndefined();
   });
 });

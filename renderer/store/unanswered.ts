@@ -4,88 +4,88 @@
  */
 import { z } from 'zod';
 import type { CommandInput } from '../../shared/domain/commands.ts';
-import { browserClaims, browserStorage } from './browser.ts';
-import { LET_GO_MS } from './claims.ts';
-import type { Claims } from './claims.ts';
-import type { Doubt } from './desk.ts';
-import { idsIn, isOf, MAX_DOUBT_MS, OfShop, readKept, SentCommand, writeKept } from './kept-command.ts';
-import type { ShopHere } from './kept-command.ts';
-import { shopHere } from './shop-here.ts';
+import { windowLocks, browserStorage } from './browser.ts';
+import { LOCK_RELEASE_GRACE_MS } from './claims.ts';
+import type { WindowLocks } from './claims.ts';
+import type { UnconfirmedCommand } from './desk.ts';
+import { listStoredIds, belongsToShop, MAX_RETRY_AGE_MS, ShopScoped, readStored, SentCommand, writeStored } from './kept-command.ts';
+import type { GetShopId } from './kept-command.ts';
+import { getCurrentShopId } from './shop-here.ts';
 
-export type Left = Readonly<{
+export type OrphanedCommand = Readonly<{
   command: CommandInput;
   /** Null if the command is too old to retry without applying it twice. */
-  doubt: Doubt | null;
+  doubt: UnconfirmedCommand | null;
 }>;
 
-export type Unanswered = Readonly<{
+export type UnconfirmedStorage = Readonly<{
   put: (key: string, command: CommandInput) => void;
   /** Call when the command is answered or its notice is dismissed. */
   remove: (key: string) => void;
   /** Takes ownership of the commands that closed windows left in this shop and returns them, oldest first. */
-  left: () => Promise<readonly Left[]>;
+  left: () => Promise<readonly OrphanedCommand[]>;
 }>;
 
 const PREFIX = 'printraft.act.';
 
-const Kept = z.object({
+const StoredCommand = z.object({
   /** Time of the first attempt, in epoch ms. */
   at: z.number(),
   command: SentCommand,
-  ...OfShop,
+  ...ShopScoped,
 });
 
 /** @param storage `localStorage`, or null if it is unavailable */
-export function createUnanswered(
+export function createUnconfirmedStorage(
   storage: Storage | null,
-  claims: Claims,
-  shop: ShopHere,
+  locks: WindowLocks,
+  shop: GetShopId,
   now: () => number = Date.now,
-): Unanswered {
-  const read = (key: string) => readKept(Kept, storage, PREFIX + key);
+): UnconfirmedStorage {
+  const read = (key: string) => readStored(StoredCommand, storage, PREFIX + key);
   // If the clock was set back, the real age is unknown.
-  const isTooOld = (at: number) => Math.abs(now() - at) >= MAX_DOUBT_MS;
+  const isTooOld = (at: number) => Math.abs(now() - at) >= MAX_RETRY_AGE_MS;
   const remove = (key: string) => {
     storage?.removeItem(PREFIX + key);
-    claims.release(key);
+    locks.release(key);
   };
   /** Also deletes another shop's entry once it has expired. */
-  const isElsewhere = (key: string) => {
-    const kept = read(key);
-    if (kept === null || isOf(kept, shop())) return false;
-    if (isTooOld(kept.at)) storage?.removeItem(PREFIX + key);
+  const isFromOtherShop = (key: string) => {
+    const stored = read(key);
+    if (stored === null || belongsToShop(stored, shop())) return false;
+    if (isTooOld(stored.at)) storage?.removeItem(PREFIX + key);
     return true;
   };
   return {
     remove,
     put(key, command) {
       const at = read(key)?.at ?? now();
-      if (!writeKept(storage, PREFIX + key, { at, command }, shop())) return;
-      void claims.take(key).then(() => {
+      if (!writeStored(storage, PREFIX + key, { at, command }, shop())) return;
+      void locks.acquire(key).then(() => {
         // The response may have arrived before the lock.
-        if (storage?.getItem(PREFIX + key) === null) claims.release(key);
+        if (storage?.getItem(PREFIX + key) === null) locks.release(key);
       });
     },
     async left() {
       if (storage === null) return [];
-      const found: (Left & { at: number })[] = [];
-      for (const key of idsIn(storage, PREFIX)) {
-        if (isElsewhere(key) || claims.has(key) || !(await claims.take(key, LET_GO_MS))) continue;
+      const found: (OrphanedCommand & { at: number })[] = [];
+      for (const key of listStoredIds(storage, PREFIX)) {
+        if (isFromOtherShop(key) || locks.has(key) || !(await locks.acquire(key, LOCK_RELEASE_GRACE_MS))) continue;
         // The previous owner may have received its response in the meantime.
-        const kept = read(key);
-        if (kept === null) {
+        const stored = read(key);
+        if (stored === null) {
           remove(key);
           continue;
         }
-        const { at, command } = kept;
-        const canAsk = !isTooOld(at);
-        found.push({ at, command, doubt: canAsk ? { key, command } : null });
-        if (!canAsk) remove(key);
+        const { at, command } = stored;
+        const canRetry = !isTooOld(at);
+        found.push({ at, command, doubt: canRetry ? { key, command } : null });
+        if (!canRetry) remove(key);
       }
-      return found.sort((one, other) => one.at - other.at).map(({ at: _, ...left }) => left);
+      return found.sort((a, b) => a.at - b.at).map(({ at: _, ...left }) => left);
     },
   };
 }
 
 /** This window's instance. */
-export const unanswered: Unanswered = createUnanswered(browserStorage(), browserClaims, shopHere);
+export const unconfirmedCommands: UnconfirmedStorage = createUnconfirmedStorage(browserStorage(), windowLocks, getCurrentShopId);

@@ -1,16 +1,16 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { type HistoryView, openHistory } from './history.ts';
-import { type HistoryQuery, useReader } from './reader.ts';
+import { type HistorySearchState, createHistorySearch } from './history.ts';
+import { type HistoryQuery, useArchiveReader } from './reader.ts';
 import { useReplica } from './replica.ts';
 
 /** Searches archived jobs while the component is mounted. `more` loads further results. */
-export function useHistory(query: HistoryQuery): HistoryView & Readonly<{ more: () => void }> {
-  const reader = useReader();
-  const [history] = useState(() => openHistory(reader, useReplica));
+export function useHistorySearch(query: HistoryQuery): HistorySearchState & Readonly<{ more: () => void }> {
+  const reader = useArchiveReader();
+  const [history] = useState(() => createHistorySearch(reader, useReplica));
   useEffect(() => history.follow(), [history]);
   // Runs after every render, but does nothing unless the query changed.
-  useEffect(() => history.look(query));
+  useEffect(() => history.setQuery(query));
   const view = useStore(history.store);
   return { ...view, more: history.more };
 }

@@ -1,8 +1,8 @@
 import type { Activity } from '../../shared/domain/model.ts';
-import type { Reader } from '../store/reader.ts';
+import type { ArchiveReader } from '../store/reader.ts';
 
 /** A reader over a live array of activities, which is ordered oldest first. */
-export const readerOf = (archive: readonly Activity[]): Reader => ({
+export const fakeActivityReader = (archive: readonly Activity[]): ArchiveReader => ({
   page: (_archive, before, limit = 100) =>
     // Tests read only the activity archive.
     Promise.resolve({

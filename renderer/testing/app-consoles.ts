@@ -3,64 +3,64 @@ import { chromium } from 'playwright-core';
 import type { Browser, CDPSession, Page } from 'playwright-core';
 import type { RunningApp } from '../../electron/testing/app-process.ts';
 import { until } from '../../electron/testing/until.ts';
-import { PATIENCE_MS } from './consoles.ts';
-import type { Consoles } from './consoles.ts';
+import { UI_TIMEOUT_MS } from './consoles.ts';
+import type { UiDriver } from './consoles.ts';
 import { watchPages } from './faults.ts';
-import { forgetDrafts } from './fresh.ts';
+import { clearDrafts } from './fresh.ts';
 
 /** An app's window, driven over the DevTools protocol. */
-type Driven = Readonly<{ browser: Browser; page: Page }>;
+type AppWindow = Readonly<{ browser: Browser; page: Page }>;
 /** Tracks how many of a main process's violations have been reported. */
-type Watched = { readonly app: RunningApp; readonly number: number; told: number };
+type WatchedApp = { readonly app: RunningApp; readonly number: number; reported: number };
 
 /** Allows the app's own files and no network access. */
-const mayAsk = ({ protocol }: URL) => protocol === 'app:';
+const allowsUrl = ({ protocol }: URL) => protocol === 'app:';
 /** Logged by the main process when a page attempts something forbidden. */
-const BREACH = /^.*Policy violation.*$/gm;
+const VIOLATION = /^.*Policy violation.*$/gm;
 
 /** @param appOf returns the running app of a workstation */
-export function openAppConsoles(appOf: (number: number) => RunningApp): Consoles {
-  const driven = new Map<RunningApp, Promise<Driven>>();
-  const watched: Watched[] = [];
+export function createDesktopDriver(appOf: (number: number) => RunningApp): UiDriver {
+  const windows = new Map<RunningApp, Promise<AppWindow>>();
+  const watched: WatchedApp[] = [];
   /** Sessions of resized pages. A size override lasts as long as its session is attached. */
   const resized = new Map<Page, CDPSession>();
   const faults: string[] = [];
   let isCrashing = false;
 
-  const drive = async (app: RunningApp, number: number): Promise<Driven> => {
+  const attach = async (app: RunningApp, number: number): Promise<AppWindow> => {
     const browser = await chromium.connectOverCDP(await app.devTools());
     const [context] = browser.contexts();
     if (!context) throw new Error(`the app of workstation ${number} has no session`);
-    context.setDefaultTimeout(PATIENCE_MS);
-    watchPages(context, { mayAsk, mayCrash: () => isCrashing }, (what) =>
-      faults.push(`workstation ${number}: ${what}`),
+    context.setDefaultTimeout(UI_TIMEOUT_MS);
+    watchPages(context, { allowsUrl, mayCrash: () => isCrashing }, (message) =>
+      faults.push(`workstation ${number}: ${message}`),
     );
     const page = context.pages()[0] ?? (await context.waitForEvent('page'));
     return { browser, page };
   };
   const windowOf = (number: number) => {
     const app = appOf(number);
-    const known = driven.get(app);
-    if (known) return known;
-    const started = drive(app, number);
-    driven.set(app, started);
+    const cached = windows.get(app);
+    if (cached) return cached;
+    const started = attach(app, number);
+    windows.set(app, started);
     // Let the next caller retry.
-    started.catch(() => driven.delete(app));
-    watched.push({ app, number, told: 0 });
+    started.catch(() => windows.delete(app));
+    watched.push({ app, number, reported: 0 });
     return started;
   };
   /** Returns the page reloaded after a crash, or null while it loads. Rejects if there is no page. */
-  const returned = async (number: number): Promise<Page | null> => {
+  const reloadedPage = async (number: number): Promise<Page | null> => {
     const { page } = await windowOf(number);
     return (await page.evaluate(() => document.readyState === 'complete')) ? page : null;
   };
   /** Returns the violations logged since the last call. */
-  const breaches = () =>
-    watched.flatMap((each) => {
-      const all = each.app.stderr.match(BREACH) ?? [];
-      const untold = all.slice(each.told);
-      each.told = all.length;
-      return untold.map((what) => `workstation ${each.number}: ${what}`);
+  const takeViolations = () =>
+    watched.flatMap((entry) => {
+      const all = entry.app.stderr.match(VIOLATION) ?? [];
+      const unreported = all.slice(entry.reported);
+      entry.reported = all.length;
+      return unreported.map((message) => `workstation ${entry.number}: ${message}`);
     });
 
   return {
@@ -70,7 +70,7 @@ export function openAppConsoles(appOf: (number: number) => RunningApp): Consoles
       await resized.get(page)?.detach();
       resized.delete(page);
       // Simulate a new window by clearing the previous one's drafts and session.
-      await page.evaluate(forgetDrafts);
+      await page.evaluate(clearDrafts);
       await page.evaluate(() => {
         sessionStorage.clear();
         history.replaceState(null, '', location.pathname);
@@ -87,31 +87,31 @@ export function openAppConsoles(appOf: (number: number) => RunningApp): Consoles
     },
     async crash(number, page) {
       isCrashing = true;
-      const gone = new Promise((resolve) => page.once('crash', resolve));
+      const crashed = new Promise((resolve) => page.once('crash', resolve));
       const session = await page.context().newCDPSession(page);
       // A crashing page never responds.
       void session.send('Page.crash').catch(() => undefined);
-      await gone;
+      await crashed;
       // The old connection cannot see the replacement page, and one made too early finds the crashed page.
-      const back = await until(
+      const reloaded = await until(
         'the page is back',
         async () => {
-          const before = await driven.get(appOf(number));
-          driven.delete(appOf(number));
+          const before = await windows.get(appOf(number));
+          windows.delete(appOf(number));
           await before?.browser.close();
-          return returned(number).catch(() => null);
+          return reloadedPage(number).catch(() => null);
         },
-        3 * PATIENCE_MS,
+        3 * UI_TIMEOUT_MS,
       );
       isCrashing = false;
-      return back;
+      return reloaded;
     },
     reopen: async (number) => (await windowOf(number)).page,
-    takeFaults: () => [...faults.splice(0), ...breaches()],
+    takeFaults: () => [...faults.splice(0), ...takeViolations()],
     // The window belongs to the app and stays open; `open` resets it.
     closePages: () => Promise.resolve(),
     async close() {
-      const all = await Promise.all(driven.values());
+      const all = await Promise.all(windows.values());
       await Promise.all(all.map(({ browser }) => browser.close()));
     },
   };

@@ -3,25 +3,25 @@ import { chromium } from 'playwright-core';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { inject } from 'vitest';
 import { findBrowser, launchOptions } from '../../build/browser.ts';
-import { openBy, openOpener } from '../../build/opener.ts';
-import { leaveKeysOnly } from './by-keys/hand.ts';
-import { PATIENCE_MS } from './consoles.ts';
-import type { Consoles, OpenOptions } from './consoles.ts';
+import { openPopup, createOpener } from '../../build/opener.ts';
+import { enforceKeyboardOnly } from './by-keys/hand.ts';
+import { UI_TIMEOUT_MS } from './consoles.ts';
+import type { UiDriver, OpenOptions } from './consoles.ts';
 import { watchPages } from './faults.ts';
-import { forgetDraftsOnce } from './fresh.ts';
+import { clearDraftsOnce } from './fresh.ts';
 
-export type BrowserConsoles = Consoles &
+export type BrowserDriver = UiDriver &
   Readonly<{
     /** Opens a page that is not the web UI. */
-    openElsewhere: (url: string) => Promise<Page>;
+    openExternal: (url: string) => Promise<Page>;
   }>;
 
 /** Errors that Chromium logs while the UI tries to reconnect to a killed workstation. */
-const LOOKING =
+const RECONNECT_ERRORS =
   /^WebSocket connection to '(ws:\/\/[^/]+)\/console' failed|net::ERR_CONNECTION_(REFUSED|RESET)/;
 
 /** @param url returns a workstation's origin, without a trailing slash */
-export async function openBrowserConsoles(url: (number: number) => string): Promise<BrowserConsoles> {
+export async function createBrowserDriver(url: (number: number) => string): Promise<BrowserDriver> {
   const browser: Browser = await chromium.launch(launchOptions(await findBrowser()));
   const contexts = new Map<string, Promise<BrowserContext>>();
   const openers = new Map<BrowserContext, Page>();
@@ -32,12 +32,12 @@ export async function openBrowserConsoles(url: (number: number) => string): Prom
   /** A workstation's pages share a profile, so they open quickly, but not their session storage. */
   const contextFor = (name: string, options: OpenOptions, prepare: (context: BrowserContext) => void) => {
     const key = `${name} ${options.colorScheme ?? ''}`;
-    const known = contexts.get(key);
-    if (known) return known;
+    const cached = contexts.get(key);
+    if (cached) return cached;
     const created = browser.newContext({ viewport: { width: 1280, height: 900 }, ...options });
     contexts.set(key, created);
     return created.then((context) => {
-      context.setDefaultTimeout(PATIENCE_MS);
+      context.setDefaultTimeout(UI_TIMEOUT_MS);
       prepare(context);
       return context;
     });
@@ -45,15 +45,15 @@ export async function openBrowserConsoles(url: (number: number) => string): Prom
   /** Concurrent pages get a process each, as in real use. A lone page reuses a warm one. */
   const blank = async (context: BrowserContext, origin: string | null) => {
     if (origin === null || [...pages].some((page) => page.context() === context)) return context.newPage();
-    const opener = openers.get(context) ?? (await openOpener(context, origin));
+    const opener = openers.get(context) ?? (await createOpener(context, origin));
     openers.set(context, opener);
-    return openBy(opener);
+    return openPopup(opener);
   };
   /** @param origin the workstation's origin; null forces a new process */
   const newPage = async (context: BrowserContext, origin: string | null = null) => {
     const page = await blank(context, origin);
     pages.add(page);
-    if (inject('hand') === 'keyboard') leaveKeysOnly(page);
+    if (inject('hand') === 'keyboard') enforceKeyboardOnly(page);
     return page;
   };
 
@@ -61,24 +61,24 @@ export async function openBrowserConsoles(url: (number: number) => string): Prom
     const context = page.context();
     await page.close();
     pages.delete(page);
-    const again = await newPage(context);
-    await again.goto(address);
-    return again;
+    const replacement = await newPage(context);
+    await replacement.goto(address);
+    return replacement;
   };
 
   return {
     async open(number, options = {}, heading = 'Printers') {
       const origin = url(number);
       const socket = `${origin.replace(/^http/, 'ws')}/console`;
-      const mayAsk = ({ protocol, host, href }: URL) => `${protocol}//${host}` === origin || href === socket;
-      const fault = (what: string) => faults.push(`workstation ${number}: ${what}`);
+      const allowsUrl = ({ protocol, host, href }: URL) => `${protocol}//${host}` === origin || href === socket;
+      const fault = (message: string) => faults.push(`workstation ${number}: ${message}`);
       const page = await newPage(
         await contextFor(`${number}`, options, (context) =>
-          watchPages(context, { mayAsk, mayComplain: LOOKING, mayCrash: (page) => crashed.has(page) }, fault),
+          watchPages(context, { allowsUrl, ignoredMessages: RECONNECT_ERRORS, mayCrash: (page) => crashed.has(page) }, fault),
         ),
         origin,
       );
-      await page.addInitScript(forgetDraftsOnce);
+      await page.addInitScript(clearDraftsOnce);
       await page.goto(`${origin}/`);
       await page.getByRole('heading', { level: 1, name: heading }).waitFor();
       return page;
@@ -96,9 +96,9 @@ export async function openBrowserConsoles(url: (number: number) => string): Prom
       return replace(page, address);
     },
     reopen: (_number, page) => replace(page, page.url()),
-    async openElsewhere(strange) {
+    async openExternal(externalUrl) {
       const page = await newPage(await contextFor('elsewhere', {}, () => undefined));
-      await page.goto(strange);
+      await page.goto(externalUrl);
       return page;
     },
     takeFaults: () => faults.splice(0),

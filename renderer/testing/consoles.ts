@@ -6,7 +6,7 @@ import type { BrowserContextOptions, Page, ViewportSize } from 'playwright-core'
 
 export type OpenOptions = Pick<BrowserContextOptions, 'colorScheme'>;
 
-export type Consoles = Readonly<{
+export type UiDriver = Readonly<{
   /**
    * Opens the workstation's first screen with no drafts and waits for `heading` (default: Printers). The
    * desktop app has one window, so it always returns the same page.
@@ -28,14 +28,14 @@ export type Consoles = Readonly<{
 }>;
 
 /** Where the UI runs: in a browser over a WebSocket, or in the desktop app over IPC. */
-export type World = 'browser' | 'desktop';
+export type UiHost = 'browser' | 'desktop';
 
 declare module 'vitest' {
   interface ProvidedContext {
     /** Provided by the Vitest project. */
-    world: World;
+    world: UiHost;
   }
 }
 
 /** Timeout of one UI step. Generous, because the machine may be busy. */
-export const PATIENCE_MS = 15_000;
+export const UI_TIMEOUT_MS = 15_000;

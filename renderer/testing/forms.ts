@@ -2,11 +2,11 @@
 import type { z } from 'zod';
 import type { CommandInput } from '../../shared/domain/commands.ts';
 import { filamentDefaults, jobDefaults, printerDefaults, spoolDefaults } from '../forms/defaults.ts';
-import { jobWords } from '../forms/job-schemas.ts';
+import { endedJobEdit } from '../forms/job-schemas.ts';
 import { spoolLoad, spoolMove } from '../forms/schemas.ts';
 import { SCHEMAS } from '../forms/use-schemas.ts';
-import type { Decimal } from '../forms/values.ts';
-import { weighing } from '../forms/weighing.ts';
+import type { DecimalSeparator } from '../forms/values.ts';
+import { buildWeighCommand } from '../forms/weighing.ts';
 
 /** A form as `CommandForm` sees it: its fields, schema and command builder. */
 export type Form = Readonly<{
@@ -27,7 +27,7 @@ const product = ['maker', 'material', 'colour', 'hex'];
 const fieldsOf = (defaults: object) => Object.keys(defaults);
 
 /** Returns all forms, keyed by command, for a decimal separator. */
-export const formsOf = (decimal: Decimal): Readonly<Record<string, Form>> => {
+export const formsOf = (decimal: DecimalSeparator): Readonly<Record<string, Form>> => {
   const schemas = SCHEMAS[decimal];
   return {
     'printer.create': form(
@@ -95,7 +95,7 @@ export const formsOf = (decimal: Decimal): Readonly<Record<string, Form>> => {
       id: 'J-1',
       ...body,
     })),
-    'job.edit of what is over': form(jobWords, ['file', 'note', 'customer'], (body) => ({
+    'job.edit of what is over': form(endedJobEdit, ['file', 'note', 'customer'], (body) => ({
       type: 'job.edit',
       id: 'J-1',
       ...body,
@@ -103,7 +103,7 @@ export const formsOf = (decimal: Decimal): Readonly<Record<string, Form>> => {
     'spool.weigh with a reel': form(
       schemas.spoolWeighReel,
       ['withReel', 'remainingMg', 'grossMg', 'emptyReelMg', 'note'],
-      (body) => weighing('S-1', body),
+      (body) => buildWeighCommand('S-1', body),
     ),
     'spool.load': form(spoolLoad, ['spool'], ({ spool }) => ({
       type: 'spool.move',

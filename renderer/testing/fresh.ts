@@ -1,13 +1,13 @@
 /** Deletes the drafts left by earlier windows. Runs in the page. */
-export function forgetDrafts(): void {
+export function clearDrafts(): void {
   const keys = Array.from({ length: localStorage.length }, (_, n) => localStorage.key(n) ?? '');
-  for (const key of keys.filter((each) => each.startsWith('printraft.draft.'))) localStorage.removeItem(key);
+  for (const key of keys.filter((name) => name.startsWith('printraft.draft.'))) localStorage.removeItem(key);
 }
 
 /** Like `clearDrafts`, but only on a window's first load. */
-export function forgetDraftsOnce(): void {
+export function clearDraftsOnce(): void {
   if (sessionStorage.getItem('testing.fresh') !== null) return;
   sessionStorage.setItem('testing.fresh', 'yes');
   const keys = Array.from({ length: localStorage.length }, (_, n) => localStorage.key(n) ?? '');
-  for (const key of keys.filter((each) => each.startsWith('printraft.draft.'))) localStorage.removeItem(key);
+  for (const key of keys.filter((name) => name.startsWith('printraft.draft.'))) localStorage.removeItem(key);
 }

@@ -1,10 +1,10 @@
 /** UI steps for joining a shop, on both the joiner and the member. */
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { button, dialogOf, fill, goTo, says, submit } from './pages.ts';
+import { button, dialogOf, fill, goTo, expectText, submit } from './pages.ts';
 
 /** Waits until the page shows a shop instead of onboarding. */
-export const isMember = (page: Page) => page.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
+export const waitUntilJoined = (page: Page) => page.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
 
 /** Adds the first printer without being prompted for an operator. */
 export async function addFirstPrinter(page: Page): Promise<void> {
@@ -14,7 +14,7 @@ export async function addFirstPrinter(page: Page): Promise<void> {
   await dialog.waitFor();
   await fill(dialog, { Manufacturer: 'Prusa', Model: 'MINI' });
   await submit(dialog, 'Add printer');
-  await says(page.getByRole('main'), 'MINI');
+  await expectText(page.getByRole('main'), 'MINI');
 }
 
 /** Creates an invitation, checks that it appears as text, link and QR code, and returns the text. */
@@ -31,15 +31,15 @@ export async function invite(member: Page, label = ''): Promise<string> {
   return text;
 }
 
-export const invitationField = (newcomer: Page) => newcomer.getByLabel('Invitation', { exact: true });
+export const invitationField = (joiner: Page) => joiner.getByLabel('Invitation', { exact: true });
 
-export async function joinWith(newcomer: Page, invitation: string): Promise<void> {
-  await invitationField(newcomer).fill(invitation);
-  await button(newcomer, 'Use invitation').click();
+export async function joinWith(joiner: Page, invitation: string): Promise<void> {
+  await invitationField(joiner).fill(invitation);
+  await button(joiner, 'Use invitation').click();
 }
 
 /** The joiner's progress region. */
-export const attemptOf = (newcomer: Page) => newcomer.getByRole('region', { name: 'Joining' });
+export const joinProgress = (joiner: Page) => joiner.getByRole('region', { name: 'Joining' });
 
 /** The join request from CNC-PC, as shown on a member. */
-export const requestAt = (member: Page) => member.getByRole('region', { name: 'CNC-PC wants to join' });
+export const joinRequest = (member: Page) => member.getByRole('region', { name: 'CNC-PC wants to join' });

@@ -1,10 +1,10 @@
 /** Keyboard navigation and focus assertions. */
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { PATIENCE_MS } from './consoles.ts';
+import { UI_TIMEOUT_MS } from './consoles.ts';
 
 /** More tab stops than any tested page has. */
-const MOST_STEPS = 60;
+const MAX_TAB_PRESSES = 60;
 
 /** Returns the label or text of the focused element. */
 export function focused(page: Page): Promise<string> {
@@ -16,17 +16,17 @@ export function focused(page: Page): Promise<string> {
 
 /** Waits until the named element has the focus. A dialog restores the focus shortly after it closes. */
 export const untilFocused = (page: Page, name: string) =>
-  expect.poll(() => focused(page), { timeout: PATIENCE_MS }).toBe(name);
+  expect.poll(() => focused(page), { timeout: UI_TIMEOUT_MS }).toBe(name);
 
 /** Waits until the element has the focus. */
-export const hasFocus = (it: Locator) =>
+export const hasFocus = (locator: Locator) =>
   expect
-    .poll(() => it.evaluate((element) => element === document.activeElement), { timeout: PATIENCE_MS })
+    .poll(() => locator.evaluate((element) => element === document.activeElement), { timeout: UI_TIMEOUT_MS })
     .toBe(true);
 
 /** Presses Tab until the element with this label has the focus. */
 export async function tabTo(page: Page, label: string): Promise<void> {
-  for (let steps = 0; steps < MOST_STEPS; steps += 1) {
+  for (let steps = 0; steps < MAX_TAB_PRESSES; steps += 1) {
     await page.keyboard.press('Tab');
     if ((await focused(page)) === label) return;
   }
@@ -40,6 +40,6 @@ export async function tabTo(page: Page, label: string): Promise<void> {
 export async function pressInMenu(page: Page, arrow: 'ArrowDown' | 'ArrowUp'): Promise<void> {
   const before = await page.evaluateHandle(() => document.activeElement);
   await page.keyboard.press(arrow);
-  await page.waitForFunction((had) => document.activeElement !== had, before, { timeout: PATIENCE_MS });
+  await page.waitForFunction((previous) => document.activeElement !== previous, before, { timeout: UI_TIMEOUT_MS });
   await before.dispose();
 }

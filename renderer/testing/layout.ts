@@ -1,14 +1,14 @@
 /** Layout checks. Each runs in the page and returns a list of problems. */
 
 /** Finds horizontal overflow of the page and its controls, ignoring scroll containers. */
-export function overflowing(): readonly string[] {
-  const found: string[] = [];
+export function findOverflow(): readonly string[] {
+  const problems: string[] = [];
   const { scrollWidth, clientWidth } = document.documentElement;
   /** Whether the element is in a scroll container, truncated, or for screen readers only. */
   const isScrolled = (element: Element): boolean => {
-    for (let each: Element | null = element; each !== null; each = each.parentElement) {
-      const { overflowX, textOverflow, webkitLineClamp } = getComputedStyle(each);
-      if (['auto', 'scroll'].includes(overflowX) || each.classList.contains('sr-only')) return true;
+    for (let current: Element | null = element; current !== null; current = current.parentElement) {
+      const { overflowX, textOverflow, webkitLineClamp } = getComputedStyle(current);
+      if (['auto', 'scroll'].includes(overflowX) || current.classList.contains('sr-only')) return true;
       if (textOverflow === 'ellipsis' || !['none', ''].includes(webkitLineClamp)) return true;
     }
     return false;
@@ -16,35 +16,35 @@ export function overflowing(): readonly string[] {
   const nameOf = (element: Element) =>
     `${element.tagName.toLowerCase()}.${element.className}: ${element.textContent.slice(0, 40)}`;
   if (scrollWidth > clientWidth) {
-    found.push(`the page is ${scrollWidth} wide in ${clientWidth}`);
-    for (const each of document.body.querySelectorAll('*'))
-      if (each.getBoundingClientRect().right > clientWidth + 1 && !isScrolled(each)) found.push(nameOf(each));
+    problems.push(`the page is ${scrollWidth} wide in ${clientWidth}`);
+    for (const current of document.body.querySelectorAll('*'))
+      if (current.getBoundingClientRect().right > clientWidth + 1 && !isScrolled(current)) problems.push(nameOf(current));
   }
-  for (const each of document.querySelectorAll('a, button, input, select')) {
-    const { left, right, width } = each.getBoundingClientRect();
+  for (const current of document.querySelectorAll('a, button, input, select')) {
+    const { left, right, width } = current.getBoundingClientRect();
     const isOut = width > 0 && (right > clientWidth + 1 || left < -1);
-    if (isOut && !isScrolled(each) && each.closest('.skip') === null) found.push(nameOf(each));
+    if (isOut && !isScrolled(current) && current.closest('.skip') === null) problems.push(nameOf(current));
   }
   for (const dialog of document.querySelectorAll('[role=dialog], [role=menu]'))
-    if (dialog.scrollWidth > dialog.clientWidth + 1) found.push(`scrolled sideways: ${nameOf(dialog)}`);
-  return [...new Set(found)].slice(0, 12);
+    if (dialog.scrollWidth > dialog.clientWidth + 1) problems.push(`scrolled sideways: ${nameOf(dialog)}`);
+  return [...new Set(problems)].slice(0, 12);
 }
 
 /**
  * Finds lines in which a Hebrew word has swapped places with its neighbour. Names must be single words, since
  * longer ones are correctly reversed.
  */
-export function turnedAround(): readonly string[] {
+export function findBidiErrors(): readonly string[] {
   const words = /\p{Script=Hebrew}+|[\p{L}\p{N}]+/gu;
   const hebrew = /\p{Script=Hebrew}/u;
   const blockOf = (node: Node): Element => {
-    let each = node.parentElement;
-    while (each !== null && ['inline', 'contents'].includes(getComputedStyle(each).display))
-      each = each.parentElement;
-    return each ?? document.body;
+    let current = node.parentElement;
+    while (current !== null && ['inline', 'contents'].includes(getComputedStyle(current).display))
+      current = current.parentElement;
+    return current ?? document.body;
   };
   type Word = { text: string; block: Element; rects: DOMRect[] };
-  const found: string[] = [];
+  const problems: string[] = [];
   const range = document.createRange();
   let before: Word | null = null;
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -61,18 +61,18 @@ export function turnedAround(): readonly string[] {
         const sameLine = Math.abs(last.top - first.top) < last.height / 2;
         const isMixed = hebrew.test(before.text) || hebrew.test(word.text);
         if (isMixed && sameLine && first.left < last.left)
-          found.push(`${before.text} | ${word.text} in: ${block.textContent.slice(0, 80)}`);
+          problems.push(`${before.text} | ${word.text} in: ${block.textContent.slice(0, 80)}`);
       }
       if (first !== undefined) before = word;
     }
   }
-  return [...new Set(found)].slice(0, 12);
+  return [...new Set(problems)].slice(0, 12);
 }
 
 /** Finds form messages that are scrolled out of view or covered by the footer. */
-export function unseen(): readonly string[] {
-  return [...document.querySelectorAll('.form-said p')].flatMap((said) => {
-    const { left, bottom } = said.getBoundingClientRect();
-    return said.contains(document.elementFromPoint(left + 20, bottom - 5)) ? [] : [said.textContent];
+export function findHiddenFormMessages(): readonly string[] {
+  return [...document.querySelectorAll('.form-said p')].flatMap((message) => {
+    const { left, bottom } = message.getBoundingClientRect();
+    return message.contains(document.elementFromPoint(left + 20, bottom - 5)) ? [] : [message.textContent];
   });
 }

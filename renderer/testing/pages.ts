@@ -1,7 +1,7 @@
 /** Locators and actions for the UI, by accessible name. */
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { PATIENCE_MS } from './consoles.ts';
+import { UI_TIMEOUT_MS } from './consoles.ts';
 
 export type ScreenName = 'Printers' | 'Filament' | 'Jobs' | 'Activity' | 'Shop' | 'Settings';
 
@@ -11,13 +11,13 @@ export async function goTo(page: Page, screen: ScreenName): Promise<void> {
   await page.getByRole('heading', { level: 1, name: screen }).waitFor();
 }
 
-const TONGUES = { en: 'English', de: 'Deutsch' } as const;
-export type Tongue = keyof typeof TONGUES;
+const LANGUAGE_NAMES = { en: 'English', de: 'Deutsch' } as const;
+export type UiLanguage = keyof typeof LANGUAGE_NAMES;
 
 /** Selects the language in Settings and stays on that screen. */
-export async function speak(page: Page, language: Tongue): Promise<void> {
+export async function switchLanguage(page: Page, language: UiLanguage): Promise<void> {
   await page.evaluate(() => (location.hash = '#/settings'));
-  await page.getByRole('radio', { name: TONGUES[language], exact: true }).check();
+  await page.getByRole('radio', { name: LANGUAGE_NAMES[language], exact: true }).check();
   await expect
     .poll(() => page.evaluate(() => document.documentElement.lang))
     .toMatch(new RegExp(`^${language}\\b`));
@@ -36,8 +36,8 @@ export const noticeOf = (page: Page) =>
 
 export const toastsOf = (page: Page) => page.getByRole('region', { name: /^Recent changes/ });
 /** The toast that contains `text`. */
-export const toastOf = (page: Page, said: string) =>
-  toastsOf(page).getByRole('listitem').filter({ hasText: said });
+export const toastOf = (page: Page, text: string) =>
+  toastsOf(page).getByRole('listitem').filter({ hasText: text });
 
 export const button = (within: Page | Locator, name: string) =>
   within.getByRole('button', { name, exact: true });
@@ -70,8 +70,8 @@ export async function fill(dialog: Locator, values: Readonly<Record<string, stri
     // In a dialog that is still opening, the field would appear to be collapsed.
     await field.waitFor({ state: 'attached' });
     if (!(await field.isVisible())) await openMore(dialog);
-    const isList = await field.evaluate((element) => element.tagName === 'SELECT');
-    if (isList) await field.selectOption(value);
+    const isSelect = await field.evaluate((element) => element.tagName === 'SELECT');
+    if (isSelect) await field.selectOption(value);
     else await field.fill(value);
   }
 }
@@ -89,53 +89,53 @@ export async function valuesOf(dialog: Locator, labels: readonly string[]): Prom
   return values;
 }
 
-export const sendButton = (dialog: Locator) => dialog.locator('button[type=submit]');
+export const submitButton = (dialog: Locator) => dialog.locator('button[type=submit]');
 
 /** Counts submissions by watching the button's busy state. Returns a function that reads the count. */
-export async function countSending(dialog: Locator): Promise<() => Promise<number>> {
-  const seen = await sendButton(dialog).evaluateHandle((element) => {
+export async function countSubmissions(dialog: Locator): Promise<() => Promise<number>> {
+  const handle = await submitButton(dialog).evaluateHandle((element) => {
     const count = { sent: 0 };
-    const look = () => {
+    const onMutation = () => {
       if (element.getAttribute('aria-busy') === 'true') count.sent += 1;
     };
-    new MutationObserver(look).observe(element, { attributeFilter: ['aria-busy'] });
+    new MutationObserver(onMutation).observe(element, { attributeFilter: ['aria-busy'] });
     return count;
   });
-  return async () => (await seen.jsonValue()).sent;
+  return async () => (await handle.jsonValue()).sent;
 }
 
 /** Submits the form and waits for it to close. */
 export async function submit(dialog: Locator, name: string): Promise<void> {
   await button(dialog, name).click();
-  await gone(dialog);
+  await waitForDetached(dialog);
 }
 
-export async function gone(locator: Locator): Promise<void> {
+export async function waitForDetached(locator: Locator): Promise<void> {
   await locator.waitFor({ state: 'detached' });
 }
 
 /** Waits until the element contains all the texts, in any order. */
-export async function says(within: Locator, ...what: readonly (string | RegExp)[]): Promise<void> {
+export async function expectText(within: Locator, ...expected: readonly (string | RegExp)[]): Promise<void> {
   let text = '';
   const missing = async () => {
     text = await within.innerText();
-    return what.filter((each) => (typeof each === 'string' ? !text.includes(each) : !each.test(text)));
+    return expected.filter((pattern) => (typeof pattern === 'string' ? !text.includes(pattern) : !pattern.test(text)));
   };
   try {
-    await expect.poll(missing, { timeout: PATIENCE_MS }).toEqual([]);
+    await expect.poll(missing, { timeout: UI_TIMEOUT_MS }).toEqual([]);
   } catch (cause) {
     throw new Error(`Expected text not found in: ${text}`, { cause });
   }
 }
 
 /** Waits until the field is marked invalid and its description matches. */
-export async function refusedAt(dialog: Locator, label: string, why: string | RegExp): Promise<void> {
+export async function expectFieldError(dialog: Locator, label: string, message: string | RegExp): Promise<void> {
   const field = fieldOf(dialog, label);
-  const told = () =>
+  const description = () =>
     field.evaluate((element) => {
       if (element.getAttribute('aria-invalid') !== 'true') return 'not marked invalid';
       const ids = (element.getAttribute('aria-describedby') ?? '').split(' ');
       return ids.map((id) => document.getElementById(id)?.textContent ?? '').join(' ');
     });
-  await expect.poll(told, { timeout: PATIENCE_MS }).toMatch(why);
+  await expect.poll(description, { timeout: UI_TIMEOUT_MS }).toMatch(message);
 }

@@ -2,9 +2,9 @@
 import type { Locator } from 'playwright-core';
 import type { ShopProcesses } from '../../electron/testing/shop-processes.ts';
 import { until } from '../../electron/testing/until.ts';
-import type { Journey } from './journey.ts';
-import { fill, openByButton, sendButton } from './pages.ts';
-import { listOf } from './records-of.ts';
+import type { E2eContext } from './journey.ts';
+import { fill, openByButton, submitButton } from './pages.ts';
+import { fetchList } from './records-of.ts';
 
 export const PRINTER_LABELS = ['Manufacturer', 'Model', 'Note'];
 /** The shop assigns the id, so a command applied twice would create two printers. */
@@ -12,7 +12,7 @@ export const printerFields = (model: string) => ({ Manufacturer: 'Prusa', Model:
 
 /** Opens and fills the form on the given workstation. */
 export async function fillPrinterForm(
-  { consoles }: Journey,
+  { ui: consoles }: E2eContext,
   number: number,
   model: string,
 ): Promise<Locator> {
@@ -24,28 +24,28 @@ export async function fillPrinterForm(
 
 /** Returns the number of printers of this model on each workstation. */
 export async function countPrinters(shop: ShopProcesses, model: string): Promise<readonly number[]> {
-  await shop.untilLed();
-  const lists = await Promise.all(shop.numbers.map((number) => listOf(shop, number, 'printers')));
-  return lists.map((list) => list.filter((each) => JSON.stringify(each).includes(`"${model}"`)).length);
+  await shop.waitForLeader();
+  const lists = await Promise.all(shop.numbers.map((number) => fetchList(shop, number, 'printers')));
+  return lists.map((list) => list.filter((printer) => JSON.stringify(printer).includes(`"${model}"`)).length);
 }
 
 /** Submits the form and retries until it is accepted. */
-export async function sendUntilTaken(dialog: Locator): Promise<void> {
-  await sendButton(dialog).click();
-  await untilTaken(dialog);
+export async function submitUntilAccepted(dialog: Locator): Promise<void> {
+  await submitButton(dialog).click();
+  await retryUntilAccepted(dialog);
 }
 
 /** Waits for a submitted form to be accepted, resubmitting whenever it shows an error. */
-export async function untilTaken(dialog: Locator): Promise<void> {
-  const send = sendButton(dialog);
+export async function retryUntilAccepted(dialog: Locator): Promise<void> {
+  const send = submitButton(dialog);
   await until(
     'the form is accepted',
     async () => {
       // Read presence and text in one call, because the dialog could close between two.
-      const [said] = await dialog.getByRole('alert').allInnerTexts();
-      if (said === undefined) return true;
+      const [alertText] = await dialog.getByRole('alert').allInnerTexts();
+      if (alertText === undefined) return true;
       const busy = await send.getAttribute('aria-busy', { timeout: 500 }).catch(() => null);
-      if (busy !== 'false' || said === '') return false;
+      if (busy !== 'false' || alertText === '') return false;
       await send.click({ timeout: 500 }).catch(() => undefined);
       return false;
     },

@@ -7,7 +7,7 @@ export type ListName = 'printers' | 'filaments' | 'jobs';
 const Rows = z.array(z.record(z.string(), z.unknown()));
 
 /** The read includes every previously acknowledged write. */
-export async function listOf(
+export async function fetchList(
   shop: ShopProcesses,
   number: number,
   list: ListName,
@@ -18,9 +18,9 @@ export async function listOf(
 }
 
 /** Returns all lists as one string for comparison. */
-export async function recordsOf(shop: ShopProcesses, number: number): Promise<string> {
+export async function fetchRecords(shop: ShopProcesses, number: number): Promise<string> {
   const lists = await Promise.all(
-    (['printers', 'filaments', 'jobs'] as const).map((list) => listOf(shop, number, list)),
+    (['printers', 'filaments', 'jobs'] as const).map((list) => fetchList(shop, number, list)),
   );
   return JSON.stringify(lists);
 }

@@ -1,21 +1,21 @@
 /** Builders for records and health, so that tests specify only the relevant fields. */
 import type { Health, Member } from '../../shared/contract/health.ts';
 import type { Filament, Job, Print, Printer, Spool } from '../../shared/domain/model.ts';
-import { fresh } from '../../shared/domain/testing/records.ts';
+import { makeRecord } from '../../shared/domain/testing/records.ts';
 
 export function aPrinter(fields: Partial<Printer> = {}): Printer {
   const rest = { maker: 'Prusa', model: 'MK4S', note: '', print: null, openJobs: 0, retired: false };
-  return fresh('printers', { id: 'MK4S-1', createdAt: 1_000, ...rest, ...fields });
+  return makeRecord('printers', { id: 'MK4S-1', createdAt: 1_000, ...rest, ...fields });
 }
 
 export function aFilament(fields: Partial<Filament> = {}): Filament {
   const rest = { material: 'PLA', colour: 'Galaxy Black', hex: null, spools: 0, retired: false } as const;
-  return fresh('filaments', { id: 'F-0001', maker: 'Prusament', createdAt: 1_000, ...rest, ...fields });
+  return makeRecord('filaments', { id: 'F-0001', maker: 'Prusament', createdAt: 1_000, ...rest, ...fields });
 }
 
 export function aSpool(fields: Partial<Spool> = {}): Spool {
   const amounts = { totalMg: 1_000_000, remainingMg: 800_000, reservedMg: 0, printingMg: 0 };
-  return fresh('spools', {
+  return makeRecord('spools', {
     id: 'S-0001',
     filament: 'F-0001',
     note: '',
@@ -27,7 +27,7 @@ export function aSpool(fields: Partial<Spool> = {}): Spool {
 }
 
 export function aJob(fields: Partial<Job> = {}): Job {
-  return fresh('jobs', {
+  return makeRecord('jobs', {
     id: 'J-0001',
     printer: 'MK4S-1',
     spool: 'S-0001',
@@ -44,7 +44,7 @@ export function aJob(fields: Partial<Job> = {}): Job {
 
 export function aPrint(fields: Partial<Print> = {}): Print {
   const rest = { startedAt: 1_000, endedAt: null, outcome: 'running', usedMg: 0 } as const;
-  return fresh('prints', {
+  return makeRecord('prints', {
     id: 'P-0001',
     job: 'J-0001',
     printer: 'MK4S-1',

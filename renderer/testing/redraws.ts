@@ -7,7 +7,7 @@ import { z } from 'zod';
  * `screen` outside cards, or '' in the shell. This is a string because compiler helpers do not exist in the
  * page.
  */
-export const COUNT_REDRAWS = `
+export const RENDER_TRACKER_SCRIPT = `
 globalThis.redraws = [];
 {
   /* Fiber tags: function component, forwardRef and both kinds of memo. */
@@ -33,8 +33,8 @@ globalThis.redraws = [];
 }`;
 
 /** Returns the location of each component rendered since the last call. */
-export async function takeRedraws(page: Page): Promise<readonly string[]> {
+export async function takeRenders(page: Page): Promise<readonly string[]> {
   const all = z.array(z.string()).parse(await page.evaluate<unknown>('redraws.splice(0)'));
   // Ignore the shell: it shows the shop's health, which changes by itself.
-  return all.filter((where) => where !== '');
+  return all.filter((area) => area !== '');
 }

@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
-export type StrangeSite = Readonly<{ port: number; close: () => Promise<void> }>;
+export type ThirdPartySite = Readonly<{ port: number; close: () => Promise<void> }>;
 
-export async function serveStrangeSite(): Promise<StrangeSite> {
+export async function serveThirdPartySite(): Promise<ThirdPartySite> {
   const server = createServer((_request, response) => {
     response.setHeader('content-type', 'text/html');
     response.end('<!doctype html><title>Free models</title><p>Somebody’s page.');

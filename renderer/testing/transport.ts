@@ -2,7 +2,7 @@
 import type { Params, Push, RequestName } from '../../shared/contract/protocol.ts';
 import type { RequestFailure, Transport, TransportListener } from '../net/transport.ts';
 
-type Asked = Readonly<{
+type RecordedRequest = Readonly<{
   request: RequestName;
   params: unknown;
   resolve: (result: unknown) => void;
@@ -12,32 +12,32 @@ type Asked = Readonly<{
 export type FakeTransport = Transport &
   Readonly<{
     /** Every request so far. */
-    asked: readonly Asked[];
+    requests: readonly RecordedRequest[];
     /** The number of `subscribe` requests. */
     subscriptions: () => number;
-    connects: () => void;
-    loses: (reason?: 'lost' | 'outdated') => void;
-    pushes: (push: Push) => void;
+    emitConnected: () => void;
+    emitDisconnected: (reason?: 'lost' | 'outdated') => void;
+    emitPush: (push: Push) => void;
   }>;
 
 export function fakeTransport(): FakeTransport {
-  const asked: Asked[] = [];
+  const requests: RecordedRequest[] = [];
   let listener: TransportListener | null = null;
   return {
-    asked,
-    subscriptions: () => asked.filter(({ request }) => request === 'subscribe').length,
-    connects: () => listener?.connected(),
-    loses: (reason = 'lost') => listener?.disconnected(reason),
-    pushes: (push) => listener?.push(push),
-    connect(to) {
-      listener = to;
+    requests,
+    subscriptions: () => requests.filter(({ request }) => request === 'subscribe').length,
+    emitConnected: () => listener?.connected(),
+    emitDisconnected: (reason = 'lost') => listener?.disconnected(reason),
+    emitPush: (push) => listener?.push(push),
+    connect(newListener) {
+      listener = newListener;
       return () => {
         listener = null;
       };
     },
     request: <R extends RequestName>(request: R, params: Params<R>) =>
       new Promise<never>((resolve, reject) => {
-        asked.push({ request, params, resolve: resolve as (result: unknown) => void, reject });
+        requests.push({ request, params, resolve: resolve as (result: unknown) => void, reject });
       }),
   };
 }

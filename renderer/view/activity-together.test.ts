@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Activity } from '../../shared/domain/model.ts';
-import { endsTogether } from './activity-together.ts';
+import { mayEndMidBatch } from './activity-together.ts';
 
 const at = (at: number): Activity => ({
   ...{ id: String(at), at, operator: 'Ada', workstation: 'Bench', action: 'spool.create' },
@@ -8,8 +8,8 @@ const at = (at: number): Activity => ({
 });
 
 it("detects whether a list may end inside a batch", () => {
-  expect(endsTogether([at(9), at(7), at(7)])).toBe(true);
-  expect(endsTogether([at(7), at(7), at(5)])).toBe(false);
-  expect(endsTogether([at(7)])).toBe(false);
-  expect(endsTogether([])).toBe(false);
+  expect(mayEndMidBatch([at(9), at(7), at(7)])).toBe(true);
+  expect(mayEndMidBatch([at(7), at(7), at(5)])).toBe(false);
+  expect(mayEndMidBatch([at(7)])).toBe(false);
+  expect(mayEndMidBatch([])).toBe(false);
 });

@@ -5,18 +5,18 @@ import type { CommandInput } from '../../shared/domain/commands.ts';
 import type { Activity } from '../../shared/domain/model.ts';
 import { Tables } from '../../shared/domain/tables.ts';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
-import { createWords, ENGLISH } from '../../shared/words/words.ts';
+import { createTranslator, ENGLISH } from '../../shared/words/words.ts';
 import {
-  activityWords,
-  deedParts,
-  deedWords,
-  ownDeedWords,
-  ownUndoWords,
-  whoWords,
+  formatActivity,
+  formatActionParts,
+  formatAction,
+  formatOwnAction,
+  formatOwnUndo,
+  formatActor,
 } from './activity-words.ts';
 
 /** Returns the activities that the state machine records for these commands. */
-function filed(commands: readonly CommandInput[]): readonly Activity[] {
+function activitiesFor(commands: readonly CommandInput[]): readonly Activity[] {
   const tables = new Tables();
   commands.forEach((command, at) => {
     const actor = { operator: 'Ada', workstation: 'Office' };
@@ -36,7 +36,7 @@ const shop: readonly CommandInput[] = [
   { type: 'printer.create', id: 'P-1', maker: 'Prusa', model: 'XL', slots: 2 },
 ];
 
-const EVERYTHING: readonly (readonly [CommandInput, string])[] = [
+const CASES: readonly (readonly [CommandInput, string])[] = [
   ...shop.map((command, at): [CommandInput, string] => [
     command,
     ['added filament F-1: Prusament PLA Red', 'added spool S-1', 'added printer P-1'][at]!,
@@ -95,21 +95,21 @@ const EVERYTHING: readonly (readonly [CommandInput, string])[] = [
   [{ type: 'spool.restore', id: 'S-0003' }, 'restored spool S-0003'],
 ];
 
-const ALL = filed(EVERYTHING.map(([command]) => command));
-const german = createWords({ language: 'de', locale: 'de' });
+const ALL = activitiesFor(CASES.map(([command]) => command));
+const german = createTranslator({ language: 'de', locale: 'de' });
 
 describe("formatActivity", () => {
   it("describes every command type", () => {
-    const words = ALL.map((activity) => activityWords(ENGLISH, activity));
-    expect(words).toEqual(EVERYTHING.map(([, said]) => `Ada ${said}`));
-    const types = new Set(EVERYTHING.map(([{ type }]) => type as string));
+    const words = ALL.map((activity) => formatActivity(ENGLISH, activity));
+    expect(words).toEqual(CASES.map(([, text]) => `Ada ${text}`));
+    const types = new Set(CASES.map(([{ type }]) => type as string));
     const rest = Object.keys(Commands).filter((type) => !types.has(type));
     expect(rest).toEqual(['filament.retire', 'filament.restore', 'printer.retire', 'printer.restore']);
   });
 
   it("falls back to Someone if no operator was selected", () => {
-    expect(whoWords(ENGLISH, { operator: '', workstation: 'Office' })).toBe('Someone at Office');
-    expect(whoWords(ENGLISH, { operator: '', workstation: '' })).toBe('Someone');
+    expect(formatActor(ENGLISH, { operator: '', workstation: 'Office' })).toBe('Someone at Office');
+    expect(formatActor(ENGLISH, { operator: '', workstation: '' })).toBe('Someone');
   });
 
   it("describes unknown actions from a newer version", () => {
@@ -123,7 +123,7 @@ describe("formatActivity", () => {
       ...{ id: '1', at: 0, operator: 'Ada', workstation: '', action: 'job.glow', note: '', undoes: null },
       changes: [change],
     };
-    expect(activityWords(ENGLISH, entry)).toBe('Ada changed job J-1: glow 1 → {"bright":true}');
+    expect(formatActivity(ENGLISH, entry)).toBe('Ada changed job J-1: glow 1 → {"bright":true}');
   });
 
   it.each([
@@ -131,38 +131,38 @@ describe("formatActivity", () => {
     ['member.invite', '', 'Ada created an invitation', 'Ada hat Einladung erstellt'],
     ['member.invite', 'Ben', 'Ada created an invitation for Ben', 'Ada hat Einladung für Ben erstellt'],
     ['member.glow', 'CNC', 'Ada changed  (CNC)', 'Ada hat Daten geändert:  (CNC)'],
-  ])("describes the membership action %s with note \"%s\"", (action, note, english, ofGermans) => {
+  ])("describes the membership action %s with note \"%s\"", (action, note, english, expectedGerman) => {
     const entry: Activity = {
       ...{ id: '1', at: 0, operator: 'Ada', workstation: 'Office', action, note, undoes: null, changes: [] },
     };
-    expect(activityWords(ENGLISH, entry)).toBe(english);
-    expect(activityWords(german, entry)).toBe(ofGermans);
+    expect(formatActivity(ENGLISH, entry)).toBe(english);
+    expect(formatActivity(german, entry)).toBe(expectedGerman);
   });
 
   it("addresses the actor in the second person", () => {
     const weighed = ALL.find(({ action }) => action === 'spool.weigh')!;
-    expect(ownDeedWords(ENGLISH, weighed)).toBe('You weighed spool S-1: 412 g → 398 g');
-    expect(ownDeedWords(german, weighed)).toBe('Spule S-1 gewogen: 412 g → 398 g');
-    expect(ownUndoWords(ENGLISH, weighed)).toBe('You undid “weighed spool S-1: 412 g → 398 g”');
-    expect(ownUndoWords(german, weighed)).toBe('Rückgängig gemacht: „Spule S-1 gewogen: 412 g → 398 g“');
+    expect(formatOwnAction(ENGLISH, weighed)).toBe('You weighed spool S-1: 412 g → 398 g');
+    expect(formatOwnAction(german, weighed)).toBe('Spule S-1 gewogen: 412 g → 398 g');
+    expect(formatOwnUndo(ENGLISH, weighed)).toBe('You undid “weighed spool S-1: 412 g → 398 g”');
+    expect(formatOwnUndo(german, weighed)).toBe('Rückgängig gemacht: „Spule S-1 gewogen: 412 g → 398 g“');
   });
 
   it("quotes the undone activity if it is loaded", () => {
     const undone = ALL.find(({ undoes }) => undoes === '27')!;
     const original = (id: string) => ALL[Number(id) - 1];
-    expect(activityWords(ENGLISH, undone, original)).toBe('Ada undid “finished job J-1 on P-1: 10 g used”');
+    expect(formatActivity(ENGLISH, undone, original)).toBe('Ada undid “finished job J-1 on P-1: 10 g used”');
   });
 
   it("uses the entry number deep in a chain of undos", () => {
     const undone = ALL.find(({ undoes }) => undoes === '27')!;
     const link = (id: string) => ({ ...undone, id, undoes: String(Number(id) - 1) });
-    expect(activityWords(ENGLISH, link('100000'), link)).toMatch(
+    expect(formatActivity(ENGLISH, link('100000'), link)).toMatch(
       /^Ada undid “undid “undid entry 99997: [^“”]+””$/,
     );
   });
 
   it("names the job of a further copy and uses UI labels for priorities and states", () => {
-    const more = filed([
+    const more = activitiesFor([
       ...shop,
       { type: 'printer.create', id: 'P-2', maker: 'Prusa', model: 'XL' },
       { type: 'job.create', id: 'J-1', file: 'a', weightMg: 1, material: 'PLA', copies: 2, priority: 1 },
@@ -173,37 +173,37 @@ describe("formatActivity", () => {
       { type: 'printer.clear', id: 'P-1' },
       { type: 'activity.undo', id: '10' },
     ]).slice(-5);
-    const said = more.map((activity) => deedWords(ENGLISH, activity));
-    expect(said[0]).toBe('started job J-1 on P-2 with S-1');
-    expect(said[1]).toBe('edited job J-1: priority High → Urgent');
-    expect(said[4]).toBe('undid entry 10: printer P-1: state idle → plate to clear');
+    const text = more.map((activity) => formatAction(ENGLISH, activity));
+    expect(text[0]).toBe('started job J-1 on P-2 with S-1');
+    expect(text[1]).toBe('edited job J-1: priority High → Urgent');
+    expect(text[4]).toBe('undid entry 10: printer P-1: state idle → plate to clear');
   });
 
   it("splits out printers without changing the sentence", () => {
     for (const activity of ALL)
       for (const words of [ENGLISH, german]) {
-        const parts = deedParts(words, activity);
+        const parts = formatActionParts(words, activity);
         const joined = parts.map((part) => (typeof part === 'string' ? part : part.printer)).join('');
-        expect(joined).toBe(deedWords(words, activity));
+        expect(joined).toBe(formatAction(words, activity));
       }
     const put = ALL.find(({ action }) => action === 'spool.move')!;
-    expect(deedParts(ENGLISH, put)).toEqual(['loaded spool S-1 into ', { printer: 'P-1' }, ', slot 1']);
+    expect(formatActionParts(ENGLISH, put)).toEqual(['loaded spool S-1 into ', { printer: 'P-1' }, ', slot 1']);
   });
 });
 
 describe('in German', () => {
-  const said = ALL.map((activity) => activityWords(german, activity));
+  const text = ALL.map((activity) => formatActivity(german, activity));
 
   it("translates every command type", () => {
-    for (const [n, words] of said.entries()) {
+    for (const [n, words] of text.entries()) {
       expect(words).toMatch(/^Ada hat \p{Lu}|^Ada hat \d+ Spulen|^Ada hat a\.gcode/u);
       expect(words).not.toMatch(/undefined|\{\{|activity\.|fields\.|nothing/);
-      expect(words).not.toBe(activityWords(ENGLISH, ALL[n]!));
+      expect(words).not.toBe(formatActivity(ENGLISH, ALL[n]!));
     }
   });
 
   it("reads naturally after a name", () => {
-    expect(said).toEqual(
+    expect(text).toEqual(
       expect.arrayContaining([
         'Ada hat Filament F-1 hinzugefügt: Prusament PLA Red',
         'Ada hat 3 Spulen hinzugefügt, S-0001 bis S-0003',

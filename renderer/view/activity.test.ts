@@ -1,9 +1,9 @@
-import { job, Play, printer, spool } from '../../shared/domain/testing/play.ts';
+import { job, ShopFixture, printer, spool } from '../../shared/domain/testing/play.ts';
 import { expect, it } from 'vitest';
 import type { Activity } from '../../shared/domain/model.ts';
-import { createWords, ENGLISH } from '../../shared/words/words.ts';
+import { createTranslator, ENGLISH } from '../../shared/words/words.ts';
 import * as view from './activity.ts';
-import { inLines, manyOf, manyWords } from './activity-together.ts';
+import { groupBatches, summariseBatch, formatBatch } from './activity-together.ts';
 
 function anActivity(fields: Partial<Activity> = {}): Activity {
   const change = {
@@ -24,38 +24,38 @@ const find = (list: readonly Activity[], filter: view.ActivityFilter, now = 0) =
 it("filters by text, operator and kind", () => {
   const weighed = anActivity();
   const edited = anActivity({ id: '2', operator: 'Grace', action: 'printer.edit', changes: [] });
-  const nobody = anActivity({ id: '3', operator: '', action: 'activity.undo', undoes: '1' });
-  const list = [nobody, edited, weighed];
+  const anonymous = anActivity({ id: '3', operator: '', action: 'activity.undo', undoes: '1' });
+  const list = [anonymous, edited, weighed];
   expect(find(list, all)).toEqual(list);
-  expect(find(list, { ...all, search: ' WEIGHED ' })).toEqual([nobody, weighed]);
-  expect(find(list, { ...all, search: 'at office' })).toEqual([nobody]);
+  expect(find(list, { ...all, search: ' WEIGHED ' })).toEqual([anonymous, weighed]);
+  expect(find(list, { ...all, search: 'at office' })).toEqual([anonymous]);
   expect(find(list, { ...all, person: 'Grace' })).toEqual([edited]);
   expect(find(list, { ...all, kind: 'spool' })).toEqual([weighed]);
-  expect(find(list, { ...all, kind: 'activity' })).toEqual([nobody]);
-  expect(view.peopleOf(ENGLISH, list)).toEqual(['Ada', 'Grace']);
+  expect(find(list, { ...all, kind: 'activity' })).toEqual([anonymous]);
+  expect(view.listOperators(ENGLISH, list)).toEqual(['Ada', 'Grace']);
 });
 
 it("searches across right-to-left names and exports without bidi isolates", () => {
-  const words = createWords({ language: 'en', locale: 'en' });
+  const translator = createTranslator({ language: 'en', locale: 'en' });
   const weighed = anActivity({ operator: 'עדה' });
   const wanted = { ...all, search: 'עדה weighed' };
-  expect(view.findActivities(words, [weighed], wanted, 0)).toEqual([weighed]);
+  expect(view.findActivities(translator, [weighed], wanted, 0)).toEqual([weighed]);
   const [spool] = weighed.changes;
   const ofHebrew = anActivity({ changes: [{ ...spool!, id: 'סליל' }] });
-  expect(view.activityRow(words, ofHebrew, () => undefined).at(-1)).toBe('weighed spool סליל: 412 g → 398 g');
+  expect(view.toCsvRow(translator, ofHebrew, () => undefined).at(-1)).toBe('weighed spool סליל: 412 g → 398 g');
 });
 
 it("allows one undo, and another after that undo is undone", () => {
-  const [done, back, forth] = [
+  const [done, undo, redo] = [
     anActivity({ id: '1' }),
     anActivity({ id: '2', action: 'activity.undo', undoes: '1' }),
     anActivity({ id: '3', action: 'activity.undo', undoes: '2' }),
   ];
   const undoable = (list: readonly Activity[]) =>
-    list.filter((each) => view.canUndo(each, view.takenBack(list))).map(({ id }) => id);
+    list.filter((activity) => view.canUndo(activity, view.findUndoneIds(list))).map(({ id }) => id);
   expect(undoable([done])).toEqual(['1']);
-  expect(undoable([back, done])).toEqual(['2']);
-  expect(undoable([forth, back, done])).toEqual(['3', '1']);
+  expect(undoable([undo, done])).toEqual(['2']);
+  expect(undoable([redo, undo, done])).toEqual(['3', '1']);
   expect(undoable([anActivity({ action: 'member.remove', changes: [] })])).toEqual([]);
 });
 
@@ -63,11 +63,11 @@ it("groups activities by day", () => {
   const now = new Date(2027, 2, 2, 15).getTime();
   const at = (...parts: [number, number, number, number]) => anActivity({ at: new Date(...parts).getTime() });
   const list = [at(2027, 2, 2, 9), at(2027, 2, 2, 8), at(2027, 2, 1, 23), at(2026, 11, 31, 1)];
-  const days = view.byDays(ENGLISH, list, now);
+  const days = view.groupByDay(ENGLISH, list, now);
   expect(days.map(({ activities }) => activities.length)).toEqual([2, 1, 1]);
   expect(days[0]?.day).toBe('Today');
   expect(days[2]?.day).toContain('2026');
-  const german = view.byDays(createWords({ language: 'de', locale: 'de' }), list, now);
+  const german = view.groupByDay(createTranslator({ language: 'de', locale: 'de' }), list, now);
   expect(german.map(({ day }) => day)).toEqual(['Heute', 'Montag, 1. März', '31. Dezember 2026']);
 });
 
@@ -76,7 +76,7 @@ it("keeps section keys stable as entries are added and days pass", () => {
     anActivity({ id: String(id), at: new Date(2027, 2, day, hour).getTime() });
   const now = new Date(2027, 2, 2, 15).getTime();
   const keys = (list: readonly Activity[], when = now) =>
-    view.byDays(ENGLISH, list, when).map(({ key }) => key);
+    view.groupByDay(ENGLISH, list, when).map(({ key }) => key);
   const before = [at(3, 2, 9), at(2, 1, 9)];
   expect(keys([at(4, 2, 10), ...before])).toEqual(keys(before));
   expect(keys(before, now + 86_400_000)).toEqual(keys(before));
@@ -88,7 +88,7 @@ it("keeps section keys stable as entries are added and days pass", () => {
 it("exports a header and rows", () => {
   expect(view.ACTIVITY_HEADER).toEqual(['number', 'time', 'operator', 'workstation', 'action', 'what']);
   expect(
-    view.activityRow(ENGLISH, anActivity({ operator: 'Ada', note: 'a "b", c' }), () => undefined),
+    view.toCsvRow(ENGLISH, anActivity({ operator: 'Ada', note: 'a "b", c' }), () => undefined),
   ).toEqual([
     ...['1', '1970-01-01T00:00:00.000Z', 'Ada', 'Office', 'spool.weigh'],
     'weighed spool S-1: 412 g → 398 g (a "b", c)',
@@ -113,27 +113,27 @@ it("filters by period", () => {
 });
 
 it("collapses a batch of any size into one row", () => {
-  const made = (id: number, fields: Partial<Activity> = {}) =>
+  const created = (id: number, fields: Partial<Activity> = {}) =>
     anActivity({
       ...{ id: String(id), at: 7, action: 'spool.create' },
       changes: [{ table: 'spools', id: `S-${id}`, before: null, after: {} }],
       ...fields,
     });
-  const import40 = Array.from({ length: 40 }, (_, n) => made(50 - n));
-  const lines = inLines([anActivity({ id: '51', at: 9 }), ...import40, made(10, { operator: 'Grace' })]);
+  const import40 = Array.from({ length: 40 }, (_, n) => created(50 - n));
+  const lines = groupBatches([anActivity({ id: '51', at: 9 }), ...import40, created(10, { operator: 'Grace' })]);
   expect(lines.map(({ kind }) => kind)).toEqual(['one', 'together', 'one']);
-  expect(manyWords(ENGLISH, manyOf(import40))).toBe('added 40 spools at once');
-  const mixed = [...import40, made(9, { action: 'spool.weigh' })];
-  expect(manyWords(ENGLISH, manyOf(mixed))).toBe('made 41 changes at once');
-  expect(manyWords(ENGLISH, { action: 'spool.move', count: 40 })).toBe('moved 40 spools at once');
-  expect(manyWords(ENGLISH, { action: 'toString', count: 2 })).toBe('made 2 changes at once');
+  expect(formatBatch(ENGLISH, summariseBatch(import40))).toBe('added 40 spools at once');
+  const mixed = [...import40, created(9, { action: 'spool.weigh' })];
+  expect(formatBatch(ENGLISH, summariseBatch(mixed))).toBe('made 41 changes at once');
+  expect(formatBatch(ENGLISH, { action: 'spool.move', count: 40 })).toBe('moved 40 spools at once');
+  expect(formatBatch(ENGLISH, { action: 'toString', count: 2 })).toBe('made 2 changes at once');
   // Small batches are not collapsed.
-  expect(inLines(import40.slice(0, 3))).toHaveLength(3);
+  expect(groupBatches(import40.slice(0, 3))).toHaveLength(3);
 });
 
 it("offers to undo clearing a plate until the printer prints again", () => {
-  const stands = (...since: readonly string[]) => {
-    const shop = new Play().do(printer('P1'), spool('S1'), job('A'), job('B'));
+  const isOffered = (...since: readonly string[]) => {
+    const shop = new ShopFixture().do(printer('P1'), spool('S1'), job('A'), job('B'));
     const print = (id: string) =>
       shop.do(
         { type: 'job.start', id, printer: 'P1', spool: 'S1' },
@@ -143,16 +143,16 @@ it("offers to undo clearing a plate until the printer prints again", () => {
     print('A');
     const cleared = shop.archive.activity.at(shop.archive.activity.length - 1)!;
     since.forEach(print);
-    return view.stillStands(cleared, shop);
+    return view.shouldOfferUndo(cleared, shop);
   };
-  expect([stands(), stands('B')]).toEqual([true, false]);
+  expect([isOffered(), isOffered('B')]).toEqual([true, false]);
 });
 
 it("offers to undo a spool change while its print is running", () => {
-  const shop = new Play().do(printer('P'), spool('S1'), spool('S2'), job('A'));
+  const shop = new ShopFixture().do(printer('P'), spool('S1'), spool('S2'), job('A'));
   shop.do({ type: 'job.start', id: 'A', printer: 'P', spool: 'S1' });
   shop.do({ type: 'job.changeSpool', id: 'A', spool: 'S2', usedMg: 0 });
   const changed = shop.archive.activity.at(shop.archive.activity.length - 1)!;
-  expect(view.stillStands(changed, shop)).toBe(true);
-  expect(view.stillStands(changed, shop.do({ type: 'job.finish', id: 'A' }))).toBe(false);
+  expect(view.shouldOfferUndo(changed, shop)).toBe(true);
+  expect(view.shouldOfferUndo(changed, shop.do({ type: 'job.finish', id: 'A' }))).toBe(false);
 });

@@ -1,11 +1,11 @@
 /** Selectors for the activity screen. */
-import { bookedSince } from '../../shared/domain/booked-since.ts';
+import { findUsageConflict } from '../../shared/domain/booked-since.ts';
 import type { Activity, Shop } from '../../shared/domain/model.ts';
-import { isAsLeft, isOfPrints } from '../../shared/domain/rewind.ts';
+import { isUnchangedSince, isPrintAction } from '../../shared/domain/rewind.ts';
 import { isUnchanged, isUndoable } from '../../shared/domain/undo.ts';
 import { withoutIsolates } from '../../shared/words/isolate.ts';
-import type { Words } from '../../shared/words/words.ts';
-import { activityWords, deedWords, type Original } from './activity-words.ts';
+import type { Translator } from '../../shared/words/words.ts';
+import { formatActivity, formatAction, type ActivityLookup } from './activity-words.ts';
 import { startOfDay } from './days.ts';
 import { lastPrintOn } from './printers.ts';
 
@@ -24,7 +24,7 @@ export type ActivityFilter = Readonly<{
 }>;
 
 /** Returns the start of the current period in epoch ms. Weeks start on Monday. */
-export function beginOf(time: ActivityTime | '', now: number): number {
+export function startOfPeriod(time: ActivityTime | '', now: number): number {
   if (time === '') return 0;
   const day = new Date(startOfDay(now));
   // Use calendar arithmetic, because a day can have 23 hours.
@@ -36,42 +36,42 @@ export function beginOf(time: ActivityTime | '', now: number): number {
  * Returns a lookup by activity id.
  * @param newestFirst must have no gaps
  */
-export function originalsIn(newestFirst: readonly Activity[]): Original {
+export function createActivityLookup(newestFirst: readonly Activity[]): ActivityLookup {
   const newest = Number(newestFirst[0]?.id);
   return (id) => newestFirst[newest - Number(id)];
 }
 
 /** Filters activities. The search matches their formatted sentences. */
 export function findActivities(
-  words: Words,
+  translator: Translator,
   activities: readonly Activity[],
   { search, person, kind, time }: ActivityFilter,
   now: number,
-  original = originalsIn(activities),
+  original = createActivityLookup(activities),
 ): readonly Activity[] {
-  const wanted = search.trim().toLocaleLowerCase(words.locale);
-  const begin = beginOf(time, now);
+  const query = search.trim().toLocaleLowerCase(translator.locale);
+  const begin = startOfPeriod(time, now);
   return activities.filter(
     (activity) =>
       activity.at >= begin &&
       (person === '' || activity.operator === person) &&
       (kind === '' || activity.action.startsWith(`${kind}.`)) &&
-      (wanted === '' || soughtIn(words, activity, original).includes(wanted)),
+      (query === '' || getSearchText(translator, activity, original).includes(query)),
   );
 }
 
 /** Cached because every keystroke searches every activity. */
-const sought = new WeakMap<Words, WeakMap<Activity, string>>();
+const searchTextCache = new WeakMap<Translator, WeakMap<Activity, string>>();
 
 /** Returns the activity's sentence in lower case. */
-function soughtIn(words: Words, activity: Activity, original: Original): string {
-  const known = sought.get(words) ?? new WeakMap<Activity, string>();
-  sought.set(words, known);
+function getSearchText(translator: Translator, activity: Activity, original: ActivityLookup): string {
+  const cache = searchTextCache.get(translator) ?? new WeakMap<Activity, string>();
+  searchTextCache.set(translator, cache);
   const text =
-    known.get(activity) ??
-    withoutIsolates(activityWords(words, activity, original)).toLocaleLowerCase(words.locale);
+    cache.get(activity) ??
+    withoutIsolates(formatActivity(translator, activity, original)).toLocaleLowerCase(translator.locale);
   // Do not cache an undo whose original may be loaded later.
-  if (activity.undoes === null || original(activity.undoes) !== undefined) known.set(activity, text);
+  if (activity.undoes === null || original(activity.undoes) !== undefined) cache.set(activity, text);
   return text;
 }
 
@@ -82,26 +82,26 @@ export function mayHaveOlder(
   now: number,
 ): boolean {
   const oldest = newestFirst.at(-1);
-  return oldest === undefined || oldest.at >= beginOf(time, now);
+  return oldest === undefined || oldest.at >= startOfPeriod(time, now);
 }
 
 /** Returns the distinct operators, sorted by name. */
-export function peopleOf({ locale }: Words, activities: readonly Activity[]): readonly string[] {
+export function listOperators({ locale }: Translator, activities: readonly Activity[]): readonly string[] {
   const names = new Set(activities.map(({ operator }) => operator));
   names.delete('');
   return [...names].sort((a, b) => a.localeCompare(b, locale));
 }
 
 /** Returns the ids of undone activities, except those whose undo was itself undone. */
-export function takenBack(newestFirst: readonly Activity[]): ReadonlySet<string> {
-  const gone = new Set<string>();
-  for (const { id, undoes } of newestFirst) if (undoes !== null && !gone.has(id)) gone.add(undoes);
-  return gone;
+export function findUndoneIds(newestFirst: readonly Activity[]): ReadonlySet<string> {
+  const undone = new Set<string>();
+  for (const { id, undoes } of newestFirst) if (undoes !== null && !undone.has(id)) undone.add(undoes);
+  return undone;
 }
 
 /** Whether an undo may be attempted. */
-export function canUndo(activity: Activity, gone: ReadonlySet<string>): boolean {
-  return isUndoable(activity) && !gone.has(activity.id);
+export function canUndo(activity: Activity, undone: ReadonlySet<string>): boolean {
+  return isUndoable(activity) && !undone.has(activity.id);
 }
 
 /** Whether every record is still as the activity left it. */
@@ -110,14 +110,14 @@ export function isCurrent({ changes }: Activity, shop: Shop): boolean {
 }
 
 /** Whether to show the Undo button. Only a hint: the state machine decides when the command is applied. */
-export function stillStands(activity: Activity, shop: Shop): boolean {
+export function shouldOfferUndo(activity: Activity, shop: Shop): boolean {
   const { action, at, changes } = activity;
-  if (!isOfPrints(action)) {
+  if (!isPrintAction(action)) {
     const isEdit = changes.every(({ before }) => before !== null && !('retired' in before));
     return isEdit || isCurrent(activity, shop);
   }
-  if (!changes.every((change) => isAsLeft(change, (table, id) => shop[table].get(id)))) return false;
-  if (action !== 'printer.clear') return bookedSince(changes, (id) => shop.prints.get(id)) === undefined;
+  if (!changes.every((change) => isUnchangedSince(change, (table, id) => shop[table].get(id)))) return false;
+  if (action !== 'printer.clear') return findUsageConflict(changes, (id) => shop.prints.get(id)) === undefined;
   return changes.every(({ id }) => {
     const last = lastPrintOn(shop.prints, id);
     return shop.printers.get(id)?.print === null && (last?.endedAt ?? 0) <= at;
@@ -132,12 +132,12 @@ export type Day = Readonly<{
 }>;
 
 /** Groups by local day. A day can appear twice if a clock was set back across midnight. */
-export function byDays(words: Words, activities: readonly Activity[], now: number): readonly Day[] {
-  const dayWords = dayFormat(words, now);
+export function groupByDay(translator: Translator, activities: readonly Activity[], now: number): readonly Day[] {
+  const formatDay = dayFormat(translator, now);
   const days: { key: string; day: string; activities: Activity[] }[] = [];
   const times = new Map<string, number>();
   for (const activity of activities) {
-    const day = dayWords(activity.at);
+    const day = formatDay(activity.at);
     const last = days.at(-1);
     if (last?.day === day) {
       last.activities.push(activity);
@@ -152,7 +152,7 @@ export function byDays(words: Words, activities: readonly Activity[], now: numbe
   return days;
 }
 
-function dayFormat({ t, locale }: Words, now: number): (at: number) => string {
+function dayFormat({ t, locale }: Translator, now: number): (at: number) => string {
   const dates = (options: Intl.DateTimeFormatOptions) => new Intl.DateTimeFormat(locale, options);
   const thisYear = dates({ weekday: 'long', day: 'numeric', month: 'long' });
   const otherYear = dates({ day: 'numeric', month: 'long', year: 'numeric' });
@@ -170,7 +170,7 @@ export const ACTIVITY_HEADER: readonly string[] = [
 ];
 
 /** Returns a CSV row: the raw fields and a formatted description. */
-export function activityRow(words: Words, activity: Activity, original: Original): readonly string[] {
+export function toCsvRow(translator: Translator, activity: Activity, original: ActivityLookup): readonly string[] {
   const { id, at, operator, workstation, action } = activity;
   return [
     id,
@@ -178,6 +178,6 @@ export function activityRow(words: Words, activity: Activity, original: Original
     operator,
     workstation,
     action,
-    withoutIsolates(deedWords(words, activity, original)),
+    withoutIsolates(formatAction(translator, activity, original)),
   ];
 }

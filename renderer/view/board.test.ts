@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { aJob } from '../testing/records.ts';
-import { boardColumns, overBefore } from './board.ts';
+import { boardColumns, jobsOffBoard } from './board.ts';
 
 const NOON = new Date(2026, 10, 28, 12).getTime();
 const HOUR = 3_600_000;
@@ -25,14 +25,14 @@ it("lists queued jobs in order, running jobs, and jobs done today newest first",
 });
 
 it("leaves cancelled and older completed jobs off the board", () => {
-  const over = (id: string, status: 'Done' | 'Cancelled', hoursAgo: number) =>
+  const closed = (id: string, status: 'Done' | 'Cancelled', hoursAgo: number) =>
     aJob({ id, status, completedAt: NOON - hoursAgo * HOUR });
   const jobs = [
     aJob({ id: 'J-5' }),
-    over('J-4', 'Done', 12),
-    over('J-3', 'Done', 13),
-    over('J-2', 'Cancelled', 1),
+    closed('J-4', 'Done', 12),
+    closed('J-3', 'Done', 13),
+    closed('J-2', 'Cancelled', 1),
     aJob({ id: 'J-1', status: 'Running', running: 1 }),
   ];
-  expect(overBefore(jobs, NOON - 12 * HOUR).map(({ id }) => id)).toEqual(['J-3', 'J-2']);
+  expect(jobsOffBoard(jobs, NOON - 12 * HOUR).map(({ id }) => id)).toEqual(['J-3', 'J-2']);
 });

@@ -6,7 +6,7 @@ import { startOfDay } from './days.ts';
 export const BOARD_COLUMNS = ['waiting', 'printing', 'doneToday'] as const;
 export type BoardColumn = (typeof BOARD_COLUMNS)[number];
 
-const overAt = (job: Job) => job.completedAt ?? 0;
+const completionTime = (job: Job) => job.completedAt ?? 0;
 
 /**
  * Returns queued jobs in queue order, and running jobs and jobs done since midnight newest first.
@@ -17,13 +17,13 @@ export function boardColumns(
   now: number,
 ): Readonly<Record<BoardColumn, readonly Job[]>> {
   const midnight = startOfDay(now);
-  const of = (status: Job['status']) => newestFirst.filter((job) => job.status === status);
+  const withStatus = (status: Job['status']) => newestFirst.filter((job) => job.status === status);
   return {
-    waiting: of('Queued').sort(inQueueOrder),
-    printing: of('Running'),
-    doneToday: of('Done')
-      .filter((job) => overAt(job) >= midnight)
-      .sort((one, other) => overAt(other) - overAt(one)),
+    waiting: withStatus('Queued').sort(inQueueOrder),
+    printing: withStatus('Running'),
+    doneToday: withStatus('Done')
+      .filter((job) => completionTime(job) >= midnight)
+      .sort((a, b) => completionTime(b) - completionTime(a)),
   };
 }
 
@@ -31,5 +31,5 @@ export function boardColumns(
  * Returns the closed jobs that have no column, in input order: cancelled, or done before `midnight` (epoch
  * ms).
  */
-export const overBefore = (jobs: readonly Job[], midnight: number): readonly Job[] =>
-  jobs.filter((job) => job.status === 'Cancelled' || (job.status === 'Done' && overAt(job) < midnight));
+export const jobsOffBoard = (jobs: readonly Job[], midnight: number): readonly Job[] =>
+  jobs.filter((job) => job.status === 'Cancelled' || (job.status === 'Done' && completionTime(job) < midnight));

@@ -3,14 +3,14 @@ import type { Job, Printer } from '../../shared/domain/model.ts';
 import { waitingJobs } from '../../shared/domain/suggest.ts';
 import { ShopTables } from '../../shared/domain/tables.ts';
 import { aFilament, aJob, aPrinter, aSpool, table } from '../testing/records.ts';
-import { deal } from './deal.ts';
+import { assignNextJobs } from './deal.ts';
 
 const any = { printer: null, spool: null, material: 'PLA' };
 /** A printer loaded with its own spool. */
 const printer = (id: string, more: Partial<Printer> = {}) => aPrinter({ id, loaded: [`S-${id}`], ...more });
 
 /** Returns the job assigned to each printer for this queue. */
-function dealt(jobs: readonly Partial<Job>[], printers: readonly Printer[]): Record<string, string> {
+function assignments(jobs: readonly Partial<Job>[], printers: readonly Printer[]): Record<string, string> {
   const spools = printers.flatMap(({ id, loaded }) =>
     loaded.flatMap((spool) => (spool === null ? [] : aSpool({ id: spool, printer: id, slot: 1 }))),
   );
@@ -20,33 +20,33 @@ function dealt(jobs: readonly Partial<Job>[], printers: readonly Printer[]): Rec
     spools: table(...spools),
     filaments: table(aFilament()),
   });
-  const all = [...deal(shop.jobs, waitingJobs(shop))];
+  const all = [...assignNextJobs(shop.jobs, waitingJobs(shop))];
   return Object.fromEntries(all.map(([id, { to }]) => [id, to.job]));
 }
 
 describe("next job assignment", () => {
   it("assigns each job to as many printers as it has waiting copies", () => {
     const printers = ['A', 'B', 'C', 'D'].map((id) => printer(id));
-    expect(dealt([{}, { copies: 2 }, { held: true }], printers)).toEqual({ A: 'J-1', B: 'J-2', C: 'J-2' });
+    expect(assignments([{}, { copies: 2 }, { held: true }], printers)).toEqual({ A: 'J-1', B: 'J-2', C: 'J-2' });
   });
 
   it("prefers idle printers", () => {
     const printers = [printer('A', { print: 'P-1' }), printer('B')];
-    expect(dealt([{}, {}], printers)).toEqual({ B: 'J-1', A: 'J-2' });
+    expect(assignments([{}, {}], printers)).toEqual({ B: 'J-1', A: 'J-2' });
   });
 
   it("skips printers in maintenance", () => {
-    expect(dealt([{}, {}], [printer('A', { state: 'maintenance' }), printer('B')])).toEqual({ B: 'J-1' });
+    expect(assignments([{}, {}], [printer('A', { state: 'maintenance' }), printer('B')])).toEqual({ B: 'J-1' });
   });
 
   it("frees the only printer for a job if the earlier job has an equally good alternative", () => {
-    expect(dealt([{}, { printer: 'A' }], [printer('A'), printer('B')])).toEqual({ A: 'J-2', B: 'J-1' });
+    expect(assignments([{}, { printer: 'A' }], [printer('A'), printer('B')])).toEqual({ A: 'J-2', B: 'J-1' });
     const busy = printer('B', { print: 'P-1' });
-    expect(dealt([{}, { printer: 'A' }], [printer('A'), busy])).toEqual({ A: 'J-1' });
+    expect(assignments([{}, { printer: 'A' }], [printer('A'), busy])).toEqual({ A: 'J-1' });
   });
 
   it("never assigns one spool to two printers", () => {
     const empty = aPrinter({ id: 'B', loaded: [null] });
-    expect(dealt([{}, {}], [printer('A'), empty])).toEqual({ A: 'J-1' });
+    expect(assignments([{}, {}], [printer('A'), empty])).toEqual({ A: 'J-1' });
   });
 });

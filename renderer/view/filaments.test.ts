@@ -5,17 +5,17 @@ import {
   filamentGroups,
   filamentsInOrder,
   freeMg,
-  markOf,
+  getSpoolWarning,
   materialsOf,
-  placeWords,
+  formatSpoolLocation,
   shortages,
   spoolsOf,
   stock,
 } from './filaments.ts';
-import { stockWords } from './stock-words.ts';
-import { createWords, ENGLISH } from '../../shared/words/words.ts';
+import { formatStock } from './stock-words.ts';
+import { createTranslator, ENGLISH } from '../../shared/words/words.ts';
 
-const german = createWords({ language: 'de', locale: 'de' });
+const german = createTranslator({ language: 'de', locale: 'de' });
 
 describe('a spool', () => {
   it("has its unreserved weight free, which is negative if over-reserved", () => {
@@ -24,21 +24,21 @@ describe('a spool', () => {
   });
 
   it("is located in a slot, on a shelf or nowhere", () => {
-    expect(placeWords(ENGLISH, aSpool())).toBe('');
-    expect(placeWords(ENGLISH, aSpool({ location: 'Shelf B2' }))).toBe('Shelf B2');
-    expect(placeWords(ENGLISH, aSpool({ printer: 'MK4S-1', slot: 1 }))).toBe('In MK4S-1');
-    expect(placeWords(ENGLISH, aSpool({ printer: 'XL-1', slot: 3 }))).toBe('In XL-1, slot 3');
-    expect(placeWords(german, aSpool({ printer: 'XL-1', slot: 3 }))).toBe('In XL-1, Platz 3');
+    expect(formatSpoolLocation(ENGLISH, aSpool())).toBe('');
+    expect(formatSpoolLocation(ENGLISH, aSpool({ location: 'Shelf B2' }))).toBe('Shelf B2');
+    expect(formatSpoolLocation(ENGLISH, aSpool({ printer: 'MK4S-1', slot: 1 }))).toBe('In MK4S-1');
+    expect(formatSpoolLocation(ENGLISH, aSpool({ printer: 'XL-1', slot: 3 }))).toBe('In XL-1, slot 3');
+    expect(formatSpoolLocation(german, aSpool({ printer: 'XL-1', slot: 3 }))).toBe('In XL-1, Platz 3');
   });
 
   it("gets its most severe warning", () => {
     const spool = (remainingMg: number, reservedMg = 0) =>
       aSpool({ totalMg: 1_000, remainingMg, reservedMg });
-    expect(markOf(spool(100))).toBeNull();
-    expect(markOf(spool(99))).toBe('low');
-    expect(markOf(spool(0))).toBe('empty');
-    expect(markOf(spool(0, 1))).toBe('short');
-    expect(markOf(spool(50, 50))).toBe('low');
+    expect(getSpoolWarning(spool(100))).toBeNull();
+    expect(getSpoolWarning(spool(99))).toBe('low');
+    expect(getSpoolWarning(spool(0))).toBe('empty');
+    expect(getSpoolWarning(spool(0, 1))).toBe('short');
+    expect(getSpoolWarning(spool(50, 50))).toBe('low');
   });
 });
 
@@ -92,12 +92,12 @@ describe("the filament list", () => {
       aSpool({ remainingMg: 999_000, retired: true }),
     ]);
     expect(counted).toEqual({ spools: 2, remainingMg: 450_000, reservedMg: 100_000, little: 1 });
-    expect(stockWords(ENGLISH, counted)).toBe('2 spools, 450 g left, 1 running low');
-    expect(stockWords(german, counted)).toBe('2 Spulen, Rest 450 g, 1 knapp');
-    expect(stockWords(ENGLISH, stock([aSpool({ remainingMg: 12_345_000, totalMg: 12_345_000 })]))).toBe(
+    expect(formatStock(ENGLISH, counted)).toBe('2 spools, 450 g left, 1 running low');
+    expect(formatStock(german, counted)).toBe('2 Spulen, Rest 450 g, 1 knapp');
+    expect(formatStock(ENGLISH, stock([aSpool({ remainingMg: 12_345_000, totalMg: 12_345_000 })]))).toBe(
       '1 spool, 12.35 kg left',
     );
-    expect(stockWords(ENGLISH, stock([]))).toBe('No spools');
+    expect(formatStock(ENGLISH, stock([]))).toBe('No spools');
   });
 });
 

@@ -1,12 +1,12 @@
 /** Selectors for filament and spools. */
 import { productName } from '../../shared/contract/words.ts';
 import type { Filament, Shop, Spool } from '../../shared/domain/model.ts';
-import { type FilamentStock, isLow, isToBuy, stockOf } from '../../shared/domain/stock.ts';
-import type { Words } from '../../shared/words/words.ts';
-import { byId, groupBy, perObject } from './memo.ts';
+import { type FilamentStock, isLow, needsReorder, stockOf } from '../../shared/domain/stock.ts';
+import type { Translator } from '../../shared/words/words.ts';
+import { byId, groupBy, weakMemo } from './memo.ts';
 
 /** `short`: less remains than jobs have reserved. */
-export type SpoolMark = 'short' | 'empty' | 'low' | null;
+export type SpoolWarning = 'short' | 'empty' | 'low' | null;
 
 /** Returns the unreserved milligrams; negative if the spool is over-reserved. */
 export function freeMg(spool: Spool): number {
@@ -14,8 +14,8 @@ export function freeMg(spool: Spool): number {
 }
 
 /** Returns `In XL-1, slot 3` or the storage location, which may be empty. */
-export function placeWords(
-  { t, number }: Words,
+export function formatSpoolLocation(
+  { t, number }: Translator,
   { printer, slot, location }: Pick<Spool, 'printer' | 'slot' | 'location'>,
 ): string {
   if (printer === null) return location;
@@ -24,13 +24,13 @@ export function placeWords(
     : t('filament.place.inSlot', { printer, slot: number(slot) });
 }
 
-export function markOf(spool: Spool): SpoolMark {
+export function getSpoolWarning(spool: Spool): SpoolWarning {
   if (freeMg(spool) < 0) return 'short';
   if (spool.remainingMg === 0) return 'empty';
   return isLow(spool) ? 'low' : null;
 }
 
-export const filamentsInOrder = perObject((filaments: Shop['filaments']): readonly Filament[] =>
+export const filamentsInOrder = weakMemo((filaments: Shop['filaments']): readonly Filament[] =>
   [...filaments.values()].sort(
     (a, b) =>
       Number(a.retired) - Number(b.retired) ||
@@ -42,7 +42,7 @@ export const filamentsInOrder = perObject((filaments: Shop['filaments']): readon
 
 const none: readonly Spool[] = [];
 
-const spoolsByFilament = perObject((spools: Shop['spools']): ReadonlyMap<string, readonly Spool[]> => {
+const spoolsByFilament = weakMemo((spools: Shop['spools']): ReadonlyMap<string, readonly Spool[]> => {
   const sorted = [...spools.values()].sort((a, b) => Number(a.retired) - Number(b.retired) || byId(a, b));
   return groupBy(sorted, (spool) => spool.filament);
 });
@@ -53,7 +53,7 @@ export function spoolsOf(spools: Shop['spools'], filament: string): readonly Spo
 }
 
 /** The distinct materials of active filament. */
-export const materialsOf = perObject((filaments: Shop['filaments']): readonly string[] => [
+export const materialsOf = weakMemo((filaments: Shop['filaments']): readonly string[] => [
   ...new Set(
     filamentsInOrder(filaments)
       .filter(({ retired }) => !retired)
@@ -74,10 +74,10 @@ export function coloursOf(filaments: Shop['filaments'], material: string): reado
 
 /** Returns the filament to reorder, scarcest first. */
 export function shortages(tables: Pick<Shop, 'filaments' | 'spools' | 'demands'>): readonly FilamentStock[] {
-  const part = ({ freeMg, filament: { reorderBelowMg } }: FilamentStock) => freeMg / (reorderBelowMg ?? 1);
+  const ratio = ({ freeMg, filament: { reorderBelowMg } }: FilamentStock) => freeMg / (reorderBelowMg ?? 1);
   return stockOf(tables)
-    .filter(isToBuy)
-    .sort((a, b) => part(a) - part(b) || byId(a.filament, b.filament));
+    .filter(needsReorder)
+    .sort((a, b) => ratio(a) - ratio(b) || byId(a.filament, b.filament));
 }
 
 export type FilamentFilter = Readonly<{ search: string; retired: boolean }>;
@@ -91,33 +91,33 @@ export function filamentGroups(
   tables: Pick<Shop, 'filaments' | 'spools'>,
   { search, retired }: FilamentFilter,
 ): readonly FilamentGroup[] {
-  const wanted = search.trim().toLowerCase();
-  const means = (text: string) => text.toLowerCase().includes(wanted);
+  const query = search.trim().toLowerCase();
+  const matches = (text: string) => text.toLowerCase().includes(query);
   return filamentsInOrder(tables.filaments).flatMap((filament) => {
     if (filament.retired && !retired) return [];
     const spools = spoolsOf(tables.spools, filament.id).filter((spool) => retired || !spool.retired);
-    if (wanted === '' || means(`${productName(filament)} ${filament.id}`)) return [{ filament, spools }];
-    const meant = spools.filter((spool) =>
-      means(`${spool.id} ${spool.note} ${spool.location} ${spool.lot} ${spool.printer ?? ''}`),
+    if (query === '' || matches(`${productName(filament)} ${filament.id}`)) return [{ filament, spools }];
+    const matching = spools.filter((spool) =>
+      matches(`${spool.id} ${spool.note} ${spool.location} ${spool.lot} ${spool.printer ?? ''}`),
     );
-    return meant.length > 0 ? [{ filament, spools: meant }] : [];
+    return matching.length > 0 ? [{ filament, spools: matching }] : [];
   });
 }
 
 export type Stock = Readonly<{ spools: number; remainingMg: number; reservedMg: number; little: number }>;
 
 /** Totals of the active spools. `little` counts those with a warning. */
-export const stock = perObject((spools: Shop['spools'] | readonly Spool[]): Stock => {
-  const inUse = [...spools.values()].filter((spool) => !spool.retired);
-  const sum = (of: (spool: Spool) => number) => inUse.reduce((total, spool) => total + of(spool), 0);
+export const stock = weakMemo((spools: Shop['spools'] | readonly Spool[]): Stock => {
+  const active = [...spools.values()].filter((spool) => !spool.retired);
+  const sum = (pick: (spool: Spool) => number) => active.reduce((total, spool) => total + pick(spool), 0);
   return {
-    spools: inUse.length,
+    spools: active.length,
     remainingMg: sum((spool) => spool.remainingMg),
     reservedMg: sum((spool) => spool.reservedMg),
-    little: inUse.filter((spool) => markOf(spool) !== null).length,
+    little: active.filter((spool) => getSpoolWarning(spool) !== null).length,
   };
 });
 
-export const anyRetired = perObject((table: Shop['filaments'] | Shop['spools']): boolean =>
+export const anyRetired = weakMemo((table: Shop['filaments'] | Shop['spools']): boolean =>
   [...table.values()].some(({ retired }) => retired),
 );

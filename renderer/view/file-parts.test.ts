@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fileParts } from './file-parts.ts';
+import { splitFileName } from './file-parts.ts';
 
 it.each([
   ['order-1042/bracket_left.gcode', ['order-', '1042/', 'bracket_', 'left.gcode']],
@@ -8,5 +8,5 @@ it.each([
   ['lid (copy 3).gcode', ['lid ', '(copy ', '3).gcode']],
   ['lid', ['lid']],
 ])("splits %s at natural break points", (file, parts) => {
-  expect(fileParts(file)).toEqual(parts);
+  expect(splitFileName(file)).toEqual(parts);
 });

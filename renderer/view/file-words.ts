@@ -1,30 +1,30 @@
 /** Formats import preview and export errors. */
 import { MAX_FILE_BYTES } from '../../shared/contract/limits.ts';
-import type { Words } from '../../shared/words/words.ts';
-import type { NotLooked, NotSaved } from '../store/files.ts';
+import type { Translator } from '../../shared/words/words.ts';
+import type { PreviewError, ExportError } from '../store/files.ts';
 
-export function notLookedWords({ t, megabytes }: Words, why: NotLooked): string {
-  switch (why.code) {
+export function formatPreviewError({ t, megabytes }: Translator, error: PreviewError): string {
+  switch (error.code) {
     case 'tooLarge':
-      return t('imports.tooLarge', { size: megabytes(why.bytes), most: megabytes(MAX_FILE_BYTES) });
+      return t('imports.tooLarge', { size: megabytes(error.bytes), most: megabytes(MAX_FILE_BYTES) });
     case 'unreadable':
       return t('imports.unreadable');
     case 'unavailable':
     case 'internal':
     case 'unknown':
-      return t('imports.notLooked', { why: t(`imports.whyNot.${why.code}`) });
+      return t('imports.notLooked', { why: t(`imports.whyNot.${error.code}`) });
     case 'failed':
-      return t('imports.notLooked', { why: why.message });
+      return t('imports.notLooked', { why: error.message });
   }
 }
 
-export function notSavedWords({ t }: Words, why: NotSaved): string {
-  switch (why.code) {
+export function formatExportError({ t }: Translator, error: ExportError): string {
+  switch (error.code) {
     case 'answered':
-      return t('imports.notExported.answered', { status: why.status });
+      return t('imports.notExported.answered', { status: error.status });
     case 'said':
-      return why.sentence;
+      return error.sentence;
     default:
-      return t(`imports.notExported.${why.code}`);
+      return t(`imports.notExported.${error.code}`);
   }
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { aFilament, aJob, aPrinter, aSpool } from '../testing/records.ts';
-import { findRecords, LOOSE } from './finder.ts';
+import { findRecords, WEAK_MATCH_RANK } from './finder.ts';
 
 const tableOf = <E extends Readonly<{ id: string }>>(...all: readonly E[]) =>
-  new Map(all.map((each) => [each.id, each]));
+  new Map(all.map((record) => [record.id, record]));
 
 const tables = {
   printers: tableOf(
@@ -23,8 +23,8 @@ const tables = {
   ),
 };
 
-const ids = (...[kind, text, most = 9]: [Parameters<typeof findRecords>[1], string, number?]) =>
-  findRecords(tables, kind, text, most).found.map(({ id }) => id);
+const ids = (...[kind, text, limit = 9]: [Parameters<typeof findRecords>[1], string, number?]) =>
+  findRecords(tables, kind, text, limit).found.map(({ id }) => id);
 
 describe("findRecords", () => {
   it("ranks an exact id above a prefix, and a prefix above a mention", () => {
@@ -37,7 +37,7 @@ describe("findRecords", () => {
     expect(ids('spool', 'galaxy')).toEqual(['S-1']);
     expect(ids('spool', 'damp black')).toEqual(['S-1']);
     expect(ids('filament', 'pla black')).toEqual(['F-1']);
-    expect(findRecords(tables, 'spool', 'galaxy', 9).rank).toBeGreaterThanOrEqual(LOOSE);
+    expect(findRecords(tables, 'spool', 'galaxy', 9).rank).toBeGreaterThanOrEqual(WEAK_MATCH_RANK);
   });
 
   it("excludes retired records and closed jobs", () => {
@@ -64,8 +64,8 @@ it("searches a large shop within a frame per keystroke", () => {
   const kinds = ['printer', 'job', 'spool', 'filament'] as const;
   const search = (text: string) => kinds.map((kind) => findRecords(large, kind, text, 5));
   search('warm');
-  const began = performance.now();
+  const start = performance.now();
   for (const text of ['r', 'r-', 'r-4', 'r-49', 'r-499', 'nothing at all']) search(text);
   // Six keystrokes at 16 ms each, which leaves room for a busy machine.
-  expect(performance.now() - began).toBeLessThan(6 * 16);
+  expect(performance.now() - start).toBeLessThan(6 * 16);
 });

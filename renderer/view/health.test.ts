@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { Mode } from '../../shared/contract/health.ts';
 import type { Health } from '../../shared/contract/health.ts';
 import { aHealth, aMember } from '../testing/records.ts';
-import { healthWords, placeOf, sentenceUnder } from './health.ts';
-import { createWords, ENGLISH, type Words } from '../../shared/words/words.ts';
+import { formatHealth, getMemberAddress, formatHealthDetail } from './health.ts';
+import { createTranslator, ENGLISH, type Translator } from '../../shared/words/words.ts';
 
-const sentenceOf = (fields: Partial<Health>) => healthWords(ENGLISH, aHealth(fields), 'connected').sentence;
+const sentenceOf = (fields: Partial<Health>) => formatHealth(ENGLISH, aHealth(fields), 'connected').sentence;
 const waitingFor = (count: number, ...names: string[]) =>
   sentenceOf({ mode: 'readingOnly', waitingFor: { count, names } });
 
@@ -58,18 +58,18 @@ describe("formatHealth", () => {
 
   it("reports a connection problem regardless of the last health", () => {
     for (const mode of Mode.options) {
-      expect(healthWords(ENGLISH, aHealth({ mode }), 'lost').sentence).toMatch(
+      expect(formatHealth(ENGLISH, aHealth({ mode }), 'lost').sentence).toMatch(
         /^Read-only: .*is not responding/,
       );
-      expect(healthWords(ENGLISH, aHealth({ mode }), 'outdated').sentence).toMatch(
+      expect(formatHealth(ENGLISH, aHealth({ mode }), 'outdated').sentence).toMatch(
         /^Read-only: .*different versions/,
       );
     }
   });
 
   it("shows Connecting until the first health report", () => {
-    expect(healthWords(ENGLISH, null, 'connected').short).toBe('Connecting');
-    expect(healthWords(ENGLISH, null, 'connecting')).toMatchObject({ tone: 'idle', urgent: false });
+    expect(formatHealth(ENGLISH, null, 'connected').short).toBe('Connecting');
+    expect(formatHealth(ENGLISH, null, 'connecting')).toMatchObject({ tone: 'idle', urgent: false });
   });
 });
 
@@ -83,7 +83,7 @@ describe("health messages", () => {
     reachable: fc.boolean(),
     lag: fc.option(fc.nat()),
   });
-  const heard = fc
+  const anyHealth = fc
     .record({
       mode: fc.constantFrom(...Mode.options),
       members: fc.array(member, { maxLength: 7 }),
@@ -100,8 +100,8 @@ describe("health messages", () => {
 
   it("are full sentences without Raft jargon", () => {
     fc.assert(
-      fc.property(heard, connection, (health, state) => {
-        const { short, sentence } = healthWords(ENGLISH, health, state);
+      fc.property(anyHealth, connection, (health, state) => {
+        const { short, sentence } = formatHealth(ENGLISH, health, state);
         expect(sentence).toMatch(/^[A-Z][^]*\.$/);
         expect(`${short} ${sentence}`).not.toMatch(
           /undefined|null|NaN|\b(raft|node|leader|follower|quorum|term|vote|log|commit|replica|majority)\b/i,
@@ -111,30 +111,30 @@ describe("health messages", () => {
   });
 
   it("do not repeat the label in the detail text", () => {
-    const under = (words: Words, fields: Partial<Health>) =>
-      sentenceUnder(healthWords(words, aHealth(fields), 'connected'));
+    const detail = (translator: Translator, fields: Partial<Health>) =>
+      formatHealthDetail(formatHealth(translator, aHealth(fields), 'connected'));
     const waiting: Partial<Health> = {
       mode: 'readingOnly',
       waitingFor: { count: 1, names: ['CNC-PC'] },
     };
-    expect(under(ENGLISH, waiting)).toBe('Waiting for CNC-PC.');
-    expect(under(createWords({ language: 'de', locale: 'de' }), waiting)).toBe('Wartet auf CNC-PC.');
-    expect(under(ENGLISH, { mode: 'starting' })).toBe('Looking for the other workstations.');
-    expect(under(ENGLISH, { mayFail: 1 })).toBe(
+    expect(detail(ENGLISH, waiting)).toBe('Waiting for CNC-PC.');
+    expect(detail(createTranslator({ language: 'de', locale: 'de' }), waiting)).toBe('Wartet auf CNC-PC.');
+    expect(detail(ENGLISH, { mode: 'starting' })).toBe('Looking for the other workstations.');
+    expect(detail(ENGLISH, { mayFail: 1 })).toBe(
       'The shop keeps running if any one workstation goes offline.',
     );
   });
 
   it("say Read-only exactly when no changes can be made", () => {
     fc.assert(
-      fc.property(heard, connection, (health, state) => {
-        const { sentence, urgent } = healthWords(ENGLISH, health, state);
-        const isReadingOnly =
+      fc.property(anyHealth, connection, (health, state) => {
+        const { sentence, urgent } = formatHealth(ENGLISH, health, state);
+        const isReadOnly =
           state === 'lost' ||
           state === 'outdated' ||
           (state === 'connected' && health.mode === 'readingOnly');
-        expect(sentence.startsWith('Read-only')).toBe(isReadingOnly);
-        if (isReadingOnly) expect(urgent).toBe(true);
+        expect(sentence.startsWith('Read-only')).toBe(isReadOnly);
+        if (isReadOnly) expect(urgent).toBe(true);
       }),
     );
   });
@@ -168,8 +168,8 @@ describe("getMemberAddress", () => {
       { host: '127.0.0.1', port: 7101 },
       { text: '127.0.0.1:5100', href: null },
     ],
-  ])('%s', (_, self, link, place) => expect(placeOf({ self, http, link })).toEqual(place));
+  ])('%s', (_, self, link, expected) => expect(getMemberAddress({ self, http, link })).toEqual(expected));
 
   it("returns null if no address is known", () =>
-    expect(placeOf({ self: false, http: null, link: null })).toBeNull());
+    expect(getMemberAddress({ self: false, http: null, link: null })).toBeNull());
 });

@@ -1,13 +1,13 @@
 /** Formats the shop's health. A connection problem takes precedence over the last report. */
 import { formatAddress } from '../../shared/contract/address.ts';
 import type { Health, Member } from '../../shared/contract/health.ts';
-import { shopWords } from '../../shared/contract/health-words.ts';
-import type { HealthWords } from '../../shared/contract/health-words.ts';
-import type { Words } from '../../shared/words/words.ts';
+import { formatShopHealth } from '../../shared/contract/health-words.ts';
+import type { HealthSummary } from '../../shared/contract/health-words.ts';
+import type { Translator } from '../../shared/words/words.ts';
 import type { Connection } from '../store/replica.ts';
 
-export function healthWords(words: Words, health: Health | null, connection: Connection): HealthWords {
-  const { t } = words;
+export function formatHealth(translator: Translator, health: Health | null, connection: Connection): HealthSummary {
+  const { t } = translator;
   if (connection === 'outdated')
     return { tone: 'bad', short: t('health.outdated'), sentence: t('health.outdatedSentence'), urgent: true };
   if (connection === 'lost')
@@ -19,14 +19,14 @@ export function healthWords(words: Words, health: Health | null, connection: Con
       sentence: t('health.connectingSentence'),
       urgent: false,
     };
-  return shopWords(words, health);
+  return formatShopHealth(translator, health);
 }
 
 /** Returns the sentence without its leading label, for display below that label. */
-export function sentenceUnder({ short, sentence }: Pick<HealthWords, 'short' | 'sentence'>): string {
-  const again = `${short}: `;
-  if (!sentence.startsWith(again)) return sentence;
-  const [first = '', ...rest] = sentence.slice(again.length);
+export function formatHealthDetail({ short, sentence }: Pick<HealthSummary, 'short' | 'sentence'>): string {
+  const prefix = `${short}: `;
+  if (!sentence.startsWith(prefix)) return sentence;
+  const [first = '', ...rest] = sentence.slice(prefix.length);
   return first.toLocaleUpperCase() + rest.join('');
 }
 
@@ -36,7 +36,7 @@ const isLoopback = (host: string) => host === 'localhost' || host === '::1' || h
  * Returns a member's LAN address or, if it runs on this computer, its web UI address with a link. Returns
  * null if neither is known.
  */
-export function placeOf({
+export function getMemberAddress({
   self,
   http,
   link,

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
 import { RECENT_JOBS } from '../../shared/domain/filing.ts';
-import { WHENEVER } from '../../shared/domain/job-search.ts';
-import { isSearch, knownCounts, reachesOlder } from './history.ts';
+import { ANY_TIME } from '../../shared/domain/job-search.ts';
+import { isSearch, knownCounts, mayHaveArchivedJobs } from './history.ts';
 import { JOB_FILTERS } from './jobs.ts';
 
 it("expects archived jobs only for closed statuses, once the recent limit is reached", () => {
-  expect(JOB_FILTERS.filter((filter) => reachesOlder(RECENT_JOBS, filter))).toEqual([
+  expect(JOB_FILTERS.filter((filter) => mayHaveArchivedJobs(RECENT_JOBS, filter))).toEqual([
     'All',
     'Done',
     'Cancelled',
   ]);
-  expect(JOB_FILTERS.filter((filter) => reachesOlder(RECENT_JOBS - 1, filter))).toEqual([]);
+  expect(JOB_FILTERS.filter((filter) => mayHaveArchivedJobs(RECENT_JOBS - 1, filter))).toEqual([]);
 });
 
 it("reports closed counts as unknown once jobs may be archived", () => {
@@ -21,8 +21,8 @@ it("reports closed counts as unknown once jobs may be archived", () => {
 });
 
 it("treats text or a date bound as a search", () => {
-  expect(isSearch('  ', WHENEVER)).toBe(false);
-  expect(isSearch(' x', WHENEVER)).toBe(true);
+  expect(isSearch('  ', ANY_TIME)).toBe(false);
+  expect(isSearch(' x', ANY_TIME)).toBe(true);
   expect(isSearch('', { from: 1, to: null })).toBe(true);
   expect(isSearch('', { from: null, to: 1 })).toBe(true);
 });

@@ -1,22 +1,22 @@
 /** Decides when the job archive needs to be searched. */
 import { RECENT_JOBS } from '../../shared/domain/filing.ts';
-import { type During, wantedIn } from '../../shared/domain/job-search.ts';
+import { type TimeRange, normaliseQuery } from '../../shared/domain/job-search.ts';
 import type { JobFilter } from './jobs.ts';
 
 /**
  * Whether the archive may hold jobs that match the filter.
  * @param closedCount closed jobs in the replica; nothing is archived below `RECENT_JOBS`
  */
-export function reachesOlder(over: number, filter: JobFilter): boolean {
-  return over >= RECENT_JOBS && filter !== 'Queued' && filter !== 'Running';
+export function mayHaveArchivedJobs(closedCount: number, filter: JobFilter): boolean {
+  return closedCount >= RECENT_JOBS && filter !== 'Queued' && filter !== 'Running';
 }
 
 /** Replaces a count with null if the archive may hold more such jobs. */
 export function knownCounts(
   counts: Readonly<Record<JobFilter, number>>,
 ): Readonly<Record<JobFilter, number | null>> {
-  const over = counts.Done + counts.Cancelled;
-  const known = (filter: JobFilter) => (reachesOlder(over, filter) ? null : counts[filter]);
+  const closedCount = counts.Done + counts.Cancelled;
+  const known = (filter: JobFilter) => (mayHaveArchivedJobs(closedCount, filter) ? null : counts[filter]);
   return {
     All: known('All'),
     Queued: counts.Queued,
@@ -27,6 +27,6 @@ export function knownCounts(
 }
 
 /** Whether search text or a date bound is set. */
-export function isSearch(search: string, { from, to }: During): boolean {
-  return wantedIn(search) !== '' || from !== null || to !== null;
+export function isSearch(search: string, { from, to }: TimeRange): boolean {
+  return normaliseQuery(search) !== '' || from !== null || to !== null;
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Planned } from '../../shared/contract/files.ts';
-import { createWords, ENGLISH } from '../../shared/words/words.ts';
-import { doneWords, notBroughtIn, noteWords, placeWords, planWords, rowsOf } from './import-words.ts';
+import type { ImportPreview } from '../../shared/contract/files.ts';
+import { createTranslator, ENGLISH } from '../../shared/words/words.ts';
+import { formatImportResult, formatImportFailure, formatImportIssue, formatFilePosition, formatImportPlan, toPreviewRows } from './import-words.ts';
 
-const planned = (fields: Partial<Planned> = {}, counts: Partial<Planned['counts']> = {}): Planned => ({
+const planned = (fields: Partial<ImportPreview> = {}, counts: Partial<ImportPreview['counts']> = {}): ImportPreview => ({
   ...{ kind: 'printers', sure: true, creates: [], changes: [], errors: [], warnings: [], ignored: [] },
   counts: { creates: 0, changes: 0, same: 0, errors: 0, warnings: 0, ...counts },
   commands: [{ type: 'printer.clear', id: 'P1' }],
@@ -12,47 +12,47 @@ const planned = (fields: Partial<Planned> = {}, counts: Partial<Planned['counts'
 
 describe("import summary", () => {
   it("describes the planned changes", () => {
-    const words = planWords(ENGLISH, planned({}, { creates: 2, changes: 1, same: 1 }));
+    const words = formatImportPlan(ENGLISH, planned({}, { creates: 2, changes: 1, same: 1 }));
     expect(words).toBe('2 printers will be added, 1 printer will be updated, 1 printer is unchanged.');
   });
   it("says when there is nothing to import", () => {
-    expect(planWords(ENGLISH, planned({ commands: [] }, { same: 3 }))).toMatch(
+    expect(formatImportPlan(ENGLISH, planned({ commands: [] }, { same: 3 }))).toMatch(
       /Already up to date: 3 printers/,
     );
-    expect(planWords(ENGLISH, planned({ commands: [] }))).toBe('The file contains nothing to import.');
+    expect(formatImportPlan(ENGLISH, planned({ commands: [] }))).toBe('The file contains nothing to import.');
   });
   it("reports a file-level error", () => {
     const errors = [{ message: 'The file is empty.' }];
-    expect(planWords(ENGLISH, planned({ kind: null, errors }, { errors: 1 }))).toBe('The file is empty.');
+    expect(formatImportPlan(ENGLISH, planned({ kind: null, errors }, { errors: 1 }))).toBe('The file is empty.');
   });
   it("explains a failed import", () => {
     const held = { code: 'held', params: { job: 'J1' } } as const;
     const refusal = { code: 'inBatch', params: { at: 2, refusal: held } } as const;
-    expect(notBroughtIn(ENGLISH, { kind: 'refused', refusal })).toMatch(
+    expect(formatImportFailure(ENGLISH, { kind: 'refused', refusal })).toMatch(
       /changed since the preview\. Nothing was changed because item 3/,
     );
-    expect(notBroughtIn(ENGLISH, { kind: 'unavailable' })).toMatch(/^Nothing was imported: .* Try again/);
+    expect(formatImportFailure(ENGLISH, { kind: 'unavailable' })).toMatch(/^Nothing was imported: .* Try again/);
   });
   it("counts validation errors", () => {
-    expect(planWords(ENGLISH, planned({}, { errors: 1 }))).toMatch(/^1 error found/);
-    expect(planWords(ENGLISH, planned({}, { errors: 12 }))).toMatch(/^12 errors found/);
+    expect(formatImportPlan(ENGLISH, planned({}, { errors: 1 }))).toMatch(/^1 error found/);
+    expect(formatImportPlan(ENGLISH, planned({}, { errors: 12 }))).toMatch(/^12 errors found/);
   });
   it("describes a completed import", () => {
-    const words = doneWords(ENGLISH, planned({ kind: 'spoolman' }, { creates: 1, changes: 2 }));
+    const words = formatImportResult(ENGLISH, planned({ kind: 'spoolman' }, { creates: 1, changes: 2 }));
     expect(words).toBe('Imported: 1 record added, 2 records updated.');
   });
 });
 
 it("formats positions in a file", () => {
-  expect(placeWords(ENGLISH, { line: 3, column: 'Hex' })).toBe('Line 3, Hex');
-  expect(placeWords(ENGLISH, { line: 3, column: '17' })).toBe('Line 3, character 17');
-  expect(placeWords(ENGLISH, { line: 3, column: null })).toBe('Line 3');
-  expect(placeWords(ENGLISH, { path: 'spools[2].price' })).toBe('spools[2].price');
-  expect(placeWords(ENGLISH, {})).toBe('');
+  expect(formatFilePosition(ENGLISH, { line: 3, column: 'Hex' })).toBe('Line 3, Hex');
+  expect(formatFilePosition(ENGLISH, { line: 3, column: '17' })).toBe('Line 3, character 17');
+  expect(formatFilePosition(ENGLISH, { line: 3, column: null })).toBe('Line 3');
+  expect(formatFilePosition(ENGLISH, { path: 'spools[2].price' })).toBe('spools[2].price');
+  expect(formatFilePosition(ENGLISH, {})).toBe('');
 });
 
 it("lists each record with its name or changed fields, in file order", () => {
-  const rows = rowsOf(
+  const rows = toPreviewRows(
     ENGLISH,
     planned({
       creates: [
@@ -76,20 +76,20 @@ it("lists each record with its name or changed fields, in file order", () => {
 });
 
 describe('in German', () => {
-  const german = createWords({ language: 'de', locale: 'de' });
+  const german = createTranslator({ language: 'de', locale: 'de' });
   it("matches verbs to their counts", () => {
-    expect(planWords(german, planned({}, { creates: 2, changes: 1, same: 1 }))).toBe(
+    expect(formatImportPlan(german, planned({}, { creates: 2, changes: 1, same: 1 }))).toBe(
       '2 Drucker werden hinzugefügt, 1 Drucker wird geändert, 1 Drucker bleibt unverändert.',
     );
-    expect(doneWords(german, planned({ kind: 'spools' }, { creates: 40 }))).toBe(
+    expect(formatImportResult(german, planned({ kind: 'spools' }, { creates: 40 }))).toBe(
       'Importiert: 40 Spulen hinzugefügt.',
     );
   });
   it("translates an issue by code and falls back to its message", () => {
     const why = { code: 'noNumber', params: { cell: 'viele' } } as const;
-    expect(noteWords(german, { line: 2, message: '“viele” is not a number', why })).toBe(
+    expect(formatImportIssue(german, { line: 2, message: '“viele” is not a number', why })).toBe(
       '„viele“ ist keine Zahl',
     );
-    expect(noteWords(german, { line: 2, message: 'must be text' })).toBe('must be text');
+    expect(formatImportIssue(german, { line: 2, message: 'must be text' })).toBe('must be text');
   });
 });

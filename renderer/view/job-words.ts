@@ -1,20 +1,20 @@
 /** Short labels for a job's copies, weight and priority. */
 import type { Job } from '../../shared/domain/model.ts';
-import type { Words } from '../../shared/words/words.ts';
+import type { Translator } from '../../shared/words/words.ts';
 
 /** Returns `2 of 5` plus any failures; empty for a single copy that never failed. */
-export function copiesWords(
-  { t, number }: Words,
+export function formatCopies(
+  { t, number }: Translator,
   { copies, done, failed }: Pick<Job, 'copies' | 'done' | 'failed'>,
 ): string {
-  const said = { copies: number(copies), done: number(done), failed: number(failed) };
-  if (failed === 0) return copies > 1 ? t('jobs.copies', said) : '';
-  return copies > 1 ? t('jobs.copiesAndFailed', said) : t('jobs.failed', said);
+  const params = { copies: number(copies), done: number(done), failed: number(failed) };
+  if (failed === 0) return copies > 1 ? t('jobs.copies', params) : '';
+  return copies > 1 ? t('jobs.copiesAndFailed', params) : t('jobs.failed', params);
 }
 
 /** Returns the weight per copy, with the number of copies. */
-export function weightWords(
-  { t, number, grams }: Words,
+export function formatJobWeight(
+  { t, number, grams }: Translator,
   { copies, weightMg }: Pick<Job, 'copies' | 'weightMg'>,
 ): string {
   const weight = grams(weightMg);
@@ -29,15 +29,15 @@ const PRIORITIES = [
 ] as const;
 
 /** Returns a name such as `Urgent`, or `Priority 7` for an unnamed level. */
-export function priorityWords({ t }: Words, priority: number): string {
-  const known = PRIORITIES.find(([each]) => each === priority);
+export function formatPriority({ t }: Translator, priority: number): string {
+  const known = PRIORITIES.find(([level]) => level === priority);
   return known === undefined
     ? t('jobs.priority.other', { priority: String(priority) })
     : t(`jobs.priority.${known[1]}`);
 }
 
 /** Returns the standard priorities plus the job's own, highest first. */
-export function prioritiesFor(priority: number): readonly number[] {
-  const offered: readonly number[] = PRIORITIES.map(([each]) => each);
-  return offered.includes(priority) ? offered : [...offered, priority].sort((a, b) => b - a);
+export function priorityOptions(priority: number): readonly number[] {
+  const standard: readonly number[] = PRIORITIES.map(([level]) => level);
+  return standard.includes(priority) ? standard : [...standard, priority].sort((a, b) => b - a);
 }

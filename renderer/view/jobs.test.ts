@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { WHENEVER } from '../../shared/domain/job-search.ts';
+import { ANY_TIME } from '../../shared/domain/job-search.ts';
 import { inQueueOrder } from '../../shared/domain/queue.ts';
 import { type Job, JOB_STATUSES } from '../../shared/domain/model.ts';
 import { aFilament, aJob, aPrint, aPrinter, aSpool, table } from '../testing/records.ts';
@@ -10,10 +10,10 @@ import {
   JOB_FILTERS,
   jobCounts,
   jobSections,
-  passing,
-  printerWords,
+  filterJobs,
+  formatJobPrinters,
   spoolsPrinting,
-  waitingFor,
+  waitingJobCounts,
 } from './jobs.ts';
 
 const someJobs = fc
@@ -54,21 +54,21 @@ describe("findJobs", () => {
       expect(findJobs(jobs, 'All', search)).toEqual([job]);
     }
     expect(findJobs(jobs, 'Done', 'bracket')).toEqual([]);
-    const around = {
+    const related = {
       prints: table(aPrint({ id: 'P-1', printer: 'XL-1' })),
       spools: table(aSpool({ id: 'S-1', filament: 'F-1' })),
       filaments: table(aFilament({ id: 'F-1', maker: 'Prusament', material: 'PLA', colour: 'Prusa Orange' })),
     };
     const anywhere = table(aJob({ printer: null, print: 'P-1', spool: 'S-1' }));
     for (const search of ['xl-1', 'prusa orange', 'Orange XL'])
-      expect(findJobs(anywhere, 'All', search, WHENEVER, around)).toHaveLength(1);
-    expect(findJobs(anywhere, 'All', 'orange MK4S', WHENEVER, around)).toEqual([]);
+      expect(findJobs(anywhere, 'All', search, ANY_TIME, related)).toHaveLength(1);
+    expect(findJobs(anywhere, 'All', 'orange MK4S', ANY_TIME, related)).toEqual([]);
     expect(findJobs(jobs, 'All', 'nothing like it')).toEqual([]);
   });
 
   it("filters by completion time, which excludes open jobs", () => {
-    const over = (id: string, completedAt: number) => aJob({ id, status: 'Done', completedAt });
-    const jobs = table(over('J-1', 10), over('J-2', 20), over('J-3', 30), aJob({ id: 'J-4' }));
+    const done = (id: string, completedAt: number) => aJob({ id, status: 'Done', completedAt });
+    const jobs = table(done('J-1', 10), done('J-2', 20), done('J-3', 30), aJob({ id: 'J-4' }));
     const ids = (from: number | null, to: number | null) =>
       findJobs(jobs, 'All', '', { from, to }).map(({ id }) => id);
     expect(ids(20, 30)).toEqual(['J-2']);
@@ -116,7 +116,7 @@ describe("findJobs", () => {
 
 it("keeps the newer version of a job that was archived twice", () => {
   const [newer, older] = [aJob({ note: 'newer', status: 'Done' }), aJob({ note: 'older', status: 'Done' })];
-  expect(passing([newer, older, aJob({ id: 'J-2' })], 'Done', '')).toEqual([newer]);
+  expect(filterJobs([newer, older, aJob({ id: 'J-2' })], 'Done', '')).toEqual([newer]);
 });
 
 it('a job is open until it is done or cancelled', () => {
@@ -129,7 +129,7 @@ describe("formatJobPrinters for a job without a printer", () => {
     aPrint({ id: 'P-1', printer: 'MK-1', outcome: 'failed', endedAt: 5 }),
     aPrint({ id: 'P-2', printer: 'XL-1' }),
   );
-  const where = (job: Partial<Job>) => printerWords({ printers, prints }, aJob({ printer: null, ...job }));
+  const where = (job: Partial<Job>) => formatJobPrinters({ printers, prints }, aJob({ printer: null, ...job }));
 
   it("names the current printer, or the last one for a closed job", () => {
     expect(where({ status: 'Running', running: 1, print: 'P-2' })).toBe('XL-1');
@@ -150,7 +150,7 @@ it("counts the jobs with waiting copies that name each printer", () => {
     aJob({ id: 'J-4', printer: 'XL-1', status: 'Cancelled', completedAt: 1 }),
     aJob({ id: 'J-5', printer: null }),
   );
-  expect([...waitingFor(jobs)]).toEqual([['XL-1', 2]]);
+  expect([...waitingJobCounts(jobs)]).toEqual([['XL-1', 2]]);
 });
 
 it("lists the spools a job is printing from, not the one it names", () => {

@@ -2,45 +2,45 @@
 import { JOB_STATUSES } from '../../shared/domain/model.ts';
 import type { Job, JobStatus, Print, Shop } from '../../shared/domain/model.ts';
 import {
-  type Around,
-  type During,
-  isDuring,
-  mentions,
-  WHENEVER,
-  wantedIn,
-  wordsIn,
+  type SearchContext,
+  type TimeRange,
+  isCompletedWithin,
+  matchesTerms,
+  ANY_TIME,
+  normaliseQuery,
+  splitTerms,
 } from '../../shared/domain/job-search.ts';
-import { waiting } from '../../shared/domain/promises.ts';
+import { waitingCopies } from '../../shared/domain/promises.ts';
 import { inQueueOrder } from '../../shared/domain/queue.ts';
-import { byId, perObject } from './memo.ts';
+import { byId, weakMemo } from './memo.ts';
 import { runningPrints } from './queue.ts';
 
 export const JOB_FILTERS = ['All', ...JOB_STATUSES] as const;
 export type JobFilter = (typeof JOB_FILTERS)[number];
 
-const newestFirst = perObject((jobs: Shop['jobs']): readonly Job[] =>
+const newestFirst = weakMemo((jobs: Shop['jobs']): readonly Job[] =>
   [...jobs.values()].sort((a, b) => b.createdAt - a.createdAt || byId(b, a)),
 );
 
 /** For each printer, the number of jobs that name it and have waiting copies. */
-export const waitingFor = perObject((jobs: Shop['jobs']): ReadonlyMap<string, number> => {
+export const waitingJobCounts = weakMemo((jobs: Shop['jobs']): ReadonlyMap<string, number> => {
   const counts = new Map<string, number>();
   for (const job of jobs.values()) {
     const { printer, completedAt } = job;
-    if (printer !== null && completedAt === null && waiting(job) > 0)
+    if (printer !== null && completedAt === null && waitingCopies(job) > 0)
       counts.set(printer, (counts.get(printer) ?? 0) + 1);
   }
   return counts;
 });
 
 /** The number of jobs in the replica that match each filter. */
-export const jobCounts = perObject((jobs: Shop['jobs']): Readonly<Record<JobFilter, number>> => {
+export const jobCounts = weakMemo((jobs: Shop['jobs']): Readonly<Record<JobFilter, number>> => {
   const counts: Record<JobFilter, number> = { All: jobs.size, Queued: 0, Running: 0, Done: 0, Cancelled: 0 };
   for (const { status } of jobs.values()) counts[status] += 1;
   return counts;
 });
 
-const NOTHING_AROUND: Around = { prints: new Map(), spools: new Map(), filaments: new Map() };
+const NO_RELATED_RECORDS: SearchContext = { prints: new Map(), spools: new Map(), filaments: new Map() };
 
 /**
  * Returns the jobs that match the filter and search text, newest first.
@@ -51,25 +51,25 @@ export function findJobs(
   jobs: Shop['jobs'],
   filter: JobFilter,
   search: string,
-  during: During = WHENEVER,
-  around: Around = NOTHING_AROUND,
+  during: TimeRange = ANY_TIME,
+  related: SearchContext = NO_RELATED_RECORDS,
 ): readonly Job[] {
-  return passing(newestFirst(jobs), filter, search, during, around);
+  return filterJobs(newestFirst(jobs), filter, search, during, related);
 }
 
 /** Filters jobs in order, keeping only the first matching version of each. */
-export function passing(
+export function filterJobs(
   jobs: readonly Job[],
   filter: JobFilter,
   search: string,
-  during: During = WHENEVER,
-  around: Around = NOTHING_AROUND,
+  during: TimeRange = ANY_TIME,
+  related: SearchContext = NO_RELATED_RECORDS,
 ): readonly Job[] {
-  const words = wordsIn(wantedIn(search));
+  const terms = splitTerms(normaliseQuery(search));
   const seen = new Set<string>();
   return jobs.filter((job) => {
     const passes =
-      (filter === 'All' || job.status === filter) && isDuring(job, during) && mentions(job, words, around);
+      (filter === 'All' || job.status === filter) && isCompletedWithin(job, during) && matchesTerms(job, terms, related);
     if (!passes || seen.has(job.id)) return false;
     seen.add(job.id);
     return true;
@@ -77,7 +77,7 @@ export function passing(
 }
 
 /** Returns an open job's running prints, or a closed job's last print if the replica still has it. */
-export function tellingPrints(shop: Pick<Shop, 'printers' | 'prints'>, job: Job): readonly Print[] {
+export function relevantPrints(shop: Pick<Shop, 'printers' | 'prints'>, job: Job): readonly Print[] {
   if (isOpen(job.status)) return runningPrints(shop, job);
   const last = shop.prints.get(job.print ?? '');
   return last === undefined ? [] : [last];
@@ -85,13 +85,13 @@ export function tellingPrints(shop: Pick<Shop, 'printers' | 'prints'>, job: Job)
 
 /** Returns the spools in use or last used, which may differ from the one the job names. */
 export const spoolsPrinting = (shop: Pick<Shop, 'printers' | 'prints'>, job: Job): readonly string[] => [
-  ...new Set(tellingPrints(shop, job).map(({ spool }) => spool)),
+  ...new Set(relevantPrints(shop, job).map(({ spool }) => spool)),
 ];
 
 /** Returns the job's named, current or last printers; empty if unknown. */
-export function printerWords(shop: Pick<Shop, 'printers' | 'prints'>, job: Job): string {
+export function formatJobPrinters(shop: Pick<Shop, 'printers' | 'prints'>, job: Job): string {
   if (job.printer !== null) return job.printer;
-  return tellingPrints(shop, job)
+  return relevantPrints(shop, job)
     .map(({ printer }) => printer)
     .join(', ');
 }

@@ -1,31 +1,31 @@
 import { describe, expect, it } from 'vitest';
 import { PAGE_ACTIONS } from '../../shared/contract/actions.ts';
-import { type Around, type Begun, capsOf, keyed, type Pressed } from './keys.ts';
+import { type ShortcutContext, type PendingSequence, getKeyCaps, matchShortcut, type KeyPress } from './keys.ts';
 
-const FREE: Around = { isMac: false, inApp: false, singleKeys: true, typing: false, over: 'nothing' };
+const DEFAULT_CONTEXT: ShortcutContext = { isMac: false, inApp: false, singleKeys: true, typing: false, over: 'nothing' };
 const PLAIN = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false };
 
 /** Presses the keys `intervalMs` apart and returns the action for each. */
 function press(
-  keys: readonly (string | Partial<Pressed>)[],
-  around: Partial<Around> = {},
-  apart = 200,
+  keys: readonly (string | Partial<KeyPress>)[],
+  context: Partial<ShortcutContext> = {},
+  intervalMs = 200,
 ): readonly (string | null)[] {
-  let begun: Begun = null;
-  return keys.map((each, n) => {
+  let pending: PendingSequence = null;
+  return keys.map((stroke, n) => {
     const pressed = {
       ...PLAIN,
       key: '',
-      at: n * apart,
-      ...(typeof each === 'string' ? { key: each } : each),
+      at: n * intervalMs,
+      ...(typeof stroke === 'string' ? { key: stroke } : stroke),
     };
-    const told = keyed(pressed, { ...FREE, ...around }, begun);
-    begun = told.begun;
-    return told.action;
+    const result = matchShortcut(pressed, { ...DEFAULT_CONTEXT, ...context }, pending);
+    pending = result.begun;
+    return result.action;
   });
 }
 
-const ctrl = (key: string, more: Partial<Pressed> = {}) => ({ key, ctrlKey: true, ...more });
+const ctrl = (key: string, more: Partial<KeyPress> = {}) => ({ key, ctrlKey: true, ...more });
 
 describe("single-key shortcuts", () => {
   it("match single keys and sequences", () => {
@@ -77,7 +77,7 @@ describe("Ctrl shortcuts", () => {
 
 it("every displayed shortcut triggers its action", () => {
   for (const action of PAGE_ACTIONS) {
-    const { single, chord } = capsOf(action, { isMac: false, inApp: true });
+    const { single, chord } = getKeyCaps(action, { isMac: false, inApp: true });
     if (single.length > 0) expect(press(single).at(-1)).toBe(action.id);
     if (chord !== null) expect(press([ctrl(chord[1])], { inApp: true })).toEqual([action.id]);
   }

@@ -3,7 +3,7 @@ import { PAGE_ACTIONS } from '../../shared/contract/actions.ts';
 import type { Chord, PageAction, PageActionId } from '../../shared/contract/actions.ts';
 
 /** The relevant fields of a keyboard event. */
-export type Pressed = Readonly<{
+export type KeyPress = Readonly<{
   key: string;
   ctrlKey: boolean;
   metaKey: boolean;
@@ -13,7 +13,7 @@ export type Pressed = Readonly<{
   at: number;
 }>;
 
-export type Around = Readonly<{
+export type ShortcutContext = Readonly<{
   isMac: boolean;
   /** True in the desktop app, where no browser shortcuts conflict. */
   inApp: boolean;
@@ -25,43 +25,43 @@ export type Around = Readonly<{
 }>;
 
 /** The keys typed so far of a multi-key shortcut. */
-export type Begun = Readonly<{ keys: string; at: number }> | null;
+export type PendingSequence = Readonly<{ keys: string; at: number }> | null;
 
 /** Maximum delay between the keys of a sequence. */
-const TOGETHER_MS = 1_500;
+const SEQUENCE_TIMEOUT_MS = 1_500;
 
-const NOTHING = { action: null, begun: null } as const;
+const NO_MATCH = { action: null, begun: null } as const;
 
 /**
  * @param pending the partial sequence returned for the previous key
  * @returns the matched action or a partial sequence; both are null if the key is unhandled
  */
-export function keyed(
-  pressed: Pressed,
-  around: Around,
-  begun: Begun,
-): Readonly<{ action: PageActionId | null; begun: Begun }> {
-  const { isMac, inApp, singleKeys, typing, over } = around;
+export function matchShortcut(
+  pressed: KeyPress,
+  context: ShortcutContext,
+  pending: PendingSequence,
+): Readonly<{ action: PageActionId | null; begun: PendingSequence }> {
+  const { isMac, inApp, singleKeys, typing, over } = context;
   const { key, ctrlKey, metaKey, altKey, at } = pressed;
   if (isMac ? metaKey && !ctrlKey : ctrlKey && !metaKey) {
     const found = altKey ? undefined : PAGE_ACTIONS.find((action) => isChord(action, pressed, inApp));
-    if (found === undefined) return NOTHING;
+    if (found === undefined) return NO_MATCH;
     // The palette works everywhere except over another dialog.
-    const mayNow = found.id === 'palette' ? over !== 'dialog' : over === 'nothing' && !typing;
-    return { action: mayNow ? found.id : null, begun: null };
+    const allowed = found.id === 'palette' ? over !== 'dialog' : over === 'nothing' && !typing;
+    return { action: allowed ? found.id : null, begun: null };
   }
-  if (ctrlKey || metaKey || altKey || !singleKeys || typing || over !== 'nothing') return NOTHING;
-  const together = begun !== null && at - begun.at <= TOGETHER_MS ? `${begun.keys} ${key}` : key;
-  for (const keys of new Set([together, key])) {
+  if (ctrlKey || metaKey || altKey || !singleKeys || typing || over !== 'nothing') return NO_MATCH;
+  const sequence = pending !== null && at - pending.at <= SEQUENCE_TIMEOUT_MS ? `${pending.keys} ${key}` : key;
+  for (const keys of new Set([sequence, key])) {
     const found = PAGE_ACTIONS.find((action) => action.keys === keys);
     if (found !== undefined) return { action: found.id, begun: null };
     if (PAGE_ACTIONS.some((action) => action.keys?.startsWith(`${keys} `)))
       return { action: null, begun: { keys, at } };
   }
-  return NOTHING;
+  return NO_MATCH;
 }
 
-function isChord({ chord, chordInApp }: PageAction, { key, shiftKey }: Pressed, inApp: boolean): boolean {
+function isChord({ chord, chordInApp }: PageAction, { key, shiftKey }: KeyPress, inApp: boolean): boolean {
   if (chord === undefined || shiftKey || (chordInApp === true && !inApp)) return false;
   return keyOf(chord).toLowerCase() === key.toLowerCase();
 }
@@ -69,9 +69,9 @@ function isChord({ chord, chordInApp }: PageAction, { key, shiftKey }: Pressed, 
 const keyOf = (chord: Chord) => chord.slice('CmdOrCtrl+'.length);
 
 /** Returns the key caps for an action's sequence (empty if it has none) and chord (null if unavailable). */
-export function capsOf(
+export function getKeyCaps(
   { keys, chord, chordInApp }: PageAction,
-  { isMac, inApp }: Pick<Around, 'isMac' | 'inApp'>,
+  { isMac, inApp }: Pick<ShortcutContext, 'isMac' | 'inApp'>,
 ): Readonly<{ single: readonly string[]; chord: readonly ['Cmd' | 'Ctrl', string] | null }> {
   const works = chord !== undefined && (chordInApp !== true || inApp);
   return {

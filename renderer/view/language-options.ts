@@ -1,8 +1,8 @@
 import { LANGUAGE_CHOICES } from '../../shared/words/language.ts';
-import type { Words } from '../../shared/words/words.ts';
+import type { Translator } from '../../shared/words/words.ts';
 
 /** Each language is labelled in itself, so that users who read no other can find it. */
-export const languageOptions = ({ t }: Pick<Words, 't'>) =>
+export const languageOptions = ({ t }: Pick<Translator, 't'>) =>
   LANGUAGE_CHOICES.map((value) => ({
     value,
     label: t(`settings.look.${value}`),

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { createWords, ENGLISH } from '../../shared/words/words.ts';
-import { checkAddress, checkName, fromWords, grouped, workstationWords } from './lobby.ts';
+import { createTranslator, ENGLISH } from '../../shared/words/words.ts';
+import { checkAddress, checkName, formatDiscoverySource, groupDigits, formatWorkstationNames } from './lobby.ts';
 
-const GERMAN = createWords({ language: 'de', locale: 'de' });
+const GERMAN = createTranslator({ language: 'de', locale: 'de' });
 const named = (...names: readonly string[]) => ({
   workstations: names.map((name, n) => ({ name, address: { host: `10.0.0.${n + 1}`, port: 7100 } })),
 });
 
-it("splits the digits into two groups", () => expect(grouped('012345')).toBe('012 345'));
+it("splits the digits into two groups", () => expect(groupDigits('012345')).toBe('012 345'));
 
 it.each([
   [[], ''],
@@ -15,14 +15,14 @@ it.each([
   [['Office', 'CNC-PC'], 'Office and CNC-PC'],
   [['Office', 'CNC-PC', 'Laser'], 'Office, CNC-PC and Laser'],
   [['Office', 'CNC-PC', 'Laser', 'Pi', 'Mac'], 'Office, CNC-PC and 3 more'],
-])("formats the workstations %j as %j", (names, words) => {
-  expect(workstationWords(ENGLISH, named(...names))).toBe(words);
+])("formats the workstations %j as %j", (names, expected) => {
+  expect(formatWorkstationNames(ENGLISH, named(...names))).toBe(expected);
 });
 
 it("shows the workstation count and one address of a discovered shop", () => {
-  expect(fromWords(ENGLISH, named('Office'))).toBe('1 workstation found at 10.0.0.1');
-  expect(fromWords(ENGLISH, named('Office', 'Pi'))).toBe('2 workstations found, one at 10.0.0.1');
-  expect(fromWords(GERMAN, named('Office', 'Pi'))).toBe('2 Arbeitsplätze gefunden, einer unter 10.0.0.1');
+  expect(formatDiscoverySource(ENGLISH, named('Office'))).toBe('1 workstation found at 10.0.0.1');
+  expect(formatDiscoverySource(ENGLISH, named('Office', 'Pi'))).toBe('2 workstations found, one at 10.0.0.1');
+  expect(formatDiscoverySource(GERMAN, named('Office', 'Pi'))).toBe('2 Arbeitsplätze gefunden, einer unter 10.0.0.1');
 });
 
 describe("checkAddress", () => {

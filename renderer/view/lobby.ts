@@ -1,18 +1,18 @@
 /** Formatters and input validation for onboarding. */
 import { line } from '../../shared/domain/text.ts';
-import { type Address, readLinkAddress } from '../../shared/contract/address.ts';
-import type { SeenShop } from '../../shared/contract/membership.ts';
-import type { Words } from '../../shared/words/words.ts';
+import { type Address, parsePeerAddress } from '../../shared/contract/address.ts';
+import type { DiscoveredShop } from '../../shared/contract/membership.ts';
+import type { Translator } from '../../shared/words/words.ts';
 
 /** Formats six digits as `123 456`, so that they are easy to compare or read aloud. */
-export function grouped(digits: string): string {
+export function groupDigits(digits: string): string {
   return digits.replace(/^(\d{3})(\d{3})$/, '$1 $2');
 }
 
 /** `Office, CNC-PC and 3 more`. */
-export function workstationWords(
-  { t, all }: Pick<Words, 't' | 'all'>,
-  { workstations }: Pick<SeenShop, 'workstations'>,
+export function formatWorkstationNames(
+  { t, all }: Pick<Translator, 't' | 'all'>,
+  { workstations }: Pick<DiscoveredShop, 'workstations'>,
 ): string {
   const names = workstations.map(({ name }) => name);
   if (names.length < 4) return all(names);
@@ -21,29 +21,29 @@ export function workstationWords(
 }
 
 /** Returns, for example, `3 workstations found, one at 192.168.1.7`. */
-export function fromWords({ t }: Pick<Words, 't'>, { workstations }: Pick<SeenShop, 'workstations'>): string {
+export function formatDiscoverySource({ t }: Pick<Translator, 't'>, { workstations }: Pick<DiscoveredShop, 'workstations'>): string {
   return t('lobby.seen.from', { count: workstations.length, host: workstations[0]?.address.host ?? '' });
 }
 
 /** A parsed value or an error message. */
-export type Checked<T> = Readonly<{ ok: true; value: T }> | Readonly<{ ok: false; sentence: string }>;
+export type ValidationResult<T> = Readonly<{ ok: true; value: T }> | Readonly<{ ok: false; sentence: string }>;
 
-const NAME = 80;
+const MAX_NAME_LENGTH = 80;
 
 /** Validates the name of a workstation or a new shop. */
-export function checkName({ t }: Pick<Words, 't'>, of: 'name' | 'found', text: string): Checked<string> {
+export function checkName({ t }: Pick<Translator, 't'>, field: 'name' | 'found', text: string): ValidationResult<string> {
   const name = text.trim();
-  if (name === '') return { ok: false, sentence: t(`lobby.${of}.empty`) };
-  if (name.length > NAME) return { ok: false, sentence: t(`lobby.${of}.long`) };
-  const checked = line(NAME).safeParse(name);
+  if (name === '') return { ok: false, sentence: t(`lobby.${field}.empty`) };
+  if (name.length > MAX_NAME_LENGTH) return { ok: false, sentence: t(`lobby.${field}.long`) };
+  const checked = line(MAX_NAME_LENGTH).safeParse(name);
   return checked.success
     ? { ok: true, value: checked.data }
-    : { ok: false, sentence: t(`lobby.${of}.strange`) };
+    : { ok: false, sentence: t(`lobby.${field}.strange`) };
 }
 
 /** Parses a host with an optional port: `192.168.1.7`, `cnc-pc.local:7101`, `[fe80::1]:7100`. */
-export function checkAddress({ t }: Pick<Words, 't'>, text: string): Checked<Address> {
-  const value = readLinkAddress(text);
+export function checkAddress({ t }: Pick<Translator, 't'>, text: string): ValidationResult<Address> {
+  const value = parsePeerAddress(text);
   if (value !== null) return { ok: true, value };
   return { ok: false, sentence: t('lobby.address.wrong') };
 }

@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest';
 import { CommandSchema } from '../../shared/domain/commands.ts';
-import { createWords, ENGLISH } from '../../shared/words/words.ts';
-import { commonText, forEach, whichWords } from './many-spools.ts';
+import { createTranslator, ENGLISH } from '../../shared/words/words.ts';
+import { commonText, batchFor, formatSpoolIds } from './many-spools.ts';
 
 const ids = (count: number) => Array.from({ length: count }, (_, n) => `S-${n + 1}`);
 
 it("lists spool ids and truncates a long list", () => {
-  expect(whichWords(ENGLISH, ids(3))).toBe('S-1, S-2 and S-3');
-  expect(whichWords(ENGLISH, ids(1_000))).toBe('S-1, S-2, S-3, S-4, S-5, S-6 and 994 more');
-  const german = createWords({ language: 'de', locale: 'de' });
-  expect(whichWords(german, ids(8))).toBe('S-1, S-2, S-3, S-4, S-5, S-6 und 2 weitere');
+  expect(formatSpoolIds(ENGLISH, ids(3))).toBe('S-1, S-2 and S-3');
+  expect(formatSpoolIds(ENGLISH, ids(1_000))).toBe('S-1, S-2, S-3, S-4, S-5, S-6 and 994 more');
+  const german = createTranslator({ language: 'de', locale: 'de' });
+  expect(formatSpoolIds(german, ids(8))).toBe('S-1, S-2, S-3, S-4, S-5, S-6 und 2 weitere');
 });
 
 it("builds a valid batch in spool order", () => {
-  const command = forEach(ids(2), (id) => ({ type: 'spool.move', id, printer: null, location: 'Shelf B2' }));
+  const command = batchFor(ids(2), (id) => ({ type: 'spool.move', id, printer: null, location: 'Shelf B2' }));
   expect(CommandSchema.safeParse(command).success).toBe(true);
   expect(command).toMatchObject({ type: 'batch', commands: [{ id: 'S-1' }, { id: 'S-2' }] });
 });

@@ -1,21 +1,21 @@
 /** Helpers for bulk spool actions, which are sent as one atomic batch. */
 import type { CommandInput, SingleInput } from '../../shared/domain/commands.ts';
-import type { Words } from '../../shared/words/words.ts';
+import type { Translator } from '../../shared/words/words.ts';
 
 /** Further ids are only counted. */
-const NAMED = 6;
+const MAX_LISTED = 6;
 
 /** Returns `S-1, S-2 and S-3`, truncating a long list. */
-export function whichWords({ t, all, number }: Words, ids: readonly string[]): string {
-  if (ids.length <= NAMED + 1) return all(ids);
+export function formatSpoolIds({ t, all, number }: Translator, ids: readonly string[]): string {
+  if (ids.length <= MAX_LISTED + 1) return all(ids);
   return t('filament.many.which', {
-    first: ids.slice(0, NAMED).join(', '),
-    more: number(ids.length - NAMED),
+    first: ids.slice(0, MAX_LISTED).join(', '),
+    more: number(ids.length - MAX_LISTED),
   });
 }
 
 /** Builds a batch with one command per id, in order. */
-export function forEach(ids: readonly string[], command: (id: string) => SingleInput): CommandInput {
+export function batchFor(ids: readonly string[], command: (id: string) => SingleInput): CommandInput {
   return { type: 'batch', commands: ids.map(command) };
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ENGLISH } from '../../shared/words/words.ts';
-import { lagHistoryWords, lagPath, POINTS, withLag } from './membership-lag.ts';
+import { formatLagHistory, lagPath, POINTS, withLag } from './membership-lag.ts';
 
 const SIZE = { width: 61, height: 23 };
 
@@ -32,5 +32,5 @@ describe("lag history", () => {
     [[12_345, 0], 'At most 12,345 changes behind in the last minute'],
     [[0, null], 'Up to date for the last minute, with gaps in contact'],
     [[null], 'No contact in the last minute'],
-  ])("formats %j as: %s", (lags, words) => expect(lagHistoryWords(ENGLISH, lags)).toBe(words));
+  ])("formats %j as: %s", (lags, expected) => expect(formatLagHistory(ENGLISH, lags)).toBe(expected));
 });

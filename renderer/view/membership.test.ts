@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { createWords, ENGLISH } from '../../shared/words/words.ts';
+import { createTranslator, ENGLISH } from '../../shared/words/words.ts';
 import { aMember } from '../testing/records.ts';
-import { changesWords, chosenOf, invitationWords, leftWords, stateWords } from './membership.ts';
+import { formatMembershipChanges, selectedOrFirst, formatInvitation, formatTimeLeft, formatMemberStatus } from './membership.ts';
 
 const HOUR = 3_600_000;
-const GERMAN = createWords({ language: 'de', locale: 'de' });
+const GERMAN = createTranslator({ language: 'de', locale: 'de' });
 
 it.each([
   [-5, 'less than a minute'],
@@ -14,13 +14,13 @@ it.each([
   [2 * HOUR, '2 hours'],
   [48 * HOUR, '2 days'],
   [183 * 24 * HOUR, '183 days'],
-])("formats %i ms as %s", (ms, words) => expect(leftWords(ENGLISH, ms)).toBe(words));
+])("formats %i ms as %s", (ms, expected) => expect(formatTimeLeft(ENGLISH, ms)).toBe(expected));
 
 it("shows the remaining uses and lifetime of an invitation", () => {
   const open = { leftMs: 5 * HOUR };
-  expect(invitationWords(ENGLISH, { ...open, usesLeft: 1 })).toBe('1 use left, expires in 5 hours');
-  expect(invitationWords(ENGLISH, { ...open, usesLeft: null })).toBe('Unlimited uses, expires in 5 hours');
-  expect(invitationWords(GERMAN, { ...open, usesLeft: 2 })).toBe('Noch 2 Arbeitsplätze, noch 5 Stunden');
+  expect(formatInvitation(ENGLISH, { ...open, usesLeft: 1 })).toBe('1 use left, expires in 5 hours');
+  expect(formatInvitation(ENGLISH, { ...open, usesLeft: null })).toBe('Unlimited uses, expires in 5 hours');
+  expect(formatInvitation(GERMAN, { ...open, usesLeft: 2 })).toBe('Noch 2 Arbeitsplätze, noch 5 Stunden');
 });
 
 describe("formatMemberStatus", () => {
@@ -34,38 +34,38 @@ describe("formatMemberStatus", () => {
     ['a stalled disk regardless of lag', { lag: 0, diskHangs: true }, 'Disk not responding'],
     ['itself when up to date', { self: true, lag: null }, 'Up to date'],
     ['itself when behind', { self: true, lag: 12 }, '12 changes behind'],
-  ])("describes %s", (_, fields, words) => {
-    expect(stateWords(ENGLISH, aMember({ reachable: true, ...fields }), false)).toBe(words);
+  ])("describes %s", (_, fields, expected) => {
+    expect(formatMemberStatus(ENGLISH, aMember({ reachable: true, ...fields }), false)).toBe(expected);
   });
 
   it("omits the lag if there is no quorum", () => {
-    expect(stateWords(ENGLISH, aMember({ lag: 3 }), true)).toBe('Online');
-    expect(stateWords(ENGLISH, aMember({ self: true }), true)).toBe('Online, waiting for the others');
-    expect(stateWords(ENGLISH, aMember({ reachable: false }), true)).toBe('Offline');
+    expect(formatMemberStatus(ENGLISH, aMember({ lag: 3 }), true)).toBe('Online');
+    expect(formatMemberStatus(ENGLISH, aMember({ self: true }), true)).toBe('Online, waiting for the others');
+    expect(formatMemberStatus(ENGLISH, aMember({ reachable: false }), true)).toBe('Offline');
   });
 });
 
 describe("formatMembershipChanges", () => {
   const [office, laser] = [aMember({ id: '1', name: 'Office' }), aMember({ id: '2', name: 'Laser' })];
-  const of = (...members: readonly ReturnType<typeof aMember>[]) => ({ members, requests: [] });
+  const snapshot = (...members: readonly ReturnType<typeof aMember>[]) => ({ members, requests: [] });
 
   it("announces nothing if only the lag changed", () => {
-    expect(changesWords(ENGLISH, of(office, laser), of({ ...office, lag: 7 }, laser))).toEqual([]);
+    expect(formatMembershipChanges(ENGLISH, snapshot(office, laser), snapshot({ ...office, lag: 7 }, laser))).toEqual([]);
   });
 
   it("announces a join request once", () => {
-    const asking = { members: [office], requests: [{ id: 'r', name: 'Pi' }] };
-    expect(changesWords(ENGLISH, of(office), asking)).toEqual(['Pi wants to join the shop.']);
-    expect(changesWords(ENGLISH, asking, asking)).toEqual([]);
+    const withRequest = { members: [office], requests: [{ id: 'r', name: 'Pi' }] };
+    expect(formatMembershipChanges(ENGLISH, snapshot(office), withRequest)).toEqual(['Pi wants to join the shop.']);
+    expect(formatMembershipChanges(ENGLISH, withRequest, withRequest)).toEqual([]);
   });
 
   it("announces members joining, leaving and going offline or online", () => {
-    expect(changesWords(ENGLISH, of(office), of(office, laser))).toEqual(['Laser has joined the shop.']);
-    expect(changesWords(ENGLISH, of(office, laser), of(office))).toEqual(['Laser is no longer in the shop.']);
+    expect(formatMembershipChanges(ENGLISH, snapshot(office), snapshot(office, laser))).toEqual(['Laser has joined the shop.']);
+    expect(formatMembershipChanges(ENGLISH, snapshot(office, laser), snapshot(office))).toEqual(['Laser is no longer in the shop.']);
     const lost = { ...laser, reachable: false };
-    expect(changesWords(ENGLISH, of(laser), of(lost))).toEqual(['Laser is offline.']);
-    expect(changesWords(GERMAN, of(lost), of(laser))).toEqual(['Laser ist online.']);
-    expect(changesWords(ENGLISH, of(laser), of({ ...laser, leaving: true }))).toEqual([
+    expect(formatMembershipChanges(ENGLISH, snapshot(laser), snapshot(lost))).toEqual(['Laser is offline.']);
+    expect(formatMembershipChanges(GERMAN, snapshot(lost), snapshot(laser))).toEqual(['Laser ist online.']);
+    expect(formatMembershipChanges(ENGLISH, snapshot(laser), snapshot({ ...laser, leaving: true }))).toEqual([
       'Laser is leaving the shop.',
     ]);
   });
@@ -73,5 +73,5 @@ describe("formatMembershipChanges", () => {
 
 it("falls back to the first option if the selected one is gone", () => {
   const others = [{ id: 'a' }, { id: 'b' }];
-  expect([chosenOf(others, 'b'), chosenOf(others, 'gone'), chosenOf([], 'gone')]).toEqual(['b', 'a', '']);
+  expect([selectedOrFirst(others, 'b'), selectedOrFirst(others, 'gone'), selectedOrFirst([], 'gone')]).toEqual(['b', 'a', '']);
 });

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { byId, groupBy, perObject } from './memo.ts';
+import { byId, groupBy, weakMemo } from './memo.ts';
 
 it("computes once per argument identity", () => {
   let computed = 0;
-  const size = perObject((set: ReadonlySet<number>) => {
+  const size = weakMemo((set: ReadonlySet<number>) => {
     computed += 1;
     return set.size;
   });

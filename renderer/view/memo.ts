@@ -1,13 +1,13 @@
 /** Helpers for selectors over immutable tables. */
 
 /** Memoises `compute` by argument identity, without keeping the argument alive. */
-export function perObject<A extends object, R>(compute: (argument: A) => R): (argument: A) => R {
-  const known = new WeakMap<A, R>();
+export function weakMemo<A extends object, R>(compute: (argument: A) => R): (argument: A) => R {
+  const cache = new WeakMap<A, R>();
   return (argument) => {
-    const found = known.get(argument);
-    if (found !== undefined) return found;
+    const cached = cache.get(argument);
+    if (cached !== undefined) return cached;
     const result = compute(argument);
-    known.set(argument, result);
+    cache.set(argument, result);
     return result;
   };
 }

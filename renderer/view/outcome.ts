@@ -1,19 +1,19 @@
 /** Formats an unsuccessful command outcome. */
-import { sentence } from '../../shared/contract/words.ts';
-import type { Words } from '../../shared/words/words.ts';
+import { formatRefusal } from '../../shared/contract/words.ts';
+import type { Translator } from '../../shared/words/words.ts';
 import type { Outcome } from '../store/commander.ts';
 
-export function outcomeWords(words: Words, outcome: Exclude<Outcome, { kind: 'accepted' }>): string {
+export function formatOutcome(translator: Translator, outcome: Exclude<Outcome, { kind: 'accepted' }>): string {
   switch (outcome.kind) {
     case 'refused':
-      return sentence(words, outcome.refusal);
+      return formatRefusal(translator, outcome.refusal);
     case 'unavailable':
-      return words.t('jobs.outcome.unavailable');
+      return translator.t('jobs.outcome.unavailable');
     case 'unknown':
-      return words.t('jobs.outcome.unknown');
+      return translator.t('jobs.outcome.unknown');
     case 'failed':
-      return words.t('jobs.outcome.failed', {
-        message: outcome.internal === true ? words.t('imports.whyNot.internal') : outcome.message,
+      return translator.t('jobs.outcome.failed', {
+        message: outcome.internal === true ? translator.t('imports.whyNot.internal') : outcome.message,
       });
   }
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { aFilament, aJob, aPrinter, aSpool, table } from '../testing/records.ts';
-import { inTheWay } from './overrule.ts';
+import { getStartBlockers } from './overrule.ts';
 import { ENGLISH } from '../../shared/words/words.ts';
 
 const CHOSEN = { job: 'J-0001', printer: 'MK4S-1', spool: 'S-0001' };
@@ -12,11 +12,11 @@ const shop = (job = {}, printer = {}, spool = {}) => ({
 });
 
 it("finds no blockers if everything matches", () => {
-  expect(inTheWay(ENGLISH, shop(), CHOSEN)).toEqual({ overruled: [], plate: false, final: [] });
+  expect(getStartBlockers(ENGLISH, shop(), CHOSEN)).toEqual({ overruled: [], plate: false, final: [] });
 });
 
 it("allows overriding nozzle, material and plate mismatches", () => {
-  const found = inTheWay(
+  const found = getStartBlockers(
     ENGLISH,
     shop({ material: 'PETG', nozzleUm: 600 }, { nozzlesUm: [400], state: 'plate' }),
     CHOSEN,
@@ -29,7 +29,7 @@ it("allows overriding nozzle, material and plate mismatches", () => {
 });
 
 it("does not allow overriding weight, a busy or retired printer, or a required spool", () => {
-  const found = inTheWay(
+  const found = getStartBlockers(
     ENGLISH,
     shop({ weightMg: 900_000, spool: 'S-0002' }, { print: 'P-1', retired: true }, { remainingMg: 1_000 }),
     CHOSEN,
@@ -44,5 +44,5 @@ it("does not allow overriding weight, a busy or retired printer, or a required s
 });
 
 it("returns null for an incomplete selection", () => {
-  expect(inTheWay(ENGLISH, shop(), { ...CHOSEN, spool: '' })).toBeNull();
+  expect(getStartBlockers(ENGLISH, shop(), { ...CHOSEN, spool: '' })).toBeNull();
 });

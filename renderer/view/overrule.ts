@@ -1,10 +1,10 @@
 /** The reasons a job cannot start, split by whether the operator may override them. */
-import { misfitWords } from '../../shared/contract/words.ts';
-import { fit, type Misfit, OVERRULABLE } from '../../shared/domain/fit.ts';
-import type { Words } from '../../shared/words/words.ts';
+import { formatMismatch } from '../../shared/contract/words.ts';
+import { findMismatches, type Mismatch, OVERRIDABLE } from '../../shared/domain/fit.ts';
+import type { Translator } from '../../shared/words/words.ts';
 import type { Shop } from '../../shared/domain/model.ts';
 
-export type InTheWay = Readonly<{
+export type StartBlockers = Readonly<{
   /** Overridden by starting anyway. */
   overruled: readonly string[];
   /** Whether an uncleared plate is one of them. */
@@ -14,21 +14,21 @@ export type InTheWay = Readonly<{
 }>;
 
 /** Returns what blocks the job on this printer and spool, or null if a record is missing. */
-export function inTheWay(
-  words: Words,
+export function getStartBlockers(
+  translator: Translator,
   { jobs, printers, spools, filaments }: Pick<Shop, 'jobs' | 'printers' | 'spools' | 'filaments'>,
   chosen: Readonly<{ job: string; printer: string; spool: string }>,
-): InTheWay | null {
+): StartBlockers | null {
   const job = jobs.get(chosen.job);
   const printer = printers.get(chosen.printer);
   const spool = spools.get(chosen.spool);
   const filament = filaments.get(spool?.filament ?? '');
   if (!job || !printer || !spool || !filament) return null;
-  const reasons = fit(job, printer, { spool, filament });
-  const say = (misfit: Misfit) => misfitWords(words, misfit);
+  const reasons = findMismatches(job, printer, { spool, filament });
+  const format = (mismatch: Mismatch) => formatMismatch(translator, mismatch);
   return {
-    overruled: reasons.filter(({ code }) => OVERRULABLE[code]).map(say),
+    overruled: reasons.filter(({ code }) => OVERRIDABLE[code]).map(format),
     plate: reasons.some(({ code }) => code === 'plate'),
-    final: reasons.filter(({ code }) => !OVERRULABLE[code]).map(say),
+    final: reasons.filter(({ code }) => !OVERRIDABLE[code]).map(format),
   };
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { PAGE_ACTIONS } from '../../shared/contract/actions.ts';
 import { ShopTables } from '../../shared/domain/tables.ts';
-import { createWords, ENGLISH } from '../../shared/words/words.ts';
+import { createTranslator, ENGLISH } from '../../shared/words/words.ts';
 import { aPrinter, aSpool } from '../testing/records.ts';
-import { offersFor, placeOfRecord, spoolsFor } from './palette.ts';
+import { searchPalette, getRecordRoute, searchSpools } from './palette.ts';
 
 const empty = new ShopTables();
 const tables = Object.assign(Object.create(empty) as ShopTables, {
@@ -15,42 +15,42 @@ const tables = Object.assign(Object.create(empty) as ShopTables, {
   jobs: new Map(),
 });
 
-const told = (text: string, words = ENGLISH) =>
-  offersFor(words, tables, text).map((offer) =>
-    offer.kind === 'actions' ? offer.actions.map(({ id }) => id) : offer.records.map(({ id }) => id),
+const resultIds = (text: string, translator = ENGLISH) =>
+  searchPalette(translator, tables, text).map((section) =>
+    section.kind === 'actions' ? section.actions.map(({ id }) => id) : section.records.map(({ id }) => id),
   );
 
 describe('the palette', () => {
   it("lists every action for an empty query", () => {
-    expect(told('').flat().sort()).toEqual(PAGE_ACTIONS.map(({ id }) => id).sort());
+    expect(resultIds('').flat().sort()).toEqual(PAGE_ACTIONS.map(({ id }) => id).sort());
   });
 
   it("matches actions by their localised names, ahead of records", () => {
-    expect(told('new')).toEqual([['newJob'], ['MK4S-1']]);
-    expect(told('dark theme')).toEqual([['themeDark']]);
-    expect(told('wiegen', createWords({ language: 'de', locale: 'de' }))).toEqual([['weighSpool']]);
+    expect(resultIds('new')).toEqual([['newJob'], ['MK4S-1']]);
+    expect(resultIds('dark theme')).toEqual([['themeDark']]);
+    expect(resultIds('wiegen', createTranslator({ language: 'de', locale: 'de' }))).toEqual([['weighSpool']]);
   });
 
   it("lists a record first if its id is typed", () => {
-    expect(told('s')[0]).toEqual(['S-1']);
-    expect(told('mk4')).toEqual([['MK4S-1']]);
+    expect(resultIds('s')[0]).toEqual(['S-1']);
+    expect(resultIds('mk4')).toEqual([['MK4S-1']]);
   });
 
   it("lists nothing if there is no match", () => {
-    expect(told('qqq')).toEqual([]);
+    expect(resultIds('qqq')).toEqual([]);
   });
 
   it("lists only spools when weighing", () => {
-    expect(spoolsFor(tables, '')).toMatchObject([{ of: 'spool', records: [{ id: 'S-1' }] }]);
-    expect(spoolsFor(tables, 'MK4')).toEqual([]);
+    expect(searchSpools(tables, '')).toMatchObject([{ of: 'spool', records: [{ id: 'S-1' }] }]);
+    expect(searchSpools(tables, 'MK4')).toEqual([]);
   });
 
   it("routes printers to their escaped URL and other records to their screen", () => {
-    expect(placeOfRecord({ kind: 'printer', id: 'A/B #1', about: '' })).toEqual({
+    expect(getRecordRoute({ kind: 'printer', id: 'A/B #1', about: '' })).toEqual({
       address: '#/printers/A%2FB%20%231',
       search: null,
     });
-    expect(placeOfRecord({ kind: 'spool', id: 'S-1', about: '' })).toEqual({
+    expect(getRecordRoute({ kind: 'spool', id: 'S-1', about: '' })).toEqual({
       address: '#/filament',
       search: 'filament',
     });

@@ -1,28 +1,28 @@
 /** Formats pending commands. */
 import type { CommandInput } from '../../shared/domain/commands.ts';
-import type { Words } from '../../shared/words/words.ts';
-import type { Subject } from '../store/pendings.ts';
+import type { Translator } from '../../shared/words/words.ts';
+import type { RecordType } from '../store/pendings.ts';
 
-const NAMED = 3;
+const MAX_LISTED = 3;
 
 /** Returns a summary (`Saving 2 changes…`) and the affected records (`spool S-1 and job J-2`). */
-export function pendingWords(
-  words: Words,
+export function formatPending(
+  translator: Translator,
   commands: readonly CommandInput[],
 ): Readonly<{ sentence: string; what: string }> {
-  const { t, all, number } = words;
-  const about = [...new Set(commands.map((command) => aboutWords(words, command)))];
-  const more = about.length - NAMED;
+  const { t, all, number } = translator;
+  const targets = [...new Set(commands.map((command) => formatTarget(translator, command)))];
+  const more = targets.length - MAX_LISTED;
   return {
     sentence: t('shell.pending.saving', { count: commands.length }),
     what:
       more <= 0
-        ? all(about)
-        : t('shell.pending.andMore', { what: about.slice(0, NAMED).join(', '), number: number(more) }),
+        ? all(targets)
+        : t('shell.pending.andMore', { what: targets.slice(0, MAX_LISTED).join(', '), number: number(more) }),
   };
 }
 
-function aboutWords({ t }: Words, command: CommandInput): string {
+function formatTarget({ t }: Translator, command: CommandInput): string {
   switch (command.type) {
     case 'batch':
       // An import creates records, whereas a bulk action changes existing ones.
@@ -46,7 +46,7 @@ function aboutWords({ t }: Words, command: CommandInput): string {
       return t('shell.pending.what.job', { id: command.job });
     default: {
       // The command type's prefix is the record type.
-      const subject = command.type.split('.')[0] as Subject;
+      const subject = command.type.split('.')[0] as RecordType;
       return t(`shell.pending.what.${subject}`, { id: command.id });
     }
   }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { aPrinter, table } from '../testing/records.ts';
-import { beginningOf, findPrinters, groupNames, inGroups } from './printers-groups.ts';
+import { truncateGroups, findPrinters, groupNames, groupPrinters } from './printers-groups.ts';
 
 const printers = table(
   aPrinter({ id: 'C', group: '' }),
@@ -18,7 +18,7 @@ describe("printer groups", () => {
   });
 
   it("contain each printer once and are never empty", () => {
-    const groups = inGroups(groupNames(printers), findPrinters(printers, { ...all, state: 'free' }));
+    const groups = groupPrinters(groupNames(printers), findPrinters(printers, { ...all, state: 'free' }));
     expect(groups.map(({ group, ids: found }) => [group, found])).toEqual([
       ['Hall 2', ['B']],
       ['', ['C']],
@@ -26,11 +26,11 @@ describe("printer groups", () => {
   });
 
   it("are truncated to a limit that skips collapsed groups", () => {
-    const groups = inGroups(groupNames(printers), findPrinters(printers, { ...all, retired: true }));
-    const drawn = (folded: readonly string[], count: number) =>
-      beginningOf(groups, new Set(folded), count).map((group) => group.ids);
-    expect(drawn([], 3)).toEqual([['B', 'D'], ['A'], []]);
-    expect(drawn(['Hall 2'], 1)).toEqual([[], ['A'], []]);
+    const groups = groupPrinters(groupNames(printers), findPrinters(printers, { ...all, retired: true }));
+    const rendered = (collapsed: readonly string[], count: number) =>
+      truncateGroups(groups, new Set(collapsed), count).map((group) => group.ids);
+    expect(rendered([], 3)).toEqual([['B', 'D'], ['A'], []]);
+    expect(rendered(['Hall 2'], 1)).toEqual([[], ['A'], []]);
   });
 });
 

@@ -1,7 +1,7 @@
 /** Filters printers and arranges them in user-defined groups, such as rooms. */
 import type { Printer, Shop } from '../../shared/domain/model.ts';
-import { groupBy, perObject } from './memo.ts';
-import { printersInOrder, type PrinterState, stateOf } from './printers.ts';
+import { groupBy, weakMemo } from './memo.ts';
+import { printersInOrder, type PrinterState, getPrinterState } from './printers.ts';
 
 /** A null `group` or `state` matches all. The group `''` holds ungrouped printers. */
 export type PrinterFilter = Readonly<{
@@ -14,7 +14,7 @@ export type PrinterGroup = Readonly<{ group: string; ids: readonly string[] }>;
 const collator = new Intl.Collator('en', { numeric: true });
 
 /** Group names in natural order, with `''` (ungrouped) last. */
-export const groupNames = perObject((printers: Shop['printers']): readonly string[] => {
+export const groupNames = weakMemo((printers: Shop['printers']): readonly string[] => {
   const names = new Set([...printers.values()].map(({ group }) => group));
   return [...names].sort((a, b) => Number(a === '') - Number(b === '') || collator.compare(a, b));
 });
@@ -24,17 +24,17 @@ export function findPrinters(
   printers: Shop['printers'],
   { retired, group, state }: PrinterFilter,
 ): readonly Printer[] {
-  const asked = group !== null && groupNames(printers).includes(group) ? group : null;
+  const activeGroup = group !== null && groupNames(printers).includes(group) ? group : null;
   return printersInOrder(printers).filter(
     (printer) =>
       (retired || !printer.retired) &&
-      (asked === null || printer.group === asked) &&
-      (state === null || stateOf(printer) === state),
+      (activeGroup === null || printer.group === activeGroup) &&
+      (state === null || getPrinterState(printer) === state),
   );
 }
 
 /** Groups printers in the order of `names`, omitting empty groups. */
-export function inGroups(names: readonly string[], printers: readonly Printer[]): readonly PrinterGroup[] {
+export function groupPrinters(names: readonly string[], printers: readonly Printer[]): readonly PrinterGroup[] {
   const groups = groupBy(printers, ({ group }) => group);
   return names.flatMap((group) => {
     const found = groups.get(group);
@@ -45,16 +45,16 @@ export function inGroups(names: readonly string[], printers: readonly Printer[])
 /**
  * Keeps the first `count` printers, skipping collapsed groups, so that a long list can render incrementally.
  */
-export function beginningOf(
+export function truncateGroups(
   groups: readonly PrinterGroup[],
-  folded: ReadonlySet<string>,
+  collapsed: ReadonlySet<string>,
   count: number,
 ): readonly PrinterGroup[] {
-  let left = count;
+  let remaining = count;
   return groups.map(({ group, ids }) => {
-    if (folded.has(group)) return { group, ids: [] };
-    const shown = ids.slice(0, left);
-    left -= shown.length;
+    if (collapsed.has(group)) return { group, ids: [] };
+    const shown = ids.slice(0, remaining);
+    remaining -= shown.length;
     return { group, ids: shown };
   });
 }

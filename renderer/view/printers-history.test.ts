@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { aJob, aPrint } from '../testing/records.ts';
-import { jobsById, printsOn, tookMs } from './printers-history.ts';
+import { jobsById, printsOn, printDurationMs } from './printers-history.ts';
 
 const ended = (id: string, endedAt: number, more = {}) =>
   aPrint({ id, endedAt, outcome: 'done', startedAt: 0, ...more });
@@ -23,8 +23,8 @@ it("excludes a print whose start was undone", () => {
 
 it("measures the duration of a print, clamped at zero", () => {
   const [print] = printsOn('MK4S-1', [ended('1', 60_000)]);
-  expect(tookMs(print!)).toBe(60_000);
-  expect(tookMs({ ...print!, startedAt: 90_000 })).toBe(0);
+  expect(printDurationMs(print!)).toBe(60_000);
+  expect(printDurationMs({ ...print!, startedAt: 90_000 })).toBe(0);
 });
 
 it("keeps the newer version of a duplicated job", () => {

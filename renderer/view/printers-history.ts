@@ -1,6 +1,6 @@
 /** A printer's history: finished prints from the replica and the archive. */
 import type { Job, Print } from '../../shared/domain/model.ts';
-import { neverBegan } from '../../shared/domain/prints.ts';
+import { isUndoneStart } from '../../shared/domain/prints.ts';
 import { byId } from './memo.ts';
 
 export type FinishedPrint = Print & Readonly<{ endedAt: number }>;
@@ -8,7 +8,7 @@ export type FinishedPrint = Print & Readonly<{ endedAt: number }>;
 const isFinishedOn =
   (printer: string) =>
   (print: Print): print is FinishedPrint =>
-    print.printer === printer && print.endedAt !== null && !neverBegan(print);
+    print.printer === printer && print.endedAt !== null && !isUndoneStart(print);
 
 /**
  * Returns a printer's finished prints, newest first. Sorts by id because the clock may have been set back. If
@@ -30,6 +30,6 @@ export function jobsById(newestFirst: readonly Job[]): ReadonlyMap<string, Job> 
   return jobs;
 }
 
-export function tookMs({ startedAt, endedAt }: FinishedPrint): number {
+export function printDurationMs({ startedAt, endedAt }: FinishedPrint): number {
   return Math.max(0, endedAt - startedAt);
 }

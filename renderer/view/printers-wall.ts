@@ -2,14 +2,14 @@
 import type { Printer, Shop } from '../../shared/domain/model.ts';
 import { byId } from './memo.ts';
 import { groupNames } from './printers-groups.ts';
-import { holdsFailure, type PrinterState, stateOf } from './printers.ts';
+import { hasFailedPrint, type PrinterState, getPrinterState } from './printers.ts';
 import { doneAt } from './progress.ts';
 
 export type WallState = PrinterState | 'failed';
 
 /** The printer's state, or `failed` if a failed print is still on its plate. */
 export function wallStateOf({ prints }: Pick<Shop, 'prints'>, printer: Printer): WallState {
-  return holdsFailure(prints, printer) ? 'failed' : stateOf(printer);
+  return hasFailedPrint(prints, printer) ? 'failed' : getPrinterState(printer);
 }
 
 /**
@@ -18,9 +18,9 @@ export function wallStateOf({ prints }: Pick<Shop, 'prints'>, printer: Printer):
  * @param group null for all
  */
 export function wallOrder(shop: Shop, group: string | null, now: number): readonly string[] {
-  const asked = group !== null && groupNames(shop.printers).includes(group) ? group : null;
+  const activeGroup = group !== null && groupNames(shop.printers).includes(group) ? group : null;
   return [...shop.printers.values()]
-    .filter((printer) => !printer.retired && (asked === null || printer.group === asked))
+    .filter((printer) => !printer.retired && (activeGroup === null || printer.group === activeGroup))
     .map((printer) => ({ id: printer.id, rank: rankOf(shop, printer, now) }))
     .sort((a, b) => a.rank - b.rank || byId(a, b))
     .map(({ id }) => id);
@@ -33,7 +33,7 @@ function rankOf(shop: Shop, printer: Printer, now: number): number {
     case 'plate':
       return 1;
     case 'printing':
-      return isOver(shop, printer, now) ? 2 : 3;
+      return isOverEstimate(shop, printer, now) ? 2 : 3;
     case 'free':
       return 4;
     case 'maintenance':
@@ -42,7 +42,7 @@ function rankOf(shop: Shop, printer: Printer, now: number): number {
   }
 }
 
-function isOver({ prints, jobs }: Shop, printer: Printer, now: number): boolean {
+function isOverEstimate({ prints, jobs }: Shop, printer: Printer, now: number): boolean {
   const print = prints.get(printer.print ?? '');
   const job = jobs.get(print?.job ?? '');
   const at = print && job ? doneAt(print, job) : null;
@@ -50,11 +50,11 @@ function isOver({ prints, jobs }: Shop, printer: Printer, now: number): boolean 
 }
 
 /** More tiles than this cannot be read at a glance. */
-const MOST = 24;
+const MAX_TILES = 24;
 /** The smallest tile, in px, that is legible across a room. */
-const TILE = { width: 288, height: 216 };
+const MIN_TILE = { width: 288, height: 216 };
 const GAP = 12;
-const LARGEST = 3;
+const MAX_SCALE = 3;
 
 export type WallLayout = Readonly<{
   columns: number;
@@ -64,19 +64,19 @@ export type WallLayout = Readonly<{
 }>;
 
 /** Returns the grid with the largest tiles that holds all printers in `viewport` (px), or as many as fit. */
-export function wallLayout(count: number, room: Readonly<{ width: number; height: number }>): WallLayout {
+export function wallLayout(count: number, viewport: Readonly<{ width: number; height: number }>): WallLayout {
   const fits = (length: number, tile: number) => Math.max(1, Math.floor((length + GAP) / (tile + GAP)));
-  const mostColumns = fits(room.width, TILE.width);
-  const mostRows = fits(room.height, TILE.height);
-  const shown = Math.max(1, Math.min(count, MOST, mostColumns * mostRows));
+  const maxColumns = fits(viewport.width, MIN_TILE.width);
+  const maxRows = fits(viewport.height, MIN_TILE.height);
+  const shown = Math.max(1, Math.min(count, MAX_TILES, maxColumns * maxRows));
   let best: WallLayout | null = null;
-  for (let columns = 1; columns <= mostColumns; columns += 1) {
+  for (let columns = 1; columns <= maxColumns; columns += 1) {
     const rows = Math.ceil(shown / columns);
-    if (rows > mostRows) continue;
+    if (rows > maxRows) continue;
     const scale = Math.min(
-      ((room.width + GAP) / columns - GAP) / TILE.width,
-      ((room.height + GAP) / rows - GAP) / TILE.height,
-      LARGEST,
+      ((viewport.width + GAP) / columns - GAP) / MIN_TILE.width,
+      ((viewport.height + GAP) / rows - GAP) / MIN_TILE.height,
+      MAX_SCALE,
     );
     // On a tie, prefer fewer columns to leave more room for names.
     if (best === null || scale > best.scale + 0.01) best = { columns, rows, scale };
@@ -89,9 +89,9 @@ export function wallPages(
   ids: readonly string[],
   { columns, rows }: WallLayout,
 ): readonly (readonly string[])[] {
-  const each = Math.min(MOST, columns * rows);
-  const pages = Array.from({ length: Math.ceil(ids.length / each) }, (_, page) =>
-    ids.slice(page * each, (page + 1) * each),
+  const perPage = Math.min(MAX_TILES, columns * rows);
+  const pages = Array.from({ length: Math.ceil(ids.length / perPage) }, (_, page) =>
+    ids.slice(page * perPage, (page + 1) * perPage),
   );
   return pages.length === 0 ? [[]] : pages;
 }

@@ -1,26 +1,26 @@
 import { describe, expect, it } from 'vitest';
 import { aPrint, aPrinter, table } from '../testing/records.ts';
-import { createWords, ENGLISH } from '../../shared/words/words.ts';
+import { createTranslator, ENGLISH } from '../../shared/words/words.ts';
 import {
   freePrinters,
   freeSince,
-  holdsFailure,
+  hasFailedPrint,
   lastPrintOn,
   printersInOrder,
   slotsOf,
-  stateOf,
-  wallWords,
+  getPrinterState,
+  formatPrinterCounts,
 } from './printers.ts';
 
-const GERMAN = createWords({ language: 'de', locale: 'de' });
+const GERMAN = createTranslator({ language: 'de', locale: 'de' });
 
 it("derives the display state of a printer", () => {
-  expect(stateOf(aPrinter())).toBe('free');
-  expect(stateOf(aPrinter({ print: 'P-0001' }))).toBe('printing');
-  expect(stateOf(aPrinter({ state: 'plate' }))).toBe('plate');
-  expect(stateOf(aPrinter({ state: 'maintenance' }))).toBe('maintenance');
-  expect(stateOf(aPrinter({ state: 'maintenance', print: 'P-0001' }))).toBe('printing');
-  expect(stateOf(aPrinter({ retired: true, state: 'plate' }))).toBe('retired');
+  expect(getPrinterState(aPrinter())).toBe('free');
+  expect(getPrinterState(aPrinter({ print: 'P-0001' }))).toBe('printing');
+  expect(getPrinterState(aPrinter({ state: 'plate' }))).toBe('plate');
+  expect(getPrinterState(aPrinter({ state: 'maintenance' }))).toBe('maintenance');
+  expect(getPrinterState(aPrinter({ state: 'maintenance', print: 'P-0001' }))).toBe('printing');
+  expect(getPrinterState(aPrinter({ retired: true, state: 'plate' }))).toBe('retired');
 });
 
 it("sorts printers in natural order, with retired ones last", () => {
@@ -55,9 +55,9 @@ it("reports a failure on an uncleared plate if the last print failed", () => {
   const done = aPrint({ id: '1', endedAt: 300, outcome: 'done' });
   const failed = aPrint({ id: '2', endedAt: 500, outcome: 'failed' });
   expect(lastPrintOn(table(failed, done), printer.id)).toBe(failed);
-  expect(holdsFailure(table(failed, done), printer)).toBe(true);
-  expect(holdsFailure(table(failed, { ...done, id: '3', endedAt: 600 }), printer)).toBe(false);
-  expect(holdsFailure(table(failed), aPrinter())).toBe(false);
+  expect(hasFailedPrint(table(failed, done), printer)).toBe(true);
+  expect(hasFailedPrint(table(failed, { ...done, id: '3', endedAt: 600 }), printer)).toBe(false);
+  expect(hasFailedPrint(table(failed), aPrinter())).toBe(false);
   expect(lastPrintOn(table(aPrint()), printer.id)).toBeUndefined();
 });
 
@@ -71,18 +71,18 @@ it("finds the last print by id, even if the clock was set back", () => {
     outcome: 'failed',
   });
   expect(lastPrintOn(table(after, before), before.printer)).toBe(after);
-  expect(holdsFailure(table(after, before), aPrinter({ state: 'plate' }))).toBe(true);
+  expect(hasFailedPrint(table(after, before), aPrinter({ state: 'plate' }))).toBe(true);
 });
 
 it("summarises printer counts by state", () => {
-  expect(wallWords(ENGLISH, [aPrinter()])).toBe('0 printing, 1 idle');
+  expect(formatPrinterCounts(ENGLISH, [aPrinter()])).toBe('0 printing, 1 idle');
   const printers = [
     aPrinter({ print: 'P-0001' }),
     aPrinter({ state: 'plate' }),
     aPrinter({ state: 'maintenance' }),
   ];
-  expect(wallWords(ENGLISH, printers)).toBe('1 printing, 0 idle, 1 to clear, 1 in maintenance');
-  expect(wallWords(GERMAN, printers)).toBe('1 im Druck, 0 frei, 1 zu räumen, 1 in Wartung');
+  expect(formatPrinterCounts(ENGLISH, printers)).toBe('1 printing, 0 idle, 1 to clear, 1 in maintenance');
+  expect(formatPrinterCounts(GERMAN, printers)).toBe('1 im Druck, 0 frei, 1 zu räumen, 1 in Wartung');
 });
 
 it("lists every slot, including empty ones", () => {

@@ -1,20 +1,20 @@
 import type { Shop } from '../../shared/domain/model.ts';
-import type { Words } from '../../shared/words/words.ts';
+import type { Translator } from '../../shared/words/words.ts';
 
-type Known = Pick<Shop, 'printers' | 'prints' | 'jobs'>;
+type PrintTables = Pick<Shop, 'printers' | 'prints' | 'jobs'>;
 
 /** Returns a screen reader announcement for each print that started or ended. */
-export function printsTold({ t }: Pick<Words, 't'>, before: Known, now: Known): readonly string[] {
-  if (before.printers === now.printers) return [];
-  const fileOf = ({ prints, jobs }: Known, print: string) => jobs.get(prints.get(print)?.job ?? '')?.file;
-  return [...now.printers.values()].flatMap(({ id: printer, print }) => {
-    const was = before.printers.get(printer)?.print ?? null;
-    if (print === was) return [];
-    const ended = was === null ? undefined : fileOf(before, was);
-    const begun = print === null ? undefined : fileOf(now, print);
+export function formatPrintChanges({ t }: Pick<Translator, 't'>, before: PrintTables, after: PrintTables): readonly string[] {
+  if (before.printers === after.printers) return [];
+  const fileOf = ({ prints, jobs }: PrintTables, print: string) => jobs.get(prints.get(print)?.job ?? '')?.file;
+  return [...after.printers.values()].flatMap(({ id: printer, print }) => {
+    const previous = before.printers.get(printer)?.print ?? null;
+    if (print === previous) return [];
+    const ended = previous === null ? undefined : fileOf(before, previous);
+    const started = print === null ? undefined : fileOf(after, print);
     return [
       ...(ended === undefined ? [] : [t('shell.told.ended', { printer, file: ended })]),
-      ...(begun === undefined ? [] : [t('shell.told.begun', { printer, file: begun })]),
+      ...(started === undefined ? [] : [t('shell.told.begun', { printer, file: started })]),
     ];
   });
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { createWords, ENGLISH } from '../../shared/words/words.ts';
+import { createTranslator, ENGLISH } from '../../shared/words/words.ts';
 import { aJob, aPrint } from '../testing/records.ts';
-import { doneAt, progressOf, progressWords, proposedMg } from './progress.ts';
+import { doneAt, progressOf, formatProgress, estimateUsedMg } from './progress.ts';
 
 const job = aJob({ weightMg: 120_000, estimateSeconds: 3_600 });
 const print = aPrint({ startedAt: 0, plannedMg: 120_000 });
@@ -14,26 +14,26 @@ it.each([
   [90 * MINUTE, 120_000],
   [-MINUTE, 0],
 ])("estimates usage proportionally after %d ms, capped at the planned weight", (now, mg) => {
-  expect(proposedMg(print, job, now)).toBe(mg);
+  expect(estimateUsedMg(print, job, now)).toBe(mg);
 });
 
 it("excludes usage already charged to an earlier spool", () => {
   const earlier = [{ spool: 'S-1', usedMg: 40_000 }];
   const changed = aPrint({ startedAt: 0, plannedMg: 80_000, usedMg: 40_000, earlier });
-  expect(proposedMg(changed, job, 30 * MINUTE)).toBe(20_000);
-  expect(proposedMg(changed, job, 10 * MINUTE)).toBe(0);
-  expect(proposedMg(changed, job, 600 * MINUTE)).toBe(80_000);
+  expect(estimateUsedMg(changed, job, 30 * MINUTE)).toBe(20_000);
+  expect(estimateUsedMg(changed, job, 10 * MINUTE)).toBe(0);
+  expect(estimateUsedMg(changed, job, 600 * MINUTE)).toBe(80_000);
 });
 
 it("never estimates less than a mid-print weighing showed", () => {
   const weighed = aPrint({ startedAt: 0, plannedMg: 90_000, usedMg: 30_000 });
-  expect(proposedMg(weighed, job, 10 * MINUTE)).toBe(30_000);
-  expect(proposedMg(weighed, job, 30 * MINUTE)).toBe(60_000);
-  expect(proposedMg(weighed, aJob(), 30 * MINUTE)).toBe(30_000);
+  expect(estimateUsedMg(weighed, job, 10 * MINUTE)).toBe(30_000);
+  expect(estimateUsedMg(weighed, job, 30 * MINUTE)).toBe(60_000);
+  expect(estimateUsedMg(weighed, aJob(), 30 * MINUTE)).toBe(30_000);
 });
 
 it("gives no usage or end time without a time estimate", () => {
-  expect(proposedMg(print, aJob(), 30 * MINUTE)).toBe(0);
+  expect(estimateUsedMg(print, aJob(), 30 * MINUTE)).toBe(0);
   expect(doneAt(print, aJob())).toBeNull();
   expect(doneAt(print, job)).toBe(3_600_000);
 });
@@ -57,13 +57,13 @@ describe("progressOf", () => {
   it.each([
     [ENGLISH, '12 min over estimate', /^25% \(estimated\) · ETA \d\d:\d\d/],
     [
-      createWords({ language: 'de', locale: 'de' }),
+      createTranslator({ language: 'de', locale: 'de' }),
       '12 min über der Schätzung',
       /^25 % \(geschätzt\) · fertig \d\d:\d\d/,
     ],
-  ])("labels progress as estimated and reports an overrun", (words, over, part) => {
-    const said = (now: number) => progressWords(words, progressOf(print, job, now)!, now);
-    expect(said(72 * MINUTE)).toBe(over);
-    expect(said(15 * MINUTE)).toMatch(part);
+  ])("labels progress as estimated and reports an overrun", (translator, over, part) => {
+    const format = (now: number) => formatProgress(translator, progressOf(print, job, now)!, now);
+    expect(format(72 * MINUTE)).toBe(over);
+    expect(format(15 * MINUTE)).toMatch(part);
   });
 });

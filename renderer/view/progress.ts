@@ -1,26 +1,26 @@
 /** Estimates a print's progress, filament use and end time from its job's time estimate. */
 import type { Job, Print } from '../../shared/domain/model.ts';
-import { wholeMg } from '../../shared/domain/prints.ts';
-import { partBy, weighedMg } from '../../shared/domain/weighed.ts';
-import type { Words } from '../../shared/words/words.ts';
+import { expectedUsageMg } from '../../shared/domain/prints.ts';
+import { estimatedProgress, weighedMg } from '../../shared/domain/weighed.ts';
+import type { Translator } from '../../shared/words/words.ts';
 
 type Running = Pick<Print, 'startedAt' | 'plannedMg' | 'usedMg' | 'earlier'>;
 type Estimated = Pick<Job, 'weightMg' | 'estimateSeconds'>;
 
 /** 0.1 g, the resolution of a typical scale. */
-const TENTH_MG = 100;
+const ROUNDING_MG = 100;
 
 /**
  * Estimates usage from the current spool: elapsed ÷ estimate × weight, minus usage charged to earlier spools.
  * Without a time estimate, returns the usage measured by weighing.
  */
-export function proposedMg(print: Running, job: Estimated, now: number): number {
+export function estimateUsedMg(print: Running, job: Estimated, now: number): number {
   const { weightMg, estimateSeconds } = job;
-  const toldMg = weighedMg(print);
-  if (estimateSeconds === null) return toldMg;
-  const part = partBy(now, print.startedAt, estimateSeconds);
-  const here = Math.min(wholeMg(print, job), part * weightMg - (print.usedMg - toldMg));
-  return Math.round(Math.max(toldMg, here) / TENTH_MG) * TENTH_MG;
+  const measuredMg = weighedMg(print);
+  if (estimateSeconds === null) return measuredMg;
+  const part = estimatedProgress(now, print.startedAt, estimateSeconds);
+  const currentSpoolMg = Math.min(expectedUsageMg(print, job), part * weightMg - (print.usedMg - measuredMg));
+  return Math.round(Math.max(measuredMg, currentSpoolMg) / ROUNDING_MG) * ROUNDING_MG;
 }
 
 /** Returns the expected end time, or null without an estimate. */
@@ -54,7 +54,7 @@ export function progressOf(print: Running, job: Estimated, now: number): Progres
 }
 
 /** Returns `62% (estimated) · ETA 16:40` or `12 min over estimate`. */
-export function progressWords({ t, number, moment, span }: Words, progress: Progress, now: number): string {
+export function formatProgress({ t, number, moment, span }: Translator, progress: Progress, now: number): string {
   const { percent, overMs } = progress;
   if (overMs !== null) return t('printers.progress.over', { time: span(overMs) });
   const part = t('printers.progress.part', { percent: number(percent) });

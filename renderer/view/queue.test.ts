@@ -54,9 +54,9 @@ describe("nextOn", () => {
       blocked: 'needs 900 g, 800 g left after reservations',
     });
     expect(queue.nextOn(ENGLISH, shopOf([heavy, light], printers), 'MK4S-1')).toMatchObject({ job: 'J-2' });
-    const strange = aJob({ nozzleUm: 600 });
+    const wideNozzleJob = aJob({ nozzleUm: 600 });
     const narrow = aPrinter({ ...loaded, nozzlesUm: [400] });
-    expect(queue.nextOn(ENGLISH, shopOf([strange], [narrow]), 'MK4S-1')?.blocked).toContain(
+    expect(queue.nextOn(ENGLISH, shopOf([wideNozzleJob], [narrow]), 'MK4S-1')?.blocked).toContain(
       'needs a 0.6 mm nozzle',
     );
   });
@@ -83,27 +83,27 @@ describe("start options", () => {
       spool: 'S-0001',
       cleared: true,
     });
-    expect(queue.whyWaits(ENGLISH, start)).toBe('MK4S-1: plate not cleared');
+    expect(queue.formatWaitReason(ENGLISH, start)).toBe('MK4S-1: plate not cleared');
   });
 
   it("list every suitable printer, best first", () => {
     const printers = [aPrinter(loaded), aPrinter({ id: 'A-1', print: 'P-1' }), aPrinter({ id: 'B-1' })];
     const shop = shopOf([aJob(any)], printers);
-    expect(queue.startsOf(ENGLISH, shop, 'J-0001').map(({ printer, blocked }) => [printer, blocked])).toEqual(
+    expect(queue.startOptions(ENGLISH, shop, 'J-0001').map(({ printer, blocked }) => [printer, blocked])).toEqual(
       [
         ['MK4S-1', ''],
         ['B-1', ''],
         ['A-1', 'printing'],
       ],
     );
-    expect(queue.whyWaits(ENGLISH, queue.bestStart(ENGLISH, shop, 'J-0001')!)).toBe('');
+    expect(queue.formatWaitReason(ENGLISH, queue.bestStart(ENGLISH, shop, 'J-0001')!)).toBe('');
   });
 
   it("are blocked if there is no printer", () => {
     const start = queue.bestStart(ENGLISH, shopOf([aJob(any)], []), 'J-0001')!;
     expect(start).toMatchObject({ printer: null, blocked: 'no printer available' });
     expect(queue.startCommand(start)).toEqual({ type: 'job.start', id: 'J-0001' });
-    expect(queue.whyWaits(ENGLISH, start)).toBe('no printer available');
+    expect(queue.formatWaitReason(ENGLISH, start)).toBe('no printer available');
   });
 });
 

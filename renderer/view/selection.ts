@@ -6,9 +6,9 @@ export type Selection = Readonly<{
   anchor: string | null;
 }>;
 
-export const NOTHING: Selection = { ids: new Set(), anchor: null };
+export const EMPTY_SELECTION: Selection = { ids: new Set(), anchor: null };
 
-export function toggled({ ids }: Selection, id: string): Selection {
+export function toggleRow({ ids }: Selection, id: string): Selection {
   const next = new Set(ids);
   if (!next.delete(id)) next.add(id);
   return { ids: next, anchor: id };
@@ -18,15 +18,15 @@ export function toggled({ ids }: Selection, id: string): Selection {
  * Gives every row from the anchor to `id` the anchor's selection state.
  * @param order row ids in display order
  */
-export function rangeTo(selection: Selection, id: string, order: readonly string[]): Selection {
+export function selectRange(selection: Selection, id: string, order: readonly string[]): Selection {
   const { ids, anchor } = selection;
   const [from, to] = [anchor === null ? -1 : order.indexOf(anchor), order.indexOf(id)];
-  if (anchor === null || from < 0 || to < 0) return toggled(selection, id);
+  if (anchor === null || from < 0 || to < 0) return toggleRow(selection, id);
   const range = order.slice(Math.min(from, to), Math.max(from, to) + 1);
   const next = new Set(ids);
-  for (const each of range) {
-    if (ids.has(anchor)) next.add(each);
-    else next.delete(each);
+  for (const rowId of range) {
+    if (ids.has(anchor)) next.add(rowId);
+    else next.delete(rowId);
   }
   return { ids: next, anchor };
 }
@@ -38,6 +38,6 @@ export function withAll({ ids, anchor }: Selection, order: readonly string[]): S
 
 /** Removes these rows from the selection. */
 export function withoutAll({ ids, anchor }: Selection, order: readonly string[]): Selection {
-  const gone = new Set(order);
-  return { ids: new Set([...ids].filter((id) => !gone.has(id))), anchor };
+  const removed = new Set(order);
+  return { ids: new Set([...ids].filter((id) => !removed.has(id))), anchor };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sentenceParts } from './sentence-parts.ts';
+import { splitAtIds } from './sentence-parts.ts';
 
 describe("splitAtIds", () => {
   it.each([
@@ -8,7 +8,7 @@ describe("splitAtIds", () => {
     ['S-0025, S-0026 und MK4S-1: fertig', ['S-0025', 'S-0026', 'MK4S-1']],
     ['X1C-1', ['X1C-1']],
   ])("finds the ids in: %s", (sentence, ids) => {
-    const parts = sentenceParts(sentence);
+    const parts = splitAtIds(sentence);
     expect(parts.filter((_, n) => n % 2 === 1)).toEqual(ids);
     expect(parts.join('')).toBe(sentence);
   });
@@ -21,6 +21,6 @@ describe("splitAtIds", () => {
     '127.0.0.1-2',
     'the invitation PR1-7KQ4M-XW3TD',
   ])("finds no ids in: %s", (sentence) => {
-    expect(sentenceParts(sentence)).toEqual([sentence]);
+    expect(splitAtIds(sentence)).toEqual([sentence]);
   });
 });

@@ -7,12 +7,12 @@ export type Series = readonly (number | null)[];
 export type Plot = Readonly<{ width: number; height: number; points: number; most: number }>;
 
 /** Leaves room for the stroke width. */
-export const EDGE = 1.5;
+export const PLOT_PADDING = 1.5;
 
 /** Returns right-aligned path data, with zero at the bottom and gaps for missing samples. */
 export function seriesPath(series: Series, { width, height, points, most }: Plot): string {
-  const x = (n: number) => round(EDGE + ((n + points - series.length) * (width - 2 * EDGE)) / (points - 1));
-  const y = (value: number) => round(height - EDGE - (value * (height - 2 * EDGE)) / most);
+  const x = (n: number) => round(PLOT_PADDING + ((n + points - series.length) * (width - 2 * PLOT_PADDING)) / (points - 1));
+  const y = (value: number) => round(height - PLOT_PADDING - (value * (height - 2 * PLOT_PADDING)) / most);
   return series
     .map((value, n) => {
       if (value === null) return '';
@@ -26,7 +26,7 @@ export function seriesPath(series: Series, { width, height, points, most }: Plot
 const round = (value: number) => Math.round(value * 10) / 10;
 
 /** Returns 0 for an empty series. */
-export const mostOf = (series: Series): number => Math.max(0, ...series.map((value) => value ?? 0));
+export const seriesMax = (series: Series): number => Math.max(0, ...series.map((value) => value ?? 0));
 
 /** Rounds a positive value up to 1, 2 or 5 times a power of ten. */
 export function axisTop(value: number): number {

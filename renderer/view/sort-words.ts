@@ -1,51 +1,51 @@
 /** Screen reader announcements for reordering the queue. */
 import type { Job } from '../../shared/domain/model.ts';
-import type { Words } from '../../shared/words/words.ts';
-import { priorityWords } from './job-words.ts';
-import { type Consequence, consequenceOf, dropOn, moved, placeOf } from './sorting.ts';
+import type { Translator } from '../../shared/words/words.ts';
+import { formatPriority } from './job-words.ts';
+import { type MoveEffects, getMoveEffects, dropOn, applyMove, positionOf } from './sorting.ts';
 
-const places = ({ number }: Words, queue: readonly Job[], id: string) => ({
+const positionParams = ({ number }: Translator, queue: readonly Job[], id: string) => ({
   job: id,
-  place: number(placeOf(queue, id) + 1),
+  place: number(positionOf(queue, id) + 1),
   all: number(queue.length),
 });
 
-export const pickedUpWords = (words: Words, queue: readonly Job[], id: string): string =>
-  words.t('jobs.sort.pickedUp', places(words, queue, id));
+export const formatDragStart = (translator: Translator, queue: readonly Job[], id: string): string =>
+  translator.t('jobs.sort.pickedUp', positionParams(translator, queue, id));
 
-export const givenUpWords = (words: Words, queue: readonly Job[], id: string): string =>
-  words.t('jobs.sort.givenUp', places(words, queue, id));
+export const formatDragCancel = (translator: Translator, queue: readonly Job[], id: string): string =>
+  translator.t('jobs.sort.givenUp', positionParams(translator, queue, id));
 
 /** Describes the position under the drag and the side effects of dropping there. */
-export function overWords(words: Words, queue: readonly Job[], id: string, over: string): string {
-  const { t } = words;
+export function formatDragOver(translator: Translator, queue: readonly Job[], id: string, over: string): string {
+  const { t } = translator;
   const move = dropOn(queue, id, over);
   if (move === null) {
-    const same = t('jobs.sort.overSame', places(words, queue, id));
+    const same = t('jobs.sort.overSame', positionParams(translator, queue, id));
     return over === id ? same : `${same} ${t('jobs.sort.endOfPriority')}`;
   }
-  const there = places(words, moved(queue, move), id);
+  const params = positionParams(translator, applyMove(queue, move), id);
   const { before } = move;
-  const where = before === null ? t('jobs.sort.overLast', there) : t('jobs.sort.over', { ...there, before });
-  return [where, ...consequenceWords(words, consequenceOf(queue, move))].join(' ');
+  const position = before === null ? t('jobs.sort.overLast', params) : t('jobs.sort.over', { ...params, before });
+  return [position, ...formatMoveEffects(translator, getMoveEffects(queue, move))].join(' ');
 }
 
 /** Describes the final position and its side effects. */
-export function putDownWords(words: Words, queue: readonly Job[], id: string, over: string | null): string {
+export function formatDragEnd(translator: Translator, queue: readonly Job[], id: string, over: string | null): string {
   const move = over === null ? null : dropOn(queue, id, over);
-  if (move === null) return words.t('jobs.sort.putBack', places(words, queue, id));
-  const said = words.t('jobs.sort.putDown', places(words, moved(queue, move), id));
-  return [said, ...consequenceWords(words, consequenceOf(queue, move))].join(' ');
+  if (move === null) return translator.t('jobs.sort.putBack', positionParams(translator, queue, id));
+  const message = translator.t('jobs.sort.putDown', positionParams(translator, applyMove(queue, move), id));
+  return [message, ...formatMoveEffects(translator, getMoveEffects(queue, move))].join(' ');
 }
 
 /** Returns one sentence per side effect. */
-function consequenceWords(words: Words, { priority, asIfDue }: Consequence): readonly string[] {
+function formatMoveEffects(translator: Translator, { priority, asIfDue }: MoveEffects): readonly string[] {
   const becomes =
-    priority === null ? [] : [words.t('jobs.sort.becomes', { priority: priorityWords(words, priority) })];
-  return asIfDue === null ? becomes : [...becomes, dueSentence(words, asIfDue)];
+    priority === null ? [] : [translator.t('jobs.sort.becomes', { priority: formatPriority(translator, priority) })];
+  return asIfDue === null ? becomes : [...becomes, formatDueEffect(translator, asIfDue)];
 }
 
-function dueSentence({ t, dateAndTime }: Words, { at, own }: NonNullable<Consequence['asIfDue']>): string {
+function formatDueEffect({ t, dateAndTime }: Translator, { at, own }: NonNullable<MoveEffects['asIfDue']>): string {
   if (at === null) return own === null ? t('jobs.sort.noDueAgain') : t('jobs.sort.asIfNeverDue');
   if (at === own) return t('jobs.sort.ownDueAgain');
   const date = dateAndTime(at);

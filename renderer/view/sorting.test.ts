@@ -6,10 +6,10 @@ import { CommandSchema } from '../../shared/domain/commands.ts';
 import { inQueueOrder } from '../../shared/domain/queue.ts';
 import { Tables } from '../../shared/domain/tables.ts';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
-import { createWords, ENGLISH } from '../../shared/words/words.ts';
+import { createTranslator, ENGLISH } from '../../shared/words/words.ts';
 import { aJob } from '../testing/records.ts';
-import { givenUpWords, overWords, pickedUpWords, putDownWords } from './sort-words.ts';
-import { consequenceOf, dropOn, moved, movesOf } from './sorting.ts';
+import { formatDragCancel, formatDragOver, formatDragStart, formatDragEnd } from './sort-words.ts';
+import { getMoveEffects, dropOn, applyMove, availableMoves } from './sorting.ts';
 
 const ids = (queue: readonly Job[]) => queue.map(({ id }) => id).join(' ');
 const DUE = Date.UTC(2026, 10, 30, 12);
@@ -39,16 +39,16 @@ describe("a dragged job", () => {
   });
 
   it("inherits the priority and sort date of the next job", () => {
-    expect(consequenceOf(QUEUE, { id: 'J-4', before: 'J-2' })).toEqual({ priority: 1, asIfDue: null });
-    expect(consequenceOf(QUEUE, { id: 'J-4', before: 'J-1' })).toEqual({
+    expect(getMoveEffects(QUEUE, { id: 'J-4', before: 'J-2' })).toEqual({ priority: 1, asIfDue: null });
+    expect(getMoveEffects(QUEUE, { id: 'J-4', before: 'J-1' })).toEqual({
       priority: 1,
       asIfDue: { at: DUE, own: null },
     });
-    expect(consequenceOf(QUEUE, { id: 'J-1', before: null })).toEqual({
+    expect(getMoveEffects(QUEUE, { id: 'J-1', before: null })).toEqual({
       priority: null,
       asIfDue: { at: null, own: DUE },
     });
-    expect(consequenceOf(QUEUE, { id: 'J-2', before: null })).toEqual({ priority: null, asIfDue: null });
+    expect(getMoveEffects(QUEUE, { id: 'J-2', before: null })).toEqual({ priority: null, asIfDue: null });
   });
 });
 
@@ -65,7 +65,7 @@ it("predicts the same order as the state machine", () => {
   fc.assert(
     fc.property(jobs, fc.nat(), fc.nat(), (some, from, to) => {
       const queue = some
-        .map((each) => aJob({ ...each, printer: null, spool: null, material: 'PLA' }))
+        .map((fields) => aJob({ ...fields, printer: null, spool: null, material: 'PLA' }))
         .sort(inQueueOrder);
       const id = queue[from % queue.length]!.id;
       const before = to % (queue.length + 1) === 0 ? null : queue[to % queue.length]!.id;
@@ -77,7 +77,7 @@ it("predicts the same order as the state machine", () => {
       expect(result.answer.ok).toBe(true);
       tables.commit(result.changes);
       const after = [...tables.jobs.values()].sort(inQueueOrder);
-      const shown = moved(queue, { id, before });
+      const shown = applyMove(queue, { id, before });
       expect(ids(shown)).toBe(ids(after));
       const sortedBy = ({ priority, orderDueAt }: Job) => [priority, orderDueAt];
       expect(shown.map(sortedBy)).toEqual(after.map(sortedBy));
@@ -88,55 +88,55 @@ it("predicts the same order as the state machine", () => {
 it("offers moves before another job or to the end of the priority", () => {
   const jobs = ['J-1', 'J-2', 'J-3'].map((id, rank) => aJob({ id, rank }));
   const queue = [...jobs, aJob({ id: 'J-4', priority: -1 })];
-  expect(movesOf(queue, 'J-1')).toEqual({ down: 'J-3', bottom: null });
-  expect(movesOf(queue, 'J-2')).toEqual({ top: 'J-1', up: 'J-1', down: 'J-4' });
+  expect(availableMoves(queue, 'J-1')).toEqual({ down: 'J-3', bottom: null });
+  expect(availableMoves(queue, 'J-2')).toEqual({ top: 'J-1', up: 'J-1', down: 'J-4' });
   // A job cannot move below one of lower priority.
-  expect(movesOf(queue, 'J-3')).toEqual({ top: 'J-1', up: 'J-2' });
-  expect(movesOf(queue, 'J-4')).toEqual({ top: 'J-1', up: 'J-3' });
-  expect(movesOf(queue, 'gone')).toEqual({});
-  expect(movesOf(jobs.slice(0, 2), 'J-1')).toEqual({ down: null });
+  expect(availableMoves(queue, 'J-3')).toEqual({ top: 'J-1', up: 'J-2' });
+  expect(availableMoves(queue, 'J-4')).toEqual({ top: 'J-1', up: 'J-3' });
+  expect(availableMoves(queue, 'gone')).toEqual({});
+  expect(availableMoves(jobs.slice(0, 2), 'J-1')).toEqual({ down: null });
 });
 
 it("ignores a move that refers to a missing job", () => {
-  expect(moved(QUEUE, { id: 'gone', before: 'J-1' })).toBe(QUEUE);
-  expect(moved(QUEUE, { id: 'J-4', before: 'gone' })).toBe(QUEUE);
+  expect(applyMove(QUEUE, { id: 'gone', before: 'J-1' })).toBe(QUEUE);
+  expect(applyMove(QUEUE, { id: 'J-4', before: 'gone' })).toBe(QUEUE);
 });
 
 describe("announcements", () => {
-  const german = createWords({ language: 'de', locale: 'de' });
+  const german = createTranslator({ language: 'de', locale: 'de' });
 
   it("give the current and target positions", () => {
-    expect(pickedUpWords(ENGLISH, QUEUE, 'J-3')).toBe('Job J-3 picked up, position 3 of 4.');
-    expect(overWords(ENGLISH, QUEUE, 'J-1', 'J-2')).toMatch(/^Position 2 of 4, before J-3\. /);
-    expect(overWords(ENGLISH, QUEUE, 'J-3', 'J-4')).toBe('Position 4 of 4, last in its priority.');
-    expect(overWords(ENGLISH, QUEUE, 'J-3', 'J-3')).toBe('Position 3 of 4, unchanged.');
-    expect(givenUpWords(german, QUEUE, 'J-3')).toBe(
+    expect(formatDragStart(ENGLISH, QUEUE, 'J-3')).toBe('Job J-3 picked up, position 3 of 4.');
+    expect(formatDragOver(ENGLISH, QUEUE, 'J-1', 'J-2')).toMatch(/^Position 2 of 4, before J-3\. /);
+    expect(formatDragOver(ENGLISH, QUEUE, 'J-3', 'J-4')).toBe('Position 4 of 4, last in its priority.');
+    expect(formatDragOver(ENGLISH, QUEUE, 'J-3', 'J-3')).toBe('Position 3 of 4, unchanged.');
+    expect(formatDragCancel(german, QUEUE, 'J-3')).toBe(
       'Verschieben abgebrochen: Auftrag J-3 bleibt an Stelle 3 von 4.',
     );
   });
 
   it("describe changes to the priority and sort date", () => {
-    expect(putDownWords(ENGLISH, QUEUE, 'J-4', 'J-2')).toBe(
+    expect(formatDragEnd(ENGLISH, QUEUE, 'J-4', 'J-2')).toBe(
       'Job J-4 dropped at position 2 of 4. Priority changes to High.',
     );
-    expect(putDownWords(ENGLISH, QUEUE, 'J-4', 'J-1')).toMatch(
+    expect(formatDragEnd(ENGLISH, QUEUE, 'J-4', 'J-1')).toMatch(
       /position 1 of 4\. Priority changes to High\. It is sorted as if due Nov 30, 2026, /,
     );
     const dueLater = QUEUE.map((job) => (job.id === 'J-4' ? { ...job, dueAt: DUE + 1, rank: 3 } : job));
-    expect(putDownWords(ENGLISH, dueLater, 'J-4', 'J-1')).toMatch(
+    expect(formatDragEnd(ENGLISH, dueLater, 'J-4', 'J-1')).toMatch(
       /due Nov 30, .*; its due date does not change\.$/,
     );
-    expect(putDownWords(ENGLISH, QUEUE, 'J-1', 'J-2')).toMatch(
+    expect(formatDragEnd(ENGLISH, QUEUE, 'J-1', 'J-2')).toMatch(
       /as if it had no due date; its due date does not change\.$/,
     );
     const moved = QUEUE.map((job) => (job.id === 'J-1' ? { ...job, dueAt: null } : job));
-    expect(putDownWords(ENGLISH, moved, 'J-1', 'J-2')).toMatch(
+    expect(formatDragEnd(ENGLISH, moved, 'J-1', 'J-2')).toMatch(
       /with the jobs that have no due date again\.$/,
     );
     const back = QUEUE.map((job) => (job.id === 'J-2' ? { ...job, dueAt: DUE } : job));
-    expect(putDownWords(ENGLISH, back, 'J-2', 'J-1')).toMatch(/by its own due date again\.$/);
-    expect(putDownWords(ENGLISH, QUEUE, 'J-2', 'J-4')).toBe('Job J-2 stays at position 2 of 4.');
-    expect(overWords(german, QUEUE, 'J-2', 'J-4')).toBe(
+    expect(formatDragEnd(ENGLISH, back, 'J-2', 'J-1')).toMatch(/by its own due date again\.$/);
+    expect(formatDragEnd(ENGLISH, QUEUE, 'J-2', 'J-4')).toBe('Job J-2 stays at position 2 of 4.');
+    expect(formatDragOver(german, QUEUE, 'J-2', 'J-4')).toBe(
       'Stelle 2 von 4, wo er war. Hinter Aufträgen niedrigerer Priorität ist kein Platz für ihn.',
     );
   });

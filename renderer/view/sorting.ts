@@ -9,25 +9,25 @@ export type Move = Readonly<{ id: string; before: string | null }>;
  * Returns the queue after a move, mirroring the `job.move` command.
  * @param queue in queue order
  */
-export function moved(queue: readonly Job[], move: Move): readonly Job[] {
+export function applyMove(queue: readonly Job[], move: Move): readonly Job[] {
   const { id, before } = move;
-  const job = queue.find((each) => each.id === id);
+  const job = queue.find((item) => item.id === id);
   if (job === undefined || before === id) return queue;
-  const others = queue.filter((each) => each.id !== id);
-  const at = before === null ? endOf(others, job) : others.findIndex((each) => each.id === before);
+  const others = queue.filter((item) => item.id !== id);
+  const at = before === null ? endOfPriority(others, job) : others.findIndex((item) => item.id === before);
   if (at < 0) return queue;
-  const { priority, asIfDue } = consequenceOf(queue, move);
-  const there = {
+  const { priority, asIfDue } = getMoveEffects(queue, move);
+  const updated = {
     ...job,
     priority: priority ?? job.priority,
     orderDueAt: asIfDue === null ? job.orderDueAt : asIfDue.at,
   };
-  return [...others.slice(0, at), there, ...others.slice(at)];
+  return [...others.slice(0, at), updated, ...others.slice(at)];
 }
 
 /** Returns the index after the last job of the same priority, or -1. */
-function endOf(others: readonly Job[], { priority }: Job): number {
-  const last = others.findLastIndex((each) => each.priority === priority);
+function endOfPriority(others: readonly Job[], { priority }: Job): number {
+  const last = others.findLastIndex((item) => item.priority === priority);
   return last < 0 ? -1 : last + 1;
 }
 
@@ -37,17 +37,17 @@ function endOf(others: readonly Job[], { priority }: Job): number {
  * @param queue in queue order
  */
 export function dropOn(queue: readonly Job[], id: string, over: string): Move | null {
-  const [from, to] = [id, over].map((each) => queue.findIndex((job) => job.id === each));
+  const [from, to] = [id, over].map((item) => queue.findIndex((job) => job.id === item));
   if (from === undefined || to === undefined || from < 0 || to < 0 || from === to) return null;
   const before = queue[to < from ? to : to + 1]?.id ?? null;
   const move = { id, before };
-  return placeOf(moved(queue, move), id) === from ? null : move;
+  return positionOf(applyMove(queue, move), id) === from ? null : move;
 }
 
 /** Zero-based. */
-export const placeOf = (queue: readonly Job[], id: string): number => queue.findIndex((job) => job.id === id);
+export const positionOf = (queue: readonly Job[], id: string): number => queue.findIndex((job) => job.id === id);
 
-export type Consequence = Readonly<{
+export type MoveEffects = Readonly<{
   /** The priority inherited from the next job; null if unchanged. */
   priority: number | null;
   /** The new sort date (`at`) and the job's real due date (`own`); null if the sort date is unchanged. */
@@ -55,19 +55,19 @@ export type Consequence = Readonly<{
 }>;
 
 /** Returns a move's side effects on the job. */
-export function consequenceOf(queue: readonly Job[], { id, before }: Move): Consequence {
-  const job = queue.find((each) => each.id === id);
-  const others = queue.filter((each) => each.id !== id);
-  const beside =
+export function getMoveEffects(queue: readonly Job[], { id, before }: Move): MoveEffects {
+  const job = queue.find((item) => item.id === id);
+  const others = queue.filter((item) => item.id !== id);
+  const neighbour =
     before === null
       ? others.findLast(({ priority }) => priority === job?.priority)
-      : others.find((each) => each.id === before);
-  if (job === undefined || beside === undefined) return { priority: null, asIfDue: null };
+      : others.find((item) => item.id === before);
+  if (job === undefined || neighbour === undefined) return { priority: null, asIfDue: null };
   // The job may already be last in its priority.
-  const stays = before === null && inQueueOrder(beside, job) < 0;
+  const stays = before === null && inQueueOrder(neighbour, job) < 0;
   return {
-    priority: beside.priority === job.priority ? null : beside.priority,
-    asIfDue: stays || beside.orderDueAt === job.orderDueAt ? null : { at: beside.orderDueAt, own: job.dueAt },
+    priority: neighbour.priority === job.priority ? null : neighbour.priority,
+    asIfDue: stays || neighbour.orderDueAt === job.orderDueAt ? null : { at: neighbour.orderDueAt, own: job.dueAt },
   };
 }
 
@@ -75,11 +75,11 @@ export function consequenceOf(queue: readonly Job[], { id, before }: Move): Cons
 export type Moves = Readonly<{ top?: string; up?: string; down?: string | null; bottom?: null }>;
 
 /** @param queue in queue order */
-export function movesOf(queue: readonly Job[], id: string): Moves {
-  const at = placeOf(queue, id);
+export function availableMoves(queue: readonly Job[], id: string): Moves {
+  const at = positionOf(queue, id);
   if (at < 0) return {};
   const [first, job, previous, next, afterNext] = [0, at, at - 1, at + 1, at + 2].map(
-    (place) => queue[place],
+    (index) => queue[index],
   );
   const canEnd = next !== undefined && next.priority === job?.priority;
   const goesFurther = canEnd && afterNext !== undefined && afterNext.priority === job.priority;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { aFilament, aSpool, table } from '../testing/records.ts';
-import { orderAfter, selectedIds, sortKey, spoolList, unusedColumns } from './spool-list.ts';
+import { toggleSort, selectedIds, sortKey, spoolList, unusedColumns } from './spool-list.ts';
 import type { Column, SpoolFilter } from './spool-list.ts';
 
 const filaments = table(
@@ -81,9 +81,9 @@ it("sorts text in natural order, ignoring diacritics", () => {
 });
 
 it("reverses the order when the same column is chosen again", () => {
-  const first = orderAfter({ column: 'id', descending: true }, 'free');
+  const first = toggleSort({ column: 'id', descending: true }, 'free');
   expect(first).toEqual({ column: 'free', descending: false });
-  expect(orderAfter(first, 'free')).toEqual({ column: 'free', descending: true });
+  expect(toggleSort(first, 'free')).toEqual({ column: 'free', descending: true });
 });
 
 it("returns selected ids in list order, with hidden ones last and missing ones dropped", () => {

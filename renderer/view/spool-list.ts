@@ -1,8 +1,8 @@
 /** Filters and sorts the spool list. Fast enough to run on every keystroke with thousands of spools. */
 import { productName } from '../../shared/contract/words.ts';
 import type { Filament, Shop, Spool } from '../../shared/domain/model.ts';
-import { freeMg, markOf } from './filaments.ts';
-import { perObject } from './memo.ts';
+import { freeMg, getSpoolWarning } from './filaments.ts';
+import { weakMemo } from './memo.ts';
 
 /** `filament` is undefined only while the two tables are inconsistent. */
 export type SpoolEntry = Readonly<{ spool: Spool; filament: Filament | undefined }>;
@@ -20,17 +20,17 @@ export const COLUMNS = [
 ] as const;
 export type Column = (typeof COLUMNS)[number];
 /** Columns that many shops never fill in. */
-const OFTEN_UNKNOWN = ['lot', 'opened', 'dried'] as const satisfies readonly Column[];
+const OPTIONAL_COLUMNS = ['lot', 'opened', 'dried'] as const satisfies readonly Column[];
 
 /** The optional columns that are empty for every spool. */
-export const unusedColumns = perObject((spools: Shop['spools']): readonly Column[] => {
+export const unusedColumns = weakMemo((spools: Shop['spools']): readonly Column[] => {
   const all = [...spools.values()];
-  const isKnown = {
+  const hasValue = {
     lot: ({ lot }: Spool) => lot !== '',
     opened: ({ openedAt }: Spool) => openedAt !== null,
     dried: ({ driedAt }: Spool) => driedAt !== null,
   };
-  return OFTEN_UNKNOWN.filter((column) => !all.some(isKnown[column]));
+  return OPTIONAL_COLUMNS.filter((column) => !all.some(hasValue[column]));
 });
 
 export type SpoolOrder = Readonly<{ column: Column; descending: boolean }>;
@@ -48,7 +48,7 @@ export type SpoolFilter = Readonly<{
 }>;
 
 /** Search text and sort keys, cached per spool and filament. */
-type Known = SpoolEntry & Readonly<{ text: string; keys: Readonly<Record<Column, string | number | null>> }>;
+type IndexedSpool = SpoolEntry & Readonly<{ text: string; keys: Readonly<Record<Column, string | number | null>> }>;
 
 /** Returns a key whose code unit order is natural order: `S-9` before `S-10`, `Ä` with `A`. */
 export function sortKey(text: string): string {
@@ -59,15 +59,15 @@ export function sortKey(text: string): string {
     .replace(/\d+/g, (digits) => digits.padStart(12, '0'));
 }
 
-const known = new WeakMap<Spool, Known>();
+const known = new WeakMap<Spool, IndexedSpool>();
 
-function knownOf(spool: Spool, filament: Filament | undefined): Known {
-  const before = known.get(spool);
-  if (before !== undefined && before.filament === filament) return before;
+function indexSpool(spool: Spool, filament: Filament | undefined): IndexedSpool {
+  const cached = known.get(spool);
+  if (cached !== undefined && cached.filament === filament) return cached;
   const product = filament === undefined ? '' : productName(filament);
   const texts = [product, spool.filament, filament?.hex, ...(filament?.moreHexes ?? [])];
   const own = [spool.id, spool.note, spool.location, spool.lot, spool.printer];
-  const entry: Known = {
+  const entry: IndexedSpool = {
     spool,
     filament,
     text: [...texts, ...own].join('\n').toLowerCase(),
@@ -96,10 +96,10 @@ function placeKey({ printer, slot, location }: Spool): string | null {
 }
 
 /** Sorted by product and id, which breaks ties in every column. */
-const inOrder = perObject((spools: Shop['spools']) =>
-  perObject((filaments: Shop['filaments']): readonly Known[] =>
+const inOrder = weakMemo((spools: Shop['spools']) =>
+  weakMemo((filaments: Shop['filaments']): readonly IndexedSpool[] =>
     [...spools.values()]
-      .map((spool) => knownOf(spool, filaments.get(spool.filament)))
+      .map((spool) => indexSpool(spool, filaments.get(spool.filament)))
       .sort((a, b) => compare(a.keys.product, b.keys.product) || compare(a.keys.id, b.keys.id)),
   ),
 );
@@ -117,27 +117,27 @@ export function spoolList(
   filter: SpoolFilter,
   { column, descending }: SpoolOrder,
 ): readonly SpoolEntry[] {
-  const found = inOrder(spools)(filaments).filter(passes(filter));
+  const found = inOrder(spools)(filaments).filter(matchesFilter(filter));
   const sign = descending ? -1 : 1;
-  return found.sort((one, other) => {
-    const [a, b] = [one.keys[column], other.keys[column]];
+  return found.sort((left, right) => {
+    const [a, b] = [left.keys[column], right.keys[column]];
     if (a === null || b === null) return Number(a === null) - Number(b === null);
     return sign * compare(a, b);
   });
 }
 
-function passes({ search, material, place, little, retired }: SpoolFilter) {
-  const words = search.toLowerCase().split(/\s+/).filter(Boolean);
-  return ({ spool, filament, text }: Known) =>
+function matchesFilter({ search, material, place, little, retired }: SpoolFilter) {
+  const terms = search.toLowerCase().split(/\s+/).filter(Boolean);
+  return ({ spool, filament, text }: IndexedSpool) =>
     (retired || !spool.retired) &&
     (material === '' || filament?.material === material) &&
     (place === '' || (place === 'printer') === (spool.printer !== null)) &&
-    (!little || (!spool.retired && markOf(spool) !== null)) &&
-    words.every((word) => text.includes(word));
+    (!little || (!spool.retired && getSpoolWarning(spool) !== null)) &&
+    terms.every((word) => text.includes(word));
 }
 
 /** Returns the order after a click on a column. Clicking the current column reverses it. */
-export function orderAfter(order: SpoolOrder, column: Column): SpoolOrder {
+export function toggleSort(order: SpoolOrder, column: Column): SpoolOrder {
   return order.column === column ? { column, descending: !order.descending } : { column, descending: false };
 }
 
@@ -157,10 +157,10 @@ export function selectedIds(
   shown: readonly string[],
 ): Selected {
   if (ids.size === 0) return { all: [], usable: [], retired: [], hidden: 0 };
-  const seen = shown.filter((id) => ids.has(id));
-  const known = new Set(seen);
+  const visible = shown.filter((id) => ids.has(id));
+  const known = new Set(visible);
   const rest = [...ids].filter((id) => !known.has(id) && spools.has(id));
-  const all = [...seen, ...rest];
+  const all = [...visible, ...rest];
   const isRetired = (id: string) => spools.get(id)?.retired === true;
   return {
     all,

@@ -47,9 +47,9 @@ export function withHealth(trends: Trends, { mode, details }: Health, at: number
   const steps = last === null ? 1 : stepOf(at) - stepOf(last.at);
   if (steps === 0) return trends;
   // A suspended page receives several seconds of reports at once, which would inflate the rate.
-  const followsOn = last !== null && steps === 1 && at - last.at >= STEP_MS / 2 && index >= last.index;
+  const isConsecutive = last !== null && steps === 1 && at - last.at >= STEP_MS / 2 && index >= last.index;
   const sample = {
-    rate: followsOn ? ((index - last.index) * 1_000) / (at - last.at) : null,
+    rate: isConsecutive ? ((index - last.index) * 1_000) / (at - last.at) : null,
     write: quickness.write?.medianMs ?? null,
     disk: quickness.disk?.medianMs ?? null,
     delay: quickness.delayMs,
@@ -67,6 +67,6 @@ export const silentSteps = ({ last }: Trends, now: number): number =>
 
 /** Returns a metric up to `now` (epoch ms), ending in a gap if reports have stopped. */
 export function seriesOf(trends: Trends, metric: Metric, now: number): Series {
-  const told = trends.samples.map((sample) => sample?.[metric] ?? null);
-  return [...told, ...gapOf(silentSteps(trends, now))].slice(-STEPS);
+  const values = trends.samples.map((sample) => sample?.[metric] ?? null);
+  return [...values, ...gapOf(silentSteps(trends, now))].slice(-STEPS);
 }

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { Finding } from '../../shared/contract/health.ts';
-import { createWords, ENGLISH } from '../../shared/words/words.ts';
+import type { HealthWarning } from '../../shared/contract/health.ts';
+import { createTranslator, ENGLISH } from '../../shared/words/words.ts';
 import { aHealth } from '../testing/records.ts';
-import { troublesOf } from './troubles.ts';
+import { selectAlerts } from './troubles.ts';
 
 const waitingFor = { count: 1, names: ['Workshop', 'Laser-PC'] };
-const readingOnly = aHealth({ mode: 'readingOnly', waitingFor });
-const FOUND: readonly Finding[] = [
+const readOnly = aHealth({ mode: 'readingOnly', waitingFor });
+const WARNINGS: readonly HealthWarning[] = [
   { code: 'restOff', why: 'The port is taken.' },
   { code: 'clock', name: 'Laser-PC', ms: 720_000 },
   { code: 'unreachable', port: 7100 },
@@ -16,11 +16,11 @@ const FOUND: readonly Finding[] = [
 
 describe("selectAlerts", () => {
   it.each(['well', 'degraded', 'alone', 'starting'] as const)("returns nothing while the shop is %s", (mode) => {
-    expect(troublesOf(ENGLISH, aHealth({ mode }), 'connected')).toEqual([]);
+    expect(selectAlerts(ENGLISH, aHealth({ mode }), 'connected')).toEqual([]);
   });
 
   it("names the missing workstations and what to do", () => {
-    expect(troublesOf(ENGLISH, readingOnly, 'connected')).toEqual([
+    expect(selectAlerts(ENGLISH, readOnly, 'connected')).toEqual([
       {
         key: 'shop',
         tone: 'bad',
@@ -32,24 +32,24 @@ describe("selectAlerts", () => {
   });
 
   it("asks the user to wait if no action is needed", () => {
-    expect(troublesOf(ENGLISH, aHealth({ mode: 'readingOnly' }), 'connected')).toMatchObject(
-      [{ sentence: /reconnecting/, help: 'This should resolve itself shortly.' }].map((each) => ({
-        ...each,
-        sentence: expect.stringMatching(each.sentence) as unknown,
+    expect(selectAlerts(ENGLISH, aHealth({ mode: 'readingOnly' }), 'connected')).toMatchObject(
+      [{ sentence: /reconnecting/, help: 'This should resolve itself shortly.' }].map((alert) => ({
+        ...alert,
+        sentence: expect.stringMatching(alert.sentence) as unknown,
       })),
     );
   });
 
   it("offers a reload when outdated, but not when disconnected", () => {
-    expect(troublesOf(ENGLISH, readingOnly, 'outdated')).toMatchObject([{ way: 'reload' }]);
-    expect(troublesOf(ENGLISH, readingOnly, 'lost')).toMatchObject([{ way: null }]);
+    expect(selectAlerts(ENGLISH, readOnly, 'outdated')).toMatchObject([{ way: 'reload' }]);
+    expect(selectAlerts(ENGLISH, readOnly, 'lost')).toMatchObject([{ way: null }]);
   });
 
   it("includes health warnings, worst first and at most three", () => {
-    const keys = (...those: Parameters<typeof troublesOf>) => troublesOf(...those).map(({ key }) => key);
-    const well = aHealth({ findings: [...FOUND] });
+    const keys = (...args: Parameters<typeof selectAlerts>) => selectAlerts(...args).map(({ key }) => key);
+    const well = aHealth({ findings: [...WARNINGS] });
     expect(keys(ENGLISH, well, 'connected')).toEqual(['diskLow', 'unreachable', 'clock']);
-    expect(keys(ENGLISH, { ...readingOnly, findings: [...FOUND] }, 'connected')).toEqual([
+    expect(keys(ENGLISH, { ...readOnly, findings: [...WARNINGS] }, 'connected')).toEqual([
       'shop',
       'diskLow',
       'unreachable',
@@ -58,16 +58,16 @@ describe("selectAlerts", () => {
   });
 
   it("puts a missing data folder first", () => {
-    const health = aHealth({ findings: [...FOUND, { code: 'folderGone' }] });
-    const [first] = troublesOf(ENGLISH, health, 'connected');
+    const health = aHealth({ findings: [...WARNINGS, { code: 'folderGone' }] });
+    const [first] = selectAlerts(ENGLISH, health, 'connected');
     expect(first).toMatchObject({ key: 'folderGone', tone: 'bad' });
     expect(first?.help).toContain('export everything');
   });
 
   it("reports once, with advice, that the other workstations lost changes", () => {
     const health = aHealth({ mode: 'readingOnly', findings: [{ code: 'forked' }] });
-    const told = troublesOf(ENGLISH, health, 'connected').map(({ sentence, help }) => `${sentence} ${help}`);
-    expect(told).toEqual([
+    const messages = selectAlerts(ENGLISH, health, 'connected').map(({ sentence, help }) => `${sentence} ${help}`);
+    expect(messages).toEqual([
       expect.stringMatching(/the others have lost\. Export everything from this workstation/),
     ]);
   });
@@ -81,16 +81,16 @@ describe("selectAlerts", () => {
       { code: 'disksHang' as const, names: ['Laser-PC'] },
       [/too few workstations can save changes\. $/, /is not responding on Laser-PC\. If this continues/],
     ],
-  ])("reports a stalled disk once: %j", (finding, expected) => {
-    const health = aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: [] }, findings: [finding] });
-    const told = troublesOf(ENGLISH, health, 'connected').map(({ sentence, help }) => `${sentence} ${help}`);
-    expect(told).toEqual(expected.map((pattern) => expect.stringMatching(pattern) as unknown));
+  ])("reports a stalled disk once: %j", (warning, expected) => {
+    const health = aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: [] }, findings: [warning] });
+    const messages = selectAlerts(ENGLISH, health, 'connected').map(({ sentence, help }) => `${sentence} ${help}`);
+    expect(messages).toEqual(expected.map((pattern) => expect.stringMatching(pattern) as unknown));
   });
 
   it("reports catching up once and suggests another workstation", () => {
     const health = aHealth({ mode: 'readingOnly', findings: [{ code: 'behind' }] });
-    const told = troublesOf(ENGLISH, health, 'connected').map(({ sentence, help }) => `${sentence} ${help}`);
-    expect(told).toEqual([
+    const messages = selectAlerts(ENGLISH, health, 'connected').map(({ sentence, help }) => `${sentence} ${help}`);
+    expect(messages).toEqual([
       expect.stringMatching(/is catching up with the others\..* Use another workstation/),
     ]);
   });
@@ -98,7 +98,7 @@ describe("selectAlerts", () => {
   it("says where lost changes still exist without promising recovery", () => {
     const findings = [{ code: 'lostChanges' as const, names: ['Laser-PC'] }];
     const health = aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: [] }, findings });
-    expect(troublesOf(ENGLISH, health, 'connected')).toMatchObject([
+    expect(selectAlerts(ENGLISH, health, 'connected')).toMatchObject([
       { sentence: 'Read-only: too few workstations have matching data.', help: '' },
       {
         tone: 'bad',
@@ -110,8 +110,8 @@ describe("selectAlerts", () => {
   });
 
   it("formats in German", () => {
-    const german = createWords({ language: 'de', locale: 'de' });
-    expect(troublesOf(german, aHealth({ findings: [...FOUND] }), 'connected')[2]).toMatchObject({
+    const german = createTranslator({ language: 'de', locale: 'de' });
+    expect(selectAlerts(german, aHealth({ findings: [...WARNINGS] }), 'connected')[2]).toMatchObject({
       sentence: 'Die Uhr dieses Computers und die von Laser-PC gehen um 12 min auseinander.',
       help: 'Die Uhr richtig stellen: Zeiten von Einträgen und Fälligkeiten hängen daran.',
     });

@@ -1,11 +1,11 @@
 /** An ongoing problem shown in the banner on every screen, with its remedy. */
-import type { Finding, Health } from '../../shared/contract/health.ts';
-import { findingWords, hasFinding, unhelpful, whoHelps } from '../../shared/contract/health-words.ts';
-import type { Words } from '../../shared/words/words.ts';
+import type { HealthWarning, Health } from '../../shared/contract/health.ts';
+import { formatHealthWarning, hasWarning, impairedMembers, formatNeededWorkstations } from '../../shared/contract/health-words.ts';
+import type { Translator } from '../../shared/words/words.ts';
 import type { Connection } from '../store/replica.ts';
-import { healthWords } from './health.ts';
+import { formatHealth } from './health.ts';
 
-export type Trouble = Readonly<{
+export type BannerAlert = Readonly<{
   key: string;
   tone: 'bad' | 'warn';
   sentence: string;
@@ -16,44 +16,44 @@ export type Trouble = Readonly<{
 }>;
 
 /** The shop screen lists the rest. */
-const SHOWN = 3;
+const MAX_ALERTS = 3;
 
 /** Worst first. Other warnings appear only on the shop screen. */
-const BAD: readonly Finding['code'][] = ['folderGone', 'lostChanges', 'diskLow', 'disksHang'];
-const URGENT: readonly Finding['code'][] = [...BAD, 'ownOlder', 'unreachable', 'clock'];
+const CRITICAL: readonly HealthWarning['code'][] = ['folderGone', 'lostChanges', 'diskLow', 'disksHang'];
+const URGENT: readonly HealthWarning['code'][] = [...CRITICAL, 'ownOlder', 'unreachable', 'clock'];
 
 /** Returns up to three alerts, worst first. */
-export function troublesOf(words: Words, health: Health | null, connection: Connection): readonly Trouble[] {
-  const shop = ofShop(words, health, connection);
+export function selectAlerts(translator: Translator, health: Health | null, connection: Connection): readonly BannerAlert[] {
+  const shop = shopAlerts(translator, health, connection);
   // Health warnings are stale while disconnected.
-  const findings = connection === 'connected' ? (health?.findings ?? []) : [];
-  const found = URGENT.flatMap((code) => findings.filter((finding) => finding.code === code)).map(
-    (finding): Trouble => ({
-      key: finding.code,
-      tone: BAD.includes(finding.code) ? 'bad' : 'warn',
-      ...findingWords(words, finding),
+  const warnings = connection === 'connected' ? (health?.findings ?? []) : [];
+  const warningAlerts = URGENT.flatMap((code) => warnings.filter((warning) => warning.code === code)).map(
+    (warning): BannerAlert => ({
+      key: warning.code,
+      tone: CRITICAL.includes(warning.code) ? 'bad' : 'warn',
+      ...formatHealthWarning(translator, warning),
       way: 'shop',
     }),
   );
-  return [...shop, ...found].slice(0, SHOWN);
+  return [...shop, ...warningAlerts].slice(0, MAX_ALERTS);
 }
 
-function ofShop(words: Words, health: Health | null, connection: Connection): readonly Trouble[] {
-  const { urgent, sentence } = healthWords(words, health, connection);
+function shopAlerts(translator: Translator, health: Health | null, connection: Connection): readonly BannerAlert[] {
+  const { urgent, sentence } = formatHealth(translator, health, connection);
   if (!urgent) return [];
-  const trouble = { key: 'shop', tone: 'bad', sentence } as const;
-  if (connection === 'outdated') return [{ ...trouble, help: '', way: 'reload' }];
-  if (connection !== 'connected' || health === null) return [{ ...trouble, help: '', way: null }];
-  return [{ ...trouble, help: helpOf(words, health), way: 'shop' }];
+  const alert = { key: 'shop', tone: 'bad', sentence } as const;
+  if (connection === 'outdated') return [{ ...alert, help: '', way: 'reload' }];
+  if (connection !== 'connected' || health === null) return [{ ...alert, help: '', way: null }];
+  return [{ ...alert, help: formatAdvice(translator, health), way: 'shop' }];
 }
 
-function helpOf(words: Words, health: Health): string {
-  if (hasFinding(health, 'forked')) return words.t('health.findings.forkedHelp');
-  if (hasFinding(health, 'diskHangs')) return words.t('health.findings.diskHangsHelp');
-  if (hasFinding(health, 'behind')) return words.t('health.findings.behindHelp');
+function formatAdvice(translator: Translator, health: Health): string {
+  if (hasWarning(health, 'forked')) return translator.t('health.findings.forkedHelp');
+  if (hasWarning(health, 'diskHangs')) return translator.t('health.findings.diskHangsHelp');
+  if (hasWarning(health, 'behind')) return translator.t('health.findings.behindHelp');
   // The message already contains the advice.
   if (health.contradicted || health.mode !== 'readingOnly') return '';
-  const names = whoHelps(words, health);
-  if (names !== null) return words.t('health.help.switchOn', { names });
-  return unhelpful(health).length > 0 ? '' : words.t('health.help.moment');
+  const names = formatNeededWorkstations(translator, health);
+  if (names !== null) return translator.t('health.help.switchOn', { names });
+  return impairedMembers(health).length > 0 ? '' : translator.t('health.help.moment');
 }

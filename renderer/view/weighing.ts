@@ -9,19 +9,19 @@ export type Weighing = Readonly<{
   weighed: number;
 }>;
 
-export const FIRST: Weighing = { at: 0, weight: '', withReel: false, weighed: 0 };
+export const INITIAL_WEIGHING: Weighing = { at: 0, weight: '', withReel: false, weighed: 0 };
 
 /** Moves to another spool, keeping the reel setting. */
-export function goTo(weighing: Weighing, at: number, weighed = weighing.weighed): Weighing {
+export function goToSpool(weighing: Weighing, at: number, weighed = weighing.weighed): Weighing {
   return { ...weighing, at: Math.max(0, at), weight: '', weighed };
 }
 
-export function asTexts({ at, weight, withReel, weighed }: Weighing): Readonly<Record<string, string>> {
+export function toDraftValues({ at, weight, withReel, weighed }: Weighing): Readonly<Record<string, string>> {
   return { at: String(at), weight, withReel: withReel ? 'yes' : '', weighed: String(weighed) };
 }
 
 /** @param values from `toDraftValues`, or empty */
-export function fromTexts(texts: Readonly<Record<string, string>>): Weighing {
-  const { at = '0', weight = '', withReel = '', weighed = '0' } = texts;
+export function fromDraftValues(values: Readonly<Record<string, string>>): Weighing {
+  const { at = '0', weight = '', withReel = '', weighed = '0' } = values;
   return { at: Number(at), weight, withReel: withReel === 'yes', weighed: Number(weighed) };
 }

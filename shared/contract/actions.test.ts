@@ -16,8 +16,8 @@ describe("ACTIONS", () => {
   });
 
   it("has no duplicate shortcuts", () => {
-    for (const of of ['keys', 'chord'] as const) {
-      const taken = ACTIONS.flatMap((action) => action[of] ?? []);
+    for (const field of ['keys', 'chord'] as const) {
+      const taken = ACTIONS.flatMap((action) => action[field] ?? []);
       expect(new Set(taken).size).toBe(taken.length);
     }
   });
@@ -29,10 +29,10 @@ describe("ACTIONS", () => {
   });
 
   it("does not override standard window shortcuts", () => {
-    const usual = ['A', 'C', 'V', 'X', 'R', 'Q', 'W', 'M', 'H', '0', '+', '-'].map(
+    const standard = ['A', 'C', 'V', 'X', 'R', 'Q', 'W', 'M', 'H', '0', '+', '-'].map(
       (key) => `CmdOrCtrl+${key}`,
     );
-    expect(ACTIONS.filter(({ chord = '' }) => usual.includes(chord))).toEqual([]);
+    expect(ACTIONS.filter(({ chord = '' }) => standard.includes(chord))).toEqual([]);
   });
 
   it("lists every page action, menu item and key sequence in the palette", () => {

@@ -14,7 +14,7 @@ export type MenuName = (typeof MENU_NAMES)[number];
 /** An Electron accelerator, such as `CmdOrCtrl+K`. */
 export type Chord = `CmdOrCtrl+${string}`;
 
-type Facts = Readonly<{
+type ActionDefinition = Readonly<{
   group: ActionGroup;
   /** A sequence of single keys, such as `g p`. Users can turn these off (WCAG 2.1.4). */
   keys?: string;
@@ -30,7 +30,7 @@ type Facts = Readonly<{
   withoutShop?: true;
 }>;
 
-const FACTS = {
+const DEFINITIONS = {
   newJob: {
     group: 'add',
     keys: 'n',
@@ -72,36 +72,36 @@ const FACTS = {
   about: { group: 'help', palette: true, menu: 'help', withoutShop: true },
   show: { group: 'app', tray: true, byApp: true },
   quit: { group: 'app', tray: true, byApp: true },
-} as const satisfies Readonly<Record<string, Facts>>;
+} as const satisfies Readonly<Record<string, ActionDefinition>>;
 
-export type ActionId = keyof typeof FACTS;
+export type ActionId = keyof typeof DEFINITIONS;
 /** Actions handled by the page. */
 export type PageActionId = {
-  [I in ActionId]: (typeof FACTS)[I] extends Readonly<{ byApp: true }> ? never : I;
+  [I in ActionId]: (typeof DEFINITIONS)[I] extends Readonly<{ byApp: true }> ? never : I;
 }[ActionId];
 /** Actions in the tray menu. */
 export type TrayActionId = {
-  [I in ActionId]: (typeof FACTS)[I] extends Readonly<{ tray: true }> ? I : never;
+  [I in ActionId]: (typeof DEFINITIONS)[I] extends Readonly<{ tray: true }> ? I : never;
 }[ActionId];
 /** Page actions available before joining a shop. */
 export type ShoplessActionId = {
-  [I in PageActionId]: (typeof FACTS)[I] extends Readonly<{ withoutShop: true }> ? I : never;
+  [I in PageActionId]: (typeof DEFINITIONS)[I] extends Readonly<{ withoutShop: true }> ? I : never;
 }[PageActionId];
 
-export type Action = Facts & Readonly<{ id: ActionId }>;
-export type PageAction = Facts & Readonly<{ id: PageActionId }>;
+export type Action = ActionDefinition & Readonly<{ id: ActionId }>;
+export type PageAction = ActionDefinition & Readonly<{ id: PageActionId }>;
 
-export const ACTIONS: readonly Action[] = Object.entries(FACTS).map(([id, facts]) => ({
-  ...(facts as Facts),
+export const ACTIONS: readonly Action[] = Object.entries(DEFINITIONS).map(([id, definition]) => ({
+  ...(definition as ActionDefinition),
   // `Object.entries` widens keys to `string`.
   id: id as ActionId,
 }));
 
-const isOfPage = (action: Action): action is PageAction => action.byApp !== true;
+const isPageAction = (action: Action): action is PageAction => action.byApp !== true;
 
-export const PAGE_ACTIONS: readonly PageAction[] = ACTIONS.filter(isOfPage);
+export const PAGE_ACTIONS: readonly PageAction[] = ACTIONS.filter(isPageAction);
 
 /** Validates a page action id. */
-export const PageActionSchema = z.custom<PageActionId>((id) => PAGE_ACTIONS.some((each) => each.id === id));
+export const PageActionSchema = z.custom<PageActionId>((id) => PAGE_ACTIONS.some((action) => action.id === id));
 
-export const isShopless = (id: PageActionId): id is ShoplessActionId => 'withoutShop' in FACTS[id];
+export const isShopless = (id: PageActionId): id is ShoplessActionId => 'withoutShop' in DEFINITIONS[id];

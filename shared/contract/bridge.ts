@@ -29,4 +29,4 @@ export const CHANNELS = {
 } as const;
 
 /** The page acknowledges after this many characters, so that the sender can apply back-pressure. */
-export const TAKEN_EVERY = 64 * 1024;
+export const ACK_INTERVAL_CHARS = 64 * 1024;

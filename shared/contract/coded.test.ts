@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { CodedBeside } from './coded.ts';
-import { Finding } from './health.ts';
-import { Managed } from './membership.ts';
-import { memberSaid } from './membership-words.ts';
-import { trouble } from './troubles.ts';
+import { OptionalMessageCode } from './coded.ts';
+import { HealthWarning } from './health.ts';
+import { MembershipResult } from './membership.ts';
+import { membershipMessage } from './membership-words.ts';
+import { errorDetail } from './troubles.ts';
 
-const Said = z.object({ sentence: z.string(), why: CodedBeside });
+const Message = z.object({ sentence: z.string(), why: OptionalMessageCode });
 const sentence = 'The disk hums.';
-const MISSHAPEN = [
+const MALFORMED = [
   'hums',
   null,
   7,
@@ -22,23 +22,23 @@ const MISSHAPEN = [
 describe("OptionalMessageCode", () => {
   it("preserves known and unknown codes with their parameters", () => {
     for (const why of [
-      trouble('foundLies', { what: trouble('empty'), directory: '/d' }),
+      errorDetail('foundLies', { what: errorDetail('empty'), directory: '/d' }),
       { code: 'hums', params: { since: null, where: { code: 'attic', params: { floor: [4] } } } },
     ])
-      expect(Said.parse({ sentence, why })).toEqual({ sentence, why });
+      expect(Message.parse({ sentence, why })).toEqual({ sentence, why });
   });
 
   it("is optional", () => {
-    expect(Said.parse({ sentence })).toEqual({ sentence });
+    expect(Message.parse({ sentence })).toEqual({ sentence });
   });
 
-  it.each(MISSHAPEN)("drops a malformed code and keeps the sentence: %j", (why) => {
-    expect(Said.parse({ sentence, why })).toEqual({ sentence });
-    expect(Finding.parse({ code: 'records', what: sentence, trouble: why })).toEqual({
+  it.each(MALFORMED)("drops a malformed code and keeps the sentence: %j", (why) => {
+    expect(Message.parse({ sentence, why })).toEqual({ sentence });
+    expect(HealthWarning.parse({ code: 'records', what: sentence, trouble: why })).toEqual({
       code: 'records',
       what: sentence,
     });
-    expect(Managed.parse({ ok: false, code: 'x', sentence, why })).toEqual({
+    expect(MembershipResult.parse({ ok: false, code: 'x', sentence, why })).toEqual({
       ok: false,
       code: 'x',
       sentence,
@@ -46,9 +46,9 @@ describe("OptionalMessageCode", () => {
   });
 
   it("round-trips in health warnings and refusals", () => {
-    const finding = { code: 'lanOff', why: sentence, trouble: trouble('otherProgram') };
-    expect(Finding.parse(finding)).toEqual(finding);
-    const refused = { ok: false, code: 'x', ...memberSaid('nameTaken', { name: 'Laser' }) };
-    expect(Managed.parse(refused)).toEqual(refused);
+    const warning = { code: 'lanOff', why: sentence, trouble: errorDetail('otherProgram') };
+    expect(HealthWarning.parse(warning)).toEqual(warning);
+    const refused = { ok: false, code: 'x', ...membershipMessage('nameTaken', { name: 'Laser' }) };
+    expect(MembershipResult.parse(refused)).toEqual(refused);
   });
 });

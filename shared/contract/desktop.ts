@@ -13,17 +13,17 @@ export const NOTICE_KINDS = ['finished', 'low', 'asks', 'majority', 'summary'] a
 export type NoticeKind = (typeof NOTICE_KINDS)[number];
 
 /** Invalid values in the settings file fall back to the default. */
-const told = z.boolean().catch(true);
+const enabled = z.boolean().catch(true);
 
 export const DesktopSettings = z.object({
   language: z.enum(LANGUAGE_CHOICES).catch('system'),
   notices: z
-    .object({ finished: told, low: told, asks: told, majority: told, summary: told })
+    .object({ finished: enabled, low: enabled, asks: enabled, majority: enabled, summary: enabled })
     .catch({ finished: true, low: true, asks: true, majority: true, summary: true }),
 });
 export type DesktopSettings = Readonly<z.output<typeof DesktopSettings>>;
 
-export const USUAL_SETTINGS: DesktopSettings = DesktopSettings.parse({ notices: {} });
+export const DEFAULT_SETTINGS: DesktopSettings = DesktopSettings.parse({ notices: {} });
 
 /** A change to one setting. */
 export const SettingsChange = z.union([
@@ -51,7 +51,7 @@ export const StartAtLogin = z.object({
 });
 export type StartAtLogin = Readonly<z.output<typeof StartAtLogin>>;
 
-export const DesktopTold = z.object({
+export const DesktopStatus = z.object({
   settings: DesktopSettings,
   startAtLogin: StartAtLogin,
   /** The system's BCP 47 language tags, in order of preference. */
@@ -65,7 +65,7 @@ export const DesktopTold = z.object({
   /** Why the request failed, or null on success. */
   problem: z.string().nullable(),
 });
-export type DesktopTold = Readonly<z.output<typeof DesktopTold>>;
+export type DesktopStatus = Readonly<z.output<typeof DesktopStatus>>;
 
 /** A hash route, such as `#/settings` or `#/join/PR1-…`. */
-export const PageAddress = z.string().regex(/^#\/[a-z]+(\/[\w%.~-]{1,8000})?$/);
+export const HashRoute = z.string().regex(/^#\/[a-z]+(\/[\w%.~-]{1,8000})?$/);

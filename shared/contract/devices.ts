@@ -17,7 +17,7 @@ export const DeviceRow = z.object({
 export type DeviceRow = z.infer<typeof DeviceRow>;
 
 /** How devices reach this workstation. */
-export const LanDoor = z.object({
+export const LanEndpoint = z.object({
   origins: z
     .array(z.string())
     .min(1)
@@ -26,14 +26,14 @@ export const LanDoor = z.object({
     .string()
     .meta({ description: "SHA-256 of the certificate, as browsers show it: 'AB:CD:…'." }),
 });
-export type LanDoor = z.infer<typeof LanDoor>;
+export type LanEndpoint = z.infer<typeof LanEndpoint>;
 
 /** `lan` is null unless the workstation was started with --lan-http. */
-export const DeviceList = z.object({ lan: LanDoor.nullable(), devices: z.array(DeviceRow) });
+export const DeviceList = z.object({ lan: LanEndpoint.nullable(), devices: z.array(DeviceRow) });
 export type DeviceList = z.infer<typeof DeviceList>;
 
 /** The only response that includes the token. */
-export const DeviceAdded = z.object({ device: DeviceRow, token: z.string(), url: z.string(), lan: LanDoor });
+export const DeviceAdded = z.object({ device: DeviceRow, token: z.string(), url: z.string(), lan: LanEndpoint });
 export type DeviceAdded = z.infer<typeof DeviceAdded>;
 
 export const DeviceRemoved = z.object({ removed: z.string() });

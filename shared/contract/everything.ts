@@ -15,10 +15,10 @@ export const isExport = (bytes: Uint8Array): boolean =>
 
 const [JOBS, PRINTS] = ['],\n"jobs":[', '],\n"prints":['];
 /** Cannot match inside a JSON string, where quotes are escaped. */
-const IS_OVER = /"status":"(?:Done|Cancelled)"/;
-const LINES_A_STEP = 256;
+const FINISHED_STATUS = /"status":"(?:Done|Cancelled)"/;
+const LINES_PER_STEP = 256;
 /** More open jobs than fit in a file small enough to parse. */
-const MAX_OPEN = 20_000;
+const MAX_OPEN_JOBS = 20_000;
 
 /**
  * Strips what an import ignores: finished jobs, prints and activity. After a year these make up most of the
@@ -33,9 +33,9 @@ export function* withoutHistory(text: string): Generator<undefined, string> {
   for (let from = jobs + JOBS.length + 1, n = 1; from < end; n++) {
     const next = text.indexOf('\n', from) + 1;
     const job = text.slice(from, Math.min(end, next - ',\n'.length));
-    if (!IS_OVER.test(job) && open.push(job) > MAX_OPEN) return text;
+    if (!FINISHED_STATUS.test(job) && open.push(job) > MAX_OPEN_JOBS) return text;
     from = next;
-    if (n % LINES_A_STEP === 0) yield;
+    if (n % LINES_PER_STEP === 0) yield;
   }
   return `${text.slice(0, jobs)}${JOBS}${open.map((job) => `\n${job}`).join(',')}]}\n`;
 }

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { LANGUAGES } from '../words/language.ts';
-import { createWords, ENGLISH } from '../words/words.ts';
-import { type FileFlaw, type FileFlawCode, type FileFlaws, flawWords, said } from './file-flaws.ts';
+import { createTranslator, ENGLISH } from '../words/words.ts';
+import { type FileIssue, type FileIssueCode, type FileIssueParams, formatFileIssue, fileMessage } from './file-flaws.ts';
 
 /** One example per code. Adding a code without one is a type error. */
-const EXAMPLES: FileFlaws = {
+const EXAMPLES: FileIssueParams = {
   ...{ empty: {}, workbook: {}, notText: {}, damagedJson: {}, notJson: {}, unknownJson: {} },
   ...{ notExport: {}, newerExport: {}, noHistory: {}, anotherHere: {} },
   equalHere: { id: 'F-1' },
@@ -58,37 +58,37 @@ const EXAMPLES: FileFlaws = {
   tooMuch: { what: 'rows', parts: 950, most: 1_000, of: 'changes' },
 };
 
-const FLAWS = Object.entries(EXAMPLES).map(
+const ISSUES = Object.entries(EXAMPLES).map(
   // `EXAMPLES` pairs each code with its parameters.
-  ([code, params]) => ({ code: code as FileFlawCode, params }) as FileFlaw,
+  ([code, params]) => ({ code: code as FileIssueCode, params }) as FileIssue,
 );
 
 /** Returns the parameter values that appear verbatim in the message. */
-const shown = (params: object) =>
+const verbatimValues = (params: object) =>
   Object.entries(params).flatMap(([name, value]) =>
     ['what', 'of'].includes(name) || typeof value === 'object' ? [] : [String(value)],
   );
 
 describe.each(LANGUAGES)("formatFileIssue in %s", (language) => {
-  const words = createWords({ language, locale: language });
-  it.each(FLAWS)("includes the parameters of $code", (flaw) => {
-    const text = flawWords(words, flaw);
+  const translator = createTranslator({ language, locale: language });
+  it.each(ISSUES)("includes the parameters of $code", (issue) => {
+    const text = formatFileIssue(translator, issue);
     expect(text).not.toMatch(
       /undefined|\bNaN\b|\{\{|\}\}|imports\.\w|\[object|\braft\b|cluster|replica|\bnode\b/iu,
     );
-    for (const value of shown(flaw.params)) expect(text).toContain(value);
+    for (const value of verbatimValues(issue.params)) expect(text).toContain(value);
   });
 });
 
 it("translates every file issue into German", () => {
-  const german = createWords({ language: 'de', locale: 'de' });
-  for (const flaw of FLAWS) expect(flawWords(german, flaw)).not.toBe(flawWords(ENGLISH, flaw));
+  const german = createTranslator({ language: 'de', locale: 'de' });
+  for (const issue of ISSUES) expect(formatFileIssue(german, issue)).not.toBe(formatFileIssue(ENGLISH, issue));
 });
 
 it("fileMessage returns English text with a translatable code", () => {
-  expect(said('columnsMissing', EXAMPLES.columnsMissing)).toEqual({
+  expect(fileMessage('columnsMissing', EXAMPLES.columnsMissing)).toEqual({
     message: 'missing columns: ID, or Filament, or Material and Colour',
     why: { code: 'columnsMissing', params: EXAMPLES.columnsMissing },
   });
-  expect(said('empty')).toEqual({ message: 'The file is empty.', why: { code: 'empty', params: {} } });
+  expect(fileMessage('empty')).toEqual({ message: 'The file is empty.', why: { code: 'empty', params: {} } });
 });

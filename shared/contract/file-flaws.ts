@@ -5,90 +5,90 @@
 import type { z } from 'zod';
 import type { Refusal } from '../domain/answers.ts';
 import { ENGLISH } from '../words/words.ts';
-import type { Words } from '../words/words.ts';
-import { type ShapeFlaw, shapeFlaw, shapeWords } from './shape-flaws.ts';
-import { sentence } from './words.ts';
+import type { Translator } from '../words/words.ts';
+import { type SchemaIssue, toSchemaIssue, formatSchemaIssue } from './shape-flaws.ts';
+import { formatRefusal } from './words.ts';
 
-type None = Readonly<Record<string, never>>;
-type OfCell = Readonly<{ cell: string }>;
+type NoParams = Readonly<Record<string, never>>;
+type CellParams = Readonly<{ cell: string }>;
 
 /** Issues whose parameters are interpolated directly. */
-type Plain = Readonly<{
+type SimpleIssues = Readonly<{
   /* The whole file. */
-  empty: None;
-  workbook: None;
-  notText: None;
-  damagedJson: None;
-  notJson: None;
-  notExport: None;
-  newerExport: None;
-  noHistory: None;
-  unknownJson: None;
-  unknownTable: None;
-  notSpoolman: None;
-  notState: None;
+  empty: NoParams;
+  workbook: NoParams;
+  notText: NoParams;
+  damagedJson: NoParams;
+  notJson: NoParams;
+  notExport: NoParams;
+  newerExport: NoParams;
+  noHistory: NoParams;
+  unknownJson: NoParams;
+  unknownTable: NoParams;
+  notSpoolman: NoParams;
+  notState: NoParams;
   tooLong: Readonly<{ megabytes: number }>;
-  tooManyValues: None;
+  tooManyValues: NoParams;
   tooManyRows: Readonly<{ most: number }>;
   /* Encoding and CSV syntax. */
-  halfCharacter: None;
-  cutCharacter: None;
-  mixedEncodings: None;
+  halfCharacter: NoParams;
+  cutCharacter: NoParams;
+  mixedEncodings: NoParams;
   noLetter: Readonly<{ byte: number }>;
-  nul: None;
-  behindQuote: None;
-  openQuote: None;
-  strayQuote: None;
+  nul: NoParams;
+  behindQuote: NoParams;
+  openQuote: NoParams;
+  strayQuote: NoParams;
   longRow: Readonly<{ most: number }>;
   /* Columns and rows. */
   tooManyColumns: Readonly<{ has: number; most: number }>;
-  noHeader: None;
+  noHeader: NoParams;
   columnTwice: Readonly<{ one: string; other: string }>;
   tooManyCells: Readonly<{ has: number; header: number }>;
   longCell: Readonly<{ has: number; most: number }>;
   idTwice: Readonly<{ id: string; line: number }>;
   sameFilament: Readonly<{ line: number }>;
-  enough: None;
+  enough: NoParams;
   /* A cell, or a field of a third-party record. */
-  missing: None;
-  notYesNo: None;
-  notDate: None;
-  noNumber: OfCell;
-  tooLarge: OfCell;
-  thousands: OfCell;
+  missing: NoParams;
+  notYesNo: NoParams;
+  notDate: NoParams;
+  noNumber: CellParams;
+  tooLarge: CellParams;
+  thousands: CellParams;
   twoWays: Readonly<{ cell: string; one: string; other: string }>;
-  notWhole: OfCell;
+  notWhole: CellParams;
   tooManyDecimals: Readonly<{ cell: string; places: number }>;
-  notList: None;
-  notListOrObject: None;
+  notList: NoParams;
+  notListOrObject: NoParams;
   shortened: Readonly<{ most: number }>;
   /* Invalid records. */
   otherProduct: Readonly<{ filament: string; product: string }>;
   materialStays: Readonly<{ material: string }>;
   filamentStays: Readonly<{ filament: string }>;
-  totalStays: None;
-  moreThanTotal: None;
-  slotAlone: None;
+  totalStays: NoParams;
+  moreThanTotal: NoParams;
+  slotAlone: NoParams;
   inPrinter: Readonly<{ printer: string }>;
   jobOver: Readonly<{ status: string }>;
   noneLeft: Readonly<{ done: number; copies: number }>;
   spoolGone: Readonly<{ spool: string; wanted: string }>;
-  notByFile: None;
+  notByFile: NoParams;
   knownFilament: Readonly<{ product: string; id: string }>;
   noFilament: Readonly<{ number: string }>;
-  fullUnknown: None;
-  anotherHere: None;
+  fullUnknown: NoParams;
+  anotherHere: NoParams;
   equalHere: Readonly<{ id: string }>;
 }>;
 
 /** Issues that nest other messages or need their own formatter. */
-type Made = Readonly<{
+type CompositeIssues = Readonly<{
   refusal: Readonly<{ refusal: Refusal }>;
   /** A file-level issue with its position. */
-  at: Readonly<{ line: number; character: number; flaw: FileFlaw }>;
-  inList: Readonly<{ flaw: FileFlaw }>;
-  leftOut: Readonly<{ flaw: FileFlaw }>;
-  shape: Readonly<{ shape: ShapeFlaw }>;
+  at: Readonly<{ line: number; character: number; flaw: FileIssue }>;
+  inList: Readonly<{ flaw: FileIssue }>;
+  leftOut: Readonly<{ flaw: FileIssue }>;
+  shape: Readonly<{ shape: SchemaIssue }>;
   oneOf: Readonly<{ words: readonly string[] }>;
   /** Each entry of `ways` is a sufficient set of columns. */
   columnsMissing: Readonly<{ ways: readonly (readonly string[])[] }>;
@@ -101,22 +101,22 @@ type Made = Readonly<{
   }>;
 }>;
 
-export type FileFlaws = Plain & Made;
-export type FileFlawCode = keyof FileFlaws;
-export type FileFlaw = { [C in FileFlawCode]: Readonly<{ code: C; params: FileFlaws[C] }> }[FileFlawCode];
+export type FileIssueParams = SimpleIssues & CompositeIssues;
+export type FileIssueCode = keyof FileIssueParams;
+export type FileIssue = { [C in FileIssueCode]: Readonly<{ code: C; params: FileIssueParams[C] }> }[FileIssueCode];
 
 /** An English message about a file. `why`, if present, allows it to be translated. */
-export type Said = Readonly<{ message: string; why?: FileFlaw }>;
+export type FileMessage = Readonly<{ message: string; why?: FileIssue }>;
 
-type Say<C extends keyof Made> = (words: Words, params: Made[C]) => string;
+type Formatter<C extends keyof CompositeIssues> = (words: Translator, params: CompositeIssues[C]) => string;
 
-const MADE: { readonly [C in keyof Made]: Say<C> } = {
-  refusal: (words, { refusal }) => sentence(words, refusal),
+const FORMATTERS: { readonly [C in keyof CompositeIssues]: Formatter<C> } = {
+  refusal: (words, { refusal }) => formatRefusal(words, refusal),
   at: (words, { line, character, flaw }) =>
-    words.t('imports.wrong.at', { line, character, why: flawWords(words, flaw) }),
-  inList: (words, { flaw }) => words.t('imports.wrong.inList', { why: flawWords(words, flaw) }),
-  leftOut: (words, { flaw }) => words.t('imports.wrong.leftOut', { why: flawWords(words, flaw) }),
-  shape: (words, { shape }) => shapeWords(words, shape),
+    words.t('imports.wrong.at', { line, character, why: formatFileIssue(words, flaw) }),
+  inList: (words, { flaw }) => words.t('imports.wrong.inList', { why: formatFileIssue(words, flaw) }),
+  leftOut: (words, { flaw }) => words.t('imports.wrong.leftOut', { why: formatFileIssue(words, flaw) }),
+  shape: (words, { shape }) => formatSchemaIssue(words, shape),
   oneOf: ({ t }, { words }) => t('imports.wrong.oneOf', { words: words.join(', ') }),
   columnsMissing: ({ t, all }, { ways }) =>
     t('imports.wrong.columnsMissing', {
@@ -126,27 +126,27 @@ const MADE: { readonly [C in keyof Made]: Say<C> } = {
     t(`imports.wrong.tooMuch.${what}`, { parts, most: t(`imports.most.${of}`, { number: most }) }),
 };
 
-const isMade = (code: FileFlawCode): code is keyof Made => code in MADE;
+const isComposite = (code: FileIssueCode): code is keyof CompositeIssues => code in FORMATTERS;
 
 /** Formats an issue: a sentence for the whole file, a fragment for a cell. */
-export function flawWords(words: Words, { code, params }: FileFlaw): string {
+export function formatFileIssue(words: Translator, { code, params }: FileIssue): string {
   // Each code is paired with its parameters, but TypeScript cannot correlate them across a union.
-  if (isMade(code))
-    return (MADE[code] as (words: Words, params: FileFlaw['params']) => string)(words, params);
-  const say = words.t as (key: string, params: FileFlaw['params']) => string;
-  return say(`imports.wrong.${code satisfies keyof Plain}`, params);
+  if (isComposite(code))
+    return (FORMATTERS[code] as (words: Translator, params: FileIssue['params']) => string)(words, params);
+  const translate = words.t as (key: string, params: FileIssue['params']) => string;
+  return translate(`imports.wrong.${code satisfies keyof SimpleIssues}`, params);
 }
 
 /** Builds the English message and translatable code for an issue. */
-export function said<C extends FileFlawCode>(
-  ...[code, params]: FileFlaws[C] extends None ? [code: C] : [code: C, params: FileFlaws[C]]
-): Required<Said> {
-  const why = { code, params: params ?? {} } as FileFlaw;
-  return { message: flawWords(ENGLISH, why), why };
+export function fileMessage<C extends FileIssueCode>(
+  ...[code, params]: FileIssueParams[C] extends NoParams ? [code: C] : [code: C, params: FileIssueParams[C]]
+): Required<FileMessage> {
+  const why = { code, params: params ?? {} } as FileIssue;
+  return { message: formatFileIssue(ENGLISH, why), why };
 }
 
 /** Converts a zod issue, falling back to zod's own message if it has no code. */
-export function issueSaid(issue: z.core.$ZodIssue): Said {
-  const shape = shapeFlaw(issue);
-  return shape === null ? { message: issue.message } : said('shape', { shape });
+export function zodIssueMessage(issue: z.core.$ZodIssue): FileMessage {
+  const shape = toSchemaIssue(issue);
+  return shape === null ? { message: issue.message } : fileMessage('shape', { shape });
 }

@@ -1,7 +1,7 @@
 /** Types for importing and exporting files from the UI. */
 import { z } from 'zod';
 import type { SingleInput } from '../domain/commands.ts';
-import type { Said } from './file-flaws.ts';
+import type { FileMessage } from './file-flaws.ts';
 import { MAX_FILE_BYTES } from './limits.ts';
 
 /** CSV tables. */
@@ -31,17 +31,17 @@ export const PlanParams = z.object({
  * A position in a file: a line with a column name or number, or a JSON path. With neither, it means the whole
  * file. `character` is the 1-based offset in the line.
  */
-export type FilePlace = Readonly<{
+export type FilePosition = Readonly<{
   line?: number;
   column?: string | number | null;
   character?: number;
   path?: string;
 }>;
-export type FileNote = FilePlace & Said;
-export type FileRow = FilePlace & Readonly<{ id: string }>;
+export type FileNote = FilePosition & FileMessage;
+export type FileRow = FilePosition & Readonly<{ id: string }>;
 
 /** Maximum number of rows or errors listed individually. The rest are only counted. */
-export const TOLD = 500;
+export const MAX_LISTED = 500;
 
 /** Records of a full export that this import skips. Zero counts are omitted. */
 export type Remainder = Readonly<{
@@ -52,7 +52,7 @@ export type Remainder = Readonly<{
 }>;
 
 /** The preview of an import. Nothing changes until `commands` is sent as one batch. */
-export type Planned = Readonly<{
+export type ImportPreview = Readonly<{
   /** The given or detected format, or null if unrecognised. */
   kind: FileKind | null;
   /** Whether the format is unambiguous. */
@@ -99,6 +99,6 @@ export const SaveParams = z.discriminatedUnion('what', [
 ]);
 
 /** The outcome of saving a file. */
-export type Saved = Readonly<
+export type SaveResult = Readonly<
   { outcome: 'saved'; name: string } | { outcome: 'dismissed' } | { outcome: 'failed'; sentence: string }
 >;

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LANGUAGES } from '../words/language.ts';
-import { createWords, ENGLISH } from '../words/words.ts';
+import { createTranslator, ENGLISH } from '../words/words.ts';
 import { type Health, type Member, Mode, NO_SHOP } from './health.ts';
-import { awaited, missing, shopWords } from './health-words.ts';
+import { formatAwaited, unreachableVoters, formatShopHealth } from './health-words.ts';
 
 /** Names that occur in no catalogue text. */
 const NAMES = ['Ωffice', 'Ωorkshop', 'Ωaser', 'Ωuest', 'Ωoft', 'Ωellar', 'Ωard'] as const;
@@ -11,8 +11,8 @@ const NAMES = ['Ωffice', 'Ωorkshop', 'Ωaser', 'Ωuest', 'Ωoft', 'Ωellar', '
 const members = fc
   .array(fc.record({ voter: fc.boolean(), reachable: fc.boolean() }), { maxLength: NAMES.length })
   .map((list) =>
-    list.map(({ voter, reachable }, at): Member => ({
-      ...{ id: String(at), name: NAMES[at] ?? '', self: at === 0, voter, leader: false, reachable },
+    list.map(({ voter, reachable }, index): Member => ({
+      ...{ id: String(index), name: NAMES[index] ?? '', self: index === 0, voter, leader: false, reachable },
       ...{ http: null, link: null, lag: null, pinned: false, leaving: false, diskHangs: false },
     })),
   );
@@ -29,13 +29,13 @@ const healths: fc.Arbitrary<Health> = fc
   })
   .map((fields) => ({ ...NO_SHOP, ...fields }));
 
-const SPOKEN = LANGUAGES.map((language) => createWords({ language, locale: language }));
+const TRANSLATORS = LANGUAGES.map((language) => createTranslator({ language, locale: language }));
 
-describe.each(SPOKEN)("formatShopHealth in $language", (words) => {
+describe.each(TRANSLATORS)("formatShopHealth in $language", (translator) => {
   it("returns a sentence without Raft jargon for any health state", () => {
     fc.assert(
       fc.property(healths, (health) => {
-        const { short, sentence } = shopWords(words, health);
+        const { short, sentence } = formatShopHealth(translator, health);
         expect(short).toMatch(/^\p{Lu}\P{Cc}{2,30}$/u);
         expect(sentence).toMatch(/^\p{Lu}.*\.$/u);
         expect(`${short} ${sentence}`).not.toMatch(
@@ -48,12 +48,12 @@ describe.each(SPOKEN)("formatShopHealth in $language", (words) => {
   it("names exactly the workstations that the shop is waiting for", () => {
     fc.assert(
       fc.property(healths, (health) => {
-        const { sentence } = shopWords(words, health);
+        const { sentence } = formatShopHealth(translator, health);
         const named = NAMES.filter((name) => sentence.includes(name));
         const { mode, contradicted } = health;
         if (mode === 'readingOnly' && !contradicted)
-          expect(named).toEqual(health.waitingFor?.names ?? missing(health));
-        else if (mode === 'readingOnly') expect(named).toEqual(missing(health));
+          expect(named).toEqual(health.waitingFor?.names ?? unreachableVoters(health));
+        else if (mode === 'readingOnly') expect(named).toEqual(unreachableVoters(health));
         else if (mode !== 'degraded') expect(named).toEqual([]);
       }),
     );
@@ -63,15 +63,15 @@ describe.each(SPOKEN)("formatShopHealth in $language", (words) => {
 it("translates every mode into each language", () => {
   for (const mode of Mode.options) {
     const health: Health = { ...NO_SHOP, mode, mayFail: 1 };
-    const told = SPOKEN.map((words) => shopWords(words, health));
-    expect(new Set(told.map(({ short }) => short)).size).toBe(SPOKEN.length);
-    expect(new Set(told.map(({ sentence }) => sentence)).size).toBe(SPOKEN.length);
+    const summaries = TRANSLATORS.map((translator) => formatShopHealth(translator, health));
+    expect(new Set(summaries.map(({ short }) => short)).size).toBe(TRANSLATORS.length);
+    expect(new Set(summaries.map(({ sentence }) => sentence)).size).toBe(TRANSLATORS.length);
   }
 });
 
 it("formatAwaited says whether all or only some workstations are needed", () => {
-  expect(awaited(ENGLISH, { count: 2, names: ['A', 'B'] })).toBe('A and B');
-  expect(awaited(ENGLISH, { count: 1, names: ['A', 'B'] })).toBe('A or B');
-  expect(awaited(ENGLISH, { count: 2, names: ['A', 'B', 'C'] })).toBe('two of A, B and C');
-  expect(awaited(ENGLISH, { count: 6, names: ['A', 'B', 'C', 'D', 'E', 'F', 'G'] })).toMatch(/^6 of /);
+  expect(formatAwaited(ENGLISH, { count: 2, names: ['A', 'B'] })).toBe('A and B');
+  expect(formatAwaited(ENGLISH, { count: 1, names: ['A', 'B'] })).toBe('A or B');
+  expect(formatAwaited(ENGLISH, { count: 2, names: ['A', 'B', 'C'] })).toBe('two of A, B and C');
+  expect(formatAwaited(ENGLISH, { count: 6, names: ['A', 'B', 'C', 'D', 'E', 'F', 'G'] })).toMatch(/^6 of /);
 });

@@ -1,12 +1,12 @@
 /** Formats shop health for every screen and the tray, without Raft jargon. */
-import type { Words } from '../words/words.ts';
-import type { Finding, Health } from './health.ts';
-import { numberWord } from './number-word.ts';
-import { saidWords } from './troubles.ts';
+import type { Translator } from '../words/words.ts';
+import type { HealthWarning, Health } from './health.ts';
+import { spellNumber } from './number-word.ts';
+import { formatErrorReport } from './troubles.ts';
 
 export type Tone = 'good' | 'warn' | 'bad' | 'idle';
 
-export type HealthWords = Readonly<{
+export type HealthSummary = Readonly<{
   tone: Tone;
   /** Two or three words for the header. */
   short: string;
@@ -16,21 +16,21 @@ export type HealthWords = Readonly<{
   urgent: boolean;
 }>;
 
-export function shopWords(words: Words, health: Health): HealthWords {
-  const { t } = words;
+export function formatShopHealth(translator: Translator, health: Health): HealthSummary {
+  const { t } = translator;
   switch (health.mode) {
     case 'well':
       return {
         tone: 'good',
         short: t('health.well'),
-        sentence: t('health.mayFail', { count: health.mayFail, number: numberWord(words, health.mayFail) }),
+        sentence: t('health.mayFail', { count: health.mayFail, number: spellNumber(translator, health.mayFail) }),
         urgent: false,
       };
     case 'degraded':
       return {
         tone: 'warn',
         short: t('health.degraded'),
-        sentence: nothingToSpare(words, health),
+        sentence: formatDegraded(translator, health),
         urgent: false,
       };
     case 'alone':
@@ -39,7 +39,7 @@ export function shopWords(words: Words, health: Health): HealthWords {
       return {
         tone: 'bad',
         short: t('health.readingOnly'),
-        sentence: readingOnly(words, health),
+        sentence: formatReadOnly(translator, health),
         urgent: true,
       };
     case 'starting':
@@ -54,22 +54,22 @@ export function shopWords(words: Words, health: Health): HealthWords {
   }
 }
 
-export type FindingWords = Readonly<{
+export type HealthWarningText = Readonly<{
   sentence: string;
   /** What the user can do about it. */
   help: string;
 }>;
 
 /** Formats a health warning about this workstation. */
-export function findingWords(words: Words, finding: Finding): FindingWords {
-  const { t, all, span, megabytes } = words;
-  const { code } = finding;
+export function formatHealthWarning(translator: Translator, warning: HealthWarning): HealthWarningText {
+  const { t, all, span, megabytes } = translator;
+  const { code } = warning;
   const help = t(`health.findings.${code}Help`);
   switch (code) {
     case 'records':
       return {
         sentence: t('health.findings.records', {
-          what: saidWords(words, { message: finding.what, why: finding.trouble }),
+          what: formatErrorReport(translator, { message: warning.what, why: warning.trouble }),
         }),
         help,
       };
@@ -77,21 +77,21 @@ export function findingWords(words: Words, finding: Finding): FindingWords {
     case 'lanOff':
       return {
         sentence: t(`health.findings.${code}`, {
-          why: saidWords(words, { message: finding.why, why: finding.trouble }),
+          why: formatErrorReport(translator, { message: warning.why, why: warning.trouble }),
         }),
         help,
       };
     case 'unreachable':
-      return { sentence: t('health.findings.unreachable', { port: String(finding.port) }), help };
+      return { sentence: t('health.findings.unreachable', { port: String(warning.port) }), help };
     case 'clock':
-      return { sentence: t('health.findings.clock', { name: finding.name, span: span(finding.ms) }), help };
+      return { sentence: t('health.findings.clock', { name: warning.name, span: span(warning.ms) }), help };
     case 'older':
     case 'ownOlder':
     case 'lostChanges':
     case 'disksHang':
-      return { sentence: t(`health.findings.${code}`, { names: all(finding.names) }), help };
+      return { sentence: t(`health.findings.${code}`, { names: all(warning.names) }), help };
     case 'diskLow':
-      return { sentence: t('health.findings.diskLow', { free: megabytes(finding.freeBytes) }), help };
+      return { sentence: t('health.findings.diskLow', { free: megabytes(warning.freeBytes) }), help };
     case 'diskHangs':
     case 'behind':
     case 'folderGone':
@@ -103,65 +103,65 @@ export function findingWords(words: Words, finding: Finding): FindingWords {
 /**
  * Names the workstations that must come back online to restore the shop. Returns null if that would not help.
  */
-export function whoHelps(words: Words, health: Health): string | null {
+export function formatNeededWorkstations(translator: Translator, health: Health): string | null {
   const { mode, waitingFor } = health;
   if (mode === 'readingOnly' && waitingFor !== null && waitingFor.names.length > 0)
-    return awaited(words, waitingFor);
-  const silent = missing(health);
+    return formatAwaited(translator, waitingFor);
+  const unreachable = unreachableVoters(health);
   const helps = mode === 'degraded' || health.contradicted;
-  return helps && silent.length > 0 ? words.all(silent) : null;
+  return helps && unreachable.length > 0 ? translator.all(unreachable) : null;
 }
 
-export const hasFinding = ({ findings }: Health, code: Finding['code']): boolean =>
-  findings.some((finding) => finding.code === code);
+export const hasWarning = ({ findings }: Health, code: HealthWarning['code']): boolean =>
+  findings.some((warning) => warning.code === code);
 
 /** Names of members that are reachable but cannot help commit writes. */
-export const unhelpful = ({ findings }: Health): readonly string[] =>
-  findings.flatMap((one) => (one.code === 'lostChanges' || one.code === 'disksHang' ? one.names : []));
+export const impairedMembers = ({ findings }: Health): readonly string[] =>
+  findings.flatMap((warning) => (warning.code === 'lostChanges' || warning.code === 'disksHang' ? warning.names : []));
 
 /** Names of the voters that this workstation cannot reach. */
-export function missing({ members }: Health): readonly string[] {
+export function unreachableVoters({ members }: Health): readonly string[] {
   return members.filter((member) => member.voter && !member.reachable).map((member) => member.name);
 }
 
 /** Formats the workstations needed before writes can resume: `Laser-PC`, `two of A, B and C`. */
-export function awaited(words: Words, { count, names }: NonNullable<Health['waitingFor']>): string {
-  if (count >= names.length) return words.all(names);
-  if (count === 1) return words.either(names);
-  return words.t('health.someOf', { number: numberWord(words, count), names: words.all(names) });
+export function formatAwaited(translator: Translator, { count, names }: NonNullable<Health['waitingFor']>): string {
+  if (count >= names.length) return translator.all(names);
+  if (count === 1) return translator.either(names);
+  return translator.t('health.someOf', { number: spellNumber(translator, count), names: translator.all(names) });
 }
 
-function nothingToSpare({ t, all }: Words, health: Health): string {
-  const silent = missing(health);
+function formatDegraded({ t, all }: Translator, health: Health): string {
+  const unreachable = unreachableVoters(health);
   const voters = health.members.filter(({ voter }) => voter);
   const [only] = voters;
   if (only !== undefined && voters.length === 1 && health.members.length > 1)
     return t('health.changesNeed', { name: only.name });
   const reached = voters.filter(({ reachable }) => reachable).map(({ name }) => name);
-  const running = all(reached.filter((name) => !unhelpful(health).includes(name)));
-  return silent.length === 0
+  const running = all(reached.filter((name) => !impairedMembers(health).includes(name)));
+  return unreachable.length === 0
     ? t('health.everyOne', { running })
-    : t('health.untilBack', { running, names: all(silent) });
+    : t('health.untilBack', { running, names: all(unreachable) });
 }
 
 /** When states diverge, the one held by the majority wins. */
-function whoDecides({ t, all }: Words, health: Health): string {
-  const silent = missing(health);
-  return silent.length === 0 ? t('health.nobodyTells') : t('health.switchOnToTell', { names: all(silent) });
+function formatTieBreakers({ t, all }: Translator, health: Health): string {
+  const unreachable = unreachableVoters(health);
+  return unreachable.length === 0 ? t('health.nobodyTells') : t('health.switchOnToTell', { names: all(unreachable) });
 }
 
 /** Omits staleness, which is shown separately because it grows between updates. */
-function readingOnly(words: Words, health: Health): string {
+function formatReadOnly(translator: Translator, health: Health): string {
   const { waitingFor } = health;
-  if (hasFinding(health, 'forked')) return words.t('health.forked');
-  if (hasFinding(health, 'diskHangs')) return words.t('health.diskHangs');
-  if (hasFinding(health, 'behind')) return words.t('health.behind');
-  if (health.contradicted) return words.t('health.contradicted', { decides: whoDecides(words, health) });
+  if (hasWarning(health, 'forked')) return translator.t('health.forked');
+  if (hasWarning(health, 'diskHangs')) return translator.t('health.diskHangs');
+  if (hasWarning(health, 'behind')) return translator.t('health.behind');
+  if (health.contradicted) return translator.t('health.contradicted', { decides: formatTieBreakers(translator, health) });
   if (waitingFor !== null && waitingFor.names.length > 0)
-    return words.t('health.waitingFor', { names: awaited(words, waitingFor) });
+    return translator.t('health.waitingFor', { names: formatAwaited(translator, waitingFor) });
   // A majority is reachable, but may be following a leader that this workstation cannot reach.
-  if (waitingFor === null && missing(health).length > 0)
-    return words.t('health.outOfReach', { names: words.all(missing(health)) });
-  if (waitingFor === null || unhelpful(health).length === 0) return words.t('health.finding');
-  return words.t(hasFinding(health, 'lostChanges') ? 'health.tooFew' : 'health.tooFewDisks');
+  if (waitingFor === null && unreachableVoters(health).length > 0)
+    return translator.t('health.outOfReach', { names: translator.all(unreachableVoters(health)) });
+  if (waitingFor === null || impairedMembers(health).length === 0) return translator.t('health.finding');
+  return translator.t(hasWarning(health, 'lostChanges') ? 'health.tooFew' : 'health.tooFewDisks');
 }

@@ -1,7 +1,7 @@
 /** Shop health, as reported by the UI, the tray and the status endpoints. */
 import { z } from 'zod';
-import { CodedBeside } from './coded.ts';
-import { Lobby, Membership } from './membership.ts';
+import { OptionalMessageCode } from './coded.ts';
+import { UnjoinedState, Membership } from './membership.ts';
 
 /**
  * - `well`: at least one voter may fail.
@@ -36,11 +36,11 @@ export const Member = z.object({
 export type Member = z.infer<typeof Member>;
 
 /** A warning about this workstation, displayed with `formatHealthWarning`. */
-export const Finding = z.discriminatedUnion('code', [
+export const HealthWarning = z.discriminatedUnion('code', [
   /** Damaged data was found at startup. `what` is an English sentence and `trouble` its translatable code. */
-  z.object({ code: z.literal('records'), what: z.string(), trouble: CodedBeside }),
+  z.object({ code: z.literal('records'), what: z.string(), trouble: OptionalMessageCode }),
   /** The local or LAN HTTP port could not be opened. `why` is an English sentence. */
-  z.object({ code: z.enum(['restOff', 'lanOff']), why: z.string(), trouble: CodedBeside }),
+  z.object({ code: z.enum(['restOff', 'lanOff']), why: z.string(), trouble: OptionalMessageCode }),
   /** No peer can connect to this port. */
   z.object({ code: z.literal('unreachable'), port: z.number() }),
   /** The local clock differs from the named workstation's by `ms`. */
@@ -62,11 +62,11 @@ export const Finding = z.discriminatedUnion('code', [
   /** The named members are `forked`. */
   z.object({ code: z.literal('lostChanges'), names: z.array(z.string()) }),
 ]);
-export type Finding = z.infer<typeof Finding>;
+export type HealthWarning = z.infer<typeof HealthWarning>;
 
 /** Latency over the last minute, or null if there were no samples. */
-export const Times = z.object({ medianMs: z.number(), worstMs: z.number() }).nullable();
-export type Times = z.infer<typeof Times>;
+export const Latency = z.object({ medianMs: z.number(), worstMs: z.number() }).nullable();
+export type Latency = z.infer<typeof Latency>;
 
 export const Health = z.object({
   mode: Mode,
@@ -81,11 +81,11 @@ export const Health = z.object({
   /** Milliseconds since this workstation was last known to be up to date; 0 while it is. */
   staleMs: z.number(),
   /** Warnings about this workstation's disk, ports or clock. */
-  findings: z.array(Finding),
+  findings: z.array(HealthWarning),
   /** Join requests and pending membership changes. Null outside a shop. */
   membership: Membership.nullable(),
   /** Onboarding state. Null once in a shop. */
-  lobby: Lobby.nullable(),
+  lobby: UnjoinedState.nullable(),
   /** Raft internals, shown only under Details. */
   details: z.object({
     node: z.string(),
@@ -103,9 +103,9 @@ export const Health = z.object({
     /** Latencies over the last minute. */
     quickness: z.object({
       /** Writes submitted to this workstation, from request to response. */
-      write: Times,
+      write: Latency,
       /** Disk writes, including fdatasync. */
-      disk: Times,
+      disk: Latency,
       /** Maximum event loop delay. */
       delayMs: z.number(),
     }),

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { FilePlace } from './files.ts';
-import { errorCount, problemErrors } from './imports.ts';
+import type { FilePosition } from './files.ts';
+import { formatErrorCount, problemErrors } from './imports.ts';
 
-type Told = ReturnType<typeof problemErrors>[number];
+type ProblemError = ReturnType<typeof problemErrors>[number];
 
 describe("import errors", () => {
-  it.each<[string, FilePlace, Omit<Told, 'message'>]>([
+  it.each<[string, FilePosition, Omit<ProblemError, 'message'>]>([
     [
       'in a cell',
       { line: 3, column: 'Hex', character: 12 },
@@ -19,11 +19,11 @@ describe("import errors", () => {
     ['in a row', { line: 5, column: null, character: 1 }, { path: 'line 5', line: 5, character: 1 }],
     ['in a record', { path: '[3].density' }, { path: '[3].density' }],
     ['in the whole file', {}, { path: '' }],
-  ])("reports the position of an error %s", (_what, place, told) => {
-    expect(problemErrors([{ ...place, message: 'x' }])).toEqual([{ message: 'x', ...told }]);
+  ])("reports the position of an error %s", (_what, position, expected) => {
+    expect(problemErrors([{ ...position, message: 'x' }])).toEqual([{ message: 'x', ...expected }]);
   });
 
   it("pluralises the error count", () => {
-    expect([errorCount(1), errorCount(2)]).toEqual(['the file has one error', 'the file has 2 errors']);
+    expect([formatErrorCount(1), formatErrorCount(2)]).toEqual(['the file has one error', 'the file has 2 errors']);
   });
 });

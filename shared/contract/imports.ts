@@ -1,9 +1,9 @@
 /** Response schema for `/api/v2/import`. */
 import { z } from 'zod';
-import { FILE_KINDS, type FileNote, TOLD } from './files.ts';
+import { FILE_KINDS, type FileNote, MAX_LISTED } from './files.ts';
 import type { Problem } from './problem.ts';
 
-const place = {
+const position = {
   line: z.int().optional(),
   /** The column name, or an offset in the line if the position is outside any column. */
   column: z.union([z.string(), z.number()]).nullish(),
@@ -13,18 +13,18 @@ const place = {
   path: z.string().optional(),
 };
 /** `generated`: the id shown by a dry run may differ from the one finally assigned. */
-const Row = z.object({ ...place, id: z.string(), generated: z.boolean().optional() });
-const Note = z.object({ ...place, message: z.string() });
+const Row = z.object({ ...position, id: z.string(), generated: z.boolean().optional() });
+const Note = z.object({ ...position, message: z.string() });
 const count = z.int().nonnegative();
 
-export const ImportAnswer = z.object({
+export const ImportResponse = z.object({
   kind: z.enum(FILE_KINDS).meta({ description: 'The kind of file, as given or detected.' }),
   applied: z.boolean(),
   counts: z.object({ creates: count, changes: count, same: count, errors: count, warnings: count }),
-  creates: z.array(Row).max(TOLD).meta({ description: 'The records created. Long lists are truncated.' }),
-  changes: z.array(Row).max(TOLD),
-  errors: z.array(Note).max(TOLD),
-  warnings: z.array(Note).max(TOLD),
+  creates: z.array(Row).max(MAX_LISTED).meta({ description: 'The records created. Long lists are truncated.' }),
+  changes: z.array(Row).max(MAX_LISTED),
+  errors: z.array(Note).max(MAX_LISTED),
+  warnings: z.array(Note).max(MAX_LISTED),
   ignored: z.array(z.string()).meta({ description: 'Column headers that were not recognised.' }),
   left: count.optional().meta({
     description: 'Full exports only: records still to import. Send the file again with a new key.',
@@ -33,7 +33,7 @@ export const ImportAnswer = z.object({
     .optional()
     .meta({ description: 'Full exports only: rejected records. See `warnings` for the reasons.' }),
 });
-export type ImportAnswer = z.output<typeof ImportAnswer>;
+export type ImportResponse = z.output<typeof ImportResponse>;
 export type ImportRow = z.output<typeof Row>;
 export type ImportNote = z.output<typeof Note>;
 
@@ -43,16 +43,16 @@ type ProblemError = NonNullable<Problem['errors']>[number];
 export function problemErrors(errors: readonly FileNote[]): ProblemError[] {
   return errors.map(({ message, line, column, character, path = '' }) => {
     if (line === undefined) return { path, message };
-    const said = column === undefined || column === null ? '' : String(column);
+    const columnLabel = column === undefined || column === null ? '' : String(column);
     return {
-      ...{ path: said === '' ? `line ${line}` : `line ${line}, ${said}`, message, line },
+      ...{ path: columnLabel === '' ? `line ${line}` : `line ${line}, ${columnLabel}`, message, line },
       // A numeric column is an offset in the line, which `character` already reports.
-      ...(/^\d*$/.test(said) ? {} : { column: said }),
+      ...(/^\d*$/.test(columnLabel) ? {} : { column: columnLabel }),
       ...(character === undefined ? {} : { character }),
     };
   });
 }
 
 /** `the file has one error` */
-export const errorCount = (errors: number) =>
+export const formatErrorCount = (errors: number) =>
   `the file has ${errors === 1 ? 'one error' : `${errors} errors`}`;

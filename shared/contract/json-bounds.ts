@@ -14,27 +14,27 @@ const MAX_KEYS = 50_000;
  * mode.
  */
 const MAX_SHAPES = 10_000;
-const KEYS_OF_A_SHAPE = 128;
+const MAX_KEYS_PER_SHAPE = 128;
 /** Input up to this length parses quickly whatever it contains. */
-const SHORT = 65_536;
+const SAFE_LENGTH = 65_536;
 
 /** A node in a trie of key sequences. */
 type Shape = Map<string, Shape>;
-type Open = { shape: Shape; keys: number };
+type OpenContainer = { shape: Shape; keys: number };
 
 /**
  * Whether the text has too many values or object shapes to parse without stalling. It need not be valid JSON.
  */
 export function hasTooManyValues(text: string): boolean {
-  if (text.length <= SHORT) return false;
-  const keyless: Shape = new Map();
-  const open: Open[] = [];
+  if (text.length <= SAFE_LENGTH) return false;
+  const rootShape: Shape = new Map();
+  const open: OpenContainer[] = [];
   let [containers, separators, shapes, from, to] = [0, 0, 0, 0, 0];
-  for (let at = 0; at < text.length; at += 1) {
-    switch (text.charAt(at)) {
+  for (let index = 0; index < text.length; index += 1) {
+    switch (text.charAt(index)) {
       case '"':
-        from = at;
-        at = to = closingQuote(text, at);
+        from = index;
+        index = to = closingQuote(text, index);
         break;
       case ',':
         if ((separators += 1) > MAX_SEPARATORS) return true;
@@ -42,7 +42,7 @@ export function hasTooManyValues(text: string): boolean {
       case '{':
       case '[':
         if ((containers += 1) > MAX_CONTAINERS) return true;
-        open.push({ shape: keyless, keys: 0 });
+        open.push({ shape: rootShape, keys: 0 });
         break;
       case '}':
       case ']':
@@ -52,7 +52,7 @@ export function hasTooManyValues(text: string): boolean {
         const object = open.at(-1);
         // Invalid JSON, which the parser will reject immediately.
         if (object === undefined || from === to) return false;
-        if (takeKey(object, text.slice(from, to))) shapes += 1;
+        if (addKey(object, text.slice(from, to))) shapes += 1;
         if (shapes > MAX_SHAPES || object.keys > MAX_KEYS) return true;
         from = to;
       }
@@ -62,9 +62,9 @@ export function hasTooManyValues(text: string): boolean {
 }
 
 /** @returns whether the key creates a new shape */
-function takeKey(object: Open, key: string): boolean {
+function addKey(object: OpenContainer, key: string): boolean {
   object.keys += 1;
-  if (object.keys > KEYS_OF_A_SHAPE) return false;
+  if (object.keys > MAX_KEYS_PER_SHAPE) return false;
   const known = object.shape.get(key);
   const shape: Shape = known ?? new Map<string, Shape>();
   if (known === undefined) object.shape.set(key, shape);
@@ -77,10 +77,10 @@ function takeKey(object: Open, key: string): boolean {
  * unterminated.
  */
 function closingQuote(text: string, start: number): number {
-  for (let at = text.indexOf('"', start + 1); at >= 0; at = text.indexOf('"', at + 1)) {
+  for (let index = text.indexOf('"', start + 1); index >= 0; index = text.indexOf('"', index + 1)) {
     let backslashes = 0;
-    while (text[at - 1 - backslashes] === '\\') backslashes += 1;
-    if (backslashes % 2 === 0) return at;
+    while (text[index - 1 - backslashes] === '\\') backslashes += 1;
+    if (backslashes % 2 === 0) return index;
   }
   return text.length;
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ENGLISH } from '../words/words.ts';
-import { type Reason, reasonWords } from './membership-reasons.ts';
+import { type Reason, formatReason } from './membership-reasons.ts';
 
 const S = 1_000;
 const cases: readonly (readonly [string, Reason])[] = [
@@ -36,8 +36,8 @@ const cases: readonly (readonly [string, Reason])[] = [
 ];
 
 describe("formatReason", () => {
-  it.each(cases)('%s', (words, reason) => {
-    expect(reasonWords(ENGLISH, reason)).toBe(words);
+  it.each(cases)('%s', (expected, reason) => {
+    expect(formatReason(ENGLISH, reason)).toBe(expected);
   });
 
   it.each([
@@ -47,11 +47,11 @@ describe("formatReason", () => {
     [7_199, '1 h'],
     [47 * 3_600, '47 h'],
     [72 * 3_600, '3 days'],
-  ])("formats %d s as %s", (seconds, words) => {
+  ])("formats %d s as %s", (seconds, expected) => {
     const why = { kind: 'silent', forMs: seconds * S } as const;
-    const sentence = reasonWords(ENGLISH, { kind: 'noSubstitute', who: 'A', why });
+    const sentence = formatReason(ENGLISH, { kind: 'noSubstitute', who: 'A', why });
     expect(sentence).toBe(
-      `A keeps its role, though it has been offline for ${words}: no replacement is ready`,
+      `A keeps its role, though it has been offline for ${expected}: no replacement is ready`,
     );
   });
 });

@@ -1,22 +1,22 @@
 /** Reasons why the voter set changed or cannot change, and their user-facing text. */
 import { z } from 'zod';
-import type { Words } from '../words/words.ts';
-import { numberWord } from './number-word.ts';
+import type { Translator } from '../words/words.ts';
+import { spellNumber } from './number-word.ts';
 
 const Name = z.string();
 const Names = z.array(Name).readonly();
 
 /** Why a voter should be replaced. */
-export const Why = z.discriminatedUnion('kind', [
+export const Absence = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('silent'), forMs: z.number() }),
   z.object({ kind: z.literal('quitting') }),
   z.object({ kind: z.literal('leaving') }),
 ]);
-export type Why = Readonly<z.infer<typeof Why>>;
+export type Absence = Readonly<z.infer<typeof Absence>>;
 
 /** Members are identified by name. */
 export const Reason = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('swapped'), out: Name, in: Name, why: Why }),
+  z.object({ kind: z.literal('swapped'), out: Name, in: Name, why: Absence }),
   /** The voter set grew. `all` is the new set. */
   z.object({ kind: z.literal('promoted'), who: Names, all: Names }),
   /** The voter set shrank because a removed voter had no replacement. */
@@ -26,7 +26,7 @@ export const Reason = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('dismissed'), who: Names }),
   /** The remaining kinds describe blocked changes. */
   z.object({ kind: z.literal('alone'), who: Name }),
-  z.object({ kind: z.literal('noSubstitute'), who: Name, why: Why }),
+  z.object({ kind: z.literal('noSubstitute'), who: Name, why: Absence }),
   /** There will be no quorum once this member is gone. */
   z.object({ kind: z.literal('readingOnly'), who: Name, needed: z.number(), of: Names }),
   z.object({ kind: z.literal('removalWaits'), who: Names, needed: z.number(), of: Names }),
@@ -36,14 +36,14 @@ export const Reason = z.discriminatedUnion('kind', [
 export type Reason = Readonly<z.infer<typeof Reason>>;
 
 /** Returns one sentence without a full stop. */
-export function reasonWords(words: Words, reason: Reason): string {
-  const { t, all } = words;
+export function formatReason(translator: Translator, reason: Reason): string {
+  const { t, all } = translator;
   switch (reason.kind) {
     case 'swapped':
       return t('membership.reasons.swapped', {
         in: reason.in,
         out: reason.out,
-        why: absenceWords(words, 'why', reason.why),
+        why: formatAbsence(translator, 'why', reason.why),
       });
     case 'promoted':
       return t('membership.reasons.promoted', {
@@ -65,17 +65,17 @@ export function reasonWords(words: Words, reason: Reason): string {
     case 'noSubstitute':
       return t('membership.reasons.noSubstitute', {
         who: reason.who,
-        why: absenceWords(words, 'still', reason.why),
+        why: formatAbsence(translator, 'still', reason.why),
       });
     case 'readingOnly':
       return t('membership.reasons.readingOnly', {
         who: reason.who,
-        on: someOn(words, reason.needed, reason.of),
+        on: formatQuorum(translator, reason.needed, reason.of),
       });
     case 'removalWaits':
       return t('membership.reasons.removalWaits', {
         who: all(reason.who),
-        on: someOn(words, reason.needed, reason.of),
+        on: formatQuorum(translator, reason.needed, reason.of),
         count: reason.who.length,
       });
     case 'upgrade':
@@ -84,17 +84,17 @@ export function reasonWords(words: Words, reason: Reason): string {
 }
 
 /** @param variant `why` follows a colon; `still` describes a member that remains a voter */
-function absenceWords(words: Words, as: 'why' | 'still', why: Why): string {
+function formatAbsence(translator: Translator, variant: 'why' | 'still', why: Absence): string {
   if (why.kind === 'silent')
-    return words.t(`membership.reasons.${as}.silent`, { time: duration(words, why.forMs) });
-  return words.t(`membership.reasons.${as}.${why.kind}`);
+    return translator.t(`membership.reasons.${variant}.silent`, { time: formatDuration(translator, why.forMs) });
+  return translator.t(`membership.reasons.${variant}.${why.kind}`);
 }
 
 /**
  * Rounds down to the largest unit: 70 s is 1 min. `Translator.span` does not suit: it is nominative (German
  * needs "seit drei Tagen") and shows minutes with hours, so the reason would change every minute.
  */
-function duration({ t }: Words, ms: number): string {
+function formatDuration({ t }: Translator, ms: number): string {
   const seconds = Math.floor(ms / 1_000);
   if (seconds < 60) return t('membership.reasons.time.seconds', { number: seconds });
   const minutes = Math.floor(seconds / 60);
@@ -106,11 +106,11 @@ function duration({ t }: Words, ms: number): string {
 }
 
 /** Returns "A and B are on" if all are needed, otherwise "two of A, B, C are on". */
-function someOn(words: Words, needed: number, names: readonly string[]): string {
-  const { t, all } = words;
+function formatQuorum(translator: Translator, needed: number, names: readonly string[]): string {
+  const { t, all } = translator;
   if (needed >= names.length) return t('membership.reasons.on', { names: all(names), count: names.length });
   return t('membership.reasons.someOn', {
-    number: numberWord(words, needed),
+    number: spellNumber(translator, needed),
     names: names.join(', '),
     count: needed,
   });

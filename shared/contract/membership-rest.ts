@@ -7,23 +7,23 @@ import { Health } from './health.ts';
 import { Membership } from './membership.ts';
 
 /** Reasons are English sentences, like all API text. */
-const Told = Membership.extend({ reasons: z.array(z.string()) });
+const RestMembership = Membership.extend({ reasons: z.array(z.string()) });
 
-export const MembershipAnswer = Health.pick({
+export const MembershipResponse = Health.pick({
   mode: true,
   shop: true,
   members: true,
   waitingFor: true,
   lobby: true,
-}).extend({ membership: Told.nullable() });
-export type MembershipAnswer = z.infer<typeof MembershipAnswer>;
+}).extend({ membership: RestMembership.nullable() });
+export type MembershipResponse = z.infer<typeof MembershipResponse>;
 
 /** Extracts the membership fields from a health report. */
-export function membershipAnswer(health: Health): MembershipAnswer {
+export function toMembershipResponse(health: Health): MembershipResponse {
   const { mode, shop, members, waitingFor, membership, lobby } = health;
-  const told = membership && {
+  const restMembership = membership && {
     ...membership,
     reasons: membership.reasons.map(({ sentence }) => sentence),
   };
-  return { mode, shop, members, waitingFor, membership: told, lobby };
+  return { mode, shop, members, waitingFor, membership: restMembership, lobby };
 }

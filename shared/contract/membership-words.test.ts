@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import { CATALOGUE } from '../words/catalogue.ts';
-import { createWords, ENGLISH } from '../words/words.ts';
+import { createTranslator, ENGLISH } from '../words/words.ts';
 import type { Reason } from './membership-reasons.ts';
 import {
-  type MembershipWhy,
-  type MembershipWhyCode,
-  membershipWords,
-  memberSaid,
-  saidOf,
+  type MembershipDetail,
+  type MembershipDetailCode,
+  formatMembershipMessage,
+  membershipMessage,
+  toMembershipMessage,
 } from './membership-words.ts';
-import { trouble } from './troubles.ts';
+import { errorDetail } from './troubles.ts';
 
-const GERMAN = createWords({ language: 'de', locale: 'de' });
+const GERMAN = createTranslator({ language: 'de', locale: 'de' });
 const NAMES = ['Office', 'CNC-PC', 'Laser'];
 const id = { id: 'node-7' };
 const name = { name: 'Büro (alt)' };
 const shop = { shop: 'Nordseite' };
 
 /** One example per code. Adding a code without one is a type error. */
-const EXAMPLES: { readonly [C in MembershipWhyCode]: Extract<MembershipWhy, { code: C }> } = {
+const EXAMPLES: { readonly [C in MembershipDetailCode]: Extract<MembershipDetail, { code: C }> } = {
   noRequest: { code: 'noRequest', params: {} },
   inShop: { code: 'inShop', params: {} },
   itself: { code: 'itself', params: {} },
@@ -56,7 +56,7 @@ const EXAMPLES: { readonly [C in MembershipWhyCode]: Extract<MembershipWhy, { co
   nobody: { code: 'nobody', params: { address: '192.168.1.7:7100', why: 'late' } },
   answers: { code: 'answers', params: shop },
   gettingIn: { code: 'gettingIn', params: { ...shop, why: { code: 'cut', params: {} } } },
-  trouble: { code: 'trouble', params: { trouble: trouble('notAKeyFile', { path: 'shop.key' }) } },
+  trouble: { code: 'trouble', params: { trouble: errorDetail('notAKeyFile', { path: 'shop.key' }) } },
   ended: { code: 'ended', params: { why: 'copy' } },
   reason: { code: 'reason', params: { reason: { kind: 'dismissed', who: ['CNC-PC'] } } },
 };
@@ -77,7 +77,7 @@ const JOINING = Object.keys(
   CATALOGUE.en.membership.joining,
 ) as (keyof typeof CATALOGUE.en.membership.joining)[];
 
-const ALL: readonly MembershipWhy[] = [
+const ALL: readonly MembershipDetail[] = [
   ...Object.values(EXAMPLES),
   ...Object.values(REASONS).map((reason) => ({ code: 'reason', params: { reason } }) as const),
   ...JOINING.flatMap((code) =>
@@ -90,37 +90,37 @@ const ALL: readonly MembershipWhy[] = [
 
 describe("formatMembershipMessage", () => {
   it.each(ALL)("renders completely in English and German: $code $params", (why) => {
-    const said = saidOf(why);
-    const german = membershipWords(GERMAN, said);
-    expect(membershipWords(ENGLISH, said)).toBe(said.sentence);
-    expect(german).not.toBe(said.sentence);
-    for (const text of [said.sentence, german]) expect(text).not.toMatch(/\{\{|membership\.|undefined|null/);
+    const message = toMembershipMessage(why);
+    const german = formatMembershipMessage(GERMAN, message);
+    expect(formatMembershipMessage(ENGLISH, message)).toBe(message.sentence);
+    expect(german).not.toBe(message.sentence);
+    for (const text of [message.sentence, german]) expect(text).not.toMatch(/\{\{|membership\.|undefined|null/);
     expect(german).not.toMatch(/\b(the|of|is|and|until|workstation)\b/);
   });
 
   it("interpolates parameters", () => {
-    expect(membershipWords(GERMAN, memberSaid('nameTaken', name))).toBe(
+    expect(formatMembershipMessage(GERMAN, membershipMessage('nameTaken', name))).toBe(
       'Ein anderer Arbeitsplatz heißt schon „Büro (alt)“.',
     );
-    expect(membershipWords(GERMAN, memberSaid('reason', { reason: REASONS.promoted }))).toBe(
+    expect(formatMembershipMessage(GERMAN, membershipMessage('reason', { reason: REASONS.promoted }))).toBe(
       'Office, CNC-PC und Laser bestätigen Änderungen: CNC-PC und Laser sind auf dem neuesten Stand und stabil',
     );
-    expect(membershipWords(GERMAN, memberSaid('gettingIn', { shop: null, why: EXAMPLES.cut }))).toBe(
+    expect(formatMembershipMessage(GERMAN, membershipMessage('gettingIn', { shop: null, why: EXAMPLES.cut }))).toBe(
       'Warten auf den Beitritt zu der Werkstatt. Das Ende oder ein Teil der Einladung fehlt: ganz kopieren.',
     );
   });
 
   it("gives the same message after a JSON round trip", () => {
     for (const why of ALL) {
-      const said = saidOf(JSON.parse(JSON.stringify(why)) as MembershipWhy);
-      expect(said).toEqual(saidOf(why));
+      const message = toMembershipMessage(JSON.parse(JSON.stringify(why)) as MembershipDetail);
+      expect(message).toEqual(toMembershipMessage(why));
     }
   });
 
   it("falls back to the sentence if the code is missing or unknown", () => {
-    expect(membershipWords(GERMAN, { sentence: 'Something else.' })).toBe('Something else.');
-    const why = JSON.parse('{"code":"else","params":{}}') as MembershipWhy;
-    expect(membershipWords(GERMAN, { sentence: 'Something else.', why })).toBe('Something else.');
+    expect(formatMembershipMessage(GERMAN, { sentence: 'Something else.' })).toBe('Something else.');
+    const why = JSON.parse('{"code":"else","params":{}}') as MembershipDetail;
+    expect(formatMembershipMessage(GERMAN, { sentence: 'Something else.', why })).toBe('Something else.');
   });
 
   it.each([
@@ -157,7 +157,7 @@ describe("formatMembershipMessage", () => {
     ['a composite code without any parameters', '{"code":"answers"}'],
     ['a code that names a catalogue group', '{"code":"joining","params":{}}'],
   ])("falls back to the sentence given %s", (_, sent) => {
-    const why = JSON.parse(sent) as MembershipWhy;
-    expect(membershipWords(GERMAN, { sentence: 'Something else.', why })).toBe('Something else.');
+    const why = JSON.parse(sent) as MembershipDetail;
+    expect(formatMembershipMessage(GERMAN, { sentence: 'Something else.', why })).toBe('Something else.');
   });
 });

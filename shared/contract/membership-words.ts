@@ -5,128 +5,128 @@
 import { z } from 'zod';
 import { en } from '../words/en/index.ts';
 import { ENGLISH } from '../words/words.ts';
-import type { Words } from '../words/words.ts';
-import { blanksOf, Coded } from './coded.ts';
-import { Reason, reasonWords } from './membership-reasons.ts';
-import { KnownTrouble, type Trouble, troubleWords } from './troubles.ts';
+import type { Translator } from '../words/words.ts';
+import { placeholderNames, MessageCode } from './coded.ts';
+import { Reason, formatReason } from './membership-reasons.ts';
+import { KnownErrorDetail, type ErrorDetail, formatErrorDetail } from './troubles.ts';
 
 type Catalogue = typeof en.membership;
-type None = Readonly<Record<string, never>>;
-type Named = Readonly<{ name: string }>;
-type OfId = Readonly<{ id: string }>;
-type AtMost = Readonly<{ max: number }>;
+type NoParams = Readonly<Record<string, never>>;
+type NameParams = Readonly<{ name: string }>;
+type IdParams = Readonly<{ id: string }>;
+type LimitParams = Readonly<{ max: number }>;
 
 /** Why a join was refused. `waitMs` is how long to wait before retrying. */
 export type JoinRefusalCode = keyof Catalogue['joining'];
 export type JoinRefusal = Readonly<{ code: JoinRefusalCode; waitMs?: number | undefined }>;
 
 /** Why joining through an address failed. */
-export type NobodyWhy = keyof Catalogue['nobodyWhy'];
+export type ConnectFailureCode = keyof Catalogue['nobodyWhy'];
 
 /** Messages whose parameters are interpolated directly. */
-type Plain = Readonly<{
+type SimpleMessages = Readonly<{
   /* Failed requests. */
-  noRequest: None;
-  inShop: None;
-  itself: None;
-  nobodyOn: None;
-  notThere: Named & Readonly<{ address: string }>;
-  former: None;
-  notSeen: None;
-  noShop: None;
-  fromDevice: None;
-  notDone: None;
-  internal: None;
-  perhapsDone: None;
-  removedId: OfId;
-  idTaken: OfId;
-  keyTaken: Named;
-  notAMember: OfId;
-  copy: Named;
-  nameTaken: Named;
-  renamedSince: Named;
-  notUndoable: None;
-  lastMember: None;
-  shopFull: AtMost;
-  tooManyInvitations: AtMost;
-  unknownInvitation: None;
-  invitationExpired: None;
-  invitationUsedUp: None;
-  staleAuthority: None;
+  noRequest: NoParams;
+  inShop: NoParams;
+  itself: NoParams;
+  nobodyOn: NoParams;
+  notThere: NameParams & Readonly<{ address: string }>;
+  former: NoParams;
+  notSeen: NoParams;
+  noShop: NoParams;
+  fromDevice: NoParams;
+  notDone: NoParams;
+  internal: NoParams;
+  perhapsDone: NoParams;
+  removedId: IdParams;
+  idTaken: IdParams;
+  keyTaken: NameParams;
+  notAMember: IdParams;
+  copy: NameParams;
+  nameTaken: NameParams;
+  renamedSince: NameParams;
+  notUndoable: NoParams;
+  lastMember: NoParams;
+  shopFull: LimitParams;
+  tooManyInvitations: LimitParams;
+  unknownInvitation: NoParams;
+  invitationExpired: NoParams;
+  invitationUsedUp: NoParams;
+  staleAuthority: NoParams;
   /* Invalid invitation text. */
-  cut: None;
-  mistyped: None;
-  newer: None;
-  notAnInvitation: None;
+  cut: NoParams;
+  mistyped: NoParams;
+  newer: NoParams;
+  notAnInvitation: NoParams;
   /* Join progress. */
   asking: Readonly<{ addresses: string }>;
-  outOfSight: None;
+  outOfSight: NoParams;
 }>;
 
 /** Messages that nest other messages. `shop` is null if its name is unknown. */
-type Made = Readonly<{
+type CompositeMessages = Readonly<{
   notLetIn: Readonly<{ refusal: JoinRefusal }>;
-  nobody: Readonly<{ address: string; why: NobodyWhy }>;
+  nobody: Readonly<{ address: string; why: ConnectFailureCode }>;
   answers: Readonly<{ shop: string | null }>;
-  gettingIn: Readonly<{ shop: string | null; why: MembershipWhy }>;
+  gettingIn: Readonly<{ shop: string | null; why: MembershipDetail }>;
   /** A local system error. */
-  trouble: Readonly<{ trouble: Trouble }>;
+  trouble: Readonly<{ trouble: ErrorDetail }>;
   ended: Readonly<{ why: keyof Catalogue['ended'] }>;
   reason: Readonly<{ reason: Reason }>;
 }>;
 
-export type MembershipWhys = Plain & Made;
-export type MembershipWhyCode = keyof MembershipWhys;
-export type MembershipWhy = {
-  [C in MembershipWhyCode]: Readonly<{ code: C; params: MembershipWhys[C] }>;
-}[MembershipWhyCode];
+export type MembershipDetailParams = SimpleMessages & CompositeMessages;
+export type MembershipDetailCode = keyof MembershipDetailParams;
+export type MembershipDetail = {
+  [C in MembershipDetailCode]: Readonly<{ code: C; params: MembershipDetailParams[C] }>;
+}[MembershipDetailCode];
 
 /**
  * An English sentence with its translatable code. The sentence is the fallback if `why` is missing or comes
  * from a newer version.
  */
-export type MembershipSaid = Readonly<{ sentence: string; why?: Coded | undefined }>;
+export type MembershipMessage = Readonly<{ sentence: string; why?: MessageCode | undefined }>;
 
 /** A message created by this process, so its code is known. */
-export type MembershipSaidHere = Readonly<{ sentence: string; why: MembershipWhy }>;
+export type LocalMembershipMessage = Readonly<{ sentence: string; why: MembershipDetail }>;
 
-type Say<C extends keyof Made> = (words: Words, params: Made[C]) => string;
+type Formatter<C extends keyof CompositeMessages> = (translator: Translator, params: CompositeMessages[C]) => string;
 
-const MADE: { readonly [C in keyof Made]: Say<C> } = {
-  notLetIn: (words, { refusal: { code, waitMs } }) =>
-    words.t(`membership.joining.${code}`, { wait: waitWords(words, waitMs ?? 60_000) }),
+const FORMATTERS: { readonly [C in keyof CompositeMessages]: Formatter<C> } = {
+  notLetIn: (translator, { refusal: { code, waitMs } }) =>
+    translator.t(`membership.joining.${code}`, { wait: formatWait(translator, waitMs ?? 60_000) }),
   nobody: ({ t }, { address, why }) =>
     t('membership.nobody', { address, why: t(`membership.nobodyWhy.${why}`) }),
-  answers: (words, { shop }) => words.t('membership.answers', { shop: shopNameWords(words, shop) }),
-  gettingIn: (words, { shop, why }) =>
-    words.t('membership.gettingIn', { shop: shopNameWords(words, shop), why: whyWords(words, why) }),
-  trouble: (words, { trouble }) => troubleWords(words, trouble),
+  answers: (translator, { shop }) => translator.t('membership.answers', { shop: formatShopName(translator, shop) }),
+  gettingIn: (translator, { shop, why }) =>
+    translator.t('membership.gettingIn', { shop: formatShopName(translator, shop), why: formatDetail(translator, why) }),
+  trouble: (translator, { trouble }) => formatErrorDetail(translator, trouble),
   ended: ({ t }, { why }) => t(`membership.ended.${why}`),
-  reason: (words, { reason }) => reasonWords(words, reason),
+  reason: (translator, { reason }) => formatReason(translator, reason),
 };
 
-const isMade = (code: MembershipWhyCode): code is keyof Made => Object.hasOwn(MADE, code);
+const isComposite = (code: MembershipDetailCode): code is keyof CompositeMessages => Object.hasOwn(FORMATTERS, code);
 
-function whyWords(words: Words, { code, params }: MembershipWhy): string {
+function formatDetail(translator: Translator, { code, params }: MembershipDetail): string {
   // Each code is paired with its parameters, but TypeScript cannot correlate them across a union.
-  if (isMade(code))
-    return (MADE[code] as (words: Words, params: MembershipWhy['params']) => string)(words, params);
-  const say = words.t as (key: string, params: MembershipWhy['params']) => string;
-  return say(`membership.${code satisfies keyof Plain}`, params);
+  if (isComposite(code))
+    return (FORMATTERS[code] as (translator: Translator, params: MembershipDetail['params']) => string)(translator, params);
+  const translate = translator.t as (key: string, params: MembershipDetail['params']) => string;
+  return translate(`membership.${code satisfies keyof SimpleMessages}`, params);
 }
 
 const keysOf = <T extends object>(texts: T) => z.enum(Object.keys(texts) as (keyof T & string)[]);
-const Fill = z.union([z.string(), z.number()]);
+const PlaceholderValue = z.union([z.string(), z.number()]);
 const Shop = z.string().nullable();
 const Refusal = z.object({ code: keysOf(en.membership.joining), waitMs: z.number().optional() });
 
 /** Validates the parameters of composite messages recursively. */
-const COMPLETE: { readonly [C in keyof Made]: z.ZodType<Made[C]> } = {
+const PARAM_SCHEMAS: { readonly [C in keyof CompositeMessages]: z.ZodType<CompositeMessages[C]> } = {
   notLetIn: z.object({ refusal: Refusal }),
   nobody: z.object({ address: z.string(), why: keysOf(en.membership.nobodyWhy) }),
   answers: z.object({ shop: Shop }),
-  gettingIn: z.object({ shop: Shop, why: z.custom<MembershipWhy>((why) => isKnown(why)) }),
-  trouble: z.object({ trouble: KnownTrouble }),
+  gettingIn: z.object({ shop: Shop, why: z.custom<MembershipDetail>((why) => isKnown(why)) }),
+  trouble: z.object({ trouble: KnownErrorDetail }),
   ended: z.object({ why: keysOf(en.membership.ended) }),
   reason: z.object({ reason: Reason }),
 };
@@ -134,38 +134,38 @@ const COMPLETE: { readonly [C in keyof Made]: z.ZodType<Made[C]> } = {
 /**
  * Whether this version can format the code and all its parameters. The sender may run a different version.
  */
-function isKnown(why: unknown): why is MembershipWhy {
-  const coded = Coded.safeParse(why);
+function isKnown(why: unknown): why is MembershipDetail {
+  const coded = MessageCode.safeParse(why);
   if (!coded.success) return false;
   const { code, params } = coded.data;
-  if (Object.hasOwn(COMPLETE, code)) return COMPLETE[code as keyof Made].safeParse(params).success;
+  if (Object.hasOwn(PARAM_SCHEMAS, code)) return PARAM_SCHEMAS[code as keyof CompositeMessages].safeParse(params).success;
   if (!Object.hasOwn(en.membership, code)) return false;
   const text: unknown = en.membership[code as keyof Catalogue];
-  return typeof text === 'string' && blanksOf(text).every((name) => Fill.safeParse(params[name]).success);
+  return typeof text === 'string' && placeholderNames(text).every((name) => PlaceholderValue.safeParse(params[name]).success);
 }
 
 /** Translates a message, falling back to its English sentence. */
-export function membershipWords(words: Words, { sentence, why }: MembershipSaid): string {
-  return isKnown(why) ? whyWords(words, why) : sentence;
+export function formatMembershipMessage(translator: Translator, { sentence, why }: MembershipMessage): string {
+  return isKnown(why) ? formatDetail(translator, why) : sentence;
 }
 
 /** Pairs a code with its English sentence. */
-export function saidOf(why: MembershipWhy): MembershipSaidHere {
-  return { sentence: whyWords(ENGLISH, why), why };
+export function toMembershipMessage(why: MembershipDetail): LocalMembershipMessage {
+  return { sentence: formatDetail(ENGLISH, why), why };
 }
 
 /** Builds a message from a code and its parameters. */
-export function memberSaid<C extends MembershipWhyCode>(
-  ...[code, params]: MembershipWhys[C] extends None ? [code: C] : [code: C, params: MembershipWhys[C]]
-): MembershipSaidHere {
-  return saidOf({ code, params: params ?? {} } as MembershipWhy);
+export function membershipMessage<C extends MembershipDetailCode>(
+  ...[code, params]: MembershipDetailParams[C] extends NoParams ? [code: C] : [code: C, params: MembershipDetailParams[C]]
+): LocalMembershipMessage {
+  return toMembershipMessage({ code, params: params ?? {} } as MembershipDetail);
 }
 
-function shopNameWords({ t }: Words, shop: string | null): string {
+function formatShopName({ t }: Translator, shop: string | null): string {
   return shop === null ? t('membership.theShop') : t('membership.namedShop', { shop });
 }
 
-function waitWords({ t }: Words, ms: number): string {
+function formatWait({ t }: Translator, ms: number): string {
   const seconds = Math.max(1, Math.ceil(ms / 1_000));
   return seconds < 120
     ? t('membership.wait.seconds', { count: seconds })

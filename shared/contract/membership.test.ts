@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { Action, OpenInvitation } from './membership.ts';
+import { MembershipAction, OpenInvitation } from './membership.ts';
 
 describe("invitation label", () => {
   const invite = (label: string) =>
-    Action.safeParse({ action: 'invite', label, kind: 'invitation', uses: 1, hours: 24 });
+    MembershipAction.safeParse({ action: 'invite', label, kind: 'invitation', uses: 1, hours: 24 });
 
   it("is trimmed and may be empty", () => {
     expect(invite(' Ben, Büro 2 ').data).toMatchObject({ label: 'Ben, Büro 2' });

@@ -4,8 +4,8 @@
  */
 import { z } from 'zod';
 import { Id, line, requiredLine } from '../domain/text.ts';
-import { CodedBeside } from './coded.ts';
-import type { MembershipSaid } from './membership-words.ts';
+import { OptionalMessageCode } from './coded.ts';
+import type { MembershipMessage } from './membership-words.ts';
 
 const Address = z.object({ host: z.string().trim().min(1).max(255), port: z.int().min(1).max(65_535) });
 
@@ -32,29 +32,29 @@ export const OpenInvitation = z.object({
 export type OpenInvitation = z.infer<typeof OpenInvitation>;
 
 /** Schema for `MembershipMessage`. */
-const Said = z.object({ sentence: z.string(), why: CodedBeside });
+const Message = z.object({ sentence: z.string(), why: OptionalMessageCode });
 
 /** Included in the health report of a shop member. */
 export const Membership = z.object({
   requests: z.array(JoinRequest),
   invitations: z.array(OpenInvitation),
   /** Recent and blocked voter changes with their reasons, newest first. */
-  reasons: z.array(Said),
+  reasons: z.array(Message),
 });
 export type Membership = z.infer<typeof Membership>;
 
 /** A shop discovered on the LAN. Unauthenticated, so only a hint. */
-export const SeenShop = z.object({
+export const DiscoveredShop = z.object({
   clusterId: z.string(),
   shop: z.string(),
   workstations: z.array(z.object({ name: z.string(), address: Address })),
 });
-export type SeenShop = z.infer<typeof SeenShop>;
+export type DiscoveredShop = z.infer<typeof DiscoveredShop>;
 
 /** This workstation's progress in joining a shop. */
-export const Joining = z.discriminatedUnion('phase', [
+export const JoinProgress = z.discriminatedUnion('phase', [
   z.object({ phase: z.literal('idle') }),
-  z.object({ phase: z.literal('connecting'), ...Said.shape }),
+  z.object({ phase: z.literal('connecting'), ...Message.shape }),
   /** Both sides display the code. The member approves it and the joiner confirms it. */
   z.object({
     phase: z.literal('compare'),
@@ -64,20 +64,20 @@ export const Joining = z.discriminatedUnion('phase', [
     digits: z.string(),
     confirmed: z.boolean(),
   }),
-  z.object({ phase: z.literal('failed'), ...Said.shape }),
+  z.object({ phase: z.literal('failed'), ...Message.shape }),
 ]);
-export type Joining = z.infer<typeof Joining>;
+export type JoinProgress = z.infer<typeof JoinProgress>;
 
 /** Included in the health report of a workstation that is not in a shop. */
-export const Lobby = z.object({
+export const UnjoinedState = z.object({
   /** The default name for this workstation. */
   name: z.string(),
-  shops: z.array(SeenShop),
-  joining: Joining,
+  shops: z.array(DiscoveredShop),
+  joining: JoinProgress,
   /** The shop that this workstation used to belong to, if any. */
-  former: z.object({ shop: z.string(), ...Said.shape }).nullable(),
+  former: z.object({ shop: z.string(), ...Message.shape }).nullable(),
 });
-export type Lobby = z.infer<typeof Lobby>;
+export type UnjoinedState = z.infer<typeof UnjoinedState>;
 
 const Name = requiredLine(80);
 /** Says who a new invitation is for. Labels already in the log are not revalidated. */
@@ -89,7 +89,7 @@ const Hours = z
   .max(24 * 183);
 
 /** Membership actions available to a user. This validates only their shape; the shop checks the rest. */
-export const Action = z.discriminatedUnion('action', [
+export const MembershipAction = z.discriminatedUnion('action', [
   // Before joining a shop.
   z.object({ action: z.literal('found'), shop: Name, name: Name }),
   /** Joins by verification code, either a discovered shop (`join`) or one at a given address (`joinAt`). */
@@ -123,7 +123,7 @@ export const Action = z.discriminatedUnion('action', [
   /** Archives a former member's data so that it can join again. */
   z.object({ action: z.literal('startOver') }),
 ]);
-export type Action = z.output<typeof Action>;
+export type MembershipAction = z.output<typeof MembershipAction>;
 
 /** A new invitation. It is shown once and never stored. */
 export const NewInvitation = z.object({
@@ -136,16 +136,16 @@ export const NewInvitation = z.object({
 export type NewInvitation = z.infer<typeof NewInvitation>;
 
 /** `code` is stable; `sentence` and `why` are for display. */
-export const Managed = z.discriminatedUnion('ok', [
+export const MembershipResult = z.discriminatedUnion('ok', [
   z.object({ ok: z.literal(true), invitation: NewInvitation.nullable() }),
-  z.object({ ok: z.literal(false), code: z.string(), ...Said.shape }),
+  z.object({ ok: z.literal(false), code: z.string(), ...Message.shape }),
 ]);
-export type Managed = z.infer<typeof Managed>;
+export type MembershipResult = z.infer<typeof MembershipResult>;
 
-export type Refused = Extract<Managed, { ok: false }>;
+export type MembershipRefusal = Extract<MembershipResult, { ok: false }>;
 
-export const DONE: Managed = { ok: true, invitation: null };
+export const DONE: MembershipResult = { ok: true, invitation: null };
 
-export function refusedBy(code: string, said: MembershipSaid): Refused {
-  return { ok: false, code, ...said };
+export function membershipRefusal(code: string, message: MembershipMessage): MembershipRefusal {
+  return { ok: false, code, ...message };
 }

@@ -1,4 +1,4 @@
 /** Returns the message of a thrown value, which need not be an `Error`. */
-export function messageOf(cause: unknown): string {
+export function errorMessage(cause: unknown): string {
   return cause instanceof Error ? cause.message : String(cause);
 }

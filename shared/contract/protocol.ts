@@ -19,12 +19,12 @@ import {
   TABLES,
 } from '../domain/model.ts';
 import { Id, line } from '../domain/text.ts';
-import type { Answer } from '../domain/answers.ts';
+import type { CommandResult } from '../domain/answers.ts';
 import type { PageActionId } from './actions.ts';
-import { DesktopParams, type DesktopTold } from './desktop.ts';
-import { type Planned, PlanParams, type Saved, SaveParams } from './files.ts';
+import { DesktopParams, type DesktopStatus } from './desktop.ts';
+import { type ImportPreview, PlanParams, type SaveResult, SaveParams } from './files.ts';
 import type { Health } from './health.ts';
-import { Action, type Managed } from './membership.ts';
+import { MembershipAction, type MembershipResult } from './membership.ts';
 
 /** Incremented on incompatible protocol changes. */
 export const PROTOCOL_VERSION = 1;
@@ -94,7 +94,7 @@ export const Requests = {
     limit: z.int().min(1).max(MAX_PAGE),
   }),
   /** Changes membership or joins a shop. Refusals are results. */
-  manage: z.object({ action: Action, operator: line(80).optional() }),
+  manage: z.object({ action: MembershipAction, operator: line(80).optional() }),
   /** Detects a file's format and previews its import. Changes nothing. */
   plan: PlanParams,
   /** Exports to a file chosen in a save dialog. Desktop app only. */
@@ -109,15 +109,15 @@ export type Params<R extends RequestName> = z.input<(typeof Requests)[R]>;
 export type Results = {
   hello: Readonly<{ protocol: number; build: string }>;
   subscribe: Readonly<Record<string, never>>;
-  execute: Answer;
+  execute: CommandResult;
   /** `index` is the applied index at the time of the read. */
   read: Readonly<{ index: number; record: Entities[TableName] | null }>;
   page: Page;
   search: Page<'jobs'>;
-  manage: Managed;
-  plan: Planned;
-  save: Saved;
-  desktop: DesktopTold;
+  manage: MembershipResult;
+  plan: ImportPreview;
+  save: SaveResult;
+  desktop: DesktopStatus;
 };
 
 /** Request errors. Refusals are not errors. */

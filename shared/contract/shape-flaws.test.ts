@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { SingleSchema } from '../domain/commands.ts';
-import { createWords, ENGLISH } from '../words/words.ts';
-import { flawWords, issueSaid } from './file-flaws.ts';
+import { createTranslator, ENGLISH } from '../words/words.ts';
+import { formatFileIssue, zodIssueMessage } from './file-flaws.ts';
 
-const GERMAN = createWords({ language: 'de', locale: 'de' });
+const GERMAN = createTranslator({ language: 'de', locale: 'de' });
 
 const printer = { type: 'printer.create', id: 'P1', maker: 'Prusa', model: 'MK4' };
 const filament = { type: 'filament.create', maker: 'A', material: 'PLA', colour: 'Red' };
@@ -13,7 +13,7 @@ const long = 'x'.repeat(5_000);
 const many = (length: number) => Array.from({ length }, (_, n) => `t${n}`);
 
 /** Invalid commands that an import could produce. */
-const WRONG: readonly object[] = [
+const INVALID_COMMANDS: readonly object[] = [
   ...['', long, 'a\nb', '\ud800', '__proto__'].map((id) => ({ ...printer, id })),
   ...['', long, 'a\nb', '\ud800'].map((maker) => ({ ...printer, maker })),
   ...[0, 65, 1.5].map((slots) => ({ ...printer, slots })),
@@ -38,7 +38,7 @@ const WRONG: readonly object[] = [
   ...[0, 501, 1.5].map((count) => ({ ...spool, count })),
 ];
 
-const issues = WRONG.flatMap((command) => SingleSchema.safeParse(command).error?.issues ?? []);
+const issues = INVALID_COMMANDS.flatMap((command) => SingleSchema.safeParse(command).error?.issues ?? []);
 
 describe("schema issues", () => {
   it("are covered by at least 60 cases", () => expect(issues.length).toBeGreaterThanOrEqual(60));
@@ -46,13 +46,13 @@ describe("schema issues", () => {
   it.each(issues.map((issue) => [`${issue.path.join('.')} ${issue.message}`, issue] as const))(
     "are formatted in both languages: %s",
     (_name, issue) => {
-      const { message, why } = issueSaid(issue);
+      const { message, why } = zodIssueMessage(issue);
       if (why === undefined) throw new Error(`${issue.code} at ${issue.path.join('.')} has no translation`);
-      expect(flawWords(ENGLISH, why)).toBe(message);
+      expect(formatFileIssue(ENGLISH, why)).toBe(message);
       if (issue.code !== 'invalid_union') expect(message).toBe(issue.message);
       expect(message).toMatch(/^(must|is) (?!put)/);
-      expect(flawWords(GERMAN, why)).toMatch(/^(muss|darf|ist) /);
-      expect(flawWords(GERMAN, why)).not.toMatch(/\{\{|imports\.|\b(must|be|of|seconds|slots)\b/);
+      expect(formatFileIssue(GERMAN, why)).toMatch(/^(muss|darf|ist) /);
+      expect(formatFileIssue(GERMAN, why)).not.toMatch(/\{\{|imports\.|\b(must|be|of|seconds|slots)\b/);
     },
   );
 });

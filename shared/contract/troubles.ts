@@ -5,92 +5,92 @@
 import { z } from 'zod';
 import { en } from '../words/en/index.ts';
 import { ENGLISH } from '../words/words.ts';
-import type { Words } from '../words/words.ts';
-import { blanksOf, type Coded } from './coded.ts';
-import { messageOf } from './message-of.ts';
+import type { Translator } from '../words/words.ts';
+import { placeholderNames, type MessageCode } from './coded.ts';
+import { errorMessage } from './message-of.ts';
 
 type Texts = typeof en.troubles;
-export type TroubleCode = keyof Texts;
+export type SystemErrorCode = keyof Texts;
 /** The `{{placeholder}}` names in a catalogue text. */
-type Blanks<T extends string> = T extends `${string}{{${infer Name}}}${infer Rest}`
-  ? Name | Blanks<Rest>
+type Placeholders<T extends string> = T extends `${string}{{${infer Name}}}${infer Rest}`
+  ? Name | Placeholders<Rest>
   : never;
 /** A nested error is inserted without its full stop. */
-type Fill = string | number | Trouble;
-type Params<C extends TroubleCode> = Readonly<Record<Blanks<Texts[C]>, Fill>>;
+type PlaceholderValue = string | number | ErrorDetail;
+type Params<C extends SystemErrorCode> = Readonly<Record<Placeholders<Texts[C]>, PlaceholderValue>>;
 
-export type Trouble = Readonly<{ code: TroubleCode; params: Readonly<Record<string, Fill>> }>;
+export type ErrorDetail = Readonly<{ code: SystemErrorCode; params: Readonly<Record<string, PlaceholderValue>> }>;
 
 /**
  * An English message with its translatable code. The message is the fallback if `why` is not a
  * `KnownErrorDetail`.
  */
-export type TroubleSaid = Readonly<{ message: string; why?: Coded | undefined }>;
+export type ErrorReport = Readonly<{ message: string; why?: MessageCode | undefined }>;
 
 /** A report created by this process, so its code is known. */
-export type TroubleSaidHere = Readonly<{ message: string; why?: Trouble | undefined }>;
+export type LocalErrorReport = Readonly<{ message: string; why?: ErrorDetail | undefined }>;
 
 /** Accepts an error that this version can format, checking nested errors and required parameters. */
-export const KnownTrouble: z.ZodType<Trouble> = z
+export const KnownErrorDetail: z.ZodType<ErrorDetail> = z
   .object({
-    code: z.enum(Object.keys(en.troubles) as TroubleCode[]),
-    params: z.record(z.string(), z.union([z.string(), z.number(), z.lazy(() => KnownTrouble)])),
+    code: z.enum(Object.keys(en.troubles) as SystemErrorCode[]),
+    params: z.record(z.string(), z.union([z.string(), z.number(), z.lazy(() => KnownErrorDetail)])),
   })
-  .refine(({ code, params }) => blanksOf(en.troubles[code]).every((name) => Object.hasOwn(params, name)));
+  .refine(({ code, params }) => placeholderNames(en.troubles[code]).every((name) => Object.hasOwn(params, name)));
 
 /** Builds an error detail, type-checking `params` against the code's placeholders. */
-export function trouble<C extends TroubleCode>(
-  ...[code, params]: [Blanks<Texts[C]>] extends [never] ? [code: C] : [code: C, params: Params<C>]
-): Trouble {
+export function errorDetail<C extends SystemErrorCode>(
+  ...[code, params]: [Placeholders<Texts[C]>] extends [never] ? [code: C] : [code: C, params: Params<C>]
+): ErrorDetail {
   return { code, params: params ?? {} };
 }
 
 /** Returns a sentence or a sentence fragment. */
-export function troubleWords(words: Words, { code, params }: Trouble): string {
-  const fills = Object.entries(params).map(([name, fill]) => [
+export function formatErrorDetail(translator: Translator, { code, params }: ErrorDetail): string {
+  const values = Object.entries(params).map(([name, value]) => [
     name,
-    typeof fill === 'object' ? troubleWords(words, fill).replace(/\.$/, '') : String(fill),
+    typeof value === 'object' ? formatErrorDetail(translator, value).replace(/\.$/, '') : String(value),
   ]);
   // `errorDetail` checked the parameters against the code, but the type no longer shows that.
-  const say = words.t as (key: string, params: Readonly<Record<string, string>>) => string;
-  return say(`troubles.${code}`, Object.fromEntries(fills) as Record<string, string>);
+  const translate = translator.t as (key: string, params: Readonly<Record<string, string>>) => string;
+  return translate(`troubles.${code}`, Object.fromEntries(values) as Record<string, string>);
 }
 
 /**
  * Translates a report. Falls back to its English message, since a newer version may have stored or sent it.
  */
-export function saidWords(words: Words, { message, why }: TroubleSaid): string {
-  const known = KnownTrouble.safeParse(why);
-  return known.success ? troubleWords(words, known.data) : message;
+export function formatErrorReport(translator: Translator, { message, why }: ErrorReport): string {
+  const known = KnownErrorDetail.safeParse(why);
+  return known.success ? formatErrorDetail(translator, known.data) : message;
 }
 
 /** An error shown to the user. A plain string indicates a bug and is not translated. */
-export class Troubled extends Error {
-  readonly trouble: Trouble | null;
+export class SystemError extends Error {
+  readonly trouble: ErrorDetail | null;
 
-  constructor(what: Trouble | string, options?: ErrorOptions) {
-    super(typeof what === 'string' ? what : troubleWords(ENGLISH, what), options);
-    this.trouble = typeof what === 'string' ? null : what;
+  constructor(detail: ErrorDetail | string, options?: ErrorOptions) {
+    super(typeof detail === 'string' ? detail : formatErrorDetail(ENGLISH, detail), options);
+    this.trouble = typeof detail === 'string' ? null : detail;
   }
 }
 
 /** Pairs an error detail with its English message. */
-export function troubleSaid(why: Trouble): Required<TroubleSaidHere> {
-  return { message: troubleWords(ENGLISH, why), why };
+export function toErrorReport(why: ErrorDetail): Required<LocalErrorReport> {
+  return { message: formatErrorDetail(ENGLISH, why), why };
 }
 
 /** Formats any thrown value for the UI. Unexpected errors keep their original message. */
-export function causeWords(words: Words, cause: unknown): string {
-  const why = troubleOf(cause);
+export function formatThrown(translator: Translator, cause: unknown): string {
+  const why = detailOf(cause);
   return why === null
-    ? words.t('desktop.trouble.unforeseen', { message: messageOf(cause) })
-    : troubleWords(words, why);
+    ? translator.t('desktop.trouble.unforeseen', { message: errorMessage(cause) })
+    : formatErrorDetail(translator, why);
 }
 
 /** Converts any thrown value to a report. */
-export function causeSaid(cause: unknown): TroubleSaidHere {
-  const why = troubleOf(cause);
-  return why === null ? { message: messageOf(cause) } : troubleSaid(why);
+export function thrownToReport(cause: unknown): LocalErrorReport {
+  const why = detailOf(cause);
+  return why === null ? { message: errorMessage(cause) } : toErrorReport(why);
 }
 
-const troubleOf = (cause: unknown) => (cause instanceof Troubled ? cause.trouble : null);
+const detailOf = (cause: unknown) => (cause instanceof SystemError ? cause.trouble : null);

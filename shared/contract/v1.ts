@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { JOB_STATUSES } from '../domain/model.ts';
 
 export const Success = z.object({ success: z.literal(true) });
-export const RefusalAnswer = z.object({ success: z.literal(false), error: z.string() });
+export const RefusalResponse = z.object({ success: z.literal(false), error: z.string() });
 
 export const PrinterRow = z.object({
   id: z.string(),
@@ -42,15 +42,15 @@ export const PrinterList = z.array(PrinterRow);
 export const FilamentList = z.array(FilamentRow);
 export const JobList = z.array(JobRow);
 
-const Place = z.object({ host: z.string(), port: z.number() });
-const Leader = Place.extend({ node_id: z.string() });
-const Peer = Place.extend({ status: z.enum(['alive', 'dead']) });
+const Address = z.object({ host: z.string(), port: z.number() });
+const Leader = Address.extend({ node_id: z.string() });
+const Peer = Address.extend({ status: z.enum(['alive', 'dead']) });
 export type Leader = z.infer<typeof Leader>;
 export type Peer = z.infer<typeof Peer>;
 
-export const NodeStatusAnswer = Success.extend({ leader: Leader.nullable(), peers: z.array(Peer) });
-export type NodeStatusAnswer = z.infer<typeof NodeStatusAnswer>;
-export const PeersAnswer = Success.extend({ peers: z.array(Peer) });
-export type PeersAnswer = z.infer<typeof PeersAnswer>;
-export const LeaderAnswer = Success.extend({ leader: Leader });
-export type LeaderAnswer = z.infer<typeof LeaderAnswer>;
+export const NodeStatusResponse = Success.extend({ leader: Leader.nullable(), peers: z.array(Peer) });
+export type NodeStatusResponse = z.infer<typeof NodeStatusResponse>;
+export const PeersResponse = Success.extend({ peers: z.array(Peer) });
+export type PeersResponse = z.infer<typeof PeersResponse>;
+export const LeaderResponse = Success.extend({ leader: Leader });
+export type LeaderResponse = z.infer<typeof LeaderResponse>;

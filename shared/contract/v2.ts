@@ -7,7 +7,7 @@ import { ENTITY_TABLES, SHAPES } from '../domain/entities.ts';
 import type * as model from '../domain/model.ts';
 
 const text = z.string();
-const whole = z.int();
+const integer = z.int();
 const time = z.number().meta({ description: 'Epoch milliseconds.' });
 
 export const Filament = z.object(SHAPES.filaments).meta({ id: 'Filament' });
@@ -39,15 +39,15 @@ export const RECORDS = {
 export type KindName = keyof typeof RECORDS;
 
 /** A page of a list. `next` is the cursor for the next page, or null at the end. */
-export const pageOf = (record: z.ZodType) =>
-  z.object({ items: z.array(record), next: text.nullable(), index: whole });
+export const pageSchema = (record: z.ZodType) =>
+  z.object({ items: z.array(record), next: text.nullable(), index: integer });
 
 const UndoConflict = z
   .object({ activity: text, refusal: z.object({ code: text, params: z.record(text, z.unknown()) }) })
   .meta({ id: 'UndoConflict', description: 'An activity in an undo list that was not undone, and why.' });
 
 /** The response to a write: the record's id (`ids` if there are several) and its current state. */
-export const writtenOf = (record: z.ZodType) =>
+export const writeResponseSchema = (record: z.ZodType) =>
   z.object({
     id: text,
     ids: z.array(text).optional(),

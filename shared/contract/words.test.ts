@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Refusal, RefusalCode } from '../domain/answers.ts';
-import type { Misfit, MisfitCode } from '../domain/fit.ts';
+import type { Mismatch, MismatchCode } from '../domain/fit.ts';
 import { LANGUAGES } from '../words/language.ts';
-import { createWords, ENGLISH } from '../words/words.ts';
-import { misfitWords, productName, sentence } from './words.ts';
+import { createTranslator, ENGLISH } from '../words/words.ts';
+import { formatMismatch, productName, formatRefusal } from './words.ts';
 
 /** One example per code. Adding a code without one is a type error. */
 const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
@@ -59,7 +59,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
 };
 
 /** One example per mismatch code. */
-const MISFITS: { [C in MisfitCode]: Extract<Misfit, { code: C }> } = {
+const MISMATCHES: { [C in MismatchCode]: Extract<Mismatch, { code: C }> } = {
   otherPrinter: { code: 'otherPrinter', printer: 'P-1' },
   busy: { code: 'busy' },
   plate: { code: 'plate' },
@@ -80,48 +80,48 @@ const MISFITS: { [C in MisfitCode]: Extract<Misfit, { code: C }> } = {
 };
 
 /** Matches Raft jargon, unfilled placeholders and missing translations. */
-const UNSAID =
+const FORBIDDEN =
   /undefined|\bNaN\b|\{\{|\}\}|\braft\b|leader|quorum|commit|\bterm\b|\blog\b|replica|cluster|\bnode\b|\bMg\b|(?:refusals|misfits|kinds)\.\w/iu;
 
-const SPOKEN = LANGUAGES.map((language) => createWords({ language, locale: language }));
-const [, german] = SPOKEN;
+const TRANSLATORS = LANGUAGES.map((language) => createTranslator({ language, locale: language }));
+const [, german] = TRANSLATORS;
 
-describe.each(SPOKEN)("refusal messages in $language", (words) => {
+describe.each(TRANSLATORS)("refusal messages in $language", (translator) => {
   it.each(Object.values(EXAMPLES))("formats refusal $code as a sentence that includes its ids", (refusal) => {
-    const text = sentence(words, refusal);
+    const text = formatRefusal(translator, refusal);
     expect(text).toMatch(/^\p{Lu}.*\.$/u);
     for (const [name, value] of Object.entries(refusal.params))
       if (['id', 'spool', 'printer', 'job'].includes(name)) expect(text).toContain(String(value));
-    expect(text).not.toMatch(UNSAID);
+    expect(text).not.toMatch(FORBIDDEN);
   });
 
-  it.each(Object.values(MISFITS))("formats mismatch $code as a fragment that includes its parameters", (misfit) => {
-    const text = misfitWords(words, misfit);
+  it.each(Object.values(MISMATCHES))("formats mismatch $code as a fragment that includes its parameters", (mismatch) => {
+    const text = formatMismatch(translator, mismatch);
     expect(text).toMatch(/^\S.*[^.]$/u);
-    for (const value of Object.values({ ...misfit, code: '', axis: '' }))
+    for (const value of Object.values({ ...mismatch, code: '', axis: '' }))
       if (typeof value === 'string') expect(text).toContain(value);
-    expect(text).not.toMatch(UNSAID);
+    expect(text).not.toMatch(FORBIDDEN);
   });
 });
 
 it("translates every refusal and mismatch into German", () => {
   for (const refusal of Object.values(EXAMPLES))
-    expect(sentence(german!, refusal)).not.toBe(sentence(ENGLISH, refusal));
-  for (const misfit of Object.values(MISFITS))
-    expect(misfitWords(german!, misfit)).not.toBe(misfitWords(ENGLISH, misfit));
-  expect(sentence(german!, EXAMPLES.doesNotFit)).toBe(
+    expect(formatRefusal(german!, refusal)).not.toBe(formatRefusal(ENGLISH, refusal));
+  for (const mismatch of Object.values(MISMATCHES))
+    expect(formatMismatch(german!, mismatch)).not.toBe(formatMismatch(ENGLISH, mismatch));
+  expect(formatRefusal(german!, EXAMPLES.doesNotFit)).toBe(
     'J-1 passt nicht auf P-1: Platte nicht geräumt · Düse 0,6 mm verlangt, hat 0,4 mm.',
   );
 });
 
 it("formats weights as exact grams", () => {
-  expect(sentence(ENGLISH, EXAMPLES.insufficientFilament)).toContain('12.5 g');
-  expect(sentence(ENGLISH, EXAMPLES.insufficientFilament)).toContain('40 g');
+  expect(formatRefusal(ENGLISH, EXAMPLES.insufficientFilament)).toContain('12.5 g');
+  expect(formatRefusal(ENGLISH, EXAMPLES.insufficientFilament)).toContain('40 g');
 });
 
 it("never reports a negative available weight", () => {
   const params = { spool: 'S-0007', availableMg: -5_000, requiredMg: 1_000 };
-  expect(sentence(ENGLISH, { code: 'insufficientFilament', params })).not.toContain('-5');
+  expect(formatRefusal(ENGLISH, { code: 'insufficientFilament', params })).not.toContain('-5');
 });
 
 it("productName omits an unknown maker", () => {

@@ -1,32 +1,32 @@
 /** Formats refusals, mismatches and product names using the catalogue in `shared/i18n/`. */
 import type { Refusal, RefusalCode } from '../domain/answers.ts';
-import type { Misfit, MisfitCode } from '../domain/fit.ts';
+import type { Mismatch, MismatchCode } from '../domain/fit.ts';
 import type { Filament, Job } from '../domain/model.ts';
-import type { Words } from '../words/words.ts';
+import type { Translator } from '../words/words.ts';
 
 type Params<C extends RefusalCode> = Extract<Refusal, { code: C }>['params'];
 
 /** Clamps to zero, because a weighing can make the free amount negative. */
-const free = ({ grams }: Words, mg: number) => grams(Math.max(0, mg));
+const formatAvailable = ({ grams }: Translator, mg: number) => grams(Math.max(0, mg));
 
-const SENTENCES: { [C in RefusalCode]: (words: Words, params: Params<C>) => string } = {
+const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params: Params<C>) => string } = {
   duplicateId: ({ t }, { kind, id }) => t('refusals.duplicateId', { a: t(`kinds.a.${kind}`), id }),
   notFound: ({ t }, { kind, id }) => t('refusals.notFound', { no: t(`kinds.no.${kind}`), id }),
   retired: ({ t }, { kind, id }) => t('refusals.retired', { the: t(`kinds.the.${kind}`), id }),
   notRetired: ({ t }, { kind, id }) => t('refusals.notRetired', { the: t(`kinds.the.${kind}`), id }),
   duplicateProduct: ({ t }, { id }) => t('refusals.duplicateProduct', { id }),
   inUse: ({ t }, { kind, id, by }) => t(`refusals.inUse.${by}`, { the: t(`kinds.the.${kind}`), id }),
-  insufficientFilament: (words, { spool, availableMg, requiredMg }) =>
-    words.t('refusals.insufficientFilament', {
+  insufficientFilament: (translator, { spool, availableMg, requiredMg }) =>
+    translator.t('refusals.insufficientFilament', {
       spool,
-      available: free(words, availableMg),
-      required: words.grams(requiredMg),
+      available: formatAvailable(translator, availableMg),
+      required: translator.grams(requiredMg),
     }),
-  insufficientStock: (words, { material, colour, availableMg, requiredMg }) =>
-    words.t('refusals.insufficientStock', {
+  insufficientStock: (translator, { material, colour, availableMg, requiredMg }) =>
+    translator.t('refusals.insufficientStock', {
       product: [material, colour].filter((word) => word !== '').join(' '),
-      available: free(words, availableMg),
-      required: words.grams(requiredMg),
+      available: formatAvailable(translator, availableMg),
+      required: translator.grams(requiredMg),
     }),
   printerBusy: ({ t }, { printer, job }) => t('refusals.printerBusy', { printer, job }),
   invalidTransition: ({ t }, { job, from, to }) =>
@@ -44,11 +44,11 @@ const SENTENCES: { [C in RefusalCode]: (words: Words, params: Params<C>) => stri
     kind === 'print'
       ? t('refusals.noPrintOfJob', { id, job })
       : t('refusals.notOfJob', { job, another: t(`kinds.another.${kind}`), id }),
-  doesNotFit: (words, { job, printer, reasons }) =>
-    words.t('refusals.doesNotFit', {
+  doesNotFit: (translator, { job, printer, reasons }) =>
+    translator.t('refusals.doesNotFit', {
       job,
       printer,
-      reasons: reasons.map((reason) => misfitWords(words, reason)).join(' · '),
+      reasons: reasons.map((reason) => formatMismatch(translator, reason)).join(' · '),
     }),
   held: ({ t }, { job }) => t('refusals.held', { job }),
   over: ({ t }, { job }) => t('refusals.over', { job }),
@@ -70,13 +70,13 @@ const SENTENCES: { [C in RefusalCode]: (words: Words, params: Params<C>) => stri
   notInQueue: ({ t }, { job }) => t('refusals.notInQueue', { job }),
   notUndoable: ({ t }) => t('refusals.notUndoable'),
   changedSince: ({ t }, { kind, id }) => t('refusals.changedSince', { the: t(`kinds.the.${kind}`), id }),
-  inBatch: (words, { at, refusal }) =>
-    words.t('refusals.inBatch', { number: words.number(at + 1), why: sentence(words, refusal) }),
+  inBatch: (translator, { at, refusal }) =>
+    translator.t('refusals.inBatch', { number: translator.number(at + 1), why: formatRefusal(translator, refusal) }),
   tooNew: ({ t }) => t('refusals.tooNew'),
   unreadable: ({ t }) => t('refusals.unreadable'),
 };
 
-const REASONS: { [C in MisfitCode]: (words: Words, misfit: Extract<Misfit, { code: C }>) => string } = {
+const MISMATCH_FORMATTERS: { [C in MismatchCode]: (translator: Translator, mismatch: Extract<Mismatch, { code: C }>) => string } = {
   otherPrinter: ({ t }, { printer }) => t('misfits.otherPrinter', { printer }),
   busy: ({ t }) => t('misfits.busy'),
   plate: ({ t }) => t('misfits.plate'),
@@ -103,20 +103,20 @@ const REASONS: { [C in MisfitCode]: (words: Words, misfit: Extract<Misfit, { cod
 };
 
 /** Formats a reason why a job does not fit, as a sentence fragment. */
-export function misfitWords(words: Words, misfit: Misfit): string {
+export function formatMismatch(translator: Translator, mismatch: Mismatch): string {
   // See the cast in `formatRefusal`.
-  return (REASONS[misfit.code] as (words: Words, misfit: Misfit) => string)(words, misfit);
+  return (MISMATCH_FORMATTERS[mismatch.code] as (translator: Translator, mismatch: Mismatch) => string)(translator, mismatch);
 }
 
 /** Returns a sentence explaining why a command was refused. */
-export function sentence(words: Words, refusal: Refusal): string {
+export function formatRefusal(translator: Translator, refusal: Refusal): string {
   // Each code is paired with its parameters, but TypeScript cannot correlate them across a union.
-  const say = SENTENCES[refusal.code] as (words: Words, params: Refusal['params']) => string;
-  return say(words, refusal.params);
+  const format = REFUSAL_FORMATTERS[refusal.code] as (translator: Translator, params: Refusal['params']) => string;
+  return format(translator, refusal.params);
 }
 
 /** Returns the job's spool id if it has one, otherwise its material and colour: `PETG Orange`. */
-export function asksWords({ spool, material, colour }: Pick<Job, 'spool' | 'material' | 'colour'>): string {
+export function formatRequiredFilament({ spool, material, colour }: Pick<Job, 'spool' | 'material' | 'colour'>): string {
   if (spool !== null) return spool;
   return [material, colour].filter((word) => word !== null).join(' ');
 }

@@ -6,57 +6,57 @@ import type { ActivityChange } from './model.ts';
 import type { Id } from './text.ts';
 
 export type { ActivityChange };
-export type Told = EntityTable;
+export type LoggedTable = EntityTable;
 type Fields = Readonly<Record<string, unknown>>;
 
 /** Whether a field follows from other records. Logging it would report the same change twice. */
-function isDerived(table: Told, name: string): boolean {
+function isDerived(table: LoggedTable, name: string): boolean {
   const fields: FieldMap = ENTITIES[table].fields;
   return fields[name]?.derived === true;
 }
 
 /** Returns the changes made by the current command. */
-export function told(draft: Draft): readonly ActivityChange[] {
+export function collectChanges(draft: Draft): readonly ActivityChange[] {
   const changes: ActivityChange[] = [];
   for (const { table, id, before } of draft.touched()) {
     if (table === 'counters' || table === 'demands') continue;
-    const after = draft.get(table, id) ?? (table === 'jobs' ? draft.filed(table, id) : undefined);
+    const after = draft.get(table, id) ?? (table === 'jobs' ? draft.getArchived(table, id) : undefined);
     if (after === undefined) continue;
     if (before === undefined) changes.push({ after: withoutDerived(table, after), before: null, id, table });
-    else changes.push(...difference(table, id, before, after));
+    else changes.push(...diffRecord(table, id, before, after));
   }
   return changes;
 }
 
-const withoutDerived = (table: Told, entity: object): Fields =>
+const withoutDerived = (table: LoggedTable, entity: object): Fields =>
   Object.fromEntries(Object.entries(entity).filter(([name]) => !isDerived(table, name)));
 
 /** The values that a change left behind: the changed fields, or all fields of a new record. */
-export function leftAs({ after }: ActivityChange): readonly (readonly [string, unknown])[] {
+export function valuesAfter({ after }: ActivityChange): readonly (readonly [string, unknown])[] {
   return Object.entries(after ?? {});
 }
 
 /** Diffs two versions of a record. Returns an empty list if no logged field differs. */
-export function difference(table: Told, id: Id, before: object, after: object): readonly ActivityChange[] {
-  const was: Record<string, unknown> = {};
-  const is: Record<string, unknown> = {};
+export function diffRecord(table: LoggedTable, id: Id, before: object, after: object): readonly ActivityChange[] {
+  const oldValues: Record<string, unknown> = {};
+  const newValues: Record<string, unknown> = {};
   let differs = false;
   for (const name in after) {
-    const earlier = field(before, name);
-    const now = (after as Fields)[name];
-    if (earlier === now || isDerived(table, name) || same(earlier, now)) continue;
-    was[name] = earlier;
-    is[name] = now;
+    const oldValue = getField(before, name);
+    const newValue = (after as Fields)[name];
+    if (oldValue === newValue || isDerived(table, name) || isSameValue(oldValue, newValue)) continue;
+    oldValues[name] = oldValue;
+    newValues[name] = newValue;
     differs = true;
   }
   // The keys are already in canonical order.
-  return differs ? [{ after: is, before: was, id, table }] : [];
+  return differs ? [{ after: newValues, before: oldValues, id, table }] : [];
 }
 
 /** Compares two field values, which may be scalars or lists. */
-export function same(one: unknown, other: unknown): boolean {
-  if (one === other) return true;
-  return Array.isArray(one) && Array.isArray(other) && JSON.stringify(one) === JSON.stringify(other);
+export function isSameValue(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  return Array.isArray(a) && Array.isArray(b) && JSON.stringify(a) === JSON.stringify(b);
 }
 
-export const field = (entity: object, name: string): unknown => (entity as Fields)[name];
+export const getField = (entity: object, name: string): unknown => (entity as Fields)[name];

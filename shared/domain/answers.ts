@@ -2,63 +2,63 @@
  * The results of `apply`. Refusals are codes with parameters, formatted by
  * `shared/contract/refusal-messages.ts`.
  */
-import type { Misfit } from './fit.ts';
+import type { Mismatch } from './fit.ts';
 import type { JobStatus } from './model.ts';
 import type { Id } from './text.ts';
 
 export type Kind = 'filament' | 'spool' | 'printer' | 'job' | 'print' | 'activity';
 
-type Of<Code extends string, Params extends Readonly<Record<string, unknown>>> = Readonly<{
+type RefusalOf<Code extends string, Params extends Readonly<Record<string, unknown>>> = Readonly<{
   code: Code;
   params: Readonly<Params>;
 }>;
 
 /** Every reason for refusing a command, with its message parameters. */
 export type Refusal =
-  | Of<'duplicateId', { kind: Kind; id: Id }>
-  | Of<'notFound', { kind: Kind; id: Id }>
-  | Of<'retired', { kind: Kind; id: Id }>
-  | Of<'notRetired', { kind: Kind; id: Id }>
-  | Of<'duplicateProduct', { id: Id }>
-  | Of<'inUse', { kind: Kind; id: Id; by: 'jobs' | 'spools' }>
-  | Of<'insufficientFilament', { spool: Id; availableMg: number; requiredMg: number }>
+  | RefusalOf<'duplicateId', { kind: Kind; id: Id }>
+  | RefusalOf<'notFound', { kind: Kind; id: Id }>
+  | RefusalOf<'retired', { kind: Kind; id: Id }>
+  | RefusalOf<'notRetired', { kind: Kind; id: Id }>
+  | RefusalOf<'duplicateProduct', { id: Id }>
+  | RefusalOf<'inUse', { kind: Kind; id: Id; by: 'jobs' | 'spools' }>
+  | RefusalOf<'insufficientFilament', { spool: Id; availableMg: number; requiredMg: number }>
   /** An empty `colour` means any colour. */
-  | Of<'insufficientStock', { material: string; colour: string; availableMg: number; requiredMg: number }>
-  | Of<'printerBusy', { printer: Id; job: Id }>
-  | Of<'invalidTransition', { job: Id; from: JobStatus; to: JobStatus }>
+  | RefusalOf<'insufficientStock', { material: string; colour: string; availableMg: number; requiredMg: number }>
+  | RefusalOf<'printerBusy', { printer: Id; job: Id }>
+  | RefusalOf<'invalidTransition', { job: Id; from: JobStatus; to: JobStatus }>
   /** Neither the job nor the command specifies it. */
-  | Of<'unchosen', { job: Id; what: 'printer' | 'spool' | 'print' }>
+  | RefusalOf<'unchosen', { job: Id; what: 'printer' | 'spool' | 'print' }>
   /** The job specifies a different one. */
-  | Of<'notOfJob', { job: Id; kind: 'printer' | 'spool' | 'print'; id: Id }>
-  | Of<'doesNotFit', { job: Id; printer: Id; reasons: readonly Misfit[] }>
+  | RefusalOf<'notOfJob', { job: Id; kind: 'printer' | 'spool' | 'print'; id: Id }>
+  | RefusalOf<'doesNotFit', { job: Id; printer: Id; reasons: readonly Mismatch[] }>
   /** The job is on hold. */
-  | Of<'held', { job: Id }>
+  | RefusalOf<'held', { job: Id }>
   /** The job is done or cancelled, so only its descriptive fields can change. */
-  | Of<'over', { job: Id }>
+  | RefusalOf<'over', { job: Id }>
   /** The field is locked while the job is printing. */
-  | Of<'running', { job: Id; field: string }>
-  | Of<'tooFewCopies', { job: Id; copies: number }>
+  | RefusalOf<'running', { job: Id; field: string }>
+  | RefusalOf<'tooFewCopies', { job: Id; copies: number }>
   /** The print already has this many spool changes. */
-  | Of<'tooManySpoolChanges', { job: Id; changes: number }>
+  | RefusalOf<'tooManySpoolChanges', { job: Id; changes: number }>
   /** A job must specify a spool or a material. */
-  | Of<'noMaterial', Readonly<Record<string, never>>>
-  | Of<'slotTaken', { printer: Id; slot: number; spool: Id }>
-  | Of<'noSuchSlot', { printer: Id; slots: number }>
-  | Of<'printing', { kind: 'printer' | 'spool'; id: Id }>
-  | Of<'plateClear', { printer: Id }>
-  | Of<'reelUnknown', { spool: Id }>
-  | Of<'underReel', { spool: Id; emptyReelMg: number }>
-  | Of<'oneWeight', { spool: Id }>
-  | Of<'oneId', { count: number }>
-  | Of<'notInQueue', { job: Id }>
-  | Of<'notUndoable', { activity: Id }>
-  | Of<'changedSince', { kind: Kind; id: Id }>
+  | RefusalOf<'noMaterial', Readonly<Record<string, never>>>
+  | RefusalOf<'slotTaken', { printer: Id; slot: number; spool: Id }>
+  | RefusalOf<'noSuchSlot', { printer: Id; slots: number }>
+  | RefusalOf<'printing', { kind: 'printer' | 'spool'; id: Id }>
+  | RefusalOf<'plateClear', { printer: Id }>
+  | RefusalOf<'reelUnknown', { spool: Id }>
+  | RefusalOf<'underReel', { spool: Id; emptyReelMg: number }>
+  | RefusalOf<'oneWeight', { spool: Id }>
+  | RefusalOf<'oneId', { count: number }>
+  | RefusalOf<'notInQueue', { job: Id }>
+  | RefusalOf<'notUndoable', { activity: Id }>
+  | RefusalOf<'changedSince', { kind: Kind; id: Id }>
   /** Command `at` (0-based) was refused, so the whole batch had no effect. */
   | Readonly<{ code: 'inBatch'; params: Readonly<{ at: number; refusal: Refusal }> }>
   /** Some workstations in the shop do not support this command yet. */
-  | Of<'tooNew', Readonly<Record<string, never>>>
+  | RefusalOf<'tooNew', Readonly<Record<string, never>>>
   /** The leader accepted a command that this version cannot parse. Should never happen. */
-  | Of<'unreadable', Readonly<Record<string, never>>>;
+  | RefusalOf<'unreadable', Readonly<Record<string, never>>>;
 
 export type RefusalCode = Refusal['code'];
 
@@ -76,7 +76,7 @@ export type Accepted = Readonly<{
   conflicts?: readonly UndoConflict[];
 }>;
 
-export type Answer = (Readonly<{ ok: true }> & Accepted) | Readonly<{ ok: false; refusal: Refusal }>;
+export type CommandResult = (Readonly<{ ok: true }> & Accepted) | Readonly<{ ok: false; refusal: Refusal }>;
 
 /** The origin of a command: the workstation's name, and the operator's if one was selected. */
 export type Actor = Readonly<{ operator: string; workstation: string }>;

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
-import type { Answer } from './answers.ts';
+import type { CommandResult } from './answers.ts';
 import { apply } from './apply.ts';
 import { canonical } from './canonical.ts';
 import { type Command, Commands } from './commands.ts';
@@ -11,22 +11,22 @@ import { type Activity, ARCHIVES, type Print, TABLES } from './model.ts';
 import { weighedMg } from './weighed.ts';
 import { productKey } from './products.ts';
 import { inQueueOrder } from './queue.ts';
-import type { Change, Filing, Shop } from './model.ts';
+import type { Change, ArchiveAppend, Shop } from './model.ts';
 import { Tables } from './tables.ts';
 import { pacedMeta } from './testing/meta.ts';
-import { COLOURS, commandLogs, hesitantLogs, MATERIALS } from './testing/commands.ts';
-import { eventfulLogs } from './testing/one-job.ts';
-import { freeByColour, overdraft, recount } from './testing/recount.ts';
+import { COLOURS, commandLogs, undoHeavyLogs, MATERIALS } from './testing/commands.ts';
+import { singleJobLogs } from './testing/one-job.ts';
+import { freeByColour, overbooked, recount } from './testing/recount.ts';
 
-const NAMEABLE = MATERIALS.flatMap((material) =>
+const MATERIAL_COLOURS = MATERIALS.flatMap((material) =>
   [null, ...COLOURS].map((colour) => [material, colour] as const),
 );
 
 type Step = Readonly<{
   command: Command;
-  answer: Answer;
+  answer: CommandResult;
   changes: readonly Change[];
-  filings: readonly Filing[];
+  filings: readonly ArchiveAppend[];
   shop: Tables;
 }>;
 
@@ -35,14 +35,14 @@ function freeze<T>(value: T): T {
   return value;
 }
 
-const text = (shop: Shop) =>
+const serialise = (shop: Shop) =>
   canonical(TABLES.map((table) => [...shop[table]].sort(([a], [b]) => (a < b ? -1 : 1))));
 
 /** Applies a log to an empty shop. Commands, metadata and entities are frozen, so mutating them throws. */
-function play(
+function applyLog(
   log: readonly Command[],
   check: (step: Step) => void = () => undefined,
-): Readonly<{ shop: Tables; answers: Answer[] }> {
+): Readonly<{ shop: Tables; answers: CommandResult[] }> {
   const shop = new Tables();
   const answers = log.map((command, n) => {
     const { answer, changes, filings } = apply(shop, freeze(command), pacedMeta(n + 1));
@@ -53,15 +53,15 @@ function play(
   return { shop, answers };
 }
 
-const always = (check: () => (step: Step) => void) =>
+const assertInvariant = (check: () => (step: Step) => void) =>
   fc.assert(
-    fc.property(fc.oneof(commandLogs, hesitantLogs, eventfulLogs), (log) => void play(log, check())),
+    fc.property(fc.oneof(commandLogs, undoHeavyLogs, singleJobLogs), (log) => void applyLog(log, check())),
     { numRuns: 150 },
   );
 
 describe("invariants after every command", () => {
   it("a spool holds between zero and its total, and its reservations match its jobs", () => {
-    always(() => ({ shop }) => {
+    assertInvariant(() => ({ shop }) => {
       const counted = recount(shop);
       for (const spool of shop.spools.values()) {
         expect(spool.remainingMg).toBeGreaterThanOrEqual(0);
@@ -73,32 +73,32 @@ describe("invariants after every command", () => {
   });
 
   it("the amount missing from an unweighed spool equals the usage recorded by prints", () => {
-    const unweighed = eventfulLogs.map((log) => log.filter(({ type }) => type !== 'spool.weigh'));
+    const unweighed = singleJobLogs.map((log) => log.filter(({ type }) => type !== 'spool.weigh'));
     const takenMg = (print: Print, from: string) =>
       [...print.earlier, { spool: print.spool, usedMg: weighedMg(print) }]
         .filter(({ spool }) => spool === from)
         .reduce((sum, { usedMg }) => sum + usedMg, 0);
     const check = ({ shop }: Step) => {
       for (const { id, totalMg, remainingMg } of shop.spools.values()) {
-        const saidMg = [...shop.prints.values()].reduce((sum, print) => sum + takenMg(print, id), 0);
-        expect(totalMg - remainingMg).toBe(saidMg);
+        const recordedMg = [...shop.prints.values()].reduce((sum, print) => sum + takenMg(print, id), 0);
+        expect(totalMg - remainingMg).toBe(recordedMg);
       }
     };
     fc.assert(
-      fc.property(unweighed, (log) => void play(log, check)),
+      fc.property(unweighed, (log) => void applyLog(log, check)),
       { numRuns: fuzzRuns(1_000) },
     );
   });
 
   it("filament is overbooked only by commands that correct the stock", () => {
     // Weighings, actual usage, retirements and renames record facts, so they may overbook.
-    const truths = ['spool.weigh', 'job.finish', 'job.fail', 'job.cancel', 'job.changeSpool', 'spool.retire'];
-    always(() => {
+    const corrections = ['spool.weigh', 'job.finish', 'job.fail', 'job.cancel', 'job.changeSpool', 'spool.retire'];
+    assertInvariant(() => {
       let overdrawn: ReadonlyMap<string, number> = new Map();
       return ({ command, shop }) => {
-        const now = overdraft(shop);
-        if (![...truths, 'filament.edit', 'activity.undo'].includes(command.type)) {
-          for (const [of, mg] of now) expect([of, mg]).toEqual([of, Math.min(mg, overdrawn.get(of) ?? 0)]);
+        const now = overbooked(shop);
+        if (![...corrections, 'filament.edit', 'activity.undo'].includes(command.type)) {
+          for (const [key, mg] of now) expect([key, mg]).toEqual([key, Math.min(mg, overdrawn.get(key) ?? 0)]);
         }
         overdrawn = now;
       };
@@ -106,18 +106,18 @@ describe("invariants after every command", () => {
   });
 
   it("material reservations equal the needs of waiting copies without a spool", () => {
-    always(() => ({ shop }) => {
+    assertInvariant(() => ({ shop }) => {
       const { demandedMg } = recount(shop);
-      const kept = new Map([...shop.demands.values()].map(({ id, reservedMg }) => [id, reservedMg]));
-      expect(kept).toEqual(new Map([...demandedMg].filter(([, mg]) => mg > 0)));
+      const stored = new Map([...shop.demands.values()].map(({ id, reservedMg }) => [id, reservedMg]));
+      expect(stored).toEqual(new Map([...demandedMg].filter(([, mg]) => mg > 0)));
     });
   });
 
   it("the free-grams and product indexes match a full scan", () => {
-    always(() => ({ shop }) => {
+    assertInvariant(() => ({ shop }) => {
       const free = freeByColour(shop);
       // Include colours with no stock, or a stale sum would go unnoticed.
-      for (const [material, colour] of NAMEABLE) {
+      for (const [material, colour] of MATERIAL_COLOURS) {
         const mg = free.get(colourKey(material, colour)) ?? 0;
         expect([material, colour, shop.index.free.of(material, colour)]).toEqual([material, colour, mg]);
       }
@@ -133,28 +133,28 @@ describe("invariants after every command", () => {
   });
 
   it("a spool is in at most one slot, and the printer agrees", () => {
-    always(() => ({ shop }) => {
-      const told = new Set<string>();
+    assertInvariant(() => ({ shop }) => {
+      const fromPrinters = new Set<string>();
       for (const { id, slots, loaded, retired } of shop.printers.values()) {
         expect(loaded.length).toBeLessThanOrEqual(slots);
         expect(loaded.at(-1)).not.toBeNull();
         if (retired) expect(loaded).toEqual([]);
         loaded.forEach((spool, i) => {
-          if (spool !== null) told.add(`${spool} in ${id} ${i + 1}`);
+          if (spool !== null) fromPrinters.add(`${spool} in ${id} ${i + 1}`);
         });
       }
-      const said = new Set<string>();
+      const fromSpools = new Set<string>();
       for (const { id, printer, slot, retired } of shop.spools.values()) {
         expect(printer === null).toBe(slot === null);
         if (retired) expect(printer).toBeNull();
-        if (printer !== null) said.add(`${id} in ${printer} ${slot}`);
+        if (printer !== null) fromSpools.add(`${id} in ${printer} ${slot}`);
       }
-      expect(said).toEqual(told);
+      expect(fromSpools).toEqual(fromPrinters);
     });
   });
 
   it("job status is consistent with the copy counts", () => {
-    always(() => ({ shop }) => {
+    assertInvariant(() => ({ shop }) => {
       for (const { copies, done, running, status, completedAt } of shop.jobs.values()) {
         expect(done + running).toBeLessThanOrEqual(copies);
         expect(status === 'Running').toBe(running > 0);
@@ -172,7 +172,7 @@ describe("invariants after every command", () => {
   });
 
   it("a moved job comes directly before its target", () => {
-    always(() => ({ command, answer, shop }) => {
+    assertInvariant(() => ({ command, answer, shop }) => {
       if (
         command.type !== 'job.move' ||
         !answer.ok ||
@@ -187,13 +187,13 @@ describe("invariants after every command", () => {
   });
 
   it("the activity log names the actor and replays to the current records", () => {
-    always(() => {
+    assertInvariant(() => {
       const mirror = new Map<string, Record<string, unknown>>();
       return ({ command, answer, filings, shop }) => {
         const done = filings.filter(({ archive }) => archive === 'activity');
         if (!answer.ok) expect(done).toEqual([]);
-        for (const filing of done) {
-          const activity = filing.entity as Activity;
+        for (const append of done) {
+          const activity = append.entity as Activity;
           expect(activity).toMatchObject({ operator: 'Ada', workstation: 'Office', action: command.type });
           for (const { table, id, before, after } of activity.changes) {
             const known = mirror.get(`${table}/${id}`);
@@ -215,7 +215,7 @@ describe("invariants after every command", () => {
   });
 
   it("a printer has at most one running print and references it", () => {
-    always(() => ({ shop }) => {
+    assertInvariant(() => ({ shop }) => {
       const counted = recount(shop);
       for (const printer of shop.printers.values()) {
         expect(counted.running.get(printer.id) ?? []).toEqual(printer.print === null ? [] : [printer.print]);
@@ -226,7 +226,7 @@ describe("invariants after every command", () => {
   });
 
   it("no retired record is in use, and active filaments are unique", () => {
-    always(() => ({ shop }) => {
+    assertInvariant(() => ({ shop }) => {
       const { openJobs, reservedMg, spools } = recount(shop);
       for (const { id, retired } of shop.printers.values())
         if (retired) expect(openJobs.get(id)).toBeUndefined();
@@ -251,7 +251,7 @@ describe("invariants after every command", () => {
   });
 
   it("records are never deleted and ids are never reused", () => {
-    always(() => {
+    assertInvariant(() => {
       const known = new Map<string, number>();
       return ({ command, answer, changes, shop }) => {
         for (const { id, entity } of changes) if (entity !== null) expect(entity.id).toBe(id);
@@ -278,7 +278,7 @@ describe("invariants after every command", () => {
   });
 
   it('a refusal changes nothing, and no record is changed twice or holds undefined', () => {
-    always(() => ({ answer, changes }) => {
+    assertInvariant(() => ({ answer, changes }) => {
       if (!answer.ok) expect(changes).toEqual([]);
       expect(new Set(changes.map(({ table, id }) => `${table}/${id}`)).size).toBe(changes.length);
       for (const { entity } of changes) expect(Object.values(entity ?? {})).not.toContain(undefined);
@@ -290,10 +290,10 @@ describe("determinism", () => {
   it("replaying a log gives the same records and results", () => {
     fc.assert(
       fc.property(commandLogs, (log) => {
-        const first = play(log);
-        const second = play(log);
+        const first = applyLog(log);
+        const second = applyLog(log);
         expect(canonical(second.answers)).toBe(canonical(first.answers));
-        expect(text(second.shop)).toBe(text(first.shop));
+        expect(serialise(second.shop)).toBe(serialise(first.shop));
       }),
     );
   });
@@ -301,23 +301,23 @@ describe("determinism", () => {
   it("results do not depend on table iteration order", () => {
     fc.assert(
       fc.property(commandLogs, (log) => {
-        const turned = new Tables();
+        const reversed = new Tables();
         let n = 0;
-        const forward = play(log, ({ command, answer, changes, filings }) => {
-          const again = apply(turned, command, pacedMeta(n + 1));
+        const forward = applyLog(log, ({ command, answer, changes, filings }) => {
+          const again = apply(reversed, command, pacedMeta(n + 1));
           n += 1;
           expect(canonical(again)).toBe(canonical({ answer, changes, filings }));
-          turned.commit(changes, filings);
+          reversed.commit(changes, filings);
           for (const table of TABLES) {
-            for (const entity of [...turned[table].values()].reverse()) {
-              turned.commit([
+            for (const entity of [...reversed[table].values()].reverse()) {
+              reversed.commit([
                 { table, id: entity.id, entity: null },
                 { table, id: entity.id, entity } as Change,
               ]);
             }
           }
         });
-        expect(text(turned)).toBe(text(forward.shop));
+        expect(serialise(reversed)).toBe(serialise(forward.shop));
       }),
     );
   });
@@ -327,9 +327,9 @@ describe("determinism", () => {
     fc.assert(
       fc.property(commandLogs, (log) => {
         const mirror = new Tables();
-        play(log, ({ changes, shop }) => {
+        applyLog(log, ({ changes, shop }) => {
           mirror.commit(JSON.parse(JSON.stringify(changes)) as Change[]);
-          expect(text(mirror)).toBe(text(shop));
+          expect(serialise(mirror)).toBe(serialise(shop));
         });
       }),
     );
@@ -342,21 +342,21 @@ function copyOf(shop: Tables): Tables {
     copy.commit([...shop[table].values()].map((entity) => ({ table, id: entity.id, entity }) as Change));
   for (const archive of ARCHIVES) {
     const { length } = shop.archive[archive];
-    const filed = Array.from({ length }, (_, at) => ({ archive, entity: shop.archive[archive].at(at) }));
-    copy.commit([], filed as readonly Filing[]);
+    const archived = Array.from({ length }, (_, at) => ({ archive, entity: shop.archive[archive].at(at) }));
+    copy.commit([], archived as readonly ArchiveAppend[]);
   }
   return copy;
 }
 
 /** Serialises all records except what an undone start leaves behind: its print and the print counter. */
-function withoutPrint(shop: Tables, begun: Print | undefined): string {
-  if (begun === undefined) return text(shop);
-  const left = copyOf(shop);
-  left.commit([
-    { table: 'prints', id: begun.id, entity: null },
+function withoutPrint(shop: Tables, started: Print | undefined): string {
+  if (started === undefined) return serialise(shop);
+  const copy = copyOf(shop);
+  copy.commit([
+    { table: 'prints', id: started.id, entity: null },
     { table: 'counters', id: 'prints', entity: null },
   ]);
-  return text(left);
+  return serialise(copy);
 }
 
 describe("undo", () => {
@@ -374,7 +374,7 @@ describe("undo", () => {
         const all = Array.from({ length }, (_, n) => String(length - n));
         const ids = all.filter((id) => run(oneByOne, { type: 'activity.undo', id }).ok);
         expect(run(together, { type: 'activity.undo', id: all })).toMatchObject({ ids });
-        expect(text(together)).toBe(text(oneByOne));
+        expect(serialise(together)).toBe(serialise(oneByOne));
       }),
       { numRuns: fuzzRuns(300) },
     );
@@ -388,39 +388,39 @@ describe("undo", () => {
         const shop = new Tables();
         log.forEach((command, n) => {
           const before = copyOf(shop);
-          const filed = shop.archive.activity.length;
+          const archived = shop.archive.activity.length;
           const { answer, changes, filings } = apply(shop, command, pacedMeta(n + 1));
           shop.commit(changes, filings);
-          const activity = shop.archive.activity.at(filed);
+          const activity = shop.archive.activity.at(archived);
           if (!answer.ok || activity === undefined) return;
-          const tried = copyOf(shop);
-          const takesBack = (id: string) => {
-            const back = apply(tried, { type: 'activity.undo', id }, pacedMeta(n + 2));
-            tried.commit(back.changes, back.filings);
-            return back.answer.ok;
+          const trial = copyOf(shop);
+          const tryUndo = (id: string) => {
+            const result = apply(trial, { type: 'activity.undo', id }, pacedMeta(n + 2));
+            trial.commit(result.changes, result.filings);
+            return result.answer.ok;
           };
           // Undo obeys the same rules as a manual change: a slot may be taken, or a reservation no longer
           // available.
-          if (!takesBack(activity.id)) return;
+          if (!tryUndo(activity.id)) return;
           undone.set(command.type, (undone.get(command.type) ?? 0) + 1);
           // A spool that another print is using stays loaded.
-          const isShared = [...tried.prints.values()].some(
+          const isShared = [...trial.prints.values()].some(
             ({ id, outcome, spool }) =>
               outcome === 'running' &&
               activity.changes.some((change) => change.id === spool) &&
               !activity.changes.some((change) => change.id === id),
           );
           if (isShared) return;
-          const begins = activity.changes.find(
+          const printCreation = activity.changes.find(
             (change) => change.table === 'prints' && change.before === null,
           );
-          const begun = shop.prints.get(begins?.id ?? '');
+          const started = shop.prints.get(printCreation?.id ?? '');
           // An undone create leaves a retired or cancelled record behind.
           const creates = activity.changes.some(
             (change) => change.table !== 'prints' && change.before === null,
           );
-          if (!creates) expect(withoutPrint(tried, begun)).toBe(withoutPrint(before, begun));
-          if (takesBack(String(Number(activity.id) + 1))) expect(text(tried)).toBe(text(shop));
+          if (!creates) expect(withoutPrint(trial, started)).toBe(withoutPrint(before, started));
+          if (tryUndo(String(Number(activity.id) + 1))) expect(serialise(trial)).toBe(serialise(shop));
         });
       }),
       // The fixed examples cover every command, however few random runs there are.
@@ -434,17 +434,17 @@ describe("undo", () => {
 it("the generated logs cover every command outcome", () => {
   const reached = new Map<string, number>();
   for (const log of fc.sample(commandLogs, { numRuns: 1_500, seed: 1 })) {
-    play(log, ({ command, answer }) => {
-      const end = `${command.type} ${answer.ok ? 'ok' : answer.refusal.code}`;
-      reached.set(end, (reached.get(end) ?? 0) + 1);
+    applyLog(log, ({ command, answer }) => {
+      const outcome = `${command.type} ${answer.ok ? 'ok' : answer.refusal.code}`;
+      reached.set(outcome, (reached.get(outcome) ?? 0) + 1);
     });
   }
-  const few = EVERY_END.filter((end) => (reached.get(end) ?? 0) < 5);
-  expect(few).toEqual([]);
+  const underCovered = ALL_OUTCOMES.filter((outcome) => (reached.get(outcome) ?? 0) < 5);
+  expect(underCovered).toEqual([]);
 });
 
 /** The possible outcomes of each command, except refusals that have their own test. */
-const EVERY_END = Object.entries({
+const ALL_OUTCOMES = Object.entries({
   'filament.create': 'ok duplicateId duplicateProduct',
   'filament.edit': 'ok notFound duplicateProduct',
   'filament.retire': 'ok notFound retired inUse',
@@ -473,4 +473,4 @@ const EVERY_END = Object.entries({
   'job.fail': 'ok notFound notOfJob invalidTransition',
   'job.cancel': 'ok notFound notOfJob invalidTransition',
   'activity.undo': 'ok notFound changedSince slotTaken',
-}).flatMap(([type, ends]) => ends.split(' ').map((end) => `${type} ${end}`));
+}).flatMap(([type, outcomes]) => outcomes.split(' ').map((outcome) => `${type} ${outcome}`));

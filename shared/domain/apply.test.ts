@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
-import type { Answer } from './answers.ts';
+import type { CommandResult } from './answers.ts';
 import { apply } from './apply.ts';
 import { canonical } from './canonical.ts';
 import { CommandSchema, type Command, type CommandInput } from './commands.ts';
@@ -10,12 +10,12 @@ import { Tables } from './tables.ts';
 import { metaOf } from './testing/meta.ts';
 
 /** Applies commands to an empty shop. Entities are frozen, so mutating them throws. */
-function play(
+function applyAll(
   inputs: readonly CommandInput[],
   after?: (shop: Tables, command: Command, changes: readonly Change[]) => void,
 ) {
   const shop = new Tables();
-  const answers: Answer[] = [];
+  const answers: CommandResult[] = [];
   inputs.forEach((input, n) => {
     const command = CommandSchema.parse(input);
     const { answer, changes } = apply(shop, command, metaOf(n + 1));
@@ -27,10 +27,10 @@ function play(
   return { shop, answers };
 }
 
-const text = (shop: Tables) =>
+const serialise = (shop: Tables) =>
   canonical(TABLES.map((table) => [...shop[table].values()].sort((a, b) => (a.id < b.id ? -1 : 1))));
 
-const shopOfOne: CommandInput[] = [
+const minimalShop: CommandInput[] = [
   { type: 'printer.create', id: 'MK4', maker: 'Prusa', model: 'MK4S' },
   {
     type: 'spool.create',
@@ -48,8 +48,8 @@ const job = (id: string, weightMg: number): CommandInput => ({
   file: `${id}.gcode`,
   weightMg,
 });
-const last = (...commands: CommandInput[]) => play([...shopOfOne, ...commands]).answers.at(-1);
-const code = (answer: Answer | undefined) => (answer && !answer.ok ? answer.refusal.code : 'ok');
+const lastResult = (...commands: CommandInput[]) => applyAll([...minimalShop, ...commands]).answers.at(-1);
+const code = (answer: CommandResult | undefined) => (answer && !answer.ok ? answer.refusal.code : 'ok');
 
 const id = fc.constantFrom('a', 'b', 'c', '–ü', '🧵', 'J-0001', 'S-0001');
 const mg = fc.integer({ min: 1, max: 400_000 });
@@ -102,18 +102,18 @@ describe("for any command sequence", () => {
     fc.assert(
       fc.property(commands, (inputs) => {
         const open = new Map<string, number>();
-        play(inputs, (shop, { type }) => {
+        applyAll(inputs, (shop, { type }) => {
           const running = [...shop.prints.values()].filter(({ outcome }) => outcome === 'running');
           expect(new Set(running.map(({ printer }) => printer)).size).toBe(running.length);
           for (const printer of shop.printers.values()) {
             expect(printer.print).toBe(running.find((print) => print.printer === printer.id)?.id ?? null);
           }
           for (const spool of shop.spools.values()) {
-            const jobs = [...shop.jobs.values()].filter((one) => one.spool === spool.id);
+            const jobs = [...shop.jobs.values()].filter((candidate) => candidate.spool === spool.id);
             const sum = (...status: string[]) =>
               jobs
-                .filter((one) => status.includes(one.status))
-                .reduce((total, one) => total + one.weightMg, 0);
+                .filter((candidate) => status.includes(candidate.status))
+                .reduce((total, candidate) => total + candidate.weightMg, 0);
             expect(spool.remainingMg).toBeGreaterThanOrEqual(0);
             expect(spool.reservedMg).toBe(sum('Queued', 'Running'));
             expect(spool.printingMg).toBe(sum('Running'));
@@ -133,12 +133,12 @@ describe("for any command sequence", () => {
     fc.assert(
       fc.property(commands, (inputs) => {
         const sizes = new Map<string, number>();
-        const { shop } = play(inputs, (now, _command, changes) => {
+        const { shop } = applyAll(inputs, (now, _command, changes) => {
           for (const table of TABLES) {
             expect(now[table].size).toBeGreaterThanOrEqual(sizes.get(table) ?? 0);
             sizes.set(table, now[table].size);
           }
-          for (const { id: named, entity } of changes) expect(entity?.id).toBe(named);
+          for (const { id: changedId, entity } of changes) expect(entity?.id).toBe(changedId);
         });
         for (const filament of shop.filaments.values()) {
           const spools = [...shop.spools.values()].filter(
@@ -148,7 +148,7 @@ describe("for any command sequence", () => {
         }
         for (const printer of shop.printers.values()) {
           const open = [...shop.jobs.values()].filter(
-            (one) => one.printer === printer.id && (one.status === 'Queued' || one.status === 'Running'),
+            (candidate) => candidate.printer === printer.id && (candidate.status === 'Queued' || candidate.status === 'Running'),
           );
           expect(printer.openJobs).toBe(open.length);
         }
@@ -161,13 +161,13 @@ describe("for any command sequence", () => {
     fc.assert(
       fc.property(commands, (inputs) => {
         const mirror = new Tables();
-        const first = play(inputs, (_shop, _command, changes) =>
+        const first = applyAll(inputs, (_shop, _command, changes) =>
           mirror.commit(JSON.parse(JSON.stringify(changes)) as Change[]),
         );
-        const second = play(inputs);
+        const second = applyAll(inputs);
         expect(second.answers).toEqual(first.answers);
-        expect(text(second.shop)).toBe(text(first.shop));
-        expect(text(mirror)).toBe(text(first.shop));
+        expect(serialise(second.shop)).toBe(serialise(first.shop));
+        expect(serialise(mirror)).toBe(serialise(first.shop));
       }),
       { numRuns: fuzzRuns(200) },
     );
@@ -176,8 +176,8 @@ describe("for any command sequence", () => {
 
 describe('jobs', () => {
   it("can be queued for a busy printer but not started", () => {
-    const { answers } = play([
-      ...shopOfOne,
+    const { answers } = applyAll([
+      ...minimalShop,
       job('J1', 100_000),
       { type: 'job.start', id: 'J1' },
       job('J2', 100_000),
@@ -187,7 +187,7 @@ describe('jobs', () => {
   });
 
   it("cannot reserve filament held by open jobs, and report what is available", () => {
-    expect(last(job('J1', 700_000), job('J2', 400_000))).toEqual({
+    expect(lastResult(job('J1', 700_000), job('J2', 400_000))).toEqual({
       ok: false,
       refusal: {
         code: 'insufficientFilament',
@@ -197,8 +197,8 @@ describe('jobs', () => {
   });
 
   it("consume their reservation when done and release it when cancelled", () => {
-    const { shop } = play([
-      ...shopOfOne,
+    const { shop } = applyAll([
+      ...minimalShop,
       job('J1', 200_000),
       { type: 'job.start', id: 'J1' },
       { type: 'job.finish', id: 'J1' },
@@ -217,7 +217,7 @@ describe('jobs', () => {
   it("do not start if a weighing leaves too little filament", () => {
     expect(
       code(
-        last(
+        lastResult(
           job('J1', 500_000),
           { type: 'spool.weigh', id: 'S1', remainingMg: 100_000 },
           { type: 'job.start', id: 'J1' },
@@ -228,38 +228,38 @@ describe('jobs', () => {
 
   it('are final once done or cancelled', () => {
     for (const type of ['job.start', 'job.finish', 'job.cancel'] as const) {
-      expect(code(last(job('J1', 1), { type: 'job.cancel', id: 'J1' }, { type, id: 'J1' }))).toBe(
+      expect(code(lastResult(job('J1', 1), { type: 'job.cancel', id: 'J1' }, { type, id: 'J1' }))).toBe(
         'invalidTransition',
       );
     }
-    expect(code(last(job('J1', 1), { type: 'job.finish', id: 'J1' }))).toBe('invalidTransition');
+    expect(code(lastResult(job('J1', 1), { type: 'job.finish', id: 'J1' }))).toBe('invalidTransition');
   });
 
   it("skip ids that are taken when generating one", () => {
-    const nameless = { ...job('', 1), id: undefined } as CommandInput;
-    expect(last(job('J-0001', 1), nameless)).toEqual({ ok: true, id: 'J-0002' });
+    const withoutId = { ...job('', 1), id: undefined } as CommandInput;
+    expect(lastResult(job('J-0001', 1), withoutId)).toEqual({ ok: true, id: 'J-0002' });
   });
 });
 
 describe("retiring", () => {
   it("is refused for records in use", () => {
-    expect(code(last(job('J1', 1), { type: 'printer.retire', id: 'MK4' }))).toBe('inUse');
-    expect(code(last(job('J1', 1), { type: 'spool.retire', id: 'S1' }))).toBe('inUse');
-    expect(code(last({ type: 'filament.retire', id: 'F-0001' }))).toBe('inUse');
+    expect(code(lastResult(job('J1', 1), { type: 'printer.retire', id: 'MK4' }))).toBe('inUse');
+    expect(code(lastResult(job('J1', 1), { type: 'spool.retire', id: 'S1' }))).toBe('inUse');
+    expect(code(lastResult({ type: 'filament.retire', id: 'F-0001' }))).toBe('inUse');
   });
 
   it("blocks new jobs but still allows edits", () => {
-    expect(code(last({ type: 'printer.retire', id: 'MK4' }, job('J1', 1)))).toBe('retired');
+    expect(code(lastResult({ type: 'printer.retire', id: 'MK4' }, job('J1', 1)))).toBe('retired');
     expect(
-      code(last({ type: 'printer.retire', id: 'MK4' }, { type: 'printer.edit', id: 'MK4', note: 'sold' })),
+      code(lastResult({ type: 'printer.retire', id: 'MK4' }, { type: 'printer.edit', id: 'MK4', note: 'sold' })),
     ).toBe('ok');
   });
 });
 
 describe('products', () => {
   it("are reused for a matching spool, ignoring case", () => {
-    const { shop } = play([
-      ...shopOfOne,
+    const { shop } = applyAll([
+      ...minimalShop,
       {
         type: 'spool.create',
         filament: { product: { material: 'PLA', colour: 'galaxy black' } },
@@ -289,7 +289,7 @@ describe("CommandSchema", () => {
     ]),
     [
       'a material without a name',
-      { ...shopOfOne[1], filament: { product: { material: ' ', colour: 'Oak' } } },
+      { ...minimalShop[1], filament: { product: { material: ' ', colour: 'Oak' } } },
     ],
   ];
   it.each(bad)("rejects %s", (_what, value) => {

@@ -2,39 +2,39 @@
  * The state machine's transition function. It is pure, so all workstations that apply the same log reach the
  * same state.
  */
-import type { Answer, Meta, UndoConflict } from './answers.ts';
+import type { CommandResult, Meta, UndoConflict } from './answers.ts';
 import { type Batch, type Command, COMMANDS, type SingleCommand } from './commands.ts';
 import { Draft } from './draft.ts';
-import { fileActivity, fileFinishedJobs } from './filing.ts';
-import { Layer } from './layer.ts';
-import type { Change, Filing, State } from './model.ts';
+import { logActivity, archiveFinishedJobs } from './filing.ts';
+import { ShopOverlay } from './layer.ts';
+import type { Change, ArchiveAppend, State } from './model.ts';
 import { type CommandDefinition, refuse } from './rule.ts';
 import { drain } from './steps.ts';
 import type { Id } from './text.ts';
 import { MAX_UNDO_RECORDS } from './undo.ts';
 
 /** A command's result, with the complete new entities and the records to archive. A refusal has neither. */
-export type Applied = Readonly<{ answer: Answer; changes: readonly Change[]; filings: readonly Filing[] }>;
+export type Applied = Readonly<{ answer: CommandResult; changes: readonly Change[]; filings: readonly ArchiveAppend[] }>;
 
 /** Applies a validated command under the rules of `meta.version`. Does not mutate `state`. */
 export function apply(state: State, command: Command, meta: Meta): Applied {
   if (command.type === 'batch') return drain(applyBatch(state, command, meta));
   if (command.type === 'activity.undo' && Array.isArray(command.id)) return undoEach(state, command.id, meta);
   const draft = new Draft(state);
-  return amount(draft, doOne(draft, command, meta));
+  return finalise(draft, runCommand(draft, command, meta));
 }
 
 /** Applies a batch incrementally, yielding after each command. `state` must not change until it finishes. */
 export function* applyBatch(state: State, batch: Batch, meta: Meta): Generator<undefined, Applied> {
   const draft = new Draft(state);
-  return amount(draft, yield* doAll(draft, batch, meta));
+  return finalise(draft, yield* runBatch(draft, batch, meta));
 }
 
 /** Applies an undo list. Each activity gets its own draft, so a refused one leaves nothing behind and the rest go ahead. */
 function undoEach(state: State, activities: readonly Id[], meta: Meta): Applied {
-  const overlay = new Layer(state);
+  const overlay = new ShopOverlay(state);
   const changes = new Map<string, Change>();
-  const filings: Filing[] = [];
+  const filings: ArchiveAppend[] = [];
   const ids: Id[] = [];
   const conflicts: UndoConflict[] = [];
   let records = 0;
@@ -56,33 +56,33 @@ function undoEach(state: State, activities: readonly Id[], meta: Meta): Applied 
 }
 
 /** Collects the draft's changes, or discards them if the command was refused. */
-function amount(draft: Draft, answer: Answer): Applied {
+function finalise(draft: Draft, answer: CommandResult): Applied {
   if (!answer.ok) return { answer, changes: [], filings: [] };
-  fileFinishedJobs(draft);
-  return { answer, changes: draft.changes(), filings: draft.filings() };
+  archiveFinishedJobs(draft);
+  return { answer, changes: draft.changes(), filings: draft.archiveAppends() };
 }
 
-function doOne(draft: Draft, command: SingleCommand, meta: Meta): Answer {
-  draft.mark();
-  const answer = decide(draft, command, meta);
-  if (answer.ok) fileActivity(draft, command, meta);
+function runCommand(draft: Draft, command: SingleCommand, meta: Meta): CommandResult {
+  draft.beginCommand();
+  const answer = dispatch(draft, command, meta);
+  if (answer.ok) logActivity(draft, command, meta);
   return answer;
 }
 
 /** Stops at the first refusal, which fails the whole batch. */
-function* doAll(draft: Draft, { commands }: Batch, meta: Meta): Generator<undefined, Answer> {
+function* runBatch(draft: Draft, { commands }: Batch, meta: Meta): Generator<undefined, CommandResult> {
   const ids: Id[] = [];
-  const begin = draft.filedSoFar('activity');
+  const begin = draft.archiveLength('activity');
   for (const [position, command] of commands.entries()) {
-    const answer = doOne(draft, command, { position, ...meta });
+    const answer = runCommand(draft, command, { position, ...meta });
     if (!answer.ok) return refuse({ code: 'inBatch', params: { at: position, refusal: answer.refusal } });
     ids.push(answer.id);
     yield;
   }
-  return { ok: true, id: ids[0] ?? '', ids, filed: [begin, draft.filedSoFar('activity')] };
+  return { ok: true, id: ids[0] ?? '', ids, filed: [begin, draft.archiveLength('activity')] };
 }
 
-function decide(draft: Draft, { type, ...body }: SingleCommand, meta: Meta): Answer {
+function dispatch(draft: Draft, { type, ...body }: SingleCommand, meta: Meta): CommandResult {
   // Each type is paired with the handler for its body, but TypeScript cannot correlate them across a union.
   return (COMMANDS[type] as unknown as CommandDefinition).handle(draft, body, meta);
 }

@@ -3,15 +3,15 @@ import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
 import { apply } from './apply.ts';
 import { canonical } from './canonical.ts';
-import { CommandSchema, MAX_BATCH, MAX_MADE, type SingleCommand } from './commands.ts';
+import { CommandSchema, MAX_BATCH, MAX_BATCH_SPOOLS, type SingleCommand } from './commands.ts';
 import { TABLES } from './model.ts';
 import { inQueueOrder } from './queue.ts';
 import { Tables } from './tables.ts';
 import { commandLogs } from './testing/commands.ts';
 import { metaOf } from './testing/meta.ts';
-import { job, Play, printer, spool } from './testing/play.ts';
+import { job, ShopFixture, printer, spool } from './testing/play.ts';
 
-const text = (shop: Tables) =>
+const serialise = (shop: Tables) =>
   canonical([
     ...TABLES.map((table) => [...shop[table]].sort(([a], [b]) => (a < b ? -1 : 1))),
     Array.from({ length: shop.archive.activity.length }, (_, n) => shop.archive.activity.at(n)),
@@ -20,50 +20,50 @@ const text = (shop: Tables) =>
 describe("batch", () => {
   it("equals applying its commands in sequence, and logs each one", () => {
     fc.assert(
-      fc.property(commandLogs, fc.integer({ min: 0, max: 60 }), (log, at) => {
-        const one = new Tables();
+      fc.property(commandLogs, fc.integer({ min: 0, max: 60 }), (log, splitAt) => {
+        const sequential = new Tables();
         const meta = metaOf(1);
-        const taken: SingleCommand[] = [];
+        const accepted: SingleCommand[] = [];
         const ids: string[] = [];
         for (const command of log) {
-          const before = text(one);
-          const position = taken.length < at ? taken.length : taken.length - at;
-          const { answer, changes, filings } = apply(one, command, { ...meta, position });
-          one.commit(changes, filings);
+          const before = serialise(sequential);
+          const position = accepted.length < splitAt ? accepted.length : accepted.length - splitAt;
+          const { answer, changes, filings } = apply(sequential, command, { ...meta, position });
+          sequential.commit(changes, filings);
           if (answer.ok) {
-            taken.push(command as SingleCommand);
+            accepted.push(command as SingleCommand);
             ids.push(answer.id);
-          } else expect(text(one)).toBe(before);
+          } else expect(serialise(sequential)).toBe(before);
         }
-        const several = new Tables();
+        const batched = new Tables();
         const done: string[] = [];
-        for (const part of [taken.slice(0, at), taken.slice(at)]) {
+        for (const part of [accepted.slice(0, splitAt), accepted.slice(splitAt)]) {
           if (part.length === 0) continue;
-          const { answer, changes, filings } = apply(several, { type: 'batch', commands: part }, meta);
+          const { answer, changes, filings } = apply(batched, { type: 'batch', commands: part }, meta);
           expect(answer).toMatchObject({ ok: true });
           if (answer.ok) done.push(...(answer.ids ?? []));
-          several.commit(changes, filings);
+          batched.commit(changes, filings);
         }
         expect(done).toEqual(ids);
-        expect(text(several)).toBe(text(one));
+        expect(serialise(batched)).toBe(serialise(sequential));
       }),
       { numRuns: fuzzRuns(100) },
     );
   });
 
   it("queues jobs in batch order, regardless of their ids", () => {
-    const play = new Play().do(printer('P1'), spool('S1'), {
+    const fixture = new ShopFixture().do(printer('P1'), spool('S1'), {
       type: 'batch',
       commands: [job('C'), job('A'), job('B')] as never,
     });
-    const queue = [...play.jobs.values()].sort(inQueueOrder);
+    const queue = [...fixture.jobs.values()].sort(inQueueOrder);
     expect(queue.map(({ id }) => id)).toEqual(['C', 'A', 'B']);
   });
 
   it("changes nothing if a command is refused, and reports which and why", () => {
-    const play = new Play().do(printer('P1'), spool('S1'));
-    const before = text(play);
-    const refusal = play.refusal({
+    const fixture = new ShopFixture().do(printer('P1'), spool('S1'));
+    const before = serialise(fixture);
+    const refusal = fixture.refusal({
       type: 'batch',
       commands: [job('A'), job('B', { material: 'PETG' }), job('C')] as never,
     });
@@ -71,7 +71,7 @@ describe("batch", () => {
       code: 'inBatch',
       params: { at: 1, refusal: { code: 'insufficientStock', params: { material: 'PETG' } } },
     });
-    expect(text(play)).toBe(before);
+    expect(serialise(fixture)).toBe(before);
   });
 
   it("is limited in size and cannot be nested", () => {
@@ -82,12 +82,12 @@ describe("batch", () => {
     expect(CommandSchema.safeParse(many(MAX_BATCH)).success).toBe(true);
     expect(CommandSchema.safeParse(many(MAX_BATCH + 1)).success).toBe(false);
     expect(CommandSchema.safeParse(many(0)).success).toBe(false);
-    const made = (count: number) => ({
+    const spoolBatch = (count: number) => ({
       type: 'batch',
       commands: Array.from({ length: 4 }, () => spool('', { id: undefined, count })),
     });
-    expect(CommandSchema.safeParse(made(MAX_MADE / 4)).success).toBe(true);
-    const more = [...made(MAX_MADE / 4).commands, spool('S')];
+    expect(CommandSchema.safeParse(spoolBatch(MAX_BATCH_SPOOLS / 4)).success).toBe(true);
+    const more = [...spoolBatch(MAX_BATCH_SPOOLS / 4).commands, spool('S')];
     expect(CommandSchema.safeParse({ type: 'batch', commands: more }).success).toBe(false);
     expect(CommandSchema.safeParse({ type: 'batch', commands: [many(1)] }).success).toBe(false);
   });

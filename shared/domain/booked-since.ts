@@ -12,7 +12,7 @@ import { weighedMg } from './weighed.ts';
  * @param changes the changes of one print activity
  * @param printOf returns the current state of a print
  */
-export function bookedSince(
+export function findUsageConflict(
   changes: readonly ActivityChange[],
   printOf: (id: Id) => Print | undefined,
 ): Id | undefined {
@@ -20,25 +20,25 @@ export function bookedSince(
     const print = change.table === 'prints' ? printOf(change.id) : undefined;
     return print === undefined ? [] : [{ print, change }];
   });
-  const respooled = prints.find(({ change }) => change.before !== null && 'spool' in change.before);
-  if (respooled !== undefined)
-    return hasTakenSince(respooled.print, respooled.change) ? respooled.print.id : undefined;
+  const spoolChange = prints.find(({ change }) => change.before !== null && 'spool' in change.before);
+  if (spoolChange !== undefined)
+    return hasUsageSince(spoolChange.print, spoolChange.change) ? spoolChange.print.id : undefined;
   // Redoing a print's end deducts from the original spool, so the print must still be using it.
-  const isOfAnother = ({ table, id, before }: ActivityChange) =>
+  const affectsOtherSpool = ({ table, id, before }: ActivityChange) =>
     table === 'spools' &&
     before !== null &&
     'remainingMg' in before &&
     !prints.some(({ print }) => print.spool === id);
-  return changes.some(isOfAnother) ? prints[0]?.print.id : undefined;
+  return changes.some(affectsOtherSpool) ? prints[0]?.print.id : undefined;
 }
 
 /** Whether the print has ended, or had usage recorded by a weighing, since its spool was changed. */
-function hasTakenSince(print: Print, { before, after }: ActivityChange): boolean {
+function hasUsageSince(print: Print, { before, after }: ActivityChange): boolean {
   if (print.outcome !== 'running') return true;
   // If the change itself recorded usage, the ordinary conflict check already compares `usedMg`.
   if (after !== null && 'usedMg' in after) return false;
   // Otherwise all usage up to the change is in the longer of the two `earlier` lists.
-  const { earlier: was = [] }: Partial<Print> = before ?? {};
-  const earlier = was.length > print.earlier.length ? was : print.earlier;
+  const { earlier: previous = [] }: Partial<Print> = before ?? {};
+  const earlier = previous.length > print.earlier.length ? previous : print.earlier;
   return weighedMg({ usedMg: print.usedMg, earlier }) !== 0;
 }

@@ -3,20 +3,20 @@ import { expect, it } from 'vitest';
 import { canonical } from './canonical.ts';
 
 /** Recursively reverses the key order of every object. */
-function turned(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(turned);
+function reverseKeys(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(reverseKeys);
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
     Object.entries(value)
       .reverse()
-      .map(([key, inner]) => [key, turned(inner)]),
+      .map(([key, inner]) => [key, reverseKeys(inner)]),
   );
 }
 
 it("produces the same output regardless of key order", () => {
   fc.assert(
     fc.property(fc.jsonValue(), (value) => {
-      expect(canonical(turned(value))).toBe(canonical(value));
+      expect(canonical(reverseKeys(value))).toBe(canonical(value));
     }),
   );
 });

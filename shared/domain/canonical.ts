@@ -6,10 +6,10 @@
 export function canonical(value: unknown): string {
   switch (typeof value) {
     case 'string':
-      return quoted(value);
+      return quote(value);
     case 'object':
       if (value === null) return 'null';
-      return Array.isArray(value) ? `[${value.map(canonical).join(',')}]` : object(value);
+      return Array.isArray(value) ? `[${value.map(canonical).join(',')}]` : canonicalObject(value);
     case 'number':
       return Number.isFinite(value) ? String(value) : 'null';
     case 'boolean':
@@ -19,11 +19,11 @@ export function canonical(value: unknown): string {
   }
 }
 
-function object(value: object): string {
+function canonicalObject(value: object): string {
   let text = '';
   for (const key of Object.keys(value).sort()) {
     const inner: unknown = (value as Readonly<Record<string, unknown>>)[key];
-    if (inner !== undefined) text += `${text === '' ? '{' : ','}${quoted(key)}:${canonical(inner)}`;
+    if (inner !== undefined) text += `${text === '' ? '{' : ','}${quote(key)}:${canonical(inner)}`;
   }
   return text === '' ? '{}' : `${text}}`;
 }
@@ -31,6 +31,6 @@ function object(value: object): string {
 /** Strings that need no escaping: printable ASCII other than quotes and backslashes. */
 const PLAIN = /^[ !#-[\]-~]*$/;
 
-function quoted(text: string): string {
+function quote(text: string): string {
   return PLAIN.test(text) ? `"${text}"` : JSON.stringify(text);
 }

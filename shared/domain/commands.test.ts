@@ -30,8 +30,8 @@ const filament = {
 const printer = { type: 'printer.create', id: 'MK4-1', maker: 'Prusa', model: 'MK4S', note: '' };
 const samples: readonly Readonly<Record<string, unknown>>[] = [job, spool, filament, printer];
 
-const taken = (value: unknown) => CommandSchema.safeParse(value).success;
-const because = (value: unknown) =>
+const isValid = (value: unknown) => CommandSchema.safeParse(value).success;
+const errorsFor = (value: unknown) =>
   CommandSchema.safeParse(value).error?.issues.map(({ message }) => message);
 
 it("preserves the fields of valid commands", () => {
@@ -48,13 +48,13 @@ describe("required fields", () => {
 
   it.each(required)("%s rejects a missing or mistyped %s", (_type, field, sample) => {
     for (const value of [undefined, null, true, [], {}, () => 1]) {
-      expect(taken({ ...sample, [field]: value })).toBe(false);
+      expect(isValid({ ...sample, [field]: value })).toBe(false);
     }
   });
 });
 
 describe("text fields", () => {
-  const refused: readonly (readonly [string, string])[] = [
+  const invalid: readonly (readonly [string, string])[] = [
     ['empty', ''],
     ['blank', ' \t '],
     ['a NUL inside', 'a\u0000b'],
@@ -66,12 +66,12 @@ describe("text fields", () => {
     ['a lone high surrogate', 'a\ud83d'],
     ['a lone low surrogate', '\udc00a'],
   ];
-  it.each(refused)("reject invalid input: %s", (_what, text) => {
-    expect(taken({ ...job, id: text })).toBe(false);
-    expect(taken({ ...job, file: text })).toBe(false);
-    expect(taken({ ...filament, colour: text })).toBe(false);
-    expect(taken({ ...printer, model: text })).toBe(false);
-    expect(taken({ ...printer, note: `x${text}x` })).toBe(text === '');
+  it.each(invalid)("reject invalid input: %s", (_what, text) => {
+    expect(isValid({ ...job, id: text })).toBe(false);
+    expect(isValid({ ...job, file: text })).toBe(false);
+    expect(isValid({ ...filament, colour: text })).toBe(false);
+    expect(isValid({ ...printer, model: text })).toBe(false);
+    expect(isValid({ ...printer, note: `x${text}x` })).toBe(text === '');
   });
 
   it("are trimmed and accept any script", () => {
@@ -88,22 +88,22 @@ describe("text fields", () => {
       [printer, 'model', 80],
     ] as const;
     for (const [sample, field, limit] of limits) {
-      expect(taken({ ...sample, [field]: 'x'.repeat(limit) })).toBe(true);
-      expect(because({ ...sample, [field]: 'x'.repeat(limit + 1) })).toEqual([
+      expect(isValid({ ...sample, [field]: 'x'.repeat(limit) })).toBe(true);
+      expect(errorsFor({ ...sample, [field]: 'x'.repeat(limit + 1) })).toEqual([
         `must be at most ${limit} characters`,
       ]);
     }
   });
 
   it.each(['__proto__', 'constructor', 'prototype'])("reject %s as an id", (id) => {
-    expect(because({ ...job, id })).toEqual(['is a reserved word']);
-    expect(taken({ ...job, printer: id })).toBe(false);
-    expect(taken({ ...spool, filament: { id } })).toBe(false);
+    expect(errorsFor({ ...job, id })).toEqual(['is a reserved word']);
+    expect(isValid({ ...job, printer: id })).toBe(false);
+    expect(isValid({ ...spool, filament: { id } })).toBe(false);
   });
 });
 
 describe('weights', () => {
-  const absurd = [
+  const invalid = [
     -1,
     -500_000,
     0.5,
@@ -117,18 +117,18 @@ describe('weights', () => {
     12n,
     null,
   ];
-  it.each(absurd)("cannot be %s", (weight) => {
-    expect(taken({ ...job, weightMg: weight })).toBe(false);
-    expect(taken({ ...spool, totalMg: weight })).toBe(false);
-    expect(taken({ ...spool, remainingMg: weight })).toBe(false);
-    expect(taken({ type: 'spool.weigh', id: 'S-1', remainingMg: weight })).toBe(false);
+  it.each(invalid)("cannot be %s", (weight) => {
+    expect(isValid({ ...job, weightMg: weight })).toBe(false);
+    expect(isValid({ ...spool, totalMg: weight })).toBe(false);
+    expect(isValid({ ...spool, remainingMg: weight })).toBe(false);
+    expect(isValid({ type: 'spool.weigh', id: 'S-1', remainingMg: weight })).toBe(false);
   });
 
   it("may be zero for a weighing, but not for a new job or spool", () => {
-    expect(taken({ type: 'spool.weigh', id: 'S-1', remainingMg: 0 })).toBe(true);
-    expect(because({ ...job, weightMg: 0 })).toEqual(['must be more than 0']);
-    expect(because({ ...spool, totalMg: 0 })).toEqual(['must be more than 0']);
-    expect(taken({ ...job, weightMg: MAX_MG })).toBe(true);
+    expect(isValid({ type: 'spool.weigh', id: 'S-1', remainingMg: 0 })).toBe(true);
+    expect(errorsFor({ ...job, weightMg: 0 })).toEqual(['must be more than 0']);
+    expect(errorsFor({ ...spool, totalMg: 0 })).toEqual(['must be more than 0']);
+    expect(isValid({ ...job, weightMg: MAX_MG })).toBe(true);
   });
 });
 
@@ -137,13 +137,13 @@ describe('products', () => {
     expect(CommandSchema.parse({ ...filament, material: ' pla+ ' })).toMatchObject({ material: 'PLA+' });
     const longest = CommandSchema.parse({ ...filament, material: 'ß'.repeat(20) });
     expect(CommandSchema.parse(longest)).toEqual(longest);
-    expect(taken({ ...filament, material: 'ß'.repeat(21) })).toBe(false);
+    expect(isValid({ ...filament, material: 'ß'.repeat(21) })).toBe(false);
     for (const material of ['', ' ', 'a\nb', 'x'.repeat(41)])
-      expect(taken({ ...filament, material })).toBe(false);
+      expect(isValid({ ...filament, material })).toBe(false);
   });
 
   it("reject invalid colours, densities and amounts", () => {
-    const wrong: Record<string, unknown>[] = [
+    const invalid: Record<string, unknown>[] = [
       { hex: '#GGG' },
       { hex: '#12345' },
       { moreHexes: ['red'] },
@@ -154,23 +154,23 @@ describe('products', () => {
       { priceCents: -1 },
       { nozzleC: 900 },
     ];
-    for (const fields of wrong) expect(taken({ ...filament, ...fields })).toBe(false);
+    for (const fields of invalid) expect(isValid({ ...filament, ...fields })).toBe(false);
   });
 
   it("require hex colours of the form #1a2b3c", () => {
     expect(CommandSchema.parse({ ...filament, hex: '#AABBCC' })).toMatchObject({ hex: '#aabbcc' });
     for (const hex of ['red', '#abc', '#aabbccdd', '#gggggg', '#aabbcc\n']) {
-      expect(taken({ ...filament, hex })).toBe(false);
+      expect(isValid({ ...filament, hex })).toBe(false);
     }
   });
 });
 
 describe("rejects non-commands", () => {
-  const strange: readonly unknown[] = [undefined, null, 0, '', 'job.start', [], [job], {}, { type: null }];
-  it.each(strange)('%j', (value) => expect(taken(value)).toBe(false));
+  const nonCommands: readonly unknown[] = [undefined, null, 0, '', 'job.start', [], [job], {}, { type: null }];
+  it.each(nonCommands)('%j', (value) => expect(isValid(value)).toBe(false));
   it.each(['__proto__', 'constructor', 'toString', 'job', 'job.explode', 'JOB.START', ''])(
     'type %j',
-    (type) => expect(taken({ ...job, type })).toBe(false),
+    (type) => expect(isValid({ ...job, type })).toBe(false),
   );
 });
 

@@ -63,9 +63,9 @@ export const Commands = Object.fromEntries(
  */
 export const MAX_BATCH = 1_000;
 /** Maximum number of spool records that one batch may create. */
-export const MAX_MADE = 2_000;
+export const MAX_BATCH_SPOOLS = 2_000;
 /** These scan all jobs or read the archive, so a thousand of them would stall the state machine. */
-const ALONE: ReadonlySet<string> = new Set(['job.move', 'job.repeat', 'activity.undo']);
+const UNBATCHABLE: ReadonlySet<string> = new Set(['job.move', 'job.repeat', 'activity.undo']);
 
 export type CommandBody<T extends CommandType> = z.output<(typeof Commands)[T]>;
 /** A validated command other than a batch. */
@@ -94,23 +94,23 @@ export const SingleSchema = z.discriminatedUnion('type', OPTIONS as never) as un
 >;
 
 /** Builds a batch schema that parses each command with `single`. */
-export const batchOf = (single: typeof SingleSchema) =>
+export const batchSchema = (single: typeof SingleSchema) =>
   z.object({
     type: z.literal('batch'),
     commands: z
-      .array(single.refine(({ type }) => !ALONE.has(type), 'cannot be one of several'))
+      .array(single.refine(({ type }) => !UNBATCHABLE.has(type), 'cannot be one of several'))
       .min(1, 'must not be empty')
       .max(MAX_BATCH, `must be at most ${MAX_BATCH} commands`)
-      .refine((commands) => madeBy(commands) <= MAX_MADE, `must make at most ${MAX_MADE} spools`),
+      .refine((commands) => countCreatedSpools(commands) <= MAX_BATCH_SPOOLS, `must make at most ${MAX_BATCH_SPOOLS} spools`),
   });
 
 /** Counts the spools that the commands create. One small command can create hundreds. */
-export function madeBy(commands: readonly SingleCommand[]): number {
-  return commands.reduce((sum, each) => sum + (each.type === 'spool.create' ? each.count : 0), 0);
+export function countCreatedSpools(commands: readonly SingleCommand[]): number {
+  return commands.reduce((sum, command) => sum + (command.type === 'spool.create' ? command.count : 0), 0);
 }
 
 /** Any single command or batch. */
 export const CommandSchema = z.discriminatedUnion('type', [
   ...OPTIONS,
-  batchOf(SingleSchema),
+  batchSchema(SingleSchema),
 ] as never) as unknown as z.ZodType<Command, CommandInput>;

@@ -1,9 +1,9 @@
 /** The uncommitted changes of one command or batch. Reads see earlier writes to the draft. */
 import { ENTITIES, type EntityTable } from './entities.ts';
 import { FreeGrams } from './free-grams.ts';
-import type { Archived, ArchiveName, Change, Entities, Filing, Job, State, TableName } from './model.ts';
+import type { Archived, ArchiveName, Change, Entities, ArchiveAppend, Job, State, TableName } from './model.ts';
 import { TABLES } from './model.ts';
-import { productKey, Products } from './products.ts';
+import { productKey, ProductIndex } from './products.ts';
 import type { Id } from './text.ts';
 
 /** A record that a command changed, with its previous value if it existed. */
@@ -11,23 +11,23 @@ export type Touched = {
   [T in TableName]: Readonly<{ table: T; id: Id; before: Entities[T] | undefined }>;
 }[TableName];
 
-type Put = Readonly<{ table: TableName; changes: Map<Id, Change> }>;
+type TableChanges = Readonly<{ table: TableName; changes: Map<Id, Change> }>;
 
 const NONE: readonly never[] = [];
 
 export class Draft {
   readonly #state: State;
   /** In `TABLES` order. Filled lazily, since every command needs a draft and most touch one table. */
-  #put: readonly Put[] = NONE;
-  readonly #filings: Filing[] = [];
+  #pending: readonly TableChanges[] = NONE;
+  readonly #appends: ArchiveAppend[] = [];
   /** Indexes the first `count` appends by archive and id. Built lazily, since most commands never need it. */
-  #filed: { count: number; readonly byId: Map<string, Filing['entity']> } | null = null;
+  #appendIndex: { count: number; readonly byId: Map<string, ArchiveAppend['entity']> } | null = null;
   readonly #counts = { jobs: 0, prints: 0, activity: 0 };
   /** The previous value for each write by the current command. Reset between the commands of a batch. */
   #touched: Touched[] = [];
 
   /** Indexes the filaments written to this draft. */
-  #products: Products | null = null;
+  #products: ProductIndex | null = null;
   #free: FreeGrams | null = null;
 
   constructor(state: State) {
@@ -38,13 +38,13 @@ export class Draft {
   get free(): FreeGrams {
     if (this.#free === null) {
       this.#free = new FreeGrams(this.#state.index.free);
-      for (const change of this.changes()) this.#free.take(change, this.original(change.table, change.id));
+      for (const change of this.changes()) this.#free.update(change, this.original(change.table, change.id));
     }
     return this.#free;
   }
 
   /** Starts tracking the next command of a batch. */
-  mark(): void {
+  beginCommand(): void {
     if (this.#touched.length > 0) this.#touched = [];
   }
 
@@ -60,7 +60,7 @@ export class Draft {
   }
 
   get<T extends TableName>(table: T, id: Id): Entities[T] | undefined {
-    const changed = this.#of(table)?.get(id);
+    const changed = this.#changesFor(table)?.get(id);
     return changed === undefined
       ? this.original(table, id)
       : ((changed.entity as Entities[T] | null) ?? undefined);
@@ -72,18 +72,18 @@ export class Draft {
   }
 
   /** Looks up an archived record, including pending appends. */
-  filed<A extends ArchiveName>(archive: A, id: Id): Archived[A] | undefined {
-    const filed = (this.#filed ??= { count: 0, byId: new Map() });
-    for (const filing of this.#filings.slice(filed.count))
-      filed.byId.set(`${filing.archive}/${filing.entity.id}`, filing.entity);
-    filed.count = this.#filings.length;
+  getArchived<A extends ArchiveName>(archive: A, id: Id): Archived[A] | undefined {
+    const index = (this.#appendIndex ??= { count: 0, byId: new Map() });
+    for (const append of this.#appends.slice(index.count))
+      index.byId.set(`${append.archive}/${append.entity.id}`, append.entity);
+    index.count = this.#appends.length;
     return (
-      (filed.byId.get(`${archive}/${id}`) as Archived[A] | undefined) ?? this.#state.archive[archive].get(id)
+      (index.byId.get(`${archive}/${id}`) as Archived[A] | undefined) ?? this.#state.archive[archive].get(id)
     );
   }
 
   /** The archive's length, including pending appends. */
-  filedSoFar(archive: ArchiveName): number {
+  archiveLength(archive: ArchiveName): number {
     return this.#state.archive[archive].length + this.#counts[archive];
   }
 
@@ -95,7 +95,7 @@ export class Draft {
 
   /** Iterates a table, including pending changes. Use only for small tables. */
   *all<T extends TableName>(table: T): Generator<Entities[T]> {
-    yield* this.#those(table, this.#state[table].keys());
+    yield* this.#resolve(table, this.#state[table].keys());
     yield* this.#added(table);
   }
 
@@ -106,13 +106,13 @@ export class Draft {
       ...(this.#products?.of(product) ?? NONE),
     ]);
     // This draft may have renamed an indexed filament.
-    for (const filament of this.#those('filaments', ids))
+    for (const filament of this.#resolve('filaments', ids))
       if (productKey(filament) === product) yield filament;
   }
 
   /** The queued and running jobs, unordered. */
   *openJobs(): Generator<Entities['jobs']> {
-    const changed = this.#of('jobs');
+    const changed = this.#changesFor('jobs');
     for (const id of this.#state.index.openJobs()) {
       const job = changed?.has(id) === true ? undefined : this.original('jobs', id);
       if (job !== undefined) yield job;
@@ -122,14 +122,14 @@ export class Draft {
   }
 
   *printsOf(job: Id): Generator<Entities['prints']> {
-    yield* this.#those('prints', this.#state.index.printsOf(job));
+    yield* this.#resolve('prints', this.#state.index.printsOf(job));
     for (const print of this.#added('prints')) if (print.job === job) yield print;
   }
 
   /** The running prints that use a spool. */
   runningFrom(spool: Id): readonly Entities['prints'][] {
     const ids = [...this.#state.index.runningFrom(spool)];
-    for (const id of this.#of('prints')?.keys() ?? NONE) if (!ids.includes(id)) ids.push(id);
+    for (const id of this.#changesFor('prints')?.keys() ?? NONE) if (!ids.includes(id)) ids.push(id);
     return ids
       .map((id) => this.get('prints', id))
       .filter((print) => print?.outcome === 'running' && print.spool === spool)
@@ -144,7 +144,7 @@ export class Draft {
     return this.#state.index.oldestFinished(count);
   }
 
-  *#those<T extends TableName>(table: T, ids: Iterable<Id>): Generator<Entities[T]> {
+  *#resolve<T extends TableName>(table: T, ids: Iterable<Id>): Generator<Entities[T]> {
     for (const id of ids) {
       const entity = this.get(table, id);
       if (entity !== undefined) yield entity;
@@ -152,23 +152,23 @@ export class Draft {
   }
 
   *#added<T extends TableName>(table: T): Generator<Entities[T]> {
-    for (const { id, entity } of this.#of(table)?.values() ?? NONE)
+    for (const { id, entity } of this.#changesFor(table)?.values() ?? NONE)
       if (entity !== null && !this.#state[table].has(id)) yield entity as Entities[T];
   }
 
-  #of(table: TableName): Map<Id, Change> | undefined {
-    for (const put of this.#put) if (put.table === table) return put.changes;
+  #changesFor(table: TableName): Map<Id, Change> | undefined {
+    for (const pending of this.#pending) if (pending.table === table) return pending.changes;
     return undefined;
   }
 
   #set(change: Change): void {
-    (this.#of(change.table) ?? this.#begin(change.table)).set(change.id, change);
+    (this.#changesFor(change.table) ?? this.#addTable(change.table)).set(change.id, change);
   }
 
-  #begin(table: TableName): Map<Id, Change> {
-    const put: Put = { table, changes: new Map() };
-    this.#put = this.#put.length === 0 ? [put] : [...this.#put, put].sort(inOrderOfTables);
-    return put.changes;
+  #addTable(table: TableName): Map<Id, Change> {
+    const pending: TableChanges = { table, changes: new Map() };
+    this.#pending = this.#pending.length === 0 ? [pending] : [...this.#pending, pending].sort(compareTables);
+    return pending.changes;
   }
 
   put<T extends TableName>(table: T, entity: Entities[T]): void {
@@ -184,9 +184,9 @@ export class Draft {
     const { table, id, entity } = change;
     const before = this.get(table, id);
     this.#touch(table, id, before);
-    this.#free?.take(change, before);
+    this.#free?.update(change, before);
     if (table === 'filaments')
-      (this.#products ??= new Products()).take(id, before as Entities['filaments'] | undefined, entity);
+      (this.#products ??= new ProductIndex()).update(id, before as Entities['filaments'] | undefined, entity);
     this.#set(change);
   }
 
@@ -204,47 +204,47 @@ export class Draft {
     const entity = this.get(table, id);
     if (entity === undefined) return;
     this.remove(table, id);
-    this.file({ archive: table, entity } as Filing);
+    this.appendToArchive({ archive: table, entity } as ArchiveAppend);
   }
 
-  file(filing: Filing): void {
-    this.#filings.push(filing);
-    this.#counts[filing.archive] += 1;
+  appendToArchive(append: ArchiveAppend): void {
+    this.#appends.push(append);
+    this.#counts[append.archive] += 1;
   }
 
   /** Appends a new version of an archived job. */
-  refile(before: Job, after: Job): void {
+  updateArchived(before: Job, after: Job): void {
     this.#touch('jobs', before.id, before);
-    this.file({ archive: 'jobs', entity: after });
+    this.appendToArchive({ archive: 'jobs', entity: after });
   }
 
   /** Generates the table's next unused id, such as `J-0042`. */
   newId(table: EntityTable): Id {
     let next = this.get('counters', table)?.next ?? 1;
-    let id = generated(table, next);
-    while (this.isTaken(table, id)) id = generated(table, ++next);
+    let id = formatId(table, next);
+    while (this.isTaken(table, id)) id = formatId(table, ++next);
     this.put('counters', { id: table, next: next + 1 });
     return id;
   }
 
   changes(): Change[] {
     const changes: Change[] = [];
-    for (const put of this.#put) for (const change of put.changes.values()) changes.push(change);
+    for (const pending of this.#pending) for (const change of pending.changes.values()) changes.push(change);
     return changes;
   }
   /** The latest versions of the jobs written to this draft. */
   jobs(): readonly Job[] {
-    const changes = this.#of('jobs');
+    const changes = this.#changesFor('jobs');
     if (changes === undefined) return NONE;
     return Array.from(changes.values(), ({ entity }) => entity as Job | null).filter((job) => job !== null);
   }
-  filings(): readonly Filing[] {
-    return this.#filings;
+  archiveAppends(): readonly ArchiveAppend[] {
+    return this.#appends;
   }
 }
 
-const inOrderOfTables = (one: Put, other: Put) => TABLES.indexOf(one.table) - TABLES.indexOf(other.table);
+const compareTables = (one: TableChanges, other: TableChanges) => TABLES.indexOf(one.table) - TABLES.indexOf(other.table);
 
-function generated(table: EntityTable, number: number): Id {
+function formatId(table: EntityTable, number: number): Id {
   return `${ENTITIES[table].idPrefix}-${String(number).padStart(4, '0')}`;
 }

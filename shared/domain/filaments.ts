@@ -19,7 +19,7 @@ import {
 import type { Id } from './text.ts';
 
 /** Finds the active filament with the same maker, material and colour. */
-function equalProduct(
+function findActiveProduct(
   draft: Draft,
   product: Pick<Product, 'maker' | 'material' | 'colour'>,
 ): Filament | undefined {
@@ -34,13 +34,13 @@ function create(draft: Draft, id: Id, product: Product, at: number): Filament {
 }
 
 export function findOrCreate(draft: Draft, product: Product, at: number): Filament {
-  return equalProduct(draft, product) ?? create(draft, draft.newId('filaments'), product, at);
+  return findActiveProduct(draft, product) ?? create(draft, draft.newId('filaments'), product, at);
 }
 
 export const createFilament = command(createSchema(filamentFields), (draft, { id, ...product }, { at }) => {
   if (id !== undefined && draft.get('filaments', id)) return duplicateId('filaments', id);
-  const equal = equalProduct(draft, product);
-  if (equal) return refuse({ code: 'duplicateProduct', params: { id: equal.id } });
+  const existing = findActiveProduct(draft, product);
+  if (existing) return refuse({ code: 'duplicateProduct', params: { id: existing.id } });
   return accept(create(draft, id ?? draft.newId('filaments'), product, at).id);
 });
 
@@ -48,9 +48,9 @@ export const editFilament = command(editSchema(editableFilamentFields), (draft, 
   const filament = draft.get('filaments', id);
   if (filament === undefined) return notFound('filaments', id);
   const { maker = filament.maker, colour = filament.colour } = fields;
-  const equal = filament.retired ? undefined : equalProduct(draft, { ...filament, maker, colour });
-  if (equal !== undefined && equal.id !== id)
-    return refuse({ code: 'duplicateProduct', params: { id: equal.id } });
+  const existing = filament.retired ? undefined : findActiveProduct(draft, { ...filament, maker, colour });
+  if (existing !== undefined && existing.id !== id)
+    return refuse({ code: 'duplicateProduct', params: { id: existing.id } });
   return edit(draft, 'filaments', id, fields);
 });
 
@@ -67,8 +67,8 @@ export const restoreFilament = command(ById, (draft, { id }) => {
   const filament = draft.get('filaments', id);
   if (filament === undefined) return notFound('filaments', id);
   if (!filament.retired) return notRetired('filaments', id);
-  const equal = equalProduct(draft, filament);
-  if (equal) return refuse({ code: 'duplicateProduct', params: { id: equal.id } });
+  const existing = findActiveProduct(draft, filament);
+  if (existing) return refuse({ code: 'duplicateProduct', params: { id: existing.id } });
   draft.put('filaments', { ...filament, retired: false });
   return accept(id);
 });

@@ -1,27 +1,27 @@
 /** The archive appends that accompany a command: its activity, and old finished jobs. */
-import { told } from './activity.ts';
+import { collectChanges } from './activity.ts';
 import type { Meta } from './answers.ts';
 import type { SingleCommand } from './commands.ts';
 import type { Draft } from './draft.ts';
-import { isOver } from './indexes.ts';
+import { isFinished } from './indexes.ts';
 
 /** Number of finished jobs kept in the live tables, which every client holds. */
 export const RECENT_JOBS = 200;
 /** Bounds the work per command. A large backlog is archived gradually. */
-const AT_ONCE = 4;
+const MAX_ARCHIVED_PER_COMMAND = 4;
 
 /** Logs an accepted command, unless it changed nothing. */
-export function fileActivity(draft: Draft, command: SingleCommand, { at, actor }: Meta): void {
-  const changes = told(draft);
+export function logActivity(draft: Draft, command: SingleCommand, { at, actor }: Meta): void {
+  const changes = collectChanges(draft);
   if (changes.length === 0) return;
-  draft.file({
+  draft.appendToArchive({
     archive: 'activity',
     // The keys are already in canonical order.
     entity: {
       action: command.type,
       at,
       changes,
-      id: String(draft.filedSoFar('activity') + 1),
+      id: String(draft.archiveLength('activity') + 1),
       note: command.type === 'spool.weigh' ? command.note : '',
       operator: actor.operator,
       undoes: command.type === 'activity.undo' && typeof command.id === 'string' ? command.id : null,
@@ -31,20 +31,20 @@ export function fileActivity(draft: Draft, command: SingleCommand, { at, actor }
 }
 
 /** Archives the oldest finished jobs along with their prints. */
-export function fileFinishedJobs(draft: Draft): void {
-  let tooMany = draft.finished() - RECENT_JOBS;
+export function archiveFinishedJobs(draft: Draft): void {
+  let excess = draft.finished() - RECENT_JOBS;
   let reopened = 0;
   for (const job of draft.jobs()) {
     const before = draft.original('jobs', job.id);
-    const wasOver = before !== undefined && isOver(before);
-    if (isOver(job) && !wasOver) tooMany += 1;
-    if (!isOver(job) && wasOver) reopened += 1;
+    const wasFinished = before !== undefined && isFinished(before);
+    if (isFinished(job) && !wasFinished) excess += 1;
+    if (!isFinished(job) && wasFinished) reopened += 1;
   }
-  const count = Math.min(tooMany - reopened, AT_ONCE);
+  const count = Math.min(excess - reopened, MAX_ARCHIVED_PER_COMMAND);
   if (count <= 0) return;
   const oldest = draft.oldestFinished(count + reopened).filter((id) => {
     const job = draft.get('jobs', id);
-    return job !== undefined && isOver(job);
+    return job !== undefined && isFinished(job);
   });
   for (const id of oldest.slice(0, count)) {
     for (const print of [...draft.printsOf(id)]) draft.archive('prints', print.id);

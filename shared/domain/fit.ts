@@ -7,7 +7,7 @@ import type { Filament, Job, Printer, Spool } from './model.ts';
 import { sameText } from './text.ts';
 
 /** A reason why a job does not fit, with its message parameters. */
-export type Misfit =
+export type Mismatch =
   | Readonly<{ code: 'otherPrinter'; printer: string }>
   | Readonly<{ code: 'busy' }>
   | Readonly<{ code: 'plate' }>
@@ -25,13 +25,13 @@ export type Misfit =
   | Readonly<{ code: 'colour'; wants: string; has: string }>
   | Readonly<{ code: 'grams'; wantsMg: number; freeMg: number }>
   | Readonly<{ code: 'spoolElsewhere'; printer: string }>;
-export type MisfitCode = Misfit['code'];
+export type MismatchCode = Mismatch['code'];
 
 /**
  * The mismatches that a start with `anyway` ignores. It cannot override missing filament, a busy printer or a
  * retired record, and a job's assigned printer or spool must be changed by editing the job.
  */
-export const OVERRULABLE: Readonly<Record<MisfitCode, boolean>> = {
+export const OVERRIDABLE: Readonly<Record<MismatchCode, boolean>> = {
   ...{ plate: true, maintenance: true, nozzle: true, plateType: true, volume: true, tag: true },
   ...{ notAllowed: true, material: true, colour: true, spoolElsewhere: true },
   ...{ otherPrinter: false, busy: false, retired: false, noPrinter: false },
@@ -45,8 +45,8 @@ const AXES = [
 ] as const;
 
 /** Checks a job against a printer, ignoring loaded spools. Unknown printer properties always match. */
-export function printerMisfits(job: Job, printer: Printer): Misfit[] {
-  const reasons: Misfit[] = [];
+export function printerMismatches(job: Job, printer: Printer): Mismatch[] {
+  const reasons: Mismatch[] = [];
   if (job.printer !== null && job.printer !== printer.id)
     reasons.push({ code: 'otherPrinter', printer: job.printer });
   if (printer.retired) reasons.push({ code: 'retired' });
@@ -68,19 +68,19 @@ export function printerMisfits(job: Job, printer: Printer): Misfit[] {
   return reasons;
 }
 
-export type Reel = Readonly<{ spool: Spool; filament: Filament }>;
+export type SpoolWithFilament = Readonly<{ spool: Spool; filament: Filament }>;
 
 /**
  * Checks a spool against a job and printer.
  * @param freeMg the amount available for one more copy, from `freeFor`
  */
-export function spoolMisfits(
+export function spoolMismatches(
   job: Job,
   printer: Printer,
-  { spool, filament }: Reel,
+  { spool, filament }: SpoolWithFilament,
   freeMg: number,
-): Misfit[] {
-  const reasons: Misfit[] = [];
+): Mismatch[] {
+  const reasons: Mismatch[] = [];
   if (job.spool !== null && job.spool !== spool.id) reasons.push({ code: 'otherSpool', spool: job.spool });
   if (spool.retired) reasons.push({ code: 'retired' });
   if (job.material !== null && job.material !== filament.material)
@@ -105,8 +105,8 @@ export function freeFor(job: Job, spool: Spool): number {
 }
 
 /** Lists every reason why a copy cannot start on this printer and spool (null if none is loaded). */
-export function fit(job: Job, printer: Printer, reel: Reel | null): readonly Misfit[] {
-  const reasons = printerMisfits(job, printer);
-  if (reel === null) return [...reasons, { code: 'noSpool' }];
-  return [...reasons, ...spoolMisfits(job, printer, reel, freeFor(job, reel.spool))];
+export function findMismatches(job: Job, printer: Printer, loaded: SpoolWithFilament | null): readonly Mismatch[] {
+  const reasons = printerMismatches(job, printer);
+  if (loaded === null) return [...reasons, { code: 'noSpool' }];
+  return [...reasons, ...spoolMismatches(job, printer, loaded, freeFor(job, loaded.spool))];
 }

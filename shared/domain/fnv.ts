@@ -7,6 +7,6 @@ const PRIME = 0x01_00_01_93;
  */
 export function fnv1a(text: string): number {
   let hash = OFFSET_BASIS;
-  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), PRIME);
+  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), PRIME);
   return hash ^ (hash >>> 16);
 }

@@ -14,17 +14,17 @@ export const freeOn = ({ remainingMg, reservedMg }: Pick<Spool, 'remainingMg' | 
   remainingMg - reservedMg;
 
 /** An overbooked spool counts as zero, so it does not reduce what other spools offer. */
-const gives = (spool: Spool | null | undefined) => (spool && !spool.retired ? Math.max(0, freeOn(spool)) : 0);
+const availableMg = (spool: Spool | null | undefined) => (spool && !spool.retired ? Math.max(0, freeOn(spool)) : 0);
 
-type Called = Pick<Filament, 'material' | 'colour'>;
+type MaterialColour = Pick<Filament, 'material' | 'colour'>;
 /** Milligrams of one material, in total and by lower-case colour name. */
 type Sums = { any: number; readonly byColour: Map<string, number> };
 
 /** Incrementally maintained totals over the active spools. */
 export class FreeGrams {
-  readonly #base: FreeGrams | ReadonlyMap<Id, Called>;
+  readonly #base: FreeGrams | ReadonlyMap<Id, MaterialColour>;
   /** Filaments whose material or colour differs from the base totals. Null means deleted. */
-  readonly #renamed = new Map<Id, Called | null>();
+  readonly #renamed = new Map<Id, MaterialColour | null>();
   readonly #filaments = new Map<Id, number>();
   readonly #materials = new Map<string, Sums>();
 
@@ -32,7 +32,7 @@ export class FreeGrams {
    * @param base for a draft, the totals to build on. For the shop, its filaments table, in which case
    * `update` must be called before the table changes.
    */
-  constructor(base: FreeGrams | ReadonlyMap<Id, Called>) {
+  constructor(base: FreeGrams | ReadonlyMap<Id, MaterialColour>) {
     this.#base = base;
   }
 
@@ -48,40 +48,40 @@ export class FreeGrams {
       (this.#base instanceof FreeGrams ? this.#base.#ofFilament(id) : 0) + (this.#filaments.get(id) ?? 0)
     );
   }
-  #calledOf(id: Id): Called | null {
+  #kindOf(id: Id): MaterialColour | null {
     if (!(this.#base instanceof FreeGrams)) return this.#base.get(id) ?? null;
-    const called = this.#renamed.get(id);
-    return called === undefined ? this.#base.#calledOf(id) : called;
+    const kind = this.#renamed.get(id);
+    return kind === undefined ? this.#base.#kindOf(id) : kind;
   }
 
   /** @param before the record's previous value */
-  take({ table, id, entity }: Change, before: Entities[TableName] | undefined): void {
-    if (table === 'filaments') this.#takeFilament(id, entity);
+  update({ table, id, entity }: Change, before: Entities[TableName] | undefined): void {
+    if (table === 'filaments') this.#updateFilament(id, entity);
     if (table !== 'spools') return;
-    const was = before as Spool | undefined;
-    if (was && was.filament === entity?.filament) return this.#add(was.filament, gives(entity) - gives(was));
-    if (was) this.#add(was.filament, -gives(was));
-    if (entity) this.#add(entity.filament, gives(entity));
+    const previous = before as Spool | undefined;
+    if (previous && previous.filament === entity?.filament) return this.#add(previous.filament, availableMg(entity) - availableMg(previous));
+    if (previous) this.#add(previous.filament, -availableMg(previous));
+    if (entity) this.#add(entity.filament, availableMg(entity));
   }
 
   #add(filament: Id, mg: number): void {
     if (mg === 0) return;
     this.#filaments.set(filament, (this.#filaments.get(filament) ?? 0) + mg);
-    this.#addTo(this.#calledOf(filament), mg);
+    this.#addTo(this.#kindOf(filament), mg);
   }
 
-  #addTo(called: Called | null, mg: number): void {
-    if (called === null || mg === 0) return;
-    let sums = this.#materials.get(called.material);
-    if (sums === undefined) this.#materials.set(called.material, (sums = { any: 0, byColour: new Map() }));
-    const colour = lowerCase(called.colour);
+  #addTo(kind: MaterialColour | null, mg: number): void {
+    if (kind === null || mg === 0) return;
+    let sums = this.#materials.get(kind.material);
+    if (sums === undefined) this.#materials.set(kind.material, (sums = { any: 0, byColour: new Map() }));
+    const colour = lowerCase(kind.colour);
     sums.any += mg;
     sums.byColour.set(colour, (sums.byColour.get(colour) ?? 0) + mg);
   }
 
   /** Moves a renamed filament's total to its new material and colour. */
-  #takeFilament(id: Id, after: Called | null): void {
-    const before = this.#calledOf(id);
+  #updateFilament(id: Id, after: MaterialColour | null): void {
+    const before = this.#kindOf(id);
     if (before?.material === after?.material && before?.colour === after?.colour) return;
     const mg = this.#ofFilament(id);
     this.#addTo(before, -mg);

@@ -4,22 +4,22 @@
  */
 import { FreeGrams } from './free-grams.ts';
 import { Groups } from './groups.ts';
-import { Products } from './products.ts';
+import { ProductIndex } from './products.ts';
 import type { Change, Entities, Filament, Indexes, Job, Print, TableName } from './model.ts';
 import type { Id } from './text.ts';
 
-export const isOver = ({ status }: Pick<Job, 'status'>) => status === 'Done' || status === 'Cancelled';
+export const isFinished = ({ status }: Pick<Job, 'status'>) => status === 'Done' || status === 'Cancelled';
 
-type Over = Readonly<{ id: Id; at: number }>;
-const earlier = (one: Over, other: Over) =>
-  one.at - other.at || (one.id < other.id ? -1 : one.id === other.id ? 0 : 1);
+type Completion = Readonly<{ id: Id; at: number }>;
+const compareCompletions = (entry: Completion, other: Completion) =>
+  entry.at - other.at || (entry.id < other.id ? -1 : entry.id === other.id ? 0 : 1);
 /** Sorts finished jobs by completion time, oldest first. */
-export const overEarlier = (one: Job, other: Job) => earlier(whenOver(one), whenOver(other));
-const whenOver = ({ id, completedAt }: Job): Over => ({ id, at: completedAt ?? 0 });
+export const compareByCompletion = (entry: Job, other: Job) => compareCompletions(completionOf(entry), completionOf(other));
+const completionOf = ({ id, completedAt }: Job): Completion => ({ id, at: completedAt ?? 0 });
 
 /** Finished jobs, oldest first. */
-class Finished {
-  #sorted: Over[] = [];
+class FinishedJobs {
+  #sorted: Completion[] = [];
   /** Entries before this index have been removed. */
   #first = 0;
 
@@ -30,13 +30,13 @@ class Finished {
     return this.#sorted.slice(this.#first, this.#first + count).map(({ id }) => id);
   }
 
-  add(one: Over): void {
-    this.#sorted.splice(this.#place(one), 0, one);
+  add(entry: Completion): void {
+    this.#sorted.splice(this.#lowerBound(entry), 0, entry);
   }
 
-  remove(one: Over): void {
-    const at = this.#place(one);
-    if (this.#sorted[at]?.id !== one.id) return;
+  remove(entry: Completion): void {
+    const at = this.#lowerBound(entry);
+    if (this.#sorted[at]?.id !== entry.id) return;
     if (at !== this.#first) {
       this.#sorted.splice(at, 1);
       return;
@@ -48,12 +48,12 @@ class Finished {
   }
 
   /** Binary search for the entry's index or insertion point. */
-  #place(one: Over): number {
+  #lowerBound(entry: Completion): number {
     let [low, high] = [this.#first, this.#sorted.length];
     while (low < high) {
       const middle = (low + high) >> 1;
-      const there = this.#sorted[middle];
-      if (there !== undefined && earlier(there, one) < 0) low = middle + 1;
+      const candidate = this.#sorted[middle];
+      if (candidate !== undefined && compareCompletions(candidate, entry) < 0) low = middle + 1;
       else high = middle;
     }
     return low;
@@ -62,12 +62,12 @@ class Finished {
 
 /** The indexes that map to record ids. */
 export class IdIndexes implements Omit<Indexes, 'free'> {
-  readonly #products = new Products();
+  readonly #products = new ProductIndex();
   readonly #prints = new Groups();
   /** Running prints by spool. */
   readonly #running = new Groups();
   readonly #open = new Set<Id>();
-  readonly #finished = new Finished();
+  readonly #finished = new FinishedJobs();
 
   filamentsLike(product: string): Iterable<Id> {
     return this.#products.of(product);
@@ -89,27 +89,27 @@ export class IdIndexes implements Omit<Indexes, 'free'> {
   }
 
   /** @param before the record's previous value */
-  take({ table, id, entity }: Change, before: Entities[TableName] | undefined): void {
+  update({ table, id, entity }: Change, before: Entities[TableName] | undefined): void {
     switch (table) {
       case 'filaments':
-        this.#products.take(id, before as Filament | undefined, entity);
+        this.#products.update(id, before as Filament | undefined, entity);
         return;
       case 'prints':
         this.#prints.move(id, (before as Print | undefined)?.job, entity?.job);
-        this.#running.move(id, runsFrom(before as Print | undefined), runsFrom(entity));
+        this.#running.move(id, runningSpool(before as Print | undefined), runningSpool(entity));
         return;
       case 'jobs':
-        this.#takeJob(id, before as Job | undefined, entity);
+        this.#updateJob(id, before as Job | undefined, entity);
         return;
       default:
     }
   }
 
-  #takeJob(id: Id, before: Job | undefined, after: Job | null): void {
-    const [was, is] = [before && over(before), after && over(after)];
-    if (was && was.at !== is?.at) this.#finished.remove(was);
-    if (is && was?.at !== is.at) this.#finished.add(is);
-    if (after !== null && is === null) this.#open.add(id);
+  #updateJob(id: Id, before: Job | undefined, after: Job | null): void {
+    const [previous, current] = [before && completionIfFinished(before), after && completionIfFinished(after)];
+    if (previous && previous.at !== current?.at) this.#finished.remove(previous);
+    if (current && previous?.at !== current.at) this.#finished.add(current);
+    if (after !== null && current === null) this.#open.add(id);
     else this.#open.delete(id);
   }
 }
@@ -123,12 +123,12 @@ export class ShopIndexes extends IdIndexes implements Indexes {
     this.free = new FreeGrams(filaments);
   }
 
-  override take(change: Change, before: Entities[TableName] | undefined): void {
-    this.free.take(change, before);
-    super.take(change, before);
+  override update(change: Change, before: Entities[TableName] | undefined): void {
+    this.free.update(change, before);
+    super.update(change, before);
   }
 }
 
-const over = (job: Job): Over | null => (isOver(job) ? whenOver(job) : null);
-const runsFrom = (print: Print | null | undefined) =>
+const completionIfFinished = (job: Job): Completion | null => (isFinished(job) ? completionOf(job) : null);
+const runningSpool = (print: Print | null | undefined) =>
   print?.outcome === 'running' ? print.spool : undefined;

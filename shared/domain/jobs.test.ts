@@ -1,34 +1,34 @@
 import { describe, expect, it } from 'vitest';
 import { RECENT_JOBS } from './filing.ts';
 import { inQueueOrder } from './queue.ts';
-import { job, Play, printer, spool } from './testing/play.ts';
+import { job, ShopFixture, printer, spool } from './testing/play.ts';
 
 const G = 1_000;
 const shop = () =>
-  new Play().do(printer('P1'), printer('P2'), spool('S1'), spool('S2', {}, { colour: 'Red' }));
+  new ShopFixture().do(printer('P1'), printer('P2'), spool('S1'), spool('S2', {}, { colour: 'Red' }));
 const code = (refusal: unknown) => (refusal as { code?: string }).code;
 const start = (id: string, on: string, from: string) =>
   ({ type: 'job.start', id, printer: on, spool: from, cleared: true }) as const;
 
 describe("a job without an assigned spool", () => {
   it("reserves filament by material or colour", () => {
-    const play = shop();
-    play.do(job('A', { copies: 12 }));
-    expect(play.refusal(job('B', { weightMg: 801 * G }))).toEqual({
+    const fixture = shop();
+    fixture.do(job('A', { copies: 12 }));
+    expect(fixture.refusal(job('B', { weightMg: 801 * G }))).toEqual({
       code: 'insufficientStock',
       params: { material: 'PLA', colour: '', availableMg: 800 * G, requiredMg: 801 * G },
     });
     // There is 1 kg of black, but 1,200 g of the 2 kg total is reserved, which leaves 800 g.
-    expect(code(play.refusal(job('C', { colour: 'black', weightMg: 801 * G })))).toBe('insufficientStock');
-    play.do(job('D', { colour: 'BLACK', weightMg: 800 * G }));
-    expect(code(play.refusal(job('E', { spool: 'S2', weightMg: 1 })))).toBe('insufficientFilament');
+    expect(code(fixture.refusal(job('C', { colour: 'black', weightMg: 801 * G })))).toBe('insufficientStock');
+    fixture.do(job('D', { colour: 'BLACK', weightMg: 800 * G }));
+    expect(code(fixture.refusal(job('E', { spool: 'S2', weightMg: 1 })))).toBe('insufficientFilament');
   });
 
   it("leaves other colours available if it requires one colour", () => {
-    const play = shop().do(job('A', { colour: 'Black', copies: 10 }));
-    expect(code(play.refusal(job('B', { colour: 'Black', weightMg: 1 })))).toBe('insufficientStock');
-    play.do(job('C', { colour: 'Red', copies: 10 }));
-    expect(code(play.refusal(job('D', { weightMg: 1 })))).toBe('insufficientStock');
+    const fixture = shop().do(job('A', { colour: 'Black', copies: 10 }));
+    expect(code(fixture.refusal(job('B', { colour: 'Black', weightMg: 1 })))).toBe('insufficientStock');
+    fixture.do(job('C', { colour: 'Red', copies: 10 }));
+    expect(code(fixture.refusal(job('D', { weightMg: 1 })))).toBe('insufficientStock');
   });
 
   it("must specify a material", () => {
@@ -36,73 +36,73 @@ describe("a job without an assigned spool", () => {
   });
 
   it("moves its reservation to the spool it starts on, if that has enough unreserved", () => {
-    const play = shop().do(job('A', { spool: 'S1', weightMg: 950 * G }), job('B', { copies: 2 }));
-    expect(code(play.refusal(start('B', 'P1', 'S1')))).toBe('insufficientFilament');
-    expect(play.refusal({ ...start('B', 'P1', 'S1'), anyway: true })).toEqual({
+    const fixture = shop().do(job('A', { spool: 'S1', weightMg: 950 * G }), job('B', { copies: 2 }));
+    expect(code(fixture.refusal(start('B', 'P1', 'S1')))).toBe('insufficientFilament');
+    expect(fixture.refusal({ ...start('B', 'P1', 'S1'), anyway: true })).toEqual({
       code: 'insufficientFilament',
       params: { spool: 'S1', availableMg: 50 * G, requiredMg: 100 * G },
     });
-    play.do(start('B', 'P1', 'S2'));
-    expect(play.spool('S2')).toMatchObject({
+    fixture.do(start('B', 'P1', 'S2'));
+    expect(fixture.spool('S2')).toMatchObject({
       reservedMg: 100 * G,
       printingMg: 100 * G,
       printer: 'P1',
       slot: 1,
     });
-    expect([...play.demands.values()]).toMatchObject([
+    expect([...fixture.demands.values()]).toMatchObject([
       { material: 'PLA', colour: null, reservedMg: 100 * G },
     ]);
   });
 
   it("starts on a suitable loaded spool by default", () => {
-    const play = shop().do(job('A', { colour: 'Red' }));
-    expect(play.refusal({ type: 'job.start', id: 'A', printer: 'P1' })).toEqual({
+    const fixture = shop().do(job('A', { colour: 'Red' }));
+    expect(fixture.refusal({ type: 'job.start', id: 'A', printer: 'P1' })).toEqual({
       code: 'unchosen',
       params: { job: 'A', what: 'spool' },
     });
-    play.do({ type: 'spool.move', id: 'S2', printer: 'P1', slot: 1 });
-    play.do({ type: 'job.start', id: 'A', printer: 'P1' });
-    expect(play.print('P-0001')).toMatchObject({ job: 'A', printer: 'P1', spool: 'S2', operator: 'Ada' });
+    fixture.do({ type: 'spool.move', id: 'S2', printer: 'P1', slot: 1 });
+    fixture.do({ type: 'job.start', id: 'A', printer: 'P1' });
+    expect(fixture.print('P-0001')).toMatchObject({ job: 'A', printer: 'P1', spool: 'S2', operator: 'Ada' });
   });
 });
 
 describe('copies', () => {
   it("can print in parallel, and the last one completes the job", () => {
-    const play = shop().do(job('A', { copies: 3 }), start('A', 'P1', 'S1'), start('A', 'P2', 'S2'));
-    expect(play.job('A')).toMatchObject({ status: 'Running', running: 2, done: 0 });
-    expect(play.refusal({ type: 'job.finish', id: 'A' })).toEqual({
+    const fixture = shop().do(job('A', { copies: 3 }), start('A', 'P1', 'S1'), start('A', 'P2', 'S2'));
+    expect(fixture.job('A')).toMatchObject({ status: 'Running', running: 2, done: 0 });
+    expect(fixture.refusal({ type: 'job.finish', id: 'A' })).toEqual({
       code: 'unchosen',
       params: { job: 'A', what: 'print' },
     });
-    play.do({ type: 'job.finish', id: 'A', print: 'P-0001' }, { type: 'job.finish', id: 'A' });
-    expect(play.job('A')).toMatchObject({ status: 'Queued', running: 0, done: 2, completedAt: null });
-    play.do(start('A', 'P1', 'S1'), { type: 'job.finish', id: 'A', usedMg: 120 * G });
-    expect(play.job('A')).toMatchObject({ status: 'Done', done: 3 });
-    expect(play.spool('S1')).toMatchObject({ remainingMg: 780 * G, reservedMg: 0, printingMg: 0 });
-    expect([...play.demands.values()]).toEqual([]);
+    fixture.do({ type: 'job.finish', id: 'A', print: 'P-0001' }, { type: 'job.finish', id: 'A' });
+    expect(fixture.job('A')).toMatchObject({ status: 'Queued', running: 0, done: 2, completedAt: null });
+    fixture.do(start('A', 'P1', 'S1'), { type: 'job.finish', id: 'A', usedMg: 120 * G });
+    expect(fixture.job('A')).toMatchObject({ status: 'Done', done: 3 });
+    expect(fixture.spool('S1')).toMatchObject({ remainingMg: 780 * G, reservedMg: 0, printingMg: 0 });
+    expect([...fixture.demands.values()]).toEqual([]);
   });
 
   it("can be retried or abandoned after a failure", () => {
-    const play = shop().do(job('A', { copies: 2 }), start('A', 'P1', 'S1'));
-    play.do({ type: 'job.fail', id: 'A', usedMg: 30 * G });
-    expect(play.job('A')).toMatchObject({ status: 'Queued', copies: 2, failed: 1 });
-    expect(play.print('P-0001')).toMatchObject({ outcome: 'failed', usedMg: 30 * G });
-    play.do(start('A', 'P1', 'S1'), { type: 'job.fail', id: 'A', retry: false });
-    expect(play.job('A')).toMatchObject({ status: 'Queued', copies: 1, failed: 2 });
-    play.do(start('A', 'P1', 'S1'), { type: 'job.fail', id: 'A', retry: false });
-    expect(play.job('A')).toMatchObject({ status: 'Cancelled', copies: 1, done: 0, failed: 3 });
-    expect([...play.demands.values()]).toEqual([]);
+    const fixture = shop().do(job('A', { copies: 2 }), start('A', 'P1', 'S1'));
+    fixture.do({ type: 'job.fail', id: 'A', usedMg: 30 * G });
+    expect(fixture.job('A')).toMatchObject({ status: 'Queued', copies: 2, failed: 1 });
+    expect(fixture.print('P-0001')).toMatchObject({ outcome: 'failed', usedMg: 30 * G });
+    fixture.do(start('A', 'P1', 'S1'), { type: 'job.fail', id: 'A', retry: false });
+    expect(fixture.job('A')).toMatchObject({ status: 'Queued', copies: 1, failed: 2 });
+    fixture.do(start('A', 'P1', 'S1'), { type: 'job.fail', id: 'A', retry: false });
+    expect(fixture.job('A')).toMatchObject({ status: 'Cancelled', copies: 1, done: 0, failed: 3 });
+    expect([...fixture.demands.values()]).toEqual([]);
   });
 
   it("can be edited, but not below the number done or printing", () => {
-    const play = shop().do(job('A', { copies: 3 }), start('A', 'P1', 'S1'), { type: 'job.finish', id: 'A' });
-    play.do(start('A', 'P1', 'S1'));
-    expect(play.refusal({ type: 'job.edit', id: 'A', copies: 1 })).toEqual({
+    const fixture = shop().do(job('A', { copies: 3 }), start('A', 'P1', 'S1'), { type: 'job.finish', id: 'A' });
+    fixture.do(start('A', 'P1', 'S1'));
+    expect(fixture.refusal({ type: 'job.edit', id: 'A', copies: 1 })).toEqual({
       code: 'tooFewCopies',
       params: { job: 'A', copies: 2 },
     });
-    play.do({ type: 'job.edit', id: 'A', copies: 2 }, { type: 'job.finish', id: 'A' });
-    expect(play.job('A')).toMatchObject({ status: 'Done', done: 2, copies: 2 });
+    fixture.do({ type: 'job.edit', id: 'A', copies: 2 }, { type: 'job.finish', id: 'A' });
+    expect(fixture.job('A')).toMatchObject({ status: 'Done', done: 2, copies: 2 });
     const stopped = shop().do(job('B', { copies: 3 }), start('B', 'P1', 'S1'), {
       type: 'job.finish',
       id: 'B',
@@ -111,23 +111,23 @@ describe('copies', () => {
   });
 
   it("are cancelled with the job, recording the given usage", () => {
-    const play = shop().do(job('A', { copies: 3 }), start('A', 'P1', 'S1'), start('A', 'P2', 'S2'));
+    const fixture = shop().do(job('A', { copies: 3 }), start('A', 'P1', 'S1'), start('A', 'P2', 'S2'));
     const cancel = { type: 'job.cancel', id: 'A' } as const;
-    expect(code(play.refusal({ ...cancel, used: [{ print: 'P-0009', usedMg: 1 }] }))).toBe('notOfJob');
-    play.do({ ...cancel, used: [{ print: 'P-0002', usedMg: 40 * G }] });
-    expect([play.print('P-0001').usedMg, play.print('P-0002').usedMg]).toEqual([0, 40 * G]);
-    expect(play.job('A')).toMatchObject({ status: 'Cancelled', running: 0 });
-    expect(play.printer('P1')).toMatchObject({ print: null, state: 'plate' });
-    expect([...play.spools.values()].every(({ reservedMg }) => reservedMg === 0)).toBe(true);
+    expect(code(fixture.refusal({ ...cancel, used: [{ print: 'P-0009', usedMg: 1 }] }))).toBe('notOfJob');
+    fixture.do({ ...cancel, used: [{ print: 'P-0002', usedMg: 40 * G }] });
+    expect([fixture.print('P-0001').usedMg, fixture.print('P-0002').usedMg]).toEqual([0, 40 * G]);
+    expect(fixture.job('A')).toMatchObject({ status: 'Cancelled', running: 0 });
+    expect(fixture.printer('P1')).toMatchObject({ print: null, state: 'plate' });
+    expect([...fixture.spools.values()].every(({ reservedMg }) => reservedMg === 0)).toBe(true);
   });
 });
 
 describe("job.edit", () => {
   it("locks requirements but not descriptions while a copy is printing", () => {
-    const play = shop().do(job('A', { copies: 2 }), start('A', 'P1', 'S1'));
+    const fixture = shop().do(job('A', { copies: 2 }), start('A', 'P1', 'S1'));
     for (const change of [{ weightMg: 1 }, { material: 'PETG' }, { spool: 'S2' }, { tags: ['dry'] }])
-      expect(code(play.refusal({ type: 'job.edit', id: 'A', ...change }))).toBe('running');
-    play.do({
+      expect(code(fixture.refusal({ type: 'job.edit', id: 'A', ...change }))).toBe('running');
+    fixture.do({
       type: 'job.edit',
       id: 'A',
       note: 'for Bob',
@@ -138,48 +138,48 @@ describe("job.edit", () => {
   });
 
   it("moves the reservation when the spool or colour changes", () => {
-    const play = shop().do(job('A', { copies: 5 }));
-    play.do({ type: 'job.edit', id: 'A', spool: 'S1' });
-    expect([play.spool('S1').reservedMg, play.demands.size]).toEqual([500 * G, 0]);
-    play.do({ type: 'job.edit', id: 'A', spool: null, colour: 'Red' });
-    expect([play.spool('S1').reservedMg, [...play.demands.values()][0]?.colour]).toEqual([0, 'red']);
-    expect(code(play.refusal({ type: 'job.edit', id: 'A', weightMg: 201 * G }))).toBe('insufficientStock');
-    expect(play.job('A').weightMg).toBe(100 * G);
+    const fixture = shop().do(job('A', { copies: 5 }));
+    fixture.do({ type: 'job.edit', id: 'A', spool: 'S1' });
+    expect([fixture.spool('S1').reservedMg, fixture.demands.size]).toEqual([500 * G, 0]);
+    fixture.do({ type: 'job.edit', id: 'A', spool: null, colour: 'Red' });
+    expect([fixture.spool('S1').reservedMg, [...fixture.demands.values()][0]?.colour]).toEqual([0, 'red']);
+    expect(code(fixture.refusal({ type: 'job.edit', id: 'A', weightMg: 201 * G }))).toBe('insufficientStock');
+    expect(fixture.job('A').weightMg).toBe(100 * G);
   });
 
   it("can reduce the reservation on an overbooked spool", () => {
-    const play = shop().do(job('A', { spool: 'S1', copies: 5 }), {
+    const fixture = shop().do(job('A', { spool: 'S1', copies: 5 }), {
       type: 'spool.weigh',
       id: 'S1',
       remainingMg: 50 * G,
     });
-    play.do({ type: 'job.edit', id: 'A', copies: 3 });
-    expect(play.spool('S1').reservedMg).toBe(300 * G);
-    expect(code(play.refusal({ type: 'job.edit', id: 'A', copies: 4 }))).toBe('insufficientFilament');
+    fixture.do({ type: 'job.edit', id: 'A', copies: 3 });
+    expect(fixture.spool('S1').reservedMg).toBe(300 * G);
+    expect(code(fixture.refusal({ type: 'job.edit', id: 'A', copies: 4 }))).toBe('insufficientFilament');
   });
 
   it("changes only the descriptions of an archived job", () => {
-    const play = shop().do(job('A'), { type: 'job.cancel', id: 'A' });
+    const fixture = shop().do(job('A'), { type: 'job.cancel', id: 'A' });
     for (let n = 0; n < RECENT_JOBS + 3; n++)
-      play.do(job(`B${n}`, { weightMg: 1 }), { type: 'job.cancel', id: `B${n}` });
-    expect(play.jobs.has('A')).toBe(false);
-    expect(play.archive.jobs.get('A')).toMatchObject({ status: 'Cancelled' });
-    expect(code(play.refusal(job('A')))).toBe('duplicateId');
-    play.do({ type: 'job.edit', id: 'A', note: 'the customer called' });
-    expect(play.job('A').note).toBe('the customer called');
-    expect(code(play.refusal({ type: 'job.edit', id: 'A', weightMg: 5 }))).toBe('over');
-    expect(code(play.refusal({ type: 'job.start', id: 'A' }))).toBe('invalidTransition');
+      fixture.do(job(`B${n}`, { weightMg: 1 }), { type: 'job.cancel', id: `B${n}` });
+    expect(fixture.jobs.has('A')).toBe(false);
+    expect(fixture.archive.jobs.get('A')).toMatchObject({ status: 'Cancelled' });
+    expect(code(fixture.refusal(job('A')))).toBe('duplicateId');
+    fixture.do({ type: 'job.edit', id: 'A', note: 'the customer called' });
+    expect(fixture.job('A').note).toBe('the customer called');
+    expect(code(fixture.refusal({ type: 'job.edit', id: 'A', weightMg: 5 }))).toBe('over');
+    expect(code(fixture.refusal({ type: 'job.start', id: 'A' }))).toBe('invalidTransition');
   });
 });
 
 describe("job.repeat", () => {
   it("copies the inputs of the original job", () => {
-    const play = shop().do(job('A', { copies: 2, nozzleUm: 600, note: 'x' }), {
+    const fixture = shop().do(job('A', { copies: 2, nozzleUm: 600, note: 'x' }), {
       type: 'job.cancel',
       id: 'A',
     });
-    play.do({ type: 'job.repeat', id: 'B', job: 'A' });
-    expect(play.job('B')).toMatchObject({
+    fixture.do({ type: 'job.repeat', id: 'B', job: 'A' });
+    expect(fixture.job('B')).toMatchObject({
       copies: 2,
       nozzleUm: 600,
       note: 'x',
@@ -190,21 +190,21 @@ describe("job.repeat", () => {
   });
 
   it("falls back to matching filament and any printer if the originals are retired", () => {
-    const play = shop().do(job('A', { spool: 'S1', printer: 'P1' }), { type: 'job.cancel', id: 'A' });
-    play.do(spool('S3'), { type: 'spool.retire', id: 'S1' }, { type: 'printer.retire', id: 'P1' });
-    play.do({ type: 'job.repeat', id: 'B', job: 'A' });
-    expect(play.job('B')).toMatchObject({ spool: null, printer: null, material: 'PLA', colour: 'Black' });
+    const fixture = shop().do(job('A', { spool: 'S1', printer: 'P1' }), { type: 'job.cancel', id: 'A' });
+    fixture.do(spool('S3'), { type: 'spool.retire', id: 'S1' }, { type: 'printer.retire', id: 'P1' });
+    fixture.do({ type: 'job.repeat', id: 'B', job: 'A' });
+    expect(fixture.job('B')).toMatchObject({ spool: null, printer: null, material: 'PLA', colour: 'Black' });
   });
 });
 
 describe('the queue', () => {
-  const order = (play: Play) =>
-    [...play.jobs.values()]
+  const order = (fixture: ShopFixture) =>
+    [...fixture.jobs.values()]
       .sort(inQueueOrder)
       .map(({ id }) => id)
       .join('');
   const queue = () =>
-    new Play().do(
+    new ShopFixture().do(
       spool('S1'),
       job('A', { weightMg: 1 }),
       job('B', { weightMg: 1, priority: 1 }),
@@ -219,26 +219,26 @@ describe('the queue', () => {
   });
 
   it("moves a job before another or to the end without changing its due date", () => {
-    const play = queue().do({ type: 'job.move', id: 'E', before: 'D' });
-    expect(order(play)).toBe('BEDCA');
-    expect(play.job('E').dueAt).toBeNull();
-    expect(order(play.do({ type: 'job.move', id: 'A', before: 'B' }))).toBe('ABEDC');
-    expect(order(play.do({ type: 'job.move', id: 'E', before: null }))).toBe('ABDCE');
-    expect(order(play.do({ type: 'job.move', id: 'E', before: 'E' }))).toBe('ABDCE');
+    const fixture = queue().do({ type: 'job.move', id: 'E', before: 'D' });
+    expect(order(fixture)).toBe('BEDCA');
+    expect(fixture.job('E').dueAt).toBeNull();
+    expect(order(fixture.do({ type: 'job.move', id: 'A', before: 'B' }))).toBe('ABEDC');
+    expect(order(fixture.do({ type: 'job.move', id: 'E', before: null }))).toBe('ABDCE');
+    expect(order(fixture.do({ type: 'job.move', id: 'E', before: 'E' }))).toBe('ABDCE');
   });
 
   it("supports any number of moves to the same position", () => {
-    const play = queue();
-    for (let n = 0; n < 60; n++) play.do({ type: 'job.move', id: n % 2 === 0 ? 'A' : 'E', before: 'C' });
-    expect(order(play)).toBe('BDAEC');
-    const moves = Array.from({ length: play.archive.activity.length }, (_, n) => play.archive.activity.at(n));
-    const told = moves.filter((one) => one?.action === 'job.move').map((one) => one?.changes.length);
-    expect(Math.max(...told.map((count) => count ?? 0))).toBe(1);
+    const fixture = queue();
+    for (let n = 0; n < 60; n++) fixture.do({ type: 'job.move', id: n % 2 === 0 ? 'A' : 'E', before: 'C' });
+    expect(order(fixture)).toBe('BDAEC');
+    const moves = Array.from({ length: fixture.archive.activity.length }, (_, n) => fixture.archive.activity.at(n));
+    const changeCounts = moves.filter((activity) => activity?.action === 'job.move').map((activity) => activity?.changes.length);
+    expect(Math.max(...changeCounts.map((count) => count ?? 0))).toBe(1);
   });
 
   it("does not start a job on hold", () => {
-    const play = shop().do(job('A'), { type: 'job.hold', id: 'A', held: true });
-    expect(play.refusal(start('A', 'P1', 'S1'))).toEqual({ code: 'held', params: { job: 'A' } });
-    play.do({ type: 'job.hold', id: 'A', held: false }, start('A', 'P1', 'S1'));
+    const fixture = shop().do(job('A'), { type: 'job.hold', id: 'A', held: true });
+    expect(fixture.refusal(start('A', 'P1', 'S1'))).toEqual({ code: 'held', params: { job: 'A' } });
+    fixture.do({ type: 'job.hold', id: 'A', held: false }, start('A', 'P1', 'S1'));
   });
 });

@@ -4,54 +4,54 @@
  * (`reservations.ts`); `../prints/` handles the printing.
  */
 import { z } from 'zod';
-import type { Answer, Meta } from './answers.ts';
+import type { CommandResult, Meta } from './answers.ts';
 import type { Draft } from './draft.ts';
 import { createSchema, editSchema, fieldNames, type InputsOf, inputsOf, newRecord } from './fields.ts';
 import { jobFields } from './jobs/schema.ts';
 import type { Job, JobStatus } from './model.ts';
-import { isSameSource, promise, promisedMg, promiseMore, waiting } from './promises.ts';
+import { isSameSource, adjustReservation, reservationMg, tryReserve, waitingCopies } from './promises.ts';
 import { Copies } from './quantities.ts';
 import { accept, ById, command, duplicateId, edit, notFound, refuse, retired } from './rule.ts';
-import { same } from './activity.ts';
+import { isSameValue } from './activity.ts';
 import { Id } from './text.ts';
 
 /** Base of the ranks given to new jobs, which follow the order of the log. */
 const FIRST_RANK = 2 ** 42;
 /** Gives each job in a batch its own rank. Must exceed `MAX_BATCH`. */
-const RANKS_AN_ENTRY = 1_024;
+const RANKS_PER_ENTRY = 1_024;
 
-type Order = InputsOf<typeof jobFields>;
+type JobInputs = InputsOf<typeof jobFields>;
 
-export const createJob = command(createSchema(jobFields), (draft, { id, ...order }, meta) => {
+export const createJob = command(createSchema(jobFields), (draft, { id, ...inputs }, meta) => {
   if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
-  return placeOrder(draft, id, order, meta);
+  return addJob(draft, id, inputs, meta);
 });
 
-function placeOrder(
+function addJob(
   draft: Draft,
-  chosen: Id | undefined,
-  order: Order,
+  requestedId: Id | undefined,
+  inputs: JobInputs,
   { at, index, position = 0 }: Meta,
-): Answer {
-  const unfit = namesUnfit(draft, order);
-  if (unfit !== null) return unfit;
+): CommandResult {
+  const invalid = checkAssignment(draft, inputs);
+  if (invalid !== null) return invalid;
   const job = newRecord(jobFields, {
-    ...order,
+    ...inputs,
     id: '',
     createdAt: at,
-    orderDueAt: order.dueAt,
-    rank: FIRST_RANK + index + position / RANKS_AN_ENTRY,
+    orderDueAt: inputs.dueAt,
+    rank: FIRST_RANK + index + position / RANKS_PER_ENTRY,
   });
-  const refusal = promiseMore(draft, job, promisedMg(job));
+  const refusal = tryReserve(draft, job, reservationMg(job));
   if (refusal !== null) return refusal;
-  const id = chosen ?? draft.newId('jobs');
+  const id = requestedId ?? draft.newId('jobs');
   draft.put('jobs', { ...job, id });
-  countOn(draft, job.printer, 1);
+  adjustOpenJobs(draft, job.printer, 1);
   return accept(id);
 }
 
 /** Returns a refusal if the printer or spool is missing or retired, otherwise null. */
-function namesUnfit(draft: Draft, { printer, spool }: Pick<Job, 'printer' | 'spool'>): Answer | null {
+function checkAssignment(draft: Draft, { printer, spool }: Pick<Job, 'printer' | 'spool'>): CommandResult | null {
   const [onPrinter, fromSpool] = [
     printer && draft.get('printers', printer),
     spool && draft.get('spools', spool),
@@ -63,9 +63,9 @@ function namesUnfit(draft: Draft, { printer, spool }: Pick<Job, 'printer' | 'spo
   return null;
 }
 
-export function countOn(draft: Draft, printer: Id | null, by: 1 | -1): void {
-  const counted = printer === null ? undefined : draft.get('printers', printer);
-  if (counted !== undefined) draft.put('printers', { ...counted, openJobs: counted.openJobs + by });
+export function adjustOpenJobs(draft: Draft, printer: Id | null, by: 1 | -1): void {
+  const record = printer === null ? undefined : draft.get('printers', printer);
+  if (record !== undefined) draft.put('printers', { ...record, openJobs: record.openJobs + by });
 }
 
 /**
@@ -76,23 +76,23 @@ export const repeatJob = command(
   z.object({ id: Id.optional(), job: Id, copies: Copies.optional() }),
   (draft, { id, job: old, copies }, meta) => {
     if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
-    const job = draft.get('jobs', old) ?? draft.filed('jobs', old);
+    const job = draft.get('jobs', old) ?? draft.getArchived('jobs', old);
     if (job === undefined) return notFound('jobs', old);
-    const order = { ...job, copies: copies ?? job.copies, dueAt: null };
+    const inputs = { ...job, copies: copies ?? job.copies, dueAt: null };
     const spool = job.spool === null ? undefined : draft.get('spools', job.spool);
     const filament = spool && draft.get('filaments', spool.filament);
-    const lasts =
-      spool && !spool.retired && spool.remainingMg - spool.reservedMg >= order.copies * job.weightMg;
+    const hasEnough =
+      spool && !spool.retired && spool.remainingMg - spool.reservedMg >= inputs.copies * job.weightMg;
     const fromSpool =
-      filament === undefined || lasts
+      filament === undefined || hasEnough
         ? {}
         : { spool: null, material: filament.material, colour: filament.colour };
     const printer = job.printer === null ? undefined : draft.get('printers', job.printer);
-    return placeOrder(
+    return addJob(
       draft,
       id,
       {
-        ...inputsOf(jobFields, { ...order, ...fromSpool }),
+        ...inputsOf(jobFields, { ...inputs, ...fromSpool }),
         printer: printer && !printer.retired ? printer.id : null,
       },
       meta,
@@ -101,84 +101,84 @@ export const repeatJob = command(
 );
 
 /** The fields that an edit would change. */
-const changedBy = (fields: Partial<Job>, job: Job) =>
-  fieldNames(jobFields).filter((name) => fields[name] !== undefined && !same(fields[name], job[name]));
+const changedFields = (fields: Partial<Job>, job: Job) =>
+  fieldNames(jobFields).filter((name) => fields[name] !== undefined && !isSameValue(fields[name], job[name]));
 
 export const editJob = command(editSchema(jobFields), (draft, { id, ...fields }, meta) => {
   const job = draft.get('jobs', id);
-  if (job === undefined) return editFiled(draft, id, fields);
-  const changed = changedBy(fields, job);
+  if (job === undefined) return editArchivedJob(draft, id, fields);
+  const changed = changedFields(fields, job);
   const requirement = changed.find((name) => jobFields[name].lockedWhen === 'printing');
   const needsOpenJob =
     requirement !== undefined || changed.some((name) => jobFields[name].lockedWhen === 'finished');
-  if (!needsOpenJob) return edit(draft, 'jobs', id, withOrder(job, fields));
+  if (!needsOpenJob) return edit(draft, 'jobs', id, withQueueDate(job, fields));
   if (job.completedAt !== null) return refuse({ code: 'over', params: { job: id } });
   if (requirement !== undefined && job.running > 0)
     return refuse({ code: 'running', params: { job: id, field: requirement } });
-  return remake(draft, job, { ...job, ...given(withOrder(job, fields)) }, meta);
+  return replaceJob(draft, job, { ...job, ...omitUndefined(withQueueDate(job, fields)) }, meta);
 });
 
 /** A new due date also resets the date that the queue sorts by. */
-function withOrder(job: Job, fields: Partial<Job>): Partial<Job> {
+function withQueueDate(job: Job, fields: Partial<Job>): Partial<Job> {
   const { dueAt } = fields;
   return dueAt === undefined || dueAt === job.dueAt ? fields : { ...fields, orderDueAt: dueAt };
 }
 
-const given = (fields: Partial<Job>): Partial<Job> =>
+const omitUndefined = (fields: Partial<Job>): Partial<Job> =>
   Object.fromEntries(Object.entries(fields).filter(([, value]: [string, unknown]) => value !== undefined));
 
 /** Replaces a job with its edited version and updates its reservation. */
-function remake(draft: Draft, job: Job, wanted: Job, { at }: Meta): Answer {
-  if (wanted.copies < Math.max(1, wanted.done + wanted.running))
-    return refuse({ code: 'tooFewCopies', params: { job: job.id, copies: wanted.done + wanted.running } });
-  const renamed = wanted.printer !== job.printer || wanted.spool !== job.spool;
+function replaceJob(draft: Draft, job: Job, edited: Job, { at }: Meta): CommandResult {
+  if (edited.copies < Math.max(1, edited.done + edited.running))
+    return refuse({ code: 'tooFewCopies', params: { job: job.id, copies: edited.done + edited.running } });
+  const reassigned = edited.printer !== job.printer || edited.spool !== job.spool;
   // Its spool may have been retired while the last copy was printing from another.
-  const asksMore = promisedMg(wanted) > promisedMg(job);
-  const unfit = renamed || asksMore ? namesUnfit(draft, wanted) : null;
-  if (unfit !== null) return unfit;
-  promise(draft, job, -promisedMg(job));
+  const needsMore = reservationMg(edited) > reservationMg(job);
+  const invalid = reassigned || needsMore ? checkAssignment(draft, edited) : null;
+  if (invalid !== null) return invalid;
+  adjustReservation(draft, job, -reservationMg(job));
   // Shrinking a reservation is always allowed, even if the source is overbooked.
-  if (isSameSource(job, wanted) && promisedMg(wanted) <= promisedMg(job))
-    promise(draft, wanted, promisedMg(wanted));
+  if (isSameSource(job, edited) && reservationMg(edited) <= reservationMg(job))
+    adjustReservation(draft, edited, reservationMg(edited));
   else {
-    const refusal = promiseMore(draft, wanted, promisedMg(wanted));
+    const refusal = tryReserve(draft, edited, reservationMg(edited));
     if (refusal !== null) return refusal;
   }
-  countOn(draft, job.printer, -1);
-  countOn(draft, wanted.printer, 1);
-  draft.put('jobs', wanted);
-  if (waiting(wanted) === 0 && wanted.running === 0) close(draft, wanted, 'Done', at);
+  adjustOpenJobs(draft, job.printer, -1);
+  adjustOpenJobs(draft, edited.printer, 1);
+  draft.put('jobs', edited);
+  if (waitingCopies(edited) === 0 && edited.running === 0) closeJob(draft, edited, 'Done', at);
   return accept(job.id);
 }
 
 /** Only descriptive fields of an archived job can be edited. */
-function editFiled(draft: Draft, id: Id, fields: Partial<Job>): Answer {
-  const job = draft.filed('jobs', id);
+function editArchivedJob(draft: Draft, id: Id, fields: Partial<Job>): CommandResult {
+  const job = draft.getArchived('jobs', id);
   if (job === undefined) return notFound('jobs', id);
-  const changed = changedBy(fields, job);
+  const changed = changedFields(fields, job);
   if (changed.some((name) => jobFields[name].lockedWhen !== undefined))
     return refuse({ code: 'over', params: { job: id } });
-  if (changed.length > 0) draft.refile(job, { ...job, ...given(fields) });
+  if (changed.length > 0) draft.updateArchived(job, { ...job, ...omitUndefined(fields) });
   return accept(id);
 }
 
 export const holdJob = command(ById.extend({ held: z.boolean() }), (draft, { id, held }) => {
-  const job = draft.get('jobs', id) ?? draft.filed('jobs', id);
+  const job = draft.get('jobs', id) ?? draft.getArchived('jobs', id);
   if (job === undefined) return notFound('jobs', id);
   if (job.completedAt !== null) return refuse({ code: 'over', params: { job: id } });
   return edit(draft, 'jobs', id, { held });
 });
 
 /** Returns the job if its status is in `from`, otherwise a refusal of the transition to `to`. */
-export function openJob(draft: Draft, id: Id, from: readonly JobStatus[], to: JobStatus): Job | Answer {
-  const job = draft.get('jobs', id) ?? draft.filed('jobs', id);
+export function jobForTransition(draft: Draft, id: Id, from: readonly JobStatus[], to: JobStatus): Job | CommandResult {
+  const job = draft.get('jobs', id) ?? draft.getArchived('jobs', id);
   if (job === undefined) return notFound('jobs', id);
   if (from.includes(job.status)) return job;
   return refuse({ code: 'invalidTransition', params: { job: id, from: job.status, to } });
 }
 
 /** Completes a job that has no running or waiting copies. */
-export function close(draft: Draft, job: Job, status: 'Done' | 'Cancelled', at: number): void {
+export function closeJob(draft: Draft, job: Job, status: 'Done' | 'Cancelled', at: number): void {
   draft.put('jobs', { ...job, status, held: false, completedAt: at });
-  countOn(draft, job.printer, -1);
+  adjustOpenJobs(draft, job.printer, -1);
 }

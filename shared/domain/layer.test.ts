@@ -3,14 +3,14 @@ import { expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
 import { apply } from './apply.ts';
 import { canonical } from './canonical.ts';
-import { Layer } from './layer.ts';
+import { ShopOverlay } from './layer.ts';
 import { type State, TABLES } from './model.ts';
 import { Tables } from './tables.ts';
 import { commandLogs } from './testing/commands.ts';
 import { metaOf } from './testing/meta.ts';
-import { job, Play, printer, spool } from './testing/play.ts';
+import { job, ShopFixture, printer, spool } from './testing/play.ts';
 
-const text = (shop: State) =>
+const serialise = (shop: State) =>
   canonical([
     ...TABLES.map((table) => [...shop[table]].sort(([a], [b]) => (a < b ? -1 : 1))),
     ...TABLES.map((table) => shop[table].size),
@@ -19,7 +19,7 @@ const text = (shop: State) =>
   ]);
 
 /** Collects the results of the index queries for comparison. */
-const found = ({ index, ...shop }: State) => ({
+const queryIndexes = ({ index, ...shop }: State) => ({
   open: [...index.openJobs()].sort(),
   finished: [index.finished(), index.oldestFinished(index.finished())],
   running: [...shop.spools.keys()].sort().map((id) => [...index.runningFrom(id)].sort()),
@@ -31,44 +31,44 @@ const found = ({ index, ...shop }: State) => ({
 
 it("behaves like the real shop for any commands and leaves the base unchanged", () => {
   fc.assert(
-    fc.property(commandLogs, fc.double({ min: 0, max: 1, noNaN: true }), (log, part) => {
-      const [shop, below] = [new Tables(), new Tables()];
-      const half = Math.floor(part * log.length);
-      for (const [n, command] of log.slice(0, half).entries())
-        for (const tables of [shop, below]) {
+    fc.property(commandLogs, fc.double({ min: 0, max: 1, noNaN: true }), (log, fraction) => {
+      const [shop, base] = [new Tables(), new Tables()];
+      const splitAt = Math.floor(fraction * log.length);
+      for (const [n, command] of log.slice(0, splitAt).entries())
+        for (const tables of [shop, base]) {
           const { changes, filings } = apply(tables, command, metaOf(n + 1));
           tables.commit(changes, filings);
         }
-      const before = text(below);
-      const layer = new Layer(below);
-      for (const [n, command] of log.slice(half).entries()) {
-        const asked = metaOf(half + n + 1);
-        const [real, tried] = [apply(shop, command, asked), apply(layer, command, asked)];
-        expect(tried.answer).toEqual(real.answer);
+      const before = serialise(base);
+      const overlay = new ShopOverlay(base);
+      for (const [n, command] of log.slice(splitAt).entries()) {
+        const meta = metaOf(splitAt + n + 1);
+        const [real, overlaid] = [apply(shop, command, meta), apply(overlay, command, meta)];
+        expect(overlaid.answer).toEqual(real.answer);
         shop.commit(real.changes, real.filings);
-        layer.commit(tried.changes, tried.filings);
+        overlay.commit(overlaid.changes, overlaid.filings);
       }
-      expect(text(layer)).toBe(text(shop));
-      expect(found(layer)).toEqual(found(shop));
-      expect(text(below)).toBe(before);
+      expect(serialise(overlay)).toBe(serialise(shop));
+      expect(queryIndexes(overlay)).toEqual(queryIndexes(shop));
+      expect(serialise(base)).toBe(before);
     }),
     { numRuns: fuzzRuns(100) },
   );
 });
 
 it("tracks finished jobs when one is reopened in the overlay", () => {
-  const below = new Play().do(printer('P1'), spool('S1'));
+  const base = new ShopFixture().do(printer('P1'), spool('S1'));
   for (const id of ['A', 'B'])
-    below.do(
+    base.do(
       job(id, { printer: 'P1', spool: 'S1' }),
       { type: 'job.start', id, cleared: true },
       { type: 'job.finish', id },
     );
-  const layer = new Layer(below);
-  const undone = { type: 'activity.undo', id: String(below.archive.activity.length) } as const;
-  const { answer, changes, filings } = apply(layer, undone, metaOf(100));
+  const overlay = new ShopOverlay(base);
+  const undo = { type: 'activity.undo', id: String(base.archive.activity.length) } as const;
+  const { answer, changes, filings } = apply(overlay, undo, metaOf(100));
   expect(answer.ok).toBe(true);
-  layer.commit(changes, filings);
-  expect([layer.index.finished(), layer.index.oldestFinished(2)]).toEqual([1, ['A']]);
-  expect([below.index.finished(), below.index.oldestFinished(2)]).toEqual([2, ['A', 'B']]);
+  overlay.commit(changes, filings);
+  expect([overlay.index.finished(), overlay.index.oldestFinished(2)]).toEqual([1, ['A']]);
+  expect([base.index.finished(), base.index.oldestFinished(2)]).toEqual([2, ['A', 'B']]);
 });

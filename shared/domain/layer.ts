@@ -1,21 +1,21 @@
 /** A copy-on-write view of a shop, for dry runs. Creating one takes constant time. */
 import { FreeGrams } from './free-grams.ts';
-import { IdIndexes, isOver, overEarlier } from './indexes.ts';
-import { LayeredTables } from './layered-tables.ts';
-import type { Archive, Change, Filing, Indexes, State, TableName } from './model.ts';
-import type { Filed, FiledArchives } from './tables.ts';
+import { IdIndexes, isFinished, compareByCompletion } from './indexes.ts';
+import { OverlayTables } from './layered-tables.ts';
+import type { Archive, Change, ArchiveAppend, Indexes, State, TableName } from './model.ts';
+import type { AppendableArchive, AppendableArchives } from './tables.ts';
 import type { Id } from './text.ts';
 
-export class Layer extends LayeredTables implements State {
-  readonly archive: FiledArchives;
-  readonly #index: LayeredIndexes;
+export class ShopOverlay extends OverlayTables implements State {
+  readonly archive: AppendableArchives;
+  readonly #index: OverlayIndexes;
 
   /** @param base must not change while the overlay is in use */
-  constructor(below: State) {
-    super(below);
-    const { jobs, prints, activity } = below.archive;
-    this.archive = { jobs: over(jobs), prints: over(prints), activity: over(activity) };
-    this.#index = new LayeredIndexes(below, this);
+  constructor(base: State) {
+    super(base);
+    const { jobs, prints, activity } = base.archive;
+    this.archive = { jobs: overlayArchive(jobs), prints: overlayArchive(prints), activity: overlayArchive(activity) };
+    this.#index = new OverlayIndexes(base, this);
   }
 
   get index(): Indexes {
@@ -23,88 +23,88 @@ export class Layer extends LayeredTables implements State {
   }
 
   /** Writes the output of `apply` to the overlay. */
-  commit(changes: readonly Change[], filings: readonly Filing[]): void {
+  commit(changes: readonly Change[], filings: readonly ArchiveAppend[]): void {
     for (const change of changes) {
-      this.#index.take(change);
+      this.#index.update(change);
       this.rows(change.table).put(change.id, change.entity);
     }
-    for (const { archive, entity } of filings) (this.archive[archive] as Filed<typeof entity>).add(entity);
+    for (const { archive, entity } of filings) (this.archive[archive] as AppendableArchive<typeof entity>).add(entity);
   }
 }
 
 /** Merges the base indexes with those of the overridden records. */
-class LayeredIndexes implements Indexes {
+class OverlayIndexes implements Indexes {
   readonly free: FreeGrams;
-  readonly #below: State;
-  readonly #tables: LayeredTables;
+  readonly #base: State;
+  readonly #tables: OverlayTables;
   /** Indexes only the records written to the overlay. */
-  readonly #above = new IdIndexes();
+  readonly #own = new IdIndexes();
   /** Number of finished jobs in the base that the overlay overrides. */
   #replaced = 0;
 
-  constructor(below: State, tables: LayeredTables) {
-    this.free = new FreeGrams(below.index.free);
-    this.#below = below;
+  constructor(base: State, tables: OverlayTables) {
+    this.free = new FreeGrams(base.index.free);
+    this.#base = base;
     this.#tables = tables;
   }
 
   /** Must be called before the change is written. */
-  take(change: Change): void {
+  update(change: Change): void {
     const { table, id } = change;
-    const above = this.#tables[table].above(id);
-    this.free.take(change, this.#tables[table].get(id));
-    this.#above.take(change, above ?? undefined);
-    if (table === 'jobs' && above === undefined && isOverIn(this.#below, id)) this.#replaced += 1;
+    const override = this.#tables[table].getOverride(id);
+    this.free.update(change, this.#tables[table].get(id));
+    this.#own.update(change, override ?? undefined);
+    if (table === 'jobs' && override === undefined && isFinishedIn(this.#base, id)) this.#replaced += 1;
   }
 
   filamentsLike(product: string): Iterable<Id> {
-    return this.#both('filaments', (index) => index.filamentsLike(product));
+    return this.#merge('filaments', (index) => index.filamentsLike(product));
   }
   openJobs(): Iterable<Id> {
-    return this.#both('jobs', (index) => index.openJobs());
+    return this.#merge('jobs', (index) => index.openJobs());
   }
   printsOf(job: Id): Iterable<Id> {
-    return this.#both('prints', (index) => index.printsOf(job));
+    return this.#merge('prints', (index) => index.printsOf(job));
   }
   runningFrom(spool: Id): Iterable<Id> {
-    return this.#both('prints', (index) => index.runningFrom(spool));
+    return this.#merge('prints', (index) => index.runningFrom(spool));
   }
   finished(): number {
-    return this.#below.index.finished() - this.#replaced + this.#above.finished();
+    return this.#base.index.finished() - this.#replaced + this.#own.finished();
   }
   oldestFinished(count: number): readonly Id[] {
-    const ids = this.#both('jobs', (index) => index.oldestFinished(count + this.#replaced));
+    const ids = this.#merge('jobs', (index) => index.oldestFinished(count + this.#replaced));
     const jobs = [...ids].map((id) => this.#tables.jobs.get(id)).filter((job) => job !== undefined);
     return jobs
-      .sort(overEarlier)
+      .sort(compareByCompletion)
       .slice(0, count)
       .map(({ id }) => id);
   }
 
-  *#both(table: TableName, ids: (index: Omit<Indexes, 'free'>) => Iterable<Id>): Generator<Id> {
+  *#merge(table: TableName, ids: (index: Omit<Indexes, 'free'>) => Iterable<Id>): Generator<Id> {
     const rows = this.#tables[table];
-    for (const id of ids(this.#below.index)) if (rows.above(id) === undefined) yield id;
-    yield* ids(this.#above);
+    for (const id of ids(this.#base.index)) if (rows.getOverride(id) === undefined) yield id;
+    yield* ids(this.#own);
   }
 }
 
-function isOverIn({ jobs }: State, id: Id): boolean {
+function isFinishedIn({ jobs }: State, id: Id): boolean {
   const job = jobs.get(id);
-  return job !== undefined && isOver(job);
+  return job !== undefined && isFinished(job);
 }
 
 /** Wraps an archive so that appends do not reach the base. */
-function over<T extends Readonly<{ id: Id }>>(below: Archive<T>): Filed<T> {
+function overlayArchive<T extends Readonly<{ id: Id }>>(base: Archive<T>): AppendableArchive<T> {
   const added: T[] = [];
   const newest = new Map<Id, T>();
-  const start = below.length;
+  const start = base.length;
   return {
     get length() {
       return start + added.length;
     },
-    has: (id) => newest.has(id) || below.has(id),
-    get: (id) => newest.get(id) ?? below.get(id),
-    at: (position) => (position < start ? below.at(position) : added[position - start]),
+    has: (id) => newest.has(id) || base.has(id),
+    get: (id) => newest.get(id) ?? base.get(id),
+    at: (position) => (position < start ? base.at(position) : added[position - start]),
     add: (record) => {
       added.push(record);
       newest.set(record.id, record);

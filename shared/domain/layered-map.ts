@@ -1,41 +1,41 @@
 /** A copy-on-write view of a table. Iteration order is unspecified. */
 import type { Id } from './text.ts';
 
-export class LayeredMap<V extends object> implements ReadonlyMap<Id, V> {
-  readonly #below: ReadonlyMap<Id, V>;
+export class OverlayMap<V extends object> implements ReadonlyMap<Id, V> {
+  readonly #base: ReadonlyMap<Id, V>;
   /** Null marks a deleted record. */
-  readonly #above = new Map<Id, V | null>();
+  readonly #overrides = new Map<Id, V | null>();
   #size: number;
 
-  constructor(below: ReadonlyMap<Id, V>) {
-    this.#below = below;
-    this.#size = below.size;
+  constructor(base: ReadonlyMap<Id, V>) {
+    this.#base = base;
+    this.#size = base.size;
   }
 
   get size(): number {
     return this.#size;
   }
   get(id: Id): V | undefined {
-    const above = this.#above.get(id);
-    return above === undefined ? this.#below.get(id) : (above ?? undefined);
+    const override = this.#overrides.get(id);
+    return override === undefined ? this.#base.get(id) : (override ?? undefined);
   }
   has(id: Id): boolean {
     return this.get(id) !== undefined;
   }
 
   /** Returns the overlay's own value: null if deleted, undefined if not overridden. */
-  above(id: Id): V | null | undefined {
-    return this.#above.get(id);
+  getOverride(id: Id): V | null | undefined {
+    return this.#overrides.get(id);
   }
   put(id: Id, value: V | null): void {
     this.#size += Number(value !== null) - Number(this.has(id));
-    this.#above.set(id, value);
+    this.#overrides.set(id, value);
   }
 
   /** Writes during iteration affect only the entries not yet visited. */
   *entries(): MapIterator<[Id, V]> {
-    const added = [...this.#above.keys()].filter((id) => !this.#below.has(id));
-    for (const id of [...this.#below.keys(), ...added]) {
+    const added = [...this.#overrides.keys()].filter((id) => !this.#base.has(id));
+    for (const id of [...this.#base.keys(), ...added]) {
       const value = this.get(id);
       if (value !== undefined) yield [id, value];
     }
@@ -52,7 +52,7 @@ export class LayeredMap<V extends object> implements ReadonlyMap<Id, V> {
   [Symbol.iterator](): MapIterator<[Id, V]> {
     return this.entries();
   }
-  forEach(each: (value: V, id: Id, map: ReadonlyMap<Id, V>) => void): void {
-    for (const [id, value] of this.entries()) each(value, id, this);
+  forEach(callback: (value: V, id: Id, map: ReadonlyMap<Id, V>) => void): void {
+    for (const [id, value] of this.entries()) callback(value, id, this);
   }
 }

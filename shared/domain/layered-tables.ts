@@ -1,8 +1,8 @@
-import { LayeredMap } from './layered-map.ts';
+import { OverlayMap } from './layered-map.ts';
 import type { Entities, Shop, TableName } from './model.ts';
 
 /** Copy-on-write views of all of a shop's tables. */
-export class LayeredTables implements Shop {
+export class OverlayTables implements Shop {
   readonly filaments;
   readonly spools;
   readonly printers;
@@ -11,18 +11,18 @@ export class LayeredTables implements Shop {
   readonly counters;
   readonly demands;
 
-  constructor(below: Shop) {
-    this.filaments = new LayeredMap(below.filaments);
-    this.spools = new LayeredMap(below.spools);
-    this.printers = new LayeredMap(below.printers);
-    this.jobs = new LayeredMap(below.jobs);
-    this.prints = new LayeredMap(below.prints);
-    this.counters = new LayeredMap(below.counters);
-    this.demands = new LayeredMap(below.demands);
+  constructor(base: Shop) {
+    this.filaments = new OverlayMap(base.filaments);
+    this.spools = new OverlayMap(base.spools);
+    this.printers = new OverlayMap(base.printers);
+    this.jobs = new OverlayMap(base.jobs);
+    this.prints = new OverlayMap(base.prints);
+    this.counters = new OverlayMap(base.counters);
+    this.demands = new OverlayMap(base.demands);
   }
 
   /** Returns a table with a widened type. The caller must write only records that belong in it. */
-  protected rows(table: TableName): LayeredMap<Entities[TableName]> {
+  protected rows(table: TableName): OverlayMap<Entities[TableName]> {
     return this[table];
   }
 }

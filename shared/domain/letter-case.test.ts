@@ -32,10 +32,10 @@ describe("case conversion", () => {
   });
 
   it("ignores case pairs added in later Unicode versions", () => {
-    const [small, capital] = ['\u019b', '\ua7dc'];
-    expect(MaterialName.parse(`pla ${small}`)).toBe(`PLA ${small}`);
-    expect(sameText(small, capital)).toBe(false);
-    expect(colourKey('PLA', capital)).toContain(capital);
-    expect(productKey({ material: 'PLA', maker: capital, colour: capital })).not.toContain(small);
+    const [lower, upper] = ['\u019b', '\ua7dc'];
+    expect(MaterialName.parse(`pla ${lower}`)).toBe(`PLA ${lower}`);
+    expect(sameText(lower, upper)).toBe(false);
+    expect(colourKey('PLA', upper)).toContain(upper);
+    expect(productKey({ material: 'PLA', maker: upper, colour: upper })).not.toContain(lower);
   });
 });

@@ -8,7 +8,7 @@
  * Hexadecimal code point ranges: `Changes_When_Casemapped` in Unicode 15.1, plus the first blocks, accents,
  * apostrophes and invisible marks, which determine whether a `Σ` is word-final.
  */
-const SETTLED = `
+const STABLE_RANGES = `
   0-18c 18e-19a 19c-1a9 1ac-1b9 1bc-1bd 1bf 1c4-220 222-233 23a-254 256-257 259 25b-25c 260-261 263 265-266
   268-26c 26f 271-272 275 27d 280 282-283 287-28c 292 29d-29e 2b0-373 376-377 37b-37d 37f 386 388-38a 38c
   38e-3a1 3a3-3d1 3d5-3f5 3f7-3fb 3fd-481 48a-52f 531-556 561-587 10a0-10c5 10c7 10cd 10d0-10fa 10fd-10ff
@@ -22,7 +22,7 @@ const SETTLED = `
   105bb-105bc 10c80-10cb2 10cc0-10cf2 118a0-118df 16e40-16e7f 1e900-1e943
 `;
 
-const RUNS = new RegExp(`[${SETTLED.replace(/\w+/g, '\\u{$&}').replace(/\s/g, '')}]+`, 'gu');
+const STABLE_RUNS = new RegExp(`[${STABLE_RANGES.replace(/\w+/g, '\\u{$&}').replace(/\s/g, '')}]+`, 'gu');
 /** Text without these characters is entirely stable and takes the fast path. */
 const BEYOND_LATIN = /[\u0180-\uffff]/;
 
@@ -30,8 +30,8 @@ const lower = (text: string) => text.toLowerCase();
 const upper = (text: string) => text.toUpperCase();
 
 export const lowerCase = (text: string): string =>
-  BEYOND_LATIN.test(text) ? text.replace(RUNS, lower) : lower(text);
+  BEYOND_LATIN.test(text) ? text.replace(STABLE_RUNS, lower) : lower(text);
 
 /** The result may be longer than the input (`ß`). */
 export const upperCase = (text: string): string =>
-  BEYOND_LATIN.test(text) ? text.replace(RUNS, upper) : upper(text);
+  BEYOND_LATIN.test(text) ? text.replace(STABLE_RUNS, upper) : upper(text);

@@ -48,10 +48,10 @@ export type Archive<T> = Readonly<{
   /** @param position 0-based, less than `length` */
   at: (position: number) => T | undefined;
   /** Returns the raw block of records just before position `end` (> 0). Only for archives stored as text. */
-  stretch?: (end: number) => Stretch;
+  stretch?: (end: number) => RawBlock;
 }>;
 /** Consecutive serialised records, one per line, which can be searched without parsing. */
-export type Stretch = Readonly<{
+export type RawBlock = Readonly<{
   /** Position of the first record. */
   first: number;
   text: string;
@@ -89,6 +89,6 @@ export type LiveState = State &
   }>;
 
 /** A record to append to an archive. */
-export type Filing = {
+export type ArchiveAppend = {
   [A in ArchiveName]: Readonly<{ archive: A; entity: Archived[A] }>;
 }[ArchiveName];

@@ -18,9 +18,9 @@ import { unload } from './slots.ts';
 
 export const createPrinter = command(
   createSchema(printerFields),
-  (draft, { id: chosen, ...fields }, { at }) => {
-    if (chosen !== undefined && draft.get('printers', chosen)) return duplicateId('printers', chosen);
-    const id = chosen ?? draft.newId('printers');
+  (draft, { id: requestedId, ...fields }, { at }) => {
+    if (requestedId !== undefined && draft.get('printers', requestedId)) return duplicateId('printers', requestedId);
+    const id = requestedId ?? draft.newId('printers');
     draft.put('printers', newRecord(printerFields, { ...fields, id, createdAt: at }));
     return accept(id);
   },
@@ -29,11 +29,11 @@ export const createPrinter = command(
 export const editPrinter = command(editSchema(printerFields), (draft, { id, ...fields }) => {
   const printer = draft.get('printers', id);
   if (printer === undefined) return notFound('printers', id);
-  const beyond =
-    fields.slots === undefined ? undefined : printer.loaded.slice(fields.slots).find((one) => one !== null);
-  if (beyond !== undefined) {
-    const slot = printer.loaded.indexOf(beyond) + 1;
-    return refuse({ code: 'slotTaken', params: { printer: id, slot, spool: beyond } });
+  const displaced =
+    fields.slots === undefined ? undefined : printer.loaded.slice(fields.slots).find((spool) => spool !== null);
+  if (displaced !== undefined) {
+    const slot = printer.loaded.indexOf(displaced) + 1;
+    return refuse({ code: 'slotTaken', params: { printer: id, slot, spool: displaced } });
   }
   return edit(draft, 'printers', id, fields);
 });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { MAX_SPOOL_CHANGES } from './prints.ts';
-import { job, Play, printer, spool } from './testing/play.ts';
+import { job, ShopFixture, printer, spool } from './testing/play.ts';
 import { spoolChange, spoolChanges, STARTED } from './testing/spool-changes.ts';
 
 const G = 1_000;
 const shop = (more: object = {}) =>
-  new Play().do(
+  new ShopFixture().do(
     printer('P1', { slots: 2, nozzlesUm: [400], ...more }),
     printer('P2'),
     spool('S1'),
@@ -17,12 +17,12 @@ const start = (id: string, from = 'S1', on = 'P1') =>
 
 describe("job.start", () => {
   it("reports all mismatches at once", () => {
-    const play = shop({ plate: 'PEI', tags: ['dry'], heightMm: 200, materials: ['PLA'] });
-    play.do(job('X'), start('X'), { type: 'job.finish', id: 'X' }, spool('S3', {}, { material: 'PETG' }));
-    play.do(
+    const fixture = shop({ plate: 'PEI', tags: ['dry'], heightMm: 200, materials: ['PLA'] });
+    fixture.do(job('X'), start('X'), { type: 'job.finish', id: 'X' }, spool('S3', {}, { material: 'PETG' }));
+    fixture.do(
       job('A', { nozzleUm: 600, plate: 'glass', heightMm: 250, tags: ['Dry', 'enclosed'], colour: 'black' }),
     );
-    expect(play.refusal(start('A', 'S3'))).toEqual({
+    expect(fixture.refusal(start('A', 'S3'))).toEqual({
       code: 'doesNotFit',
       params: {
         job: 'A',
@@ -38,81 +38,81 @@ describe("job.start", () => {
         ],
       },
     });
-    play.do({ ...start('A'), anyway: true });
+    fixture.do({ ...start('A'), anyway: true });
   });
 
   it("requires a clear plate, which the operator can confirm in the command", () => {
-    const play = shop().do(job('A', { copies: 3 }), start('A'), { type: 'job.finish', id: 'A' });
-    expect(play.printer('P1').state).toBe('plate');
-    expect(code(play.refusal(start('A')))).toBe('doesNotFit');
-    play.do(
+    const fixture = shop().do(job('A', { copies: 3 }), start('A'), { type: 'job.finish', id: 'A' });
+    expect(fixture.printer('P1').state).toBe('plate');
+    expect(code(fixture.refusal(start('A')))).toBe('doesNotFit');
+    fixture.do(
       { ...start('A'), cleared: true },
       { type: 'job.finish', id: 'A' },
       { type: 'printer.clear', id: 'P1' },
     );
-    play.do(start('A'));
-    expect(code(play.refusal({ type: 'printer.clear', id: 'P1' }))).toBe('plateClear');
+    fixture.do(start('A'));
+    expect(code(fixture.refusal({ type: 'printer.clear', id: 'P1' }))).toBe('plateClear');
   });
 
   it("is refused on a printer that is in maintenance, busy or retired", () => {
-    const play = shop().do(job('A', { copies: 3 }), { type: 'printer.maintain', id: 'P1', on: true });
-    expect(code(play.refusal({ ...start('A'), cleared: true }))).toBe('doesNotFit');
-    play.do({ type: 'printer.maintain', id: 'P1', on: false }, start('A'));
-    expect(play.refusal({ ...start('A', 'S2'), anyway: true })).toEqual({
+    const fixture = shop().do(job('A', { copies: 3 }), { type: 'printer.maintain', id: 'P1', on: true });
+    expect(code(fixture.refusal({ ...start('A'), cleared: true }))).toBe('doesNotFit');
+    fixture.do({ type: 'printer.maintain', id: 'P1', on: false }, start('A'));
+    expect(fixture.refusal({ ...start('A', 'S2'), anyway: true })).toEqual({
       code: 'printerBusy',
       params: { printer: 'P1', job: 'A' },
     });
-    play.do({ type: 'spool.retire', id: 'S2' }, { type: 'printer.retire', id: 'P2' });
-    expect(code(play.refusal({ ...start('A', 'S1', 'P2'), anyway: true }))).toBe('retired');
+    fixture.do({ type: 'spool.retire', id: 'S2' }, { type: 'printer.retire', id: 'P2' });
+    expect(code(fixture.refusal({ ...start('A', 'S1', 'P2'), anyway: true }))).toBe('retired');
   });
 
   it("enforces the assigned printer and spool", () => {
-    const play = shop().do(job('A', { printer: 'P1', spool: 'S1' }));
-    expect(play.refusal(start('A', 'S1', 'P2'))).toMatchObject({
+    const fixture = shop().do(job('A', { printer: 'P1', spool: 'S1' }));
+    expect(fixture.refusal(start('A', 'S1', 'P2'))).toMatchObject({
       code: 'notOfJob',
       params: { kind: 'printer' },
     });
-    expect(play.refusal(start('A', 'S2'))).toMatchObject({ code: 'notOfJob', params: { kind: 'spool' } });
-    play.do({ type: 'job.start', id: 'A' });
+    expect(fixture.refusal(start('A', 'S2'))).toMatchObject({ code: 'notOfJob', params: { kind: 'spool' } });
+    fixture.do({ type: 'job.start', id: 'A' });
   });
 
   it("loads the spool into a free slot, or else replaces the one in the last slot", () => {
-    const play = shop().do(spool('S3'), job('A', { copies: 9 }));
+    const fixture = shop().do(spool('S3'), job('A', { copies: 9 }));
     for (const from of ['S1', 'S2', 'S3'])
-      play.do({ ...start('A', from), cleared: true }, { type: 'job.finish', id: 'A' });
-    expect(play.printer('P1').loaded).toEqual(['S1', 'S3']);
-    expect(play.spool('S2')).toMatchObject({ printer: null, slot: null, location: '' });
+      fixture.do({ ...start('A', from), cleared: true }, { type: 'job.finish', id: 'A' });
+    expect(fixture.printer('P1').loaded).toEqual(['S1', 'S3']);
+    expect(fixture.spool('S2')).toMatchObject({ printer: null, slot: null, location: '' });
   });
 
   it("warns about a spool that is printing elsewhere and does not move it", () => {
-    const play = shop().do(job('A', { copies: 2 }), start('A'));
-    expect(play.refusal(start('A', 'S1', 'P2'))).toMatchObject({
+    const fixture = shop().do(job('A', { copies: 2 }), start('A'));
+    expect(fixture.refusal(start('A', 'S1', 'P2'))).toMatchObject({
       params: { reasons: [{ code: 'spoolElsewhere', printer: 'P1' }] },
     });
-    play.do({ ...start('A', 'S1', 'P2'), anyway: true });
-    expect(play.spool('S1')).toMatchObject({ printer: 'P1', printingMg: 200 * G });
+    fixture.do({ ...start('A', 'S1', 'P2'), anyway: true });
+    expect(fixture.spool('S1')).toMatchObject({ printer: 'P1', printingMg: 200 * G });
   });
 });
 
 describe("job.changeSpool", () => {
   it("reserves the remainder on the new spool and deducts usage from each", () => {
-    const play = shop().do(job('A', { weightMg: 300 * G }), { ...start('A'), cleared: true });
-    play.do({ type: 'job.changeSpool', id: 'A', spool: 'S2', usedMg: 120 * G });
-    expect(play.spool('S1')).toMatchObject({
+    const fixture = shop().do(job('A', { weightMg: 300 * G }), { ...start('A'), cleared: true });
+    fixture.do({ type: 'job.changeSpool', id: 'A', spool: 'S2', usedMg: 120 * G });
+    expect(fixture.spool('S1')).toMatchObject({
       remainingMg: 880 * G,
       reservedMg: 0,
       printingMg: 0,
       printer: null,
     });
-    expect(play.spool('S2')).toMatchObject({
+    expect(fixture.spool('S2')).toMatchObject({
       reservedMg: 180 * G,
       printingMg: 180 * G,
       printer: 'P1',
       slot: 1,
     });
-    play.do({ type: 'job.finish', id: 'A' });
-    expect(play.spool('S2').remainingMg).toBe(820 * G);
-    expect(play.print('P-0001')).toMatchObject({
+    fixture.do({ type: 'job.finish', id: 'A' });
+    expect(fixture.spool('S2').remainingMg).toBe(820 * G);
+    expect(fixture.print('P-0001')).toMatchObject({
       spool: 'S2',
       usedMg: 300 * G,
       earlier: [{ spool: 'S1', usedMg: 120 * G }],
@@ -120,185 +120,185 @@ describe("job.changeSpool", () => {
   });
 
   it("requires enough unreserved filament on the new spool", () => {
-    const play = shop().do(
+    const fixture = shop().do(
       job('A', { weightMg: 300 * G }),
       start('A'),
       job('B', { spool: 'S2', weightMg: 900 * G }),
     );
-    expect(play.refusal({ type: 'job.changeSpool', id: 'A', spool: 'S2', usedMg: 100 * G })).toMatchObject({
+    expect(fixture.refusal({ type: 'job.changeSpool', id: 'A', spool: 'S2', usedMg: 100 * G })).toMatchObject({
       code: 'insufficientFilament',
       params: { spool: 'S2', availableMg: 100 * G, requiredMg: 200 * G },
     });
-    expect(play.spool('S1').printingMg).toBe(300 * G);
+    expect(fixture.spool('S1').printingMg).toBe(300 * G);
   });
 
   it("requires a print id if several copies are running", () => {
-    const play = shop().do(job('A', { copies: 2 }), start('A'), start('A', 'S2', 'P2'), spool('S3'));
-    expect(code(play.refusal({ type: 'job.changeSpool', id: 'A', spool: 'S3' }))).toBe('unchosen');
-    expect(code(play.refusal({ type: 'job.fail', id: 'A' }))).toBe('unchosen');
-    play.do({ type: 'job.changeSpool', id: 'A', spool: 'S3', print: 'P-0002', usedMg: 0 });
-    expect(play.spool('S3')).toMatchObject({ printer: 'P2', printingMg: 100 * G });
+    const fixture = shop().do(job('A', { copies: 2 }), start('A'), start('A', 'S2', 'P2'), spool('S3'));
+    expect(code(fixture.refusal({ type: 'job.changeSpool', id: 'A', spool: 'S3' }))).toBe('unchosen');
+    expect(code(fixture.refusal({ type: 'job.fail', id: 'A' }))).toBe('unchosen');
+    fixture.do({ type: 'job.changeSpool', id: 'A', spool: 'S3', print: 'P-0002', usedMg: 0 });
+    expect(fixture.spool('S3')).toMatchObject({ printer: 'P2', printingMg: 100 * G });
   });
 });
 
 describe('spools', () => {
   it("can be weighed with or without the reel", () => {
-    const play = shop().do({ type: 'spool.edit', id: 'S1', emptyReelMg: 250 * G });
-    play.do({ type: 'spool.weigh', id: 'S1', grossMg: 700 * G, note: 'kitchen scale' });
-    expect(play.spool('S1').remainingMg).toBe(450 * G);
-    expect(play.archive.activity.at(play.archive.activity.length - 1)).toMatchObject({
+    const fixture = shop().do({ type: 'spool.edit', id: 'S1', emptyReelMg: 250 * G });
+    fixture.do({ type: 'spool.weigh', id: 'S1', grossMg: 700 * G, note: 'kitchen scale' });
+    expect(fixture.spool('S1').remainingMg).toBe(450 * G);
+    expect(fixture.archive.activity.at(fixture.archive.activity.length - 1)).toMatchObject({
       note: 'kitchen scale',
     });
-    expect(code(play.refusal({ type: 'spool.weigh', id: 'S1', grossMg: 249 * G }))).toBe('underReel');
-    expect(code(play.refusal({ type: 'spool.weigh', id: 'S2', grossMg: 700 * G }))).toBe('reelUnknown');
-    expect(code(play.refusal({ type: 'spool.weigh', id: 'S1' }))).toBe('oneWeight');
-    expect(code(play.refusal({ type: 'spool.weigh', id: 'S1', grossMg: 1, remainingMg: 1 }))).toBe(
+    expect(code(fixture.refusal({ type: 'spool.weigh', id: 'S1', grossMg: 249 * G }))).toBe('underReel');
+    expect(code(fixture.refusal({ type: 'spool.weigh', id: 'S2', grossMg: 700 * G }))).toBe('reelUnknown');
+    expect(code(fixture.refusal({ type: 'spool.weigh', id: 'S1' }))).toBe('oneWeight');
+    expect(code(fixture.refusal({ type: 'spool.weigh', id: 'S1', grossMg: 1, remainingMg: 1 }))).toBe(
       'oneWeight',
     );
-    play.do({ type: 'filament.edit', id: 'F-0001', emptyReelMg: 200 * G });
-    play.do({ type: 'spool.weigh', id: 'S2', grossMg: 700 * G });
-    expect(play.spool('S2').remainingMg).toBe(500 * G);
+    fixture.do({ type: 'filament.edit', id: 'F-0001', emptyReelMg: 200 * G });
+    fixture.do({ type: 'spool.weigh', id: 'S2', grossMg: 700 * G });
+    expect(fixture.spool('S2').remainingMg).toBe(500 * G);
   });
 
   it("can be created in bulk", () => {
-    const play = new Play();
-    const answer = play.try({ ...spool('x', { count: 12, location: 'Shelf 2' }), id: undefined } as never);
+    const fixture = new ShopFixture();
+    const answer = fixture.try({ ...spool('x', { count: 12, location: 'Shelf 2' }), id: undefined } as never);
     expect(answer).toMatchObject({ ok: true, id: 'S-0001' });
     expect(answer.ok && answer.ids).toHaveLength(12);
-    expect([...play.spools.values()].every(({ location }) => location === 'Shelf 2')).toBe(true);
-    expect(play.filaments.get('F-0001')?.spools).toBe(12);
-    expect(play.refusal(spool('x', { count: 2 }))).toEqual({ code: 'oneId', params: { count: 2 } });
+    expect([...fixture.spools.values()].every(({ location }) => location === 'Shelf 2')).toBe(true);
+    expect(fixture.filaments.get('F-0001')?.spools).toBe(12);
+    expect(fixture.refusal(spool('x', { count: 2 }))).toEqual({ code: 'oneId', params: { count: 2 } });
   });
 
   it("move between slots and shelves, but not into an occupied slot", () => {
-    const play = shop();
+    const fixture = shop();
     const move = (id: string, printer: string | null, slot: number | null, location = '') =>
       ({ type: 'spool.move', id, printer, slot, location }) as const;
-    play.do(move('S1', 'P1', 2));
-    expect(play.printer('P1').loaded).toEqual([null, 'S1']);
-    expect(play.refusal(move('S2', 'P1', 2))).toEqual({
+    fixture.do(move('S1', 'P1', 2));
+    expect(fixture.printer('P1').loaded).toEqual([null, 'S1']);
+    expect(fixture.refusal(move('S2', 'P1', 2))).toEqual({
       code: 'slotTaken',
       params: { printer: 'P1', slot: 2, spool: 'S1' },
     });
-    expect(code(play.refusal(move('S2', 'P1', 3)))).toBe('noSuchSlot');
-    play.do(move('S2', 'P1', 1), move('S1', null, null, 'Dry box'));
-    expect(play.printer('P1').loaded).toEqual(['S2']);
-    expect(play.spool('S1')).toMatchObject({ printer: null, location: 'Dry box' });
-    play.do(job('A'), start('A', 'S2'));
-    expect(play.refusal(move('S2', null, null))).toEqual({
+    expect(code(fixture.refusal(move('S2', 'P1', 3)))).toBe('noSuchSlot');
+    fixture.do(move('S2', 'P1', 1), move('S1', null, null, 'Dry box'));
+    expect(fixture.printer('P1').loaded).toEqual(['S2']);
+    expect(fixture.spool('S1')).toMatchObject({ printer: null, location: 'Dry box' });
+    fixture.do(job('A'), start('A', 'S2'));
+    expect(fixture.refusal(move('S2', null, null))).toEqual({
       code: 'printing',
       params: { kind: 'spool', id: 'S2' },
     });
   });
 
   it("can be restored only if their filament is active", () => {
-    const play = new Play().do(
+    const fixture = new ShopFixture().do(
       spool('S1'),
       { type: 'spool.retire', id: 'S1' },
       { type: 'filament.retire', id: 'F-0001' },
     );
-    expect(code(play.refusal({ type: 'spool.restore', id: 'S1' }))).toBe('retired');
-    play.do(spool('S9'));
-    expect(code(play.refusal({ type: 'filament.restore', id: 'F-0001' }))).toBe('duplicateProduct');
-    play.do({ type: 'spool.retire', id: 'S9' }, { type: 'filament.retire', id: 'F-0002' });
-    play.do({ type: 'filament.restore', id: 'F-0001' }, { type: 'spool.restore', id: 'S1' });
-    expect(play.filaments.get('F-0001')?.spools).toBe(1);
+    expect(code(fixture.refusal({ type: 'spool.restore', id: 'S1' }))).toBe('retired');
+    fixture.do(spool('S9'));
+    expect(code(fixture.refusal({ type: 'filament.restore', id: 'F-0001' }))).toBe('duplicateProduct');
+    fixture.do({ type: 'spool.retire', id: 'S9' }, { type: 'filament.retire', id: 'F-0002' });
+    fixture.do({ type: 'filament.restore', id: 'F-0001' }, { type: 'spool.restore', id: 'S1' });
+    expect(fixture.filaments.get('F-0001')?.spools).toBe(1);
   });
 });
 
 describe("when filament runs short", () => {
   it("starts a job with an existing reservation if the spool has enough for one copy", () => {
-    const play = new Play().do(printer('P1'), spool('S1'), job('A', { copies: 10 }));
-    play.do({ type: 'spool.weigh', id: 'S1', remainingMg: 999_900 });
-    play.do(start('A'), { type: 'job.finish', id: 'A' });
-    expect(play.spool('S1').remainingMg).toBe(899_900);
+    const fixture = new ShopFixture().do(printer('P1'), spool('S1'), job('A', { copies: 10 }));
+    fixture.do({ type: 'spool.weigh', id: 'S1', remainingMg: 999_900 });
+    fixture.do(start('A'), { type: 'job.finish', id: 'A' });
+    expect(fixture.spool('S1').remainingMg).toBe(899_900);
   });
 
   it("retries a copy on matching filament if its spool was retired", () => {
-    const play = new Play().do(
+    const fixture = new ShopFixture().do(
       printer('P1'),
       spool('S1'),
       spool('S2'),
       job('A', { spool: 'S1' }),
       start('A'),
     );
-    play.do({ type: 'job.changeSpool', id: 'A', spool: 'S2', usedMg: 0 }, { type: 'spool.retire', id: 'S1' });
-    play.do({ type: 'job.fail', id: 'A' });
-    expect(play.job('A')).toMatchObject({ spool: null, material: 'PLA', colour: 'Black' });
-    expect(play.spool('S1').reservedMg).toBe(0);
+    fixture.do({ type: 'job.changeSpool', id: 'A', spool: 'S2', usedMg: 0 }, { type: 'spool.retire', id: 'S1' });
+    fixture.do({ type: 'job.fail', id: 'A' });
+    expect(fixture.job('A')).toMatchObject({ spool: null, material: 'PLA', colour: 'Black' });
+    expect(fixture.spool('S1').reservedMg).toBe(0);
   });
 });
 
 describe("a running job whose assigned spool was retired", () => {
-  const printingOn = () =>
-    new Play().do(
+  const withRetiredSpool = () =>
+    new ShopFixture().do(
       ...[printer('P1'), spool('S1'), spool('S2'), job('A', { spool: 'S1' }), start('A')],
       { type: 'job.changeSpool', id: 'A', spool: 'S2', usedMg: 0 },
       { type: 'spool.retire', id: 'S1' },
     );
-  const twice = { type: 'job.edit', id: 'A', copies: 2 } as const;
+  const addCopy = { type: 'job.edit', id: 'A', copies: 2 } as const;
 
   it("accepts more copies only after the spool is restored", () => {
-    const play = printingOn();
-    expect(play.refusal(twice)).toEqual({ code: 'retired', params: { kind: 'spool', id: 'S1' } });
-    play.do({ type: 'spool.restore', id: 'S1' }, twice);
-    expect(play.spool('S1').reservedMg).toBe(100 * G);
+    const fixture = withRetiredSpool();
+    expect(fixture.refusal(addCopy)).toEqual({ code: 'retired', params: { kind: 'spool', id: 'S1' } });
+    fixture.do({ type: 'spool.restore', id: 'S1' }, addCopy);
+    expect(fixture.spool('S1').reservedMg).toBe(100 * G);
   });
 
   it('leaves nothing reserved on the retired spool when it is retried', () => {
-    const play = printingOn();
-    play.try(twice);
-    play.do({ type: 'job.fail', id: 'A' });
-    expect(play.spool('S1').reservedMg).toBe(0);
-    expect([...play.demands.values()]).toMatchObject([{ material: 'PLA', reservedMg: 100 * G }]);
-    expect(play.do({ type: 'job.cancel', id: 'A' }).demands.size).toBe(0);
+    const fixture = withRetiredSpool();
+    fixture.try(addCopy);
+    fixture.do({ type: 'job.fail', id: 'A' });
+    expect(fixture.spool('S1').reservedMg).toBe(0);
+    expect([...fixture.demands.values()]).toMatchObject([{ material: 'PLA', reservedMg: 100 * G }]);
+    expect(fixture.do({ type: 'job.cancel', id: 'A' }).demands.size).toBe(0);
   });
 });
 
 describe("undo", () => {
-  const last = (play: Play) => String(play.archive.activity.length);
+  const lastActivityId = (fixture: ShopFixture) => String(fixture.archive.activity.length);
 
   it("restores the edited fields and is itself logged", () => {
-    const play = shop().do({ type: 'printer.edit', id: 'P1', note: 'Hot end swapped', tags: ['dry'] });
-    play.do({ type: 'activity.undo', id: last(play) });
-    expect(play.printer('P1')).toMatchObject({ note: '', tags: [] });
-    expect(play.archive.activity.get(last(play))).toMatchObject({
+    const fixture = shop().do({ type: 'printer.edit', id: 'P1', note: 'Hot end swapped', tags: ['dry'] });
+    fixture.do({ type: 'activity.undo', id: lastActivityId(fixture) });
+    expect(fixture.printer('P1')).toMatchObject({ note: '', tags: [] });
+    expect(fixture.archive.activity.get(lastActivityId(fixture))).toMatchObject({
       action: 'activity.undo',
       undoes: '5',
       changes: [{ table: 'printers', id: 'P1', before: { tags: ['dry'] }, after: { tags: [] } }],
     });
-    play.do({ type: 'activity.undo', id: last(play) });
-    expect(play.printer('P1').note).toBe('Hot end swapped');
+    fixture.do({ type: 'activity.undo', id: lastActivityId(fixture) });
+    expect(fixture.printer('P1').note).toBe('Hot end swapped');
   });
 
   it("is refused after a later change, or for an unknown activity", () => {
-    const play = shop().do({ type: 'spool.weigh', id: 'S1', remainingMg: 500 * G });
-    const weighing = last(play);
-    play.do({ type: 'spool.weigh', id: 'S1', remainingMg: 400 * G });
-    expect(play.refusal({ type: 'activity.undo', id: weighing })).toEqual({
+    const fixture = shop().do({ type: 'spool.weigh', id: 'S1', remainingMg: 500 * G });
+    const weighing = lastActivityId(fixture);
+    fixture.do({ type: 'spool.weigh', id: 'S1', remainingMg: 400 * G });
+    expect(fixture.refusal({ type: 'activity.undo', id: weighing })).toEqual({
       code: 'changedSince',
       params: { kind: 'spool', id: 'S1' },
     });
-    expect(code(play.refusal({ type: 'activity.undo', id: '9999' }))).toBe('notFound');
+    expect(code(fixture.refusal({ type: 'activity.undo', id: '9999' }))).toBe('notFound');
   });
 
   it("does not put a finished job on hold", () => {
-    const play = shop().do(
+    const fixture = shop().do(
       job('A'),
       { type: 'job.hold', id: 'A', held: true },
       { type: 'job.hold', id: 'A', held: false },
     );
-    const release = last(play);
-    play.do(start('A'), { type: 'job.finish', id: 'A' });
-    expect(code(play.refusal({ type: 'activity.undo', id: release }))).toBe('over');
+    const release = lastActivityId(fixture);
+    fixture.do(start('A'), { type: 'job.finish', id: 'A' });
+    expect(code(fixture.refusal({ type: 'activity.undo', id: release }))).toBe('over');
   });
 
   it("is refused if the slot has since been taken, like a manual move", () => {
-    const play = shop().do({ type: 'spool.move', id: 'S1', printer: 'P1', slot: 1 });
-    play.do({ type: 'spool.move', id: 'S1', location: 'Shelf' });
-    const move = last(play);
-    play.do({ type: 'spool.move', id: 'S2', printer: 'P1', slot: 1 });
-    expect(code(play.refusal({ type: 'activity.undo', id: move }))).toBe('slotTaken');
+    const fixture = shop().do({ type: 'spool.move', id: 'S1', printer: 'P1', slot: 1 });
+    fixture.do({ type: 'spool.move', id: 'S1', location: 'Shelf' });
+    const move = lastActivityId(fixture);
+    fixture.do({ type: 'spool.move', id: 'S2', printer: 'P1', slot: 1 });
+    expect(code(fixture.refusal({ type: 'activity.undo', id: move }))).toBe('slotTaken');
   });
 });
 
@@ -307,48 +307,48 @@ describe("weighing during a print", () => {
   const HOUR_MS = 3_600_000;
   /** A 100 g, ten-hour job, six hours in. */
   const printing = () =>
-    new Play()
+    new ShopFixture()
       .do(printer('P1'), printer('P2'), spool('S1'), spool('S2'), job('A', { estimateSeconds: 36_000 }))
       .do(start('A'))
-      .pass(6 * HOUR_MS);
-  const grams = (play: Play, id = 'S1') => {
-    const { remainingMg, reservedMg, printingMg } = play.spool(id);
+      .advance(6 * HOUR_MS);
+  const grams = (fixture: ShopFixture, id = 'S1') => {
+    const { remainingMg, reservedMg, printingMg } = fixture.spool(id);
     return [remainingMg, reservedMg, printingMg].map((mg) => Math.round(mg / G));
   };
 
   it("records usage that finishing does not deduct again", () => {
-    const play = printing().do(weigh(940));
-    expect(grams(play)).toEqual([940, 40, 40]);
-    play.do({ type: 'job.finish', id: 'A' });
-    expect(grams(play)).toEqual([900, 0, 0]);
-    expect(play.print('P-0001')).toMatchObject({ usedMg: 100 * G });
+    const fixture = printing().do(weigh(940));
+    expect(grams(fixture)).toEqual([940, 40, 40]);
+    fixture.do({ type: 'job.finish', id: 'A' });
+    expect(grams(fixture)).toEqual([900, 0, 0]);
+    expect(fixture.print('P-0001')).toMatchObject({ usedMg: 100 * G });
   });
 
   it("counts towards the total usage that the operator reports", () => {
-    const play = printing().do(weigh(940), { type: 'job.fail', id: 'A', usedMg: 70 * G });
-    expect(grams(play)[0]).toBe(930);
-    expect(play.print('P-0001')).toMatchObject({ usedMg: 70 * G });
+    const fixture = printing().do(weigh(940), { type: 'job.fail', id: 'A', usedMg: 70 * G });
+    expect(grams(fixture)[0]).toBe(930);
+    expect(fixture.print('P-0001')).toMatchObject({ usedMg: 70 * G });
     const weighedLast = printing().do(weigh(945), { type: 'job.fail', id: 'A', usedMg: 50 * G });
     expect(grams(weighedLast)[0]).toBe(945);
   });
 
   it("attributes no more to the print than it could have used so far", () => {
-    const play = printing().do(weigh(700));
-    expect(grams(play)).toEqual([700, 40, 40]);
+    const fixture = printing().do(weigh(700));
+    expect(grams(fixture)).toEqual([700, 40, 40]);
     // A higher weight reduces the print's recorded usage.
-    expect(grams(play.do(weigh(730)))).toEqual([730, 70, 70]);
-    expect(grams(play.do(weigh(800)))).toEqual([800, 100, 100]);
-    expect(grams(play.do({ type: 'job.finish', id: 'A' }))[0]).toBe(700);
-    const atOnce = printing()
-      .pass(-6 * HOUR_MS)
+    expect(grams(fixture.do(weigh(730)))).toEqual([730, 70, 70]);
+    expect(grams(fixture.do(weigh(800)))).toEqual([800, 100, 100]);
+    expect(grams(fixture.do({ type: 'job.finish', id: 'A' }))[0]).toBe(700);
+    const weighedAtStart = printing()
+      .advance(-6 * HOUR_MS)
       .do(weigh(900), { type: 'job.finish', id: 'A' });
-    expect(grams(atOnce)[0]).toBe(800);
+    expect(grams(weighedAtStart)[0]).toBe(800);
   });
 
   it("is followed by a spool change that reserves the remainder based on reported usage", () => {
     const change = { type: 'job.changeSpool', id: 'A', spool: 'S2' } as const;
-    const play = printing().do(weigh(940), { ...change, usedMg: 70 * G });
-    expect([grams(play), grams(play, 'S2')]).toEqual([
+    const fixture = printing().do(weigh(940), { ...change, usedMg: 70 * G });
+    expect([grams(fixture), grams(fixture, 'S2')]).toEqual([
       [930, 0, 0],
       [1000, 30, 30],
     ]);
@@ -361,48 +361,48 @@ describe("weighing during a print", () => {
 
   it("can be undone with its usage while the print still uses that spool", () => {
     const change = { type: 'job.changeSpool', id: 'A', spool: 'S2', usedMg: 60 * G } as const;
-    const play = printing().do(weigh(940), change);
-    const { length } = play.archive.activity;
+    const fixture = printing().do(weigh(940), change);
+    const { length } = fixture.archive.activity;
     const undo = (id: number) => ({ type: 'activity.undo', id: String(id) }) as const;
-    expect(code(play.refusal(undo(length - 1)))).toBe('changedSince');
-    play.do(undo(length));
-    expect([grams(play), grams(play, 'S2')]).toEqual([
+    expect(code(fixture.refusal(undo(length - 1)))).toBe('changedSince');
+    fixture.do(undo(length));
+    expect([grams(fixture), grams(fixture, 'S2')]).toEqual([
       [940, 40, 40],
       [1000, 0, 0],
     ]);
-    play.do(undo(length - 1));
-    expect(grams(play)).toEqual([1000, 100, 100]);
+    fixture.do(undo(length - 1));
+    expect(grams(fixture)).toEqual([1000, 100, 100]);
   });
 
   it("does not block undoing the start", () => {
-    const play = printing();
-    const { length } = play.archive.activity;
-    play.do(weigh(940), { type: 'activity.undo', id: String(length) });
-    expect(grams(play)).toEqual([940, 0, 0]);
-    expect(play.job('A')).toMatchObject({ status: 'Queued', running: 0 });
+    const fixture = printing();
+    const { length } = fixture.archive.activity;
+    fixture.do(weigh(940), { type: 'activity.undo', id: String(length) });
+    expect(grams(fixture)).toEqual([940, 0, 0]);
+    expect(fixture.job('A')).toMatchObject({ status: 'Queued', running: 0 });
   });
 
   it("records no usage if two prints share the spool or there is no estimate", () => {
     const two = printing().do(job('B'), { ...start('B', 'S1', 'P2'), anyway: true }, weigh(940));
     expect(grams(two)).toEqual([940, 200, 200]);
-    const unsaid = shop().do(job('A'), start('A'), weigh(940));
-    expect(grams(unsaid)).toEqual([940, 100, 100]);
+    const noEstimate = shop().do(job('A'), start('A'), weigh(940));
+    expect(grams(noEstimate)).toEqual([940, 100, 100]);
   });
 });
 
 it("refuses to change to a spool that another printer is using", () => {
-  const play = shop().do(job('A'), start('A'), job('B'), start('B', 'S2', 'P2'));
-  expect(play.refusal({ type: 'job.changeSpool', id: 'A', spool: 'S2' })).toEqual({
+  const fixture = shop().do(job('A'), start('A'), job('B'), start('B', 'S2', 'P2'));
+  expect(fixture.refusal({ type: 'job.changeSpool', id: 'A', spool: 'S2' })).toEqual({
     code: 'printing',
     params: { kind: 'spool', id: 'S2' },
   });
 });
 
 it("limits the spool changes of a print, which can still be finished", () => {
-  const play = new Play().do(...STARTED, ...spoolChanges(MAX_SPOOL_CHANGES));
-  expect(play.refusal(spoolChange(MAX_SPOOL_CHANGES + 1))).toEqual({
+  const fixture = new ShopFixture().do(...STARTED, ...spoolChanges(MAX_SPOOL_CHANGES));
+  expect(fixture.refusal(spoolChange(MAX_SPOOL_CHANGES + 1))).toEqual({
     code: 'tooManySpoolChanges',
     params: { job: 'J', changes: 32 },
   });
-  expect(play.try({ type: 'job.finish', id: 'J' })).toMatchObject({ ok: true });
+  expect(fixture.try({ type: 'job.finish', id: 'J' })).toMatchObject({ ok: true });
 });

@@ -3,13 +3,13 @@
  * `start.ts` for starting one.
  */
 import { z } from 'zod';
-import type { Answer, Meta } from './answers.ts';
+import type { CommandResult, Meta } from './answers.ts';
 import type { Draft } from './draft.ts';
-import { close, openJob } from './jobs.ts';
+import { closeJob, jobForTransition } from './jobs.ts';
 import type { Job, Print, Printer, Spool } from './model.ts';
-import { hold, lacksSpool, promise, promisedMg, waiting } from './promises.ts';
+import { reserveForPrint, checkSpoolAvailable, adjustReservation, reservationMg, waitingCopies } from './promises.ts';
 import { Mg } from './quantities.ts';
-import { accept, ById, command, isAnswer, notFound, refuse, retired } from './rule.ts';
+import { accept, ById, command, isResult, notFound, refuse, retired } from './rule.ts';
 import { load, unload } from './slots.ts';
 import { byId, Id } from './text.ts';
 import { weighedMg } from './weighed.ts';
@@ -21,20 +21,20 @@ export const plannedMg = (print: Pick<Print, 'plannedMg'>, job: Pick<Job, 'weigh
 /** The job's running prints, in start order. */
 export function runningPrints(draft: Draft, job: Job): readonly Print[] {
   const running = [...draft.printsOf(job.id)].filter(({ outcome }) => outcome === 'running');
-  return running.sort(asBegun);
+  return running.sort(compareByStart);
 }
 
 /** Print ids are sequential. */
-const asBegun = (one: Print, other: Print) => byId(one.id, other.id);
+const compareByStart = (a: Print, b: Print) => byId(a.id, b.id);
 
 /** Whether the print's start was undone, which leaves it cancelled with zero duration. */
-export const neverBegan = ({ outcome, startedAt, endedAt, usedMg }: Print) =>
+export const isUndoneStart = ({ outcome, startedAt, endedAt, usedMg }: Print) =>
   outcome === 'cancelled' && endedAt === startedAt && usedMg === 0;
 
 const lastOf = (prints: Iterable<Print>): Print | undefined =>
   [...prints]
-    .filter((print) => !neverBegan(print))
-    .sort(asBegun)
+    .filter((print) => !isUndoneStart(print))
+    .sort(compareByStart)
     .at(-1);
 
 /** The job's most recently started print. */
@@ -45,11 +45,11 @@ export const lastPrintOn = (draft: Draft, printer: Id) =>
   lastOf([...draft.all('prints')].filter((print) => print.printer === printer));
 
 /** Returns the requested or only running print, or a refusal. */
-function runningPrint(draft: Draft, job: Job, asked: Id | undefined): Print | Answer {
+function runningPrint(draft: Draft, job: Job, requested: Id | undefined): Print | CommandResult {
   const running = runningPrints(draft, job);
-  if (asked !== undefined) {
-    const print = running.find(({ id }) => id === asked);
-    return print ?? refuse({ code: 'notOfJob', params: { job: job.id, kind: 'print', id: asked } });
+  if (requested !== undefined) {
+    const print = running.find(({ id }) => id === requested);
+    return print ?? refuse({ code: 'notOfJob', params: { job: job.id, kind: 'print', id: requested } });
   }
   const [only, another] = running;
   if (only === undefined || another !== undefined)
@@ -61,7 +61,7 @@ function runningPrint(draft: Draft, job: Job, asked: Id | undefined): Print | An
  * Ends a print: deducts its usage, releases its reservation and frees the printer.
  * @param usedMg total used from the current spool
  */
-function end(
+function endPrint(
   draft: Draft,
   job: Job,
   print: Print,
@@ -69,8 +69,8 @@ function end(
   { at }: Meta,
 ): void {
   const spool = draft.get('spools', print.spool);
-  const bookedMg = Math.min(Math.max(0, usedMg - weighedMg(print)), spool?.remainingMg ?? 0);
-  if (spool !== undefined) release(draft, spool, bookedMg, plannedMg(print, job));
+  const deductedMg = Math.min(Math.max(0, usedMg - weighedMg(print)), spool?.remainingMg ?? 0);
+  if (spool !== undefined) release(draft, spool, deductedMg, plannedMg(print, job));
   const printer = draft.get('printers', print.printer);
   if (printer !== undefined) {
     // The plate now needs clearing, but maintenance takes precedence.
@@ -78,29 +78,29 @@ function end(
     draft.put('printers', { ...printer, print: null, state });
   }
   // `plannedMg` is kept so that undoing the end can reserve it again.
-  draft.put('prints', { ...print, endedAt: at, outcome, usedMg: print.usedMg + bookedMg });
+  draft.put('prints', { ...print, endedAt: at, outcome, usedMg: print.usedMg + deductedMg });
 }
 
 /** Deducts a print's usage from a spool and releases its reservation. */
-function release(draft: Draft, spool: Spool, bookedMg: number, plannedMg: number): void {
+function release(draft: Draft, spool: Spool, deductedMg: number, plannedMg: number): void {
   draft.put('spools', {
     ...spool,
-    remainingMg: spool.remainingMg - bookedMg,
+    remainingMg: spool.remainingMg - deductedMg,
     reservedMg: spool.reservedMg - plannedMg,
     printingMg: spool.printingMg - plannedMg,
   });
 }
 
 /** Updates a job's status after one of its prints has ended. */
-function settle(draft: Draft, job: Job, at: number): void {
-  if (job.running === 0 && waiting(job) === 0) close(draft, job, 'Done', at);
+function updateJobStatus(draft: Draft, job: Job, at: number): void {
+  if (job.running === 0 && waitingCopies(job) === 0) closeJob(draft, job, 'Done', at);
   else draft.put('jobs', { ...job, status: job.running > 0 ? 'Running' : 'Queued' });
 }
 
-type Taking = Pick<Print, 'plannedMg' | 'usedMg' | 'earlier'>;
+type PrintUsage = Pick<Print, 'plannedMg' | 'usedMg' | 'earlier'>;
 
 /** A print's expected total usage from its current spool. */
-export const wholeMg = (print: Taking, job: Pick<Job, 'weightMg'>) =>
+export const expectedUsageMg = (print: PrintUsage, job: Pick<Job, 'weightMg'>) =>
   weighedMg(print) + plannedMg(print, job);
 
 /** Identifies a job's running print. `print` is required if several are running. */
@@ -112,12 +112,12 @@ export const finishJob = command(
     usedMg: Mg.optional(),
   }),
   (draft, body, meta) => {
-    const job = openJob(draft, body.id, ['Running'], 'Done');
-    if (isAnswer(job)) return job;
+    const job = jobForTransition(draft, body.id, ['Running'], 'Done');
+    if (isResult(job)) return job;
     const print = runningPrint(draft, job, body.print);
-    if (isAnswer(print)) return print;
-    end(draft, job, print, { outcome: 'done', usedMg: body.usedMg ?? wholeMg(print, job) }, meta);
-    settle(draft, { ...job, done: job.done + 1, running: job.running - 1 }, meta.at);
+    if (isResult(print)) return print;
+    endPrint(draft, job, print, { outcome: 'done', usedMg: body.usedMg ?? expectedUsageMg(print, job) }, meta);
+    updateJobStatus(draft, { ...job, done: job.done + 1, running: job.running - 1 }, meta.at);
     return accept(job.id);
   },
 );
@@ -129,30 +129,30 @@ export const failJob = command(
     retry: z.boolean().default(true),
   }),
   (draft, body, meta) => {
-    const job = openJob(draft, body.id, ['Running'], 'Queued');
-    if (isAnswer(job)) return job;
+    const job = jobForTransition(draft, body.id, ['Running'], 'Queued');
+    if (isResult(job)) return job;
     const print = runningPrint(draft, job, body.print);
-    if (isAnswer(print)) return print;
-    end(draft, job, print, { outcome: 'failed', usedMg: body.usedMg }, meta);
+    if (isResult(print)) return print;
+    endPrint(draft, job, print, { outcome: 'failed', usedMg: body.usedMg }, meta);
     const after = { ...job, failed: job.failed + 1, running: job.running - 1 };
     if (!body.retry && job.copies === 1) {
-      close(draft, after, 'Cancelled', meta.at);
+      closeJob(draft, after, 'Cancelled', meta.at);
       return accept(job.id);
     }
-    const named = job.spool === null ? undefined : draft.get('spools', job.spool);
-    const kind = named && draft.get('filaments', named.filament);
-    if (body.retry && named?.retired === true && kind !== undefined) {
+    const assigned = job.spool === null ? undefined : draft.get('spools', job.spool);
+    const filament = assigned && draft.get('filaments', assigned.filament);
+    if (body.retry && assigned?.retired === true && filament !== undefined) {
       // The assigned spool has been retired, so require its material and colour instead.
-      const freed = { ...after, spool: null, material: kind.material, colour: kind.colour };
-      const waitedMg = promisedMg(job);
-      promise(draft, job, -waitedMg);
-      promise(draft, freed, waitedMg + job.weightMg);
-      settle(draft, freed, meta.at);
+      const unassigned = { ...after, spool: null, material: filament.material, colour: filament.colour };
+      const waitingMg = reservationMg(job);
+      adjustReservation(draft, job, -waitingMg);
+      adjustReservation(draft, unassigned, waitingMg + job.weightMg);
+      updateJobStatus(draft, unassigned, meta.at);
       return accept(job.id);
     }
     // The failed copy had a reservation, so it gets it back even if that overbooks.
-    if (body.retry) promise(draft, job, job.weightMg);
-    settle(draft, body.retry ? after : { ...after, copies: job.copies - 1 }, meta.at);
+    if (body.retry) adjustReservation(draft, job, job.weightMg);
+    updateJobStatus(draft, body.retry ? after : { ...after, copies: job.copies - 1 }, meta.at);
     return accept(job.id);
   },
 );
@@ -166,18 +166,18 @@ export const cancelJob = command(
       .default([]),
   }),
   (draft, body, meta) => {
-    const job = openJob(draft, body.id, ['Queued', 'Running'], 'Cancelled');
-    if (isAnswer(job)) return job;
+    const job = jobForTransition(draft, body.id, ['Queued', 'Running'], 'Cancelled');
+    if (isResult(job)) return job;
     const running = runningPrints(draft, job);
-    const stranger = body.used.find(({ print }) => !running.some(({ id }) => id === print));
-    if (stranger !== undefined)
-      return refuse({ code: 'notOfJob', params: { job: job.id, kind: 'print', id: stranger.print } });
+    const unknownPrint = body.used.find(({ print }) => !running.some(({ id }) => id === print));
+    if (unknownPrint !== undefined)
+      return refuse({ code: 'notOfJob', params: { job: job.id, kind: 'print', id: unknownPrint.print } });
     for (const print of running) {
       const usedMg = body.used.find((used) => used.print === print.id)?.usedMg ?? 0;
-      end(draft, job, print, { outcome: 'cancelled', usedMg }, meta);
+      endPrint(draft, job, print, { outcome: 'cancelled', usedMg }, meta);
     }
-    promise(draft, job, -promisedMg(job));
-    close(draft, { ...job, running: 0 }, 'Cancelled', meta.at);
+    adjustReservation(draft, job, -reservationMg(job));
+    closeJob(draft, { ...job, running: 0 }, 'Cancelled', meta.at);
     return accept(job.id);
   },
 );
@@ -196,10 +196,10 @@ export const changeSpool = command(
     usedMg: Mg.optional(),
   }),
   (draft, body) => {
-    const job = openJob(draft, body.id, ['Running'], 'Running');
-    if (isAnswer(job)) return job;
+    const job = jobForTransition(draft, body.id, ['Running'], 'Running');
+    if (isResult(job)) return job;
     const print = runningPrint(draft, job, body.print);
-    if (isAnswer(print)) return print;
+    if (isResult(print)) return print;
     const [from, to] = [draft.get('spools', print.spool), draft.get('spools', body.spool)];
     if (from === undefined) return notFound('spools', print.spool);
     if (to === undefined) return notFound('spools', body.spool);
@@ -212,29 +212,29 @@ export const changeSpool = command(
     if (print.earlier.length >= MAX_SPOOL_CHANGES)
       return refuse({ code: 'tooManySpoolChanges', params: { job: job.id, changes: print.earlier.length } });
     const planned = plannedMg(print, job);
-    const usedMg = body.usedMg ?? wholeMg(print, job);
+    const usedMg = body.usedMg ?? expectedUsageMg(print, job);
     // Negative if the operator reports less than a weighing recorded. The operator's figure wins.
-    const bookedMg = Math.min(usedMg - weighedMg(print), from.remainingMg);
-    release(draft, from, Math.max(0, bookedMg), planned);
-    const restMg = Math.max(0, planned - bookedMg);
-    const lacks = lacksSpool(draft, to.id, restMg);
-    if (lacks !== null) return lacks;
-    hold(draft, to.id, restMg);
+    const deductedMg = Math.min(usedMg - weighedMg(print), from.remainingMg);
+    release(draft, from, Math.max(0, deductedMg), planned);
+    const remainderMg = Math.max(0, planned - deductedMg);
+    const shortage = checkSpoolAvailable(draft, to.id, remainderMg);
+    if (shortage !== null) return shortage;
+    reserveForPrint(draft, to.id, remainderMg);
     draft.put('prints', {
       ...print,
       spool: to.id,
-      plannedMg: restMg,
-      earlier: [...print.earlier, { spool: from.id, usedMg: weighedMg(print) + bookedMg }],
-      usedMg: print.usedMg + bookedMg,
+      plannedMg: remainderMg,
+      earlier: [...print.earlier, { spool: from.id, usedMg: weighedMg(print) + deductedMg }],
+      usedMg: print.usedMg + deductedMg,
     });
-    const [reel, printer] = [draft.get('spools', to.id), draft.get('printers', print.printer)];
-    if (reel && printer) replace(draft, from.id, reel, printer);
+    const [newSpool, printer] = [draft.get('spools', to.id), draft.get('printers', print.printer)];
+    if (newSpool && printer) swapSpool(draft, from.id, newSpool, printer);
     return accept(job.id);
   },
 );
 
 /** Loads the new spool into the old one's slot, if that is in this printer. */
-function replace(draft: Draft, old: Id, spool: Spool, printer: Printer): void {
+function swapSpool(draft: Draft, old: Id, spool: Spool, printer: Printer): void {
   const slot = printer.loaded.indexOf(old) + 1;
   if (slot === 0 || (spool.printer !== null && spool.printer !== printer.id && spool.printingMg > 0)) return;
   if (spool.printer === printer.id) return;

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Groups } from './groups.ts';
 import type { Filament } from './model.ts';
-import { productKey, Products } from './products.ts';
+import { productKey, ProductIndex } from './products.ts';
 
 /** Has only the fields that `productKey` reads. */
 const filament = (colour: number) => ({ maker: '', material: 'PLA', colour: `Colour ${colour}` }) as Filament;
@@ -12,11 +12,11 @@ it("finds exactly the filaments of a product after any additions, renames and re
   const steps = fc.array(fc.tuple(fc.nat(9).map(String), fc.option(fc.nat(COLOURS - 1))), { maxLength: 60 });
   fc.assert(
     fc.property(steps, (changes) => {
-      const products = new Products();
+      const products = new ProductIndex();
       const colours = new Map<string, number | null>();
       for (const [id, colour] of changes) {
         const before = colours.get(id) ?? null;
-        products.take(
+        products.update(
           id,
           before === null ? undefined : filament(before),
           colour === null ? null : filament(colour),
@@ -34,10 +34,10 @@ it("finds exactly the filaments of a product after any additions, renames and re
 it("puts less than a tenth of the products in any one shard", () => {
   const move = vi.spyOn(Groups.prototype, 'move');
   onTestFinished(() => move.mockRestore());
-  const products = new Products();
-  for (let n = 0; n < 2_000; n++) products.take(`F-${n}`, undefined, filament(n));
+  const products = new ProductIndex();
+  for (let n = 0; n < 2_000; n++) products.update(`F-${n}`, undefined, filament(n));
   const { contexts } = move.mock;
-  const sizes = [...new Set(contexts)].map((shard) => contexts.filter((one) => one === shard).length);
+  const sizes = [...new Set(contexts)].map((shard) => contexts.filter((context) => context === shard).length);
   expect(contexts).toHaveLength(2_000);
   expect(Math.max(...sizes)).toBeLessThan(200);
 });

@@ -4,10 +4,10 @@ import { lowerCase } from './letter-case.ts';
 import type { Filament } from './model.ts';
 import type { Id } from './text.ts';
 
-type Named = Pick<Filament, 'maker' | 'material' | 'colour'>;
+type ProductIdentity = Pick<Filament, 'maker' | 'material' | 'colour'>;
 
 /** Identifies a product by maker, material and colour name, ignoring case. */
-export const productKey = ({ maker, material, colour }: Named): string =>
+export const productKey = ({ maker, material, colour }: ProductIdentity): string =>
   JSON.stringify([material, lowerCase(maker), lowerCase(colour)]);
 
 const keyOf = (filament: Filament | null | undefined) => (filament ? productKey(filament) : undefined);
@@ -17,7 +17,7 @@ const SHARDS = 16;
 const shardOf = (key: string) => fnv1a(key) & (SHARDS - 1);
 
 /** Indexes filaments by product key. */
-export class Products {
+export class ProductIndex {
   /** Created lazily, since most drafts touch at most one product. */
   readonly #shards: (Groups | undefined)[] = [];
 
@@ -26,7 +26,7 @@ export class Products {
     return this.#shards[shardOf(key)]?.of(key) ?? [];
   }
 
-  take(id: Id, before: Filament | undefined, after: Filament | null): void {
+  update(id: Id, before: Filament | undefined, after: Filament | null): void {
     const [from, to] = [keyOf(before), keyOf(after)];
     if (from === to) return;
     if (from !== undefined) this.#shards[shardOf(from)]?.move(id, from, undefined);

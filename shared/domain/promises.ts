@@ -4,15 +4,15 @@
  * can be met if and only if each of these sets of spools holds what is demanded of it (Hall's condition for
  * laminar families). Checking this before each new reservation ensures that no gram is reserved twice.
  */
-import type { Answer } from './answers.ts';
+import type { CommandResult } from './answers.ts';
 import type { Draft } from './draft.ts';
 import { colourKey, freeOn } from './free-grams.ts';
 import { lowerCase } from './letter-case.ts';
 import type { Demand, Filament, Job, Spool } from './model.ts';
-import { NOTHING, refuse } from './rule.ts';
+import { NO_PARAMS, refuse } from './rule.ts';
 import { type Id, sameText } from './text.ts';
 
-function asked(demands: readonly Demand[], colour: string | null): number {
+function demandedMg(demands: readonly Demand[], colour: string | null): number {
   const within = (demand: Demand) =>
     colour === null || (demand.colour !== null && sameText(demand.colour, colour));
   return demands.filter(within).reduce((sum, { reservedMg }) => sum + reservedMg, 0);
@@ -25,12 +25,12 @@ function demandsFor(draft: Draft, material: string): readonly Demand[] {
 /** The amount of a material that can still be reserved, in one colour or (null) any. */
 export function availableOf(draft: Draft, material: string, colour: string | null): number {
   const demands = demandsFor(draft, material);
-  const ofAny = draft.free.of(material, null) - asked(demands, null);
-  return colour === null ? ofAny : Math.min(ofAny, draft.free.of(material, colour) - asked(demands, colour));
+  const anyColourMg = draft.free.of(material, null) - demandedMg(demands, null);
+  return colour === null ? anyColourMg : Math.min(anyColourMg, draft.free.of(material, colour) - demandedMg(demands, colour));
 }
 
 /** Whether there is a demand for this filament's specific colour. */
-export function asksForColour(draft: Draft, { material, colour }: Filament): boolean {
+export function hasColourDemand(draft: Draft, { material, colour }: Filament): boolean {
   return demandsFor(draft, material).some(
     (demand) => demand.colour !== null && sameText(demand.colour, colour),
   );
@@ -43,22 +43,22 @@ export function availableOn(draft: Draft, spool: Spool, { material, colour }: Fi
   return Math.min(free, availableOf(draft, material, colour));
 }
 
-export const waiting = ({ copies, done, running }: Job) => copies - done - running;
+export const waitingCopies = ({ copies, done, running }: Job) => copies - done - running;
 /** The amount reserved for a job's waiting copies. */
-export const promisedMg = (job: Job) => waiting(job) * job.weightMg;
+export const reservationMg = (job: Job) => waitingCopies(job) * job.weightMg;
 
 /**
  * Whether no other reservation competes for the job's filament, so that a shortage would affect only this
  * job.
  */
-export function asksAlone(draft: Draft, job: Job): boolean {
+export function isUncontended(draft: Draft, job: Job): boolean {
   const spool = job.spool === null ? undefined : draft.get('spools', job.spool);
   const material = spool === undefined ? job.material : draft.get('filaments', spool.filament)?.material;
   return (spool?.reservedMg ?? 0) === 0 && demandsFor(draft, material ?? '').length === 0;
 }
 
 /** Changes a job's reservation on its spool or material by `mg`, without checking availability. */
-export function promise(draft: Draft, job: Job, mg: number): void {
+export function adjustReservation(draft: Draft, job: Job, mg: number): void {
   if (mg === 0) return;
   if (job.spool !== null) {
     const spool = draft.get('spools', job.spool);
@@ -75,7 +75,7 @@ export function promise(draft: Draft, job: Job, mg: number): void {
 }
 
 /** Changes a running print's reservation on a spool by `mg`. */
-export function hold(draft: Draft, id: Id, mg: number): void {
+export function reserveForPrint(draft: Draft, id: Id, mg: number): void {
   const spool = draft.get('spools', id);
   if (spool === undefined) return;
   const { reservedMg, printingMg } = spool;
@@ -83,19 +83,19 @@ export function hold(draft: Draft, id: Id, mg: number): void {
 }
 
 /** Whether two jobs reserve from the same spool, or the same material and colour. */
-export const isSameSource = (one: Job, other: Job): boolean =>
-  one.spool === other.spool &&
-  (one.spool !== null || (one.material === other.material && one.colour === other.colour));
+export const isSameSource = (a: Job, b: Job): boolean =>
+  a.spool === b.spool &&
+  (a.spool !== null || (a.material === b.material && a.colour === b.colour));
 
 /** Reserves `mg` more for a job. Returns a refusal if that is not available, otherwise null. */
-export function promiseMore(draft: Draft, job: Job, mg: number): Answer | null {
-  const refusal = job.spool === null ? lacksMaterial(draft, job, mg) : lacksSpool(draft, job.spool, mg);
-  if (refusal === null) promise(draft, job, mg);
+export function tryReserve(draft: Draft, job: Job, mg: number): CommandResult | null {
+  const refusal = job.spool === null ? checkMaterialAvailable(draft, job, mg) : checkSpoolAvailable(draft, job.spool, mg);
+  if (refusal === null) adjustReservation(draft, job, mg);
   return refusal;
 }
 
-function lacksMaterial(draft: Draft, { material, colour }: Job, requiredMg: number): Answer | null {
-  if (material === null) return refuse({ code: 'noMaterial', params: NOTHING });
+function checkMaterialAvailable(draft: Draft, { material, colour }: Job, requiredMg: number): CommandResult | null {
+  if (material === null) return refuse({ code: 'noMaterial', params: NO_PARAMS });
   const availableMg = availableOf(draft, material, colour);
   if (requiredMg <= availableMg) return null;
   return refuse({
@@ -105,7 +105,7 @@ function lacksMaterial(draft: Draft, { material, colour }: Job, requiredMg: numb
 }
 
 /** Returns a refusal if the amount cannot be reserved on the spool, otherwise null. */
-export function lacksSpool(draft: Draft, id: Id, requiredMg: number): Answer | null {
+export function checkSpoolAvailable(draft: Draft, id: Id, requiredMg: number): CommandResult | null {
   const spool = draft.get('spools', id);
   const filament = spool && draft.get('filaments', spool.filament);
   if (spool === undefined || filament === undefined)
@@ -114,6 +114,6 @@ export function lacksSpool(draft: Draft, id: Id, requiredMg: number): Answer | n
   return requiredMg <= availableMg ? null : insufficient(id, availableMg, requiredMg);
 }
 
-export function insufficient(spool: Id, availableMg: number, requiredMg: number): Answer {
+export function insufficient(spool: Id, availableMg: number, requiredMg: number): CommandResult {
   return refuse({ code: 'insufficientFilament', params: { spool, availableMg, requiredMg } });
 }

@@ -1,17 +1,17 @@
 /** Schemas for the quantities in commands: integers in a fixed unit, within plausible bounds. */
 import { z } from 'zod';
 
-const whole = (unit: string) => z.int(`must be a whole number of ${unit}`);
+const integer = (unit: string) => z.int(`must be a whole number of ${unit}`);
 const between = (unit: string, minimum: number, maximum: number) =>
-  whole(unit)
+  integer(unit)
     .min(minimum, `must be at least ${minimum} ${unit}`)
     .max(maximum, `must be at most ${maximum} ${unit}`);
-const count = (one: string, many: string, maximum: number) =>
-  whole(many).min(1, `must be at least 1 ${one}`).max(maximum, `must be at most ${maximum} ${many}`);
+const count = (singular: string, plural: string, maximum: number) =>
+  integer(plural).min(1, `must be at least 1 ${singular}`).max(maximum, `must be at most ${maximum} ${plural}`);
 
 /** 100 kg: more than any spool or print, and small enough for sums to stay exact as doubles. */
 export const MAX_MG = 100_000_000;
-const mg = whole('milligrams').max(MAX_MG, 'must be at most 100 kg');
+const mg = integer('milligrams').max(MAX_MG, 'must be at most 100 kg');
 export const PositiveMg = mg.min(1, 'must be more than 0');
 export const Mg = mg.min(0, 'must not be negative');
 
@@ -21,7 +21,7 @@ export const Diameter = between('µm', 500, 5_000);
 export const Nozzle = between('µm', 50, 5_000);
 export const Length = between('mm', 1, 10_000);
 export const Temperature = between('°C', 0, 600);
-export const Price = whole('hundredths').min(0, 'must not be negative').max(1_000_000_000, 'is too high');
+export const Price = integer('hundredths').min(0, 'must not be negative').max(1_000_000_000, 'is too high');
 export const Seconds = count('second', 'seconds', 10_000_000);
 export const Copies = count('copy', 'copies', 10_000);
 export const Spools = count('spool', 'spools', 500);
@@ -32,10 +32,10 @@ export const Priority = z
   .max(9, 'must be from -9 to 9');
 
 /** 2200-01-01 UTC. Any later date is a typo. */
-const LATEST = 7_258_118_400_000;
-export const Moment = whole('milliseconds')
+const MAX_TIMESTAMP = 7_258_118_400_000;
+export const Timestamp = integer('milliseconds')
   .min(0, 'must be in 1970 or later')
-  .max(LATEST, 'must be before the year 2200');
+  .max(MAX_TIMESTAMP, 'must be before the year 2200');
 
 /** A count or amount that handlers maintain, so input limits do not apply. */
 export const Count = z.int().nonnegative();

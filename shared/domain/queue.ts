@@ -3,14 +3,14 @@ import type { Job } from './model.ts';
 import { accept, ById, command, notFound, refuse } from './rule.ts';
 import { byId, Id } from './text.ts';
 
-type Placed = Pick<Job, 'id' | 'priority' | 'orderDueAt' | 'rank'>;
+type QueuePosition = Pick<Job, 'id' | 'priority' | 'orderDueAt' | 'rank'>;
 
 /** Sorts the job to print next first. */
-export function inQueueOrder(one: Placed, other: Placed): number {
-  if (one.priority !== other.priority) return other.priority - one.priority;
-  const [due, otherDue] = [one.orderDueAt ?? Infinity, other.orderDueAt ?? Infinity];
+export function inQueueOrder(job: QueuePosition, other: QueuePosition): number {
+  if (job.priority !== other.priority) return other.priority - job.priority;
+  const [due, otherDue] = [job.orderDueAt ?? Infinity, other.orderDueAt ?? Infinity];
   if (due !== otherDue) return due - otherDue;
-  return one.rank - other.rank || byId(one.id, other.id);
+  return job.rank - other.rank || byId(job.id, other.id);
 }
 
 /**
@@ -20,7 +20,7 @@ export function inQueueOrder(one: Placed, other: Placed): number {
 export const moveJob = command(ById.extend({ before: Id.nullable() }), (draft, { id, before }) => {
   const job = draft.get('jobs', id);
   if (job === undefined)
-    return draft.filed('jobs', id)
+    return draft.getArchived('jobs', id)
       ? refuse({ code: 'notInQueue', params: { job: id } })
       : notFound('jobs', id);
   const others = [...draft.openJobs()].filter((other) => other.id !== id).sort(inQueueOrder);
@@ -32,13 +32,13 @@ export const moveJob = command(ById.extend({ before: Id.nullable() }), (draft, {
     draft.put('jobs', { ...job, orderDueAt: last.orderDueAt, rank: last.rank + 1 });
     return accept(id);
   }
-  const at = others.findIndex((other) => other.id === before);
-  const next = others[at];
+  const index = others.findIndex((other) => other.id === before);
+  const next = others[index];
   if (next === undefined)
-    return (draft.get('jobs', before) ?? draft.filed('jobs', before))
+    return (draft.get('jobs', before) ?? draft.getArchived('jobs', before))
       ? refuse({ code: 'notInQueue', params: { job: before } })
       : notFound('jobs', before);
-  const previous = others[at - 1];
+  const previous = others[index - 1];
   const { priority, orderDueAt } = next;
   const lower = previous !== undefined && sameGroup(previous, next) ? previous.rank : next.rank - 2;
   const rank = (lower + next.rank) / 2;
@@ -49,7 +49,7 @@ export const moveJob = command(ById.extend({ before: Id.nullable() }), (draft, {
   // No rank is left between the two, so shift the following jobs.
   draft.put('jobs', { ...job, priority, orderDueAt, rank: lower + 1 });
   let floor = lower + 1;
-  for (const follower of others.slice(at)) {
+  for (const follower of others.slice(index)) {
     if (!sameGroup(follower, next) || follower.rank > floor) break;
     floor += 1;
     draft.shift({ ...follower, rank: floor });
@@ -57,6 +57,6 @@ export const moveJob = command(ById.extend({ before: Id.nullable() }), (draft, {
   return accept(id);
 });
 
-function sameGroup(one: Job, other: Job): boolean {
-  return one.priority === other.priority && one.orderDueAt === other.orderDueAt;
+function sameGroup(job: Job, other: Job): boolean {
+  return job.priority === other.priority && job.orderDueAt === other.orderDueAt;
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { same } from './activity.ts';
-import type { Answer, Meta, Refusal } from './answers.ts';
+import { isSameValue } from './activity.ts';
+import type { CommandResult, Meta, Refusal } from './answers.ts';
 import type { Draft } from './draft.ts';
 import { ENTITIES, type EntityTable } from './entities.ts';
 import type { Entities } from './model.ts';
@@ -12,7 +12,7 @@ import { Id } from './text.ts';
  */
 export type CommandDefinition<S extends z.ZodObject = z.ZodObject> = Readonly<{
   schema: S;
-  handle: (draft: Draft, body: z.output<S>, meta: Meta) => Answer;
+  handle: (draft: Draft, body: z.output<S>, meta: Meta) => CommandResult;
 }>;
 
 export function command<S extends z.ZodObject>(
@@ -25,11 +25,11 @@ export function command<S extends z.ZodObject>(
 /** The body of a command that acts on one record. */
 export const ById = z.object({ id: Id });
 
-export const accept = (id: Id): Answer => ({ ok: true, id });
+export const accept = (id: Id): CommandResult => ({ ok: true, id });
 /** Distinguishes a command result from a record, for helpers that return either. */
-export const isAnswer = (value: object): value is Answer => 'ok' in value;
-export const NOTHING = Object.freeze({});
-export const refuse = (refusal: Refusal): Answer => ({ ok: false, refusal });
+export const isResult = (value: object): value is CommandResult => 'ok' in value;
+export const NO_PARAMS = Object.freeze({});
+export const refuse = (refusal: Refusal): CommandResult => ({ ok: false, refusal });
 
 export const duplicateId = (table: EntityTable, id: Id) =>
   refuse({ code: 'duplicateId', params: { kind: ENTITIES[table].kind, id } });
@@ -48,13 +48,13 @@ export function edit<T extends EntityTable>(
   table: T,
   id: Id,
   fields: Partial<Entities[T]>,
-): Answer {
+): CommandResult {
   const entity = draft.get(table, id);
   if (entity === undefined) return notFound(table, id);
   let edited: Entities[T] | null = null;
   for (const name of Object.keys(fields) as (keyof Entities[T] & string)[]) {
     const value = fields[name];
-    if (value === undefined || same(entity[name], value)) continue;
+    if (value === undefined || isSameValue(entity[name], value)) continue;
     edited ??= { ...entity };
     edited[name] = value;
   }

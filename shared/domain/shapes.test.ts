@@ -12,16 +12,16 @@ import { SHAPES } from './entities.ts';
 import { type Change, TABLES } from './model.ts';
 import { Copies } from './quantities.ts';
 import { Tables } from './tables.ts';
-import { commandLogs, hesitantLogs } from './testing/commands.ts';
+import { commandLogs, undoHeavyLogs } from './testing/commands.ts';
 import { pacedMeta } from './testing/meta.ts';
-import { eventfulLogs, miscountedLogs } from './testing/one-job.ts';
-import { OVERDONE } from './testing/overdone.ts';
+import { singleJobLogs, retiredSpoolLogs } from './testing/one-job.ts';
+import { UNDO_REGRESSIONS } from './testing/overdone.ts';
 
 const SCHEMAS = new Map(TABLES.map((table) => [table, z.object(SHAPES[table])]));
 
-const logs = fc.oneof(commandLogs, hesitantLogs, eventfulLogs, miscountedLogs);
+const logs = fc.oneof(commandLogs, undoHeavyLogs, singleJobLogs, retiredSpoolLogs);
 type Log = readonly Command[];
-const overdone: readonly Log[] = Object.values(OVERDONE).map((log) =>
+const regressions: readonly Log[] = Object.values(UNDO_REGRESSIONS).map((log) =>
   log.map((input) => CommandSchema.parse(input)),
 );
 
@@ -44,6 +44,6 @@ it('every record that a command produces fits its schema', () => {
           expect(Copies.safeParse(entity.copies).error).toBeUndefined();
       }
     }),
-    { numRuns: fuzzRuns(2_000), examples: overdone.map((log): [Log] => [log]) },
+    { numRuns: fuzzRuns(2_000), examples: regressions.map((log): [Log] => [log]) },
   );
 });

@@ -7,10 +7,10 @@ import type { Id } from './text.ts';
 export function load(draft: Draft, id: Id, printer: Id, slot: number): void {
   unload(draft, id, '');
   const spool = draft.get('spools', id);
-  const at = draft.get('printers', printer);
-  if (spool === undefined || at === undefined) return;
+  const target = draft.get('printers', printer);
+  if (spool === undefined || target === undefined) return;
   draft.put('spools', { ...spool, printer, slot, location: '' });
-  draft.put('printers', { ...at, loaded: withSlot(at, slot, id) });
+  draft.put('printers', { ...target, loaded: withSlot(target, slot, id) });
 }
 
 /** Moves a spool to `location`, freeing its slot if it has one. */
@@ -43,7 +43,7 @@ export function mount(draft: Draft, spool: Spool, printer: Printer): void {
     (slot) => (printer.loaded[slot - 1] ?? null) === null,
   );
   const slot = free ?? printer.slots;
-  const there = printer.loaded[slot - 1] ?? null;
-  if (there !== null) unload(draft, there, '');
+  const occupant = printer.loaded[slot - 1] ?? null;
+  if (occupant !== null) unload(draft, occupant, '');
   load(draft, spool.id, printer.id, slot);
 }

@@ -1,6 +1,6 @@
 /** Command handlers for spools. */
 import { z } from 'zod';
-import type { Answer } from './answers.ts';
+import type { CommandResult } from './answers.ts';
 import type { Draft } from './draft.ts';
 import { createSchema, editSchema, newRecord } from './fields.ts';
 import { findOrCreate } from './filaments.ts';
@@ -9,7 +9,7 @@ import type { Filament } from './model.ts';
 import { Mg, Spools } from './quantities.ts';
 import { editableSpoolFields, spoolFields } from './spools/schema.ts';
 import { Id, Note } from './text.ts';
-import { bookWeighed } from './weighed.ts';
+import { recordWeighedUsage } from './weighed.ts';
 import {
   accept,
   ById,
@@ -36,9 +36,9 @@ export const createSpool = command(NewSpools, (draft, body, { at }) => {
   if (body.id !== undefined && draft.get('spools', body.id)) return duplicateId('spools', body.id);
   if (body.id !== undefined && count > 1) return refuse({ code: 'oneId', params: { count } });
   if ('id' in body.filament) {
-    const named = draft.get('filaments', body.filament.id);
-    if (named === undefined) return notFound('filaments', body.filament.id);
-    if (named.retired) return retired('filaments', named.id);
+    const existing = draft.get('filaments', body.filament.id);
+    if (existing === undefined) return notFound('filaments', body.filament.id);
+    if (existing.retired) return retired('filaments', existing.id);
   }
   const filament =
     'product' in body.filament
@@ -76,13 +76,13 @@ export const weighSpool = command(Weighing, (draft, body, meta) => {
   const before = draft.get('spools', body.id);
   const answer = setWeight(draft, body);
   const lostMg = (before?.remainingMg ?? 0) - (draft.get('spools', body.id)?.remainingMg ?? 0);
-  if (lostMg !== 0) bookWeighed(draft, body.id, lostMg, meta.at);
+  if (lostMg !== 0) recordWeighedUsage(draft, body.id, lostMg, meta.at);
   return answer;
 });
 
 type Weight = Pick<z.output<typeof Weighing>, 'id' | 'remainingMg' | 'grossMg'>;
 
-export function setWeight(draft: Draft, { id, remainingMg, grossMg }: Weight): Answer {
+export function setWeight(draft: Draft, { id, remainingMg, grossMg }: Weight): CommandResult {
   const spool = draft.get('spools', id);
   if (spool === undefined) return notFound('spools', id);
   if (spool.retired) return retired('spools', id);
@@ -114,8 +114,8 @@ export const moveSpool = command(
     const spool = draft.get('spools', id);
     if (spool === undefined) return notFound('spools', id);
     if (spool.retired) return retired('spools', id);
-    const staysAt = spool.printer !== null && spool.printer === printer;
-    if (spool.printingMg > 0 && spool.printer !== null && !staysAt)
+    const isSamePrinter = spool.printer !== null && spool.printer === printer;
+    if (spool.printingMg > 0 && spool.printer !== null && !isSamePrinter)
       return refuse({ code: 'printing', params: { kind: 'spool', id } });
     if (printer === null) {
       unload(draft, id, location);
@@ -124,12 +124,12 @@ export const moveSpool = command(
     const to = draft.get('printers', printer);
     if (to === undefined) return notFound('printers', printer);
     if (to.retired) return retired('printers', printer);
-    const wanted = slot ?? 1;
-    if (wanted > to.slots) return refuse({ code: 'noSuchSlot', params: { printer, slots: to.slots } });
-    const there = to.loaded[wanted - 1] ?? null;
-    if (there === id) return accept(id);
-    if (there !== null) return refuse({ code: 'slotTaken', params: { printer, slot: wanted, spool: there } });
-    load(draft, id, printer, wanted);
+    const targetSlot = slot ?? 1;
+    if (targetSlot > to.slots) return refuse({ code: 'noSuchSlot', params: { printer, slots: to.slots } });
+    const occupant = to.loaded[targetSlot - 1] ?? null;
+    if (occupant === id) return accept(id);
+    if (occupant !== null) return refuse({ code: 'slotTaken', params: { printer, slot: targetSlot, spool: occupant } });
+    load(draft, id, printer, targetSlot);
     return accept(id);
   },
 );

@@ -3,16 +3,16 @@
  * to that spool. A printer runs at most one print at a time.
  */
 import { z } from 'zod';
-import type { Answer, Meta } from './answers.ts';
+import type { CommandResult, Meta } from './answers.ts';
 import type { Draft } from './draft.ts';
 import { newRecord } from './fields.ts';
-import { fit } from './fit.ts';
+import { findMismatches } from './fit.ts';
 import { freeOn } from './free-grams.ts';
-import { openJob } from './jobs.ts';
+import { jobForTransition } from './jobs.ts';
 import type { Job, Printer, Spool } from './model.ts';
 import { printFields } from './prints/schema.ts';
-import { asksForColour, hold, insufficient, lacksSpool, promise, waiting } from './promises.ts';
-import { accept, ById, command, isAnswer, notFound, refuse, retired } from './rule.ts';
+import { hasColourDemand, reserveForPrint, insufficient, checkSpoolAvailable, adjustReservation, waitingCopies } from './promises.ts';
+import { accept, ById, command, isResult, notFound, refuse, retired } from './rule.ts';
 import { mount } from './slots.ts';
 import { Id, sameText } from './text.ts';
 
@@ -27,30 +27,30 @@ export const startJob = command(
     anyway: z.boolean().default(false),
   }),
   (draft, body, meta) => {
-    const job = openJob(draft, body.id, ['Queued', 'Running'], 'Running');
-    if (isAnswer(job)) return job;
-    if (waiting(job) === 0)
+    const job = jobForTransition(draft, body.id, ['Queued', 'Running'], 'Running');
+    if (isResult(job)) return job;
+    if (waitingCopies(job) === 0)
       return refuse({ code: 'invalidTransition', params: { job: job.id, from: job.status, to: 'Running' } });
     if (job.held) return refuse({ code: 'held', params: { job: job.id } });
-    const printer = chosenPrinter(draft, job, body.printer);
-    if (isAnswer(printer)) return printer;
+    const printer = choosePrinter(draft, job, body.printer);
+    if (isResult(printer)) return printer;
     if (printer.print !== null) {
       const running = draft.get('prints', printer.print);
       return refuse({ code: 'printerBusy', params: { printer: printer.id, job: running?.job ?? '' } });
     }
     const ready =
       body.cleared && printer.state === 'plate' ? { ...printer, state: 'ready' as const } : printer;
-    const spool = chosenSpool(draft, job, ready, body.spool);
-    if (isAnswer(spool)) return spool;
-    const unfit = body.anyway ? null : misfits(draft, job, ready, spool);
-    return unfit ?? begin(draft, job, printer, spool, meta);
+    const spool = chooseSpool(draft, job, ready, body.spool);
+    if (isResult(spool)) return spool;
+    const refusal = body.anyway ? null : checkFit(draft, job, ready, spool);
+    return refusal ?? createPrint(draft, job, printer, spool, meta);
   },
 );
 
-function chosenPrinter(draft: Draft, job: Job, asked: Id | undefined): Printer | Answer {
-  if (job.printer !== null && asked !== undefined && asked !== job.printer)
-    return refuse({ code: 'notOfJob', params: { job: job.id, kind: 'printer', id: asked } });
-  const id = job.printer ?? asked;
+function choosePrinter(draft: Draft, job: Job, requested: Id | undefined): Printer | CommandResult {
+  if (job.printer !== null && requested !== undefined && requested !== job.printer)
+    return refuse({ code: 'notOfJob', params: { job: job.id, kind: 'printer', id: requested } });
+  const id = job.printer ?? requested;
   if (id === undefined) return refuse({ code: 'unchosen', params: { job: job.id, what: 'printer' } });
   const printer = draft.get('printers', id);
   if (printer === undefined) return notFound('printers', id);
@@ -58,11 +58,11 @@ function chosenPrinter(draft: Draft, job: Job, asked: Id | undefined): Printer |
 }
 
 /** Returns the assigned or requested spool, or else the first loaded one that fits. */
-function chosenSpool(draft: Draft, job: Job, printer: Printer, asked: Id | undefined): Spool | Answer {
-  if (job.spool !== null && asked !== undefined && asked !== job.spool)
-    return refuse({ code: 'notOfJob', params: { job: job.id, kind: 'spool', id: asked } });
+function chooseSpool(draft: Draft, job: Job, printer: Printer, requested: Id | undefined): Spool | CommandResult {
+  if (job.spool !== null && requested !== undefined && requested !== job.spool)
+    return refuse({ code: 'notOfJob', params: { job: job.id, kind: 'spool', id: requested } });
   const id: Id | null | undefined =
-    job.spool ?? asked ?? printer.loaded.find((one) => one !== null && fitsFrom(draft, job, printer, one));
+    job.spool ?? requested ?? printer.loaded.find((loadedId) => loadedId !== null && fitsWithSpool(draft, job, printer, loadedId));
   if (id === undefined || id === null)
     return refuse({ code: 'unchosen', params: { job: job.id, what: 'spool' } });
   const spool = draft.get('spools', id);
@@ -70,24 +70,24 @@ function chosenSpool(draft: Draft, job: Job, printer: Printer, asked: Id | undef
   return spool.retired ? retired('spools', id) : spool;
 }
 
-function fitsFrom(draft: Draft, job: Job, printer: Printer, id: Id): boolean {
+function fitsWithSpool(draft: Draft, job: Job, printer: Printer, id: Id): boolean {
   const spool = draft.get('spools', id);
   const filament = spool && draft.get('filaments', spool.filament);
-  return !!spool && !!filament && fit(job, printer, { spool, filament }).length === 0;
+  return !!spool && !!filament && findMismatches(job, printer, { spool, filament }).length === 0;
 }
 
 /** Checks the requirements that `anyway` skips. Busy printers and amounts are checked separately. */
-function misfits(draft: Draft, job: Job, printer: Printer, spool: Spool): Answer | null {
+function checkFit(draft: Draft, job: Job, printer: Printer, spool: Spool): CommandResult | null {
   const filament = draft.get('filaments', spool.filament);
   if (filament === undefined) return notFound('filaments', spool.filament);
-  const reasons = fit(job, printer, { spool, filament }).filter(({ code }) => code !== 'grams');
+  const reasons = findMismatches(job, printer, { spool, filament }).filter(({ code }) => code !== 'grams');
   if (reasons.length === 0) return null;
   return refuse({ code: 'doesNotFit', params: { job: job.id, printer: printer.id, reasons } });
 }
 
-function begin(draft: Draft, job: Job, printer: Printer, spool: Spool, meta: Meta): Answer {
-  const lacks = takeGrams(draft, job, spool);
-  if (lacks !== null) return lacks;
+function createPrint(draft: Draft, job: Job, printer: Printer, spool: Spool, meta: Meta): CommandResult {
+  const shortage = moveReservation(draft, job, spool);
+  if (shortage !== null) return shortage;
   const { operator, workstation } = meta.actor;
   const id = draft.newId('prints');
   draft.put(
@@ -105,13 +105,13 @@ function begin(draft: Draft, job: Job, printer: Printer, spool: Spool, meta: Met
   );
   draft.put('jobs', { ...job, status: 'Running', print: id, running: job.running + 1 });
   draft.put('printers', { ...printer, print: id, state: 'ready' });
-  const [reel, holder] = [draft.get('spools', spool.id), draft.get('printers', printer.id)];
-  if (reel && holder) mount(draft, reel, holder);
+  const [updatedSpool, updatedPrinter] = [draft.get('spools', spool.id), draft.get('printers', printer.id)];
+  if (updatedSpool && updatedPrinter) mount(draft, updatedSpool, updatedPrinter);
   return accept(job.id);
 }
 
 /** Moves one copy's reservation to the spool. Returns a refusal if too little is available. */
-function takeGrams(draft: Draft, job: Job, spool: Spool): Answer | null {
+function moveReservation(draft: Draft, job: Job, spool: Spool): CommandResult | null {
   if (job.spool !== null) {
     // A weighing may have left less than is reserved. Running prints take precedence.
     const availableMg = spool.remainingMg - spool.printingMg;
@@ -119,10 +119,10 @@ function takeGrams(draft: Draft, job: Job, spool: Spool): Answer | null {
     draft.put('spools', { ...spool, printingMg: spool.printingMg + job.weightMg });
     return null;
   }
-  promise(draft, job, -job.weightMg);
-  const lacks = lacksForCopy(draft, job, spool);
-  if (lacks !== null) return lacks;
-  hold(draft, spool.id, job.weightMg);
+  adjustReservation(draft, job, -job.weightMg);
+  const shortage = checkCopyAvailable(draft, job, spool);
+  if (shortage !== null) return shortage;
+  reserveForPrint(draft, spool.id, job.weightMg);
   return null;
 }
 
@@ -131,13 +131,13 @@ function takeGrams(draft: Draft, job: Job, spool: Spool): Answer | null {
  * reservation only moves and takes nothing from other jobs, so it is allowed even if the material is
  * overbooked.
  */
-function lacksForCopy(draft: Draft, job: Job, spool: Spool): Answer | null {
+function checkCopyAvailable(draft: Draft, job: Job, spool: Spool): CommandResult | null {
   const filament = draft.get('filaments', spool.filament);
   const isOnlyMoved =
     filament !== undefined &&
     filament.material === job.material &&
-    (job.colour === null ? !asksForColour(draft, filament) : sameText(filament.colour, job.colour));
-  if (!isOnlyMoved) return lacksSpool(draft, spool.id, job.weightMg);
+    (job.colour === null ? !hasColourDemand(draft, filament) : sameText(filament.colour, job.colour));
+  if (!isOnlyMoved) return checkSpoolAvailable(draft, spool.id, job.weightMg);
   const availableMg = freeOn(spool);
   return job.weightMg <= availableMg ? null : insufficient(spool.id, availableMg, job.weightMg);
 }

@@ -3,10 +3,10 @@
  * immutable, so it only keeps the old versions of those replaced later.
  */
 import { FreeGrams } from './free-grams.ts';
-import { LayeredTables } from './layered-tables.ts';
+import { OverlayTables } from './layered-tables.ts';
 import type { Archive, Archives, Change, Entities, Indexes, State, TableName } from './model.ts';
 
-export class Still extends LayeredTables implements State {
+export class ReadSnapshot extends OverlayTables implements State {
   readonly archive: Archives;
   /**
    * Only `free` is frozen. The other indexes are live, so they may list newer records and omit ones that have
@@ -22,7 +22,7 @@ export class Still extends LayeredTables implements State {
     super(live);
     this.end = end;
     const { jobs, prints, activity } = live.archive;
-    this.archive = { jobs: upTo(jobs), prints: upTo(prints), activity: upTo(activity) };
+    this.archive = { jobs: freezeLength(jobs), prints: freezeLength(prints), activity: freezeLength(activity) };
     const { index } = live;
     this.#free = new FreeGrams(index.free);
     this.index = {
@@ -37,16 +37,16 @@ export class Still extends LayeredTables implements State {
   }
 
   /** @param before the record's current value in the live table */
-  replaces({ table, id, entity }: Change, before: Entities[TableName] | undefined): void {
+  beforeChange({ table, id, entity }: Change, before: Entities[TableName] | undefined): void {
     // Cancel out the update that the live totals are about to receive.
     if (table === 'spools')
-      this.#free.take({ table, id, entity: before ?? null } as Change, entity ?? undefined);
+      this.#free.update({ table, id, entity: before ?? null } as Change, entity ?? undefined);
     const rows = this.rows(table);
-    if (rows.above(id) === undefined) rows.put(id, before ?? null);
+    if (rows.getOverride(id) === undefined) rows.put(id, before ?? null);
   }
 }
 
-function upTo<T>(archive: Archive<T>): Archive<T> {
+function freezeLength<T>(archive: Archive<T>): Archive<T> {
   const { length } = archive;
   return {
     length,

@@ -4,10 +4,10 @@ import type { Demand, Filament, Shop, Spool } from './model.ts';
 import type { Id } from './text.ts';
 
 /** A spool is low below this fraction of its full weight. */
-const LOW = 0.1;
+const LOW_FRACTION = 0.1;
 
 export function isLow({ remainingMg, totalMg }: Pick<Spool, 'remainingMg' | 'totalMg'>): boolean {
-  return remainingMg < totalMg * LOW;
+  return remainingMg < totalMg * LOW_FRACTION;
 }
 
 /** Totals over one filament's active spools. */
@@ -26,7 +26,7 @@ export type FilamentStock = Readonly<{
   missingMg: number;
 }>;
 
-export const isToBuy = ({ filament, missingMg }: Pick<FilamentStock, 'filament' | 'missingMg'>) =>
+export const needsReorder = ({ filament, missingMg }: Pick<FilamentStock, 'filament' | 'missingMg'>) =>
   missingMg > 0 && !filament.retired;
 
 type Sums = {
@@ -56,9 +56,9 @@ export function stockOf({
     sum.remainingMg += spool.remainingMg;
     sum.reservedMg += spool.reservedMg;
   }
-  const here = [...sums.values()].filter(({ filament, spools: count }) => !filament.retired || count > 0);
-  share(here, [...demands.values()]);
-  return here.map((sum) => {
+  const listed = [...sums.values()].filter(({ filament, spools: count }) => !filament.retired || count > 0);
+  allocateDemands(listed, [...demands.values()]);
+  return listed.map((sum) => {
     const freeMg = freeOf(sum);
     return {
       ...sum,
@@ -71,7 +71,7 @@ export function stockOf({
 const freeOf = ({ remainingMg, reservedMg, demandedMg }: Sums) => remainingMg - reservedMg - demandedMg;
 
 /** Allocates single-colour demands before any-colour ones, matching how reservations nest. */
-function share(stock: readonly Sums[], demands: readonly Demand[]): void {
+function allocateDemands(stock: readonly Sums[], demands: readonly Demand[]): void {
   const groups = new Map<string, Sums[]>();
   const ordered = [...stock].sort((a, b) => (a.filament.id < b.filament.id ? -1 : 1));
   for (const sum of ordered) {
@@ -82,15 +82,15 @@ function share(stock: readonly Sums[], demands: readonly Demand[]): void {
       else groups.set(key, [sum]);
     }
   }
-  const ofColour = demands.filter(({ colour }) => colour !== null);
-  const ofAny = demands.filter(({ colour }) => colour === null);
-  for (const { id, reservedMg } of [...ofColour, ...ofAny]) spread(groups.get(id) ?? [], reservedMg);
+  const singleColour = demands.filter(({ colour }) => colour !== null);
+  const anyColour = demands.filter(({ colour }) => colour === null);
+  for (const { id, reservedMg } of [...singleColour, ...anyColour]) distribute(groups.get(id) ?? [], reservedMg);
 }
 
 /** Splits exactly `mg` into integer shares by free weight, or equally if nothing is free. */
-function spread(group: readonly Sums[], mg: number): void {
+function distribute(group: readonly Sums[], mg: number): void {
   const free = group.map((sum) => Math.max(0, freeOf(sum)));
-  const total = free.reduce((sum, one) => sum + one, 0);
+  const total = free.reduce((sum, amount) => sum + amount, 0);
   let [left, weightLeft] = [mg, total > 0 ? total : group.length];
   group.forEach((sum, i) => {
     const weight = total > 0 ? (free[i] ?? 0) : 1;

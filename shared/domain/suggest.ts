@@ -3,81 +3,81 @@
  * obstacles, then fewest filament changes, then longest idle time to spread wear. Suggestions are advisory:
  * `job.start` checks again.
  */
-import { type Misfit, printerMisfits, type Reel, freeFor, spoolMisfits } from './fit.ts';
+import { type Mismatch, printerMismatches, type SpoolWithFilament, freeFor, spoolMismatches } from './fit.ts';
 import type { Job, Printer, Shop } from './model.ts';
-import { waiting } from './promises.ts';
+import { waitingCopies } from './promises.ts';
 import { inQueueOrder } from './queue.ts';
-import { type Candidates, Shelves } from './shelves.ts';
+import { type Candidates, SpoolFinder } from './shelves.ts';
 import type { Id } from './text.ts';
 
 /** A printer that a job would fit. */
-export type Place = Readonly<{
+export type Placement = Readonly<{
   printer: Id;
   /** The spool to use, or null if none is suitable. */
   spool: Id | null;
   /** Number of spools to load first. */
   changes: 0 | 1;
   /** Empty if the job can start now. */
-  obstacles: readonly Misfit[];
+  obstacles: readonly Mismatch[];
 }>;
 
-export type Waiting = Readonly<{
+export type JobSuggestions = Readonly<{
   job: Id;
   held: boolean;
-  places: readonly Place[];
+  places: readonly Placement[];
   /** Why the job is waiting. Empty if it can start on the first placement. */
-  reasons: readonly Misfit[];
+  reasons: readonly Mismatch[];
 }>;
 
 /** Mismatches that clear up without editing the job or the printer. */
-const PASSING: ReadonlySet<Misfit['code']> = new Set(['busy', 'plate', 'maintenance']);
+const TRANSIENT: ReadonlySet<Mismatch['code']> = new Set(['busy', 'plate', 'maintenance']);
 
 /**
  * Yields suggestions for each job with waiting copies, in queue order.
  * @param shop indexed once, on the first iteration; must not change while iterating
  */
-export function* waitingJobs(shop: Shop): Generator<Waiting> {
+export function* waitingJobs(shop: Shop): Generator<JobSuggestions> {
   const matcher = new Matcher(shop);
-  const jobs = [...shop.jobs.values()].filter((job) => job.completedAt === null && waiting(job) > 0);
-  for (const job of jobs.sort(inQueueOrder)) yield matcher.look(job);
+  const jobs = [...shop.jobs.values()].filter((job) => job.completedAt === null && waitingCopies(job) > 0);
+  for (const job of jobs.sort(inQueueOrder)) yield matcher.suggest(job);
 }
 
 /** Returns the suggestions for one job. */
-export function waitingJob(shop: Shop, job: Job): Waiting {
-  return new Matcher(shop).look(job);
+export function waitingJob(shop: Shop, job: Job): JobSuggestions {
+  return new Matcher(shop).suggest(job);
 }
 
 /** A compatible printer with its loaded spools of the right filament, whatever their weight. */
-type Suited = Readonly<{
+type CompatiblePrinter = Readonly<{
   printer: Printer;
-  passing: readonly Misfit[];
+  passing: readonly Mismatch[];
   weight: number;
   idleSince: number;
-  loaded: readonly Reel[];
+  loaded: readonly SpoolWithFilament[];
 }>;
-type Suiting = Readonly<{ suited: readonly Suited[]; nearest: readonly Misfit[] }>;
-type Merit = Readonly<{ place: Place; weight: number; idleSince: number }>;
+type Compatibility = Readonly<{ suited: readonly CompatiblePrinter[]; nearest: readonly Mismatch[] }>;
+type ScoredPlacement = Readonly<{ place: Placement; weight: number; idleSince: number }>;
 
 class Matcher {
-  readonly #shelves: Shelves;
+  readonly #spools: SpoolFinder;
   readonly #printers: readonly Printer[];
   readonly #idleSince = new Map<Id, number>();
   /** Cached by requirements, since many jobs differ only in weight. */
-  readonly #suiting = new Map<string, Suiting>();
+  readonly #cache = new Map<string, Compatibility>();
 
   constructor(shop: Shop) {
-    this.#shelves = new Shelves(shop);
+    this.#spools = new SpoolFinder(shop);
     this.#printers = [...shop.printers.values()].filter(({ retired }) => !retired);
     for (const { printer, endedAt } of shop.prints.values())
       this.#idleSince.set(printer, Math.max(this.#idleSince.get(printer) ?? 0, endedAt ?? Infinity));
   }
 
-  look(job: Job): Waiting {
-    const { suited, nearest } = this.#suitingFor(job);
-    const reels = this.#shelves.for(job);
+  suggest(job: Job): JobSuggestions {
+    const { suited, nearest } = this.#compatibilityFor(job);
+    const candidates = this.#spools.for(job);
     const places = suited
-      .map((one) => this.#place(job, one, reels))
-      .sort(byMerit)
+      .map((candidate) => this.#score(job, candidate, candidates))
+      .sort(compareByScore)
       .map(({ place }) => place);
     const [best] = places;
     const reasons = best === undefined ? (nearest.length > 0 ? nearest : [NO_PRINTER]) : best.obstacles;
@@ -85,67 +85,67 @@ class Matcher {
   }
 
   /** Returns the compatible printers, even if busy, and the mismatches of the closest incompatible one. */
-  #suitingFor(job: Job): Suiting {
+  #compatibilityFor(job: Job): Compatibility {
     const { printer, nozzleUm, plate, widthMm, depthMm, heightMm, tags, spool, material, colour } = job;
-    const asked = [printer, nozzleUm, plate, widthMm, depthMm, heightMm, tags, spool, material, colour];
-    const key = JSON.stringify(asked);
-    const known = this.#suiting.get(key) ?? this.#suit(job);
-    this.#suiting.set(key, known);
-    return known;
+    const requirements = [printer, nozzleUm, plate, widthMm, depthMm, heightMm, tags, spool, material, colour];
+    const key = JSON.stringify(requirements);
+    const cached = this.#cache.get(key) ?? this.#computeCompatibility(job);
+    this.#cache.set(key, cached);
+    return cached;
   }
 
-  #suit(job: Job): Suiting {
-    const suited: Suited[] = [];
-    let nearest: readonly Misfit[] = [];
+  #computeCompatibility(job: Job): Compatibility {
+    const suited: CompatiblePrinter[] = [];
+    let nearest: readonly Mismatch[] = [];
     for (const printer of this.#printers) {
-      const passing = printerMisfits(job, printer);
-      const lasting = passing.filter(({ code }) => !PASSING.has(code));
-      if (lasting.length > 0) {
-        if (nearest.length === 0 || lasting.length < nearest.length) nearest = lasting;
+      const passing = printerMismatches(job, printer);
+      const permanent = passing.filter(({ code }) => !TRANSIENT.has(code));
+      if (permanent.length > 0) {
+        if (nearest.length === 0 || permanent.length < nearest.length) nearest = permanent;
         continue;
       }
-      const loaded = this.#shelves.loadedIn(printer).filter((reel) => isOfKind(job, printer, reel));
+      const loaded = this.#spools.loadedIn(printer).filter((entry) => matchesFilament(job, printer, entry));
       const idleSince = this.#idleSince.get(printer.id) ?? 0;
       suited.push({ printer, passing, weight: weightOf(passing), idleSince, loaded });
     }
     return { suited, nearest };
   }
 
-  #place(job: Job, { printer, passing, weight, idleSince, loaded }: Suited, reels: Candidates): Merit {
-    const place = (spool: Id | null, changes: 0 | 1, obstacles: readonly Misfit[]): Merit => ({
+  #score(job: Job, { printer, passing, weight, idleSince, loaded }: CompatiblePrinter, candidates: Candidates): ScoredPlacement {
+    const place = (spool: Id | null, changes: 0 | 1, obstacles: readonly Mismatch[]): ScoredPlacement => ({
       place: { printer: printer.id, spool, changes, obstacles },
       weight: obstacles === passing ? weight : weightOf(obstacles),
       idleSince,
     });
     const ready = loaded.find(({ spool }) => job.weightMg <= freeFor(job, spool));
     if (ready) return place(ready.spool.id, 0, passing);
-    const other = reels.bestFor(printer);
+    const other = candidates.bestFor(printer);
     if (other !== null) return place(other.spool.id, 1, passing);
-    const near = reels.nearest ?? this.#shelves.loadedIn(printer)[0] ?? null;
-    const lacks: readonly Misfit[] =
-      near === null ? [{ code: 'noSpool' }] : spoolMisfits(job, printer, near, freeFor(job, near.spool));
-    return place(null, 1, [...passing, ...lacks]);
+    const near = candidates.nearest ?? this.#spools.loadedIn(printer)[0] ?? null;
+    const mismatches: readonly Mismatch[] =
+      near === null ? [{ code: 'noSpool' }] : spoolMismatches(job, printer, near, freeFor(job, near.spool));
+    return place(null, 1, [...passing, ...mismatches]);
   }
 }
 
 /** Whether the spool suits the job, ignoring weight. */
-function isOfKind(job: Job, printer: Printer, reel: Reel): boolean {
-  return spoolMisfits(job, printer, reel, Infinity).length === 0;
+function matchesFilament(job: Job, printer: Printer, entry: SpoolWithFilament): boolean {
+  return spoolMismatches(job, printer, entry, Infinity).length === 0;
 }
 
-function byMerit(one: Merit, other: Merit): number {
+function compareByScore(candidate: ScoredPlacement, other: ScoredPlacement): number {
   return (
-    one.weight - other.weight ||
-    one.place.changes - other.place.changes ||
+    candidate.weight - other.weight ||
+    candidate.place.changes - other.place.changes ||
     // Two busy printers are both Infinity, and their difference would be NaN.
-    (one.idleSince === other.idleSince ? 0 : one.idleSince - other.idleSince) ||
-    (one.place.printer < other.place.printer ? -1 : 1)
+    (candidate.idleSince === other.idleSince ? 0 : candidate.idleSince - other.idleSince) ||
+    (candidate.place.printer < other.place.printer ? -1 : 1)
   );
 }
 
-const NO_PRINTER: Misfit = { code: 'noPrinter' };
+const NO_PRINTER: Mismatch = { code: 'noPrinter' };
 
 /** Clearing a plate is quick, so it costs less than other obstacles. */
-function weightOf(obstacles: readonly Misfit[]): number {
+function weightOf(obstacles: readonly Mismatch[]): number {
   return obstacles.reduce((sum, { code }) => sum + (code === 'plate' ? 1 : 2), 0);
 }

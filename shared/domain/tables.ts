@@ -9,7 +9,7 @@ import type {
   Counter,
   Demand,
   Filament,
-  Filing,
+  ArchiveAppend,
   Indexes,
   Job,
   Print,
@@ -18,11 +18,11 @@ import type {
   Spool,
   State,
 } from './model.ts';
-import { Still } from './still.ts';
+import { ReadSnapshot } from './still.ts';
 import type { Id } from './text.ts';
 
-export type Filed<T> = Archive<T> & Readonly<{ add: (record: T) => void }>;
-export type FiledArchives = Readonly<{ [A in ArchiveName]: Filed<Archived[A]> }>;
+export type AppendableArchive<T> = Archive<T> & Readonly<{ add: (record: T) => void }>;
+export type AppendableArchives = Readonly<{ [A in ArchiveName]: AppendableArchive<Archived[A]> }>;
 
 /** One Map per table. The entities are never mutated. */
 export class ShopTables implements Shop {
@@ -43,12 +43,12 @@ export class ShopTables implements Shop {
 
 /** A shop's complete mutable state: tables, archives and indexes. */
 export class Tables extends ShopTables implements State {
-  readonly archive: FiledArchives;
+  readonly archive: AppendableArchives;
   readonly #index = new ShopIndexes(this.filaments);
   /** Held weakly, so that a snapshot that is never ended can still be garbage collected. */
-  readonly #stills = new Set<WeakRef<Still>>();
+  readonly #snapshots = new Set<WeakRef<ReadSnapshot>>();
 
-  constructor(archive: FiledArchives = inMemory()) {
+  constructor(archive: AppendableArchives = memoryArchives()) {
     super();
     this.archive = archive;
   }
@@ -57,37 +57,37 @@ export class Tables extends ShopTables implements State {
     return this.#index;
   }
 
-  still(): Still {
-    const still = new Still(this, () => void this.#stills.delete(reference));
-    const reference = new WeakRef(still);
-    this.#stills.add(reference);
-    return still;
+  still(): ReadSnapshot {
+    const snapshot = new ReadSnapshot(this, () => void this.#snapshots.delete(reference));
+    const reference = new WeakRef(snapshot);
+    this.#snapshots.add(reference);
+    return snapshot;
   }
 
   /** Writes the output of `apply`. */
-  commit(changes: readonly Change[], filings: readonly Filing[] = []): void {
-    const stills = this.#stills.size === 0 ? [] : this.#heldStills();
+  commit(changes: readonly Change[], appends: readonly ArchiveAppend[] = []): void {
+    const snapshots = this.#snapshots.size === 0 ? [] : this.#liveSnapshots();
     for (const change of changes) {
       const before = this[change.table].get(change.id);
-      for (const still of stills) still.replaces(change, before);
-      this.#index.take(change, before);
+      for (const snapshot of snapshots) snapshot.beforeChange(change, before);
+      this.#index.update(change, before);
       this.put(change);
     }
-    for (const { archive, entity } of filings) (this.archive[archive] as Filed<typeof entity>).add(entity);
+    for (const { archive, entity } of appends) (this.archive[archive] as AppendableArchive<typeof entity>).add(entity);
   }
 
-  #heldStills(): readonly Still[] {
-    const held: Still[] = [];
-    for (const reference of this.#stills) {
-      const still = reference.deref();
-      if (still === undefined) this.#stills.delete(reference);
-      else held.push(still);
+  #liveSnapshots(): readonly ReadSnapshot[] {
+    const live: ReadSnapshot[] = [];
+    for (const reference of this.#snapshots) {
+      const snapshot = reference.deref();
+      if (snapshot === undefined) this.#snapshots.delete(reference);
+      else live.push(snapshot);
     }
-    return held;
+    return live;
   }
 }
 
-function inMemory(): FiledArchives {
+function memoryArchives(): AppendableArchives {
   return {
     jobs: new MemoryArchive<Job>(),
     prints: new MemoryArchive<Print>(),

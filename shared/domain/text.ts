@@ -41,11 +41,11 @@ export const Id = requiredLine(64).refine((text) => !reserved.has(text), {
 export type Id = z.infer<typeof Id>;
 
 /** Case-insensitive equality. */
-export const sameText = (one: string, other: string) => lowerCase(one) === lowerCase(other);
+export const sameText = (a: string, b: string) => lowerCase(a) === lowerCase(b);
 
 /** Compares by length first, so that generated ids sort numerically. */
-export function byId(one: Id, other: Id): number {
-  return one.length - other.length || (one < other ? -1 : one === other ? 0 : 1);
+export function byId(a: Id, b: Id): number {
+  return a.length - b.length || (a < b ? -1 : a === b ? 0 : 1);
 }
 
 /** Removes duplicates and keeps the order. */

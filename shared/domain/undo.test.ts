@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import type { CommandInput } from './commands.ts';
-import { job, Play, printer, spool } from './testing/play.ts';
+import { job, ShopFixture, printer, spool } from './testing/play.ts';
 
-const newShop = () => new Play().do(printer('P1', { slots: 2 }), spool('S1'), spool('S2'), job('J1'));
+const newShop = () => new ShopFixture().do(printer('P1', { slots: 2 }), spool('S1'), spool('S2'), job('J1'));
 const load = (id: string, slot: number) => ({ type: 'spool.move', id, printer: 'P1', slot }) as const;
 const start = { type: 'job.start', id: 'J1', printer: 'P1', spool: 'S1' } as const;
 const undo = (id: string | string[]) => ({ type: 'activity.undo', id }) as const;
 const changedSince = (kind: string, id: string) => ({ code: 'changedSince', params: { kind, id } });
 
 /** Runs the commands and returns their activities' ids, newest first. */
-function run(shop: Play, ...commands: readonly CommandInput[]): string[] {
+function run(shop: ShopFixture, ...commands: readonly CommandInput[]): string[] {
   const begin = shop.archive.activity.length;
   const end = shop.do(...commands).archive.activity.length;
   return Array.from({ length: end - begin }, (_, n) => String(end - n));
 }
 
-function runAndUndo(shop: Play, ...commands: readonly CommandInput[]): void {
+function runAndUndo(shop: ShopFixture, ...commands: readonly CommandInput[]): void {
   const ids = run(shop, ...commands);
   expect(shop.try(undo(ids))).toMatchObject({ ids, conflicts: [] });
 }
@@ -37,14 +37,14 @@ describe('undoing a retirement', () => {
 
 describe('undoing a create', () => {
   it('retires the record, and the filament that was created with a spool', () => {
-    const shop = new Play();
+    const shop = new ShopFixture();
     runAndUndo(shop, printer('P1'), spool('S1'));
     for (const record of [shop.printer('P1'), shop.spool('S1'), shop.filaments.get('F-0001')])
       expect(record).toMatchObject({ retired: true });
   });
 
   it('keeps a filament that has other spools', () => {
-    const shop = new Play().do(spool('S1'), spool('S2'), undo('1'));
+    const shop = new ShopFixture().do(spool('S1'), spool('S2'), undo('1'));
     expect(shop.filaments.get('F-0001')).toMatchObject({ retired: false, spools: 1 });
   });
 
@@ -96,13 +96,13 @@ describe('undoing a list', () => {
   });
 
   it('undoes a start and then the records it used', () => {
-    const shop = new Play().do(printer('P1'));
+    const shop = new ShopFixture().do(printer('P1'));
     runAndUndo(shop, spool('S1'), job('J1'), start);
     expect(shop.spool('S1')).toMatchObject({ retired: true, remainingMg: 1_000_000 });
   });
 
   it('does not cancel a job while another copy is printing', () => {
-    const shop = new Play().do(printer('P1'), printer('P2'), spool('S1'), spool('S2'));
+    const shop = new ShopFixture().do(printer('P1'), printer('P2'), spool('S1'), spool('S2'));
     const ids = run(shop, job('J1', { copies: 2 }), start);
     shop.do({ ...start, printer: 'P2', spool: 'S2' });
     expect(shop.try(undo(ids))).toMatchObject({

@@ -4,17 +4,17 @@
  * are in `undo-print.ts`.
  */
 import { z } from 'zod';
-import { type ActivityChange, field, leftAs, same } from './activity.ts';
-import type { Answer, Meta } from './answers.ts';
+import { type ActivityChange, getField, valuesAfter, isSameValue } from './activity.ts';
+import type { CommandResult, Meta } from './answers.ts';
 import type { Draft } from './draft.ts';
 import { ENTITIES } from './entities.ts';
 import { editFilament, restoreFilament, retireFilament } from './filaments.ts';
 import { editJob } from './jobs.ts';
 import type { Activity, Job, Print, Printer } from './model.ts';
-import { plannedNow, rebook, weighedMg } from './weighed.ts';
+import { currentPlannedMg, setUsage, weighedMg } from './weighed.ts';
 import { editPrinter, restorePrinter, retirePrinter } from './printers.ts';
 import { cancelJob } from './prints.ts';
-import { isOfAnEnd, isOfPrints, rewind } from './rewind.ts';
+import { changesCompletion, isPrintAction, undoPrintActivity } from './rewind.ts';
 import { accept, command, type CommandDefinition, edit, refuse } from './rule.ts';
 import { editSpool, moveSpool, restoreSpool, retireSpool, setWeight, weighSpool } from './spools.ts';
 import { Id } from './text.ts';
@@ -42,15 +42,15 @@ export const isUndoable = ({ changes }: Activity) => changes.length > 0;
 
 /** Whether `record` exists and still has the values that `change` gave it. */
 export const isUnchanged = (change: ActivityChange, record: object | undefined) =>
-  record !== undefined && leftAs(change).every(([name, value]) => same(field(record, name), value));
+  record !== undefined && valuesAfter(change).every(([name, value]) => isSameValue(getField(record, name), value));
 
-type Filed = (activity: Id) => Activity | undefined;
+type ActivityLookup = (activity: Id) => Activity | undefined;
 
 /** Follows a chain of undos back to the original command's type. */
-function firstDone(activity: Activity, filed: Filed): string {
+function originalAction(activity: Activity, getActivity: ActivityLookup): string {
   let first = activity;
   while (first.undoes !== null) {
-    const undone = filed(first.undoes);
+    const undone = getActivity(first.undoes);
     if (undone === undefined) break;
     first = undone;
   }
@@ -59,43 +59,43 @@ function firstDone(activity: Activity, filed: Filed): string {
 
 export const undoActivity = command(Undo, (draft, { id }, meta) => {
   if (Array.isArray(id)) throw new TypeError('`apply` splits an undo list into single commands');
-  const filed: Filed = (one) => draft.filed('activity', one);
-  const activity = filed(id);
+  const getActivity: ActivityLookup = (activityId) => draft.getArchived('activity', activityId);
+  const activity = getActivity(id);
   if (activity === undefined) return refuse({ code: 'notFound', params: { kind: 'activity', id } });
-  const done = firstDone(activity, filed);
+  const action = originalAction(activity, getActivity);
   if (!isUndoable(activity)) return refuse({ code: 'notUndoable', params: { activity: id } });
-  if (isOfPrints(done)) return rewind(draft, activity, meta) ?? accept(id);
+  if (isPrintAction(action)) return undoPrintActivity(draft, activity, meta) ?? accept(id);
   // A job also ends when its copies are reduced or its creation is undone.
-  if (isOfAnEnd(activity)) return rewindEdit(draft, activity, meta) ?? accept(id);
-  return revertAll(draft, activity, done, meta) ?? accept(id);
+  if (changesCompletion(activity)) return undoCompletingEdit(draft, activity, meta) ?? accept(id);
+  return revertAll(draft, activity, action, meta) ?? accept(id);
 });
 
 /** `undoPrintActivity` adjusts copies by a delta, so the same edit must not be undone twice. */
-function rewindEdit(draft: Draft, activity: Activity, meta: Meta): Answer | null {
+function undoCompletingEdit(draft: Draft, activity: Activity, meta: Meta): CommandResult | null {
   const edited = activity.changes.find(({ table, after }) => table === 'jobs' && after?.copies !== undefined);
   const job = edited && draft.get('jobs', edited.id);
   if (job !== undefined && job.copies !== edited?.after?.copies)
     return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });
-  return rewind(draft, activity, meta);
+  return undoPrintActivity(draft, activity, meta);
 }
 
 /**
  * Returns the refusal, or null if every change was reverted.
  * @param action the command at the start of the undo chain
  */
-function revertAll(draft: Draft, activity: Activity, action: string, meta: Meta): Answer | null {
+function revertAll(draft: Draft, activity: Activity, action: string, meta: Meta): CommandResult | null {
   const changes =
     action === 'spool.create' ? withoutSharedFilament(draft, activity.changes) : activity.changes;
   // Since the weighing, the print may have changed spool or had its usage reduced.
-  const [spool, print] = (['spools', 'prints'] as const).map((of) =>
-    changes.find(({ table }) => table === of),
+  const [spool, print] = (['spools', 'prints'] as const).map((name) =>
+    changes.find(({ table }) => table === name),
   );
   const running = print && draft.get('prints', print.id);
-  if (spool && running && (running.spool !== spool.id || weighedMg(running) < bookedBy(print)))
+  if (spool && running && (running.spool !== spool.id || weighedMg(running) < usageDelta(print)))
     return refuse({ code: 'changedSince', params: { kind: 'print', id: running.id } });
   for (const change of changes) {
     const { table, id } = change;
-    const record = draft.get(table, id) ?? (table === 'jobs' ? draft.filed(table, id) : undefined);
+    const record = draft.get(table, id) ?? (table === 'jobs' ? draft.getArchived(table, id) : undefined);
     if (!isUnchanged(change, record))
       return refuse({ code: 'changedSince', params: { kind: ENTITIES[table].kind, id } });
   }
@@ -128,7 +128,7 @@ function phaseOf(change: ActivityChange): number {
 }
 
 /** The usage that a weighing attributed to a print. */
-const bookedBy = ({ before, after }: ActivityChange) =>
+const usageDelta = ({ before, after }: ActivityChange) =>
   Number(after?.usedMg ?? 0) - Number(before?.usedMg ?? 0);
 
 const LIFECYCLE = {
@@ -137,7 +137,7 @@ const LIFECYCLE = {
   printers: { retire: retirePrinter, restore: restorePrinter },
 } as const;
 
-function revert(draft: Draft, activity: Id, change: ActivityChange, meta: Meta): Answer {
+function revert(draft: Draft, activity: Id, change: ActivityChange, meta: Meta): CommandResult {
   const { table, id, before } = change;
   if (table === 'jobs' && before === null) return cancelJob.handle(draft, { id, used: [] }, meta);
   if (table !== 'jobs' && table !== 'prints') {
@@ -159,9 +159,9 @@ function revertFields(
   { table, id }: ActivityChange,
   before: Fields,
   meta: Meta,
-): Answer {
+): CommandResult {
   /** Runs a command's handler with the fields of `before` that its schema accepts. */
-  const byHand = <S extends z.ZodObject>({ schema, handle }: CommandDefinition<S>): Answer => {
+  const runHandler = <S extends z.ZodObject>({ schema, handle }: CommandDefinition<S>): CommandResult => {
     const body = schema.safeParse({ ...before, id }).data;
     return body === undefined
       ? refuse({ code: 'notUndoable', params: { activity } })
@@ -169,35 +169,35 @@ function revertFields(
   };
   switch (table) {
     case 'filaments':
-      return byHand(editFilament);
+      return runHandler(editFilament);
     case 'printers': {
       const { state } = before as Partial<Printer>;
       // A later start has cleared the plate.
       if (state === 'plate' && draft.get('printers', id)?.print !== null)
         return refuse({ code: 'printing', params: { kind: 'printer', id } });
       if (state !== undefined) return edit(draft, 'printers', id, { state });
-      return byHand(editPrinter);
+      return runHandler(editPrinter);
     }
     case 'spools':
-      if ('remainingMg' in before) return byHand(command(weighSpool.schema, setWeight));
+      if ('remainingMg' in before) return runHandler(command(weighSpool.schema, setWeight));
       if ('slot' in before || 'location' in before || 'printer' in before) {
         const spool = draft.get('spools', id);
         const { printer = null, slot = null, location = '' } = { ...spool, ...before };
         return moveSpool.handle(draft, { id, printer, slot, location }, meta);
       }
-      return byHand(editSpool);
+      return runHandler(editSpool);
     case 'jobs': {
       const { held, rank, orderDueAt, priority } = before as Partial<Job>;
       // Editing the due date resets the sort date, which a move may have set independently.
-      const place = draft.get('jobs', id)?.orderDueAt;
-      const answer = byHand(editJob);
-      const now = draft.get('jobs', id);
-      if (!answer.ok || now === undefined) return answer;
-      const places = held !== undefined || rank !== undefined || orderDueAt !== undefined;
-      if (now.completedAt !== null && places) return refuse({ code: 'over', params: { job: id } });
+      const sortDate = draft.get('jobs', id)?.orderDueAt;
+      const answer = runHandler(editJob);
+      const current = draft.get('jobs', id);
+      if (!answer.ok || current === undefined) return answer;
+      const affectsQueue = held !== undefined || rank !== undefined || orderDueAt !== undefined;
+      if (current.completedAt !== null && affectsQueue) return refuse({ code: 'over', params: { job: id } });
       return edit(draft, 'jobs', id, {
         ...{ held, rank, priority },
-        orderDueAt: orderDueAt === undefined ? place : orderDueAt,
+        orderDueAt: orderDueAt === undefined ? sortDate : orderDueAt,
       });
     }
     case 'prints': {
@@ -207,9 +207,9 @@ function revertFields(
         return refuse({ code: 'changedSince', params: { kind: 'print', id } });
       const { usedMg = print.usedMg } = before as Partial<Print>;
       // The print's planned amount may have shrunk since.
-      if (usedMg - print.usedMg > plannedNow(draft, print))
+      if (usedMg - print.usedMg > currentPlannedMg(draft, print))
         return refuse({ code: 'changedSince', params: { kind: 'print', id } });
-      rebook(draft, print, usedMg);
+      setUsage(draft, print, usedMg);
       return accept(id);
     }
   }

@@ -1,19 +1,19 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  type CsvFault,
+  type CsvSyntaxError,
   type CsvRow,
   detectDelimiter,
   DELIMITERS,
   MAX_ROW,
-  meant,
+  unescapeFormula,
   parseCsv,
   writeCsv,
 } from './csv.ts';
 
 const cells = (text: string) => [...parseCsv(text)].map((row) => (row.kind === 'row' ? row.cells : row));
 const lines = (text: string) => [...parseCsv(text)].map(({ line }) => line);
-const fault = (text: string): CsvRow | CsvFault | undefined => [...parseCsv(text)].at(-1);
+const fault = (text: string): CsvRow | CsvSyntaxError | undefined => [...parseCsv(text)].at(-1);
 
 describe("parseCsv", () => {
   it.each([
@@ -90,7 +90,7 @@ describe("parseCsv", () => {
     for (let padding = 1; padding <= row.length; padding++) {
       const [, ...rows] = parseCsv(`${'x'.repeat(3_000 + padding)}\n${row.repeat(200)}ä,"`);
       expect(rows.pop()).toMatchObject({ line: 402, column: 3, why: { code: 'openQuote' } });
-      expect(rows.map((one) => one.kind === 'row' && [one.cells, one.place(1)])).toEqual(
+      expect(rows.map((parsed) => parsed.kind === 'row' && [parsed.cells, parsed.place(1)])).toEqual(
         Array.from({ length: 200 }, (_, n) => [['ä"\r\n😀', 'b'], { line: 2 * n + 3, column: 5 }]),
       );
     }
@@ -142,8 +142,8 @@ it("round-trips any table with any delimiter", () => {
   fc.assert(
     fc.property(table, fc.constantFrom(...DELIMITERS), (rows, delimiter) => {
       const csv = [...writeCsv(rows, delimiter)].join('');
-      const found = delimiter === ',' || (rows[0]?.length ?? 0) > 1 ? undefined : delimiter;
-      const read = [...parseCsv(csv, found)].map((row) => (row.kind === 'row' ? row.cells.map(meant) : row));
+      const explicit = delimiter === ',' || (rows[0]?.length ?? 0) > 1 ? undefined : delimiter;
+      const read = [...parseCsv(csv, explicit)].map((row) => (row.kind === 'row' ? row.cells.map(unescapeFormula) : row));
       expect(read).toEqual(rows);
     }),
     { numRuns: 500 },
@@ -157,7 +157,7 @@ it("streams 100,000 rows and can stop early", () => {
   for (const row of parseCsv(csv)) rows += row.kind === 'row' ? 1 : 0;
   expect(rows).toBe(100_001);
   expect(performance.now() - started).toBeLessThan(5_000);
-  const few = parseCsv(csv);
-  expect(few.next().value).toMatchObject({ line: 1 });
-  few.return(undefined);
+  const stream = parseCsv(csv);
+  expect(stream.next().value).toMatchObject({ line: 1 });
+  stream.return(undefined);
 });

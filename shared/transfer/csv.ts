@@ -6,13 +6,13 @@
 // The browser builds, because the renderer imports this module too.
 import { CsvError, parse } from 'csv-parse/browser/esm/sync';
 import { stringify } from 'csv-stringify/browser/esm/sync';
-import { type Said, said } from '../contract/file-flaws.ts';
+import { type FileMessage, fileMessage } from '../contract/file-flaws.ts';
 
 export const DELIMITERS = [',', ';', '\t'] as const;
 export type Delimiter = (typeof DELIMITERS)[number];
 
 /** Both are 1-based; `column` counts characters. */
-export type CsvPlace = Readonly<{ line: number; column: number }>;
+export type CsvPosition = Readonly<{ line: number; column: number }>;
 /** `line` is the 1-based line on which the row starts. Quoted cells may span further lines. */
 export type CsvRow = Readonly<{
   kind: 'row';
@@ -23,21 +23,21 @@ export type CsvRow = Readonly<{
    * Returns the position where a cell starts.
    * @param cell 0-based index
    */
-  place: (cell: number) => CsvPlace;
+  place: (cell: number) => CsvPosition;
 }>;
 /** A syntax error. Parsing stops after it. */
-export type CsvFault = CsvPlace & Required<Said> & Readonly<{ kind: 'fault' }>;
+export type CsvSyntaxError = CsvPosition & Required<FileMessage> & Readonly<{ kind: 'fault' }>;
 
 const [LF, CR] = [10, 13];
 
 /** Converts an offset to a 1-based line and column. */
-export function placeIn(text: string, offset: number): CsvPlace {
+export function positionAt(text: string, offset: number): CsvPosition {
   let [line, start] = [1, 0];
-  for (let at = 0; at < offset; at++) {
-    const code = text.charCodeAt(at);
+  for (let index = 0; index < offset; index++) {
+    const code = text.charCodeAt(index);
     if (code !== LF && code !== CR) continue;
-    if (code === CR || text.charCodeAt(at - 1) !== CR) line += 1;
-    start = at + 1;
+    if (code === CR || text.charCodeAt(index - 1) !== CR) line += 1;
+    start = index + 1;
   }
   return { line, column: offset - start + 1 };
 }
@@ -49,65 +49,65 @@ export const MAX_ROW = 65_536;
 export function detectDelimiter(text: string): Delimiter {
   const counts = { ',': 0, ';': 0, '\t': 0 };
   let quoted = false;
-  for (let at = 0; at < Math.min(text.length, MAX_ROW); at++) {
-    const character = text[at];
+  for (let index = 0; index < Math.min(text.length, MAX_ROW); index++) {
+    const character = text[index];
     if (character === '"') quoted = !quoted;
     else if (quoted) continue;
     else if (isBreak(character)) break;
     else if (character === ',' || character === ';' || character === '\t') counts[character] += 1;
   }
-  return DELIMITERS.reduce((most, one) => (counts[one] > counts[most] ? one : most));
+  return DELIMITERS.reduce((best, candidate) => (counts[candidate] > counts[best] ? candidate : best));
 }
 
 /** Without a byte order mark, Excel misdetects UTF-8. */
 export const BYTE_ORDER_MARK = '\uFEFF';
-const without = (text: string) => (text.startsWith(BYTE_ORDER_MARK) ? text.slice(1) : text);
+const stripBom = (text: string) => (text.startsWith(BYTE_ORDER_MARK) ? text.slice(1) : text);
 
 /**
  * Yields the rows of a text, ending with the first syntax error if there is one.
  * @param text may start with a byte order mark; lines may end in CRLF, LF or CR
  * @param delimiter detected from the first line if omitted
  */
-export function* parseCsv(text: string, delimiter?: Delimiter): Generator<CsvRow | CsvFault, undefined> {
-  const all = without(text);
-  const between = delimiter ?? detectDelimiter(all);
-  const fault = (offset: number, why: Required<Said>): CsvFault => ({
+export function* parseCsv(text: string, delimiter?: Delimiter): Generator<CsvRow | CsvSyntaxError, undefined> {
+  const source = stripBom(text);
+  const separator = delimiter ?? detectDelimiter(source);
+  const fault = (offset: number, message: Required<FileMessage>): CsvSyntaxError => ({
     kind: 'fault',
-    ...placeIn(all, offset),
-    ...why,
+    ...positionAt(source, offset),
+    ...message,
   });
-  const nul = all.indexOf('\0');
+  const nul = source.indexOf('\0');
   if (nul >= 0) {
-    yield fault(nul, said('nul'));
+    yield fault(nul, fileMessage('nul'));
     return;
   }
   let [start, line, size] = [0, 1, CHUNK_LENGTH];
-  while (start < all.length) {
+  while (start < source.length) {
     const chunkStart = start;
     // End at a line break if possible: a chunk that ends inside quotes has to be parsed twice.
-    const wholeLines = size > MAX_ROW ? 0 : all.slice(start, start + size).lastIndexOf('\n') + 1;
+    const wholeLines = size > MAX_ROW ? 0 : source.slice(start, start + size).lastIndexOf('\n') + 1;
     const chunkEnd = start + (wholeLines || size);
-    const { records, error } = parseChunk(all.slice(start, chunkEnd), between);
+    const { records, error } = parseChunk(source.slice(start, chunkEnd), separator);
     for (const cells of records) {
-      const { starts, end } = locateCells(all, start, cells);
+      const { starts, end } = locateCells(source, start, cells);
       if (end - start > MAX_ROW) {
-        const offset = starts.findLast((at) => at <= start + MAX_ROW) ?? start;
-        yield fault(offset, said('longRow', { most: MAX_ROW }));
+        const offset = starts.findLast((index) => index <= start + MAX_ROW) ?? start;
+        yield fault(offset, fileMessage('longRow', { most: MAX_ROW }));
         return;
       }
       // This row may be cut off, so the next chunk starts with it.
       if (end === chunkEnd) break;
       const [rowStart, rowLine] = [start, line];
-      const position = (offset = rowStart): CsvPlace => {
-        const within = placeIn(all.slice(rowStart, offset), offset - rowStart);
+      const position = (offset = rowStart): CsvPosition => {
+        const within = positionAt(source.slice(rowStart, offset), offset - rowStart);
         return { line: rowLine + within.line - 1, column: within.column };
       };
-      yield { kind: 'row', line, cells, delimiter: between, place: (cell) => position(starts[cell]) };
+      yield { kind: 'row', line, cells, delimiter: separator, place: (cell) => position(starts[cell]) };
       line = position(end).line + 1;
-      start = end + (all.startsWith('\r\n', end) ? 2 : 1);
+      start = end + (source.startsWith('\r\n', end) ? 2 : 1);
     }
     if (error !== null && size > MAX_ROW && start === chunkStart) {
-      yield fault(...locateError(all, start, error, between));
+      yield fault(...locateError(source, start, error, separator));
       return;
     }
     // If the chunk held no complete row, retry with one that fits the longest row.
@@ -162,25 +162,25 @@ function locateError(
   start: number,
   error: CsvError,
   delimiter: Delimiter,
-): [number, Required<Said>] {
+): [number, Required<FileMessage>] {
   const consumed = String(error['raw']);
   const end = start + consumed.length;
-  if (error.code === 'INVALID_OPENING_QUOTE') return [end - 1, said('strayQuote')];
-  if (error.code === 'CSV_INVALID_CLOSING_QUOTE') return [end, said('behindQuote')];
+  if (error.code === 'INVALID_OPENING_QUOTE') return [end - 1, fileMessage('strayQuote')];
+  if (error.code === 'CSV_INVALID_CLOSING_QUOTE') return [end, fileMessage('behindQuote')];
   // A quote is still open. Close it to find where its cell starts.
   const [cells = []] = parseChunk(`${consumed}"`, delimiter).records;
   const offset = locateCells(text, start, cells).starts.at(-1) ?? start;
-  return [offset, text.includes('"', end) ? said('longRow', { most: MAX_ROW }) : said('openQuote')];
+  return [offset, text.includes('"', end) ? fileMessage('longRow', { most: MAX_ROW }) : fileMessage('openQuote')];
 }
 
 /** Matches cells that a spreadsheet would evaluate, and cells that look already escaped. */
 const FORMULA = /^'*[=+\-@\t\r]/;
-const PROTECTED = /^'+[=+\-@\t\r]/;
+const ESCAPED = /^'+[=+\-@\t\r]/;
 const NUMBER = /^-?\d+(?:\.\d+)?$/;
 const QUOTED = /[,;\t"\r\n]|^\s|\s$/;
 
 /** Removes the apostrophe added by `escapeFormula`. */
-export const meant = (cell: string) => (PROTECTED.test(cell) ? cell.slice(1) : cell);
+export const unescapeFormula = (cell: string) => (ESCAPED.test(cell) ? cell.slice(1) : cell);
 
 /** The library's `escape_formulas` is not used: it also escapes negative numbers, and cannot be reversed on import. */
 const escapeFormula = (text: string) => (FORMULA.test(text) && !NUMBER.test(text) ? `'${text}` : text);

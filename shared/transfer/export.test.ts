@@ -5,10 +5,10 @@ import { Tables } from '../domain/tables.ts';
 import { exportShop } from './export.ts';
 import { shopOf, shops } from './testing/shops.ts';
 
-const whole = (shop: Tables) => JSON.parse([...exportShop(shop)].join('')) as Record<string, unknown>;
+const parseExport = (shop: Tables) => JSON.parse([...exportShop(shop)].join('')) as Record<string, unknown>;
 
 it("exports an empty shop", () => {
-  expect(whole(new Tables())).toEqual({
+  expect(parseExport(new Tables())).toEqual({
     ...{ format: 'printraft-export', version: 1 },
     ...{ filaments: [], spools: [], printers: [], jobs: [], prints: [], activity: [] },
   });
@@ -17,7 +17,7 @@ it("exports an empty shop", () => {
 it("includes every record in full", () => {
   fc.assert(
     fc.property(shops, (shop) => {
-      const { filaments, spools, printers, jobs, prints, activity } = whole(shop);
+      const { filaments, spools, printers, jobs, prints, activity } = parseExport(shop);
       expect(filaments).toEqual([...shop.filaments.values()]);
       expect(spools).toEqual([...shop.spools.values()]);
       expect(printers).toEqual([...shop.printers.values()]);
@@ -46,13 +46,13 @@ it("includes the latest version of each archived record once, in bounded chunks"
     ]),
     { type: 'job.edit', id: 'J0', note: 'found again' },
   ]);
-  const { jobs, prints, activity } = whole(shop) as Record<string, { id: string; note?: string }[]>;
+  const { jobs, prints, activity } = parseExport(shop) as Record<string, { id: string; note?: string }[]>;
   expect(new Set(jobs?.map(({ id }) => id)).size).toBe(205);
   expect(jobs).toHaveLength(205);
   expect(prints).toHaveLength(205);
   expect(activity).toHaveLength(3 + 3 * 205);
   expect(jobs?.find(({ id }) => id === 'J0')?.note).toBe('found again');
-  const pieces = [...exportShop(shop)];
-  expect(pieces.length).toBeGreaterThan(3);
-  expect(Math.max(...pieces.map(({ length }) => length))).toBeLessThan(40_000);
+  const chunks = [...exportShop(shop)];
+  expect(chunks.length).toBeGreaterThan(3);
+  expect(Math.max(...chunks.map(({ length }) => length))).toBeLessThan(40_000);
 });

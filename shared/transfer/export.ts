@@ -3,10 +3,10 @@ import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/everything.ts';
 import { ENTITY_TABLES, type EntityTable } from '../domain/entities.ts';
 import type { State } from '../domain/model.ts';
 import type { Id } from '../domain/text.ts';
-import { filed } from './filed.ts';
+import { archivedRecords } from './filed.ts';
 
 /** Approximate chunk length in characters. */
-const PIECE = 32_768;
+const CHUNK_LENGTH = 32_768;
 
 /**
  * Streams `{format, version, filaments, spools, printers, jobs, prints, activity}` in chunks, one record per
@@ -14,29 +14,29 @@ const PIECE = 32_768;
  * @param state must not change until the last chunk has been read; pass a read snapshot of a live state
  */
 export function* exportShop(state: State): Generator<string, undefined> {
-  let piece = `{"format":${JSON.stringify(EXPORT_FORMAT)},"version":${EXPORT_VERSION}`;
-  for (const [name, records] of parts(state)) {
-    piece += `,\n${JSON.stringify(name)}:[`;
-    let between = '\n';
+  let chunk = `{"format":${JSON.stringify(EXPORT_FORMAT)},"version":${EXPORT_VERSION}`;
+  for (const [name, records] of sections(state)) {
+    chunk += `,\n${JSON.stringify(name)}:[`;
+    let separator = '\n';
     for (const record of records) {
-      piece += `${between}${JSON.stringify(record)}`;
-      between = ',\n';
-      if (piece.length < PIECE) continue;
-      yield piece;
-      piece = '';
+      chunk += `${separator}${JSON.stringify(record)}`;
+      separator = ',\n';
+      if (chunk.length < CHUNK_LENGTH) continue;
+      yield chunk;
+      chunk = '';
     }
-    piece += ']';
+    chunk += ']';
   }
-  yield `${piece}}\n`;
+  yield `${chunk}}\n`;
 }
 
 /** Counters and demands are omitted because they can be derived. */
-function* parts(state: State): Generator<readonly [name: string, records: Iterable<object>]> {
+function* sections(state: State): Generator<readonly [name: string, records: Iterable<object>]> {
   for (const table of ENTITY_TABLES) yield [table, recordsOf(state, table)];
-  yield ['activity', filed(state.archive.activity)];
+  yield ['activity', archivedRecords(state.archive.activity)];
 }
 
 function* recordsOf(state: State, table: EntityTable): Generator<object> {
-  if (table === 'jobs' || table === 'prints') yield* filed<Readonly<{ id: Id }>>(state.archive[table]);
+  if (table === 'jobs' || table === 'prints') yield* archivedRecords<Readonly<{ id: Id }>>(state.archive[table]);
   yield* state[table].values();
 }

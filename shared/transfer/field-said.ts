@@ -1,15 +1,15 @@
 /** Translatable errors for third-party records. Their zod schemas use an issue kind as the error message. */
 import type { z } from 'zod';
-import { type Said, said } from '../contract/file-flaws.ts';
+import { type FileMessage, fileMessage } from '../contract/file-flaws.ts';
 
-const NAMES = ['id', 'text', 'number', 'grams', 'time', 'flag', 'record', 'status', 'oneStatus'] as const;
-type Name = (typeof NAMES)[number];
+const KINDS = ['id', 'text', 'number', 'grams', 'time', 'flag', 'record', 'status', 'oneStatus'] as const;
+type Kind = (typeof KINDS)[number];
 
 /** Type-checks an issue kind for use as a zod error message. */
-export const mustBe = (name: Name): Name => name;
+export const mustBe = (name: Kind): Kind => name;
 
 /** Converts an issue from a schema that uses `mustBe`. */
-export function fieldSaid({ message }: z.core.$ZodIssue): Said {
-  const kind = NAMES.find((name) => name === message);
-  return kind === undefined ? { message } : said('shape', { shape: { kind } });
+export function fieldIssueMessage({ message }: z.core.$ZodIssue): FileMessage {
+  const kind = KINDS.find((name) => name === message);
+  return kind === undefined ? { message } : fileMessage('shape', { shape: { kind } });
 }

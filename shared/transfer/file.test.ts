@@ -4,11 +4,11 @@ import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
 import { FILE_KINDS, type FileKind, type FileNote } from '../contract/files.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
-import { MAX_BATCH, MAX_MADE } from '../domain/commands.ts';
-import { batchBytes, batchBytesSteps, fileSteps, kindSteps, MAX_JSON_BYTES, MAX_ROWS } from './file.ts';
+import { MAX_BATCH, MAX_BATCH_SPOOLS } from '../domain/commands.ts';
+import { batchBytes, batchBytesSteps, planFileSteps, detectKindSteps, MAX_JSON_BYTES, MAX_ROWS } from './file.ts';
 import { drain } from '../domain/steps.ts';
 import { shop } from './testing/small-shop.ts';
-import { MAX_WRONG } from './wrong.ts';
+import { MAX_ERRORS } from './wrong.ts';
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
 const latin = (text: string) => Uint8Array.from(text, (character) => character.charCodeAt(0));
@@ -16,9 +16,9 @@ const utf16 = (text: string) =>
   Uint8Array.of(
     0xff,
     0xfe,
-    ...Array.from(text, (one) => [one.charCodeAt(0) & 255, one.charCodeAt(0) >> 8]).flat(),
+    ...Array.from(text, (character) => [character.charCodeAt(0) & 255, character.charCodeAt(0) >> 8]).flat(),
   );
-const plan = (kind: FileKind, bytes: Uint8Array) => drain(fileSteps(kind, bytes, shop()));
+const plan = (kind: FileKind, bytes: Uint8Array) => drain(planFileSteps(kind, bytes, shop()));
 
 describe("accepts", () => {
   const note = (text: string) => `Material,Colour,Note\nPLA,Green,${text}\n`;
@@ -205,34 +205,34 @@ describe("rejects, with a position and reason,", () => {
       at(2, 1, 'ID'),
       /reserved word/,
     ],
-  ])('%s', (_name, kind, bytes, place, words) => {
+  ])('%s', (_name, kind, bytes, position, pattern) => {
     const { errors, commands } = plan(kind, bytes);
     expect(commands).toEqual([]);
-    expect(errors[0]).toMatchObject(place);
-    expect(errors[0]?.message).toMatch(words);
+    expect(errors[0]).toMatchObject(position);
+    expect(errors[0]?.message).toMatch(pattern);
   });
 });
 
 describe("import size limits", () => {
-  const only = (errors: readonly FileNote[]) => (errors.length === 1 ? errors[0]?.message : errors);
+  const onlyMessage = (errors: readonly FileNote[]) => (errors.length === 1 ? errors[0]?.message : errors);
 
   it("suggests a split size if there are too many changes", () => {
     const rows = Array.from({ length: MAX_BATCH + 1 }, (_, n) => `P${n},a,b,yes`).join('\n');
-    expect(only(plan('printers', utf8(`ID,Maker,Model\n${rows.replaceAll(',yes', '')}\n`)).errors)).toMatch(
+    expect(onlyMessage(plan('printers', utf8(`ID,Maker,Model\n${rows.replaceAll(',yes', '')}\n`)).errors)).toMatch(
       /\(1000 changes\)\. Split it into parts of 1000 rows, each with the header row/,
     );
     // Each row needs two commands: create, and start maintenance.
     const twice = rows.split('\n').slice(0, 600).join('\n');
-    expect(only(plan('printers', utf8(`ID,Maker,Model,Maintenance\n${twice}\n`)).errors)).toMatch(
+    expect(onlyMessage(plan('printers', utf8(`ID,Maker,Model,Maintenance\n${twice}\n`)).errors)).toMatch(
       /parts of 500 rows/,
     );
   });
 
   it("suggests a split size if there are too many bytes", () => {
     const rows = Array.from({ length: 900 }, (_, n) => `PLA,C${n},${'ü'.repeat(500)}`).join('\n');
-    const said = only(plan('filament', utf8(`Material,Colour,Note\n${rows}\n`)).errors);
-    expect(said).toMatch(/exceeds the limit for one import \(600 KB of changes\)\. Split it/);
-    const [, parts = ''] = /parts of (\d+) rows/.exec(JSON.stringify(said)) ?? [];
+    const attempt = onlyMessage(plan('filament', utf8(`Material,Colour,Note\n${rows}\n`)).errors);
+    expect(attempt).toMatch(/exceeds the limit for one import \(600 KB of changes\)\. Split it/);
+    const [, parts = ''] = /parts of (\d+) rows/.exec(JSON.stringify(attempt)) ?? [];
     const fitting = rows.split('\n').slice(0, Number(parts)).join('\n');
     const { errors, commands } = plan('filament', utf8(`Material,Colour,Note\n${fitting}\n`));
     expect(errors).toEqual([]);
@@ -250,7 +250,7 @@ describe("import size limits", () => {
 
   it("suggests removing unchanged rows if there are too many rows", () => {
     const rows = 'PLA,Red,1\n'.repeat(MAX_ROWS + 1);
-    expect(only(plan('spools', utf8(`Material,Colour,Total\n${rows}`)).errors)).toMatch(
+    expect(onlyMessage(plan('spools', utf8(`Material,Colour,Total\n${rows}`)).errors)).toMatch(
       /Remove unchanged rows/,
     );
   });
@@ -262,12 +262,12 @@ describe("import size limits", () => {
       material: 'PLA',
       diameter: 1.75,
     }));
-    expect(only(plan('spoolman', utf8(JSON.stringify({ filaments }))).errors)).toMatch(
+    expect(onlyMessage(plan('spoolman', utf8(JSON.stringify({ filaments }))).errors)).toMatch(
       /parts of 1000 records/,
     );
     const long = utf8(`{"spools":"${'x'.repeat(MAX_JSON_BYTES)}"}`);
-    expect(only(plan('spoolman', long).errors)).toMatch(/larger than 6 MB/);
-    expect(drain(kindSteps(long))).toMatchObject({
+    expect(onlyMessage(plan('spoolman', long).errors)).toMatch(/larger than 6 MB/);
+    expect(drain(detectKindSteps(long))).toMatchObject({
       kind: null,
       message: expect.stringMatching(/larger than 6 MB/) as string,
     });
@@ -285,22 +285,22 @@ describe("import size limits", () => {
 });
 
 describe("a malicious file", () => {
-  const said = (kind: FileKind, text: string) => {
-    const began = process.cpuUsage();
+  const attempt = (kind: FileKind, text: string) => {
+    const start = process.cpuUsage();
     const { errors, commands } = plan(kind, utf8(text));
-    const { user } = process.cpuUsage(began);
+    const { user } = process.cpuUsage(start);
     expect(commands).toEqual([]);
     return { errors, seconds: user / 1e6 };
   };
 
   it("is abandoned after too many errors", () => {
-    const rows = said('printers', `ID\n${'a\n'.repeat(400_000)}`);
-    expect(rows.errors.length).toBeLessThan(MAX_WRONG + 10);
+    const rows = attempt('printers', `ID\n${'a\n'.repeat(400_000)}`);
+    expect(rows.errors.length).toBeLessThan(MAX_ERRORS + 10);
     expect(rows.errors.map(({ message }) => message)).toContainEqual(
       expect.stringMatching(/the rest of the file was not checked/),
     );
-    const records = said('spoolman', `[${'{},'.repeat(400_000)}{}]`);
-    expect(records.errors.length).toBeLessThan(MAX_WRONG + 10);
+    const records = attempt('spoolman', `[${'{},'.repeat(400_000)}{}]`);
+    expect(records.errors.length).toBeLessThan(MAX_ERRORS + 10);
   });
 
   it.each([
@@ -324,10 +324,10 @@ describe("a malicious file", () => {
       `ID,${Array.from({ length: 5_000 }, (_, n) => `c${n}`).join()}\n1,2\n`,
       /5001 columns; the limit is 200/,
     ],
-  ] as const)("is rejected quickly, with a position, if it has %s", (_what, kind, text, words) => {
-    const { errors, seconds } = said(kind, text);
-    expect(errors.map(({ message }) => message)).toEqual([expect.stringMatching(words)]);
-    expect(errors[0]).toMatchObject({ line: kind === 'printers' && /columns/.test(words.source) ? 1 : 2 });
+  ] as const)("is rejected quickly, with a position, if it has %s", (_what, kind, text, pattern) => {
+    const { errors, seconds } = attempt(kind, text);
+    expect(errors.map(({ message }) => message)).toEqual([expect.stringMatching(pattern)]);
+    expect(errors[0]).toMatchObject({ line: kind === 'printers' && /columns/.test(pattern.source) ? 1 : 2 });
     // A quadratic implementation takes many seconds on each of these.
     expect(seconds).toBeLessThan(3);
   });
@@ -338,32 +338,32 @@ describe("a malicious file", () => {
     ['a key with thousands of segments', JSON.stringify({ ['filament.'.repeat(20_000)]: 1 })],
     ['a dotted key that points into a string', JSON.stringify({ filament: 'x'.repeat(1_000_000), 'filament.id': 1 })],
   ])("is rejected quickly if a Spoolman record has %s", (_what, record) => {
-    const { errors, seconds } = said('spoolman', `[${record}]`);
+    const { errors, seconds } = attempt('spoolman', `[${record}]`);
     expect(errors[0]?.path).toMatch(/^\[0\]/);
     expect(seconds).toBeLessThan(3);
   });
 
   it("has long keys truncated in error paths", () => {
-    const { errors } = said('original', JSON.stringify({ jobs: { ['k'.repeat(1_000_000)]: {} } }));
+    const { errors } = attempt('original', JSON.stringify({ jobs: { ['k'.repeat(1_000_000)]: {} } }));
     expect(errors[0]?.path).toMatch(/^jobs.{60,100}$/);
   });
 
   it("is not parsed if it is JSON with too many values", () => {
     const bytes = utf8(`[${'{},'.repeat(200_000)}{}]`);
     expect(plan('spoolman', bytes).errors).toMatchObject([{ why: { code: 'tooManyValues' } }]);
-    expect(drain(kindSteps(bytes))).toMatchObject({ kind: null, why: { code: 'tooManyValues' } });
+    expect(drain(detectKindSteps(bytes))).toMatchObject({ kind: null, why: { code: 'tooManyValues' } });
   });
 
   it("cannot block the event loop with blank lines", () => {
     const lines = 50_000;
-    const steps = fileSteps('printers', utf8(`ID,Maker,Model\n${'\n'.repeat(lines)}`), shop());
-    let turns = 0;
-    while (steps.next().done !== true) turns += 1;
-    expect(turns).toBeGreaterThanOrEqual(lines);
+    const steps = planFileSteps('printers', utf8(`ID,Maker,Model\n${'\n'.repeat(lines)}`), shop());
+    let yields = 0;
+    while (steps.next().done !== true) yields += 1;
+    expect(yields).toBeGreaterThanOrEqual(lines);
   });
 
   it("cannot exceed the spool limit of a batch", () => {
-    const { errors } = plan('spools', utf8(`Filament,Total\n${'F1,1000\n'.repeat(MAX_MADE + 1)}`));
+    const { errors } = plan('spools', utf8(`Filament,Total\n${'F1,1000\n'.repeat(MAX_BATCH_SPOOLS + 1)}`));
     expect(errors[0]?.message).toMatch(/\(2000 spools\)\. Split it into parts of 2000 rows/);
   });
 });
@@ -400,8 +400,8 @@ it("arbitrary bytes produce commands or error messages, never both", () => {
       const { errors, commands } = plan(kind, file);
       if (errors.length > 0) expect(commands).toEqual([]);
       for (const { message } of errors) expect(message).not.toBe('');
-      const known = drain(kindSteps(file));
-      expect(known.kind === null ? known.message : known.kind).not.toBe('');
+      const detected = drain(detectKindSteps(file));
+      expect(detected.kind === null ? detected.message : detected.kind).not.toBe('');
     }),
     { numRuns: fuzzRuns(500) },
   );

@@ -3,7 +3,7 @@
  * atomic. Files that would not fit are rejected early. Unchanged rows do not count as changes.
  */
 import { isExport, withoutHistory } from '../contract/everything.ts';
-import { type FileFlaws, type Said, said } from '../contract/file-flaws.ts';
+import { type FileIssueParams, type FileMessage, fileMessage } from '../contract/file-flaws.ts';
 import {
   type FileKind,
   type FileNote,
@@ -14,15 +14,15 @@ import {
 } from '../contract/files.ts';
 import { hasTooManyValues } from '../contract/json-bounds.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
-import { madeBy, MAX_BATCH, MAX_MADE, type SingleCommand } from '../domain/commands.ts';
-import { lean } from '../domain/lean.ts';
+import { countCreatedSpools, MAX_BATCH, MAX_BATCH_SPOOLS, type SingleCommand } from '../domain/commands.ts';
+import { omitDefaults } from '../domain/lean.ts';
 import type { State } from '../domain/model.ts';
 import { parseCsv } from './csv.ts';
 import { decodeSteps } from './decode.ts';
 import { planSteps } from './plan.ts';
-import { notText, type Recognised, recognise } from './recognise.ts';
+import { checkIsText, type DetectedFormat, detectFormat } from './recognise.ts';
 import { restoreSteps } from './restore.ts';
-import { seedSteps } from './seed.ts';
+import { legacySteps } from './seed.ts';
 import { SHEETS } from './sheets/index.ts';
 import { spoolmanSteps } from './spoolman.ts';
 
@@ -30,7 +30,7 @@ import { spoolmanSteps } from './spoolman.ts';
 export const MAX_ROWS = 20_000;
 /** `JSON.parse` cannot yield, so its input is limited. */
 export const MAX_JSON_BYTES = 6 * 1024 * 1024;
-const MOST = { commands: MAX_BATCH, rows: MAX_ROWS } as const;
+const LIMITS = { commands: MAX_BATCH, rows: MAX_ROWS } as const;
 
 export type FilePlan = Readonly<{
   /** `generated`: the id is assigned automatically and may differ from the dry run's. */
@@ -48,7 +48,7 @@ export type FilePlan = Readonly<{
   Remainder;
 
 /** A plan that contains only errors. */
-export const noPlan = (errors: readonly FileNote[]): FilePlan => ({
+export const failedFilePlan = (errors: readonly FileNote[]): FilePlan => ({
   ...{ creates: [], changes: [], same: [], warnings: [], ignored: [], commands: [] },
   errors,
 });
@@ -57,95 +57,95 @@ export const noPlan = (errors: readonly FileNote[]): FilePlan => ({
  * Plans an import incrementally, yielding so that other work can run.
  * @param state must not change until the generator finishes
  */
-export function* fileSteps(kind: FileKind, bytes: Uint8Array, state: State): Generator<undefined, FilePlan> {
-  const shrinks = kind === 'everything' && isExport(bytes);
-  if (!isSheet(kind) && !shrinks && bytes.length > MAX_JSON_BYTES) return noPlan([TOO_LONG]);
+export function* planFileSteps(kind: FileKind, bytes: Uint8Array, state: State): Generator<undefined, FilePlan> {
+  const stripsHistory = kind === 'everything' && isExport(bytes);
+  if (!isSheet(kind) && !stripsHistory && bytes.length > MAX_JSON_BYTES) return failedFilePlan([TOO_LONG]);
   const decoded = yield* decodeSteps(bytes);
   if (!decoded.ok) {
     const { line, column, message, why } = decoded;
-    return noPlan([{ line, column: String(column), character: column, message, why }]);
+    return failedFilePlan([{ line, column: String(column), character: column, message, why }]);
   }
   yield;
   const { overflow, ...planned } = isSheet(kind)
-    ? yield* planSteps(SHEETS[kind], parseCsv(decoded.text), state, { most: MOST })
-    : yield* jsonSteps(kind, shrinks ? yield* withoutHistory(decoded.text) : decoded.text, state);
+    ? yield* planSteps(SHEETS[kind], parseCsv(decoded.text), state, { most: LIMITS })
+    : yield* jsonSteps(kind, stripsHistory ? yield* withoutHistory(decoded.text) : decoded.text, state);
   const what = isSheet(kind) ? 'rows' : 'records';
-  if (overflow !== null) return noPlan([tooMany(what, overflow, { most: MAX_BATCH, of: 'changes' })]);
-  const plan: FilePlan = { ...noPlan([]), ...planned };
-  if (madeBy(plan.commands) > MAX_MADE)
-    return noPlan([tooMany(what, MAX_MADE, { most: MAX_MADE, of: 'spools' })]);
+  if (overflow !== null) return failedFilePlan([tooLargeMessage(what, overflow, { most: MAX_BATCH, of: 'changes' })]);
+  const plan: FilePlan = { ...failedFilePlan([]), ...planned };
+  if (countCreatedSpools(plan.commands) > MAX_BATCH_SPOOLS)
+    return failedFilePlan([tooLargeMessage(what, MAX_BATCH_SPOOLS, { most: MAX_BATCH_SPOOLS, of: 'spools' })]);
   const size = yield* batchBytesSteps(plan.commands);
   if (size <= MAX_CHANGE_BYTES) return plan;
   const rows = plan.creates.length + plan.same.length + plan.changes.length;
   const fitting = Math.floor((rows * MAX_CHANGE_BYTES) / size);
-  return noPlan([tooMany(what, fitting, { most: MAX_CHANGE_BYTES / 1024, of: 'kilobytes' })]);
+  return failedFilePlan([tooLargeMessage(what, fitting, { most: MAX_CHANGE_BYTES / 1024, of: 'kilobytes' })]);
 }
 
-const SOURCES = { everything: restoreSteps, spoolman: spoolmanSteps, original: seedSteps } as const;
+const SOURCES = { everything: restoreSteps, spoolman: spoolmanSteps, original: legacySteps } as const;
 
 function* jsonSteps(kind: Exclude<FileKind, SheetName>, text: string, state: State) {
-  if (text.length > MAX_JSON_BYTES) return { ...noPlan([TOO_LONG]), overflow: null };
-  if (hasTooManyValues(text)) return { ...noPlan([said('tooManyValues')]), overflow: null };
+  if (text.length > MAX_JSON_BYTES) return { ...failedFilePlan([TOO_LONG]), overflow: null };
+  if (hasTooManyValues(text)) return { ...failedFilePlan([fileMessage('tooManyValues')]), overflow: null };
   yield;
   let json: unknown;
   try {
     json = JSON.parse(text);
   } catch {
-    return { ...noPlan([{ path: '', ...said('notJson') }]), overflow: null };
+    return { ...failedFilePlan([{ path: '', ...fileMessage('notJson') }]), overflow: null };
   }
   yield;
-  return yield* SOURCES[kind](json, state, { most: MOST });
+  return yield* SOURCES[kind](json, state, { most: LIMITS });
 }
 
 /** Detects a file's format, or explains why it cannot be imported. */
-export function* kindSteps(bytes: Uint8Array): Generator<undefined, Recognised> {
+export function* detectKindSteps(bytes: Uint8Array): Generator<undefined, DetectedFormat> {
   if (isExport(bytes)) return { kind: 'everything', sure: true };
-  const why = notText(bytes);
+  const why = checkIsText(bytes);
   if (why !== null) return { kind: null, ...why };
   const decoded = yield* decodeSteps(bytes);
   if (!decoded.ok) {
     const { line, column: character, why: flaw } = decoded;
-    return { kind: null, ...said('at', { line, character, flaw }) };
+    return { kind: null, ...fileMessage('at', { line, character, flaw }) };
   }
   yield;
   const isJson = /^\s*[[{]/.test(decoded.text);
   if (isJson && bytes.length > MAX_JSON_BYTES) return { kind: null, ...TOO_LONG };
-  if (isJson && hasTooManyValues(decoded.text)) return { kind: null, ...said('tooManyValues') };
+  if (isJson && hasTooManyValues(decoded.text)) return { kind: null, ...fileMessage('tooManyValues') };
   yield;
-  return recognise(decoded.text);
+  return detectFormat(decoded.text);
 }
 
-const TOO_LONG = said('tooLong', { megabytes: MAX_JSON_BYTES / 1024 / 1024 });
+const TOO_LONG = fileMessage('tooLong', { megabytes: MAX_JSON_BYTES / 1024 / 1024 });
 
 /**
  * Suggests splitting the file into a round number of rows that fits.
  * @param limit the limit that was exceeded
  */
-function tooMany(
+function tooLargeMessage(
   what: 'rows' | 'records',
   fitting: number,
-  most: Pick<FileFlaws['tooMuch'], 'most' | 'of'>,
-): Said {
-  if (fitting >= MAX_ROWS) return said('tooManyRows', { most: MAX_ROWS });
+  limit: Pick<FileIssueParams['tooMuch'], 'most' | 'of'>,
+): FileMessage {
+  if (fitting >= MAX_ROWS) return fileMessage('tooManyRows', { most: MAX_ROWS });
   const step = fitting > 100 ? 50 : fitting > 10 ? 5 : 1;
   const parts = Math.max(1, Math.floor(fitting / step) * step);
-  return said('tooMuch', { what, parts, ...most });
+  return fileMessage('tooMuch', { what, parts, ...limit });
 }
 
 const encoder = new TextEncoder();
-const AT_ONCE = 50;
+const COMMANDS_PER_STEP = 50;
 
 /** The serialised size of the commands as one batch. */
 export const batchBytes = (commands: readonly SingleCommand[]): number =>
-  encoder.encode(JSON.stringify(lean({ type: 'batch', commands }))).length;
+  encoder.encode(JSON.stringify(omitDefaults({ type: 'batch', commands }))).length;
 
 /** An incremental `batchBytes`. */
 export function* batchBytesSteps(commands: readonly SingleCommand[]): Generator<undefined, number> {
-  const around = batchBytes([]);
-  let bytes = batchBytes(commands.slice(0, AT_ONCE));
-  for (let from = AT_ONCE; from < commands.length; from += AT_ONCE) {
+  const envelopeBytes = batchBytes([]);
+  let bytes = batchBytes(commands.slice(0, COMMANDS_PER_STEP));
+  for (let from = COMMANDS_PER_STEP; from < commands.length; from += COMMANDS_PER_STEP) {
     yield;
-    bytes += ','.length + batchBytes(commands.slice(from, from + AT_ONCE)) - around;
+    bytes += ','.length + batchBytes(commands.slice(from, from + COMMANDS_PER_STEP)) - envelopeBytes;
   }
   return bytes;
 }

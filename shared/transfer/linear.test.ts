@@ -59,7 +59,7 @@ const files = Object.entries(FILES);
 const MAX_STEP_MS = 250;
 
 /** Counts Map lookups, which any per-row scan of a table or index would multiply. */
-function lookUps(plan: () => void): number {
+function countLookups(plan: () => void): number {
   const [get, has] = [vi.spyOn(Map.prototype, 'get'), vi.spyOn(Map.prototype, 'has')];
   plan();
   const count = get.mock.calls.length + has.mock.calls.length;
@@ -69,18 +69,18 @@ function lookUps(plan: () => void): number {
 }
 
 it.each(files)("%s: lookups grow linearly with the row count", (_name, steps) => {
-  const of = (count: number) => lookUps(() => expect(drain(steps(count)).errors).toEqual([]));
-  const few = of(100);
-  expect(of(800) / few).toBeLessThan(8.5);
+  const lookupsFor = (count: number) => countLookups(() => expect(drain(steps(count)).errors).toEqual([]));
+  const baseline = lookupsFor(100);
+  expect(lookupsFor(800) / baseline).toBeLessThan(8.5);
 });
 
 /** The duration of each step in ms. */
 function timesOf(steps: Generator): readonly number[] {
   const times: number[] = [];
   for (;;) {
-    const began = performance.now();
+    const start = performance.now();
     const { done } = steps.next();
-    times.push(performance.now() - began);
+    times.push(performance.now() - start);
     if (done === true) return times;
   }
 }
@@ -88,7 +88,7 @@ function timesOf(steps: Generator): readonly number[] {
 /** Uses each step's best of three runs, to filter out noise from other processes. */
 function longestStep(steps: () => Generator): number {
   const [first = [], ...others] = numbers(3).map(() => timesOf(steps()));
-  return Math.max(...first.map((time, at) => Math.min(time, ...others.map((times) => times[at] ?? 0))));
+  return Math.max(...first.map((time, index) => Math.min(time, ...others.map((times) => times[index] ?? 0))));
 }
 
 it.each(files)(

@@ -4,7 +4,7 @@ const pattern =
   /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?\s?(?:(Z)|([+-])(\d\d):?(\d\d))?)?$/i;
 
 /** Formats epoch milliseconds as `2026-01-31T09:05:00Z`, including milliseconds only if non-zero. */
-export function momentText(at: number): string {
+export function formatTimestamp(at: number): string {
   return new Date(at).toISOString().replace('.000Z', 'Z');
 }
 
@@ -12,7 +12,7 @@ export function momentText(at: number): string {
  * Parses a date or date-time to epoch milliseconds, assuming UTC if it has no offset and truncating finer
  * precision. Returns null if it is malformed or not a real date.
  */
-export function readMoment(text: string): number | null {
+export function parseTimestamp(text: string): number | null {
   const parts = pattern.exec(text.trim());
   if (parts === null) return null;
   const number = (group: number) => Number(parts[group] ?? 0);
@@ -22,9 +22,9 @@ export function readMoment(text: string): number | null {
   const ms = Number((parts[7] ?? '').padEnd(3, '0').slice(0, 3));
   const date = new Date(Date.UTC(2000, month - 1, day, hour, minute, second, ms));
   date.setUTCFullYear(year, month - 1, day);
-  const real =
+  const isValid =
     date.getUTCMonth() === month - 1 && date.getUTCDate() === day && hour < 24 && minute < 60 && second < 60;
-  if (!real || number(10) > 23 || number(11) > 59) return null;
+  if (!isValid || number(10) > 23 || number(11) > 59) return null;
   const offset = (number(10) * 60 + number(11)) * 60_000;
   return date.getTime() - (parts[9] === '-' ? -offset : offset);
 }

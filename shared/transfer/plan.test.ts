@@ -36,13 +36,13 @@ describe("CSV import", () => {
   });
 
   it("plans incrementally without modifying the shop", () => {
-    const here = shop();
-    const before = csvOf('filament', here) + String(here.archive.activity.length);
+    const state = shop();
+    const before = csvOf('filament', state) + String(state.archive.activity.length);
     const rows = Array.from({ length: 1_000 }, (_, i) => `PLA,C${i}\n`).join('');
-    const steps = planSteps(SHEETS.filament, parseCsv(`Material,Colour\n${rows}`), here);
+    const steps = planSteps(SHEETS.filament, parseCsv(`Material,Colour\n${rows}`), state);
     expect(steps.next().done).toBe(false);
     expect(drain(steps).commands).toHaveLength(1_000);
-    expect(csvOf('filament', here) + String(here.archive.activity.length)).toBe(before);
+    expect(csvOf('filament', state) + String(state.archive.activity.length)).toBe(before);
   });
 });
 

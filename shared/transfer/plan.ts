@@ -7,9 +7,9 @@
  * never evaluated: `=cmd|' /C calc'!A0` is an ordinary note.
  */
 import type { State } from '../domain/model.ts';
-import type { CsvFault, CsvRow } from './csv.ts';
-import { type ImportPlan, Planning } from './planning.ts';
-import { Rehearsal } from './rehearsal.ts';
+import type { CsvSyntaxError, CsvRow } from './csv.ts';
+import { type ImportPlan, ImportPlanner } from './planning.ts';
+import { DryRun } from './rehearsal.ts';
 import { readRows } from './rows.ts';
 import type { Sheet } from './sheets/sheet.ts';
 
@@ -17,7 +17,7 @@ export type { CreatedRow, ImportPlan, PlannedRow } from './planning.ts';
 
 /** `most` limits the commands and rows of a file. Beyond it, the plan reports only the overflow. */
 export type PlanOptions = Readonly<{ most?: Readonly<{ commands: number; rows: number }> }>;
-const ANY = { commands: Infinity, rows: Infinity } as const;
+const UNLIMITED = { commands: Infinity, rows: Infinity } as const;
 
 /**
  * Plans the import incrementally, yielding so that other work can run.
@@ -25,25 +25,25 @@ const ANY = { commands: Infinity, rows: Infinity } as const;
  */
 export function* planSteps(
   sheet: Sheet,
-  rows: Iterable<CsvRow | CsvFault>,
+  rows: Iterable<CsvRow | CsvSyntaxError>,
   shop: State,
-  { most = ANY }: PlanOptions = {},
+  { most = UNLIMITED }: PlanOptions = {},
 ): Generator<undefined, ImportPlan> {
   const read = yield* readRows(sheet, rows, shop, most);
-  if (read.overflow !== null) return tooMuch(read.overflow);
-  const planning = new Planning(sheet, new Rehearsal(shop), read.errors);
+  if (read.overflow !== null) return overflowPlan(read.overflow);
+  const planner = new ImportPlanner(sheet, new DryRun(shop), read.errors);
   let planned = 0;
   for (const row of read.rows) {
-    planning.plan(row);
-    if (planning.size > most.commands) return tooMuch(planned);
+    planner.plan(row);
+    if (planner.size > most.commands) return overflowPlan(planned);
     planned += 1;
     yield;
   }
-  yield* planning.finish();
-  return planning.result(read.ignored);
+  yield* planner.finish();
+  return planner.result(read.ignored);
 }
 
-const tooMuch = (overflow: number): ImportPlan => ({
+const overflowPlan = (overflow: number): ImportPlan => ({
   ...{ creates: [], changes: [], same: [], commands: [], errors: [], warnings: [], ignored: [] },
   overflow,
 });

@@ -1,11 +1,11 @@
 /** Builds an import plan by dry-running one row at a time and collecting errors by line. */
-import { type Said, said } from '../contract/file-flaws.ts';
+import { type FileMessage, fileMessage } from '../contract/file-flaws.ts';
 import type { SingleCommand } from '../domain/commands.ts';
 import type { Id } from '../domain/text.ts';
-import type { Rehearsal, Tried, Trouble } from './rehearsal.ts';
+import type { DryRun, DryRunResult, DryRunError } from './rehearsal.ts';
 import type { LineError, Row } from './sheets/read.ts';
 import { refusedField } from './sheets/refused.ts';
-import type { Ask, RowPlan, Sheet } from './sheets/sheet.ts';
+import type { UnvalidatedCommand, RowPlan, Sheet } from './sheets/sheet.ts';
 
 export type PlannedRow = Readonly<{ line: number; id: Id }>;
 /** `generated`: the id is assigned automatically, and `id` is the one from the dry run. */
@@ -26,112 +26,112 @@ export type ImportPlan = Readonly<{
   overflow: number | null;
 }>;
 
-export class Planning {
+export class ImportPlanner {
   readonly errors: LineError[];
   readonly #warnings: LineError[] = [];
   /** The line on which each new record is defined. */
   readonly #lines = new Map<Id, number>();
   readonly #sheet: Sheet;
-  readonly #rehearsal: Rehearsal;
-  readonly #done = { creates: [] as CreatedRow[], changes: [] as PlannedRow[], same: [] as PlannedRow[] };
-  readonly #last: Readonly<{ row: Row; ask: Ask }>[] = [];
+  readonly #dryRun: DryRun;
+  readonly #rows = { creates: [] as CreatedRow[], changes: [] as PlannedRow[], same: [] as PlannedRow[] };
+  readonly #deferred: Readonly<{ row: Row; ask: UnvalidatedCommand }>[] = [];
 
   /** @param errors errors found while reading the rows */
-  constructor(sheet: Sheet, rehearsal: Rehearsal, errors: readonly LineError[]) {
+  constructor(sheet: Sheet, dryRun: DryRun, errors: readonly LineError[]) {
     this.#sheet = sheet;
-    this.#rehearsal = rehearsal;
+    this.#dryRun = dryRun;
     this.errors = [...errors];
   }
 
   /** Number of commands so far, including deferred ones. */
   get size(): number {
-    return this.#rehearsal.commands.length + this.#last.length;
+    return this.#dryRun.commands.length + this.#deferred.length;
   }
 
   plan(row: Row): void {
     const { line, given } = row;
-    const plan = this.#sheet.plan(given, this.#rehearsal.shop);
-    for (const { field, ...why } of plan.flaws) this.#wrong(row, field, why);
+    const plan = this.#sheet.plan(given, this.#dryRun.shop);
+    for (const { field, ...message } of plan.flaws) this.#addError(row, field, message);
     if (plan.flaws.length > 0) return;
-    const told = plan.leave ?? plan.warning;
-    if (told !== undefined) {
-      const { field, ...why } = told;
-      this.#warnings.push(rowError(this.#sheet, row, field, why));
+    const notice = plan.leave ?? plan.warning;
+    if (notice !== undefined) {
+      const { field, ...message } = notice;
+      this.#warnings.push(rowError(this.#sheet, row, field, message));
     }
     if (plan.leave !== undefined) return;
-    const before = this.#rehearsal.commands.length;
-    const id = this.#make(row, plan);
-    if (id === null || !this.#all(row, plan.after(id))) return;
+    const before = this.#dryRun.commands.length;
+    const id = this.#ensureRecord(row, plan);
+    if (id === null || !this.#tryAll(row, plan.after(id))) return;
     const last = plan.last?.(id) ?? [];
-    for (const ask of last) this.#last.push({ row, ask });
+    for (const ask of last) this.#deferred.push({ row, ask });
     if (plan.create !== null) {
       this.#lines.set(id, line);
-      this.#done.creates.push({ line, id, generated: given['id'] === undefined });
+      this.#rows.creates.push({ line, id, generated: given['id'] === undefined });
       return;
     }
-    const nothing = this.#rehearsal.commands.length === before && last.length === 0;
-    this.#done[nothing ? 'same' : 'changes'].push({ line, id });
+    const isUnchanged = this.#dryRun.commands.length === before && last.length === 0;
+    this.#rows[isUnchanged ? 'same' : 'changes'].push({ line, id });
   }
 
   /** Returns the id of the row's record, creating it if needed. Returns null if that is refused. */
-  #make(row: Row, { create, before = [], after, last }: RowPlan): Id | null {
+  #ensureRecord(row: Row, { create, before = [], after, last }: RowPlan): Id | null {
     if (create === null) return String(row.given['id']);
-    if (!this.#all(row, before)) return null;
+    if (!this.#tryAll(row, before)) return null;
     const named = after('').length > 0 || (last?.('').length ?? 0) > 0;
-    const tried = this.#rehearsal.try(create, named);
-    if (tried.ok) return tried.id;
-    this.#refused(row, tried);
+    const result = this.#dryRun.try(create, named);
+    if (result.ok) return result.id;
+    this.#reportFailure(row, result);
     return null;
   }
 
-  #all(row: Row, asks: readonly Ask[]): boolean {
-    return asks.every((ask) => {
-      const tried = this.#rehearsal.try(ask);
-      if (!tried.ok) this.#refused(row, tried);
-      return tried.ok;
+  #tryAll(row: Row, commands: readonly UnvalidatedCommand[]): boolean {
+    return commands.every((ask) => {
+      const result = this.#dryRun.try(ask);
+      if (!result.ok) this.#reportFailure(row, result);
+      return result.ok;
     });
   }
 
   *finish(): Generator<undefined, undefined> {
-    for (const { row, ask } of this.#last) {
-      this.#all(row, [ask]);
+    for (const { row, ask } of this.#deferred) {
+      this.#tryAll(row, [ask]);
       yield;
     }
   }
 
-  #refused(row: Row, { troubles }: Extract<Tried, { ok: false }>): void {
-    for (const trouble of troubles)
-      this.#wrong(row, this.#fieldOf(trouble), this.#inFile(trouble) ?? trouble.said);
+  #reportFailure(row: Row, { troubles }: Extract<DryRunResult, { ok: false }>): void {
+    for (const error of troubles)
+      this.#addError(row, this.#fieldOf(error), this.#duplicateInFile(error) ?? error.said);
   }
 
   /** Reports a duplicate within the file by line, since the user has never seen its generated id. */
-  #inFile({ refusal }: Trouble): Said | null {
+  #duplicateInFile({ refusal }: DryRunError): FileMessage | null {
     const line = refusal?.code === 'duplicateProduct' ? this.#lines.get(refusal.params.id) : undefined;
-    return line === undefined ? null : said('sameFilament', { line });
+    return line === undefined ? null : fileMessage('sameFilament', { line });
   }
 
   /** The field to blame for an error: the innermost one that has a column in the sheet. */
-  #fieldOf({ path, refusal }: Trouble): string | null {
+  #fieldOf({ path, refusal }: DryRunError): string | null {
     const has = (name: string | null) => this.#sheet.columns.some(({ field }) => field === name);
     const named = refusal === null ? path.findLast(has) : refusedField(refusal);
     return named !== undefined && has(named) ? named : null;
   }
 
-  #wrong(row: Row, field: string | null, why: Said): void {
-    this.errors.push(rowError(this.#sheet, row, field, why));
+  #addError(row: Row, field: string | null, message: FileMessage): void {
+    this.errors.push(rowError(this.#sheet, row, field, message));
   }
 
   result(ignored: readonly string[]): ImportPlan {
-    const errors = this.errors.sort((one, other) => one.line - other.line);
-    const commands = errors.length > 0 ? [] : this.#rehearsal.commands;
+    const errors = this.errors.sort((item, other) => item.line - other.line);
+    const commands = errors.length > 0 ? [] : this.#dryRun.commands;
     const warnings = this.#warnings;
-    return { ...this.#done, commands, errors, warnings, ignored, overflow: null };
+    return { ...this.#rows, commands, errors, warnings, ignored, overflow: null };
   }
 }
 
 /** Builds an error located at the field's cell, or at the row if it has none. */
-export function rowError(sheet: Sheet, row: Row, field: string | null, why: Said): LineError {
-  const header = sheet.columns.find((one) => one.field === field)?.header ?? null;
+export function rowError(sheet: Sheet, row: Row, field: string | null, message: FileMessage): LineError {
+  const header = sheet.columns.find((item) => item.field === field)?.header ?? null;
   const { line, column } = row.place(header === null ? null : field);
-  return { line, column: header, character: column, ...why };
+  return { line, column: header, character: column, ...message };
 }

@@ -1,76 +1,76 @@
 /** Detects a file's format from its contents. File names are unreliable and ignored. */
 import { EXPORT_FORMAT } from '../contract/everything.ts';
-import { type Said, said } from '../contract/file-flaws.ts';
+import { type FileMessage, fileMessage } from '../contract/file-flaws.ts';
 import { type FileKind, SHEET_NAMES } from '../contract/files.ts';
 import { parseCsv } from './csv.ts';
 import { SHEETS } from './sheets/index.ts';
-import { knows, MAX_COLUMNS } from './sheets/read.ts';
+import { matchHeader, MAX_COLUMNS } from './sheets/read.ts';
 
 /** The format, with `sure` set if it is unambiguous, or the reason why the file cannot be imported. */
-export type Recognised =
-  Readonly<{ kind: FileKind; sure: boolean }> | (Readonly<{ kind: null }> & Required<Said>);
+export type DetectedFormat =
+  Readonly<{ kind: FileKind; sure: boolean }> | (Readonly<{ kind: null }> & Required<FileMessage>);
 
-const nothing = (why: Required<Said>): Recognised => ({ kind: null, ...why });
+const unrecognised = (message: Required<FileMessage>): DetectedFormat => ({ kind: null, ...message });
 
 /** @returns a message if the file is empty or clearly binary, otherwise null */
-export function notText(bytes: Uint8Array): Required<Said> | null {
-  if (bytes.length === 0) return said('empty');
-  const begins = (...start: number[]) => start.every((byte, at) => bytes[at] === byte);
+export function checkIsText(bytes: Uint8Array): Required<FileMessage> | null {
+  if (bytes.length === 0) return fileMessage('empty');
+  const startsWith = (...start: number[]) => start.every((byte, i) => bytes[i] === byte);
   // The ZIP (.xlsx, .ods) and OLE (.xls) signatures.
-  if (begins(0x50, 0x4b, 3, 4) || begins(0xd0, 0xcf, 0x11, 0xe0)) return said('workbook');
-  const isUtf16 = begins(0xff, 0xfe) || begins(0xfe, 0xff);
-  return !isUtf16 && bytes.subarray(0, 4_096).includes(0) ? said('notText') : null;
+  if (startsWith(0x50, 0x4b, 3, 4) || startsWith(0xd0, 0xcf, 0x11, 0xe0)) return fileMessage('workbook');
+  const isUtf16 = startsWith(0xff, 0xfe) || startsWith(0xfe, 0xff);
+  return !isUtf16 && bytes.subarray(0, 4_096).includes(0) ? fileMessage('notText') : null;
 }
 
 /** @param text the whole file */
-export function recognise(text: string): Recognised {
+export function detectFormat(text: string): DetectedFormat {
   const start = text.trimStart().slice(0, 1);
-  if (start === '') return nothing(said('empty'));
-  return start === '{' || start === '[' ? ofJson(text) : ofTable(text);
+  if (start === '') return unrecognised(fileMessage('empty'));
+  return start === '{' || start === '[' ? detectJson(text) : detectCsv(text);
 }
 
 type Fields = Readonly<Record<string, unknown>>;
-const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
+const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
 
-function ofJson(text: string): Recognised {
+function detectJson(text: string): DetectedFormat {
   let json: unknown;
   try {
     json = JSON.parse(text);
   } catch {
-    return nothing(said('damagedJson'));
+    return unrecognised(fileMessage('damagedJson'));
   }
   if (Array.isArray(json)) return { kind: 'spoolman', sure: true };
-  const fields: Fields = isFields(json) ? json : {};
+  const fields: Fields = isObject(json) ? json : {};
   const has = (...names: string[]) => names.some((name) => name in fields);
   if (fields['format'] === EXPORT_FORMAT) return { kind: 'everything', sure: true };
   if (has('spools', 'vendors')) return { kind: 'spoolman', sure: true };
   if (has('printers', 'jobs', 'print_jobs')) return { kind: 'original', sure: true };
   // Both formats have filaments, but only legacy ones have a `type`.
   if (has('filaments')) {
-    const [first]: unknown[] = isFields(fields['filaments']) ? Object.values(fields['filaments']) : [];
-    return { kind: isFields(first) && 'type' in first ? 'original' : 'spoolman', sure: false };
+    const [first]: unknown[] = isObject(fields['filaments']) ? Object.values(fields['filaments']) : [];
+    return { kind: isObject(first) && 'type' in first ? 'original' : 'spoolman', sure: false };
   }
-  return nothing(said('unknownJson'));
+  return unrecognised(fileMessage('unknownJson'));
 }
 
-function ofTable(text: string): Recognised {
+function detectCsv(text: string): DetectedFormat {
   const header = [...firstRow(text)];
-  const ranked = SHEET_NAMES.map((kind) => ({ kind, ...knows(SHEETS[kind], header) })).sort(
-    (one, other) => Number(other.enough) - Number(one.enough) || other.count - one.count,
+  const ranked = SHEET_NAMES.map((kind) => ({ kind, ...matchHeader(SHEETS[kind], header) })).sort(
+    (a, b) => Number(b.enough) - Number(a.enough) || b.count - a.count,
   );
   const [best, second] = ranked;
-  if (best === undefined || best.count === 0) return nothing(said('unknownTable'));
+  if (best === undefined || best.count === 0) return unrecognised(fileMessage('unknownTable'));
   const sure = best.enough && !(second?.enough === true && second.count === best.count);
   return { kind: best.kind, sure };
 }
 
 /** Maximum number of blank lines before the header. */
-const MOST_BLANK = 100;
+const MAX_LEADING_BLANKS = 100;
 
 function* firstRow(text: string): Generator<string> {
   let blank = 0;
   for (const row of parseCsv(text)) {
-    if (row.kind === 'fault' || blank > MOST_BLANK) return;
+    if (row.kind === 'fault' || blank > MAX_LEADING_BLANKS) return;
     blank += 1;
     if (row.cells.every((cell) => cell.trim() === '')) continue;
     yield* row.cells.slice(0, MAX_COLUMNS);

@@ -5,22 +5,22 @@
 import type { Refusal } from '../domain/answers.ts';
 import { apply } from '../domain/apply.ts';
 import { type SingleCommand, SingleSchema } from '../domain/commands.ts';
-import { Layer } from '../domain/layer.ts';
+import { ShopOverlay } from '../domain/layer.ts';
 import type { State } from '../domain/model.ts';
 import { Spools } from '../domain/quantities.ts';
 import type { Id } from '../domain/text.ts';
 import { RULES_VERSION } from '../domain/versions.ts';
-import { type Said, said } from '../contract/file-flaws.ts';
-import { issueWords } from './sheets/edited.ts';
-import type { Ask } from './sheets/sheet.ts';
+import { type FileMessage, fileMessage } from '../contract/file-flaws.ts';
+import { describeIssue } from './sheets/edited.ts';
+import type { UnvalidatedCommand } from './sheets/sheet.ts';
 
 /** `path` names the field that failed validation. It is empty for a refusal. */
-export type Trouble = Readonly<{ path: readonly string[]; said: Said; refusal: Refusal | null }>;
-export type Tried = Readonly<{ ok: true; id: Id }> | Readonly<{ ok: false; troubles: readonly Trouble[] }>;
+export type DryRunError = Readonly<{ path: readonly string[]; said: FileMessage; refusal: Refusal | null }>;
+export type DryRunResult = Readonly<{ ok: true; id: Id }> | Readonly<{ ok: false; troubles: readonly DryRunError[] }>;
 
-export class Rehearsal {
+export class DryRun {
   /** The shop as it would be after the commands. */
-  readonly shop: Layer;
+  readonly shop: ShopOverlay;
   readonly #commands: SingleCommand[] = [];
 
   /**
@@ -28,7 +28,7 @@ export class Rehearsal {
    * @param state is not modified, and must not change during the dry run
    */
   constructor(state: State) {
-    this.shop = new Layer(state);
+    this.shop = new ShopOverlay(state);
   }
 
   /** The accepted commands, ready to send. */
@@ -40,13 +40,13 @@ export class Rehearsal {
    * Validates a command and applies it to the overlay.
    * @param pinId stores the generated id in the command, so that later commands can refer to it
    */
-  try(ask: Ask, fixed = false): Tried {
-    const given = Object.entries(ask).filter(([, value]) => value !== undefined);
+  try(input: UnvalidatedCommand, pinId = false): DryRunResult {
+    const given = Object.entries(input).filter(([, value]) => value !== undefined);
     const parsed = SingleSchema.safeParse(Object.fromEntries(given));
     if (!parsed.success) {
       const troubles = parsed.error.issues.map((issue) => ({
         path: issue.path.map(String),
-        said: issueWords(issue, valueAt(ask, issue.path)),
+        said: describeIssue(issue, valueAt(input, issue.path)),
         refusal: null,
       }));
       return { ok: false, troubles };
@@ -57,35 +57,35 @@ export class Rehearsal {
     const { answer, changes, filings } = apply(this.shop, parsed.data, meta);
     if (!answer.ok) {
       const { refusal } = answer;
-      return { ok: false, troubles: [{ path: [], said: said('refusal', { refusal }), refusal }] };
+      return { ok: false, troubles: [{ path: [], said: fileMessage('refusal', { refusal }), refusal }] };
     }
     // A dry run's activity is never read, and keeping it would add considerable GC pressure.
-    const kept = filings.filter(({ archive }) => archive !== 'activity');
-    this.shop.commit(changes, kept);
-    this.#keep(fixed ? { ...parsed.data, id: answer.id } : parsed.data);
+    const appends = filings.filter(({ archive }) => archive !== 'activity');
+    this.shop.commit(changes, appends);
+    this.#record(pinId ? { ...parsed.data, id: answer.id } : parsed.data);
     return { ok: true, id: answer.id };
   }
 
   /** Merges consecutive identical spools into one command, which generates the same ids. */
-  #keep(command: SingleCommand): void {
+  #record(command: SingleCommand): void {
     const last = this.#commands.at(-1);
-    const more = last === undefined ? null : together(last, command);
-    if (more === null) this.#commands.push(command);
-    else this.#commands[this.#commands.length - 1] = more;
+    const merged = last === undefined ? null : mergeCommands(last, command);
+    if (merged === null) this.#commands.push(command);
+    else this.#commands[this.#commands.length - 1] = merged;
   }
 }
 
 /** Returns one command equivalent to both, or null. */
-function together(one: SingleCommand, other: SingleCommand): SingleCommand | null {
-  if (one.type !== 'spool.create' || other.type !== 'spool.create') return null;
-  const count = one.count + other.count;
-  if (one.id !== undefined || !Spools.safeParse(count).success) return null;
-  const isEqual = JSON.stringify({ ...one, count: 1 }) === JSON.stringify({ ...other, count: 1 });
-  return isEqual ? { ...one, count } : null;
+function mergeCommands(first: SingleCommand, second: SingleCommand): SingleCommand | null {
+  if (first.type !== 'spool.create' || second.type !== 'spool.create') return null;
+  const count = first.count + second.count;
+  if (first.id !== undefined || !Spools.safeParse(count).success) return null;
+  const isEqual = JSON.stringify({ ...first, count: 1 }) === JSON.stringify({ ...second, count: 1 });
+  return isEqual ? { ...first, count } : null;
 }
 
-function valueAt(ask: object, path: readonly PropertyKey[]): unknown {
-  let value: unknown = ask;
+function valueAt(input: object, path: readonly PropertyKey[]): unknown {
+  let value: unknown = input;
   for (const name of path)
     value = typeof value === 'object' && value !== null ? Reflect.get(value, name) : undefined;
   return value;

@@ -1,14 +1,14 @@
 /** Parses a full export, skipping finished jobs. */
 import { z } from 'zod';
 import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/everything.ts';
-import { issueSaid, said } from '../contract/file-flaws.ts';
+import { zodIssueMessage, fileMessage } from '../contract/file-flaws.ts';
 import { ENTITIES, type Entities, type EntityTable } from '../domain/entities.ts';
 import { defaultOf, mapFields, storedSchema } from '../domain/fields.ts';
-import { isOver } from '../domain/indexes.ts';
+import { isFinished } from '../domain/indexes.ts';
 import type { Change, State } from '../domain/model.ts';
 import { Tables } from '../domain/tables.ts';
-import { type PathNote, pathText } from './source.ts';
-import { MAX_WRONG } from './wrong.ts';
+import { type PathNote, formatPath } from './source.ts';
+import { MAX_ERRORS } from './wrong.ts';
 
 /** An export may predate an optional field, which then gets its default. */
 function exportedRecord<T extends EntityTable>(table: T) {
@@ -26,7 +26,7 @@ const RECORDS = {
   jobs: exportedRecord('jobs'),
 } as const;
 
-const Head = z.object({ format: z.literal(EXPORT_FORMAT), version: z.int() });
+const Header = z.object({ format: z.literal(EXPORT_FORMAT), version: z.int() });
 const list = z.custom<readonly unknown[]>(Array.isArray);
 const Lists = z.object({ filaments: list, spools: list, printers: list, jobs: list });
 
@@ -37,29 +37,29 @@ const hasLongList = (record: unknown): boolean =>
   record !== null &&
   Object.values(record).some((value) => Array.isArray(value) && value.length > MAX_ITEMS);
 
-type Wrong = Readonly<{ errors: readonly PathNote[] }>;
+type ParseFailure = Readonly<{ errors: readonly PathNote[] }>;
 
 /**
  * Yields after each record. The returned shop is for reading only, as its derived fields are not maintained.
  * @param json the parsed file
  */
-export function* readExport(json: unknown): Generator<undefined, State | Wrong> {
-  const version = Head.safeParse(json).data?.version ?? null;
-  if (version !== null && version > EXPORT_VERSION) return { errors: [{ path: '', ...said('newerExport') }] };
+export function* readExport(json: unknown): Generator<undefined, State | ParseFailure> {
+  const version = Header.safeParse(json).data?.version ?? null;
+  if (version !== null && version > EXPORT_VERSION) return { errors: [{ path: '', ...fileMessage('newerExport') }] };
   const lists = Lists.safeParse(json).data;
-  if (version === null || lists === undefined) return { errors: [{ path: '', ...said('notExport') }] };
+  if (version === null || lists === undefined) return { errors: [{ path: '', ...fileMessage('notExport') }] };
   const shop = new Tables();
   const errors: PathNote[] = [];
   for (const table of Lists.keyof().options)
     for (const [position, record] of lists[table].entries()) {
       if (hasLongList(record))
-        return { errors: [{ path: pathText([table, position]), ...said('notExport') }] };
+        return { errors: [{ path: formatPath([table, position]), ...fileMessage('notExport') }] };
       const { data: entity, error } = RECORDS[table].safeParse(record);
       for (const issue of error?.issues ?? [])
-        errors.push({ path: pathText([table, position, ...issue.path]), ...issueSaid(issue) });
-      if (errors.length >= MAX_WRONG) return { errors };
+        errors.push({ path: formatPath([table, position, ...issue.path]), ...zodIssueMessage(issue) });
+      if (errors.length >= MAX_ERRORS) return { errors };
       // Each table has its own schema, but TypeScript cannot correlate them across a union.
-      if (entity !== undefined && !('status' in entity && isOver(entity)))
+      if (entity !== undefined && !('status' in entity && isFinished(entity)))
         shop.commit([{ table, id: entity.id, entity } as Change]);
       yield;
     }

@@ -1,15 +1,15 @@
 /** Orders the records of an export for restoring, and puts manually moved jobs back in position. */
 import type { Job, State } from '../domain/model.ts';
-import type { Ask, Fields, Sheet } from './sheets/sheet.ts';
+import type { UnvalidatedCommand, Fields, Sheet } from './sheets/sheet.ts';
 
 /** `placing` builds the move that follows the record's creation, from the shop's state at that point. */
-export type Turn = Readonly<{ row: Fields; placing?: (shop: State) => Ask }>;
+export type RestoreItem = Readonly<{ row: Fields; placing?: (shop: State) => UnvalidatedCommand }>;
 
 /** @param file the result of `readExport` */
-export function turnsOf({ table, rows, isFirst = () => false }: Sheet, file: State): readonly Turn[] {
+export function restoreOrder({ table, rows, isFirst = () => false }: Sheet, file: State): readonly RestoreItem[] {
   const all = [...rows(file, false)];
   // The jobs sheet lists jobs in queue order.
-  if (table === 'jobs') return jobTurns(all as Job[]);
+  if (table === 'jobs') return jobOrder(all as Job[]);
   return [...all.filter(isFirst), ...all.filter((row) => !isFirst(row))].map((row) => ({ row }));
 }
 
@@ -17,11 +17,11 @@ export function turnsOf({ table, rows, isFirst = () => false }: Sheet, file: Sta
  * A new job sorts by its own due date. Moved jobs are therefore restored last, back to front, each placed
  * before its successor.
  */
-function jobTurns(queue: readonly Job[]): readonly Turn[] {
+function jobOrder(queue: readonly Job[]): readonly RestoreItem[] {
   const wasMoved = ({ dueAt, orderDueAt }: Job) => orderDueAt !== dueAt;
-  const moved = queue.flatMap((row, at) => {
-    const placing = ({ jobs }: State): Ask => {
-      const next = queue.slice(at + 1).find(({ id }) => jobs.get(id)?.completedAt === null);
+  const moved = queue.flatMap((row, index) => {
+    const placing = ({ jobs }: State): UnvalidatedCommand => {
+      const next = queue.slice(index + 1).find(({ id }) => jobs.get(id)?.completedAt === null);
       return { type: 'job.move', id: row.id, before: next?.priority === row.priority ? next.id : null };
     };
     return wasMoved(row) ? [{ row, placing }] : [];

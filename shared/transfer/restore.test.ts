@@ -4,40 +4,40 @@ import { fuzzRuns } from '../testing/depth.ts';
 import { withoutHistory } from '../contract/everything.ts';
 import { SHEET_NAMES } from '../contract/files.ts';
 import type { CommandInput } from '../domain/commands.ts';
-import { isOver } from '../domain/indexes.ts';
+import { isFinished } from '../domain/indexes.ts';
 import type { Job } from '../domain/model.ts';
 import { inQueueOrder } from '../domain/queue.ts';
 import { drain } from '../domain/steps.ts';
 import { Tables } from '../domain/tables.ts';
 import { commandLogs } from '../domain/testing/commands.ts';
-import { Play } from '../domain/testing/play.ts';
+import { ShopFixture } from '../domain/testing/play.ts';
 import { exportShop } from './export.ts';
-import { type FilePlan, fileSteps, kindSteps, MAX_JSON_BYTES } from './file.ts';
+import { type FilePlan, planFileSteps, detectKindSteps, MAX_JSON_BYTES } from './file.ts';
 import { SHEETS } from './sheets/index.ts';
-import { send } from './testing/bring-in.ts';
+import { applyCommands } from './testing/bring-in.ts';
 import { shopOf, shops } from './testing/shops.ts';
 
-const any = fc.oneof(shops, commandLogs.map(shopOf));
+const anyShop = fc.oneof(shops, commandLogs.map(shopOf));
 const exported = (shop: Tables) => [...exportShop(shop)].join('');
 const bytesOf = (text: string) => new TextEncoder().encode(text);
 
 function restore(text: string, into: Tables): FilePlan {
-  const plan = drain(fileSteps('everything', bytesOf(text), into));
-  send(plan.commands, into);
+  const plan = drain(planFileSteps('everything', bytesOf(text), into));
+  applyCommands(plan.commands, into);
   return plan;
 }
 
 /** The user-entered fields of every record except finished jobs, by path. */
-function entered(shop: Tables): ReadonlyMap<string, readonly string[]> {
-  const kept = ['status', 'copies', 'done'];
+function userFields(shop: Tables): ReadonlyMap<string, readonly string[]> {
+  const excluded = ['status', 'copies', 'done'];
   return new Map(
     SHEET_NAMES.map((name) => SHEETS[name]).flatMap(({ table, columns, rows }) =>
       [...rows(shop, false)]
-        .filter((row) => table !== 'jobs' || !isOver(row as Job))
+        .filter((row) => table !== 'jobs' || !isFinished(row as Job))
         .map((row) => [
           `${table}.${String(row['id'])}`,
           columns
-            .filter(({ computed, field }) => !computed && !kept.includes(field))
+            .filter(({ computed, field }) => !computed && !excluded.includes(field))
             .map(({ write }) => write(row)),
         ]),
     ),
@@ -55,18 +55,18 @@ const job = (id: string, weightMg: number, on = 'S'): CommandInput => ({
 
 it("restores every record or warns about it, and is idempotent", () => {
   fc.assert(
-    fc.property(any, (shop) => {
+    fc.property(anyShop, (shop) => {
       const other = new Tables();
       const { errors, warnings } = restore(exported(shop), other);
       expect(errors).toEqual([]);
-      const told = new Set(warnings.map(({ path }) => path));
-      const there = entered(other);
-      for (const [path, fields] of entered(shop))
-        if (!told.has(path)) expect(there.get(path), path).toEqual(fields);
+      const warned = new Set(warnings.map(({ path }) => path));
+      const restored = userFields(other);
+      for (const [path, fields] of userFields(shop))
+        if (!warned.has(path)) expect(restored.get(path), path).toEqual(fields);
       // Active stock always restores. Only a job can lack filament, and only a retired spool its product.
       for (const { id, retired } of shop.spools.values())
-        if (!retired) expect(told).not.toContain(`spools.${id}`);
-      expect([...told].filter((path) => /^(filaments|printers)/.test(path ?? ''))).toEqual([]);
+        if (!retired) expect(warned).not.toContain(`spools.${id}`);
+      expect([...warned].filter((path) => /^(filaments|printers)/.test(path ?? ''))).toEqual([]);
       expect(restore(exported(shop), other)).toMatchObject({ commands: [], errors: [] });
     }),
     { numRuns: fuzzRuns(200) },
@@ -78,10 +78,10 @@ it("preserves queue order after any moves", () => {
   const id = fc.constantFrom(...ids);
   const placed = fc.record({ priority: fc.nat(1), dueAt: fc.option(fc.nat(3)) });
   const move = fc.record({ type: fc.constant('job.move' as const), id, before: fc.option(id) });
-  const queueOf = ({ jobs }: Tables) => [...jobs.values()].sort(inQueueOrder).map((one) => one.id);
+  const queueOf = ({ jobs }: Tables) => [...jobs.values()].sort(inQueueOrder).map((item) => item.id);
   fc.assert(
     fc.property(fc.array(placed, { minLength: 5, maxLength: 5 }), fc.array(move), (places, moves) => {
-      const jobs = ids.map((one, n) => ({ ...job(one, 1), ...places[n] }));
+      const jobs = ids.map((item, n) => ({ ...job(item, 1), ...places[n] }));
       const [shop, other] = [shopOf([spool('S'), ...jobs, ...moves]), new Tables()];
       restore(exported(shop), other);
       expect(queueOf(other)).toEqual(queueOf(shop));
@@ -103,7 +103,7 @@ it("skips only the overbooked job, and restores it once there is enough filament
     { path: 'jobs.big', message: expect.stringMatching(/^skipped: .*390/) as unknown },
   ]);
   expect([...other.jobs.keys()]).toEqual(['other']);
-  send([weighed(500_000)], other);
+  applyCommands([weighed(500_000)], other);
   expect(restore(text, other).creates).toEqual([{ path: 'jobs', id: 'big' }]);
 });
 
@@ -127,8 +127,8 @@ describe("restoring into a non-empty shop", () => {
   const text = exported(shopOf([spool('S'), job('J', 1)]));
 
   it("leaves records that have changed since untouched", () => {
-    const since = shopOf([spool('S', 'newer'), job('J', 1), { type: 'job.cancel', id: 'J' }]);
-    expect(restore(text, since)).toMatchObject({ commands: [], errors: [], warnings: [] });
+    const changed = shopOf([spool('S', 'newer'), job('J', 1), { type: 'job.cancel', id: 'J' }]);
+    expect(restore(text, changed)).toMatchObject({ commands: [], errors: [], warnings: [] });
   });
 
   it("fails entirely if the same filament exists under another id", () => {
@@ -150,12 +150,12 @@ describe("restoring into a non-empty shop", () => {
 describe("withoutHistory", () => {
   it("removes only finished jobs, prints and activity", () => {
     fc.assert(
-      fc.property(any, (shop) => {
+      fc.property(anyShop, (shop) => {
         const whole = JSON.parse(exported(shop)) as Record<string, Job[]>;
         const cut = drain(withoutHistory(exported(shop)));
         expect(JSON.parse(cut)).toEqual({
           ...whole,
-          jobs: whole['jobs']?.filter((one) => !isOver(one)),
+          jobs: whole['jobs']?.filter((item) => !isFinished(item)),
           prints: undefined,
           activity: undefined,
         });
@@ -170,9 +170,9 @@ describe("withoutHistory", () => {
   });
 
   it("lets an export exceed the JSON size limit", () => {
-    const past = `\n${JSON.stringify({ note: 'x'.repeat(MAX_JSON_BYTES) })},`;
-    const text = exported(shopOf([spool('S')])).replace('"activity":[', `$&${past}`);
-    expect(drain(kindSteps(bytesOf(text)))).toEqual({ kind: 'everything', sure: true });
+    const history = `\n${JSON.stringify({ note: 'x'.repeat(MAX_JSON_BYTES) })},`;
+    const text = exported(shopOf([spool('S')])).replace('"activity":[', `$&${history}`);
+    expect(drain(detectKindSteps(bytesOf(text)))).toEqual({ kind: 'everything', sure: true });
     expect(restore(text, new Tables()).creates).toHaveLength(2);
   });
 });
@@ -194,15 +194,15 @@ describe("an export file", () => {
     ],
     ['is unrelated JSON', '{"spools":[]}', /not a full PrintRaft export/],
     ['has a malformed record', text.replace('"totalMg":1000000', '"totalMg":"x"'), /./],
-  ])("that %s is rejected with a reason", (_what, wrong, why) => {
-    const { commands, errors } = restore(wrong, new Tables());
+  ])("that %s is rejected with a reason", (_what, invalid, pattern) => {
+    const { commands, errors } = restore(invalid, new Tables());
     expect(commands).toEqual([]);
-    expect(errors[0]?.message).toMatch(why);
+    expect(errors[0]?.message).toMatch(pattern);
   });
 });
 
 it('restores an export made before an optional field existed', () => {
-  const text = exported(new Play().do(spool('S'), job('J', 1_000)));
+  const text = exported(new ShopFixture().do(spool('S'), job('J', 1_000)));
   const older = text.replace('"customer":"",', '');
   expect(older).not.toBe(text);
   const shop = new Tables();

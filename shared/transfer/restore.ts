@@ -4,19 +4,19 @@
  * CSV import, a refused record is skipped with a warning, and a large file is restored one batch at a time by
  * importing it repeatedly.
  */
-import { type Said, said } from '../contract/file-flaws.ts';
+import { type FileMessage, fileMessage } from '../contract/file-flaws.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
 import { MAX_BATCH } from '../domain/commands.ts';
 import type { State } from '../domain/model.ts';
-import { Rehearsal, type Trouble } from './rehearsal.ts';
+import { DryRun, type DryRunError } from './rehearsal.ts';
 import { readExport } from './restore-file.ts';
-import { type Turn, turnsOf } from './restore-order.ts';
+import { type RestoreItem, restoreOrder } from './restore-order.ts';
 import { SHEETS } from './sheets/index.ts';
-import type { Ask, Fields, Sheet } from './sheets/sheet.ts';
-import { noPlan, pathText, SourceNotes, type SourcePlan } from './source.ts';
+import type { UnvalidatedCommand, Fields, Sheet } from './sheets/sheet.ts';
+import { failedJsonPlan, formatPath, JsonPlanBuilder, type JsonPlan } from './source.ts';
 
 /** Headroom for the commands of one more record. */
-const ONE_RECORD = { commands: 5, bytes: 64 * 1024 } as const;
+const RECORD_HEADROOM = { commands: 5, bytes: 64 * 1024 } as const;
 
 /** Two records with the same id are different records if any of these fields differ. */
 const IDENTITY = {
@@ -33,69 +33,69 @@ const encoder = new TextEncoder();
  * spool is an error, because references to it would resolve to the wrong record or to none.
  * @param json the parsed file
  */
-export function* restoreSteps(json: unknown, shop: State): Generator<undefined, SourcePlan> {
+export function* restoreSteps(json: unknown, shop: State): Generator<undefined, JsonPlan> {
   const file = yield* readExport(json);
-  if ('errors' in file) return noPlan(file.errors);
-  const restoring = new Restoring(shop);
+  if ('errors' in file) return failedJsonPlan(file.errors);
+  const planner = new RestorePlanner(shop);
   for (const sheet of Object.values<Sheet>(SHEETS))
-    for (const turn of turnsOf(sheet, file)) {
-      restoring.take(sheet, turn);
+    for (const item of restoreOrder(sheet, file)) {
+      planner.restore(sheet, item);
       yield;
     }
-  return restoring.plan();
+  return planner.plan();
 }
 
-class Restoring {
+class RestorePlanner {
   readonly #shop: State;
-  readonly #notes: SourceNotes;
+  readonly #builder: JsonPlanBuilder;
   #bytes = 0;
-  #left = 0;
-  #leftOut = 0;
+  #remaining = 0;
+  #skipped = 0;
 
   constructor(shop: State) {
     this.#shop = shop;
-    this.#notes = new SourceNotes(new Rehearsal(shop));
+    this.#builder = new JsonPlanBuilder(new DryRun(shop));
   }
 
-  take(sheet: Sheet, turn: Turn): void {
+  restore(sheet: Sheet, item: RestoreItem): void {
     const { table } = sheet;
-    const id = String(turn.row['id']);
-    const here: Fields | undefined =
+    const id = String(item.row['id']);
+    const existing: Fields | undefined =
       this.#shop[table].get(id) ?? (table === 'jobs' ? this.#shop.archive.jobs.get(id) : undefined);
-    if (here === undefined) return this.#addIfItFits(sheet, id, turn);
-    const path = pathText([table, id]);
-    if (IDENTITY[table].every((field) => here[field] === turn.row[field]))
-      this.#notes.same.push({ path: table, id });
-    else if (table === 'jobs') this.#leaveOut(path, said('anotherHere'));
-    else this.#notes.errors.push({ path, ...said('anotherHere') });
+    if (existing === undefined) return this.#addIfItFits(sheet, id, item);
+    const path = formatPath([table, id]);
+    if (IDENTITY[table].every((field) => existing[field] === item.row[field]))
+      this.#builder.same.push({ path: table, id });
+    else if (table === 'jobs') this.#skip(path, fileMessage('anotherHere'));
+    else this.#builder.errors.push({ path, ...fileMessage('anotherHere') });
   }
 
-  plan(): SourcePlan {
-    const { errors, creates, warnings } = this.#notes;
-    if (errors.length > 0) return noPlan(errors);
+  plan(): JsonPlan {
+    const { errors, creates, warnings } = this.#builder;
+    if (errors.length > 0) return failedJsonPlan(errors);
     return {
-      ...this.#notes.plan(),
-      warnings: creates.length > 0 ? [{ path: '', ...said('noHistory') }, ...warnings] : warnings,
-      ...(this.#left > 0 && { left: this.#left }),
-      ...(this.#leftOut > 0 && { leftOut: this.#leftOut }),
+      ...this.#builder.plan(),
+      warnings: creates.length > 0 ? [{ path: '', ...fileMessage('noHistory') }, ...warnings] : warnings,
+      ...(this.#remaining > 0 && { left: this.#remaining }),
+      ...(this.#skipped > 0 && { leftOut: this.#skipped }),
     };
   }
 
-  #addIfItFits(sheet: Sheet, id: string, turn: Turn): void {
-    const { commands } = this.#notes.rehearsal;
+  #addIfItFits(sheet: Sheet, id: string, item: RestoreItem): void {
+    const { commands } = this.#builder.dryRun;
     const before = commands.length;
-    if (before + ONE_RECORD.commands > MAX_BATCH || this.#bytes + ONE_RECORD.bytes > MAX_CHANGE_BYTES) {
-      this.#left += 1;
+    if (before + RECORD_HEADROOM.commands > MAX_BATCH || this.#bytes + RECORD_HEADROOM.bytes > MAX_CHANGE_BYTES) {
+      this.#remaining += 1;
       return;
     }
-    this.#add(sheet, id, turn);
+    this.#add(sheet, id, item);
     for (const command of commands.slice(before))
       this.#bytes += encoder.encode(JSON.stringify(command)).length;
   }
 
-  #add({ table, columns, plan }: Sheet, id: string, { row, placing }: Turn): void {
-    const { rehearsal, creates, errors, warnings } = this.#notes;
-    const path = pathText([table, id]);
+  #add({ table, columns, plan }: Sheet, id: string, { row, placing }: RestoreItem): void {
+    const { dryRun, creates, errors, warnings } = this.#builder;
+    const path = formatPath([table, id]);
     const given = columns.filter(({ computed }) => !computed).map(({ field }) => [field, row[field]]);
     const {
       flaws,
@@ -104,30 +104,30 @@ class Restoring {
       after,
       last,
       warning,
-    } = plan(Object.fromEntries(given) as Fields, rehearsal.shop);
-    if (flaws[0] !== undefined) return this.#leaveOut(path, flaws[0]);
+    } = plan(Object.fromEntries(given) as Fields, dryRun.shop);
+    if (flaws[0] !== undefined) return this.#skip(path, flaws[0]);
     const refused = this.#try(create === null ? before : [...before, create]);
     if (table === 'filaments' && refused?.refusal?.code === 'duplicateProduct')
-      return void errors.push({ path, ...said('equalHere', { id: refused.refusal.params.id }) });
-    if (refused !== undefined) return this.#leaveOut(path, refused.said);
+      return void errors.push({ path, ...fileMessage('equalHere', { id: refused.refusal.params.id }) });
+    if (refused !== undefined) return this.#skip(path, refused.said);
     creates.push({ path: table, id });
-    const rest = [...after(id), ...(last?.(id) ?? []), ...(placing ? [placing(rehearsal.shop)] : [])];
-    for (const told of [warning, this.#try(rest)?.said])
-      if (told !== undefined) warnings.push({ path, message: told.message, why: told.why });
+    const rest = [...after(id), ...(last?.(id) ?? []), ...(placing ? [placing(dryRun.shop)] : [])];
+    for (const notice of [warning, this.#try(rest)?.said])
+      if (notice !== undefined) warnings.push({ path, message: notice.message, why: notice.why });
   }
 
   /** Runs the commands until one fails, and returns its error. */
-  #try(asks: readonly Ask[]): Trouble | undefined {
-    for (const ask of asks) {
-      const tried = this.#notes.rehearsal.try(ask);
-      if (!tried.ok) return tried.troubles[0];
+  #try(commands: readonly UnvalidatedCommand[]): DryRunError | undefined {
+    for (const command of commands) {
+      const result = this.#builder.dryRun.try(command);
+      if (!result.ok) return result.troubles[0];
     }
     return undefined;
   }
 
-  #leaveOut(path: string, { message, why }: Said): void {
-    this.#leftOut += 1;
-    const told = why === undefined ? { message: `left out: ${message}` } : said('leftOut', { flaw: why });
-    this.#notes.warnings.push({ path, ...told });
+  #skip(path: string, { message, why }: FileMessage): void {
+    this.#skipped += 1;
+    const notice = why === undefined ? { message: `left out: ${message}` } : fileMessage('leftOut', { flaw: why });
+    this.#builder.warnings.push({ path, ...notice });
   }
 }

@@ -5,18 +5,18 @@ import { fuzzRuns } from '../testing/depth.ts';
 import { SHEET_NAMES, type SheetName } from '../contract/files.ts';
 import { CommandSchema } from '../domain/commands.ts';
 import type { Job, Shop } from '../domain/model.ts';
-import { isOver } from '../domain/indexes.ts';
+import { isFinished } from '../domain/indexes.ts';
 import { Tables } from '../domain/tables.ts';
 import { commandLogs } from '../domain/testing/commands.ts';
-import { BYTE_ORDER_MARK, DELIMITERS, meant, parseCsv, writeCsv } from './csv.ts';
+import { BYTE_ORDER_MARK, DELIMITERS, unescapeFormula, parseCsv, writeCsv } from './csv.ts';
 import { planSteps } from './plan.ts';
 import { SHEETS } from './sheets/index.ts';
 import { writeSheet } from './sheets/write.ts';
 import { drain } from '../domain/steps.ts';
-import { bringIn, csvOf, planCsv, send } from './testing/bring-in.ts';
+import { importCsv, csvOf, planCsv, applyCommands } from './testing/bring-in.ts';
 import { shopOf, shops } from './testing/shops.ts';
 
-const any = fc.oneof(shops, commandLogs.map(shopOf));
+const anyShop = fc.oneof(shops, commandLogs.map(shopOf));
 const names = SHEET_NAMES;
 
 const idsOf = ({ archive: { jobs } }: Tables) =>
@@ -24,14 +24,14 @@ const idsOf = ({ archive: { jobs } }: Tables) =>
 
 /** Parses CSV to unescaped cells. */
 const cellsOf = (csv: string) =>
-  [...parseCsv(csv)].flatMap((row) => (row.kind === 'row' ? [row.cells.map(meant)] : []));
+  [...parseCsv(csv)].flatMap((row) => (row.kind === 'row' ? [row.cells.map(unescapeFormula)] : []));
 
 describe("re-importing an export into the same shop changes nothing", () => {
   it.each(names)('%s', (name) => {
     // Semicolon files usually have decimal commas, so decimal points would be ambiguous.
     const anyDelimiter = fc.constantFrom(...DELIMITERS.filter((delimiter) => delimiter !== ';'));
     fc.assert(
-      fc.property(any, anyDelimiter, (shop, delimiter) => {
+      fc.property(anyShop, anyDelimiter, (shop, delimiter) => {
         const written = [...writeSheet(SHEETS[name], shop, { past: true, mark: true })].join('');
         const csv = [BYTE_ORDER_MARK, ...writeCsv(cellsOf(written), delimiter)].join('');
         const plan = drain(planSteps(SHEETS[name], parseCsv(csv), shop));
@@ -45,25 +45,25 @@ describe("re-importing an export into the same shop changes nothing", () => {
 });
 
 /** A sheet's cells by header, excluding computed columns. */
-function userFields(name: SheetName, shop: Tables, leave: readonly string[] = []) {
-  const columns = SHEETS[name].columns.filter(({ computed, header }) => !computed && !leave.includes(header));
+function userFields(name: SheetName, shop: Tables, excluded: readonly string[] = []) {
+  const columns = SHEETS[name].columns.filter(({ computed, header }) => !computed && !excluded.includes(header));
   return [...SHEETS[name].rows(shop, false)]
-    .filter((row) => name !== 'jobs' || !isOver(row as Job))
+    .filter((row) => name !== 'jobs' || !isFinished(row as Job))
     .map((row) => columns.map(({ header, write }) => `${header}: ${write(row)}`).join('\n'))
     .sort();
 }
 
 /** Spools of a retired filament cannot be imported if an identical filament is active. */
-const cannotCome = (shop: Shop) =>
+const hasRetiredFilamentSpools = (shop: Shop) =>
   [...shop.spools.values()].some(({ filament }) => shop.filaments.get(filament)?.retired === true);
 
 it("importing an export into an empty shop reproduces the records", () => {
   fc.assert(
-    fc.property(any, (shop) => {
-      fc.pre(!cannotCome(shop));
+    fc.property(anyShop, (shop) => {
+      fc.pre(!hasRetiredFilamentSpools(shop));
       const other = new Tables();
       for (const name of ['filament', 'printers', 'spools'] as const) {
-        expect(bringIn(name, csvOf(name, shop), other)).toMatchObject({ changes: [], same: [], errors: [] });
+        expect(importCsv(name, csvOf(name, shop), other)).toMatchObject({ changes: [], same: [], errors: [] });
         expect(userFields(name, other)).toEqual(userFields(name, shop));
       }
     }),
@@ -73,28 +73,28 @@ it("importing an export into an empty shop reproduces the records", () => {
 
 it("open jobs are imported as queued, with their remaining copies", () => {
   fc.assert(
-    fc.property(any, (shop) => {
-      fc.pre(!cannotCome(shop));
+    fc.property(anyShop, (shop) => {
+      fc.pre(!hasRetiredFilamentSpools(shop));
       // A weighing or rename may have overbooked the source shop, so give the target plenty of stock.
-      const plenty = new Tables();
-      for (const name of ['filament', 'printers'] as const) bringIn(name, csvOf(name, shop), plenty);
-      const full = csvOf('spools', fullReels(shop));
-      expect(bringIn('spools', full, plenty).errors).toEqual([]);
-      const ordered = withoutRetiredSpools(shop);
-      send(stockFor(ordered), plenty);
+      const target = new Tables();
+      for (const name of ['filament', 'printers'] as const) importCsv(name, csvOf(name, shop), target);
+      const full = csvOf('spools', withFullSpools(shop));
+      expect(importCsv('spools', full, target).errors).toEqual([]);
+      const expected = withoutRetiredSpools(shop);
+      applyCommands(stockFor(expected), target);
       const [header = '', ...rows] = csvOf('jobs', shop).split('\r\n');
       const open = [
         header,
-        ...rows.slice(0, [...shop.jobs.values()].filter((job) => !isOver(job)).length),
+        ...rows.slice(0, [...shop.jobs.values()].filter((job) => !isFinished(job)).length),
       ].join('\r\n');
-      expect(bringIn('jobs', open, plenty).errors).toEqual([]);
-      const leave = ['Status', 'Copies', 'Copies done'];
-      expect(userFields('jobs', plenty, leave)).toEqual(userFields('jobs', ordered, leave));
-      for (const { id, status, copies, done } of plenty.jobs.values()) {
-        const there = shop.jobs.get(id);
+      expect(importCsv('jobs', open, target).errors).toEqual([]);
+      const excluded = ['Status', 'Copies', 'Copies done'];
+      expect(userFields('jobs', target, excluded)).toEqual(userFields('jobs', expected, excluded));
+      for (const { id, status, copies, done } of target.jobs.values()) {
+        const original = shop.jobs.get(id);
         expect({ id, status, copies, done }).toEqual({
           ...{ id, status: 'Queued', done: 0 },
-          copies: (there?.copies ?? 0) - (there?.done ?? 0),
+          copies: (original?.copies ?? 0) - (original?.done ?? 0),
         });
       }
     }),
@@ -115,15 +115,15 @@ describe("a job whose spool was retired mid-print", () => {
   ]);
   const jobs = csvOf('jobs', shop);
   const refused = [{ message: 'Spool empty is retired.' }];
-  function withItsStock(): Tables {
+  function withSameStock(): Tables {
     const other = new Tables();
-    for (const name of ['filament', 'printers', 'spools'] as const) bringIn(name, csvOf(name, shop), other);
+    for (const name of ['filament', 'printers', 'spools'] as const) importCsv(name, csvOf(name, shop), other);
     return other;
   }
 
   it("is imported for matching filament, with a warning", () => {
-    const other = withItsStock();
-    expect(bringIn('jobs', jobs, other)).toMatchObject({
+    const other = withSameStock();
+    expect(importCsv('jobs', jobs, other)).toMatchObject({
       errors: [],
       warnings: [{ line: 2, message: 'spool empty is retired: the job will use PLA Red instead' }],
     });
@@ -136,49 +136,49 @@ describe("a job whose spool was retired mid-print", () => {
   });
 
   it("is unchanged by a second import, in either shop", () => {
-    const other = withItsStock();
-    bringIn('jobs', jobs, other);
+    const other = withSameStock();
+    importCsv('jobs', jobs, other);
     for (const either of [shop, other])
       expect(planCsv('jobs', jobs, either)).toMatchObject({ commands: [], errors: [], warnings: [] });
   });
 
   it("keeps the material given in its row", () => {
     const petg = 'File,Weight (g),Spool,Material,Status\nb.gcode,0.001,empty,PETG,Running';
-    expect(planCsv('jobs', petg, withItsStock()).errors).toMatchObject([
+    expect(planCsv('jobs', petg, withSameStock()).errors).toMatchObject([
       { why: { params: { refusal: { code: 'insufficientStock', params: { material: 'PETG' } } } } },
     ]);
   });
 
   it("does not lose a spool assigned since the first import", () => {
-    const other = withItsStock();
-    bringIn('jobs', jobs, other);
-    send([CommandSchema.parse({ type: 'job.edit', id: 'J', spool: 'next' })], other);
+    const other = withSameStock();
+    importCsv('jobs', jobs, other);
+    applyCommands([CommandSchema.parse({ type: 'job.edit', id: 'J', spool: 'next' })], other);
     expect(planCsv('jobs', jobs, other).errors).toMatchObject(refused);
   });
 
   it("does not make a retired spool valid for new jobs", () => {
     const order = 'File,Weight (g),Spool\nb.gcode,0.001,empty';
-    expect(planCsv('jobs', order, withItsStock()).errors).toMatchObject(refused);
+    expect(planCsv('jobs', order, withSameStock()).errors).toMatchObject(refused);
   });
 });
 
 /** Copies the jobs, replacing a retired spool with the job's material, or else the spool's. */
 function withoutRetiredSpools({ jobs, spools, filaments }: Shop): Tables {
-  const ordered = new Tables();
+  const expected = new Tables();
   for (const job of jobs.values()) {
     const spool = spools.get(job.spool ?? '');
-    const kind = spool?.retired === true ? filaments.get(spool.filament) : undefined;
-    const { material, colour } = job.material === null && kind ? kind : job;
-    const entity = kind ? { ...job, spool: null, material, colour } : job;
-    ordered.commit([{ table: 'jobs', id: job.id, entity }]);
+    const filament = spool?.retired === true ? filaments.get(spool.filament) : undefined;
+    const { material, colour } = job.material === null && filament ? filament : job;
+    const entity = filament ? { ...job, spool: null, material, colour } : job;
+    expected.commit([{ table: 'jobs', id: job.id, entity }]);
   }
-  return ordered;
+  return expected;
 }
 
 /** Creates spools for every material and colour that open jobs need. */
 const stockFor = ({ jobs }: Shop) =>
   [...jobs.values()]
-    .filter((job) => !isOver(job) && job.material !== null)
+    .filter((job) => !isFinished(job) && job.material !== null)
     .map(({ material, colour }) =>
       CommandSchema.parse({
         type: 'spool.create',
@@ -188,7 +188,7 @@ const stockFor = ({ jobs }: Shop) =>
     );
 
 /** Copies the filaments and spools, with enough weight for any reservation. */
-function fullReels(shop: Tables): Tables {
+function withFullSpools(shop: Tables): Tables {
   const full = new Tables();
   for (const filament of shop.filaments.values())
     full.commit([{ table: 'filaments', id: filament.id, entity: filament }]);

@@ -1,8 +1,8 @@
 /** Reads a sheet's rows and sorts them into import order. */
-import { said } from '../contract/file-flaws.ts';
-import { MAX_WRONG } from './wrong.ts';
+import { fileMessage } from '../contract/file-flaws.ts';
+import { MAX_ERRORS } from './wrong.ts';
 import type { State } from '../domain/model.ts';
-import type { CsvFault, CsvRow } from './csv.ts';
+import type { CsvSyntaxError, CsvRow } from './csv.ts';
 import { rowError } from './planning.ts';
 import { type LineError, readSheet, type Row } from './sheets/read.ts';
 import type { Fields, Sheet } from './sheets/sheet.ts';
@@ -24,15 +24,15 @@ const NONE = { rows: [], errors: [], ignored: [] } as const;
  */
 export function* readRows(
   sheet: Sheet,
-  from: Iterable<CsvRow | CsvFault>,
+  from: Iterable<CsvRow | CsvSyntaxError>,
   shop: State,
-  most: Readonly<{ commands: number; rows: number }>,
+  limits: Readonly<{ commands: number; rows: number }>,
 ): Generator<undefined, RowsRead> {
   const rows: Row[] = [];
   const errors: LineError[] = [];
   const ignored: string[] = [];
   const lines = new Map<unknown, number>();
-  let news = 0;
+  let newRecords = 0;
   for (const item of readSheet(sheet, from)) {
     if (item.kind === 'blank') {
       yield;
@@ -44,31 +44,31 @@ export function* readRows(
       const { id } = item.given;
       const earlier = id === undefined ? undefined : lines.get(id);
       if (earlier !== undefined)
-        errors.push(rowError(sheet, item, 'id', said('idTwice', { id: String(id), line: earlier })));
+        errors.push(rowError(sheet, item, 'id', fileMessage('idTwice', { id: String(id), line: earlier })));
       else {
         if (id !== undefined) lines.set(id, item.line);
-        if (surelyNew(sheet, item.given, shop)) news += 1;
+        if (needsOwnCommand(sheet, item.given, shop)) newRecords += 1;
         rows.push(item);
       }
     }
-    if (errors.length >= MAX_WRONG) {
-      errors.push(enough(errors));
+    if (errors.length >= MAX_ERRORS) {
+      errors.push(tooManyErrors(errors));
       break;
     }
-    if (news > most.commands || rows.length > most.rows) return { ...NONE, overflow: rows.length - 1 };
+    if (newRecords > limits.commands || rows.length > limits.rows) return { ...NONE, overflow: rows.length - 1 };
     yield;
   }
-  return { rows: inTurn(sheet, rows, shop), errors, ignored, overflow: null };
+  return { rows: sortForImport(sheet, rows, shop), errors, ignored, overflow: null };
 }
 
 /** The final error, which says that the rest of the file was not checked. */
-const enough = (errors: readonly LineError[]): LineError => ({
+const tooManyErrors = (errors: readonly LineError[]): LineError => ({
   ...{ line: errors.at(-1)?.line ?? 1, column: null, character: 1 },
-  ...said('enough'),
+  ...fileMessage('enough'),
 });
 
 /** Whether a row certainly needs a command of its own. Identical spools can share one. */
-function surelyNew({ table }: Sheet, { id }: Fields, shop: State): boolean {
+function needsOwnCommand({ table }: Sheet, { id }: Fields, shop: State): boolean {
   if (id === undefined) return table !== 'spools';
   return !isKnown(table, id, shop);
 }
@@ -79,12 +79,12 @@ function isKnown(table: Sheet['table'], id: unknown, shop: State): boolean {
 }
 
 /** Rows with explicit ids go first, so that a generated id cannot collide with them. */
-function inTurn(sheet: Sheet, rows: readonly Row[], shop: State): readonly Row[] {
+function sortForImport(sheet: Sheet, rows: readonly Row[], shop: State): readonly Row[] {
   const isFirst = ({ given }: Row) =>
     sheet.isFirst?.(given) === true && !isKnown(sheet.table, given['id'], shop);
-  const turn = (row: Row) => (row.given['id'] === undefined ? 2 : 0) + (isFirst(row) ? 0 : 1);
+  const phase = (row: Row) => (row.given['id'] === undefined ? 2 : 0) + (isFirst(row) ? 0 : 1);
   return rows
-    .map((row) => ({ row, turn: turn(row) }))
-    .sort((one, other) => one.turn - other.turn)
+    .map((row) => ({ row, turn: phase(row) }))
+    .sort((a, b) => a.turn - b.turn)
     .map(({ row }) => row);
 }

@@ -3,11 +3,11 @@
  * objects keyed by id whose records may omit the id. Weights have two possible names. The Raft state (term,
  * vote, log) is ignored.
  */
-import { said } from '../contract/file-flaws.ts';
-import { fieldSaid, mustBe } from './field-said.ts';
-import { MAX_WRONG } from './wrong.ts';
+import { fileMessage } from '../contract/file-flaws.ts';
+import { fieldIssueMessage, mustBe } from './field-said.ts';
+import { MAX_ERRORS } from './wrong.ts';
 import { z } from 'zod';
-import { pathText, type PathNote } from './source.ts';
+import { formatPath, type PathNote } from './source.ts';
 
 const id = z.union([z.string(), z.number()], mustBe('id')).transform(String);
 /** The legacy client sent some numbers as strings. */
@@ -46,16 +46,16 @@ const job = z.object(
   mustBe('record'),
 );
 
-export type At<T> = Readonly<{ path: string; value: T }>;
-export type SeedJob = z.output<typeof job>;
-export type SeedFile = Readonly<{
-  printers: readonly At<z.output<typeof printer>>[];
-  filaments: readonly At<z.output<typeof filament>>[];
-  jobs: readonly At<SeedJob>[];
+export type Located<T> = Readonly<{ path: string; value: T }>;
+export type LegacyJob = z.output<typeof job>;
+export type LegacyFile = Readonly<{
+  printers: readonly Located<z.output<typeof printer>>[];
+  filaments: readonly Located<z.output<typeof filament>>[];
+  jobs: readonly Located<LegacyJob>[];
 }>;
 
 /** Maps a schema field to its name in the file. */
-const spelled = (field: PropertyKey) =>
+const nameInFile = (field: PropertyKey) =>
   field === 'totalMg'
     ? 'total_weight_in_grams'
     : field === 'remainingMg'
@@ -65,7 +65,7 @@ const spelled = (field: PropertyKey) =>
 const NAMES = [printer, filament, job].flatMap(({ shape }) => Object.keys(shape));
 
 /** Picks the known fields of a record, fills in its id and unifies the weight names. */
-function normal(key: string | number, value: unknown): unknown {
+function normalise(key: string | number, value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   const fields = value as Readonly<Record<string, unknown>>;
   const totalMg = fields['total_weight_in_grams'] ?? fields['total_weight'];
@@ -78,40 +78,40 @@ function normal(key: string | number, value: unknown): unknown {
  * Incrementally parses the file, returning its records or its errors.
  * @param json the parsed file
  */
-export function* readSeed(
+export function* readLegacyFile(
   json: unknown,
-): Generator<undefined, SeedFile | Readonly<{ errors: readonly PathNote[] }>> {
+): Generator<undefined, LegacyFile | Readonly<{ errors: readonly PathNote[] }>> {
   const errors: PathNote[] = [];
-  const whole: Readonly<Record<string, unknown>> = { ...(json as object | null) };
-  function* each<T>(schema: z.ZodType<T>, name: string): Generator<undefined, At<T>[]> {
-    const values = whole[name] ?? [];
+  const root: Readonly<Record<string, unknown>> = { ...(json as object | null) };
+  function* readCollection<T>(schema: z.ZodType<T>, name: string): Generator<undefined, Located<T>[]> {
+    const values = root[name] ?? [];
     if (typeof values !== 'object') {
-      errors.push({ path: name, ...said('notListOrObject') });
+      errors.push({ path: name, ...fileMessage('notListOrObject') });
       return [];
     }
     const entries: Iterable<readonly [string | number, unknown]> = Array.isArray(values)
       ? values.entries()
       : Object.entries(values);
-    const read: At<T>[] = [];
+    const read: Located<T>[] = [];
     for (const [key, value] of entries) {
-      const parsed = schema.safeParse(normal(key, value));
-      if (parsed.success) read.push({ path: pathText([name, key]), value: parsed.data });
+      const parsed = schema.safeParse(normalise(key, value));
+      if (parsed.success) read.push({ path: formatPath([name, key]), value: parsed.data });
       else
         for (const issue of parsed.error.issues)
-          errors.push({ path: pathText([name, key, ...issue.path.map(spelled)]), ...fieldSaid(issue) });
+          errors.push({ path: formatPath([name, key, ...issue.path.map(nameInFile)]), ...fieldIssueMessage(issue) });
       yield;
-      if (errors.length >= MAX_WRONG) break;
+      if (errors.length >= MAX_ERRORS) break;
     }
     return read;
   }
-  if (!['printers', 'filaments', 'jobs'].some((name) => name in whole))
+  if (!['printers', 'filaments', 'jobs'].some((name) => name in root))
     return {
-      errors: [{ path: '', ...said('notState') }],
+      errors: [{ path: '', ...fileMessage('notState') }],
     };
   const file = {
-    printers: yield* each(printer, 'printers'),
-    filaments: yield* each(filament, 'filaments'),
-    jobs: yield* each(job, 'jobs'),
+    printers: yield* readCollection(printer, 'printers'),
+    filaments: yield* readCollection(filament, 'filaments'),
+    jobs: yield* readCollection(job, 'jobs'),
   };
   return errors.length > 0 ? { errors } : file;
 }

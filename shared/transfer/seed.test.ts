@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Tables } from '../domain/tables.ts';
-import { seedSteps } from './seed.ts';
+import { legacySteps } from './seed.ts';
 import { drain } from '../domain/steps.ts';
-import { send } from './testing/bring-in.ts';
+import { applyCommands } from './testing/bring-in.ts';
 
-const planSeed = (json: unknown, shop: Tables) => drain(seedSteps(json, shop));
+const planLegacy = (json: unknown, shop: Tables) => drain(legacySteps(json, shop));
 
 /** A state file as the legacy system writes it. */
 const state = {
@@ -55,10 +55,10 @@ const state = {
   },
 };
 
-function broughtIn(json: unknown, shop = new Tables()) {
-  const plan = planSeed(json, shop);
+function runImport(json: unknown, shop = new Tables()) {
+  const plan = planLegacy(json, shop);
   expect(plan.errors).toEqual([]);
-  send(plan.commands, shop);
+  applyCommands(plan.commands, shop);
   return { plan, shop };
 }
 
@@ -73,7 +73,7 @@ describe("legacy import", () => {
       { printers: asList(state.printers), filaments: asList(state.filaments), jobs: asList(state.jobs) },
     ],
   ])("imports all records when they are stored %s", (_name, json) => {
-    const { shop } = broughtIn(json);
+    const { shop } = runImport(json);
     expect(shop.printers.get('P1')).toMatchObject({ maker: 'Creality', model: 'Ender 3' });
     expect(shop.spools.get('F1')).toMatchObject({
       totalMg: 1_000_000,
@@ -91,8 +91,8 @@ describe("legacy import", () => {
   });
 
   it("is idempotent", () => {
-    const { shop } = broughtIn(state);
-    const again = planSeed(state, shop);
+    const { shop } = runImport(state);
+    const again = planLegacy(state, shop);
     expect(again).toMatchObject({ creates: [], commands: [], errors: [] });
     expect(again.same).toHaveLength(8);
   });
@@ -105,7 +105,7 @@ describe("legacy import", () => {
       print_weight_in_grams,
       status,
     });
-    const { shop } = broughtIn({
+    const { shop } = runImport({
       printers: state.printers,
       filaments: { F1: { type: 'PLA', color: 'Red', total_weight: 1000, remaining_weight: 0 } },
       jobs: { A: job('done', 800), B: job('DONE', 900), C: job('Queued', 500), D: job('Cancelled', 999) },
@@ -115,7 +115,7 @@ describe("legacy import", () => {
   });
 
   it("clamps the remaining weight to the total", () => {
-    const { shop } = broughtIn({
+    const { shop } = runImport({
       filaments: { F1: { type: 'PLA', color: 'Red', total_weight: 10, remaining_weight: 20 } },
     });
     expect(shop.spools.get('F1')?.remainingMg).toBe(10_000);
@@ -131,27 +131,27 @@ it("preserves remaining weights and job statuses for any legacy state", () => {
     { maxLength: 12 },
   );
   fc.assert(
-    fc.property(jobs, fc.integer({ min: 0, max: 1_000 }), (wanted, remaining) => {
+    fc.property(jobs, fc.integer({ min: 0, max: 1_000 }), (generated, remaining) => {
       // Apply the legacy rules: one running job per printer, and open jobs had enough filament when created.
       let [running, openGrams] = [0, 0];
-      const kept = wanted.filter(({ status, weight }) => {
+      const valid = generated.filter(({ status, weight }) => {
         const open = status === 'Queued' || status === 'Running';
         if (open && openGrams + weight > 600) return false;
         if (open) openGrams += weight;
         return status !== 'Running' || ++running === 1;
       });
-      const { shop } = broughtIn({
+      const { shop } = runImport({
         printers: state.printers,
         filaments: { F1: { type: 'PLA', color: 'Red', total_weight: 1000, remaining_weight: remaining } },
         jobs: Object.fromEntries(
-          kept.map(({ status, weight }, i) => [
+          valid.map(({ status, weight }, i) => [
             `J${i}`,
             { printer_id: 'P1', filament_id: 'F1', filepath: 'x', print_weight_in_grams: weight, status },
           ]),
         ),
       });
       expect(shop.spools.get('F1')?.remainingMg).toBe(remaining * 1_000);
-      for (const [i, { status }] of kept.entries()) expect(shop.jobs.get(`J${i}`)?.status).toBe(status);
+      for (const [i, { status }] of valid.entries()) expect(shop.jobs.get(`J${i}`)?.status).toBe(status);
     }),
   );
 });
@@ -189,7 +189,7 @@ it.each([
     'jobs.B',
   ],
 ])("rejects %s and reports its path", (_name, json, path) => {
-  const plan = planSeed(json, new Tables());
+  const plan = planLegacy(json, new Tables());
   expect([...new Set(plan.errors.map((error) => error.path))]).toContain(path);
   expect(plan.commands).toEqual([]);
 });

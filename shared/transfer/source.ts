@@ -2,17 +2,17 @@
  * Import plans for JSON files. They resemble the CSV plans in `plan.ts`, but locate records by path instead
  * of by line.
  */
-import type { Said } from '../contract/file-flaws.ts';
+import type { FileMessage } from '../contract/file-flaws.ts';
 import type { Remainder } from '../contract/files.ts';
 import type { SingleCommand } from '../domain/commands.ts';
 import type { Id } from '../domain/text.ts';
-import type { Rehearsal } from './rehearsal.ts';
-import type { Ask } from './sheets/sheet.ts';
+import type { DryRun } from './rehearsal.ts';
+import type { UnvalidatedCommand } from './sheets/sheet.ts';
 
 /** `path` is a JSON path such as `[3].filament.density`. */
-export type PathNote = Readonly<{ path: string }> & Said;
+export type PathNote = Readonly<{ path: string }> & FileMessage;
 export type PlannedRecord = Readonly<{ path: string; id: Id }>;
-export type SourcePlan = Readonly<{
+export type JsonPlan = Readonly<{
   creates: readonly PlannedRecord[];
   /** Records that already exist, by id or as the same product, and are left unchanged. */
   same: readonly PlannedRecord[];
@@ -30,7 +30,7 @@ export type SourcePlan = Readonly<{
 const MAX_NAME = 80;
 
 /** `['spools', 3, 'id']` → `spools[3].id`. */
-export function pathText(path: readonly PropertyKey[]): string {
+export function formatPath(path: readonly PropertyKey[]): string {
   return path
     .map((part, i) =>
       typeof part === 'number'
@@ -41,55 +41,55 @@ export function pathText(path: readonly PropertyKey[]): string {
 }
 
 /** Collects the outcome of dry-running each record. */
-export class SourceNotes {
+export class JsonPlanBuilder {
   readonly creates: PlannedRecord[] = [];
   readonly same: PlannedRecord[] = [];
   readonly errors: PathNote[] = [];
   readonly warnings: PathNote[] = [];
-  readonly rehearsal: Rehearsal;
+  readonly dryRun: DryRun;
 
-  constructor(rehearsal: Rehearsal) {
-    this.rehearsal = rehearsal;
+  constructor(dryRun: DryRun) {
+    this.dryRun = dryRun;
   }
 
   /** Runs commands until one fails, and records its errors under `path`. */
-  all(path: string, asks: readonly Ask[], names: Readonly<Record<string, string>> = {}): boolean {
-    return asks.every((ask) => {
-      const tried = this.rehearsal.try(ask);
-      if (tried.ok) return true;
+  tryAll(path: string, commands: readonly UnvalidatedCommand[], names: Readonly<Record<string, string>> = {}): boolean {
+    return commands.every((command) => {
+      const result = this.dryRun.try(command);
+      if (result.ok) return true;
       for (const {
         path: [...fields],
         said,
-      } of tried.troubles) {
-        const named = fields.map((field) => names[field]).findLast((name) => name !== undefined);
-        this.errors.push({ path: named === undefined ? path : `${path}.${named}`, ...said });
+      } of result.troubles) {
+        const fieldName = fields.map((field) => names[field]).findLast((name) => name !== undefined);
+        this.errors.push({ path: fieldName === undefined ? path : `${path}.${fieldName}`, ...said });
       }
       return false;
     });
   }
 
   /** Like `tryAll`, but also lists the record as created on success. */
-  create(path: string, id: Id, asks: readonly Ask[], names?: Readonly<Record<string, string>>): boolean {
-    const made = this.all(path, asks, names);
-    if (made) this.creates.push({ path, id });
-    return made;
+  create(path: string, id: Id, commands: readonly UnvalidatedCommand[], names?: Readonly<Record<string, string>>): boolean {
+    const created = this.tryAll(path, commands, names);
+    if (created) this.creates.push({ path, id });
+    return created;
   }
 
-  plan(): SourcePlan {
+  plan(): JsonPlan {
     const { creates, same, errors, warnings } = this;
-    const commands = errors.length > 0 ? [] : this.rehearsal.commands;
+    const commands = errors.length > 0 ? [] : this.dryRun.commands;
     return { creates, same, errors, warnings, commands, overflow: null };
   }
 
   /** Returns an overflow plan if there are more than `maxCommands`, otherwise null. */
-  overflow(most: number): SourcePlan | null {
-    if (this.rehearsal.commands.length <= most) return null;
-    return { ...noPlan([]), overflow: Math.max(0, this.creates.length + this.same.length - 1) };
+  overflow(maxCommands: number): JsonPlan | null {
+    if (this.dryRun.commands.length <= maxCommands) return null;
+    return { ...failedJsonPlan([]), overflow: Math.max(0, this.creates.length + this.same.length - 1) };
   }
 }
 
 /** A plan that contains only errors. */
-export const noPlan = (errors: readonly PathNote[]): SourcePlan => ({
+export const failedJsonPlan = (errors: readonly PathNote[]): JsonPlan => ({
   creates: [],
   same: [],
   commands: [],
@@ -99,4 +99,4 @@ export const noPlan = (errors: readonly PathNote[]): SourcePlan => ({
 });
 
 /** `most` limits the commands of a file. Beyond it, the plan reports only the overflow. */
-export type SourceOptions = Readonly<{ most?: Readonly<{ commands: number }> }>;
+export type JsonPlanOptions = Readonly<{ most?: Readonly<{ commands: number }> }>;

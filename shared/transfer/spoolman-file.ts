@@ -3,21 +3,21 @@
  * which nests filament and vendor, and the export format (`/api/v1/export/spools?fmt=json`), which has dotted
  * keys (`"filament.vendor.name"`) and Python-style timestamps.
  */
-import { type Fields, isFields } from '../contract/fields.ts';
-import { said } from '../contract/file-flaws.ts';
-import { fieldSaid, mustBe } from './field-said.ts';
-import { MAX_WRONG } from './wrong.ts';
+import { type JsonObject, isJsonObject } from '../contract/fields.ts';
+import { fileMessage } from '../contract/file-flaws.ts';
+import { fieldIssueMessage, mustBe } from './field-said.ts';
+import { MAX_ERRORS } from './wrong.ts';
 import { z } from 'zod';
-import { readMoment } from './moments.ts';
-import { pathText, type PathNote } from './source.ts';
+import { parseTimestamp } from './moments.ts';
+import { formatPath, type PathNote } from './source.ts';
 
 const number = z.number(mustBe('number')).nullish();
 const text = z.string(mustBe('text')).nullish();
 const id = z.union([z.int().min(0), z.string().min(1)], mustBe('number')).transform(String);
-const moment = z
+const timestamp = z
   .string(mustBe('time'))
-  .transform((said, context) => {
-    const at = readMoment(said.replace(/^(\S+ \S+?)([+-]\d\d:\d\d)$/, '$1$2'));
+  .transform((value, context) => {
+    const at = parseTimestamp(value.replace(/^(\S+ \S+?)([+-]\d\d:\d\d)$/, '$1$2'));
     if (at === null) context.addIssue(mustBe('time'));
     return at;
   })
@@ -58,7 +58,7 @@ const spool = z.object(
     location: text,
     lot_nr: text,
     comment: text,
-    first_used: moment,
+    first_used: timestamp,
     archived: z.boolean(mustBe('flag')).nullish(),
   },
   mustBe('record'),
@@ -66,32 +66,32 @@ const spool = z.object(
 
 export type SpoolmanFilament = z.output<typeof filament>;
 export type SpoolmanSpool = z.output<typeof spool>;
-export type At<T> = Readonly<{ path: string; value: T }>;
+export type Located<T> = Readonly<{ path: string; value: T }>;
 export type SpoolmanFile = Readonly<{
   /** Vendor names by Spoolman id. */
   vendors: ReadonlyMap<string, string>;
-  filaments: readonly At<SpoolmanFilament>[];
+  filaments: readonly Located<SpoolmanFilament>[];
   byId: ReadonlyMap<string, SpoolmanFilament>;
-  spools: readonly At<SpoolmanSpool>[];
+  spools: readonly Located<SpoolmanSpool>[];
 }>;
 
 /**
  * `{"filament.vendor.name": 1}` → `{filament: {vendor: {name: 1}}}`.
  * @param within the keys to expand, outermost first; nothing else is traversed
  */
-function nested(value: unknown, within: readonly string[]): unknown {
+function unflatten(value: unknown, within: readonly string[]): unknown {
   const [name, ...deeper] = within;
-  if (name === undefined || !isFields(value)) return value;
+  if (name === undefined || !isJsonObject(value)) return value;
   const flat = Object.keys(value)
     .filter((key) => key.startsWith(`${name}.`))
     .map((key) => [key.slice(name.length + 1), value[key]] as const);
   const own = value[name];
-  const inner = flat.length === 0 ? own : { ...(isFields(own) ? own : {}), ...Object.fromEntries(flat) };
-  return inner === undefined ? value : { ...value, [name]: nested(inner, deeper) };
+  const inner = flat.length === 0 ? own : { ...(isJsonObject(own) ? own : {}), ...Object.fromEntries(flat) };
+  return inner === undefined ? value : { ...value, [name]: unflatten(inner, deeper) };
 }
 
 const isSpool = (value: unknown) =>
-  isFields(value) && Object.keys(value).some((key) => /^filament(_id$|\.|$)/.test(key));
+  isJsonObject(value) && Object.keys(value).some((key) => /^filament(_id$|\.|$)/.test(key));
 
 /**
  * Incrementally parses the file, returning its records or its errors.
@@ -101,40 +101,40 @@ export function* readSpoolman(
   json: unknown,
 ): Generator<undefined, SpoolmanFile | Readonly<{ errors: readonly PathNote[] }>> {
   const errors: PathNote[] = [];
-  function* each<T>(
+  function* readList<T>(
     schema: z.ZodType<T>,
     values: unknown,
     from: readonly PropertyKey[],
     within: readonly string[],
-  ): Generator<undefined, At<T>[]> {
+  ): Generator<undefined, Located<T>[]> {
     if (values === undefined || values === null) return [];
     if (!Array.isArray(values)) {
-      errors.push({ path: pathText(from), ...said('notList') });
+      errors.push({ path: formatPath(from), ...fileMessage('notList') });
       return [];
     }
-    const read: At<T>[] = [];
-    for (const [i, one] of values.entries() as Iterable<[number, unknown]>) {
-      const parsed = schema.safeParse(nested(one, within));
-      if (parsed.success) read.push({ path: pathText([...from, i]), value: parsed.data });
+    const read: Located<T>[] = [];
+    for (const [i, item] of values.entries() as Iterable<[number, unknown]>) {
+      const parsed = schema.safeParse(unflatten(item, within));
+      if (parsed.success) read.push({ path: formatPath([...from, i]), value: parsed.data });
       else
         for (const issue of parsed.error.issues)
-          errors.push({ path: pathText([...from, i, ...issue.path]), ...fieldSaid(issue) });
+          errors.push({ path: formatPath([...from, i, ...issue.path]), ...fieldIssueMessage(issue) });
       yield;
-      if (errors.length >= MAX_WRONG) break;
+      if (errors.length >= MAX_ERRORS) break;
     }
     return read;
   }
-  const whole: Fields = Array.isArray(json)
+  const root: JsonObject = Array.isArray(json)
     ? { [json.some(isSpool) ? 'spools' : 'filaments']: json }
     : { ...(json as object | null) };
   const from = (name: string) => (Array.isArray(json) ? [] : [name]);
-  if (!['vendors', 'filaments', 'spools'].some((name) => name in whole))
+  if (!['vendors', 'filaments', 'spools'].some((name) => name in root))
     return {
-      errors: [{ path: '', ...said('notSpoolman') }],
+      errors: [{ path: '', ...fileMessage('notSpoolman') }],
     };
-  const vendors = yield* each(vendor, whole['vendors'], from('vendors'), []);
-  const filaments = yield* each(filament, whole['filaments'], from('filaments'), ['vendor']);
-  const spools = yield* each(spool, whole['spools'], from('spools'), ['filament', 'vendor']);
+  const vendors = yield* readList(vendor, root['vendors'], from('vendors'), []);
+  const filaments = yield* readList(filament, root['filaments'], from('filaments'), ['vendor']);
+  const spools = yield* readList(spool, root['spools'], from('spools'), ['filament', 'vendor']);
   if (errors.length > 0) return { errors };
   const names = vendors.map(({ value }) => [value.id ?? '', value.name ?? ''] as const);
   const byId = new Map(filaments.map(({ value }) => [value.id, value] as const));

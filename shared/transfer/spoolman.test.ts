@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Tables } from '../domain/tables.ts';
 import { spoolmanSteps } from './spoolman.ts';
 import { drain } from '../domain/steps.ts';
-import { send } from './testing/bring-in.ts';
+import { applyCommands } from './testing/bring-in.ts';
 import { shopOf } from './testing/shops.ts';
 
 const planSpoolman = (json: unknown, shop: Tables) => drain(spoolmanSteps(json, shop));
@@ -68,10 +68,10 @@ const flat = {
   },
 };
 
-function broughtIn(json: unknown, shop = new Tables()) {
+function runImport(json: unknown, shop = new Tables()) {
   const plan = planSpoolman(json, shop);
   expect(plan.errors).toEqual([]);
-  send(plan.commands, shop);
+  applyCommands(plan.commands, shop);
   return { plan, shop };
 }
 
@@ -88,7 +88,7 @@ describe("a spool with its filament and vendor", () => {
       },
     ],
   ])("imports as a filament and a spool %s", (_name, json) => {
-    const { plan, shop } = broughtIn(json);
+    const { plan, shop } = runImport(json);
     expect(plan.creates.map(({ id }) => id)).toEqual(['F-SM-7', 'S-SM-3']);
     expect(shop.filaments.get('F-SM-7')).toMatchObject({
       ...{ maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e', moreHexes: [] },
@@ -120,7 +120,7 @@ describe("a spool with its filament and vendor", () => {
   });
 
   it("is left unchanged by a second import", () => {
-    const { shop } = broughtIn([spool]);
+    const { shop } = runImport([spool]);
     const again = planSpoolman([{ ...spool, used_weight: 900 }], shop);
     expect(again).toMatchObject({ creates: [], commands: [], errors: [] });
     expect(again.same.map(({ id }) => id)).toEqual(['F-SM-7', 'S-SM-3']);
@@ -158,16 +158,16 @@ describe("other Spoolman versions", () => {
     ],
     ['without optional fields', [{ id: 3, filament: plain, initial_weight: 500 }], { location: '' }],
   ])("imports a file %s", (_name, json, expected) => {
-    expect(broughtIn(json).shop.spools.get('S-SM-3')).toMatchObject(expected);
+    expect(runImport(json).shop.spools.get('S-SM-3')).toMatchObject(expected);
   });
 });
 
 it("imports a list of filaments without spools", () => {
-  expect(broughtIn([filament]).shop.filaments.size).toBe(1);
+  expect(runImport([filament]).shop.filaments.size).toBe(1);
 });
 
 it("retires archived spools, empties overdrawn ones and defaults to the weight of the filament", () => {
-  const { shop } = broughtIn([
+  const { shop } = runImport([
     { ...spool, id: 1, archived: true },
     { ...spool, id: 2, used_weight: 1_200 },
     { ...spool, id: 3, initial_weight: null, used_weight: 0 },
@@ -178,7 +178,7 @@ it("retires archived spools, empties overdrawn ones and defaults to the weight o
 });
 
 it("imports multiple hex colours and names an unnamed colour after its hex", () => {
-  const { shop } = broughtIn([
+  const { shop } = runImport([
     { ...filament, name: null, color_hex: null, multi_color_hexes: 'FF0000,00ff00,0000FF' },
   ]);
   expect(shop.filaments.get('F-SM-7')).toMatchObject({
@@ -187,13 +187,13 @@ it("imports multiple hex colours and names an unnamed colour after its hex", () 
 });
 
 describe("an existing product", () => {
-  const here = () =>
+  const existingShop = () =>
     shopOf([
       { type: 'filament.create', id: 'F1', maker: 'prusament', material: 'PLA', colour: 'galaxy black' },
     ]);
 
   it("is reused, with a warning", () => {
-    const { plan, shop } = broughtIn([spool], here());
+    const { plan, shop } = runImport([spool], existingShop());
     expect(shop.spools.get('S-SM-3')?.filament).toBe('F1');
     expect(plan.same).toEqual([{ path: '[0].filament', id: 'F1' }]);
     expect(plan.warnings).toMatchObject([
@@ -202,13 +202,13 @@ describe("an existing product", () => {
   });
 
   it("is not reused if the diameter differs", () => {
-    const { shop } = broughtIn([{ ...filament, diameter: 2.85 }], here());
+    const { shop } = runImport([{ ...filament, diameter: 2.85 }], existingShop());
     expect(shop.filaments.get('F-SM-7')?.colour).toBe('Galaxy Black (2.85 mm)');
   });
 });
 
 it("truncates long text with a warning", () => {
-  const { plan, shop } = broughtIn([{ ...filament, comment: `${'x'.repeat(499)}🧵` }]);
+  const { plan, shop } = runImport([{ ...filament, comment: `${'x'.repeat(499)}🧵` }]);
   expect(shop.filaments.get('F-SM-7')?.note).toBe('x'.repeat(499));
   expect(plan.warnings).toMatchObject([{ path: '[0].comment' }]);
 });

@@ -2,14 +2,14 @@
  * Converts a Spoolman export to commands. Ids are derived from Spoolman's, so a repeated import recognises
  * its records and leaves them unchanged; the shop's versions may be newer.
  */
-import { said } from '../contract/file-flaws.ts';
+import { fileMessage } from '../contract/file-flaws.ts';
 import type { State } from '../domain/model.ts';
-import { Rehearsal } from './rehearsal.ts';
-import type { Ask } from './sheets/sheet.ts';
-import { noPlan, SourceNotes, type SourceOptions, type SourcePlan } from './source.ts';
-import { type At, readSpoolman, type SpoolmanFile, type SpoolmanSpool } from './spoolman-file.ts';
+import { DryRun } from './rehearsal.ts';
+import type { UnvalidatedCommand } from './sheets/sheet.ts';
+import { failedJsonPlan, JsonPlanBuilder, type JsonPlanOptions, type JsonPlan } from './source.ts';
+import { type Located, readSpoolman, type SpoolmanFile, type SpoolmanSpool } from './spoolman-file.ts';
 import { cents, cleanText, milli, SpoolmanProducts } from './spoolman-products.ts';
-import { MAX_WRONG } from './wrong.ts';
+import { MAX_ERRORS } from './wrong.ts';
 
 /**
  * Incrementally plans a Spoolman import.
@@ -18,28 +18,28 @@ import { MAX_WRONG } from './wrong.ts';
 export function* spoolmanSteps(
   json: unknown,
   shop: State,
-  { most = { commands: Infinity } }: SourceOptions = {},
-): Generator<undefined, SourcePlan> {
+  { most = { commands: Infinity } }: JsonPlanOptions = {},
+): Generator<undefined, JsonPlan> {
   const file = yield* readSpoolman(json);
-  if ('errors' in file) return noPlan(file.errors);
-  const notes = new SourceNotes(new Rehearsal(shop));
-  const products = new SpoolmanProducts(notes, file);
-  const takers = [
+  if ('errors' in file) return failedJsonPlan(file.errors);
+  const builder = new JsonPlanBuilder(new DryRun(shop));
+  const products = new SpoolmanProducts(builder, file);
+  const steps = [
     ...file.filaments.map(
       ({ path, value }) =>
         () =>
-          products.take(path, value),
+          products.add(path, value),
     ),
-    ...file.spools.map((spool) => () => takeSpool(notes, products, spool, file)),
+    ...file.spools.map((spool) => () => importSpool(builder, products, spool, file)),
   ];
-  for (const take of takers) {
-    take();
-    const tooMuch = notes.overflow(most.commands);
-    if (tooMuch !== null) return tooMuch;
-    if (notes.errors.length >= MAX_WRONG) break;
+  for (const step of steps) {
+    step();
+    const overflow = builder.overflow(most.commands);
+    if (overflow !== null) return overflow;
+    if (builder.errors.length >= MAX_ERRORS) break;
     yield;
   }
-  return notes.plan();
+  return builder.plan();
 }
 
 /** Maps command fields to Spoolman's field names. */
@@ -54,49 +54,49 @@ const NAMES = {
   note: 'comment',
 } as const;
 
-function takeSpool(
-  notes: SourceNotes,
+function importSpool(
+  builder: JsonPlanBuilder,
   products: SpoolmanProducts,
-  { path, value }: At<SpoolmanSpool>,
+  { path, value }: Located<SpoolmanSpool>,
   { byId }: SpoolmanFile,
 ): void {
   const id = `S-SM-${value.id}`;
-  if (value.filament) products.take(`${path}.filament`, value.filament);
+  if (value.filament) products.add(`${path}.filament`, value.filament);
   const number = value.filament?.id ?? value.filament_id ?? '';
   const product = products.idOf(number);
-  if (notes.rehearsal.shop.spools.has(id)) {
-    notes.same.push({ path, id });
+  if (builder.dryRun.shop.spools.has(id)) {
+    builder.same.push({ path, id });
     return;
   }
-  const ofProduct = value.filament ?? byId.get(number);
+  const sourceFilament = value.filament ?? byId.get(number);
   if (product === undefined) {
-    if (!ofProduct) notes.errors.push({ path: `${path}.filament_id`, ...said('noFilament', { number }) });
+    if (!sourceFilament) builder.errors.push({ path: `${path}.filament_id`, ...fileMessage('noFilament', { number }) });
     return;
   }
   const total = [
     value.initial_weight,
-    ofProduct?.weight,
+    sourceFilament?.weight,
     (value.remaining_weight ?? 0) + (value.used_weight ?? 0),
   ];
   const totalMg = milli(total.find((weight) => (weight ?? 0) > 0));
   if (totalMg === null) {
-    notes.errors.push({ path: `${path}.initial_weight`, ...said('fullUnknown') });
+    builder.errors.push({ path: `${path}.initial_weight`, ...fileMessage('fullUnknown') });
     return;
   }
   const leftMg = milli(value.remaining_weight);
   const usedMg = Math.max(0, milli(value.used_weight) ?? (leftMg === null ? 0 : totalMg - leftMg));
-  const create: Ask = {
+  const create: UnvalidatedCommand = {
     type: 'spool.create',
     id,
     filament: { id: product },
     totalMg,
     remainingMg: Math.max(0, totalMg - usedMg),
-    location: cleanText(notes, `${path}.location`, value.location, 80),
-    lot: cleanText(notes, `${path}.lot_nr`, value.lot_nr, 80),
-    note: cleanText(notes, `${path}.comment`, value.comment, 500),
+    location: cleanText(builder, `${path}.location`, value.location, 80),
+    lot: cleanText(builder, `${path}.lot_nr`, value.lot_nr, 80),
+    note: cleanText(builder, `${path}.comment`, value.comment, 500),
     emptyReelMg: milli(value.spool_weight),
     priceCents: cents(value.price),
     openedAt: value.first_used ?? null,
   };
-  notes.create(path, id, value.archived === true ? [create, { type: 'spool.retire', id }] : [create], NAMES);
+  builder.create(path, id, value.archived === true ? [create, { type: 'spool.retire', id }] : [create], NAMES);
 }

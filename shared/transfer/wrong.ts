@@ -1,2 +1,2 @@
 /** Validation of a file stops after this many errors, to bound memory use. */
-export const MAX_WRONG = 1_000;
+export const MAX_ERRORS = 1_000;

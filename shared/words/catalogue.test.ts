@@ -5,20 +5,20 @@ import { LANGUAGES } from './language.ts';
 type Texts = { readonly [key: string]: string | Texts };
 
 /** Flattens a catalogue to dotted keys such as `refusals.held`. */
-function textsOf(texts: Texts, path = ''): ReadonlyMap<string, string> {
+function flatten(texts: Texts, path = ''): ReadonlyMap<string, string> {
   return new Map(
     Object.entries(texts).flatMap(([key, value]): (readonly [string, string])[] =>
-      typeof value === 'string' ? [[path + key, value]] : [...textsOf(value, `${path}${key}.`)],
+      typeof value === 'string' ? [[path + key, value]] : [...flatten(value, `${path}${key}.`)],
     ),
   );
 }
 
-const filledIn = (text: string) => [...text.matchAll(/\{\{(\w+)\}\}/g)].map(([, name]) => name ?? '').sort();
+const placeholdersOf = (text: string) => [...text.matchAll(/\{\{(\w+)\}\}/g)].map(([, name]) => name ?? '').sort();
 
-const english = textsOf(CATALOGUE.en);
+const english = flatten(CATALOGUE.en);
 
 describe.each(LANGUAGES)('the catalogue in %s', (language) => {
-  const texts = textsOf(CATALOGUE[language]);
+  const texts = flatten(CATALOGUE[language]);
 
   it("has exactly the English keys", () => {
     expect([...texts.keys()].sort()).toEqual([...english.keys()].sort());
@@ -27,10 +27,10 @@ describe.each(LANGUAGES)('the catalogue in %s', (language) => {
   it("uses the same placeholders as English", () => {
     for (const [key, text] of texts) {
       // A plural form such as “1 day” may omit the count.
-      const said = new Set(filledIn(text));
-      const asked = new Set(filledIn(english.get(key) ?? ''));
-      if (/_(one|other)$/.test(key)) [said, asked].forEach((names) => names.delete('count'));
-      expect([key, [...said]]).toEqual([key, [...asked]]);
+      const actual = new Set(placeholdersOf(text));
+      const expected = new Set(placeholdersOf(english.get(key) ?? ''));
+      if (/_(one|other)$/.test(key)) [actual, expected].forEach((names) => names.delete('count'));
+      expect([key, [...actual]]).toEqual([key, [...expected]]);
     }
   });
 
@@ -39,15 +39,15 @@ describe.each(LANGUAGES)('the catalogue in %s', (language) => {
   });
 
   it("has every plural form that the language requires", () => {
-    const asked = new Intl.PluralRules(language).resolvedOptions().pluralCategories;
+    const expected = new Intl.PluralRules(language).resolvedOptions().pluralCategories;
     const plural = [...texts.keys()].filter((key) => key.endsWith('_other'));
     for (const key of plural)
-      for (const category of asked) expect(texts.has(key.replace(/other$/, category))).toBe(true);
+      for (const category of expected) expect(texts.has(key.replace(/other$/, category))).toBe(true);
   });
 });
 
 it("has no untranslated English sentences in German", () => {
-  const german = textsOf(CATALOGUE.de);
+  const german = flatten(CATALOGUE.de);
   const same = [...english].filter(
     ([key, text]) => /\w{4,} \w{3,} \w{3,}/.test(text) && german.get(key) === text,
   );

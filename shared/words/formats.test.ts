@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createWords, ENGLISH } from './words.ts';
+import { createTranslator, ENGLISH } from './words.ts';
 
 const { exactMoment, grams, megabytes, moment, roughly, span } = ENGLISH;
-const german = createWords({ language: 'de', locale: 'de' });
+const german = createTranslator({ language: 'de', locale: 'de' });
 
 describe('amounts', () => {
   it("formats grams exactly", () => {
@@ -47,8 +47,8 @@ describe("durations", () => {
     [2 * day, '2 days'],
     // Happens if another workstation's clock is ahead.
     [-5 * second, '0 s'],
-  ])("formats %i ms as %s", (ms, words) => {
-    expect(span(ms)).toBe(words);
+  ])("formats %i ms as %s", (ms, expected) => {
+    expect(span(ms)).toBe(expected);
   });
 
   it("formats any number of milliseconds", () => {

@@ -36,62 +36,62 @@ export type Formats = Readonly<{
 }>;
 
 /** Dates this close to now are shown without a year. */
-const PLAIN_YEAR_MS = 180 * 24 * 3_600_000;
+const IMPLICIT_YEAR_MS = 180 * 24 * 3_600_000;
 
 /** @param isolate prepares a name for embedding in other text */
-export function createFormats(locale: string, t: TFunction, inSentence: (name: string) => string): Formats {
+export function createFormats(locale: string, t: TFunction, isolate: (name: string) => string): Formats {
   // Do not group four digits: 1.000 g could be read as one gram.
-  const numbers = (digits: number, least = 0) =>
-    once(
+  const numbers = (digits: number, minDigits = 0) =>
+    lazy(
       () =>
         new Intl.NumberFormat(locale, {
           maximumFractionDigits: digits,
-          minimumFractionDigits: least,
+          minimumFractionDigits: minDigits,
           useGrouping: 'min2',
         }),
     );
-  const [whole, exact, one, two] = [numbers(0), numbers(3), numbers(1), numbers(2, 2)];
-  const dates = (options: Intl.DateTimeFormatOptions) => once(() => new Intl.DateTimeFormat(locale, options));
+  const [whole, exact, oneDecimal, twoDecimals] = [numbers(0), numbers(3), numbers(1), numbers(2, 2)];
+  const dates = (options: Intl.DateTimeFormatOptions) => lazy(() => new Intl.DateTimeFormat(locale, options));
   const time = dates({ hour: '2-digit', minute: '2-digit' });
   const date = dates({ day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' });
   const day = dates({ dateStyle: 'medium' });
   const full = dates({ dateStyle: 'medium', timeStyle: 'short' });
   const exactly = dates({ dateStyle: 'full', timeStyle: 'medium' });
   // No Oxford comma in any English locale.
-  const habit = locale.startsWith('en') ? 'en-GB' : locale;
-  const lists = (type: Intl.ListFormatType) => once(() => new Intl.ListFormat(habit, { type }));
+  const listLocale = locale.startsWith('en') ? 'en-GB' : locale;
+  const lists = (type: Intl.ListFormatType) => lazy(() => new Intl.ListFormat(listLocale, { type }));
   const [and, or] = [lists('conjunction'), lists('disjunction')];
   return {
     number: (value) => exact().format(value),
     grams: (mg) => `${exact().format(mg / 1_000)} g`,
     roughly: (mg) => {
       const grams = Math.round(mg / 1_000);
-      return grams >= 10_000 ? `${two().format(grams / 1_000)} kg` : `${whole().format(grams)} g`;
+      return grams >= 10_000 ? `${twoDecimals().format(grams / 1_000)} kg` : `${whole().format(grams)} g`;
     },
     millimetres: (um) => `${exact().format(um / 1_000)} mm`,
-    money: (cents) => two().format(cents / 100),
-    megabytes: (bytes) => `${one().format(bytes / (1024 * 1024))} MB`,
-    span: (ms) => span(ms, t),
+    money: (cents) => twoDecimals().format(cents / 100),
+    megabytes: (bytes) => `${oneDecimal().format(bytes / (1024 * 1024))} MB`,
+    span: (ms) => formatDuration(ms, t),
     moment(at, now) {
       const sameDay = new Date(at).toDateString() === new Date(now).toDateString();
-      return (sameDay ? time : Math.abs(at - now) < PLAIN_YEAR_MS ? date : full)().format(at);
+      return (sameDay ? time : Math.abs(at - now) < IMPLICIT_YEAR_MS ? date : full)().format(at);
     },
     timeOfDay: (at) => time().format(at),
     dateAndTime: (at) => full().format(at),
     day: (at) => day().format(at),
     exactMoment: (at) => exactly().format(at),
-    all: (names) => and().format(names.map(inSentence)),
-    either: (names) => or().format(names.map(inSentence)),
+    all: (names) => and().format(names.map(isolate)),
+    either: (names) => or().format(names.map(isolate)),
   };
 }
 
 /** Formatters are created lazily: together they take about 8 MB, and a headless workstation needs none. */
-function once<T>(make: () => T): () => T {
-  let made: T | undefined;
-  return () => (made ??= make());
+function lazy<T>(create: () => T): () => T {
+  let value: T | undefined;
+  return () => (value ??= create());
 }
 
-function span(ms: number, t: TFunction): string {
+function formatDuration(ms: number, t: TFunction): string {
   const seconds = Math.max(0, Math.floor(ms / 1_000));
   if (seconds < 60) return t('units.seconds', { seconds });
   const minutes = Math.floor(seconds / 60);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { areIsolatesWhole, isolated, withoutIsolates } from './isolate.ts';
-import { createWords, ENGLISH } from './words.ts';
+import { areIsolatesBalanced, isolateRtl, withoutIsolates } from './isolate.ts';
+import { createTranslator, ENGLISH } from './words.ts';
 
-const english = createWords({ language: 'en', locale: 'en' });
-const german = createWords({ language: 'de', locale: 'de' });
+const english = createTranslator({ language: 'en', locale: 'en' });
+const german = createTranslator({ language: 'de', locale: 'de' });
 
 describe("a right-to-left name", () => {
   it.each(['שלום', 'أحمر ناري', 'J-1 שלום', 'ߒߞߏ', '𞤀𞤣𞤤𞤢𞤥'])(
@@ -30,7 +30,7 @@ describe("a right-to-left name", () => {
 it.each(['Ada', '李雷', '🦊 fox', '<b>&"', '{{x}} $t(quit)', ''])(
   "leaves other names unchanged: %s",
   (name) => {
-    expect(isolated(name)).toBe(name);
+    expect(isolateRtl(name)).toBe(name);
     expect(english.t('desktop.notices.finishedText', { file: name, job: 'J-1' })).toBe(`${name} (J-1)`);
   },
 );
@@ -41,4 +41,4 @@ it.each([
   ['\u2068a \u2068b\u2069\u2069 c', true],
   ['a\u2069\u2068b', false],
   ['\u2068a', false],
-])("areIsolatesBalanced(%j) is %s", (text, whole) => expect(areIsolatesWhole(text)).toBe(whole));
+])("areIsolatesBalanced(%j) is %s", (text, expected) => expect(areIsolatesBalanced(text)).toBe(expected));

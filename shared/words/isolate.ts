@@ -13,7 +13,7 @@ const RIGHT_TO_LEFT =
   /[\u0590-\u08ff\ufb1d-\ufdcf\ufdf0-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
 /** Wraps text in isolates if it contains right-to-left characters. */
-export function isolated(text: string): string {
+export function isolateRtl(text: string): string {
   return RIGHT_TO_LEFT.test(text) ? FIRST_STRONG_ISOLATE + text + POP_ISOLATE : text;
 }
 
@@ -22,7 +22,7 @@ export function withoutIsolates(text: string): string {
   return text.replace(ISOLATES, '');
 }
 
-export function areIsolatesWhole(text: string): boolean {
+export function areIsolatesBalanced(text: string): boolean {
   let open = 0;
   for (const [mark] of text.matchAll(ISOLATES)) {
     open += mark === FIRST_STRONG_ISOLATE ? 1 : -1;

@@ -8,19 +8,19 @@ export const LANGUAGE_CHOICES = ['system', ...LANGUAGES] as const;
 export type LanguageChoice = (typeof LANGUAGE_CHOICES)[number];
 
 /** A catalogue language, and the locale for numbers and dates: `en`, `en-GB`, `de-AT`. */
-export type Speech = Readonly<{ language: Language; locale: string }>;
+export type ResolvedLocale = Readonly<{ language: Language; locale: string }>;
 
 /**
  * Picks the language and locale for a user.
  * @param preferred the browser's or system's BCP 47 tags, in order of preference
  */
-export function speechFor(choice: LanguageChoice, preferred: readonly string[]): Speech {
-  const own = preferred.flatMap((tag) => {
-    const language = LANGUAGES.find((each) => each === tag.split('-')[0]?.toLowerCase());
+export function resolveLocale(choice: LanguageChoice, preferred: readonly string[]): ResolvedLocale {
+  const supported = preferred.flatMap((tag) => {
+    const language = LANGUAGES.find((candidate) => candidate === tag.split('-')[0]?.toLowerCase());
     return language === undefined || !isLocale(tag) ? [] : [{ language, locale: tag }];
   });
-  if (choice === 'system') return own[0] ?? { language: 'en', locale: 'en' };
-  return own.find(({ language }) => language === choice) ?? { language: choice, locale: choice };
+  if (choice === 'system') return supported[0] ?? { language: 'en', locale: 'en' };
+  return supported.find(({ language }) => language === choice) ?? { language: choice, locale: choice };
 }
 
 function isLocale(tag: string): boolean {

@@ -6,15 +6,15 @@ import { LANGUAGES } from './language.ts';
 type Texts = { readonly [key: string]: string | Texts };
 
 /** Flattens a catalogue to key and text pairs, skipping `shop.details`. */
-function textsOf(texts: Texts, path = ''): readonly (readonly [string, string])[] {
+function flatten(texts: Texts, path = ''): readonly (readonly [string, string])[] {
   return Object.entries(texts).flatMap(([key, value]): readonly (readonly [string, string])[] => {
-    const own = `${path}${key}`;
-    if (own === 'shop.details') return [];
-    return typeof value === 'string' ? [[own, value]] : textsOf(value, `${own}.`);
+    const fullKey = `${path}${key}`;
+    if (fullKey === 'shop.details') return [];
+    return typeof value === 'string' ? [[fullKey, value]] : flatten(value, `${fullKey}.`);
   });
 }
 
-const WORDS = {
+const JARGON = {
   en: 'raft|leaders?|followers?|candidates?|quorums?|majority|terms?|commit(s|ted)?|replicas?|replicated|clusters?|nodes?|elections?|votes?|voters?|snapshots?',
   de: 'raft|leader|follower|quorum|mehrheit|mehrheiten|anführer|term|commit|committed|replik|replika|repliken|replikat|repliziert|cluster|knoten|wahl|stimmberechtigte?r?|schnappschuss',
 } as const;
@@ -24,7 +24,7 @@ const withoutFlags = (text: string) => text.replaceAll(/--[a-z-]+/g, '');
 
 it.each(LANGUAGES)("the %s catalogue has no Raft jargon", (language) => {
   // `\b` does not treat umlauts as letters.
-  const said = new RegExp(`(?<![\\p{L}_])(${WORDS[language]})(?![\\p{L}_])`, 'iu');
-  const found = textsOf(CATALOGUE[language]).filter(([, text]) => said.test(withoutFlags(text)));
+  const pattern = new RegExp(`(?<![\\p{L}_])(${JARGON[language]})(?![\\p{L}_])`, 'iu');
+  const found = flatten(CATALOGUE[language]).filter(([, text]) => pattern.test(withoutFlags(text)));
   expect(found).toEqual([]);
 });

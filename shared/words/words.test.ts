@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { speechFor } from './language.ts';
-import { createWords, ENGLISH } from './words.ts';
+import { resolveLocale } from './language.ts';
+import { createTranslator, ENGLISH } from './words.ts';
 
 describe("resolveLocale", () => {
   it.each([
@@ -12,12 +12,12 @@ describe("resolveLocale", () => {
     ['de', ['en-US'], 'de', 'de'],
     ['en', ['DE', 'EN_broken'], 'en', 'en'],
   ] as const)("resolves setting %s with preferences %j", (choice, preferred, language, locale) => {
-    expect(speechFor(choice, preferred)).toEqual({ language, locale });
+    expect(resolveLocale(choice, preferred)).toEqual({ language, locale });
   });
 });
 
 describe("Translator", () => {
-  const german = createWords({ language: 'de', locale: 'de-DE' });
+  const german = createTranslator({ language: 'de', locale: 'de-DE' });
 
   it("interpolates values literally", () => {
     for (const job of ['<b>J</b>', '{{printer}}', '$t(refusals.over)', 'a & b', '\u202eright', '🖨️']) {

@@ -4,10 +4,10 @@ import type { TFunction } from 'i18next';
 import { CATALOGUE } from './catalogue.ts';
 import { createFormats } from './formats.ts';
 import type { Formats } from './formats.ts';
-import { isolated } from './isolate.ts';
-import type { Speech } from './language.ts';
+import { isolateRtl } from './isolate.ts';
+import type { ResolvedLocale } from './language.ts';
 
-export type Words = Speech &
+export type Translator = ResolvedLocale &
   Formats &
   Readonly<{
     /** Looks up a catalogue text: `t('refusals.held', { job })`. */
@@ -15,18 +15,18 @@ export type Words = Speech &
   }>;
 
 /** @param isolate prepares each interpolated value for embedding in a sentence */
-export function createWords({ language, locale }: Speech, inSentence = isolated): Words {
+export function createTranslator({ language, locale }: ResolvedLocale, isolate = isolateRtl): Translator {
   const catalogue = createInstance({
     lng: language,
     fallbackLng: false,
     resources: { [language]: { translation: CATALOGUE[language] } },
     // Replaces HTML escaping, which React and the native menus do not need.
-    interpolation: { escapeValue: true, escape: inSentence },
+    interpolation: { escapeValue: true, escape: isolate },
     initAsync: false,
   });
   void catalogue.init();
-  return { language, locale, t: catalogue.t, ...createFormats(locale, catalogue.t, inSentence) };
+  return { language, locale, t: catalogue.t, ...createFormats(locale, catalogue.t, isolate) };
 }
 
 /** The translator for REST and the CLI, which always use English. */
-export const ENGLISH: Words = createWords({ language: 'en', locale: 'en' }, (text) => text);
+export const ENGLISH: Translator = createTranslator({ language: 'en', locale: 'en' }, (text) => text);

@@ -13,7 +13,7 @@ export type Packed = Readonly<{
   output: string;
   /** Directory of the unpacked app. */
   app: string;
-  said: string;
+  stdout: string;
   remove: () => Promise<void>;
 }>;
 
@@ -25,9 +25,9 @@ export async function pack(args: readonly string[]): Promise<Packed> {
   const env = { DPKG_DEB_COMPRESSOR_TYPE: 'none' };
   try {
     const command = ['--import', 'tsx', DIST, ...args, '--output', output];
-    const said = await runQuietly(process.execPath, command, PACK_MS, env);
+    const stdout = await runQuietly(process.execPath, command, PACK_MS, env);
     const unpacked = process.arch === 'x64' ? 'linux-unpacked' : `linux-${process.arch}-unpacked`;
-    return { output, app: join(output, unpacked), said, remove };
+    return { output, app: join(output, unpacked), stdout, remove };
   } catch (cause) {
     await remove();
     throw cause;

@@ -13,7 +13,7 @@ import { runQuietly } from '../../run-quietly.ts';
 const COMMAND_MS = 180_000;
 
 /** /tmp is shared with the host so that tests can exchange files with it. */
-const HOLD = `
+const MOUNT_SCRIPT = `
 set -e
 mount --make-rprivate /
 mount -t tmpfs -o mode=755 spare "$1"
@@ -25,9 +25,9 @@ echo ready
 exec cat
 `;
 
-export type SpareMachine = Readonly<{
+export type OverlayRoot = Readonly<{
   /** Wraps `command` to run inside the overlay. */
-  on: (command: readonly string[]) => readonly string[];
+  wrap: (command: readonly string[]) => readonly string[];
   /** Runs a command inside the overlay and returns its stdout. Rejects with its output. */
   run: (command: readonly string[]) => Promise<string>;
   /** Lists changed or deleted files and links, and new empty directories. */
@@ -36,53 +36,53 @@ export type SpareMachine = Readonly<{
 }>;
 
 /** Rejects if this user cannot create mount namespaces or overlays. */
-export async function spareMachine(): Promise<SpareMachine> {
-  const place = await mkdtemp(join(tmpdir(), 'printraft-spare-'));
-  const holder = spawn('unshare', ['-m', 'sh', '-c', HOLD, 'sh', place], { stdio: 'pipe' });
-  let said = '';
-  holder.stderr.setEncoding('utf8').on('data', (text: string) => (said += text));
+export async function createOverlayRoot(): Promise<OverlayRoot> {
+  const dir = await mkdtemp(join(tmpdir(), 'printraft-spare-'));
+  const holder = spawn('unshare', ['-m', 'sh', '-c', MOUNT_SCRIPT, 'sh', dir], { stdio: 'pipe' });
+  let stderr = '';
+  holder.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text));
   const ended = once(holder, 'exit');
   const isReady = await Promise.race([once(holder.stdout, 'data').then(() => true), ended.then(() => false)]);
   const remove = async () => {
     // The holder exits on EOF, which releases its namespace and mounts.
     holder.stdin.end();
     await ended;
-    await rm(place, { recursive: true, force: true });
+    await rm(dir, { recursive: true, force: true });
   };
   if (!isReady) {
-    await rm(place, { recursive: true, force: true });
-    throw new Error(`Cannot create an overlay root: ${said.trim()}`);
+    await rm(dir, { recursive: true, force: true });
+    throw new Error(`Cannot create an overlay root: ${stderr.trim()}`);
   }
   const pid = String(holder.pid);
-  const on = (command: readonly string[]) => [
+  const wrap = (command: readonly string[]) => [
     'nsenter',
     '-t',
     pid,
     '-m',
     'chroot',
-    join(place, 'root'),
+    join(dir, 'root'),
     ...command,
   ];
   return {
-    on,
+    wrap,
     run: (command) => {
-      const [file = '', ...args] = on(command);
+      const [file = '', ...args] = wrap(command);
       return runQuietly(file, args, COMMAND_MS);
     },
-    changes: () => leavesBelow(join('/proc', pid, 'root', place, 'upper')),
+    changes: () => listLeaves(join('/proc', pid, 'root', dir, 'upper')),
     remove,
   };
 }
 
-async function leavesBelow(folder: string): Promise<readonly string[]> {
+async function listLeaves(folder: string): Promise<readonly string[]> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   const inner = new Set(entries.map(({ parentPath }) => parentPath));
   const leaves = entries.flatMap((entry) => {
     const path = join(entry.parentPath, entry.name);
-    const own = `/${relative(folder, path)}`;
+    const hostPath = `/${relative(folder, path)}`;
     // overlayfs copies up a written file's parent directories and keeps them after the file is deleted.
-    const isSame = entry.isDirectory() && isFolder(own);
-    return inner.has(path) || isSame ? [] : [own];
+    const isSame = entry.isDirectory() && isFolder(hostPath);
+    return inner.has(path) || isSame ? [] : [hostPath];
   });
   return leaves.sort();
 }

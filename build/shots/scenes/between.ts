@@ -6,18 +6,18 @@ import type { RequestName, Results } from '../../../shared/contract/protocol.ts'
 import type { Activity } from '../../../shared/domain/model.ts';
 
 /** Installs a proxy that can alter or drop messages. */
-export const between = (each: (route: WebSocketRoute, server: WebSocketRoute) => void) => (page: Page) =>
-  page.routeWebSocket('**/console', (route) => each(route, route.connectToServer()));
+export const intercept = (handler: (route: WebSocketRoute, server: WebSocketRoute) => void) => (page: Page) =>
+  page.routeWebSocket('**/console', (route) => handler(route, route.connectToServer()));
 
-export const withholdCommands = between((route, server) =>
+export const dropCommands = intercept((route, server) =>
   route.onMessage((message) => {
     if (!String(message).includes('"request":"execute"')) server.send(message);
   }),
 );
 
 /** Stubs a request. It never reaches the workstation, whose shop other scenes share. */
-export const answerFor = <R extends RequestName>(request: R, result: Results[R]) =>
-  between((route, server) =>
+export const stubRequest = <R extends RequestName>(request: R, result: Results[R]) =>
+  intercept((route, server) =>
     route.onMessage((message) => {
       const [, id] = new RegExp(`^\\{"id":(\\d+),"request":"${request}"`).exec(String(message)) ?? [];
       if (id === undefined) server.send(message);
@@ -26,12 +26,12 @@ export const answerFor = <R extends RequestName>(request: R, result: Results[R])
   );
 
 /** Reports success for every command without running it. */
-export const acceptCommands = answerFor('execute', { ok: true, id: 'A1-1' });
+export const acceptCommands = stubRequest('execute', { ok: true, id: 'A1-1' });
 
-const WEIGHED = 'S-0001';
+const WEIGHED_SPOOL_ID = 'S-0001';
 
 /** Fakes a successful weighing and shows it as the only activity. No records change. */
-export const pretendWeighed = between((route, server) => {
+export const fakeWeighing = intercept((route, server) => {
   const weighed: Activity = {
     id: '1',
     at: 0,
@@ -41,36 +41,36 @@ export const pretendWeighed = between((route, server) => {
     note: '',
     undoes: null,
     changes: [
-      { table: 'spools', id: WEIGHED, before: { remainingMg: 412_000 }, after: { remainingMg: 398_000 } },
+      { table: 'spools', id: WEIGHED_SPOOL_ID, before: { remainingMg: 412_000 }, after: { remainingMg: 398_000 } },
     ],
   };
   let records: readonly Activity[] = [];
   route.onMessage((message) => {
     const [, id, request] = /^\{"id":(\d+),"request":"(\w+)"/.exec(String(message)) ?? [];
-    const answer = (result: unknown) => route.send(JSON.stringify({ id: Number(id), result }));
+    const reply = (result: unknown) => route.send(JSON.stringify({ id: Number(id), result }));
     if (request === 'execute') {
       records = [weighed];
-      answer({ ok: true, id: WEIGHED });
-    } else if (request === 'page') answer({ records, next: null, length: records.length });
+      reply({ ok: true, id: WEIGHED_SPOOL_ID });
+    } else if (request === 'page') reply({ records, next: null, length: records.length });
     else server.send(message);
   });
 });
 
-const ToldHealth = z.object({ push: z.literal('health'), body: Health });
+const HealthPush = z.object({ push: z.literal('health'), body: Health });
 
 /** Rewrites the workstation's health pushes. */
-export const tellHealth = (change: (health: Health) => Health) =>
-  between((route, server) =>
+export const overrideHealth = (change: (health: Health) => Health) =>
+  intercept((route, server) =>
     server.onMessage((message) => {
       // Avoid parsing the many record messages.
       const text = String(message);
-      const told = text.includes('"push":"health"') ? ToldHealth.safeParse(JSON.parse(text)).data : undefined;
-      route.send(told === undefined ? message : JSON.stringify({ ...told, body: change(told.body) }));
+      const push = text.includes('"push":"health"') ? HealthPush.safeParse(JSON.parse(text)).data : undefined;
+      route.send(push === undefined ? message : JSON.stringify({ ...push, body: change(push.body) }));
     }),
   );
 
 /** Drops the connection after the initial load and refuses reconnects. */
-export const loseAfterLoading = async (page: Page) => {
+export const disconnectAfterLoad = async (page: Page) => {
   let connections = 0;
   await page.routeWebSocket('**/console', (route) => {
     connections += 1;

@@ -1,8 +1,8 @@
 /** Dialogs in use and in error states. Their initial states are in `forms.ts`. */
-import { answerFor } from './between.ts';
+import { stubRequest } from './between.ts';
 import { addSpool } from './forms.ts';
 import { INVITATION } from './membership.ts';
-import { newJob } from './new-job.ts';
+import { submitNewJob } from './new-job.ts';
 import type { Scene } from './scene.ts';
 
 export const DIALOGS: readonly Scene[] = [
@@ -19,9 +19,9 @@ export const DIALOGS: readonly Scene[] = [
     name: 'dialog-add-spool-new',
     stage: 'busy',
     screen: 'filament',
-    async act(hands) {
-      await addSpool(hands);
-      await hands.field('Filament to use').selectOption('new');
+    async act(driver) {
+      await addSpool(driver);
+      await driver.field('Filament to use').selectOption('new');
     },
   },
   {
@@ -39,9 +39,9 @@ export const DIALOGS: readonly Scene[] = [
     name: 'dialog-new-job-refused',
     stage: 'busy',
     screen: 'jobs',
-    async act(hands) {
-      await newJob(hands, '250');
-      await hands.see('.field-error');
+    async act(driver) {
+      await submitNewJob(driver, '250');
+      await driver.see('.field-error');
     },
   },
   {
@@ -49,7 +49,7 @@ export const DIALOGS: readonly Scene[] = [
     stage: 'busy',
     screen: 'shop',
     // Stubbed, because a real invitation would appear in every other scene.
-    before: answerFor('manage', { ok: true, invitation: INVITATION }),
+    before: stubRequest('manage', { ok: true, invitation: INVITATION }),
     async act({ press, see }) {
       await press('Add a workstation');
       await press('Create invitation');

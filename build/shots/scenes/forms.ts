@@ -1,20 +1,20 @@
 /** Every form in its initial state. The type requires a scene for each form. */
 import type { OpenDialog } from '../../../renderer/store/desk.ts';
-import type { Stagehand } from '../stagehand.ts';
+import type { PageDriver } from '../stagehand.ts';
 import { menu, press, type Scene } from './scene.ts';
 import { selectSpools } from './selected.ts';
 
 /** Scoped to the screen's actions, because each filament has a button with the same name. */
-export const addSpool = ({ page, say }: Stagehand) =>
+export const addSpool = ({ page, translate }: PageDriver) =>
   page
     .locator('.screen-actions')
-    .getByRole('button', { name: say('Add spool') })
+    .getByRole('button', { name: translate('Add spool') })
     .click();
 
 /** Bulk forms open from the selection bar. */
-const withSelected = (name: string) => async (hands: Stagehand) => {
-  await selectSpools(hands);
-  await hands.press(name);
+const withSelected = (name: string) => async (driver: PageDriver) => {
+  await selectSpools(driver);
+  await driver.press(name);
 };
 
 export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
@@ -168,8 +168,8 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     name: 'lobby-wrong',
     stage: 'shopless',
     screen: 'printers',
-    async act({ page, say, press, see }) {
-      await page.getByLabel(say('Workstation address')).fill('Laser-PC:');
+    async act({ page, translate, press, see }) {
+      await page.getByLabel(translate('Workstation address')).fill('Laser-PC:');
       await press('Connect');
       await see('.field-error');
     },

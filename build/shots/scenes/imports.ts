@@ -1,11 +1,11 @@
 /** File import scenes. */
 import { exportShop } from '../../../shared/transfer/export.ts';
 import { shopOf } from '../../../shared/transfer/testing/shops.ts';
-import type { Stagehand } from '../stagehand.ts';
+import type { PageDriver } from '../stagehand.ts';
 import { acceptCommands } from './between.ts';
 import type { Scene } from './scene.ts';
 
-const giveFile = async ({ press, item, field }: Stagehand, name: string, content: string) => {
+const uploadFile = async ({ press, item, field }: PageDriver, name: string, content: string) => {
   await press('Import and export');
   await item('Import…').click();
   const file = { name, mimeType: 'text/plain', buffer: Buffer.from(content) };
@@ -19,7 +19,7 @@ const PRINTERS = [
 ];
 
 /** Exports a shop with `count` spools and a job that needs more filament than its spool has left. */
-function exportOf(count: number): string {
+function buildExport(count: number): string {
   const full = { filament: { id: 'Teal' }, totalMg: 1_000_000, remainingMg: 1_000_000 };
   const shop = shopOf([
     { type: 'filament.create', id: 'Teal', material: 'ASA', colour: 'Teal' },
@@ -35,65 +35,65 @@ export const IMPORTS: readonly Scene[] = [
     name: 'import-looked',
     stage: 'busy',
     screen: 'printers',
-    async act(hands) {
-      await giveFile(hands, 'printers of the new hall.csv', PRINTERS.join('\n'));
-      await hands.see('.plan-rows');
+    async act(driver) {
+      await uploadFile(driver, 'printers of the new hall.csv', PRINTERS.join('\n'));
+      await driver.see('.plan-rows');
     },
   },
   {
     name: 'import-wrong',
     stage: 'busy',
     screen: 'printers',
-    async act(hands) {
+    async act(driver) {
       const rows = [...PRINTERS, 'X1,,X1C,,wide,black', 'MK4S-1,Prusa,MK4S,,0.4,', ',Bambu Lab,,,0.4,'];
-      await giveFile(hands, 'printers.csv', rows.join('\n'));
-      await hands.see('.plan-summary[data-wrong=true]');
+      await uploadFile(driver, 'printers.csv', rows.join('\n'));
+      await driver.see('.plan-summary[data-wrong=true]');
     },
   },
   {
     name: 'import-guess',
     stage: 'busy',
     screen: 'printers',
-    async act(hands) {
-      await giveFile(hands, 'notes.csv', 'ID,Note\nS-0001,Nearly empty\n');
-      await hands.see('.plan-kind .hint');
+    async act(driver) {
+      await uploadFile(driver, 'notes.csv', 'ID,Note\nS-0001,Nearly empty\n');
+      await driver.see('.plan-kind .hint');
     },
   },
   {
     name: 'import-rubbish',
     stage: 'busy',
     screen: 'printers',
-    async act(hands) {
-      await giveFile(hands, 'photo.png', '\u0089PNG\0\0');
-      await hands.see('.plan-summary[data-wrong=true]');
+    async act(driver) {
+      await uploadFile(driver, 'photo.png', '\u0089PNG\0\0');
+      await driver.see('.plan-summary[data-wrong=true]');
     },
   },
   {
     name: 'import-everything-in-parts',
     stage: 'busy',
     screen: 'printers',
-    async act(hands) {
-      await giveFile(hands, 'printraft.json', exportOf(1_100));
-      await hands.see('.plan-rows');
+    async act(driver) {
+      await uploadFile(driver, 'printraft.json', buildExport(1_100));
+      await driver.see('.plan-rows');
     },
   },
   {
     name: 'import-everything-but-one',
     stage: 'busy',
     screen: 'printers',
-    async act(hands) {
-      await giveFile(hands, 'printraft.json', exportOf(3));
-      await hands.page.getByRole('button', { name: hands.say('Import the rest') }).waitFor();
+    async act(driver) {
+      await uploadFile(driver, 'printraft.json', buildExport(3));
+      await driver.page.getByRole('button', { name: driver.translate('Import the rest') }).waitFor();
     },
   },
   {
     name: 'import-reading-only',
     stage: 'readingOnly',
     screen: 'printers',
-    async act(hands) {
-      await giveFile(hands, 'printers.csv', PRINTERS.join('\n'));
-      await hands.press('Import all');
-      await hands.see('.form-said p');
+    async act(driver) {
+      await uploadFile(driver, 'printers.csv', PRINTERS.join('\n'));
+      await driver.press('Import all');
+      await driver.see('.form-said p');
     },
   },
   {
@@ -101,10 +101,10 @@ export const IMPORTS: readonly Scene[] = [
     stage: 'busy',
     screen: 'printers',
     before: acceptCommands,
-    async act(hands) {
-      await giveFile(hands, 'printers.csv', PRINTERS.join('\n'));
-      await hands.press('Import all');
-      await hands.see('.import-done');
+    async act(driver) {
+      await uploadFile(driver, 'printers.csv', PRINTERS.join('\n'));
+      await driver.press('Import all');
+      await driver.see('.import-done');
     },
   },
 ];

@@ -1,10 +1,10 @@
 /** Fakes the desktop bridge so that the page shows its desktop-only UI. */
 import type { Page } from 'playwright-core';
 import { type Bridge, BRIDGE } from '../../../shared/contract/bridge.ts';
-import { type DesktopTold, USUAL_SETTINGS } from '../../../shared/contract/desktop.ts';
+import { type DesktopStatus, DEFAULT_SETTINGS } from '../../../shared/contract/desktop.ts';
 
-const TOLD: DesktopTold = {
-  settings: USUAL_SETTINGS,
+const DESKTOP_INFO: DesktopStatus = {
+  settings: DEFAULT_SETTINGS,
   startAtLogin: { on: true, fixed: false, sentence: null },
   languages: [],
   about: {
@@ -15,14 +15,14 @@ const TOLD: DesktopTold = {
   problem: null,
 };
 
-export async function inApp(page: Page): Promise<void> {
-  await page.addInitScript(pretendApp, { name: BRIDGE, told: TOLD });
+export async function fakeDesktop(page: Page): Promise<void> {
+  await page.addInitScript(installFakeBridge, { name: BRIDGE, told: DESKTOP_INFO });
 }
 
 /**
  * Forwards messages like the preload script. Must be self-contained because it is serialised into the page.
  */
-function pretendApp({ name, told }: Readonly<{ name: string; told: DesktopTold }>): void {
+function installFakeBridge({ name, told }: Readonly<{ name: string; told: DesktopStatus }>): void {
   const socket = new WebSocket(`ws://${location.host}/console`);
   const opened = new Promise((resolve) => {
     socket.onopen = resolve;
@@ -36,7 +36,7 @@ function pretendApp({ name, told }: Readonly<{ name: string; told: DesktopTold }
     send(text) {
       const [, id] = /^\{"id":(\d+),"request":"desktop"/.exec(text) ?? [];
       // Use the browser's languages as the system languages.
-      const result: DesktopTold = { ...told, languages: [...navigator.languages] };
+      const result: DesktopStatus = { ...told, languages: [...navigator.languages] };
       if (id === undefined) void opened.then(() => socket.send(text));
       else queueMicrotask(() => listener(JSON.stringify({ id: Number(id), result })));
     },

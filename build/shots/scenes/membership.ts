@@ -1,9 +1,9 @@
 /** Join request and onboarding scenes, driven by faked health pushes. */
 import { renderSVG } from 'uqr';
-import type { Lobby, Membership, NewInvitation } from '../../../shared/contract/membership.ts';
-import { memberSaid } from '../../../shared/contract/membership-words.ts';
-import { tellHealth } from './between.ts';
-import { inApp } from './in-app.ts';
+import type { UnjoinedState, Membership, NewInvitation } from '../../../shared/contract/membership.ts';
+import { membershipMessage } from '../../../shared/contract/membership-words.ts';
+import { overrideHealth } from './between.ts';
+import { fakeDesktop } from './in-app.ts';
 import type { Scene } from './scene.ts';
 
 const TEXT = 'PR1-7KQ4M-XW3TD-9HVNE-2PRAZ-J6YB8-CG5FS-UQ4MX-W3TD9-HVNE2-PRAZJ-6YB8C-G5FSU';
@@ -12,28 +12,28 @@ export const INVITATION: NewInvitation = { id: 'i-1', text: TEXT, qr: renderSVG(
 const SHOP = 'Northside Prints';
 const HOUR_MS = 3_600_000;
 
-const lobby = (told: Partial<Lobby>) =>
-  tellHealth((health) => ({ ...health, lobby: health.lobby && { ...health.lobby, ...told } }));
-const membership = (told: Partial<Membership>) =>
-  tellHealth((health) => ({ ...health, membership: health.membership && { ...health.membership, ...told } }));
+const withOnboarding = (overrides: Partial<UnjoinedState>) =>
+  overrideHealth((health) => ({ ...health, lobby: health.lobby && { ...health.lobby, ...overrides } }));
+const withMembership = (overrides: Partial<Membership>) =>
+  overrideHealth((health) => ({ ...health, membership: health.membership && { ...health.membership, ...overrides } }));
 
 /** Peers cannot reach this workstation. */
-const unreachable = tellHealth((health) => ({ ...health, findings: [{ code: 'unreachable', port: 7100 }] }));
+const unreachable = overrideHealth((health) => ({ ...health, findings: [{ code: 'unreachable', port: 7100 }] }));
 
 /** Marks this workstation as always on. */
-const pinned = tellHealth((health) => ({
+const pinned = overrideHealth((health) => ({
   ...health,
   members: health.members.map((member) => ({ ...member, pinned: member.self })),
 }));
 
-const removed = lobby({ former: { shop: SHOP, ...memberSaid('ended', { why: 'removed' }) } });
+const removed = withOnboarding({ former: { shop: SHOP, ...membershipMessage('ended', { why: 'removed' }) } });
 
 export const MEMBERSHIP: readonly Scene[] = [
   {
     name: 'shop-requests',
     stage: 'busy',
     screen: 'shop',
-    before: membership({
+    before: withMembership({
       requests: [{ id: 'r-1', name: 'CNC-PC', host: '192.168.1.23', digits: '418302' }],
       invitations: [
         { id: 'i-1', label: 'Ben', kind: 'invitation', usesLeft: 1, leftMs: 23 * HOUR_MS },
@@ -54,7 +54,7 @@ export const MEMBERSHIP: readonly Scene[] = [
     name: 'dialog-withdraw-invitation',
     stage: 'busy',
     screen: 'shop',
-    before: membership({
+    before: withMembership({
       invitations: [{ id: 'i-1', label: 'Ben', kind: 'invitation', usesLeft: 1, leftMs: 23 * HOUR_MS }],
     }),
     act: ({ press }) => press('Revoke Ben'),
@@ -63,7 +63,7 @@ export const MEMBERSHIP: readonly Scene[] = [
     name: 'lobby-shops',
     stage: 'shopless',
     screen: 'printers',
-    before: lobby({
+    before: withOnboarding({
       shops: [
         {
           clusterId: 'a',
@@ -81,7 +81,7 @@ export const MEMBERSHIP: readonly Scene[] = [
     name: 'lobby-digits',
     stage: 'shopless',
     screen: 'printers',
-    before: lobby({
+    before: withOnboarding({
       joining: { phase: 'compare', shop: SHOP, member: 'Office', digits: '418302', confirmed: false },
     }),
     act: ({ see }) => see('.lobby-digits'),
@@ -90,8 +90,8 @@ export const MEMBERSHIP: readonly Scene[] = [
     name: 'lobby-declined',
     stage: 'shopless',
     screen: 'printers',
-    before: lobby({
-      joining: { phase: 'failed', ...memberSaid('notLetIn', { refusal: { code: 'declined' } }) },
+    before: withOnboarding({
+      joining: { phase: 'failed', ...membershipMessage('notLetIn', { refusal: { code: 'declined' } }) },
     }),
     act: ({ see }) => see('.lobby-attempt'),
   },
@@ -106,7 +106,7 @@ export const MEMBERSHIP: readonly Scene[] = [
     name: 'lobby-about',
     stage: 'shopless',
     screen: 'printers',
-    before: inApp,
+    before: fakeDesktop,
     act: ({ press }) => press('About PrintRaft'),
   },
   {

@@ -1,16 +1,16 @@
 /** Transient and error states. */
-import { between, loseAfterLoading, pretendWeighed, tellHealth, withholdCommands } from './between.ts';
-import { newJob } from './new-job.ts';
+import { intercept, disconnectAfterLoad, fakeWeighing, overrideHealth, dropCommands } from './between.ts';
+import { submitNewJob } from './new-job.ts';
 import type { Scene } from './scene.ts';
 
-export const MOMENTS: readonly Scene[] = [
+export const TRANSIENT_STATES: readonly Scene[] = [
   {
     name: 'start-refused',
     stage: 'busy',
     screen: 'jobs',
-    async act({ page, say, see }) {
-      const row = page.getByRole('row', { name: say('Job J-0039') });
-      await row.getByRole('button', { name: say('Start') }).click();
+    async act({ page, translate, see }) {
+      const row = page.getByRole('row', { name: translate('Job J-0039') });
+      await row.getByRole('button', { name: translate('Start') }).click();
       await see('.notice');
     },
   },
@@ -18,11 +18,11 @@ export const MOMENTS: readonly Scene[] = [
     name: 'saving',
     stage: 'busy',
     screen: 'printers',
-    before: withholdCommands,
-    act: ({ page, say }) =>
+    before: dropCommands,
+    act: ({ page, translate }) =>
       page
-        .getByRole('article', { name: say('Printer MK4S-1') })
-        .getByRole('button', { name: say('Finish') })
+        .getByRole('article', { name: translate('Printer MK4S-1') })
+        .getByRole('button', { name: translate('Finish') })
         .click(),
   },
   {
@@ -37,14 +37,14 @@ export const MOMENTS: readonly Scene[] = [
     name: 'leader-changing',
     stage: 'busy',
     screen: 'printers',
-    before: tellHealth((health) => ({ ...health, mode: 'readingOnly', waitingFor: null })),
+    before: overrideHealth((health) => ({ ...health, mode: 'readingOnly', waitingFor: null })),
     act: ({ see }) => see('.banner[data-shown=true]'),
   },
   {
     name: 'own-troubles',
     stage: 'busy',
     screen: 'printers',
-    before: tellHealth((health) => ({
+    before: overrideHealth((health) => ({
       ...health,
       findings: [
         { code: 'diskLow', freeBytes: 180_000_000 },
@@ -58,7 +58,7 @@ export const MOMENTS: readonly Scene[] = [
     name: 'disks-hang',
     stage: 'busy',
     screen: 'shop',
-    before: tellHealth((health) => ({
+    before: overrideHealth((health) => ({
       ...health,
       mode: 'readingOnly',
       findings: [{ code: 'diskHangs' }, { code: 'disksHang', names: ['Laser-PC'] }],
@@ -69,7 +69,7 @@ export const MOMENTS: readonly Scene[] = [
     name: 'far-behind',
     stage: 'busy',
     screen: 'shop',
-    before: tellHealth((health) => ({
+    before: overrideHealth((health) => ({
       ...health,
       mode: 'readingOnly',
       staleMs: 20_000,
@@ -82,7 +82,7 @@ export const MOMENTS: readonly Scene[] = [
     name: 'just-done',
     stage: 'busy',
     screen: 'filament',
-    before: pretendWeighed,
+    before: fakeWeighing,
     async act({ field, press, see }) {
       await press('Weigh');
       await field('Remaining (g)').fill('398');
@@ -96,23 +96,23 @@ export const MOMENTS: readonly Scene[] = [
     name: 'reading-only-form',
     stage: 'readingOnly',
     screen: 'jobs',
-    async act(hands) {
-      await newJob(hands, '25');
-      await hands.see('.form-said p');
+    async act(driver) {
+      await submitNewJob(driver, '25');
+      await driver.see('.form-said p');
     },
   },
   {
     name: 'connecting',
     stage: 'busy',
     screen: 'printers',
-    before: between((route) => route.onMessage(() => undefined)),
+    before: intercept((route) => route.onMessage(() => undefined)),
     act: ({ see }) => see('.waiting'),
   },
   {
     name: 'outdated',
     stage: 'busy',
     screen: 'printers',
-    before: between((route, server) =>
+    before: intercept((route, server) =>
       server.onMessage((message) => route.send(String(message).replace('"protocol":1', '"protocol":99'))),
     ),
     // Wait for the recovery button too.
@@ -122,7 +122,7 @@ export const MOMENTS: readonly Scene[] = [
     name: 'connection-lost',
     stage: 'busy',
     screen: 'jobs',
-    before: loseAfterLoading,
+    before: disconnectAfterLoad,
     act: ({ see }) => see('.banner[data-shown=true]'),
   },
 ];

@@ -1,8 +1,8 @@
-import type { Stagehand } from '../stagehand.ts';
+import type { PageDriver } from '../stagehand.ts';
 
 /** Submits the new job form. 250 g exceeds what the selected spool holds. */
-export const newJob = async (hands: Stagehand, grams: string) => {
-  const { press, field } = hands;
+export const submitNewJob = async (driver: PageDriver, grams: string) => {
+  const { press, field } = driver;
   await press('New job');
   await field('File').fill('tray.gcode');
   await field('Printer').selectOption('P1S-1');

@@ -1,6 +1,6 @@
 /** A scene defines a screenshot: a shop, a route and the steps to run first. */
 import type { Page } from 'playwright-core';
-import type { Stagehand } from '../stagehand.ts';
+import type { PageDriver } from '../stagehand.ts';
 
 /** The shop fixture that a scene runs against. */
 export type Stage = 'busy' | 'readingOnly' | 'empty' | 'crowded' | 'shopless' | 'day';
@@ -13,10 +13,10 @@ export type Scene = Readonly<{
   /** Runs before navigation. */
   before?: (page: Page) => Promise<void>;
   /** Drives the page to the state to capture. */
-  act?: (hands: Stagehand) => Promise<void>;
+  act?: (driver: PageDriver) => Promise<void>;
   /** Capture the full page height in wide windows. */
   whole?: boolean;
 }>;
 
-export const press = (name: string) => (hands: Stagehand) => hands.press(name);
-export const menu = (of: string, item: string) => (hands: Stagehand) => hands.menu(of, item);
+export const press = (name: string) => (driver: PageDriver) => driver.press(name);
+export const menu = (record: string, item: string) => (driver: PageDriver) => driver.menu(record, item);

@@ -1,5 +1,5 @@
 /** Each screen with typical, empty and large data sets. */
-import { inApp } from './in-app.ts';
+import { fakeDesktop } from './in-app.ts';
 import { press, type Scene } from './scene.ts';
 import { selectSpools } from './selected.ts';
 
@@ -12,7 +12,7 @@ export const SCREENS: readonly Scene[] = [
     name: 'settings-app',
     stage: 'busy',
     screen: 'settings',
-    before: inApp,
+    before: fakeDesktop,
     act: ({ see }) => see('.settings-facts'),
     whole: true,
   },
@@ -27,7 +27,7 @@ export const SCREENS: readonly Scene[] = [
     name: 'shop-details',
     stage: 'busy',
     screen: 'shop',
-    act: ({ page, say }) => page.getByText(say('Details'), { exact: true }).click(),
+    act: ({ page, translate }) => page.getByText(translate('Details'), { exact: true }).click(),
     whole: true,
   },
   {

@@ -1,9 +1,9 @@
 /** Number of fault rounds: a few in `npm test`, twenty in `npm run chaos`. */
-export function rounds(few: number): number {
-  return Number(process.env.PRINTRAFT_CHAOS_ROUNDS ?? few);
+export function rounds(fallback: number): number {
+  return Number(process.env.PRINTRAFT_CHAOS_ROUNDS ?? fallback);
 }
 
 /** Test timeout in ms for `count` rounds. */
-export function timeFor(count: number): number {
+export function timeoutForRounds(count: number): number {
   return 60_000 + count * 40_000;
 }

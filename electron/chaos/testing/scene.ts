@@ -1,41 +1,41 @@
 /** Runs a shop under load, injects faults and verifies the final state. */
 import { onTestFinished } from 'vitest';
 import { type Load, startLoad } from '../../testing/load/load.ts';
-import { shownBy } from '../../testing/load/shown.ts';
-import { type Disturbance, verdict } from '../../testing/load/verdict.ts';
+import { fetchAllLists } from '../../testing/load/shown.ts';
+import { type FaultWindow, findViolations } from '../../testing/load/verdict.ts';
 import { type ShopOptions, type ShopProcesses, startShop } from '../../testing/shop-processes.ts';
 
-export type Scene = Readonly<{
+export type LoadedShop = Readonly<{
   shop: ShopProcesses;
   load: Load;
   /** Injects a fault, then waits until all workstations have a leader and accept writes again. */
-  disturb(act: () => Promise<void>): Promise<void>;
+  injectFault(inject: () => Promise<void>): Promise<void>;
   /** Stops the load and resolves with a description of each violation. */
-  conclude(): Promise<string[]>;
+  verify(): Promise<string[]>;
 }>;
 
 /** Starts three workstations, 16 writers and 4 readers. Cleans up when the test finishes. */
-export async function openScene(options: ShopOptions = {}): Promise<Scene> {
+export async function startLoadedShop(options: ShopOptions = {}): Promise<LoadedShop> {
   const shop = await startShop(options);
   onTestFinished(() => shop.stopAll());
   const urls = shop.numbers.map((number) => shop.url(number));
   const load = await startLoad({ urls, writers: 16, readers: 4 });
-  const disturbances: Disturbance[] = [];
+  const faultWindows: FaultWindow[] = [];
   return {
     shop,
     load,
-    async disturb(act) {
+    async injectFault(inject) {
       const from = performance.now();
-      await act();
+      await inject();
       await shop.startAll();
-      await shop.untilLed();
-      await shownBy(shop);
-      disturbances.push({ from, to: performance.now() });
-      await load.acknowledge(200);
+      await shop.waitForLeader();
+      await fetchAllLists(shop);
+      faultWindows.push({ from, to: performance.now() });
+      await load.waitForAcks(200);
     },
-    async conclude() {
+    async verify() {
       const history = await load.end();
-      return verdict(history, await shownBy(shop), disturbances);
+      return findViolations(history, await fetchAllLists(shop), faultWindows);
     },
   };
 }

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type { ImportAnswer } from '../../../shared/contract/imports.ts';
+import type { ImportResponse } from '../../../shared/contract/imports.ts';
 import { formatFileErrors, formatImport } from './import-export.ts';
 
-const EMPTY: ImportAnswer = {
+const EMPTY: ImportResponse = {
   ...{ kind: 'spools', applied: false, counts: { creates: 0, changes: 0, same: 0, errors: 0, warnings: 0 } },
   ...{ creates: [], changes: [], errors: [], warnings: [], ignored: [] },
 };
 
 describe('formatImport', () => {
   it('lists the rows of a dry run in file order', () => {
-    const result: ImportAnswer = {
+    const result: ImportResponse = {
       ...EMPTY,
       counts: { creates: 2, changes: 1, same: 4, errors: 0, warnings: 0 },
       creates: [
@@ -37,7 +37,7 @@ describe('formatImport', () => {
   });
 
   it('shows warnings and counts omitted rows', () => {
-    const result: ImportAnswer = {
+    const result: ImportResponse = {
       ...{ ...EMPTY, kind: 'spoolman', applied: true },
       counts: { creates: 900, changes: 0, same: 1, errors: 0, warnings: 3 },
       creates: [{ path: '[0].filament', id: 'F-SM-1' }],

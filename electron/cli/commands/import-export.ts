@@ -1,7 +1,7 @@
 /** `import` and `export`. */
 import type { Command } from 'commander';
 import { type ExportName, EXPORTS, FILE_KINDS, type FileKind } from '../../../shared/contract/files.ts';
-import { errorCount, type ImportAnswer, problemErrors } from '../../../shared/contract/imports.ts';
+import { formatErrorCount, type ImportResponse, problemErrors } from '../../../shared/contract/imports.ts';
 import { UsageError } from '../../flags.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { CliError, type FileError, ImportError } from '../errors.ts';
@@ -31,7 +31,7 @@ export function addImportExportCommands(program: Command, { api, print, printSuc
         throw new ImportError(cause.message, path, cause.problem.errors, { cause });
       });
       if (result.errors.length > 0) {
-        const message = `Nothing would be imported: ${errorCount(result.counts.errors)}.`;
+        const message = `Nothing would be imported: ${formatErrorCount(result.counts.errors)}.`;
         throw new ImportError(message, path, problemErrors(result.errors));
       }
       print({ success: true, ...result }, formatImport(path, result));
@@ -84,7 +84,7 @@ const KIND_LABELS: Readonly<Record<FileKind, string>> = {
   original: 'data from the original Python system',
 };
 
-export function formatImport(file: string, result: ImportAnswer): string {
+export function formatImport(file: string, result: ImportResponse): string {
   const { kind, applied, counts, warnings, ignored, left, leftOut } = result;
   const { creates, changes, same } = counts;
   const summary = applied
@@ -102,7 +102,7 @@ export function formatImport(file: string, result: ImportAnswer): string {
   return parts.filter((part) => part !== '').join('\n');
 }
 
-function formatRows({ creates, changes, counts, applied }: ImportAnswer): string {
+function formatRows({ creates, changes, counts, applied }: ImportResponse): string {
   const rows = [
     ...creates.map((row) => ({ ...row, action: applied ? 'added' : 'add' })),
     ...changes.map((row) => ({ ...row, action: applied ? 'updated' : 'update' })),

@@ -2,8 +2,8 @@ import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { describe, expect, it } from 'vitest';
 import { NO_SHOP } from '../../../shared/contract/health.ts';
-import type { Lobby } from '../../../shared/contract/membership.ts';
-import { type MembershipAnswer, membershipAnswer } from '../../../shared/contract/membership-rest.ts';
+import type { UnjoinedState } from '../../../shared/contract/membership.ts';
+import { type MembershipResponse, toMembershipResponse } from '../../../shared/contract/membership-rest.ts';
 import { listen, runCli } from '../testing/run-cli.ts';
 
 const member = (id: string, name: string) => ({
@@ -20,8 +20,8 @@ const member = (id: string, name: string) => ({
   leaving: false,
   diskHangs: false,
 });
-const stateWith = (fields: Partial<MembershipAnswer>): MembershipAnswer => ({
-  ...membershipAnswer(NO_SHOP),
+const stateWith = (fields: Partial<MembershipResponse>): MembershipResponse => ({
+  ...toMembershipResponse(NO_SHOP),
   ...fields,
 });
 const joined = stateWith({
@@ -36,7 +36,7 @@ const joined = stateWith({
     reasons: [],
   },
 });
-const lobby: Lobby = { name: 'PC', shops: [], joining: { phase: 'idle' }, former: null };
+const lobby: UnjoinedState = { name: 'PC', shops: [], joining: { phase: 'idle' }, former: null };
 
 /** Runs a command against a server that returns `state` and records the actions it receives. */
 async function cli(line: string, state = joined) {

@@ -5,8 +5,8 @@ import { renderUnicodeCompact } from 'uqr';
 import { formatAddress } from '../../../shared/contract/address.ts';
 import type { Member } from '../../../shared/contract/health.ts';
 import type { JoinRequest, NewInvitation, OpenInvitation } from '../../../shared/contract/membership.ts';
-import type { MembershipAnswer } from '../../../shared/contract/membership-rest.ts';
-import { messageOf } from '../../../shared/contract/message-of.ts';
+import type { MembershipResponse } from '../../../shared/contract/membership-rest.ts';
+import { errorMessage } from '../../../shared/contract/message-of.ts';
 import { integerParser, UsageError } from '../../flags.ts';
 import type { CliContext } from '../context.ts';
 import { CliError } from '../errors.ts';
@@ -14,7 +14,7 @@ import type { ShopApi } from '../api.ts';
 import { formatTable, escapeText } from '../format.ts';
 import { parsePeerAddress } from './shops.ts';
 
-type Membership = Pick<MembershipAnswer, 'members'> & NonNullable<MembershipAnswer['membership']>;
+type Membership = Pick<MembershipResponse, 'members'> & NonNullable<MembershipResponse['membership']>;
 
 const MAX_INVITATION_DAYS = 183;
 
@@ -280,7 +280,7 @@ function describeFsError(cause: unknown): string {
   const code = cause instanceof Error && 'code' in cause ? String(cause.code) : '';
   if (code === 'EEXIST') return 'the file already exists';
   if (code === 'ENOENT') return 'the folder does not exist';
-  return messageOf(cause);
+  return errorMessage(cause);
 }
 
 function formatMembers(members: readonly Member[]): string {

@@ -1,8 +1,8 @@
 /** `shops`, for a workstation that is not in a shop yet. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Command, Option } from 'commander';
-import { type Address, formatAddress, readLinkAddress } from '../../../shared/contract/address.ts';
-import type { Action, Lobby } from '../../../shared/contract/membership.ts';
+import { type Address, formatAddress, parsePeerAddress as readLinkAddress } from '../../../shared/contract/address.ts';
+import type { MembershipAction, UnjoinedState } from '../../../shared/contract/membership.ts';
 import { UsageError } from '../../flags.ts';
 import type { CliContext } from '../context.ts';
 import { CliError } from '../errors.ts';
@@ -107,16 +107,16 @@ export function parsePeerAddress(text: string): Address {
 }
 
 /** Rejects with CliError if the workstation is already in a shop. */
-async function fetchJoinState(api: ShopApi): Promise<Lobby> {
+async function fetchJoinState(api: ShopApi): Promise<UnjoinedState> {
   const { lobby, shop } = await api.membership();
   if (lobby !== null) return lobby;
   throw new CliError('refused', `This workstation is already in the shop "${shop}".`);
 }
 
 /** Sends the action, then polls until joining succeeds, fails or needs its code confirmed. */
-async function sendAndWait({ api, print, printSuccess }: CliContext, action: Action): Promise<void> {
+async function sendAndWait({ api, print, printSuccess }: CliContext, action: MembershipAction): Promise<void> {
   await api().manage(action);
-  let joining: Lobby['joining'] = { phase: 'idle' };
+  let joining: UnjoinedState['joining'] = { phase: 'idle' };
   const deadline = performance.now() + JOIN_TIMEOUT_MS;
   while (performance.now() < deadline) {
     const { lobby, shop } = await api().membership();
@@ -139,12 +139,12 @@ async function sendAndWait({ api, print, printSuccess }: CliContext, action: Act
   );
 }
 
-function formatJoinState({ shops, joining, former }: Lobby): string {
+function formatJoinState({ shops, joining, former }: UnjoinedState): string {
   const notice = former === null ? '' : `${escapeText(`${former.shop}: ${former.sentence}`)}\n`;
   return notice + formatShops(shops) + formatProgress(joining);
 }
 
-function formatShops(shops: Lobby['shops']): string {
+function formatShops(shops: UnjoinedState['shops']): string {
   if (shops.length === 0) return 'No shops found on this network.\n';
   return formatTable(
     [
@@ -159,7 +159,7 @@ function formatShops(shops: Lobby['shops']): string {
   );
 }
 
-function formatProgress(joining: Lobby['joining']): string {
+function formatProgress(joining: UnjoinedState['joining']): string {
   switch (joining.phase) {
     case 'idle':
       return '';

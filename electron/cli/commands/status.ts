@@ -1,15 +1,15 @@
 /** `status`, `leader` and `peers`. */
 import type { Command } from 'commander';
 import { formatAddress } from '../../../shared/contract/address.ts';
-import { awaited } from '../../../shared/contract/health-words.ts';
-import type { MembershipAnswer } from '../../../shared/contract/membership-rest.ts';
-import type { Leader, NodeStatusAnswer, Peer } from '../../../shared/contract/v1.ts';
+import { formatAwaited } from '../../../shared/contract/health-words.ts';
+import type { MembershipResponse } from '../../../shared/contract/membership-rest.ts';
+import type { Leader, NodeStatusResponse, Peer } from '../../../shared/contract/v1.ts';
 import { ENGLISH } from '../../../shared/words/words.ts';
 import type { CliContext } from '../context.ts';
 import { formatTable, escapeText } from '../format.ts';
 
 /** Null if the server has no membership endpoint, like the original Python system. */
-type Details = Pick<MembershipAnswer, 'mode' | 'members' | 'waitingFor'> | null;
+type Details = Pick<MembershipResponse, 'mode' | 'members' | 'waitingFor'> | null;
 type Row = Readonly<{ name: string; reachable: boolean; leader: boolean }>;
 
 export function addStatusCommands(program: Command, { api, print }: CliContext): void {
@@ -72,7 +72,7 @@ function formatLeader(leader: Leader, details: Details): string {
   return `The leader is ${escapeText(name ?? `${leader.node_id} on ${formatAddress(leader)}`)}.\n`;
 }
 
-export function formatStatus({ leader, peers }: NodeStatusAnswer, details: Details = null): string {
+export function formatStatus({ leader, peers }: NodeStatusResponse, details: Details = null): string {
   const rows = toRows(peers, leader, details);
   if (rows.length === 0) return formatRows(rows);
   const online = rows.filter((row) => row.reachable).length;
@@ -89,5 +89,5 @@ function explainNoLeader(details: Details): string {
   if (details === null) return 'No leader: read-only until a majority is back online.';
   // A majority may be reachable and still follow a leader that is not.
   if (details.waitingFor === null) return 'Cannot reach a leader. If this continues, check the network.';
-  return `No leader: read-only, waiting for ${awaited(ENGLISH, details.waitingFor)}. If they are switched on, check the network.`;
+  return `No leader: read-only, waiting for ${formatAwaited(ENGLISH, details.waitingFor)}. If they are switched on, check the network.`;
 }

@@ -1,31 +1,31 @@
 import { expect, it } from 'vitest';
 import { testLogger } from '../../logging/testing/test-logger.ts';
-import { followLinks } from './follow-links.ts';
+import { handleDeepLinks } from './follow-links.ts';
 
 const LINK = 'printraft://join/PR1-0K3ZQ-7XW2M';
 
-function follow(...argv: string[]) {
+function setup(...argv: string[]) {
   const shown: string[] = [];
-  const said: string[] = [];
-  const links = followLinks({
+  const logged: string[] = [];
+  const links = handleDeepLinks({
     argv,
     show: (address) => shown.push(address),
-    log: testLogger(said),
+    log: testLogger(logged),
   });
-  return { links, shown, said };
+  return { links, shown, said: logged };
 }
 
 it("opens links from the initial launch and from later instances", () => {
-  const { links, shown, said } = follow('printraft', LINK);
-  expect(links.take(['printraft', '--hidden'])).toBe(false);
-  expect(links.take(['printraft', LINK])).toBe(true);
+  const { links, shown, said: logged } = setup('printraft', LINK);
+  expect(links.handleArgv(['printraft', '--hidden'])).toBe(false);
+  expect(links.handleArgv(['printraft', LINK])).toBe(true);
   links.open(LINK);
   expect(shown).toEqual(Array(3).fill('#/join/PR1-0K3ZQ-7XW2M'));
-  expect(said).toEqual([]);
+  expect(logged).toEqual([]);
 });
 
 it("ignores an invalid link and logs only its length", () => {
-  const { shown, said } = follow('printraft', `printraft://join/PR1-${'SECRET'.repeat(5_000)}`);
+  const { shown, said: logged } = setup('printraft', `printraft://join/PR1-${'SECRET'.repeat(5_000)}`);
   expect(shown).toEqual([]);
-  expect(said).toEqual(['Ignored an unrecognised link of 30021 characters.']);
+  expect(logged).toEqual(['Ignored an unrecognised link of 30021 characters.']);
 });

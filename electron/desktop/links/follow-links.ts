@@ -1,37 +1,37 @@
 /** Validates deep links from the OS. A link only opens a screen; it never triggers an action. */
 import type { Logger } from '../../logging/logger.ts';
-import { linkIn, pageOfLink } from './join-link.ts';
+import { findDeepLink, routeForLink } from './join-link.ts';
 
-export type LinksOptions = Readonly<{
+export type DeepLinkOptions = Readonly<{
   /** Command-line arguments of this process. */
   argv: readonly string[];
   /** Shows the window at the given route. */
-  show: (address: string) => void;
+  show: (route: string) => void;
   log: Logger;
 }>;
 
-export type Links = Readonly<{
+export type DeepLinkHandler = Readonly<{
   /**
    * Opens the link in a second instance's arguments if it is valid. Returns whether there was a link at all.
    */
-  take: (argv: readonly string[]) => boolean;
+  handleArgv: (argv: readonly string[]) => boolean;
   /** Opens a link that the OS delivers directly (macOS). */
   open: (link: string) => void;
 }>;
 
 /** Opens any link in `argv` immediately and returns a handler for later ones. */
-export function followLinks({ argv, show, log }: LinksOptions): Links {
+export function handleDeepLinks({ argv, show, log }: DeepLinkOptions): DeepLinkHandler {
   const open = (link: string) => {
-    const address = pageOfLink(link);
-    if (address !== null) show(address);
+    const route = routeForLink(link);
+    if (route !== null) show(route);
     // Never log the content: it may be a mistyped invitation.
     else log.warn(`Ignored an unrecognised link of ${link.length} characters.`);
   };
-  const take = (given: readonly string[]) => {
-    const link = linkIn(given);
+  const handleArgv = (args: readonly string[]) => {
+    const link = findDeepLink(args);
     if (link !== null) open(link);
     return link !== null;
   };
-  take(argv);
-  return { take, open };
+  handleArgv(argv);
+  return { handleArgv, open };
 }

@@ -14,7 +14,7 @@ const JoinLink = z
   .transform((link) => link.slice(`${LINK_SCHEME}://join/`.length).replace(/\/$/, ''));
 
 /** Returns the UI route for a join link, or null for anything else. */
-export function pageOfLink(link: string): string | null {
+export function routeForLink(link: string): string | null {
   const { data } = JoinLink.safeParse(link);
   return data === undefined ? null : `#/join/${data}`;
 }
@@ -22,6 +22,6 @@ export function pageOfLink(link: string): string | null {
 /**
  * Finds a deep link in the arguments. Its position varies: the OS appends it, but Chromium reorders switches.
  */
-export function linkIn(argv: readonly string[]): string | null {
+export function findDeepLink(argv: readonly string[]): string | null {
   return argv.findLast((argument) => /^printraft:/i.test(argument)) ?? null;
 }

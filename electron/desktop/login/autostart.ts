@@ -4,8 +4,8 @@
  */
 import { mkdir, readFile, rm } from 'node:fs/promises';
 import { dirname, isAbsolute, join } from 'node:path';
-import { writeBeside } from '../../write-beside.ts';
-import { HIDDEN, type Login } from './login.ts';
+import { writeFileAtomic } from '../../write-beside.ts';
+import { HIDDEN_FLAG, type LoginItem } from './login.ts';
 
 const NAME = 'printraft.desktop';
 
@@ -17,30 +17,30 @@ export type AutostartOptions = Readonly<{
 }>;
 
 /** Returns the possible entry paths in order of precedence, starting with the user's. */
-export function entriesOf({ env, home }: Pick<AutostartOptions, 'env' | 'home'>): readonly string[] {
-  const own = env.XDG_CONFIG_HOME ?? '';
-  const common = (env.XDG_CONFIG_DIRS ?? '').split(':').filter(isAbsolute);
-  return [isAbsolute(own) ? own : join(home, '.config'), ...(common.length > 0 ? common : ['/etc/xdg'])].map(
+export function autostartPaths({ env, home }: Pick<AutostartOptions, 'env' | 'home'>): readonly string[] {
+  const userPath = env.XDG_CONFIG_HOME ?? '';
+  const systemPaths = (env.XDG_CONFIG_DIRS ?? '').split(':').filter(isAbsolute);
+  return [isAbsolute(userPath) ? userPath : join(home, '.config'), ...(systemPaths.length > 0 ? systemPaths : ['/etc/xdg'])].map(
     (folder) => join(folder, 'autostart', NAME),
   );
 }
 
-export function autostart(options: AutostartOptions): Login {
-  const [own = '', ...common] = entriesOf(options);
-  const isCommon = async () => {
-    const entry = await firstOf(common);
-    return entry !== null && starts(entry);
+export function createXdgAutostart(options: AutostartOptions): LoginItem {
+  const [userPath = '', ...systemPaths] = autostartPaths(options);
+  const isEnabledSystemWide = async () => {
+    const entry = await readFirstExisting(systemPaths);
+    return entry !== null && isEntryEnabled(entry);
   };
   return {
-    async look() {
-      const entry = await firstOf([own, ...common]);
-      return { on: entry !== null && starts(entry), fixed: false, sentence: null };
+    async getStatus() {
+      const entry = await readFirstExisting([userPath, ...systemPaths]);
+      return { on: entry !== null && isEntryEnabled(entry), fixed: false, sentence: null };
     },
     async set(on) {
-      const byPackage = await isCommon();
+      const systemWide = await isEnabledSystemWide();
       // No override is needed if the system-wide state already matches.
-      if (on === byPackage) await rm(own, { force: true });
-      else await write(own, entry(on ? options.command : []));
+      if (on === systemWide) await rm(userPath, { force: true });
+      else await write(userPath, entry(on ? options.command : []));
     },
   };
 }
@@ -48,29 +48,29 @@ export function autostart(options: AutostartOptions): Login {
 /** @param command empty to disable autostart, overriding the package's entry */
 function entry(command: readonly string[]): string {
   const lines = ['[Desktop Entry]', 'Type=Application', 'Name=PrintRaft'];
-  const how =
+  const launchLines =
     command.length === 0
       ? ['Hidden=true']
       : [
-          `Exec=${[...command, HIDDEN].map(quoted).join(' ')}`,
+          `Exec=${[...command, HIDDEN_FLAG].map(quoteExecArgument).join(' ')}`,
           'Terminal=false',
           'X-GNOME-Autostart-enabled=true',
         ];
-  return [...lines, ...how, ''].join('\n');
+  return [...lines, ...launchLines, ''].join('\n');
 }
 
 /** Quotes an `Exec` argument, then applies general value escaping (Desktop Entry Specification). */
-function quoted(argument: string): string {
+function quoteExecArgument(argument: string): string {
   const safe = argument.replaceAll('%', '%%');
   if (/^[\w%./:=@+-]+$/.test(safe)) return safe;
   return `"${safe.replace(/["`$\\]/g, '\\$&').replaceAll('\\', '\\\\')}"`;
 }
 
-function starts(text: string): boolean {
+function isEntryEnabled(text: string): boolean {
   return /^Exec=/m.test(text) && !/^(Hidden=true|X-GNOME-Autostart-enabled=false)\s*$/m.test(text);
 }
 
-async function firstOf(files: readonly string[]): Promise<string | null> {
+async function readFirstExisting(files: readonly string[]): Promise<string | null> {
   for (const file of files) {
     const text = await readFile(file, 'utf8').catch(() => null);
     if (text !== null) return text;
@@ -80,5 +80,5 @@ async function firstOf(files: readonly string[]): Promise<string | null> {
 
 async function write(file: string, text: string): Promise<void> {
   await mkdir(dirname(file), { recursive: true });
-  await writeBeside(file, text);
+  await writeFileAtomic(file, text);
 }

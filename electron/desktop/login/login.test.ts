@@ -2,12 +2,12 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { createWords, ENGLISH } from '../../../shared/words/words.ts';
-import { autostart, entriesOf } from './autostart.ts';
-import { noLogin } from './login.ts';
-import { systemLogin } from './system-login.ts';
+import { createTranslator, ENGLISH } from '../../../shared/words/words.ts';
+import { createXdgAutostart, autostartPaths } from './autostart.ts';
+import { unavailableLoginItem } from './login.ts';
+import { createNativeLoginItem } from './system-login.ts';
 
-const isOn = async (login: ReturnType<typeof autostart>) => (await login.look(ENGLISH)).on;
+const isOn = async (login: ReturnType<typeof createXdgAutostart>) => (await login.getStatus(ENGLISH)).on;
 
 describe('on Linux', () => {
   let folder = '';
@@ -16,20 +16,20 @@ describe('on Linux', () => {
   });
   afterEach(() => rm(folder, { recursive: true, force: true }));
 
-  const at = () => ({
+  const environment = () => ({
     env: { XDG_CONFIG_HOME: join(folder, 'own'), XDG_CONFIG_DIRS: join(folder, 'everybody') },
     home: '/nowhere',
   });
-  const login = (...command: string[]) => autostart({ ...at(), command });
-  const own = () => readFile(entriesOf(at())[0] ?? '', 'utf8');
+  const login = (...command: string[]) => createXdgAutostart({ ...environment(), command });
+  const own = () => readFile(autostartPaths(environment())[0] ?? '', 'utf8');
   const install = async () => {
-    const [, common = ''] = entriesOf(at());
-    await mkdir(dirname(common), { recursive: true });
-    await writeFile(common, await readFile('build/package/autostart.desktop', 'utf8'));
+    const [, systemWide = ''] = autostartPaths(environment());
+    await mkdir(dirname(systemWide), { recursive: true });
+    await writeFile(systemWide, await readFile('build/package/autostart.desktop', 'utf8'));
   };
 
   it("looks for entries in the XDG locations", () => {
-    expect(entriesOf({ env: { XDG_CONFIG_HOME: 'relative' }, home: '/home/ada' })).toEqual([
+    expect(autostartPaths({ env: { XDG_CONFIG_HOME: 'relative' }, home: '/home/ada' })).toEqual([
       '/home/ada/.config/autostart/printraft.desktop',
       '/etc/xdg/autostart/printraft.desktop',
     ]);
@@ -67,39 +67,39 @@ describe('on Linux', () => {
 });
 
 describe('on Windows', () => {
-  const kit = (items: object) => ({
+  const adapter = (items: object) => ({
     getLoginItemSettings: () => ({ openAtLogin: false, ...items }),
     setLoginItemSettings: vi.fn(),
   });
 
   it("reports the machine-wide entry from the installer as read-only", async () => {
-    const common = { launchItems: [{ scope: 'machine', enabled: true }] };
-    const german = createWords({ language: 'de', locale: 'de' });
-    const told = await systemLogin(kit(common), 'win32').look(german);
-    expect(told).toMatchObject({ on: true, fixed: true });
-    expect(told.sentence).toMatch(/alle/);
+    const systemWide = { launchItems: [{ scope: 'machine', enabled: true }] };
+    const german = createTranslator({ language: 'de', locale: 'de' });
+    const status = await createNativeLoginItem(adapter(systemWide), 'win32').getStatus(german);
+    expect(status).toMatchObject({ on: true, fixed: true });
+    expect(status.sentence).toMatch(/alle/);
   });
 
   it("registers a per-user entry that starts in the tray if there is no machine-wide one", async () => {
-    const own = kit({ launchItems: [] });
-    const login = systemLogin(own, 'win32');
-    expect(await login.look(ENGLISH)).toEqual({ on: false, fixed: false, sentence: null });
+    const own = adapter({ launchItems: [] });
+    const login = createNativeLoginItem(own, 'win32');
+    expect(await login.getStatus(ENGLISH)).toEqual({ on: false, fixed: false, sentence: null });
     await login.set(true);
     expect(own.setLoginItemSettings).toHaveBeenCalledWith({ openAtLogin: true, args: ['--hidden'] });
   });
 });
 
 it("reports pending approval on macOS", async () => {
-  const kit = {
+  const adapter = {
     getLoginItemSettings: () => ({ openAtLogin: false, status: 'requires-approval' }),
     setLoginItemSettings: vi.fn(),
   };
-  const told = await systemLogin(kit, 'darwin').look(ENGLISH);
-  expect(told).toMatchObject({ on: false, fixed: false });
-  expect(told.sentence).toContain('Login Items');
+  const status = await createNativeLoginItem(adapter, 'darwin').getStatus(ENGLISH);
+  expect(status).toMatchObject({ on: false, fixed: false });
+  expect(status.sentence).toContain('Login Items');
 });
 
 it("is unavailable when running from source", async () => {
-  expect(await noLogin.look(ENGLISH)).toMatchObject({ on: false, fixed: true });
-  await expect(noLogin.set(true)).rejects.toThrow();
+  expect(await unavailableLoginItem.getStatus(ENGLISH)).toMatchObject({ on: false, fixed: true });
+  await expect(unavailableLoginItem.set(true)).rejects.toThrow();
 });

@@ -1,5 +1,5 @@
 /** Start at login on Windows and macOS, using Electron's login item API. */
-import { HIDDEN, type Login } from './login.ts';
+import { HIDDEN_FLAG, type LoginItem } from './login.ts';
 
 type LoginItems = Readonly<{
   openAtLogin: boolean;
@@ -11,29 +11,29 @@ type LoginItems = Readonly<{
 }>;
 
 /** The subset of Electron's `app` that is used here. */
-export type LoginKit = Readonly<{
+export type LoginItemAdapter = Readonly<{
   getLoginItemSettings: (options?: { args?: string[] }) => LoginItems;
   setLoginItemSettings: (settings: { openAtLogin: boolean; args?: string[] }) => void;
 }>;
 
-export function systemLogin(kit: LoginKit, platform: NodeJS.Platform): Login {
-  const args = [HIDDEN];
+export function createNativeLoginItem(adapter: LoginItemAdapter, platform: NodeJS.Platform): LoginItem {
+  const args = [HIDDEN_FLAG];
   return {
-    look({ t }) {
+    getStatus({ t }) {
       if (platform === 'darwin') {
-        const { openAtLogin, status } = kit.getLoginItemSettings();
+        const { openAtLogin, status } = adapter.getLoginItemSettings();
         const sentence = status === 'requires-approval' ? t('settings.login.approve') : null;
         return Promise.resolve({ on: openAtLogin, fixed: false, sentence });
       }
-      const items = kit.getLoginItemSettings({ args });
+      const items = adapter.getLoginItemSettings({ args });
       // Users can disable the installer's machine-wide entry only in Windows itself.
-      const common = items.launchItems?.find(({ scope }) => scope === 'machine');
-      if (common === undefined)
+      const machineWide = items.launchItems?.find(({ scope }) => scope === 'machine');
+      if (machineWide === undefined)
         return Promise.resolve({ on: items.openAtLogin, fixed: false, sentence: null });
-      return Promise.resolve({ on: common.enabled, fixed: true, sentence: t('settings.login.everybody') });
+      return Promise.resolve({ on: machineWide.enabled, fixed: true, sentence: t('settings.login.everybody') });
     },
     set(on) {
-      kit.setLoginItemSettings(
+      adapter.setLoginItemSettings(
         platform === 'darwin' ? { openAtLogin: on } : { openAtLogin: on, args: [...args] },
       );
       return Promise.resolve();

@@ -16,9 +16,9 @@ const logs = () => join(folder, 'logs');
 const read = (name: string) => readFile(join(logs(), name), 'utf8');
 
 it("appends one timestamped line per record, across restarts", async () => {
-  for (const sentence of ['It began.', 'It went on,\n  and on.']) {
+  for (const message of ['It began.', 'It went on,\n  and on.']) {
     const log = createLogFile(logs());
-    log.write(record(sentence));
+    log.write(record(message));
     await log.written();
   }
   expect(await read('printraft.log')).toBe(

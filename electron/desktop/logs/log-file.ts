@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { finished } from 'node:stream/promises';
 import { createStream } from 'rotating-file-stream';
 import { formatRecord, type LogRecord } from '../../logging/logger.ts';
-import { withoutSecrets } from '../../logging/scrub.ts';
+import { redactSecrets } from '../../logging/scrub.ts';
 
 const NAME = 'printraft.log';
 const MAX_MESSAGE_LENGTH = 2_000;
@@ -58,7 +58,7 @@ export function createLogFile(folder: string, { fileBytes = 1024 * 1024, files =
   return {
     folder,
     write(record) {
-      const message = withoutSecrets(record.message)
+      const message = redactSecrets(record.message)
         .slice(0, MAX_MESSAGE_LENGTH)
         .replaceAll(/\s*[\r\n]+\s*/g, ' · ');
       if (queue.push(`${formatRecord({ ...record, message })}\n`) > MAX_QUEUED_LINES) queue.shift();
@@ -75,13 +75,13 @@ export function createLogFile(folder: string, { fileBytes = 1024 * 1024, files =
       }
     },
     async tail(lines) {
-      const stored = await Promise.all([`${NAME}.1`, NAME].map((name) => linesOf(join(folder, name))));
+      const stored = await Promise.all([`${NAME}.1`, NAME].map((name) => readLines(join(folder, name))));
       return [...stored.flat(), ...queue.map((line) => line.trimEnd())].slice(-lines);
     },
   };
 }
 
-async function linesOf(file: string): Promise<readonly string[]> {
+async function readLines(file: string): Promise<readonly string[]> {
   const text = await readFile(file, 'utf8').catch(() => '');
   return text.split('\n').filter((line) => line !== '');
 }

@@ -1,60 +1,60 @@
 /** Feeds workstation changes to the notification rules and shows the results. */
 import type { NoticeKind } from '../../../shared/contract/desktop.ts';
-import type { Words } from '../../../shared/words/words.ts';
+import type { Translator } from '../../../shared/words/words.ts';
 import type { Workstation } from '../../workstation-interface.ts';
-import { NoticeRules } from './rules.ts';
-import { noticeText, type NoticeText } from './texts.ts';
+import { NotificationRules } from './rules.ts';
+import { formatNotification, type NotificationText } from './texts.ts';
 
-export type NoticeOptions = Readonly<{
-  notify: (text: NoticeText) => void;
+export type NotificationOptions = Readonly<{
+  notify: (text: NotificationText) => void;
   /** Notifications are suppressed while the window has focus. */
   isWatched: () => boolean;
-  words: () => Words;
+  words: () => Translator;
   /** Checked for each notification. */
-  wanted: (kind: NoticeKind) => boolean;
+  isEnabled: (kind: NoticeKind) => boolean;
 }>;
 
 /** Notifies of future changes only, not of the current state. Returns a function that stops watching. */
-export function followNotices(
+export function watchNotifications(
   workstation: Pick<Workstation, 'shop' | 'watch' | 'watchHealth' | 'health'>,
-  { notify, isWatched, words, wanted }: NoticeOptions,
+  { notify, isWatched, words, isEnabled: wanted }: NotificationOptions,
 ): () => void {
-  const rules = new NoticeRules(wanted);
+  const rules = new NotificationRules(wanted);
   let timer: NodeJS.Timeout | undefined;
-  let plannedAt: number | null = null;
+  let scheduledAt: number | null = null;
   const now = () => performance.now();
 
-  const plan = () => {
+  const schedule = () => {
     const at = rules.nextAt;
-    if (at === plannedAt) return;
-    plannedAt = at;
+    if (at === scheduledAt) return;
+    scheduledAt = at;
     clearTimeout(timer);
-    if (at !== null) timer = setTimeout(tell, Math.max(0, at - now()));
+    if (at !== null) timer = setTimeout(deliver, Math.max(0, at - now()));
   };
-  const tell = () => {
-    plannedAt = null;
-    const notices = rules.due(now());
-    if (!isWatched()) for (const notice of notices) notify(noticeText(words(), notice, workstation.shop));
-    plan();
+  const deliver = () => {
+    scheduledAt = null;
+    const notifications = rules.takeDue(now());
+    if (!isWatched()) for (const notification of notifications) notify(formatNotification(words(), notification, workstation.shop));
+    schedule();
   };
 
   rules.reset(workstation.shop);
-  rules.health(workstation.health(), now());
-  const stops = [
+  rules.onHealth(workstation.health(), now());
+  const unsubscribers = [
     workstation.watch({
       changes: ({ changes }) => {
-        rules.changes(changes, now());
-        plan();
+        rules.onChanges(changes, now());
+        schedule();
       },
       reset: () => rules.reset(workstation.shop),
     }),
     workstation.watchHealth((health) => {
-      rules.health(health, now());
-      plan();
+      rules.onHealth(health, now());
+      schedule();
     }),
   ];
   return () => {
     clearTimeout(timer);
-    for (const stop of stops) stop();
+    for (const stop of unsubscribers) stop();
   };
 }

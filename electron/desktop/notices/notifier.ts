@@ -1,6 +1,6 @@
 /** Shows native notifications on a best-effort basis. */
 import type { Logger } from '../../logging/logger.ts';
-import type { NoticeText } from './texts.ts';
+import type { NotificationText } from './texts.ts';
 
 /** The subset of Electron's Notification that is used here. */
 export interface NativeNotification {
@@ -10,13 +10,13 @@ export interface NativeNotification {
 }
 
 /** The injected Electron APIs. */
-export type NotifierKit = Readonly<{
+export type NotifierAdapter = Readonly<{
   isSupported: () => boolean;
   create: (options: { title: string; body: string; icon?: string }) => NativeNotification;
 }>;
 
 export type NotifierOptions = Readonly<{
-  kit: NotifierKit;
+  adapter: NotifierAdapter;
   /** Path of a PNG. Omit it on systems that add the app icon themselves. */
   icon?: string;
   /** Called when a notification is clicked. */
@@ -25,28 +25,28 @@ export type NotifierOptions = Readonly<{
 }>;
 
 /** Recent notifications are retained, because a garbage-collected one no longer receives clicks. */
-const HELD = 20;
+const MAX_RETAINED = 20;
 
-export function createNotifier({ kit, icon, show, log }: NotifierOptions): (text: NoticeText) => void {
-  const held = new Set<unknown>();
+export function createNotifier({ adapter: kit, icon, show, log }: NotifierOptions): (text: NotificationText) => void {
+  const retained = new Set<unknown>();
   return ({ title, body }) => {
     try {
       if (!kit.isSupported()) return;
       const notification = kit.create({ title, body, ...(icon === undefined ? {} : { icon }) });
-      const forget = () => held.delete(notification);
+      const release = () => retained.delete(notification);
       notification.on('click', () => {
-        forget();
+        release();
         show();
       });
-      notification.on('close', forget);
+      notification.on('close', release);
       notification.on('failed', (_event, error) => {
-        forget();
+        release();
         log.warn({ err: error }, 'Could not show a notification.');
       });
-      held.add(notification);
-      for (const oldest of held) {
-        if (held.size <= HELD) break;
-        held.delete(oldest);
+      retained.add(notification);
+      for (const oldest of retained) {
+        if (retained.size <= MAX_RETAINED) break;
+        retained.delete(oldest);
       }
       notification.show();
     } catch (cause) {

@@ -2,24 +2,24 @@
 import type { NoticeKind } from '../../../shared/contract/desktop.ts';
 import type { Health } from '../../../shared/contract/health.ts';
 import type { Change, Shop } from '../../../shared/domain/model.ts';
-import { dueAt as gatheredDueAt, gather, NOTHING, summed } from './gather.ts';
-import { dueAt as majorityDueAt, heard, tell, UNKNOWN } from './majority.ts';
-import { type JoinNotice, kindOf, type Notice } from './notice.ts';
+import { dueAt as batchDueAt, addToBatch, EMPTY_BATCH, summarise } from './gather.ts';
+import { dueAt as quorumDueAt, observeHealth, takeDue, INITIAL_QUORUM_STATE } from './majority.ts';
+import { type JoinNotification, settingFor, type AppNotification } from './notice.ts';
 import { RecordRules } from './records.ts';
-import { asked, NO_REQUESTS } from './requests.ts';
+import { observeJoinRequests, NO_REQUESTS } from './requests.ts';
 
 /** Deterministic: the caller supplies monotonic time in ms. */
-export class NoticeRules {
+export class NotificationRules {
   readonly #records = new RecordRules();
-  #majority = UNKNOWN;
-  #gathered = NOTHING;
+  #quorum = INITIAL_QUORUM_STATE;
+  #batch = EMPTY_BATCH;
   #requests = NO_REQUESTS;
-  #asks: { notice: JoinNotice; at: number } | null = null;
-  readonly #wanted: (kind: NoticeKind) => boolean;
+  #pendingJoin: { notification: JoinNotification; at: number } | null = null;
+  readonly #isEnabled: (kind: NoticeKind) => boolean;
 
   /** @param enabled checked for each notification */
-  constructor(wanted: (kind: NoticeKind) => boolean = () => true) {
-    this.#wanted = wanted;
+  constructor(enabled: (kind: NoticeKind) => boolean = () => true) {
+    this.#isEnabled = enabled;
   }
 
   /** Sets the baseline, at startup and after a snapshot. */
@@ -27,43 +27,43 @@ export class NoticeRules {
     this.#records.reset(shop);
   }
 
-  health(health: Health, now: number): void {
-    this.#majority = heard(this.#majority, health, now);
-    const { requests, notice } = asked(this.#requests, health, now);
+  onHealth(health: Health, now: number): void {
+    this.#quorum = observeHealth(this.#quorum, health, now);
+    const { requests, notification } = observeJoinRequests(this.#requests, health, now);
     this.#requests = requests;
-    if (notice !== null) this.#asks = { notice, at: now };
+    if (notification !== null) this.#pendingJoin = { notification, at: now };
   }
 
-  changes(changes: readonly Change[], now: number): void {
+  onChanges(changes: readonly Change[], now: number): void {
     // Disabled kinds do not count towards a summary.
-    const wanted = this.#records.apply(changes).filter((notice) => this.#wanted(kindOf(notice)));
-    this.#gathered = gather(this.#gathered, wanted, now);
+    const enabled = this.#records.apply(changes).filter((notification) => this.#isEnabled(settingFor(notification)));
+    this.#batch = addToBatch(this.#batch, enabled, now);
   }
 
   /** When the next notification is due, or null if none is pending. */
   get nextAt(): number | null {
     const times = [
-      majorityDueAt(this.#majority),
-      gatheredDueAt(this.#gathered),
-      this.#asks?.at ?? null,
+      quorumDueAt(this.#quorum),
+      batchDueAt(this.#batch),
+      this.#pendingJoin?.at ?? null,
     ].filter((at) => at !== null);
     return times.length === 0 ? null : Math.min(...times);
   }
 
   /** Removes and returns the notifications due by `now`. */
-  due(now: number): readonly Notice[] {
-    return this.#due(now).filter((notice) => this.#wanted(kindOf(notice)));
+  takeDue(now: number): readonly AppNotification[] {
+    return this.#takeDue(now).filter((notification) => this.#isEnabled(settingFor(notification)));
   }
 
-  #due(now: number): readonly Notice[] {
-    const { majority, notices: changed } = tell(this.#majority, now);
-    this.#majority = majority;
-    const notices = [...changed, ...(this.#asks === null ? [] : [this.#asks.notice])];
-    this.#asks = null;
-    const at = gatheredDueAt(this.#gathered);
-    if (at === null || at > now) return notices;
-    const records = summed(this.#gathered);
-    this.#gathered = NOTHING;
-    return [...notices, ...records];
+  #takeDue(now: number): readonly AppNotification[] {
+    const { quorum: majority, notifications: changed } = takeDue(this.#quorum, now);
+    this.#quorum = majority;
+    const notifications = [...changed, ...(this.#pendingJoin === null ? [] : [this.#pendingJoin.notification])];
+    this.#pendingJoin = null;
+    const at = batchDueAt(this.#batch);
+    if (at === null || at > now) return notifications;
+    const records = summarise(this.#batch);
+    this.#batch = EMPTY_BATCH;
+    return [...notifications, ...records];
   }
 }

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Job, Spool } from '../../../shared/domain/model.ts';
-import { fresh } from '../../../shared/domain/testing/records.ts';
-import { aHealth, jobIs, members, spoolHas } from '../testing/fake-workstation.ts';
-import type { Notice } from './notice.ts';
-import { createWords, ENGLISH } from '../../../shared/words/words.ts';
-import { noticeText } from './texts.ts';
+import { makeRecord } from '../../../shared/domain/testing/records.ts';
+import { aHealth, jobChange, members, spoolChange } from '../testing/fake-workstation.ts';
+import type { AppNotification } from './notice.ts';
+import { createTranslator, ENGLISH } from '../../../shared/words/words.ts';
+import { formatNotification } from './texts.ts';
 
-const black = fresh('filaments', {
+const black = makeRecord('filaments', {
   id: 'F-0001',
   maker: 'Prusament',
   material: 'PLA',
@@ -18,10 +18,10 @@ const black = fresh('filaments', {
   createdAt: 0,
 });
 const filaments = new Map([[black.id, black]]);
-const job = (fields: Partial<Job> = {}) => jobIs('J-0042', 'Done', fields).entity as Job;
-const spool = (fields: Partial<Spool> = {}) => spoolHas('S-0007', 79_600, fields).entity as Spool;
+const job = (fields: Partial<Job> = {}) => jobChange('J-0042', 'Done', fields).entity as Job;
+const spool = (fields: Partial<Spool> = {}) => spoolChange('S-0007', 79_600, fields).entity as Spool;
 
-it.each<[Notice, string, string]>([
+it.each<[AppNotification, string, string]>([
   [
     {
       kind: 'lost',
@@ -49,13 +49,13 @@ it.each<[Notice, string, string]>([
   [{ kind: 'low', spool: spool({ filament: 'F-9' }) }, 'Spool running low', 'S-0007: 80 g of 1000 g left'],
   [{ kind: 'summary', finished: 12, low: 1 }, 'While you were away', '12 prints finished, 1 spool is low.'],
   [{ kind: 'summary', finished: 0, low: 4 }, 'While you were away', '4 spools are low.'],
-])("formats %o", (notice, title, body) => {
-  expect(noticeText(ENGLISH, notice, { filaments })).toEqual({ title, body });
+])("formats %o", (notification, title, body) => {
+  expect(formatNotification(ENGLISH, notification, { filaments })).toEqual({ title, body });
 });
 
-const german = createWords({ language: 'de', locale: 'de' });
+const german = createTranslator({ language: 'de', locale: 'de' });
 
-it.each<[Notice, string, string]>([
+it.each<[AppNotification, string, string]>([
   [{ kind: 'finished', job: job() }, 'Druck fertig', 'bracket.gcode auf MK4S-1 (J-0042)'],
   [{ kind: 'low', spool: spool({ filament: 'F-9' }) }, 'Spule knapp', 'S-0007: noch 80 g von 1000 g'],
   [
@@ -68,8 +68,8 @@ it.each<[Notice, string, string]>([
     'Schreibgeschützt',
     'Schreibgeschützt: wartet auf Büro. Änderungen können nicht gespeichert werden.',
   ],
-])("formats %o in German", (notice, title, body) => {
-  expect(noticeText(german, notice, { filaments })).toEqual({ title, body });
+])("formats %o in German", (notification, title, body) => {
+  expect(formatNotification(german, notification, { filaments })).toEqual({ title, body });
 });
 
 it("produces two short lines of plain text for any names", () => {
@@ -77,11 +77,11 @@ it("produces two short lines of plain text for any names", () => {
   fc.assert(
     fc.property(name, name, name, (file, printer, colour) => {
       const named = new Map([[black.id, { ...black, colour }]]);
-      for (const notice of [
+      for (const notification of [
         { kind: 'finished', job: job({ file, printer }) },
         { kind: 'low', spool: spool() },
       ] as const) {
-        const { title, body } = noticeText(ENGLISH, notice, { filaments: named });
+        const { title, body } = formatNotification(ENGLISH, notification, { filaments: named });
         expect(title.length).toBeLessThanOrEqual(60);
         expect(body.length).toBeLessThanOrEqual(200);
         expect(body).not.toMatch(/[\p{Cc}<>\u202e]/u);

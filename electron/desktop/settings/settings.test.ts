@@ -2,7 +2,7 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { USUAL_SETTINGS } from '../../../shared/contract/desktop.ts';
+import { DEFAULT_SETTINGS } from '../../../shared/contract/desktop.ts';
 import { openSettings } from './settings.ts';
 
 let folder = '';
@@ -22,16 +22,16 @@ it("defaults to the system language with all notifications on", () => {
 
 it("applies a change immediately, notifies listeners and persists it", async () => {
   const settings = openSettings(file());
-  const heard: string[] = [];
-  const stop = settings.follow(({ language }) => heard.push(language));
-  const kept = settings.change({ language: 'de' });
+  const languages: string[] = [];
+  const stop = settings.follow(({ language }) => languages.push(language));
+  const saved = settings.change({ language: 'de' });
   expect(settings.now().language).toBe('de');
-  await kept;
+  await saved;
   stop();
   await settings.change({ notice: 'low', told: false });
-  expect(heard).toEqual(['de']);
-  const again = openSettings(file()).now();
-  expect(again).toEqual({ language: 'de', notices: { ...USUAL_SETTINGS.notices, low: false } });
+  expect(languages).toEqual(['de']);
+  const reloaded = openSettings(file()).now();
+  expect(reloaded).toEqual({ language: 'de', notices: { ...DEFAULT_SETTINGS.notices, low: false } });
   expect(await readdir(folder)).toEqual(['settings.json']);
 });
 
@@ -43,14 +43,14 @@ it("persists the last of several concurrent changes", async () => {
 });
 
 it.each([
-  ['', USUAL_SETTINGS],
-  ['no json', USUAL_SETTINGS],
-  ['[]', USUAL_SETTINGS],
-  ['{"language":"tlh"}', USUAL_SETTINGS],
-  ['{"language":"de","notices":7}', { ...USUAL_SETTINGS, language: 'de' }],
+  ['', DEFAULT_SETTINGS],
+  ['no json', DEFAULT_SETTINGS],
+  ['[]', DEFAULT_SETTINGS],
+  ['{"language":"tlh"}', DEFAULT_SETTINGS],
+  ['{"language":"de","notices":7}', { ...DEFAULT_SETTINGS, language: 'de' }],
   [
     '{"language":"de","notices":{"low":false,"asks":"no"},"more":1}',
-    { language: 'de', notices: { ...USUAL_SETTINGS.notices, low: false } },
+    { language: 'de', notices: { ...DEFAULT_SETTINGS.notices, low: false } },
   ],
 ])("keeps only the valid parts of %s", async (text, expected) => {
   await writeFile(file(), text);

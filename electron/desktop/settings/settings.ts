@@ -1,7 +1,7 @@
 /** An observable store for this computer's settings, backed by a JSON file. */
 import { readFileSync } from 'node:fs';
-import { DesktopSettings, type SettingsChange, USUAL_SETTINGS } from '../../../shared/contract/desktop.ts';
-import { writeBeside } from '../../write-beside.ts';
+import { DesktopSettings, type SettingsChange, DEFAULT_SETTINGS } from '../../../shared/contract/desktop.ts';
+import { writeFileAtomic } from '../../write-beside.ts';
 
 export type Settings = Readonly<{
   now: () => DesktopSettings;
@@ -13,7 +13,7 @@ export type Settings = Readonly<{
   follow: (listener: (settings: DesktopSettings) => void) => () => void;
 }>;
 
-export function changed(settings: DesktopSettings, change: SettingsChange): DesktopSettings {
+export function applyChange(settings: DesktopSettings, change: SettingsChange): DesktopSettings {
   if ('language' in change) return { ...settings, language: change.language };
   return { ...settings, notices: { ...settings.notices, [change.notice]: change.told } };
 }
@@ -21,17 +21,17 @@ export function changed(settings: DesktopSettings, change: SettingsChange): Desk
 /** Loads the settings, falling back to the defaults if the file is unreadable. */
 export function openSettings(file: string): Settings {
   let settings = read(file);
-  let keeping: Promise<void> = Promise.resolve();
+  let lastWrite: Promise<void> = Promise.resolve();
   const listeners = new Set<(settings: DesktopSettings) => void>();
   return {
     now: () => settings,
     change(change) {
-      settings = changed(settings, change);
+      settings = applyChange(settings, change);
       for (const listener of listeners) listener(settings);
       // Serialise writes so that the latest wins.
-      const kept = keeping.then(() => writeBeside(file, `${JSON.stringify(settings, null, 2)}\n`));
-      keeping = kept.catch(() => undefined);
-      return kept;
+      const saved = lastWrite.then(() => writeFileAtomic(file, `${JSON.stringify(settings, null, 2)}\n`));
+      lastWrite = saved.catch(() => undefined);
+      return saved;
     },
     follow(listener) {
       listeners.add(listener);
@@ -44,6 +44,6 @@ function read(file: string): DesktopSettings {
   try {
     return DesktopSettings.parse(JSON.parse(readFileSync(file, 'utf8')));
   } catch {
-    return USUAL_SETTINGS;
+    return DEFAULT_SETTINGS;
   }
 }

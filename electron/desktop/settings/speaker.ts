@@ -1,31 +1,31 @@
 /** Provides the main process with a translator for the chosen language, or the system's. */
-import { speechFor } from '../../../shared/words/language.ts';
-import { createWords, type Words } from '../../../shared/words/words.ts';
+import { resolveLocale } from '../../../shared/words/language.ts';
+import { createTranslator, type Translator } from '../../../shared/words/words.ts';
 import type { Settings } from './settings.ts';
 
-export type Speaker = Readonly<{
+export type TranslatorStore = Readonly<{
   /** Returns the current translator. */
-  words: () => Words;
+  words: () => Translator;
   /** Calls `listener` when the language changes. Returns an unsubscribe function. */
-  follow: (listener: (words: Words) => void) => () => void;
+  follow: (listener: (translator: Translator) => void) => () => void;
 }>;
 
 /** @param preferred the system's BCP 47 tags, most preferred first */
-export function createSpeaker(
+export function createTranslatorStore(
   settings: Pick<Settings, 'now' | 'follow'>,
   preferred: () => readonly string[],
-): Speaker {
-  const listeners = new Set<(words: Words) => void>();
-  const speech = () => speechFor(settings.now().language, preferred());
-  let words = createWords(speech());
+): TranslatorStore {
+  const listeners = new Set<(translator: Translator) => void>();
+  const currentLocale = () => resolveLocale(settings.now().language, preferred());
+  let translator = createTranslator(currentLocale());
   settings.follow(() => {
-    const { language, locale } = speech();
-    if (language === words.language && locale === words.locale) return;
-    words = createWords({ language, locale });
-    for (const listener of listeners) listener(words);
+    const { language, locale } = currentLocale();
+    if (language === translator.language && locale === translator.locale) return;
+    translator = createTranslator({ language, locale });
+    for (const listener of listeners) listener(translator);
   });
   return {
-    words: () => words,
+    words: () => translator,
     follow(listener) {
       listeners.add(listener);
       return () => listeners.delete(listener);

@@ -5,7 +5,7 @@ import { onTestFinished } from 'vitest';
 import type { RunningApp } from '../../testing/app-process.ts';
 
 /** Connects to the window's current page. */
-export async function pageOf(app: Pick<RunningApp, 'devTools'>): Promise<Page> {
+export async function connectToPage(app: Pick<RunningApp, 'devTools'>): Promise<Page> {
   const browser = await chromium.connectOverCDP(await app.devTools());
   onTestFinished(() => browser.close());
   const [context] = browser.contexts();

@@ -12,8 +12,8 @@ import { runApp } from '../../testing/app-process.ts';
 import type { RunningApp } from '../../testing/app-process.ts';
 import { freePorts } from '../../testing/free-ports.ts';
 import { until } from '../../testing/until.ts';
-import { pageOf } from './app-page.ts';
-import { INSPECTED } from './main-process.ts';
+import { connectToPage } from './app-page.ts';
+import { INSPECT_FLAG } from './main-process.ts';
 
 export type Victim = Readonly<{
   app: RunningApp;
@@ -21,14 +21,14 @@ export type Victim = Readonly<{
   args: readonly string[];
   directory: string;
   /** Resolves with the page once it shows the shop. */
-  console: () => Promise<Page>;
+  uiPage: () => Promise<Page>;
   /**
    * Waits for the violation to be logged after the previous one, then checks that the workstation still
    * responds.
    */
-  tells: (breach: string) => Promise<void>;
+  expectLogged: (violation: string) => Promise<void>;
   /** Checks that the REST API responds. */
-  serves: () => Promise<void>;
+  expectServing: () => Promise<void>;
   stop: () => Promise<void>;
 }>;
 
@@ -36,34 +36,34 @@ export type Victim = Readonly<{
 export async function startVictim(): Promise<Victim> {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-attack-'));
   const [http, link] = await freePorts(2);
-  const at = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
-  const args = ['--data', directory, '--found', 'A', ...at];
+  const listenArgs = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
+  const args = ['--data', directory, '--found', 'A', ...listenArgs];
   // Without a microphone there would be no permission request.
-  const app = runApp({ args: [INSPECTED, '--use-fake-device-for-media-stream', ...args] });
+  const app = runApp({ args: [INSPECT_FLAG, '--use-fake-device-for-media-stream', ...args] });
   await app.ready();
-  const serves = async () => {
-    const answer = await fetch(`http://127.0.0.1:${http}/api/v1/printers`, {
+  const expectServing = async () => {
+    const response = await fetch(`http://127.0.0.1:${http}/api/v1/printers`, {
       // A workstation responds within 7 s.
       signal: AbortSignal.timeout(10_000),
     });
-    expect(answer.status).toBe(200);
+    expect(response.status).toBe(200);
   };
-  let read = 0;
+  let logOffset = 0;
   return {
     app,
     args,
     directory,
-    serves,
-    console: async () => {
-      const page = await pageOf(app);
+    expectServing,
+    uiPage: async () => {
+      const page = await connectToPage(app);
       await page.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
       return page;
     },
-    tells: async (breach) => {
-      const said = () => app.stdout + app.stderr;
-      await until(`the log contains: ${breach}`, () => said().includes(breach, read));
-      read = said().indexOf(breach, read) + breach.length;
-      await serves();
+    expectLogged: async (violation) => {
+      const output = () => app.stdout + app.stderr;
+      await until(`the log contains: ${violation}`, () => output().includes(violation, logOffset));
+      logOffset = output().indexOf(violation, logOffset) + violation.length;
+      await expectServing();
     },
     stop: async () => {
       await app.kill();
@@ -72,16 +72,16 @@ export async function startVictim(): Promise<Victim> {
   };
 }
 
-export type Elsewhere = Readonly<{
+export type ExternalServer = Readonly<{
   /** `127.0.0.1:PORT`, for both TCP and UDP. */
-  at: string;
+  address: string;
   /** Number of connections and datagrams received. */
-  heard: () => number;
+  hits: () => number;
   stop: () => Promise<void>;
 }>;
 
 /** Starts a server that counts any TCP or UDP contact. */
-export async function listenElsewhere(): Promise<Elsewhere> {
+export async function startExternalServer(): Promise<ExternalServer> {
   let count = 0;
   const server = createServer((socket) => {
     count += 1;
@@ -92,8 +92,8 @@ export async function listenElsewhere(): Promise<Elsewhere> {
   const datagrams = createSocket('udp4', () => (count += 1)).bind(port, '127.0.0.1');
   await once(datagrams, 'listening');
   return {
-    at: `127.0.0.1:${port}`,
-    heard: () => count,
+    address: `127.0.0.1:${port}`,
+    hits: () => count,
     stop: async () => {
       datagrams.close();
       await once(server.close(), 'close');

@@ -1,6 +1,6 @@
 /** A workstation whose tables and health are set by the test. */
 import { NO_SHOP, type Health, type Member } from '../../../shared/contract/health.ts';
-import { fresh } from '../../../shared/domain/testing/records.ts';
+import { makeRecord } from '../../../shared/domain/testing/records.ts';
 import { Tables } from '../../../shared/domain/tables.ts';
 import type { Change, Job, Spool } from '../../../shared/domain/model.ts';
 import type { Watcher } from '../../workstation-interface.ts';
@@ -28,11 +28,11 @@ export class FakeWorkstation {
     return () => this.#listeners.delete(listener);
   };
 
-  get watched(): number {
+  get listenerCount(): number {
     return this.#watchers.size + this.#listeners.size;
   }
 
-  becomes(health: Health): void {
+  setHealth(health: Health): void {
     this.#health = health;
     for (const listener of this.#listeners) listener(health);
   }
@@ -55,14 +55,14 @@ export function aHealth(fields: Partial<Health> = {}): Health {
 }
 
 /** Returns Office (self), Workshop and Laser-PC, marking the given names as unreachable. */
-export function members(...silent: readonly string[]): Member[] {
+export function members(...unreachable: readonly string[]): Member[] {
   return ['Office', 'Workshop', 'Laser-PC'].map((name, n) => ({
     id: `n-${n + 1}`,
     name,
     self: n === 0,
     voter: true,
     leader: n === 0,
-    reachable: !silent.includes(name),
+    reachable: !unreachable.includes(name),
     http: null,
     link: null,
     lag: 0,
@@ -72,16 +72,16 @@ export function members(...silent: readonly string[]): Member[] {
   }));
 }
 
-export function jobIs(id: string, status: Job['status'] | null, fields: Partial<Job> = {}): Change {
+export function jobChange(id: string, status: Job['status'] | null, fields: Partial<Job> = {}): Change {
   if (status === null) return { table: 'jobs', id, entity: null };
-  const rest = { printer: 'MK4S-1', spool: 'S-0001', file: 'bracket.gcode', weightMg: 1_000, note: '' };
-  const own = { id, ...rest, status, print: null, createdAt: 0, completedAt: null, ...fields };
-  const entity = fresh('jobs', own);
+  const defaults = { printer: 'MK4S-1', spool: 'S-0001', file: 'bracket.gcode', weightMg: 1_000, note: '' };
+  const values = { id, ...defaults, status, print: null, createdAt: 0, completedAt: null, ...fields };
+  const entity = makeRecord('jobs', values);
   return { table: 'jobs', id, entity };
 }
 
-export function spoolHas(id: string, remainingMg: number, fields: Partial<Spool> = {}): Change {
-  const rest = { filament: 'F-0001', totalMg: 1_000_000, reservedMg: 0, printingMg: 0, note: '' };
-  const entity = fresh('spools', { id, ...rest, remainingMg, retired: false, createdAt: 0, ...fields });
+export function spoolChange(id: string, remainingMg: number, fields: Partial<Spool> = {}): Change {
+  const defaults = { filament: 'F-0001', totalMg: 1_000_000, reservedMg: 0, printingMg: 0, note: '' };
+  const entity = makeRecord('spools', { id, ...defaults, remainingMg, retired: false, createdAt: 0, ...fields });
   return { table: 'spools', id, entity };
 }

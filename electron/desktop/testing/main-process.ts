@@ -4,9 +4,9 @@ import { z } from 'zod';
 import type { RunningApp } from '../../testing/app-process.ts';
 
 /** Enables the inspector. Packaged builds do not allow it. */
-export const INSPECTED = '--inspect=0';
+export const INSPECT_FLAG = '--inspect=0';
 
-const Answer = z.object({
+const InspectorResponse = z.object({
   id: z.number(),
   result: z.object({
     result: z.object({ value: z.unknown().optional() }),
@@ -20,14 +20,14 @@ const Answer = z.object({
  * lost, along with all later ones, which stalls every socket and stream. The expression is therefore deferred
  * to its own event loop turn.
  */
-export async function inMain(app: Pick<RunningApp, 'waitForOutput'>, expression: string): Promise<unknown> {
-  const inTurn = `((require) => new Promise(setImmediate).then(() => (${expression})))(require)`;
-  const [, address = ''] = await app.said(/Debugger listening on (ws:\S+)/);
+export async function evalInMain(app: Pick<RunningApp, 'waitForOutput'>, expression: string): Promise<unknown> {
+  const deferred = `((require) => new Promise(setImmediate).then(() => (${expression})))(require)`;
+  const [, address = ''] = await app.waitForOutput(/Debugger listening on (ws:\S+)/);
   const socket = new WebSocket(address);
   try {
     return await new Promise((resolve, reject) => {
       const params = {
-        expression: inTurn,
+        expression: deferred,
         awaitPromise: true,
         returnByValue: true,
         includeCommandLineAPI: true,
@@ -35,9 +35,9 @@ export async function inMain(app: Pick<RunningApp, 'waitForOutput'>, expression:
       socket.on('error', reject);
       socket.on('open', () => socket.send(JSON.stringify({ id: 1, method: 'Runtime.evaluate', params })));
       socket.on('message', (data: Buffer) => {
-        const answer = Answer.safeParse(JSON.parse(data.toString('utf8')));
-        if (!answer.success) return;
-        const { result, exceptionDetails } = answer.data.result;
+        const response = InspectorResponse.safeParse(JSON.parse(data.toString('utf8')));
+        if (!response.success) return;
+        const { result, exceptionDetails } = response.data.result;
         if (exceptionDetails === undefined) resolve(result.value);
         else reject(new Error(`in the main process: ${JSON.stringify(exceptionDetails)}`));
       });
@@ -51,9 +51,9 @@ const WINDOW = `require('electron').BrowserWindow.getAllWindows()[0]`;
 
 /** Closes the window as a user would. */
 export async function closeWindow(app: Pick<RunningApp, 'waitForOutput'>): Promise<void> {
-  await inMain(app, `${WINDOW}.close()`);
+  await evalInMain(app, `${WINDOW}.close()`);
 }
 
-export async function isShown(app: Pick<RunningApp, 'waitForOutput'>): Promise<boolean> {
-  return z.boolean().parse(await inMain(app, `${WINDOW}.isVisible()`));
+export async function isWindowVisible(app: Pick<RunningApp, 'waitForOutput'>): Promise<boolean> {
+  return z.boolean().parse(await evalInMain(app, `${WINDOW}.isVisible()`));
 }

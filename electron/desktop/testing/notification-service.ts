@@ -4,12 +4,12 @@ import { Message, type MessageBus } from 'dbus-next';
 const NAME = 'org.freedesktop.Notifications';
 const PATH = '/org/freedesktop/Notifications';
 
-export type Shown = Readonly<{ id: number; app: string; icon: string; title: string; body: string }>;
+export type ShownNotification = Readonly<{ id: number; app: string; icon: string; title: string; body: string }>;
 
 export class NotificationService {
-  readonly shown: Shown[] = [];
+  readonly shown: ShownNotification[] = [];
   readonly #bus: MessageBus;
-  readonly #waiting = new Set<() => void>();
+  readonly #waiters = new Set<() => void>();
 
   private constructor(bus: MessageBus) {
     this.#bus = bus;
@@ -24,27 +24,27 @@ export class NotificationService {
   }
 
   /** Resolves with the first notification with this title, or rejects on timeout. */
-  titled(title: string, limitMs = 60_000): Promise<Shown> {
+  waitForTitle(title: string, timeoutMs = 60_000): Promise<ShownNotification> {
     return new Promise((resolve, reject) => {
-      const finish = (act: () => void) => {
+      const finish = (settle: () => void) => {
         clearTimeout(timer);
-        this.#waiting.delete(look);
-        act();
+        this.#waiters.delete(check);
+        settle();
       };
-      const look = () => {
-        const found = this.shown.find((each) => each.title === title);
+      const check = () => {
+        const found = this.shown.find((notification) => notification.title === title);
         if (found !== undefined) finish(() => resolve(found));
       };
       const timer = setTimeout(() => {
-        const titles = this.shown.map((each) => each.title).join(', ');
-        finish(() => reject(new Error(`no “${title}” within ${limitMs} ms; shown: ${titles}`)));
-      }, limitMs);
-      this.#waiting.add(look);
-      look();
+        const titles = this.shown.map((notification) => notification.title).join(', ');
+        finish(() => reject(new Error(`no “${title}” within ${timeoutMs} ms; shown: ${titles}`)));
+      }, timeoutMs);
+      this.#waiters.add(check);
+      check();
     });
   }
 
-  click({ id }: Shown): void {
+  click({ id }: ShownNotification): void {
     this.#bus.send(Message.newSignal(PATH, NAME, 'ActionInvoked', 'us', [id, 'default']));
   }
 
@@ -52,28 +52,28 @@ export class NotificationService {
     if (message.path !== PATH || message.interface !== NAME) return false;
     switch (message.member) {
       case 'GetCapabilities':
-        this.#answer(message, 'as', [['body', 'body-markup', 'actions']]);
+        this.#reply(message, 'as', [['body', 'body-markup', 'actions']]);
         return true;
       case 'GetServerInformation':
-        this.#answer(message, 'ssss', ['test', 'PrintRaft', '1', '1.2']);
+        this.#reply(message, 'ssss', ['test', 'PrintRaft', '1', '1.2']);
         return true;
       case 'Notify': {
         const [app, , icon, title, body] = message.body as [string, number, string, string, string];
         const id = this.shown.length + 1;
         this.shown.push({ id, app, icon, title, body });
-        this.#answer(message, 'u', [id]);
-        for (const look of [...this.#waiting]) look();
+        this.#reply(message, 'u', [id]);
+        for (const check of [...this.#waiters]) check();
         return true;
       }
       case 'CloseNotification':
-        this.#answer(message, '', []);
+        this.#reply(message, '', []);
         return true;
       default:
         return false;
     }
   }
 
-  #answer(message: Message, signature: string, body: unknown[]): void {
+  #reply(message: Message, signature: string, body: unknown[]): void {
     this.#bus.send(Message.newMethodReturn(message, signature, body));
   }
 }

@@ -22,12 +22,12 @@ export async function startSessionBus(): Promise<SessionBus> {
     first,
     ended.then(() => Promise.reject(new Error('dbus-daemon exited immediately'))),
   ]);
-  const participants: MessageBus[] = [];
+  const clients: MessageBus[] = [];
   return {
     address,
     connect: async () => {
       const bus = sessionBus({ busAddress: address });
-      participants.push(bus);
+      clients.push(bus);
       await new Promise<void>((resolve, reject) => {
         bus.on('connect', resolve);
         bus.on('error', reject);
@@ -35,7 +35,7 @@ export async function startSessionBus(): Promise<SessionBus> {
       return bus;
     },
     stop: async () => {
-      for (const bus of participants) bus.disconnect();
+      for (const bus of clients) bus.disconnect();
       daemon.kill();
       await ended;
     },

@@ -4,28 +4,28 @@ import { onTestFinished } from 'vitest';
 import { RunningApp, runApp } from '../../testing/app-process.ts';
 import type { AppOptions } from '../../testing/app-process.ts';
 import { freePorts } from '../../testing/free-ports.ts';
-import { pageOf } from './app-page.ts';
-import { INSPECTED } from './main-process.ts';
+import { connectToPage } from './app-page.ts';
+import { INSPECT_FLAG } from './main-process.ts';
 
 export type SoloApp = Readonly<{ app: RunningApp; url: string }>;
 
 /** Starts an app on free ports and resolves once its window is ready. It is killed when the test ends. */
 export async function startSolo(data: string, env: AppOptions['env'] = {}): Promise<SoloApp> {
   const [http, link] = await freePorts(2);
-  const at = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
-  const own = ['--data', data, '--found', 'A', ...at];
-  return { app: await startApp(own, env), url: `http://127.0.0.1:${http}` };
+  const listenArgs = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
+  const args = ['--data', data, '--found', 'A', ...listenArgs];
+  return { app: await startApp(args, env), url: `http://127.0.0.1:${http}` };
 }
 
 /** Like `startSolo`, but without a shop. */
-export async function startLobby(data: string, ...more: readonly string[]): Promise<RunningApp> {
+export async function startUnjoinedApp(data: string, ...extraArgs: readonly string[]): Promise<RunningApp> {
   const [http, link] = await freePorts(2);
-  return startApp(['--data', data, '--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`, ...more]);
+  return startApp(['--data', data, '--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`, ...extraArgs]);
 }
 
 /** Like `startSolo`, but with custom arguments. */
 export async function startApp(args: readonly string[], env: AppOptions['env'] = {}): Promise<RunningApp> {
-  const app = runApp({ args: [INSPECTED, ...args], env });
+  const app = runApp({ args: [INSPECT_FLAG, ...args], env });
   onTestFinished(async () => {
     await app.kill();
   });
@@ -34,22 +34,22 @@ export async function startApp(args: readonly string[], env: AppOptions['env'] =
 }
 
 /** Pass the page instead of the app if a navigation may be in progress. */
-type Shown = RunningApp | Page;
-const pageIn = (shown: Shown) => (shown instanceof RunningApp ? pageOf(shown) : Promise.resolve(shown));
+type AppOrPage = RunningApp | Page;
+const toPage = (target: AppOrPage) => (target instanceof RunningApp ? connectToPage(target) : Promise.resolve(target));
 
 /** Waits until the UI shows the shop. */
-export async function showsConsole(shown: Shown): Promise<Page> {
-  const page = await pageIn(shown);
+export async function waitForShopUi(target: AppOrPage): Promise<Page> {
+  const page = await toPage(target);
   await page.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
   return page;
 }
 
 /** Waits for the error page and resolves with the page and its error message. */
-export async function showsTrouble(shown: Shown): Promise<Readonly<{ page: Page; reason: string }>> {
-  const page = await pageIn(shown);
+export async function waitForErrorPage(target: AppOrPage): Promise<Readonly<{ page: Page; reason: string }>> {
+  const page = await toPage(target);
   await page.getByRole('heading', { level: 1, name: 'PrintRaft has stopped' }).waitFor();
   return { page, reason: await page.getByRole('alert').innerText() };
 }
 
-export const choose = (page: Page, way: 'Try again' | 'Start over' | 'Quit') =>
-  page.getByRole('link', { name: way, exact: true }).click();
+export const clickRecoveryAction = (page: Page, action: 'Try again' | 'Start over' | 'Quit') =>
+  page.getByRole('link', { name: action, exact: true }).click();

@@ -9,7 +9,7 @@ const ITEM = 'org.kde.StatusNotifierItem';
 const MENU = 'com.canonical.dbusmenu';
 const PROPERTIES = 'org.freedesktop.DBus.Properties';
 
-export type Seen = Readonly<{
+export type TraySnapshot = Readonly<{
   /** Raw ARGB pixels, row by row. */
   icon: Readonly<{ size: number; argb: Buffer }>;
   tooltip: string;
@@ -19,7 +19,7 @@ export type Seen = Readonly<{
 
 export type Panel = Readonly<{
   /** Waits for an item and resolves with the latest one registered. Rejects on timeout. */
-  item: (limitMs?: number) => Promise<PanelItem>;
+  item: (timeoutMs?: number) => Promise<PanelItem>;
   /** Number of registrations so far. */
   registrations: () => number;
 }>;
@@ -28,15 +28,15 @@ export type Panel = Readonly<{
 export async function openPanel(bus: MessageBus): Promise<Panel> {
   let last: PanelItem | null = null;
   let count = 0;
-  const waiting = new Set<(item: PanelItem) => void>();
+  const waiters = new Set<(item: PanelItem) => void>();
   bus.addMethodHandler((message: Message) => {
     if (message.path !== '/StatusNotifierWatcher') return false;
     if (message.interface === WATCHER && message.member === 'RegisterStatusNotifierItem') {
       bus.send(Message.newMethodReturn(message));
       last = new PanelItem(bus, message.sender);
       count += 1;
-      for (const resolve of waiting) resolve(last);
-      waiting.clear();
+      for (const resolve of waiters) resolve(last);
+      waiters.clear();
       return true;
     }
     if (message.interface === PROPERTIES && message.member === 'Get') {
@@ -50,11 +50,11 @@ export async function openPanel(bus: MessageBus): Promise<Panel> {
   await bus.requestName(WATCHER, 0);
   return {
     registrations: () => count,
-    item: (limitMs = 30_000) =>
+    item: (timeoutMs = 30_000) =>
       new Promise((resolve, reject) => {
         if (last !== null) return resolve(last);
-        const timer = setTimeout(() => reject(new Error(`no tray icon within ${limitMs} ms`)), limitMs);
-        waiting.add((item) => {
+        const timer = setTimeout(() => reject(new Error(`no tray icon within ${timeoutMs} ms`)), timeoutMs);
+        waiters.add((item) => {
           clearTimeout(timer);
           resolve(item);
         });
@@ -90,7 +90,7 @@ export class PanelItem {
   }
 
   /** Reads the current icon, tooltip and menu. */
-  async seen(): Promise<Seen> {
+  async snapshot(): Promise<TraySnapshot> {
     const properties = await this.#properties();
     const [[size, , argb]] = properties.IconPixmap?.value as [[number, number, Buffer]];
     const [, , tooltip] = properties.ToolTip?.value as [string, unknown, string];
@@ -98,40 +98,40 @@ export class PanelItem {
   }
 
   /** Resolves with the first snapshot that satisfies `condition`, checking now and after each signal. */
-  becomes(what: string, condition: (seen: Seen) => boolean, limitMs = 30_000): Promise<Seen> {
+  waitFor(description: string, condition: (snapshot: TraySnapshot) => boolean, timeoutMs = 30_000): Promise<TraySnapshot> {
     return new Promise((resolve, reject) => {
-      let latest: Seen | null = null;
-      const finish = (act: () => void) => {
+      let latest: TraySnapshot | null = null;
+      const finish = (settle: () => void) => {
         clearTimeout(timer);
         this.#bus.off('message', onMessage);
-        act();
+        settle();
       };
-      const look = () => {
-        this.seen().then(
-          (seen) => {
-            latest = seen;
-            if (condition(seen)) finish(() => resolve(seen));
+      const check = () => {
+        this.snapshot().then(
+          (snapshot) => {
+            latest = snapshot;
+            if (condition(snapshot)) finish(() => resolve(snapshot));
           },
           (cause: unknown) => finish(() => reject(new Error('the D-Bus call failed', { cause }))),
         );
       };
       const onMessage = (message: Message) => {
         // Replies to our own calls arrive here too.
-        if (message.sender === this.#owner && message.type === MessageType.SIGNAL) look();
+        if (message.sender === this.#owner && message.type === MessageType.SIGNAL) check();
       };
       const timer = setTimeout(
         () =>
           finish(() =>
             reject(
               new Error(
-                `not within ${limitMs} ms: ${what}; seen: ${latest?.tooltip} ${latest?.menu.join(' | ')}`,
+                `not within ${timeoutMs} ms: ${description}; seen: ${latest?.tooltip} ${latest?.menu.join(' | ')}`,
               ),
             ),
           ),
-        limitMs,
+        timeoutMs,
       );
       this.#bus.on('message', onMessage);
-      look();
+      check();
     });
   }
 
@@ -141,8 +141,8 @@ export class PanelItem {
   }
 
   /** Clicks the menu entry that starts with `label`. */
-  async press(label: string): Promise<void> {
-    const entry = (await this.#entries()).find((each) => each.label.startsWith(label));
+  async clickMenuItem(label: string): Promise<void> {
+    const entry = (await this.#entries()).find((item) => item.label.startsWith(label));
     if (entry?.isEnabled !== true) throw new Error(`the menu has no ${label} that can be pressed`);
     const path = await this.#menuPath();
     const body = [entry.id, 'clicked', new Variant('i', 0), 0];

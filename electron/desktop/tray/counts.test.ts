@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { JOB_STATUSES } from '../../../shared/domain/model.ts';
 import { Tables } from '../../../shared/domain/tables.ts';
-import { FakeWorkstation, jobIs, spoolHas } from '../testing/fake-workstation.ts';
-import { followCounts } from './counts.ts';
+import { FakeWorkstation, jobChange, spoolChange } from '../testing/fake-workstation.ts';
+import { watchJobCounts } from './counts.ts';
 
 const status = fc.option(fc.constantFrom(...JOB_STATUSES));
-const change = fc.tuple(fc.nat({ max: 5 }), status).map(([n, to]) => jobIs(`J-${n}`, to));
+const change = fc.tuple(fc.nat({ max: 5 }), status).map(([n, to]) => jobChange(`J-${n}`, to));
 const batch = fc.array(change, { maxLength: 4 });
 /** A `reset` step replaces all records, as a snapshot does. */
 const step = fc.oneof(
@@ -14,9 +14,9 @@ const step = fc.oneof(
   { weight: 1, arbitrary: batch.map((changes) => ({ kind: 'reset' as const, changes })) },
 );
 
-function recounted({ jobs }: Tables) {
-  const are = (wanted: string) => [...jobs.values()].filter((job) => job.status === wanted).length;
-  return { printing: are('Running'), waiting: are('Queued') };
+function recount({ jobs }: Tables) {
+  const countByStatus = (wanted: string) => [...jobs.values()].filter((job) => job.status === wanted).length;
+  return { printing: countByStatus('Running'), waiting: countByStatus('Queued') };
 }
 
 describe("watchJobCounts", () => {
@@ -25,36 +25,36 @@ describe("watchJobCounts", () => {
       fc.property(batch, fc.array(step, { maxLength: 12 }), (before, steps) => {
         const workstation = new FakeWorkstation();
         workstation.commit(...before);
-        let told = 0;
-        const counts = followCounts(workstation, () => told++);
-        let last = recounted(workstation.shop);
-        expect(counts.now()).toEqual(last);
+        let calls = 0;
+        const counts = watchJobCounts(workstation, () => calls++);
+        let last = recount(workstation.shop);
+        expect(counts.current()).toEqual(last);
         for (const { kind, changes } of steps) {
-          const toldBefore = told;
+          const callsBefore = calls;
           if (kind === 'batch') workstation.commit(...changes);
           else {
             const tables = new Tables();
             tables.commit(changes);
             workstation.replace(tables);
           }
-          const now = recounted(workstation.shop);
-          expect(counts.now()).toEqual(now);
-          expect(told - toldBefore).toBe(JSON.stringify(now) === JSON.stringify(last) ? 0 : 1);
+          const now = recount(workstation.shop);
+          expect(counts.current()).toEqual(now);
+          expect(calls - callsBefore).toBe(JSON.stringify(now) === JSON.stringify(last) ? 0 : 1);
           last = now;
         }
         counts.stop();
-        expect(workstation.watched).toBe(0);
+        expect(workstation.listenerCount).toBe(0);
       }),
     );
   });
 
   it("does not scan all jobs on a change", () => {
     const workstation = new FakeWorkstation();
-    const counts = followCounts(workstation, () => undefined);
+    const counts = watchJobCounts(workstation, () => undefined);
     workstation.shop.jobs[Symbol.iterator] = () => {
       throw new Error('unexpected full scan');
     };
-    workstation.commit(jobIs('J-1', 'Queued'), jobIs('J-2', 'Running'), spoolHas('S-1', 5));
-    expect(counts.now()).toEqual({ printing: 1, waiting: 1 });
+    workstation.commit(jobChange('J-1', 'Queued'), jobChange('J-2', 'Running'), spoolChange('S-1', 5));
+    expect(counts.current()).toEqual({ printing: 1, waiting: 1 });
   });
 });

@@ -4,11 +4,11 @@ import type { Workstation } from '../../workstation-interface.ts';
 
 export type JobCounts = Readonly<{ printing: number; waiting: number }>;
 
-type Open = 'Queued' | 'Running';
+type OpenStatus = 'Queued' | 'Running';
 
 /** Tracks only queued and running jobs, so finished ones use no memory. */
 export class OpenJobs {
-  readonly #open = new Map<string, Open>();
+  readonly #open = new Map<string, OpenStatus>();
   #printing = 0;
 
   get counts(): JobCounts {
@@ -37,29 +37,29 @@ export class OpenJobs {
 }
 
 /** Calls `onChange` whenever the counts change. */
-export function followCounts(
+export function watchJobCounts(
   workstation: Pick<Workstation, 'shop' | 'watch'>,
-  changed: () => void,
-): Readonly<{ now: () => JobCounts; stop: () => void }> {
+  onChange: () => void,
+): Readonly<{ current: () => JobCounts; stop: () => void }> {
   const open = new OpenJobs();
-  let told = open.counts;
-  const tell = () => {
+  let previous = open.counts;
+  const notifyIfChanged = () => {
     const { counts } = open;
-    if (counts.printing === told.printing && counts.waiting === told.waiting) return;
-    told = counts;
-    changed();
+    if (counts.printing === previous.printing && counts.waiting === previous.waiting) return;
+    previous = counts;
+    onChange();
   };
   open.recount(workstation.shop.jobs);
-  told = open.counts;
+  previous = open.counts;
   const stop = workstation.watch({
     changes: ({ changes }) => {
       open.apply(changes);
-      tell();
+      notifyIfChanged();
     },
     reset: () => {
       open.recount(workstation.shop.jobs);
-      tell();
+      notifyIfChanged();
     },
   });
-  return { now: () => open.counts, stop };
+  return { current: () => open.counts, stop };
 }

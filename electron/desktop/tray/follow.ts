@@ -1,32 +1,32 @@
 /** Keeps the tray in sync with the workstation. */
 import type { Workstation } from '../../workstation-interface.ts';
-import type { Words } from '../../../shared/words/words.ts';
-import { followCounts } from './counts.ts';
+import type { Translator } from '../../../shared/words/words.ts';
+import { watchJobCounts } from './counts.ts';
 import { trayView } from './model.ts';
-import type { OpenTray } from './tray.ts';
+import type { TrayHandle } from './tray.ts';
 
 /** Under load the counts change faster than the menu needs updating. */
-const PAUSE_MS = 200;
+const THROTTLE_MS = 200;
 
 /** Updates the tray now and after changes. Returns a function that stops the updates. */
-export function followTray(
-  words: Words,
+export function syncTray(
+  translator: Translator,
   workstation: Pick<Workstation, 'shop' | 'watch' | 'watchHealth' | 'health'>,
-  tray: Pick<OpenTray, 'show'>,
+  tray: Pick<TrayHandle, 'show'>,
 ): () => void {
   let health = workstation.health();
   let timer: NodeJS.Timeout | null = null;
-  const show = () => tray.show(trayView(words, health, counts.now()));
-  const later = () => {
+  const show = () => tray.show(trayView(translator, health, counts.current()));
+  const scheduleUpdate = () => {
     timer ??= setTimeout(() => {
       timer = null;
       show();
-    }, PAUSE_MS);
+    }, THROTTLE_MS);
   };
-  const counts = followCounts(workstation, later);
+  const counts = watchJobCounts(workstation, scheduleUpdate);
   const stopHealth = workstation.watchHealth((next) => {
     health = next;
-    later();
+    scheduleUpdate();
   });
   show();
   return () => {

@@ -11,7 +11,7 @@ export const TEMPLATE_SIZES = [16, 32] as const;
 
 /** Given the base size, Electron finds the others by their scale suffix (`@1.25x` … `@4x`). */
 export function colourIcon(state: TrayState, size: (typeof TRAY_SIZES)[number] = TRAY_SIZES[0]): string {
-  return `tray-${state}${scale(size)}.png`;
+  return `tray-${state}${scaleSuffix(size)}.png`;
 }
 
 /** Black with alpha. macOS tints images whose names end in `Template` to match the menu bar. */
@@ -19,9 +19,9 @@ export function templateIcon(
   state: TrayState,
   size: (typeof TEMPLATE_SIZES)[number] = TEMPLATE_SIZES[0],
 ): string {
-  return `tray-${state}Template${scale(size)}.png`;
+  return `tray-${state}Template${scaleSuffix(size)}.png`;
 }
 
-function scale(size: number): string {
+function scaleSuffix(size: number): string {
   return size === TRAY_SIZES[0] ? '' : `@${size / TRAY_SIZES[0]}x`;
 }

@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { Mode, NO_SHOP } from '../../../shared/contract/health.ts';
 import type { Health } from '../../../shared/contract/health.ts';
 import { aHealth, members } from '../testing/fake-workstation.ts';
-import { createWords, ENGLISH } from '../../../shared/words/words.ts';
+import { createTranslator, ENGLISH } from '../../../shared/words/words.ts';
 import { failedView, startingView, trayView, type TrayView } from './model.ts';
 
-const none = { printing: 0, waiting: 0 };
-const viewOf = (fields: Partial<Health>, counts = none) => trayView(ENGLISH, aHealth(fields), counts);
+const noJobs = { printing: 0, waiting: 0 };
+const viewOf = (fields: Partial<Health>, counts = noJobs) => trayView(ENGLISH, aHealth(fields), counts);
 const labels = ({ menu }: TrayView) => menu.flatMap((item) => ('label' in item ? item.label : []));
 
 describe("trayView", () => {
@@ -69,11 +69,11 @@ describe("trayView", () => {
   });
 
   it("uses the given language", () => {
-    const german = createWords({ language: 'de', locale: 'de' });
+    const german = createTranslator({ language: 'de', locale: 'de' });
     const view = trayView(
       german,
       aHealth({ mode: 'degraded', mayFail: 0, members: members('Laser-PC') }),
-      none,
+      noJobs,
     );
     expect(labels(view)).toEqual([
       'Änderungen brauchen Office und Workshop bis zur Rückkehr von Laser-PC.',
@@ -87,7 +87,7 @@ describe("trayView", () => {
   });
 
   it("omits job counts without a shop", () => {
-    const view = trayView(ENGLISH, NO_SHOP, none);
+    const view = trayView(ENGLISH, NO_SHOP, noJobs);
     expect(view.icon).toBe('starting');
     expect(labels(view)).toEqual([
       'This workstation is not part of a shop yet. Create one or join one.',
@@ -134,15 +134,15 @@ describe("trayView with arbitrary names and states", () => {
       waitingFor: fc.option(fc.record({ count: fc.integer({ min: 1, max: 5 }), names: fc.array(name) })),
       findings: fc.array(fc.record({ code: fc.constant('records' as const), what: name }), { maxLength: 4 }),
     })
-    .map(({ members: told, ...rest }) =>
-      aHealth({ ...rest, members: told.map((each) => ({ ...members()[1]!, ...each })) }),
+    .map(({ members: generated, ...rest }) =>
+      aHealth({ ...rest, members: generated.map((overrides) => ({ ...members()[1]!, ...overrides })) }),
     );
   const counts = fc.record({ printing: fc.nat(), waiting: fc.nat() });
 
   it('has lines of bounded length without controls, markup or lone ampersands', () => {
     fc.assert(
-      fc.property(health, counts, (told, jobs) => {
-        const view = trayView(ENGLISH, told, jobs);
+      fc.property(health, counts, (generated, jobs) => {
+        const view = trayView(ENGLISH, generated, jobs);
         expect(view.tooltip.length).toBeLessThanOrEqual(127);
         for (const line of [view.tooltip, ...labels(view)]) {
           expect(line.isWellFormed()).toBe(true);
@@ -158,8 +158,8 @@ describe("trayView with arbitrary names and states", () => {
 
   it("always puts Show first and Quit last", () => {
     fc.assert(
-      fc.property(health, counts, (told, jobs) => {
-        const offered = trayView(ENGLISH, told, jobs).menu.flatMap((item) =>
+      fc.property(health, counts, (generated, jobs) => {
+        const offered = trayView(ENGLISH, generated, jobs).menu.flatMap((item) =>
           'action' in item ? item.action : [],
         );
         expect([offered[0], offered.at(-1)]).toEqual(['show', 'quit']);

@@ -1,9 +1,9 @@
 /** The tray's view model, a pure function of health and job counts. */
 import type { TrayActionId } from '../../../shared/contract/actions.ts';
 import type { Health, Mode } from '../../../shared/contract/health.ts';
-import { findingWords, shopWords, whoHelps } from '../../../shared/contract/health-words.ts';
-import type { Words } from '../../../shared/words/words.ts';
-import { asLabel, oneLine } from '../native-text.ts';
+import { formatHealthWarning, formatShopHealth, formatNeededWorkstations } from '../../../shared/contract/health-words.ts';
+import type { Translator } from '../../../shared/words/words.ts';
+import { escapeMenuLabel, sanitiseLine } from '../native-text.ts';
 import type { JobCounts } from './counts.ts';
 import type { TrayState } from './icon-files.ts';
 
@@ -15,11 +15,11 @@ export type TrayItem =
 
 export type TrayView = Readonly<{ icon: TrayState; tooltip: string; menu: readonly TrayItem[] }>;
 
-const NAME = 24;
+const MAX_NAME_LENGTH = 24;
 /** Windows truncates tooltips to 127 characters. */
-const TOOLTIP = 127;
-const LABEL = 100;
-const FINDINGS = 2;
+const MAX_TOOLTIP_LENGTH = 127;
+const MAX_LABEL_LENGTH = 100;
+const MAX_WARNINGS = 2;
 const SEPARATOR = { kind: 'separator' } as const;
 
 const ICON: Readonly<Record<Mode, TrayState>> = {
@@ -33,80 +33,80 @@ const ICON: Readonly<Record<Mode, TrayState>> = {
 };
 
 /** Shown until the first health report. */
-export function startingView(words: Words): TrayView {
-  const sentence = words.t('actions.tray.starting');
-  return { icon: 'starting', tooltip: sentence, menu: [text(sentence), SEPARATOR, ...actions(words, null)] };
+export function startingView(translator: Translator): TrayView {
+  const sentence = translator.t('actions.tray.starting');
+  return { icon: 'starting', tooltip: sentence, menu: [textItem(sentence), SEPARATOR, ...actionItems(translator, null)] };
 }
 
 /** Shown when no workstation is running. */
-export function failedView(words: Words, reason: string): TrayView {
-  const { t } = words;
+export function failedView(translator: Translator, reason: string): TrayView {
+  const { t } = translator;
   return {
     icon: 'readingOnly',
-    tooltip: oneLine(t('actions.tray.failsFor', { reason }), TOOLTIP),
-    menu: [text(t('actions.tray.fails')), text(reason), SEPARATOR, ...actions(words, null)],
+    tooltip: sanitiseLine(t('actions.tray.failsFor', { reason }), MAX_TOOLTIP_LENGTH),
+    menu: [textItem(t('actions.tray.fails')), textItem(reason), SEPARATOR, ...actionItems(translator, null)],
   };
 }
 
-export function trayView(words: Words, told: Health, counts: JobCounts): TrayView {
-  const { t } = words;
-  const health = withFitNames(told);
-  const { sentence } = shopWords(words, health);
-  const names = whoHelps(words, health);
-  const findings = health.findings.slice(0, FINDINGS).map((finding) => findingWords(words, finding).sentence);
+export function trayView(translator: Translator, rawHealth: Health, counts: JobCounts): TrayView {
+  const { t } = translator;
+  const health = sanitiseNames(rawHealth);
+  const { sentence } = formatShopHealth(translator, health);
+  const names = formatNeededWorkstations(translator, health);
+  const warnings = health.findings.slice(0, MAX_WARNINGS).map((warning) => formatHealthWarning(translator, warning).sentence);
   return {
     icon: ICON[health.mode],
-    tooltip: oneLine(
+    tooltip: sanitiseLine(
       health.shop === '' ? sentence : t('actions.tray.inShop', { shop: health.shop, sentence }),
-      TOOLTIP,
+      MAX_TOOLTIP_LENGTH,
     ),
     menu: [
-      text(sentence),
-      ...(names === null ? [] : [text(t('actions.tray.switchOn', { names }))]),
+      textItem(sentence),
+      ...(names === null ? [] : [textItem(t('actions.tray.switchOn', { names }))]),
       ...(health.membership?.requests ?? []).map(({ name }) =>
-        text(t('actions.tray.wantsToJoin', { name: oneLine(name, NAME) })),
+        textItem(t('actions.tray.wantsToJoin', { name: sanitiseLine(name, MAX_NAME_LENGTH) })),
       ),
-      ...findings.map(text),
-      ...(health.mode === 'noShop' ? [] : [SEPARATOR, text(countWords(words, counts))]),
+      ...warnings.map(textItem),
+      ...(health.mode === 'noShop' ? [] : [SEPARATOR, textItem(formatJobCounts(translator, counts))]),
       SEPARATOR,
-      ...actions(words, health.mode),
+      ...actionItems(translator, health.mode),
     ],
   };
 }
 
-function text(label: string): TrayItem {
-  return { kind: 'text', label: asLabel(oneLine(label, LABEL)) };
+function textItem(label: string): TrayItem {
+  return { kind: 'text', label: escapeMenuLabel(sanitiseLine(label, MAX_LABEL_LENGTH)) };
 }
 
 /** In menu order. */
-const OFFERED = ['show', 'newJob', 'wall', 'quit'] as const satisfies readonly TrayAction[];
-const WITHOUT_SHOP: readonly TrayAction[] = ['show', 'quit'];
+const ACTIONS = ['show', 'newJob', 'wall', 'quit'] as const satisfies readonly TrayAction[];
+const ACTIONS_WITHOUT_SHOP: readonly TrayAction[] = ['show', 'quit'];
 
 /** @param mode null if no workstation is running */
-function actions({ t }: Words, mode: Mode | null): readonly TrayItem[] {
+function actionItems({ t }: Translator, mode: Mode | null): readonly TrayItem[] {
   const hasShop = mode !== null && mode !== 'noShop';
-  return OFFERED.filter((action) => hasShop || WITHOUT_SHOP.includes(action)).map((action) => ({
+  return ACTIONS.filter((action) => hasShop || ACTIONS_WITHOUT_SHOP.includes(action)).map((action) => ({
     kind: 'action',
     action,
-    label: asLabel(
+    label: escapeMenuLabel(
       // Quitting would cost a degraded shop its quorum.
       action === 'quit' && mode === 'degraded' ? t('actions.tray.quitLast') : t(`actions.names.${action}`),
     ),
   }));
 }
 
-function countWords({ t, number }: Words, { printing, waiting }: JobCounts): string {
+function formatJobCounts({ t, number }: Translator, { printing, waiting }: JobCounts): string {
   if (printing === 0 && waiting === 0) return t('actions.tray.noJobs');
   return t('actions.tray.jobs', { printing: number(printing), waiting: number(waiting) });
 }
 
-function withFitNames(health: Health): Health {
-  const fit = (name: string) => oneLine(name, NAME);
+function sanitiseNames(health: Health): Health {
+  const sanitise = (name: string) => sanitiseLine(name, MAX_NAME_LENGTH);
   const { waitingFor } = health;
   return {
     ...health,
-    shop: fit(health.shop),
-    members: health.members.map((member) => ({ ...member, name: fit(member.name) })),
-    waitingFor: waitingFor && { ...waitingFor, names: waitingFor.names.map(fit) },
+    shop: sanitise(health.shop),
+    members: health.members.map((member) => ({ ...member, name: sanitise(member.name) })),
+    waitingFor: waitingFor && { ...waitingFor, names: waitingFor.names.map(sanitise) },
   };
 }

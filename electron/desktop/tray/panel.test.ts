@@ -7,17 +7,17 @@ const NEVER_MS = 60_000;
 function calls(
   count: number,
   command: [string, ...string[]],
-  patienceMs: number,
+  timeoutMs: number,
 ): Promise<readonly string[]> {
-  const made: string[] = [];
+  const recorded: string[] = [];
   return new Promise((resolve) => {
     const call = (name: string) => () => {
-      made.push(name);
-      if (made.length < count) return;
+      recorded.push(name);
+      if (recorded.length < count) return;
       stop();
-      resolve(made);
+      resolve(recorded);
     };
-    const stop = awaitPanel({ ready: call('ready'), late: call('late') }, command, patienceMs);
+    const stop = awaitPanel({ ready: call('ready'), late: call('late') }, command, timeoutMs);
   });
 }
 

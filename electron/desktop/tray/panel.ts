@@ -5,7 +5,7 @@
  */
 import { spawn } from 'node:child_process';
 
-export type PanelWait = Readonly<{
+export type PanelCallbacks = Readonly<{
   /** Called once, when a panel is found or the wait times out. */
   ready: () => void;
   /** Called at most once, if a panel appears after `ready`. */
@@ -13,34 +13,34 @@ export type PanelWait = Readonly<{
 }>;
 
 /** Gives up after 5 min: a panel rarely appears that long after login. */
-const WAIT = ['gdbus', 'wait', '--session', '--timeout', '300', 'org.kde.StatusNotifierWatcher'] as const;
+const WAIT_COMMAND = ['gdbus', 'wait', '--session', '--timeout', '300', 'org.kde.StatusNotifierWatcher'] as const;
 /** After this the icon is created anyway, for desktops with a legacy tray. */
-const PATIENCE_MS = 500;
+const TIMEOUT_MS = 500;
 
 /** Always calls back asynchronously. Returns a function that cancels the wait. */
 export function awaitPanel(
-  { ready, late }: PanelWait,
-  command: readonly [string, ...string[]] = WAIT,
-  patienceMs = PATIENCE_MS,
+  { ready, late }: PanelCallbacks,
+  command: readonly [string, ...string[]] = WAIT_COMMAND,
+  timeoutMs = TIMEOUT_MS,
 ): () => void {
-  let isUp = false;
-  const put = () => {
-    if (isUp) return;
-    isUp = true;
+  let isReady = false;
+  const markReady = () => {
+    if (isReady) return;
+    isReady = true;
     clearTimeout(timer);
     ready();
   };
-  const timer = setTimeout(put, patienceMs);
+  const timer = setTimeout(markReady, timeoutMs);
   const [file, ...args] = command;
   const child = spawn(file, args, { stdio: 'ignore' });
   child.unref();
-  child.once('error', put);
+  child.once('error', markReady);
   child.once('exit', (code) => {
-    if (isUp && code === 0) late();
-    else put();
+    if (isReady && code === 0) late();
+    else markReady();
   });
   return () => {
-    isUp = true;
+    isReady = true;
     clearTimeout(timer);
     child.removeAllListeners('exit').kill();
   };

@@ -1,19 +1,19 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Menu, MenuItemConstructorOptions, NativeImage } from 'electron';
 import { testLogger } from '../../logging/testing/test-logger.ts';
-import { aHealth, FakeWorkstation, jobIs, members } from '../testing/fake-workstation.ts';
+import { aHealth, FakeWorkstation, jobChange, members } from '../testing/fake-workstation.ts';
 import { ENGLISH } from '../../../shared/words/words.ts';
-import { followTray } from './follow.ts';
+import { syncTray } from './follow.ts';
 import { trayView } from './model.ts';
-import type { PanelWait } from './panel.ts';
-import { openTray, type TrayKit } from './tray.ts';
+import type { PanelCallbacks } from './panel.ts';
+import { openTray, type TrayAdapter } from './tray.ts';
 
 /** Opens a tray on a fake Electron adapter that records its calls. */
-function desk(platform: NodeJS.Platform = 'win32', { broken = false } = {}) {
+function setup(platform: NodeJS.Platform = 'win32', { broken = false } = {}) {
   const calls: string[] = [];
   let menu: MenuItemConstructorOptions[] = [];
   let click: (() => void) | null = null;
-  const kit: TrayKit = {
+  const adapter: TrayAdapter = {
     loadImage: (file) => file as unknown as NativeImage,
     buildMenu: (items) => items as unknown as Menu,
     createTray: (image) => {
@@ -21,35 +21,35 @@ function desk(platform: NodeJS.Platform = 'win32', { broken = false } = {}) {
       calls.push(`create ${image as unknown as string}`);
       return {
         setImage: (file) => calls.push(`image ${file as unknown as string}`),
-        setToolTip: (words) => calls.push(`tooltip ${words}`),
+        setToolTip: (tooltip) => calls.push(`tooltip ${tooltip}`),
         setContextMenu: (items) => {
           menu = items as unknown as MenuItemConstructorOptions[];
           calls.push('menu');
         },
         on: ((_event: string, listener: () => void) => {
           click = listener;
-        }) as ReturnType<TrayKit['createTray']>['on'],
+        }) as ReturnType<TrayAdapter['createTray']>['on'],
         destroy: () => calls.push('destroy'),
       };
     },
   };
-  const done: string[] = [];
-  const said: string[] = [];
-  let panel: PanelWait | null = null;
+  const dispatched: string[] = [];
+  const logged: string[] = [];
+  let panel: PanelCallbacks | null = null;
   const tray = openTray({
-    kit,
-    words: ENGLISH,
+    adapter,
+    translator: ENGLISH,
     platform,
     icons: '/icons',
     act: {
-      show: () => done.push('show'),
-      newJob: () => done.push('newJob'),
-      wall: () => done.push('wall'),
-      quit: () => done.push('quit'),
+      show: () => dispatched.push('show'),
+      newJob: () => dispatched.push('newJob'),
+      wall: () => dispatched.push('wall'),
+      quit: () => dispatched.push('quit'),
     },
-    log: testLogger(said),
+    log: testLogger(logged),
     ...(platform === 'linux' && {
-      panel: (events: PanelWait) => {
+      panel: (events: PanelCallbacks) => {
         panel = events;
         return () => calls.push('stop waiting');
       },
@@ -57,8 +57,8 @@ function desk(platform: NodeJS.Platform = 'win32', { broken = false } = {}) {
   });
   return {
     tray,
-    done,
-    said,
+    done: dispatched,
+    said: logged,
     panel: () => panel!,
     menu: () => menu,
     click: () => click,
@@ -69,11 +69,11 @@ function desk(platform: NodeJS.Platform = 'win32', { broken = false } = {}) {
 
 const press = (menu: MenuItemConstructorOptions[], label: string) =>
   (menu.find((item) => item.label === label)!.click as () => void)();
-const well = trayView(ENGLISH, aHealth(), { printing: 0, waiting: 0 });
+const healthy = trayView(ENGLISH, aHealth(), { printing: 0, waiting: 0 });
 
 describe("openTray", () => {
   it("starts with the starting view", () => {
-    expect(desk().calls()).toEqual([
+    expect(setup().calls()).toEqual([
       'create /icons/tray-starting.png',
       'tooltip PrintRaft is starting.',
       'menu',
@@ -81,10 +81,10 @@ describe("openTray", () => {
   });
 
   it("updates only the parts that changed", () => {
-    const { tray, calls } = desk();
+    const { tray, calls } = setup();
     calls();
-    tray.show(well);
-    expect(calls()).toEqual(['image /icons/tray-well.png', `tooltip ${well.tooltip}`, 'menu']);
+    tray.show(healthy);
+    expect(calls()).toEqual(['image /icons/tray-well.png', `tooltip ${healthy.tooltip}`, 'menu']);
     tray.show(trayView(ENGLISH, aHealth(), { printing: 0, waiting: 0 }));
     expect(calls()).toEqual([]);
     tray.show(trayView(ENGLISH, aHealth(), { printing: 1, waiting: 0 }));
@@ -92,27 +92,27 @@ describe("openTray", () => {
   });
 
   it("dispatches menu actions and clicks", () => {
-    const { tray, menu, click, done } = desk();
+    const { tray, menu, click, done: dispatched } = setup();
     press(menu(), 'Show PrintRaft');
-    tray.show(well);
+    tray.show(healthy);
     press(menu(), 'New job…');
     press(menu(), 'Wall display');
     press(menu(), 'Quit');
     click()!();
-    expect(done).toEqual(['show', 'newJob', 'wall', 'quit', 'show']);
+    expect(dispatched).toEqual(['show', 'newJob', 'wall', 'quit', 'show']);
   });
 
   it("uses template icons and no click handler on macOS", () => {
-    const { tray, calls, click } = desk('darwin');
+    const { tray, calls, click } = setup('darwin');
     expect(calls()[0]).toBe('create /icons/tray-startingTemplate.png');
-    tray.show(well);
+    tray.show(healthy);
     expect(calls()[0]).toBe('image /icons/tray-wellTemplate.png');
     expect(click()).toBeNull();
   });
 
   it("destroys the icon on close", () => {
-    const { tray, calls } = desk();
-    tray.show(well);
+    const { tray, calls } = setup();
+    tray.show(healthy);
     calls();
     tray.close();
     tray.show(trayView(ENGLISH, aHealth({ mode: 'alone' }), { printing: 0, waiting: 0 }));
@@ -120,29 +120,29 @@ describe("openTray", () => {
   });
 
   it("logs instead of throwing if the icon cannot be created", () => {
-    const { tray, said } = desk('win32', { broken: true });
-    tray.show(well);
+    const { tray, said: logged } = setup('win32', { broken: true });
+    tray.show(healthy);
     tray.close();
-    expect(said).toEqual(['Could not create the tray icon. Error: no tray here']);
+    expect(logged).toEqual(['Could not create the tray icon. Error: no tray here']);
   });
 });
 
 describe("openTray on Linux", () => {
   it("waits for a panel, then shows the latest view", () => {
-    const { tray, calls, panel } = desk('linux');
-    tray.show(well);
+    const { tray, calls, panel } = setup('linux');
+    tray.show(healthy);
     expect(calls()).toEqual([]);
     panel().ready();
-    expect(calls()).toEqual(['create /icons/tray-well.png', `tooltip ${well.tooltip}`, 'menu']);
+    expect(calls()).toEqual(['create /icons/tray-well.png', `tooltip ${healthy.tooltip}`, 'menu']);
   });
 
   it("recreates the icon for a late panel", () => {
-    const { tray, calls, panel } = desk('linux');
+    const { tray, calls, panel } = setup('linux');
     panel().ready();
-    tray.show(well);
+    tray.show(healthy);
     calls();
     panel().late();
-    expect(calls()).toEqual(['destroy', 'create /icons/tray-well.png', `tooltip ${well.tooltip}`, 'menu']);
+    expect(calls()).toEqual(['destroy', 'create /icons/tray-well.png', `tooltip ${healthy.tooltip}`, 'menu']);
     tray.close();
     expect(calls()).toEqual(['stop waiting', 'destroy']);
   });
@@ -155,20 +155,20 @@ describe("syncTray", () => {
   it("shows the current state and throttles health and job updates", () => {
     const workstation = new FakeWorkstation();
     const shown: ReturnType<typeof trayView>[] = [];
-    const stop = followTray(ENGLISH, workstation, { show: (view) => shown.push(view) });
-    expect(shown).toEqual([well]);
+    const stop = syncTray(ENGLISH, workstation, { show: (view) => shown.push(view) });
+    expect(shown).toEqual([healthy]);
 
-    for (let n = 0; n < 50; n++) workstation.commit(jobIs(`J-${n}`, 'Queued'));
+    for (let n = 0; n < 50; n++) workstation.commit(jobChange(`J-${n}`, 'Queued'));
     const degraded = aHealth({ mode: 'degraded', members: members('Laser-PC') });
-    workstation.becomes(degraded);
+    workstation.setHealth(degraded);
     expect(shown).toHaveLength(1);
     vi.runAllTimers();
     expect(shown.slice(1)).toEqual([trayView(ENGLISH, degraded, { printing: 0, waiting: 50 })]);
 
-    workstation.becomes(aHealth());
+    workstation.setHealth(aHealth());
     stop();
     vi.runAllTimers();
     expect(shown).toHaveLength(2);
-    expect(workstation.watched).toBe(0);
+    expect(workstation.listenerCount).toBe(0);
   });
 });

@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import type { Menu, MenuItemConstructorOptions, NativeImage, Tray } from 'electron';
 import type { Logger } from '../../logging/logger.ts';
 import { colourIcon, templateIcon } from './icon-files.ts';
-import type { Words } from '../../../shared/words/words.ts';
+import type { Translator } from '../../../shared/words/words.ts';
 import { startingView, type TrayAction, type TrayItem, type TrayView } from './model.ts';
-import { awaitPanel, type PanelWait } from './panel.ts';
+import { awaitPanel, type PanelCallbacks } from './panel.ts';
 
 /** The injected Electron APIs. */
-export type TrayKit = Readonly<{
+export type TrayAdapter = Readonly<{
   createTray: (
     image: NativeImage,
   ) => Pick<Tray, 'setImage' | 'setToolTip' | 'setContextMenu' | 'on' | 'destroy'>;
@@ -17,18 +17,18 @@ export type TrayKit = Readonly<{
 }>;
 
 export type TrayOptions = Readonly<{
-  kit: TrayKit;
-  words: Words;
+  adapter: TrayAdapter;
+  translator: Translator;
   platform: NodeJS.Platform;
   /** Directory of the generated icons. */
   icons: string;
   act: Readonly<Record<TrayAction, () => void>>;
   log: Logger;
   /** Overrides Linux panel detection. */
-  panel?: (events: PanelWait) => () => void;
+  panel?: (events: PanelCallbacks) => () => void;
 }>;
 
-export type OpenTray = Readonly<{
+export type TrayHandle = Readonly<{
   show: (view: TrayView) => void;
   close: () => void;
 }>;
@@ -37,24 +37,24 @@ export type OpenTray = Readonly<{
  * Creates the tray icon. On Linux it is recreated if the panel starts after the app, as can happen at login:
  * Chromium looks for a panel once and only re-registers if it found one.
  */
-export function openTray(options: TrayOptions): OpenTray {
-  const { kit, platform, icons, act, log, words } = options;
+export function openTray(options: TrayOptions): TrayHandle {
+  const { adapter: kit, platform, icons, act: actions, log, translator: words } = options;
   const isMac = platform === 'darwin';
   let view = startingView(words);
-  let shown: Partial<TrayView> = {};
-  let tray: ReturnType<TrayKit['createTray']> | null = null;
+  let rendered: Partial<TrayView> = {};
+  let tray: ReturnType<TrayAdapter['createTray']> | null = null;
 
   const image = ({ icon }: TrayView) =>
     kit.loadImage(join(icons, isMac ? templateIcon(icon) : colourIcon(icon)));
-  const menu = ({ menu: items }: TrayView) => kit.buildMenu(items.map((item) => menuItem(item, act)));
+  const menu = ({ menu: items }: TrayView) => kit.buildMenu(items.map((item) => menuItem(item, actions)));
 
-  const draw = () => {
+  const render = () => {
     if (tray === null) return;
     try {
-      if (view.icon !== shown.icon) tray.setImage(image(view));
-      if (view.tooltip !== shown.tooltip) tray.setToolTip(view.tooltip);
-      if (JSON.stringify(view.menu) !== JSON.stringify(shown.menu)) tray.setContextMenu(menu(view));
-      shown = view;
+      if (view.icon !== rendered.icon) tray.setImage(image(view));
+      if (view.tooltip !== rendered.tooltip) tray.setToolTip(view.tooltip);
+      if (JSON.stringify(view.menu) !== JSON.stringify(rendered.menu)) tray.setContextMenu(menu(view));
+      rendered = view;
     } catch (cause) {
       log.warn({ err: cause }, 'Could not update the tray icon.');
     }
@@ -62,28 +62,28 @@ export function openTray(options: TrayOptions): OpenTray {
   const remove = () => {
     tray?.destroy();
     tray = null;
-    shown = {};
+    rendered = {};
   };
-  const put = () => {
+  const create = () => {
     try {
       remove();
       tray = kit.createTray(image(view));
-      shown = { icon: view.icon };
+      rendered = { icon: view.icon };
       // On macOS a click already opens the menu.
-      if (!isMac) tray.on('click', act.show);
+      if (!isMac) tray.on('click', actions.show);
     } catch (cause) {
       log.warn({ err: cause }, 'Could not create the tray icon.');
     }
-    draw();
+    render();
   };
 
   const waitForPanel = options.panel ?? (platform === 'linux' ? awaitPanel : null);
-  const stopWaiting = waitForPanel?.({ ready: put, late: put });
-  if (waitForPanel === null) put();
+  const stopWaiting = waitForPanel?.({ ready: create, late: create });
+  if (waitForPanel === null) create();
   return {
     show: (next) => {
       view = next;
-      draw();
+      render();
     },
     close: () => {
       stopWaiting?.();
@@ -92,13 +92,13 @@ export function openTray(options: TrayOptions): OpenTray {
   };
 }
 
-function menuItem(item: TrayItem, act: TrayOptions['act']): MenuItemConstructorOptions {
+function menuItem(item: TrayItem, actions: TrayOptions['act']): MenuItemConstructorOptions {
   switch (item.kind) {
     case 'separator':
       return { type: 'separator' };
     case 'text':
       return { label: item.label, enabled: false };
     case 'action':
-      return { label: item.label, click: () => act[item.action]() };
+      return { label: item.label, click: () => actions[item.action]() };
   }
 }

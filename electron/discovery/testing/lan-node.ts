@@ -3,15 +3,15 @@ import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import type { RunningProcess } from '../../testing/running-process.ts';
 import { until } from '../../testing/until.ts';
 import type { DiscoveryOptions } from '../discovery.ts';
-import type { Announcement, Sighting } from '../types.ts';
+import type { Announcement, DiscoveredPeer } from '../types.ts';
 import type { Host } from './namespaces.ts';
 import type { Command, Stats } from './node-program.ts';
 
 /** Generous, to allow for a loaded machine. */
-const PATIENCE_MS = 30_000;
+const TIMEOUT_MS = 30_000;
 
-export function saying(node: string, more: Partial<Announcement> = {}): Announcement {
-  return { clusterId: 'c-1', shop: 'Test shop', node, name: `Workstation ${node}`, port: 7_100, ...more };
+export function createAnnouncement(node: string, overrides: Partial<Announcement> = {}): Announcement {
+  return { clusterId: 'c-1', shop: 'Test shop', node, name: `Workstation ${node}`, port: 7_100, ...overrides };
 }
 
 export class LanNode {
@@ -33,18 +33,18 @@ export class LanNode {
     return this.#process.stderr;
   }
 
-  tell(command: Command): void {
+  send(command: Command): void {
     this.#process.type(`${JSON.stringify(command)}\n`);
   }
 
   announce(announcement: Announcement | null): void {
-    this.tell({ do: 'announce', announcement });
+    this.send({ do: 'announce', announcement });
   }
 
   /** The peers that the node last reported. */
-  seen(): readonly Sighting[] {
+  seen(): readonly DiscoveredPeer[] {
     const [line] = /^seen .*\n(?![^]*^seen .*\n)/m.exec(this.#process.stdout) ?? [];
-    return line === undefined ? [] : (JSON.parse(line.slice('seen '.length)) as Sighting[]);
+    return line === undefined ? [] : (JSON.parse(line.slice('seen '.length)) as DiscoveredPeer[]);
   }
 
   /** Number of change notifications so far. */
@@ -53,29 +53,29 @@ export class LanNode {
   }
 
   /** Waits until the node sees exactly these peers. Returns the elapsed ms. */
-  async sees(nodes: readonly string[], limitMs = PATIENCE_MS): Promise<number> {
+  async waitForPeers(nodes: readonly string[], timeoutMs = TIMEOUT_MS): Promise<number> {
     const wanted = [...nodes].sort().join();
     const names = () => this.seen().map(({ node }) => node);
-    return this.#when(`${wanted} seen`, () => names().sort().join() === wanted, names, limitMs);
+    return this.#waitFor(`${wanted} seen`, () => names().sort().join() === wanted, names, timeoutMs);
   }
 
   /** Waits until the node sees the peer at these hosts, in this order. Returns the elapsed ms. */
-  async seesAt(node: string, hosts: readonly string[]): Promise<number> {
-    const of = () => this.seen().find((sighting) => sighting.node === node)?.hosts ?? [];
-    return this.#when(`${node} at ${hosts.join()}`, () => of().join() === hosts.join(), of, PATIENCE_MS);
+  async waitForHosts(node: string, hosts: readonly string[]): Promise<number> {
+    const currentHosts = () => this.seen().find((peer) => peer.node === node)?.hosts ?? [];
+    return this.#waitFor(`${node} at ${hosts.join()}`, () => currentHosts().join() === hosts.join(), currentHosts, TIMEOUT_MS);
   }
 
   async stats(): Promise<Stats> {
     const before = this.#process.stdout.length;
-    this.tell({ do: 'stats' });
+    this.send({ do: 'stats' });
     const line = await until('stats', () => /^stats (.*)\n/m.exec(this.#process.stdout.slice(before))?.[1]);
     return JSON.parse(line) as Stats;
   }
 
   /** Stops discovery gracefully. Returns the elapsed ms. */
   async stop(): Promise<number> {
-    this.tell({ do: 'stop' });
-    const [, ms] = await this.#process.said(/^stopped (\d+)$/m);
+    this.send({ do: 'stop' });
+    const [, ms] = await this.#process.waitForOutput(/^stopped (\d+)$/m);
     return Number(ms);
   }
 
@@ -106,19 +106,19 @@ export class LanNode {
     });
   }
 
-  async #when(
-    what: string,
-    is: () => boolean,
-    now: () => readonly string[],
-    limitMs: number,
+  async #waitFor(
+    label: string,
+    condition: () => boolean,
+    actual: () => readonly string[],
+    timeoutMs: number,
   ): Promise<number> {
-    const from = performance.now();
+    const startedAt = performance.now();
     try {
-      await until(what, is, limitMs);
+      await until(label, condition, timeoutMs);
     } catch (cause) {
-      throw new Error(`${what}: not within ${limitMs} ms, but ${now().join() || 'nobody'}`, { cause });
+      throw new Error(`${label}: not within ${timeoutMs} ms, but ${actual().join() || 'nobody'}`, { cause });
     }
-    return Math.round(performance.now() - from);
+    return Math.round(performance.now() - startedAt);
   }
 }
 
@@ -130,8 +130,8 @@ export async function startNode(
   options: DiscoveryOptions = {},
 ): Promise<LanNode> {
   const child = host.run(process.execPath, ['--expose-gc', program, JSON.stringify(options)]);
-  await child.said(/^ready /m);
+  await child.waitForOutput(/^ready /m);
   const started = new LanNode(child);
-  if (node !== null) started.announce(typeof node === 'string' ? saying(node) : node);
+  if (node !== null) started.announce(typeof node === 'string' ? createAnnouncement(node) : node);
   return started;
 }

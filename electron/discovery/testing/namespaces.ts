@@ -4,7 +4,7 @@ import { RunningProcess } from '../../testing/running-process.ts';
 
 const ip = (...args: readonly string[]) => execFileSync('ip', args, { stdio: ['ignore', 'pipe', 'pipe'] });
 
-function works(): boolean {
+function checkSupport(): boolean {
   if (process.platform !== 'linux' || process.getuid?.() !== 0) return false;
   try {
     ip('netns', 'list');
@@ -15,15 +15,15 @@ function works(): boolean {
 }
 
 /** Whether this user can create network namespaces. A warning is printed if not. */
-export const mayMakeNetworks = works();
-if (!mayMakeNetworks) console.warn('NOT TESTED: network namespaces require root on Linux.');
+export const canCreateNetworks = checkSupport();
+if (!canCreateNetworks) console.warn('NOT TESTED: network namespaces require root on Linux.');
 
-let made = 0;
+let namespaceCount = 0;
 const alive = new Set<string>();
 
-function makeNamespace(): string {
-  made += 1;
-  const name = `printraft-${process.pid}-${made}`;
+function createNamespace(): string {
+  namespaceCount += 1;
+  const name = `printraft-${process.pid}-${namespaceCount}`;
   ip('netns', 'add', name);
   alive.add(name);
   ip('-n', name, 'link', 'set', 'lo', 'up');
@@ -44,7 +44,7 @@ let ports = 0;
 
 /** An isolated layer 2 switch. */
 export class Switch {
-  readonly namespace = makeNamespace();
+  readonly namespace = createNamespace();
   #isSplit = false;
 
   constructor() {
@@ -53,7 +53,7 @@ export class Switch {
   }
 
   /** Moves a port to one side of a partition. All ports start on side A. */
-  put(port: string, half: 'A' | 'B'): void {
+  movePort(port: string, half: 'A' | 'B'): void {
     const bridge = half === 'A' ? 'br0' : 'br1';
     if (half === 'B' && !this.#isSplit) {
       ip('-n', this.namespace, 'link', 'add', bridge, 'type', 'bridge');
@@ -78,7 +78,7 @@ export class Switch {
 
 /** A host that starts with only loopback. */
 export class Host {
-  readonly namespace = makeNamespace();
+  readonly namespace = createNamespace();
   readonly #processes: RunningProcess[] = [];
   readonly #cables = new Map<string, Readonly<{ into: Switch; port: string }>>();
 
@@ -101,7 +101,7 @@ export class Host {
    * Like `plug`, but with a fixed MAC address, so that successive adapters look identical. Disable IPv6
    * first.
    */
-  plugTwin(into: Switch, address: string, name = 'eth0'): void {
+  plugWithFixedMac(into: Switch, address: string, name = 'eth0'): void {
     this.plug(into, address, name);
     ip('-n', this.namespace, 'link', 'set', name, 'address', '02:00:00:00:77:01');
   }
@@ -114,9 +114,9 @@ export class Host {
   }
 
   /** Moves the host to one side of the switch's partition. */
-  side(half: 'A' | 'B', name = 'eth0'): void {
+  moveToSide(half: 'A' | 'B', name = 'eth0'): void {
     const cable = this.#cables.get(name);
-    cable?.into.put(cable.port, half);
+    cable?.into.movePort(cable.port, half);
   }
 
   /** Blocks multicast to this host, as many access points do. */
@@ -132,7 +132,7 @@ export class Host {
   }
 
   /** Changes the address, as DHCP would. */
-  readdress(address: string, name = 'eth0'): void {
+  changeAddress(address: string, name = 'eth0'): void {
     ip('-n', this.namespace, 'addr', 'flush', 'dev', name);
     ip('-n', this.namespace, 'addr', 'add', address, 'dev', name);
   }
@@ -147,12 +147,12 @@ export class Host {
   }
 
   /** Blocks inbound connections to the port, as a firewall would. Outbound connections still work. */
-  shut(port: number): void {
+  blockPort(port: number): void {
     ip('-n', this.namespace, 'rule', 'add', 'ipproto', 'tcp', 'sport', `${port}`, 'blackhole');
   }
 
   /** Undoes `blockPort`. */
-  reopen(port: number): void {
+  unblockPort(port: number): void {
     ip('-n', this.namespace, 'rule', 'del', 'ipproto', 'tcp', 'sport', `${port}`, 'blackhole');
   }
 

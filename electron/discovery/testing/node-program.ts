@@ -19,9 +19,9 @@ export type Stats = Readonly<{
   heap: number;
 }>;
 
-const say = (what: string, value: unknown) => void process.stdout.write(`${what} ${JSON.stringify(value)}\n`);
+const print = (label: string, value: unknown) => void process.stdout.write(`${label} ${JSON.stringify(value)}\n`);
 const discovery = createDiscovery(JSON.parse(process.argv[2] ?? '{}') as DiscoveryOptions);
-discovery.watch(() => say('seen', discovery.seen()));
+discovery.watch(() => print('seen', discovery.seen()));
 // Like discovery's own timers and sockets, this does not keep the process alive.
 const delay = monitorEventLoopDelay({ resolution: 1 });
 
@@ -36,9 +36,9 @@ function stats(): Stats {
 }
 
 async function stop(): Promise<void> {
-  const from = performance.now();
+  const startedAt = performance.now();
   await discovery.stop();
-  say('stopped', Math.round(performance.now() - from));
+  print('stopped', Math.round(performance.now() - startedAt));
 }
 
 createInterface({ input: process.stdin }).on('line', (line) => {
@@ -53,9 +53,9 @@ createInterface({ input: process.stdin }).on('line', (line) => {
       return delay.reset();
     case 'stats':
       delay.disable();
-      return say('stats', stats());
+      return print('stats', stats());
     case 'stop':
       return void stop();
   }
 });
-say('ready', process.pid);
+print('ready', process.pid);

@@ -30,7 +30,7 @@ export function queryPacket(service = '_printraft._tcp.local'): Buffer {
   return Buffer.concat([header({ questions: 1 }), name(service), Buffer.from([0, 12, 0, 1])]);
 }
 
-type Said = Readonly<{
+type AnnouncementOptions = Readonly<{
   node?: string;
   shop?: string;
   workstation?: string;
@@ -40,7 +40,7 @@ type Said = Readonly<{
 }>;
 
 /** A workstation's announcement. */
-export function announcementPacket(said: Said = {}): Buffer {
+export function announcementPacket(options: AnnouncementOptions = {}): Buffer {
   const {
     node = 'node-1',
     shop = 'Shop',
@@ -48,19 +48,19 @@ export function announcementPacket(said: Said = {}): Buffer {
     port = 7_100,
     ttl = 120,
     extra = [],
-  } = said;
+  } = options;
   const service = '_printraft._tcp.local';
   const instance = `${node}.${service}`;
-  const where = Buffer.concat([Buffer.from([0, 0, 0, 0, port >> 8, port & 255]), name(`${node}.local`)]);
+  const srvData = Buffer.concat([Buffer.from([0, 0, 0, 0, port >> 8, port & 255]), name(`${node}.local`)]);
   const texts = ['v=1', `node=${node}`, 'cluster=shop-1', `shop=${shop}`, `name=${workstation}`, ...extra];
-  const text = texts.map((one) => {
-    const bytes = Buffer.from(one);
+  const text = texts.map((pair) => {
+    const bytes = Buffer.from(pair);
     return Buffer.concat([Buffer.from([bytes.length]), bytes]);
   });
   return Buffer.concat([
     header({ flags: 0x8400, answers: 3 }),
     record(service, 12, name(instance), ttl),
-    record(instance, 33, where, ttl),
+    record(instance, 33, srvData, ttl),
     record(instance, 16, Buffer.concat(text), ttl),
   ]);
 }

@@ -13,7 +13,7 @@ export type Programs = Readonly<{
   remove: () => Promise<void>;
 }>;
 
-const here = (name: string) => fileURLToPath(new URL(name, import.meta.url));
+const localPath = (name: string) => fileURLToPath(new URL(name, import.meta.url));
 
 export async function buildPrograms(): Promise<Programs> {
   const outDir = await mkdtemp(join(tmpdir(), 'printraft-discovery-'));
@@ -28,7 +28,7 @@ export async function buildPrograms(): Promise<Programs> {
       target: 'node20',
       minify: false,
       rolldownOptions: {
-        input: { node: here('node-program.ts'), flood: here('flood-program.ts') },
+        input: { node: localPath('node-program.ts'), flood: localPath('flood-program.ts') },
         output: { entryFileNames: '[name].mjs', chunkFileNames: '[name]-[hash].mjs' },
       },
     },

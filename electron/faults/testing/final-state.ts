@@ -1,18 +1,18 @@
 /** Replays a stopped workstation's log from disk so that digests can be compared at a given index. */
-import { recordsOf } from '../../in-directory.ts';
-import { Machine } from '../../replica/machine.ts';
+import { recordsDir } from '../../in-directory.ts';
+import { StateMachine } from '../../replica/machine.ts';
 import { loadSnapshot } from '../../replica/snapshots.ts';
 import { openStorage } from '../../storage/open.ts';
 
-export type Held = Readonly<{ last: number; digestAt: (index: number) => string }>;
+export type StoredState = Readonly<{ last: number; digestAt: (index: number) => string }>;
 
 /** @param data data directory of a stopped workstation */
-export async function heldBy(data: string): Promise<Held> {
-  const storage = await openStorage(recordsOf(data));
+export async function readStoredState(data: string): Promise<StoredState> {
+  const storage = await openStorage(recordsDir(data));
   try {
     const { snapshot, entries } = storage.opened;
     const loaded = snapshot === null ? null : await loadSnapshot(storage, () => true);
-    const machine = loaded ?? new Machine();
+    const machine = loaded ?? new StateMachine();
     const last = entries.at(-1)?.index ?? snapshot?.index ?? 0;
     const digestAt = (index: number) => {
       for (const entry of entries)

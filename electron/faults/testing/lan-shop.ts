@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { Host, Switch } from '../../discovery/testing/namespaces.ts';
-import { layOut } from '../../lay-out.ts';
-import { cutUnsynced } from '../../testing/cut-unsynced.ts';
+import { provisionShop } from '../../lay-out.ts';
+import { simulatePowerLoss } from '../../testing/cut-unsynced.ts';
 import { LanWorkstation } from '../../testing/lan-workstation.ts';
 import type { RunningProcess } from '../../testing/running-process.ts';
 import { mount } from '../../testing/disks.ts';
@@ -22,7 +22,7 @@ const AGENT = fileURLToPath(new URL('agent.ts', import.meta.url));
 const CLOCK = fileURLToPath(new URL('../../testing/clock-off.cjs', import.meta.url));
 const TSX = import.meta.resolve('tsx');
 /** Generous, because five workstations share a machine that may be busy. */
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 const http = { host: '127.0.0.1', port: 5100 };
 
 export class Computer {
@@ -34,7 +34,7 @@ export class Computer {
   #process: RunningProcess | null = null;
   isFrozen = false;
   /** Number of packets dropped by traffic shaping. */
-  lost = 0;
+  droppedPackets = 0;
 
   constructor(number: number, lan: Switch, root: string) {
     this.number = number;
@@ -62,12 +62,12 @@ export class Computer {
   }
 
   /** Offsets the wall clock by the given ms. */
-  setClock(offMs: number): Promise<void> {
-    return writeFile(this.#clock, String(Math.round(offMs)));
+  setClock(offsetMs: number): Promise<void> {
+    return writeFile(this.#clock, String(Math.round(offsetMs)));
   }
 
   /** Resolves once the workstation has a leader. Restarts it if it has exited, or exits while waiting. */
-  async startAgain(): Promise<void> {
+  async ensureRunning(): Promise<void> {
     await until(
       `W${this.number} works`,
       async () => {
@@ -75,23 +75,23 @@ export class Computer {
           await rm(this.#journal, { force: true });
           await this.start();
         }
-        return isLed(this);
+        return hasLeader(this);
       },
-      PATIENCE_MS,
+      TIMEOUT_MS,
     );
   }
 
   async start(): Promise<void> {
     const cluster = join(this.#root, 'cluster.json');
     this.#process = this.workstation.start('--cluster', cluster, '--node', `w-${this.number}`);
-    await this.#process.said(/ · http:\/\//);
+    await this.#process.waitForOutput(/ · http:\/\//);
   }
 
   /** Kills the process. A power loss also discards unsynced data. */
   async kill(how: 'program' | 'power', random: () => number): Promise<void> {
     await this.#process?.kill();
     this.isFrozen = false;
-    if (how === 'power') cutUnsynced(this.#journal, this.workstation.data, random);
+    if (how === 'power') simulatePowerLoss(this.#journal, this.workstation.data, random);
     await rm(this.#journal, { force: true });
   }
 
@@ -127,28 +127,28 @@ export class Computer {
    * Limits bandwidth to `kilobits` per second. Drops packets that overflow a queue of 50 ms, or of `queue`
    * bytes.
    */
-  slow(kilobits: number | null, queue: number | null = null): void {
+  throttle(kilobits: number | null, queue: number | null = null): void {
     const tc = (...args: readonly string[]) =>
       execFileSync('ip', ['netns', 'exec', this.#host.namespace, 'tc', ...args]);
     if (kilobits === null) {
-      const told = tc('-s', 'qdisc', 'show', 'dev', 'eth0').toString();
-      this.lost += Number(/dropped (\d+)/.exec(told)?.[1] ?? 0);
+      const stats = tc('-s', 'qdisc', 'show', 'dev', 'eth0').toString();
+      this.droppedPackets += Number(/dropped (\d+)/.exec(stats)?.[1] ?? 0);
       tc('qdisc', 'del', 'dev', 'eth0', 'root');
     } else {
-      const room = queue === null ? ['latency', '50ms'] : ['limit', `${queue}`];
-      const limits = ['rate', `${kilobits}kbit`, 'burst', '4k', ...room];
+      const queueLimit = queue === null ? ['latency', '50ms'] : ['limit', `${queue}`];
+      const limits = ['rate', `${kilobits}kbit`, 'burst', '4k', ...queueLimit];
       tc('qdisc', 'add', 'dev', 'eth0', 'root', 'tbf', ...limits);
     }
   }
 
   /** Connects the host to one side of the switch. */
   plug(side: 'A' | 'B'): void {
-    this.#host.side(side);
+    this.#host.moveToSide(side);
   }
 
   clients(first: number, count: number): RunningProcess {
-    const place = `${http.host}:${http.port}`;
-    return this.#host.run(process.execPath, ['--import', TSX, AGENT, place, `${first}`, `${count}`]);
+    const address = `${http.host}:${http.port}`;
+    return this.#host.run(process.execPath, ['--import', TSX, AGENT, address, `${first}`, `${count}`]);
   }
 
   #ip(...args: readonly string[]): void {
@@ -175,7 +175,7 @@ export async function openShop(): Promise<readonly Computer[]> {
     await mkdir(workstation.data, { recursive: true });
     mount(workstation.data, `size=${DISK_MIB}m`);
   }
-  await layOut({
+  await provisionShop({
     shop: 'Northside',
     members: computers.map(({ number, address }) => ({
       id: `w-${number}`,
@@ -187,30 +187,30 @@ export async function openShop(): Promise<readonly Computer[]> {
     clusterFile: join(root, 'cluster.json'),
   });
   await Promise.all(computers.map((computer) => computer.start()));
-  await untilLed(computers);
-  for (const id of REGISTERS) await register(computers, id);
+  await waitForLeader(computers);
+  for (const id of REGISTERS) await createRegister(computers, id);
   return computers;
 }
 
-async function register([first]: readonly Computer[], id: string): Promise<void> {
+async function createRegister([first]: readonly Computer[], id: string): Promise<void> {
   const body = { id, company: 'Register', model: 'new' };
   await until(`register ${id}`, async () =>
     /"success":\s*true/.test(
-      (await first?.workstation.ask('POST', '/api/v1/printers', body, `add ${id}`)) ?? '',
+      (await first?.workstation.request('POST', '/api/v1/printers', body, `add ${id}`)) ?? '',
     ),
   );
 }
 
 /** Waits until every workstation has a leader and accepts writes. */
-export async function untilLed(computers: readonly Computer[]): Promise<void> {
+export async function waitForLeader(computers: readonly Computer[]): Promise<void> {
   await until(
     'a leader known to all',
-    async () => (await Promise.all(computers.map(isLed))).every(Boolean),
-    PATIENCE_MS,
+    async () => (await Promise.all(computers.map(hasLeader))).every(Boolean),
+    TIMEOUT_MS,
   );
 }
 
-async function isLed({ workstation }: Computer): Promise<boolean> {
-  const now = await workstation.membership();
-  return now !== null && now.mode !== 'readingOnly' && now.mode !== 'starting';
+async function hasLeader({ workstation }: Computer): Promise<boolean> {
+  const membership = await workstation.membership();
+  return membership !== null && membership.mode !== 'readingOnly' && membership.mode !== 'starting';
 }

@@ -1,7 +1,7 @@
 /** Injects seeded random faults one at a time and heals each after a while. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Random } from '../../raft/testing/random.ts';
-import { fill, makeRoom } from '../../testing/disks.ts';
+import { fillDisk, freeDisk } from '../../testing/disks.ts';
 import type { Computer } from './lan-shop.ts';
 
 export type Fault =
@@ -26,64 +26,64 @@ const LOSSY = { kilobits: 2_000, queue: 3_000 };
 const YEAR_MS = 365 * 86_400_000;
 
 /** Injects a random fault, waits, and heals it. Resolves with the fault and its description. */
-export async function disturb(computers: readonly Computer[], random: Random): Promise<[Fault, string]> {
+export async function injectRandomFault(computers: readonly Computer[], random: Random): Promise<[Fault, string]> {
   const fault = random.weighted(WEIGHTS);
-  const victims = fault === 'blackout' ? computers : drawn(computers, random.between(1, 2), random);
-  const lastsMs = random.between(500, 4_000);
+  const victims = fault === 'blackout' ? computers : sample(computers, random.between(1, 2), random);
+  const durationMs = random.between(500, 4_000);
   const others = computers.filter((computer) => !victims.includes(computer));
-  const each = (act: (victim: Computer) => unknown) => Promise.all(victims.map(act));
+  const forEachVictim = (act: (victim: Computer) => unknown) => Promise.all(victims.map(act));
   switch (fault) {
     case 'kill':
-      await each((victim) => victim.kill('program', random.next));
-      await pause(lastsMs);
-      await each((victim) => victim.start());
+      await forEachVictim((victim) => victim.kill('program', random.next));
+      await pause(durationMs);
+      await forEachVictim((victim) => victim.start());
       break;
     case 'power':
     case 'blackout':
-      await each((victim) => victim.kill('power', random.next));
-      await pause(fault === 'power' ? lastsMs : 0);
-      await each((victim) => victim.start());
+      await forEachVictim((victim) => victim.kill('power', random.next));
+      await pause(fault === 'power' ? durationMs : 0);
+      await forEachVictim((victim) => victim.start());
       break;
     case 'freeze':
-      await each((victim) => victim.freeze());
-      await pause(lastsMs);
-      await each((victim) => victim.thaw());
+      await forEachVictim((victim) => victim.freeze());
+      await pause(durationMs);
+      await forEachVictim((victim) => victim.thaw());
       break;
     case 'partition':
-      await each((victim) => victim.plug('B'));
-      await pause(lastsMs);
-      await each((victim) => victim.plug('A'));
+      await forEachVictim((victim) => victim.plug('B'));
+      await pause(durationMs);
+      await forEachVictim((victim) => victim.plug('A'));
       break;
     case 'mute':
       for (const victim of victims) for (const other of others) victim.mute(other);
-      await pause(lastsMs);
-      await each((victim) => victim.unmute());
+      await pause(durationMs);
+      await forEachVictim((victim) => victim.unmute());
       break;
     case 'slow':
-      await each((victim) => victim.slow(KILOBITS));
-      await pause(lastsMs);
-      await each((victim) => victim.slow(null));
+      await forEachVictim((victim) => victim.throttle(KILOBITS));
+      await pause(durationMs);
+      await forEachVictim((victim) => victim.throttle(null));
       break;
     case 'lossy':
-      await each((victim) => victim.slow(LOSSY.kilobits, LOSSY.queue));
-      await pause(lastsMs);
-      await each((victim) => victim.slow(null));
+      await forEachVictim((victim) => victim.throttle(LOSSY.kilobits, LOSSY.queue));
+      await pause(durationMs);
+      await forEachVictim((victim) => victim.throttle(null));
       break;
     case 'full':
-      await each((victim) => fill(victim.workstation.data));
-      await pause(lastsMs);
-      await each((victim) => makeRoom(victim.workstation.data));
-      await each((victim) => victim.startAgain());
+      await forEachVictim((victim) => fillDisk(victim.workstation.data));
+      await pause(durationMs);
+      await forEachVictim((victim) => freeDisk(victim.workstation.data));
+      await forEachVictim((victim) => victim.ensureRunning());
       break;
     case 'clock':
       // Not healed: real clocks stay wrong until they are set.
-      await each((victim) => victim.setClock((random.next() - 0.5) * 2 * YEAR_MS));
-      await pause(lastsMs);
+      await forEachVictim((victim) => victim.setClock((random.next() - 0.5) * 2 * YEAR_MS));
+      await pause(durationMs);
   }
-  return [fault, `${fault} ${victims.map(({ number }) => number).join()} for ${lastsMs} ms`];
+  return [fault, `${fault} ${victims.map(({ number }) => number).join()} for ${durationMs} ms`];
 }
 
-function drawn(computers: readonly Computer[], count: number, random: Random): readonly Computer[] {
+function sample(computers: readonly Computer[], count: number, random: Random): readonly Computer[] {
   const left = [...computers];
   return Array.from({ length: count }, () => left.splice(random.int(left.length), 1)).flat();
 }

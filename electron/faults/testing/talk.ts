@@ -6,10 +6,10 @@ import type { RegisterInput, RegisterOutput } from '../../testing/linearizabilit
 export const REGISTERS = ['R-1', 'R-2', 'R-3', 'R-4'] as const;
 
 /** `returned` is null if the outcome is unknown, because JSON cannot represent Infinity. */
-export type Line = Omit<Operation<RegisterInput, RegisterOutput>, 'returned'> &
+export type OperationLine = Omit<Operation<RegisterInput, RegisterOutput>, 'returned'> &
   Readonly<{ returned: number | null }>;
 
-export function operationOf(line: string): Operation<RegisterInput, RegisterOutput> {
-  const { returned, ...rest } = JSON.parse(line) as Line;
+export function parseOperation(line: string): Operation<RegisterInput, RegisterOutput> {
+  const { returned, ...rest } = JSON.parse(line) as OperationLine;
   return { ...rest, returned: returned ?? Infinity };
 }

@@ -1,6 +1,6 @@
 /** This machine's names and addresses on the LAN, and rate-limit keys for client addresses. */
 import { hostname, networkInterfaces, type NetworkInterfaceInfo } from 'node:os';
-import { likeliestFirst } from '../../network-cards.ts';
+import { rankAddresses } from '../../network-cards.ts';
 
 export type MachineNames = Readonly<{
   /** Interface addresses, IPv4 first. Excludes link-local IPv6, because URLs cannot carry a zone. */
@@ -18,14 +18,14 @@ export function machineNames(
   interfaces: Interfaces = networkInterfaces(),
   host: string = hostname(),
 ): MachineNames {
-  const cards = likeliestFirst(interfaces).filter(
+  const external = rankAddresses(interfaces).filter(
     ({ address, internal }) => !internal && !/^fe[89ab]/i.test(address),
   );
   const byFamily = (family: string) =>
-    cards.filter((card) => card.family === family).map(({ address }) => address.toLowerCase());
-  const own = host.toLowerCase();
-  const isNamed = isDnsName(own) && own !== 'localhost';
-  const names = isNamed ? [...new Set([own, `${own.split('.', 1)[0] ?? ''}.local`])] : [];
+    external.filter((info) => info.family === family).map(({ address }) => address.toLowerCase());
+  const hostName = host.toLowerCase();
+  const isNamed = isDnsName(hostName) && hostName !== 'localhost';
+  const names = isNamed ? [...new Set([hostName, `${hostName.split('.', 1)[0] ?? ''}.local`])] : [];
   return { addresses: [...new Set([...byFamily('IPv4'), ...byFamily('IPv6')])], names };
 }
 
@@ -36,7 +36,7 @@ function isDnsName(name: string): boolean {
 }
 
 /** Strips the zone and unwraps the IPv4-mapped addresses that dual-stack sockets report. */
-export function plainAddress(address: string): string {
+export function normaliseAddress(address: string): string {
   const bare = address.split('%', 1)[0] ?? '';
   return /^::ffff:(\d+\.\d+\.\d+\.\d+)$/i.exec(bare)?.[1] ?? bare.toLowerCase();
 }
@@ -45,15 +45,15 @@ export function plainAddress(address: string): string {
  * Returns an IPv4 address, or the /64 prefix of an IPv6 address, since one host can use all of it (RFC 4291
  * §2.5.4).
  */
-export function networkOf(address: string): string {
-  const plain = plainAddress(address);
-  if (!plain.includes(':')) return plain;
-  const [left = '', right] = plain.split('::');
+export function rateLimitKey(address: string): string {
+  const normalised = normaliseAddress(address);
+  if (!normalised.includes(':')) return normalised;
+  const [left = '', right] = normalised.split('::');
   const groups = left === '' ? [] : left.split(':');
   const after = right === undefined || right === '' ? [] : right.split(':');
   const missing = right === undefined ? 0 : Math.max(0, 8 - groups.length - after.length);
-  const whole = [...groups, ...Array.from({ length: missing }, () => '0'), ...after];
-  return `${whole
+  const expanded = [...groups, ...Array.from({ length: missing }, () => '0'), ...after];
+  return `${expanded
     .slice(0, 4)
     .map((group) => group.replace(/^0+(?=.)/, ''))
     .join(':')}::/64`;

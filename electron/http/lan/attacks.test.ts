@@ -4,19 +4,19 @@ import { connect as connectTcp, type Socket } from 'node:net';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
-import { MAX_STRANGER_BYTES } from '../../rations/rationed-stream.ts';
-import { OWN_WATCHERS } from '../../testing/http.ts';
-import { callLan, serveLan, type ServedLan, trusting } from '../../testing/lan.ts';
+import { MAX_UNAUTHENTICATED_BYTES } from '../../rations/rationed-stream.ts';
+import { SERVER_WATCHERS } from '../../testing/http.ts';
+import { callLan, serveLan, type LanTestServer, tlsOptionsFor } from '../../testing/lan.ts';
 import { until } from '../../testing/until.ts';
 import { MAX_FAILURES } from './auth-throttle.ts';
 import { LIMITS } from './tls-listener.ts';
 
-let served: ServedLan;
+let served: LanTestServer;
 let token: string;
 let bearer: { authorization: string };
 let cookie: string;
 /** No credentials, then each way of sending a valid token. */
-const shown = (): Record<string, string>[] => [{}, bearer, { cookie }];
+const credentialVariants = (): Record<string, string>[] => [{}, bearer, { cookie }];
 
 async function serve(options: Parameters<typeof serveLan>[0] = {}): Promise<void> {
   served = await serveLan(options);
@@ -38,11 +38,11 @@ const PATHS = [
   '/nothing',
   '/assets/x.js',
 ];
-const wrong = (n = 0) => String(n).padStart(43, 'A');
+const wrongToken = (n = 0) => String(n).padStart(43, 'A');
 
 /** Resolves with the status of a WebSocket handshake. */
 function upgrade(headers: Record<string, string>, path = '/console'): Promise<number> {
-  const socket = new WebSocket(`wss://${served.own}${path}`, { ...trusting(served.cert), headers });
+  const socket = new WebSocket(`wss://${served.own}${path}`, { ...tlsOptionsFor(served.cert), headers });
   onTestFinished(() => socket.terminate());
   return new Promise((resolve) => {
     socket.on('unexpected-response', (_request, response) => resolve(response.statusCode ?? 0));
@@ -51,22 +51,22 @@ function upgrade(headers: Record<string, string>, path = '/console'): Promise<nu
   });
 }
 
-async function expectNothingDone(): Promise<void> {
+async function expectUnaffected(): Promise<void> {
   expect(served.solo.shop.printers.size).toBe(0);
-  expect(served.solo.watchers).toBe(OWN_WATCHERS);
+  expect(served.solo.watchers).toBe(SERVER_WATCHERS);
   // Authorised clients are still served.
   const headers = { ...bearer, ...JSON_TYPE };
   expect((await callLan(served, 'POST', '/api/v1/printers', headers, PRINTER)).status).toBe(201);
 }
 
-async function secure(options: object = {}): Promise<TLSSocket> {
+async function openTls(options: object = {}): Promise<TLSSocket> {
   const socket = connectTls({ host: '127.0.0.1', port: served.port, ca: served.cert, ...options });
   onTestFinished(() => void socket.destroy());
   await once(socket, 'secureConnect');
   return socket;
 }
 
-async function drained(socket: Socket): Promise<string> {
+async function readUntilClosed(socket: Socket): Promise<string> {
   let received = '';
   socket.setEncoding('utf8').on('data', (chunk: string) => (received += chunk));
   socket.on('error', () => undefined);
@@ -77,26 +77,26 @@ async function drained(socket: Socket): Promise<string> {
 describe('without a token', () => {
   it("returns 401 without side effects for every path and method", async () => {
     for (const path of PATHS) {
-      const answer = await callLan(served, 'GET', path);
-      expect(answer.status, path).toBe(401);
-      expect(answer.headers['www-authenticate'], path).toBe('Bearer realm="PrintRaft"');
-      expect(JSON.parse(answer.text), path).toMatchObject({ success: false });
-      expect(answer.text, path).not.toContain('node-1');
+      const response = await callLan(served, 'GET', path);
+      expect(response.status, path).toBe(401);
+      expect(response.headers['www-authenticate'], path).toBe('Bearer realm="PrintRaft"');
+      expect(JSON.parse(response.text), path).toMatchObject({ success: false });
+      expect(response.text, path).not.toContain('node-1');
     }
     for (const method of ['POST', 'PATCH', 'PUT', 'DELETE', 'OPTIONS'])
       expect((await callLan(served, method, '/api/v1/printers', JSON_TYPE, PRINTER)).status).toBe(401);
-    await expectNothingDone();
+    await expectUnaffected();
   });
 
   it.each([
     [{}],
     [{ authorization: 'Basic dXNlcjpwYXNz' }],
-    [{ authorization: `Bearer ${wrong()}` }],
-    [{ cookie: `__Host-printraft-1=${wrong()}` }],
+    [{ authorization: `Bearer ${wrongToken()}` }],
+    [{ cookie: `__Host-printraft-1=${wrongToken()}` }],
   ])("rejects a WebSocket with %j", async (headers) => {
     expect(await upgrade(headers)).toBe(401);
     expect(await upgrade(headers, '/device')).toBe(401);
-    await expectNothingDone();
+    await expectUnaffected();
   });
 
   it("rejects invalid and malformed credentials", async () => {
@@ -118,17 +118,17 @@ describe('without a token', () => {
       { authorization: 'Basic x', cookie },
     ];
     for (const headers of forms) {
-      const answer = await callLan(
+      const response = await callLan(
         served,
         'POST',
         '/api/v1/printers',
         { ...headers, ...JSON_TYPE, origin: `https://${served.own}` },
         PRINTER,
       );
-      expect(answer.status, JSON.stringify(headers)).toBe(401);
-      expect(answer.text).not.toContain(token);
+      expect(response.status, JSON.stringify(headers)).toBe(401);
+      expect(response.text).not.toContain(token);
     }
-    await expectNothingDone();
+    await expectUnaffected();
   });
 });
 
@@ -136,10 +136,10 @@ describe("token in the URL", () => {
   it.each(['token', 'access_token', 'TOKEN', 'api_key', '%74oken'])(
     "rejects the parameter %s, even with valid credentials",
     async (name) => {
-      for (const headers of shown()) {
-        const answer = await callLan(served, 'GET', `/api/v1/jobs?${name}=${token}`, headers);
-        expect(answer.status).toBe(400);
-        expect(answer.text).not.toContain(token);
+      for (const headers of credentialVariants()) {
+        const response = await callLan(served, 'GET', `/api/v1/jobs?${name}=${token}`, headers);
+        expect(response.status).toBe(400);
+        expect(response.text).not.toContain(token);
       }
       expect(await upgrade(bearer, `/console?${name}=${token}`)).toBe(400);
       expect(served.logged.join()).not.toContain(token);
@@ -159,13 +159,13 @@ describe("device removal", () => {
     const sockets = [open(bearer), open({ cookie, origin: `https://${served.own}` })];
     const other = open({ authorization: `Bearer ${phone.token}` });
     await Promise.all([...sockets, other].map((socket) => once(socket, 'open')));
-    const idle = await secure();
+    const idle = await openTls();
     idle.write(`GET /peers HTTP/1.1\r\nHost: ${served.own}\r\nAuthorization: Bearer ${token}\r\n\r\n`);
     await once(idle, 'data');
 
-    const cut = [...sockets, idle].map((socket) => once(socket, 'close'));
+    const closed = [...sockets, idle].map((socket) => once(socket, 'close'));
     await served.devices.remove('Tablet');
-    await Promise.all(cut);
+    await Promise.all(closed);
     expect(await upgrade(bearer)).toBe(401);
     expect((await callLan(served, 'GET', '/peers', bearer)).status).toBe(401);
     other.ping();
@@ -182,14 +182,14 @@ describe("cross-site requests with a valid cookie", () => {
     ['over plain HTTP', { origin: 'HTTP' }],
     ['from an opaque origin', { origin: 'null' }],
     ['without an Origin header', {}],
-  ])("rejects writes and WebSockets %s", async (_who, told) => {
-    const headers: Record<string, string> = { ...told, cookie };
+  ])("rejects writes and WebSockets %s", async (_label, sent) => {
+    const headers: Record<string, string> = { ...sent, cookie };
     if (headers.origin === 'HTTP') headers.origin = `http://${served.own}`;
     const post = await callLan(served, 'POST', '/api/v1/printers', { ...headers, ...JSON_TYPE }, PRINTER);
     expect(post.status).toBe(403);
     expect(await upgrade(headers)).toBe(403);
     expect(Object.keys(post.headers).filter((name) => name.startsWith('access-control'))).toEqual([]);
-    await expectNothingDone();
+    await expectUnaffected();
   });
 
   it("rejects reads as a script, image, frame or fetch", async () => {
@@ -218,23 +218,23 @@ describe("DNS rebinding", () => {
     '192.168.1.5',
     'localhost@evil.example',
   ])("rejects the host %s regardless of credentials", async (name) => {
-    for (const headers of shown()) {
+    for (const headers of credentialVariants()) {
       const host = `${name}:${served.port}`;
       expect((await callLan(served, 'GET', '/device', { ...headers, host })).status).toBe(403);
       expect((await callLan(served, 'GET', '/api/v1/jobs', { ...headers, host })).status).toBe(403);
       expect(await upgrade({ ...headers, host })).toBe(403);
     }
-    await expectNothingDone();
+    await expectUnaffected();
   });
 
   it("rejects a missing port, a wrong port and a duplicate Host header", async () => {
     for (const host of ['127.0.0.1', '127.0.0.1:443'])
       expect((await callLan(served, 'GET', '/peers', { ...bearer, host })).status).toBe(403);
-    const socket = await secure();
+    const socket = await openTls();
     socket.write(
       `GET /peers HTTP/1.1\r\nHost: ${served.own}\r\nHost: evil.example\r\nAuthorization: Bearer ${token}\r\nConnection: close\r\n\r\n`,
     );
-    expect(await drained(socket)).toMatch(/^HTTP\/1\.1 403 /);
+    expect(await readUntilClosed(socket)).toMatch(/^HTTP\/1\.1 403 /);
   });
 });
 
@@ -245,14 +245,14 @@ describe("floods and malformed input", () => {
     await once(socket, 'open');
     const statuses: number[] = [];
     for (let n = 0; n < MAX_FAILURES + 5; n += 1) {
-      const guess = { authorization: `Bearer ${wrong(n)}` };
+      const guess = { authorization: `Bearer ${wrongToken(n)}` };
       statuses.push((await callLan(served, 'GET', '/peers', guess)).status);
     }
     expect(statuses.filter((status) => status === 401)).toHaveLength(MAX_FAILURES);
     expect(statuses.slice(MAX_FAILURES)).toEqual([429, 429, 429, 429, 429]);
-    const right = await callLan(served, 'GET', '/peers', bearer);
-    expect(right.status).toBe(429);
-    expect(Number(right.headers['retry-after'])).toBeGreaterThan(50);
+    const valid = await callLan(served, 'GET', '/peers', bearer);
+    expect(valid.status).toBe(429);
+    expect(Number(valid.headers['retry-after'])).toBeGreaterThan(50);
     // The block covers every way of authenticating.
     const exchange = await callLan(served, 'POST', '/device/session', JSON_TYPE, JSON.stringify({ token }));
     expect(exchange.status).toBe(429);
@@ -268,7 +268,7 @@ describe("floods and malformed input", () => {
   it("counts guesses on the login page too", async () => {
     const statuses: number[] = [];
     for (let n = 0; n < MAX_FAILURES + 1; n += 1) {
-      const body = JSON.stringify({ token: wrong(n) });
+      const body = JSON.stringify({ token: wrongToken(n) });
       statuses.push((await callLan(served, 'POST', '/device/session', JSON_TYPE, body)).status);
     }
     expect(statuses.at(-2)).toBe(401);
@@ -277,7 +277,7 @@ describe("floods and malformed input", () => {
 
   it("does not block an address for repeating one invalid token", async () => {
     for (let n = 0; n < 3 * MAX_FAILURES; n += 1)
-      expect((await callLan(served, 'GET', '/peers', { authorization: `Bearer ${wrong()}` })).status).toBe(
+      expect((await callLan(served, 'GET', '/peers', { authorization: `Bearer ${wrongToken()}` })).status).toBe(
         401,
       );
     expect((await callLan(served, 'GET', '/peers', bearer)).status).toBe(200);
@@ -301,47 +301,47 @@ describe("floods and malformed input", () => {
     expect(
       (await callLan(served, 'POST', '/device/session', JSON_TYPE, `"${'x'.repeat(2000)}"`)).status,
     ).toBe(413);
-    await expectNothingDone();
+    await expectUnaffected();
   });
 
   it("responds to plain HTTP only with a hint to use HTTPS", async () => {
     const socket = connectTcp(served.port, '127.0.0.1');
     socket.write(`GET /peers HTTP/1.1\r\nHost: ${served.own}\r\nAuthorization: Bearer ${token}\r\n\r\n`);
-    const text = await drained(socket);
+    const text = await readUntilClosed(socket);
     expect(text).toMatch(/^HTTP\/1\.1 400 /);
     expect(text).toContain('https://');
     expect(text).not.toContain('node-1');
-    await expectNothingDone();
+    await expectUnaffected();
   });
 
   it("closes the connection on malformed TLS", async () => {
     for (const bytes of ['\x16', '\x16\x03\x01\xff\xff', `\x16\x03\x01${'\0'.repeat(500)}`]) {
       const socket = connectTcp(served.port, '127.0.0.1');
       socket.end(Buffer.from(bytes, 'latin1'));
-      expect(await drained(socket)).not.toContain('HTTP');
+      expect(await readUntilClosed(socket)).not.toContain('HTTP');
     }
-    await expectNothingDone();
+    await expectUnaffected();
   });
 
   it("caps open connections and frees slots when they close", async () => {
     await served.close();
     await serve({ limits: { ...LIMITS, open: 4 } });
-    const held = await Promise.all([1, 2, 3, 4].map(() => secure()));
-    await expect(secure()).rejects.toThrow(/disconnected|ECONNRESET/);
+    const held = await Promise.all([1, 2, 3, 4].map(() => openTls()));
+    await expect(openTls()).rejects.toThrow(/disconnected|ECONNRESET/);
     for (const socket of held) socket.destroy();
     // The server notices the close later than the client.
     await until('a free connection slot', () =>
-      secure().then(
+      openTls().then(
         (socket) => socket.destroy(),
         () => null,
       ),
     );
-    await expectNothingDone();
+    await expectUnaffected();
   });
 
   it("rate-limits new connections before the handshake", async () => {
     await served.close();
-    await serve({ limits: { ...LIMITS, fresh: 5, windowMs: 60_000 } });
+    await serve({ limits: { ...LIMITS, newConnections: 5, windowMs: 60_000 } });
     const outcomes: boolean[] = [];
     for (let n = 0; n < 7; n += 1) {
       const socket = connectTls({ host: '127.0.0.1', port: served.port, ca: served.cert });
@@ -357,13 +357,13 @@ describe("floods and malformed input", () => {
   });
 
   it("caps the bytes read from unauthenticated clients but not from devices", async () => {
-    const socket = (await secure()).on('error', () => undefined);
+    const socket = (await openTls()).on('error', () => undefined);
     socket.write(
       `POST /api/v1/printers HTTP/1.1\r\nHost: ${served.own}\r\nTransfer-Encoding: chunked\r\n\r\n`,
     );
-    socket.write(`400\r\n${'x'.repeat(0x400)}\r\n`.repeat(MAX_STRANGER_BYTES / 0x400));
+    socket.write(`400\r\n${'x'.repeat(0x400)}\r\n`.repeat(MAX_UNAUTHENTICATED_BYTES / 0x400));
     await new Promise((resolve) => socket.resume().on('close', resolve));
-    const [path, file] = ['/api/v2/import/printers?dryRun=true', `ID${'\n'.repeat(2 * MAX_STRANGER_BYTES)}`];
+    const [path, file] = ['/api/v2/import/printers?dryRun=true', `ID${'\n'.repeat(2 * MAX_UNAUTHENTICATED_BYTES)}`];
     const headers = { ...bearer, 'content-type': 'text/csv' };
     expect((await callLan(served, 'POST', path, headers, file)).status).toBe(200);
   });
@@ -374,35 +374,35 @@ describe("floods and malformed input", () => {
     ['an unknown expectation', '/peers', 'Expect: much\r\n'],
   ])(
     "limits CPU time for requests with %s but not for devices",
-    async (_what, ...nagging) => {
+    async (_what, ...badRequest) => {
       await served.close();
       // Enough for a handshake on any machine, but for at most 2,000 responses.
-      await serve({ limits: { ...LIMITS, strangers: { burst: 1_000, perSecond: 1 } } });
-      const [device, stranger] = [await secure(), await secure()];
-      const asked = (socket: TLSSocket, path: string, headers: string) => {
+      await serve({ limits: { ...LIMITS, unauthenticated: { burst: 1_000, perSecond: 1 } } });
+      const [device, anonymous] = [await openTls(), await openTls()];
+      const sendHead = (socket: TLSSocket, path: string, headers: string) => {
         socket.write(`HEAD ${path} HTTP/1.1\r\nHost: ${served.own}\r\n${headers}\r\n`);
         return once(socket, 'data');
       };
-      let refusals = 0;
-      const nag = async () => {
-        for (; ; refusals += 1) await asked(stranger, ...nagging);
+      let rejections = 0;
+      const spam = async () => {
+        for (; ; rejections += 1) await sendHead(anonymous, ...badRequest);
       };
       for (let n = 0; n < 2_500; n++) {
-        await asked(device, '/peers', `Authorization: ${bearer.authorization}\r\n`);
-        if (n === 0) nag().catch(() => undefined);
+        await sendHead(device, '/peers', `Authorization: ${bearer.authorization}\r\n`);
+        if (n === 0) spam().catch(() => undefined);
       }
-      expect(refusals).toBeGreaterThan(0);
-      expect(refusals).toBeLessThan(2_100);
+      expect(rejections).toBeGreaterThan(0);
+      expect(rejections).toBeLessThan(2_100);
     },
   );
 
   it("closes connections that send nothing", async () => {
     await served.close();
     // Long enough that CPU contention does not time out a real client.
-    await serve({ limits: { ...LIMITS, silenceMs: 1_000 } });
+    await serve({ limits: { ...LIMITS, firstByteTimeoutMs: 1_000 } });
     const socket = connectTcp(served.port, '127.0.0.1');
-    expect(await drained(socket)).toBe('');
-    await expectNothingDone();
+    expect(await readUntilClosed(socket)).toBe('');
+    await expectUnaffected();
   });
 });
 
@@ -418,10 +418,10 @@ describe("device and membership routes", () => {
       expect((await callLan(served, method, path)).status).toBe(401);
       const body = method === 'POST' ? JSON.stringify({ name: 'Mine' }) : '';
       const headers = body === '' ? bearer : { ...bearer, ...JSON_TYPE };
-      const answer = await callLan(served, method, path, headers, body);
-      expect(answer.status).toBe(404);
-      expect(answer.headers['content-type']).toMatch(/problem\+json/);
-      expect(answer.text).not.toContain('createdAt');
+      const response = await callLan(served, method, path, headers, body);
+      expect(response.status).toBe(404);
+      expect(response.headers['content-type']).toMatch(/problem\+json/);
+      expect(response.text).not.toContain('createdAt');
     }
     expect(served.devices.list()).toHaveLength(1);
   });

@@ -6,26 +6,26 @@ import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { Logger } from '../../logging/logger.ts';
 import type { DeviceRow } from '../../../shared/contract/devices.ts';
-import type { Attempts } from './auth-throttle.ts';
-import { type Devices, digestOf, isTokenShaped } from './devices.ts';
-import { plainAddress } from './addresses.ts';
-import { Refused } from '../errors.ts';
+import type { AuthThrottle } from './auth-throttle.ts';
+import { type DeviceStore, hashToken, isTokenShaped } from './devices.ts';
+import { normaliseAddress } from './addresses.ts';
+import { HttpError } from '../errors.ts';
 
 /** The login page gives the same instructions. */
-export const WHAT_TO_DO =
+export const TOKEN_HELP =
   'This device needs an access token. Run printraft devices add NAME on the workstation, then open the link it prints on this device.';
 
-export type Access = Readonly<{
+export type Authenticator = Readonly<{
   /**
    * Returns an error unless the request has a valid token. On success, ties the connection to the device, so
    * that removing the device closes it.
    */
-  judge: (request: IncomingMessage) => Refused | null;
+  authenticate: (request: IncomingMessage) => HttpError | null;
   /** Returns the token's device. Throws `HttpError` if the token is invalid or the address is blocked. */
-  exchange: (token: string, request: IncomingMessage) => DeviceRow;
+  verifyToken: (token: string, request: IncomingMessage) => DeviceRow;
   /** `Set-Cookie` values that start and end a session. */
   cookieFor: (token: string) => string;
-  readonly endedCookie: string;
+  readonly expiredCookie: string;
   /** Stops tracking connections. */
   close: () => void;
 }>;
@@ -37,9 +37,9 @@ const TOKEN_PARAMETER = /^(access_?token|device_?token|token|bearer|authorizatio
 const SAFE_METHODS = new Set(['GET', 'HEAD']);
 const CHALLENGE = { 'www-authenticate': 'Bearer realm="PrintRaft"' };
 
-export type AccessOptions = Readonly<{
-  devices: Devices;
-  attempts: Attempts;
+export type AuthenticatorOptions = Readonly<{
+  devices: DeviceStore;
+  throttle: AuthThrottle;
   /**
    * The server's port. It is part of the cookie name, because browsers send cookies to every port of a host.
    */
@@ -47,88 +47,88 @@ export type AccessOptions = Readonly<{
   log: Logger;
 }>;
 
-export function createAccess({ devices, attempts, port, log }: AccessOptions): Access {
+export function createAuthenticator({ devices, throttle: attempts, port, log }: AuthenticatorOptions): Authenticator {
   const connections = new Map<string, Set<Duplex>>();
   const stopWatching = devices.watchRemoved((id) => {
-    const own = connections.get(id) ?? [];
+    const sockets = connections.get(id) ?? [];
     connections.delete(id);
-    for (const socket of own) socket.destroy();
+    for (const socket of sockets) socket.destroy();
   });
   // The prefix restricts the cookie to this host, HTTPS and `/` (RFC 6265bis §4.1.3.2).
   const cookieName = () => `__Host-printraft-${port()}`;
-  const endedCookie = () => `${cookieName()}=; ${ATTRIBUTES}; Max-Age=0`;
+  const expiredCookie = () => `${cookieName()}=; ${COOKIE_ATTRIBUTES}; Max-Age=0`;
 
-  const hold = (device: string, socket: Duplex): void => {
-    const own = connections.get(device) ?? new Set<Duplex>();
-    if (own.has(socket)) return;
-    connections.set(device, own.add(socket));
+  const trackConnection = (device: string, socket: Duplex): void => {
+    const sockets = connections.get(device) ?? new Set<Duplex>();
+    if (sockets.has(socket)) return;
+    connections.set(device, sockets.add(socket));
     socket.once('close', () => {
-      own.delete(socket);
-      if (own.size === 0 && connections.get(device) === own) connections.delete(device);
+      sockets.delete(socket);
+      if (sockets.size === 0 && connections.get(device) === sockets) connections.delete(device);
     });
   };
 
-  const find = (token: string, request: IncomingMessage): DeviceRow | Refused => {
-    const address = plainAddress(request.socket.remoteAddress ?? '');
-    const waitMs = attempts.waitOf(address);
+  const findDevice = (token: string, request: IncomingMessage): DeviceRow | HttpError => {
+    const address = normaliseAddress(request.socket.remoteAddress ?? '');
+    const waitMs = attempts.retryAfterMs(address);
     if (waitMs > 0) {
       const seconds = Math.ceil(waitMs / 1000);
-      return new Refused(429, `Too many invalid tokens from ${address}. Try again in ${seconds} s.`, {
+      return new HttpError(429, `Too many invalid tokens from ${address}. Try again in ${seconds} s.`, {
         'retry-after': String(seconds),
       });
     }
     const device = isTokenShaped(token) ? devices.find(token) : null;
     if (device !== null) return device;
-    if (attempts.failed(address, digestOf(token).toString('hex'))) {
+    if (attempts.recordFailure(address, hashToken(token).toString('hex'))) {
       log.warn(`Too many invalid device tokens from ${address}; blocking it for a minute.`);
     }
-    return new Refused(401, `The token is invalid or has been revoked. ${WHAT_TO_DO}`, {
+    return new HttpError(401, `The token is invalid or has been revoked. ${TOKEN_HELP}`, {
       'www-authenticate': `${CHALLENGE['www-authenticate']}, error="invalid_token"`,
     });
   };
 
   return {
-    judge: (request) => {
+    authenticate: (request) => {
       const { url = '/', method = '', headers } = request;
       if (hasTokenParameter(url)) {
-        return new Refused(
+        return new HttpError(
           400,
           'Do not put a token in the URL, where it can be logged. Send it as Authorization: Bearer TOKEN.',
         );
       }
       const { authorization } = headers;
-      const bearer = authorization === undefined ? null : bearerOf(authorization);
-      const cookie = bearer === null ? cookieOf(headers.cookie, cookieName()) : null;
+      const bearer = authorization === undefined ? null : parseBearer(authorization);
+      const cookie = bearer === null ? readCookie(headers.cookie, cookieName()) : null;
       const token = bearer ?? cookie;
       if (token === null || (authorization !== undefined && bearer === null)) {
-        return new Refused(401, WHAT_TO_DO, CHALLENGE);
+        return new HttpError(401, TOKEN_HELP, CHALLENGE);
       }
-      const device = find(token, request);
-      if (device instanceof Refused) {
+      const device = findDevice(token, request);
+      if (device instanceof HttpError) {
         // Clear a revoked cookie, so that the browser stops sending an invalid token.
         return cookie === null || device.status !== 401
           ? device
-          : new Refused(401, device.message, { ...device.headers, 'set-cookie': endedCookie() });
+          : new HttpError(401, device.message, { ...device.headers, 'set-cookie': expiredCookie() });
       }
       const isPlainRead = SAFE_METHODS.has(method) && headers.upgrade === undefined;
       if (cookie !== null && !isPlainRead && headers.origin === undefined) {
         // Cookies come from browsers, which always send Origin with such requests.
-        return new Refused(
+        return new HttpError(
           403,
           'Cookie authentication requires an Origin header. Scripts should send Authorization: Bearer TOKEN.',
         );
       }
-      hold(device.id, request.socket);
+      trackConnection(device.id, request.socket);
       return null;
     },
-    exchange: (token, request) => {
-      const device = find(token, request);
-      if (device instanceof Refused) throw device;
+    verifyToken: (token, request) => {
+      const device = findDevice(token, request);
+      if (device instanceof HttpError) throw device;
       return device;
     },
-    cookieFor: (token) => `${cookieName()}=${token}; ${ATTRIBUTES}; Max-Age=${COOKIE_SECONDS}`,
-    get endedCookie() {
-      return endedCookie();
+    cookieFor: (token) => `${cookieName()}=${token}; ${COOKIE_ATTRIBUTES}; Max-Age=${COOKIE_SECONDS}`,
+    get expiredCookie() {
+      return expiredCookie();
     },
     close: () => {
       stopWatching();
@@ -137,14 +137,14 @@ export function createAccess({ devices, attempts, port, log }: AccessOptions): A
   };
 }
 
-const ATTRIBUTES = 'Path=/; Secure; HttpOnly; SameSite=Strict';
+const COOKIE_ATTRIBUTES = 'Path=/; Secure; HttpOnly; SameSite=Strict';
 
-function bearerOf(authorization: string): string | null {
+function parseBearer(authorization: string): string | null {
   return /^Bearer +([A-Za-z0-9._~+/-]+=*)$/i.exec(authorization)?.[1] ?? null;
 }
 
 /** Returns null if the cookie is duplicated, which suggests that one was injected. */
-function cookieOf(header: string | undefined, name: string): string | null {
+function readCookie(header: string | undefined, name: string): string | null {
   const values = (header ?? '')
     .split(';')
     .map((pair) => pair.trim())

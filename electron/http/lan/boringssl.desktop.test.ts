@@ -26,15 +26,15 @@ it("survives a CONNECT followed by a corrupt TLS record", async () => {
   onTestFinished(() => shop.stopAll());
 
   const socket = connectTcp(port, '127.0.0.1').on('error', () => undefined);
-  let behind = Buffer.alloc(0);
-  const line = new Duplex({
+  let trailer = Buffer.alloc(0);
+  const stream = new Duplex({
     read: () => undefined,
-    write: (chunk: Buffer, _encoding, done) => void socket.write(Buffer.concat([chunk, behind]), done),
+    write: (chunk: Buffer, _encoding, done) => void socket.write(Buffer.concat([chunk, trailer]), done),
   });
-  socket.on('data', (chunk) => line.push(chunk));
-  const tls = connect({ socket: line, maxVersion: 'TLSv1.2', rejectUnauthorized: false });
+  socket.on('data', (chunk) => stream.push(chunk));
+  const tls = connect({ socket: stream, maxVersion: 'TLSv1.2', rejectUnauthorized: false });
   await once(tls, 'secureConnect');
-  behind = BROKEN_RECORD;
+  trailer = BROKEN_RECORD;
   tls.on('error', () => undefined).write('CONNECT a:1 HTTP/1.1\r\nHost: a\r\n\r\n');
   await new Promise((resolve) => socket.on('close', resolve));
 

@@ -3,7 +3,7 @@ import { chmod, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { CertificateError, fingerprintOf, ownCertificate } from './certificate.ts';
+import { CertificateError, fingerprintOf, createSelfSignedSource } from './certificate.ts';
 import { machineNames } from './addresses.ts';
 
 let directory: string;
@@ -15,24 +15,24 @@ beforeEach(async () => {
 });
 
 const DAY = 24 * 60 * 60 * 1000;
-const HERE = { addresses: ['192.168.1.5', '2001:db8::5'], names: ['cnc-pc', 'cnc-pc.local'] };
+const NAMES = { addresses: ['192.168.1.5', '2001:db8::5'], names: ['cnc-pc', 'cnc-pc.local'] };
 const publicKeyOf = (cert: string) =>
   new X509Certificate(cert).publicKey.export({ format: 'der', type: 'spki' });
 
 describe("machineNames", () => {
-  const card = (address: string, family: 'IPv4' | 'IPv6', internal = false) => ({
+  const iface = (address: string, family: 'IPv4' | 'IPv6', internal = false) => ({
     address,
     family,
     internal,
   });
 
   it("returns URL-safe addresses, IPv4 first, and the host names", () => {
-    const cards = {
-      lo: [card('127.0.0.1', 'IPv4', true), card('::1', 'IPv6', true)],
-      eth0: [card('fe80::1', 'IPv6'), card('2001:DB8::5', 'IPv6'), card('192.168.1.5', 'IPv4')],
+    const interfaces = {
+      lo: [iface('127.0.0.1', 'IPv4', true), iface('::1', 'IPv6', true)],
+      eth0: [iface('fe80::1', 'IPv6'), iface('2001:DB8::5', 'IPv6'), iface('192.168.1.5', 'IPv4')],
       gone: undefined,
     };
-    expect(machineNames(cards, 'CNC-PC.shop.example')).toEqual({
+    expect(machineNames(interfaces, 'CNC-PC.shop.example')).toEqual({
       addresses: ['192.168.1.5', '2001:db8::5'],
       names: ['cnc-pc.shop.example', 'cnc-pc.local'],
     });
@@ -45,11 +45,11 @@ describe("machineNames", () => {
 
 describe("self-signed certificate", () => {
   it("is a server certificate for the given names and loopback", async () => {
-    const { cert } = await ownCertificate(directory)(HERE);
+    const { cert } = await createSelfSignedSource(directory)(NAMES);
     const parsed = new X509Certificate(cert);
-    for (const address of [...HERE.addresses, '127.0.0.1', '::1'])
+    for (const address of [...NAMES.addresses, '127.0.0.1', '::1'])
       expect(parsed.checkIP(address)).toBe(address);
-    for (const name of [...HERE.names, 'localhost']) expect(parsed.checkHost(name)).toBe(name);
+    for (const name of [...NAMES.names, 'localhost']) expect(parsed.checkHost(name)).toBe(name);
     expect(parsed.checkIP('192.168.1.6')).toBeUndefined();
     expect(parsed.checkHost('evil.example')).toBeUndefined();
     expect(parsed.ca).toBe(false);
@@ -59,23 +59,23 @@ describe("self-signed certificate", () => {
   });
 
   it("is reused across restarts and readable only by its owner", async () => {
-    const first = await ownCertificate(directory)(HERE);
+    const first = await createSelfSignedSource(directory)(NAMES);
     expect((await stat(file)).mode & 0o777).toBe(0o600);
     await chmod(file, 0o644);
-    expect(await ownCertificate(directory)(HERE)).toEqual(first);
+    expect(await createSelfSignedSource(directory)(NAMES)).toEqual(first);
     expect((await stat(file)).mode & 0o777).toBe(0o600);
     // Losing an address does not trigger renewal, since it may come back.
-    expect(await ownCertificate(directory)({ addresses: [], names: [] })).toEqual(first);
+    expect(await createSelfSignedSource(directory)({ addresses: [], names: [] })).toEqual(first);
     expect(fingerprintOf(first)).toMatch(/^([0-9A-F]{2}:){31}[0-9A-F]{2}$/);
   });
 
   it.each([
-    ['the machine has another address', { ...HERE, addresses: ['10.0.0.7'] }, 0],
-    ['it expires within a month', HERE, 370 * DAY],
-    ['it is not yet valid', HERE, -10 * DAY],
-  ])("is renewed with the same key when %s", async (_when, names, later) => {
-    const first = await ownCertificate(directory)(HERE);
-    const second = await ownCertificate(directory, () => Date.now() + later)(names);
+    ['the machine has another address', { ...NAMES, addresses: ['10.0.0.7'] }, 0],
+    ['it expires within a month', NAMES, 370 * DAY],
+    ['it is not yet valid', NAMES, -10 * DAY],
+  ])("is renewed with the same key when %s", async (_when, names, offsetMs) => {
+    const first = await createSelfSignedSource(directory)(NAMES);
+    const second = await createSelfSignedSource(directory, () => Date.now() + offsetMs)(names);
     expect(second.cert).not.toBe(first.cert);
     expect(second.key).toBe(first.key);
     expect(publicKeyOf(second.cert)).toEqual(publicKeyOf(first.cert));
@@ -92,20 +92,20 @@ describe("self-signed certificate", () => {
         return JSON.stringify({ ...(JSON.parse(text) as object), key });
       },
     ],
-  ])("is regenerated if the file has %s", async (_what, spoil) => {
-    const first = await ownCertificate(directory)(HERE);
+  ])("is regenerated if the file has %s", async (_what, corrupt) => {
+    const first = await createSelfSignedSource(directory)(NAMES);
     const text = await readFile(file, 'utf8');
     await rm(file);
-    await ownCertificate(directory)(HERE);
-    await writeFile(file, spoil(text, await readFile(file, 'utf8')));
-    const made = await ownCertificate(directory)(HERE);
-    expect(made.key).not.toBe(first.key);
-    expect(await ownCertificate(directory)(HERE)).toEqual(made);
+    await createSelfSignedSource(directory)(NAMES);
+    await writeFile(file, corrupt(text, await readFile(file, 'utf8')));
+    const regenerated = await createSelfSignedSource(directory)(NAMES);
+    expect(regenerated.key).not.toBe(first.key);
+    expect(await createSelfSignedSource(directory)(NAMES)).toEqual(regenerated);
   });
 
   it("leaves a file from a newer version untouched", async () => {
     await writeFile(file, '{"format":2}');
-    await expect(ownCertificate(directory)(HERE)).rejects.toThrow(
+    await expect(createSelfSignedSource(directory)(NAMES)).rejects.toThrow(
       /newer version of PrintRaft: please update/,
     );
     expect(await readFile(file, 'utf8')).toBe('{"format":2}');
@@ -113,6 +113,6 @@ describe("self-signed certificate", () => {
 
   it("rejects if it cannot be saved", async () => {
     await rm(directory, { recursive: true });
-    await expect(ownCertificate(directory)(HERE)).rejects.toBeInstanceOf(CertificateError);
+    await expect(createSelfSignedSource(directory)(NAMES)).rejects.toBeInstanceOf(CertificateError);
   });
 });

@@ -7,7 +7,7 @@ import { chmod } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { Troubled, trouble } from '../../../shared/contract/troubles.ts';
+import { SystemError, errorDetail } from '../../../shared/contract/troubles.ts';
 import { readTextFile, SECRET_MODE, writeAtomically } from '../../storage/files.ts';
 import { loadX509 } from '../../x509.ts';
 import type { MachineNames } from './addresses.ts';
@@ -19,21 +19,21 @@ export type LanCertificate = Readonly<{ key: string; cert: string }>;
 export type CertificateSource = (names: MachineNames) => Promise<LanCertificate>;
 
 /** No certificate is available. The message is user-facing. */
-export class CertificateError extends Troubled {
+export class CertificateError extends SystemError {
   override readonly name = 'CertificateError';
 }
 
 const FORMAT = 1;
-const Kept = z.strictObject({ format: z.literal(FORMAT), key: z.string(), cert: z.string() });
+const CertificateFile = z.strictObject({ format: z.literal(FORMAT), key: z.string(), cert: z.string() });
 
 /** ECDSA P-256 is supported by all browsers and by Electron's BoringSSL. */
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;
 const DAY_MS = 24 * 60 * 60 * 1000;
 /** The longest lifetime that Apple platforms accept (support.apple.com/102028). */
-const LIFE_MS = 397 * DAY_MS;
+const LIFETIME_MS = 397 * DAY_MS;
 const RENEW_BEFORE_MS = 30 * DAY_MS;
 /** Allows for devices whose clocks are behind. */
-const BEFORE_MS = 2 * DAY_MS;
+const BACKDATE_MS = 2 * DAY_MS;
 
 /** Always included, so that the server also works locally. */
 const LOOPBACK: MachineNames = { addresses: ['127.0.0.1', '::1'], names: ['localhost'] };
@@ -42,22 +42,22 @@ const LOOPBACK: MachineNames = { addresses: ['127.0.0.1', '::1'], names: ['local
  * Stores the certificate in `lan-certificate.json` and renews it, with the same key, when it lacks a name or
  * is about to expire. The source rejects with `CertificateError`.
  */
-export function ownCertificate(directory: string, now: () => number = Date.now): CertificateSource {
+export function createSelfSignedSource(directory: string, now: () => number = Date.now): CertificateSource {
   const path = join(directory, 'lan-certificate.json');
   return async (names) => {
     const all = {
       addresses: [...LOOPBACK.addresses, ...names.addresses],
       names: [...LOOPBACK.names, ...names.names],
     };
-    const kept = await read(path);
-    if (kept !== null && serves(kept.cert, all, now())) return kept;
-    const made = await make(all, now(), kept?.key ?? null);
+    const stored = await read(path);
+    if (stored !== null && isUsable(stored.cert, all, now())) return stored;
+    const generated = await generate(all, now(), stored?.key ?? null);
     try {
-      await writeAtomically(path, `${JSON.stringify({ format: FORMAT, ...made }, null, 2)}\n`, SECRET_MODE);
+      await writeAtomically(path, `${JSON.stringify({ format: FORMAT, ...generated }, null, 2)}\n`, SECRET_MODE);
     } catch (cause) {
-      throw new CertificateError(trouble('certificateNotKept', { path }), { cause });
+      throw new CertificateError(errorDetail('certificateNotKept', { path }), { cause });
     }
-    return made;
+    return generated;
   };
 }
 
@@ -78,12 +78,12 @@ async function read(path: string): Promise<LanCertificate | null> {
   } catch {
     return null;
   }
-  const preface = z.object({ format: z.number() }).safeParse(value);
-  if (preface.success && preface.data.format > FORMAT) {
-    throw new CertificateError(trouble('newerOwnFile', { path }));
+  const header = z.object({ format: z.number() }).safeParse(value);
+  if (header.success && header.data.format > FORMAT) {
+    throw new CertificateError(errorDetail('newerOwnFile', { path }));
   }
   try {
-    const { key, cert } = Kept.parse(value);
+    const { key, cert } = CertificateFile.parse(value);
     return new X509Certificate(cert).checkPrivateKey(createPrivateKey(key)) ? { key, cert } : null;
   } catch {
     return null;
@@ -91,17 +91,17 @@ async function read(path: string): Promise<LanCertificate | null> {
 }
 
 /** Whether the certificate is valid, not about to expire, and covers all the names. */
-function serves(cert: string, { addresses, names }: MachineNames, now: number): boolean {
+function isUsable(cert: string, { addresses, names }: MachineNames, now: number): boolean {
   const parsed = new X509Certificate(cert);
-  const isNow = Date.parse(parsed.validFrom) <= now && now < Date.parse(parsed.validTo) - RENEW_BEFORE_MS;
+  const isCurrent = Date.parse(parsed.validFrom) <= now && now < Date.parse(parsed.validTo) - RENEW_BEFORE_MS;
   return (
-    isNow &&
+    isCurrent &&
     addresses.every((address) => parsed.checkIP(address) !== undefined) &&
     names.every((name) => parsed.checkHost(name) !== undefined)
   );
 }
 
-async function make(
+async function generate(
   { addresses, names }: MachineNames,
   now: number,
   pem: string | null,
@@ -109,13 +109,13 @@ async function make(
   const keys =
     pem === null
       ? await webcrypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify'])
-      : await keysOf(pem);
+      : await importKeyPair(pem);
   const x509 = await loadX509();
   const certificate = await x509.X509CertificateGenerator.createSelfSigned({
     keys,
     name: 'CN=PrintRaft workstation',
-    notBefore: new Date(now - BEFORE_MS),
-    notAfter: new Date(now - BEFORE_MS + LIFE_MS),
+    notBefore: new Date(now - BACKDATE_MS),
+    notAfter: new Date(now - BACKDATE_MS + LIFETIME_MS),
     signingAlgorithm: ALGORITHM,
     extensions: [
       new x509.BasicConstraintsExtension(false, undefined, true),
@@ -138,14 +138,14 @@ const privatePem = (pkcs8: Buffer): string =>
   }) as string;
 
 /** Derives the key pair from a private key. */
-async function keysOf(pem: string): Promise<webcrypto.CryptoKeyPair> {
-  const own = createPrivateKey(pem);
-  const { kty, crv, x, y } = own.export({ format: 'jwk' });
-  const open = { kty, crv, x, y } as webcrypto.JsonWebKey;
-  const der = own.export({ format: 'der', type: 'pkcs8' });
+async function importKeyPair(pem: string): Promise<webcrypto.CryptoKeyPair> {
+  const privateKey = createPrivateKey(pem);
+  const { kty, crv, x, y } = privateKey.export({ format: 'jwk' });
+  const publicJwk = { kty, crv, x, y } as webcrypto.JsonWebKey;
+  const der = privateKey.export({ format: 'der', type: 'pkcs8' });
   const { subtle } = webcrypto;
   return {
     privateKey: await subtle.importKey('pkcs8', der, ALGORITHM, true, ['sign']),
-    publicKey: await subtle.importKey('jwk', open, ALGORITHM, true, ['verify']),
+    publicKey: await subtle.importKey('jwk', publicJwk, ALGORITHM, true, ['verify']),
   };
 }

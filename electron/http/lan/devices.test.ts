@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { testLogger } from '../../logging/testing/test-logger.ts';
-import { DeviceRefused, DevicesError, isTokenShaped, openDevices } from './devices.ts';
+import { AddDeviceError, DevicesError, isTokenShaped, openDeviceStore } from './devices.ts';
 
 let directory: string;
 let file: string;
@@ -17,12 +17,12 @@ const NOON = Date.parse('2026-11-26T12:00:00Z');
 const DAY = 24 * 60 * 60 * 1000;
 const logged: string[] = [];
 async function open(now = () => NOON) {
-  const devices = await openDevices(directory, testLogger(logged), now);
+  const devices = await openDeviceStore(directory, testLogger(logged), now);
   // `find` writes in the background, which must finish before the folder is removed.
   onTestFinished(devices.settled);
   return devices;
 }
-const rightsOf = async (path: string) => (await stat(path)).mode & 0o777;
+const modeOf = async (path: string) => (await stat(path)).mode & 0o777;
 
 describe("DeviceStore", () => {
   it("finds a device by token across restarts without storing the token", async () => {
@@ -32,8 +32,8 @@ describe("DeviceStore", () => {
     expect(Buffer.from(token, 'base64url')).toHaveLength(32);
     expect(devices.find(token)).toMatchObject({ id: device.id, name: 'Tablet' });
     await devices.settled();
-    const again = await open();
-    expect(again.find(token)).toMatchObject({ id: device.id, createdAt: NOON });
+    const reopened = await open();
+    expect(reopened.find(token)).toMatchObject({ id: device.id, createdAt: NOON });
     const text = await readFile(file, 'utf8');
     for (const form of ['utf8', 'base64', 'hex'] as const)
       expect(text).not.toContain(Buffer.from(token).toString(form));
@@ -61,21 +61,21 @@ describe("DeviceStore", () => {
     const removed: string[] = [];
     devices.watchRemoved((id) => removed.push(id));
     const { device, token } = await devices.add('Tablet');
-    const kept = await devices.add('Phone');
+    const phone = await devices.add('Phone');
     expect(await devices.remove('TABLET')).toBe(true);
     expect(removed).toEqual([device.id]);
     expect(devices.find(token)).toBeNull();
     expect(await devices.remove('Tablet')).toBe(false);
-    const again = await open();
-    expect(again.find(token)).toBeNull();
-    expect(again.find(kept.token)).toMatchObject({ name: 'Phone' });
+    const reopened = await open();
+    expect(reopened.find(token)).toBeNull();
+    expect(reopened.find(phone.token)).toMatchObject({ name: 'Phone' });
   });
 
   it("rejects duplicate names", async () => {
     const devices = await open();
     await devices.add('Büro 1');
     for (const name of ['Büro 1', 'BÜRO 1', 'Bu\u0308ro 1', 'Büro １'])
-      await expect(devices.add(name)).rejects.toBeInstanceOf(DeviceRefused);
+      await expect(devices.add(name)).rejects.toBeInstanceOf(AddDeviceError);
     // Also when added concurrently.
     const twice = await Promise.allSettled([devices.add('Shed'), devices.add('shed')]);
     expect(twice.map(({ status }) => status)).toEqual(['fulfilled', 'rejected']);
@@ -130,14 +130,14 @@ describe("DeviceStore", () => {
 describe("devices.json", () => {
   it("is restricted to its owner, even after being restored with other permissions", async () => {
     await (await open()).add('Tablet');
-    expect(await rightsOf(file)).toBe(0o600);
+    expect(await modeOf(file)).toBe(0o600);
     await chmod(file, 0o644);
     // Left over from an interrupted write.
     await writeFile(`${file}.tmp`, 'x', { mode: 0o666 });
     const devices = await open();
-    expect(await rightsOf(file)).toBe(0o600);
+    expect(await modeOf(file)).toBe(0o600);
     await devices.add('Phone');
-    expect(await rightsOf(file)).toBe(0o600);
+    expect(await modeOf(file)).toBe(0o600);
   });
 
   it.each([
@@ -145,11 +145,11 @@ describe("devices.json", () => {
     ['the wrong shape', '{"format":1,"devices":[{"id":"x"}]}', /is damaged: restore it from a backup/],
     ['extended with unknown fields', '{"format":1,"devices":[],"more":1}', /is damaged/],
     ['from a newer version', '{"format":2,"devices":[]}', /newer version of PrintRaft: please update/],
-  ])("is rejected and left untouched if it is %s", async (_what, text, sentence) => {
+  ])("is rejected and left untouched if it is %s", async (_what, text, message) => {
     await writeFile(file, text);
     const opening = open();
     await expect(opening).rejects.toBeInstanceOf(DevicesError);
-    await expect(opening).rejects.toThrow(sentence);
+    await expect(opening).rejects.toThrow(message);
     expect(await readFile(file, 'utf8')).toBe(text);
   });
 

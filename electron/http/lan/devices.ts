@@ -2,7 +2,7 @@
  * The devices allowed to use this workstation over the LAN, stored in `devices.json`. Only token hashes are
  * stored. Tokens are long and random, so plain SHA-256 is as good as a slow hash.
  */
-import { Troubled, trouble } from '../../../shared/contract/troubles.ts';
+import { SystemError, errorDetail } from '../../../shared/contract/troubles.ts';
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import { chmod } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -17,27 +17,27 @@ const TOKEN_BYTES = 32;
 const MAX_DEVICES = 256;
 
 const Day = z.string().regex(/^\d{4}-\d\d-\d\d$/);
-const Kept = z.strictObject({
+const StoredDevice = z.strictObject({
   id: z.string().regex(/^[0-9a-f]{16}$/),
   name: z.string().min(1).max(80),
   sha256: z.string().regex(/^[0-9a-f]{64}$/),
   createdAt: z.number(),
   lastUsedDay: Day.nullable(),
 });
-const DevicesFile = z.strictObject({ format: z.literal(FORMAT), devices: z.array(Kept).max(MAX_DEVICES) });
-type Kept = z.output<typeof Kept>;
+const DevicesFile = z.strictObject({ format: z.literal(FORMAT), devices: z.array(StoredDevice).max(MAX_DEVICES) });
+type StoredDevice = z.output<typeof StoredDevice>;
 
 /** The device list cannot be read or written. The message is user-facing. */
-export class DevicesError extends Troubled {
+export class DevicesError extends SystemError {
   override readonly name = 'DevicesError';
 }
 
 /** A device cannot be added. The message is user-facing. */
-export class DeviceRefused extends Error {
+export class AddDeviceError extends Error {
   override readonly name = 'AddDeviceError';
 }
 
-export type Devices = Readonly<{
+export type DeviceStore = Readonly<{
   /** Oldest first. */
   list: () => readonly DeviceRow[];
   /**
@@ -61,21 +61,21 @@ export type Devices = Readonly<{
 /** A token is 256 bits, encoded as 43 base64url characters. */
 export const isTokenShaped = (text: string): boolean => /^[A-Za-z0-9_-]{43}$/.test(text);
 
-export const digestOf = (token: string): Buffer => createHash('sha256').update(token, 'utf8').digest();
+export const hashToken = (token: string): Buffer => createHash('sha256').update(token, 'utf8').digest();
 
 /** Loads the list, if any. Rejects with `DevicesError` if it is corrupt or from a newer version. */
-export async function openDevices(
+export async function openDeviceStore(
   directory: string,
   log: Logger,
   now: () => number = Date.now,
-): Promise<Devices> {
+): Promise<DeviceStore> {
   const path = join(directory, 'devices.json');
   let devices = await read(path);
   let queue: Promise<unknown> = Promise.resolve();
   const listeners = new Set<(id: string) => void>();
 
   /** Serialises changes and applies each only after it has been written. */
-  const change = <T>(plan: () => Readonly<{ next: readonly Kept[]; result: T }>): Promise<T> => {
+  const change = <T>(plan: () => Readonly<{ next: readonly StoredDevice[]; result: T }>): Promise<T> => {
     const done = queue.then(async () => {
       const { next, result } = plan();
       await write(path, next);
@@ -86,8 +86,8 @@ export async function openDevices(
     return done;
   };
 
-  const used = (id: string, today: string): void => {
-    const stamp = (kept: Kept): Kept => (kept.id === id ? { ...kept, lastUsedDay: today } : kept);
+  const markUsed = (id: string, today: string): void => {
+    const stamp = (stored: StoredDevice): StoredDevice => (stored.id === id ? { ...stored, lastUsedDay: today } : stored);
     devices = devices.map(stamp);
     change(() => ({ next: devices.map(stamp), result: undefined })).catch((cause: unknown) =>
       log.warn({ err: cause }, "Could not save a device's last-seen date."),
@@ -95,44 +95,44 @@ export async function openDevices(
   };
 
   return {
-    list: () => devices.map(rowOf),
+    list: () => devices.map(toRow),
     add: (name) =>
       change(() => {
-        if (devices.some((kept) => sameName(kept.name, name))) {
-          throw new DeviceRefused(`A device named ${name} already exists. Remove it first.`);
+        if (devices.some((stored) => sameName(stored.name, name))) {
+          throw new AddDeviceError(`A device named ${name} already exists. Remove it first.`);
         }
         if (devices.length >= MAX_DEVICES) {
-          throw new DeviceRefused(`The limit of ${MAX_DEVICES} devices has been reached.`);
+          throw new AddDeviceError(`The limit of ${MAX_DEVICES} devices has been reached.`);
         }
         const token = randomBytes(TOKEN_BYTES).toString('base64url');
-        const device: Kept = {
+        const device: StoredDevice = {
           id: randomBytes(8).toString('hex'),
           name,
-          sha256: digestOf(token).toString('hex'),
+          sha256: hashToken(token).toString('hex'),
           createdAt: now(),
           lastUsedDay: null,
         };
-        return { next: [...devices, device], result: { device: rowOf(device), token } };
+        return { next: [...devices, device], result: { device: toRow(device), token } };
       }),
     remove: async (name) => {
-      const gone = await change(() => {
-        const removed = devices.filter((kept) => sameName(kept.name, name));
-        return { next: devices.filter((kept) => !removed.includes(kept)), result: removed };
+      const revoked = await change(() => {
+        const removed = devices.filter((stored) => sameName(stored.name, name));
+        return { next: devices.filter((stored) => !removed.includes(stored)), result: removed };
       });
-      for (const { id } of gone) for (const listener of [...listeners]) listener(id);
-      return gone.length > 0;
+      for (const { id } of revoked) for (const listener of [...listeners]) listener(id);
+      return revoked.length > 0;
     },
     find: (token) => {
-      const digest = digestOf(token);
-      let found: Kept | null = null;
+      const digest = hashToken(token);
+      let found: StoredDevice | null = null;
       // No early exit, to avoid a timing leak.
-      for (const kept of devices) {
-        if (timingSafeEqual(Buffer.from(kept.sha256, 'hex'), digest)) found = kept;
+      for (const stored of devices) {
+        if (timingSafeEqual(Buffer.from(stored.sha256, 'hex'), digest)) found = stored;
       }
       if (found === null) return null;
       const today = new Date(now()).toISOString().slice(0, 10);
-      if (found.lastUsedDay !== today) used(found.id, today);
-      return rowOf(found);
+      if (found.lastUsedDay !== today) markUsed(found.id, today);
+      return toRow(found);
     },
     watchRemoved: (listener) => {
       listeners.add(listener);
@@ -144,7 +144,7 @@ export async function openDevices(
   };
 }
 
-const rowOf = ({ id, name, createdAt, lastUsedDay }: Kept): DeviceRow => ({
+const toRow = ({ id, name, createdAt, lastUsedDay }: StoredDevice): DeviceRow => ({
   id,
   name,
   createdAt,
@@ -152,12 +152,12 @@ const rowOf = ({ id, name, createdAt, lastUsedDay }: Kept): DeviceRow => ({
 });
 
 /** Ignores case and Unicode compatibility differences. */
-function sameName(one: string, other: string): boolean {
-  const plain = (name: string) => name.normalize('NFKC').toLowerCase();
-  return plain(one) === plain(other);
+function sameName(a: string, b: string): boolean {
+  const normalise = (name: string) => name.normalize('NFKC').toLowerCase();
+  return normalise(a) === normalise(b);
 }
 
-async function read(path: string): Promise<readonly Kept[]> {
+async function read(path: string): Promise<readonly StoredDevice[]> {
   let value: unknown;
   try {
     const text = await readTextFile(path);
@@ -166,23 +166,23 @@ async function read(path: string): Promise<readonly Kept[]> {
     if (process.platform !== 'win32') await chmod(path, SECRET_MODE);
     value = JSON.parse(text);
   } catch (cause) {
-    throw new DevicesError(trouble('devicesUnreadable', { path }), { cause });
+    throw new DevicesError(errorDetail('devicesUnreadable', { path }), { cause });
   }
-  const preface = z.object({ format: z.number() }).safeParse(value);
-  if (preface.success && preface.data.format > FORMAT) {
-    throw new DevicesError(trouble('newerOwnFile', { path }));
+  const header = z.object({ format: z.number() }).safeParse(value);
+  if (header.success && header.data.format > FORMAT) {
+    throw new DevicesError(errorDetail('newerOwnFile', { path }));
   }
   const parsed = DevicesFile.safeParse(value);
   if (!parsed.success) {
-    throw new DevicesError(trouble('devicesDamaged', { path }), { cause: parsed.error });
+    throw new DevicesError(errorDetail('devicesDamaged', { path }), { cause: parsed.error });
   }
   return parsed.data.devices;
 }
 
-async function write(path: string, devices: readonly Kept[]): Promise<void> {
+async function write(path: string, devices: readonly StoredDevice[]): Promise<void> {
   try {
     await writeAtomically(path, `${JSON.stringify({ format: FORMAT, devices }, null, 2)}\n`, SECRET_MODE);
   } catch (cause) {
-    throw new DevicesError(trouble('devicesUnwritable', { path }), { cause });
+    throw new DevicesError(errorDetail('devicesUnwritable', { path }), { cause });
   }
 }

@@ -4,79 +4,79 @@
  */
 import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
-import { type Language, speechFor } from '../../../shared/words/language.ts';
-import { createWords, type Words } from '../../../shared/words/words.ts';
-import type { Access } from './auth.ts';
+import { type Language, resolveLocale } from '../../../shared/words/language.ts';
+import { createTranslator, type Translator } from '../../../shared/words/words.ts';
+import type { Authenticator } from './auth.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { pathOf } from '../plugins/security.ts';
 
-export const PAGE_PATH = '/device';
+export const LOGIN_PATH = '/device';
 const SCRIPT_PATH = '/device/page.js';
 const SESSION_PATH = '/device/session';
 
 const Token = z.strictObject({ token: z.string().min(1).max(256) });
 
 /** Only the routes needed to log in are available without a token. */
-export function isOpenToAll(method: string, url: string): boolean {
+export function isPublicRoute(method: string, url: string): boolean {
   const path = pathOf(url);
-  if (method === 'GET' || method === 'HEAD') return path === PAGE_PATH || path === SCRIPT_PATH;
+  if (method === 'GET' || method === 'HEAD') return path === LOGIN_PATH || path === SCRIPT_PATH;
   return method === 'POST' && path === SESSION_PATH;
 }
 
-export function registerDevicePage(app: ZodApp, access: Access): void {
-  app.get(PAGE_PATH, (_request, reply) => sendPage(reply));
+export function registerLoginPage(app: ZodApp, auth: Authenticator): void {
+  app.get(LOGIN_PATH, (_request, reply) => sendLoginPage(reply));
   app.get(SCRIPT_PATH, (_request, reply) =>
     reply.type('text/javascript; charset=utf-8').header('cache-control', 'no-store').send(SCRIPT),
   );
   app.get(SESSION_PATH, (_request, reply) => reply.code(204).header('cache-control', 'no-store').send());
   app.post(SESSION_PATH, { bodyLimit: 1024, schema: { body: Token } }, (request, reply) => {
     const { token } = request.body;
-    access.exchange(token, request.raw);
+    auth.verifyToken(token, request.raw);
     return reply
       .code(204)
-      .headers({ 'cache-control': 'no-store', 'set-cookie': access.cookieFor(token) })
+      .headers({ 'cache-control': 'no-store', 'set-cookie': auth.cookieFor(token) })
       .send();
   });
 }
 
 /** Sends the page in the client's language, keeping the reply's status and headers. */
-export function sendPage(reply: FastifyReply): FastifyReply {
+export function sendLoginPage(reply: FastifyReply): FastifyReply {
   const tags = acceptedLanguages(reply.request.headers['accept-language']);
   return reply
     .type('text/html; charset=utf-8')
     .header('cache-control', 'no-store')
-    .send(pageFor(speechFor('system', tags).language));
+    .send(cachedPage(resolveLocale('system', tags).language));
 }
 
 const pages = new Map<Language, string>();
 
 /** Cached, because unauthenticated clients can request it. */
-function pageFor(language: Language): string {
-  const page = pages.get(language) ?? pageIn(createWords({ language, locale: language }));
+function cachedPage(language: Language): string {
+  const page = pages.get(language) ?? renderPage(createTranslator({ language, locale: language }));
   pages.set(language, page);
   return page;
 }
 
 /** Returns BCP 47 tags by preference: `de-AT;q=0.8, en` → `en, de-AT`. */
 function acceptedLanguages(header = ''): readonly string[] {
-  const weighed = header
+  const weighted = header
     .split(',')
     .slice(0, MAX_LANGUAGES)
     .map((part) => {
-      const [tag = '', ...more] = part.split(';').map((piece) => piece.trim());
-      const weight = more.find((piece) => piece.startsWith('q='))?.slice(2);
+      const [tag = '', ...params] = part.split(';').map((piece) => piece.trim());
+      const weight = params.find((piece) => piece.startsWith('q='))?.slice(2);
       return { tag, weight: weight === undefined ? 1 : Number(weight) };
     });
-  return weighed
+  return weighted
     .filter(({ weight }) => weight > 0)
-    .toSorted((one, other) => other.weight - one.weight)
+    .toSorted((a, b) => b.weight - a.weight)
     .map(({ tag }) => tag);
 }
 
 const MAX_LANGUAGES = 20;
 
 /** No escaping is needed: the page contains only catalogue text, never user input. */
-const pageIn = ({ t, language }: Words): string => `<!doctype html>
+const renderPage = ({ t, language }: Translator): string => `<!doctype html>
 <html lang="${language}">
 <head>
 <meta charset="utf-8">

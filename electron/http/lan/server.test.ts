@@ -10,11 +10,11 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
 import { callLan, serveLan } from '../../testing/lan.ts';
-import { emptyPlace } from '../../testing/place.ts';
-import { watchPublicAuthorities } from '../../testing/public-authorities.ts';
+import { createTempDir } from '../../testing/place.ts';
+import { spyOnRootCerts } from '../../testing/public-authorities.ts';
 import { until } from '../../testing/until.ts';
 import type { LanOptions } from './server.ts';
-import { ownCertificate } from './certificate.ts';
+import { createSelfSignedSource } from './certificate.ts';
 import { PortTakenError } from '../server.ts';
 
 async function serve(options: Partial<LanOptions> = {}) {
@@ -29,7 +29,7 @@ async function serveTablet(options: Partial<LanOptions> = {}) {
   return { ...served, device, token, bearer: { authorization: `Bearer ${token}` } };
 }
 
-function builtConsole(): string {
+function createUiDir(): string {
   const directory = mkdtempSync(join(tmpdir(), 'console-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   writeFileSync(join(directory, 'index.html'), '<!doctype html><title>Shop</title>');
@@ -37,12 +37,12 @@ function builtConsole(): string {
 }
 
 /** Logs in and returns the `Set-Cookie` value. */
-async function cookieFor(served: Awaited<ReturnType<typeof serveTablet>>): Promise<string> {
+async function logIn(served: Awaited<ReturnType<typeof serveTablet>>): Promise<string> {
   const headers = { origin: `https://${served.own}`, 'content-type': 'application/json' };
   const body = JSON.stringify({ token: served.token });
-  const answer = await callLan(served, 'POST', '/device/session', headers, body);
-  expect(answer).toMatchObject({ status: 204, text: '' });
-  const [cookie = ''] = answer.headers['set-cookie'] ?? [];
+  const response = await callLan(served, 'POST', '/device/session', headers, body);
+  expect(response).toMatchObject({ status: 204, text: '' });
+  const [cookie = ''] = response.headers['set-cookie'] ?? [];
   return cookie;
 }
 
@@ -60,17 +60,17 @@ describe("bearer token client", () => {
   });
 
   it("gets 405 with Allow only when authenticated and only for API routes", async () => {
-    const served = await serveTablet({ consoleDirectory: builtConsole() });
-    const answerTo = async (method: string, path: string, headers: object = served.bearer) => {
-      const answer = await callLan(served, method, path, { ...headers });
-      return [answer.status, answer.headers.allow];
+    const served = await serveTablet({ consoleDirectory: createUiDir() });
+    const statusAndAllow = async (method: string, path: string, headers: object = served.bearer) => {
+      const response = await callLan(served, method, path, { ...headers });
+      return [response.status, response.headers.allow];
     };
-    expect(await answerTo('GET', '/api/v2/commands?x=1')).toEqual([405, 'POST']);
-    expect(await answerTo('DELETE', '/peers')).toEqual([405, 'GET, HEAD']);
-    expect(await answerTo('DELETE', '/peers', {})).toEqual([401, undefined]);
-    expect(await answerTo('DELETE', '/nothing')).toEqual([404, undefined]);
-    expect(await answerTo('DELETE', `/api/v2/jobs/${'J'.repeat(3_000)}/x`)).toEqual([404, undefined]);
-    expect(await answerTo('GET', '/index.html')).toEqual([200, undefined]);
+    expect(await statusAndAllow('GET', '/api/v2/commands?x=1')).toEqual([405, 'POST']);
+    expect(await statusAndAllow('DELETE', '/peers')).toEqual([405, 'GET, HEAD']);
+    expect(await statusAndAllow('DELETE', '/peers', {})).toEqual([401, undefined]);
+    expect(await statusAndAllow('DELETE', '/nothing')).toEqual([404, undefined]);
+    expect(await statusAndAllow('DELETE', `/api/v2/jobs/${'J'.repeat(3_000)}/x`)).toEqual([404, undefined]);
+    expect(await statusAndAllow('GET', '/index.html')).toEqual([200, undefined]);
   });
 
   it('opens a WebSocket', async () => {
@@ -93,19 +93,19 @@ describe("bearer token client", () => {
 });
 
 describe("browser", () => {
-  const visit = { accept: 'text/html', 'sec-fetch-mode': 'navigate', 'sec-fetch-dest': 'document' };
+  const navigation = { accept: 'text/html', 'sec-fetch-mode': 'navigate', 'sec-fetch-dest': 'document' };
 
   it("gets the login page without a cookie", async () => {
     const served = await serveTablet();
     for (const path of ['/', '/index.html', '/nothing']) {
-      const { status, text, headers } = await callLan(served, 'GET', path, visit);
+      const { status, text, headers } = await callLan(served, 'GET', path, navigation);
       expect(status).toBe(401);
       expect(headers['content-type']).toBe('text/html; charset=utf-8');
       expect(text).toContain('printraft devices add NAME');
       expect(headers['content-security-policy']).toContain("script-src 'self';");
       expect(headers['cache-control']).toBe('no-store');
     }
-    expect((await callLan(served, 'GET', '/device', visit)).status).toBe(200);
+    expect((await callLan(served, 'GET', '/device', navigation)).status).toBe(200);
     const script = await callLan(served, 'GET', '/device/page.js', { 'sec-fetch-site': 'same-origin' });
     expect(script).toMatchObject({ status: 200 });
     expect(script.headers['content-type']).toMatch(/javascript/);
@@ -117,32 +117,32 @@ describe("browser", () => {
     ['fr, en-GB;q=0.9, de;q=0.1', 'en', 'This device does not have access yet'],
     [';;q=,,', 'en', 'This device does not have access yet'],
     [undefined, 'en', 'This device does not have access yet'],
-  ])("gets a translated page for Accept-Language %s", async (languages, lang, says) => {
+  ])("gets a translated page for Accept-Language %s", async (languages, lang, expected) => {
     const served = await serveTablet();
-    const asked = { ...visit, ...(languages !== undefined && { 'accept-language': languages }) };
-    const { text } = await callLan(served, 'GET', '/device', asked);
+    const headers = { ...navigation, ...(languages !== undefined && { 'accept-language': languages }) };
+    const { text } = await callLan(served, 'GET', '/device', headers);
     expect(text).toContain(`<html lang="${lang}">`);
-    expect(text).toContain(says);
+    expect(text).toContain(expected);
     expect(text).not.toMatch(/\{\{|device\./);
   });
 
   it("exchanges its token for a Secure, HttpOnly, SameSite cookie", async () => {
     const served = await serveTablet();
-    const cookie = await cookieFor(served);
+    const cookie = await logIn(served);
     expect(cookie).toMatch(
       /^__Host-printraft-\d+=[\w-]{43}; Path=\/; Secure; HttpOnly; SameSite=Strict; Max-Age=34560000$/,
     );
     const [pair = ''] = cookie.split(';');
-    const page = await callLan(served, 'GET', '/', { ...visit, cookie: `theme=dark; ${pair}; x=y` });
+    const page = await callLan(served, 'GET', '/', { ...navigation, cookie: `theme=dark; ${pair}; x=y` });
     expect(page).toMatchObject({ status: 200 });
     expect(page.text).toContain('npm run build');
     expect((await callLan(served, 'GET', '/device/session', { cookie: pair })).status).toBe(204);
   });
 
   it("loads the UI, opens a WebSocket and writes with only the cookie", async () => {
-    const served = await serveTablet({ consoleDirectory: builtConsole() });
-    const [cookie = ''] = (await cookieFor(served)).split(';');
-    const page = await callLan(served, 'GET', '/', { ...visit, cookie });
+    const served = await serveTablet({ consoleDirectory: createUiDir() });
+    const [cookie = ''] = (await logIn(served)).split(';');
+    const page = await callLan(served, 'GET', '/', { ...navigation, cookie });
     expect(page.text).toContain('<title>Shop');
     expect(page.headers['content-security-policy']).toContain(`wss://${served.own}`);
 
@@ -161,9 +161,9 @@ describe("browser", () => {
 
   it("has its cookie cleared once the device is removed", async () => {
     const served = await serveTablet();
-    const [cookie = ''] = (await cookieFor(served)).split(';');
+    const [cookie = ''] = (await logIn(served)).split(';');
     await served.devices.remove('Tablet');
-    const { status, headers } = await callLan(served, 'GET', '/', { ...visit, cookie });
+    const { status, headers } = await callLan(served, 'GET', '/', { ...navigation, cookie });
     expect(status).toBe(401);
     expect(headers['set-cookie']).toEqual([expect.stringMatching(/^__Host-printraft-\d+=; .*Max-Age=0$/)]);
   });
@@ -191,11 +191,11 @@ describe("startLanServer", () => {
 
   it("reports its origins and certificate fingerprint", async () => {
     const { lan, cert, port } = await serve({ host: null });
-    expect(lan.door()).toEqual({
+    expect(lan.endpoint()).toEqual({
       origins: [`https://127.0.0.1:${port}`, `https://cnc-pc.local:${port}`],
       fingerprint: new X509Certificate(cert).fingerprint256,
     });
-    expect(fingerprintAt(await handshake(port, {}))).toBe(lan.door().fingerprint);
+    expect(fingerprintAt(await handshake(port, {}))).toBe(lan.endpoint().fingerprint);
   });
 
   it("renews the certificate when the address changes", async () => {
@@ -205,32 +205,32 @@ describe("startLanServer", () => {
     const { lan, port } = await serve({
       host: null,
       names: () => ({ addresses, names: [] }),
-      certificate: ownCertificate(directory),
+      certificate: createSelfSignedSource(directory),
       renewMs: 10,
     });
-    const before = lan.door();
+    const before = lan.endpoint();
     addresses = ['10.0.0.7'];
     await until('the new address', () =>
-      Promise.resolve(lan.door().origins[0] === `https://10.0.0.7:${port}`),
+      Promise.resolve(lan.endpoint().origins[0] === `https://10.0.0.7:${port}`),
     );
     const socket = await handshake(port, {});
-    expect(fingerprintAt(socket)).toBe(lan.door().fingerprint);
-    expect(lan.door().fingerprint).not.toBe(before.fingerprint);
+    expect(fingerprintAt(socket)).toBe(lan.endpoint().fingerprint);
+    expect(lan.endpoint().fingerprint).not.toBe(before.fingerprint);
     expect(socket.getPeerX509Certificate()?.checkIP('10.0.0.7')).toBe('10.0.0.7');
   });
 
   it("waits for an in-flight renewal when closing", async () => {
-    const own = ownCertificate(await emptyPlace());
-    let underWay = 0;
-    const certificate: typeof own = async (names) => {
-      underWay += 1;
+    const source = createSelfSignedSource(await createTempDir());
+    let inFlight = 0;
+    const certificate: typeof source = async (names) => {
+      inFlight += 1;
       await pause(200);
-      return own(names).finally(() => (underWay -= 1));
+      return source(names).finally(() => (inFlight -= 1));
     };
     const { lan } = await serve({ certificate, renewMs: 10 });
-    await until('it is renewed', () => underWay > 0);
+    await until('it is renewed', () => inFlight > 0);
     await lan.close();
-    expect(underWay).toBe(0);
+    expect(inFlight).toBe(0);
   });
 
   it("rejects with PortTakenError if the port is in use", async () => {
@@ -245,7 +245,7 @@ describe("startLanServer", () => {
     const [silent, idle] = await Promise.all([handshake(served.port, {}), handshake(served.port, {})]);
     idle.write(`GET /peers HTTP/1.1\r\nHost: ${served.own}\r\nAuthorization: Bearer ${served.token}\r\n\r\n`);
     await once(idle, 'data');
-    const closed = [socket, silent, idle].map((each) => once(each, 'close'));
+    const closed = [socket, silent, idle].map((connection) => once(connection, 'close'));
     await served.lan.close();
     await Promise.all(closed);
     await (await serveLan({ port: served.port })).close();
@@ -253,7 +253,7 @@ describe("startLanServer", () => {
 });
 
 it("does not load the public root certificates, which would slow startup", async () => {
-  const timesRead = watchPublicAuthorities();
+  const timesRead = spyOnRootCerts();
   await serve();
   expect(timesRead()).toBe(0);
 });

@@ -6,29 +6,29 @@ import type { IncomingMessage, Server } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
-import { OF_A_STRANGER, RationedStream } from '../../rations/rationed-stream.ts';
-import { type Ration, TokenBuckets } from '../../rations/token-buckets.ts';
-import { networkOf } from './addresses.ts';
-import { rawRefusal } from '../errors.ts';
+import { UNAUTHENTICATED_TIME_BUDGET, ThrottledStream } from '../../rations/rationed-stream.ts';
+import { type RateLimit, TokenBuckets } from '../../rations/token-buckets.ts';
+import { rateLimitKey } from './addresses.ts';
+import { rawErrorResponse } from '../errors.ts';
 
-export type DoorLimits = Readonly<{
+export type ListenerLimits = Readonly<{
   /** Concurrent connections per network. */
   open: number;
   /** New connections per network within `windowMs`. */
-  fresh: number;
+  newConnections: number;
   windowMs: number;
   /** Timeout for the first byte. */
-  silenceMs: number;
+  firstByteTimeoutMs: number;
   /** Event loop budget in ms for one network's unauthenticated connections. */
-  strangers: Ration;
+  unauthenticated: RateLimit;
 }>;
 
-export const LIMITS: DoorLimits = {
+export const LIMITS: ListenerLimits = {
   open: 64,
-  fresh: 300,
+  newConnections: 300,
   windowMs: 10_000,
-  silenceMs: 10_000,
-  strangers: OF_A_STRANGER,
+  firstByteTimeoutMs: 10_000,
+  unauthenticated: UNAUTHENTICATED_TIME_BUDGET,
 };
 
 /** The first byte of a TLS record that begins a handshake (RFC 8446 §5.1). */
@@ -38,44 +38,44 @@ const MAX_NETWORKS = 4096;
  * Estimated cost of an unauthenticated response. It cannot be measured while reading, because the work starts
  * only after the previous response is sent.
  */
-const ANSWER_MS = 0.5;
+const RESPONSE_COST_MS = 0.5;
 
-type Network = { open: number; fresh: number; since: number };
+type Network = { open: number; newConnections: number; since: number };
 
-export type TlsDoor = Readonly<{
+export type TlsGuard = Readonly<{
   /** Marks the connection as authenticated. */
   trust: (socket: Socket) => void;
-  cut: () => void;
+  destroyAll: () => void;
 }>;
 
 /** Intercepts an HTTPS server's incoming connections. */
-export function standBefore(server: Server, limits: DoorLimits = LIMITS): TlsDoor {
-  const serve = server.listeners('connection') as ((this: Server, socket: Duplex) => void)[];
+export function installTlsGuard(server: Server, limits: ListenerLimits = LIMITS): TlsGuard {
+  const tlsListeners = server.listeners('connection') as ((this: Server, socket: Duplex) => void)[];
   server.removeAllListeners('connection');
   const networks = new Map<string, Network>();
   const sockets = new Set<Socket>();
-  const rations = ration(server, new TokenBuckets(limits.strangers));
+  const limiter = createStreamLimiter(server, new TokenBuckets(limits.unauthenticated));
 
   const admit = (name: string): Network | null => {
     const now = performance.now();
     let network = networks.get(name);
     if (network === undefined) {
-      if (networks.size >= MAX_NETWORKS) forgetIdle(networks, now - limits.windowMs);
+      if (networks.size >= MAX_NETWORKS) evictIdle(networks, now - limits.windowMs);
       if (networks.size >= MAX_NETWORKS) return null;
-      network = { open: 0, fresh: 0, since: now };
+      network = { open: 0, newConnections: 0, since: now };
       networks.set(name, network);
     }
     if (now - network.since >= limits.windowMs) {
       network.since = now;
-      network.fresh = 0;
+      network.newConnections = 0;
     }
-    network.fresh += 1;
-    return network.open < limits.open && network.fresh <= limits.fresh ? network : null;
+    network.newConnections += 1;
+    return network.open < limits.open && network.newConnections <= limits.newConnections ? network : null;
   };
 
   server.on('connection', (socket: Socket) => {
     socket.on('error', () => socket.destroy());
-    const name = networkOf(socket.remoteAddress ?? '');
+    const name = rateLimitKey(socket.remoteAddress ?? '');
     const network = admit(name);
     if (network === null) {
       socket.destroy();
@@ -87,7 +87,7 @@ export function standBefore(server: Server, limits: DoorLimits = LIMITS): TlsDoo
       network.open -= 1;
       sockets.delete(socket);
     });
-    const timer = setTimeout(() => socket.destroy(), limits.silenceMs);
+    const timer = setTimeout(() => socket.destroy(), limits.firstByteTimeoutMs);
     socket.once('close', () => clearTimeout(timer));
     socket.once('readable', () => {
       clearTimeout(timer);
@@ -96,50 +96,50 @@ export function standBefore(server: Server, limits: DoorLimits = LIMITS): TlsDoo
       else if (first[0] === HANDSHAKE) {
         // Put the bytes back for TLS to read.
         socket.unshift(first);
-        const stream = rations.of(socket, name);
-        for (const listener of serve) listener.call(server, stream);
+        const stream = limiter.of(socket, name);
+        for (const listener of tlsListeners) listener.call(server, stream);
       } else {
-        const words = 'This port accepts HTTPS only. Use an https:// URL.';
-        socket.end(rawRefusal(400, words), () => socket.destroy());
+        const message = 'This port accepts HTTPS only. Use an https:// URL.';
+        socket.end(rawErrorResponse(400, message), () => socket.destroy());
       }
     });
   });
 
   return {
-    trust: rations.trust,
-    cut: () => {
+    trust: limiter.trust,
+    destroyAll: () => {
       for (const socket of sockets) socket.destroy();
     },
   };
 }
 
 /** Creates the rate-limited streams underneath TLS and maps each TLS socket back to its stream. */
-function ration(server: Server, time: TokenBuckets) {
-  const streams = new WeakMap<Socket, RationedStream>();
+function createStreamLimiter(server: Server, budget: TokenBuckets) {
+  const streams = new WeakMap<Socket, ThrottledStream>();
   // Node does not expose a TLS socket's underlying stream, but the handshake completes while that stream is
   // emitting data.
-  let handsOn: RationedStream | null = null;
+  let emitting: ThrottledStream | null = null;
   server.prependListener('secureConnection', (socket: TLSSocket) => {
     // HTTP removes its error listener when it rejects CONNECT, but Electron's TLS can still emit errors for
     // trailing data.
     socket.on('error', () => undefined);
-    if (handsOn === null) return void socket.destroy();
-    streams.set(socket, handsOn);
-    handsOn.carries(socket);
-    handsOn.secured();
+    if (emitting === null) return void socket.destroy();
+    streams.set(socket, emitting);
+    emitting.attachTls(socket);
+    emitting.markSecured();
   });
-  for (const asked of ['request', 'checkExpectation']) {
-    server.prependListener(asked, ({ socket }: IncomingMessage) => streams.get(socket)?.charge(ANSWER_MS));
+  for (const event of ['request', 'checkExpectation']) {
+    server.prependListener(event, ({ socket }: IncomingMessage) => streams.get(socket)?.charge(RESPONSE_COST_MS));
   }
   return {
-    of: (socket: Socket, network: string): RationedStream => {
-      const stream = new RationedStream(socket, time, network);
-      return stream.prependListener('data', () => (handsOn = stream));
+    of: (socket: Socket, network: string): ThrottledStream => {
+      const stream = new ThrottledStream(socket, budget, network);
+      return stream.prependListener('data', () => (emitting = stream));
     },
     trust: (socket: Socket): void => streams.get(socket)?.trust(),
   };
 }
 
-function forgetIdle(networks: Map<string, Network>, before: number): void {
+function evictIdle(networks: Map<string, Network>, before: number): void {
   for (const [name, { open, since }] of networks) if (open === 0 && since < before) networks.delete(name);
 }

@@ -4,7 +4,7 @@ import swagger from '@fastify/swagger';
 import type { FastifyInstance, FastifySchema, RouteOptions } from 'fastify';
 import { createJsonSchemaTransform, createJsonSchemaTransformObject } from 'fastify-type-provider-zod';
 import { z } from 'zod';
-import { ownTurn } from '../../viewer/turns.ts';
+import { exclusiveTurn } from '../../viewer/turns.ts';
 import { sendJson } from '../responses.ts';
 
 /** A request and its response. Its parameters, body and response all appear in the document under `name`. */
@@ -74,10 +74,10 @@ export async function registerOpenApi(
       const { schema } = route;
       if (schema === undefined || converted.has(schema)) continue;
       converted.set(schema, convert({ schema, url: route.url, route, openapiObject: openapi }).schema);
-      await ownTurn();
+      await exclusiveTurn();
     }
     const document = scope.swagger() as unknown as Document;
-    await ownTurn();
+    await exclusiveTurn();
     describeResponses(document);
     removeUnusedSchemas(document);
     for (const example of examples()) addExample(document, example);

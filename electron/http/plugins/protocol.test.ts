@@ -4,10 +4,10 @@ import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { call, forge, type Served, serveSolo } from '../../testing/http.ts';
+import { call, rawRequest, type TestServer, serveSolo } from '../../testing/http.ts';
 import { MAX_PIPELINED } from './protocol.ts';
 
-let served: Served;
+let served: TestServer;
 beforeEach(async () => {
   served = await serveSolo();
 });
@@ -33,31 +33,31 @@ const ended = (socket: Socket) =>
 const JSON_TYPE = { 'content-type': 'application/json' };
 const printer = (id: string) => JSON.stringify({ id, company: 'Prusa', model: 'MK4' });
 const ids = (count: number) => Array.from({ length: count }, (_, n) => `P${n}`);
-const adding = (id: string) => request('POST /api/v1/printers', JSON_TYPE, printer(id));
+const addPrinterRequest = (id: string) => request('POST /api/v1/printers', JSON_TYPE, printer(id));
 
 describe("pipelining", () => {
   it("executes and responds in order", async () => {
     const all = ids(MAX_PIPELINED);
-    const answers = await text(
-      send(...all.map(adding), request('GET /api/v1/printers', { connection: 'close' })),
+    const responses = await text(
+      send(...all.map(addPrinterRequest), request('GET /api/v1/printers', { connection: 'close' })),
     );
-    const [last = '', ...others] = answers.split('HTTP/1.1 ').slice(1).reverse();
-    expect(others.map((answer) => answer.slice(0, 3))).toEqual(all.map(() => '201'));
+    const [last = '', ...others] = responses.split('HTTP/1.1 ').slice(1).reverse();
+    expect(others.map((response) => response.slice(0, 3))).toEqual(all.map(() => '201'));
     expect(all.filter((id) => !last.includes(`"${id}"`))).toEqual([]);
   });
 
   it("closes the connection over the limit without executing queued requests", async () => {
-    await ended(send(request('GET /api/v2/events'), ...ids(MAX_PIPELINED + 1).map(adding)));
+    await ended(send(request('GET /api/v2/events'), ...ids(MAX_PIPELINED + 1).map(addPrinterRequest)));
     expect(served.solo.shop.printers.size).toBe(0);
   });
 
   it.each([
     ['a malformed path', () => request('GET /%zz')],
     ['an unknown expectation', () => request('GET /peers', { expect: 'much' })],
-  ])("also counts and orders requests with %s", async (_what, refused) => {
-    const few = await text(send(refused(), refused(), request('GET /peers', { connection: 'close' })));
+  ])("also counts and orders requests with %s", async (_what, badRequest) => {
+    const few = await text(send(badRequest(), badRequest(), request('GET /peers', { connection: 'close' })));
     expect(few.match(/HTTP\/1.1 \d/g)).toEqual(['HTTP/1.1 4', 'HTTP/1.1 4', 'HTTP/1.1 2']);
-    await ended(send(request('GET /api/v2/events'), ...ids(MAX_PIPELINED + 1).map(refused)));
+    await ended(send(request('GET /api/v2/events'), ...ids(MAX_PIPELINED + 1).map(badRequest)));
   });
 
   it("stops parsing over the limit and releases the active request", async () => {
@@ -90,13 +90,13 @@ describe("pipelining", () => {
 describe("upgrades", () => {
   it("ignores protocols other than WebSocket", async () => {
     const offer = { connection: 'Upgrade, HTTP2-Settings', upgrade: 'h2c', 'http2-settings': 'AAMAAABk' };
-    const added = await forge(served, 'POST', '/api/v1/printers', { ...offer, ...JSON_TYPE }, printer('P1'));
+    const added = await rawRequest(served, 'POST', '/api/v1/printers', { ...offer, ...JSON_TYPE }, printer('P1'));
     expect(added.status).toBe(201);
-    expect((await forge(served, 'GET', '/api/v1/printers', offer)).text).toContain('"P1"');
+    expect((await rawRequest(served, 'GET', '/api/v1/printers', offer)).text).toContain('"P1"');
   });
 
   it("closes the connection after an ignored upgrade to prevent request smuggling", async () => {
-    const smuggled = adding('P1');
+    const smuggled = addPrinterRequest('P1');
     const carrier = request('POST /elsewhere', { 'content-type': 'text/plain' }, smuggled);
     const socket = send(
       request('GET /peers', { connection: 'Upgrade', upgrade: 'h2c' }),

@@ -3,31 +3,31 @@ import { isUtf8 } from 'node:buffer';
 import { type Server, type RequestListener, IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import type { FastifyInstance } from 'fastify';
-import { rawRefusal, Refused, refusalBody } from '../errors.ts';
+import { rawErrorResponse, HttpError, errorBody } from '../errors.ts';
 
 /** Timeouts for a whole request and for its headers. Node checks them every 30 s. */
-export const ARRIVAL_MS = { request: 60_000, head: 30_000 } as const;
+export const REQUEST_TIMEOUTS_MS = { request: 60_000, head: 30_000 } as const;
 
 /** By Node error code. Any other code means malformed HTTP. */
-const UNREADABLE: Readonly<Record<string, readonly [status: number, words: string]>> = {
+const CLIENT_ERRORS: Readonly<Record<string, readonly [status: number, words: string]>> = {
   HPE_HEADER_OVERFLOW: [431, 'Path and headers together must be at most 16 KiB'],
   ERR_HTTP_REQUEST_TIMEOUT: [
     408,
-    `The request must arrive within ${ARRIVAL_MS.request / 1_000} seconds, its headers within ${ARRIVAL_MS.head / 1_000}`,
+    `The request must arrive within ${REQUEST_TIMEOUTS_MS.request / 1_000} seconds, its headers within ${REQUEST_TIMEOUTS_MS.head / 1_000}`,
   ],
 };
 const NOT_HTTP = [400, 'The request must be well-formed HTTP'] as const;
 
 /** Responds to a request that Node could not parse and closes the connection. */
-export function answerUnreadable(error: NodeJS.ErrnoException, socket: Socket): void {
+export function handleClientError(error: NodeJS.ErrnoException, socket: Socket): void {
   const { code = '' } = error;
   // No response is possible after a failed TLS handshake.
   if (!socket.writable || /^ERR_(SSL|TLS)_/.test(code)) {
     socket.destroy();
     return;
   }
-  const [status, words] = (Object.hasOwn(UNREADABLE, code) ? UNREADABLE[code] : undefined) ?? NOT_HTTP;
-  socket.end(rawRefusal(status, words), () => socket.destroy());
+  const [status, message] = (Object.hasOwn(CLIENT_ERRORS, code) ? CLIENT_ERRORS[code] : undefined) ?? NOT_HTTP;
+  socket.end(rawErrorResponse(status, message), () => socket.destroy());
 }
 
 /**
@@ -39,14 +39,14 @@ export function acceptOnlyJson(app: FastifyInstance): void {
   app.removeAllContentTypeParsers();
   app.addContentTypeParser('application/json', { parseAs: 'buffer' }, (request, body: Buffer, done) => {
     if (isUtf8(body)) void parse(request, body.toString('utf8'), done);
-    else done(new Refused(400, 'The body must be UTF-8'));
+    else done(new HttpError(400, 'The body must be UTF-8'));
   });
 }
 
 /** Rejects an unknown `Expect` header with an explanation, which Node omits. */
-export function refuseExpectations(server: Server): void {
+export function rejectUnknownExpect(server: Server): void {
   server.on('checkExpectation', (_request, response) => {
-    const body = JSON.stringify(refusalBody('Expect must be 100-continue or absent'));
+    const body = JSON.stringify(errorBody('Expect must be 100-continue or absent'));
     const length = Buffer.byteLength(body);
     response.writeHead(417, { 'content-type': 'application/json; charset=utf-8', 'content-length': length });
     response.end(body);
@@ -58,7 +58,7 @@ export function refuseExpectations(server: Server): void {
 /**
  * What `findRoute` really returns: null if there is no route, and no `searchParams` if the path is too long.
  */
-type Found = Readonly<{ params: unknown; searchParams?: unknown }> | null;
+type RouteMatch = Readonly<{ params: unknown; searchParams?: unknown }> | null;
 
 /** The static file route matches every path, so it does not show that a path exists. */
 const isWildcard = (params: unknown) => typeof params === 'object' && params !== null && '*' in params;
@@ -68,9 +68,9 @@ const isWildcard = (params: unknown) => typeof params === 'object' && params !==
  * cannot probe paths. The router is queried on demand, because registering every missing method would slow
  * startup by 3%.
  */
-export function refuseUnknownMethods(app: FastifyInstance): void {
+export function rejectUnknownMethods(app: FastifyInstance): void {
   const isRouted = (method: string, url: string) => {
-    const route = app.findRoute({ method, url }) as Found;
+    const route = app.findRoute({ method, url }) as RouteMatch;
     return route?.searchParams !== undefined && !isWildcard(route.params);
   };
   app.addHook('onRequest', (request, _reply, done) => {
@@ -78,7 +78,7 @@ export function refuseUnknownMethods(app: FastifyInstance): void {
     const allow = app.supportedMethods.filter((method) => isRouted(method, request.url)).join(', ');
     if (allow === '') return done();
     done(
-      new Refused(405, `${request.method} is not allowed for this path. Allowed methods: ${allow}`, {
+      new HttpError(405, `${request.method} is not allowed for this path. Allowed methods: ${allow}`, {
         allow,
       }),
     );
@@ -97,19 +97,19 @@ export function refuseUnknownMethods(app: FastifyInstance): void {
 export const MAX_PIPELINED = 64;
 
 /** Wraps the server's current listeners, so that each request starts only after the previous response. */
-export function answerInOrder(server: Server): void {
+export function serialisePipelinedRequests(server: Server): void {
   const waiting = new WeakMap<Socket, number>();
-  const count = (socket: Socket, more: number) => {
-    const now = (waiting.get(socket) ?? 0) + more;
-    waiting.set(socket, now);
-    return now;
+  const count = (socket: Socket, delta: number) => {
+    const total = (waiting.get(socket) ?? 0) + delta;
+    waiting.set(socket, total);
+    return total;
   };
-  const inTurn =
-    (serve: readonly RequestListener[]): RequestListener =>
+  const serialise =
+    (listeners: readonly RequestListener[]): RequestListener =>
     (request, response) => {
       const { socket } = request;
       const begin = () => {
-        if (socket.writable) for (const listener of serve) listener(request, response);
+        if (socket.writable) for (const listener of listeners) listener(request, response);
       };
       // Node assigns the socket to one response at a time.
       if (response.socket !== null) begin();
@@ -121,8 +121,8 @@ export function answerInOrder(server: Server): void {
         });
     };
   for (const event of ['request', 'checkExpectation']) {
-    const serve = server.listeners(event) as RequestListener[];
-    server.removeAllListeners(event).on(event, inTurn(serve));
+    const listeners = server.listeners(event) as RequestListener[];
+    server.removeAllListeners(event).on(event, serialise(listeners));
   }
 }
 
@@ -134,7 +134,7 @@ export function answerInOrder(server: Server): void {
  */
 
 /** Pass as the server's `IncomingMessage` option. */
-export class UpgradingToWebSocket extends IncomingMessage {
+export class WebSocketOnlyUpgradeMessage extends IncomingMessage {
   /** Uses `declare`, because the base constructor sets it. */
   declare private isOffered: boolean | null;
 
@@ -155,7 +155,7 @@ export class UpgradingToWebSocket extends IncomingMessage {
  * Closes the connection after responding to an ignored upgrade. Node's parser discards the bytes buffered
  * after it and could mistake the next request's body for a request.
  */
-export function closeAfterOffers(server: Server): void {
+export function closeAfterIgnoredUpgrade(server: Server): void {
   const mark: RequestListener = ({ headers }, response) => {
     if (headers.upgrade !== undefined) response.setHeader('connection', 'close');
   };

@@ -1,16 +1,16 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { forge, OWN_WATCHERS, recordsOf, serveSolo, type Served } from '../../testing/http.ts';
-import { loopbackSite, refusalOf } from './security.ts';
+import { rawRequest, SERVER_WATCHERS, dumpRecords, serveSolo, type TestServer } from '../../testing/http.ts';
+import { loopbackSite, checkRequestOrigin } from './security.ts';
 
 describe("checkRequestOrigin", () => {
-  const judge = (headers: Record<string, string>, path = '/api/v1/jobs', method = 'GET') =>
-    refusalOf({ method, path, headers }, loopbackSite(5100));
+  const check = (headers: Record<string, string>, path = '/api/v1/jobs', method = 'GET') =>
+    checkRequestOrigin({ method, path, headers }, loopbackSite(5100));
   const own = { host: '127.0.0.1:5100' };
 
   it.each(['127.0.0.1:5100', 'localhost:5100', 'LOCALHOST:5100', '[::1]:5100'])("accepts %s", (host) => {
-    expect(judge({ host })).toBeNull();
-    expect(judge({ ...own, origin: `http://${host}` })).toBeNull();
+    expect(check({ host })).toBeNull();
+    expect(check({ ...own, origin: `http://${host}` })).toBeNull();
   });
 
   it.each([
@@ -23,11 +23,11 @@ describe("checkRequestOrigin", () => {
     '0.0.0.0:5100',
     '',
   ])("rejects the host %j", (host) => {
-    expect(judge({ host })).toMatch(/^Host must be one of/);
+    expect(check({ host })).toMatch(/^Host must be one of/);
   });
 
   it("rejects a missing Host header", () => {
-    expect(judge({})).toMatch(/^Host/);
+    expect(check({})).toMatch(/^Host/);
   });
 
   it.each([
@@ -40,28 +40,28 @@ describe("checkRequestOrigin", () => {
     'http://127.0.0.1:5100, http://evil.example',
     'file://',
   ])("rejects the origin %j", (origin) => {
-    expect(judge({ ...own, origin })).toMatch(/^Origin/);
+    expect(check({ ...own, origin })).toMatch(/^Origin/);
   });
 
   it("rejects cross-site requests except navigation to the web UI", () => {
     for (const site of ['cross-site', 'same-site', 'new-kind']) {
       const from = { ...own, 'sec-fetch-site': site };
-      const visit = { ...from, 'sec-fetch-mode': 'navigate', 'sec-fetch-dest': 'document' };
-      expect(judge(from)).toMatch(/^Sec-Fetch-Site/);
-      expect(judge(visit, '/')).toBeNull();
-      expect(judge(visit, '/api/v1/jobs')).toMatch(/^Sec-Fetch-Site/);
-      expect(judge(visit, '/', 'POST')).toMatch(/^Sec-Fetch-Site/);
-      expect(judge({ ...visit, 'sec-fetch-dest': 'iframe' }, '/')).toMatch(/^Sec-Fetch-Site/);
+      const navigation = { ...from, 'sec-fetch-mode': 'navigate', 'sec-fetch-dest': 'document' };
+      expect(check(from)).toMatch(/^Sec-Fetch-Site/);
+      expect(check(navigation, '/')).toBeNull();
+      expect(check(navigation, '/api/v1/jobs')).toMatch(/^Sec-Fetch-Site/);
+      expect(check(navigation, '/', 'POST')).toMatch(/^Sec-Fetch-Site/);
+      expect(check({ ...navigation, 'sec-fetch-dest': 'iframe' }, '/')).toMatch(/^Sec-Fetch-Site/);
       expect(
-        judge({ ...from, 'sec-fetch-mode': 'no-cors', 'sec-fetch-dest': 'document' }, '/'),
+        check({ ...from, 'sec-fetch-mode': 'no-cors', 'sec-fetch-dest': 'document' }, '/'),
       ).not.toBeNull();
     }
-    for (const site of ['same-origin', 'none']) expect(judge({ ...own, 'sec-fetch-site': site })).toBeNull();
+    for (const site of ['same-origin', 'none']) expect(check({ ...own, 'sec-fetch-site': site })).toBeNull();
   });
 });
 
 describe("a malicious web page", () => {
-  let served: Served;
+  let served: TestServer;
   let own: string;
   beforeEach(async () => {
     served = await serveSolo();
@@ -72,9 +72,9 @@ describe("a malicious web page", () => {
 
   it('cannot read by DNS rebinding', async () => {
     for (const path of ['/', '/api/v1/jobs', '/NodeStatus', '/proxy/peers', '/nothing', '/assets/x.js']) {
-      const answer = await forge(served, 'GET', path, { host: `rebound.example:${served.port}` });
-      expect(answer.status).toBe(403);
-      expect(JSON.parse(answer.text)).toMatchObject({ success: false });
+      const response = await rawRequest(served, 'GET', path, { host: `rebound.example:${served.port}` });
+      expect(response.status).toBe(403);
+      expect(JSON.parse(response.text)).toMatchObject({ success: false });
     }
   });
 
@@ -84,29 +84,29 @@ describe("a malicious web page", () => {
     ['text/plain', 'null'],
     ['application/x-www-form-urlencoded', 'null'],
   ])("cannot post %s from %s", async (type, origin) => {
-    const before = recordsOf(served);
+    const before = dumpRecords(served);
     for (const path of ['/api/v1/printers', '/proxy/api/v1/printers']) {
       const headers = { host: own, origin, 'content-type': type };
-      expect((await forge(served, 'POST', path, headers, printer)).status).toBe(403);
+      expect((await rawRequest(served, 'POST', path, headers, printer)).status).toBe(403);
     }
-    expect(recordsOf(served)).toBe(before);
+    expect(dumpRecords(served)).toBe(before);
   });
 
   it("cannot post text/plain even without an Origin header", async () => {
     const headers = { host: own, 'content-type': 'text/plain' };
-    expect((await forge(served, 'POST', '/api/v1/printers', headers, printer)).status).toBe(415);
+    expect((await rawRequest(served, 'POST', '/api/v1/printers', headers, printer)).status).toBe(415);
   });
 
   it("gets no CORS headers, with or without a preflight", async () => {
     const origin = 'http://evil.example';
     const preflight = { host: own, origin, 'access-control-request-method': 'POST' };
-    const answers = [
-      await forge(served, 'OPTIONS', '/api/v1/printers', preflight),
-      await forge(served, 'GET', '/api/v1/printers', { host: own, origin }),
-      await forge(served, 'GET', '/api/v1/printers', { host: own }),
+    const responses = [
+      await rawRequest(served, 'OPTIONS', '/api/v1/printers', preflight),
+      await rawRequest(served, 'GET', '/api/v1/printers', { host: own, origin }),
+      await rawRequest(served, 'GET', '/api/v1/printers', { host: own }),
     ];
-    expect(answers.map(({ status }) => status)).toEqual([403, 403, 200]);
-    for (const { headers } of answers) {
+    expect(responses.map(({ status }) => status)).toEqual([403, 403, 200]);
+    for (const { headers } of responses) {
       expect(Object.keys(headers).filter((name) => name.startsWith('access-control'))).toEqual([]);
     }
   });
@@ -124,12 +124,12 @@ describe("a malicious web page", () => {
       socket.on('error', () => undefined);
     });
     expect(status).toBe(403);
-    expect(served.solo.watchers).toBe(OWN_WATCHERS);
+    expect(served.solo.watchers).toBe(SERVER_WATCHERS);
   });
 
   it("gets security headers on every response", async () => {
     for (const path of ['/', '/api/v1/jobs', '/nothing', '/%zz']) {
-      const { headers } = await forge(served, 'GET', path, { host: own });
+      const { headers } = await rawRequest(served, 'GET', path, { host: own });
       expect(headers).toMatchObject({
         'content-security-policy': expect.stringContaining(
           "default-src 'self'; script-src 'self';",

@@ -8,7 +8,7 @@ import type { FastifyInstance } from 'fastify';
 
 const LOOPBACK_NAMES = ['127.0.0.1', 'localhost', '[::1]'] as const;
 
-export type Claim = Readonly<{
+export type RequestHead = Readonly<{
   method: string;
   /** Path without query. */
   path: string;
@@ -16,9 +16,9 @@ export type Claim = Readonly<{
 }>;
 
 /** Treats duplicate Host headers as missing. Node keeps the first, but RFC 9112 §3.2 requires rejection. */
-export function claimOf({ method = '', url = '/', headers, headersDistinct }: IncomingMessage): Claim {
-  const doubled = (headersDistinct.host?.length ?? 0) > 1;
-  return { method, path: pathOf(url), headers: doubled ? { ...headers, host: undefined } : headers };
+export function requestHeadOf({ method = '', url = '/', headers, headersDistinct }: IncomingMessage): RequestHead {
+  const hasDuplicateHost = (headersDistinct.host?.length ?? 0) > 1;
+  return { method, path: pathOf(url), headers: hasDuplicateHost ? { ...headers, host: undefined } : headers };
 }
 
 /** The origins under which a server may be reached. */
@@ -30,32 +30,32 @@ export type Site = Readonly<{
   documents: ReadonlySet<string>;
 }>;
 
-export const CONSOLE_PATHS = ['/', '/index.html'] as const;
+export const UI_PATHS = ['/', '/index.html'] as const;
 
 export function loopbackSite(port: number): Site {
   return {
     scheme: 'http',
     hosts: LOOPBACK_NAMES.map((name) => `${name}:${port}`),
-    documents: new Set(CONSOLE_PATHS),
+    documents: new Set(UI_PATHS),
   };
 }
 
 /** Returns the reason for a 403, or null if the request is allowed. */
-export function refusalOf(claim: Claim, { scheme, hosts, documents }: Site): string | null {
-  const { host, origin } = claim.headers;
+export function checkRequestOrigin(head: RequestHead, { scheme, hosts, documents }: Site): string | null {
+  const { host, origin } = head.headers;
   if (host === undefined || !hosts.includes(host.toLowerCase())) {
     return `Host must be one of ${hosts.join(', ')}.`;
   }
-  if (origin !== undefined && !hosts.some((own) => origin.toLowerCase() === `${scheme}://${own}`)) {
+  if (origin !== undefined && !hosts.some((allowed) => origin.toLowerCase() === `${scheme}://${allowed}`)) {
     return 'Origin must match this workstation. Cross-origin requests are not allowed.';
   }
-  const site = claim.headers['sec-fetch-site'];
+  const site = head.headers['sec-fetch-site'];
   if (site === undefined || site === 'same-origin' || site === 'none') return null;
-  if (isVisit(claim) && documents.has(claim.path)) return null;
+  if (isTopLevelNavigation(head) && documents.has(head.path)) return null;
   return 'Sec-Fetch-Site must be same-origin or none. Cross-site requests are not allowed.';
 }
 
-function isVisit({ method, headers }: Claim): boolean {
+function isTopLevelNavigation({ method, headers }: RequestHead): boolean {
   return (
     (method === 'GET' || method === 'HEAD') &&
     headers['sec-fetch-mode'] === 'navigate' &&

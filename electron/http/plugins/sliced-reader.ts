@@ -6,18 +6,18 @@
 import type { Readable } from 'node:stream';
 
 /** A few requests, or 170 empty frames. */
-export const PIECE_BYTES = 1_024;
+export const CHUNK_BYTES = 1_024;
 const SLICE_MS = 2;
 
 /** Streams that may have data, in round-robin order. */
 const waiting = new Set<Readable>();
-let isDue = false;
+let isScheduled = false;
 
 /**
  * Makes the stream emit `data` in small chunks: with a `readable` listener, it emits only what is `read`. The
  * rest stays buffered, applying backpressure, and is discarded if the stream closes.
  */
-export function readInTurns(stream: Readable): void {
+export function readInSlices(stream: Readable): void {
   stream.on('readable', () => {
     waiting.add(stream);
     schedule();
@@ -27,8 +27,8 @@ export function readInTurns(stream: Readable): void {
 }
 
 function schedule(): void {
-  if (isDue || waiting.size === 0) return;
-  isDue = true;
+  if (isScheduled || waiting.size === 0) return;
+  isScheduled = true;
   setImmediate(readSlice);
 }
 
@@ -38,9 +38,9 @@ function readSlice(): void {
     waiting.delete(stream);
     if (stream.destroyed) continue;
     // Read even if the buffer is empty, to request more data or trigger `end`.
-    if (stream.read(Math.min(stream.readableLength, PIECE_BYTES)) !== null) waiting.add(stream);
+    if (stream.read(Math.min(stream.readableLength, CHUNK_BYTES)) !== null) waiting.add(stream);
     if (performance.now() >= end) break;
   }
-  isDue = false;
+  isScheduled = false;
   schedule();
 }

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import fastifyStatic from '@fastify/static';
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import { readTextFile } from '../../storage/files.ts';
-import { CONSOLE_PATHS } from './security.ts';
-import { breakOffUnread } from '../responses.ts';
+import { UI_PATHS } from './security.ts';
+import { abortWhenStalled } from '../responses.ts';
 
 /** Serves `directory`, or build instructions if the UI has not been built. */
-export async function registerConsole(app: FastifyInstance, directory: string | null): Promise<void> {
+export async function registerWebUi(app: FastifyInstance, directory: string | null): Promise<void> {
   if (directory === null || !existsSync(join(directory, 'index.html'))) {
     app.get('/', (_request, reply) =>
       reply
@@ -23,10 +23,10 @@ export async function registerConsole(app: FastifyInstance, directory: string | 
 /** @param files an encapsulated scope, so that the hook applies only to static files */
 async function serveFiles(files: FastifyInstance, directory: string): Promise<void> {
   files.addHook('onRequest', (_request, reply, done) => {
-    breakOffUnread(reply.raw);
+    abortWhenStalled(reply.raw);
     done();
   });
-  for (const path of CONSOLE_PATHS) {
+  for (const path of UI_PATHS) {
     files.get(path, (_request, reply) => sendPage(reply, join(directory, 'index.html')));
   }
   await files.register(fastifyStatic, {

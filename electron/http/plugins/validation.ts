@@ -9,8 +9,8 @@ import type {
 } from 'fastify';
 import { hasZodFastifySchemaValidationErrors, type ZodTypeProvider } from 'fastify-type-provider-zod';
 import type { z } from 'zod';
-import { wordIssue } from '../../viewer/describe.ts';
-import { Refused } from '../errors.ts';
+import { formatIssue as wordIssue } from '../../viewer/describe.ts';
+import { HttpError } from '../errors.ts';
 
 /** A Fastify instance whose handlers are typed by their zod schemas. */
 export type ZodApp = FastifyInstance<
@@ -51,15 +51,15 @@ export function validationFailure(error: unknown, request: FastifyRequest): Vali
 const capitalise = (header: string) => header.replace(/\b[a-z]/g, (letter) => letter.toUpperCase());
 
 /** A 400 whose problem details list `errors`. */
-export function invalidRequest(part: RequestPart, errors: readonly FieldError[]): Refused {
+export function invalidRequest(part: RequestPart, errors: readonly FieldError[]): HttpError {
   const summary = errors
     .slice(0, MAX_ISSUES_IN_MESSAGE)
     .map(({ path, message }) => (path === '' ? message : `${path}: ${message}`));
-  return new Refused(400, `${part}: ${summary.join('; ')}`, {}, undefined, { errors: [...errors] });
+  return new HttpError(400, `${part}: ${summary.join('; ')}`, {}, undefined, { errors: [...errors] });
 }
 
 /** The response to a validation failure everywhere except `/api/v1`, whose messages are frozen. */
-export function validationError({ part, input, issues }: ValidationFailure): Refused {
+export function validationError({ part, input, issues }: ValidationFailure): HttpError {
   const errors = issues
     .flatMap((issue) => closestBranch(issue, []))
     .slice(0, MAX_ISSUES)
@@ -69,11 +69,11 @@ export function validationError({ part, input, issues }: ValidationFailure): Ref
 
 /** For a union, reports the branch that matched the most, which is the one with the deepest issue. */
 function closestBranch(issue: Issue, parentPath: readonly PropertyKey[]): Issue[] {
-  const own = { ...issue, path: [...parentPath, ...issue.path] };
-  if (issue.code !== 'invalid_union' || issue.errors.length === 0) return [own];
+  const absolute = { ...issue, path: [...parentPath, ...issue.path] };
+  if (issue.code !== 'invalid_union' || issue.errors.length === 0) return [absolute];
   const depth = (issues: readonly Issue[]) => Math.max(...issues.map(({ path }) => path.length));
   const deepest = issue.errors.toSorted((a, b) => depth(b) - depth(a))[0] ?? [];
-  return depth(deepest) < 2 ? [own] : deepest.flatMap((inner) => closestBranch(inner, own.path));
+  return depth(deepest) < 2 ? [absolute] : deepest.flatMap((inner) => closestBranch(inner, absolute.path));
 }
 
 function formatIssue(issue: Issue, input: unknown): string {

@@ -4,11 +4,11 @@ import { once } from 'node:events';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { testLogger } from '../../logging/testing/test-logger.ts';
-import { PIECE_BYTES } from './sliced-reader.ts';
+import { CHUNK_BYTES } from './sliced-reader.ts';
 import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
-import { OWN_WATCHERS, serveSolo, type Served } from '../../testing/http.ts';
+import { SERVER_WATCHERS, serveSolo, type TestServer } from '../../testing/http.ts';
 import { createSolo } from '../../testing/solo.ts';
-import { serveSockets } from './websocket.ts';
+import { serveWebSockets } from './websocket.ts';
 
 type Json = Record<string, unknown> & {
   id?: number;
@@ -17,7 +17,7 @@ type Json = Record<string, unknown> & {
   body?: Record<string, unknown>;
 };
 
-let served: Served;
+let served: TestServer;
 const sockets: WebSocket[] = [];
 beforeEach(async () => {
   served = await serveSolo();
@@ -57,23 +57,23 @@ async function connect(port = served.port) {
 
 describe("WebSocket server", () => {
   it("rejects a request with too many values before parsing it", async () => {
-    const console = await connect();
-    for (const mark of '+.') console.socket.send(mark + '['.repeat(60_000));
-    const { error } = await console.until(({ error }) => error !== undefined);
+    const client = await connect();
+    for (const mark of '+.') client.socket.send(mark + '['.repeat(60_000));
+    const { error } = await client.until(({ error }) => error !== undefined);
     expect(error).toEqual({ code: 'badRequest', message: 'The request is too long.' });
   });
 
   it("pushes changes made over REST", async () => {
-    const console = await connect();
-    console.hello();
-    console.say({ id: 1, request: 'subscribe', params: {} });
-    await console.until(({ push, body }) => push === 'state' && body?.done === true);
+    const client = await connect();
+    client.hello();
+    client.say({ id: 1, request: 'subscribe', params: {} });
+    await client.until(({ push, body }) => push === 'state' && body?.done === true);
     await fetch(`${served.url}/api/v1/printers`, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify({ id: 'P1', company: 'Prusa', model: 'MK4' }),
     });
-    const { body } = await console.until(({ push }) => push === 'changes');
+    const { body } = await client.until(({ push }) => push === 'changes');
     expect(body).toMatchObject({ from: 0, to: served.solo.appliedIndex });
     expect(body?.changes).toContainEqual({
       table: 'printers',
@@ -83,51 +83,51 @@ describe("WebSocket server", () => {
   });
 
   it("reports invalid frames and keeps the connection open", async () => {
-    const console = await connect();
-    for (const frame of ['', '{', 'null', '[]', '{"id":1}']) console.socket.send(frame);
-    console.hello();
-    await console.until(({ id }) => id === 0);
-    expect(console.received).toHaveLength(6);
-    expect(console.received[0]).toEqual({
+    const client = await connect();
+    for (const frame of ['', '{', 'null', '[]', '{"id":1}']) client.socket.send(frame);
+    client.hello();
+    await client.until(({ id }) => id === 0);
+    expect(client.received).toHaveLength(6);
+    expect(client.received[0]).toEqual({
       id: -1,
       error: { code: 'badRequest', message: 'The frame must be JSON.' },
     });
-    expect(console.received[4]).toMatchObject({ id: 1, error: { code: 'badRequest' } });
+    expect(client.received[4]).toMatchObject({ id: 1, error: { code: 'badRequest' } });
   });
 
   it("yields the event loop during a burst of messages", async () => {
-    const console = await connect();
-    console.hello();
-    await console.until(({ id }) => id === 0);
+    const client = await connect();
+    client.hello();
+    await client.until(({ id }) => id === 0);
     let thisTurn = 0;
-    let most = 0;
+    let maxPerTurn = 0;
     vi.spyOn(served.solo, 'execute').mockImplementation(() => {
       for (const end = performance.now() + 2; performance.now() < end;);
       thisTurn += 1;
-      most = Math.max(most, thisTurn);
+      maxPerTurn = Math.max(maxPerTurn, thisTurn);
       setImmediate(() => (thisTurn = 0));
       return Promise.resolve({ ok: true, id: 'P1' });
     });
     const command = { type: 'job.start', id: 'J1' };
     // Send in one write, so that many arrive in one read.
-    const { _socket: stream } = console.socket as unknown as { _socket: Socket };
+    const { _socket: stream } = client.socket as unknown as { _socket: Socket };
     stream.cork();
     for (let id = 1; id <= 200; id += 1) {
-      console.say({ id, request: 'execute', params: { key: `key-${id}-x`, command } });
+      client.say({ id, request: 'execute', params: { key: `key-${id}-x`, command } });
     }
     stream.uncork();
-    await console.until(({ id }) => id === 200);
+    await client.until(({ id }) => id === 200);
     // Each message is over 100 bytes.
-    expect(most).toBeLessThanOrEqual(Math.ceil(PIECE_BYTES / 100));
+    expect(maxPerTurn).toBeLessThanOrEqual(Math.ceil(CHUNK_BYTES / 100));
   });
 
   it.each(['\ud800'.repeat(8), '\0'.repeat(8), 'ü'.repeat(8), 'short'])(
     "rejects the invalid idempotency key %j",
     async (key) => {
-      const console = await connect();
-      console.hello();
-      console.say({ id: 1, request: 'execute', params: { key, command: { type: 'job.start', id: 'J1' } } });
-      const { error } = await console.until(({ id }) => id === 1);
+      const client = await connect();
+      client.hello();
+      client.say({ id: 1, request: 'execute', params: { key, command: { type: 'job.start', id: 'J1' } } });
+      const { error } = await client.until(({ id }) => id === 1);
       expect(error).toEqual({
         code: 'badRequest',
         message: 'key: must be 8 to 64 printable ASCII characters',
@@ -154,11 +154,11 @@ describe("WebSocket server", () => {
     await slow.until(({ push, body }) => push === 'state' && body?.done === true);
     slow.socket.pause();
     const note = 'x'.repeat(500);
-    for (let n = 0; n < 40_000 && served.solo.watchers > OWN_WATCHERS; n += 1) {
+    for (let n = 0; n < 40_000 && served.solo.watchers > SERVER_WATCHERS; n += 1) {
       await served.solo.execute({ type: 'printer.create', id: `P${n}`, maker: 'm', model: 'x', note });
       if (n % 100 === 0) await new Promise((resolve) => setImmediate(resolve));
     }
-    expect(served.solo.watchers).toBe(OWN_WATCHERS);
+    expect(served.solo.watchers).toBe(SERVER_WATCHERS);
     slow.socket.resume();
     expect((await slow.until(({ push }) => push === 'reset')).body).toEqual({ reason: 'behind' });
     slow.received.length = 0;
@@ -174,24 +174,24 @@ describe("WebSocket server", () => {
     hello();
     await until(({ id }) => id === 0);
     // Cork the server side to simulate a blocked network.
-    const far = (send.mock.contexts as WebSocket[]).find((each) => each !== socket);
-    (far as unknown as { _socket: Socket })._socket.cork();
+    const serverSide = (send.mock.contexts as WebSocket[]).find((context) => context !== socket);
+    (serverSide as unknown as { _socket: Socket })._socket.cork();
     socket.on('error', () => undefined);
     const closed = new Promise((resolve) => socket.once('close', resolve));
     for (let n = 0; n < 10_000; n += 1) hello();
     await closed;
-    expect(send.mock.contexts.filter((each) => each === far).length).toBeLessThan(9_000);
+    expect(send.mock.contexts.filter((context) => context === serverSide).length).toBeLessThan(9_000);
   });
 
   it("unsubscribes when the client disconnects", async () => {
-    const console = await connect();
-    console.hello();
-    console.say({ id: 1, request: 'subscribe', params: {} });
-    await console.until(({ push }) => push === 'health');
-    expect(served.solo.watchers).toBe(OWN_WATCHERS + 1);
-    console.socket.close();
-    await console.closed();
-    await expect.poll(() => served.solo.watchers).toBe(OWN_WATCHERS);
+    const client = await connect();
+    client.hello();
+    client.say({ id: 1, request: 'subscribe', params: {} });
+    await client.until(({ push }) => push === 'health');
+    expect(served.solo.watchers).toBe(SERVER_WATCHERS + 1);
+    client.socket.close();
+    await client.closed();
+    await expect.poll(() => served.solo.watchers).toBe(SERVER_WATCHERS);
   });
 
   it("accepts connections only at /console", async () => {
@@ -213,7 +213,7 @@ describe("WebSocket server", () => {
     const server = createServer().listen(0, '127.0.0.1');
     await once(server, 'listening');
     const { port } = server.address() as AddressInfo;
-    const close = serveSockets(
+    const close = serveWebSockets(
       server,
       () => null,
       createSolo(),
@@ -222,7 +222,7 @@ describe("WebSocket server", () => {
       // Long enough that CPU contention does not make a live client miss a ping.
       500,
     );
-    const lively = await connect(port);
+    const alive = await connect(port);
     // Simulates a client whose pong is queued behind other messages.
     const busy = new WebSocket(`ws://127.0.0.1:${port}/console`, { autoPong: false });
     busy.on('ping', () => busy.send('{}'));
@@ -232,7 +232,7 @@ describe("WebSocket server", () => {
     sockets.push(dead);
     const [code] = (await once(dead, 'close')) as [number];
     expect(code).toBe(1006);
-    expect(lively.socket.readyState).toBe(WebSocket.OPEN);
+    expect(alive.socket.readyState).toBe(WebSocket.OPEN);
     expect(busy.readyState).toBe(WebSocket.OPEN);
     close();
     server.close();

@@ -5,26 +5,26 @@ import type { Logger } from '../../logging/logger.ts';
 import { WebSocketServer, type WebSocket } from 'ws';
 import type { Workstation } from '../../workstation-interface.ts';
 import { pathOf } from './security.ts';
-import { readInTurns } from './sliced-reader.ts';
-import { rawRefusal, type Refused, unknownRoute } from '../errors.ts';
-import { createTextViewer, type TextPort } from '../../viewer/text.ts';
-import { MAX_TEXT_LENGTH } from '../../../shared/contract/limits.ts';
+import { readInSlices } from './sliced-reader.ts';
+import { rawErrorResponse, type HttpError, unknownRoute } from '../errors.ts';
+import { createTextConnection, type TextPort } from '../../viewer/text.ts';
+import { MAX_MESSAGE_LENGTH } from '../../../shared/contract/limits.ts';
 
 const SOCKET_PATH = '/console';
 
 /** A client with a larger backlog is dead or hostile and is disconnected. */
 const MAX_BUFFERED_BYTES = 8 * 1024 * 1024;
 /** Estimated heap cost of a queued frame's writes and callbacks. */
-const FRAME_BYTES = 1024;
+const FRAME_OVERHEAD_BYTES = 1024;
 /** `drained` waits until at most this much is unsent. */
 const DRAINED_BYTES = 128 * 1024;
 const MAX_SOCKETS = 64;
 const HEARTBEAT_MS = 10_000;
 
 /** Accepts the WebSocket upgrades that `authorise` allows. Returns a function that closes all connections. */
-export function serveSockets(
+export function serveWebSockets(
   server: Server,
-  judge: (request: IncomingMessage) => Refused | null,
+  authorise: (request: IncomingMessage) => HttpError | null,
   workstation: Workstation,
   build: string,
   log: Logger,
@@ -32,40 +32,40 @@ export function serveSockets(
 ): () => void {
   const sockets = new WebSocketServer({
     noServer: true,
-    maxPayload: MAX_TEXT_LENGTH,
+    maxPayload: MAX_MESSAGE_LENGTH,
     perMessageDeflate: false,
   });
 
   /** Any message since the last ping counts, because the pong may be queued behind unread data. */
-  const answered = new WeakMap<WebSocket, boolean>();
+  const isAlive = new WeakMap<WebSocket, boolean>();
   const open = (socket: WebSocket, stream: Duplex) => {
-    answered.set(socket, true);
-    for (const sign of ['pong', 'message']) socket.on(sign, () => answered.set(socket, true));
+    isAlive.set(socket, true);
+    for (const event of ['pong', 'message']) socket.on(event, () => isAlive.set(socket, true));
     serve(socket, workstation, build, log);
-    readInTurns(stream);
+    readInSlices(stream);
   };
 
   server.on('upgrade', (request: IncomingMessage, stream: Duplex, head: Buffer) => {
     stream.on('error', () => stream.destroy());
     if (stream.destroyed) return;
     const path = pathOf(request.url ?? '/');
-    const refusal = judge(request);
+    const rejection = authorise(request);
     // Destroy the stream explicitly: it is no longer read, so the peer's FIN would go unnoticed.
-    const refuse = (answer: string) => stream.end(answer, () => stream.destroy());
-    if (refusal !== null) refuse(rawRefusal(refusal.status, refusal.message, refusal.headers));
-    else if (path !== SOCKET_PATH) refuse(rawRefusal(404, unknownRoute('GET', path)));
+    const reject = (response: string) => stream.end(response, () => stream.destroy());
+    if (rejection !== null) reject(rawErrorResponse(rejection.status, rejection.message, rejection.headers));
+    else if (path !== SOCKET_PATH) reject(rawErrorResponse(404, unknownRoute('GET', path)));
     else if (sockets.clients.size >= MAX_SOCKETS)
-      refuse(rawRefusal(503, 'Too many consoles are open.', { 'retry-after': '10' }));
+      reject(rawErrorResponse(503, 'Too many consoles are open.', { 'retry-after': '10' }));
     else sockets.handleUpgrade(request, stream, head, (socket) => open(socket, stream));
   });
 
   const heartbeat = setInterval(() => {
     for (const socket of sockets.clients) {
-      if (answered.get(socket) !== true) {
+      if (isAlive.get(socket) !== true) {
         socket.terminate();
         continue;
       }
-      answered.set(socket, false);
+      isAlive.set(socket, false);
       socket.ping();
     }
   }, heartbeatMs);
@@ -79,26 +79,26 @@ export function serveSockets(
 }
 
 function serve(socket: WebSocket, workstation: Workstation, build: string, log: Logger): void {
-  const port = portOf(socket);
-  const viewer = createTextViewer(workstation, build, port, log);
+  const port = createPort(socket);
+  const client = createTextConnection(workstation, build, port, log);
   socket.on('message', (data: Buffer, isBinary: boolean) => {
-    if (port.unsent() + port.unsentFrames() * FRAME_BYTES > MAX_BUFFERED_BYTES) {
+    if (port.unsent() + port.unsentFrames() * FRAME_OVERHEAD_BYTES > MAX_BUFFERED_BYTES) {
       socket.terminate();
       return;
     }
     if (isBinary) {
-      viewer.close();
+      client.close();
       socket.close(1003, 'Frames must be text.');
       return;
     }
-    viewer.receive(data.toString('utf8'));
+    client.receive(data.toString('utf8'));
   });
-  socket.on('close', () => viewer.close());
+  socket.on('close', () => client.close());
   // ws closes the connection itself after an error (oversized frame, invalid UTF-8, lost peer).
-  socket.on('error', () => viewer.close());
+  socket.on('error', () => client.close());
 }
 
-function portOf(socket: WebSocket): TextPort & Readonly<{ unsentFrames: () => number }> {
+function createPort(socket: WebSocket): TextPort & Readonly<{ unsentFrames: () => number }> {
   let frames = 0;
   let waiters: (() => void)[] = [];
   const wake = () => {

@@ -1,15 +1,15 @@
 /** Maps refusals to the statuses and messages of the original API. */
 import type { FastifyRequest } from 'fastify';
-import { isFields } from '../../../shared/contract/fields.ts';
-import { sentence } from '../../../shared/contract/words.ts';
+import { isJsonObject } from '../../../shared/contract/fields.ts';
+import { formatRefusal } from '../../../shared/contract/words.ts';
 import { ENGLISH } from '../../../shared/words/words.ts';
 import type { Kind, Refusal } from '../../../shared/domain/answers.ts';
-import { describe, wordIssue } from '../../viewer/describe.ts';
+import { formatIssues, formatIssue } from '../../viewer/describe.ts';
 import { type ValidationFailure, validationFailure } from '../plugins/validation.ts';
-import { Refused } from '../errors.ts';
+import { HttpError } from '../errors.ts';
 
 /** The original API calls a spool a filament. */
-const KINDS: Readonly<Record<Kind, string>> = {
+const KIND_LABELS: Readonly<Record<Kind, string>> = {
   printer: 'Printer',
   spool: 'Filament',
   filament: 'Filament product',
@@ -18,48 +18,48 @@ const KINDS: Readonly<Record<Kind, string>> = {
   activity: 'Activity',
 };
 
-export function grams(mg: number): number {
+export function toGrams(mg: number): number {
   return mg / 1000;
 }
 
-export function refusedBy(refusal: Refusal): Refused {
+export function refusalToHttpError(refusal: Refusal): HttpError {
   switch (refusal.code) {
     case 'duplicateId':
       return refusal.params.kind === 'job'
-        ? new Refused(409, 'Job ID already exists')
-        : new Refused(400, invalidId(refusal.params.kind));
+        ? new HttpError(409, 'Job ID already exists')
+        : new HttpError(400, invalidId(refusal.params.kind));
     case 'notFound':
-      return new Refused(404, `${KINDS[refusal.params.kind]} not found`);
+      return new HttpError(404, `${KIND_LABELS[refusal.params.kind]} not found`);
     case 'retired':
-      return new Refused(400, `${KINDS[refusal.params.kind]} ${refusal.params.id} is retired`);
+      return new HttpError(400, `${KIND_LABELS[refusal.params.kind]} ${refusal.params.id} is retired`);
     case 'duplicateProduct':
-      return new Refused(400, `Filament product exists already as ${refusal.params.id}`);
+      return new HttpError(400, `Filament product exists already as ${refusal.params.id}`);
     case 'inUse':
-      return new Refused(
+      return new HttpError(
         400,
-        `${KINDS[refusal.params.kind]} ${refusal.params.id} is in use by ${refusal.params.by}`,
+        `${KIND_LABELS[refusal.params.kind]} ${refusal.params.id} is in use by ${refusal.params.by}`,
       );
     case 'insufficientFilament': {
       const { availableMg, requiredMg } = refusal.params;
-      return new Refused(
+      return new HttpError(
         400,
-        `Insufficient filament. Available: ${grams(availableMg)}g, Required: ${grams(requiredMg)}g`,
+        `Insufficient filament. Available: ${toGrams(availableMg)}g, Required: ${toGrams(requiredMg)}g`,
       );
     }
     case 'printerBusy':
-      return new Refused(400, 'Printer is currently busy with another job');
+      return new HttpError(400, 'Printer is currently busy with another job');
     case 'invalidTransition':
-      return new Refused(400, `Invalid status transition: ${refusal.params.from} → ${refusal.params.to}`);
+      return new HttpError(400, `Invalid status transition: ${refusal.params.from} → ${refusal.params.to}`);
     case 'unreadable':
-      return new Refused(400, 'The command cannot be read by this version');
+      return new HttpError(400, 'The command cannot be read by this version');
     default:
-      return new Refused(400, sentence(ENGLISH, refusal));
+      return new HttpError(400, formatRefusal(ENGLISH, refusal));
   }
 }
 
 /** The message for a duplicate or invalid ID. */
 function invalidId(kind: Kind): string {
-  return `Invalid or duplicate ${KINDS[kind].toLowerCase()} ID`;
+  return `Invalid or duplicate ${KIND_LABELS[kind].toLowerCase()} ID`;
 }
 
 /**
@@ -69,19 +69,19 @@ function invalidId(kind: Kind): string {
 export function legacyValidationErrors(created?: Kind) {
   return (error: unknown, request: FastifyRequest): never => {
     const failure = validationFailure(error, request);
-    throw failure === null ? error : new Refused(400, validationMessage(failure, created));
+    throw failure === null ? error : new HttpError(400, validationMessage(failure, created));
   };
 }
 
 function validationMessage({ part, input, issues }: ValidationFailure, created?: Kind): string {
-  const details = describe({ issues });
+  const details = formatIssues({ issues });
   if (part === 'Header') return details;
   if (part !== 'Body') return `${part}: ${details}`;
-  if (!isFields(input)) return 'The body must be a JSON object';
+  if (!isJsonObject(input)) return 'The body must be a JSON object';
   const fields = new Set(issues.map(({ path }) => String(path[0])));
   const missing = [...fields].filter((field) => !Object.hasOwn(input, field));
   const idIssue = issues.find(({ path }) => path[0] === 'id');
   if (created !== undefined && idIssue !== undefined)
-    return `${invalidId(created)}: id ${missing.includes('id') ? 'is missing' : wordIssue(idIssue)}`;
+    return `${invalidId(created)}: id ${missing.includes('id') ? 'is missing' : formatIssue(idIssue)}`;
   return missing.length > 0 ? `Missing required fields: ${missing.join(', ')}` : details;
 }

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../../shared/testing/depth.ts';
-import { call, recordsOf, serveSolo, type Served } from '../../testing/http.ts';
+import { call, dumpRecords, serveSolo, type TestServer } from '../../testing/http.ts';
 
-let served: Served;
+let served: TestServer;
 beforeAll(async () => {
   served = await serveSolo();
 });
@@ -29,10 +29,10 @@ const value = fc.oneof(
   fc.jsonValue({ maxDepth: 4 }),
 );
 /** Some combinations of these make a valid record. */
-const sound = fc.constantFrom('P1', 'F1', 'J1', 'PLA', 500, 20);
+const plausible = fc.constantFrom('P1', 'F1', 'J1', 'PLA', 500, 20);
 const bodyOf = (fields: readonly string[]) =>
   fc.oneof(
-    { weight: 1, arbitrary: fc.record(Object.fromEntries(fields.map((field) => [field, sound]))) },
+    { weight: 1, arbitrary: fc.record(Object.fromEntries(fields.map((field) => [field, plausible]))) },
     {
       weight: 4,
       arbitrary: fc.record(Object.fromEntries(fields.map((field) => [field, value])), { requiredKeys: [] }),
@@ -54,21 +54,21 @@ describe("/api/v1 fuzzing", () => {
     let accepted = 0;
     await fc.assert(
       fc.asyncProperty(write, fc.boolean(), async ({ path, body }, proxied) => {
-        const before = recordsOf(served);
+        const before = dumpRecords(served);
         const method = path.endsWith('/status') ? 'PATCH' : 'POST';
-        const answer = await call(served, method, (proxied ? '/proxy' : '') + path, JSON.stringify(body));
-        if (answer.status < 300) {
+        const response = await call(served, method, (proxied ? '/proxy' : '') + path, JSON.stringify(body));
+        if (response.status < 300) {
           accepted += 1;
-          expect(answer.body).toEqual({ success: true });
+          expect(response.body).toEqual({ success: true });
           return;
         }
-        expect(answer.status, JSON.stringify(answer.body)).toBeGreaterThanOrEqual(400);
-        expect(answer.status, JSON.stringify(answer.body)).toBeLessThan(500);
-        const { success, error } = answer.body as { success: unknown; error: unknown };
+        expect(response.status, JSON.stringify(response.body)).toBeGreaterThanOrEqual(400);
+        expect(response.status, JSON.stringify(response.body)).toBeLessThan(500);
+        const { success, error } = response.body as { success: unknown; error: unknown };
         expect(success).toBe(false);
         expect(error).toMatch(/\S/);
         expect(String(error).length).toBeLessThan(2000);
-        expect(recordsOf(served)).toBe(before);
+        expect(dumpRecords(served)).toBe(before);
       }),
       { numRuns: 1500 },
     );
@@ -98,12 +98,12 @@ describe("/api/v1 fuzzing", () => {
     );
     await fc.assert(
       fc.asyncProperty(fc.constantFrom(...LISTS), text, async (path, body) => {
-        const before = recordsOf(served);
-        const answer = await call(served, 'POST', path, body);
-        expect(answer.status).toBeGreaterThanOrEqual(400);
-        expect(answer.status).toBeLessThan(500);
-        expect(answer.body).toMatchObject({ success: false });
-        expect(recordsOf(served)).toBe(before);
+        const before = dumpRecords(served);
+        const response = await call(served, 'POST', path, body);
+        expect(response.status).toBeGreaterThanOrEqual(400);
+        expect(response.status).toBeLessThan(500);
+        expect(response.body).toMatchObject({ success: false });
+        expect(dumpRecords(served)).toBe(before);
       }),
       { numRuns: fuzzRuns(300) },
     );
@@ -124,10 +124,10 @@ describe("/api/v1 fuzzing", () => {
         fc.constantFrom('GET', 'PUT', 'DELETE', 'OPTIONS'),
         path,
         query,
-        async (method, at, ask) => {
-          const answer = await call(served, method, at + ask);
-          expect(answer.status).toBeLessThan(500);
-          if (answer.status >= 400) expect(answer.body).toMatchObject({ success: false });
+        async (method, pathname, search) => {
+          const response = await call(served, method, pathname + search);
+          expect(response.status).toBeLessThan(500);
+          if (response.status >= 400) expect(response.body).toMatchObject({ success: false });
         },
       ),
       { numRuns: fuzzRuns(500) },

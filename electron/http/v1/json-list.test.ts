@@ -1,18 +1,18 @@
 import { text } from 'node:stream/consumers';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { jsonOf, oldestFirst, rows } from './json-list.ts';
-import { ownTurn } from '../../viewer/turns.ts';
+import { serialiseRows, oldestFirst, rows } from './json-list.ts';
+import { exclusiveTurn } from '../../viewer/turns.ts';
 
-const whole = async (json: ReturnType<typeof jsonOf>) => (typeof json === 'string' ? json : text(json));
+const collect = async (json: ReturnType<typeof serialiseRows>) => (typeof json === 'string' ? json : text(json));
 
 it("matches JSON.stringify, omitting filtered items", async () => {
   for (const count of [0, 1, 499, 500, 501, 1000, 1750]) {
     const items = Array.from({ length: count }, (_, n) => ({ n, name: `"${n}\n` }));
     for (const every of [1, 7, 600, 5000]) {
-      const kept = items.filter(({ n }) => n % every === every - 1);
-      const json = await whole(jsonOf(rows(items, (item) => (kept.includes(item) ? item : null))));
-      expect(json).toBe(JSON.stringify(kept));
+      const included = items.filter(({ n }) => n % every === every - 1);
+      const json = await collect(serialiseRows(rows(items, (item) => (included.includes(item) ? item : null))));
+      expect(json).toBe(JSON.stringify(included));
     }
   }
 });
@@ -21,7 +21,7 @@ it.each([1, 20])(
   "yields every 500 items with %i concurrent lists",
   async (lists) => {
     let inThisTurn = 0;
-    let most = 0;
+    let maxPerTurn = 0;
     let reading = true;
     const tick = () => {
       inThisTurn = 0;
@@ -31,19 +31,19 @@ it.each([1, 20])(
     const list = rows(
       Array.from({ length: 5_000 }, () => 0),
       () => {
-        most = Math.max(most, (inThisTurn += 1));
+        maxPerTurn = Math.max(maxPerTurn, (inThisTurn += 1));
         return {};
       },
     );
     await Promise.all(
       Array.from({ length: lists }, async () => {
-        await ownTurn();
-        return whole(jsonOf(list));
+        await exclusiveTurn();
+        return collect(serialiseRows(list));
       }),
     );
     reading = false;
     // One list's slice can share a turn with another's first slice.
-    expect(most).toBeLessThanOrEqual(1000);
+    expect(maxPerTurn).toBeLessThanOrEqual(1000);
   },
 );
 

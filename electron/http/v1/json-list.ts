@@ -1,8 +1,8 @@
 /** Serialises long lists in slices, yielding the event loop between them. */
-import { ownTurn } from '../../viewer/turns.ts';
+import { exclusiveTurn } from '../../viewer/turns.ts';
 
 /** Serialising this many entities takes well under a millisecond. */
-const SLICE = 500;
+const SLICE_SIZE = 500;
 
 /** A list to serialise lazily. `row` returns null to omit an item. `items` must not be mutated. */
 export type Rows = Readonly<{ items: readonly unknown[]; row: (item: unknown) => object | null }>;
@@ -14,31 +14,31 @@ export function rows<T>(items: readonly T[], row: (item: T) => object | null): R
 }
 
 /** Returns a JSON array: one string if it is short, otherwise chunks. */
-export function jsonOf({ items, row }: Rows): string | AsyncIterable<string> {
-  if (items.length <= SLICE) return `[${slice(items, row).join(',')}]`;
+export function serialiseRows({ items, row }: Rows): string | AsyncIterable<string> {
+  if (items.length <= SLICE_SIZE) return `[${serialiseSlice(items, row).join(',')}]`;
   return chunks(items, row);
 }
 
 async function* chunks(items: Rows['items'], row: Rows['row']): AsyncGenerator<string> {
   let separator = '[';
-  for (let start = 0; start < items.length; start += SLICE) {
-    const told = slice(items.slice(start, start + SLICE), row);
-    if (told.length > 0) {
-      yield separator + told.join(',');
+  for (let start = 0; start < items.length; start += SLICE_SIZE) {
+    const serialised = serialiseSlice(items.slice(start, start + SLICE_SIZE), row);
+    if (serialised.length > 0) {
+      yield separator + serialised.join(',');
       separator = ',';
     }
-    await ownTurn();
+    await exclusiveTurn();
   }
   yield separator === '[' ? '[]' : ']';
 }
 
-function slice(items: readonly unknown[], row: Rows['row']): string[] {
-  const told: string[] = [];
+function serialiseSlice(items: readonly unknown[], row: Rows['row']): string[] {
+  const serialised: string[] = [];
   for (const item of items) {
     const json = row(item);
-    if (json !== null) told.push(JSON.stringify(json));
+    if (json !== null) serialised.push(JSON.stringify(json));
   }
-  return told;
+  return serialised;
 }
 
 /** Gives the same order on every workstation, regardless of table order. */
@@ -46,6 +46,6 @@ export function oldestFirst<T extends Readonly<{ id: string; createdAt: number }
   entities: ReadonlyMap<string, T>,
 ): T[] {
   return Array.from(entities.values()).sort(
-    (one, other) => one.createdAt - other.createdAt || (one.id < other.id ? -1 : 1),
+    (a, b) => a.createdAt - b.createdAt || (a.id < b.id ? -1 : 1),
   );
 }

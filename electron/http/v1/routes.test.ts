@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { call, forge, recordsOf, serveSolo, type Answered, type Served } from '../../testing/http.ts';
+import { call, rawRequest, dumpRecords, serveSolo, type TestResponse, type TestServer } from '../../testing/http.ts';
 import { JobList } from '../../../shared/contract/v1.ts';
 import { UnknownOutcome } from '../../workstation-interface.ts';
 
-let served: Served;
+let served: TestServer;
 beforeEach(async () => {
   served = await serveSolo();
 });
@@ -14,7 +14,7 @@ const post = (path: string, body: unknown, headers?: Record<string, string>) =>
   call(served, 'POST', path, body, headers);
 const setStatus = (id: string, status: unknown, prefix = '') =>
   call(served, 'PATCH', `${prefix}/api/v1/jobs/${encodeURIComponent(id)}/status`, { status });
-const refusal = (status: number, error: unknown) => ({ status, body: { success: false, error } });
+const failure = (status: number, error: unknown) => ({ status, body: { success: false, error } });
 const success = (status: number) => ({ status, body: { success: true } });
 
 const printer = (id = 'P1') => ({ id, company: 'Prusa', model: 'MK4' });
@@ -25,15 +25,15 @@ const filament = (id = 'F1') => ({
   total_weight_in_grams: 1000,
   remaining_weight_in_grams: 800.5,
 });
-const job = (id = 'J1', more: object = {}) => ({
+const job = (id = 'J1', overrides: object = {}) => ({
   id,
   printer_id: 'P1',
   filament_id: 'F1',
   filepath: '/prints/vase.gcode',
   print_weight_in_grams: 100,
-  ...more,
+  ...overrides,
 });
-const shop = async (prefix = '') => {
+const seedShop = async (prefix = '') => {
   await post(`${prefix}/api/v1/printers`, printer());
   await post(`${prefix}/api/v1/filaments`, filament());
 };
@@ -52,15 +52,15 @@ describe('printers', () => {
   it("rejects a duplicate or invalid ID", async () => {
     await post('/api/v1/printers', printer());
     const prefix = 'Invalid or duplicate printer ID';
-    expect(await post('/api/v1/printers', printer())).toMatchObject(refusal(400, prefix));
+    expect(await post('/api/v1/printers', printer())).toMatchObject(failure(400, prefix));
     expect(await post('/api/v1/printers', printer(' '))).toMatchObject(
-      refusal(400, `${prefix}: id must not be empty`),
+      failure(400, `${prefix}: id must not be empty`),
     );
     expect(await post('/api/v1/printers', { company: 'a', model: 'b' })).toMatchObject(
-      refusal(400, `${prefix}: id is missing`),
+      failure(400, `${prefix}: id is missing`),
     );
     expect(await post('/api/v1/printers', { ...printer(), id: 7 })).toMatchObject(
-      refusal(400, `${prefix}: id must be text`),
+      failure(400, `${prefix}: id must be text`),
     );
   });
 
@@ -87,13 +87,13 @@ describe('filaments', () => {
   it("rejects a duplicate ID", async () => {
     await post('/api/v1/filaments', filament());
     expect(await post('/api/v1/filaments', filament())).toMatchObject(
-      refusal(400, 'Invalid or duplicate filament ID'),
+      failure(400, 'Invalid or duplicate filament ID'),
     );
   });
 
   it("rejects an unknown type and lists the valid ones", async () => {
     expect(await post('/api/v1/filaments', { ...filament(), type: 'WOOD' })).toMatchObject(
-      refusal(400, expect.stringMatching(/^type: must be one of PLA, PETG, ABS, TPU/)),
+      failure(400, expect.stringMatching(/^type: must be one of PLA, PETG, ABS, TPU/)),
     );
   });
 
@@ -103,7 +103,7 @@ describe('filaments', () => {
       for (const field of ['total_weight_in_grams', 'remaining_weight_in_grams']) {
         const body = JSON.stringify({ ...filament(), [field]: '?' }).replace('"?"', weight);
         expect(await post('/api/v1/filaments', body)).toMatchObject(
-          refusal(400, expect.stringMatching(new RegExp(`^${field}: must be `))),
+          failure(400, expect.stringMatching(new RegExp(`^${field}: must be `))),
         );
       }
       expect((await get('/api/v1/filaments')).body).toEqual([]);
@@ -112,16 +112,16 @@ describe('filaments', () => {
 
   it("rejects missing weights without changing state", async () => {
     const { id, type, color } = filament();
-    const before = recordsOf(served);
+    const before = dumpRecords(served);
     expect(await post('/api/v1/filaments', { id, type, color })).toMatchObject(
-      refusal(400, 'Missing required fields: total_weight_in_grams, remaining_weight_in_grams'),
+      failure(400, 'Missing required fields: total_weight_in_grams, remaining_weight_in_grams'),
     );
-    expect(recordsOf(served)).toBe(before);
+    expect(dumpRecords(served)).toBe(before);
   });
 });
 
 describe('jobs', () => {
-  beforeEach(() => shop());
+  beforeEach(() => seedShop());
 
   it("queues a job with created_at in epoch seconds and no completed_at", async () => {
     const start = Date.now() / 1000;
@@ -139,38 +139,38 @@ describe('jobs', () => {
       material: 'PLA',
       weightMg: 100_000,
     });
-    const told = async () => JobList.parse((await get('/api/v1/jobs')).body);
-    expect(await told()).toMatchObject([{ printer_id: '', filament_id: '' }]);
+    const listJobs = async () => JobList.parse((await get('/api/v1/jobs')).body);
+    expect(await listJobs()).toMatchObject([{ printer_id: '', filament_id: '' }]);
     await served.solo.execute({ type: 'job.start', id: 'J1', printer: 'P1', spool: 'F1' });
-    expect(await told()).toMatchObject([{ printer_id: 'P1', filament_id: 'F1' }]);
+    expect(await listJobs()).toMatchObject([{ printer_id: 'P1', filament_id: 'F1' }]);
     await served.solo.execute({ type: 'job.finish', id: 'J1' });
-    expect(await told()).toMatchObject([{ printer_id: 'P1', filament_id: 'F1', status: 'Done' }]);
+    expect(await listJobs()).toMatchObject([{ printer_id: 'P1', filament_id: 'F1', status: 'Done' }]);
   });
 
   it("names missing fields", async () => {
     expect(await post('/api/v1/jobs', { id: 'J1', filepath: 'a' })).toMatchObject(
-      refusal(400, 'Missing required fields: printer_id, filament_id, print_weight_in_grams'),
+      failure(400, 'Missing required fields: printer_id, filament_id, print_weight_in_grams'),
     );
   });
 
   it("returns 409 for a duplicate ID", async () => {
     await post('/api/v1/jobs', job());
-    expect(await post('/api/v1/jobs', job())).toMatchObject(refusal(409, 'Job ID already exists'));
+    expect(await post('/api/v1/jobs', job())).toMatchObject(failure(409, 'Job ID already exists'));
   });
 
   it("returns 404 for an unknown printer or filament", async () => {
     expect(await post('/api/v1/jobs', job('J1', { printer_id: 'X' }))).toMatchObject(
-      refusal(404, 'Printer not found'),
+      failure(404, 'Printer not found'),
     );
     expect(await post('/api/v1/jobs', job('J1', { filament_id: 'X' }))).toMatchObject(
-      refusal(404, 'Filament not found'),
+      failure(404, 'Filament not found'),
     );
   });
 
   it("rejects a job if the filament is reserved by others", async () => {
     await post('/api/v1/jobs', job('J1', { print_weight_in_grams: 600 }));
     expect(await post('/api/v1/jobs', job('J2', { print_weight_in_grams: 200.75 }))).toMatchObject(
-      refusal(400, 'Insufficient filament. Available: 200.5g, Required: 200.75g'),
+      failure(400, 'Insufficient filament. Available: 200.5g, Required: 200.75g'),
     );
   });
 
@@ -179,7 +179,7 @@ describe('jobs', () => {
     expect(await setStatus('J1', 'Running')).toMatchObject(success(200));
     expect(await post('/api/v1/jobs', job('J2'))).toMatchObject(success(201));
     expect(await setStatus('J2', 'Running')).toMatchObject(
-      refusal(400, 'Printer is currently busy with another job'),
+      failure(400, 'Printer is currently busy with another job'),
     );
   });
 
@@ -200,27 +200,27 @@ describe('jobs', () => {
     ['Done', ['Running', 'Done'], 'Cancelled'],
     ['Done', ['Running', 'Done'], 'Queued'],
     ['Cancelled', ['Cancelled'], 'Running'],
-  ])("rejects the transition from %s (after %j) to %s", async (from, way, to) => {
+  ])("rejects the transition from %s (after %j) to %s", async (from, transitions, to) => {
     await post('/api/v1/jobs', job());
-    for (const status of way) expect(await setStatus('J1', status)).toMatchObject(success(200));
+    for (const status of transitions) expect(await setStatus('J1', status)).toMatchObject(success(200));
     expect(await setStatus('J1', to.toLowerCase())).toMatchObject(
-      refusal(400, `Invalid status transition: ${from} → ${to}`),
+      failure(400, `Invalid status transition: ${from} → ${to}`),
     );
   });
 
   it("accepts only the four known statuses", async () => {
     await post('/api/v1/jobs', job());
     const text = 'status: must be one of Queued, Running, Done, Cancelled';
-    expect(await setStatus('J1', 'Paused')).toMatchObject(refusal(400, text));
-    expect(await setStatus('J1', 3)).toMatchObject(refusal(400, 'status: must be text'));
+    expect(await setStatus('J1', 'Paused')).toMatchObject(failure(400, text));
+    expect(await setStatus('J1', 3)).toMatchObject(failure(400, 'status: must be text'));
     expect(await call(served, 'PATCH', '/api/v1/jobs/J1/status', {})).toMatchObject(
-      refusal(400, 'Missing required fields: status'),
+      failure(400, 'Missing required fields: status'),
     );
   });
 
   it("returns 404 when setting the status of an unknown job", async () => {
     for (const status of ['Running', 'Queued']) {
-      expect(await setStatus('J9', status)).toMatchObject(refusal(404, 'Job not found'));
+      expect(await setStatus('J9', status)).toMatchObject(failure(404, 'Job not found'));
     }
   });
 
@@ -239,7 +239,7 @@ describe('jobs', () => {
     expect((await get('/api/v1/jobs?status=RUNNING')).body).toMatchObject([{ id: 'J2' }]);
     expect((await get('/api/v1/jobs?status=queued')).body).toMatchObject([{ id: 'J1' }, { id: 'J3' }]);
     expect(await get('/api/v1/jobs?status=nope')).toMatchObject(
-      refusal(400, 'Query: status: must be one of Queued, Running, Done, Cancelled'),
+      failure(400, 'Query: status: must be one of Queued, Running, Done, Cancelled'),
     );
   });
 });
@@ -267,7 +267,7 @@ describe("cluster status", () => {
       members: [member!, { ...dead, http: { host: '127.0.0.1', port: 5101 } }, { ...dead, http: null }],
     });
     served.solo.setMode('readingOnly');
-    expect(await get('/leader')).toMatchObject(refusal(404, 'No leader found'));
+    expect(await get('/leader')).toMatchObject(failure(404, 'No leader found'));
     expect((await get('/NodeStatus')).body).toEqual({
       success: true,
       leader: null,
@@ -282,12 +282,12 @@ describe("cluster status", () => {
 describe("/proxy", () => {
   it("supports the full workflow of an unmodified client", async () => {
     expect(await get('/proxy/api/v1/printers')).toMatchObject({ status: 200, body: [] });
-    await shop('/proxy');
+    await seedShop('/proxy');
     expect(await post('/proxy/api/v1/jobs', job())).toMatchObject(success(201));
-    expect(await post('/proxy/api/v1/jobs', job())).toMatchObject(refusal(409, 'Job ID already exists'));
+    expect(await post('/proxy/api/v1/jobs', job())).toMatchObject(failure(409, 'Job ID already exists'));
     expect(await setStatus('J1', 'running', '/proxy')).toMatchObject(success(200));
     expect(await setStatus('J1', 'queued', '/proxy')).toMatchObject(
-      refusal(400, 'Invalid status transition: Running → Queued'),
+      failure(400, 'Invalid status transition: Running → Queued'),
     );
     expect(await setStatus('J1', 'done', '/proxy')).toMatchObject(success(200));
     expect((await get('/proxy/api/v1/jobs?status=Done')).body).toHaveLength(1);
@@ -298,10 +298,10 @@ describe("/proxy", () => {
   it("reports a missing leader and a leader timeout", async () => {
     served.solo.failNext(new UnknownOutcome('The leader was lost on the way.'));
     expect(await post('/proxy/api/v1/printers', printer())).toMatchObject(
-      refusal(504, expect.stringContaining('leader timed out')),
+      failure(504, expect.stringContaining('leader timed out')),
     );
     served.solo.setMode('readingOnly');
-    const noLeader = refusal(404, expect.stringContaining('No leader found'));
+    const noLeader = failure(404, expect.stringContaining('No leader found'));
     expect(await get('/proxy/api/v1/jobs')).toMatchObject(noLeader);
     expect(await post('/proxy/api/v1/printers', printer())).toMatchObject(noLeader);
     expect(await get('/proxy/leader')).toMatchObject(noLeader);
@@ -311,16 +311,16 @@ describe("/proxy", () => {
 
 describe("failures", () => {
   it("returns 503 without a quorum, except for local reads", async () => {
-    await shop();
+    await seedShop();
     served.solo.setMode('readingOnly');
-    const answers = [
+    const responses = [
       await get('/api/v1/printers'),
       await post('/api/v1/printers', printer('P2')),
       await setStatus('J1', 'Queued'),
     ];
-    for (const answer of answers) {
-      expect(answer).toMatchObject(refusal(503, 'No majority of the workstations can be reached.'));
-      expect(answer.headers.get('retry-after')).toBe('1');
+    for (const response of responses) {
+      expect(response).toMatchObject(failure(503, 'No majority of the workstations can be reached.'));
+      expect(response.headers.get('retry-after')).toBe('1');
     }
     expect((await get('/api/v1/printers?consistency=local')).body).toHaveLength(1);
     expect((await get('/api/v1/printers?consistency=eventual')).status).toBe(400);
@@ -329,14 +329,14 @@ describe("failures", () => {
   it("returns 504 for an unknown outcome", async () => {
     served.solo.failNext(new UnknownOutcome('The leader was lost on the way.'));
     expect(await post('/api/v1/printers', printer())).toMatchObject(
-      refusal(504, 'The leader was lost on the way.'),
+      failure(504, 'The leader was lost on the way.'),
     );
   });
 
   it("logs an unexpected error and returns 500 without details", async () => {
     served.solo.failNext(new Error('secret path'));
-    const answer = await post('/api/v1/printers', printer());
-    expect(answer).toMatchObject(refusal(500, 'Internal server error'));
+    const response = await post('/api/v1/printers', printer());
+    expect(response).toMatchObject(failure(500, 'Internal server error'));
     expect(served.logged.join()).toContain('secret path');
   });
 });
@@ -352,35 +352,35 @@ describe("Idempotency-Key", () => {
   });
 
   it.each(['', 'x'.repeat(65), 'a\tb', 'ü'])("rejects %j", async (key) => {
-    const answer = await keyed(printer(), key);
-    expect(answer).toMatchObject(refusal(400, expect.stringContaining('Idempotency-Key')));
+    const response = await keyed(printer(), key);
+    expect(response).toMatchObject(failure(400, expect.stringContaining('Idempotency-Key')));
     expect(served.solo.shop.printers.size).toBe(0);
   });
 });
 
 describe("request validation", () => {
-  const refusedAll = (answer: Answered, status: number, words: RegExp) =>
-    expect(answer).toMatchObject(refusal(status, expect.stringMatching(words)));
+  const expectError = (response: TestResponse, status: number, message: RegExp) =>
+    expect(response).toMatchObject(failure(status, expect.stringMatching(message)));
 
   it("accepts only JSON objects", async () => {
     const plain = { 'content-type': 'text/plain' };
-    refusedAll(await post('/api/v1/printers', JSON.stringify(printer()), plain), 415, /application\/json/);
+    expectError(await post('/api/v1/printers', JSON.stringify(printer()), plain), 415, /application\/json/);
     const form = { 'content-type': 'application/x-www-form-urlencoded' };
-    refusedAll(await post('/api/v1/printers', 'id=P1', form), 415, /application\/json/);
-    refusedAll(await post('/api/v1/printers', '{"id":'), 400, /valid JSON/);
-    refusedAll(await post('/api/v1/printers', ''), 400, /JSON object/);
-    refusedAll(await call(served, 'POST', '/api/v1/printers'), 400, /JSON object/);
+    expectError(await post('/api/v1/printers', 'id=P1', form), 415, /application\/json/);
+    expectError(await post('/api/v1/printers', '{"id":'), 400, /valid JSON/);
+    expectError(await post('/api/v1/printers', ''), 400, /JSON object/);
+    expectError(await call(served, 'POST', '/api/v1/printers'), 400, /JSON object/);
     for (const body of ['[]', 'null', '"x"', '3', 'true', '[{}]']) {
-      refusedAll(await post('/api/v1/printers', body), 400, /The body must be a JSON object/);
+      expectError(await post('/api/v1/printers', body), 400, /The body must be a JSON object/);
     }
   });
 
   it("rejects prototype pollution", async () => {
-    for (const trap of ['"__proto__":{"a":1}', '"constructor":{"prototype":{"a":1}}']) {
-      const body = JSON.stringify(printer()).replace('{', `{${trap},`);
-      refusedAll(await post('/api/v1/printers', body), 400, /__proto__/);
+    for (const payload of ['"__proto__":{"a":1}', '"constructor":{"prototype":{"a":1}}']) {
+      const body = JSON.stringify(printer()).replace('{', `{${payload},`);
+      expectError(await post('/api/v1/printers', body), 400, /__proto__/);
     }
-    refusedAll(await post('/api/v1/printers', printer('__proto__')), 400, /reserved word/);
+    expectError(await post('/api/v1/printers', printer('__proto__')), 400, /reserved word/);
     expect(served.solo.shop.printers.size).toBe(0);
   });
 
@@ -388,7 +388,7 @@ describe("request validation", () => {
     "returns 413 for a body over %i bytes",
     async (length) => {
       const body = JSON.stringify({ ...printer(), model: 'x'.repeat(length) });
-      refusedAll(await post('/api/v1/printers', body), 413, /64 KiB/);
+      expectError(await post('/api/v1/printers', body), 413, /64 KiB/);
     },
   );
 
@@ -397,7 +397,7 @@ describe("request validation", () => {
     const body = Buffer.concat([Buffer.from(before!), Buffer.of(0xff), Buffer.from(after!)]);
     const host = `127.0.0.1:${served.port}`;
     const headers = { host, 'content-type': 'application/json' };
-    const { status, text } = await forge(served, 'POST', '/api/v1/printers', headers, body);
+    const { status, text } = await rawRequest(served, 'POST', '/api/v1/printers', headers, body);
     expect(JSON.parse(text)).toEqual({ success: false, error: 'The body must be UTF-8' });
     expect(status).toBe(400);
     expect(served.solo.shop.printers.size).toBe(0);
@@ -408,34 +408,34 @@ describe("request validation", () => {
     ['%20', 'must not be empty'],
     ['__proto__', 'is a reserved word'],
     ['x'.repeat(65), 'must be at most 64 characters'],
-  ])("rejects the path ID %s", async (id, why) => {
+  ])("rejects the path ID %s", async (id, reason) => {
     for (const prefix of ['', '/proxy']) {
       for (const status of ['Running', 'Queued']) {
-        const answer = await call(served, 'PATCH', `${prefix}/api/v1/jobs/${id}/status`, { status });
-        expect(answer).toMatchObject(refusal(400, `Path: id: ${why}`));
+        const response = await call(served, 'PATCH', `${prefix}/api/v1/jobs/${id}/status`, { status });
+        expect(response).toMatchObject(failure(400, `Path: id: ${reason}`));
       }
     }
   });
 
   it("does not echo a long path in full", async () => {
-    const answer = await get(`/${'a/'.repeat(5000)}`);
-    refusedAll(answer, 404, /^Unknown route: GET \/a\/.{0,250}$/);
+    const response = await get(`/${'a/'.repeat(5000)}`);
+    expectError(response, 404, /^Unknown route: GET \/a\/.{0,250}$/);
     const tooLong = await call(served, 'PATCH', `/api/v1/jobs/${'x'.repeat(3000)}/status`, {});
-    refusedAll(tooLong, 414, /^.{1,250}$/);
+    expectError(tooLong, 414, /^.{1,250}$/);
   });
 
   it("returns 404 for unknown routes and 405 with Allow for unknown methods", async () => {
-    refusedAll(await get('/api/v1/nothing'), 404, /Unknown route: GET \/api\/v1\/nothing/);
-    refusedAll(await get('/proxy/nothing'), 404, /Unknown route/);
+    expectError(await get('/api/v1/nothing'), 404, /Unknown route: GET \/api\/v1\/nothing/);
+    expectError(await get('/proxy/nothing'), 404, /Unknown route/);
     for (const prefix of ['', '/proxy']) {
       const wrong = await call(served, 'PUT', `${prefix}/api/v1/printers`, printer());
-      refusedAll(wrong, 405, /PUT/);
+      expectError(wrong, 405, /PUT/);
       expect(wrong.headers.get('allow')).toBe('GET, HEAD, POST');
       const get405 = await get(`${prefix}/api/v1/jobs/J1/status`);
-      refusedAll(get405, 405, /GET/);
+      expectError(get405, 405, /GET/);
       expect(get405.headers.get('allow')).toBe('PATCH');
     }
-    refusedAll(await get('/api/v1/jobs/%zz/status'), 400, /URL/);
+    expectError(await get('/api/v1/jobs/%zz/status'), 400, /URL/);
   });
 });
 
@@ -450,7 +450,7 @@ describe('long lists', () => {
   });
 
   it("returns an empty array if every item is filtered out", async () => {
-    await shop();
+    await seedShop();
     for (let n = 0; n < 1200; n += 1) {
       await served.solo.execute({ type: 'printer.create', id: `R${n}`, maker: 'm', model: 'x', note: '' });
       await served.solo.execute({ type: 'printer.retire', id: `R${n}` });

@@ -6,15 +6,15 @@ import type { Leader, Peer } from '../../../shared/contract/v1.ts';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
 import type { Job, JobStatus, State } from '../../../shared/domain/model.ts';
 import type { Workstation } from '../../workstation-interface.ts';
-import { upToDate } from '../consistency.ts';
-import { Refused } from '../errors.ts';
+import { awaitConsistency } from '../consistency.ts';
+import { HttpError } from '../errors.ts';
 import { createListQueue, type ListQueue } from '../list-queue.ts';
 import { registerOpenApi } from '../plugins/openapi.ts';
 import { disableCaching } from '../plugins/security.ts';
 import type { ZodApp } from '../plugins/validation.ts';
-import { bodyOf, sendJson } from '../responses.ts';
-import { grams, legacyValidationErrors, refusedBy } from './errors.ts';
-import { jsonOf, oldestFirst, type Rows, rows } from './json-list.ts';
+import { streamBody, sendJson } from '../responses.ts';
+import { toGrams, legacyValidationErrors, refusalToHttpError } from './errors.ts';
+import { serialiseRows, oldestFirst, type Rows, rows } from './json-list.ts';
 import * as answers from '../../../shared/contract/v1.ts';
 import * as schemas from './schemas.ts';
 
@@ -43,7 +43,7 @@ export function registerV1(app: FastifyInstance, workstation: Workstation, build
 
 /** Error responses for `statuses`, and for those that any route can return. */
 const errors = (...statuses: number[]): object =>
-  Object.fromEntries([400, 403, 503, ...statuses].map((status) => [status, answers.RefusalAnswer]));
+  Object.fromEntries([400, 403, 503, ...statuses].map((status) => [status, answers.RefusalResponse]));
 const writeErrors = (...statuses: number[]) => errors(413, 415, 422, 504, ...statuses);
 
 const seconds = (milliseconds: number) => milliseconds / 1000;
@@ -56,7 +56,7 @@ function jobRow(job: Job, { prints, archive }: State): answers.JobRow {
     printer_id: job.printer ?? print?.printer ?? '',
     filament_id: job.spool ?? print?.spool ?? '',
     filepath: job.file,
-    print_weight_in_grams: grams(job.weightMg),
+    print_weight_in_grams: toGrams(job.weightMg),
     status: job.status,
     created_at: seconds(job.createdAt),
     ...(job.completedAt === null ? {} : { completed_at: seconds(job.completedAt) }),
@@ -73,8 +73,8 @@ function registerWrites(app: ZodApp, workstation: Workstation): void {
     { 'idempotency-key': key }: z.output<typeof schemas.WriteHeaders>,
     command: CommandInput,
   ) => {
-    const answer = await workstation.execute(command, key === undefined ? {} : { key });
-    if (!answer.ok) throw refusedBy(answer.refusal);
+    const result = await workstation.execute(command, key === undefined ? {} : { key });
+    if (!result.ok) throw refusalToHttpError(result.refusal);
     return SUCCESS;
   };
 
@@ -155,8 +155,8 @@ function registerWrites(app: ZodApp, workstation: Workstation): void {
       // No transition leads to Queued, but the error has to name the current status.
       await workstation.barrier();
       const job = workstation.shop.jobs.get(id);
-      if (!job) throw refusedBy({ code: 'notFound', params: { kind: 'job', id } });
-      throw refusedBy({ code: 'invalidTransition', params: { job: id, from: job.status, to: status } });
+      if (!job) throw refusalToHttpError({ code: 'notFound', params: { kind: 'job', id } });
+      throw refusalToHttpError({ code: 'invalidTransition', params: { job: id, from: job.status, to: status } });
     },
   });
 }
@@ -167,9 +167,9 @@ function registerLists(app: ZodApp, workstation: Workstation, enqueue: ListQueue
     query: z.output<typeof schemas.ReadQuery>,
     select: (shop: State) => Rows,
   ) => {
-    await upToDate(workstation, query.consistency);
-    const json = jsonOf(await enqueue(reply.raw, () => select(workstation.shop)));
-    return sendJson(reply, typeof json === 'string' ? json : bodyOf(reply.raw, json));
+    await awaitConsistency(workstation, query.consistency);
+    const json = serialiseRows(await enqueue(reply.raw, () => select(workstation.shop)));
+    return sendJson(reply, typeof json === 'string' ? json : streamBody(reply.raw, json));
   };
 
   app.get('/api/v1/printers', {
@@ -223,8 +223,8 @@ function spoolRows(shop: State): Rows {
           id: spool.id,
           type: product.material,
           color: product.colour,
-          total_weight: grams(spool.totalMg),
-          remaining_weight: grams(spool.remainingMg),
+          total_weight: toGrams(spool.totalMg),
+          remaining_weight: toGrams(spool.remainingMg),
         },
   );
 }
@@ -233,7 +233,7 @@ function registerStatus(app: ZodApp, workstation: Workstation): void {
   app.get('/NodeStatus', {
     schema: {
       summary: 'Get the leader and all workstations.',
-      response: { 200: answers.NodeStatusAnswer, ...errors() },
+      response: { 200: answers.NodeStatusResponse, ...errors() },
     },
     handler: () => {
       const health = workstation.health();
@@ -242,32 +242,32 @@ function registerStatus(app: ZodApp, workstation: Workstation): void {
   });
 
   app.get('/peers', {
-    schema: { summary: 'List workstations.', response: { 200: answers.PeersAnswer, ...errors() } },
+    schema: { summary: 'List workstations.', response: { 200: answers.PeersResponse, ...errors() } },
     handler: () => ({ ...SUCCESS, peers: peersOf(workstation.health()) }),
   });
 
   app.get('/leader', {
-    schema: { summary: 'Get the leader.', response: { 200: answers.LeaderAnswer, ...errors(404) } },
+    schema: { summary: 'Get the leader.', response: { 200: answers.LeaderResponse, ...errors(404) } },
     handler: () => {
       const leader = leaderOf(workstation.health());
-      if (!leader) throw new Refused(404, 'No leader found');
+      if (!leader) throw new HttpError(404, 'No leader found');
       return { ...SUCCESS, leader };
     },
   });
 }
 
-type Placed = Member & Readonly<{ http: NonNullable<Member['http']> }>;
-const isPlaced = (member: Member): member is Placed => member.http !== null;
+type MemberWithHttp = Member & Readonly<{ http: NonNullable<Member['http']> }>;
+const hasHttpAddress = (member: Member): member is MemberWithHttp => member.http !== null;
 
 /** Returns null if no leader is known. */
 export function leaderOf(health: Health): Leader | null {
-  const leader = health.members.filter(isPlaced).find((member) => member.leader);
+  const leader = health.members.filter(hasHttpAddress).find((member) => member.leader);
   return leader ? { host: leader.http.host, port: leader.http.port, node_id: leader.id } : null;
 }
 
 /** Lists every workstation with a known HTTP address, including this one. */
 function peersOf(health: Health): Peer[] {
-  return health.members.filter(isPlaced).map((member) => ({
+  return health.members.filter(hasHttpAddress).map((member) => ({
     host: member.http.host,
     port: member.http.port,
     status: member.self || member.reachable ? 'alive' : 'dead',

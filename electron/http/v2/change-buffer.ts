@@ -3,15 +3,15 @@
  * lazily, because most workstations have no stream clients.
  */
 import { drain } from '../../../shared/domain/steps.ts';
-import { inSlices } from '../../viewer/slices.ts';
+import { runInSlices } from '../../viewer/slices.ts';
 import type { ChangeBatch, Workstation } from '../../workstation-interface.ts';
 
 /** The oldest batches are evicted first. `bytes` counts only serialised batches. */
-export type HistoryLimits = Readonly<{ changes: number; bytes: number }>;
-export const HISTORY: HistoryLimits = { changes: 10_000, bytes: 8 * 1024 * 1024 };
+export type ChangeBufferLimits = Readonly<{ changes: number; bytes: number }>;
+export const DEFAULT_BUFFER_LIMITS: ChangeBufferLimits = { changes: 10_000, bytes: 8 * 1024 * 1024 };
 
 /** A batch or its serialised event. */
-type Kept = {
+type BufferEntry = {
   readonly from: number;
   readonly to: number;
   /** At least 1, so that empty batches are bounded too. */
@@ -20,30 +20,30 @@ type Kept = {
   batch: ChangeBatch | null;
   /** Null until serialised, and after eviction. */
   bytes: Buffer | null;
-  isGone: boolean;
+  isEvicted: boolean;
 };
 export type Frame = Readonly<{ to: number; bytes: Buffer }>;
 
 /** Larger batches, such as imports, are serialised in slices to avoid blocking the event loop. */
-const AT_ONCE = 200;
+const MAX_SYNC_CHANGES = 200;
 
-const eventOf = (to: number, data: string) => Buffer.from(`id: ${to}\nevent: change\ndata: ${data}\n\n`);
+const encodeEvent = (to: number, data: string) => Buffer.from(`id: ${to}\nevent: change\ndata: ${data}\n\n`);
 
 /**
  * Serialises a batch, yielding after each record.
  * @param maxLength stops early beyond this length; `#trim` evicts such a frame before it is sent
  */
-function* inSteps(
-  { from, to }: Kept,
+function* serialiseBatch(
+  { from, to }: BufferEntry,
   { changes, filings }: ChangeBatch,
-  most: number,
+  maxLength: number,
 ): Generator<undefined, string> {
   let data = `{"from":${from},"to":${to}`;
   for (const [name, list] of Object.entries({ changes, filings })) {
     data += `,"${name}":[`;
     for (const [i, record] of list.entries()) {
       data += (i === 0 ? '' : ',') + JSON.stringify(record);
-      if (data.length > most) return data;
+      if (data.length > maxLength) return data;
       yield;
     }
     data += ']';
@@ -52,30 +52,30 @@ function* inSteps(
 }
 
 /** The array is compacted once this many entries have been evicted. */
-const MAX_GONE = 1_024;
+const COMPACT_THRESHOLD = 1_024;
 
-export class History {
+export class ChangeBuffer {
   readonly #workstation: Workstation;
-  readonly #limits: HistoryLimits;
+  readonly #limits: ChangeBufferLimits;
   readonly #listeners = new Set<() => void>();
   readonly #unwatch: () => void;
-  #frames: Kept[] = [];
+  #frames: BufferEntry[] = [];
   /** Number of evicted entries at the front. */
-  #gone = 0;
+  #evicted = 0;
   #changes = 0;
   #bytes = 0;
   #index: number;
   #epoch = 0;
   /** Indexes up to this one may refer to a previous state. */
-  #doubtful = -1;
+  #ambiguousUpTo = -1;
 
-  constructor(workstation: Workstation, limits: HistoryLimits = HISTORY) {
+  constructor(workstation: Workstation, limits: ChangeBufferLimits = DEFAULT_BUFFER_LIMITS) {
     this.#workstation = workstation;
     this.#limits = limits;
     this.#index = workstation.appliedIndex;
     this.#unwatch = workstation.watch({
-      changes: (batch) => this.#take(batch),
-      reset: () => this.#restart(),
+      changes: (batch) => this.#append(batch),
+      reset: () => this.#reset(),
     });
   }
 
@@ -90,8 +90,8 @@ export class History {
   }
 
   /** Whether all changes after `index` are buffered and belong to the current state. */
-  reaches(index: number): boolean {
-    return index > this.#doubtful && (index === this.#index || this.#after(index) !== undefined);
+  canResumeFrom(index: number): boolean {
+    return index > this.#ambiguousUpTo && (index === this.#index || this.#entryAfter(index) !== undefined);
   }
 
   /**
@@ -99,16 +99,16 @@ export class History {
    */
   next(index: number): Frame | null | 'gone' {
     if (index === this.#index) return null;
-    const frame = this.#after(index);
+    const frame = this.#entryAfter(index);
     if (frame === undefined) return 'gone';
-    this.#write(frame);
-    if (frame.isGone) return 'gone';
+    this.#serialise(frame);
+    if (frame.isEvicted) return 'gone';
     const { to, bytes } = frame;
     return bytes && { to, bytes };
   }
 
-  #after(index: number): Kept | undefined {
-    let [low, high] = [this.#gone, this.#frames.length];
+  #entryAfter(index: number): BufferEntry | undefined {
+    let [low, high] = [this.#evicted, this.#frames.length];
     while (low < high) {
       const middle = (low + high) >> 1;
       if ((this.#frames[middle]?.from ?? 0) < index) low = middle + 1;
@@ -131,77 +131,77 @@ export class History {
     this.#clear();
   }
 
-  #take(batch: ChangeBatch): void {
+  #append(batch: ChangeBatch): void {
     if (batch.to <= this.#index) return;
     if (batch.from > this.#index) {
-      this.#restart();
+      this.#reset();
       return;
     }
     const { to } = batch;
     const changes = Math.max(1, batch.changes.length + batch.filings.length);
-    const frame: Kept = { from: this.#index, to, changes, batch, bytes: null, isGone: false };
+    const frame: BufferEntry = { from: this.#index, to, changes, batch, bytes: null, isEvicted: false };
     this.#frames.push(frame);
     this.#changes += changes;
     this.#index = to;
     this.#trim();
-    this.#tell();
+    this.#notify();
   }
 
   /** Does nothing if serialisation has already started. */
-  #write(frame: Kept): void {
+  #serialise(frame: BufferEntry): void {
     const { batch } = frame;
     if (batch === null) return;
     frame.batch = null;
-    const steps = inSteps(frame, batch, this.#limits.bytes);
-    if (frame.changes <= AT_ONCE) return this.#written(frame, drain(steps));
-    void inSlices(steps).then((data) => {
-      this.#written(frame, data);
-      this.#tell();
+    const steps = serialiseBatch(frame, batch, this.#limits.bytes);
+    if (frame.changes <= MAX_SYNC_CHANGES) return this.#storeEvent(frame, drain(steps));
+    void runInSlices(steps).then((data) => {
+      this.#storeEvent(frame, data);
+      this.#notify();
     });
   }
 
-  #written(frame: Kept, data: string): void {
-    if (frame.isGone) return;
-    frame.bytes = eventOf(frame.to, data);
+  #storeEvent(frame: BufferEntry, data: string): void {
+    if (frame.isEvicted) return;
+    frame.bytes = encodeEvent(frame.to, data);
     this.#bytes += frame.bytes.length;
     this.#trim();
   }
 
   /** Handles a state replacement. */
-  #restart(): void {
-    this.#doubtful = Math.max(this.#doubtful, this.#index);
+  #reset(): void {
+    this.#ambiguousUpTo = Math.max(this.#ambiguousUpTo, this.#index);
     this.#clear();
     this.#epoch += 1;
     this.#index = this.#workstation.appliedIndex;
-    this.#tell();
+    this.#notify();
   }
 
   #trim(): void {
     const { changes, bytes } = this.#limits;
     while (this.#changes > changes || this.#bytes > bytes) {
-      const oldest = this.#frames[this.#gone];
+      const oldest = this.#frames[this.#evicted];
       if (oldest === undefined) return;
       this.#changes -= oldest.changes;
       this.#bytes -= oldest.bytes?.length ?? 0;
       oldest.batch = null;
       oldest.bytes = null;
-      oldest.isGone = true;
-      this.#gone += 1;
+      oldest.isEvicted = true;
+      this.#evicted += 1;
     }
-    if (this.#gone < MAX_GONE) return;
-    this.#frames = this.#frames.slice(this.#gone);
-    this.#gone = 0;
+    if (this.#evicted < COMPACT_THRESHOLD) return;
+    this.#frames = this.#frames.slice(this.#evicted);
+    this.#evicted = 0;
   }
 
   #clear(): void {
-    for (const frame of this.#frames) frame.isGone = true;
+    for (const frame of this.#frames) frame.isEvicted = true;
     this.#frames = [];
-    this.#gone = 0;
+    this.#evicted = 0;
     this.#changes = 0;
     this.#bytes = 0;
   }
 
-  #tell(): void {
+  #notify(): void {
     for (const listener of [...this.#listeners]) listener();
   }
 }

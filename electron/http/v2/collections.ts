@@ -22,7 +22,7 @@ export const KIND_OF = Object.fromEntries(Object.entries(PATH_OF).map(([kind, pa
 };
 
 /** Also searches the archive. */
-export function recordOf(shop: State, kind: KindName, id: string): Records[KindName] | undefined {
+export function findRecord(shop: State, kind: KindName, id: string): Records[KindName] | undefined {
   switch (kind) {
     case 'jobs':
     case 'prints':

@@ -1,8 +1,8 @@
 /** Maps refusals to problem details that include the refusal's code and parameters. */
-import { sentence } from '../../../shared/contract/words.ts';
+import { formatRefusal } from '../../../shared/contract/words.ts';
 import { ENGLISH } from '../../../shared/words/words.ts';
 import type { Refusal, RefusalCode } from '../../../shared/domain/answers.ts';
-import { Refused } from '../errors.ts';
+import { HttpError } from '../errors.ts';
 
 /** Conflicts with existing state are 409. Unlisted codes are 422. */
 const STATUS: Readonly<Partial<Record<RefusalCode, 404 | 409>>> = {
@@ -17,9 +17,9 @@ const STATUS: Readonly<Partial<Record<RefusalCode, 404 | 409>>> = {
   tooNew: 409,
 };
 
-export function refusedBy(refusal: Refusal): Refused {
+export function refusalToHttpError(refusal: Refusal): HttpError {
   const { code, params } = refusal;
-  return new Refused(statusOf(refusal), sentence(ENGLISH, refusal), {}, code, { params: { ...params } });
+  return new HttpError(statusOf(refusal), formatRefusal(ENGLISH, refusal), {}, code, { params: { ...params } });
 }
 
 /** A batch takes the status of the command that was refused. */

@@ -7,24 +7,24 @@ import { testLogger } from '../../logging/testing/test-logger.ts';
 import { createSolo, type Solo } from '../../testing/solo.ts';
 import type { ChangeBatch } from '../../workstation-interface.ts';
 import { MAX_UNSENT_BYTES, streamEvents } from './event-stream.ts';
-import { History } from './change-buffer.ts';
+import { ChangeBuffer } from './change-buffer.ts';
 import { EventClient } from './testing/event-client.ts';
-import { soon } from './testing/soon.ts';
+import { eventually } from './testing/soon.ts';
 
 let solo: Solo;
-let history: History;
+let buffer: ChangeBuffer;
 let heartbeatMs: number;
 let port: number;
 let responses: ServerResponse[];
 beforeEach(async () => {
   solo = createSolo();
-  history = new History(solo);
+  buffer = new ChangeBuffer(solo);
   heartbeatMs = 60_000;
   responses = [];
   const server = createServer((request, response) => {
     responses.push(response.writeHead(200));
     const after = Number(request.url?.slice(1));
-    streamEvents(response, history, { after, shop: () => 's', log: testLogger(), heartbeatMs });
+    streamEvents(response, buffer, { after, shop: () => 's', log: testLogger(), heartbeatMs });
   });
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -41,10 +41,10 @@ async function open(after: number, reads = true): Promise<EventClient> {
   onTestFinished(() => client.close());
   if (!reads) {
     client.pauseAtHead = true;
-    await soon(() => client.status).toBe(200);
+    await eventually(() => client.status).toBe(200);
     return client;
   }
-  await soon(() => client.lastId).not.toBe('');
+  await eventually(() => client.lastId).not.toBe('');
   return client;
 }
 
@@ -78,14 +78,14 @@ describe("caught-up client", () => {
     }
     expect(response?.destroyed).toBe(true);
     client.resume();
-    await soon(() => client.ended).toBe(false);
+    await eventually(() => client.ended).toBe(false);
     // The socket buffers may have held more than the change buffer retains.
     const known = Number(client.lastId);
-    const isKept = history.reaches(known);
-    const again = await open(known);
-    await soon(() => again.lastId).toBe(String(solo.appliedIndex));
-    expect([...indexes(client), ...indexes(again)]).toEqual(upTo(isKept ? solo.appliedIndex : known));
-    expect(again.data('reset')).toHaveLength(isKept ? 0 : 1);
+    const canResume = buffer.canResumeFrom(known);
+    const reconnected = await open(known);
+    await eventually(() => reconnected.lastId).toBe(String(solo.appliedIndex));
+    expect([...indexes(client), ...indexes(reconnected)]).toEqual(upTo(canResume ? solo.appliedIndex : known));
+    expect(reconnected.data('reset')).toHaveLength(canResume ? 0 : 1);
   });
 
   it("receives every change if it keeps reading", async () => {
@@ -94,7 +94,7 @@ describe("caught-up client", () => {
       await change(100_000);
       await new Promise((resolve) => setTimeout(resolve, 2));
     }
-    await soon(() => indexes(client)).toEqual(upTo(50));
+    await eventually(() => indexes(client)).toEqual(upTo(50));
   });
 });
 
@@ -105,7 +105,7 @@ describe("resuming client", () => {
     await change(1_000);
     setTimeout(() => client.resume(), 50);
     await change(1_000);
-    await soon(() => indexes(client)).toEqual(upTo(42));
+    await eventually(() => indexes(client)).toEqual(upTo(42));
     expect(client.ended).toBeNull();
   });
 
@@ -115,7 +115,7 @@ describe("resuming client", () => {
     await new Promise((resolve) => setTimeout(resolve, 30));
     for (let n = 0; n < 60; n += 1) await change(190_000);
     client.resume();
-    await soon(() => client.lastId).toBe('90');
+    await eventually(() => client.lastId).toBe('90');
     expect(client.data('reset').length).toBeGreaterThan(0);
     // There are no gaps between resets.
     let last = 0;
@@ -130,7 +130,7 @@ describe("idle stream", () => {
   it("sends heartbeat comments", async () => {
     heartbeatMs = 20;
     const client = await open(0);
-    await soon(() => client.comments.length).toBeGreaterThan(2);
+    await eventually(() => client.comments.length).toBeGreaterThan(2);
     expect(client.events).toEqual([]);
   });
 
@@ -138,8 +138,8 @@ describe("idle stream", () => {
     for (let n = 0; n < 30; n += 1) await change(190_000);
     heartbeatMs = 100;
     const client = await open(0, false);
-    await soon(() => responses[0]?.destroyed).toBe(true);
+    await eventually(() => responses[0]?.destroyed).toBe(true);
     client.resume();
-    await soon(() => client.ended).toBe(false);
+    await eventually(() => client.ended).toBe(false);
   });
 });

@@ -1,13 +1,13 @@
 /** One client's event stream: replays missed changes, then streams live ones. */
 import type { ServerResponse } from 'node:http';
 import type { Logger } from '../../logging/logger.ts';
-import { ownTurn } from '../../viewer/turns.ts';
-import type { History } from './change-buffer.ts';
+import { exclusiveTurn } from '../../viewer/turns.ts';
+import type { ChangeBuffer } from './change-buffer.ts';
 
 /** A caught-up client with a larger backlog is disconnected. */
 export const MAX_UNSENT_BYTES = 1024 * 1024;
 /** During replay, writing pauses above this backlog. */
-const WAIT_AT_BYTES = MAX_UNSENT_BYTES / 2;
+const REPLAY_HIGH_WATER_BYTES = MAX_UNSENT_BYTES / 2;
 /** Bytes written before yielding the event loop. */
 const TURN_BYTES = 64 * 1024;
 export const HEARTBEAT_MS = 15_000;
@@ -25,31 +25,31 @@ export type StreamOptions = Readonly<{
  * Streams until the client disconnects or falls behind, or the returned function is called. The headers must
  * already be written. Sends `reset` if the buffer cannot resume from the client's index.
  */
-export function streamEvents(response: ServerResponse, history: History, options: StreamOptions): () => void {
+export function streamEvents(response: ServerResponse, buffer: ChangeBuffer, options: StreamOptions): () => void {
   const { after, shop, log, heartbeatMs = HEARTBEAT_MS } = options;
   let live = true;
   let isPumping = false;
-  let isFollowing = false;
-  let hasTaken = true;
-  let at = 0;
-  let { epoch } = history;
+  let isCaughtUp = false;
+  let madeProgress = true;
+  let cursor = 0;
+  let { epoch } = buffer;
 
   const write = (bytes: string | Buffer) => {
-    response.write(bytes, () => (hasTaken = true));
+    response.write(bytes, () => (madeProgress = true));
   };
   const end = () => {
     live = false;
     clearInterval(heartbeat);
-    unlisten();
+    unsubscribe();
   };
-  const cut = () => {
+  const abort = () => {
     end();
     response.destroy();
   };
   const reset = () => {
-    ({ index: at, epoch } = history);
-    const data = JSON.stringify({ index: at, shop: shop() });
-    write(`id: ${at}\nevent: reset\ndata: ${data}\n\n`);
+    ({ index: cursor, epoch } = buffer);
+    const data = JSON.stringify({ index: cursor, shop: shop() });
+    write(`id: ${cursor}\nevent: reset\ndata: ${data}\n\n`);
   };
 
   /**
@@ -58,61 +58,61 @@ export function streamEvents(response: ServerResponse, history: History, options
   const pump = async () => {
     if (isPumping) return;
     isPumping = true;
-    let inTurn = 0;
+    let turnBytes = 0;
     while (live) {
-      const next = epoch === history.epoch ? history.next(at) : 'gone';
+      const next = epoch === buffer.epoch ? buffer.next(cursor) : 'gone';
       if (next === null) break;
       const unsent = response.writableLength;
-      if (isFollowing && unsent > MAX_UNSENT_BYTES) {
-        cut();
+      if (isCaughtUp && unsent > MAX_UNSENT_BYTES) {
+        abort();
         break;
       }
-      if (!isFollowing && unsent > WAIT_AT_BYTES) {
+      if (!isCaughtUp && unsent > REPLAY_HIGH_WATER_BYTES) {
         await drained(response);
         continue;
       }
       if (next === 'gone') reset();
       else {
         write(next.bytes);
-        at = next.to;
-        inTurn += next.bytes.length;
+        cursor = next.to;
+        turnBytes += next.bytes.length;
       }
-      if (inTurn > TURN_BYTES) {
-        inTurn = 0;
-        await ownTurn();
+      if (turnBytes > TURN_BYTES) {
+        turnBytes = 0;
+        await exclusiveTurn();
       }
     }
     // Missed batches may still be being serialised.
-    isFollowing ||= at === history.index;
+    isCaughtUp ||= cursor === buffer.index;
     isPumping = false;
   };
-  const go = () => {
+  const startPump = () => {
     pump().catch((error: unknown) => {
       log.error({ err: error }, 'Event stream failed.');
-      cut();
+      abort();
     });
   };
 
-  const unlisten = history.listen(go);
+  const unsubscribe = buffer.listen(startPump);
   const heartbeat = setInterval(() => {
     // The client has read none of its backlog since the last heartbeat.
-    if (response.writableLength > 0 && !hasTaken) {
-      cut();
+    if (response.writableLength > 0 && !madeProgress) {
+      abort();
       return;
     }
-    hasTaken = false;
+    madeProgress = false;
     write(':\n\n');
   }, heartbeatMs);
   heartbeat.unref();
   response.on('error', end);
   response.once('close', end);
 
-  if (after !== null && history.reaches(after)) {
-    at = after;
+  if (after !== null && buffer.canResumeFrom(after)) {
+    cursor = after;
     // Set the event ID now, so that the client can resume even if no event follows.
-    write(`id: ${at}\n\n`);
+    write(`id: ${cursor}\n\n`);
   } else reset();
-  go();
+  startPump();
   return () => {
     if (!live) return;
     end();

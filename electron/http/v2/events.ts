@@ -3,16 +3,16 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import type { Logger } from '../../logging/logger.ts';
 import type { Workstation } from '../../workstation-interface.ts';
-import { Refused } from '../errors.ts';
+import { HttpError } from '../errors.ts';
 import type { ZodApp } from '../plugins/validation.ts';
-import { Consistency, upToDate } from '../consistency.ts';
+import { Consistency, awaitConsistency } from '../consistency.ts';
 import { streamEvents } from './event-stream.ts';
-import { History, type HistoryLimits } from './change-buffer.ts';
+import { ChangeBuffer, type ChangeBufferLimits } from './change-buffer.ts';
 import { mediaResponse, problems } from './schemas.ts';
 
 export const MAX_STREAMS = 32;
 
-const HEAD = { 'content-type': 'text/event-stream; charset=utf-8', 'cache-control': 'no-store' };
+const STREAM_HEADERS = { 'content-type': 'text/event-stream; charset=utf-8', 'cache-control': 'no-store' };
 const INDEX = /^\d{1,15}$/;
 const EventsQuery = z.strictObject({
   after: z.string().regex(INDEX, 'must be an index').optional().meta({
@@ -25,7 +25,7 @@ const EventsQuery = z.strictObject({
   consistency: Consistency,
 });
 
-export type EventsOptions = Readonly<{ log: Logger; limits?: HistoryLimits; heartbeatMs?: number }>;
+export type EventsOptions = Readonly<{ log: Logger; limits?: ChangeBufferLimits; heartbeatMs?: number }>;
 
 /** Registers the route. Open streams end when the server closes. */
 export function registerEvents(
@@ -33,16 +33,16 @@ export function registerEvents(
   workstation: Workstation,
   { log, limits, heartbeatMs }: EventsOptions,
 ): void {
-  const history = new History(workstation, limits);
+  const buffer = new ChangeBuffer(workstation, limits);
   const streams = new Set<() => void>();
   let waiting = 0;
   let isClosed = false;
   const shop = () => workstation.health().details.clusterId;
 
-  const requireRoom = () => {
-    if (isClosed) throw new Refused(503, 'This workstation is stopping.', { 'retry-after': '1' });
+  const requireCapacity = () => {
+    if (isClosed) throw new HttpError(503, 'This workstation is stopping.', { 'retry-after': '1' });
     if (streams.size + waiting >= MAX_STREAMS)
-      throw new Refused(503, `The limit of ${MAX_STREAMS} event streams has been reached.`, {
+      throw new HttpError(503, `The limit of ${MAX_STREAMS} event streams has been reached.`, {
         'retry-after': '10',
       });
   };
@@ -52,26 +52,26 @@ export function registerEvents(
     reply: FastifyReply,
   ): Promise<void> => {
     const { query } = request;
-    requireRoom();
+    requireCapacity();
     waiting += 1;
     try {
-      await upToDate(workstation, query.consistency);
+      await awaitConsistency(workstation, query.consistency);
     } finally {
       waiting -= 1;
     }
-    requireRoom();
+    requireCapacity();
     const { raw } = reply;
     if (raw.destroyed) return;
-    const isOfOther = query.shop !== undefined && query.shop !== shop();
-    const after = isOfOther ? null : startOf(request.headers['last-event-id'], query.after);
+    const isOtherShop = query.shop !== undefined && query.shop !== shop();
+    const after = isOtherShop ? null : parseResumeIndex(request.headers['last-event-id'], query.after);
     reply.hijack();
     // Carry over the security headers.
     for (const [name, value] of Object.entries(reply.getHeaders()))
       if (value !== undefined) raw.setHeader(name, value);
     // The connection is not reused after the stream ends.
-    raw.writeHead(200, { ...HEAD, connection: 'close' });
-    const more = heartbeatMs === undefined ? {} : { heartbeatMs };
-    const stop = streamEvents(raw, history, { after, shop, log, ...more });
+    raw.writeHead(200, { ...STREAM_HEADERS, connection: 'close' });
+    const overrides = heartbeatMs === undefined ? {} : { heartbeatMs };
+    const stop = streamEvents(raw, buffer, { after, shop, log, ...overrides });
     streams.add(stop);
     raw.once('close', () => streams.delete(stop));
   };
@@ -93,13 +93,13 @@ export function registerEvents(
   app.addHook('preClose', (done) => {
     isClosed = true;
     for (const stop of [...streams]) stop();
-    history.close();
+    buffer.close();
     done();
   });
 }
 
 /** Returns null, which causes a reset, if the index is missing or malformed. */
-function startOf(header: string | string[] | undefined, after: string | undefined): number | null {
-  const told = header ?? after;
-  return typeof told === 'string' && INDEX.test(told) ? Number(told) : null;
+function parseResumeIndex(header: string | string[] | undefined, after: string | undefined): number | null {
+  const value = header ?? after;
+  return typeof value === 'string' && INDEX.test(value) ? Number(value) : null;
 }

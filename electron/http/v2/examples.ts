@@ -5,9 +5,9 @@ import { Tables } from '../../../shared/domain/tables.ts';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
 import { problemBody } from '../errors.ts';
 import type { Example } from '../plugins/openapi.ts';
-import { refusedBy } from './errors.ts';
-import { StockQuery, tellStock } from './stock.ts';
-import { answerOf, commandOf, placeOf } from './writes.ts';
+import { refusalToHttpError } from './errors.ts';
+import { StockQuery, readStock } from './stock.ts';
+import { toResponse, toCommand, routeFor } from './writes.ts';
 
 /** A request to a command's own route. `id` is the path parameter. */
 type Step = Readonly<{ summary: string; type: CommandType; id?: string; body: object }>;
@@ -16,10 +16,10 @@ type CommandStep = Readonly<{ summary: string; command: CommandInput }>;
 /** A query of `GET /stock`. */
 type StockStep = Readonly<{ summary: string; stock: Readonly<Record<string, string>> }>;
 
-const F = 'F-0001';
+const FILAMENT = 'F-0001';
 const [FIRST, SECOND] = ['S-0001', 'S-0002'];
-const [JOB, LIKE_IT] = ['J-0001', 'J-0002'];
-const MACHINE = 'MK4S-1';
+const [JOB, REPEAT_JOB] = ['J-0001', 'J-0002'];
+const PRINTER = 'MK4S-1';
 
 const step = (type: CommandType, id: string, body: object, summary: string): Step => ({
   summary,
@@ -36,21 +36,21 @@ const product = {
 
 const STEPS: readonly (Step | CommandStep | StockStep)[] = [
   create('filament.create', product, 'Add a filament with a generated ID.'),
-  step('filament.edit', F, { reorderBelowMg: 500_000 }, 'Set its reorder threshold to 500 g.'),
+  step('filament.edit', FILAMENT, { reorderBelowMg: 500_000 }, 'Set its reorder threshold to 500 g.'),
   { summary: 'With no stock yet, it needs reordering.', stock: { reorder: 'true' } },
   create(
     'spool.create',
-    { filament: { id: F }, totalMg: 1_000_000, remainingMg: 1_000_000, location: 'Shelf A', count: 2 },
+    { filament: { id: FILAMENT }, totalMg: 1_000_000, remainingMg: 1_000_000, location: 'Shelf A', count: 2 },
     'Add two full spools.',
   ),
   step('spool.edit', FIRST, { lot: '2026-17' }, 'Set a lot number.'),
   create(
     'printer.create',
-    { id: MACHINE, maker: 'Prusa', model: 'MK4S', nozzlesUm: [400], group: 'Window' },
+    { id: PRINTER, maker: 'Prusa', model: 'MK4S', nozzlesUm: [400], group: 'Window' },
     'Add a printer with a 0.4 mm nozzle.',
   ),
-  step('printer.edit', MACHINE, { plate: 'Textured', tags: ['enclosed'] }, 'Set the build plate and a tag.'),
-  step('spool.move', FIRST, { printer: MACHINE, slot: 1 }, 'Load a spool into slot 1.'),
+  step('printer.edit', PRINTER, { plate: 'Textured', tags: ['enclosed'] }, 'Set the build plate and a tag.'),
+  step('spool.move', FIRST, { printer: PRINTER, slot: 1 }, 'Load a spool into slot 1.'),
   step(
     'spool.weigh',
     FIRST,
@@ -64,26 +64,26 @@ const STEPS: readonly (Step | CommandStep | StockStep)[] = [
   ),
   { summary: 'The job has reserved part of the stock.', stock: { material: 'PETG' } },
   step('job.repeat', JOB, { copies: 1 }, 'Queue one more copy as a separate job.'),
-  step('job.edit', LIKE_IT, { note: 'without supports' }, 'Add a note.'),
-  step('job.move', LIKE_IT, { before: JOB }, 'Move the new job ahead of the first.'),
-  step('job.hold', LIKE_IT, { held: true }, 'Put it on hold.'),
-  step('job.start', JOB, { printer: MACHINE }, 'Start the first copy on the matching spool.'),
+  step('job.edit', REPEAT_JOB, { note: 'without supports' }, 'Add a note.'),
+  step('job.move', REPEAT_JOB, { before: JOB }, 'Move the new job ahead of the first.'),
+  step('job.hold', REPEAT_JOB, { held: true }, 'Put it on hold.'),
+  step('job.start', JOB, { printer: PRINTER }, 'Start the first copy on the matching spool.'),
   step('job.changeSpool', JOB, { spool: SECOND, usedMg: 40_000 }, 'Switch spools after 40 g.'),
   step('job.finish', JOB, {}, 'Finish the copy with the planned usage.'),
   {
     summary: 'Rejected: the build plate has not been cleared.',
-    command: { type: 'job.start', id: JOB, printer: MACHINE },
+    command: { type: 'job.start', id: JOB, printer: PRINTER },
   },
-  step('printer.clear', MACHINE, {}, 'Clear the build plate.'),
-  { summary: 'Start the second copy.', command: { type: 'job.start', id: JOB, printer: MACHINE } },
+  step('printer.clear', PRINTER, {}, 'Clear the build plate.'),
+  { summary: 'Start the second copy.', command: { type: 'job.start', id: JOB, printer: PRINTER } },
   step('job.fail', JOB, { usedMg: 15_000 }, 'Record a failure after 15 g and queue the copy again.'),
-  step('job.cancel', LIKE_IT, {}, 'Cancel the other job.'),
-  step('printer.maintain', MACHINE, { on: true }, 'Turn maintenance mode on.'),
+  step('job.cancel', REPEAT_JOB, {}, 'Cancel the other job.'),
+  step('printer.maintain', PRINTER, { on: true }, 'Turn maintenance mode on.'),
   step('activity.undo', '2', {}, 'Undo the change of the reorder threshold.'),
   step('spool.retire', SECOND, {}, 'Retire a spool.'),
   step('spool.restore', SECOND, {}, 'Restore the spool.'),
-  step('printer.retire', MACHINE, {}, 'Retire the printer.'),
-  step('printer.restore', MACHINE, {}, 'Restore the printer.'),
+  step('printer.retire', PRINTER, {}, 'Retire the printer.'),
+  step('printer.restore', PRINTER, {}, 'Restore the printer.'),
   {
     summary: 'Add a filament with a custom ID.',
     command: { type: 'filament.create', id: 'clear-pc', maker: 'Polymaker', material: 'PC', colour: 'Clear' },
@@ -110,7 +110,7 @@ const STEPS: readonly (Step | CommandStep | StockStep)[] = [
       ],
     },
   },
-  step('filament.retire', F, {}, 'Rejected: the filament still has active spools.'),
+  step('filament.retire', FILAMENT, {}, 'Rejected: the filament still has active spools.'),
 ];
 
 /** The time of the first step. */
@@ -123,36 +123,36 @@ export function examples(): readonly Example[] {
   const tables = new Tables();
   let index = 0;
   return STEPS.map((step, position) => {
-    const shown = { name: `step${String(position + 1).padStart(2, '0')}`, summary: step.summary };
-    if ('stock' in step) return { ...shown, ...stockExample(tables, index, step) };
+    const label = { name: `step${String(position + 1).padStart(2, '0')}`, summary: step.summary };
+    if ('stock' in step) return { ...label, ...stockExample(tables, index, step) };
     index += 1;
-    const call = callOf(step);
+    const call = requestFor(step);
     const meta = { at: START + position * MINUTE, index, version: RULES_VERSION, actor: ACTOR };
     const { answer, changes, filings } = apply(tables, call.command, meta);
     tables.commit(changes, filings);
     const { method, path, params, body } = call;
-    const asked = { ...shown, method, path, params, body };
+    const request = { ...label, method, path, params, body };
     if (!answer.ok) {
-      const refused = refusedBy(answer.refusal);
-      return { ...asked, status: refused.status, response: problemBody(refused) };
+      const error = refusalToHttpError(answer.refusal);
+      return { ...request, status: error.status, response: problemBody(error) };
     }
-    const { body: response, status } = answerOf(tables, call.command, answer);
-    return { ...asked, status, response };
+    const { body: response, status } = toResponse(tables, call.command, answer);
+    return { ...request, status, response };
   });
 }
 
 function stockExample(tables: Tables, index: number, { stock: query }: StockStep) {
-  const response = JSON.parse(tellStock(tables, index, StockQuery.parse(query))) as unknown;
+  const response = JSON.parse(readStock(tables, index, StockQuery.parse(query))) as unknown;
   return { method: 'GET', path: '/api/v2/stock', params: {}, query, status: 200, response };
 }
 
-function callOf(step: Step | CommandStep) {
+function requestFor(step: Step | CommandStep) {
   if ('command' in step) {
     const { command } = step;
-    const to = { method: 'POST', path: '/api/v2/commands', params: {} };
-    return { ...to, body: command, command: CommandSchema.parse(command) };
+    const route = { method: 'POST', path: '/api/v2/commands', params: {} };
+    return { ...route, body: command, command: CommandSchema.parse(command) };
   }
   const { type, id, body } = step;
   const params: Readonly<Record<string, string>> = id === undefined ? {} : { id };
-  return { ...placeOf(type), params, body, command: CommandSchema.parse(commandOf(type, id, body)) };
+  return { ...routeFor(type), params, body, command: CommandSchema.parse(toCommand(type, id, body)) };
 }

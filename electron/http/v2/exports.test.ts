@@ -6,29 +6,29 @@ import { testLogger } from '../../logging/testing/test-logger.ts';
 import { createSolo } from '../../testing/solo.ts';
 import { createApp } from '../app.ts';
 import { MAX_EXPORTS, registerExports } from './exports.ts';
-import { soon } from './testing/soon.ts';
-import { job, Workday } from './testing/tables.ts';
+import { eventually } from './testing/soon.ts';
+import { job, JobFixture } from './testing/tables.ts';
 
 /** About 20 MB of jobs, more than the socket buffers hold. */
-async function largeShop(unreadMs?: number) {
-  const day = new Workday();
+async function largeShop(stallTimeoutMs?: number) {
+  const day = new JobFixture();
   for (let n = 0; n < 200; n++) day.put(job(`J-${n}`, { note: 'n'.repeat(100_000) }));
   const shop = day.tables;
   const kept = { now: 0 };
-  const still = shop.still.bind(shop);
+  const takeSnapshot = shop.still.bind(shop);
   vi.spyOn(shop, 'still').mockImplementation(() => {
-    const made = still();
-    const end = made.end.bind(made);
+    const snapshot = takeSnapshot();
+    const end = snapshot.end.bind(snapshot);
     kept.now += 1;
-    vi.spyOn(made, 'end').mockImplementation(() => {
+    vi.spyOn(snapshot, 'end').mockImplementation(() => {
       kept.now -= 1;
       end();
     });
-    return made;
+    return snapshot;
   });
   const workstation = { ...createSolo(), shop };
   const app = createApp(workstation, testLogger());
-  registerExports(app, workstation, unreadMs);
+  registerExports(app, workstation, stallTimeoutMs);
   const url = await app.listen({ host: '127.0.0.1', port: 0 });
   onTestFinished(() => {
     app.server.closeAllConnections();
@@ -51,7 +51,7 @@ it("returns 503 over the concurrency limit until an export ends", async () => {
     expect(await ask(path)).toMatchObject({ statusCode: 503, headers: { 'retry-after': '2' } });
   expect(kept.now).toBe(MAX_EXPORTS);
   first?.destroy();
-  await soon(() => kept.now).toBe(MAX_EXPORTS - 1);
+  await eventually(() => kept.now).toBe(MAX_EXPORTS - 1);
   expect((await ask()).statusCode).toBe(200);
 });
 
@@ -70,13 +70,13 @@ it("does not generate the body for HEAD", async () => {
     (await ask('export', 'HEAD')).resume();
     expect(kept.now).toBeLessThanOrEqual(1);
   }
-  await soon(() => kept.now).toBe(0);
+  await eventually(() => kept.now).toBe(0);
 });
 
 it("aborts a stalled export in a way the client can detect", async () => {
   const { ask, kept } = await largeShop(300);
   const response = await ask();
-  await soon(() => kept.now).toBe(0);
+  await eventually(() => kept.now).toBe(0);
   await expect(once(response.resume(), 'end')).rejects.toThrow('aborted');
 });
 
@@ -85,8 +85,8 @@ it("never aborts a slow export that keeps making progress", async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   onTestFinished(() => void vi.useRealTimers());
   let bytes = 0;
-  for await (const piece of await ask()) {
-    const { length } = piece as Buffer;
+  for await (const chunk of await ask()) {
+    const { length } = chunk as Buffer;
     bytes += length;
     // 200 kB/s.
     vi.advanceTimersByTime(length / 200);

@@ -3,33 +3,33 @@ import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
 import { type ExportName, SHEET_NAMES } from '../../../shared/contract/files.ts';
 import type { ExportedFile } from '../../../shared/transfer/export-file.ts';
-import { exportNow } from '../../viewer/export-now.ts';
-import { gathered } from '../../viewer/slices.ts';
+import { exportConsistently } from '../../viewer/export-now.ts';
+import { coalesceChunks } from '../../viewer/slices.ts';
 import type { Workstation } from '../../workstation-interface.ts';
-import { bodyOf, breakOffUnread, whenOver } from '../responses.ts';
-import { Refused } from '../errors.ts';
+import { streamBody, abortWhenStalled, onResponseClosed } from '../responses.ts';
+import { HttpError } from '../errors.ts';
 import type { ZodApp } from '../plugins/validation.ts';
-import { upToDate } from '../consistency.ts';
-import { createRoom } from '../concurrency-limit.ts';
+import { awaitConsistency } from '../consistency.ts';
+import { createConcurrencyLimit } from '../concurrency-limit.ts';
 import { mediaResponse, problems, ReadQuery } from './schemas.ts';
 
 /** Per server. Each export holds a read snapshot, which adds work to every write. */
 export const MAX_EXPORTS = 8;
 
 /** Both routes return 503 while `MAX_EXPORTS` exports are in flight. */
-export function registerExports(app: ZodApp, workstation: Workstation, unreadMs?: number): void {
-  const room = createRoom(MAX_EXPORTS);
-  const answer = async (
-    what: ExportName | 'activity',
+export function registerExports(app: ZodApp, workstation: Workstation, stallTimeoutMs?: number): void {
+  const limit = createConcurrencyLimit(MAX_EXPORTS);
+  const handleExport = async (
+    exportName: ExportName | 'activity',
     { consistency }: z.output<typeof ReadQuery>,
     reply: FastifyReply,
   ) => {
-    const leave = room.enter();
-    if (leave === null) throw full();
-    whenOver(reply.raw, leave);
-    breakOffUnread(reply.raw, unreadMs);
-    await upToDate(workstation, consistency);
-    return send(reply, exportNow(what, workstation.shop));
+    const release = limit.tryAcquire();
+    if (release === null) throw tooManyExports();
+    onResponseClosed(reply.raw, release);
+    abortWhenStalled(reply.raw, stallTimeoutMs);
+    await awaitConsistency(workstation, consistency);
+    return send(reply, exportConsistently(exportName, workstation.shop));
   };
   app.get('/api/v2/export', {
     schema: {
@@ -37,7 +37,7 @@ export function registerExports(app: ZodApp, workstation: Workstation, unreadMs?
       querystring: ReadQuery,
       response: { 200: z.object({ format: z.string(), version: z.number() }), ...problems() },
     },
-    handler: ({ query }, reply) => answer('everything', query, reply),
+    handler: ({ query }, reply) => handleExport('everything', query, reply),
   });
   app.get('/api/v2/export/:sheet', {
     schema: {
@@ -47,12 +47,12 @@ export function registerExports(app: ZodApp, workstation: Workstation, unreadMs?
       querystring: ReadQuery,
       response: { 200: mediaResponse('text/csv'), ...problems() },
     },
-    handler: ({ params, query }, reply) => answer(params.sheet, query, reply),
+    handler: ({ params, query }, reply) => handleExport(params.sheet, query, reply),
   });
 }
 
-const full = () =>
-  new Refused(
+const tooManyExports = () =>
+  new HttpError(
     503,
     'Too many exports are in progress. Try again shortly.',
     {
@@ -65,5 +65,5 @@ function send(reply: FastifyReply, { name, type, parts }: ExportedFile): Fastify
   return reply
     .type(`${type}; charset=utf-8`)
     .headers({ 'cache-control': 'no-store', 'content-disposition': `attachment; filename="${name}"` })
-    .send(bodyOf(reply.raw, gathered(parts)));
+    .send(streamBody(reply.raw, coalesceChunks(parts)));
 }

@@ -10,86 +10,86 @@ type Query = Readonly<Record<string, string | undefined>>;
 type Field<E> = Readonly<{
   schema: z.ZodType<string, string>;
   /** @param query all query parameters */
-  holds: (record: E, asked: string, query: Query) => boolean;
+  matches: (record: E, expected: string, query: Query) => boolean;
 }>;
 type Filters = { readonly [K in KindName]: Readonly<Record<string, Field<Records[K]>>> };
 
 const Text = z.string().max(200, 'must be at most 200 characters');
-const id = <E>(of: (record: E) => string | null): Field<E> => ({
+const exact = <E>(get: (record: E) => string | null): Field<E> => ({
   schema: Text,
-  holds: (record, asked) => (of(record) ?? '') === asked,
+  matches: (record, expected) => (get(record) ?? '') === expected,
 });
-const words = <E>(of: (record: E) => string | null): Field<E> => ({
+const caseInsensitive = <E>(get: (record: E) => string | null): Field<E> => ({
   schema: Text,
-  holds: (record, asked) => sameText(of(record) ?? '', asked),
+  matches: (record, expected) => sameText(get(record) ?? '', expected),
 });
-const flag = <E>(of: (record: E) => boolean): Field<E> => ({
+const flag = <E>(get: (record: E) => boolean): Field<E> => ({
   schema: z.enum(['true', 'false']),
-  holds: (record, asked) => of(record) === (asked === 'true'),
+  matches: (record, expected) => get(record) === (expected === 'true'),
 });
-const oneOf = <E>(values: readonly string[], of: (record: E) => string): Field<E> => ({
+const oneOf = <E>(values: readonly string[], get: (record: E) => string): Field<E> => ({
   schema: z.enum(values),
-  holds: (record, asked) => of(record) === asked,
+  matches: (record, expected) => get(record) === expected,
 });
 
-const When = z
+const Timestamp = z
   .union([z.string().regex(/^\d{1,15}$/), z.iso.datetime({ offset: true })], {
     error: 'must be epoch milliseconds or a timestamp such as 2026-05-01T08:00:00Z',
   })
   .meta({ description: 'Epoch milliseconds, or ISO 8601 with an offset.' });
-const timeOf = (asked: string) => (/^\d+$/.test(asked) ? Number(asked) : Date.parse(asked));
+const parseTimestamp = (expected: string) => (/^\d+$/.test(expected) ? Number(expected) : Date.parse(expected));
 
 export const FILTERS: Filters = {
   filaments: {
-    maker: words((filament) => filament.maker),
-    material: words((filament) => filament.material),
-    colour: words((filament) => filament.colour),
+    maker: caseInsensitive((filament) => filament.maker),
+    material: caseInsensitive((filament) => filament.material),
+    colour: caseInsensitive((filament) => filament.colour),
     retired: flag((filament) => filament.retired),
   },
   spools: {
-    filament: id((spool) => spool.filament),
-    printer: id((spool) => spool.printer),
-    location: words((spool) => spool.location),
+    filament: exact((spool) => spool.filament),
+    printer: exact((spool) => spool.printer),
+    location: caseInsensitive((spool) => spool.location),
     retired: flag((spool) => spool.retired),
   },
   printers: {
     state: oneOf(PRINTER_STATES, (printer) => printer.state),
-    group: words((printer) => printer.group),
+    group: caseInsensitive((printer) => printer.group),
     tag: {
       schema: Text,
-      holds: ({ tags }, asked) =>
-        asked === '' ? tags.length === 0 : tags.some((tag) => sameText(tag, asked)),
+      matches: ({ tags }, expected) =>
+        expected === '' ? tags.length === 0 : tags.some((tag) => sameText(tag, expected)),
     },
     retired: flag((printer) => printer.retired),
   },
   jobs: {
     status: oneOf(JOB_STATUSES, (job) => job.status),
-    printer: id((job) => job.printer),
-    spool: id((job) => job.spool),
-    material: words((job) => job.material),
+    printer: exact((job) => job.printer),
+    spool: exact((job) => job.spool),
+    material: caseInsensitive((job) => job.material),
     held: flag((job) => job.held),
-    customer: words((job) => job.customer),
+    customer: caseInsensitive((job) => job.customer),
   },
   prints: {
-    job: id((print) => print.job),
-    printer: id((print) => print.printer),
+    job: exact((print) => print.job),
+    printer: exact((print) => print.printer),
     outcome: oneOf(['running', 'done', 'failed', 'cancelled'], (print) => print.outcome),
   },
   activity: {
     table: {
       schema: z.enum(ENTITY_TABLES),
-      holds: ({ changes }, asked) => changes.some(({ table }) => table === asked),
+      matches: ({ changes }, expected) => changes.some(({ table }) => table === expected),
     },
     id: {
       schema: Text,
-      holds: ({ changes }, asked, query) =>
-        changes.some((change) => change.id === asked && (query['table'] ?? change.table) === change.table),
+      matches: ({ changes }, expected, query) =>
+        changes.some((change) => change.id === expected && (query['table'] ?? change.table) === change.table),
     },
-    operator: words((activity) => activity.operator),
-    workstation: words((activity) => activity.workstation),
-    action: id((activity) => activity.action),
-    since: { schema: When, holds: ({ at }, asked) => at >= timeOf(asked) },
-    until: { schema: When, holds: ({ at }, asked) => at < timeOf(asked) },
+    operator: caseInsensitive((activity) => activity.operator),
+    workstation: caseInsensitive((activity) => activity.workstation),
+    action: exact((activity) => activity.action),
+    since: { schema: Timestamp, matches: ({ at }, expected) => at >= parseTimestamp(expected) },
+    until: { schema: Timestamp, matches: ({ at }, expected) => at < parseTimestamp(expected) },
   },
 };
 
@@ -101,10 +101,10 @@ export function filterShape(kind: KindName): Record<string, z.ZodOptional> {
 }
 
 /** Builds a predicate from a query validated against `filterShape`. */
-export function filterOf<K extends KindName>(kind: K, query: Query): (record: Records[K]) => boolean {
-  const asked = Object.entries<Field<Records[K]>>(FILTERS[kind]).flatMap(([name, { holds }]) => {
+export function buildFilter<K extends KindName>(kind: K, query: Query): (record: Records[K]) => boolean {
+  const expected = Object.entries<Field<Records[K]>>(FILTERS[kind]).flatMap(([name, { matches }]) => {
     const value = query[name];
-    return value === undefined ? [] : [(record: Records[K]) => holds(record, value, query)];
+    return value === undefined ? [] : [(record: Records[K]) => matches(record, value, query)];
   });
-  return (record) => asked.every((holds) => holds(record));
+  return (record) => expected.every((matches) => matches(record));
 }

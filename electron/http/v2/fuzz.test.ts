@@ -4,10 +4,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../../shared/testing/depth.ts';
 import { Problem } from '../../../shared/contract/problem.ts';
 import { Commands } from '../../../shared/domain/commands.ts';
-import { call, recordsOf, serveSolo, type Served, write } from '../../testing/http.ts';
-import { COMMAND_TYPES, placeOf } from './writes.ts';
+import { call, dumpRecords, serveSolo, type TestServer, write } from '../../testing/http.ts';
+import { COMMAND_TYPES, routeFor } from './writes.ts';
 
-let served: Served;
+let served: TestServer;
 beforeAll(async () => {
   served = await serveSolo();
 });
@@ -15,7 +15,7 @@ afterAll(() => served.http.close());
 
 const ids = ['P1', 'S1', 'J1', 'F1', 'PR-0001', 'S-0001', 'J-0001', 'F-0001', 'P-0001', '1', '2'];
 /** Some combinations of these make a valid command. */
-const sound = fc.constantFrom<unknown>(
+const plausible = fc.constantFrom<unknown>(
   ...ids,
   1,
   2,
@@ -31,7 +31,7 @@ const sound = fc.constantFrom<unknown>(
 );
 /** Values that a careless or hostile client might send. NaN and Infinity become null in JSON. */
 const value = fc.oneof(
-  sound,
+  plausible,
   fc.constantFrom<unknown>(
     ...[NaN, Infinity, 1e308, 5e-324, -0, -1, 0.5, 2 ** 53, 1e8, 1e8 + 1],
     ...[
@@ -55,7 +55,7 @@ const value = fc.oneof(
 );
 
 /** Valid values, sent for every field listed here so that some commands succeed. */
-const USUAL: Readonly<Record<string, fc.Arbitrary<unknown>>> = {
+const VALID_FIELDS: Readonly<Record<string, fc.Arbitrary<unknown>>> = {
   ...{ maker: fc.constantFrom('a', 'b'), model: fc.constant('c'), material: fc.constant('PLA') },
   ...{ colour: fc.constantFrom('x', 'y', 'z'), file: fc.constant('a'), weightMg: fc.constantFrom(1, 5) },
   ...{ totalMg: fc.constant(900), remainingMg: fc.nat(900), filament: fc.constant({ id: 'F-0001' }) },
@@ -67,22 +67,22 @@ const USUAL: Readonly<Record<string, fc.Arbitrary<unknown>>> = {
   },
   ...{ before: fc.constantFrom(null, 'J1'), note: fc.constantFrom('', 'n') },
 };
-const OWN = { filament: 'F-0001', spool: 'S1', printer: 'P1', job: 'J1', activity: '4' } as const;
+const EXISTING_IDS = { filament: 'F-0001', spool: 'S1', printer: 'P1', job: 'J1', activity: '4' } as const;
 
 const anyWrite = fc.constantFrom(...COMMAND_TYPES).chain((type) => {
   const fields = Object.keys(Commands[type].shape);
   const bodyOf = (values: fc.Arbitrary<unknown>) =>
     fc.record(Object.fromEntries(fields.map((field) => [field, values])), { requiredKeys: [] });
-  const usual = fields.flatMap((field) => (USUAL[field] ? [[field, USUAL[field]] as const] : []));
-  const own = OWN[type.slice(0, type.indexOf('.')) as keyof typeof OWN];
+  const valid = fields.flatMap((field) => (VALID_FIELDS[field] ? [[field, VALID_FIELDS[field]] as const] : []));
+  const existingId = EXISTING_IDS[type.slice(0, type.indexOf('.')) as keyof typeof EXISTING_IDS];
   const id = fc.oneof(
-    { weight: 8, arbitrary: fc.constant<string>(own) },
+    { weight: 8, arbitrary: fc.constant<string>(existingId) },
     { weight: 3, arbitrary: fc.constantFrom(...ids) },
     { weight: 1, arbitrary: fc.string({ unit: 'grapheme' }) },
   );
   const body = fc.oneof(
-    { weight: 5, arbitrary: fc.record<object>(Object.fromEntries(usual)) },
-    { weight: 2, arbitrary: bodyOf(sound) },
+    { weight: 5, arbitrary: fc.record<object>(Object.fromEntries(valid)) },
+    { weight: 2, arbitrary: bodyOf(plausible) },
     { weight: 3, arbitrary: bodyOf(value) },
     { weight: 1, arbitrary: value },
   );
@@ -100,40 +100,40 @@ const SHOP = [
 ] as const;
 
 /** Characters that can be sent in a header. */
-const SENT = /^[\t\x20-\x7e\x80-\xff]*$/;
-const everything = () => recordsOf(served) + String(served.solo.shop.archive.activity.length);
+const HEADER_CHARS = /^[\t\x20-\x7e\x80-\xff]*$/;
+const stateSnapshot = () => dumpRecords(served) + String(served.solo.shop.archive.activity.length);
 
 describe("/api/v2 fuzzing", () => {
   it("writes return 2xx, or 4xx with problem details and no state change", async () => {
     for (const [path, body] of SHOP) expect((await write(served, 'POST', path, body)).status).toBe(201);
-    const carriedOut = new Set<string>();
+    const succeeded = new Set<string>();
     await fc.assert(
-      fc.asyncProperty(anyWrite, fc.boolean(), async ({ type, id, body }, whole) => {
-        const before = everything();
-        const { method, path } = placeOf(type);
-        const at = path.replace('/api/v2', '').replace(':id', encodeURIComponent(id));
+      fc.asyncProperty(anyWrite, fc.boolean(), async ({ type, id, body }, viaCommands) => {
+        const before = stateSnapshot();
+        const { method, path } = routeFor(type);
+        const url = path.replace('/api/v2', '').replace(':id', encodeURIComponent(id));
         const command = typeof body === 'object' && body !== null ? { id, ...body, type } : body;
-        const answer = whole
+        const response = viaCommands
           ? await write(served, 'POST', '/commands', JSON.stringify(command) || 'null')
-          : await write(served, method, at, JSON.stringify(body) || 'null');
-        if (answer.status < 300) {
-          carriedOut.add(type);
-          expect(answer.body).toHaveProperty('entity');
+          : await write(served, method, url, JSON.stringify(body) || 'null');
+        if (response.status < 300) {
+          succeeded.add(type);
+          expect(response.body).toHaveProperty('entity');
           return;
         }
-        expect(answer.status, JSON.stringify(answer.body)).toBeGreaterThanOrEqual(400);
-        expect(answer.status, JSON.stringify(answer.body)).toBeLessThan(500);
+        expect(response.status, JSON.stringify(response.body)).toBeGreaterThanOrEqual(400);
+        expect(response.status, JSON.stringify(response.body)).toBeLessThan(500);
         // An empty or all-dots ID hits an unknown route, which also returns problem details.
-        const told = Problem.parse(answer.body);
-        expect(told.status).toBe(answer.status);
-        expect(told.detail).toMatch(/\S/);
-        expect(told.detail.length).toBeLessThan(3_000);
-        expect(everything()).toBe(before);
+        const problem = Problem.parse(response.body);
+        expect(problem.status).toBe(response.status);
+        expect(problem.detail).toMatch(/\S/);
+        expect(problem.detail.length).toBeLessThan(3_000);
+        expect(stateSnapshot()).toBe(before);
       }),
       { numRuns: 2_000 },
     );
     // Guards against a generator that produces only invalid requests.
-    expect(carriedOut.size).toBeGreaterThan(10);
+    expect(succeeded.size).toBeGreaterThan(10);
     expect(served.logged).toEqual([]);
   });
 
@@ -145,7 +145,7 @@ describe("/api/v2 fuzzing", () => {
     );
     await fc.assert(
       fc.asyncProperty(header, header, async (key, operator) => {
-        const before = everything();
+        const before = stateSnapshot();
         const headers = new Headers();
         try {
           headers.set('idempotency-key', key);
@@ -153,18 +153,18 @@ describe("/api/v2 fuzzing", () => {
         } catch {
           return;
         }
-        if (![...headers.values()].every((text) => SENT.test(text))) return;
-        const given = Object.fromEntries(headers);
-        const answer = await write(served, 'POST', '/printers', { maker: 'a', model: 'b' }, given);
-        expect([201, 400]).toContain(answer.status);
-        if (answer.status === 400) expect(everything()).toBe(before);
+        if (![...headers.values()].every((text) => HEADER_CHARS.test(text))) return;
+        const sent = Object.fromEntries(headers);
+        const response = await write(served, 'POST', '/printers', { maker: 'a', model: 'b' }, sent);
+        expect([201, 400]).toContain(response.status);
+        if (response.status === 400) expect(stateSnapshot()).toBe(before);
       }),
       { numRuns: fuzzRuns(300) },
     );
   });
 
   it("arbitrary cursors return 200 or 400", async () => {
-    const word = fc.oneof(
+    const anyCursor = fc.oneof(
       fc.string(),
       fc.base64String(),
       fc
@@ -187,7 +187,7 @@ describe("/api/v2 fuzzing", () => {
         .map((cursor) => Buffer.from(JSON.stringify(cursor)).toString('base64url')),
     );
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom('jobs', 'spools', 'activity'), word, async (kind, cursor) => {
+      fc.asyncProperty(fc.constantFrom('jobs', 'spools', 'activity'), anyCursor, async (kind, cursor) => {
         const path = `/api/v2/${kind}?limit=3&cursor=${encodeURIComponent(cursor)}`;
         expect([200, 400]).toContain((await call(served, 'GET', path)).status);
       }),

@@ -1,10 +1,10 @@
 /** Retrying an import with the same key applies it once and returns the original result. */
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
-import { recordsOf, type Served, serveSolo } from '../../testing/http.ts';
+import { dumpRecords, type TestServer, serveSolo } from '../../testing/http.ts';
 import { UnknownOutcome } from '../../workstation-interface.ts';
 
-let served: Served;
+let served: TestServer;
 beforeEach(async () => {
   served = await serveSolo();
   onTestFinished(() => served.http.close());
@@ -19,8 +19,8 @@ type Body = {
   creates: Row[];
   changes: Row[];
 };
-async function bring(what: string, body: string, key: string): Promise<{ status: number; body: Body }> {
-  const response = await fetch(`${served.url}/api/v2/import/${what}`, {
+async function importFile(kind: string, body: string, key: string): Promise<{ status: number; body: Body }> {
+  const response = await fetch(`${served.url}/api/v2/import/${kind}`, {
     method: 'POST',
     headers: { 'content-type': 'text/csv', 'idempotency-key': key },
     body,
@@ -40,7 +40,7 @@ const SPOOLS =
 describe("same file and key", () => {
   it("imports once and reports the IDs actually assigned", async () => {
     await run(PRODUCT, spool('X2'));
-    const first = await bring('spools', SPOOLS, 'same-key-1');
+    const first = await importFile('spools', SPOOLS, 'same-key-1');
     expect(first).toMatchObject({ status: 200, body: { applied: true, counts: { creates: 3, changes: 1 } } });
     expect(first.body.creates).toEqual([
       { line: 3, id: 'X1' },
@@ -49,34 +49,34 @@ describe("same file and key", () => {
     ]);
     // Later changes must not affect the result.
     await run(spool(), { type: 'spool.edit', id: 'X2', note: 'changed by hand' });
-    const before = recordsOf(served);
+    const before = dumpRecords(served);
     expect(first.body).toMatchObject({ kind: 'spools', ignored: ['Invoice'] });
-    const again = await bring('spools', SPOOLS, 'same-key-1');
-    expect(recordsOf(served)).toBe(before);
-    expect(again).toMatchObject({ status: 200, body: { kind: 'spools', ignored: ['Invoice'] } });
-    expect(again.body.counts).toEqual(first.body.counts);
-    expect(again.body.changes).toEqual([{ line: 4, id: 'X2' }]);
+    const retried = await importFile('spools', SPOOLS, 'same-key-1');
+    expect(dumpRecords(served)).toBe(before);
+    expect(retried).toMatchObject({ status: 200, body: { kind: 'spools', ignored: ['Invoice'] } });
+    expect(retried.body.counts).toEqual(first.body.counts);
+    expect(retried.body.changes).toEqual([{ line: 4, id: 'X2' }]);
     const byLine = (rows: Row[]) => rows.toSorted((one, other) => (one.line ?? 0) - (other.line ?? 0));
-    expect(byLine(again.body.creates)).toEqual(byLine(first.body.creates));
+    expect(byLine(retried.body.creates)).toEqual(byLine(first.body.creates));
   });
 
   it("returns the same result after the imported record is edited", async () => {
     await run(PRODUCT);
-    const first = await bring('spools', 'Filament,Total\nF1,1000\n', 'same-key-8');
+    const first = await importFile('spools', 'Filament,Total\nF1,1000\n', 'same-key-8');
     expect(first.body.creates).toEqual([{ line: 2, id: 'S-0001' }]);
     await run({ type: 'spool.edit', id: 'S-0001', note: 'opened' });
-    expect((await bring('spools', 'Filament,Total\nF1,1000\n', 'same-key-8')).body).toEqual(first.body);
-    const named = await bring('spools', 'ID,Filament,Total\nX1,F1,1000\n', 'same-key-9');
+    expect((await importFile('spools', 'Filament,Total\nF1,1000\n', 'same-key-8')).body).toEqual(first.body);
+    const named = await importFile('spools', 'ID,Filament,Total\nX1,F1,1000\n', 'same-key-9');
     await run({ type: 'spool.edit', id: 'X1', note: 'opened' });
-    expect((await bring('spools', 'ID,Filament,Total\nX1,F1,1000\n', 'same-key-9')).body).toEqual(named.body);
+    expect((await importFile('spools', 'ID,Filament,Total\nX1,F1,1000\n', 'same-key-9')).body).toEqual(named.body);
   });
 
   it("returns the same result even if the imported products would now conflict", async () => {
     const csv = 'Maker,Material,Colour\na,PLA,Red\nb,PLA,Blue\n';
-    const first = await bring('filament', csv, 'same-key-2');
+    const first = await importFile('filament', csv, 'same-key-2');
     expect(first.body.creates.map(({ id }) => id)).toEqual(['F-0001', 'F-0002']);
-    expect((await bring('filament', csv, 'same-key-2')).body.creates).toEqual(first.body.creates);
-    expect(await bring('filament', csv, 'another-key')).toMatchObject({
+    expect((await importFile('filament', csv, 'same-key-2')).body.creates).toEqual(first.body.creates);
+    expect(await importFile('filament', csv, 'another-key')).toMatchObject({
       status: 422,
       body: { code: 'importErrors' },
     });
@@ -85,35 +85,35 @@ describe("same file and key", () => {
   it("returns the same result for a Spoolman file", async () => {
     const filament = { id: 3, name: 'Orange', material: 'PETG', diameter: 1.75, vendor: { name: 'P' } };
     const file = JSON.stringify([{ id: 7, remaining_weight: 800, initial_weight: 1000, filament }]);
-    const first = await bring('spoolman', file, 'same-key-3');
-    const again = await bring('spoolman', file, 'same-key-3');
-    expect(again.body.counts).toEqual(first.body.counts);
-    expect(new Set(again.body.creates.map(({ id }) => id))).toEqual(new Set(['F-SM-3', 'S-SM-7']));
+    const first = await importFile('spoolman', file, 'same-key-3');
+    const retried = await importFile('spoolman', file, 'same-key-3');
+    expect(retried.body.counts).toEqual(first.body.counts);
+    expect(new Set(retried.body.creates.map(({ id }) => id))).toEqual(new Set(['F-SM-3', 'S-SM-7']));
   });
 
   it("reports individual IDs for identical spools created by one command", async () => {
     await run(PRODUCT);
     const rows = ',F1,1000\n'.repeat(1_200);
-    const first = await bring('spools', `ID,Filament,Total\n${rows}`, 'same-key-4');
+    const first = await importFile('spools', `ID,Filament,Total\n${rows}`, 'same-key-4');
     expect(first.body).toMatchObject({ applied: true, counts: { creates: 1_200 } });
     expect(served.solo.shop.spools.size).toBe(1_200);
     expect(served.solo.shop.archive.activity.length).toBe(1 + 3);
     expect(new Set(first.body.creates.map(({ id }) => id)).size).toBe(500);
-    expect((await bring('spools', `ID,Filament,Total\n${rows}`, 'same-key-4')).body).toEqual(first.body);
+    expect((await importFile('spools', `ID,Filament,Total\n${rows}`, 'same-key-4')).body).toEqual(first.body);
   });
 
   it("imports once when retried after an unknown outcome", async () => {
     await run(PRODUCT);
     served.solo.failNext(new UnknownOutcome('it is not known'));
-    expect((await bring('spools', SPOOLS.replace(/^X2.*\n/m, ''), 'same-key-5')).status).toBe(504);
-    expect((await bring('spools', SPOOLS.replace(/^X2.*\n/m, ''), 'same-key-5')).status).toBe(200);
-    expect((await bring('spools', SPOOLS.replace(/^X2.*\n/m, ''), 'same-key-5')).status).toBe(200);
+    expect((await importFile('spools', SPOOLS.replace(/^X2.*\n/m, ''), 'same-key-5')).status).toBe(504);
+    expect((await importFile('spools', SPOOLS.replace(/^X2.*\n/m, ''), 'same-key-5')).status).toBe(200);
+    expect((await importFile('spools', SPOOLS.replace(/^X2.*\n/m, ''), 'same-key-5')).status).toBe(200);
     expect(served.solo.shop.spools.size).toBe(3);
   });
 
   it("imports once for concurrent requests and responds to both", async () => {
     await run(PRODUCT);
-    const sent = ['F1,1\n', 'F1,1\n'].map((row) => bring('spools', `Filament,Total\n${row}`, 'same-key-6'));
+    const sent = ['F1,1\n', 'F1,1\n'].map((row) => importFile('spools', `Filament,Total\n${row}`, 'same-key-6'));
     for (const { status, body } of await Promise.all(sent))
       expect([status, body.creates.map(({ id }) => id)]).toEqual([200, ['S-0001']]);
     expect(served.solo.shop.spools.size).toBe(1);
@@ -121,67 +121,67 @@ describe("same file and key", () => {
 });
 
 it("rejects a different file with the same key", async () => {
-  await bring('printers', 'ID,Maker,Model\nP1,a,b\n', 'used-key-1');
-  const other = await bring('printers', 'ID,Maker,Model\nP2,a,b\n', 'used-key-1');
+  await importFile('printers', 'ID,Maker,Model\nP1,a,b\n', 'used-key-1');
+  const other = await importFile('printers', 'ID,Maker,Model\nP2,a,b\n', 'used-key-1');
   expect(other).toMatchObject({ status: 422, body: { code: 'keyReused' } });
   expect(served.solo.shop.printers.size).toBe(1);
 });
 
 describe("concurrent changes during planning", () => {
   /** Runs the commands just before the import's first attempt. */
-  function meanwhile(...commands: CommandInput[]): void {
+  function interleave(...commands: CommandInput[]): void {
     const execute = served.solo.execute.bind(served.solo);
-    vi.spyOn(served.solo, 'execute').mockImplementationOnce(async (command, by) => {
+    vi.spyOn(served.solo, 'execute').mockImplementationOnce(async (command, options) => {
       for (const one of commands) await execute(one);
-      return execute(command, by);
+      return execute(command, options);
     });
   }
 
   it("replans if a predicted ID is taken", async () => {
     await run(PRODUCT, { type: 'printer.create', id: 'P1', maker: 'a', model: 'b', slots: 4 });
-    meanwhile(spool());
+    interleave(spool());
     // Loading the spool into a slot requires predicting its ID.
-    const done = await bring('spools', 'Filament,Total,Printer\nF1,1000,P1\n', 'moved-key-1');
-    expect(done).toMatchObject({ status: 200, body: { creates: [{ line: 2, id: 'S-0002' }] } });
+    const result = await importFile('spools', 'Filament,Total,Printer\nF1,1000,P1\n', 'moved-key-1');
+    expect(result).toMatchObject({ status: 200, body: { creates: [{ line: 2, id: 'S-0002' }] } });
     expect(served.solo.shop.printers.get('P1')?.loaded).toEqual(['S-0002']);
   });
 
   it("turns a create into an edit if the record now exists", async () => {
-    meanwhile({ type: 'printer.create', id: 'P1', maker: 'a', model: 'other' });
-    const done = await bring('printers', 'ID,Maker,Model\nP1,a,b\n', 'moved-key-2');
-    expect(done).toMatchObject({ status: 200, body: { counts: { creates: 0, changes: 1 } } });
+    interleave({ type: 'printer.create', id: 'P1', maker: 'a', model: 'other' });
+    const result = await importFile('printers', 'ID,Maker,Model\nP1,a,b\n', 'moved-key-2');
+    expect(result).toMatchObject({ status: 200, body: { counts: { creates: 0, changes: 1 } } });
     expect(served.solo.shop.printers.get('P1')?.model).toBe('b');
   });
 
   it("gives up after repeated conflicts without importing anything", async () => {
     let n = 0;
     const execute = served.solo.execute.bind(served.solo);
-    vi.spyOn(served.solo, 'execute').mockImplementation(async (command, by) => {
+    vi.spyOn(served.solo, 'execute').mockImplementation(async (command, options) => {
       // Take the predicted ID on every attempt.
       await execute(spool());
       n += 1;
-      return execute(command, by);
+      return execute(command, options);
     });
     await run(PRODUCT, { type: 'printer.create', id: 'P1', maker: 'a', model: 'b', slots: 4 });
     n = 0;
-    const refused = await bring('spools', 'Filament,Total,Printer\nF1,1000,P1\n', 'moved-key-4');
+    const refused = await importFile('spools', 'Filament,Total,Printer\nF1,1000,P1\n', 'moved-key-4');
     expect([refused.status, refused.body.code, n]).toEqual([409, 'inBatch', 3]);
     expect(served.solo.shop.printers.get('P1')?.loaded).toEqual([]);
     vi.restoreAllMocks();
-    expect(await bring('spools', 'Filament,Total,Printer\nF1,1000,P1\n', 'moved-key-4')).toEqual(refused);
+    expect(await importFile('spools', 'Filament,Total,Printer\nF1,1000,P1\n', 'moved-key-4')).toEqual(refused);
   });
 
   it("returns tooNew if the cluster does not support imports yet", async () => {
     const tooNew = { ok: false, refusal: { code: 'tooNew', params: {} } } as const;
     vi.spyOn(served.solo, 'execute').mockResolvedValue(tooNew);
-    const refused = await bring('printers', 'ID,Maker,Model\nP1,a,b\n', 'moved-key-5');
+    const refused = await importFile('printers', 'ID,Maker,Model\nP1,a,b\n', 'moved-key-5');
     expect(refused).toMatchObject({ status: 409, body: { code: 'tooNew' } });
   });
 
   it("reports rows that have become invalid by line", async () => {
     await run(PRODUCT, spool('X1'));
-    meanwhile({ type: 'spool.retire', id: 'X1' });
-    const refused = await bring('spools', 'ID,Remaining\nX1,0.5\n', 'moved-key-3');
+    interleave({ type: 'spool.retire', id: 'X1' });
+    const refused = await importFile('spools', 'ID,Remaining\nX1,0.5\n', 'moved-key-3');
     expect(refused).toMatchObject({ status: 422, body: { code: 'importErrors' } });
     expect(JSON.stringify(refused.body)).toMatch(/line 2.*retired/);
   });

@@ -1,23 +1,23 @@
 /** Imports a file atomically and at most once per idempotency key, across all workstations. */
 import { hash } from 'node:crypto';
-import { type FileKind, type FileRow, isSheet, TOLD } from '../../../shared/contract/files.ts';
-import { errorCount, problemErrors } from '../../../shared/contract/imports.ts';
-import type { Answer } from '../../../shared/domain/answers.ts';
+import { type FileKind, type FileRow, isSheet, MAX_LISTED } from '../../../shared/contract/files.ts';
+import { formatErrorCount, problemErrors } from '../../../shared/contract/imports.ts';
+import type { CommandResult } from '../../../shared/domain/answers.ts';
 import { type State, TABLES } from '../../../shared/domain/model.ts';
 import { parseCsv } from '../../../shared/transfer/csv.ts';
 import { decodeSteps } from '../../../shared/transfer/decode.ts';
-import { type FilePlan, fileSteps, noPlan } from '../../../shared/transfer/file.ts';
+import { type FilePlan, planFileSteps, failedFilePlan } from '../../../shared/transfer/file.ts';
 import { readRows } from '../../../shared/transfer/rows.ts';
 import { SHEETS } from '../../../shared/transfer/sheets/index.ts';
 import { planFile } from '../../viewer/plan-file.ts';
-import { inSlices } from '../../viewer/slices.ts';
-import { ownTurn } from '../../viewer/turns.ts';
+import { runInSlices } from '../../viewer/slices.ts';
+import { exclusiveTurn } from '../../viewer/turns.ts';
 import { KeyReused, type Workstation } from '../../workstation-interface.ts';
-import { Refused } from '../errors.ts';
-import { refusedBy } from './errors.ts';
-import { doneSteps, type RowBefore } from './import-result.ts';
+import { HttpError } from '../errors.ts';
+import { refusalToHttpError } from './errors.ts';
+import { importResultSteps, type SourceRow } from './import-result.ts';
 
-export type ToBringIn = Readonly<{
+export type ImportRequest = Readonly<{
   workstation: Workstation;
   kind: FileKind;
   bytes: Uint8Array;
@@ -32,33 +32,33 @@ export type ToBringIn = Readonly<{
  * @throws HttpError 422 listing the file's errors, or 503; also key reuse, unavailability and unknown
  * outcomes
  */
-export async function bringIn(asked: ToBringIn): Promise<FilePlan> {
-  const { workstation, kind, bytes, operator, signal } = asked;
-  const key = new ImportKey(asked.key, kind, bytes);
+export async function importOnce(request: ImportRequest): Promise<FilePlan> {
+  const { workstation, kind, bytes, operator, signal } = request;
+  const key = new ImportKey(request.key, kind, bytes);
   for (;;) {
     await workstation.barrier();
-    const earlier = key.earlier(workstation);
+    const earlier = key.previousResults(workstation);
     const last = earlier.at(-1);
     if (last?.ok === true) {
-      const still = workstation.shop.still();
+      const snapshot = workstation.shop.still();
       try {
-        return await doneBy(last, workstation, await inSlices(contentsOf(asked, still), signal));
+        return await buildResult(last, workstation, await runInSlices(readContents(request, snapshot), signal));
       } finally {
-        still.end();
+        snapshot.end();
       }
     }
-    if (last !== undefined && earlier.length >= ATTEMPTS) throw refusedBy(last.refusal);
+    if (last !== undefined && earlier.length >= MAX_ATTEMPTS) throw refusalToHttpError(last.refusal);
     const plan = await planFile(kind, bytes, workstation.shop, signal);
-    if (plan.errors.length > 0) throw withErrors(plan);
+    if (plan.errors.length > 0) throw importError(plan);
     if (plan.commands.length === 0) return plan;
     // Yield, because the end of planning and the proposal each process all rows synchronously.
-    await ownTurn();
-    const by = { key: key.of(earlier.length), ...(operator === undefined ? {} : { operator }) };
+    await exclusiveTurn();
+    const options = { key: key.forAttempt(earlier.length), ...(operator === undefined ? {} : { operator }) };
     try {
-      const answer = await workstation.execute({ type: 'batch', commands: plan.commands }, by);
-      if (answer.ok) return await doneBy(answer, workstation, { ...plan, ...planned(kind, plan) });
+      const result = await workstation.execute({ type: 'batch', commands: plan.commands }, options);
+      if (result.ok) return await buildResult(result, workstation, { ...plan, ...plannedContents(kind, plan) });
       // This refusal never reaches the Raft log, so it would not count as an attempt.
-      if (answer.refusal.code === 'tooNew') throw refusedBy(answer.refusal);
+      if (result.refusal.code === 'tooNew') throw refusalToHttpError(result.refusal);
       // The state changed after planning, so plan again.
     } catch (cause) {
       // A concurrent request for the same file and key had a different plan. Its result is now available.
@@ -67,43 +67,43 @@ export async function bringIn(asked: ToBringIn): Promise<FilePlan> {
   }
 }
 
-function withErrors({ errors }: FilePlan): Refused {
-  const detail = `Nothing was imported: ${errorCount(errors.length)}.`;
-  const told = problemErrors(errors.slice(0, TOLD));
-  return new Refused(422, detail, {}, 'importErrors', { errors: told });
+function importError({ errors }: FilePlan): HttpError {
+  const detail = `Nothing was imported: ${formatErrorCount(errors.length)}.`;
+  const reported = problemErrors(errors.slice(0, MAX_LISTED));
+  return new HttpError(422, detail, {}, 'importErrors', { errors: reported });
 }
 
-type Contents = Partial<FilePlan> & Readonly<{ tables: readonly string[]; rows: readonly RowBefore[] }>;
+type Contents = Partial<FilePlan> & Readonly<{ tables: readonly string[]; rows: readonly SourceRow[] }>;
 
 /** Reconstructs the result of this or an earlier import from the activity log. */
-async function doneBy(
-  { filed = [0, 0] }: Extract<Answer, { ok: true }>,
+async function buildResult(
+  { filed = [0, 0] }: Extract<CommandResult, { ok: true }>,
   { shop }: Workstation,
-  { tables, rows, ...beside }: Contents,
+  { tables, rows, ...metadata }: Contents,
 ): Promise<FilePlan> {
-  const steps = doneSteps(tables, rows, filed, shop.archive.activity);
+  const steps = importResultSteps(tables, rows, filed, shop.archive.activity);
   // Yield, because the whole file was applied in this turn.
-  await ownTurn();
-  return { ...noPlan([]), ...beside, ...(await inSlices(steps)) };
+  await exclusiveTurn();
+  return { ...failedFilePlan([]), ...metadata, ...(await runInSlices(steps)) };
 }
 
 /** The tables that a kind of file imports into. */
 const tablesOf = (kind: FileKind) => (isSheet(kind) ? [SHEETS[kind].table] : TABLES);
 
 /** Returns a plan's rows without the predicted IDs. */
-function planned(kind: FileKind, { creates, changes, same }: FilePlan): Contents {
+function plannedContents(kind: FileKind, { creates, changes, same }: FilePlan): Contents {
   const rows = [...creates, ...changes.map((row) => ({ ...row, generated: false })), ...same].map(
-    ({ id, generated = false, ...place }: FileRow & { generated?: boolean }): RowBefore =>
+    ({ id, generated = false, ...place }: FileRow & { generated?: boolean }): SourceRow =>
       generated ? { place } : { place, id },
   );
   return { tables: tablesOf(kind), rows };
 }
 
 /** Reads a file's rows and metadata. Formats other than CSV go through the planner. */
-function* contentsOf({ kind, bytes }: ToBringIn, state: State): Generator<undefined, Contents> {
+function* readContents({ kind, bytes }: ImportRequest, state: State): Generator<undefined, Contents> {
   const tables = tablesOf(kind);
   if (!isSheet(kind)) {
-    const { creates, same, warnings, left = 0, leftOut } = yield* fileSteps(kind, bytes, state);
+    const { creates, same, warnings, left = 0, leftOut } = yield* planFileSteps(kind, bytes, state);
     // For a full export, anything still to be created belongs to the next part.
     const [rows, next] = kind === 'everything' ? [same, creates.length + left] : [[...same, ...creates], 0];
     return {
@@ -116,11 +116,11 @@ function* contentsOf({ kind, bytes }: ToBringIn, state: State): Generator<undefi
   }
   const decoded = yield* decodeSteps(bytes);
   if (!decoded.ok) return { tables, rows: [] };
-  const most = { commands: Infinity, rows: Infinity };
-  const { rows, ignored } = yield* readRows(SHEETS[kind], parseCsv(decoded.text), state, most);
+  const limits = { commands: Infinity, rows: Infinity };
+  const { rows, ignored } = yield* readRows(SHEETS[kind], parseCsv(decoded.text), state, limits);
   return {
     tables,
-    rows: rows.map(({ line, given }): RowBefore => {
+    rows: rows.map(({ line, given }): SourceRow => {
       const { id } = given;
       return { place: { line }, ...(typeof id === 'string' ? { id } : {}) };
     }),
@@ -135,30 +135,30 @@ function* contentsOf({ kind, bytes }: ToBringIn, state: State): Generator<undefi
  */
 
 /** Attempts before giving up on concurrent changes. */
-const ATTEMPTS = 3;
+const MAX_ATTEMPTS = 3;
 
 class ImportKey {
-  readonly #client: string;
-  readonly #file: string;
+  readonly #prefix: string;
+  readonly #fileHash: string;
 
   constructor(key: string, kind: FileKind, bytes: Uint8Array) {
-    this.#client = `import ${hash('sha256', key, 'base64url').slice(0, 20)} `;
-    this.#file = hash('sha256', `${kind} ${hash('sha256', bytes, 'hex')}`, 'base64url').slice(0, 32);
+    this.#prefix = `import ${hash('sha256', key, 'base64url').slice(0, 20)} `;
+    this.#fileHash = hash('sha256', `${kind} ${hash('sha256', bytes, 'hex')}`, 'base64url').slice(0, 32);
   }
 
   /** Returns the log key for a zero-based attempt. */
-  of(attempt: number): string {
-    return `${this.#client}${this.#file} ${attempt}`;
+  forAttempt(attempt: number): string {
+    return `${this.#prefix}${this.#fileHash} ${attempt}`;
   }
 
   /**
    * Returns the results of earlier attempts, in order. Throws if the client's key was used for another file.
    */
-  earlier(workstation: Pick<Workstation, 'answers'>): readonly Answer[] {
-    const answers = workstation.answers(this.#client);
-    for (const name of answers.keys())
-      if (!name.startsWith(`${this.#file} `))
+  previousResults(workstation: Pick<Workstation, 'answers'>): readonly CommandResult[] {
+    const results = workstation.answers(this.#prefix);
+    for (const name of results.keys())
+      if (!name.startsWith(`${this.#fileHash} `))
         throw new KeyReused('this Idempotency-Key was used for another file');
-    return [...answers].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, answer]) => answer);
+    return [...results].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, result]) => result);
   }
 }

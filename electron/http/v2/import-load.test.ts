@@ -4,20 +4,20 @@ import fc from 'fast-check';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { fuzzRuns } from '../../../shared/testing/depth.ts';
 import { Problem } from '../../../shared/contract/problem.ts';
-import { Rehearsal } from '../../../shared/transfer/rehearsal.ts';
-import { inSlices } from '../../viewer/slices.ts';
-import { call, forge, type Served, serveSolo } from '../../testing/http.ts';
-import { createRoom, MAX_IMPORTS } from '../concurrency-limit.ts';
-import { soon } from './testing/soon.ts';
+import { DryRun } from '../../../shared/transfer/rehearsal.ts';
+import { runInSlices } from '../../viewer/slices.ts';
+import { call, rawRequest, type TestServer, serveSolo } from '../../testing/http.ts';
+import { createConcurrencyLimit, MAX_IMPORTS } from '../concurrency-limit.ts';
+import { eventually } from './testing/soon.ts';
 
-let served: Served;
+let served: TestServer;
 beforeEach(async () => {
   served = await serveSolo();
   onTestFinished(() => served.http.close());
 });
 
-type Answer = { counts: Record<string, number>; errors: { message: string }[]; detail?: string };
-async function bring(what: string, body: string, query = '') {
+type ImportBody = { counts: Record<string, number>; errors: { message: string }[]; detail?: string };
+async function importFile(what: string, body: string, query = '') {
   const response = await fetch(`${served.url}/api/v2/import/${what}${query}`, {
     method: 'POST',
     headers: { 'content-type': 'text/csv', 'idempotency-key': `load-${body.length}-${query}` },
@@ -26,7 +26,7 @@ async function bring(what: string, body: string, query = '') {
   return {
     status: response.status,
     headers: response.headers,
-    body: (await response.json()) as Answer,
+    body: (await response.json()) as ImportBody,
   };
 }
 
@@ -39,11 +39,11 @@ describe('a file of 100,000 rows', () => {
     ['spools', 'Lot,Material,Colour,Total', /more than 20000 rows/],
   ])(
     "rejects %s (%s) early and explains how to split the file",
-    async (what, header, words) => {
-      const tried = vi.spyOn(Rehearsal.prototype, 'try');
+    async (what, header, message) => {
+      const tried = vi.spyOn(DryRun.prototype, 'try');
       onTestFinished(() => tried.mockRestore());
-      const { status, body } = await bring(what, `${header}\n${rows}\n`);
-      expect([status, JSON.stringify(body)]).toEqual([422, expect.stringMatching(words)]);
+      const { status, body } = await importFile(what, `${header}\n${rows}\n`);
+      expect([status, JSON.stringify(body)]).toEqual([422, expect.stringMatching(message)]);
       // Planning the whole file would take at least one call per row.
       expect(tried.mock.calls.length).toBeLessThan(5_000);
       expect(served.solo.shop.filaments.size).toBe(0);
@@ -60,7 +60,7 @@ it("re-imports a large export with a few changes", async () => {
     });
   const csv = (await call(served, 'GET', '/api/v2/export/spools')).body as string;
   const edited = csv.replace(/^(S-(?:0001|2500|5000),.*?,1000,)1000,/gm, '$1750,');
-  const { status, body } = await bring('spools', edited);
+  const { status, body } = await importFile('spools', edited);
   expect([status, body.counts]).toEqual([
     200,
     { creates: 0, changes: 3, same: 4_997, errors: 0, warnings: 0 },
@@ -68,7 +68,7 @@ it("re-imports a large export with a few changes", async () => {
   expect(served.solo.shop.spools.get('S-2500')?.remainingMg).toBe(750_000);
 });
 
-async function lookedAt({ url }: Served): Promise<number> {
+async function dryRunStatus({ url }: TestServer): Promise<number> {
   const { status } = await fetch(`${url}/api/v2/import/printers?dryRun=true`, {
     ...{ method: 'POST', headers: { 'content-type': 'text/csv' }, body: 'ID,Maker,Model\nP1,a,b\n' },
   });
@@ -82,7 +82,7 @@ it("truncates the warnings but reports their total", async () => {
   const response = await fetch(`${served.url}/api/v2/import/spoolman?dryRun=true`, {
     ...{ method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(filaments) },
   });
-  const { counts, warnings } = (await response.json()) as Answer & { warnings: unknown[] };
+  const { counts, warnings } = (await response.json()) as ImportBody & { warnings: unknown[] };
   expect([counts, warnings.length]).toMatchObject([{ creates: 501, warnings: 501 }, 500]);
 });
 
@@ -96,8 +96,8 @@ describe("concurrent imports", () => {
       return sent;
     });
     const CSV = 'ID,Maker,Model\nP1,a,b\n';
-    await soon(async () => (await bring('printers', CSV, '?dryRun=true')).status).toBe(503);
-    const { headers, body } = await bring('printers', CSV);
+    await eventually(async () => (await importFile('printers', CSV, '?dryRun=true')).status).toBe(503);
+    const { headers, body } = await importFile('printers', CSV);
     expect([headers.get('retry-after'), body.detail]).toEqual([
       '2',
       expect.stringMatching(/Too many imports/),
@@ -105,13 +105,13 @@ describe("concurrent imports", () => {
     expect(served.solo.shop.printers.size).toBe(0);
     // Disconnecting frees the slots.
     for (const sent of slow) sent.destroy();
-    await soon(async () => (await bring('printers', CSV)).status).toBe(200);
+    await eventually(async () => (await importFile('printers', CSV)).status).toBe(200);
   });
 
   it("holds a slot until processing ends, even if the client disconnects", async () => {
     const barriers: (() => void)[] = [];
     const barrier = vi.spyOn(served.solo, 'barrier');
-    barrier.mockImplementation(() => new Promise((pass) => barriers.push(pass)));
+    barrier.mockImplementation(() => new Promise((resolve) => barriers.push(resolve)));
     const senders = Array.from({ length: MAX_IMPORTS }, () =>
       request(`${served.url}/api/v2/import/printers?dryRun=true`, {
         method: 'POST',
@@ -120,58 +120,58 @@ describe("concurrent imports", () => {
         .on('error', () => undefined)
         .end('ID,Maker,Model\n'),
     );
-    await soon(() => barriers.length).toBe(MAX_IMPORTS);
+    await eventually(() => barriers.length).toBe(MAX_IMPORTS);
     barrier.mockRestore();
     for (const sender of senders) sender.destroy();
     // After this round trip the server has seen the disconnects.
     await call(served, 'GET', '/peers');
-    expect(await lookedAt(served)).toBe(503);
-    for (const pass of barriers) pass();
-    await soon(() => lookedAt(served)).toBe(200);
+    expect(await dryRunStatus(served)).toBe(503);
+    for (const resolve of barriers) resolve();
+    await eventually(() => dryRunStatus(served)).toBe(200);
   });
 
   it("shares one limit across servers", async () => {
-    const imports = createRoom(1);
-    const doors = await Promise.all([serveSolo(null, imports), serveSolo(null, imports)]);
-    onTestFinished(() => Promise.all(doors.map(({ http }) => http.close())).then(() => undefined));
-    const leave = imports.enter();
-    const statuses = () => Promise.all(doors.map((door) => lookedAt(door)));
+    const imports = createConcurrencyLimit(1);
+    const servers = await Promise.all([serveSolo(null, imports), serveSolo(null, imports)]);
+    onTestFinished(() => Promise.all(servers.map(({ http }) => http.close())).then(() => undefined));
+    const release = imports.tryAcquire();
+    const statuses = () => Promise.all(servers.map((server) => dryRunStatus(server)));
     expect(await statuses()).toEqual([503, 503]);
-    leave?.();
-    expect([await lookedAt(doors[0]), await lookedAt(doors[1])]).toEqual([200, 200]);
+    release?.();
+    expect([await dryRunStatus(servers[0]), await dryRunStatus(servers[1])]).toEqual([200, 200]);
   });
 
   it("releases each slot only once", () => {
-    const room = createRoom(2);
-    const [one, two] = [room.enter(), room.enter()];
-    expect(room.enter()).toBeNull();
+    const limit = createConcurrencyLimit(2);
+    const [one, two] = [limit.tryAcquire(), limit.tryAcquire()];
+    expect(limit.tryAcquire()).toBeNull();
     one?.();
     one?.();
-    expect([room.enter() === null, room.enter()]).toEqual([false, null]);
+    expect([limit.tryAcquire() === null, limit.tryAcquire()]).toEqual([false, null]);
     two?.();
   });
 });
 
 it("stops planning when the client disconnects", async () => {
-  const tried = vi.spyOn(Rehearsal.prototype, 'try');
+  const tried = vi.spyOn(DryRun.prototype, 'try');
   onTestFinished(() => tried.mockRestore());
   // No-op edits are planned in full, however many there are.
   await served.solo.execute({ type: 'filament.create', id: 'F1', material: 'PLA', colour: 'Red' });
   const rows = 'F1,1\n'.repeat(15_000);
-  const leaving = new AbortController();
+  const controller = new AbortController();
   const sent = fetch(`${served.url}/api/v2/import/spools?dryRun=true`, {
     ...{ method: 'POST', headers: { 'content-type': 'text/csv' }, body: `Filament,Total\n${rows}` },
-    signal: leaving.signal,
+    signal: controller.signal,
   }).catch(() => 'left');
-  await soon(() => tried.mock.calls.length).toBeGreaterThan(0);
-  leaving.abort();
+  await eventually(() => tried.mock.calls.length).toBeGreaterThan(0);
+  controller.abort();
   expect(await sent).toBe('left');
   let before = -1;
-  await soon(() => {
+  await eventually(() => {
     const now = tried.mock.calls.length;
-    const isStill = now === before;
+    const isIdle = now === before;
     before = now;
-    return isStill;
+    return isIdle;
   }).toBe(true);
   expect(tried.mock.calls.length).toBeLessThan(15_000);
   expect(served.logged).toEqual([]);
@@ -196,9 +196,9 @@ it("never returns 5xx for arbitrary files", async () => {
   await fc.assert(
     fc.asyncProperty(what, headers, text, async (kind, given, body) => {
       const length = { host: `127.0.0.1:${served.port}`, 'content-length': String(body.length) };
-      const answer = await forge(served, 'POST', `/api/v2/import/${kind}`, { ...given, ...length }, body);
-      expect([200, 400, 415, 422, 428]).toContain(answer.status);
-      if (answer.status !== 200) expect(Problem.parse(JSON.parse(answer.text)).detail).not.toBe('');
+      const response = await rawRequest(served, 'POST', `/api/v2/import/${kind}`, { ...given, ...length }, body);
+      expect([200, 400, 415, 422, 428]).toContain(response.status);
+      if (response.status !== 200) expect(Problem.parse(JSON.parse(response.text)).detail).not.toBe('');
     }),
     { numRuns: fuzzRuns(150) },
   );
@@ -213,15 +213,15 @@ it("inSlices stops when its signal is aborted", async () => {
       yield;
     }
   }
-  const leaving = new AbortController();
-  setTimeout(() => leaving.abort(new Error('left')), 20);
-  await expect(inSlices(endless(), leaving.signal)).rejects.toThrow('left');
+  const controller = new AbortController();
+  setTimeout(() => controller.abort(new Error('left')), 20);
+  await expect(runInSlices(endless(), controller.signal)).rejects.toThrow('left');
   const before = steps;
   await new Promise((resolve) => setTimeout(resolve, 30));
   expect(steps).toBe(before);
 });
 
 it("returns 413 for an oversized file", async () => {
-  const { status, body } = await bring('printers', 'x'.repeat(25 * 1024 * 1024));
+  const { status, body } = await importFile('printers', 'x'.repeat(25 * 1024 * 1024));
   expect([status, body.detail]).toEqual([413, 'The file is larger than 24 MB. Split it into smaller files.']);
 });

@@ -1,11 +1,11 @@
 /** Derives an import's actual result from the activity log rather than from its plan. */
-import type { FilePlace, FileRow } from '../../../shared/contract/files.ts';
+import type { FilePosition, FileRow } from '../../../shared/contract/files.ts';
 import type { Activity, Archive } from '../../../shared/domain/model.ts';
 import type { Id } from '../../../shared/domain/text.ts';
 
 /** A row of the file. `id` is absent if the row has none. */
-export type RowBefore = Readonly<{ place: FilePlace; id?: Id }>;
-export type Done = Readonly<{
+export type SourceRow = Readonly<{ place: FilePosition; id?: Id }>;
+export type ImportResult = Readonly<{
   creates: readonly FileRow[];
   changes: readonly FileRow[];
   same: readonly FileRow[];
@@ -17,30 +17,30 @@ export type Done = Readonly<{
  * @param rows in import order
  * @param range start and end of the import's entries in `activity`
  */
-export function* doneSteps(
+export function* importResultSteps(
   tables: readonly string[],
-  rows: readonly RowBefore[],
+  rows: readonly SourceRow[],
   [begin, end]: readonly [number, number],
   activity: Archive<Activity>,
-): Generator<undefined, Done> {
-  const made = new Set<Id>();
+): Generator<undefined, ImportResult> {
+  const created = new Set<Id>();
   const changed = new Set<Id>();
   for (let at = begin; at < end; at++) {
     for (const { table, id, before } of activity.at(at)?.changes ?? []) {
       // A filament created implicitly for a spool is not one of the file's rows.
-      if (tables.includes(table)) (before === null ? made : changed).add(id);
+      if (tables.includes(table)) (before === null ? created : changed).add(id);
     }
     yield;
   }
-  const named = new Set(rows.map(({ id }) => id));
-  const generated = [...made].filter((id) => !named.has(id)).values();
-  const done = { creates: [] as FileRow[], changes: [] as FileRow[], same: [] as FileRow[] };
-  for (const { place, id: own } of rows) {
+  const explicitIds = new Set(rows.map(({ id }) => id));
+  const generated = [...created].filter((id) => !explicitIds.has(id)).values();
+  const result = { creates: [] as FileRow[], changes: [] as FileRow[], same: [] as FileRow[] };
+  for (const { place, id: explicitId } of rows) {
     yield;
-    const id = own ?? generated.next().value;
+    const id = explicitId ?? generated.next().value;
     // A skipped row created nothing.
     if (id === undefined) continue;
-    done[made.has(id) ? 'creates' : changed.has(id) ? 'changes' : 'same'].push({ ...place, id });
+    result[created.has(id) ? 'creates' : changed.has(id) ? 'changes' : 'same'].push({ ...place, id });
   }
-  return done;
+  return result;
 }

@@ -5,19 +5,19 @@ import { Buffer } from 'node:buffer';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import { FILE_KINDS, type FileKind } from '../../../shared/contract/files.ts';
-import { ImportAnswer } from '../../../shared/contract/imports.ts';
+import { ImportResponse } from '../../../shared/contract/imports.ts';
 import { MAX_UPLOAD_BYTES } from '../../../shared/contract/limits.ts';
-import { kindSteps } from '../../../shared/transfer/file.ts';
-import { planFile, toldOf } from '../../viewer/plan-file.ts';
-import { inSlices } from '../../viewer/slices.ts';
+import { detectKindSteps } from '../../../shared/transfer/file.ts';
+import { planFile, toApiSummary } from '../../viewer/plan-file.ts';
+import { runInSlices } from '../../viewer/slices.ts';
 import type { Workstation } from '../../workstation-interface.ts';
-import { whenOver } from '../responses.ts';
-import { Refused } from '../errors.ts';
-import { bringIn } from './idempotent-import.ts';
-import type { Room } from '../concurrency-limit.ts';
+import { onResponseClosed } from '../responses.ts';
+import { HttpError } from '../errors.ts';
+import { importOnce } from './idempotent-import.ts';
+import type { ConcurrencyLimit } from '../concurrency-limit.ts';
 import { keyRequired, WRITE_PROBLEMS, WriteHeaders } from './schemas.ts';
 
-const TYPES = ['text/csv', 'application/json', 'application/octet-stream'];
+const MEDIA_TYPES = ['text/csv', 'application/json', 'application/octet-stream'];
 
 const ImportParams = z.object({ what: z.enum([...FILE_KINDS, 'auto']) });
 const ImportQuery = z.strictObject({ dryRun: z.enum(['true', 'false']).default('false') });
@@ -35,12 +35,12 @@ const schema = {
     'Its rejected records are counted in `leftOut` and listed in `warnings`.',
     '`dryRun=true` previews the result and changes nothing. Every other request needs an `Idempotency-Key`.',
   ].join(' '),
-  consumes: TYPES,
+  consumes: MEDIA_TYPES,
   params: ImportParams,
   querystring: ImportQuery,
   headers: ImportHeaders,
   body: ImportBody,
-  response: { 200: ImportAnswer, ...WRITE_PROBLEMS },
+  response: { 200: ImportResponse, ...WRITE_PROBLEMS },
 };
 type ImportRoute = {
   Params: z.output<typeof ImportParams>;
@@ -50,10 +50,10 @@ type ImportRoute = {
 };
 
 /** The contract's response type, with readonly lists. */
-type Told = Pick<ImportAnswer, 'kind' | 'applied'> & ReturnType<typeof toldOf>;
+type ImportReply = Pick<ImportResponse, 'kind' | 'applied'> & ReturnType<typeof toApiSummary>;
 
-const full = () =>
-  new Refused(503, 'Too many imports are in progress. Try again shortly.', {
+const tooManyImports = () =>
+  new HttpError(503, 'Too many imports are in progress. Try again shortly.', {
     'retry-after': '2',
   });
 
@@ -61,77 +61,77 @@ const full = () =>
  * Uses a separate scope, because files exceed the normal body limit and are not always JSON.
  * @param limit shared with the workstation's other servers
  */
-export function registerImports(app: FastifyInstance, workstation: Workstation, room: Room): void {
+export function registerImports(app: FastifyInstance, workstation: Workstation, limit: ConcurrencyLimit): void {
   void app.register((child, _options, done) => {
     child.removeAllContentTypeParsers();
     child.addContentTypeParser(
-      TYPES,
+      MEDIA_TYPES,
       { parseAs: 'buffer', bodyLimit: MAX_UPLOAD_BYTES },
-      (_request, body, taken) => taken(null, body),
+      (_request, body, parsed) => parsed(null, body),
     );
-    const work = new WeakMap<FastifyRequest, Promise<Told>>();
+    const work = new WeakMap<FastifyRequest, Promise<ImportReply>>();
     // The file dominates memory use, so hold the slot from before the upload until processing ends, even if
     // the client disconnects.
     child.addHook('onRequest', (request, reply, next) => {
-      const leave = room.enter();
-      if (leave !== null) whenOver(reply.raw, () => void Promise.allSettled([work.get(request)]).then(leave));
-      next(leave === null ? full() : undefined);
+      const release = limit.tryAcquire();
+      if (release !== null) onResponseClosed(reply.raw, () => void Promise.allSettled([work.get(request)]).then(release));
+      next(release === null ? tooManyImports() : undefined);
     });
     child.setErrorHandler((error) => {
-      throw inWords(error);
+      throw toUploadError(error);
     });
     child.post<ImportRoute>(
       '/api/v2/import/:what',
       { schema, bodyLimit: MAX_UPLOAD_BYTES },
       (request, reply) => {
-        const told = answer(workstation, request, reply);
-        work.set(request, told);
-        return told;
+        const result = handleImport(workstation, request, reply);
+        work.set(request, result);
+        return result;
       },
     );
     done();
   });
 }
 
-async function answer(
+async function handleImport(
   workstation: Workstation,
   request: FastifyRequest<ImportRoute>,
   reply: FastifyReply,
-): Promise<Told> {
+): Promise<ImportReply> {
   const { what } = request.params;
   const dryRun = request.query.dryRun === 'true';
   const { 'idempotency-key': key = '', operator } = request.headers;
   if (!dryRun && key === '') throw keyRequired();
   const bytes = request.body;
-  const leaving = new AbortController();
-  whenOver(reply.raw, () => leaving.abort(new Refused(503, 'The client disconnected.')));
-  const { signal } = leaving;
-  const kind = what === 'auto' ? await recognised(bytes, signal) : what;
+  const controller = new AbortController();
+  onResponseClosed(reply.raw, () => controller.abort(new HttpError(503, 'The client disconnected.')));
+  const { signal } = controller;
+  const kind = what === 'auto' ? await requireFileKind(bytes, signal) : what;
   if (!dryRun) {
-    const done = await bringIn({ workstation, kind, bytes, key, operator, signal });
-    return { kind, applied: true, ...toldOf(done) };
+    const done = await importOnce({ workstation, kind, bytes, key, operator, signal });
+    return { kind, applied: true, ...toApiSummary(done) };
   }
   await workstation.barrier();
   const plan = await planFile(kind, bytes, workstation.shop, signal);
-  return { kind, applied: false, ...toldOf(plan) };
+  return { kind, applied: false, ...toApiSummary(plan) };
 }
 
 /** @throws HttpError 422 if the kind is unknown or ambiguous */
-async function recognised(bytes: Uint8Array, signal: AbortSignal): Promise<FileKind> {
-  const known = await inSlices(kindSteps(bytes), signal);
-  if (known.kind === null) throw new Refused(422, known.message, {}, 'importKind');
-  if (known.sure) return known.kind;
+async function requireFileKind(bytes: Uint8Array, signal: AbortSignal): Promise<FileKind> {
+  const detected = await runInSlices(detectKindSteps(bytes), signal);
+  if (detected.kind === null) throw new HttpError(422, detected.message, {}, 'importKind');
+  if (detected.sure) return detected.kind;
   const kinds = FILE_KINDS.join(', ');
-  throw new Refused(422, `Could not detect the kind of file. Specify one of: ${kinds}.`, {}, 'importKind');
+  throw new HttpError(422, `Could not detect the kind of file. Specify one of: ${kinds}.`, {}, 'importKind');
 }
 
 /** Gives Fastify's body errors messages that suit file uploads. */
-function inWords(error: unknown): unknown {
+function toUploadError(error: unknown): unknown {
   const code = error instanceof Error && 'code' in error ? error.code : undefined;
   const megabytes = MAX_UPLOAD_BYTES / 1024 / 1024;
   if (code === 'FST_ERR_CTP_BODY_TOO_LARGE')
-    return new Refused(413, `The file is larger than ${megabytes} MB. Split it into smaller files.`);
+    return new HttpError(413, `The file is larger than ${megabytes} MB. Split it into smaller files.`);
   if (code === 'FST_ERR_CTP_INVALID_MEDIA_TYPE')
-    return new Refused(415, `Content-Type must be one of ${TYPES.join(', ')}`);
+    return new HttpError(415, `Content-Type must be one of ${MEDIA_TYPES.join(', ')}`);
   return error;
 }

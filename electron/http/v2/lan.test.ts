@@ -1,8 +1,8 @@
 /** `/api/v2` over the LAN requires a token and excludes the membership and device routes. */
 import { request } from 'node:https';
 import { expect, it, onTestFinished } from 'vitest';
-import { callLan, serveLan, trusting } from '../../testing/lan.ts';
-import { soon } from './testing/soon.ts';
+import { callLan, serveLan, tlsOptionsFor } from '../../testing/lan.ts';
+import { eventually } from './testing/soon.ts';
 
 const PRINTER = JSON.stringify({ id: 'P1', maker: 'Prusa', model: 'MK4S' });
 const WRITE = { 'content-type': 'application/json', 'idempotency-key': 'a-key-of-its-own' };
@@ -17,8 +17,8 @@ async function serve() {
 it("allows reads and writes with a bearer token", async () => {
   const served = await serve();
   const headers = { ...served.bearer, ...WRITE, operator: 'Ada' };
-  const made = await callLan(served, 'POST', '/api/v2/printers', headers, PRINTER);
-  expect([made.status, made.headers.location]).toEqual([201, '/api/v2/printers/P1']);
+  const created = await callLan(served, 'POST', '/api/v2/printers', headers, PRINTER);
+  expect([created.status, created.headers.location]).toEqual([201, '/api/v2/printers/P1']);
   const cleared = await callLan(served, 'POST', '/api/v2/printers/P1/clear', { ...headers, ...WRITE }, '{}');
   expect([cleared.status, JSON.parse(cleared.text)]).toMatchObject([422, { code: 'keyReused' }]);
   const file = { ...headers, 'content-type': 'text/csv', 'idempotency-key': 'a-key-of-a-file' };
@@ -32,11 +32,11 @@ it("allows cookie-authenticated writes only from the same origin", async () => {
   const served = await serve();
   const cookie = `__Host-printraft-${served.port}=${served.bearer.authorization.slice(7)}`;
   const origin = `https://${served.own}`;
-  const ask = (headers: Record<string, string>) =>
+  const post = (headers: Record<string, string>) =>
     callLan(served, 'POST', '/api/v2/printers', { ...WRITE, ...headers }, PRINTER);
-  expect((await ask({ cookie })).status).toBe(403);
-  expect((await ask({ cookie, origin: 'https://evil.example' })).status).toBe(403);
-  expect((await ask({ cookie, origin })).status).toBe(201);
+  expect((await post({ cookie })).status).toBe(403);
+  expect((await post({ cookie, origin: 'https://evil.example' })).status).toBe(403);
+  expect((await post({ cookie, origin })).status).toBe(201);
 });
 
 it("returns 401 without a token and changes nothing", async () => {
@@ -57,18 +57,18 @@ it("returns 404 for membership and devices, even with a token", async () => {
 
 it("streams events until the device is removed", async () => {
   const served = await serve();
-  let told = '';
+  let received = '';
   const ended = new Promise<void>((resolve) => {
-    const to = { host: '127.0.0.1', port: served.port, path: '/api/v2/events', agent: false } as const;
-    const asked = request({ ...to, headers: served.bearer, ...trusting(served.cert) }, (response) => {
-      response.setEncoding('utf8').on('data', (chunk: string) => (told += chunk));
+    const target = { host: '127.0.0.1', port: served.port, path: '/api/v2/events', agent: false } as const;
+    const outgoing = request({ ...target, headers: served.bearer, ...tlsOptionsFor(served.cert) }, (response) => {
+      response.setEncoding('utf8').on('data', (chunk: string) => (received += chunk));
       response.on('error', () => undefined).on('close', resolve);
     });
-    asked.on('error', () => resolve()).end();
+    outgoing.on('error', () => resolve()).end();
   });
-  await soon(() => told).toContain('event: reset');
+  await eventually(() => received).toContain('event: reset');
   await served.solo.execute({ type: 'printer.create', id: 'P1', maker: 'a', model: 'b' });
-  await soon(() => told).toContain('event: change');
+  await eventually(() => received).toContain('event: change');
   await served.devices.remove('Tablet');
   await ended;
 });

@@ -1,47 +1,47 @@
 /** `/api/v2/membership` on loopback. */
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { Managed } from '../../../shared/contract/membership.ts';
-import { MembershipAnswer } from '../../../shared/contract/membership-rest.ts';
+import { MembershipResult } from '../../../shared/contract/membership.ts';
+import { MembershipResponse } from '../../../shared/contract/membership-rest.ts';
 import { Problem } from '../../../shared/contract/problem.ts';
-import { forge, serveSolo, type Served } from '../../testing/http.ts';
-import { pretendLobby, pretendShop } from '../../testing/pretend-membership.ts';
+import { rawRequest, serveSolo, type TestServer } from '../../testing/http.ts';
+import { fakeUnjoined, fakeMembership } from '../../testing/pretend-membership.ts';
 import { Unavailable, UnknownOutcome } from '../../workstation-interface.ts';
 
 const PATH = '/api/v2/membership';
 const request = { id: 'r-1', name: 'CNC-PC', host: '192.168.1.7', digits: '042917' };
 
-let served: Served;
+let served: TestServer;
 beforeEach(async () => {
   served = await serveSolo();
   onTestFinished(() => served.http.close());
 });
 
-async function ask(method: string, body?: unknown) {
-  const answer = await fetch(served.url + PATH, {
+async function send(method: string, body?: unknown) {
+  const response = await fetch(served.url + PATH, {
     method,
     ...(body === undefined
       ? {}
       : { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) }),
   });
-  const { status, headers } = answer;
+  const { status, headers } = response;
   return {
     status,
-    json: (await answer.json()) as unknown,
+    json: (await response.json()) as unknown,
     type: headers.get('content-type'),
     cache: headers.get('cache-control'),
   };
 }
 
 async function expectProblem(
-  asked: ReturnType<typeof ask>,
+  pending: ReturnType<typeof send>,
   status: number,
   detail: RegExp,
   code?: string,
 ): Promise<void> {
-  const { status: told, json, type, cache } = await asked;
+  const { status: actualStatus, json, type, cache } = await pending;
   expect(type).toBe('application/problem+json; charset=utf-8');
   expect(cache).toBe('no-store');
-  expect(told).toBe(status);
+  expect(actualStatus).toBe(status);
   const problem = Problem.parse(json);
   expect(problem).toMatchObject({ status, detail: expect.stringMatching(detail) as string });
   expect(problem.code).toBe(code);
@@ -49,8 +49,8 @@ async function expectProblem(
 
 describe("GET", () => {
   it("returns only the membership fields of the health report", async () => {
-    pretendShop(served.solo, { requests: [request] });
-    const { status, json, cache } = await ask('GET');
+    fakeMembership(served.solo, { requests: [request] });
+    const { status, json, cache } = await send('GET');
     expect([status, cache]).toEqual([200, 'no-store']);
     expect(Object.keys(json as object).sort()).toEqual([
       'lobby',
@@ -60,7 +60,7 @@ describe("GET", () => {
       'shop',
       'waitingFor',
     ]);
-    expect(MembershipAnswer.parse(json)).toMatchObject({
+    expect(MembershipResponse.parse(json)).toMatchObject({
       shop: 'Sample shop',
       members: [{ name: 'Front desk' }],
       membership: { requests: [request] },
@@ -69,16 +69,16 @@ describe("GET", () => {
   });
 
   it("returns the onboarding state if there is no shop", async () => {
-    pretendLobby(served.solo, { name: 'Laser-PC' });
-    const answer = MembershipAnswer.parse((await ask('GET')).json);
-    expect(answer).toMatchObject({ mode: 'noShop', membership: null, lobby: { name: 'Laser-PC' } });
+    fakeUnjoined(served.solo, { name: 'Laser-PC' });
+    const response = MembershipResponse.parse((await send('GET')).json);
+    expect(response).toMatchObject({ mode: 'noShop', membership: null, lobby: { name: 'Laser-PC' } });
   });
 });
 
 describe("POST", () => {
   it("runs the validated action and returns its result", async () => {
-    pretendShop(served.solo, { requests: [request] });
-    expect(await ask('POST', { action: 'approve', id: ' r-1 ' })).toMatchObject({
+    fakeMembership(served.solo, { requests: [request] });
+    expect(await send('POST', { action: 'approve', id: ' r-1 ' })).toMatchObject({
       status: 200,
       json: { ok: true, invitation: null },
       cache: 'no-store',
@@ -88,17 +88,17 @@ describe("POST", () => {
   });
 
   it("returns an invitation with caching disabled", async () => {
-    pretendShop(served.solo);
+    fakeMembership(served.solo);
     const invite = { action: 'invite', label: 'Hall', kind: 'invitation', uses: 3, hours: 24 };
-    const { json, cache } = await ask('POST', invite);
+    const { json, cache } = await send('POST', invite);
     expect(cache).toBe('no-store');
-    expect(Managed.parse(json)).toMatchObject({ ok: true, invitation: { id: 'i-1' } });
+    expect(MembershipResult.parse(json)).toMatchObject({ ok: true, invitation: { id: 'i-1' } });
   });
 
   it("returns a refusal as problem details with its code and message", async () => {
-    pretendShop(served.solo);
+    fakeMembership(served.solo);
     await expectProblem(
-      ask('POST', { action: 'decline', id: 'r-9' }),
+      send('POST', { action: 'decline', id: 'r-9' }),
       409,
       /^That join request is no longer active\.$/,
       'noRequest',
@@ -123,15 +123,15 @@ describe("POST", () => {
       /address\.port/,
     ],
   ])("returns 400 without running the action for %s", async (_what, body, detail) => {
-    await expectProblem(ask('POST', body), 400, detail);
+    await expectProblem(send('POST', body), 400, detail);
     expect(served.solo.managed).toEqual([]);
   });
 
   it("returns 503 if unavailable and 504 if the outcome is unknown", async () => {
-    served.solo.answerManage(() => Promise.reject(new Unavailable('Read-only.')));
-    await expectProblem(ask('POST', { action: 'leave' }), 503, /^Read-only\.$/);
-    served.solo.answerManage(() => Promise.reject(new UnknownOutcome('The leader went away.')));
-    await expectProblem(ask('POST', { action: 'leave' }), 504, /went away/);
+    served.solo.onManage(() => Promise.reject(new Unavailable('Read-only.')));
+    await expectProblem(send('POST', { action: 'leave' }), 503, /^Read-only\.$/);
+    served.solo.onManage(() => Promise.reject(new UnknownOutcome('The leader went away.')));
+    await expectProblem(send('POST', { action: 'leave' }), 504, /went away/);
   });
 
   it("rejects cross-origin requests and unsupported methods", async () => {
@@ -140,9 +140,9 @@ describe("POST", () => {
       origin: 'http://evil.example',
       'content-type': 'application/json',
     };
-    const { status } = await forge(served, 'POST', PATH, headers, '{"action":"leave"}');
+    const { status } = await rawRequest(served, 'POST', PATH, headers, '{"action":"leave"}');
     expect(status).toBe(403);
-    await expectProblem(ask('DELETE'), 405, /Allowed methods: GET, HEAD, POST/);
+    await expectProblem(send('DELETE'), 405, /Allowed methods: GET, HEAD, POST/);
     expect(served.solo.managed).toEqual([]);
   });
 });

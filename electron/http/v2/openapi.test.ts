@@ -2,14 +2,14 @@
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { RECORDS } from '../../../shared/contract/v2.ts';
 import { Commands } from '../../../shared/domain/commands.ts';
-import { call, serveSolo, type Served, write } from '../../testing/http.ts';
-import { placeOf } from './writes.ts';
+import { call, serveSolo, type TestServer, write } from '../../testing/http.ts';
+import { routeFor } from './writes.ts';
 
-type Shown = Record<string, { value: unknown }>;
+type Examples = Record<string, { value: unknown }>;
 type Operation = {
-  parameters: { name: string; in: string; required: boolean; examples?: Shown }[];
-  requestBody?: { content: Record<string, { examples: Shown }> };
-  responses: Record<string, { content: Record<string, { examples?: Shown }> }>;
+  parameters: { name: string; in: string; required: boolean; examples?: Examples }[];
+  requestBody?: { content: Record<string, { examples: Examples }> };
+  responses: Record<string, { content: Record<string, { examples?: Examples }> }>;
 };
 type Document = {
   openapi: string;
@@ -17,7 +17,7 @@ type Document = {
   components: { schemas: Record<string, unknown> };
 };
 
-let served: Served;
+let served: TestServer;
 let document: Document;
 beforeEach(async () => {
   served = await serveSolo();
@@ -25,20 +25,20 @@ beforeEach(async () => {
   document = (await call(served, 'GET', '/api/v2/openapi.json')).body as Document;
 });
 
-const braced = (path: string) => path.replace(/:(\w+)/g, '{$1}');
+const toOpenApiPath = (path: string) => path.replace(/:(\w+)/g, '{$1}');
 
 /** Extracts the examples from the document, sorted by name. */
 function examplesOf({ paths }: Document) {
   const found = Object.entries(paths).flatMap(([path, operations]) =>
     Object.entries(operations).flatMap(([method, { parameters, requestBody, responses }]) =>
       namesOf(requestBody ?? responses['200']).map((name) => {
-        const given = (where: string) =>
+        const paramsIn = (where: string) =>
           parameters.flatMap((one) =>
             one.in === where && one.examples?.[name] ? [[one.name, String(one.examples[name].value)]] : [],
           );
-        const [status, type, answer] = answerOf(responses, name);
-        const [[, id = ''] = []] = given('path');
-        const query = new URLSearchParams(given('query')).toString();
+        const [status, type, answer] = findResponse(responses, name);
+        const [[, id = ''] = []] = paramsIn('path');
+        const query = new URLSearchParams(paramsIn('query')).toString();
         const at = `${path.replace('{id}', encodeURIComponent(id)).replace('/api/v2', '')}${query && `?${query}`}`;
         const body = requestBody?.content['application/json']?.examples[name]?.value;
         return { name, method: method.toUpperCase(), at, body, status, type, answer };
@@ -48,10 +48,10 @@ function examplesOf({ paths }: Document) {
   return found.sort((one, other) => (one.name < other.name ? -1 : 1));
 }
 
-const namesOf = (told?: { content: Record<string, { examples?: Shown }> }) =>
-  Object.keys(told?.content['application/json']?.examples ?? {});
+const namesOf = (payload?: { content: Record<string, { examples?: Examples }> }) =>
+  Object.keys(payload?.content['application/json']?.examples ?? {});
 
-function answerOf(responses: Operation['responses'], name: string): [number, string, unknown] {
+function findResponse(responses: Operation['responses'], name: string): [number, string, unknown] {
   for (const [status, { content }] of Object.entries(responses))
     for (const [type, { examples }] of Object.entries(content))
       if (examples?.[name]) return [Number(status), type, examples[name].value];
@@ -59,7 +59,7 @@ function answerOf(responses: Operation['responses'], name: string): [number, str
 }
 
 /** Masks timestamps, which differ from those in the examples. */
-const timeless = (value: unknown): unknown =>
+const maskTimes = (value: unknown): unknown =>
   JSON.parse(
     JSON.stringify(value, (name, inner: unknown) =>
       typeof inner === 'number' && /(At|^at|^rank)$/.test(name) ? 'some time' : inner,
@@ -74,8 +74,8 @@ describe("OpenAPI document", () => {
       expect(document.paths[`/api/v2/${kind}/{id}`]).toHaveProperty('get');
     }
     for (const type of Object.keys(Commands) as (keyof typeof Commands)[]) {
-      const { method, path } = placeOf(type);
-      const operation = document.paths[braced(path)]?.[method.toLowerCase()];
+      const { method, path } = routeFor(type);
+      const operation = document.paths[toOpenApiPath(path)]?.[method.toLowerCase()];
       const key = operation?.parameters.find(({ name }) => name === 'idempotency-key');
       expect([type, key?.required]).toEqual([type, true]);
     }
@@ -114,7 +114,7 @@ describe("OpenAPI document", () => {
 
 describe("examples", () => {
   it("cover every write route", () => {
-    const shown = new Set(
+    const documented = new Set(
       Object.entries(document.paths).flatMap(([path, operations]) =>
         Object.entries(operations)
           .filter(([, { requestBody }]) => requestBody?.content['application/json']?.examples)
@@ -122,10 +122,10 @@ describe("examples", () => {
       ),
     );
     for (const type of Object.keys(Commands) as (keyof typeof Commands)[]) {
-      const { method, path } = placeOf(type);
-      expect(shown).toContain(`${method.toLowerCase()} ${braced(path)}`);
+      const { method, path } = routeFor(type);
+      expect(documented).toContain(`${method.toLowerCase()} ${toOpenApiPath(path)}`);
     }
-    expect(shown).toContain('post /api/v2/commands');
+    expect(documented).toContain('post /api/v2/commands');
     expect(examplesOf(document).filter(({ method }) => method === 'GET')).toHaveLength(2);
   });
 
@@ -133,9 +133,9 @@ describe("examples", () => {
     const examples = examplesOf(document);
     expect(examples.length).toBeGreaterThan(Object.keys(Commands).length);
     for (const { name, method, at, body, status, type, answer } of examples) {
-      const got = await write(served, method, at, body, { operator: 'Ada' });
-      expect([name, got.status, timeless(got.body)]).toEqual([name, status, timeless(answer)]);
-      expect(got.headers.get('content-type')).toBe(`${type}; charset=utf-8`);
+      const actual = await write(served, method, at, body, { operator: 'Ada' });
+      expect([name, actual.status, maskTimes(actual.body)]).toEqual([name, status, maskTimes(answer)]);
+      expect(actual.headers.get('content-type')).toBe(`${type}; charset=utf-8`);
     }
     expect(new Set(examples.map(({ status }) => status))).toEqual(new Set([200, 201, 404, 409, 422]));
   });

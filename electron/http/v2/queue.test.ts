@@ -1,11 +1,11 @@
 /** `GET /api/v2/queue`. The rules for matching jobs to printers are tested in the domain. */
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
-import { call, serveSolo, type Served } from '../../testing/http.ts';
+import { call, serveSolo, type TestServer } from '../../testing/http.ts';
 import { readQueue, WaitingJob } from './queue.ts';
-import { Workday } from './testing/tables.ts';
+import { JobFixture } from './testing/tables.ts';
 
-let served: Served;
+let served: TestServer;
 beforeEach(async () => {
   served = await serveSolo();
   onTestFinished(() => served.http.close());
@@ -72,11 +72,11 @@ describe("GET /api/v2/queue", () => {
 });
 
 it("builds a consistent page despite concurrent changes", async () => {
-  const day = new Workday();
-  for (let n = 0; n < 200; n += 1) day.add(`J${n}`, 0);
-  const before = await readQueue(day.tables, 1, { limit: 500 });
-  const reading = readQueue(day.tables, 1, { limit: 500 });
-  for (let n = 0; n < 200; n += 1) day.finish(`J${n}`);
-  day.add('new', 1);
+  const fixture = new JobFixture();
+  for (let n = 0; n < 200; n += 1) fixture.add(`J${n}`, 0);
+  const before = await readQueue(fixture.tables, 1, { limit: 500 });
+  const reading = readQueue(fixture.tables, 1, { limit: 500 });
+  for (let n = 0; n < 200; n += 1) fixture.finish(`J${n}`);
+  fixture.add('new', 1);
   expect(await reading).toBe(before);
 });

@@ -1,13 +1,13 @@
 /** `GET /api/v2/queue` lists jobs with copies left to print, their suitable printers and any blockers. */
 import { z } from 'zod';
-import { misfitWords } from '../../../shared/contract/words.ts';
+import { formatMismatch } from '../../../shared/contract/words.ts';
 import { ENGLISH } from '../../../shared/words/words.ts';
-import type { Misfit } from '../../../shared/domain/fit.ts';
+import type { Mismatch } from '../../../shared/domain/fit.ts';
 import type { Shop } from '../../../shared/domain/model.ts';
-import { type Waiting, waitingJobs } from '../../../shared/domain/suggest.ts';
-import { inSlices } from '../../viewer/slices.ts';
-import { badCursor, decode, Page } from './pagination/page.ts';
-import { USUAL } from './pagination/list.ts';
+import { type JobSuggestions, waitingJobs } from '../../../shared/domain/suggest.ts';
+import { runInSlices } from '../../viewer/slices.ts';
+import { badCursor, decodeCursor, Page } from './pagination/page.ts';
+import { DEFAULT_PAGE_SIZE } from './pagination/list.ts';
 import { queue as order } from './pagination/order.ts';
 
 const LIST = 'queue';
@@ -37,37 +37,37 @@ export const WaitingJob = z
   })
   .meta({ id: 'WaitingJob' });
 
-const told = (misfit: Misfit) => ({ ...misfit, words: misfitWords(ENGLISH, misfit) });
+const toReason = (mismatch: Mismatch) => ({ ...mismatch, words: formatMismatch(ENGLISH, mismatch) });
 
-function tellWaiting({ job, held, places, reasons }: Waiting): z.input<typeof WaitingJob> {
-  const printers = places.map((place) => ({ ...place, obstacles: place.obstacles.map(told) }));
-  return { job, held, waits: reasons.map(told), printers };
+function toWaitingJob({ job, held, places, reasons }: JobSuggestions): z.input<typeof WaitingJob> {
+  const printers = places.map((place) => ({ ...place, obstacles: place.obstacles.map(toReason) }));
+  return { job, held, waits: reasons.map(toReason), printers };
 }
 
-type Asked = Readonly<{ limit?: number | undefined; cursor?: string | undefined }>;
+type PageQuery = Readonly<{ limit?: number | undefined; cursor?: string | undefined }>;
 
 /**
  * Returns one page as JSON, consistent even if building it takes several turns.
  * @throws HttpError 400 for an invalid cursor
  */
-export const readQueue = (shop: Shop, index: number, asked: Asked): Promise<string> =>
-  inSlices(queueSteps(shop, index, asked));
+export const readQueue = (shop: Shop, index: number, query: PageQuery): Promise<string> =>
+  runInSlices(queueSteps(shop, index, query));
 
-function* queueSteps(shop: Shop, index: number, { limit, cursor }: Asked): Generator<undefined, string> {
-  const place = cursor === undefined ? null : decode(LIST, cursor);
+function* queueSteps(shop: Shop, index: number, { limit, cursor }: PageQuery): Generator<undefined, string> {
+  const place = cursor === undefined ? null : decodeCursor(LIST, cursor);
   if (place !== null && (place.in !== 'table' || place.stage !== order.name)) throw badCursor();
   const follows = place === null ? () => true : order.follows(place.after);
-  const jobs = new Map([...shop.jobs].filter(([, job]) => order.holds(job)));
-  const page = new Page(limit ?? USUAL);
-  let mark: unknown;
+  const jobs = new Map([...shop.jobs].filter(([, job]) => order.includes(job)));
+  const page = new Page(limit ?? DEFAULT_PAGE_SIZE);
+  let lastKey: unknown;
   // The iterator captures its state on the first step, so later changes do not affect it.
   for (const waiting of waitingJobs(shop)) {
     yield;
     const job = jobs.get(waiting.job);
     if (job === undefined || !follows(job)) continue;
-    if (page.room === 0) return page.toText(LIST, { in: 'table', stage: order.name, after: mark }, index);
-    page.add(tellWaiting(waiting));
-    mark = order.mark(job);
+    if (page.remaining === 0) return page.serialise(LIST, { in: 'table', stage: order.name, after: lastKey }, index);
+    page.add(toWaitingJob(waiting));
+    lastKey = order.cursorKey(job);
   }
-  return page.toText(LIST, null, index);
+  return page.serialise(LIST, null, index);
 }

@@ -1,9 +1,9 @@
 /** `/api/v2` lists, filters and lookups over HTTP. */
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
-import { call, serveSolo, type Served } from '../../testing/http.ts';
+import { call, serveSolo, type TestServer } from '../../testing/http.ts';
 
-let served: Served;
+let served: TestServer;
 beforeEach(async () => {
   served = await serveSolo();
   onTestFinished(() => served.http.close());
@@ -13,17 +13,17 @@ const get = (path: string) => call(served, 'GET', `/api/v2${path}`);
 type Page = { items: { id: string }[]; next: string | null; index: number };
 const page = async (path: string) => (await get(path)).body as Page;
 const idsOf = async (path: string) => (await page(path)).items.map(({ id }) => id);
-const problem = (status: number, more: object) => ({ status, body: { status, ...more } });
+const problem = (status: number, fields: object) => ({ status, body: { status, ...fields } });
 
 async function execute(...commands: CommandInput[]): Promise<void> {
   for (const command of commands) {
-    const answer = await served.solo.execute(command, { operator: 'Ada' });
-    expect(answer).toMatchObject({ ok: true });
+    const result = await served.solo.execute(command, { operator: 'Ada' });
+    expect(result).toMatchObject({ ok: true });
   }
 }
 
 const black = { type: 'filament.create', maker: 'eSun', material: 'PLA', colour: 'Black' } as const;
-async function shop(): Promise<void> {
+async function seedShop(): Promise<void> {
   await execute(
     { ...black, id: 'F1' },
     { ...black, id: 'F2', material: 'PETG', colour: 'Orange' },
@@ -57,7 +57,7 @@ describe("lists", () => {
   });
 
   it("returns records as stored", async () => {
-    await shop();
+    await seedShop();
     const { items, index } = await page('/spools');
     expect(items).toEqual([...served.solo.shop.spools.values()]);
     expect(index).toBe(served.solo.appliedIndex);
@@ -65,7 +65,7 @@ describe("lists", () => {
   });
 
   it("lists open records first, then finished ones newest first", async () => {
-    await shop();
+    await seedShop();
     await execute(
       { type: 'job.cancel', id: 'J1' },
       { type: 'job.create', id: 'J4', file: 'd', weightMg: 1, material: 'PLA', priority: 2 },
@@ -109,12 +109,12 @@ describe("lists", () => {
     ['/activity?until=2100-01-01T00:00:00%2B02:00&table=filaments&id=F1', ['1']],
     ['/activity?until=1000', []],
   ])('%s', async (path, ids) => {
-    await shop();
+    await seedShop();
     expect(await idsOf(path)).toEqual(ids);
   });
 
   it("honours the page size", async () => {
-    await shop();
+    await seedShop();
     const first = await page('/activity?limit=10');
     expect(first.items).toHaveLength(10);
     const second = await page(`/activity?limit=10&cursor=${first.next ?? ''}`);
@@ -186,9 +186,9 @@ describe("lookup by ID", () => {
   it.each(['filaments', 'spools', 'printers', 'jobs', 'prints', 'activity'])(
     "returns 404 with the ID for unknown %s",
     async (kind) => {
-      const answer = await get(`/${kind}/X9`);
-      expect(answer).toMatchObject(problem(404, { code: 'notFound', params: { id: 'X9' } }));
-      expect(answer.headers.get('content-type')).toBe('application/problem+json; charset=utf-8');
+      const result = await get(`/${kind}/X9`);
+      expect(result).toMatchObject(problem(404, { code: 'notFound', params: { id: 'X9' } }));
+      expect(result.headers.get('content-type')).toBe('application/problem+json; charset=utf-8');
     },
   );
 
@@ -199,14 +199,14 @@ describe("lookup by ID", () => {
 
 describe("without a quorum", () => {
   it("returns 503 with Retry-After, except for local reads", async () => {
-    await shop();
+    await seedShop();
     served.solo.setMode('readingOnly');
     for (const path of ['/jobs', '/jobs/J1', '/activity']) {
-      const answer = await get(path);
-      expect(answer).toMatchObject(
+      const result = await get(path);
+      expect(result).toMatchObject(
         problem(503, { detail: 'No majority of the workstations can be reached.' }),
       );
-      expect(answer.headers.get('retry-after')).toBe('1');
+      expect(result.headers.get('retry-after')).toBe('1');
     }
     expect(await idsOf('/jobs?consistency=local')).toHaveLength(3);
     expect((await get('/jobs/J1?consistency=local')).status).toBe(200);

@@ -1,19 +1,19 @@
 /** The read routes: a list and a lookup for each collection, the queue and the stock. */
 import { z } from 'zod';
-import { type KindName, pageOf, RECORDS } from '../../../shared/contract/v2.ts';
+import { type KindName, pageSchema, RECORDS } from '../../../shared/contract/v2.ts';
 import type { State } from '../../../shared/domain/model.ts';
 import type { FastifyReply } from 'fastify';
 import type { Workstation } from '../../workstation-interface.ts';
 import type { ZodApp } from '../plugins/validation.ts';
-import { upToDate } from '../consistency.ts';
+import { awaitConsistency } from '../consistency.ts';
 import { createListQueue } from '../list-queue.ts';
 import { sendJson } from '../responses.ts';
-import { KIND_OF, recordOf } from './collections.ts';
+import { KIND_OF, findRecord } from './collections.ts';
 import { listQuery, PAGING, readPage } from './pagination/list.ts';
 import { readQueue, WaitingJob } from './queue.ts';
-import { refusedBy } from './errors.ts';
+import { refusalToHttpError } from './errors.ts';
 import { IdParams, problems, ReadQuery } from './schemas.ts';
-import { Stock, StockQuery, tellStock } from './stock.ts';
+import { Stock, StockQuery, readStock } from './stock.ts';
 
 const SUMMARIES: Readonly<Record<KindName, Readonly<{ list: string; get: string }>>> = {
   filaments: { list: 'List filaments, oldest first.', get: 'Get a filament.' },
@@ -30,7 +30,7 @@ const SUMMARIES: Readonly<Record<KindName, Readonly<{ list: string; get: string 
   activity: { list: 'List the activity log, newest first.', get: 'Get an entry of the activity log.' },
 };
 
-const pageResponses = (item: z.ZodType) => ({ 200: pageOf(item), ...problems() });
+const pageResponses = (item: z.ZodType) => ({ 200: pageSchema(item), ...problems() });
 
 export function registerReads(app: ZodApp, workstation: Workstation): void {
   const enqueue = createListQueue(workstation);
@@ -39,7 +39,7 @@ export function registerReads(app: ZodApp, workstation: Workstation): void {
     query: Query,
     read: (shop: State, index: number, query: Query) => string | Promise<string>,
   ) => {
-    await upToDate(workstation, query.consistency);
+    await awaitConsistency(workstation, query.consistency);
     return sendJson(
       reply,
       await enqueue(reply.raw, () => read(workstation.shop, workstation.appliedIndex, query)),
@@ -66,9 +66,9 @@ export function registerReads(app: ZodApp, workstation: Workstation): void {
         response: { 200: record, ...problems(404) },
       },
       handler: async ({ params: { id }, query }) => {
-        await upToDate(workstation, query.consistency);
-        const found = recordOf(workstation.shop, kind, id);
-        if (found === undefined) throw refusedBy({ code: 'notFound', params: { kind: KIND_OF[kind], id } });
+        await awaitConsistency(workstation, query.consistency);
+        const found = findRecord(workstation.shop, kind, id);
+        if (found === undefined) throw refusalToHttpError({ code: 'notFound', params: { kind: KIND_OF[kind], id } });
         return found;
       },
     });
@@ -91,6 +91,6 @@ export function registerReads(app: ZodApp, workstation: Workstation): void {
       querystring: StockQuery,
       response: pageResponses(Stock),
     },
-    handler: ({ query }, reply) => sendPage(reply, query, tellStock),
+    handler: ({ query }, reply) => sendPage(reply, query, readStock),
   });
 }

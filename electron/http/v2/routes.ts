@@ -8,7 +8,7 @@ import { examples } from './examples.ts';
 import { registerExports } from './exports.ts';
 import { registerImports } from './imports.ts';
 import { registerReads } from './reads.ts';
-import type { Room } from '../concurrency-limit.ts';
+import type { ConcurrencyLimit } from '../concurrency-limit.ts';
 import { registerWrites } from './writes.ts';
 
 const DESCRIPTION = `Read and change the shop's filaments, spools, printers and jobs.
@@ -29,7 +29,7 @@ export function registerV2(
   app: FastifyInstance,
   workstation: Workstation,
   build: string,
-  { imports, ...options }: EventsOptions & Readonly<{ imports: Room }>,
+  { imports, ...options }: EventsOptions & Readonly<{ imports: ConcurrencyLimit }>,
 ): void {
   void app.register(async (scope) => {
     await registerOpenApi(scope, {

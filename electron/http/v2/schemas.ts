@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { Problem } from '../../../shared/contract/problem.ts';
 import { Id, line } from '../../../shared/domain/text.ts';
 import { Consistency } from '../consistency.ts';
-import { Refused } from '../errors.ts';
+import { HttpError } from '../errors.ts';
 
 export const IdParams = z.object({ id: Id });
 export const ReadQuery = z.strictObject({ consistency: Consistency });
@@ -36,7 +36,7 @@ export const WriteHeaders = OperatorHeaders.extend({
 
 /** A missing key is a 428, unlike other validation errors. */
 export const keyRequired = () =>
-  new Refused(
+  new HttpError(
     428,
     'Idempotency-Key is missing. Send a unique key with each write, and reuse it when you retry that write.',
     {},

@@ -1,18 +1,18 @@
 /** `GET /api/v2/stock`. Reservation and reorder rules are tested in the domain. */
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
-import { call, serveSolo, type Served } from '../../testing/http.ts';
+import { call, serveSolo, type TestServer } from '../../testing/http.ts';
 import { Stock } from './stock.ts';
 
-let served: Served;
+let served: TestServer;
 beforeEach(async () => {
   served = await serveSolo();
   onTestFinished(() => served.http.close());
   for (const command of SHOP) expect(await served.solo.execute(command)).toMatchObject({ ok: true });
 });
 
-type Told = { items: { filament: string; missingMg: number }[]; next: string | null; index: number };
-const stock = async (query = '') => (await call(served, 'GET', `/api/v2/stock${query}`)).body as Told;
+type StockPage = { items: { filament: string; missingMg: number }[]; next: string | null; index: number };
+const stock = async (query = '') => (await call(served, 'GET', `/api/v2/stock${query}`)).body as StockPage;
 const ids = async (query: string) => (await stock(query)).items.map(({ filament }) => filament);
 
 const G = 1_000;
@@ -70,7 +70,7 @@ describe("GET /api/v2/stock", () => {
     const first = await stock('?limit=2');
     await served.solo.execute({ type: 'filament.create', id: 'F0', material: 'PC', colour: 'Clear' });
     const second = await stock(`?limit=2&cursor=${first.next ?? ''}`);
-    expect([...first.items, ...second.items].map((one) => one.filament)).toEqual(['F1', 'F2', 'F3', 'F0']);
+    expect([...first.items, ...second.items].map((item) => item.filament)).toEqual(['F1', 'F2', 'F3', 'F0']);
     expect(second.next).toBeNull();
   });
 

@@ -1,10 +1,10 @@
 /** `GET /api/v2/stock` reports how much of each filament remains, is reserved and needs reordering. */
 import { z } from 'zod';
 import type { Filament, Shop } from '../../../shared/domain/model.ts';
-import { type FilamentStock, isToBuy, stockOf } from '../../../shared/domain/stock.ts';
-import { badCursor, decode, Page } from './pagination/page.ts';
-import { filterOf, filterShape } from './filters.ts';
-import { PAGING, USUAL } from './pagination/list.ts';
+import { type FilamentStock, needsReorder, stockOf } from '../../../shared/domain/stock.ts';
+import { badCursor, decodeCursor, Page } from './pagination/page.ts';
+import { buildFilter, filterShape } from './filters.ts';
+import { PAGING, DEFAULT_PAGE_SIZE } from './pagination/list.ts';
 import { STAGES } from './pagination/order.ts';
 
 const LIST = 'stock';
@@ -38,9 +38,9 @@ export const StockQuery = z.strictObject({
     .optional()
     .meta({ description: 'Filter by whether the filament needs reordering. Retired filaments never do.' }),
 });
-type Asked = z.output<typeof StockQuery>;
+type StockParams = z.output<typeof StockQuery>;
 
-const told = ({ filament, ...amounts }: FilamentStock): z.input<typeof Stock> => {
+const toStockRow = ({ filament, ...amounts }: FilamentStock): z.input<typeof Stock> => {
   const { id, maker, material, colour, reorderBelowMg } = filament;
   return { filament: id, maker, material, colour, ...amounts, reorderBelowMg };
 };
@@ -49,33 +49,33 @@ const told = ({ filament, ...amounts }: FilamentStock): z.input<typeof Stock> =>
  * Returns one page as JSON.
  * @param index the applied index of `shop`\n@throws HttpError 400 for an invalid cursor
  */
-export function tellStock(shop: Shop, index: number, query: Asked): string {
-  const page = new Page(query.limit ?? USUAL);
-  const follows = following(query.cursor);
-  const matches = filterOf('filaments', query as Readonly<Record<string, string | undefined>>);
+export function readStock(shop: Shop, index: number, query: StockParams): string {
+  const page = new Page(query.limit ?? DEFAULT_PAGE_SIZE);
+  const follows = afterCursor(query.cursor);
+  const matches = buildFilter('filaments', query as Readonly<Record<string, string | undefined>>);
   const rows = stockOf(shop)
     .filter((stock) => {
       const { filament } = stock;
       if (query.filament !== undefined && filament.id !== query.filament) return false;
       return (
-        matches(filament) && (query.reorder === undefined || isToBuy(stock) === (query.reorder === 'true'))
+        matches(filament) && (query.reorder === undefined || needsReorder(stock) === (query.reorder === 'true'))
       );
     })
-    .sort((one, other) => order.compare(one.filament, other.filament));
+    .sort((a, b) => order.compare(a.filament, b.filament));
   let last: Filament | null = null;
   for (const stock of rows) {
     if (!follows(stock.filament)) continue;
-    if (page.room === 0 && last !== null)
-      return page.toText(LIST, { in: 'table', stage: order.name, after: order.mark(last) }, index);
-    page.add(told(stock));
+    if (page.remaining === 0 && last !== null)
+      return page.serialise(LIST, { in: 'table', stage: order.name, after: order.cursorKey(last) }, index);
+    page.add(toStockRow(stock));
     last = stock.filament;
   }
-  return page.toText(LIST, null, index);
+  return page.serialise(LIST, null, index);
 }
 
-function following(cursor: string | undefined): (filament: Filament) => boolean {
+function afterCursor(cursor: string | undefined): (filament: Filament) => boolean {
   if (cursor === undefined) return () => true;
-  const place = decode(LIST, cursor);
-  if (place.in !== 'table' || place.stage !== order.name) throw badCursor();
-  return order.follows(place.after);
+  const position = decodeCursor(LIST, cursor);
+  if (position.in !== 'table' || position.stage !== order.name) throw badCursor();
+  return order.follows(position.after);
 }

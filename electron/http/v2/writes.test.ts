@@ -3,11 +3,11 @@
  * routes.
  */
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { call, forge, recordsOf, serveSolo, type Served, write } from '../../testing/http.ts';
+import { call, rawRequest, dumpRecords, serveSolo, type TestServer, write } from '../../testing/http.ts';
 import { UnknownOutcome } from '../../workstation-interface.ts';
-import { refusedBy } from './errors.ts';
+import { refusalToHttpError } from './errors.ts';
 
-let served: Served;
+let served: TestServer;
 beforeEach(async () => {
   served = await serveSolo();
   onTestFinished(() => served.http.close());
@@ -16,7 +16,7 @@ beforeEach(async () => {
 const PRINTER = { id: 'P1', maker: 'Prusa', model: 'MK4S' };
 const post = (path: string, body?: unknown, headers?: Record<string, string>) =>
   write(served, 'POST', path, body, headers);
-const problem = (status: number, more: object) => ({ status, body: { status, ...more } });
+const problem = (status: number, fields: object) => ({ status, body: { status, ...fields } });
 const text = (pattern: RegExp) => expect.stringMatching(pattern) as string;
 
 describe("create", () => {
@@ -43,12 +43,12 @@ describe("create", () => {
   });
 
   it("responds the same way through /commands", async () => {
-    const made = await post('/commands', { type: 'printer.create', ...PRINTER });
-    expect(made).toMatchObject({ status: 201, body: { id: 'P1', entity: PRINTER } });
-    expect(made.headers.get('location')).toBe('/api/v2/printers/P1');
-    const kept = await post('/commands', { type: 'printer.maintain', id: 'P1', on: true });
-    expect(kept).toMatchObject({ status: 200, body: { entity: { state: 'maintenance' } } });
-    expect(kept.headers.get('location')).toBeNull();
+    const created = await post('/commands', { type: 'printer.create', ...PRINTER });
+    expect(created).toMatchObject({ status: 201, body: { id: 'P1', entity: PRINTER } });
+    expect(created.headers.get('location')).toBe('/api/v2/printers/P1');
+    const updated = await post('/commands', { type: 'printer.maintain', id: 'P1', on: true });
+    expect(updated).toMatchObject({ status: 200, body: { entity: { state: 'maintenance' } } });
+    expect(updated.headers.get('location')).toBeNull();
   });
 });
 
@@ -98,8 +98,8 @@ describe("Idempotency-Key", () => {
   it("replays the first response on retry", async () => {
     const headers = { 'idempotency-key': 'the-same-one' };
     const first = await post('/printers', { maker: 'a', model: 'b' }, headers);
-    const again = await post('/printers', { model: 'b', maker: 'a', unknown: 1 }, headers);
-    expect([again.status, again.body]).toEqual([201, first.body]);
+    const retried = await post('/printers', { model: 'b', maker: 'a', unknown: 1 }, headers);
+    expect([retried.status, retried.body]).toEqual([201, first.body]);
     expect(served.solo.shop.printers.size).toBe(1);
 
     const refused = { 'idempotency-key': 'refused-once' };
@@ -126,7 +126,7 @@ describe("Idempotency-Key", () => {
 });
 
 describe("Operator header", () => {
-  const told = () => served.solo.shop.archive.activity.at(0)?.operator;
+  const recordedOperator = () => served.solo.shop.archive.activity.at(0)?.operator;
 
   it.each([
     ['Ada', 'Ada'],
@@ -136,7 +136,7 @@ describe("Operator header", () => {
     ['', ''],
   ])("records %j in the activity log", async (header, name) => {
     expect((await post('/printers', PRINTER, { operator: header })).status).toBe(201);
-    expect(told()).toBe(name);
+    expect(recordedOperator()).toBe(name);
   });
 
   it.each(['%', '%zz', '%ff', '%C3', '%00', 'a%0Ab', '%E2%80%AEevil', 'x'.repeat(81)])(
@@ -181,11 +181,11 @@ describe("refusals", () => {
     ['/spools/S1/move', { printer: 'P1', slot: 2 }, 422, 'noSuchSlot', { printer: 'P1', slots: 1 }],
     ['/activity/1/undo', {}, 409, 'inUse', { kind: 'printer', id: 'P1', by: 'jobs' }],
   ])("%s %j returns %i %s", async (path, body, status, code, params) => {
-    const before = recordsOf(served);
-    const answer = await post(path, body);
-    expect(answer).toMatchObject(problem(status, { code, params, type: 'about:blank', detail: text(/\.$/) }));
-    expect(answer.headers.get('content-type')).toBe('application/problem+json; charset=utf-8');
-    expect(recordsOf(served)).toBe(before);
+    const before = dumpRecords(served);
+    const response = await post(path, body);
+    expect(response).toMatchObject(problem(status, { code, params, type: 'about:blank', detail: text(/\.$/) }));
+    expect(response.headers.get('content-type')).toBe('application/problem+json; charset=utf-8');
+    expect(dumpRecords(served)).toBe(before);
   });
 
   it("returns 409 for conflicts with existing state", async () => {
@@ -213,13 +213,13 @@ describe("refusals", () => {
   });
 
   it("uses the status and position of the refused command in a batch", async () => {
-    const before = recordsOf(served);
+    const before = dumpRecords(served);
     const hold = { type: 'job.hold', id: 'J1', held: true };
     const commands = [hold, { type: 'printer.create', ...PRINTER }];
     expect(await post('/commands', { type: 'batch', commands })).toMatchObject(
       problem(409, { code: 'inBatch', params: { at: 1, refusal: { code: 'duplicateId' } } }),
     );
-    expect(recordsOf(served)).toBe(before);
+    expect(dumpRecords(served)).toBe(before);
     expect(await post('/commands', { type: 'batch', commands: [hold, { ...hold, id: 'J2' }] })).toMatchObject(
       {
         status: 200,
@@ -232,7 +232,7 @@ describe("refusals", () => {
   });
 
   it("returns 409 if other workstations do not support the command yet", () => {
-    expect(refusedBy({ code: 'tooNew', params: {} })).toMatchObject({ status: 409, code: 'tooNew' });
+    expect(refusalToHttpError({ code: 'tooNew', params: {} })).toMatchObject({ status: 409, code: 'tooNew' });
   });
 
   it("reports mismatches with codes and a message", async () => {
@@ -249,9 +249,9 @@ describe("refusals", () => {
 
 describe("validation", () => {
   const errorsOf = async (path: string, body: unknown) => {
-    const answer = await post(path, body);
-    expect(answer).toMatchObject(problem(400, { detail: text(/^Body: /) }));
-    return (answer.body as { errors: unknown }).errors;
+    const response = await post(path, body);
+    expect(response).toMatchObject(problem(400, { detail: text(/^Body: /) }));
+    return (response.body as { errors: unknown }).errors;
   };
 
   it("reports each invalid field", async () => {
@@ -301,9 +301,9 @@ describe("validation", () => {
 describe("failures", () => {
   it("returns 503 with Retry-After and changes nothing without a quorum", async () => {
     served.solo.setMode('readingOnly');
-    const answer = await post('/printers', PRINTER);
-    expect(answer).toMatchObject(problem(503, { detail: text(/majority/) }));
-    expect(answer.headers.get('retry-after')).toBe('1');
+    const response = await post('/printers', PRINTER);
+    expect(response).toMatchObject(problem(503, { detail: text(/majority/) }));
+    expect(response.headers.get('retry-after')).toBe('1');
     expect(served.solo.shop.printers.size).toBe(0);
   });
 
@@ -316,15 +316,15 @@ describe("failures", () => {
 
   it("logs an unexpected error and returns 500 without details", async () => {
     served.solo.failNext(new Error('secret path'));
-    const answer = await post('/printers', PRINTER);
-    expect(answer).toMatchObject(problem(500, {}));
-    expect(JSON.stringify(answer.body)).not.toContain('secret');
+    const response = await post('/printers', PRINTER);
+    expect(response).toMatchObject(problem(500, {}));
+    expect(JSON.stringify(response.body)).not.toContain('secret');
     expect(served.logged.join()).toContain('secret path');
   });
 });
 
 it("rejects cross-origin requests", async () => {
   const headers = { host: `127.0.0.1:${served.port}`, origin: 'https://evil.example' };
-  const { status, text: body } = await forge(served, 'POST', '/api/v2/printers', headers, '{}');
+  const { status, text: body } = await rawRequest(served, 'POST', '/api/v2/printers', headers, '{}');
   expect([status, JSON.parse(body)]).toMatchObject([403, { status: 403, detail: text(/Origin/) }]);
 });

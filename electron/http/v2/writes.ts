@@ -5,9 +5,9 @@
  */
 import type { FastifyReply, preValidationHookHandler } from 'fastify';
 import { z } from 'zod';
-import { isFields } from '../../../shared/contract/fields.ts';
-import { type KindName, RECORDS, writtenOf } from '../../../shared/contract/v2.ts';
-import type { Answer } from '../../../shared/domain/answers.ts';
+import { isJsonObject } from '../../../shared/contract/fields.ts';
+import { type KindName, RECORDS, writeResponseSchema } from '../../../shared/contract/v2.ts';
+import type { CommandResult } from '../../../shared/domain/answers.ts';
 import {
   Commands,
   type CommandInput,
@@ -15,11 +15,11 @@ import {
   type CommandType,
 } from '../../../shared/domain/commands.ts';
 import type { State } from '../../../shared/domain/model.ts';
-import { abridged } from '../../viewer/abridged.ts';
+import { truncateCommand } from '../../viewer/abridged.ts';
 import type { Workstation } from '../../workstation-interface.ts';
 import { invalidRequest, type ZodApp } from '../plugins/validation.ts';
-import { locationOf, PATH_OF, recordOf } from './collections.ts';
-import { refusedBy } from './errors.ts';
+import { locationOf, PATH_OF, findRecord } from './collections.ts';
+import { refusalToHttpError } from './errors.ts';
 import { IdParams, keyRequired, WRITE_PROBLEMS, WriteHeaders } from './schemas.ts';
 
 const CREATES: ReadonlySet<CommandType> = new Set<CommandType>([
@@ -39,7 +39,7 @@ export function kindOf(type: CommandType): KindName {
   return PATH_OF[type.slice(0, type.indexOf('.')) as keyof typeof PATH_OF];
 }
 
-export function placeOf(type: CommandType): Readonly<{ method: 'POST' | 'PATCH'; path: string }> {
+export function routeFor(type: CommandType): Readonly<{ method: 'POST' | 'PATCH'; path: string }> {
   const verb = type.slice(type.indexOf('.') + 1);
   const path = `/api/v2/${kindOf(type)}`;
   if (verb === 'create') return { method: 'POST', path };
@@ -48,13 +48,13 @@ export function placeOf(type: CommandType): Readonly<{ method: 'POST' | 'PATCH';
 }
 
 /** Builds a command from the path ID, if any, and a validated body. */
-export function commandOf(type: CommandType, id: string | undefined, body: object): CommandInput {
-  const named = id === undefined ? {} : { [idField(type)]: id };
-  return { ...body, ...named, type } as CommandInput;
+export function toCommand(type: CommandType, id: string | undefined, body: object): CommandInput {
+  const idFields = id === undefined ? {} : { [idField(type)]: id };
+  return { ...body, ...idFields, type } as CommandInput;
 }
 
 /** Returns the type that determines the result's collection. For a batch, that is its first command. */
-function leadOf(command: CommandInput): CommandType {
+function primaryType(command: CommandInput): CommandType {
   if (command.type !== 'batch') return command.type;
   const [first] = command.commands;
   if (first === undefined) throw new TypeError('unexpected empty batch');
@@ -65,15 +65,15 @@ function leadOf(command: CommandInput): CommandType {
  * Builds the response to an executed command.
  * @throws HttpError if the command was refused
  */
-export function answerOf(shop: State, command: CommandInput, answer: Answer) {
-  if (!answer.ok) throw refusedBy(answer.refusal);
-  const { id, ids, conflicts } = answer;
-  const kind = kindOf(leadOf(command));
+export function toResponse(shop: State, command: CommandInput, result: CommandResult) {
+  if (!result.ok) throw refusalToHttpError(result.refusal);
+  const { id, ids, conflicts } = result;
+  const kind = kindOf(primaryType(command));
   const body = {
     id,
     ...(ids && { ids }),
     ...(conflicts && { conflicts }),
-    entity: recordOf(shop, kind, id) ?? null,
+    entity: findRecord(shop, kind, id) ?? null,
   };
   const isNew = command.type !== 'batch' && CREATES.has(command.type);
   return {
@@ -89,8 +89,8 @@ export const COMMAND_TYPES = Object.keys(Commands) as CommandType[];
 const preValidation: preValidationHookHandler = (request, _reply, done) => {
   const { headers, body = {} } = request;
   if (headers['idempotency-key'] === undefined) return done(keyRequired());
-  if (!isFields(body)) return done(invalidRequest('Body', [{ path: '', message: 'must be a JSON object' }]));
-  request.body = abridged(body);
+  if (!isJsonObject(body)) return done(invalidRequest('Body', [{ path: '', message: 'must be a JSON object' }]));
+  request.body = truncateCommand(body);
   done();
 };
 
@@ -100,12 +100,12 @@ export function registerWrites(app: ZodApp, workstation: Workstation): void {
     { 'idempotency-key': key, operator }: z.output<typeof WriteHeaders>,
     command: CommandInput,
   ) => {
-    const answer = await workstation.execute(command, operator === undefined ? { key } : { key, operator });
-    const { status, headers, body } = answerOf(workstation.shop, command, answer);
+    const result = await workstation.execute(command, operator === undefined ? { key } : { key, operator });
+    const { status, headers, body } = toResponse(workstation.shop, command, result);
     return reply.code(status).headers(headers).send(body);
   };
 
-  const anyResult = writtenOf(z.union(Object.values(RECORDS)));
+  const anyResult = writeResponseSchema(z.union(Object.values(RECORDS)));
   app.post('/api/v2/commands', {
     schema: {
       summary: 'Run any command, or an atomic batch of commands.',
@@ -119,7 +119,7 @@ export function registerWrites(app: ZodApp, workstation: Workstation): void {
   });
 
   for (const type of COMMAND_TYPES) {
-    const { method, path } = placeOf(type);
+    const { method, path } = routeFor(type);
     const fields: z.ZodObject = Commands[type];
     const hasId = path.includes(':id');
     const params: z.ZodType<{ id?: string }> = hasId ? IdParams : z.object({});
@@ -131,11 +131,11 @@ export function registerWrites(app: ZodApp, workstation: Workstation): void {
         params,
         headers: WriteHeaders,
         body: hasId ? withoutField(fields, idField(type)) : fields,
-        response: { [CREATES.has(type) ? 201 : 200]: writtenOf(RECORDS[kindOf(type)]), ...WRITE_PROBLEMS },
+        response: { [CREATES.has(type) ? 201 : 200]: writeResponseSchema(RECORDS[kindOf(type)]), ...WRITE_PROBLEMS },
       },
       preValidation,
       handler: (request, reply) =>
-        execute(reply, request.headers, commandOf(type, request.params.id, request.body)),
+        execute(reply, request.headers, toCommand(type, request.params.id, request.body)),
     });
   }
 }

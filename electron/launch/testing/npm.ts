@@ -4,9 +4,9 @@ import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { onTestFinished } from 'vitest';
-import { chooseElectron, layoutOf } from '../../../build/choose-electron.ts';
+import { chooseElectron, electronPaths } from '../../../build/choose-electron.ts';
 import { freePorts } from '../../testing/free-ports.ts';
-import { emptyPlace } from '../../testing/place.ts';
+import { createTempDir } from '../../testing/place.ts';
 import { RunningProcess } from '../../testing/running-process.ts';
 import { until } from '../../testing/until.ts';
 
@@ -16,29 +16,29 @@ export const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
  * Returns a directory for ELECTRON_OVERRIDE_DIST_PATH that wraps the suite's Electron with both debug ports
  * open.
  */
-export async function openElectron(): Promise<string> {
+export async function debuggableElectron(): Promise<string> {
   const { platform, env } = process;
-  const { executable } = layoutOf(platform);
+  const { executable } = electronPaths(platform);
   // Already unpacked during suite setup.
   const unpack = () => Promise.resolve();
   const real = await chooseElectron({ platform, env, root: ROOT, exists: existsSync, unpack });
-  const folder = await emptyPlace();
+  const folder = await createTempDir();
   const program = join(folder, executable);
   await mkdir(dirname(program), { recursive: true });
-  const doors = '--remote-debugging-port=0 --inspect=0';
-  await writeFile(program, `#!/bin/sh\nexec '${join(real, executable)}' "$@" ${doors}\n`);
+  const debugFlags = '--remote-debugging-port=0 --inspect=0';
+  await writeFile(program, `#!/bin/sh\nexec '${join(real, executable)}' "$@" ${debugFlags}\n`);
   await chmod(program, 0o755);
   return folder;
 }
 
 /** Creates a data directory, free ports and the flags for them. */
-export async function ownPlace(): Promise<
+export async function isolatedNodeFlags(): Promise<
   Readonly<{ data: string; http: number; flags: readonly string[] }>
 > {
-  const data = await emptyPlace();
+  const data = await createTempDir();
   const [http = 0, link = 0] = await freePorts(2);
-  const at = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
-  const flags = ['--data', data, '--found', 'A', ...at];
+  const addressFlags = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
+  const flags = ['--data', data, '--found', 'A', ...addressFlags];
   return { data, http, flags };
 }
 
@@ -49,26 +49,26 @@ export class Npm extends RunningProcess {
     super('npm', script, { cwd: root, env });
     onTestFinished(async () => {
       // Kill the whole tree: descendants hold npm's pipes open, which would block the close event.
-      for (const pid of this.isRunning ? this.family() : []) killIfThere(pid);
+      for (const pid of this.isRunning ? this.processTree() : []) killIfRunning(pid);
       await this.kill('SIGKILL');
     });
   }
 
   /** Counts matches in stdout. */
-  times(pattern: RegExp): number {
+  countMatches(pattern: RegExp): number {
     return [...this.stdout.matchAll(new RegExp(pattern, 'g'))].length;
   }
 
   /** Returns the DevTools URL of the most recently started app. */
   async devTools(): Promise<string> {
-    await this.said(/DevTools listening on ws:\S+/);
+    await this.waitForOutput(/DevTools listening on ws:\S+/);
     return [...this.stderr.matchAll(/DevTools listening on (ws:\S+)/g)].at(-1)?.[1] ?? '';
   }
 
   /**
    * Returns this PID and all descendants, parents first. PIDs wrap around, so numeric order means nothing.
    */
-  family(): readonly number[] {
+  processTree(): readonly number[] {
     const parents = new Map(
       readdirSync('/proc')
         .filter(isNumber)
@@ -96,7 +96,7 @@ function parentOf(pid: string): number {
 }
 
 /** Signals a process, ignoring one that has already exited. */
-export function killIfThere(pid: number, signal: NodeJS.Signals = 'SIGKILL'): void {
+export function killIfRunning(pid: number, signal: NodeJS.Signals = 'SIGKILL'): void {
   try {
     process.kill(pid, signal);
   } catch {
@@ -114,6 +114,6 @@ export function isRunning(pid: number): boolean {
 }
 
 /** Waits until all the processes have exited. */
-export async function untilGone(pids: readonly number[]): Promise<void> {
+export async function waitForExit(pids: readonly number[]): Promise<void> {
   await until(`the exit of ${pids.join(', ')}`, () => !pids.some(isRunning));
 }

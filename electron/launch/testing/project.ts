@@ -3,7 +3,7 @@ import { chmod, cp, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { freePorts } from '../../testing/free-ports.ts';
-import { emptyPlace } from '../../testing/place.ts';
+import { createTempDir } from '../../testing/place.ts';
 import { DIST } from '../../testing/run-entry.ts';
 import { RunningProcess } from '../../testing/running-process.ts';
 
@@ -18,17 +18,17 @@ export type Project = Readonly<{
 }>;
 
 /** The fake executables never connect to this display. */
-const ON_A_DISPLAY = {
+const FAKE_DISPLAY_ENV = {
   DISPLAY: ':20999',
   WAYLAND_DISPLAY: undefined,
   ELECTRON_OVERRIDE_DIST_PATH: undefined,
 };
 
 /** Turns a script into an executable with a Node shebang. */
-export const program = (script: string): string => `#!${process.execPath}\n${script}\n`;
+export const nodeScript = (script: string): string => `#!${process.execPath}\n${script}\n`;
 
 export async function createProject(): Promise<Project> {
-  const root = await emptyPlace();
+  const root = await createTempDir();
   const data = join(root, 'data');
   const [http = 0, link = 0] = await freePorts(2);
   await cp(join(DIST, 'node'), join(root, 'dist/node'), {
@@ -51,10 +51,10 @@ export async function createProject(): Promise<Project> {
     http,
     electron,
     start(env = {}) {
-      const at = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
-      const args = ['--data', data, '--found', 'A', ...at];
+      const addressFlags = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
+      const args = ['--data', data, '--found', 'A', ...addressFlags];
       const entry = [join(root, 'dist/node/start.js'), ...args];
-      const started = new RunningProcess(process.execPath, entry, { env: { ...ON_A_DISPLAY, ...env } });
+      const started = new RunningProcess(process.execPath, entry, { env: { ...FAKE_DISPLAY_ENV, ...env } });
       onTestFinished(async () => {
         await started.kill();
       });

@@ -1,21 +1,21 @@
 /** Test nodes that record their transport's events, over TLS or in memory. */
 import { createMemoryNetwork } from '../memory.ts';
-import { createTlsLinks, type TlsLinks, type TlsLinksOptions } from '../tls.ts';
-import type { Address, Hello, Links, Peer } from '../types.ts';
+import { createTlsTransport, type TlsTransport, type TlsTransportOptions } from '../tls.ts';
+import type { Address, Hello, Transport, Peer } from '../types.ts';
 import { TestShop } from './shop.ts';
 
 export const MAX_FRAME = 64 * 1024;
 export const MAX_BACKLOG = 256 * 1024;
 
 /** Any object with a `type`. */
-export type Note = Readonly<{ type: string }> & Readonly<Record<string, unknown>>;
+export type TestMessage = Readonly<{ type: string }> & Readonly<Record<string, unknown>>;
 
-export function decodeNote(value: unknown): Note | null {
+export function decodeTestMessage(value: unknown): TestMessage | null {
   if (typeof value !== 'object' || value === null || !('type' in value)) return null;
-  return typeof value.type === 'string' ? (value as Note) : null;
+  return typeof value.type === 'string' ? (value as TestMessage) : null;
 }
 
-export const helloOf = (node: string, more: Partial<Hello> = {}): Hello => ({
+export const createHello = (node: string, overrides: Partial<Hello> = {}): Hello => ({
   clusterId: 'cluster-1',
   epoch: 0,
   node,
@@ -24,48 +24,48 @@ export const helloOf = (node: string, more: Partial<Hello> = {}): Hello => ({
   boot: { counter: 1, nonce: `boot of ${node}` },
   link: { port: 7100 },
   quitting: false,
-  ...more,
+  ...overrides,
 });
 
-export type Told =
+export type RecordedEvent =
   | Readonly<{ type: 'up'; peer: string; hello: Hello }>
   | Readonly<{ type: 'down'; peer: string }>
   | Readonly<{ type: 'refused'; peer: string | null; code: string }>
-  | Readonly<{ type: 'message'; from: string; message: Note }>;
+  | Readonly<{ type: 'message'; from: string; message: TestMessage }>;
 
 /** A transport and all its events, in order. */
-export class TestNode<L extends Links<Note> = Links<Note>> {
-  readonly links: L;
-  readonly told: Told[] = [];
+export class TestNode<L extends Transport<TestMessage> = Transport<TestMessage>> {
+  readonly transport: L;
+  readonly events: RecordedEvent[] = [];
   /** The received messages only. */
-  readonly messages: Note[] = [];
+  readonly messages: TestMessage[] = [];
   readonly #waiting = new Set<() => void>();
 
-  constructor(links: L) {
-    this.links = links;
+  constructor(transport: L) {
+    this.transport = transport;
   }
 
   start(): Promise<Address> {
-    return this.links.start({
+    return this.transport.start({
       // Normalise the port, which the operating system picks.
-      up: (peer, hello) => this.#tell({ type: 'up', peer, hello: { ...hello, link: { port: 7100 } } }),
-      refused: (peer, code) => this.#tell({ type: 'refused', peer, code }),
-      down: (peer) => this.#tell({ type: 'down', peer }),
-      message: (from, message) => this.#tell({ type: 'message', from, message }),
+      up: (peer, hello) => this.#record({ type: 'up', peer, hello: { ...hello, link: { port: 7100 } } }),
+      refused: (peer, code) => this.#record({ type: 'refused', peer, code }),
+      down: (peer) => this.#record({ type: 'down', peer }),
+      message: (from, message) => this.#record({ type: 'message', from, message }),
     });
   }
 
-  #tell(event: Told): void {
-    this.told.push(event);
+  #record(event: RecordedEvent): void {
+    this.events.push(event);
     if (event.type === 'message') this.messages.push(event.message);
     for (const check of [...this.#waiting]) check();
   }
 
   /** Resolves once the condition holds. It is checked after each event. */
-  until(holds: () => boolean): Promise<void> {
+  until(condition: () => boolean): Promise<void> {
     return new Promise((resolve) => {
       const check = () => {
-        if (!holds()) return;
+        if (!condition()) return;
         this.#waiting.delete(check);
         resolve();
       };
@@ -75,7 +75,7 @@ export class TestNode<L extends Links<Note> = Links<Note>> {
   }
 
   untilConnected(...peers: string[]): Promise<void> {
-    return this.until(() => peers.every((peer) => this.links.connected().has(peer)));
+    return this.until(() => peers.every((peer) => this.transport.connected().has(peer)));
   }
 
   untilMessages(count: number): Promise<void> {
@@ -84,11 +84,11 @@ export class TestNode<L extends Links<Note> = Links<Note>> {
 }
 
 /** A network of nodes that know each other. A restarted node keeps its address. */
-export type TestNet<L extends Links<Note> = Links<Note>> = Readonly<{
+export type TestNet<L extends Transport<TestMessage> = Transport<TestMessage>> = Readonly<{
   start: (
     node: string,
     hello?: Partial<Hello>,
-    options?: Partial<TlsLinksOptions<Note>>,
+    options?: Partial<TlsTransportOptions<TestMessage>>,
   ) => Promise<TestNode<L>>;
   stop: () => Promise<void>;
 }>;
@@ -96,7 +96,7 @@ export type TestNet<L extends Links<Note> = Links<Note>> = Readonly<{
 /** Tests open hundreds of unauthenticated connections from one address. */
 const UNLIMITED = { burst: 1_000_000, perSecond: 1_000_000 };
 
-export type TlsNet = TestNet<TlsLinks<Note>> &
+export type TlsNet = TestNet<TlsTransport<TestMessage>> &
   Readonly<{ addresses: ReadonlyMap<string, Address>; shop: TestShop }>;
 
 export function tlsNet(): TlsNet {
@@ -109,15 +109,15 @@ export function tlsNet(): TlsNet {
     async start(node, hello, options) {
       const peers = (): Peer[] =>
         [...addresses].filter(([id]) => id !== node).map(([id, address]) => ({ id, addresses: [address] }));
-      const self = helloOf(node, hello);
+      const self = createHello(node, hello);
       const started = new TestNode(
-        createTlsLinks({
+        createTlsTransport({
           self: () => self,
-          identity: await shop.identityOf(node, self),
-          judge: shop.judge,
+          identity: await shop.issueIdentity(node, self),
+          verify: shop.verify,
           listen: addresses.get(node) ?? { host: '127.0.0.1', port: 0 },
           peers,
-          decode: decodeNote,
+          decode: decodeTestMessage,
           maxFrameBytes: MAX_FRAME,
           maxBacklogBytes: MAX_BACKLOG,
           accept: UNLIMITED,
@@ -130,27 +130,27 @@ export function tlsNet(): TlsNet {
       return started;
     },
     async stop() {
-      await Promise.all(nodes.map(({ links }) => links.stop()));
+      await Promise.all(nodes.map(({ transport }) => transport.stop()));
     },
   };
 }
 
 export function memoryNet(): TestNet {
   const network = createMemoryNetwork({
-    decode: decodeNote,
+    decode: decodeTestMessage,
     maxFrameBytes: MAX_FRAME,
     maxBacklogBytes: MAX_BACKLOG,
   });
   const nodes: TestNode[] = [];
   return {
     async start(node, hello) {
-      const started = new TestNode(network.links(helloOf(node, hello)));
+      const started = new TestNode(network.createTransport(createHello(node, hello)));
       nodes.push(started);
       await started.start();
       return started;
     },
     async stop() {
-      await Promise.all(nodes.map(({ links }) => links.stop()));
+      await Promise.all(nodes.map(({ transport }) => transport.stop()));
     },
   };
 }

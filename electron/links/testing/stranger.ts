@@ -2,15 +2,15 @@
 import type { TLSSocket } from 'node:tls';
 import { decodeBody, encodeFrame, FrameReader } from '../frames.ts';
 import { helloFrame, MAX_HELLO_BYTES } from '../hello.ts';
-import { credentialsOf, LINK_PROTOCOL, secureDial } from '../secure.ts';
-import type { Address, Hello, LinkIdentity } from '../types.ts';
-import { helloOf } from './nodes.ts';
+import { createCredentials, PEER_PROTOCOL, dialTls } from '../secure.ts';
+import type { Address, Hello, TlsIdentity } from '../types.ts';
+import { createHello } from './nodes.ts';
 
-export class Stranger {
+export class RawClient {
   readonly socket: TLSSocket;
   readonly frames: unknown[] = [];
   readonly closed: Promise<void>;
-  #heard: () => void = () => undefined;
+  #onData: () => void = () => undefined;
 
   constructor(socket: TLSSocket) {
     this.socket = socket;
@@ -26,25 +26,25 @@ export class Stranger {
           return decoded.ok && this.frames.push(decoded.value) > 0;
         },
       );
-      this.#heard();
+      this.#onData();
     });
   }
 
-  static async at(address: Address, identity: LinkIdentity): Promise<Stranger> {
-    const socket = secureDial(address, credentialsOf(identity), LINK_PROTOCOL);
-    const stranger = new Stranger(socket);
+  static async connect(address: Address, identity: TlsIdentity): Promise<RawClient> {
+    const socket = dialTls(address, createCredentials(identity), PEER_PROTOCOL);
+    const client = new RawClient(socket);
     const secured = new Promise<void>((resolve) => socket.once('secureConnect', () => resolve()));
-    await Promise.race([secured, stranger.closed]);
-    return stranger;
+    await Promise.race([secured, client.closed]);
+    return client;
   }
 
-  hello(from: string, to: string, more: Partial<Hello> = {}): this {
-    this.socket.write(encodeFrame(helloFrame(helloOf(from, more), [], to)));
+  sendHello(from: string, to: string, overrides: Partial<Hello> = {}): this {
+    this.socket.write(encodeFrame(helloFrame(createHello(from, overrides), [], to)));
     return this;
   }
 
   async firstFrame(): Promise<unknown> {
-    while (this.frames.length === 0) await new Promise<void>((resolve) => (this.#heard = resolve));
+    while (this.frames.length === 0) await new Promise<void>((resolve) => (this.#onData = resolve));
     return this.frames[0];
   }
 }

@@ -31,7 +31,7 @@ export class CertificateError extends Error {
 }
 
 const SIGNING = { name: 'ECDSA', hash: 'SHA-256' } as const;
-const YEARS = 20;
+const VALIDITY_YEARS = 20;
 
 /** Creates a CA with a new key. Rejects with CertificateError. */
 export async function createAuthority({
@@ -90,11 +90,11 @@ export async function issueLeaf(
 /**
  * Creates a joiner's self-signed certificate, which only identifies its key. Rejects with CertificateError.
  */
-export async function selfSigned(privateKey: string): Promise<string> {
+export async function createSelfSigned(privateKey: string): Promise<string> {
   const name = commonName('PrintRaft newcomer');
   return sign({
     subject: name,
-    publicKey: publicOf(privateKey),
+    publicKey: requirePublicKey(privateKey),
     issuer: { name, key: privateKey },
     extensions: (x509) => [
       new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true),
@@ -106,14 +106,14 @@ export async function selfSigned(privateKey: string): Promise<string> {
   });
 }
 
-type Signing = Readonly<{
+type SigningRequest = Readonly<{
   subject: JsonName;
   publicKey: string;
   issuer: Readonly<{ name: JsonName; key: string }>;
   extensions: (x509: X509) => Extension[];
 }>;
 
-async function sign({ subject, publicKey, issuer, extensions }: Signing): Promise<string> {
+async function sign({ subject, publicKey, issuer, extensions }: SigningRequest): Promise<string> {
   try {
     const [x509, key, signingKey] = await Promise.all([
       loadX509(),
@@ -140,7 +140,7 @@ async function sign({ subject, publicKey, issuer, extensions }: Signing): Promis
   }
 }
 
-function publicOf(privateKey: string): string {
+function requirePublicKey(privateKey: string): string {
   try {
     return publicKeyOf(privateKey);
   } catch (cause) {
@@ -165,6 +165,6 @@ function serialNumber(): string {
 }
 
 function validity(now: Date): { notBefore: Date; notAfter: Date } {
-  const year = Math.max(2026, now.getUTCFullYear()) + YEARS;
+  const year = Math.max(2026, now.getUTCFullYear()) + VALIDITY_YEARS;
   return { notBefore: new Date(Date.UTC(2000, 0, 1)), notAfter: new Date(Date.UTC(year, 0, 1)) };
 }

@@ -5,7 +5,7 @@
  */
 import { X509Certificate } from 'node:crypto';
 import { fingerprintOf } from './fingerprint.ts';
-import { readAuthorityName, readIssuer, readLeafName } from './names.ts';
+import { parseAuthorityName, parseIssuerGeneration, parseLeafName } from './names.ts';
 
 /** Larger certificates are not parsed. */
 export const MAX_CERTIFICATE_BYTES = 4_096;
@@ -15,7 +15,7 @@ export const MAX_CHAIN = 64;
 export type KnownAuthority = Readonly<{ generation: number; certificate: string }>;
 
 /** The local state that peers are verified against. */
-export type Trust = Readonly<{
+export type TrustStore = Readonly<{
   clusterId: string;
   epoch: number;
   /** From the roster, oldest first. Certificates are base64 DER. */
@@ -26,54 +26,54 @@ export type Trust = Readonly<{
   tombstones: ReadonlySet<string>;
 }>;
 
-export type Shown = Readonly<{
+export type PresentedCertificates = Readonly<{
   /** The certificate from the TLS handshake, DER. */
   leaf: Uint8Array;
   /** The peer's CA chain: base64 DER, oldest first, without gaps. */
   chain: readonly string[];
 }>;
 
-export type PeerRefusal =
+export type CertificateRejection =
   'malformed' | 'otherShop' | 'otherEpoch' | 'unknownAuthority' | 'oldAuthority' | 'otherKey' | 'removed';
 
-export type Judgement =
+export type CertificateVerdict =
   | Readonly<{ ok: true; node: string; key: string }>
-  | Readonly<{ ok: false; reason: PeerRefusal; sentence: string }>;
+  | Readonly<{ ok: false; reason: CertificateRejection; sentence: string }>;
 
 /** On success, returns the peer's node ID and public key fingerprint. */
-export function judgePeer(shown: Shown, trust: Trust): Judgement {
-  const leaf = parse(shown.leaf);
-  const name = leaf === null ? null : readLeafName(leaf.subjectAltName);
+export function verifyCertificate(presented: PresentedCertificates, trust: TrustStore): CertificateVerdict {
+  const leaf = parse(presented.leaf);
+  const name = leaf === null ? null : parseLeafName(leaf.subjectAltName);
   const spki = leaf === null ? null : spkiOf(leaf);
   if (leaf === null || name === null || spki === null || leaf.ca)
-    return refuse('malformed', 'its certificate is not one of a PrintRaft workstation');
+    return reject('malformed', 'its certificate is not one of a PrintRaft workstation');
   const { node } = name;
-  if (name.clusterId !== trust.clusterId) return refuse('otherShop', 'it belongs to another shop');
+  if (name.clusterId !== trust.clusterId) return reject('otherShop', 'it belongs to another shop');
   if (name.epoch !== trust.epoch)
-    return refuse('otherEpoch', `it is at epoch ${name.epoch} of the shop, this one at ${trust.epoch}`);
+    return reject('otherEpoch', `it is at epoch ${name.epoch} of the shop, this one at ${trust.epoch}`);
 
-  const signer = signerOf(leaf, shown.chain, trust);
+  const signer = findSigner(leaf, presented.chain, trust);
   if (signer === null)
-    return refuse('unknownAuthority', 'its certificate is signed by no authority of this shop');
-  if (trust.tombstones.has(node)) return refuse('removed', 'it was removed from the shop');
+    return reject('unknownAuthority', 'its certificate is signed by no authority of this shop');
+  if (trust.tombstones.has(node)) return reject('removed', 'it was removed from the shop');
   const key = fingerprintOf(spki);
   const known = trust.memberKeys.get(node);
   if (known === undefined && signer === 'earlier')
-    return refuse('oldAuthority', 'its certificate is from before a removal, and it is not a member');
+    return reject('oldAuthority', 'its certificate is from before a removal, and it is not a member');
   if (known !== undefined && known !== key)
-    return refuse('otherKey', 'it has another key than the workstation of that id');
+    return reject('otherKey', 'it has another key than the workstation of that id');
   return { ok: true, node, key };
 }
 
 /** `later`: a CA that is not yet known but chains to the newest known one. */
 type Signer = 'newest' | 'earlier' | 'later';
 
-function signerOf(leaf: X509Certificate, chain: readonly string[], trust: Trust): Signer | null {
-  const claimed = readIssuer(leaf.issuer);
+function findSigner(leaf: X509Certificate, chain: readonly string[], trust: TrustStore): Signer | null {
+  const claimed = parseIssuerGeneration(leaf.issuer);
   const newest = trust.authorities.at(-1);
   if (claimed === null || newest === undefined) return null;
   if (claimed > newest.generation)
-    return isVouchedFor(leaf, claimed, chain, newest, trust.clusterId) ? 'later' : null;
+    return verifyChain(leaf, claimed, chain, newest, trust.clusterId) ? 'later' : null;
   const known = trust.authorities.find(({ generation }) => generation === claimed);
   const certificate = known === undefined ? null : parse(Buffer.from(known.certificate, 'base64'));
   if (certificate === null || !isSignedBy(leaf, certificate)) return null;
@@ -84,7 +84,7 @@ function signerOf(leaf: X509Certificate, chain: readonly string[], trust: Trust)
  * Verifies each signature from the newest known CA to the leaf. Stops at the first failure, so a forged chain
  * costs only one verification.
  */
-function isVouchedFor(
+function verifyChain(
   leaf: X509Certificate,
   claimed: number,
   chain: readonly string[],
@@ -107,7 +107,7 @@ function readAuthority(text: string | undefined, clusterId: string) {
   if (text === undefined || text.length > MAX_CERTIFICATE_BYTES) return null;
   const certificate = parse(Buffer.from(text, 'base64'));
   if (certificate?.ca !== true || spkiOf(certificate) === null) return null;
-  const name = readAuthorityName(certificate.subjectAltName);
+  const name = parseAuthorityName(certificate.subjectAltName);
   return name?.clusterId === clusterId ? { certificate, generation: name.generation } : null;
 }
 
@@ -139,6 +139,6 @@ function spkiOf(certificate: X509Certificate): Buffer | null {
   }
 }
 
-function refuse(reason: PeerRefusal, sentence: string): Judgement {
+function reject(reason: CertificateRejection, sentence: string): CertificateVerdict {
   return { ok: false, reason, sentence };
 }

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createAuthority, issueLeaf } from './authority.ts';
 import { createKeyStore, IdentityError, NewerIdentityError, startBoot } from './key-store.ts';
 import { createKeyPair } from './keys.ts';
-import { accessArguments, windowsUser } from './own-access.ts';
+import { icaclsArguments, windowsUser } from './own-access.ts';
 
 let directory: string;
 beforeEach(async () => {
@@ -17,7 +17,7 @@ const path = (name: string) => join(directory, 'identity', name);
 const modeOf = async (file: string) => (await stat(file)).mode & 0o777;
 const failureOf = (work: Promise<unknown>) => work.then(String, (cause: unknown) => cause);
 
-async function identity(node = 'n-1') {
+async function createIdentity(node = 'n-1') {
   const authority = await createAuthority({ clusterId: 'cluster-1', generation: 0 });
   const { privateKey, publicKey } = await createKeyPair();
   const leaf = await issueLeaf(authority, { clusterId: 'cluster-1', epoch: 0, node, publicKey });
@@ -29,47 +29,47 @@ describe("KeyStore", () => {
   it("starts empty and reads back what was written", async () => {
     const store = createKeyStore(directory);
     expect([await store.readNode(), await store.readAuthorities()]).toEqual([null, []]);
-    const { own, authority } = await identity();
+    const { own, authority } = await createIdentity();
     await store.writeNode(own);
     await store.writeAuthority(authority);
-    const again = createKeyStore(directory);
-    expect(await again.readNode()).toEqual(own);
-    expect(await again.readAuthorities()).toEqual([{ generation: 0, privateKey: authority.privateKey }]);
+    const reopened = createKeyStore(directory);
+    expect(await reopened.readNode()).toEqual(own);
+    expect(await reopened.readAuthorities()).toEqual([{ generation: 0, privateKey: authority.privateKey }]);
     expect((await readdir(path(''))).sort()).toEqual(['authority.json', 'node.json']);
   });
 
   it("keeps the three newest CA keys", async () => {
-    const { own, authority } = await identity();
+    const { own, authority } = await createIdentity();
     const store = createKeyStore(directory);
     await store.writeNode(own);
     for (const generation of [0, 1, 2, 1, 3]) await store.writeAuthority({ ...authority, generation });
     expect((await store.readAuthorities()).map(({ generation }) => generation)).toEqual([1, 2, 3]);
     // A new identity in the same directory discards the previous one's CA keys.
-    await store.writeNode((await identity()).own);
+    await store.writeNode((await createIdentity()).own);
     await store.writeAuthority({ ...authority, generation: 7 });
     expect(await store.readAuthorities()).toEqual([{ generation: 7, privateKey: authority.privateKey }]);
   });
 
   it("encrypts CA keys with the node key", async () => {
-    const { own, authority } = await identity();
+    const { own, authority } = await createIdentity();
     const store = createKeyStore(directory);
     await store.writeNode(own);
     await store.writeAuthority(authority);
     const text = await readFile(path('authority.json'), 'utf8');
     expect(text).not.toContain(authority.privateKey.slice(0, 40));
-    const [kept] = (JSON.parse(text) as { keys: { wrapped: string }[] }).keys;
-    const { wrapped } = kept!;
+    const [stored] = (JSON.parse(text) as { keys: { wrapped: string }[] }).keys;
+    const { wrapped } = stored!;
     const secret = Buffer.from(authority.privateKey, 'base64').subarray(-60);
     expect(Buffer.from(wrapped, 'base64').includes(secret.subarray(0, 16))).toBe(false);
 
-    await store.writeNode((await identity()).own);
+    await store.writeNode((await createIdentity()).own);
     await expect(store.readAuthorities()).rejects.toThrow(
       `${path('authority.json')} does not belong to this workstation, or is damaged.`,
     );
   });
 
   it("rejects a CA file with an added generation field", async () => {
-    const { own, authority } = await identity();
+    const { own, authority } = await createIdentity();
     const store = createKeyStore(directory);
     await store.writeNode(own);
     await store.writeAuthority(authority);
@@ -79,7 +79,7 @@ describe("KeyStore", () => {
   });
 
   it("does not write data that it could not read back", async () => {
-    const { own, authority } = await identity();
+    const { own, authority } = await createIdentity();
     const store = createKeyStore(directory);
     await expect(store.writeAuthority(authority)).rejects.toThrow('This workstation has no identity yet.');
     await expect(store.writeNode({ ...own, node: '' })).rejects.toThrow();
@@ -87,7 +87,7 @@ describe("KeyStore", () => {
   });
 
   it.runIf(process.platform !== 'win32')("restricts its files to the owner and repairs loosened permissions", async () => {
-    const { own, authority } = await identity();
+    const { own, authority } = await createIdentity();
     const store = createKeyStore(directory);
     // The mode of a temporary file left by a crash must not carry over.
     await store.writeNode(own);
@@ -109,7 +109,7 @@ describe("KeyStore", () => {
 describe("startBoot", () => {
   it("persists a higher counter and a new nonce before returning", async () => {
     const store = createKeyStore(directory);
-    const { own } = await identity();
+    const { own } = await createIdentity();
     await store.writeNode(own);
     const boots = [await startBoot(store), await startBoot(store), await startBoot(store)];
     expect(boots.map(({ boot }) => boot.counter)).toEqual([1, 2, 3]);
@@ -137,20 +137,20 @@ it.each([
     /was written by a newer version of PrintRaft: please update this workstation\.$/,
     NewerIdentityError,
   ],
-])("rejects %s with a one-line error that names the file", async (_what, text, says, kind) => {
+])("rejects %s with a one-line error that names the file", async (_label, text, pattern, errorClass) => {
   const store = createKeyStore(directory);
-  await store.writeNode((await identity()).own);
+  await store.writeNode((await createIdentity()).own);
   await writeFile(path('node.json'), text);
-  const refusal = await failureOf(store.readNode());
-  expect(refusal).toBeInstanceOf(kind);
-  const { message } = refusal as IdentityError;
-  expect(message).toMatch(says);
+  const error = await failureOf(store.readNode());
+  expect(error).toBeInstanceOf(errorClass);
+  const { message } = error as IdentityError;
+  expect(message).toMatch(pattern);
   expect(message).toContain(path('node.json'));
   expect(message).not.toContain('\n');
 });
 
 it("builds a Windows ACL that grants access to the current user only", () => {
-  expect(accessArguments('C:\\Users\\Ann B\\PrintRaft\\identity', 'SHOP\\Ann B')).toEqual([
+  expect(icaclsArguments('C:\\Users\\Ann B\\PrintRaft\\identity', 'SHOP\\Ann B')).toEqual([
     'C:\\Users\\Ann B\\PrintRaft\\identity',
     '/inheritance:r',
     '/grant:r',

@@ -2,7 +2,7 @@
  * Stores the node's identity in `identity/` under its data directory, and never in the log, a snapshot or a
  * backup. Only the owner can read the files; loosened permissions are restored on read.
  */
-import { Troubled, trouble } from '../../../shared/contract/troubles.ts';
+import { SystemError, errorDetail } from '../../../shared/contract/troubles.ts';
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -10,8 +10,8 @@ import { makeDirectory, readTextFile, SECRET_MODE, writeAtomically } from '../..
 import { Boot, Roster } from '../roster/types.ts';
 import type { Authority } from './authority.ts';
 import { MAX_CERTIFICATE_BYTES, MAX_CHAIN } from './judge.ts';
-import { ownDirectory, ownFile } from './own-access.ts';
-import type { Believed } from './trust.ts';
+import { restrictDirectory, restrictFile } from './own-access.ts';
+import type { TrustState } from './trust.ts';
 import { unwrap, wrap } from './wrapping.ts';
 
 const FORMAT = 1;
@@ -50,7 +50,7 @@ export type NodeIdentity = Readonly<Omit<z.output<typeof NodeFile>, 'format'>>;
 export type AuthorityKey = Pick<Authority, 'generation' | 'privateKey'>;
 
 /** The identity cannot be read or written. The message is shown to the user. */
-export class IdentityError extends Troubled {
+export class IdentityError extends SystemError {
   override readonly name: string = 'IdentityError';
 }
 
@@ -75,8 +75,8 @@ export interface KeyStore {
    * Returns the trust state as of the latest known removal (see `RevocationCache`), or null if there was
    * none.
    */
-  readRemovals(): Promise<Believed | null>;
-  writeRemovals(believed: Believed): Promise<void>;
+  readRemovals(): Promise<TrustState | null>;
+  writeRemovals(state: TrustState): Promise<void>;
 }
 
 /** @param directory the node's data directory */
@@ -89,10 +89,10 @@ export function createKeyStore(directory: string): KeyStore {
  * clone of this disk can be detected. Rejects with IdentityError, including when there is no identity.
  */
 export async function startBoot(store: KeyStore): Promise<NodeIdentity> {
-  const known = await store.readNode();
-  if (known === null) throw new IdentityError(trouble('noIdentity'));
-  const boot = { counter: known.boot.counter + 1, nonce: randomBytes(16).toString('base64url') };
-  const identity = { ...known, boot };
+  const stored = await store.readNode();
+  if (stored === null) throw new IdentityError(errorDetail('noIdentity'));
+  const boot = { counter: stored.boot.counter + 1, nonce: randomBytes(16).toString('base64url') };
+  const identity = { ...stored, boot };
   await store.writeNode(identity);
   return identity;
 }
@@ -119,35 +119,35 @@ class FileKeyStore implements KeyStore {
     const [file, node] = [await this.#read('authority.json', AuthorityFile), await this.readNode()];
     if (file === null) return [];
     try {
-      if (node === null) throw new IdentityError(trouble('noIdentity'));
+      if (node === null) throw new IdentityError(errorDetail('noIdentity'));
       const { key } = node;
       return file.keys.map(({ generation, wrapped }) => {
         return { generation, privateKey: unwrap(wrapped, key, labelOf(generation)) };
       });
     } catch (cause) {
       const path = join(this.#directory, 'authority.json');
-      throw new IdentityError(trouble('identityNotOwn', { path }), { cause });
+      throw new IdentityError(errorDetail('identityNotOwn', { path }), { cause });
     }
   }
 
   async writeAuthority({ generation, privateKey }: AuthorityKey): Promise<void> {
     const node = await this.readNode();
-    if (node === null) throw new IdentityError(trouble('noIdentity'));
+    if (node === null) throw new IdentityError(errorDetail('noIdentity'));
     const wrapped = wrap(privateKey, node.key, labelOf(generation));
     // Discard keys wrapped for a previous identity, as after rejoining.
-    const known = await this.#read('authority.json', AuthorityFile).catch(() => null);
-    const others = (known?.keys ?? []).filter(
-      (one) => one.generation !== generation && isWrappedFor(node, one),
+    const stored = await this.#read('authority.json', AuthorityFile).catch(() => null);
+    const others = (stored?.keys ?? []).filter(
+      (entry) => entry.generation !== generation && isWrappedFor(node, entry),
     );
     const keys = [...others, { generation, wrapped }].sort((a, b) => a.generation - b.generation);
     await this.#write('authority.json', AuthorityFile, { format: FORMAT, keys: keys.slice(-MAX_KEYS) });
   }
 
-  readRemovals(): Promise<Believed | null> {
+  readRemovals(): Promise<TrustState | null> {
     return this.#read('removals.json', RemovalsFile);
   }
 
-  writeRemovals({ members, tombstones, authorities }: Believed): Promise<void> {
+  writeRemovals({ members, tombstones, authorities }: TrustState): Promise<void> {
     return this.#write('removals.json', RemovalsFile, { format: FORMAT, members, tombstones, authorities });
   }
 
@@ -156,9 +156,9 @@ class FileKeyStore implements KeyStore {
     let text: string | null;
     try {
       text = await readTextFile(path);
-      if (text !== null) await Promise.all([ownDirectory(this.#directory), ownFile(path)]);
+      if (text !== null) await Promise.all([restrictDirectory(this.#directory), restrictFile(path)]);
     } catch (cause) {
-      throw new IdentityError(trouble('secretUnreadable', { path }), { cause });
+      throw new IdentityError(errorDetail('secretUnreadable', { path }), { cause });
     }
     return text === null ? null : parse(path, text, schema);
   }
@@ -169,17 +169,17 @@ class FileKeyStore implements KeyStore {
     const text = `${JSON.stringify(schema.parse(value), null, 2)}\n`;
     try {
       await makeDirectory(this.#directory);
-      await ownDirectory(this.#directory);
+      await restrictDirectory(this.#directory);
       await writeAtomically(path, text, SECRET_MODE);
     } catch (cause) {
-      throw new IdentityError(trouble('secretUnwritable', { path }), { cause });
+      throw new IdentityError(errorDetail('secretUnwritable', { path }), { cause });
     }
   }
 }
 
-function isWrappedFor(node: NodeIdentity, one: Readonly<{ generation: number; wrapped: string }>): boolean {
+function isWrappedFor(node: NodeIdentity, entry: Readonly<{ generation: number; wrapped: string }>): boolean {
   try {
-    unwrap(one.wrapped, node.key, labelOf(one.generation));
+    unwrap(entry.wrapped, node.key, labelOf(entry.generation));
     return true;
   } catch {
     return false;
@@ -195,18 +195,18 @@ function parse<T>(path: string, text: string, schema: z.ZodType<T>): T {
   try {
     value = JSON.parse(text);
   } catch (cause) {
-    throw new IdentityError(trouble('notJson', { path }), { cause });
+    throw new IdentityError(errorDetail('notJson', { path }), { cause });
   }
   const preface = z.object({ format: z.number() }).safeParse(value);
   if (preface.success && preface.data.format > FORMAT)
-    throw new NewerIdentityError(trouble('newerOwnFile', { path }));
+    throw new NewerIdentityError(errorDetail('newerOwnFile', { path }));
   const parsed = schema.safeParse(value);
   if (parsed.success) return parsed.data;
   // Report the path but not the value, which may be a key.
   const [issue] = parsed.error.issues;
   const where = issue?.path.join('.') ?? '';
   throw new IdentityError(
-    where === '' ? trouble('damaged', { path }) : trouble('damagedAt', { path, where }),
+    where === '' ? errorDetail('damaged', { path }) : errorDetail('damagedAt', { path, where }),
     { cause: parsed.error },
   );
 }

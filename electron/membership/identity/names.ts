@@ -24,7 +24,7 @@ export function authorityCommonName(generation: number): string {
 }
 
 /** Parses `X509Certificate.subjectAltName`. Returns null unless it is exactly one PrintRaft URI. */
-export function readLeafName(subjectAltName: string | undefined): LeafName | null {
+export function parseLeafName(subjectAltName: string | undefined): LeafName | null {
   const [, clusterId, epoch, node] = LEAF.exec(subjectAltName ?? '') ?? [];
   if (clusterId === undefined || epoch === undefined || node === undefined) return null;
   const decoded = { clusterId: decode(clusterId), node: decode(node) };
@@ -33,7 +33,7 @@ export function readLeafName(subjectAltName: string | undefined): LeafName | nul
 }
 
 /** Like `parseLeafName`, for a CA certificate. */
-export function readAuthorityName(subjectAltName: string | undefined): AuthorityName | null {
+export function parseAuthorityName(subjectAltName: string | undefined): AuthorityName | null {
   const [, encoded, generation] = AUTHORITY.exec(subjectAltName ?? '') ?? [];
   if (encoded === undefined || generation === undefined) return null;
   const clusterId = decode(encoded);
@@ -44,7 +44,7 @@ export function readAuthorityName(subjectAltName: string | undefined): Authority
  * Returns the CA generation that a certificate names as its issuer. Unverified: use it only to look up the
  * key.
  */
-export function readIssuer(issuer: string): number | null {
+export function parseIssuerGeneration(issuer: string): number | null {
   const generation = ISSUER.exec(issuer)?.[1];
   return generation === undefined ? null : Number(generation);
 }

@@ -6,14 +6,14 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { SECRET_MODE } from '../../storage/files.ts';
 
-export const OWN_DIRECTORY = 0o700;
+export const PRIVATE_DIRECTORY_MODE = 0o700;
 
 /**
  * Returns the `icacls` arguments that restrict a directory and its contents to one user: inherited entries
  * are removed and one inheritable entry is added.
  * @param user a domain-qualified or local user name
  */
-export function accessArguments(directory: string, user: string): readonly string[] {
+export function icaclsArguments(directory: string, user: string): readonly string[] {
   return [directory, '/inheritance:r', '/grant:r', `${user}:(OI)(CI)F`, '/Q'];
 }
 
@@ -24,22 +24,22 @@ export function windowsUser(environment: Readonly<Record<string, string | undefi
 }
 
 /** Restricts a directory to the current user. Rejects with the system error. */
-export async function ownDirectory(directory: string): Promise<void> {
+export async function restrictDirectory(directory: string): Promise<void> {
   if (process.platform !== 'win32') {
-    await tighten(directory, OWN_DIRECTORY);
+    await ensureMode(directory, PRIVATE_DIRECTORY_MODE);
     return;
   }
   const icacls = join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', 'icacls.exe');
   const user = windowsUser(process.env, userInfo().username);
-  await promisify(execFile)(icacls, accessArguments(directory, user), { windowsHide: true, timeout: 10_000 });
+  await promisify(execFile)(icacls, icaclsArguments(directory, user), { windowsHide: true, timeout: 10_000 });
 }
 
 /** Restricts a file to the current user. On Windows the directory's ACL already does. */
-export async function ownFile(path: string): Promise<void> {
-  if (process.platform !== 'win32') await tighten(path, SECRET_MODE);
+export async function restrictFile(path: string): Promise<void> {
+  if (process.platform !== 'win32') await ensureMode(path, SECRET_MODE);
 }
 
-async function tighten(path: string, mode: number): Promise<void> {
-  const held = (await stat(path)).mode & 0o777;
-  if (held !== mode) await chmod(path, mode);
+async function ensureMode(path: string, mode: number): Promise<void> {
+  const current = (await stat(path)).mode & 0o777;
+  if (current !== mode) await chmod(path, mode);
 }

@@ -3,7 +3,7 @@ import { EMPTY_ROSTER, type Roster } from '../roster/types.ts';
 import { createAuthority, issueLeaf } from './authority.ts';
 import { fingerprintOf } from './fingerprint.ts';
 import { createKeyPair } from './keys.ts';
-import { judgeLink } from './trust.ts';
+import { verifyPeer } from './trust.ts';
 
 const ids = { clusterId: 'cluster-1', epoch: 0 };
 const boot = (counter: number, nonce: string) => ({ boot: { counter, nonce } });
@@ -23,8 +23,8 @@ beforeAll(async () => {
   };
 });
 
-const codeOf = (hello: Parameters<typeof judgeLink>[4], now = roster, of = ids) => {
-  const verdict = judgeLink(now, of, leaf, [], hello);
+const codeOf = (hello: Parameters<typeof verifyPeer>[4], current = roster, shopIds = ids) => {
+  const verdict = verifyPeer(current, shopIds, leaf, [], hello);
   return verdict.ok ? verdict.node : verdict.code;
 };
 

@@ -1,16 +1,16 @@
 /** Authorises peer connections against the current roster. */
-import { isCopy } from '../../links/boot.ts';
-import type { Hello, RefusalCode, Verdict } from '../../links/types.ts';
-import { memberOf } from '../roster/roster.ts';
+import { isClone } from '../../links/boot.ts';
+import type { Hello, RejectionCode, PeerVerdict } from '../../links/types.ts';
+import { findMember } from '../roster/roster.ts';
 import type { Roster } from '../roster/types.ts';
-import { judgePeer, type PeerRefusal, type Trust } from './judge.ts';
+import { verifyCertificate, type CertificateRejection, type TrustStore } from './judge.ts';
 
 export type ShopIds = Readonly<{ clusterId: string; epoch: number }>;
 
 /** The parts of the roster that determine which peers are trusted. */
-export type Believed = Pick<Roster, 'members' | 'tombstones' | 'authorities'>;
+export type TrustState = Pick<Roster, 'members' | 'tombstones' | 'authorities'>;
 
-export function trustOf({ members, tombstones, authorities }: Believed, ids: ShopIds): Trust {
+export function toTrustStore({ members, tombstones, authorities }: TrustState, ids: ShopIds): TrustStore {
   return {
     ...ids,
     authorities,
@@ -23,22 +23,22 @@ export function trustOf({ members, tombstones, authorities }: Believed, ids: Sho
  * Verifies a peer's certificate and checks that its boot is not a clone's. See `PeerVerifier`.
  * @param hello null to check only the certificate
  */
-export function judgeLink(
-  roster: Believed,
+export function verifyPeer(
+  roster: TrustState,
   ids: ShopIds,
   leaf: Uint8Array,
   chain: readonly string[],
   hello: Pick<Hello, 'boot'> | null,
-): Verdict {
-  const judged = judgePeer({ leaf, chain }, trustOf(roster, ids));
-  if (!judged.ok) return { ok: false, code: codes[judged.reason], sentence: judged.sentence };
-  const member = memberOf(roster, judged.node);
-  if (hello !== null && member !== null && isCopy(member.boot, hello.boot))
+): PeerVerdict {
+  const verdict = verifyCertificate({ leaf, chain }, toTrustStore(roster, ids));
+  if (!verdict.ok) return { ok: false, code: codes[verdict.reason], sentence: verdict.sentence };
+  const member = findMember(roster, verdict.node);
+  if (hello !== null && member !== null && isClone(member.boot, hello.boot))
     return { ok: false, code: 'copy', sentence: 'its records are a copy, and the original has run since' };
-  return { ok: true, node: judged.node };
+  return { ok: true, node: verdict.node };
 }
 
-const codes: Readonly<Record<PeerRefusal, RefusalCode>> = {
+const codes: Readonly<Record<CertificateRejection, RejectionCode>> = {
   malformed: 'refused',
   otherShop: 'otherShop',
   otherEpoch: 'otherShop',

@@ -5,12 +5,12 @@
 export const ANCHOR_BYTES = 16;
 
 /** Truncates a fingerprint (base64url) for use in an invitation. */
-export function anchorOf(fingerprint: string): string {
+export function toAnchor(fingerprint: string): string {
   return Buffer.from(fingerprint, 'base64url').subarray(0, ANCHOR_BYTES).toString('base64url');
 }
 
-export function isAnchoredBy(fingerprint: string, anchor: string): boolean {
-  const wanted = Buffer.from(anchor, 'base64url');
-  const found = Buffer.from(fingerprint, 'base64url');
-  return wanted.length >= ANCHOR_BYTES && found.subarray(0, wanted.length).equals(wanted);
+export function matchesAnchor(fingerprint: string, anchor: string): boolean {
+  const expected = Buffer.from(anchor, 'base64url');
+  const actual = Buffer.from(fingerprint, 'base64url');
+  return expected.length >= ANCHOR_BYTES && actual.subarray(0, expected.length).equals(expected);
 }

@@ -3,14 +3,14 @@ import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../../shared/testing/depth.ts';
-import { type CandidateContext, type CandidateInput, type Claim, stepCandidate } from './candidate.ts';
+import { type JoinerContext, type JoinerInput, type JoinCredential, stepJoiner } from './candidate.ts';
 import { type HostContext, type HostInput, stepHost } from './host.ts';
 import type { Frame } from './protocol.ts';
 import { TestShop } from './testing/shop.ts';
-import { CandidateSide, HostSide, received, Talk } from './testing/talk.ts';
+import { JoinerSide, HostSide, toInput, Handshake } from './testing/talk.ts';
 
-const digits: Claim = { way: 'digits', clusterId: null };
-const drawn = (text: string) => createHash('sha256').update(text).digest('base64url');
+const digits: JoinCredential = { way: 'digits', clusterId: null };
+const seeded = (text: string) => createHash('sha256').update(text).digest('base64url');
 
 let shop: TestShop;
 /** An attacker with its own keys and CA. */
@@ -20,8 +20,8 @@ beforeAll(async () => {
 });
 
 /** The keys that each side sees with a man in the middle. */
-const seenByNewcomer = { newcomer: drawn('newcomer'), member: drawn('mallory as a member') };
-const seenByMember = { newcomer: drawn('mallory as a newcomer'), member: drawn('member') };
+const seenByJoiner = { newcomer: seeded('newcomer'), member: seeded('mallory as a member') };
+const seenByMember = { newcomer: seeded('mallory as a newcomer'), member: seeded('member') };
 
 /** Returns the last frame of the given type. */
 function last<T extends Frame['type']>(frames: readonly Frame[], type: T): Extract<Frame, { type: T }> {
@@ -33,129 +33,129 @@ function last<T extends Frame['type']>(frames: readonly Frame[], type: T): Extra
 describe("a man in the middle", () => {
   it("that relays frames is detected by the joiner, which aborts", () => {
     for (const claim of [digits, shop.invite()]) {
-      const one = new Talk(
-        shop.host({ keys: seenByMember }),
-        shop.candidate(claim, { keys: seenByNewcomer }),
+      const current = new Handshake(
+        shop.hostContext({ keys: seenByMember }),
+        shop.joinerContext(claim, { keys: seenByJoiner }),
       ).start();
-      expect([one.candidate.refusal, one.host.refusal]).toEqual(['otherShop', 'otherShop']);
-      expect(one.sent.map(({ frame }) => frame.type)).toEqual(['hello', 'terms', 'refusal']);
+      expect([current.joiner.refusal, current.host.refusal]).toEqual(['otherShop', 'otherShop']);
+      expect(current.sent.map(({ frame }) => frame.type)).toEqual(['hello', 'terms', 'refusal']);
     }
   });
 
   it("that impersonates the shop never receives the proof of a secret", () => {
     const invitation = shop.invite();
-    const posing = { ...mallory.host({ keys: seenByNewcomer }), ...shop.terms() };
-    const one = new Talk(posing, shop.candidate(invitation, { keys: seenByNewcomer })).start();
-    expect(one.candidate.refusal).toBe('otherShop');
-    expect(one.sent.map(({ frame }) => frame.type)).not.toContain('proof');
+    const impostor = { ...mallory.hostContext({ keys: seenByJoiner }), ...shop.terms() };
+    const current = new Handshake(impostor, shop.joinerContext(invitation, { keys: seenByJoiner })).start();
+    expect(current.joiner.refusal).toBe('otherShop');
+    expect(current.sent.map(({ frame }) => frame.type)).not.toContain('proof');
   });
 
   /** Impersonates each side to the other and returns the digits that each displays. */
-  function inBetween(seed: number): { newcomer: string; member: string } {
+  function intercept(seed: number): { newcomer: string; member: string } {
     const terms = { clusterId: 'the-shop', member: 'CNC-PC' };
-    const own = (who: string) => ({ nonce: drawn(`nonce ${who} ${seed}`), opening: drawn(`${who} ${seed}`) });
-    const toNewcomer = new Talk(
-      mallory.host({ ...terms, ...own('m1'), keys: seenByNewcomer }),
-      shop.candidate(digits, { ...own('newcomer'), keys: seenByNewcomer }),
+    const own = (side: string) => ({ nonce: seeded(`nonce ${side} ${seed}`), opening: seeded(`${side} ${seed}`) });
+    const toJoiner = new Handshake(
+      mallory.hostContext({ ...terms, ...own('m1'), keys: seenByJoiner }),
+      shop.joinerContext(digits, { ...own('newcomer'), keys: seenByJoiner }),
     ).start();
-    const toMember = new Talk(
-      shop.host({ ...terms, ...own('member'), keys: seenByMember }),
-      mallory.candidate(digits, { ...own('m2'), keys: seenByMember }),
+    const toMember = new Handshake(
+      shop.hostContext({ ...terms, ...own('member'), keys: seenByMember }),
+      mallory.joinerContext(digits, { ...own('m2'), keys: seenByMember }),
     ).start();
-    return { newcomer: toNewcomer.candidate.digits!, member: toMember.host.digits! };
+    return { newcomer: toJoiner.joiner.digits!, member: toMember.host.digits! };
   }
 
   it("causes different digits, which match per position only by chance", () => {
-    let places = 0;
+    let matches = 0;
     const runs = 300;
     // Fixed seeds keep the test deterministic.
     for (let seed = 0; seed < runs; seed++) {
-      const { newcomer, member } = inBetween(seed);
+      const { newcomer, member } = intercept(seed);
       expect(newcomer).not.toBe(member);
-      places += Array.from(newcomer).filter((digit, at) => digit === member[at]).length;
+      matches += Array.from(newcomer).filter((digit, at) => digit === member[at]).length;
     }
     // Expect a tenth of 1,800 positions: 180, with a standard deviation of 12.7.
-    expect(Math.abs(places - 180)).toBeLessThan(3 * 12.7);
+    expect(Math.abs(matches - 180)).toBeLessThan(3 * 12.7);
   });
 
   it("cannot change its opening after seeing the other one", () => {
-    const candidate = new CandidateSide(shop.candidate(digits));
-    const host = new HostSide(shop.host());
-    const terms = host.take(received(candidate.take({ type: 'start' })[0]));
-    const theirs = candidate.take(received(terms[0]));
-    const ours = host.take(received(theirs[0]));
+    const joiner = new JoinerSide(shop.joinerContext(digits));
+    const host = new HostSide(shop.hostContext());
+    const terms = host.step(toInput(joiner.step({ type: 'start' })[0]));
+    const theirs = joiner.step(toInput(terms[0]));
+    const ours = host.step(toInput(theirs[0]));
     // Each side now accepts only the opening that matches the commitment.
-    candidate.take(received(ours[0]));
-    const [waitingNewcomer, waitingMember] = [candidate.state, host.state];
-    expect([waitingNewcomer.at, waitingMember.at]).toEqual(['opened', 'committed']);
+    joiner.step(toInput(ours[0]));
+    const [waitingJoiner, waitingMember] = [joiner.state, host.state];
+    expect([waitingJoiner.at, waitingMember.at]).toEqual(['opened', 'committed']);
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 32, maxLength: 32 }), (bytes) => {
         const opening = Buffer.from(bytes).toString('base64url');
-        const input = received({ type: 'opening', nonce: opening });
+        const input = toInput({ type: 'opening', nonce: opening });
         const refusal = { outcome: { refusal: { code: 'interference' } } };
-        expect(stepCandidate(candidate.context, waitingNewcomer, input).state).toMatchObject(refusal);
-        const asked = stepHost(host.context, waitingMember, input);
-        expect(asked.state).toMatchObject(refusal);
-        expect(asked.effects.map(({ type }) => type)).toEqual(['send']);
+        expect(stepJoiner(joiner.context, waitingJoiner, input).state).toMatchObject(refusal);
+        const hostStep = stepHost(host.context, waitingMember, input);
+        expect(hostStep.state).toMatchObject(refusal);
+        expect(hostStep.effects.map(({ type }) => type)).toEqual(['send']);
       }),
     );
   });
 
   it("cannot reflect a commitment and opening back to their sender", () => {
-    const candidate = new CandidateSide(shop.candidate(digits));
-    const host = new HostSide(shop.host());
-    const terms = host.take(received(candidate.take({ type: 'start' })[0]));
-    const commitment = candidate.take(received(terms[0]));
-    const opening = candidate.take(received(commitment[0]));
-    candidate.take(received(opening[0]));
-    expect(candidate.refusal).toBe('interference');
-    const echoed = host.take(received(commitment[0]));
+    const joiner = new JoinerSide(shop.joinerContext(digits));
+    const host = new HostSide(shop.hostContext());
+    const terms = host.step(toInput(joiner.step({ type: 'start' })[0]));
+    const commitment = joiner.step(toInput(terms[0]));
+    const opening = joiner.step(toInput(commitment[0]));
+    joiner.step(toInput(opening[0]));
+    expect(joiner.refusal).toBe('interference');
+    const echoed = host.step(toInput(commitment[0]));
     const other = new HostSide(host.context);
-    other.take(received(shopHello()));
-    other.take(received(echoed[0]));
-    other.take(received({ type: 'opening', nonce: other.context.opening }));
+    other.step(toInput(shopHello()));
+    other.step(toInput(echoed[0]));
+    other.step(toInput({ type: 'opening', nonce: other.context.opening }));
     expect(other.refusal).toBe('interference');
   });
 
-  const shopHello = () => new CandidateSide(shop.candidate(digits)).take({ type: 'start' })[0];
+  const shopHello = () => new JoinerSide(shop.joinerContext(digits)).step({ type: 'start' })[0];
 });
 
 describe("a replayed handshake", () => {
   it("is not admitted", async () => {
     const invitation = shop.invite();
-    const heard = new Talk(shop.host(), shop.candidate(invitation)).start();
-    const [admission] = heard.host.admissions;
-    heard.onHost({ type: 'admitted', admission: await shop.admit(admission!.applicant) });
-    const said = heard.sent.flatMap(({ by, frame }) => (by === 'candidate' ? [frame] : []));
-    const again = new HostSide(shop.host());
-    for (const frame of said) again.take(received(frame));
-    expect(again.admissions).toEqual([]);
-    expect(again.refusal).toBe('wrong');
+    const recorded = new Handshake(shop.hostContext(), shop.joinerContext(invitation)).start();
+    const [admission] = recorded.host.admissions;
+    recorded.onHost({ type: 'admitted', admission: await shop.admit(admission!.applicant) });
+    const joinerFrames = recorded.sent.flatMap(({ by, frame }) => (by === 'candidate' ? [frame] : []));
+    const replayed = new HostSide(shop.hostContext());
+    for (const frame of joinerFrames) replayed.step(toInput(frame));
+    expect(replayed.admissions).toEqual([]);
+    expect(replayed.refusal).toBe('wrong');
   });
 
   it("fails with another member or from another machine", () => {
     const invitation = shop.invite();
-    const context = shop.host();
-    const heard = new Talk(context, shop.candidate(invitation)).start();
-    const said = heard.sent.flatMap(({ by, frame }) => (by === 'candidate' ? [frame] : []));
+    const context = shop.hostContext();
+    const recorded = new Handshake(context, shop.joinerContext(invitation)).start();
+    const joinerFrames = recorded.sent.flatMap(({ by, frame }) => (by === 'candidate' ? [frame] : []));
     // Even if the member generated the same nonce.
-    for (const keys of [seenByMember, { ...context.keys, member: drawn('other') }]) {
+    for (const keys of [seenByMember, { ...context.keys, member: seeded('other') }]) {
       const other = new HostSide({ ...context, keys });
-      for (const frame of said) other.take(received(frame));
+      for (const frame of joinerFrames) other.step(toInput(frame));
       expect([other.refusal, other.admissions]).toEqual(['wrong', []]);
     }
   });
 
   it("cannot impersonate the shop", () => {
     const invitation = shop.invite();
-    const heard = new Talk(shop.host(), shop.candidate(invitation)).start();
+    const recorded = new Handshake(shop.hostContext(), shop.joinerContext(invitation)).start();
     const terms = last(
-      heard.sent.map(({ frame }) => frame),
+      recorded.sent.map(({ frame }) => frame),
       'terms',
     );
-    const victim = new CandidateSide(shop.candidate(invitation));
-    victim.take({ type: 'start' });
-    const answer = victim.take(received(terms));
+    const victim = new JoinerSide(shop.joinerContext(invitation));
+    victim.step({ type: 'start' });
+    const answer = victim.step(toInput(terms));
     expect(victim.refusal).toBe('otherShop');
     expect(answer.map(({ type }) => type)).toEqual(['refusal']);
   });
@@ -164,15 +164,15 @@ describe("a replayed handshake", () => {
 /** Valid frames from several handshakes, to be sent out of context. */
 async function honestFrames(): Promise<Frame[]> {
   const invitation = shop.invite();
-  const talks = [
-    new Talk(shop.host(), shop.candidate(digits)).start().onCandidate({ type: 'confirm' }),
-    new Talk(shop.host(), shop.candidate(invitation)).start(),
-    new Talk(mallory.host(), mallory.candidate(mallory.invite())).start(),
+  const handshakes = [
+    new Handshake(shop.hostContext(), shop.joinerContext(digits)).start().onJoiner({ type: 'confirm' }),
+    new Handshake(shop.hostContext(), shop.joinerContext(invitation)).start(),
+    new Handshake(mallory.hostContext(), mallory.joinerContext(mallory.invite())).start(),
   ];
-  const applicant = { node: 'n-1', name: 'Laser-PC', key: shop.newcomer.key, addresses: [] };
-  talks[1]!.onHost({ type: 'admitted', admission: await shop.admit(applicant) });
+  const applicant = { node: 'n-1', name: 'Laser-PC', key: shop.joiner.key, addresses: [] };
+  handshakes[1]!.onHost({ type: 'admitted', admission: await shop.admit(applicant) });
   return [
-    ...talks.flatMap(({ sent }) => sent.map(({ frame }) => frame)),
+    ...handshakes.flatMap(({ sent }) => sent.map(({ frame }) => frame)),
     { type: 'acknowledgement' },
     { type: 'refusal', code: 'declined' },
   ];
@@ -185,7 +185,7 @@ describe("reordered, duplicated, foreign and malformed frames", () => {
   });
 
   /** A frame from this or another connection, possibly corrupted, or any JSON value. */
-  const wild = (own: readonly Frame[]) =>
+  const anyFrame = (own: readonly Frame[]) =>
     fc.oneof(
       { weight: 4, arbitrary: fc.nat().map((n): unknown => pool[n % pool.length]) },
       { weight: 4, arbitrary: fc.nat().map((n): unknown => own[n % own.length]) },
@@ -196,20 +196,20 @@ describe("reordered, duplicated, foreign and malformed frames", () => {
     );
 
   /** Runs a valid handshake and returns the frames that each side received. */
-  function honest(host: HostContext, candidate: CandidateContext) {
-    const one = new Talk(host, candidate).start();
+  function runHandshake(host: HostContext, joiner: JoinerContext) {
+    const current = new Handshake(host, joiner).start();
     const [toHost, toCandidate] = (['candidate', 'host'] as const).map((side) =>
-      one.sent.flatMap(({ by, frame }) => (by === side ? [frame] : [])),
+      current.sent.flatMap(({ by, frame }) => (by === side ? [frame] : [])),
     );
     return { toHost: toHost!, toCandidate: toCandidate! };
   }
 
   it("never cause an admission without consent, or a second one", () => {
-    const context = shop.host();
+    const context = shop.hostContext();
     const invitation = shop.invite();
     for (const claim of [digits, invitation]) {
-      const { toHost } = honest(context, shop.candidate(claim));
-      const people = fc.constantFrom<HostInput>(
+      const { toHost } = runHandshake(context, shop.joinerContext(claim));
+      const localInput = fc.constantFrom<HostInput>(
         { type: 'approve', by: 'n-0' },
         { type: 'decline' },
         { type: 'timeout' },
@@ -217,31 +217,31 @@ describe("reordered, duplicated, foreign and malformed frames", () => {
         { type: 'admitted', admission: { ok: false, code: 'noMajority' } },
       );
       const input = fc.oneof(
-        { weight: 3, arbitrary: wild(toHost).map((value): HostInput => received(value)) },
-        people,
+        { weight: 3, arbitrary: anyFrame(toHost).map((value): HostInput => toInput(value)) },
+        localInput,
       );
       fc.assert(
         fc.property(fc.nat(toHost.length), fc.array(input, { maxLength: 12 }), (prefix, inputs) => {
           const host = new HostSide(context);
-          for (const frame of toHost.slice(0, prefix)) host.take(received(frame));
+          for (const frame of toHost.slice(0, prefix)) host.step(toInput(frame));
           const wholeProof = prefix === toHost.length && claim.way === 'secret';
-          for (const one of inputs) {
+          for (const current of inputs) {
             const before = host.state;
-            host.take(one);
+            host.step(current);
             if (before.at === 'ended') expect(host.state).toBe(before);
           }
           // Only a proof for this connection, sent in the right state, is accepted.
-          const isAsked = host.admissions.length > 0;
+          const wasRequested = host.admissions.length > 0;
           expect(host.admissions.length).toBeLessThanOrEqual(1);
-          if (claim.way === 'digits' && isAsked) {
+          if (claim.way === 'digits' && wasRequested) {
             expect(inputs.some(({ type }) => type === 'approve')).toBe(true);
-            expect(inputs.some((one) => one.type === 'frame' && one.frame.type === 'confirmation')).toBe(
+            expect(inputs.some((current) => current.type === 'frame' && current.frame.type === 'confirmation')).toBe(
               true,
             );
           }
-          if (wholeProof) expect(isAsked).toBe(true);
-          for (const one of host.admissions)
-            expect(one.consent).toEqual(
+          if (wholeProof) expect(wasRequested).toBe(true);
+          for (const current of host.admissions)
+            expect(current.consent).toEqual(
               claim.way === 'digits'
                 ? { kind: 'approval', by: 'n-0' }
                 : { kind: 'invitation', id: invitation.id },
@@ -255,9 +255,9 @@ describe("reordered, duplicated, foreign and malformed frames", () => {
   it("never make a joiner save an unconfirmed grant or leak its proof", () => {
     const invitation = shop.invite();
     for (const claim of [digits, invitation]) {
-      const context = shop.candidate(claim);
-      const { toCandidate } = honest(shop.host(), context);
-      const people = fc.constantFrom<CandidateInput>(
+      const context = shop.joinerContext(claim);
+      const { toCandidate } = runHandshake(shop.hostContext(), context);
+      const localInput = fc.constantFrom<JoinerInput>(
         { type: 'differ' },
         { type: 'cancel' },
         { type: 'timeout' },
@@ -266,31 +266,31 @@ describe("reordered, duplicated, foreign and malformed frames", () => {
         { type: 'notSaved' },
       );
       const input = fc.oneof(
-        { weight: 4, arbitrary: wild(toCandidate).map((value): CandidateInput => received(value)) },
-        people,
+        { weight: 4, arbitrary: anyFrame(toCandidate).map((value): JoinerInput => toInput(value)) },
+        localInput,
       );
       fc.assert(
         fc.property(fc.nat(toCandidate.length), fc.array(input, { maxLength: 12 }), (prefix, inputs) => {
-          const candidate = new CandidateSide(context);
-          candidate.take({ type: 'start' });
-          for (const frame of toCandidate.slice(0, prefix)) candidate.take(received(frame));
-          for (const one of inputs) {
-            const before = candidate.state;
-            candidate.take(one);
-            if (before.at === 'ended') expect(candidate.state).toBe(before);
+          const joiner = new JoinerSide(context);
+          joiner.step({ type: 'start' });
+          for (const frame of toCandidate.slice(0, prefix)) joiner.step(toInput(frame));
+          for (const current of inputs) {
+            const before = joiner.state;
+            joiner.step(current);
+            if (before.at === 'ended') expect(joiner.state).toBe(before);
           }
           // The user never confirmed.
-          if (claim.way === 'digits') expect(candidate.saves).toEqual([]);
-          expect(candidate.saves.length).toBeLessThanOrEqual(1);
-          const proofs = candidate.effects.filter(
+          if (claim.way === 'digits') expect(joiner.saves).toEqual([]);
+          expect(joiner.saves.length).toBeLessThanOrEqual(1);
+          const proofs = joiner.effects.filter(
             (effect) => effect.type === 'send' && effect.frame.type === 'proof',
           );
-          const heard = inputs.flatMap((one) =>
-            one.type === 'frame' && one.frame.type === 'terms' ? [one.frame.nonce] : [],
+          const recorded = inputs.flatMap((current) =>
+            current.type === 'frame' && current.frame.type === 'terms' ? [current.frame.nonce] : [],
           );
           const genuine = last(toCandidate, 'terms').nonce;
-          const wasTold = prefix > 0 || heard.includes(genuine);
-          expect(proofs.length).toBeLessThanOrEqual(claim.way === 'secret' && wasTold ? 1 : 0);
+          const sawGenuineTerms = prefix > 0 || recorded.includes(genuine);
+          expect(proofs.length).toBeLessThanOrEqual(claim.way === 'secret' && sawGenuineTerms ? 1 : 0);
         }),
         { numRuns: fuzzRuns(400) },
       );
@@ -299,7 +299,7 @@ describe("reordered, duplicated, foreign and malformed frames", () => {
 
   it("reach the late protocol states", () => {
     // Otherwise the two properties above would be vacuous.
-    const { toHost, toCandidate } = honest(shop.host(), shop.candidate(digits));
+    const { toHost, toCandidate } = runHandshake(shop.hostContext(), shop.joinerContext(digits));
     expect(toHost.map(({ type }) => type)).toEqual(['hello', 'commitment', 'opening']);
     expect(toCandidate.map(({ type }) => type)).toEqual(['terms', 'commitment', 'opening']);
     expect(pool.map(({ type }) => type)).toEqual(expect.arrayContaining(['proof', 'grant', 'confirmation']));

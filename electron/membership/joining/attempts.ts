@@ -8,23 +8,23 @@
  * address, and valid joiners never block each other.
  */
 /** How a joiner is authorised. */
-export type Way = 'digits' | 'secret';
+export type JoinMethod = 'digits' | 'secret';
 
 /** Failures before the first wait. */
-export const FREE_TRIES = 5;
+export const FREE_ATTEMPTS = 5;
 export const FIRST_WAIT_MS = 60_000;
-export const LONGEST_WAIT_MS = 3_600_000;
+export const MAX_WAIT_MS = 3_600_000;
 /** The count resets after this long without a failure. */
-const MEMORY_MS = 2 * LONGEST_WAIT_MS;
+const RESET_AFTER_MS = 2 * MAX_WAIT_MS;
 /** Beyond this, the least recently seen source is evicted. */
 const MAX_SOURCES = 1_024;
 
-type Record = Readonly<{ failures: number; last: number }>;
+type FailureRecord = Readonly<{ failures: number; last: number }>;
 
 export type Attempts = Readonly<{
-  total: Record | null;
+  total: FailureRecord | null;
   /** By method and address, most recently seen last. */
-  sources: ReadonlyMap<string, Record>;
+  sources: ReadonlyMap<string, FailureRecord>;
 }>;
 
 export const NO_ATTEMPTS: Attempts = { total: null, sources: new Map() };
@@ -33,23 +33,23 @@ export const NO_ATTEMPTS: Attempts = { total: null, sources: new Map() };
  * Returns the ms until the source may try again, or 0.
  * @param now monotonic time in ms
  */
-export function waitFor({ total, sources }: Attempts, way: Way, source: string, now: number): number {
-  const bySource = waitOf(sources.get(keyOf(way, source)) ?? null, now);
-  return way === 'digits' ? Math.max(bySource, waitOf(total, now)) : bySource;
+export function retryDelay({ total, sources }: Attempts, way: JoinMethod, source: string, now: number): number {
+  const bySource = remainingWait(sources.get(keyOf(way, source)) ?? null, now);
+  return way === 'digits' ? Math.max(bySource, remainingWait(total, now)) : bySource;
 }
 
 /** Records an attempt, which counts as failed until `recordSuccess`. */
-export function tried({ total, sources }: Attempts, way: Way, source: string, now: number): Attempts {
+export function recordAttempt({ total, sources }: Attempts, way: JoinMethod, source: string, now: number): Attempts {
   const key = keyOf(way, source);
-  const kept = [...sources].filter(([other]) => other !== key).slice(1 - MAX_SOURCES);
+  const others = [...sources].filter(([other]) => other !== key).slice(1 - MAX_SOURCES);
   return {
-    total: way === 'digits' ? failed(total, now) : total,
-    sources: new Map([...kept, [key, failed(sources.get(key) ?? null, now)]]),
+    total: way === 'digits' ? addFailure(total, now) : total,
+    sources: new Map([...others, [key, addFailure(sources.get(key) ?? null, now)]]),
   };
 }
 
 /** Resets the source's count and, for digits, the global one. Other sources keep theirs. */
-export function succeeded({ total, sources }: Attempts, way: Way, source: string): Attempts {
+export function recordSuccess({ total, sources }: Attempts, way: JoinMethod, source: string): Attempts {
   const key = keyOf(way, source);
   return {
     total: way === 'digits' ? null : total,
@@ -58,18 +58,18 @@ export function succeeded({ total, sources }: Attempts, way: Way, source: string
 }
 
 /** The wait starts at the fifth failure and doubles with each further one. */
-function waitOf(record: Record | null, now: number): number {
-  if (record === null || record.failures < FREE_TRIES) return 0;
-  const wait = Math.min(LONGEST_WAIT_MS, FIRST_WAIT_MS * 2 ** (record.failures - FREE_TRIES));
+function remainingWait(record: FailureRecord | null, now: number): number {
+  if (record === null || record.failures < FREE_ATTEMPTS) return 0;
+  const wait = Math.min(MAX_WAIT_MS, FIRST_WAIT_MS * 2 ** (record.failures - FREE_ATTEMPTS));
   return Math.max(0, record.last + wait - now);
 }
 
-function failed(record: Record | null, now: number): Record {
-  const isFresh = record === null || now - record.last > MEMORY_MS;
+function addFailure(record: FailureRecord | null, now: number): FailureRecord {
+  const isFresh = record === null || now - record.last > RESET_AFTER_MS;
   return { failures: isFresh ? 1 : record.failures + 1, last: now };
 }
 
 /** Treats an IPv4-mapped IPv6 address as IPv4. */
-function keyOf(way: Way, source: string): string {
+function keyOf(way: JoinMethod, source: string): string {
   return `${way} ${source.replace(/^::ffff:/i, '')}`;
 }

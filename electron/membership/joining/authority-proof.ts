@@ -5,7 +5,7 @@
  */
 import { createPrivateKey, sign, verify, X509Certificate } from 'node:crypto';
 import { fingerprintOf } from '../identity/fingerprint.ts';
-import { isAnchoredBy } from './anchor.ts';
+import { matchesAnchor } from './anchor.ts';
 
 const FORMAT = 'ieee-p1363';
 
@@ -29,18 +29,18 @@ export type AuthorityClaim = Readonly<{
  * Checks that the newest CA signed the transcript and that the chain is valid from the anchor, or from its
  * first certificate if there is no anchor. Never throws.
  */
-export function judgeAuthority(
+export function verifyAuthorityProof(
   { authorities, transcript, proof }: AuthorityClaim,
   anchor: string | null,
 ): 'ok' | 'otherShop' | 'malformed' {
   try {
-    const shown = authorities.map(parse);
+    const presented = authorities.map(parse);
     const start =
-      anchor === null ? 0 : shown.findLastIndex(({ fingerprint }) => isAnchoredBy(fingerprint, anchor));
+      anchor === null ? 0 : presented.findLastIndex(({ fingerprint }) => matchesAnchor(fingerprint, anchor));
     if (start === -1) return 'otherShop';
-    const line = shown.slice(start).map(({ certificate }) => certificate);
-    const [newest] = line.slice(-1);
-    if (newest === undefined || !isLine(line)) return 'malformed';
+    const chain = presented.slice(start).map(({ certificate }) => certificate);
+    const [newest] = chain.slice(-1);
+    if (newest === undefined || !isValidChain(chain)) return 'malformed';
     const signature = Buffer.from(proof, 'base64url');
     const key = { key: newest.publicKey, dsaEncoding: FORMAT } as const;
     return verify('sha256', transcript, key, signature) ? 'ok' : 'otherShop';
@@ -50,19 +50,19 @@ export function judgeAuthority(
 }
 
 /** Whether the chain contains `known` and is validly signed from there on. */
-export function leadsOnFrom(known: string, authorities: readonly string[]): boolean {
+export function chainsFrom(known: string, authorities: readonly string[]): boolean {
   try {
-    const line = authorities.map((text) => parse(text).certificate);
-    const at = line.findIndex(({ raw }) => raw.equals(Buffer.from(known, 'base64')));
-    return at !== -1 && isLine(line.slice(at));
+    const chain = authorities.map((text) => parse(text).certificate);
+    const index = chain.findIndex(({ raw }) => raw.equals(Buffer.from(known, 'base64')));
+    return index !== -1 && isValidChain(chain.slice(index));
   } catch {
     return false;
   }
 }
 
-function isLine(line: readonly X509Certificate[]): boolean {
-  return line.every((certificate, at) => {
-    const signer = line[at - 1];
+function isValidChain(chain: readonly X509Certificate[]): boolean {
+  return chain.every((certificate, index) => {
+    const signer = chain[index - 1];
     return certificate.ca && (signer === undefined || certificate.verify(signer.publicKey));
   });
 }

@@ -17,34 +17,34 @@ const VALUES: ReadonlyMap<string, number> = new Map([
 export function encodeBase32(bytes: Uint8Array): string {
   let text = '';
   let bits = 0;
-  let held = 0;
+  let buffer = 0;
   for (const byte of bytes) {
-    held = (held << 8) | byte;
+    buffer = (buffer << 8) | byte;
     for (bits += 8; bits >= 5;) {
       bits -= 5;
-      text += ALPHABET.charAt((held >>> bits) & 31);
+      text += ALPHABET.charAt((buffer >>> bits) & 31);
     }
-    held &= (1 << bits) - 1;
+    buffer &= (1 << bits) - 1;
   }
-  return bits === 0 ? text : text + ALPHABET.charAt((held << (5 - bits)) & 31);
+  return bits === 0 ? text : text + ALPHABET.charAt((buffer << (5 - bits)) & 31);
 }
 
 /** Returns null if a character is invalid. `rest` holds the trailing bits that do not fill a byte. */
 export function decodeBase32(text: string): { bytes: Uint8Array; rest: number } | null {
   const bytes: number[] = [];
   let bits = 0;
-  let held = 0;
+  let buffer = 0;
   for (const character of text) {
     const value = VALUES.get(character);
     if (value === undefined) return null;
-    held = (held << 5) | value;
+    buffer = (buffer << 5) | value;
     bits += 5;
     if (bits < 8) continue;
     bits -= 8;
-    bytes.push(held >>> bits);
-    held &= (1 << bits) - 1;
+    bytes.push(buffer >>> bits);
+    buffer &= (1 << bits) - 1;
   }
-  return { bytes: Uint8Array.from(bytes), rest: held };
+  return { bytes: Uint8Array.from(bytes), rest: buffer };
 }
 
 /** Returns the encoded length of this many bytes. */

@@ -4,49 +4,49 @@
  * fingerprint or by the user's comparison of the digits.
  */
 import type { Address } from '../../links/types.ts';
-import { judgeAuthority } from './authority-proof.ts';
-import { commitmentTo, digitsOf, opens } from './digits.ts';
-import { isUsable } from './grant-check.ts';
+import { verifyAuthorityProof } from './authority-proof.ts';
+import { createCommitment, deriveDigits, verifyOpening } from './digits.ts';
+import { isValidGrant } from './grant-check.ts';
 import {
-  ADMIT_MS,
-  COMPARE_MS,
+  ADMIT_TIMEOUT_MS,
+  COMPARE_TIMEOUT_MS,
   type Frame,
   type Grant,
-  joinGrant,
-  type Part,
+  assembleGrant,
+  type GrantPart,
   PROTOCOL,
-  STEP_MS,
+  STEP_TIMEOUT_MS,
   type Terms,
   VERSION,
 } from './protocol.ts';
-import type { Refusal, RefusalCode } from './refusal.ts';
-import { prove } from './secrets.ts';
-import { type Binding, transcriptOf } from './transcript.ts';
+import type { Rejection, RejectionReason } from './refusal.ts';
+import { createProof } from './secrets.ts';
+import { type Binding, encodeTranscript } from './transcript.ts';
 
 /** How the joiner asks to be admitted. */
-export type Claim =
+export type JoinCredential =
   /** `clusterId`: the selected shop, or null to accept any shop at the address. */
   | Readonly<{ way: 'digits'; clusterId: string | null }>
   /** An invitation or a key file; only a key file has the shop's ID. `authority`: see `trust-anchor.ts`. */
   | Readonly<{ way: 'secret'; clusterId: string | null; authority: string; id: string; secret: Uint8Array }>;
 
-export type CandidateContext = Readonly<{
+export type JoinerContext = Readonly<{
   node: string;
   /** Trimmed, at most 80 characters. */
   name: string;
   addresses: readonly Address[];
   /** Fingerprints of the keys at both ends of this connection. */
   keys: Readonly<{ newcomer: string; member: string }>;
-  claim: Claim;
+  claim: JoinCredential;
   /** 256 random bits each, base64url, generated for this connection. */
   nonce: string;
   opening: string;
 }>;
 
-export type CandidateInput =
+export type JoinerInput =
   | Readonly<{ type: 'start' }>
   | Readonly<{ type: 'frame'; frame: Frame }>
-  | Readonly<{ type: 'unreadable'; code: RefusalCode }>
+  | Readonly<{ type: 'unreadable'; code: RejectionReason }>
   /** User input: the digits match, they differ, or the user cancels. */
   | Readonly<{ type: 'confirm' }>
   | Readonly<{ type: 'differ' }>
@@ -57,68 +57,68 @@ export type CandidateInput =
   | Readonly<{ type: 'timeout' }>
   | Readonly<{ type: 'closed' }>;
 
-export type CandidateEffect =
+export type JoinerEffect =
   Readonly<{ type: 'send'; frame: Frame }> | Readonly<{ type: 'save'; grant: Grant; terms: Terms }>;
 
-export type CandidateOutcome =
-  Readonly<{ ok: true; grant: Grant; terms: Terms }> | Readonly<{ ok: false; refusal: Refusal }>;
+export type JoinerOutcome =
+  Readonly<{ ok: true; grant: Grant; terms: Terms }> | Readonly<{ ok: false; refusal: Rejection }>;
 
-type Bound = Readonly<{ terms: Terms; binding: Binding }>;
+type Negotiated = Readonly<{ terms: Terms; binding: Binding }>;
 
-export type CandidateState =
+export type JoinerState =
   | Readonly<{ at: 'start' }>
   | Readonly<{ at: 'greeted' }>
-  | (Readonly<{ at: 'committed' }> & Bound)
-  | (Readonly<{ at: 'opened'; commitment: string }> & Bound)
+  | (Readonly<{ at: 'committed' }> & Negotiated)
+  | (Readonly<{ at: 'opened'; commitment: string }> & Negotiated)
   | Readonly<{ at: 'comparing'; terms: Terms; digits: string }>
   /** The joiner has done its part and is waiting for the grant. */
   | Readonly<{ at: 'waiting'; terms: Terms; digits: string | null }>
   | Readonly<{ at: 'receiving'; terms: Terms; parts: readonly Uint8Array[]; of: number }>
   | Readonly<{ at: 'saving'; terms: Terms; grant: Grant }>
-  | Readonly<{ at: 'ended'; outcome: CandidateOutcome }>;
+  | Readonly<{ at: 'ended'; outcome: JoinerOutcome }>;
 
-export type CandidateStep = Readonly<{ state: CandidateState; effects: readonly CandidateEffect[] }>;
+export type JoinerStep = Readonly<{ state: JoinerState; effects: readonly JoinerEffect[] }>;
 
-export const CANDIDATE_START: CandidateState = { at: 'start' };
+export const JOINER_START: JoinerState = { at: 'start' };
 
 /** Returns the state's timeout in ms from entering it, or null while saving and after the end. */
-export function candidateDeadline(state: CandidateState): number | null {
+export function joinerTimeout(state: JoinerState): number | null {
   switch (state.at) {
     case 'saving':
     case 'ended':
       return null;
     // Longer than the member's timeout, so that the member reports it.
     case 'comparing':
-      return COMPARE_MS + STEP_MS;
+      return COMPARE_TIMEOUT_MS + STEP_TIMEOUT_MS;
     case 'waiting':
-      return (state.digits === null ? 0 : COMPARE_MS) + ADMIT_MS + STEP_MS;
+      return (state.digits === null ? 0 : COMPARE_TIMEOUT_MS) + ADMIT_TIMEOUT_MS + STEP_TIMEOUT_MS;
     default:
-      return STEP_MS;
+      return STEP_TIMEOUT_MS;
   }
 }
 
-export function stepCandidate(
-  context: CandidateContext,
-  state: CandidateState,
-  input: CandidateInput,
-): CandidateStep {
+export function stepJoiner(
+  context: JoinerContext,
+  state: JoinerState,
+  input: JoinerInput,
+): JoinerStep {
   if (state.at === 'ended') return { state, effects: [] };
   if (state.at === 'saving') return whileSaving(state, input);
   switch (input.type) {
     case 'start':
-      return state.at === 'start' ? greet(context) : { state, effects: [] };
+      return state.at === 'start' ? sendHello(context) : { state, effects: [] };
     case 'frame':
       return onFrame(context, state, input.frame);
     case 'unreadable':
-      return refuse({ code: input.code });
+      return abort({ code: input.code });
     case 'confirm':
       return state.at === 'comparing' ? confirm(state) : { state, effects: [] };
     case 'differ':
-      return state.at === 'comparing' ? refuse({ code: 'digitsDiffer' }) : { state, effects: [] };
+      return state.at === 'comparing' ? abort({ code: 'digitsDiffer' }) : { state, effects: [] };
     case 'cancel':
-      return refuse({ code: 'cancelled' });
+      return abort({ code: 'cancelled' });
     case 'timeout':
-      return refuse({ code: 'timedOut' });
+      return abort({ code: 'timedOut' });
     case 'closed':
       return end({ code: 'connectionLost' });
     case 'saved':
@@ -128,8 +128,8 @@ export function stepCandidate(
 }
 
 /** The node is already a member, whatever happens to the connection. Only the result of saving matters. */
-function whileSaving(state: Extract<CandidateState, { at: 'saving' }>, input: CandidateInput): CandidateStep {
-  if (input.type === 'notSaved') return refuse({ code: 'notSaved' });
+function whileSaving(state: Extract<JoinerState, { at: 'saving' }>, input: JoinerInput): JoinerStep {
+  if (input.type === 'notSaved') return abort({ code: 'notSaved' });
   if (input.type !== 'saved') return { state, effects: [] };
   const { grant, terms } = state;
   return {
@@ -138,7 +138,7 @@ function whileSaving(state: Extract<CandidateState, { at: 'saving' }>, input: Ca
   };
 }
 
-function greet({ node, name, addresses, nonce }: CandidateContext): CandidateStep {
+function sendHello({ node, name, addresses, nonce }: JoinerContext): JoinerStep {
   const hello = {
     type: 'hello',
     protocol: PROTOCOL,
@@ -151,7 +151,7 @@ function greet({ node, name, addresses, nonce }: CandidateContext): CandidateSte
   return { state: { at: 'greeted' }, effects: [{ type: 'send', frame: hello }] };
 }
 
-function onFrame(context: CandidateContext, state: CandidateState, frame: Frame): CandidateStep {
+function onFrame(context: JoinerContext, state: JoinerState, frame: Frame): JoinerStep {
   if (frame.type === 'refusal') return end({ code: frame.code, waitMs: frame.waitMs });
   if (state.at === 'greeted' && frame.type === 'terms') return onTerms(context, frame);
   if (state.at === 'committed' && frame.type === 'commitment') {
@@ -165,12 +165,12 @@ function onFrame(context: CandidateContext, state: CandidateState, frame: Frame)
   if (state.at === 'waiting' && frame.type === 'grant')
     return onPart(context, { at: 'receiving', terms: state.terms, parts: [], of: frame.of }, frame);
   if (state.at === 'receiving' && frame.type === 'grant') return onPart(context, state, frame);
-  return refuse({ code: 'malformed' });
+  return abort({ code: 'malformed' });
 }
 
-function onTerms(context: CandidateContext, terms: Terms): CandidateStep {
+function onTerms(context: JoinerContext, terms: Terms): JoinerStep {
   const { claim, node, name, keys } = context;
-  if (claim.clusterId !== null && claim.clusterId !== terms.clusterId) return refuse({ code: 'otherShop' });
+  if (claim.clusterId !== null && claim.clusterId !== terms.clusterId) return abort({ code: 'otherShop' });
   const binding: Binding = {
     clusterId: terms.clusterId,
     newcomer: { node, name, key: keys.newcomer },
@@ -179,32 +179,32 @@ function onTerms(context: CandidateContext, terms: Terms): CandidateStep {
     memberNonce: terms.nonce,
   };
   const { authorities, proof } = terms;
-  const signed = transcriptOf(binding, { purpose: 'authority' });
+  const signed = encodeTranscript(binding, { purpose: 'authority' });
   const anchor = claim.way === 'secret' ? claim.authority : null;
-  const judged = judgeAuthority({ authorities, transcript: signed, proof }, anchor);
-  if (judged !== 'ok') return refuse({ code: judged });
+  const verdict = verifyAuthorityProof({ authorities, transcript: signed, proof }, anchor);
+  if (verdict !== 'ok') return abort({ code: verdict });
 
   if (claim.way === 'digits') {
-    const hash = commitmentTo(context.opening, 'newcomer', binding);
+    const hash = createCommitment(context.opening, 'newcomer', binding);
     const frame = { type: 'commitment', hash } as const;
     return { state: { at: 'committed', terms, binding }, effects: [{ type: 'send', frame }] };
   }
   const { id, secret } = claim;
-  const transcript = transcriptOf(binding, { purpose: 'invitation', invitation: id });
-  const frame = { type: 'proof', invitation: id, proof: prove(secret, transcript) } as const;
+  const transcript = encodeTranscript(binding, { purpose: 'invitation', invitation: id });
+  const frame = { type: 'proof', invitation: id, proof: createProof(secret, transcript) } as const;
   return { state: { at: 'waiting', terms, digits: null }, effects: [{ type: 'send', frame }] };
 }
 
 function onOpening(
-  { opening }: CandidateContext,
-  { terms, binding, commitment }: Extract<CandidateState, { at: 'opened' }>,
-  theirs: string,
-): CandidateStep {
-  if (!opens(theirs, commitment, 'member', binding)) return refuse({ code: 'interference' });
-  return { state: { at: 'comparing', terms, digits: digitsOf(opening, theirs, binding) }, effects: [] };
+  { opening }: JoinerContext,
+  { terms, binding, commitment }: Extract<JoinerState, { at: 'opened' }>,
+  memberOpening: string,
+): JoinerStep {
+  if (!verifyOpening(memberOpening, commitment, 'member', binding)) return abort({ code: 'interference' });
+  return { state: { at: 'comparing', terms, digits: deriveDigits(opening, memberOpening, binding) }, effects: [] };
 }
 
-function confirm({ terms, digits }: Extract<CandidateState, { at: 'comparing' }>): CandidateStep {
+function confirm({ terms, digits }: Extract<JoinerState, { at: 'comparing' }>): JoinerStep {
   return {
     state: { at: 'waiting', terms, digits },
     effects: [{ type: 'send', frame: { type: 'confirmation' } }],
@@ -212,25 +212,25 @@ function confirm({ terms, digits }: Extract<CandidateState, { at: 'comparing' }>
 }
 
 function onPart(
-  { node, keys }: CandidateContext,
-  state: Extract<CandidateState, { at: 'receiving' }>,
-  { part, of, bytes }: Part,
-): CandidateStep {
+  { node, keys }: JoinerContext,
+  state: Extract<JoinerState, { at: 'receiving' }>,
+  { part, of, bytes }: GrantPart,
+): JoinerStep {
   const { terms } = state;
-  if (of !== state.of || part !== state.parts.length) return refuse({ code: 'malformed' });
+  if (of !== state.of || part !== state.parts.length) return abort({ code: 'malformed' });
   const parts = [...state.parts, bytes];
   if (parts.length < of) return { state: { ...state, parts }, effects: [] };
-  const grant = joinGrant(parts);
+  const grant = assembleGrant(parts);
   const authority = terms.authorities.at(-1) ?? '';
   const expected = { clusterId: terms.clusterId, node, key: keys.newcomer, authority };
-  if (grant === null || !isUsable(grant, expected)) return refuse({ code: 'malformed' });
+  if (grant === null || !isValidGrant(grant, expected)) return abort({ code: 'malformed' });
   return { state: { at: 'saving', terms, grant }, effects: [{ type: 'save', grant, terms }] };
 }
 
-function refuse(refusal: Refusal): CandidateStep {
+function abort(refusal: Rejection): JoinerStep {
   return { ...end(refusal), effects: [{ type: 'send', frame: { type: 'refusal', ...refusal } }] };
 }
 
-function end(refusal: Refusal): CandidateStep {
+function end(refusal: Rejection): JoinerStep {
   return { state: { at: 'ended', outcome: { ok: false, refusal } }, effects: [] };
 }

@@ -1,15 +1,15 @@
 /** A resettable one-shot timer. */
 export class Deadline {
-  readonly #expired: () => void;
+  readonly #onExpire: () => void;
   #timer: NodeJS.Timeout | null = null;
 
-  constructor(expired: () => void) {
-    this.#expired = expired;
+  constructor(onExpire: () => void) {
+    this.#onExpire = onExpire;
   }
 
   /** Restarts the timer, or cancels it if `ms` is null. */
   set(ms: number | null): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
-    this.#timer = ms === null ? null : setTimeout(this.#expired, ms);
+    this.#timer = ms === null ? null : setTimeout(this.#onExpire, ms);
   }
 }

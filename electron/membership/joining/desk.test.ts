@@ -1,16 +1,16 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Claim } from './candidate.ts';
-import { Desk, type DeskPorts, MAX_GUESTS, MAX_GUESTS_OF_ONE } from './desk.ts';
+import type { JoinCredential } from './candidate.ts';
+import { JoinServer, type JoinServerPorts, MAX_SESSIONS, MAX_SESSIONS_PER_HOST } from './desk.ts';
 import type { HostOutcome } from './host.ts';
-import { Join } from './join.ts';
-import { COMPARE_MS, STEP_MS } from './protocol.ts';
+import { JoinAttempt } from './join.ts';
+import { COMPARE_TIMEOUT_MS, STEP_TIMEOUT_MS } from './protocol.ts';
 import { signAsAuthority } from './authority-proof.ts';
 import { MAX_REQUESTS } from './requests.ts';
 import { connect } from './testing/socket.ts';
 import { TestShop } from './testing/shop.ts';
 
-const digits: Claim = { way: 'digits', clusterId: null };
+const digits: JoinCredential = { way: 'digits', clusterId: null };
 
 let shop: TestShop;
 let clock = 0;
@@ -26,8 +26,8 @@ beforeEach(() => {
 });
 afterEach(() => vi.useRealTimers());
 
-function openDesk(more: Partial<DeskPorts> = {}): Desk {
-  return new Desk({
+function createServer(overrides: Partial<JoinServerPorts> = {}): JoinServer {
+  return new JoinServer({
     shop: () => shop.terms(),
     sign: (transcript) => signAsAuthority(shop.newest.privateKey, transcript),
     verifierOf: (id) => shop.verifiers.get(id) ?? null,
@@ -35,41 +35,41 @@ function openDesk(more: Partial<DeskPorts> = {}): Desk {
     changed: () => undefined,
     ended: (_, outcome) => outcomes.push(outcome),
     now: () => clock,
-    ...more,
+    ...overrides,
   });
 }
 
-type Shown = Readonly<{ digits: string; confirmed: boolean; shop: string; member: string }>;
+type Comparison = Readonly<{ digits: string; confirmed: boolean; shop: string; member: string }>;
 
 /** Connects a joiner. `shown` collects what it would display. */
-function arrive(desk: Desk, claim: Claim, { host = '10.0.0.7', save = async () => Promise.resolve() } = {}) {
-  const shown: Shown[] = [];
-  const joins: Join[] = [];
+function connectJoiner(server: JoinServer, claim: JoinCredential, { host = '10.0.0.7', save = async () => Promise.resolve() } = {}) {
+  const shown: Comparison[] = [];
+  const joins: JoinAttempt[] = [];
   const options = {
     node: 'n-1',
     name: 'Laser-PC',
     addresses: [],
     claim,
     save,
-    compare: (s: Shown) => shown.push(s),
+    compare: (s: Comparison) => shown.push(s),
   };
   const connected = connect(
     {
-      certificate: shop.newcomer.certificate,
+      certificate: shop.joiner.certificate,
       host,
       open: (socket) => {
-        const join = new Join(socket, options);
+        const join = new JoinAttempt(socket, options);
         joins.push(join);
         return join.handlers;
       },
     },
-    { certificate: shop.member.certificate, open: (socket) => desk.receive(socket) },
+    { certificate: shop.member.certificate, open: (socket) => server.accept(socket) },
   );
   return { join: joins[0]!, shown, connected };
 }
 
 /** Opens a connection that sends only what the test tells it to. */
-function mute(desk: Desk, host = '10.0.0.66', certificate: string | null = shop.newcomer.certificate) {
+function connectRaw(server: JoinServer, host = '10.0.0.66', certificate: string | null = shop.joiner.certificate) {
   const heard: unknown[] = [];
   let send: (value: unknown) => void = () => undefined;
   const connected = connect(
@@ -81,7 +81,7 @@ function mute(desk: Desk, host = '10.0.0.66', certificate: string | null = shop.
         return { message: (value) => heard.push(value), closed: () => undefined };
       },
     },
-    { certificate: shop.member.certificate, open: (socket) => desk.receive(socket) },
+    { certificate: shop.member.certificate, open: (socket) => server.accept(socket) },
   );
   return { heard, connected, send: (value: unknown) => send(value) };
 }
@@ -91,7 +91,7 @@ async function settle(): Promise<void> {
   for (let n = 0; n < 30; n++) await turn();
 }
 
-const refusalOf = async (join: Join) => {
+const outcomeCode = async (join: JoinAttempt) => {
   const outcome = await join.outcome;
   return outcome.ok ? 'ok' : outcome.refusal.code;
 };
@@ -99,10 +99,10 @@ const refusalOf = async (join: Join) => {
 describe("JoinServer with digits", () => {
   it("lists a request and admits the joiner once it is approved and confirmed", async () => {
     const changed = vi.fn();
-    const desk = openDesk({ changed });
-    const { join, shown } = arrive(desk, digits);
+    const server = createServer({ changed });
+    const { join, shown } = connectJoiner(server, digits);
     await settle();
-    const [request] = desk.requests.list();
+    const [request] = server.requests.list();
     expect(request).toMatchObject({ name: 'Laser-PC', host: '10.0.0.7', digits: shown[0]!.digits });
     expect(shown).toEqual([
       { shop: 'Workshop', member: 'CNC-PC', digits: request!.digits, confirmed: false },
@@ -110,146 +110,146 @@ describe("JoinServer with digits", () => {
     join.confirm();
     await settle();
     expect(shown.at(-1)).toMatchObject({ confirmed: true });
-    expect(desk.requests.approve(request!.id, 'n-0')).toBe(true);
+    expect(server.requests.approve(request!.id, 'n-0')).toBe(true);
     expect(await join.outcome).toMatchObject({ ok: true, grant: { name: 'Laser-PC' } });
     await settle();
-    expect(desk.requests.list()).toEqual([]);
+    expect(server.requests.list()).toEqual([]);
     expect(outcomes).toMatchObject([{ ok: true, acknowledged: true }]);
     expect(changed).toHaveBeenCalledTimes(2);
   });
 
   it("drops the request of a disconnected joiner", async () => {
-    const desk = openDesk();
-    const { join, connected } = arrive(desk, digits);
+    const server = createServer();
+    const { join, connected } = connectJoiner(server, digits);
     await settle();
-    const [request] = desk.requests.list();
+    const [request] = server.requests.list();
     connected.cut();
-    expect(desk.requests.list()).toEqual([]);
-    expect(desk.requests.approve(request!.id, 'n-0')).toBe(false);
-    expect(await refusalOf(join)).toBe('connectionLost');
+    expect(server.requests.list()).toEqual([]);
+    expect(server.requests.approve(request!.id, 'n-0')).toBe(false);
+    expect(await outcomeCode(join)).toBe('connectionLost');
     expect(outcomes).toMatchObject([{ ok: false, refusal: { code: 'connectionLost' } }]);
   });
 
   it("expires a request after three minutes", async () => {
-    const desk = openDesk();
-    const { join } = arrive(desk, digits);
+    const server = createServer();
+    const { join } = connectJoiner(server, digits);
     await settle();
-    vi.advanceTimersByTime(COMPARE_MS - 1);
-    expect(desk.requests.list()).toHaveLength(1);
+    vi.advanceTimersByTime(COMPARE_TIMEOUT_MS - 1);
+    expect(server.requests.list()).toHaveLength(1);
     vi.advanceTimersByTime(1);
-    expect(desk.requests.list()).toEqual([]);
-    expect(await refusalOf(join)).toBe('timedOut');
+    expect(server.requests.list()).toEqual([]);
+    expect(await outcomeCode(join)).toBe('timedOut');
   });
 
   it("lists four requests at once and rejects a fifth as busy", async () => {
-    const desk = openDesk();
-    for (let n = 0; n < MAX_REQUESTS; n++) arrive(desk, digits, { host: `10.0.0.${n}` });
+    const server = createServer();
+    for (let n = 0; n < MAX_REQUESTS; n++) connectJoiner(server, digits, { host: `10.0.0.${n}` });
     await settle();
-    const { join } = arrive(desk, digits, { host: '10.0.0.9' });
-    expect(await refusalOf(join)).toBe('busy');
-    expect(desk.requests.list()).toHaveLength(MAX_REQUESTS);
-    desk.stop();
-    expect(desk.requests.list()).toEqual([]);
+    const { join } = connectJoiner(server, digits, { host: '10.0.0.9' });
+    expect(await outcomeCode(join)).toBe('busy');
+    expect(server.requests.list()).toHaveLength(MAX_REQUESTS);
+    server.stop();
+    expect(server.requests.list()).toEqual([]);
   });
 
   it("makes every source wait after five failed attempts", async () => {
-    const desk = openDesk();
+    const server = createServer();
     for (let n = 0; n < 5; n++) {
-      const { join } = arrive(desk, digits, { host: `10.0.0.${n}` });
+      const { join } = connectJoiner(server, digits, { host: `10.0.0.${n}` });
       await settle();
       join.differ();
       await settle();
     }
-    const waiting = arrive(desk, digits, { host: '10.0.0.9' });
+    const waiting = connectJoiner(server, digits, { host: '10.0.0.9' });
     expect(await waiting.join.outcome).toEqual({
       ok: false,
       refusal: { code: 'tooManyAttempts', waitMs: 60_000 },
     });
     // The global limit does not apply to secrets.
-    const { join } = arrive(desk, shop.invite(), { host: '10.0.0.9' });
-    expect(await refusalOf(join)).toBe('ok');
+    const { join } = connectJoiner(server, shop.invite(), { host: '10.0.0.9' });
+    expect(await outcomeCode(join)).toBe('ok');
     clock = 60_000;
-    arrive(desk, digits, { host: '10.0.0.9' });
+    connectJoiner(server, digits, { host: '10.0.0.9' });
     await settle();
-    expect(desk.requests.list()).toHaveLength(1);
+    expect(server.requests.list()).toHaveLength(1);
   });
 });
 
 describe("JoinServer with an invitation or key file", () => {
   it("admits several joiners at once, even from one address", async () => {
-    const desk = openDesk();
+    const server = createServer();
     const key = shop.invite(shop.clusterId);
-    const joins = Array.from({ length: MAX_GUESTS_OF_ONE }, () => arrive(desk, key).join);
-    expect(await Promise.all(joins.map(refusalOf))).toEqual(joins.map(() => 'ok'));
+    const joins = Array.from({ length: MAX_SESSIONS_PER_HOST }, () => connectJoiner(server, key).join);
+    expect(await Promise.all(joins.map(outcomeCode))).toEqual(joins.map(() => 'ok'));
   });
 
   it("counts wrong secrets per source", async () => {
-    const desk = openDesk();
+    const server = createServer();
     const invitation = shop.invite();
     const wrong = { ...invitation, secret: shop.invite().secret };
-    for (let n = 0; n < 5; n++) expect(await refusalOf(arrive(desk, wrong).join)).toBe('wrong');
-    expect(await refusalOf(arrive(desk, invitation).join)).toBe('tooManyAttempts');
-    expect(await refusalOf(arrive(desk, invitation, { host: '10.0.0.8' }).join)).toBe('ok');
+    for (let n = 0; n < 5; n++) expect(await outcomeCode(connectJoiner(server, wrong).join)).toBe('wrong');
+    expect(await outcomeCode(connectJoiner(server, invitation).join)).toBe('tooManyAttempts');
+    expect(await outcomeCode(connectJoiner(server, invitation, { host: '10.0.0.8' }).join)).toBe('ok');
   });
 
   it("reports why an admission failed", async () => {
-    const cases: [Partial<DeskPorts>, string][] = [
+    const cases: [Partial<JoinServerPorts>, string][] = [
       [{ admit: () => Promise.resolve({ ok: false, code: 'noMajority' }) }, 'noMajority'],
       [{ admit: () => Promise.reject(new Error('disk')) }, 'failed'],
       [{ shop: () => null }, 'failed'],
     ];
     for (const [ports, code] of cases)
-      expect(await refusalOf(arrive(openDesk(ports), shop.invite()).join)).toBe(code);
+      expect(await outcomeCode(connectJoiner(createServer(ports), shop.invite()).join)).toBe(code);
   });
 
   it("times out an admission that never completes", async () => {
-    const { join } = arrive(openDesk({ admit: () => new Promise(() => undefined) }), shop.invite());
+    const { join } = connectJoiner(createServer({ admit: () => new Promise(() => undefined) }), shop.invite());
     await settle();
     vi.advanceTimersByTime(30_000);
-    expect(await refusalOf(join)).toBe('timedOut');
+    expect(await outcomeCode(join)).toBe('timedOut');
   });
 });
 
 describe("JoinAttempt", () => {
   it("acknowledges only a grant that it has saved", async () => {
-    const desk = openDesk();
-    const { join } = arrive(desk, shop.invite(), { save: () => Promise.reject(new Error('full')) });
-    expect(await refusalOf(join)).toBe('notSaved');
+    const server = createServer();
+    const { join } = connectJoiner(server, shop.invite(), { save: () => Promise.reject(new Error('full')) });
+    expect(await outcomeCode(join)).toBe('notSaved');
     await settle();
     expect(outcomes).toMatchObject([{ ok: true, acknowledged: false }]);
   });
 
   it("succeeds if the connection drops while it is saving", async () => {
-    let written: () => void = () => undefined;
-    let begun: () => void = () => undefined;
-    const writing = new Promise<void>((resolve) => (begun = resolve));
+    let finishSave: () => void = () => undefined;
+    let onSaveStarted: () => void = () => undefined;
+    const writing = new Promise<void>((resolve) => (onSaveStarted = resolve));
     const save = () =>
       new Promise<void>((resolve) => {
-        written = resolve;
-        begun();
+        finishSave = resolve;
+        onSaveStarted();
       });
-    const { join, connected } = arrive(openDesk(), shop.invite(), { save });
+    const { join, connected } = connectJoiner(createServer(), shop.invite(), { save });
     await writing;
     connected.cut();
-    written();
-    expect(await refusalOf(join)).toBe('ok');
+    finishSave();
+    expect(await outcomeCode(join)).toBe('ok');
   });
 
   it("can be cancelled", async () => {
-    const desk = openDesk();
-    const { join } = arrive(desk, digits);
+    const server = createServer();
+    const { join } = connectJoiner(server, digits);
     await settle();
     join.cancel();
-    expect(await refusalOf(join)).toBe('cancelled');
+    expect(await outcomeCode(join)).toBe('cancelled');
     await settle();
-    expect(desk.requests.list()).toEqual([]);
+    expect(server.requests.list()).toEqual([]);
   });
 });
 
 describe("JoinServer with misbehaving clients", () => {
   it("disconnects a silent client after ten seconds", async () => {
-    const { connected, heard } = mute(openDesk());
-    vi.advanceTimersByTime(STEP_MS - 1);
+    const { connected, heard } = connectRaw(createServer());
+    vi.advanceTimersByTime(STEP_TIMEOUT_MS - 1);
     expect(connected.isOpen()).toBe(true);
     vi.advanceTimersByTime(1);
     await settle();
@@ -259,7 +259,7 @@ describe("JoinServer with misbehaving clients", () => {
 
   it("rejects a malformed frame immediately", async () => {
     for (const value of [7, 'x', {}, { type: 'confirmation' }, { type: 'grant' }, ['hello']]) {
-      const { connected, heard, send } = mute(openDesk());
+      const { connected, heard, send } = connectRaw(createServer());
       send(value);
       await settle();
       expect(connected.isOpen()).toBe(false);
@@ -268,33 +268,33 @@ describe("JoinServer with misbehaving clients", () => {
   });
 
   it("tells a client of another version which side to update", async () => {
-    const { heard, send } = mute(openDesk());
+    const { heard, send } = connectRaw(createServer());
     send({ type: 'hello', protocol: 'printraft-join', version: 9, more: true });
     await settle();
     expect(heard).toEqual([{ type: 'refusal', code: 'updateMember' }]);
   });
 
   it("limits connections per address", async () => {
-    const desk = openDesk();
-    const all = Array.from({ length: 20 }, () => mute(desk));
+    const server = createServer();
+    const all = Array.from({ length: 20 }, () => connectRaw(server));
     await settle();
-    expect(all.filter(({ connected }) => connected.isOpen())).toHaveLength(MAX_GUESTS_OF_ONE);
-    expect(await refusalOf(arrive(desk, shop.invite()).join)).toBe('ok');
+    expect(all.filter(({ connected }) => connected.isOpen())).toHaveLength(MAX_SESSIONS_PER_HOST);
+    expect(await outcomeCode(connectJoiner(server, shop.invite()).join)).toBe('ok');
   });
 
   it("limits the total number of connections", async () => {
-    const desk = openDesk();
-    const all = Array.from({ length: 40 }, (_, n) => mute(desk, `10.0.1.${n}`));
+    const server = createServer();
+    const all = Array.from({ length: 40 }, (_, n) => connectRaw(server, `10.0.1.${n}`));
     await settle();
-    expect(all.filter(({ connected }) => connected.isOpen())).toHaveLength(MAX_GUESTS);
+    expect(all.filter(({ connected }) => connected.isOpen())).toHaveLength(MAX_SESSIONS);
     expect(all.at(-1)!.heard).toEqual([{ type: 'refusal', code: 'busy' }]);
-    vi.advanceTimersByTime(STEP_MS);
+    vi.advanceTimersByTime(STEP_TIMEOUT_MS);
     await settle();
-    expect(await refusalOf(arrive(desk, shop.invite()).join)).toBe('ok');
+    expect(await outcomeCode(connectJoiner(server, shop.invite()).join)).toBe('ok');
   });
 
   it("requires a client certificate", async () => {
-    const { connected, heard } = mute(openDesk(), '10.0.0.66', null);
+    const { connected, heard } = connectRaw(createServer(), '10.0.0.66', null);
     await settle();
     expect(connected.isOpen()).toBe(false);
     expect(heard).toEqual([{ type: 'refusal', code: 'malformed' }]);

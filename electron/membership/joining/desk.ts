@@ -5,30 +5,30 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import type { FramedHandlers, FramedSocket } from '../../links/joins.ts';
 import type { Consent } from '../roster/types.ts';
-import { type Attempts, NO_ATTEMPTS, succeeded, tried, waitFor, type Way } from './attempts.ts';
-import { keyOfCertificate, publicKeyIn } from './certificate-key.ts';
+import { type Attempts, NO_ATTEMPTS, recordSuccess, recordAttempt, retryDelay, type JoinMethod } from './attempts.ts';
+import { certificateKeyFingerprint, extractPublicKey } from './certificate-key.ts';
 import { Deadline } from './deadline.ts';
 import {
   type Admission,
   type Applicant,
   HOST_START,
   type HostContext,
-  hostDeadline,
+  hostTimeout,
   type HostEffect,
   type HostInput,
   type HostOutcome,
   type HostState,
   stepHost,
 } from './host.ts';
-import { read } from './protocol.ts';
-import type { Refusal } from './refusal.ts';
-import { type JoinRequest, MAX_REQUESTS, Requests } from './requests.ts';
+import { parseFrame } from './protocol.ts';
+import type { Rejection } from './refusal.ts';
+import { type JoinRequest, MAX_REQUESTS, PendingJoinRequests } from './requests.ts';
 
 /** Limits on concurrent join connections, in total and per address. */
-export const MAX_GUESTS = 16;
-export const MAX_GUESTS_OF_ONE = 8;
+export const MAX_SESSIONS = 16;
+export const MAX_SESSIONS_PER_HOST = 8;
 
-export type DeskPorts = Readonly<{
+export type JoinServerPorts = Readonly<{
   /** The shop details sent to joiners, or null if this node cannot admit any at the moment. */
   shop: () => Pick<HostContext, 'clusterId' | 'shop' | 'member' | 'authorities'> | null;
   sign: HostContext['sign'];
@@ -52,24 +52,24 @@ export type DeskPorts = Readonly<{
   now: () => number;
 }>;
 
-export class Desk {
-  readonly ports: DeskPorts;
-  readonly requests: Requests;
-  readonly #guests = new Set<GuestSession>();
+export class JoinServer {
+  readonly ports: JoinServerPorts;
+  readonly requests: PendingJoinRequests;
+  readonly #sessions = new Set<JoinSession>();
   #attempts: Attempts = NO_ATTEMPTS;
 
-  constructor(ports: DeskPorts) {
+  constructor(ports: JoinServerPorts) {
     this.ports = ports;
-    this.requests = new Requests(ports.changed);
+    this.requests = new PendingJoinRequests(ports.changed);
   }
 
   /** Serves one connection. Pass this to the transport as `onJoin`. */
-  receive(socket: FramedSocket): FramedHandlers {
+  accept(socket: FramedSocket): FramedHandlers {
     const host = socket.remoteAddress;
     const session = this.#open(socket);
-    if (session instanceof GuestSession) {
-      this.#guests.add(session);
-      return session.start(() => this.#guests.delete(session));
+    if (session instanceof JoinSession) {
+      this.#sessions.add(session);
+      return session.start(() => this.#sessions.delete(session));
     }
     // Deferred, because the transport registers the handlers only after this returns.
     queueMicrotask(() => {
@@ -80,147 +80,147 @@ export class Desk {
     return { message: () => undefined, closed: () => undefined };
   }
 
-  #open(socket: FramedSocket): GuestSession | Refusal {
-    const fromThere = [...this.#guests].filter(({ host }) => host === socket.remoteAddress).length;
-    if (this.#guests.size >= MAX_GUESTS || fromThere >= MAX_GUESTS_OF_ONE) return { code: 'busy' };
-    const newcomer = socket.peerCertificate === null ? null : keyOfCertificate(socket.peerCertificate);
+  #open(socket: FramedSocket): JoinSession | Rejection {
+    const fromHost = [...this.#sessions].filter(({ host }) => host === socket.remoteAddress).length;
+    if (this.#sessions.size >= MAX_SESSIONS || fromHost >= MAX_SESSIONS_PER_HOST) return { code: 'busy' };
+    const newcomer = socket.peerCertificate === null ? null : certificateKeyFingerprint(socket.peerCertificate);
     if (newcomer === null) return { code: 'malformed' };
     const shop = this.ports.shop();
-    const member = keyOfCertificate(socket.ownCertificate);
+    const member = certificateKeyFingerprint(socket.ownCertificate);
     if (shop === null || member === null) return { code: 'failed' };
-    return new GuestSession(this, socket, { newcomer, member }, shop);
+    return new JoinSession(this, socket, { newcomer, member }, shop);
   }
 
   /** Ends all sessions. */
   stop(): void {
-    for (const guest of [...this.#guests]) guest.stop();
+    for (const session of [...this.#sessions]) session.stop();
   }
 
   /** Implements `HostContext.attempt` for a source address. */
-  attempt(way: Way, host: string): Refusal | null {
-    const waitMs = waitFor(this.#attempts, way, host, this.ports.now());
+  attempt(way: JoinMethod, host: string): Rejection | null {
+    const waitMs = retryDelay(this.#attempts, way, host, this.ports.now());
     if (waitMs > 0) return { code: 'tooManyAttempts', waitMs };
     if (way === 'secret') return null;
-    const comparing = [...this.#guests].filter(({ isComparing }) => isComparing).length;
+    const comparing = [...this.#sessions].filter(({ isComparing }) => isComparing).length;
     if (comparing >= MAX_REQUESTS) return { code: 'busy' };
-    this.failed(way, host);
+    this.recordFailure(way, host);
     return null;
   }
 
-  failed(way: Way, host: string): void {
-    this.#attempts = tried(this.#attempts, way, host, this.ports.now());
+  recordFailure(way: JoinMethod, host: string): void {
+    this.#attempts = recordAttempt(this.#attempts, way, host, this.ports.now());
   }
 
-  succeeded(way: Way, host: string): void {
-    this.#attempts = succeeded(this.#attempts, way, host);
+  recordSuccess(way: JoinMethod, host: string): void {
+    this.#attempts = recordSuccess(this.#attempts, way, host);
   }
 }
 
 /** The server side of one join connection. */
-class GuestSession {
+class JoinSession {
   readonly host: string;
-  readonly #desk: Desk;
+  readonly #server: JoinServer;
   readonly #socket: FramedSocket;
   readonly #context: HostContext;
   readonly #id = randomUUID();
-  readonly #deadline = new Deadline(() => this.#take({ type: 'timeout' }));
+  readonly #deadline = new Deadline(() => this.#dispatch({ type: 'timeout' }));
   #state: HostState = HOST_START;
-  #ended: () => void = () => undefined;
+  #onEnd: () => void = () => undefined;
   /** The user who approved, if one is selected. */
   #operator: string | undefined;
 
   constructor(
-    desk: Desk,
+    server: JoinServer,
     socket: FramedSocket,
     keys: HostContext['keys'],
     shop: Pick<HostContext, 'clusterId' | 'shop' | 'member' | 'authorities'>,
   ) {
     this.host = socket.remoteAddress;
-    this.#desk = desk;
+    this.#server = server;
     this.#socket = socket;
-    const { sign, verifierOf } = desk.ports;
-    const attempt = (way: Way) => desk.attempt(way, this.host);
-    this.#context = { ...shop, keys, nonce: nonce(), opening: nonce(), sign, verifierOf, attempt };
+    const { sign, verifierOf } = server.ports;
+    const attempt = (way: JoinMethod) => server.attempt(way, this.host);
+    this.#context = { ...shop, keys, nonce: randomNonce(), opening: randomNonce(), sign, verifierOf, attempt };
   }
 
   get isComparing(): boolean {
     return this.#state.at === 'committed' || this.#state.at === 'comparing';
   }
 
-  start(ended: () => void): FramedHandlers {
-    this.#ended = ended;
-    this.#deadline.set(hostDeadline(this.#state));
+  start(onEnd: () => void): FramedHandlers {
+    this.#onEnd = onEnd;
+    this.#deadline.set(hostTimeout(this.#state));
     return {
       message: (value) => {
-        const said = read(value);
-        this.#take(said.ok ? { type: 'frame', frame: said.frame } : { type: 'unreadable', code: said.code });
+        const parsed = parseFrame(value);
+        this.#dispatch(parsed.ok ? { type: 'frame', frame: parsed.frame } : { type: 'unreadable', code: parsed.code });
       },
-      closed: () => this.#take({ type: 'closed' }),
+      closed: () => this.#dispatch({ type: 'closed' }),
     };
   }
 
   stop(): void {
-    this.#take({ type: 'timeout' });
+    this.#dispatch({ type: 'timeout' });
   }
 
-  #take(input: HostInput): void {
+  #dispatch(input: HostInput): void {
     const before = this.#state;
     if (before.at === 'ended') return;
     const { state, effects } = stepHost(this.#context, before, input);
     this.#state = state;
-    if (state.at !== before.at) this.#deadline.set(hostDeadline(state));
-    if (before.at === 'comparing' && state.at !== 'comparing') this.#desk.requests.remove(this.#id);
-    if (before.at === 'admitting' && state.at === 'granted') this.#desk.succeeded(state.way, this.host);
-    for (const effect of effects) this.#carryOut(effect);
+    if (state.at !== before.at) this.#deadline.set(hostTimeout(state));
+    if (before.at === 'comparing' && state.at !== 'comparing') this.#server.requests.remove(this.#id);
+    if (before.at === 'admitting' && state.at === 'granted') this.#server.recordSuccess(state.way, this.host);
+    for (const effect of effects) this.#runEffect(effect);
     if (state.at !== 'ended') return;
     this.#socket.end();
-    this.#ended();
-    this.#desk.ports.ended(this.host, state.outcome);
+    this.#onEnd();
+    this.#server.ports.ended(this.host, state.outcome);
   }
 
-  #carryOut(effect: HostEffect): void {
+  #runEffect(effect: HostEffect): void {
     switch (effect.type) {
       case 'send':
         return this.#socket.send(effect.frame);
       case 'ask':
-        return this.#ask(effect.applicant, effect.digits);
+        return this.#requestApproval(effect.applicant, effect.digits);
       case 'admit':
         return this.#admit(effect.applicant, effect.consent);
       case 'failed':
-        return this.#desk.failed('secret', this.host);
+        return this.#server.recordFailure('secret', this.host);
     }
   }
 
-  #ask({ name }: Applicant, digits: string): void {
+  #requestApproval({ name }: Applicant, digits: string): void {
     const request: JoinRequest = {
       id: this.#id,
       name,
       host: this.host,
       digits,
-      since: this.#desk.ports.now(),
+      since: this.#server.ports.now(),
     };
-    this.#desk.requests.add(request, {
+    this.#server.requests.add(request, {
       approve: (by, operator) => {
         this.#operator = operator;
-        this.#take({ type: 'approve', by });
+        this.#dispatch({ type: 'approve', by });
       },
-      decline: () => this.#take({ type: 'decline' }),
+      decline: () => this.#dispatch({ type: 'decline' }),
     });
   }
 
   #admit(applicant: Applicant, consent: Consent): void {
     const { peerCertificate } = this.#socket;
-    const publicKey = peerCertificate === null ? null : publicKeyIn(peerCertificate);
+    const publicKey = peerCertificate === null ? null : extractPublicKey(peerCertificate);
     // Unreachable: the key was checked when the session opened.
     if (publicKey === null) return this.stop();
-    this.#desk.ports.admit(applicant, consent, publicKey, this.#operator).then(
-      (admission) => this.#take({ type: 'admitted', admission }),
-      () => this.#take({ type: 'admitted', admission: { ok: false, code: 'failed' } }),
+    this.#server.ports.admit(applicant, consent, publicKey, this.#operator).then(
+      (admission) => this.#dispatch({ type: 'admitted', admission }),
+      () => this.#dispatch({ type: 'admitted', admission: { ok: false, code: 'failed' } }),
     );
   }
 }
 
 /** 256 random bits. */
-function nonce(): string {
+function randomNonce(): string {
   return randomBytes(32).toString('base64url');
 }

@@ -1,16 +1,16 @@
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { commitmentTo, digitsOf, opens } from './digits.ts';
-import { type Binding, transcriptOf } from './transcript.ts';
+import { createCommitment, deriveDigits, verifyOpening } from './digits.ts';
+import { type Binding, encodeTranscript } from './transcript.ts';
 
-const drawn = (text: string) => createHash('sha256').update(text).digest('base64url');
+const seeded = (text: string) => createHash('sha256').update(text).digest('base64url');
 const binding: Binding = {
   clusterId: 'c'.repeat(32),
-  newcomer: { node: 'n-1', name: 'Laser-PC', key: drawn('newcomer') },
-  memberKey: drawn('member'),
-  newcomerNonce: drawn('1'),
-  memberNonce: drawn('2'),
+  newcomer: { node: 'n-1', name: 'Laser-PC', key: seeded('newcomer') },
+  memberKey: seeded('member'),
+  newcomerNonce: seeded('1'),
+  memberNonce: seeded('2'),
 };
 const bits = fc
   .uint8Array({ minLength: 32, maxLength: 32 })
@@ -22,13 +22,13 @@ describe("deriveDigits", () => {
     const counts = new Map<string, number>();
     const draws = 20_000;
     for (let n = 0; n < draws; n++) {
-      const digits = digitsOf(drawn(`a${n}`), drawn(`b${n}`), binding);
+      const digits = deriveDigits(seeded(`a${n}`), seeded(`b${n}`), binding);
       expect(digits).toHaveLength(6);
-      for (const place of [digits.slice(0, 2), `-${digits.slice(4)}`])
-        counts.set(place, (counts.get(place) ?? 0) + 1);
+      for (const bucket of [digits.slice(0, 2), `-${digits.slice(4)}`])
+        counts.set(bucket, (counts.get(bucket) ?? 0) + 1);
     }
     for (const side of [true, false]) {
-      const found = [...counts].filter(([place]) => place.startsWith('-') === side).map(([, count]) => count);
+      const found = [...counts].filter(([bucket]) => bucket.startsWith('-') === side).map(([, count]) => count);
       const expected = draws / 100;
       expect(found).toHaveLength(100);
       expect(found.reduce((sum, count) => sum + (count - expected) ** 2 / expected, 0)).toBeLessThan(148);
@@ -36,7 +36,7 @@ describe("deriveDigits", () => {
   });
 
   it("depends on every field of the binding", () => {
-    const plain = digitsOf(drawn('a'), drawn('b'), binding);
+    const baseline = deriveDigits(seeded('a'), seeded('b'), binding);
     const { newcomer } = binding;
     for (const other of [
       { ...binding, clusterId: 'd'.repeat(32) },
@@ -47,8 +47,8 @@ describe("deriveDigits", () => {
       { ...binding, newcomerNonce: binding.memberNonce },
       { ...binding, memberNonce: binding.newcomerNonce },
     ])
-      expect(digitsOf(drawn('a'), drawn('b'), other)).not.toBe(plain);
-    expect(digitsOf(drawn('b'), drawn('a'), binding)).not.toBe(plain);
+      expect(deriveDigits(seeded('a'), seeded('b'), other)).not.toBe(baseline);
+    expect(deriveDigits(seeded('b'), seeded('a'), binding)).not.toBe(baseline);
   });
 });
 
@@ -57,11 +57,11 @@ describe("verifyOpening", () => {
     fc.assert(
       fc.property(bits, bits, (nonce, other) => {
         fc.pre(nonce !== other);
-        const commitment = commitmentTo(nonce, 'newcomer', binding);
-        expect(opens(nonce, commitment, 'newcomer', binding)).toBe(true);
-        expect(opens(other, commitment, 'newcomer', binding)).toBe(false);
-        expect(opens(nonce, commitment, 'member', binding)).toBe(false);
-        expect(opens(nonce, commitment, 'newcomer', { ...binding, memberKey: other })).toBe(false);
+        const commitment = createCommitment(nonce, 'newcomer', binding);
+        expect(verifyOpening(nonce, commitment, 'newcomer', binding)).toBe(true);
+        expect(verifyOpening(other, commitment, 'newcomer', binding)).toBe(false);
+        expect(verifyOpening(nonce, commitment, 'member', binding)).toBe(false);
+        expect(verifyOpening(nonce, commitment, 'newcomer', { ...binding, memberKey: other })).toBe(false);
       }),
     );
   });
@@ -84,7 +84,7 @@ describe("encodeTranscript", () => {
     fc.assert(
       fc.property(purpose, purpose, (one, other) => {
         fc.pre(key(one) !== key(other));
-        expect(Buffer.compare(transcriptOf(binding, one), transcriptOf(binding, other))).not.toBe(0);
+        expect(Buffer.compare(encodeTranscript(binding, one), encodeTranscript(binding, other))).not.toBe(0);
       }),
     );
   });

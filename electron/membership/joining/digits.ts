@@ -4,22 +4,22 @@
  * either reveals it, so a man in the middle cannot choose the digits and gets one guess in a million. A
  * commitment includes its sender's role, to prevent reflection.
  */
-import { type Binding, hashOf, transcriptOf } from './transcript.ts';
+import { type Binding, hashTranscript, encodeTranscript } from './transcript.ts';
 
 export type Side = 'newcomer' | 'member';
 
 /** @param opening 256 random bits, base64url */
-export function commitmentTo(opening: string, by: Side, binding: Binding): string {
-  return hashOf(transcriptOf(binding, { purpose: 'commitment', by, opening })).toString('base64url');
+export function createCommitment(opening: string, by: Side, binding: Binding): string {
+  return hashTranscript(encodeTranscript(binding, { purpose: 'commitment', by, opening })).toString('base64url');
 }
 
 /** Whether `opening` matches the other side's commitment. */
-export function opens(opening: string, commitment: string, by: Side, binding: Binding): boolean {
-  return commitmentTo(opening, by, binding) === commitment;
+export function verifyOpening(opening: string, commitment: string, by: Side, binding: Binding): boolean {
+  return createCommitment(opening, by, binding) === commitment;
 }
 
 /** Derives the six digits shown on both screens. */
-export function digitsOf(newcomerOpening: string, memberOpening: string, binding: Binding): string {
-  const hash = hashOf(transcriptOf(binding, { purpose: 'digits', newcomerOpening, memberOpening }));
+export function deriveDigits(newcomerOpening: string, memberOpening: string, binding: Binding): string {
+  const hash = hashTranscript(encodeTranscript(binding, { purpose: 'digits', newcomerOpening, memberOpening }));
   return (BigInt(`0x${hash.toString('hex')}`) % 1_000_000n).toString().padStart(6, '0');
 }

@@ -2,11 +2,11 @@
 import { X509Certificate } from 'node:crypto';
 import { publicKeyOf } from '../identity/keys.ts';
 import { fingerprintOf } from '../identity/fingerprint.ts';
-import { readLeafName } from '../identity/names.ts';
-import { leadsOnFrom } from './authority-proof.ts';
+import { parseLeafName } from '../identity/names.ts';
+import { chainsFrom } from './authority-proof.ts';
 import type { Grant } from './protocol.ts';
 
-export type Expected = Readonly<{
+export type ExpectedGrant = Readonly<{
   clusterId: string;
   node: string;
   /** Fingerprint of the joiner's public key. */
@@ -16,18 +16,18 @@ export type Expected = Readonly<{
 }>;
 
 /** Never throws. */
-export function isUsable({ leaf, chain, authorityKey }: Grant, expected: Expected): boolean {
+export function isValidGrant({ leaf, chain, authorityKey }: Grant, expected: ExpectedGrant): boolean {
   const newest = chain.at(-1);
-  if (newest === undefined || !leadsOnFrom(expected.authority, chain)) return false;
+  if (newest === undefined || !chainsFrom(expected.authority, chain)) return false;
   try {
-    const own = new X509Certificate(Buffer.from(leaf, 'base64'));
+    const certificate = new X509Certificate(Buffer.from(leaf, 'base64'));
     const signer = new X509Certificate(Buffer.from(newest, 'base64'));
-    const name = readLeafName(own.subjectAltName);
+    const name = parseLeafName(certificate.subjectAltName);
     return (
       name?.clusterId === expected.clusterId &&
       name.node === expected.node &&
-      fingerprintOf(spkiOf(own)) === expected.key &&
-      own.verify(signer.publicKey) &&
+      fingerprintOf(spkiOf(certificate)) === expected.key &&
+      certificate.verify(signer.publicKey) &&
       spkiOf(signer).equals(Buffer.from(publicKeyOf(authorityKey.key), 'base64'))
     );
   } catch {

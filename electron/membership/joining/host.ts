@@ -5,27 +5,27 @@
  */
 import type { Address } from '../../links/types.ts';
 import type { Consent } from '../roster/types.ts';
-import type { Way } from './attempts.ts';
-import { commitmentTo, digitsOf, opens } from './digits.ts';
+import type { JoinMethod } from './attempts.ts';
+import { createCommitment, deriveDigits, verifyOpening } from './digits.ts';
 import {
-  ADMIT_MS,
-  COMPARE_MS,
+  ADMIT_TIMEOUT_MS,
+  COMPARE_TIMEOUT_MS,
   type Frame,
   type Grant,
   type Hello,
   newestThatFit,
   splitGrant,
-  STEP_MS,
+  STEP_TIMEOUT_MS,
 } from './protocol.ts';
-import type { Refusal, RefusalCode } from './refusal.ts';
-import { isProof } from './secrets.ts';
-import { type Binding, transcriptOf } from './transcript.ts';
+import type { Rejection, RejectionReason } from './refusal.ts';
+import { verifyProof } from './secrets.ts';
+import { type Binding, encodeTranscript } from './transcript.ts';
 
 /** The joiner. `key` is the fingerprint of its public key, whose possession TLS has proved. */
 export type Applicant = Readonly<{ node: string; name: string; key: string; addresses: readonly Address[] }>;
 
 /** The cluster's decision. The grant is signed only after the admission is committed. */
-export type Admission = Readonly<{ ok: true; grant: Grant }> | Readonly<{ ok: false; code: RefusalCode }>;
+export type Admission = Readonly<{ ok: true; grant: Grant }> | Readonly<{ ok: false; code: RejectionReason }>;
 
 export type HostContext = Readonly<{
   clusterId: string;
@@ -46,13 +46,13 @@ export type HostContext = Readonly<{
   /**
    * Returns a rejection if no attempt is allowed now. A digits attempt counts as failed until it succeeds.
    */
-  attempt: (way: Way) => Refusal | null;
+  attempt: (way: JoinMethod) => Rejection | null;
 }>;
 
 export type HostInput =
   | Readonly<{ type: 'frame'; frame: Frame }>
   /** The frame is malformed or from another protocol version. */
-  | Readonly<{ type: 'unreadable'; code: RefusalCode }>
+  | Readonly<{ type: 'unreadable'; code: RejectionReason }>
   /** A user's decision on the displayed request. */
   | Readonly<{ type: 'approve'; by: string }>
   | Readonly<{ type: 'decline' }>
@@ -70,18 +70,18 @@ export type HostEffect =
 
 /** `acknowledged`: whether the joiner confirmed that it saved the grant. */
 export type HostOutcome =
-  | Readonly<{ ok: true; applicant: Applicant; way: Way; acknowledged: boolean }>
-  | Readonly<{ ok: false; refusal: Refusal }>;
+  | Readonly<{ ok: true; applicant: Applicant; way: JoinMethod; acknowledged: boolean }>
+  | Readonly<{ ok: false; refusal: Rejection }>;
 
-type Known = Readonly<{ applicant: Applicant; binding: Binding }>;
+type Identified = Readonly<{ applicant: Applicant; binding: Binding }>;
 
 export type HostState =
   | Readonly<{ at: 'start' }>
-  | (Readonly<{ at: 'choosing' }> & Known)
-  | (Readonly<{ at: 'committed'; commitment: string }> & Known)
+  | (Readonly<{ at: 'choosing' }> & Identified)
+  | (Readonly<{ at: 'committed'; commitment: string }> & Identified)
   | Readonly<{ at: 'comparing'; applicant: Applicant; approvedBy: string | null; confirmed: boolean }>
-  | Readonly<{ at: 'admitting'; applicant: Applicant; way: Way }>
-  | Readonly<{ at: 'granted'; applicant: Applicant; way: Way }>
+  | Readonly<{ at: 'admitting'; applicant: Applicant; way: JoinMethod }>
+  | Readonly<{ at: 'granted'; applicant: Applicant; way: JoinMethod }>
   | Readonly<{ at: 'ended'; outcome: HostOutcome }>;
 
 export type HostStep = Readonly<{ state: HostState; effects: readonly HostEffect[] }>;
@@ -89,38 +89,38 @@ export type HostStep = Readonly<{ state: HostState; effects: readonly HostEffect
 export const HOST_START: HostState = { at: 'start' };
 
 /** Returns the state's timeout in ms from entering it, or null after the end. */
-export function hostDeadline({ at }: HostState): number | null {
+export function hostTimeout({ at }: HostState): number | null {
   if (at === 'ended') return null;
-  if (at === 'comparing') return COMPARE_MS;
-  return at === 'admitting' ? ADMIT_MS : STEP_MS;
+  if (at === 'comparing') return COMPARE_TIMEOUT_MS;
+  return at === 'admitting' ? ADMIT_TIMEOUT_MS : STEP_TIMEOUT_MS;
 }
 
 export function stepHost(context: HostContext, state: HostState, input: HostInput): HostStep {
   if (state.at === 'ended') return { state, effects: [] };
-  if (state.at === 'granted') return onceGranted(state, input);
+  if (state.at === 'granted') return afterGrant(state, input);
   switch (input.type) {
     case 'frame':
       return onFrame(context, state, input.frame);
     case 'unreadable':
-      return refuse({ code: input.code });
+      return abort({ code: input.code });
     case 'approve':
       // Ignore repeated approvals and those for a request that is no longer displayed.
       return state.at === 'comparing' && state.approvedBy === null
-        ? agreed({ ...state, approvedBy: input.by })
+        ? admitIfAgreed({ ...state, approvedBy: input.by })
         : { state, effects: [] };
     case 'decline':
-      return state.at === 'comparing' ? refuse({ code: 'declined' }) : { state, effects: [] };
+      return state.at === 'comparing' ? abort({ code: 'declined' }) : { state, effects: [] };
     case 'admitted':
       return state.at === 'admitting' ? onAdmitted(state, input.admission) : { state, effects: [] };
     case 'timeout':
-      return refuse({ code: 'timedOut' });
+      return abort({ code: 'timedOut' });
     case 'closed':
       return end({ code: 'connectionLost' });
   }
 }
 
 /** The admission is committed and cannot be undone. The joiner's reply only determines `acknowledged`. */
-function onceGranted(state: Extract<HostState, { at: 'granted' }>, input: HostInput): HostStep {
+function afterGrant(state: Extract<HostState, { at: 'granted' }>, input: HostInput): HostStep {
   if (input.type === 'approve' || input.type === 'decline' || input.type === 'admitted')
     return { state, effects: [] };
   const { applicant, way } = state;
@@ -135,8 +135,8 @@ function onFrame(context: HostContext, state: HostState, frame: Frame): HostStep
   if (state.at === 'choosing' && frame.type === 'proof') return onProof(context, state, frame);
   if (state.at === 'committed' && frame.type === 'opening') return onOpening(context, state, frame.nonce);
   if (state.at === 'comparing' && frame.type === 'confirmation' && !state.confirmed)
-    return agreed({ ...state, confirmed: true });
-  return refuse({ code: 'malformed' });
+    return admitIfAgreed({ ...state, confirmed: true });
+  return abort({ code: 'malformed' });
 }
 
 function onHello(context: HostContext, { node, name, addresses, nonce }: Hello): HostStep {
@@ -148,15 +148,15 @@ function onHello(context: HostContext, { node, name, addresses, nonce }: Hello):
     newcomerNonce: nonce,
     memberNonce: context.nonce,
   };
-  const proof = context.sign(transcriptOf(binding, { purpose: 'authority' }));
-  if (proof === null) return refuse({ code: 'failed' });
-  const shown = newestThatFit(authorities);
+  const proof = context.sign(encodeTranscript(binding, { purpose: 'authority' }));
+  if (proof === null) return abort({ code: 'failed' });
+  const presented = newestThatFit(authorities);
   const terms = {
     type: 'terms',
     clusterId,
     shop,
     member,
-    authorities: shown,
+    authorities: presented,
     nonce: context.nonce,
     proof,
   } as const;
@@ -164,12 +164,12 @@ function onHello(context: HostContext, { node, name, addresses, nonce }: Hello):
   return { state: { at: 'choosing', applicant, binding }, effects: [{ type: 'send', frame: terms }] };
 }
 
-function onCommitment(context: HostContext, state: Known, commitment: string): HostStep {
+function onCommitment(context: HostContext, state: Identified, commitment: string): HostStep {
   // Count the attempt before revealing anything, so that disconnecting does not give a free guess.
   const refusal = context.attempt('digits');
-  if (refusal !== null) return refuse(refusal);
+  if (refusal !== null) return abort(refusal);
   const { applicant, binding } = state;
-  const hash = commitmentTo(context.opening, 'member', binding);
+  const hash = createCommitment(context.opening, 'member', binding);
   return {
     state: { at: 'committed', applicant, binding, commitment },
     effects: [{ type: 'send', frame: { type: 'commitment', hash } }],
@@ -178,21 +178,21 @@ function onCommitment(context: HostContext, state: Known, commitment: string): H
 
 function onOpening(
   { opening }: HostContext,
-  { applicant, binding, commitment }: Known & Readonly<{ commitment: string }>,
-  theirs: string,
+  { applicant, binding, commitment }: Identified & Readonly<{ commitment: string }>,
+  joinerOpening: string,
 ): HostStep {
-  if (!opens(theirs, commitment, 'newcomer', binding)) return refuse({ code: 'interference' });
+  if (!verifyOpening(joinerOpening, commitment, 'newcomer', binding)) return abort({ code: 'interference' });
   return {
     state: { at: 'comparing', applicant, approvedBy: null, confirmed: false },
     effects: [
       { type: 'send', frame: { type: 'opening', nonce: opening } },
-      { type: 'ask', applicant, digits: digitsOf(theirs, opening, binding) },
+      { type: 'ask', applicant, digits: deriveDigits(joinerOpening, opening, binding) },
     ],
   };
 }
 
 /** Requests admission once both users have agreed, in either order. */
-function agreed(state: Extract<HostState, { at: 'comparing' }>): HostStep {
+function admitIfAgreed(state: Extract<HostState, { at: 'comparing' }>): HostStep {
   const { applicant, approvedBy, confirmed } = state;
   if (approvedBy === null || !confirmed) return { state, effects: [] };
   return admit(applicant, 'digits', { kind: 'approval', by: approvedBy });
@@ -200,35 +200,35 @@ function agreed(state: Extract<HostState, { at: 'comparing' }>): HostStep {
 
 function onProof(
   context: HostContext,
-  { applicant, binding }: Known,
+  { applicant, binding }: Identified,
   { invitation, proof }: Extract<Frame, { type: 'proof' }>,
 ): HostStep {
   const refusal = context.attempt('secret');
-  if (refusal !== null) return refuse(refusal);
+  if (refusal !== null) return abort(refusal);
   const verifier = context.verifierOf(invitation);
-  if (verifier === null) return failed({ code: 'unknownInvitation' });
-  if (!isProof(verifier, transcriptOf(binding, { purpose: 'invitation', invitation }), proof))
-    return failed({ code: 'wrong' });
+  if (verifier === null) return failProof({ code: 'unknownInvitation' });
+  if (!verifyProof(verifier, encodeTranscript(binding, { purpose: 'invitation', invitation }), proof))
+    return failProof({ code: 'wrong' });
   return admit(applicant, 'secret', { kind: 'invitation', id: invitation });
 }
 
-function failed(refusal: Refusal): HostStep {
-  const { state, effects } = refuse(refusal);
+function failProof(refusal: Rejection): HostStep {
+  const { state, effects } = abort(refusal);
   return { state, effects: [{ type: 'failed' }, ...effects] };
 }
 
-function admit(applicant: Applicant, way: Way, consent: Consent): HostStep {
+function admit(applicant: Applicant, way: JoinMethod, consent: Consent): HostStep {
   return { state: { at: 'admitting', applicant, way }, effects: [{ type: 'admit', applicant, consent }] };
 }
 
 function onAdmitted(state: Extract<HostState, { at: 'admitting' }>, admission: Admission): HostStep {
   if (!admission.ok) {
     // The invitation still existed when the proof was checked.
-    const isGone = state.way === 'secret' && admission.code === 'unknownInvitation';
-    return refuse({ code: isGone ? 'revoked' : admission.code });
+    const wasRevoked = state.way === 'secret' && admission.code === 'unknownInvitation';
+    return abort({ code: wasRevoked ? 'revoked' : admission.code });
   }
   const parts = splitGrant(admission.grant);
-  if (parts === null) return refuse({ code: 'failed' });
+  if (parts === null) return abort({ code: 'failed' });
   const { applicant, way } = state;
   return {
     state: { at: 'granted', applicant, way },
@@ -236,10 +236,10 @@ function onAdmitted(state: Extract<HostState, { at: 'admitting' }>, admission: A
   };
 }
 
-function refuse(refusal: Refusal): HostStep {
+function abort(refusal: Rejection): HostStep {
   return { ...end(refusal), effects: [{ type: 'send', frame: { type: 'refusal', ...refusal } }] };
 }
 
-function end(refusal: Refusal): HostStep {
+function end(refusal: Rejection): HostStep {
   return { state: { at: 'ended', outcome: { ok: false, refusal } }, effects: [] };
 }

@@ -11,7 +11,7 @@ const MAX_SHOP_BYTES = 32;
 const ShopName = requiredLine(80);
 const MAX_HOST_BYTES = 255;
 
-export type Contents = Readonly<{
+export type InvitationContents = Readonly<{
   /** Trust anchor of the shop's CA (see `toAnchor`), base64url. */
   authority: string;
   /** `SECRET_BYTES` long. */
@@ -26,12 +26,12 @@ const IPV4 = 4;
 const NAMED = 0;
 
 /** Throws RangeError if the anchor or secret has the wrong length, or a host is invalid. */
-export function packContents({ authority, secret, addresses, shop }: Contents): Buffer {
+export function packContents({ authority, secret, addresses, shop }: InvitationContents): Buffer {
   const anchor = Buffer.from(authority, 'base64url');
   if (anchor.length !== ANCHOR_BYTES || secret.length !== SECRET_BYTES)
     throw new RangeError('The anchor and the secret must be 16 bytes each.');
   const hints = addresses.slice(0, MAX_HINTS);
-  const name = clip(shop ?? '');
+  const name = truncate(shop ?? '');
   return Buffer.concat([
     anchor,
     secret,
@@ -43,7 +43,7 @@ export function packContents({ authority, secret, addresses, shop }: Contents): 
 }
 
 /** Returns null if the bytes are malformed. */
-export function unpackContents(bytes: Uint8Array): Contents | null {
+export function unpackContents(bytes: Uint8Array): InvitationContents | null {
   const reader = new Reader(bytes);
   const anchor = reader.take(ANCHOR_BYTES);
   const secret = reader.take(SECRET_BYTES);
@@ -64,12 +64,12 @@ export function unpackContents(bytes: Uint8Array): Contents | null {
 
 /** IPv4 takes four bytes. IPv6 addresses, which may have a zone, and host names are stored as text. */
 function packAddress({ host, port }: Address): Buffer {
-  const end = Buffer.alloc(2);
-  end.writeUInt16BE(port);
-  if (isIPv4(host)) return Buffer.concat([Buffer.from([IPV4, ...host.split('.').map(Number)]), end]);
+  const portBytes = Buffer.alloc(2);
+  portBytes.writeUInt16BE(port);
+  if (isIPv4(host)) return Buffer.concat([Buffer.from([IPV4, ...host.split('.').map(Number)]), portBytes]);
   const text = Buffer.from(host, 'utf8');
   if (text.length === 0 || text.length > MAX_HOST_BYTES) throw new RangeError('An address needs a host.');
-  return Buffer.concat([Buffer.from([NAMED, text.length]), text, end]);
+  return Buffer.concat([Buffer.from([NAMED, text.length]), text, portBytes]);
 }
 
 function readAddress(reader: Reader): Address | null {
@@ -80,14 +80,14 @@ function readAddress(reader: Reader): Address | null {
       : kind === NAMED
         ? readText(reader, MAX_HOST_BYTES)
         : null;
-  const end = reader.take(2);
-  if (host === null || host === '' || end === null) return null;
-  return { host, port: end.readUInt16BE() };
+  const portBytes = reader.take(2);
+  if (host === null || host === '' || portBytes === null) return null;
+  return { host, port: portBytes.readUInt16BE() };
 }
 
-function readText(reader: Reader, most: number): string | null {
+function readText(reader: Reader, maxBytes: number): string | null {
   const length = reader.byte();
-  if (length === null || length > most) return null;
+  if (length === null || length > maxBytes) return null;
   const bytes = reader.take(length);
   if (bytes === null) return null;
   try {
@@ -98,18 +98,18 @@ function readText(reader: Reader, most: number): string | null {
 }
 
 /** Truncates to `MAX_SHOP_BYTES` without splitting a character. */
-function clip(text: string): Buffer {
-  let clipped = '';
+function truncate(text: string): Buffer {
+  let result = '';
   for (const character of text.toWellFormed()) {
-    if (Buffer.byteLength(clipped + character) > MAX_SHOP_BYTES) break;
-    clipped += character;
+    if (Buffer.byteLength(result + character) > MAX_SHOP_BYTES) break;
+    result += character;
   }
-  return Buffer.from(clipped.trim(), 'utf8');
+  return Buffer.from(result.trim(), 'utf8');
 }
 
 class Reader {
   readonly #bytes: Buffer;
-  #at = 0;
+  #offset = 0;
 
   constructor(bytes: Uint8Array) {
     this.#bytes = Buffer.from(bytes);
@@ -120,12 +120,12 @@ class Reader {
   }
 
   take(count: number): Buffer | null {
-    if (this.#bytes.length - this.#at < count) return null;
-    this.#at += count;
-    return this.#bytes.subarray(this.#at - count, this.#at);
+    if (this.#bytes.length - this.#offset < count) return null;
+    this.#offset += count;
+    return this.#bytes.subarray(this.#offset - count, this.#offset);
   }
 
   get isAtEnd(): boolean {
-    return this.#at === this.#bytes.length;
+    return this.#offset === this.#bytes.length;
   }
 }

@@ -2,11 +2,11 @@ import { randomBytes } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../../shared/testing/depth.ts';
-import { anchorOf, isAnchoredBy } from './anchor.ts';
+import { toAnchor, matchesAnchor } from './anchor.ts';
 import { decodeBase32, encodeBase32 } from './base32.ts';
-import type { Contents } from './invitation-bytes.ts';
+import type { InvitationContents } from './invitation-bytes.ts';
 import { formatInvitation, parseInvitation } from './invitation.ts';
-import { invitationIdOf } from './secrets.ts';
+import { deriveInvitationId } from './secrets.ts';
 
 const bytes16 = fc.uint8Array({ minLength: 16, maxLength: 16 });
 const host = fc.oneof(
@@ -16,7 +16,7 @@ const host = fc.oneof(
   fc.domain(),
   fc.constant('cnc-pc.local'),
 );
-const contents: fc.Arbitrary<Contents> = fc.record({
+const contents: fc.Arbitrary<InvitationContents> = fc.record({
   authority: bytes16.map((bytes) => Buffer.from(bytes).toString('base64url')),
   secret: bytes16,
   addresses: fc.array(fc.record({ host, port: fc.integer({ min: 1, max: 65_535 }) }), { maxLength: 4 }),
@@ -29,7 +29,7 @@ const outcome = (text: string) => {
 };
 
 /** Normalises text as the parser does. */
-const plain = (text: string) =>
+const normalise = (text: string) =>
   text.replaceAll(/[\s-]/g, '').toUpperCase().replaceAll('O', '0').replaceAll(/[IL]/g, '1');
 
 describe("Crockford's base 32", () => {
@@ -50,9 +50,9 @@ describe("Crockford's base 32", () => {
 describe("invitation text", () => {
   it("round-trips the contents and derives the ID", () => {
     fc.assert(
-      fc.property(contents, (held) => {
-        const invitation = { ...held, id: invitationIdOf(held.secret) };
-        expect(parseInvitation(formatInvitation(held))).toEqual({ ok: true, invitation });
+      fc.property(contents, (sample) => {
+        const invitation = { ...sample, id: deriveInvitationId(sample.secret) };
+        expect(parseInvitation(formatInvitation(sample))).toEqual({ ok: true, invitation });
       }),
     );
   });
@@ -70,14 +70,14 @@ describe("invitation text", () => {
 
   it("tolerates lower case, look-alike letters, whitespace and other dashes", () => {
     fc.assert(
-      fc.property(contents, fc.constantFrom('', ' ', '\n', '\r\n', '–', '\u200b'), (held, between) => {
-        const text = formatInvitation(held);
-        const rough = `  ${text
+      fc.property(contents, fc.constantFrom('', ' ', '\n', '\r\n', '–', '\u200b'), (sample, separator) => {
+        const text = formatInvitation(sample);
+        const mangled = `  ${text
           .toLowerCase()
           .replaceAll('0', 'o')
           .replaceAll('1', 'l')
-          .replaceAll('-', between)}\n`;
-        expect(parseInvitation(rough)).toEqual(parseInvitation(text));
+          .replaceAll('-', separator)}\n`;
+        expect(parseInvitation(mangled)).toEqual(parseInvitation(text));
       }),
     );
   });
@@ -88,10 +88,10 @@ describe("invitation text", () => {
         contents,
         fc.nat(),
         fc.string({ unit: 'grapheme-ascii', minLength: 1, maxLength: 1 }),
-        (held, at, other) => {
-          const text = formatInvitation(held);
+        (sample, at, other) => {
+          const text = formatInvitation(sample);
           const changed = text.slice(0, at % text.length) + other + text.slice((at % text.length) + 1);
-          fc.pre(plain(changed) !== plain(text));
+          fc.pre(normalise(changed) !== normalise(text));
           expect(outcome(changed)).not.toBe('ok');
         },
       ),
@@ -111,9 +111,9 @@ describe("invitation text", () => {
 
   it("detects transposed characters", () => {
     fc.assert(
-      fc.property(contents, fc.nat(), (held, place) => {
-        const text = plain(formatInvitation(held));
-        const at = 3 + (place % (text.length - 4));
+      fc.property(contents, fc.nat(), (sample, position) => {
+        const text = normalise(formatInvitation(sample));
+        const at = 3 + (position % (text.length - 4));
         const swapped = text.slice(0, at) + text[at + 1]! + text[at]! + text.slice(at + 2);
         fc.pre(swapped !== text);
         expect(outcome(swapped)).not.toBe('ok');
@@ -123,8 +123,8 @@ describe("invitation text", () => {
 
   it("reports truncation at any position", () => {
     fc.assert(
-      fc.property(contents, (held) => {
-        const text = formatInvitation(held);
+      fc.property(contents, (sample) => {
+        const text = formatInvitation(sample);
         for (let end = 1; end < text.length; end++) expect(outcome(text.slice(0, end))).toBe('cut');
       }),
       { numRuns: fuzzRuns(20) },
@@ -133,9 +133,9 @@ describe("invitation text", () => {
 
   it("reports a missing character after the header as truncation", () => {
     fc.assert(
-      fc.property(contents, fc.nat(), (held, place) => {
-        const text = plain(formatInvitation(held));
-        const at = 8 + (place % (text.length - 8));
+      fc.property(contents, fc.nat(), (sample, position) => {
+        const text = normalise(formatInvitation(sample));
+        const at = 8 + (position % (text.length - 8));
         expect(outcome(text.slice(0, at) + text.slice(at + 1))).toBe('cut');
       }),
     );
@@ -143,8 +143,8 @@ describe("invitation text", () => {
 
   it("rejects trailing characters", () => {
     fc.assert(
-      fc.property(contents, fc.constantFrom('0', 'Z', '00000', '!'), (held, more) => {
-        expect(outcome(formatInvitation(held) + more)).toBe('mistyped');
+      fc.property(contents, fc.constantFrom('0', 'Z', '00000', '!'), (sample, suffix) => {
+        expect(outcome(formatInvitation(sample) + suffix)).toBe('mistyped');
       }),
     );
   });
@@ -183,24 +183,24 @@ describe("invitation text", () => {
   });
 
   it("truncates a long shop name at a character boundary", () => {
-    const held = fc.sample(contents, { seed: 3, numRuns: 1 })[0]!;
-    const parsed = parseInvitation(formatInvitation({ ...held, shop: '🖨️'.repeat(5_000) }));
+    const sample = fc.sample(contents, { seed: 3, numRuns: 1 })[0]!;
+    const parsed = parseInvitation(formatInvitation({ ...sample, shop: '🖨️'.repeat(5_000) }));
     if (!parsed.ok) throw new Error(parsed.sentence);
     expect(parsed.invitation.shop).toMatch(/^(🖨\ufe0f?)+$/u);
     expect(Buffer.byteLength(parsed.invitation.shop!)).toBeLessThanOrEqual(32);
   });
 
   it("omits a shop name with control characters", () => {
-    const held = fc.sample(contents, { seed: 5, numRuns: 1 })[0]!;
-    expect(parseInvitation(formatInvitation({ ...held, shop: 'My\u202e\nshop' }))).toMatchObject({
+    const sample = fc.sample(contents, { seed: 5, numRuns: 1 })[0]!;
+    expect(parseInvitation(formatInvitation({ ...sample, shop: 'My\u202e\nshop' }))).toMatchObject({
       invitation: { shop: null },
     });
   });
 
   it("keeps only the first four addresses", () => {
-    const held = fc.sample(contents, { seed: 4, numRuns: 1 })[0]!;
+    const sample = fc.sample(contents, { seed: 4, numRuns: 1 })[0]!;
     const addresses = Array.from({ length: 9 }, (_, n) => ({ host: `10.0.0.${n}`, port: 7100 }));
-    expect(parseInvitation(formatInvitation({ ...held, addresses }))).toMatchObject({
+    expect(parseInvitation(formatInvitation({ ...sample, addresses }))).toMatchObject({
       invitation: { addresses: addresses.slice(0, 4) },
     });
   });
@@ -213,16 +213,16 @@ describe("matchesAnchor", () => {
         const fingerprint = Buffer.from(hash).toString('base64url');
         const other = Buffer.from(hash);
         other[at]! ^= 1;
-        expect(isAnchoredBy(fingerprint, anchorOf(fingerprint))).toBe(true);
-        expect(isAnchoredBy(fingerprint, fingerprint)).toBe(true);
-        expect(isAnchoredBy(other.toString('base64url'), anchorOf(fingerprint))).toBe(false);
+        expect(matchesAnchor(fingerprint, toAnchor(fingerprint))).toBe(true);
+        expect(matchesAnchor(fingerprint, fingerprint)).toBe(true);
+        expect(matchesAnchor(other.toString('base64url'), toAnchor(fingerprint))).toBe(false);
       }),
     );
   });
 
   it("rejects an anchor that is too short", () => {
     const fingerprint = randomBytes(32).toString('base64url');
-    expect(isAnchoredBy(fingerprint, '')).toBe(false);
-    expect(isAnchoredBy(fingerprint, fingerprint.slice(0, 20))).toBe(false);
+    expect(matchesAnchor(fingerprint, '')).toBe(false);
+    expect(matchesAnchor(fingerprint, fingerprint.slice(0, 20))).toBe(false);
   });
 });

@@ -5,38 +5,38 @@
  */
 import { createHash } from 'node:crypto';
 import { base32Length, decodeBase32, encodeBase32 } from './base32.ts';
-import { type MembershipSaid, memberSaid } from '../../../shared/contract/membership-words.ts';
-import { type Contents, packContents, unpackContents } from './invitation-bytes.ts';
-import { invitationIdOf } from './secrets.ts';
+import { type MembershipMessage, membershipMessage } from '../../../shared/contract/membership-words.ts';
+import { type InvitationContents, packContents, unpackContents } from './invitation-bytes.ts';
+import { deriveInvitationId } from './secrets.ts';
 
 const VERSION = 1;
 const LENGTH_BYTES = 2;
 const CHECKSUM_BYTES = 5;
-const GROUP = 5;
+const GROUP_LENGTH = 5;
 /** Well above the longest invitation. Longer input is not parsed. */
 const MAX_TEXT = 8_192;
 
 /** `id`: the invitation's ID in the roster (see `deriveInvitationId`). */
-export type Invitation = Contents & Readonly<{ id: string }>;
+export type Invitation = InvitationContents & Readonly<{ id: string }>;
 
 export type InvitationFault = 'cut' | 'mistyped' | 'newer' | 'notAnInvitation';
 
 export type ParsedInvitation =
   | Readonly<{ ok: true; invitation: Invitation }>
-  | (Readonly<{ ok: false; fault: InvitationFault }> & MembershipSaid);
+  | (Readonly<{ ok: false; fault: InvitationFault }> & MembershipMessage);
 
 /** Whitespace, invisible characters and any dash that a mail client might substitute for a hyphen. */
 const SEPARATORS = /[\s\p{Pd}\u2212\u00ad\u200b-\u200f\u2060\ufeff]+/gu;
 const PREFIX = /^pr([0-9oil])(.*)$/is;
 
 /** Throws RangeError if the contents are invalid (see `packContents`). */
-export function formatInvitation(contents: Contents): string {
+export function formatInvitation(contents: InvitationContents): string {
   const packed = packContents(contents);
   const length = Buffer.alloc(LENGTH_BYTES);
   length.writeUInt16BE(packed.length);
   const body = Buffer.concat([length, packed]);
   const digits = encodeBase32(Buffer.concat([body, checksumOf(body)]));
-  return [`PR${VERSION}`, ...(digits.match(new RegExp(`.{1,${GROUP}}`, 'g')) ?? [])].join('-');
+  return [`PR${VERSION}`, ...(digits.match(new RegExp(`.{1,${GROUP_LENGTH}}`, 'g')) ?? [])].join('-');
 }
 
 /** Parses typed or pasted text. Never throws. */
@@ -45,23 +45,23 @@ export function parseInvitation(text: string): ParsedInvitation {
   const compact = text.replaceAll(SEPARATORS, '');
   const [, digit, body] = PREFIX.exec(compact) ?? [];
   if (digit === undefined || body === undefined)
-    return fault(isCutPrefix(compact) ? 'cut' : 'notAnInvitation');
-  const read = readBody(body);
-  if (digitOf(digit) === VERSION) return read;
+    return fault(isTruncatedPrefix(compact) ? 'cut' : 'notAnInvitation');
+  const parsed = parseBody(body);
+  if (parseDigit(digit) === VERSION) return parsed;
   // If the body is valid for this version, only the prefix was mistyped.
-  return fault(digitOf(digit) > VERSION && !read.ok ? 'newer' : 'mistyped');
+  return fault(parseDigit(digit) > VERSION && !parsed.ok ? 'newer' : 'mistyped');
 }
 
 /** Accepts the same look-alike letters as the body. */
-function digitOf(character: string): number {
+function parseDigit(character: string): number {
   return Number(character.replace(/o/i, '0').replace(/[il]/i, '1'));
 }
 
-function isCutPrefix(text: string): boolean {
+function isTruncatedPrefix(text: string): boolean {
   return text !== '' && 'PR'.startsWith(text.toUpperCase());
 }
 
-function readBody(digits: string): ParsedInvitation {
+function parseBody(digits: string): ParsedInvitation {
   const decoded = decodeBase32(digits);
   if (decoded === null) return fault('mistyped');
   const bytes = Buffer.from(decoded.bytes);
@@ -75,7 +75,7 @@ function readBody(digits: string): ParsedInvitation {
   const contents = unpackContents(body.subarray(LENGTH_BYTES));
   // A valid checksum over unknown contents means a newer version.
   if (contents === null) return fault('newer');
-  return { ok: true, invitation: { ...contents, id: invitationIdOf(contents.secret) } };
+  return { ok: true, invitation: { ...contents, id: deriveInvitationId(contents.secret) } };
 }
 
 function checksumOf(body: Uint8Array): Buffer {
@@ -87,5 +87,5 @@ function checksumOf(body: Uint8Array): Buffer {
 }
 
 function fault(kind: InvitationFault): ParsedInvitation {
-  return { ok: false, fault: kind, ...memberSaid(kind) };
+  return { ok: false, fault: kind, ...membershipMessage(kind) };
 }

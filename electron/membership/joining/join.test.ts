@@ -1,12 +1,12 @@
 /** Tests joining over real TLS sockets and the real transport. */
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { JoinDialError } from '../../links/joins.ts';
-import { createTlsLinks } from '../../links/tls.ts';
+import { createTlsTransport } from '../../links/tls.ts';
 import type { Address } from '../../links/types.ts';
 import { signAsAuthority } from './authority-proof.ts';
-import type { Claim } from './candidate.ts';
-import { Desk, type DeskPorts } from './desk.ts';
-import { type Join, joinAt } from './join.ts';
+import type { JoinCredential } from './candidate.ts';
+import { JoinServer, type JoinServerPorts } from './desk.ts';
+import { type JoinAttempt, startJoin } from './join.ts';
 import { MAX_PARTS, PART_BYTES } from './protocol.ts';
 import { TestShop } from './testing/shop.ts';
 
@@ -16,22 +16,22 @@ beforeAll(async () => {
 });
 
 /** Starts a member that accepts join connections. */
-async function member(
-  admit: DeskPorts['admit'] = (applicant) => shop.admit(applicant, 100),
-): Promise<{ desk: Desk; address: Address; asked: Promise<void> }> {
-  let ask: () => void = () => undefined;
-  const asked = new Promise<void>((resolve) => (ask = resolve));
-  const desk = new Desk({
+async function startMember(
+  admit: JoinServerPorts['admit'] = (applicant) => shop.admit(applicant, 100),
+): Promise<{ desk: JoinServer; address: Address; asked: Promise<void> }> {
+  let onRequest: () => void = () => undefined;
+  const asked = new Promise<void>((resolve) => (onRequest = resolve));
+  const desk = new JoinServer({
     shop: () => shop.terms(),
     sign: (transcript) => signAsAuthority(shop.newest.privateKey, transcript),
     verifierOf: (id) => shop.verifiers.get(id) ?? null,
     admit,
-    changed: () => ask(),
+    changed: () => onRequest(),
     ended: () => undefined,
     now: () => performance.now(),
   });
   const { certificate, privateKey } = shop.member;
-  const links = createTlsLinks({
+  const transport = createTlsTransport({
     self: () => ({
       clusterId: shop.clusterId,
       epoch: 0,
@@ -44,41 +44,41 @@ async function member(
     identity: { certificate, privateKey, chain: [] },
     listen: { host: '127.0.0.1', port: 0 },
     peers: () => [],
-    judge: () => ({ ok: false, code: 'otherShop', sentence: 'Nobody links here.' }),
+    verify: () => ({ ok: false, code: 'otherShop', sentence: 'Nobody links here.' }),
     decode: () => null,
-    onJoin: (socket) => desk.receive(socket),
+    onJoin: (socket) => desk.accept(socket),
   });
   onTestFinished(async () => {
     desk.stop();
-    await links.stop();
+    await transport.stop();
   });
-  const quiet = () => undefined;
-  const address = await links.start({ message: quiet, up: quiet, down: quiet, refused: quiet });
+  const noop = () => undefined;
+  const address = await transport.start({ message: noop, up: noop, down: noop, refused: noop });
   return { desk, address, asked };
 }
 
-async function join(address: Address, claim: Claim) {
-  const begun = {
+async function join(address: Address, claim: JoinCredential) {
+  const recorded = {
     shown: [] as string[],
     saved: [] as unknown[],
   };
-  const one: Join = await joinAt(address, shop.newcomer, {
+  const one: JoinAttempt = await startJoin(address, shop.joiner, {
     node: 'n-1',
     name: 'Laser-PC',
     addresses: [],
     claim,
     save: (grant) => {
-      begun.saved.push(grant.founding);
+      recorded.saved.push(grant.founding);
       return Promise.resolve();
     },
-    compare: ({ digits }) => begun.shown.push(digits),
+    compare: ({ digits }) => recorded.shown.push(digits),
   });
-  return { one, ...begun };
+  return { one, ...recorded };
 }
 
 describe("joining over TLS", () => {
   it("admits a joiner with an invitation and delivers the full grant", async () => {
-    const { address } = await member();
+    const { address } = await startMember();
     const { one, saved } = await join(address, shop.invite());
     expect(await one.outcome).toMatchObject({ ok: true, grant: { members: { length: 100 } } });
     expect(saved).toEqual([{ clusterId: shop.clusterId, shop: 'Workshop' }]);
@@ -86,7 +86,7 @@ describe("joining over TLS", () => {
 
   it("delivers a grant of the maximum size", async () => {
     const founding = 'x'.repeat(PART_BYTES * (MAX_PARTS - 1));
-    const { address } = await member(async (applicant) => {
+    const { address } = await startMember(async (applicant) => {
       const { grant } = await shop.admit(applicant);
       return { ok: true, grant: { ...grant, founding } };
     });
@@ -96,7 +96,7 @@ describe("joining over TLS", () => {
   });
 
   it("admits a joiner with digits", async () => {
-    const { desk, address, asked } = await member();
+    const { desk, address, asked } = await startMember();
     const { one, shown } = await join(address, { way: 'digits', clusterId: shop.clusterId });
     await asked;
     const [request] = desk.requests.list();
@@ -108,13 +108,13 @@ describe("joining over TLS", () => {
   });
 
   it("delivers a rejection to the joiner", async () => {
-    const { address } = await member();
+    const { address } = await startMember();
     const { one } = await join(address, { ...shop.invite(), id: 'i-unknown' });
     expect(await one.outcome).toEqual({ ok: false, refusal: { code: 'unknownInvitation' } });
   });
 
   it("still admits joiners after a burst over the connection limit", async () => {
-    const { address } = await member();
+    const { address } = await startMember();
     const claim = shop.invite();
     const outcomes = await Promise.all(
       Array.from({ length: 30 }, async () => {

@@ -1,27 +1,27 @@
 /** Joins a shop by driving the `joiner.ts` state machine over a connection to a member. */
 import { randomBytes } from 'node:crypto';
 import { dialJoin, type FramedHandlers, type FramedSocket } from '../../links/joins.ts';
-import type { Address, LinkIdentity } from '../../links/types.ts';
+import type { Address, TlsIdentity } from '../../links/types.ts';
 import {
-  CANDIDATE_START,
-  type CandidateContext,
-  candidateDeadline,
-  type CandidateEffect,
-  type CandidateInput,
-  type CandidateOutcome,
-  type CandidateState,
-  stepCandidate,
+  JOINER_START,
+  type JoinerContext,
+  joinerTimeout,
+  type JoinerEffect,
+  type JoinerInput,
+  type JoinerOutcome,
+  type JoinerState,
+  stepJoiner,
 } from './candidate.ts';
-import { keyOfCertificate } from './certificate-key.ts';
+import { certificateKeyFingerprint } from './certificate-key.ts';
 import { Deadline } from './deadline.ts';
-import { type Grant, read, type Terms } from './protocol.ts';
+import { type Grant, parseFrame, type Terms } from './protocol.ts';
 
-export type JoinOptions = Omit<CandidateContext, 'nonce' | 'opening' | 'keys'> &
+export type JoinOptions = Omit<JoinerContext, 'nonce' | 'opening' | 'keys'> &
   Readonly<{
     /** Persists the grant. Must be durable before it resolves. */
     save: (grant: Grant, terms: Terms) => Promise<void>;
     /** Displays the digits for comparison. Called again once they are confirmed. */
-    compare: (shown: Readonly<{ shop: string; member: string; digits: string; confirmed: boolean }>) => void;
+    compare: (comparison: Readonly<{ shop: string; member: string; digits: string; confirmed: boolean }>) => void;
   }>;
 
 /**
@@ -29,14 +29,14 @@ export type JoinOptions = Omit<CandidateContext, 'nonce' | 'opening' | 'keys'> &
  * connect.
  * @param own the joiner's key and self-signed certificate
  */
-export async function joinAt(
+export async function startJoin(
   address: Address,
-  own: Pick<LinkIdentity, 'certificate' | 'privateKey'>,
+  own: Pick<TlsIdentity, 'certificate' | 'privateKey'>,
   options: JoinOptions,
-): Promise<Join> {
-  const opened: Join[] = [];
+): Promise<JoinAttempt> {
+  const opened: JoinAttempt[] = [];
   await dialJoin(address, own, (socket) => {
-    const join = new Join(socket, options);
+    const join = new JoinAttempt(socket, options);
     opened.push(join);
     return join.handlers;
   });
@@ -49,83 +49,83 @@ export async function joinAt(
  * One join attempt over one connection. Never retry a digits attempt automatically: each one gives a man in
  * the middle another guess.
  */
-export class Join {
+export class JoinAttempt {
   /** Never rejects. */
-  readonly outcome: Promise<CandidateOutcome>;
+  readonly outcome: Promise<JoinerOutcome>;
   readonly handlers: FramedHandlers;
   readonly #socket: FramedSocket;
   readonly #options: JoinOptions;
-  readonly #context: CandidateContext;
-  readonly #deadline = new Deadline(() => this.#take({ type: 'timeout' }));
-  #state: CandidateState = CANDIDATE_START;
-  #ended: (outcome: CandidateOutcome) => void = () => undefined;
+  readonly #context: JoinerContext;
+  readonly #deadline = new Deadline(() => this.#dispatch({ type: 'timeout' }));
+  #state: JoinerState = JOINER_START;
+  #resolve: (outcome: JoinerOutcome) => void = () => undefined;
 
   constructor(socket: FramedSocket, options: JoinOptions) {
     this.#socket = socket;
     this.#options = options;
     const { node, name, addresses, claim } = options;
-    const newcomer = keyOfCertificate(socket.ownCertificate);
-    const member = socket.peerCertificate === null ? null : keyOfCertificate(socket.peerCertificate);
-    const keys = { newcomer: newcomer ?? '', member: member ?? '' };
-    this.#context = { node, name, addresses, keys, claim, nonce: nonce(), opening: nonce() };
-    this.outcome = new Promise((resolve) => (this.#ended = resolve));
+    const joinerKey = certificateKeyFingerprint(socket.ownCertificate);
+    const member = socket.peerCertificate === null ? null : certificateKeyFingerprint(socket.peerCertificate);
+    const keys = { newcomer: joinerKey ?? '', member: member ?? '' };
+    this.#context = { node, name, addresses, keys, claim, nonce: randomNonce(), opening: randomNonce() };
+    this.outcome = new Promise((resolve) => (this.#resolve = resolve));
     this.handlers = {
       message: (value) => {
-        const said = read(value);
-        this.#take(said.ok ? { type: 'frame', frame: said.frame } : { type: 'unreadable', code: said.code });
+        const parsed = parseFrame(value);
+        this.#dispatch(parsed.ok ? { type: 'frame', frame: parsed.frame } : { type: 'unreadable', code: parsed.code });
       },
-      closed: () => this.#take({ type: 'closed' }),
+      closed: () => this.#dispatch({ type: 'closed' }),
     };
     // Deferred, because the transport registers the handlers only after this returns.
     queueMicrotask(() =>
-      this.#take(
-        newcomer === null || member === null ? { type: 'unreadable', code: 'malformed' } : { type: 'start' },
+      this.#dispatch(
+        joinerKey === null || member === null ? { type: 'unreadable', code: 'malformed' } : { type: 'start' },
       ),
     );
   }
 
   /** The user confirmed that the digits match. */
   confirm(): void {
-    this.#take({ type: 'confirm' });
+    this.#dispatch({ type: 'confirm' });
   }
 
   /** The user reported that the digits differ. */
   differ(): void {
-    this.#take({ type: 'differ' });
+    this.#dispatch({ type: 'differ' });
   }
 
   cancel(): void {
-    this.#take({ type: 'cancel' });
+    this.#dispatch({ type: 'cancel' });
   }
 
-  #take(input: CandidateInput): void {
+  #dispatch(input: JoinerInput): void {
     const before = this.#state;
     if (before.at === 'ended') return;
-    const { state, effects } = stepCandidate(this.#context, before, input);
+    const { state, effects } = stepJoiner(this.#context, before, input);
     this.#state = state;
-    if (state.at !== before.at) this.#deadline.set(candidateDeadline(state));
-    for (const effect of effects) this.#carryOut(effect);
-    if (state.at === 'comparing' || (state.at === 'waiting' && state.digits !== null)) this.#show(state);
+    if (state.at !== before.at) this.#deadline.set(joinerTimeout(state));
+    for (const effect of effects) this.#runEffect(effect);
+    if (state.at === 'comparing' || (state.at === 'waiting' && state.digits !== null)) this.#showDigits(state);
     if (state.at !== 'ended') return;
     this.#socket.end();
-    this.#ended(state.outcome);
+    this.#resolve(state.outcome);
   }
 
-  #show(state: Extract<CandidateState, { at: 'comparing' | 'waiting' }>): void {
+  #showDigits(state: Extract<JoinerState, { at: 'comparing' | 'waiting' }>): void {
     const { shop, member } = state.terms;
     this.#options.compare({ shop, member, digits: state.digits ?? '', confirmed: state.at === 'waiting' });
   }
 
-  #carryOut(effect: CandidateEffect): void {
+  #runEffect(effect: JoinerEffect): void {
     if (effect.type === 'send') return this.#socket.send(effect.frame);
     this.#options.save(effect.grant, effect.terms).then(
-      () => this.#take({ type: 'saved' }),
-      () => this.#take({ type: 'notSaved' }),
+      () => this.#dispatch({ type: 'saved' }),
+      () => this.#dispatch({ type: 'notSaved' }),
     );
   }
 }
 
 /** 256 random bits. */
-function nonce(): string {
+function randomNonce(): string {
   return randomBytes(32).toString('base64url');
 }

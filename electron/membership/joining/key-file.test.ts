@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { formatKeyFile, type KeyContents, KeyFileError, parseKeyFile, readKeyFile } from './key-file.ts';
-import { invitationIdOf } from './secrets.ts';
+import { deriveInvitationId } from './secrets.ts';
 
 const secret = randomBytes(16);
 const contents: KeyContents = {
@@ -38,7 +38,7 @@ describe("key file", () => {
   it("round-trips through disk", async () => {
     const path = join(directory, 'shop.key');
     await writeFile(path, text);
-    expect(await readKeyFile(path)).toEqual({ ...contents, id: invitationIdOf(secret) });
+    expect(await readKeyFile(path)).toEqual({ ...contents, id: deriveInvitationId(secret) });
   });
 
   it("tolerates a BOM, CRLF and reformatting", () => {
@@ -52,10 +52,10 @@ describe("key file", () => {
       fc.property(
         fc.constantFrom('shop', 'clusterId', 'authority', 'secret', 'until', 'id', 'check'),
         fc.nat(),
-        (key, place) => {
+        (key, position) => {
           const value = JSON.parse(text) as Record<string, string>;
           const old = value[key]!;
-          const at = place % old.length;
+          const at = position % old.length;
           value[key] = old.slice(0, at) + (old[at] === '3' ? '4' : '3') + old.slice(at + 1);
           expect(faultOf(JSON.stringify(value))).toBe('damaged');
         },

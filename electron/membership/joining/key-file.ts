@@ -5,12 +5,12 @@
 import { createHash } from 'node:crypto';
 import { open } from 'node:fs/promises';
 import { z } from 'zod';
-import { messageOf } from '../../../shared/contract/message-of.ts';
+import { errorMessage } from '../../../shared/contract/message-of.ts';
 import { canonical } from '../../../shared/domain/canonical.ts';
 import { requiredLine } from '../../../shared/domain/text.ts';
-import { type Trouble, Troubled, trouble } from '../../../shared/contract/troubles.ts';
+import { type ErrorDetail, SystemError, errorDetail } from '../../../shared/contract/troubles.ts';
 import { ANCHOR_BYTES } from './anchor.ts';
-import { invitationIdOf, SECRET_BYTES } from './secrets.ts';
+import { deriveInvitationId, SECRET_BYTES } from './secrets.ts';
 
 const FORMAT = 1;
 const KIND = 'printraft shop key';
@@ -50,21 +50,21 @@ export type KeyFile = KeyContents & Readonly<{ id: string }>;
 export type KeyFileFault = 'damaged' | 'newer' | 'unreadable' | 'missing' | 'notAKey';
 
 /** A key file cannot be used. The message is shown to the user. */
-export class KeyFileError extends Troubled {
+export class KeyFileError extends SystemError {
   override readonly name = 'KeyFileError';
   readonly fault: KeyFileFault;
 
-  constructor(fault: KeyFileFault, what: Trouble, options?: ErrorOptions) {
-    super(what, options);
+  constructor(fault: KeyFileFault, detail: ErrorDetail, options?: ErrorOptions) {
+    super(detail, options);
     this.fault = fault;
   }
 }
 
 export function formatKeyFile(contents: KeyContents): string {
   const { shop, clusterId, authority, secret, until } = contents;
-  const known = { shop, clusterId, authority, secret, until };
-  const id = invitationIdOf(Buffer.from(secret, 'base64url'));
-  return `${JSON.stringify({ kind: KIND, format: FORMAT, ...known, id, check: checkOf(known) }, null, 2)}\n`;
+  const fields = { shop, clusterId, authority, secret, until };
+  const id = deriveInvitationId(Buffer.from(secret, 'base64url'));
+  return `${JSON.stringify({ kind: KIND, format: FORMAT, ...fields, id, check: checksumOf(fields) }, null, 2)}\n`;
 }
 
 /** Throws KeyFileError. `path` is used only in error messages. */
@@ -74,18 +74,18 @@ export function parseKeyFile(text: string, path: string): KeyFile {
     // Notepad adds a byte order mark.
     value = JSON.parse(text.replace(/^\ufeff/, ''));
   } catch (cause) {
-    throw damaged(path, cause);
+    throw damagedError(path, cause);
   }
   const preface = z.object({ kind: z.literal(KIND), format: z.number() }).safeParse(value);
   if (!preface.success)
-    throw new KeyFileError('notAKey', trouble('notAKeyFile', { path }), { cause: preface.error });
-  if (preface.data.format > FORMAT) throw new KeyFileError('newer', trouble('keyFileNewer', { path }));
+    throw new KeyFileError('notAKey', errorDetail('notAKeyFile', { path }), { cause: preface.error });
+  if (preface.data.format > FORMAT) throw new KeyFileError('newer', errorDetail('keyFileNewer', { path }));
   const parsed = File.safeParse(value);
-  if (!parsed.success) throw damaged(path, parsed.error);
+  if (!parsed.success) throw damagedError(path, parsed.error);
   const { id, shop, clusterId, authority, secret, until, check } = parsed.data;
   const contents = { shop, clusterId, authority, secret, until };
-  if (check !== checkOf(contents) || id !== invitationIdOf(Buffer.from(secret, 'base64url')))
-    throw damaged(path);
+  if (check !== checksumOf(contents) || id !== deriveInvitationId(Buffer.from(secret, 'base64url')))
+    throw damagedError(path);
   return { ...contents, id };
 }
 
@@ -102,7 +102,7 @@ async function readBounded(path: string): Promise<string> {
     const handle = await open(path, 'r');
     try {
       const { bytesRead, buffer } = await handle.read(Buffer.alloc(MAX_BYTES + 1), 0, MAX_BYTES + 1, 0);
-      if (bytesRead > MAX_BYTES) throw new KeyFileError('notAKey', trouble('keyFileTooLarge', { path }));
+      if (bytesRead > MAX_BYTES) throw new KeyFileError('notAKey', errorDetail('keyFileTooLarge', { path }));
       return buffer.toString('utf8', 0, bytesRead);
     } finally {
       await handle.close();
@@ -110,28 +110,28 @@ async function readBounded(path: string): Promise<string> {
   } catch (cause) {
     if (cause instanceof KeyFileError) throw cause;
     if (codeOf(cause) === 'ENOENT')
-      throw new KeyFileError('missing', trouble('keyFileMissing', { path }), { cause });
+      throw new KeyFileError('missing', errorDetail('keyFileMissing', { path }), { cause });
     const why = reasonOf(cause);
-    throw new KeyFileError('unreadable', trouble('keyFileUnreadable', { path, why }), { cause });
+    throw new KeyFileError('unreadable', errorDetail('keyFileUnreadable', { path, why }), { cause });
   }
 }
 
-function checkOf(contents: KeyContents): string {
+function checksumOf(contents: KeyContents): string {
   return createHash('sha256')
     .update(`${KIND} ${FORMAT} ${canonical(contents)}`)
     .digest('base64url')
     .slice(0, 16);
 }
 
-function damaged(path: string, cause?: unknown): KeyFileError {
-  return new KeyFileError('damaged', trouble('keyFileDamaged', { path }), { cause });
+function damagedError(path: string, cause?: unknown): KeyFileError {
+  return new KeyFileError('damaged', errorDetail('keyFileDamaged', { path }), { cause });
 }
 
-function reasonOf(cause: unknown): Trouble | string {
+function reasonOf(cause: unknown): ErrorDetail | string {
   const code = codeOf(cause);
-  if (code === 'EACCES' || code === 'EPERM') return trouble('forbidden');
-  if (code === 'EISDIR') return trouble('isFolder');
-  return messageOf(cause);
+  if (code === 'EACCES' || code === 'EPERM') return errorDetail('forbidden');
+  if (code === 'EISDIR') return errorDetail('isFolder');
+  return errorMessage(cause);
 }
 
 function codeOf(cause: unknown): string | null {

@@ -11,7 +11,7 @@
  */
 import { z } from 'zod';
 import { Id, requiredLine } from '../../../shared/domain/text.ts';
-import { RefusalCode } from './refusal.ts';
+import { RejectionReason } from './refusal.ts';
 
 export const PROTOCOL = 'printraft-join';
 export const VERSION = 2;
@@ -23,11 +23,11 @@ export const PART_BYTES = 12 * 1024;
 export const MAX_PARTS = 320;
 
 /** Timeout for the other side's next frame. */
-export const STEP_MS = 10_000;
+export const STEP_TIMEOUT_MS = 10_000;
 /** Time for users to compare the digits once they are shown. */
-export const COMPARE_MS = 180_000;
+export const COMPARE_TIMEOUT_MS = 180_000;
 /** Timeout for committing the admission and issuing the grant. */
-export const ADMIT_MS = 30_000;
+export const ADMIT_TIMEOUT_MS = 30_000;
 
 /**
  * Rejects untrimmed text rather than trimming it, because both sides must sign and hash identical strings.
@@ -35,7 +35,7 @@ export const ADMIT_MS = 30_000;
 const trimmed = (text: z.ZodType<string, string>) =>
   z
     .string()
-    .refine((said) => said === said.trim(), 'must be trimmed')
+    .refine((value) => value === value.trim(), 'must be trimmed')
     .pipe(text);
 
 /** 256 bits. */
@@ -88,7 +88,7 @@ const Proof = z.strictObject({
   invitation: z.string().min(1).max(64),
   proof: Signature,
 });
-const Part = z.strictObject({
+const GrantPart = z.strictObject({
   type: z.literal('grant'),
   part: z
     .int()
@@ -97,12 +97,12 @@ const Part = z.strictObject({
   of: z.int().min(1).max(MAX_PARTS),
   bytes: z.instanceof(Uint8Array).refine(({ length }) => length > 0 && length <= PART_BYTES),
 });
-export type Part = z.output<typeof Part>;
+export type GrantPart = z.output<typeof GrantPart>;
 const Acknowledgement = z.strictObject({ type: z.literal('acknowledgement') });
-const RefusalFrame = z.object({
+const RejectionFrame = z.object({
   type: z.literal('refusal'),
   // Newer versions may add codes.
-  code: RefusalCode.catch('failed'),
+  code: RejectionReason.catch('failed'),
   waitMs: z.number().nonnegative().max(86_400_000).optional(),
 });
 
@@ -113,9 +113,9 @@ const Frame = z.discriminatedUnion('type', [
   Opening,
   Confirmation,
   Proof,
-  Part,
+  GrantPart,
   Acknowledgement,
-  RefusalFrame,
+  RejectionFrame,
 ]);
 export type Frame = Readonly<z.output<typeof Frame>>;
 
@@ -141,12 +141,12 @@ export const Grant = z
   .readonly();
 export type Grant = z.output<typeof Grant>;
 
-export type Read =
+export type ParsedFrame =
   | Readonly<{ ok: true; frame: Frame }>
   | Readonly<{ ok: false; code: 'malformed' | 'updateNewcomer' | 'updateMember' }>;
 
 /** Validates a decoded frame. Never throws. */
-export function read(value: unknown): Read {
+export function parseFrame(value: unknown): ParsedFrame {
   const preface = Preface.safeParse(value);
   if (preface.success && preface.data.version !== VERSION)
     return { ok: false, code: preface.data.version > VERSION ? 'updateMember' : 'updateNewcomer' };
@@ -155,7 +155,7 @@ export function read(value: unknown): Read {
 }
 
 /** Returns null if the grant is too large, which happens after about 3,000 workstations have left a shop. */
-export function splitGrant(grant: Grant): Part[] | null {
+export function splitGrant(grant: Grant): GrantPart[] | null {
   const bytes = Buffer.from(JSON.stringify(grant), 'utf8');
   const of = Math.ceil(bytes.length / PART_BYTES);
   if (of > MAX_PARTS) return null;
@@ -168,7 +168,7 @@ export function splitGrant(grant: Grant): Part[] | null {
 }
 
 /** Reassembles a grant. Returns null if it is invalid. */
-export function joinGrant(parts: readonly Uint8Array[]): Grant | null {
+export function assembleGrant(parts: readonly Uint8Array[]): Grant | null {
   try {
     return Grant.safeParse(JSON.parse(Buffer.concat(parts).toString('utf8'))).data ?? null;
   } catch {

@@ -3,11 +3,11 @@ import { z } from 'zod';
 import {
   type JoinRefusal,
   type JoinRefusalCode,
-  memberSaid,
+  membershipMessage,
 } from '../../../shared/contract/membership-words.ts';
 import type { RosterRefusal } from '../roster/types.ts';
 
-export const REFUSALS = [
+export const JOIN_REJECTION_CODES = [
   // Invitation or key file.
   'wrong',
   'expired',
@@ -38,18 +38,18 @@ export const REFUSALS = [
   'notSaved',
 ] as const satisfies readonly JoinRefusalCode[];
 
-export const RefusalCode = z.enum(REFUSALS);
-export type RefusalCode = z.output<typeof RefusalCode>;
+export const RejectionReason = z.enum(JOIN_REJECTION_CODES);
+export type RejectionReason = z.output<typeof RejectionReason>;
 
-export type Refusal = JoinRefusal;
+export type Rejection = JoinRefusal;
 
 /** Formats the rejection in English, for logs. */
-export function refusalSentence(refusal: Refusal): string {
-  return memberSaid('notLetIn', { refusal }).sentence;
+export function formatJoinRejection(refusal: Rejection): string {
+  return membershipMessage('notLetIn', { refusal }).sentence;
 }
 
 /** Maps a roster refusal to the rejection sent to the joiner. */
-export function refusalOf({ code }: RosterRefusal): Refusal {
+export function toJoinRejection({ code }: RosterRefusal): Rejection {
   switch (code) {
     case 'invitationExpired':
       return { code: 'expired' };

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { type JoinRequest, Requests } from './requests.ts';
+import { type JoinRequest, PendingJoinRequests } from './requests.ts';
 
 const request = (id: string): JoinRequest => ({
   id,
@@ -12,10 +12,10 @@ const request = (id: string): JoinRequest => ({
 describe("PendingJoinRequests", () => {
   it("lists requests oldest first and notifies on every change", () => {
     const changed = vi.fn();
-    const requests = new Requests(changed);
-    const answers = { approve: vi.fn(), decline: vi.fn() };
-    requests.add(request('r-1'), answers);
-    requests.add(request('r-2'), answers);
+    const requests = new PendingJoinRequests(changed);
+    const handlers = { approve: vi.fn(), decline: vi.fn() };
+    requests.add(request('r-1'), handlers);
+    requests.add(request('r-2'), handlers);
     expect(requests.list().map(({ id }) => id)).toEqual(['r-1', 'r-2']);
     requests.remove('r-1');
     requests.remove('r-1');
@@ -24,7 +24,7 @@ describe("PendingJoinRequests", () => {
   });
 
   it("routes a decision only to the request with that ID", () => {
-    const requests = new Requests(() => undefined);
+    const requests = new PendingJoinRequests(() => undefined);
     const [one, other] = [1, 2].map(() => ({ approve: vi.fn(), decline: vi.fn() }));
     requests.add(request('r-1'), one!);
     requests.add(request('r-2'), other!);

@@ -15,7 +15,7 @@ export type JoinRequest = Readonly<{
   since: number;
 }>;
 
-export type RequestAnswers = Readonly<{
+export type RequestHandlers = Readonly<{
   /**
    * @param by the member on which the request was approved
    * @param operator the user who approved, if one is selected
@@ -24,28 +24,28 @@ export type RequestAnswers = Readonly<{
   decline: () => void;
 }>;
 
-export class Requests {
-  readonly #waiting = new Map<string, Readonly<{ request: JoinRequest; answers: RequestAnswers }>>();
-  readonly #changed: () => void;
+export class PendingJoinRequests {
+  readonly #pending = new Map<string, Readonly<{ request: JoinRequest; answers: RequestHandlers }>>();
+  readonly #onChange: () => void;
 
   /** @param onChange called after every change to the list */
-  constructor(changed: () => void) {
-    this.#changed = changed;
+  constructor(onChange: () => void) {
+    this.#onChange = onChange;
   }
 
   /** Oldest first. */
   list(): readonly JoinRequest[] {
-    return [...this.#waiting.values()].map(({ request }) => request);
+    return [...this.#pending.values()].map(({ request }) => request);
   }
 
   /** The request stays listed until `remove`. */
-  add(request: JoinRequest, answers: RequestAnswers): void {
-    this.#waiting.set(request.id, { request, answers });
-    this.#changed();
+  add(request: JoinRequest, answers: RequestHandlers): void {
+    this.#pending.set(request.id, { request, answers });
+    this.#onChange();
   }
 
   remove(id: string): void {
-    if (this.#waiting.delete(id)) this.#changed();
+    if (this.#pending.delete(id)) this.#onChange();
   }
 
   /** Returns false if the request is no longer pending. */
@@ -57,9 +57,9 @@ export class Requests {
     return this.#answer(id, (answers) => answers.decline());
   }
 
-  #answer(id: string, say: (answers: RequestAnswers) => void): boolean {
-    const waiting = this.#waiting.get(id);
-    if (waiting !== undefined) say(waiting.answers);
-    return waiting !== undefined;
+  #answer(id: string, respond: (answers: RequestHandlers) => void): boolean {
+    const pending = this.#pending.get(id);
+    if (pending !== undefined) respond(pending.answers);
+    return pending !== undefined;
   }
 }

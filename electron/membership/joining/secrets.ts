@@ -25,19 +25,19 @@ const POINT_BYTES = 65;
 const FORMAT = 'ieee-p1363';
 
 /** Derives the ID used in the roster and in proofs. It does not reveal the secret. */
-export function invitationIdOf(secret: Uint8Array): string {
+export function deriveInvitationId(secret: Uint8Array): string {
   const hash = createHash('sha256').update('printraft invitation id').update(secret).digest('hex');
   return `i-${hash.slice(0, 24)}`;
 }
 
 /** Derives the public key stored in the roster: 87 characters of base64url. */
-export function verifierOf(secret: Uint8Array): string {
-  return keysOf(secret).point.toString('base64url');
+export function deriveVerifier(secret: Uint8Array): string {
+  return deriveKeys(secret).point.toString('base64url');
 }
 
 /** Signs the transcript to prove possession of the secret. */
-export function prove(secret: Uint8Array, transcript: Uint8Array): string {
-  const { scalar, point } = keysOf(secret);
+export function createProof(secret: Uint8Array, transcript: Uint8Array): string {
+  const { scalar, point } = deriveKeys(secret);
   const key = createPrivateKey({
     key: { ...jwk(point), d: scalar.toString('base64url') },
     format: 'jwk',
@@ -46,7 +46,7 @@ export function prove(secret: Uint8Array, transcript: Uint8Array): string {
 }
 
 /** Verifies a proof for this transcript. Returns false for malformed input and never throws. */
-export function isProof(verifier: string, transcript: Uint8Array, proof: string): boolean {
+export function verifyProof(verifier: string, transcript: Uint8Array, proof: string): boolean {
   const point = Buffer.from(verifier, 'base64url');
   if (point.length !== POINT_BYTES) return false;
   try {
@@ -61,7 +61,7 @@ export function isProof(verifier: string, transcript: Uint8Array, proof: string)
 /**
  * Derives 128 bits more than the group order has, so that the modulo bias is negligible (FIPS 186-5 A.2.1).
  */
-function keysOf(secret: Uint8Array): { scalar: Buffer; point: Buffer } {
+function deriveKeys(secret: Uint8Array): { scalar: Buffer; point: Buffer } {
   const wide = Buffer.from(hkdfSync('sha256', secret, '', 'printraft invitation key', 48));
   const scalar = Buffer.from(
     ((BigInt(`0x${wide.toString('hex')}`) % (ORDER - 1n)) + 1n).toString(16).padStart(64, '0'),

@@ -26,10 +26,10 @@ export type Purpose =
   | Readonly<{ purpose: 'commitment'; by: 'newcomer' | 'member'; opening: string }>
   | Readonly<{ purpose: 'digits'; newcomerOpening: string; memberOpening: string }>;
 
-export function transcriptOf(binding: Binding, purpose: Purpose): Uint8Array {
+export function encodeTranscript(binding: Binding, purpose: Purpose): Uint8Array {
   return Buffer.from(canonical({ protocol: PROTOCOL, version: VERSION, ...purpose, binding }), 'utf8');
 }
 
-export function hashOf(transcript: Uint8Array): Buffer {
+export function hashTranscript(transcript: Uint8Array): Buffer {
   return createHash('sha256').update(transcript).digest();
 }

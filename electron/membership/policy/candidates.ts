@@ -1,30 +1,30 @@
 /** Decides which members are eligible to vote, and ranks them. */
 import type { NodeId } from '../../raft/types.ts';
-import { stableFor } from './stability.ts';
-import type { Knowledge, MemberFacts, PolicyRules } from './types.ts';
+import { requiredUptime } from './stability.ts';
+import type { PolicyInput, MemberState, PolicyRules } from './types.ts';
 
 /** Whether the member can currently be relied on for a quorum. */
-export function isWorking(member: MemberFacts, { self }: Knowledge): boolean {
-  const here = member.online || member.id === self;
-  return here && !member.quitting && !member.leaving && member.readsVersion && !member.damaged;
+export function isHealthy(member: MemberState, { self }: PolicyInput): boolean {
+  const isOnline = member.online || member.id === self;
+  return isOnline && !member.quitting && !member.leaving && member.readsVersion && !member.damaged;
 }
 
 /** Whether the member is within `lag` entries of the leader. */
-export function isClose(
-  { id, match }: MemberFacts,
-  { self, lastIndex }: Knowledge,
+export function isCaughtUp(
+  { id, match }: MemberState,
+  { self, lastIndex }: PolicyInput,
   { lag }: PolicyRules,
 ): boolean {
   return id === self || lastIndex - match <= lag;
 }
 
 /** Whether a learner can be promoted: healthy, stable and caught up for long enough. */
-export function isCandidate(member: MemberFacts, knowledge: Knowledge, rules: PolicyRules): boolean {
-  const { now, configuration } = knowledge;
+export function isPromotable(member: MemberState, input: PolicyInput, rules: PolicyRules): boolean {
+  const { now, configuration } = input;
   const { id, since, flaps, caughtUpSince } = member;
-  if (!configuration.learners.includes(id) || !isWorking(member, knowledge)) return false;
-  if (now - since < stableFor(flaps, rules)) return false;
-  if (!isClose(member, knowledge, rules)) return false;
+  if (!configuration.learners.includes(id) || !isHealthy(member, input)) return false;
+  if (now - since < requiredUptime(flaps, rules)) return false;
+  if (!isCaughtUp(member, input, rules)) return false;
   return caughtUpSince !== null && now - caughtUpSince >= rules.caughtUp;
 }
 
@@ -33,21 +33,21 @@ export function isCandidate(member: MemberFacts, knowledge: Knowledge, rules: Po
  * position, ID. Each pick covers its domain for the following ones.
  * @param staying the voters that remain
  */
-export function ranked(among: readonly MemberFacts[], staying: readonly MemberFacts[]): MemberFacts[] {
+export function rankMembers(members: readonly MemberState[], staying: readonly MemberState[]): MemberState[] {
   const covered = new Set(staying.map(({ failureDomain }) => failureDomain));
-  const left = [...among];
-  const order: MemberFacts[] = [];
-  while (left.length > 0) {
-    const best = left.reduce((a, b) => (compare(b, a, covered) < 0 ? b : a));
-    left.splice(left.indexOf(best), 1);
+  const remaining = [...members];
+  const order: MemberState[] = [];
+  while (remaining.length > 0) {
+    const best = remaining.reduce((a, b) => (compare(b, a, covered) < 0 ? b : a));
+    remaining.splice(remaining.indexOf(best), 1);
     covered.add(best.failureDomain);
     order.push(best);
   }
   return order;
 }
 
-function compare(a: MemberFacts, b: MemberFacts, covered: ReadonlySet<string | null>): number {
-  const covers = ({ failureDomain }: MemberFacts) => failureDomain !== null && !covered.has(failureDomain);
+function compare(a: MemberState, b: MemberState, covered: ReadonlySet<string | null>): number {
+  const covers = ({ failureDomain }: MemberState) => failureDomain !== null && !covered.has(failureDomain);
   return (
     Number(covers(b)) - Number(covers(a)) ||
     Number(b.pinned) - Number(a.pinned) ||

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { nextChange } from './next-change.ts';
-import { reasonWords } from '../../../shared/contract/membership-reasons.ts';
+import { formatReason } from '../../../shared/contract/membership-reasons.ts';
 import { ENGLISH } from '../../../shared/words/words.ts';
-import { all, configured, LAST, NOW, shop, silent } from './testing/shop.ts';
-import type { Knowledge } from './types.ts';
+import { all, withConfiguration, LAST_INDEX, NOW, shop, offlineFor } from './testing/shop.ts';
+import type { PolicyInput } from './types.ts';
 
 const MIN = 60_000;
 const leaving = { leaving: true };
@@ -12,25 +12,25 @@ const present = { presence: 0.8 };
 
 type Case = Readonly<{
   rule: string;
-  given: Knowledge;
+  given: PolicyInput;
   /** Expected voters and learners, as in "ABC | DE", or "-" for no change. */
   then: string;
-  hands?: string;
-  says?: readonly string[];
+  transfersTo?: string;
+  messages?: readonly string[];
 }>;
 
-function told(given: Knowledge): string {
+function formatChange(given: PolicyInput): string {
   const { change } = nextChange(given);
   if (change === null) return '-';
   return `${change.voters.join('')} | ${change.learners.join('')}`.trim();
 }
 
 function check(cases: readonly Case[]): void {
-  it.each(cases)('$rule', ({ given, then, hands = null, says }) => {
+  it.each(cases)('$rule', ({ given, then, transfersTo = null, messages }) => {
     const { handOverTo, reasons } = nextChange(given);
-    expect(told(given)).toBe(then);
-    expect(handOverTo).toBe(hands);
-    if (says !== undefined) expect(reasons.map((reason) => reasonWords(ENGLISH, reason))).toEqual(says);
+    expect(formatChange(given)).toBe(then);
+    expect(handOverTo).toBe(transfersTo);
+    if (messages !== undefined) expect(reasons.map((reason) => formatReason(ENGLISH, reason))).toEqual(messages);
   });
 }
 
@@ -40,33 +40,33 @@ describe("learners", () => {
       rule: 'adds a new member as a learner',
       given: shop('A', 'AB', {}, { configuration: { voters: ['A'], outgoing: [], learners: [] } }),
       then: 'A | B',
-      says: ['B is syncing'],
+      messages: ['B is syncing'],
     },
     {
       rule: 'adds a new member that is offline',
-      given: shop('A', 'AB', { B: silent(MIN) }, configured('A', '')),
+      given: shop('A', 'AB', { B: offlineFor(MIN) }, withConfiguration('A', '')),
       then: 'A | B',
     },
     {
       rule: 'adds a new member during the grace period',
-      given: shop('A', 'AB', {}, { ...configured('A', ''), leadingSince: NOW - 1 }),
+      given: shop('A', 'AB', {}, { ...withConfiguration('A', ''), leadingSince: NOW - 1 }),
       then: 'A | B',
     },
     {
       rule: 'adds several members in one change',
-      given: shop('ABC', 'ABCDEF', {}, configured('ABC', 'D')),
+      given: shop('ABC', 'ABCDEF', {}, withConfiguration('ABC', 'D')),
       then: 'ABC | DEF',
-      says: ['E and F are syncing'],
+      messages: ['E and F are syncing'],
     },
     {
       rule: 'drops a removed learner',
       given: shop('ABC', 'ABCDE', { D: leaving }),
       then: 'ABC | E',
-      says: ['D was removed'],
+      messages: ['D was removed'],
     },
     {
       rule: 'drops a learner that is not in the roster',
-      given: shop('ABC', 'ABC', {}, configured('ABC', 'X')),
+      given: shop('ABC', 'ABC', {}, withConfiguration('ABC', 'X')),
       then: 'ABC |',
     },
   ]);
@@ -74,25 +74,25 @@ describe("learners", () => {
 
 describe("number of voters", () => {
   check([
-    { rule: 'is one with a single member', given: shop('A', 'A'), then: '-', says: [] },
+    { rule: 'is one with a single member', given: shop('A', 'A'), then: '-', messages: [] },
     {
       rule: 'is one until three members are caught up',
       given: shop('A', 'AB'),
       then: '-',
-      says: ['A confirms changes alone until two more workstations are up to date and stable'],
+      messages: ['A confirms changes alone until two more workstations are up to date and stable'],
     },
     {
       rule: 'keeps a sole voter that is leaving until another member is online',
-      given: shop('A', 'ABC', { A: leaving, ...all('BC', silent(MIN)) }),
+      given: shop('A', 'ABC', { A: leaving, ...all('BC', offlineFor(MIN)) }),
       then: '-',
-      says: ['A will be removed as soon as one of B, C is on'],
+      messages: ['A will be removed as soon as one of B, C is on'],
     },
-    { rule: 'does not count offline members', given: shop('A', 'ABC', { C: silent(MIN) }), then: '-' },
+    { rule: 'does not count offline members', given: shop('A', 'ABC', { C: offlineFor(MIN) }), then: '-' },
     {
       rule: 'grows to three in one change',
       given: shop('A', 'ABC'),
       then: 'ABC |',
-      says: ['A, B and C confirm changes: B and C are up to date and stable'],
+      messages: ['A, B and C confirm changes: B and C are up to date and stable'],
     },
     { rule: 'is three with four members', given: shop('A', 'ABCD'), then: 'ABC | D' },
     {
@@ -109,7 +109,7 @@ describe("number of voters", () => {
       rule: 'grows to five once seven members have a presence of 0.8',
       given: shop('ABC', 'ABCDEFG', all('ABCDEFG', present)),
       then: 'ABCDE | FG',
-      says: ['A, B, C, D and E confirm changes: D and E are up to date and stable'],
+      messages: ['A, B, C, D and E confirm changes: D and E are up to date and stable'],
     },
     {
       rule: 'does not count a leaving member towards the seven',
@@ -120,7 +120,7 @@ describe("number of voters", () => {
       rule: 'stays three if only one learner can be promoted',
       given: shop('ABC', 'ABCDEFG', {
         ...all('ABCDEFG', present),
-        ...all('EFG', { ...present, ...silent(MIN) }),
+        ...all('EFG', { ...present, ...offlineFor(MIN) }),
       }),
       then: '-',
     },
@@ -141,30 +141,30 @@ describe("number of voters", () => {
 });
 
 describe("promotion criteria", () => {
-  const never = (rule: string, facts: Parameters<typeof silent>[0] | object) => ({
+  const notPromoted = (rule: string, facts: Parameters<typeof offlineFor>[0] | object) => ({
     rule,
-    given: shop('A', 'ABC', { C: typeof facts === 'number' ? silent(facts) : facts }),
+    given: shop('A', 'ABC', { C: typeof facts === 'number' ? offlineFor(facts) : facts }),
     then: '-',
   });
   check([
-    never('skips an offline learner', 1),
-    never('skips a learner online for less than 10 s', { since: NOW - 9_999 }),
+    notPromoted('skips an offline learner', 1),
+    notPromoted('skips a learner online for less than 10 s', { since: NOW - 9_999 }),
     { rule: 'promotes a learner online for 10 s', given: shop('A', 'ABC', { C: { since: NOW - 10_000 } }), then: 'ABC |' },
-    never('waits 20 s after one disconnect', { since: NOW - 19_999, flaps: 1 }),
-    never('waits 80 s after three disconnects', { since: NOW - 79_999, flaps: 3 }),
-    never('waits 10 min after many disconnects', { since: NOW - 599_999, flaps: 12 }),
+    notPromoted('waits 20 s after one disconnect', { since: NOW - 19_999, flaps: 1 }),
+    notPromoted('waits 80 s after three disconnects', { since: NOW - 79_999, flaps: 3 }),
+    notPromoted('waits 10 min after many disconnects', { since: NOW - 599_999, flaps: 12 }),
     {
       rule: 'promotes a flapping learner after 10 stable minutes',
       given: shop('A', 'ABC', { C: { since: NOW - 600_000, flaps: 12 } }),
       then: 'ABC |',
     },
-    never('skips a learner more than 64 entries behind', { match: LAST - 65 }),
-    { rule: 'promotes a learner 64 entries behind', given: shop('A', 'ABC', { C: { match: LAST - 64 } }), then: 'ABC |' },
-    never('skips a learner caught up for less than an election timeout', { caughtUpSince: NOW - 999 }),
-    never('skips a learner that has only just caught up', { caughtUpSince: null }),
-    never('skips a quitting learner', quitting),
-    never("skips a learner that does not support the cluster's version", { readsVersion: false }),
-    never('skips a learner with a damaged log', { damaged: true }),
+    notPromoted('skips a learner more than 64 entries behind', { match: LAST_INDEX - 65 }),
+    { rule: 'promotes a learner 64 entries behind', given: shop('A', 'ABC', { C: { match: LAST_INDEX - 64 } }), then: 'ABC |' },
+    notPromoted('skips a learner caught up for less than an election timeout', { caughtUpSince: NOW - 999 }),
+    notPromoted('skips a learner that has only just caught up', { caughtUpSince: null }),
+    notPromoted('skips a quitting learner', quitting),
+    notPromoted("skips a learner that does not support the cluster's version", { readsVersion: false }),
+    notPromoted('skips a learner with a damaged log', { damaged: true }),
     {
       rule: 'drops a leaving learner instead of promoting it',
       given: shop('A', 'ABC', { C: leaving }),
@@ -172,7 +172,7 @@ describe("promotion criteria", () => {
     },
     {
       rule: 'makes a new member a learner first',
-      given: shop('A', 'ABC', {}, configured('A', 'B')),
+      given: shop('A', 'ABC', {}, withConfiguration('A', 'B')),
       then: 'A | BC',
     },
   ]);
@@ -180,45 +180,45 @@ describe("promotion criteria", () => {
 
 describe("promotion ranking", () => {
   /** C is offline, and D and E can both be promoted. `voter` is the expected choice. */
-  const best = (
+  const prefers = (
     rule: string,
     facts: object,
     others: Parameters<typeof shop>[2] = {},
     voter: 'D' | 'E' = 'E',
   ) => ({
     rule,
-    given: shop('ABC', 'ABCDE', { C: silent(MIN), E: facts, ...others }),
+    given: shop('ABC', 'ABCDE', { C: offlineFor(MIN), E: facts, ...others }),
     then: voter === 'E' ? 'ABE | CD' : 'ABD | CE',
   });
   const room = (failureDomain: string) => ({ failureDomain });
   check([
-    best(
+    prefers(
       'prefers an uncovered failure domain',
-      { ...room('attic'), presence: 0, match: LAST - 9 },
+      { ...room('attic'), presence: 0, match: LAST_INDEX - 9 },
       { A: room('shop'), B: room('shop'), D: { ...room('shop'), pinned: true, presence: 1, mains: true } },
     ),
-    best('ignores the failure domain of a departing voter', room('attic'), {
+    prefers('ignores the failure domain of a departing voter', room('attic'), {
       A: room('shop'),
       B: room('shop'),
-      C: { ...silent(MIN), ...room('attic') },
+      C: { ...offlineFor(MIN), ...room('attic') },
       D: room('shop'),
     }),
-    best(
+    prefers(
       'does not count an unknown failure domain',
       { failureDomain: null },
       { A: room('shop'), D: room('shop'), B: { pinned: true } },
       'D',
     ),
-    best(
+    prefers(
       'then prefers a member pinned as always on',
       { pinned: true, presence: 0 },
       { D: { presence: 1, mains: true } },
     ),
-    best('then prefers higher presence', { presence: 0.31 }, { D: { mains: true } }),
-    best('then prefers mains power', { mains: true, match: LAST - 9 }),
-    best('treats an unknown power source as battery', { mains: false }, {}, 'D'),
-    best('then prefers the longer log', {}, { D: { match: LAST - 1 } }),
-    best('breaks ties by ID', {}, {}, 'D'),
+    prefers('then prefers higher presence', { presence: 0.31 }, { D: { mains: true } }),
+    prefers('then prefers mains power', { mains: true, match: LAST_INDEX - 9 }),
+    prefers('treats an unknown power source as battery', { mains: false }, {}, 'D'),
+    prefers('then prefers the longer log', {}, { D: { match: LAST_INDEX - 1 } }),
+    prefers('breaks ties by ID', {}, {}, 'D'),
     {
       rule: 'spreads two promotions over different failure domains',
       given: shop('A', 'ABCD', {
@@ -236,46 +236,46 @@ describe("an offline voter", () => {
   check([
     {
       rule: 'is swapped for a healthy learner after 60 s',
-      given: shop('ABC', 'ABCD', { C: silent(3 * MIN + 5) }),
+      given: shop('ABC', 'ABCD', { C: offlineFor(3 * MIN + 5) }),
       then: 'ABD | C',
-      says: ['D confirms changes instead of C: offline for 3 min'],
+      messages: ['D confirms changes instead of C: offline for 3 min'],
     },
-    { rule: 'is not swapped before 60 s', given: shop('ABC', 'ABCD', { C: silent(MIN - 1) }), then: '-', says: [] },
+    { rule: 'is not swapped before 60 s', given: shop('ABC', 'ABCD', { C: offlineFor(MIN - 1) }), then: '-', messages: [] },
     {
       rule: 'stays if there is no replacement',
-      given: shop('ABC', 'ABC', { C: silent(90 * MIN) }),
+      given: shop('ABC', 'ABC', { C: offlineFor(90 * MIN) }),
       then: '-',
-      says: ['C keeps its role, though it has been offline for 1 h: no replacement is ready'],
+      messages: ['C keeps its role, though it has been offline for 1 h: no replacement is ready'],
     },
     {
       rule: 'stays until the replacement is stable',
-      given: shop('ABC', 'ABCD', { C: silent(90 * MIN), D: { since: NOW - 9_000 } }),
+      given: shop('ABC', 'ABCD', { C: offlineFor(90 * MIN), D: { since: NOW - 9_000 } }),
       then: '-',
     },
     {
       rule: 'is never swapped for an offline learner',
-      given: shop('ABC', 'ABCD', { C: silent(90 * MIN), D: silent(5) }),
+      given: shop('ABC', 'ABCD', { C: offlineFor(90 * MIN), D: offlineFor(5) }),
       then: '-',
     },
     {
       rule: 'is swapped together with another offline voter',
-      given: shop('ABCDE', 'ABCDEFG', { B: silent(2 * MIN), C: silent(3 * MIN) }),
+      given: shop('ABCDE', 'ABCDEFG', { B: offlineFor(2 * MIN), C: offlineFor(3 * MIN) }),
       then: 'ADEFG | BC',
-      says: [
+      messages: [
         'F confirms changes instead of C: offline for 3 min',
         'G confirms changes instead of B: offline for 2 min',
       ],
     },
     {
       rule: 'is swapped first if it has been offline longest',
-      given: shop('ABCDE', 'ABCDEF', { B: silent(2 * MIN), C: silent(3 * MIN) }),
+      given: shop('ABCDE', 'ABCDEF', { B: offlineFor(2 * MIN), C: offlineFor(3 * MIN) }),
       then: 'ABDEF | C',
     },
     {
       rule: 'is swapped without changing the number of voters',
       given: shop('ABC', 'ABCDEFG', {
         ...all('ABDEFG', { presence: 0.9 }),
-        C: { ...silent(MIN), presence: 1 },
+        C: { ...offlineFor(MIN), presence: 1 },
       }),
       then: 'ABD | CEFG',
     },
@@ -288,7 +288,7 @@ describe("quitting or sleeping", () => {
       rule: 'swaps a quitting voter immediately',
       given: shop('ABC', 'ABCD', { C: quitting }),
       then: 'ABD | C',
-      says: ['D confirms changes instead of C: shut down or asleep'],
+      messages: ['D confirms changes instead of C: shut down or asleep'],
     },
     {
       rule: 'swaps a quitting voter during the grace period',
@@ -297,7 +297,7 @@ describe("quitting or sleeping", () => {
     },
     {
       rule: 'swaps a quitting voter before an offline one',
-      given: shop('ABCDE', 'ABCDEF', { B: silent(9 * MIN), C: quitting }),
+      given: shop('ABCDE', 'ABCDEF', { B: offlineFor(9 * MIN), C: quitting }),
       then: 'ABDEF | C',
     },
     {
@@ -314,40 +314,40 @@ describe("quitting or sleeping", () => {
       rule: 'keeps a quitting voter that has no replacement',
       given: shop('ABC', 'ABC', { C: quitting }),
       then: '-',
-      says: ['C keeps its role, though it is shutting down: no replacement is ready'],
+      messages: ['C keeps its role, though it is shutting down: no replacement is ready'],
     },
     {
       rule: 'warns if the quorum will be lost',
-      given: shop('ABC', 'ABC', { B: silent(5), C: quitting }),
+      given: shop('ABC', 'ABC', { B: offlineFor(5), C: quitting }),
       then: '-',
-      says: ['Without C: read-only until two of A, B, C are on'],
+      messages: ['Without C: read-only until two of A, B, C are on'],
     },
     {
       rule: 'transfers leadership if the quitting leader stays a voter',
       given: shop('ABC', 'ABC', { A: quitting }),
       then: '-',
-      hands: 'B',
+      transfersTo: 'B',
     },
     {
       rule: 'transfers leadership before committing in its own term',
       given: shop('ABC', 'ABC', { A: quitting }, { appliedOwnTerm: false }),
       then: '-',
-      hands: 'B',
+      transfersTo: 'B',
     },
     {
       rule: 'transfers leadership so that a repaired voter can vote again',
       given: shop('ABC', 'ABC', { B: { damaged: true } }),
       then: '-',
-      hands: 'C',
+      transfersTo: 'C',
     },
     {
       rule: 'does not transfer until the damaged voter has caught up',
-      given: shop('ABC', 'ABC', { B: { damaged: true, match: LAST - 900 } }),
+      given: shop('ABC', 'ABC', { B: { damaged: true, match: LAST_INDEX - 900 } }),
       then: '-',
     },
     {
       rule: 'does not transfer for an offline damaged voter',
-      given: shop('ABC', 'ABC', { B: { damaged: true, ...silent(1_000) } }),
+      given: shop('ABC', 'ABC', { B: { damaged: true, ...offlineFor(1_000) } }),
       then: '-',
     },
     {
@@ -359,17 +359,17 @@ describe("quitting or sleeping", () => {
       rule: 'transfers leadership for a repaired learner too',
       given: shop('ABC', 'ABCD', { D: { damaged: true } }),
       then: '-',
-      hands: 'B',
+      transfersTo: 'B',
     },
     {
       rule: 'prefers a caught-up transfer target to a higher-ranked one',
-      given: shop('ABC', 'ABC', { A: quitting, B: { pinned: true, match: LAST - 900 } }),
+      given: shop('ABC', 'ABC', { A: quitting, B: { pinned: true, match: LAST_INDEX - 900 } }),
       then: '-',
-      hands: 'C',
+      transfersTo: 'C',
     },
     {
       rule: 'does not transfer to a quitting or offline voter',
-      given: shop('ABC', 'ABC', { A: quitting, B: quitting, C: silent(5) }),
+      given: shop('ABC', 'ABC', { A: quitting, B: quitting, C: offlineFor(5) }),
       then: '-',
     },
     {
@@ -379,14 +379,14 @@ describe("quitting or sleeping", () => {
     },
     {
       rule: 'warns when the last online member quits',
-      given: shop('A', 'AB', { A: quitting, B: silent(5) }),
+      given: shop('A', 'AB', { A: quitting, B: offlineFor(5) }),
       then: '-',
-      says: ['Without A: read-only until A is on'],
+      messages: ['Without A: read-only until A is on'],
     },
-    { rule: 'changes nothing for a quitting learner', given: shop('ABC', 'ABCD', { D: quitting }), then: '-', says: [] },
+    { rule: 'changes nothing for a quitting learner', given: shop('ABC', 'ABCD', { D: quitting }), then: '-', messages: [] },
     {
       rule: 'leaves the last three online members as voters',
-      given: shop('ABC', 'ABCDEF', { B: quitting, ...all('DEF', silent(40 * MIN)) }),
+      given: shop('ABC', 'ABCDEF', { B: quitting, ...all('DEF', offlineFor(40 * MIN)) }),
       then: '-',
     },
   ]);
@@ -398,28 +398,28 @@ describe("removing a voter", () => {
       rule: 'promotes a replacement in the same change',
       given: shop('ABC', 'ABCD', { C: leaving }),
       then: 'ABD |',
-      says: ['D confirms changes instead of C: removed from the shop'],
+      messages: ['D confirms changes instead of C: removed from the shop'],
     },
     {
       rule: 'takes priority over quitting and offline voters',
-      given: shop('ABCDE', 'ABCDEF', { B: silent(9 * MIN), C: quitting, D: leaving }),
+      given: shop('ABCDE', 'ABCDEF', { B: offlineFor(9 * MIN), C: quitting, D: leaving }),
       then: 'ABCEF |',
     },
     {
       rule: 'shrinks from three voters to one without a replacement',
       given: shop('ABC', 'ABC', { C: leaving }),
       then: 'A | B',
-      says: ['A confirms changes alone: C was removed, and no replacement is ready'],
+      messages: ['A confirms changes alone: C was removed, and no replacement is ready'],
     },
     {
       rule: 'shrinks from five voters to three',
       given: shop('ABCDE', 'ABCDE', { C: leaving }),
       then: 'ABD | E',
-      says: ['A, B and D confirm changes: C was removed, and no replacement is ready'],
+      messages: ['A, B and D confirm changes: C was removed, and no replacement is ready'],
     },
     {
       rule: 'keeps the online voters',
-      given: shop('ABCDE', 'ABCDE', { B: silent(5), C: leaving }),
+      given: shop('ABCDE', 'ABCDE', { B: offlineFor(5), C: leaving }),
       then: 'ADE | B',
     },
     {
@@ -429,12 +429,12 @@ describe("removing a voter", () => {
     },
     {
       rule: 'does not keep a lagging voter',
-      given: shop('ABC', 'ABC', { B: { pinned: true, match: LAST - 65 }, C: leaving }),
+      given: shop('ABC', 'ABC', { B: { pinned: true, match: LAST_INDEX - 65 }, C: leaving }),
       then: 'A | B',
     },
     {
       rule: 'removes an offline voter',
-      given: shop('ABC', 'ABC', { C: { ...leaving, ...silent(90 * MIN) } }),
+      given: shop('ABC', 'ABC', { C: { ...leaving, ...offlineFor(90 * MIN) } }),
       then: 'A | B',
     },
     {
@@ -449,15 +449,15 @@ describe("removing a voter", () => {
     },
     {
       rule: 'waits if the remaining voters would have no quorum',
-      given: shop('ABCDE', 'ABCDE', { B: silent(5), C: silent(5), D: leaving, E: leaving }),
+      given: shop('ABCDE', 'ABCDE', { B: offlineFor(5), C: offlineFor(5), D: leaving, E: leaving }),
       then: '-',
-      says: ['D and E will be removed as soon as two of A, B, C are on'],
+      messages: ['D and E will be removed as soon as two of A, B, C are on'],
     },
     {
       rule: 'waits if the quorum depends on a quitting voter',
-      given: shop('ABCDE', 'ABCDE', { B: quitting, C: silent(5), D: leaving, E: leaving }),
+      given: shop('ABCDE', 'ABCDE', { B: quitting, C: offlineFor(5), D: leaving, E: leaving }),
       then: '-',
-      says: [
+      messages: [
         'D and E will be removed as soon as two of A, B, C are on',
         'B keeps its role, though it is shutting down: no replacement is ready',
       ],
@@ -479,32 +479,32 @@ describe("removing a voter", () => {
     },
     {
       rule: 'replaces a voter that is not in the roster',
-      given: shop('ABX', 'ABD', {}, configured('ABX', 'D')),
+      given: shop('ABX', 'ABD', {}, withConfiguration('ABX', 'D')),
       then: 'ABD |',
     },
     {
       rule: 'does not block the removal of a learner',
-      given: shop('ABC', 'ABCD', { B: silent(5), C: leaving, D: leaving }, { leadingSince: NOW - 5 }),
+      given: shop('ABC', 'ABCD', { B: offlineFor(5), C: leaving, D: leaving }, { leadingSince: NOW - 5 }),
       then: 'ABC |',
     },
   ]);
 });
 
 describe("guards", () => {
-  const swap = (more: Partial<Knowledge>) => shop('ABC', 'ABCD', { C: silent(9 * MIN) }, more);
+  const swap = (overrides: Partial<PolicyInput>) => shop('ABC', 'ABCD', { C: offlineFor(9 * MIN) }, overrides);
   const joint = { voters: ['A', 'B', 'D'], outgoing: ['A', 'B', 'C'], learners: [] };
   check([
     {
       rule: 'makes no change during joint consensus',
       given: swap({ configuration: joint }),
       then: '-',
-      says: [],
+      messages: [],
     },
     {
       rule: 'makes no change until the last one is committed',
       given: swap({ configurationCommitted: false }),
       then: '-',
-      says: [],
+      messages: [],
     },
     { rule: 'makes no change until an entry of its own term is applied', given: swap({ appliedOwnTerm: false }), then: '-' },
     {

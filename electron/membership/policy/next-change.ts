@@ -3,32 +3,32 @@
  * reconciles the Raft configuration with the roster, one change at a time.
  */
 import type { NodeId } from '../../raft/types.ts';
-import { isClose, isWorking, ranked } from './candidates.ts';
+import { isCaughtUp, isHealthy, rankMembers } from './candidates.ts';
 import type { Reason } from '../../../shared/contract/membership-reasons.ts';
-import { defaultRules, type Decision, type Knowledge, type MemberFacts, type PolicyRules } from './types.ts';
-import { canWrite, isSettled, majorityOf, planVoters, type VoterPlan } from './voters.ts';
+import { defaultRules, type Decision, type PolicyInput, type MemberState, type PolicyRules } from './types.ts';
+import { canWrite, isPastGracePeriod, majorityOf, planVoters, type VoterPlan } from './voters.ts';
 
-const NOTHING: Decision = { change: null, reasons: [], handOverTo: null };
+const NO_CHANGE: Decision = { change: null, reasons: [], handOverTo: null };
 
 /** Returns the change to propose now, or the reasons for waiting. Call only on the leader. */
-export function nextChange(knowledge: Knowledge, rules: PolicyRules = defaultRules): Decision {
-  const { configuration, configurationCommitted, appliedOwnTerm, configurationIndex } = knowledge;
+export function nextChange(input: PolicyInput, rules: PolicyRules = defaultRules): Decision {
+  const { configuration, configurationCommitted, appliedOwnTerm, configurationIndex } = input;
   // Only one change may be in flight.
-  if (configuration.outgoing.length > 0 || !configurationCommitted) return NOTHING;
+  if (configuration.outgoing.length > 0 || !configurationCommitted) return NO_CHANGE;
   // A leader must commit an entry of its own term before changing the configuration (Raft §6, as corrected in
   // 2015). The entry must also be applied, because a stale roster would drop new members and restore removed
   // ones.
-  if (!appliedOwnTerm) return { change: null, reasons: [], handOverTo: successor(knowledge, rules) };
-  const plan = planVoters(knowledge, rules);
+  if (!appliedOwnTerm) return { change: null, reasons: [], handOverTo: pickTransferTarget(input, rules) };
+  const plan = planVoters(input, rules);
   const voters = plan.voters.map(({ id }) => id);
-  const learners = knowledge.members
+  const learners = input.members
     .filter(({ id, leaving }) => !leaving && !voters.includes(id))
     .map(({ id }) => id);
   if (sameIds(voters, configuration.voters) && sameIds(learners, configuration.learners))
-    return { change: null, reasons: waiting(plan, knowledge), handOverTo: successor(knowledge, rules) };
+    return { change: null, reasons: waitReasons(plan, input), handOverTo: pickTransferTarget(input, rules) };
   return {
     change: { basedOn: configurationIndex, voters, learners },
-    reasons: changing(plan, learners, knowledge),
+    reasons: changeReasons(plan, learners, input),
     handOverTo: null,
   };
 }
@@ -38,28 +38,28 @@ export function nextChange(knowledge: Knowledge, rules: PolicyRules = defaultRul
  * stays a voter, or if a member's damaged log has been repaired, because that member may vote only under a
  * leader elected after the repair.
  */
-function successor(knowledge: Knowledge, rules: PolicyRules): NodeId | null {
-  const { members, self, configuration } = knowledge;
-  const goes = members.some(({ id, quitting }) => id === self && quitting);
-  if (!goes && !isVoteMissing(knowledge, rules)) return null;
-  const able = members.filter(
+function pickTransferTarget(input: PolicyInput, rules: PolicyRules): NodeId | null {
+  const { members, self, configuration } = input;
+  const isQuitting = members.some(({ id, quitting }) => id === self && quitting);
+  if (!isQuitting && !hasRepairedMember(input, rules)) return null;
+  const eligible = members.filter(
     (member) =>
-      member.id !== self && configuration.voters.includes(member.id) && isWorking(member, knowledge),
+      member.id !== self && configuration.voters.includes(member.id) && isHealthy(member, input),
   );
-  const close = able.filter((member) => isClose(member, knowledge, rules));
+  const caughtUp = eligible.filter((member) => isCaughtUp(member, input, rules));
   // Only a quitting leader falls back to a target that has to catch up first.
-  return ranked(close.length > 0 || !goes ? close : able, [])[0]?.id ?? null;
+  return rankMembers(caughtUp.length > 0 || !isQuitting ? caughtUp : eligible, [])[0]?.id ?? null;
 }
 
-function isVoteMissing(knowledge: Knowledge, rules: PolicyRules): boolean {
-  if (!isSettled(knowledge, rules)) return false;
-  return knowledge.members.some(
-    (member) => member.damaged && member.online && isClose(member, knowledge, rules),
+function hasRepairedMember(input: PolicyInput, rules: PolicyRules): boolean {
+  if (!isPastGracePeriod(input, rules)) return false;
+  return input.members.some(
+    (member) => member.damaged && member.online && isCaughtUp(member, input, rules),
   );
 }
 
-function changing(plan: VoterPlan, learners: readonly NodeId[], knowledge: Knowledge): readonly Reason[] {
-  const { configuration, members } = knowledge;
+function changeReasons(plan: VoterPlan, learners: readonly NodeId[], input: PolicyInput): readonly Reason[] {
+  const { configuration, members } = input;
   const { voters, departures } = plan;
   const before = new Set(configuration.voters);
   const incoming = voters.filter(({ id }) => !before.has(id));
@@ -80,7 +80,7 @@ function changing(plan: VoterPlan, learners: readonly NodeId[], knowledge: Knowl
   const known = new Set([...before, ...configuration.learners]);
   const admitted = members.filter(({ id }) => learners.includes(id) && !known.has(id));
   if (admitted.length > 0) reasons.push({ kind: 'admitted', who: names(admitted) });
-  const dismissed = configuration.learners.filter((id) => !learners.includes(id) && !isIn(voters, id));
+  const dismissed = configuration.learners.filter((id) => !learners.includes(id) && !includesId(voters, id));
   if (dismissed.length > 0) {
     const nameOf = (id: NodeId) => members.find((member) => member.id === id)?.name ?? id;
     reasons.push({ kind: 'dismissed', who: dismissed.map(nameOf) });
@@ -88,7 +88,7 @@ function changing(plan: VoterPlan, learners: readonly NodeId[], knowledge: Knowl
   return reasons;
 }
 
-function waiting({ voters, departures, removalNeeds }: VoterPlan, knowledge: Knowledge): readonly Reason[] {
+function waitReasons({ voters, departures, removalNeeds }: VoterPlan, input: PolicyInput): readonly Reason[] {
   const reasons: Reason[] = [];
   const needed = majorityOf(voters.length);
   const removed = departures.filter(({ why }) => why.kind === 'leaving').map(({ member }) => member);
@@ -98,27 +98,27 @@ function waiting({ voters, departures, removalNeeds }: VoterPlan, knowledge: Kno
       who: names(removed),
       needed: majorityOf(removalNeeds.length),
       // If no voter would remain, any remaining member will do.
-      of: names(removalNeeds.length > 0 ? removalNeeds : knowledge.members.filter(({ leaving }) => !leaving)),
+      of: names(removalNeeds.length > 0 ? removalNeeds : input.members.filter(({ leaving }) => !leaving)),
     });
   for (const { member, why } of departures) {
     if (why.kind === 'leaving') continue;
     const { name } = member;
-    if (why.kind === 'quitting' && !canWrite(voters, knowledge))
+    if (why.kind === 'quitting' && !canWrite(voters, input))
       reasons.push({ kind: 'readingOnly', who: name, needed, of: names(voters) });
     else reasons.push({ kind: 'noSubstitute', who: name, why });
   }
   const [only] = voters;
-  const others = knowledge.members.filter(({ id, leaving }) => !leaving && id !== only?.id);
+  const others = input.members.filter(({ id, leaving }) => !leaving && id !== only?.id);
   if (voters.length === 1 && only !== undefined && departures.length === 0 && others.length > 0)
     reasons.push({ kind: 'alone', who: only.name });
   return reasons;
 }
 
-function names(members: readonly MemberFacts[]): readonly string[] {
+function names(members: readonly MemberState[]): readonly string[] {
   return members.map(({ name }) => name);
 }
 
-function isIn(members: readonly MemberFacts[], id: NodeId): boolean {
+function includesId(members: readonly MemberState[], id: NodeId): boolean {
   return members.some((member) => member.id === id);
 }
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { caughtUpSince, firstSeen, flaps, observed, stableFor, type Stability } from './stability.ts';
+import { caughtUpSince, initialStability, countFlaps, updateStability, requiredUptime, type Stability } from './stability.ts';
 import { defaultRules } from './types.ts';
 
 const S = 1_000;
@@ -8,59 +8,59 @@ const H = 3_600 * S;
 
 /** A peer that is online at time 0 and then disconnects and reconnects once a minute. */
 function flapping(times: number): Stability {
-  let known = firstSeen(true, 0);
-  for (let i = 1; i <= 2 * times; i++) known = observed(known, i % 2 === 0, i * 30 * S);
-  return known;
+  let state = initialStability(true, 0);
+  for (let i = 1; i <= 2 * times; i++) state = updateStability(state, i % 2 === 0, i * 30 * S);
+  return state;
 }
 
 describe("updateStability", () => {
   it("records when a peer came online", () => {
-    expect(observed(firstSeen(false, 0), true, 5 * S)).toMatchObject({ online: true, since: 5 * S });
+    expect(updateStability(initialStability(false, 0), true, 5 * S)).toMatchObject({ online: true, since: 5 * S });
   });
 
   it("ignores a repeated state", () => {
-    const known = observed(firstSeen(false, 0), true, 5 * S);
-    expect(observed(known, true, 9 * S)).toBe(known);
+    const state = updateStability(initialStability(false, 0), true, 5 * S);
+    expect(updateStability(state, true, 9 * S)).toBe(state);
   });
 
   it("restarts the clock after even a brief disconnect", () => {
-    const known = observed(observed(firstSeen(true, 0), false, 50 * S), true, 51 * S);
-    expect(known).toMatchObject({ online: true, since: 51 * S });
+    const state = updateStability(updateStability(initialStability(true, 0), false, 50 * S), true, 51 * S);
+    expect(state).toMatchObject({ online: true, since: 51 * S });
   });
 });
 
 describe("required uptime", () => {
   it("is 10 s, doubled for each recent disconnect, up to 10 min", () => {
-    const seconds = [0, 1, 2, 3, 4, 5, 6, 7, 50].map((n) => stableFor(n, defaultRules) / S);
+    const seconds = [0, 1, 2, 3, 4, 5, 6, 7, 50].map((n) => requiredUptime(n, defaultRules) / S);
     expect(seconds).toEqual([10, 20, 40, 80, 160, 320, 600, 600, 600]);
   });
 
   it("grows for a flapping peer", () => {
-    const known = flapping(3);
-    expect(flaps(known, known.since)).toBe(3);
+    const state = flapping(3);
+    expect(countFlaps(state, state.since)).toBe(3);
   });
 
   it("resets after an hour without a disconnect", () => {
-    const known = flapping(3);
-    expect(flaps(known, known.since + H)).toBe(0);
+    const state = flapping(3);
+    expect(countFlaps(state, state.since + H)).toBe(0);
   });
 
   it("is not affected by shutting down overnight", () => {
-    const known = observed(observed(firstSeen(true, 0), false, 9 * H), true, 22 * H);
-    expect(flaps(known, 22 * H)).toBe(0);
+    const state = updateStability(updateStability(initialStability(true, 0), false, 9 * H), true, 22 * H);
+    expect(countFlaps(state, 22 * H)).toBe(0);
   });
 
   it("is tracked in bounded memory", () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.boolean(), fc.nat(10 * S)), { maxLength: 200 }), (events) => {
         let now = 0;
-        let known = firstSeen(false, now);
+        let state = initialStability(false, now);
         for (const [online, after] of events) {
           now += after;
-          known = observed(known, online, now);
-          expect(known.online).toBe(online);
-          expect(known.since).toBeLessThanOrEqual(now);
-          expect(known.losses.length).toBeLessThanOrEqual(16);
+          state = updateStability(state, online, now);
+          expect(state.online).toBe(online);
+          expect(state.since).toBeLessThanOrEqual(now);
+          expect(state.losses.length).toBeLessThanOrEqual(16);
         }
       }),
     );

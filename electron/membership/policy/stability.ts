@@ -11,29 +11,29 @@ export type Stability = Readonly<{
 }>;
 
 /** How long a disconnect counts, so that shutting down overnight is not flapping. */
-const RECENT = 3_600_000;
+const FLAP_WINDOW_MS = 3_600_000;
 /** More would make no difference, since the backoff is capped. */
 const MAX_LOSSES = 16;
 
-export function firstSeen(online: boolean, now: number): Stability {
+export function initialStability(online: boolean, now: number): Stability {
   return { online, since: now, losses: [] };
 }
 
 /** Records a connect or disconnect. Repeating the current state has no effect. */
-export function observed(known: Stability, online: boolean, now: number): Stability {
-  if (online === known.online) return known;
-  const recent = known.losses.filter((at) => now - at < RECENT);
+export function updateStability(previous: Stability, online: boolean, now: number): Stability {
+  if (online === previous.online) return previous;
+  const recent = previous.losses.filter((at) => now - at < FLAP_WINDOW_MS);
   const losses = online ? recent : [...recent, now].slice(-MAX_LOSSES);
   return { online, since: now, losses };
 }
 
 /** Counts the recent disconnects. */
-export function flaps({ losses }: Stability, now: number): number {
-  return losses.filter((at) => now - at < RECENT).length;
+export function countFlaps({ losses }: Stability, now: number): number {
+  return losses.filter((at) => now - at < FLAP_WINDOW_MS).length;
 }
 
 /** Returns how long a peer with this many recent disconnects must be online to count as stable. */
-export function stableFor(
+export function requiredUptime(
   losses: number,
   { stable, stableAtMost }: Pick<PolicyRules, 'stable' | 'stableAtMost'>,
 ): number {
@@ -45,7 +45,7 @@ export function caughtUpSince(
   before: number | null,
   lag: number,
   now: number,
-  atMost: number,
+  maxLag: number,
 ): number | null {
-  return lag > atMost ? null : (before ?? now);
+  return lag > maxLag ? null : (before ?? now);
 }

@@ -3,7 +3,7 @@ import type { Configuration, Index, NodeId } from '../../raft/types.ts';
 import type { Reason } from '../../../shared/contract/membership-reasons.ts';
 
 /** The leader's view of one roster member, which may be itself. */
-export type MemberFacts = Readonly<{
+export type MemberState = Readonly<{
   id: NodeId;
   name: string;
   /** A user marked the member as always on. */
@@ -34,7 +34,7 @@ export type MemberFacts = Readonly<{
 }>;
 
 /** The leader's view of the cluster. */
-export type Knowledge = Readonly<{
+export type PolicyInput = Readonly<{
   now: number;
   self: NodeId;
   leadingSince: number;
@@ -45,7 +45,7 @@ export type Knowledge = Readonly<{
   configurationCommitted: boolean;
   lastIndex: Index;
   /** The roster, in the order of admission. */
-  members: readonly MemberFacts[];
+  members: readonly MemberState[];
 }>;
 
 /** The next voters and learners, based on the configuration at index `basedOn`. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Deed, deedOf } from './deeds.ts';
+import { type MembershipAuditEvent, toAuditEvent } from './deeds.ts';
 import { applyRoster } from './roster.ts';
 import { EMPTY_ROSTER, type Roster, type RosterCommand } from './types.ts';
 
@@ -14,7 +14,7 @@ it("creates one audit event per user action, and none for automatic or repeated 
   ).roster;
   const consent = { kind: 'invitation', id: 'i-0' } as const;
   const boot = { counter: 1, nonce: 'n' };
-  const said: readonly (readonly [RosterCommand, Deed | null])[] = [
+  const steps: readonly (readonly [RosterCommand, MembershipAuditEvent | null])[] = [
     [
       { type: 'roster.admit', member: member('a', 'Office'), consent },
       { action: 'member.join', about: 'Office', at: 'Office' },
@@ -63,17 +63,17 @@ it("creates one audit event per user action, and none for automatic or repeated 
     [{ type: 'roster.remove', id: 'b', why: 'removed' }, null],
   ];
   let roster: Roster = first;
-  for (const [command, deed] of said) {
+  for (const [command, event] of steps) {
     const { roster: next } = applyRoster(roster, command, context);
-    expect([command.type, deedOf(roster, next, command)]).toEqual([command.type, deed]);
+    expect([command.type, toAuditEvent(roster, next, command)]).toEqual([command.type, event]);
     roster = next;
   }
   const approval = { kind: 'approval', by: 'a' } as const;
   const admitted: RosterCommand = { type: 'roster.admit', member: member('c', 'CNC'), consent: approval };
   const three = applyRoster(roster, admitted, context).roster;
-  expect(deedOf(roster, three, admitted)).toEqual({ action: 'member.admit', about: 'CNC' });
+  expect(toAuditEvent(roster, three, admitted)).toEqual({ action: 'member.admit', about: 'CNC' });
   const left: RosterCommand = { type: 'roster.remove', id: 'c', why: 'left' };
-  expect(deedOf(three, applyRoster(three, left, context).roster, left)).toEqual({
+  expect(toAuditEvent(three, applyRoster(three, left, context).roster, left)).toEqual({
     ...{ action: 'member.leave', about: 'CNC' },
   });
 });

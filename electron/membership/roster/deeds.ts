@@ -1,9 +1,9 @@
 /** Turns users' membership changes into events for the activity log. */
-import { memberOf } from './roster.ts';
+import { findMember } from './roster.ts';
 import type { Roster, RosterCommand } from './types.ts';
 
 /** `action`: the activity's action. `about`: the workstation's name or the invitation's label. */
-export type Deed = Readonly<{
+export type MembershipAuditEvent = Readonly<{
   action: string;
   about: string;
   /** The acting workstation, if it is not the one that submitted the command. */
@@ -11,32 +11,32 @@ export type Deed = Readonly<{
 }>;
 
 /** Returns null if nothing changed or the command is an automatic one. */
-export function deedOf(before: Roster, after: Roster, command: RosterCommand): Deed | null {
-  const [was, is] =
-    'id' in command ? [memberOf(before, command.id), memberOf(after, command.id)] : [null, null];
+export function toAuditEvent(before: Roster, after: Roster, command: RosterCommand): MembershipAuditEvent | null {
+  const [previous, current] =
+    'id' in command ? [findMember(before, command.id), findMember(after, command.id)] : [null, null];
   switch (command.type) {
     case 'roster.admit': {
       const { id } = command.member;
-      const name = memberOf(after, id)?.name ?? '';
-      if (memberOf(before, id) !== null) return null;
+      const name = findMember(after, id)?.name ?? '';
+      if (findMember(before, id) !== null) return null;
       return command.consent.kind === 'approval'
         ? { action: 'member.admit', about: name }
         : { action: 'member.join', about: name, at: name };
     }
     case 'roster.rename':
-      return was === null || was.name === is?.name
+      return previous === null || previous.name === current?.name
         ? null
-        : { action: 'member.rename', about: `${was.name} → ${command.name}` };
+        : { action: 'member.rename', about: `${previous.name} → ${command.name}` };
     case 'roster.pin':
-      return was === null || was.pinned === command.pinned
+      return previous === null || previous.pinned === command.pinned
         ? null
-        : { action: command.pinned ? 'member.pin' : 'member.unpin', about: was.name };
+        : { action: command.pinned ? 'member.pin' : 'member.unpin', about: previous.name };
     case 'roster.remove':
-      return was === null || was.leaving !== null
+      return previous === null || previous.leaving !== null
         ? null
-        : { action: command.why === 'left' ? 'member.leave' : 'member.remove', about: was.name };
+        : { action: command.why === 'left' ? 'member.leave' : 'member.remove', about: previous.name };
     case 'roster.replace':
-      return was === null ? null : { action: 'member.replace', about: was.name };
+      return previous === null ? null : { action: 'member.replace', about: previous.name };
     case 'roster.invite':
       return { action: 'member.invite', about: command.label };
     case 'roster.revoke': {

@@ -1,24 +1,24 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { EMPTY_PRESENCE, PRESENCE_HOURS, PresenceLog, presenceOf, sampled } from './presence.ts';
+import { EMPTY_PRESENCE, PRESENCE_HOURS, PresenceLog, presenceOf, addSample } from './presence.ts';
 
-const everybody = ['A', 'B', 'C'];
+const allMembers = ['A', 'B', 'C'];
 
 /** Adds samples for `count` consecutive hours, starting at `first`. */
-function hours(log: PresenceLog, first: number, count: number, online: readonly string[]): PresenceLog {
+function addHours(log: PresenceLog, first: number, count: number, online: readonly string[]): PresenceLog {
   for (let hour = first; hour < first + count; hour++)
-    log = sampled(log, { hour, online, members: everybody });
+    log = addSample(log, { hour, online, members: allMembers });
   return log;
 }
 
 describe("presence", () => {
   it("is the fraction of 14 days spent online", () => {
-    const log = hours(hours(EMPTY_PRESENCE, 0, 84, ['A', 'B']), 84, 252, ['A']);
-    expect(everybody.map((id) => presenceOf(log, id))).toEqual([1, 0.25, 0]);
+    const log = addHours(addHours(EMPTY_PRESENCE, 0, 84, ['A', 'B']), 84, 252, ['A']);
+    expect(allMembers.map((id) => presenceOf(log, id))).toEqual([1, 0.25, 0]);
   });
 
   it("is low in a new shop", () => {
-    expect(presenceOf(hours(EMPTY_PRESENCE, 0, 24, ['A']), 'A')).toBeCloseTo(1 / 14);
+    expect(presenceOf(addHours(EMPTY_PRESENCE, 0, 24, ['A']), 'A')).toBeCloseTo(1 / 14);
   });
 
   it("is zero for an unknown member", () => {
@@ -26,29 +26,29 @@ describe("presence", () => {
   });
 
   it("drops samples older than 14 days", () => {
-    const log = hours(hours(EMPTY_PRESENCE, 0, PRESENCE_HOURS, ['A']), PRESENCE_HOURS, 84, ['B']);
-    expect(everybody.map((id) => presenceOf(log, id))).toEqual([0.75, 0.25, 0]);
+    const log = addHours(addHours(EMPTY_PRESENCE, 0, PRESENCE_HOURS, ['A']), PRESENCE_HOURS, 84, ['B']);
+    expect(allMembers.map((id) => presenceOf(log, id))).toEqual([0.75, 0.25, 0]);
   });
 
   it("ignores hours without a sample", () => {
-    const log = hours(hours(EMPTY_PRESENCE, 0, 168, ['A']), 5_000, 168, ['A']);
+    const log = addHours(addHours(EMPTY_PRESENCE, 0, 168, ['A']), 5_000, 168, ['A']);
     expect(presenceOf(log, 'A')).toBe(1);
   });
 
   it("merges two samples of the same hour", () => {
-    const once = sampled(EMPTY_PRESENCE, { hour: 3, online: ['A'], members: everybody });
-    const twice = sampled(once, { hour: 3, online: ['B'], members: everybody });
-    expect(everybody.map((id) => presenceOf(twice, id) * PRESENCE_HOURS)).toEqual([1, 1, 0]);
+    const once = addSample(EMPTY_PRESENCE, { hour: 3, online: ['A'], members: allMembers });
+    const twice = addSample(once, { hour: 3, online: ['B'], members: allMembers });
+    expect(allMembers.map((id) => presenceOf(twice, id) * PRESENCE_HOURS)).toEqual([1, 1, 0]);
   });
 
   it("ignores a late sample", () => {
-    const log = hours(EMPTY_PRESENCE, 7, 1, ['A']);
-    expect(sampled(log, { hour: 6, online: ['B'], members: everybody })).toBe(log);
+    const log = addHours(EMPTY_PRESENCE, 7, 1, ['A']);
+    expect(addSample(log, { hour: 6, online: ['B'], members: allMembers })).toBe(log);
   });
 
   it("drops former members", () => {
-    const log = hours(EMPTY_PRESENCE, 0, 5, everybody);
-    const next = sampled(log, { hour: 5, online: everybody, members: ['A', 'B'] });
+    const log = addHours(EMPTY_PRESENCE, 0, 5, allMembers);
+    const next = addSample(log, { hour: 5, online: allMembers, members: ['A', 'B'] });
     expect(next.members.map(([id]) => id)).toEqual(['A', 'B']);
   });
 
@@ -63,7 +63,7 @@ describe("presence", () => {
   it("is canonical, passes its schema and stays at 336 bits per member", () => {
     fc.assert(
       fc.property(Samples, (samples) => {
-        const log = samples.reduce(sampled, EMPTY_PRESENCE);
+        const log = samples.reduce(addSample, EMPTY_PRESENCE);
         const text = JSON.stringify(log);
         expect(JSON.stringify(PresenceLog.parse(JSON.parse(text)))).toBe(text);
         expect(log.members.every(([, bits]) => bits.length * 4 === PRESENCE_HOURS)).toBe(true);
@@ -80,7 +80,7 @@ describe("presence", () => {
           online: [...sample.online].reverse(),
           members: [...sample.members].reverse(),
         }));
-        expect(reversed.reduce(sampled, EMPTY_PRESENCE)).toEqual(samples.reduce(sampled, EMPTY_PRESENCE));
+        expect(reversed.reduce(addSample, EMPTY_PRESENCE)).toEqual(samples.reduce(addSample, EMPTY_PRESENCE));
       }),
     );
   });

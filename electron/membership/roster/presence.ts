@@ -7,7 +7,7 @@ import { z } from 'zod';
 /** Bits kept per member: 14 days of hours. */
 export const PRESENCE_HOURS = 336;
 const DIGITS = PRESENCE_HOURS / 4;
-const ALL = (1n << BigInt(PRESENCE_HOURS)) - 1n;
+const WINDOW_MASK = (1n << BigInt(PRESENCE_HOURS)) - 1n;
 
 const Bits = z.string().regex(new RegExp(`^[0-9a-f]{${DIGITS}}$`));
 
@@ -39,36 +39,36 @@ export type PresenceSample = Readonly<{
  * Adds a sample. A second sample of the newest hour (from another leader) is merged as a union; older ones
  * are ignored.
  */
-export function sampled(log: PresenceLog, { hour, online, members }: PresenceSample): PresenceLog {
+export function addSample(log: PresenceLog, { hour, online, members }: PresenceSample): PresenceLog {
   if (hour < log.hour) return log;
-  const here = new Set(online);
+  const onlineIds = new Set(online);
   const before = new Map(log.members.map(([id, bits]) => [id, BigInt(`0x${bits}`)]));
   const shift = hour > log.hour ? 1n : 0n;
   const rows: [string, string][] = [];
   for (const id of new Set(members)) {
-    const bits = (((before.get(id) ?? 0n) << shift) & ALL) | (here.has(id) ? 1n : 0n);
+    const bits = (((before.get(id) ?? 0n) << shift) & WINDOW_MASK) | (onlineIds.has(id) ? 1n : 0n);
     if (bits !== 0n) rows.push([id, bits.toString(16).padStart(DIGITS, '0')]);
   }
   return { hour, members: rows.sort(([a], [b]) => (a < b ? -1 : 1)) };
 }
 
 /** The log changes once an hour, but the leader reads it for every member up to twice a second. */
-const counted = new WeakMap<PresenceLog, ReadonlyMap<string, number>>();
+const presenceCache = new WeakMap<PresenceLog, ReadonlyMap<string, number>>();
 
 /**
  * Returns the fraction of the last 14 days' samples in which the member was online, 0 to 1. Time before the
  * shop existed counts as offline.
  */
 export function presenceOf(log: PresenceLog, id: string): number {
-  const shares = counted.get(log) ?? new Map(log.members.map(([member, bits]) => [member, shareOf(bits)]));
-  counted.set(log, shares);
+  const shares = presenceCache.get(log) ?? new Map(log.members.map(([member, bits]) => [member, shareOf(bits)]));
+  presenceCache.set(log, shares);
   return shares.get(id) ?? 0;
 }
 
 function shareOf(bits: string): number {
   let ones = 0;
-  for (const digit of bits) ones += ONES[parseInt(digit, 16)] ?? 0;
+  for (const digit of bits) ones += POPCOUNT[parseInt(digit, 16)] ?? 0;
   return ones / PRESENCE_HOURS;
 }
 
-const ONES = Array.from({ length: 16 }, (_, n) => [1, 2, 4, 8].filter((bit) => (n & bit) !== 0).length);
+const POPCOUNT = Array.from({ length: 16 }, (_, n) => [1, 2, 4, 8].filter((bit) => (n & bit) !== 0).length);

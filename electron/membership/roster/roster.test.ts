@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { isCopy } from '../../links/boot.ts';
+import { isClone } from '../../links/boot.ts';
 import { presenceOf } from './presence.ts';
-import { applyRoster, configured, memberOf, needsNewAuthority } from './roster.ts';
+import { applyRoster, applyConfiguration, findMember, needsCaRotation } from './roster.ts';
 import { EMPTY_ROSTER, MAX_MEMBERS, Roster, RosterCommand } from './types.ts';
-import { saidOf } from '../../../shared/contract/membership-words.ts';
+import { toMembershipMessage } from '../../../shared/contract/membership-words.ts';
 
 const KEY = (id: string) => `key-of-${id}-0123456789`;
 const approval = { kind: 'approval', by: 'a' } as const;
@@ -20,7 +20,7 @@ class Shop {
   age = 0;
   configuration = ['a'];
 
-  do(command: RosterCommand): string {
+  apply(command: RosterCommand): string {
     const { roster, answer } = applyRoster(this.roster, RosterCommand.parse(command), this.#context());
     // The result must pass the same validation as a snapshot.
     expect(Roster.parse(roster)).toEqual(roster);
@@ -33,20 +33,20 @@ class Shop {
     name = id,
     consent: Extract<RosterCommand, { type: 'roster.admit' }>['consent'] = approval,
   ) {
-    return this.do({ type: 'roster.admit', member: { id, name, key: KEY(id), addresses: [] }, consent });
+    return this.apply({ type: 'roster.admit', member: { id, name, key: KEY(id), addresses: [] }, consent });
   }
 
   configure(...ids: string[]): void {
     this.configuration = ids;
-    this.roster = configured(this.roster, this.#context());
+    this.roster = applyConfiguration(this.roster, this.#context());
   }
 
   arrive(id: string, counter: number, nonce: string): string {
-    return this.do({ type: 'roster.arrive', id, boot: { counter, nonce }, addresses: [], http: null });
+    return this.apply({ type: 'roster.arrive', id, boot: { counter, nonce }, addresses: [], http: null });
   }
 
   invite(id: string, uses: number | null, forMs: number): string {
-    return this.do({ type: 'roster.invite', id, label: '', kind: 'invitation', verifier: 'v', uses, forMs });
+    return this.apply({ type: 'roster.invite', id, label: '', kind: 'invitation', verifier: 'v', uses, forMs });
   }
 
   get names(): string[] {
@@ -84,9 +84,9 @@ describe("roster.admit", () => {
     const shop = new Shop();
     shop.admit('b');
     const other = { id: 'b', name: 'b', key: KEY('x'), addresses: [] };
-    expect(shop.do({ type: 'roster.admit', member: other, consent: approval })).toBe('idTaken');
+    expect(shop.apply({ type: 'roster.admit', member: other, consent: approval })).toBe('idTaken');
     const twice = { id: 'c', name: 'c', key: KEY('b'), addresses: [] };
-    expect(shop.do({ type: 'roster.admit', member: twice, consent: approval })).toBe('keyTaken');
+    expect(shop.apply({ type: 'roster.admit', member: twice, consent: approval })).toBe('keyTaken');
     expect(shop.admit('d', 'd', { kind: 'approval', by: 'stranger' })).toBe('notAMember');
     expect(shop.names).toEqual(['Office', 'b']);
   });
@@ -94,7 +94,7 @@ describe("roster.admit", () => {
   it("never readmits a removed ID", () => {
     const shop = new Shop();
     shop.admit('b');
-    shop.do({ type: 'roster.remove', id: 'b', why: 'removed' });
+    shop.apply({ type: 'roster.remove', id: 'b', why: 'removed' });
     expect(shop.admit('b')).toBe('removedId');
   });
 
@@ -124,19 +124,19 @@ describe('an invitation', () => {
     shop.age = 60_001;
     expect(shop.admit('c', 'c', by)).toBe('invitationExpired');
     shop.invite('j', null, 60_000);
-    shop.do({ type: 'roster.revoke', id: 'j' });
+    shop.apply({ type: 'roster.revoke', id: 'j' });
     expect(shop.admit('d', 'd', { kind: 'invitation', id: 'j' })).toBe('unknownInvitation');
-    expect(shop.do({ type: 'roster.revoke', id: 'j' })).toBe('unknownInvitation');
+    expect(shop.apply({ type: 'roster.revoke', id: 'j' })).toBe('unknownInvitation');
   });
 
   it("is revoked when a member is removed, but not when one leaves", () => {
     const by = { kind: 'invitation', id: 'i' } as const;
-    const ways = ['removed', 'left'] as const;
-    const after = ways.map((why) => {
+    const reasons = ['removed', 'left'] as const;
+    const after = reasons.map((why) => {
       const shop = new Shop();
       shop.admit('b');
       shop.invite('i', null, 60_000);
-      shop.do({ type: 'roster.remove', id: 'b', why });
+      shop.apply({ type: 'roster.remove', id: 'b', why });
       return shop.admit('c', 'c', by);
     });
     expect(after).toEqual(['unknownInvitation', 'ok']);
@@ -161,11 +161,11 @@ describe("roster.arrive", () => {
     expect(shop.arrive('a', 2, 'y')).toBe('ok');
     expect(shop.arrive('a', 1, 'x')).toBe('copy');
     expect(shop.arrive('stranger', 1, 'x')).toBe('notAMember');
-    expect(memberOf(shop.roster, 'a')?.boot).toEqual({ counter: 2, nonce: 'y' });
+    expect(findMember(shop.roster, 'a')?.boot).toEqual({ counter: 2, nonce: 'y' });
   });
 
   it("accepts any first boot", () => {
-    expect(isCopy(null, { counter: 0, nonce: 'x' })).toBe(false);
+    expect(isClone(null, { counter: 0, nonce: 'x' })).toBe(false);
   });
 });
 
@@ -174,8 +174,8 @@ describe("removing a member", () => {
     const shop = new Shop();
     shop.admit('b');
     shop.configure('a', 'b');
-    shop.do({ type: 'roster.remove', id: 'b', why: 'left' });
-    expect(memberOf(shop.roster, 'b')?.leaving).toBe('left');
+    shop.apply({ type: 'roster.remove', id: 'b', why: 'left' });
+    expect(findMember(shop.roster, 'b')?.leaving).toBe('left');
     expect(shop.roster.tombstones).toEqual([]);
     shop.configure('a');
     expect(shop.names).toEqual(['Office']);
@@ -185,17 +185,17 @@ describe("removing a member", () => {
   it("is immediate if the member is not in the configuration", () => {
     const shop = new Shop();
     shop.admit('b');
-    shop.do({ type: 'roster.remove', id: 'b', why: 'removed' });
+    shop.apply({ type: 'roster.remove', id: 'b', why: 'removed' });
     expect(shop.roster.tombstones).toMatchObject([{ id: 'b', why: 'removed' }]);
   });
 
   it("is refused for the last remaining member", () => {
     const shop = new Shop();
-    expect(shop.do({ type: 'roster.remove', id: 'a', why: 'left' })).toBe('lastMember');
+    expect(shop.apply({ type: 'roster.remove', id: 'a', why: 'left' })).toBe('lastMember');
     shop.admit('b');
     shop.configure('a', 'b');
-    expect(shop.do({ type: 'roster.remove', id: 'a', why: 'left' })).toBe('ok');
-    expect(shop.do({ type: 'roster.remove', id: 'b', why: 'left' })).toBe('lastMember');
+    expect(shop.apply({ type: 'roster.remove', id: 'a', why: 'left' })).toBe('ok');
+    expect(shop.apply({ type: 'roster.remove', id: 'b', why: 'left' })).toBe('lastMember');
   });
 
   it("passes its name and pin to a replacement", () => {
@@ -203,22 +203,22 @@ describe("removing a member", () => {
     shop.admit('b', 'CNC-PC');
     shop.admit('c', 'New-PC');
     shop.configure('a', 'b', 'c');
-    shop.do({ type: 'roster.pin', id: 'b', pinned: true });
-    expect(shop.do({ type: 'roster.replace', id: 'b', by: 'c' })).toBe('ok');
-    expect(memberOf(shop.roster, 'c')).toMatchObject({ name: 'CNC-PC', pinned: true });
+    shop.apply({ type: 'roster.pin', id: 'b', pinned: true });
+    expect(shop.apply({ type: 'roster.replace', id: 'b', by: 'c' })).toBe('ok');
+    expect(findMember(shop.roster, 'c')).toMatchObject({ name: 'CNC-PC', pinned: true });
     shop.configure('a', 'c');
     expect(shop.roster.tombstones).toMatchObject([{ id: 'b', why: 'replaced' }]);
-    expect(shop.do({ type: 'roster.replace', id: 'c', by: 'c' })).toBe('notAMember');
+    expect(shop.apply({ type: 'roster.replace', id: 'c', by: 'c' })).toBe('notAMember');
   });
 
   it("requires exactly one CA rotation", () => {
     const shop = new Shop();
     shop.admit('b');
-    shop.do({ type: 'roster.remove', id: 'b', why: 'removed' });
-    expect(needsNewAuthority(shop.roster)).toBe(true);
+    shop.apply({ type: 'roster.remove', id: 'b', why: 'removed' });
+    expect(needsCaRotation(shop.roster)).toBe(true);
     const next = { type: 'roster.succeed', generation: 1, certificate: 'MII', tombstones: 1 } as const;
-    expect([shop.do(next), shop.do(next)]).toEqual(['ok', 'staleAuthority']);
-    expect(needsNewAuthority(shop.roster)).toBe(false);
+    expect([shop.apply(next), shop.apply(next)]).toEqual(['ok', 'staleAuthority']);
+    expect(needsCaRotation(shop.roster)).toBe(false);
   });
 });
 
@@ -226,8 +226,8 @@ describe("roster.rename", () => {
   it("keeps names unique, ignoring case", () => {
     const shop = new Shop();
     shop.admit('b', 'CNC-PC');
-    expect(shop.do({ type: 'roster.rename', id: 'b', name: 'OFFICE' })).toBe('nameTaken');
-    expect(shop.do({ type: 'roster.rename', id: 'b', name: 'cnc-pc' })).toBe('ok');
+    expect(shop.apply({ type: 'roster.rename', id: 'b', name: 'OFFICE' })).toBe('nameTaken');
+    expect(shop.apply({ type: 'roster.rename', id: 'b', name: 'cnc-pc' })).toBe('ok');
     expect(shop.names).toEqual(['Office', 'cnc-pc']);
   });
 
@@ -241,7 +241,7 @@ describe("roster.rename", () => {
 });
 
 it("formats a refusal as a sentence", () => {
-  const { sentence } = saidOf({ code: 'copy', params: { name: 'CNC-PC' } });
+  const { sentence } = toMembershipMessage({ code: 'copy', params: { name: 'CNC-PC' } });
   expect(sentence).toContain('CNC-PC');
   expect(sentence).toMatch(/\.$/);
 });
@@ -252,7 +252,7 @@ describe("roster.sample", () => {
     shop.admit('b');
     for (const online of [['a'], ['a', 'b'], ['a']]) {
       shop.age += HOUR;
-      expect(shop.do({ type: 'roster.sample', online })).toBe('ok');
+      expect(shop.apply({ type: 'roster.sample', online })).toBe('ok');
     }
     const { presence } = shop.roster;
     expect(presence.hour).toBe(3);
@@ -264,11 +264,11 @@ describe("roster.sample", () => {
     const shop = new Shop();
     shop.admit('b');
     shop.configure('a', 'b');
-    shop.do({ type: 'roster.sample', online: ['a', 'b', 'x'] });
+    shop.apply({ type: 'roster.sample', online: ['a', 'b', 'x'] });
     expect(shop.roster.presence.members.map(([id]) => id)).toEqual(['a', 'b']);
-    shop.do({ type: 'roster.remove', id: 'b', why: 'removed' });
+    shop.apply({ type: 'roster.remove', id: 'b', why: 'removed' });
     shop.configure('a');
-    shop.do({ type: 'roster.sample', online: ['a', 'b'] });
+    shop.apply({ type: 'roster.sample', online: ['a', 'b'] });
     expect(shop.roster.presence.members.map(([id]) => id)).toEqual(['a']);
   });
 });

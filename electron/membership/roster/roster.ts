@@ -3,8 +3,8 @@
  * uses log age rather than wall clocks, which may be far off.
  */
 import { sameText } from '../../../shared/domain/text.ts';
-import { isCopy } from '../../links/boot.ts';
-import { sampled } from './presence.ts';
+import { isClone } from '../../links/boot.ts';
+import { addSample } from './presence.ts';
 import {
   type Consent,
   type Departure,
@@ -29,7 +29,7 @@ export type RosterContext = Readonly<{
   isConfigured: (id: string) => boolean;
 }>;
 
-type Of<T extends RosterCommand['type']> = Extract<RosterCommand, { type: T }>;
+type CommandOf<T extends RosterCommand['type']> = Extract<RosterCommand, { type: T }>;
 
 /** Applies one committed command. A refusal leaves the roster unchanged. */
 export function applyRoster(roster: Roster, command: RosterCommand, context: RosterContext): RosterResult {
@@ -41,7 +41,7 @@ export function applyRoster(roster: Roster, command: RosterCommand, context: Ros
     case 'roster.rename':
       return rename(roster, command);
     case 'roster.pin':
-      return onMember(roster, command.id, (member) => ({ ...member, pinned: command.pinned }));
+      return updateMember(roster, command.id, (member) => ({ ...member, pinned: command.pinned }));
     case 'roster.remove':
       return remove(roster, command.id, command.why, context);
     case 'roster.replace':
@@ -53,33 +53,33 @@ export function applyRoster(roster: Roster, command: RosterCommand, context: Ros
     case 'roster.sample':
       return sample(roster, command, context.age);
     case 'roster.succeed':
-      return succeed(roster, command);
+      return rotateCa(roster, command);
   }
 }
 
 /** Call when a configuration commits. Tombstones the leaving members that are no longer in it. */
-export function configured(roster: Roster, { age, isConfigured }: RosterContext): Roster {
+export function applyConfiguration(roster: Roster, { age, isConfigured }: RosterContext): Roster {
   return roster.members
     .filter(({ id, leaving }) => leaving !== null && !isConfigured(id))
-    .reduce((now, { id }) => bury(now, id, age), roster);
+    .reduce((current, { id }) => addTombstone(current, id, age), roster);
 }
 
 /** Whether the ID has a tombstone. */
-export function isBuried({ tombstones }: Pick<Roster, 'tombstones'>, id: string): boolean {
+export function isRevoked({ tombstones }: Pick<Roster, 'tombstones'>, id: string): boolean {
   return tombstones.some((tombstone) => tombstone.id === id);
 }
 
-export function memberOf({ members }: Pick<Roster, 'members'>, id: string): MemberRow | null {
+export function findMember({ members }: Pick<Roster, 'members'>, id: string): MemberRow | null {
   return members.find((member) => member.id === id) ?? null;
 }
 
 /** Whether the ID was ever admitted. Stays true after its removal. */
 export function wasAdmitted(roster: Roster, id: string): boolean {
-  return memberOf(roster, id) !== null || isBuried(roster, id);
+  return findMember(roster, id) !== null || isRevoked(roster, id);
 }
 
 /** Whether a member has been removed since the last CA rotation. */
-export function needsNewAuthority({ authorities, tombstones }: Roster): boolean {
+export function needsCaRotation({ authorities, tombstones }: Roster): boolean {
   const newest = authorities.at(-1);
   return newest !== undefined && newest.tombstones < tombstones.length;
 }
@@ -88,34 +88,34 @@ export function hasExpired({ until }: Readonly<{ until: number }>, age: number):
   return age > until;
 }
 
-function admit(roster: Roster, { member, consent }: Of<'roster.admit'>, age: number): RosterResult {
-  if (isBuried(roster, member.id)) return refuse(roster, { code: 'removedId', params: { id: member.id } });
-  const known = memberOf(roster, member.id);
+function admit(roster: Roster, { member, consent }: CommandOf<'roster.admit'>, age: number): RosterResult {
+  if (isRevoked(roster, member.id)) return refuse(roster, { code: 'removedId', params: { id: member.id } });
+  const existing = findMember(roster, member.id);
   // A retry after a lost response.
-  if (known?.key === member.key) return accept(roster, member.id);
-  if (known !== null) return refuse(roster, { code: 'idTaken', params: { id: member.id } });
+  if (existing?.key === member.key) return accept(roster, member.id);
+  if (existing !== null) return refuse(roster, { code: 'idTaken', params: { id: member.id } });
   const holder = roster.members.find(({ key }) => key === member.key);
   if (holder !== undefined) return refuse(roster, { code: 'keyTaken', params: { name: holder.name } });
   if (roster.members.length >= MAX_MEMBERS)
     return refuse(roster, { code: 'shopFull', params: { max: MAX_MEMBERS } });
-  const spent = spend(roster, consent, age);
-  if ('code' in spent) return refuse(roster, spent);
+  const redeemed = redeemConsent(roster, consent, age);
+  if ('code' in redeemed) return refuse(roster, redeemed);
   const row: MemberRow = {
     ...member,
-    name: freeName(roster, member.name),
+    name: uniqueName(roster, member.name),
     http: null,
     admittedAt: age,
     pinned: false,
     leaving: null,
     boot: null,
   };
-  return accept({ ...spent, members: [...roster.members, row] }, member.id);
+  return accept({ ...redeemed, members: [...roster.members, row] }, member.id);
 }
 
 /** Validates the consent and counts an invitation's use, cluster-wide. */
-function spend(roster: Roster, consent: Consent, age: number): Roster | RosterRefusal {
+function redeemConsent(roster: Roster, consent: Consent, age: number): Roster | RosterRefusal {
   if (consent.kind === 'approval')
-    return memberOf(roster, consent.by) === null
+    return findMember(roster, consent.by) === null
       ? { code: 'notAMember', params: { id: consent.by } }
       : roster;
   const invitation = roster.invitations.find(({ id }) => id === consent.id);
@@ -123,75 +123,75 @@ function spend(roster: Roster, consent: Consent, age: number): Roster | RosterRe
   if (hasExpired(invitation, age)) return { code: 'invitationExpired', params: {} };
   if (invitation.usesLeft === 0) return { code: 'invitationUsedUp', params: {} };
   const usesLeft = invitation.usesLeft === null ? null : invitation.usesLeft - 1;
-  const invitations = roster.invitations.map((one) => (one === invitation ? { ...one, usesLeft } : one));
+  const invitations = roster.invitations.map((entry) => (entry === invitation ? { ...entry, usesLeft } : entry));
   return { ...roster, invitations };
 }
 
-function arrive(roster: Roster, { id, boot, addresses, http }: Of<'roster.arrive'>): RosterResult {
-  const member = memberOf(roster, id);
-  if (member !== null && isCopy(member.boot, boot))
+function arrive(roster: Roster, { id, boot, addresses, http }: CommandOf<'roster.arrive'>): RosterResult {
+  const member = findMember(roster, id);
+  if (member !== null && isClone(member.boot, boot))
     return refuse(roster, { code: 'copy', params: { name: member.name } });
-  return onMember(roster, id, (row) => ({ ...row, boot, addresses, http }));
+  return updateMember(roster, id, (row) => ({ ...row, boot, addresses, http }));
 }
 
-function rename(roster: Roster, { id, name }: Of<'roster.rename'>): RosterResult {
+function rename(roster: Roster, { id, name }: CommandOf<'roster.rename'>): RosterResult {
   const holder = roster.members.find((member) => sameText(member.name, name) && member.id !== id);
   if (holder !== undefined) return refuse(roster, { code: 'nameTaken', params: { name } });
-  return onMember(roster, id, (member) => ({ ...member, name }));
+  return updateMember(roster, id, (member) => ({ ...member, name }));
 }
 
 function remove(roster: Roster, id: string, why: Departure, context: RosterContext): RosterResult {
-  const member = memberOf(roster, id);
+  const member = findMember(roster, id);
   if (member === null) return refuse(roster, { code: 'notAMember', params: { id } });
   if (!roster.members.some((other) => other.id !== id && other.leaving === null))
     return refuse(roster, { code: 'lastMember', params: {} });
-  const { roster: marked } = onMember(roster, id, (row) => ({ ...row, leaving: row.leaving ?? why }));
+  const { roster: marked } = updateMember(roster, id, (row) => ({ ...row, leaving: row.leaving ?? why }));
   // Users of a removed machine may know open invitations, including the one it joined with.
   const invitations = why === 'left' ? marked.invitations : [];
-  return accept(configured({ ...marked, invitations }, context), id);
+  return accept(applyConfiguration({ ...marked, invitations }, context), id);
 }
 
-function replace(roster: Roster, { id, by }: Of<'roster.replace'>, context: RosterContext): RosterResult {
-  const dead = memberOf(roster, id);
-  const heir = memberOf(roster, by);
-  if (dead === null || heir === null || id === by)
-    return refuse(roster, { code: 'notAMember', params: { id: dead === null ? id : by } });
+function replace(roster: Roster, { id, by }: CommandOf<'roster.replace'>, context: RosterContext): RosterResult {
+  const replaced = findMember(roster, id);
+  const replacement = findMember(roster, by);
+  if (replaced === null || replacement === null || id === by)
+    return refuse(roster, { code: 'notAMember', params: { id: replaced === null ? id : by } });
   const members = roster.members.map((member) => {
-    if (member.id === by) return { ...member, name: dead.name, pinned: dead.pinned };
-    return member.id === id ? { ...member, name: freeName(roster, dead.name) } : member;
+    if (member.id === by) return { ...member, name: replaced.name, pinned: replaced.pinned };
+    return member.id === id ? { ...member, name: uniqueName(roster, replaced.name) } : member;
   });
   return remove({ ...roster, members }, id, 'replaced', context);
 }
 
-function invite(roster: Roster, command: Of<'roster.invite'>, age: number): RosterResult {
+function invite(roster: Roster, command: CommandOf<'roster.invite'>, age: number): RosterResult {
   const { id, label, kind, verifier, uses, forMs } = command;
-  const kept = roster.invitations.filter((one) => !hasExpired(one, age) && one.usesLeft !== 0);
-  if (kept.some((one) => one.id === id)) return refuse(roster, { code: 'idTaken', params: { id } });
-  if (kept.length >= MAX_INVITATIONS)
+  const active = roster.invitations.filter((entry) => !hasExpired(entry, age) && entry.usesLeft !== 0);
+  if (active.some((entry) => entry.id === id)) return refuse(roster, { code: 'idTaken', params: { id } });
+  if (active.length >= MAX_INVITATIONS)
     return refuse(roster, { code: 'tooManyInvitations', params: { max: MAX_INVITATIONS } });
   const invitation = { id, label, kind, verifier, usesLeft: uses, until: age + forMs };
-  return accept({ ...roster, invitations: [...kept, invitation] }, id);
+  return accept({ ...roster, invitations: [...active, invitation] }, id);
 }
 
-function revoke(roster: Roster, { id }: Of<'roster.revoke'>): RosterResult {
-  const invitations = roster.invitations.filter((one) => one.id !== id);
+function revoke(roster: Roster, { id }: CommandOf<'roster.revoke'>): RosterResult {
+  const invitations = roster.invitations.filter((entry) => entry.id !== id);
   if (invitations.length === roster.invitations.length)
     return refuse(roster, { code: 'unknownInvitation', params: {} });
   return accept({ ...roster, invitations }, id);
 }
 
 /** The sample counts for the hour of log age in which it was appended. */
-function sample(roster: Roster, { online }: Of<'roster.sample'>, age: number): RosterResult {
+function sample(roster: Roster, { online }: CommandOf<'roster.sample'>, age: number): RosterResult {
   const hour = Math.floor(age / HOUR);
   const members = roster.members.map(({ id }) => id);
-  return accept({ ...roster, presence: sampled(roster.presence, { hour, online, members }) }, String(hour));
+  return accept({ ...roster, presence: addSample(roster.presence, { hour, online, members }) }, String(hour));
 }
 
 /**
  * Of two concurrent rotations, the first wins. A CA created before the latest removal is refused, because the
  * removed member may have its key.
  */
-function succeed(roster: Roster, command: Of<'roster.succeed'>): RosterResult {
+function rotateCa(roster: Roster, command: CommandOf<'roster.succeed'>): RosterResult {
   const { generation, certificate, tombstones } = command;
   const newest = roster.authorities.at(-1)?.generation ?? -1;
   if (generation !== newest + 1 || tombstones !== roster.tombstones.length)
@@ -200,8 +200,8 @@ function succeed(roster: Roster, command: Of<'roster.succeed'>): RosterResult {
   return accept({ ...roster, authorities: [...roster.authorities, authority] }, String(generation));
 }
 
-function bury(roster: Roster, id: string, age: number): Roster {
-  const member = memberOf(roster, id);
+function addTombstone(roster: Roster, id: string, age: number): Roster {
+  const member = findMember(roster, id);
   if (member === null) return roster;
   const { name, key, leaving } = member;
   const tombstone = { id, name, key, why: leaving ?? 'removed', at: age };
@@ -209,19 +209,19 @@ function bury(roster: Roster, id: string, age: number): Roster {
   return { ...roster, members, tombstones: [...roster.tombstones, tombstone] };
 }
 
-function onMember(roster: Roster, id: string, change: (member: MemberRow) => MemberRow): RosterResult {
-  if (memberOf(roster, id) === null) return refuse(roster, { code: 'notAMember', params: { id } });
+function updateMember(roster: Roster, id: string, change: (member: MemberRow) => MemberRow): RosterResult {
+  if (findMember(roster, id) === null) return refuse(roster, { code: 'notAMember', params: { id } });
   const members = roster.members.map((member) => (member.id === id ? change(member) : member));
   return accept({ ...roster, members }, id);
 }
 
 /** Appends a number if the name is taken, so that users can tell workstations apart. */
-function freeName({ members }: Roster, wanted: string): string {
+function uniqueName({ members }: Roster, requested: string): string {
   const taken = (name: string) => members.some((member) => sameText(member.name, name));
-  if (!taken(wanted)) return wanted;
+  if (!taken(requested)) return requested;
   for (let n = 2; ; n++) {
     const suffix = ` ${n}`;
-    const name = `${Array.from(wanted)
+    const name = `${Array.from(requested)
       .slice(0, 80 - suffix.length)
       .join('')
       .trimEnd()}${suffix}`;

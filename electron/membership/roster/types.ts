@@ -17,7 +17,7 @@ export const Name = requiredLine(80);
 /**
  * Not normalised: an initial member's name comes from the cluster file and must survive a snapshot unchanged.
  */
-const KeptName = z.string().min(1).max(80);
+const StoredName = z.string().min(1).max(80);
 const Fingerprint = z.string().min(16).max(64);
 export const Address = z.strictObject({ host: z.string().min(1).max(255), port: z.int().min(1).max(65_535) });
 const Addresses = z.array(Address).max(MAX_ADDRESSES).readonly();
@@ -35,7 +35,7 @@ export type Departure = z.output<typeof Departure>;
 export const MemberRow = z
   .strictObject({
     id: Id,
-    name: KeptName,
+    name: StoredName,
     /** SHA-256 of the public key (SPKI), base64url. */
     key: Fingerprint,
     /** Transport addresses, most likely first. */
@@ -55,7 +55,7 @@ export type MemberRow = z.output<typeof MemberRow>;
 
 /** A permanently revoked member ID. */
 export const Tombstone = z
-  .strictObject({ id: Id, name: KeptName, key: Fingerprint, why: Departure, at: Age })
+  .strictObject({ id: Id, name: StoredName, key: Fingerprint, why: Departure, at: Age })
   .readonly();
 export type Tombstone = z.output<typeof Tombstone>;
 

@@ -37,8 +37,8 @@ const append: fc.Arbitrary<Message> = fc
     commit: fc.nat(12),
   })
   .map(({ prevIndex, terms, payload: carried, commit, ...rest }) => {
-    const [prevTerm = 0, ...along] = [...terms].sort((a, b) => a - b);
-    const entries = along.map((of, i): Entry => ({ index: prevIndex + 1 + i, term: of, payload: carried }));
+    const [prevTerm = 0, ...entryTerms] = [...terms].sort((a, b) => a - b);
+    const entries = entryTerms.map((entryTerm, i): Entry => ({ index: prevIndex + 1 + i, term: entryTerm, payload: carried }));
     return { type: 'append', term: Math.max(rest.term, ...terms, 0), prevIndex, prevTerm, entries, commit };
   });
 
@@ -50,17 +50,17 @@ const snapshotChunk: fc.Arbitrary<Message> = fc
     offset: small,
     done: fc.boolean(),
   })
-  .map(({ index, term: at, later, offset, done }) => ({
+  .map(({ index, term: snapshotTerm, later, offset, done }) => ({
     type: 'snapshotChunk',
-    term: at + later,
-    snapshot: { index, term: at, configuration: voters },
+    term: snapshotTerm + later,
+    snapshot: { index, term: snapshotTerm, configuration: voters },
     offset,
     data: Uint8Array.of(1),
     done,
   }));
 
 /** Each message is well-formed, but they may contradict each other. */
-export const wholeMessages: Readonly<Record<Message['type'], fc.Arbitrary<Message>>> = {
+export const validMessages: Readonly<Record<Message['type'], fc.Arbitrary<Message>>> = {
   preVote: fc.record({ type: fc.constant('preVote' as const), term, lastIndex: small, lastTerm: term }),
   preVoteReply: fc.record({ type: fc.constant('preVoteReply' as const), term, granted: fc.boolean() }),
   vote: fc.record({
@@ -100,10 +100,10 @@ export const wholeMessages: Readonly<Record<Message['type'], fc.Arbitrary<Messag
   }),
 };
 
-export const anyMessage: fc.Arbitrary<Message> = fc.oneof(...Object.values(wholeMessages));
+export const anyMessage: fc.Arbitrary<Message> = fc.oneof(...Object.values(validMessages));
 
 /** Values that are invalid in every message field. */
-export const nonsense: fc.Arbitrary<unknown> = fc.oneof(
+export const invalidValue: fc.Arbitrary<unknown> = fc.oneof(
   fc.constantFrom<unknown>(NaN, Infinity, -Infinity, -1, -0, 0.5, 2 ** 53, 1e308, '1', undefined, 1n),
   fc.constantFrom<unknown>({}, { length: 1 }, Symbol('index'), () => 1, /x/),
 );

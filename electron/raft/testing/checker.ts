@@ -1,9 +1,9 @@
 /** Checks Raft's safety properties (fig. 3) and our own invariants after every step. */
 import type { Configuration, Entry, Index, Message, NodeId, Term } from '../types.ts';
 import type { DiskWrite } from './disk-image.ts';
-import type { Machine } from './machine.ts';
-import { checkPromise, type ObservedNode } from './promises.ts';
-import { must } from './violation.ts';
+import type { SimStateMachine } from './machine.ts';
+import { checkDurability, type ObservedNode } from './promises.ts';
+import { ensure } from './violation.ts';
 
 export class Checker {
   /** Every entry ever committed. Log index i is at position i − 1. */
@@ -18,9 +18,9 @@ export class Checker {
   #nodes: readonly ObservedNode[] = [];
 
   /** @param nodes a live array that may grow */
-  watch(nodes: readonly ObservedNode[], founding: Configuration): void {
+  watch(nodes: readonly ObservedNode[], initial: Configuration): void {
     this.#nodes = nodes;
-    this.configurations.push({ index: 0, configuration: founding });
+    this.configurations.push({ index: 0, configuration: initial });
   }
 
   /** Log matching: an index and term identify an entry and its predecessor (Raft §5.3). */
@@ -32,32 +32,32 @@ export class Checker {
       const known = this.#entries.get(key);
       if (known === undefined) this.#entries.set(key, { text, before });
       else {
-        must(known.text === text, () => `${id} holds ${text} at ${key}, others ${known.text}`);
+        ensure(known.text === text, () => `${id} holds ${text} at ${key}, others ${known.text}`);
         const agrees = known.before === null || before === null || known.before === before;
-        must(agrees, () => `${id} has term ${before} before ${key}, others ${known.before}`);
+        ensure(agrees, () => `${id} has term ${before} before ${key}, others ${known.before}`);
       }
     }
   }
 
   sent(node: ObservedNode, message: Message, to: NodeId): void {
-    checkPromise(node, message, to);
-    if (message.type === 'vote') this.#voted(node, message.term, node.id);
-    if (message.type === 'voteReply' && message.granted) this.#voted(node, message.term, to);
+    checkDurability(node, message, to);
+    if (message.type === 'vote') this.#checkSingleVote(node, message.term, node.id);
+    if (message.type === 'voteReply' && message.granted) this.#checkSingleVote(node, message.term, to);
     if (message.type !== 'timeoutNow') return;
     // A transfer target must have the whole log on disk (dissertation §3.10).
     const successor = this.#nodes.find(({ id }) => id === to);
     // A later leader may have replaced the target's entries, in which case it ignores this message.
     if ((successor?.disk.term ?? 0) > message.term) return;
     const { lastIndex } = node.mirror;
-    const has = successor?.disk.holds(lastIndex, node.mirror.termAt(lastIndex)) ?? false;
-    must(has || successor?.disk.damaged === true, () => `${node.id} transfers leadership to ${to}, which lacks entries`);
+    const hasWholeLog = successor?.disk.holds(lastIndex, node.mirror.termAt(lastIndex)) ?? false;
+    ensure(hasWholeLog || successor?.disk.damaged === true, () => `${node.id} transfers leadership to ${to}, which lacks entries`);
   }
 
   /** At most one vote per term, even across restarts (Raft §5.2). */
-  #voted({ id }: ObservedNode, term: Term, candidate: NodeId): void {
+  #checkSingleVote({ id }: ObservedNode, term: Term, candidate: NodeId): void {
     const key = `${id}:${term}`;
     const first = this.#votes.get(key) ?? candidate;
-    must(first === candidate, () => `${id} voted for ${first} and for ${candidate} in term ${term}`);
+    ensure(first === candidate, () => `${id} voted for ${first} and for ${candidate} in term ${term}`);
     this.#votes.set(key, candidate);
   }
 
@@ -66,38 +66,38 @@ export class Checker {
     const { index, term } = entry;
     const known = this.committed[index - 1];
     if (known !== undefined)
-      return must(known === entry || same(known, entry), () => differs(node, known, entry));
-    must(index === this.committed.length + 1, () => `${node.id} applied ${index}, but no node applied its predecessor`);
+      return ensure(known === entry || same(known, entry), () => formatMismatch(node, known, entry));
+    ensure(index === this.committed.length + 1, () => `${node.id} applied ${index}, but no node applied its predecessor`);
     const { voters, outgoing } = node.before.configuration;
     const holders = this.#nodes.filter(({ disk }) => disk.damaged || disk.holds(index, term));
     for (const half of [voters, outgoing])
-      must(
+      ensure(
         half.length === 0 || 2 * holders.filter(({ id }) => half.includes(id)).length > half.length,
         () =>
           `${node.id} committed ${index} of term ${term} among ${half.join()}, held by ${holders.map(({ id }) => id).join()}`,
       );
-    this.#cannotBeLost(node, entry);
+    this.#checkCannotBeLost(node, entry);
     this.committed.push(entry);
-    if (entry.payload.kind === 'configuration') this.#reconfigured(index, entry.payload.configuration);
+    if (entry.payload.kind === 'configuration') this.#checkReconfiguration(index, entry.payload.configuration);
     for (const leader of this.#nodes)
-      if (leader.leads && leader.view.term > node.view.term) this.#complete(leader, index);
+      if (leader.leads && leader.view.term > node.view.term) this.#checkLeaderCompleteness(leader, index);
   }
 
   /**
    * Checks leader completeness in advance: no node lacking the entry could win an election (Raft §5.4.2, fig.
    * 8).
    */
-  #cannotBeLost(node: ObservedNode, { index, term }: Entry): void {
+  #checkCannotBeLost(node: ObservedNode, { index, term }: Entry): void {
     const { voters, outgoing } = node.before.configuration;
     const lacking = this.#nodes.filter(({ disk }) => !disk.damaged && !disk.holds(index, term));
     for (const candidate of lacking) {
       const grants = this.#nodes.filter(
-        ({ disk }) => !disk.damaged && !isLater(disk.last, candidate.disk.last),
+        ({ disk }) => !disk.damaged && !isMoreUpToDate(disk.last, candidate.disk.last),
       );
       for (const half of [voters, outgoing]) {
         if (!half.includes(candidate.id)) continue;
         const electorate = grants.filter(({ id }) => half.includes(id));
-        must(
+        ensure(
           2 * electorate.length <= half.length,
           () => `${node.id} committed ${index} of term ${term}, without which ${candidate.id} can be elected`,
         );
@@ -106,70 +106,70 @@ export class Checker {
   }
 
   /** Voters change only through a joint configuration, one change at a time. */
-  #reconfigured(index: Index, next: Configuration): void {
+  #checkReconfiguration(index: Index, next: Configuration): void {
     const before = this.configurationAt(index - 1);
     const same = (a: readonly NodeId[], b: readonly NodeId[]) =>
       JSON.stringify([...a].sort()) === JSON.stringify([...b].sort());
-    const lawful =
+    const isValid =
       before.outgoing.length > 0
         ? JSON.stringify(next) === JSON.stringify({ ...before, outgoing: [] })
         : next.outgoing.length > 0
           ? same(next.outgoing, before.voters) && !same(next.voters, before.voters)
           : same(next.voters, before.voters);
-    must(lawful, () => `${JSON.stringify(next)} at ${index} follows ${JSON.stringify(before)}`);
+    ensure(isValid, () => `${JSON.stringify(next)} at ${index} follows ${JSON.stringify(before)}`);
     this.configurations.push({ index, configuration: next });
   }
 
   /** @throws Violation if there is none */
   configurationAt(at: Index): Configuration {
     const known = this.configurations.findLast(({ index }) => index <= at);
-    must(known !== undefined, () => `no configuration at ${at}`);
+    ensure(known !== undefined, () => `no configuration at ${at}`);
     return known.configuration;
   }
 
-  restored({ id }: ObservedNode, { index, commands, configuration }: Machine): void {
-    must(index <= this.committed.length, () => `${id} restored ${index}, which was never committed`);
-    const inForce = JSON.stringify(this.configurationAt(index));
-    must(JSON.stringify(configuration) === inForce, () => `${id} restored another configuration at ${index}`);
+  restored({ id }: ObservedNode, { index, commands, configuration }: SimStateMachine): void {
+    ensure(index <= this.committed.length, () => `${id} restored ${index}, which was never committed`);
+    const expected = JSON.stringify(this.configurationAt(index));
+    ensure(JSON.stringify(configuration) === expected, () => `${id} restored another configuration at ${index}`);
     for (const { index: at, data } of commands) {
       const payload = this.committed[at - 1]?.payload;
-      must(payload?.kind === 'command' && payload.data === data, () => `${id} restored ${data} at ${at}`);
+      ensure(payload?.kind === 'command' && payload.data === data, () => `${id} restored ${data} at ${at}`);
     }
   }
 
   stepped(node: ObservedNode): void {
     const { id, before, view, mirror, machine, disk } = node;
-    must(view.term >= before.term, () => `${id}'s term decreased`);
-    must(view.commit >= before.commit, () => `${id}'s commit index decreased`);
-    must(view.applied === view.commit, () => `${id} applied ${view.applied} of ${view.commit}`);
-    must(machine.index === view.applied, () => `${id}'s state is at ${machine.index}, not ${view.applied}`);
-    must(
+    ensure(view.term >= before.term, () => `${id}'s term decreased`);
+    ensure(view.commit >= before.commit, () => `${id}'s commit index decreased`);
+    ensure(view.applied === view.commit, () => `${id} applied ${view.applied} of ${view.commit}`);
+    ensure(machine.index === view.applied, () => `${id}'s state is at ${machine.index}, not ${view.applied}`);
+    ensure(
       view.lastIndex === mirror.lastIndex && view.lastTerm === mirror.termAt(mirror.lastIndex),
       () => `${id} has a log that differs from its persist effects`,
     );
-    must(disk.holds(view.stable, mirror.termAt(view.stable)), () => `${id} believes ${view.stable} durable`);
+    ensure(disk.holds(view.stable, mirror.termAt(view.stable)), () => `${id} believes ${view.stable} durable`);
     if (view.role !== 'leader') return;
     const leader = this.leaders.get(view.term) ?? id;
-    must(leader === id, () => `${leader} and ${id} both lead term ${view.term}`);
+    ensure(leader === id, () => `${leader} and ${id} both lead term ${view.term}`);
     if (before.role === 'leader' && before.term === view.term) return;
     const { voters, outgoing } = view.configuration;
     // A non-voter may be elected while its removal is uncommitted, since it may be needed to commit it.
     const votes = [...voters, ...outgoing].includes(id);
-    must(votes || !view.configurationCommitted, () => `${id} was elected, but is not a voter`);
+    ensure(votes || !view.configurationCommitted, () => `${id} was elected, but is not a voter`);
     this.leaders.set(view.term, id);
     for (const half of [voters, outgoing]) {
       const votes = half.filter((voter) => voter === id || this.#votes.get(`${voter}:${view.term}`) === id);
       const won = half.length === 0 || 2 * votes.length > half.length;
-      must(won, () => `${id} leads term ${view.term} by the votes of ${votes.join()} among ${half.join()}`);
+      ensure(won, () => `${id} leads term ${view.term} by the votes of ${votes.join()} among ${half.join()}`);
     }
-    for (let index = mirror.base + 1; index <= this.committed.length; index++) this.#complete(node, index);
+    for (let index = mirror.base + 1; index <= this.committed.length; index++) this.#checkLeaderCompleteness(node, index);
   }
 
   /** Leader completeness: every later leader has all committed entries (Raft §5.4.3). */
-  #complete({ id, view, mirror }: ObservedNode, index: Index): void {
+  #checkLeaderCompleteness({ id, view, mirror }: ObservedNode, index: Index): void {
     const term = this.committed[index - 1]?.term ?? null;
     const complete = index <= mirror.base || mirror.termAt(index) === term;
-    must(
+    ensure(
       complete,
       () => `${id} leads term ${view.term} without ${index} of term ${term}, which is committed`,
     );
@@ -177,7 +177,7 @@ export class Checker {
 }
 
 /** Whether a log ending at `a` is more up to date than one ending at `b` (Raft §5.4.1). */
-function isLater(a: ObservedNode['disk']['last'], b: ObservedNode['disk']['last']): boolean {
+function isMoreUpToDate(a: ObservedNode['disk']['last'], b: ObservedNode['disk']['last']): boolean {
   return a.term > b.term || (a.term === b.term && a.index > b.index);
 }
 
@@ -185,6 +185,6 @@ function same(a: Entry, b: Entry): boolean {
   return a.term === b.term && JSON.stringify(a.payload) === JSON.stringify(b.payload);
 }
 
-function differs({ id }: ObservedNode, known: Entry, entry: Entry): string {
+function formatMismatch({ id }: ObservedNode, known: Entry, entry: Entry): string {
   return `${id} applied ${JSON.stringify(entry)} where ${JSON.stringify(known)} is committed`;
 }

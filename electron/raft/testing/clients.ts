@@ -1,9 +1,9 @@
 /** Simulated clients. Tracks their requests and checks the responses. */
-import type { Effect, Entry, Index, NodeId, NotProposed, Payload } from '../types.ts';
-import { must } from './violation.ts';
+import type { Effect, Entry, Index, NodeId, NotProposedReason, Payload } from '../types.ts';
+import { ensure } from './violation.ts';
 
-type Answer = Extract<Effect, { ref: number }>;
-type Asked = Readonly<{
+type ResponseEffect = Extract<Effect, { ref: number }>;
+type PendingRequest = Readonly<{
   node: NodeId;
   commands: readonly string[];
   /** Number of entries to append. */
@@ -29,14 +29,14 @@ export class Clients {
   /** Log index of each appended membership change, by ref. */
   readonly changedAt = new Map<number, Index>();
   /** Rejection reasons, by ref. */
-  readonly reasons = new Map<number, NotProposed>();
+  readonly reasons = new Map<number, NotProposedReason>();
   #lastRef = 0;
   #lastCommand = 0;
-  readonly #asked = new Map<number, Asked>();
+  readonly #pending = new Map<number, PendingRequest>();
 
   /** Refs of pending requests. */
   get waiting(): readonly number[] {
-    return [...this.#asked.keys()];
+    return [...this.#pending.keys()];
   }
 
   get nextRef(): number {
@@ -54,58 +54,58 @@ export class Clients {
   /** @param commands must be unique across the run */
   submit(node: NodeId, commands: readonly string[]): Submitted {
     const ref = ++this.#lastRef;
-    this.#asked.set(ref, { node, commands, entries: commands.length, floor: null });
+    this.#pending.set(ref, { node, commands, entries: commands.length, floor: null });
     return { ref, commands, payloads: commands.map((data) => ({ kind: 'command', data })) };
   }
 
   /** Registers a membership change request. */
   change(node: NodeId): number {
     const ref = ++this.#lastRef;
-    this.#asked.set(ref, { node, commands: [], entries: 1, floor: null });
+    this.#pending.set(ref, { node, commands: [], entries: 1, floor: null });
     return ref;
   }
 
   /** @param floor highest index committed when the read starts */
   read(node: NodeId, floor: Index): number {
     const ref = ++this.#lastRef;
-    this.#asked.set(ref, { node, commands: [], entries: 0, floor });
+    this.#pending.set(ref, { node, commands: [], entries: 0, floor });
     return ref;
   }
 
-  answered(node: NodeId, answer: Answer): void {
-    const { ref } = answer;
-    const asked = this.#asked.get(ref);
-    must(asked?.node === node, () => `${node} answered ${ref}, which is not pending there`);
-    must((asked.floor === null) === answer.type.endsWith('oposed'), () => `${node} mixed up ${ref}`);
-    this.#asked.delete(ref);
-    this.counts[answer.type] += 1;
-    if (answer.type === 'proposed') {
-      const length = answer.lastIndex - answer.firstIndex + 1;
-      must(length === asked.entries, () => `${node} appended ${length} of ${asked.entries}`);
-      if (asked.commands.length === 0) this.changedAt.set(ref, answer.firstIndex);
-      for (const command of asked.commands) this.accepted.add(command);
+  onResponse(node: NodeId, response: ResponseEffect): void {
+    const { ref } = response;
+    const request = this.#pending.get(ref);
+    ensure(request?.node === node, () => `${node} answered ${ref}, which is not pending there`);
+    ensure((request.floor === null) === response.type.endsWith('oposed'), () => `${node} mixed up ${ref}`);
+    this.#pending.delete(ref);
+    this.counts[response.type] += 1;
+    if (response.type === 'proposed') {
+      const length = response.lastIndex - response.firstIndex + 1;
+      ensure(length === request.entries, () => `${node} appended ${length} of ${request.entries}`);
+      if (request.commands.length === 0) this.changedAt.set(ref, response.firstIndex);
+      for (const command of request.commands) this.accepted.add(command);
     }
-    if (answer.type === 'notProposed') {
-      this.reasons.set(ref, answer.reason);
-      for (const command of asked.commands) this.refused.add(command);
+    if (response.type === 'notProposed') {
+      this.reasons.set(ref, response.reason);
+      for (const command of request.commands) this.refused.add(command);
     }
-    if (answer.type !== 'readable') return;
-    this.readAt.set(ref, answer.index);
-    const floor = asked.floor ?? 0;
-    must(answer.index >= floor, () => `stale read on ${node}: at ${answer.index}, though ${floor} was known`);
+    if (response.type !== 'readable') return;
+    this.readAt.set(ref, response.index);
+    const floor = request.floor ?? 0;
+    ensure(response.index >= floor, () => `stale read on ${node}: at ${response.index}, though ${floor} was known`);
   }
 
   applied({ index, payload }: Entry): void {
     if (payload.kind !== 'command') return;
     const { data } = payload;
     const at = this.appliedAt.get(data) ?? index;
-    must(at === index, () => `${data} applied at ${at} and at ${index}`);
-    must(!this.refused.has(data), () => `${data} applied, though it was refused`);
+    ensure(at === index, () => `${data} applied at ${at} and at ${index}`);
+    ensure(!this.refused.has(data), () => `${data} applied, though it was refused`);
     this.appliedAt.set(data, index);
   }
 
   /** Drops the pending requests of a stopped node. */
-  died(node: NodeId): void {
-    for (const [ref, asked] of this.#asked) if (asked.node === node) this.#asked.delete(ref);
+  onNodeStopped(node: NodeId): void {
+    for (const [ref, request] of this.#pending) if (request.node === node) this.#pending.delete(ref);
   }
 }

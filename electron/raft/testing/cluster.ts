@@ -7,7 +7,7 @@ import type { SimDisk } from './disk.ts';
 import { type Packet, SimNetwork } from './network.ts';
 import { type NodeSettings, SimNode, type World } from './node.ts';
 import { Random } from './random.ts';
-import { must } from './violation.ts';
+import { ensure } from './violation.ts';
 
 export type ClusterSettings = Partial<Omit<NodeSettings, 'random' | 'fallbackConfiguration'>> &
   Readonly<{
@@ -22,7 +22,7 @@ export type ClusterSettings = Partial<Omit<NodeSettings, 'random' | 'fallbackCon
   }>;
 
 /** Selects the messages and disks that `settle` leaves pending. */
-type Held = Readonly<{ packet?: (packet: Packet) => boolean; disk?: (id: NodeId) => boolean }>;
+type HoldFilter = Readonly<{ packet?: (packet: Packet) => boolean; disk?: (id: NodeId) => boolean }>;
 
 type Change = Readonly<{ voters: readonly NodeId[]; learners?: readonly NodeId[]; basedOn?: Index }>;
 
@@ -43,7 +43,7 @@ const defaults = {
   chunkBytes: 100,
 };
 
-const nameOf = (place: number): NodeId => `n${place + 1}`;
+const nameOf = (position: number): NodeId => `n${position + 1}`;
 
 /** Nodes are named n1, n2, …: voters first, then learners, then later joiners. */
 export class Cluster {
@@ -63,7 +63,7 @@ export class Cluster {
     this.random = new Random(seed);
     this.network = new SimNetwork(this.random);
     const ids = Array.from({ length: size + learners }, (_, i) => nameOf(i));
-    const founding: Configuration = {
+    const initial: Configuration = {
       voters: ids.slice(0, size),
       outgoing: [],
       learners: ids.slice(size),
@@ -71,11 +71,11 @@ export class Cluster {
     this.#settings = {
       ...defaults,
       ...settings,
-      fallbackConfiguration: founding,
+      fallbackConfiguration: initial,
       random: draw ?? this.random.next,
     };
     this.electionTicks = this.#settings.electionTicks;
-    this.checker.watch(this.#nodes, founding);
+    this.checker.watch(this.#nodes, initial);
     while (this.#nodes.length < ids.length) this.join();
   }
 
@@ -94,7 +94,7 @@ export class Cluster {
   /** @throws Violation if there is no such node */
   node(id: NodeId): SimNode {
     const found = this.nodes.find((node) => node.id === id);
-    must(found !== undefined, () => `no node ${id}`);
+    ensure(found !== undefined, () => `no node ${id}`);
     return found;
   }
 
@@ -111,8 +111,8 @@ export class Cluster {
   }
 
   /** Delivers one in-flight message. */
-  deliver(place = 0): void {
-    const packet = this.network.take(place);
+  deliver(position = 0): void {
+    const packet = this.network.take(position);
     if (packet !== null)
       this.node(packet.to).step({ type: 'message', from: packet.from, message: packet.message });
   }
@@ -193,7 +193,7 @@ export class Cluster {
 
   /** Closes a connection: both nodes are notified and its in-flight messages are lost. */
   disconnect(a: NodeId, b: NodeId): void {
-    this.network.lose(({ from, to }) => (from === a && to === b) || (from === b && to === a));
+    this.network.drop(({ from, to }) => (from === a && to === b) || (from === b && to === a));
     this.node(a).step({ type: 'disconnected', peer: b });
     this.node(b).step({ type: 'disconnected', peer: a });
   }
@@ -208,9 +208,9 @@ export class Cluster {
   }
 
   /** Delivers messages, oldest first, and syncs disks until only held work remains. No time passes. */
-  settle({ packet = () => false, disk: isDiskHeld = () => false }: Held = {}): void {
+  settle({ packet = () => false, disk: isDiskHeld = () => false }: HoldFilter = {}): void {
     for (let left = 100_000; left > 0; left--) {
-      const next = this.network.underWay.findIndex((one) => !packet(one));
+      const next = this.network.inFlight.findIndex((one) => !packet(one));
       if (next !== -1) this.deliver(next);
       else {
         const busy = this.live.filter(({ id, disk }) => disk.busy && !isDiskHeld(id));
@@ -221,7 +221,7 @@ export class Cluster {
         }
       }
     }
-    must(false, () => 'the cluster did not settle');
+    ensure(false, () => 'the cluster did not settle');
   }
 
   /** Ticks the given nodes (all by default), settling after each tick. */
@@ -233,9 +233,9 @@ export class Cluster {
   }
 
   /** @throws Violation if the condition is not met within `ticks` */
-  runUntil(holds: () => boolean, what: string, ticks = 20 * this.electionTicks): void {
-    for (let i = 0; i < ticks && !holds(); i++) this.run(1);
-    must(holds(), () => `not within ${ticks} ticks: ${what}`);
+  runUntil(condition: () => boolean, description: string, ticks = 20 * this.electionTicks): void {
+    for (let i = 0; i < ticks && !condition(); i++) this.run(1);
+    ensure(condition(), () => `not within ${ticks} ticks: ${description}`);
   }
 
   /** The running members, according to this node's configuration. */
@@ -251,18 +251,18 @@ export class Cluster {
     };
     this.runUntil(settled, 'one leader known to all');
     const { leader } = this;
-    must(leader !== null, () => 'a leader');
+    ensure(leader !== null, () => 'a leader');
     return leader;
   }
 
   /** Elects this node by ticking only its clock. */
-  electThis(id: NodeId): SimNode {
+  electNode(id: NodeId): SimNode {
     const node = this.node(id);
     for (let i = 0; i < 4 * this.electionTicks && !node.leads; i++) {
       // Assumes that the others no longer have an active leader.
       this.run(1, [id]);
     }
-    must(node.leads, () => `${id} was not elected`);
+    ensure(node.leads, () => `${id} was not elected`);
     return node;
   }
 }

@@ -10,7 +10,7 @@ export class DiskImage {
 
   static replay(writes: readonly DiskWrite[]): DiskImage {
     const image = new DiskImage();
-    for (const write of writes) image.take(write);
+    for (const write of writes) image.apply(write);
     return image;
   }
 
@@ -19,7 +19,7 @@ export class DiskImage {
   }
 
   /** Truncates the log at `firstIndex` and appends `entries`. */
-  take({ firstIndex, entries, hardState }: DiskWrite): void {
+  apply({ firstIndex, entries, hardState }: DiskWrite): void {
     this.#entries.length = firstIndex;
     for (const entry of entries) this.#entries.push(entry);
     this.hardState = hardState;

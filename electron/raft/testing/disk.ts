@@ -2,9 +2,9 @@
  * A simulated disk. Writes are buffered until a sync, and a crash keeps only a random prefix of the buffer (a
  * torn tail). Snapshots have a separate queue.
  */
-import type { Index, Input, Restored, SnapshotMeta, Term } from '../types.ts';
+import type { Index, Input, RestoredState, SnapshotMeta, Term } from '../types.ts';
 import { DiskImage, type DiskWrite } from './disk-image.ts';
-import { Machine } from './machine.ts';
+import { SimStateMachine } from './machine.ts';
 import type { Random } from './random.ts';
 
 type StoredSnapshot = Readonly<{ meta: SnapshotMeta; data: Uint8Array }>;
@@ -63,7 +63,7 @@ export class SimDisk {
   /** Syncs the oldest `count` writes. Returns the input for the core, or null if there were none. */
   sync(count: number): Input | null {
     const done = this.hangs ? [] : this.#buffer.splice(0, count);
-    for (const write of done) this.#take(write);
+    for (const write of done) this.#apply(write);
     const last = done.at(-1);
     return last === undefined ? null : { type: 'persisted', write: last.write };
   }
@@ -87,10 +87,10 @@ export class SimDisk {
       return this.#reject(meta);
     incoming.bytes.push(...data);
     if (!task.done) return { type: 'snapshotChunkStored', snapshot: meta, offset: incoming.bytes.length };
-    const whole = Uint8Array.from(incoming.bytes);
+    const assembled = Uint8Array.from(incoming.bytes);
     this.#incoming = null;
-    if (Machine.decode(whole)?.index !== meta.index) return this.#reject(meta);
-    this.#install({ meta, data: whole });
+    if (SimStateMachine.decode(assembled)?.index !== meta.index) return this.#reject(meta);
+    this.#install({ meta, data: assembled });
     return { type: 'snapshotStored', snapshot: meta };
   }
 
@@ -122,7 +122,7 @@ export class SimDisk {
     const image = DiskImage.replay(kept);
     this.#journal = kept;
     this.#image = image;
-    this.#take({ write: 0, hardState, firstIndex: image.lastIndex + 1, entries: [] });
+    this.#apply({ write: 0, hardState, firstIndex: image.lastIndex + 1, entries: [] });
     this.damaged = true;
   }
 
@@ -132,15 +132,15 @@ export class SimDisk {
     this.#image = new DiskImage();
   }
 
-  restored(): Restored {
+  restored(): RestoredState {
     const snapshot = this.snapshot?.meta ?? null;
     const entries = this.#image.after(snapshot?.index ?? 0);
     return { hardState: this.hardState, snapshot, entries, damaged: this.damaged };
   }
 
-  #take(write: DiskWrite): void {
+  #apply(write: DiskWrite): void {
     this.#journal.push(write);
-    this.#image.take(write);
+    this.#image.apply(write);
   }
 
   #install(snapshot: StoredSnapshot): void {

@@ -6,7 +6,7 @@ import { createCore } from '../core.ts';
 import type { Core, CoreOptions, CoreView, Effect, Entry, Input, Message, NodeId, Term } from '../types.ts';
 import { Random } from './random.ts';
 
-export type LoneOptions = Partial<CoreOptions> &
+export type HarnessOptions = Partial<CoreOptions> &
   Readonly<{
     voters?: readonly NodeId[];
     /** Terms of the initial log entries, from index 1. */
@@ -24,14 +24,14 @@ export const entries = (first: number, ...terms: readonly Term[]): readonly Entr
     payload: { kind: 'command', data: `${first + i}:${term}` },
   }));
 
-export class Lone {
+export class CoreHarness {
   readonly core: Core;
   /** All effects emitted so far. */
-  readonly said: Effect[] = [];
+  readonly emitted: Effect[] = [];
   #lastWrite = 0;
-  #read = 0;
+  #cursor = 0;
 
-  constructor({ voters = ['a', 'b', 'c'], terms = [], vote = null, commit = 0, ...rest }: LoneOptions = {}) {
+  constructor({ voters = ['a', 'b', 'c'], terms = [], vote = null, commit = 0, ...rest }: HarnessOptions = {}) {
     const { term = terms.at(-1) ?? 0, damaged = false, ...options } = rest;
     const hardState = { term, vote, commit };
     this.core = createCore({
@@ -62,7 +62,7 @@ export class Lone {
 
   step(input: Input): readonly Effect[] {
     const effects = this.core.step(input);
-    this.said.push(...effects);
+    this.emitted.push(...effects);
     for (const effect of effects) if (effect.type === 'persist') this.#lastWrite = effect.write;
     return effects;
   }
@@ -87,15 +87,15 @@ export class Lone {
 
   /** Messages sent since the last call. */
   sent(): readonly Readonly<{ to: NodeId; message: Message }>[] {
-    const fresh = this.said.slice(this.#read);
-    this.#read = this.said.length;
+    const fresh = this.emitted.slice(this.#cursor);
+    this.#cursor = this.emitted.length;
     return fresh.flatMap((effect) =>
       effect.type === 'send' ? [{ to: effect.to, message: effect.message }] : [],
     );
   }
 
   /** Elects this node with b's vote. */
-  lead(): this {
+  becomeLeader(): this {
     for (let i = 0; i < 40 && this.view.role === 'follower'; i++) this.ticks(1);
     this.receive('b', { type: 'preVoteReply', term: this.view.term + 1, granted: true });
     this.sync();

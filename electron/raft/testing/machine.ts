@@ -1,10 +1,10 @@
 /** A minimal state machine that records the commands and the configuration. */
 import type { Configuration, Entry, Index } from '../types.ts';
-import { must } from './violation.ts';
+import { ensure } from './violation.ts';
 
 export type Applied = Readonly<{ index: Index; data: string }>;
 
-export class Machine {
+export class SimStateMachine {
   index: Index = 0;
   readonly commands: Applied[] = [];
   /** The configuration at `index`. */
@@ -16,7 +16,7 @@ export class Machine {
   }
 
   apply({ index, payload }: Entry): void {
-    must(index === this.index + 1, () => `applied ${index} after ${this.index}`);
+    ensure(index === this.index + 1, () => `applied ${index} after ${this.index}`);
     this.index = index;
     if (payload.kind === 'command') this.commands.push({ index, data: payload.data });
     if (payload.kind === 'configuration') this.configuration = payload.configuration;
@@ -30,15 +30,15 @@ export class Machine {
   }
 
   /** Returns null if the checksum does not match. */
-  static decode(bytes: Uint8Array): Machine | null {
-    const whole = new TextDecoder().decode(bytes);
-    const text = whole.slice(whole.indexOf(' ') + 1);
-    if (whole.slice(0, whole.indexOf(' ')) !== checksum(text)) return null;
+  static decode(bytes: Uint8Array): SimStateMachine | null {
+    const encoded = new TextDecoder().decode(bytes);
+    const text = encoded.slice(encoded.indexOf(' ') + 1);
+    if (encoded.slice(0, encoded.indexOf(' ')) !== checksum(text)) return null;
     const { index, commands, configuration } = JSON.parse(text) as Pick<
-      Machine,
+      SimStateMachine,
       'index' | 'commands' | 'configuration'
     >;
-    const machine = new Machine(configuration);
+    const machine = new SimStateMachine(configuration);
     machine.index = index;
     machine.commands.push(...commands);
     return machine;

@@ -1,12 +1,12 @@
 /** The terms of a node's in-memory log, reconstructed from its `persist` effects. */
-import type { Index, Restored, SnapshotMeta, Term } from '../types.ts';
+import type { Index, RestoredState, SnapshotMeta, Term } from '../types.ts';
 import type { DiskWrite } from './disk-image.ts';
 
 export class LogMirror {
   #base: Index;
   readonly #terms: Term[] = [];
 
-  constructor({ snapshot, entries }: Restored, lastIndex: Index) {
+  constructor({ snapshot, entries }: RestoredState, lastIndex: Index) {
     this.#base = snapshot?.index ?? 0;
     this.#terms[this.#base] = snapshot?.term ?? 0;
     for (const { index, term } of entries) if (index <= lastIndex) this.#terms[index] = term;
@@ -24,7 +24,7 @@ export class LogMirror {
     return index < this.#base ? null : (this.#terms[index] ?? null);
   }
 
-  take({ firstIndex, entries }: DiskWrite): void {
+  apply({ firstIndex, entries }: DiskWrite): void {
     this.#terms.length = firstIndex;
     for (const { term } of entries) this.#terms.push(term);
   }

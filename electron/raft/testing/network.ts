@@ -8,7 +8,7 @@ import type { Random } from './random.ts';
 export type Packet = Readonly<{ from: NodeId; to: NodeId; message: Message }>;
 
 /** Above this limit, the oldest packet is dropped. */
-const MAX_UNDER_WAY = 500;
+const MAX_IN_FLIGHT = 500;
 
 export class SimNetwork {
   loss = 0;
@@ -21,7 +21,7 @@ export class SimNetwork {
     this.#random = random;
   }
 
-  get underWay(): readonly Packet[] {
+  get inFlight(): readonly Packet[] {
     return this.#packets;
   }
 
@@ -29,17 +29,17 @@ export class SimNetwork {
     if (this.isCut(packet.from, packet.to) || this.#random.chance(this.loss)) return;
     this.#packets.push(packet);
     if (this.#random.chance(this.duplication)) this.#packets.push(packet);
-    if (this.#packets.length > MAX_UNDER_WAY) this.#packets.shift();
+    if (this.#packets.length > MAX_IN_FLIGHT) this.#packets.shift();
   }
 
   /** Removes and returns the packet at `position`; 0 is the oldest. */
-  take(place: number): Packet | null {
-    return this.#packets.splice(place, 1)[0] ?? null;
+  take(position: number): Packet | null {
+    return this.#packets.splice(position, 1)[0] ?? null;
   }
 
   /** Drops the in-flight packets that match. */
-  lose(lost: (packet: Packet) => boolean): void {
-    this.#packets = this.#packets.filter((packet) => !lost(packet));
+  drop(matches: (packet: Packet) => boolean): void {
+    this.#packets = this.#packets.filter((packet) => !matches(packet));
   }
 
   isCut(from: NodeId, to: NodeId): boolean {
@@ -58,10 +58,10 @@ export class SimNetwork {
       for (const other of groups)
         if (group !== other) for (const from of group) for (const to of other) this.cut(from, to);
   }
-  mend(): void {
+  heal(): void {
     this.#cuts.clear();
   }
-  mendBoth(a: NodeId, b: NodeId): void {
+  healBoth(a: NodeId, b: NodeId): void {
     this.#cuts.delete(`${a}>${b}`);
     this.#cuts.delete(`${b}>${a}`);
   }

@@ -5,10 +5,10 @@ import type { Core, CoreOptions, CoreView, Effect, Input, NodeId } from '../type
 import type { Checker } from './checker.ts';
 import type { Clients } from './clients.ts';
 import { SimDisk } from './disk.ts';
-import { Machine } from './machine.ts';
+import { SimStateMachine } from './machine.ts';
 import { LogMirror } from './mirror.ts';
 import type { SimNetwork } from './network.ts';
-import { must, Violation } from './violation.ts';
+import { ensure, Violation } from './violation.ts';
 
 export type NodeSettings = Omit<CoreOptions, 'id' | 'restored'> & Readonly<{ chunkBytes: number }>;
 export type World = Readonly<{
@@ -22,23 +22,23 @@ export type World = Readonly<{
 export class SimNode {
   readonly id: NodeId;
   readonly disk: SimDisk;
-  machine: Machine;
+  machine: SimStateMachine;
   mirror: LogMirror;
-  lives = 0;
+  startCount = 0;
   readonly #settings: NodeSettings;
   readonly #world: World;
   #core: Core | null = null;
   #view: CoreView;
   #before: CoreView;
   /** Index of the last snapshot requested. */
-  #snapshotAsked = 0;
+  #lastSnapshotIndex = 0;
 
   constructor(id: NodeId, settings: NodeSettings, world: World, disk = new SimDisk()) {
     this.id = id;
     this.disk = disk;
     this.#settings = settings;
     this.#world = world;
-    this.machine = new Machine(settings.fallbackConfiguration);
+    this.machine = new SimStateMachine(settings.fallbackConfiguration);
     [this.#view, this.mirror] = this.#boot();
     this.#before = this.#view;
   }
@@ -54,8 +54,8 @@ export class SimNode {
   get before(): CoreView {
     return this.#before;
   }
-  get calmTicks(): number {
-    return this.#core?.calmTicks() ?? 1;
+  get batchableTicks(): number {
+    return this.#core?.batchableTicks() ?? 1;
   }
   get leads(): boolean {
     return this.up && this.#view.role === 'leader';
@@ -66,7 +66,7 @@ export class SimNode {
     const effects = this.#core.step(input);
     this.#before = this.#view;
     this.#view = this.#core.view();
-    for (const effect of effects) this.#carryOut(effect);
+    for (const effect of effects) this.#execute(effect);
     this.#world.checker.stepped(this);
   }
 
@@ -74,8 +74,8 @@ export class SimNode {
   compact(): void {
     const { index } = this.machine;
     const term = this.mirror.termAt(index);
-    if (!this.up || term === null || index <= this.#snapshotAsked) return;
-    this.#snapshotAsked = index;
+    if (!this.up || term === null || index <= this.#lastSnapshotIndex) return;
+    this.#lastSnapshotIndex = index;
     const meta = { index, term, configuration: this.machine.configuration };
     this.disk.pushSnapshot({ kind: 'own', meta, data: this.machine.encode(this.id) });
   }
@@ -93,7 +93,7 @@ export class SimNode {
   /** Stops the process. The caller decides what happens to unsynced writes. */
   stop(): void {
     this.#core = null;
-    this.#world.clients.died(this.id);
+    this.#world.clients.onNodeStopped(this.id);
   }
 
   start(): void {
@@ -103,28 +103,28 @@ export class SimNode {
   #boot(): [CoreView, LogMirror] {
     const restored = this.disk.restored();
     this.#core = createCore({ ...this.#settings, id: this.id, restored });
-    this.lives += 1;
+    this.startCount += 1;
     this.machine = this.#loadSnapshot();
-    this.#snapshotAsked = this.machine.index;
+    this.#lastSnapshotIndex = this.machine.index;
     const view = this.#core.view();
     return [view, new LogMirror(restored, view.lastIndex)];
   }
 
-  #loadSnapshot(): Machine {
+  #loadSnapshot(): SimStateMachine {
     const { snapshot } = this.disk;
-    if (snapshot === null) return new Machine(this.#settings.fallbackConfiguration);
-    const machine = Machine.decode(snapshot.data);
+    if (snapshot === null) return new SimStateMachine(this.#settings.fallbackConfiguration);
+    const machine = SimStateMachine.decode(snapshot.data);
     if (machine === null) throw new Violation(`${this.id} installed a corrupt snapshot`);
     this.#world.checker.restored(this, machine);
     return machine;
   }
 
-  #carryOut(effect: Effect): void {
+  #execute(effect: Effect): void {
     const { network, checker, clients, observe } = this.#world;
     observe?.(this, effect);
     switch (effect.type) {
       case 'persist':
-        this.mirror.take(effect);
+        this.mirror.apply(effect);
         checker.appended(this, effect);
         return this.disk.push(effect);
       case 'send':
@@ -140,7 +140,7 @@ export class SimNode {
       case 'restore':
         this.mirror.restore(effect.snapshot);
         this.machine = this.#loadSnapshot();
-        return must(this.machine.index >= effect.snapshot.index, () => `${this.id} restored an outdated snapshot`);
+        return ensure(this.machine.index >= effect.snapshot.index, () => `${this.id} restored an outdated snapshot`);
       case 'sendSnapshotChunk': {
         const { to, term, snapshot, offset } = effect;
         const chunk = this.disk.chunk(snapshot, offset, this.#settings.chunkBytes);
@@ -167,7 +167,7 @@ export class SimNode {
       case 'notProposed':
       case 'readable':
       case 'notReadable':
-        return clients.answered(this.id, effect);
+        return clients.onResponse(this.id, effect);
     }
   }
 }

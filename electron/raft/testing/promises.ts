@@ -1,15 +1,15 @@
 /** Checks that no message is sent before the state it depends on is durable (Raft fig. 2). */
 import type { Message, NodeId, CoreView } from '../types.ts';
 import type { SimDisk } from './disk.ts';
-import type { Machine } from './machine.ts';
+import type { SimStateMachine } from './machine.ts';
 import type { LogMirror } from './mirror.ts';
-import { must } from './violation.ts';
+import { ensure } from './violation.ts';
 
 /** The state of a simulated node that the safety checks read. */
 export type ObservedNode = Readonly<{
   id: NodeId;
   disk: SimDisk;
-  machine: Machine;
+  machine: SimStateMachine;
   mirror: LogMirror;
   leads: boolean;
   view: CoreView;
@@ -18,29 +18,29 @@ export type ObservedNode = Readonly<{
 }>;
 
 /** Checks a message's claims against its sender's disk. */
-export function checkPromise({ id, disk, mirror }: ObservedNode, message: Message, to: NodeId): void {
+export function checkDurability({ id, disk, mirror }: ObservedNode, message: Message, to: NodeId): void {
   const { term } = message;
-  const durable = (holds: boolean) =>
-    must(holds, () => `${id} sent ${describe(message)} before it was durable`);
+  const ensureDurable = (condition: boolean) =>
+    ensure(condition, () => `${id} sent ${formatMessage(message)} before it was durable`);
   const { hardState } = disk;
   switch (message.type) {
     case 'vote':
-      return durable(disk.term > term || (hardState.term === term && hardState.vote === id));
+      return ensureDurable(disk.term > term || (hardState.term === term && hardState.vote === id));
     case 'voteReply':
-      if (message.granted) durable(disk.term > term || (hardState.term === term && hardState.vote === to));
+      if (message.granted) ensureDurable(disk.term > term || (hardState.term === term && hardState.vote === to));
       return;
     case 'appendReply':
-      return durable(disk.term >= term && disk.holds(message.match, mirror.termAt(message.match)));
+      return ensureDurable(disk.term >= term && disk.holds(message.match, mirror.termAt(message.match)));
     case 'snapshotReply':
       if (message.installed)
-        durable(disk.term >= term && disk.holds(message.index, mirror.termAt(message.index)));
+        ensureDurable(disk.term >= term && disk.holds(message.index, mirror.termAt(message.index)));
       return;
     case 'append':
     case 'heartbeat':
     case 'snapshotChunk':
     case 'timeoutNow':
       // These claim leadership, which rests on the sender's own vote.
-      return durable(hardState.term >= term);
+      return ensureDurable(hardState.term >= term);
     case 'preVote':
     case 'preVoteReply':
     case 'appendReject':
@@ -51,6 +51,6 @@ export function checkPromise({ id, disk, mirror }: ObservedNode, message: Messag
   }
 }
 
-function describe(message: Message): string {
+function formatMessage(message: Message): string {
   return JSON.stringify({ ...message, entries: undefined, data: undefined });
 }

@@ -5,7 +5,7 @@ import type { Cluster } from './cluster.ts';
 import type { SimNode } from './node.ts';
 import type { Random } from './random.ts';
 
-export type DrawnChange = Readonly<{
+export type RandomChange = Readonly<{
   at: NodeId;
   voters: readonly NodeId[];
   learners: readonly NodeId[];
@@ -17,26 +17,26 @@ type Kind = 'learn' | 'promote' | 'demote' | 'swap' | 'remove' | 'removeLeader' 
 const MAX_VOTERS = 5;
 
 /** Returns null if no change applies or it could leave too few undamaged voters. */
-export function drawChange(cluster: Cluster, random: Random): DrawnChange | null {
+export function randomChange(cluster: Cluster, random: Random): RandomChange | null {
   // A damaged voter cannot vote, so a change could leave the cluster without a quorum.
-  if (cluster.nodes.some((node) => node.disk.damaged && isInPlay(cluster, node))) return null;
+  if (cluster.nodes.some((node) => node.disk.damaged && isPossibleMember(cluster, node))) return null;
   const { leader } = cluster;
   const node = leader !== null && random.chance(0.9) ? leader : random.pick(cluster.nodes);
   const { voters, learners } = node.view.configuration;
   const usable = cluster.nodes.filter(({ disk }) => !disk.damaged).map(({ id }) => id);
-  const outside = usable.filter((id) => !voters.includes(id) && !learners.includes(id));
-  const change = changed({ voters, learners, outside, usable, self: node.id }, random);
+  const nonMembers = usable.filter((id) => !voters.includes(id) && !learners.includes(id));
+  const change = pickNextMembers({ voters, learners, outside: nonMembers, usable, self: node.id }, random);
   if (change === null || change.voters.length > MAX_VOTERS) return null;
   const stale = random.chance(0.05) ? { basedOn: random.int(node.view.lastIndex + 1) } : {};
   return { at: node.id, ...change, ...stale };
 }
 
-type Now = Readonly<
+type CurrentMembers = Readonly<
   Record<'voters' | 'learners' | 'outside' | 'usable', readonly NodeId[]> & { self: NodeId }
 >;
-type Next = Readonly<{ voters: readonly NodeId[]; learners: readonly NodeId[] }> | null;
+type NextMembers = Readonly<{ voters: readonly NodeId[]; learners: readonly NodeId[] }> | null;
 
-function changed({ voters, learners, outside, usable, self }: Now, random: Random): Next {
+function pickNextMembers({ voters, learners, outside: nonMembers, usable, self }: CurrentMembers, random: Random): NextMembers {
   const kind = random.weighted<Kind>({
     learn: 3,
     promote: 3,
@@ -51,8 +51,8 @@ function changed({ voters, learners, outside, usable, self }: Now, random: Rando
   const voter = random.pick(voters);
   switch (kind) {
     case 'learn':
-      if (outside.length === 0) return null;
-      return { voters, learners: [...learners, random.pick(outside)] };
+      if (nonMembers.length === 0) return null;
+      return { voters, learners: [...learners, random.pick(nonMembers)] };
     case 'promote': {
       if (learners.length === 0) return null;
       const learner = random.pick(learners);
@@ -87,7 +87,7 @@ function changed({ voters, learners, outside, usable, self }: Now, random: Rando
 }
 
 /** Whether the node is in any configuration that is active or could become active. */
-export function isInPlay(cluster: Cluster, { id }: SimNode): boolean {
+export function isPossibleMember(cluster: Cluster, { id }: SimNode): boolean {
   return (
     cluster.nodes.some(({ view }) => isMember(view.configuration, id)) ||
     isMember(cluster.checker.configurationAt(Infinity), id)
@@ -95,9 +95,9 @@ export function isInPlay(cluster: Cluster, { id }: SimNode): boolean {
 }
 
 /** Whether every possibly active voter set can tolerate one failure. */
-export function canSpareOne(cluster: Cluster): boolean {
-  const inForce = cluster.checker.configurationAt(Infinity);
-  return [inForce, ...cluster.nodes.map(({ view }) => view.configuration)].every(
+export function toleratesOneFailure(cluster: Cluster): boolean {
+  const committed = cluster.checker.configurationAt(Infinity);
+  return [committed, ...cluster.nodes.map(({ view }) => view.configuration)].every(
     ({ voters, outgoing }) => voters.length > 2 && (outgoing.length === 0 || outgoing.length > 2),
   );
 }

@@ -2,17 +2,17 @@
 import type { Message } from '../types.ts';
 import type { Cluster } from './cluster.ts';
 import type { Random } from './random.ts';
-import { canSpareOne, drawChange, isInPlay } from './reconfiguring.ts';
+import { toleratesOneFailure, randomChange, isPossibleMember } from './reconfiguring.ts';
 import type { Action, Plan } from './swarm-plan.ts';
 
 const MAX_NODES = 8;
 
 /** Records an action's details before it runs. */
-export type Note = (what: () => string) => void;
-export type Act = Readonly<{ cluster: Cluster; action: Action; plan: Plan; random: Random; note: Note }>;
+export type Tracer = (details: () => string) => void;
+export type ActionContext = Readonly<{ cluster: Cluster; action: Action; plan: Plan; random: Random; note: Tracer }>;
 
 /** Performs one action. It is traced first, so that a failing trace ends with the cause. */
-export function act({ cluster, action, plan, random, note }: Act): void {
+export function performAction({ cluster, action, plan, random, note }: ActionContext): void {
   const node = random.pick(cluster.nodes);
   const other = random.pick(cluster.nodes);
   const { network, nodes } = cluster;
@@ -35,9 +35,9 @@ export function act({ cluster, action, plan, random, note }: Act): void {
     case 'write': {
       // Any node that believes it is leader; there may be two.
       const leaders = nodes.filter(({ leads }) => leads);
-      const at = leaders.length > 0 && random.chance(0.8) ? random.pick(leaders) : node;
-      note(() => at.id);
-      if (at.up) cluster.write(at.id, random.between(1, 3));
+      const target = leaders.length > 0 && random.chance(0.8) ? random.pick(leaders) : node;
+      note(() => target.id);
+      if (target.up) cluster.write(target.id, random.between(1, 3));
       return;
     }
     case 'read':
@@ -65,8 +65,8 @@ export function act({ cluster, action, plan, random, note }: Act): void {
       return cluster.restart(node.id);
     case 'damage': {
       // Two damaged nodes at once could really lose committed entries.
-      if (!canSpareOne(cluster) || !isInPlay(cluster, node)) return;
-      if (nodes.some((one) => one.disk.damaged && isInPlay(cluster, one))) return;
+      if (!toleratesOneFailure(cluster) || !isPossibleMember(cluster, node)) return;
+      if (nodes.some((one) => one.disk.damaged && isPossibleMember(cluster, one))) return;
       note(() => node.id);
       return cluster.damage(node.id, random.between(1, 6));
     }
@@ -106,7 +106,7 @@ export function act({ cluster, action, plan, random, note }: Act): void {
     case 'usurp': {
       // Isolate the leader mid-operation and rush another node into an election.
       const { leader } = cluster;
-      network.mend();
+      network.heal();
       if (leader !== null) cluster.isolate(leader.id);
       const rounds = random.between(1, 3 * cluster.electionTicks);
       note(() => `${leader?.id ?? '-'} ${node.id} ${rounds}`);
@@ -122,7 +122,7 @@ export function act({ cluster, action, plan, random, note }: Act): void {
       if (nodes.length < MAX_NODES) cluster.join();
       return;
     case 'reconfigure': {
-      const change = drawChange(cluster, random);
+      const change = randomChange(cluster, random);
       note(() => JSON.stringify(change));
       if (change !== null && cluster.node(change.at).up) cluster.reconfigure(change.at, change);
       return;
@@ -144,21 +144,21 @@ export function act({ cluster, action, plan, random, note }: Act): void {
         one.disk.hangs = false;
         one.step({ type: 'behind', behind: false });
       }
-      return network.mend();
+      return network.heal();
   }
 }
 
-function deliverSome(cluster: Cluster, random: Random, plan: Plan, note: Note): void {
+function deliverSome(cluster: Cluster, random: Random, plan: Plan, note: Tracer): void {
   const { network } = cluster;
-  for (let left = random.between(1, 4); left > 0 && network.underWay.length > 0; left--) {
-    const place = random.chance(plan.disorder) ? random.int(network.underWay.length) : 0;
-    const packet = network.underWay[place];
-    if (packet !== undefined) note(() => `${packet.from}>${packet.to} ${describe(packet.message)}`);
-    cluster.deliver(place);
+  for (let left = random.between(1, 4); left > 0 && network.inFlight.length > 0; left--) {
+    const position = random.chance(plan.reorderChance) ? random.int(network.inFlight.length) : 0;
+    const packet = network.inFlight[position];
+    if (packet !== undefined) note(() => `${packet.from}>${packet.to} ${formatMessage(packet.message)}`);
+    cluster.deliver(position);
   }
 }
 
-function describe(message: Message): string {
+function formatMessage(message: Message): string {
   const { type, ...rest } = message;
   const entries =
     'entries' in rest ? rest.entries.map(({ index, term }) => `${index}:${term}`).join() : undefined;

@@ -30,13 +30,13 @@ export type Action =
 
 export type Plan = Readonly<{
   weights: Readonly<Record<Action, number>>;
-  disorder: number;
+  reorderChance: number;
   slow: number;
   lag: number;
 }>;
 
 /** @param nodes initial number of voters; random if undefined */
-export function drawCluster(random: Random, seed: number, nodes: number | undefined): Cluster {
+export function randomCluster(random: Random, seed: number, nodes: number | undefined): Cluster {
   const size = random.pick([1, 2, 3, 3, 3, 3, 4, 5, 5]);
   const electionTicks = random.between(3, 7);
   return new Cluster({
@@ -60,10 +60,10 @@ export function drawCluster(random: Random, seed: number, nodes: number | undefi
 }
 
 /** Swarm testing: each run omits some faults so that they do not mask each other. */
-export function drawPlan(random: Random): Plan {
+export function randomPlan(random: Random): Plan {
   const maybe = (weight: number) => (random.chance(0.5) ? weight : 0);
   return {
-    disorder: random.pick([0, 0, 0.1, 0.5, 1]),
+    reorderChance: random.pick([0, 0, 0.1, 0.5, 1]),
     slow: random.int(5),
     lag: random.pick([0, 0.5, 0.95]),
     weights: {

@@ -5,11 +5,11 @@
 import type { Cluster } from './cluster.ts';
 import type { SimNode } from './node.ts';
 import { Random } from './random.ts';
-import { canSpareOne } from './reconfiguring.ts';
+import { toleratesOneFailure } from './reconfiguring.ts';
 import type { RunOptions } from './run-options.ts';
-import { act, type Note } from './swarm-acts.ts';
-import { drawCluster, drawPlan } from './swarm-plan.ts';
-import { must } from './violation.ts';
+import { performAction, type Tracer } from './swarm-acts.ts';
+import { randomCluster, randomPlan } from './swarm-plan.ts';
+import { ensure } from './violation.ts';
 
 export type RunResult = Readonly<{
   cluster: Cluster;
@@ -23,21 +23,21 @@ export type RunResult = Readonly<{
 /** @throws Violation, or the core's own error, at the first failure */
 export function runSeed(seed: number, { steps, nodes, without, trace }: RunOptions): RunResult {
   const random = new Random(seed);
-  const cluster = drawCluster(random, seed, nodes);
-  const plan = drawPlan(random);
+  const cluster = randomCluster(random, seed, nodes);
+  const plan = randomPlan(random);
   cluster.network.loss = random.pick([0, 0, 0.02, 0.1, 0.3]);
   cluster.network.duplication = random.pick([0, 0, 0.05, 0.2]);
   for (let step = 0; step < steps; step++) {
     if (without?.has(step)) continue;
     // Each step has its own generator, so that skipping one does not change the others.
-    const chance = new Random(Math.imul(seed, 1_000_003) + step);
-    const action = chance.weighted(plan.weights);
-    const note: Note = (what) => trace?.(`${step} ${action} ${what()}`);
-    act({ cluster, action, plan, random: chance, note });
+    const stepRandom = new Random(Math.imul(seed, 1_000_003) + step);
+    const action = stepRandom.weighted(plan.weights);
+    const note: Tracer = (details) => trace?.(`${step} ${action} ${details()}`);
+    performAction({ cluster, action, plan, random: stepRandom, note });
   }
-  const lame = drawLame(cluster, random);
-  heal(cluster, lame);
-  trace?.(`healed, permanent fault on ${lame === null ? 'nobody' : `${lame.node.id}: ${lame.how}`}`);
+  const fault = pickPermanentFault(cluster, random);
+  heal(cluster, fault);
+  trace?.(`healed, permanent fault on ${fault === null ? 'nobody' : `${fault.node.id}: ${fault.how}`}`);
   checkLiveness(cluster);
   const { readable } = cluster.clients.counts;
   const { leaders, committed, configurations } = cluster.checker;
@@ -51,32 +51,32 @@ export function runSeed(seed: number, { steps, nodes, without, trace }: RunOptio
 }
 
 /** A node that is not healed: it stays down, or its disk stays stalled. */
-type Lame = Readonly<{ node: SimNode; how: 'absent' | 'disk hangs' }>;
+type PermanentFault = Readonly<{ node: SimNode; how: 'absent' | 'disk hangs' }>;
 
 /** Picks a permanent fault only if the cluster can tolerate one. Null means that all nodes are healed. */
-function drawLame(cluster: Cluster, random: Random): Lame | null {
+function pickPermanentFault(cluster: Cluster, random: Random): PermanentFault | null {
   const how = random.pick(['absent', 'disk hangs'] as const);
   const node = how === 'absent' ? random.pick(cluster.nodes) : (cluster.leader ?? random.pick(cluster.nodes));
-  const wanted = random.chance(0.6) && canSpareOne(cluster);
+  const wanted = random.chance(0.6) && toleratesOneFailure(cluster);
   return wanted && !cluster.nodes.some(({ disk }) => disk.damaged) ? { node, how } : null;
 }
 
-function heal(cluster: Cluster, lame: Lame | null): void {
+function heal(cluster: Cluster, fault: PermanentFault | null): void {
   const { network, nodes } = cluster;
   network.loss = 0;
   network.duplication = 0;
-  network.mend();
-  if (lame?.how === 'absent') cluster.crash(lame.node.id);
+  network.heal();
+  if (fault?.how === 'absent') cluster.crash(fault.node.id);
   for (const node of nodes) {
-    node.disk.hangs = node === lame?.node && lame.how === 'disk hangs' && node.up;
-    if (node !== lame?.node || lame.how !== 'absent') cluster.restart(node.id);
+    node.disk.hangs = node === fault?.node && fault.how === 'disk hangs' && node.up;
+    if (node !== fault?.node || fault.how !== 'absent') cluster.restart(node.id);
     // An apply backlog always clears eventually.
     node.step({ type: 'behind', behind: false });
   }
 }
 
 /** A leader with a stalled disk must be replaced soon after its next write. */
-function replaceLame(cluster: Cluster): void {
+function replaceStalledLeader(cluster: Cluster): void {
   const { leader } = cluster;
   if (leader?.disk.hangs !== true) return;
   cluster.write(leader.id);
@@ -100,7 +100,7 @@ function checkLiveness(cluster: Cluster): void {
   cluster.runUntil(settled, 'the pending membership change completes');
   // Let the uncommitted backlog drain so that proposals are accepted.
   cluster.run(2 * cluster.electionTicks);
-  replaceLame(cluster);
+  replaceStalledLeader(cluster);
   const leader = cluster.elect();
   const nodes = cluster.membersOf(leader).filter(({ disk }) => !disk.hangs);
   const commands = cluster.write(leader.id, 3);
@@ -109,14 +109,14 @@ function checkLiveness(cluster: Cluster): void {
     view.commit === leader.view.lastIndex && view.lastIndex === leader.view.lastIndex;
   cluster.runUntil(() => nodes.every(done), 'equal logs, all committed');
   cluster.run(2 * cluster.electionTicks);
-  must(clients.waiting.length === 0, () => `${clients.waiting.length} requests were never answered`);
-  for (const ref of reads) must(clients.readAt.has(ref), () => `read ${ref} failed in a healthy cluster`);
+  ensure(clients.waiting.length === 0, () => `${clients.waiting.length} requests were never answered`);
+  for (const ref of reads) ensure(clients.readAt.has(ref), () => `read ${ref} failed in a healthy cluster`);
   for (const command of commands)
-    must(clients.appliedAt.has(command), () => `${command} was never committed`);
+    ensure(clients.appliedAt.has(command), () => `${command} was never committed`);
   const expected = JSON.stringify(nodes[0]?.machine.commands);
   for (const { id, machine, disk } of nodes) {
-    must(machine.index === checker.committed.length, () => `${id} has not applied everything`);
-    must(JSON.stringify(machine.commands) === expected, () => `${id}'s state differs`);
-    must(disk.rejections === 0, () => `${id} mixed the bytes of two snapshots`);
+    ensure(machine.index === checker.committed.length, () => `${id} has not applied everything`);
+    ensure(JSON.stringify(machine.commands) === expected, () => `${id}'s state differs`);
+    ensure(disk.rejections === 0, () => `${id} mixed the bytes of two snapshots`);
   }
 }

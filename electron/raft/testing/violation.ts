@@ -3,6 +3,6 @@ export class Violation extends Error {
   override readonly name = 'Violation';
 }
 
-export function must(holds: boolean, message: () => string): asserts holds {
-  if (!holds) throw new Violation(message());
+export function ensure(condition: boolean, message: () => string): asserts condition {
+  if (!condition) throw new Violation(message());
 }

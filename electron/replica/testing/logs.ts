@@ -4,7 +4,7 @@ import type { Command } from '../../../shared/domain/commands.ts';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
 import type { Entry } from '../../raft/types.ts';
 import { encodeEnvelope, type Proposal } from '../envelope.ts';
-import type { Machine } from '../machine.ts';
+import type { StateMachine } from '../machine.ts';
 import { firstEntry } from './workplace.ts';
 
 /** A log with the bootstrap entry followed by these bodies, an hour apart. */
@@ -27,6 +27,6 @@ export function bodiesOf(commands: readonly Command[]): Proposal[] {
 }
 
 /** The full state in canonical order. */
-export function stateOf(machine: Machine): string[] {
+export function stateOf(machine: StateMachine): string[] {
   return Array.from(machine.freeze().records, (record) => canonical(JSON.parse(record))).sort();
 }

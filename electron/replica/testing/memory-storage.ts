@@ -3,7 +3,7 @@
  * injected.
  */
 import { setImmediate as turn } from 'node:timers/promises';
-import type { Entry, HardState, Index, Restored, SnapshotMeta } from '../../raft/types.ts';
+import type { Entry, HardState, Index, RestoredState, SnapshotMeta } from '../../raft/types.ts';
 import { DamagedSnapshotError } from '../../storage/errors.ts';
 import type { Append, Opened, SnapshotWriter, Storage } from '../../storage/types.ts';
 
@@ -16,7 +16,7 @@ export class MemoryStorage implements Storage {
   entries: readonly Entry[] = [];
   snapshot: Snapshot | null = null;
   /** A snapshot to report as corrupt. */
-  rotten: Snapshot | null = null;
+  corruptSnapshot: Snapshot | null = null;
   /** Whether acknowledged entries may have been lost. */
   damaged = false;
   /** If set, every write fails with this error. */
@@ -36,7 +36,7 @@ export class MemoryStorage implements Storage {
   }
 
   /** The state that a node would start from. */
-  restored(): Restored {
+  restored(): RestoredState {
     const snapshot = this.snapshot?.meta ?? null;
     const entries = this.entries.filter(({ index }) => index > (snapshot?.index ?? 0));
     return { hardState: this.hardState, snapshot, entries, damaged: this.damaged };
@@ -57,7 +57,7 @@ export class MemoryStorage implements Storage {
       },
       commit: async () => {
         await this.#write();
-        this.#settle({ meta, records });
+        this.#install({ meta, records });
       },
       abort: () => Promise.resolve(),
     });
@@ -76,7 +76,7 @@ export class MemoryStorage implements Storage {
     await turn();
     const { snapshot } = this;
     if (snapshot?.meta.index !== meta.index) return null;
-    if (snapshot === this.rotten) throw new DamagedSnapshotError('The snapshot is damaged.');
+    if (snapshot === this.corruptSnapshot) throw new DamagedSnapshotError('The snapshot is damaged.');
     const bytes = Buffer.from(JSON.stringify(snapshot));
     const end = offset + CHUNK_BYTES;
     return { data: bytes.subarray(offset, end), done: end >= bytes.length };
@@ -88,7 +88,7 @@ export class MemoryStorage implements Storage {
     if (this.#incoming.length !== offset) return 'rejected' as const;
     this.#incoming = Buffer.concat([this.#incoming, data]);
     if (!done) return 'stored' as const;
-    this.#settle(JSON.parse(this.#incoming.toString()) as Snapshot);
+    this.#install(JSON.parse(this.#incoming.toString()) as Snapshot);
     return 'installed' as const;
   }
 
@@ -107,7 +107,7 @@ export class MemoryStorage implements Storage {
     return Promise.resolve();
   }
 
-  #settle(snapshot: Snapshot): void {
+  #install(snapshot: Snapshot): void {
     if (snapshot.meta.index >= (this.snapshot?.meta.index ?? 0)) this.snapshot = snapshot;
   }
 

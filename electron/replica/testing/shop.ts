@@ -5,53 +5,53 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { onTestFinished, vi } from 'vitest';
 import { createMemoryNetwork } from '../../links/memory.ts';
-import type { Links } from '../../links/types.ts';
+import type { Transport } from '../../links/types.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { type ReplicaOptions, defaultTiming, Replica, type Timing } from '../replica.ts';
 import { systemClock } from '../stamps.ts';
 import { parseWire, type WireMessage } from '../wire.ts';
-import { firstEntry, Workplace } from './workplace.ts';
+import { firstEntry, TestNode } from './workplace.ts';
 
 /** Delivers a message, drops it, or delays it by `later` ms. */
-type Fate = 'pass' | 'lose' | Readonly<{ later: number }>;
-type Meddler = (from: NodeId, to: NodeId, message: WireMessage) => Fate;
+type Delivery = 'pass' | 'lose' | Readonly<{ later: number }>;
+type Interceptor = (from: NodeId, to: NodeId, message: WireMessage) => Delivery;
 
 const STEP_MS = 10;
 const TURNS = 6;
 
 /** Starts a cluster on fake timers and stops it when the test ends. */
-export async function openShop(timing: Partial<Timing> = {}, ids = ['a', 'b', 'c']): Promise<Shop> {
+export async function openShop(timing: Partial<Timing> = {}, ids = ['a', 'b', 'c']): Promise<TestCluster> {
   // Fake `performance` too, so that time slices do not depend on machine speed.
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'performance'] });
-  const shop = new Shop(ids, { ...defaultTiming, ...timing });
+  const cluster = new TestCluster(ids, { ...defaultTiming, ...timing });
   onTestFinished(async () => {
-    for (const id of ids) await shop.node(id).replica?.stop();
+    for (const id of ids) await cluster.node(id).replica?.stop();
     vi.useRealTimers();
   });
-  for (const id of ids) await shop.start(id);
-  return shop;
+  for (const id of ids) await cluster.start(id);
+  return cluster;
 }
 
-export class Shop {
+export class TestCluster {
   now = 1_000;
   /** Offset in ms of each node's wall clock from `now`. */
   readonly clocksAhead = new Map<NodeId, number>();
   readonly #ids: readonly NodeId[];
   readonly #timing: Timing;
-  readonly #nodes: Map<NodeId, Workplace>;
+  readonly #nodes: Map<NodeId, TestNode>;
   readonly #network = createMemoryNetwork<WireMessage>({ decode: parseWire });
-  readonly #links = new Map<NodeId, Links<WireMessage>>();
-  readonly #meddlers = new Set<Meddler>();
+  readonly #links = new Map<NodeId, Transport<WireMessage>>();
+  readonly #interceptors = new Set<Interceptor>();
   #boots = 0;
   #seed = 1;
 
   constructor(ids: readonly NodeId[], timing: Timing) {
     this.#ids = ids;
     this.#timing = timing;
-    this.#nodes = new Map(ids.map((id) => [id, new Workplace(id, firstEntry(ids))]));
+    this.#nodes = new Map(ids.map((id) => [id, new TestNode(id, firstEntry(ids))]));
   }
 
-  node(id: NodeId): Workplace {
+  node(id: NodeId): TestNode {
     const node = this.#nodes.get(id);
     if (node === undefined) throw new Error(`no node ${id}`);
     return node;
@@ -62,7 +62,7 @@ export class Shop {
     const node = this.node(id);
     const boot = { counter: this.#boots, nonce: String(this.#boots) };
     const hello = { clusterId: 'cluster-1', epoch: 0, node: id, name: id, http: null, boot };
-    const links = this.#meddled(id, this.#network.links({ ...hello, link: { port: 7100 }, quitting: false }));
+    const links = this.#withInterceptors(id, this.#network.createTransport({ ...hello, link: { port: 7100 }, quitting: false }));
     this.#links.set(id, links);
     const options: ReplicaOptions = {
       id,
@@ -101,7 +101,7 @@ export class Shop {
   }
 
   /** Sends a message as `from`, as another boot of that node might. */
-  say(from: NodeId, to: NodeId, message: WireMessage): void {
+  sendAs(from: NodeId, to: NodeId, message: WireMessage): void {
     this.#links.get(from)?.send(to, message);
   }
 
@@ -109,10 +109,10 @@ export class Shop {
    * Passes every message through `interceptor`.
    * @returns a function that removes it
    */
-  meddle(meddler: Meddler): () => void {
-    this.#meddlers.add(meddler);
+  intercept(interceptor: Interceptor): () => void {
+    this.#interceptors.add(interceptor);
     return () => {
-      this.#meddlers.delete(meddler);
+      this.#interceptors.delete(interceptor);
     };
   }
 
@@ -126,10 +126,10 @@ export class Shop {
   }
 
   /** Advances time until the condition holds. */
-  async until(what: string, holds: () => boolean, limitMs = 10_000): Promise<void> {
+  async until(description: string, condition: () => boolean, limitMs = 10_000): Promise<void> {
     const end = this.now + limitMs;
-    while (!holds()) {
-      if (this.now >= end) throw new Error(`not within ${limitMs} ms: ${what}`);
+    while (!condition()) {
+      if (this.now >= end) throw new Error(`not within ${limitMs} ms: ${description}`);
       await this.run(STEP_MS);
     }
   }
@@ -175,7 +175,7 @@ export class Shop {
     return this.#ids.filter((id) => id !== leader && this.node(id).replica !== null);
   }
 
-  #meddled(id: NodeId, links: Links<WireMessage>): Links<WireMessage> {
+  #withInterceptors(id: NodeId, links: Transport<WireMessage>): Transport<WireMessage> {
     return {
       start: (events) => links.start(events),
       stop: () => links.stop(),
@@ -184,10 +184,10 @@ export class Shop {
       drops: () => links.drops(),
       backlogs: () => links.backlogs(),
       send: (to, message) => {
-        const fates = Array.from(this.#meddlers, (meddler) => meddler(id, to, message));
-        const fate = fates.find((one) => one !== 'pass') ?? 'pass';
-        if (fate === 'pass') links.send(to, message);
-        else if (fate !== 'lose') setTimeout(() => links.send(to, message), fate.later);
+        const deliveries = Array.from(this.#interceptors, (interceptor) => interceptor(id, to, message));
+        const delivery = deliveries.find((one) => one !== 'pass') ?? 'pass';
+        if (delivery === 'pass') links.send(to, message);
+        else if (delivery !== 'lose') setTimeout(() => links.send(to, message), delivery.later);
       },
     };
   }

@@ -2,13 +2,13 @@
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
 import type { Change } from '../../../shared/domain/model.ts';
 import { type Command, CommandSchema } from '../../../shared/domain/commands.ts';
-import type { Aside } from '../../membership/asides.ts';
+import type { ControlMessage } from '../../membership/asides.ts';
 import type { Entry, NodeId } from '../../raft/types.ts';
-import type { Founding } from '../envelope.ts';
+import type { BootstrapRecord } from '../envelope.ts';
 import type { Replica, ReplicaOptions } from '../replica.ts';
 import { MemoryStorage } from './memory-storage.ts';
 
-export class Workplace {
+export class TestNode {
   readonly id: NodeId;
   readonly storage = new MemoryStorage();
   /** Null while stopped. */
@@ -16,7 +16,7 @@ export class Workplace {
   readonly changes: Change[] = [];
   resets = 0;
   fatal: unknown = null;
-  readonly asides: (readonly [from: string, aside: Aside])[] = [];
+  readonly controlMessages: (readonly [from: string, aside: ControlMessage])[] = [];
   readonly events: ReplicaOptions['on'] = {
     changes: (batch) => this.changes.push(...batch.changes),
     reset: () => {
@@ -28,7 +28,7 @@ export class Workplace {
     refused: () => undefined,
     stalled: () => undefined,
     roster: () => undefined,
-    aside: (from, aside) => void this.asides.push([from, aside]),
+    aside: (from, message) => void this.controlMessages.push([from, message]),
     fatal: (cause) => void (this.fatal = cause),
   };
 
@@ -56,7 +56,7 @@ export function addPrinter(model: string): Command {
 
 /** The bootstrap entry that every initial member writes locally. */
 export function firstEntry(ids: readonly NodeId[]): Entry {
-  const founding: Founding = {
+  const bootstrap: BootstrapRecord = {
     clusterId: 'cluster-1',
     v: RULES_VERSION,
     epoch: 0,
@@ -64,6 +64,6 @@ export function firstEntry(ids: readonly NodeId[]): Entry {
     members: ids.map((id) => ({ id, name: id, link: { host: 'memory', port: 1 }, http: null })),
   };
   const configuration = { voters: ids, outgoing: [], learners: [] };
-  const data = JSON.stringify(founding);
+  const data = JSON.stringify(bootstrap);
   return { index: 1, term: 1, payload: { kind: 'configuration', configuration, data } };
 }

@@ -27,7 +27,7 @@ export function seeded(seed: number): () => number {
 }
 
 async function run(directory: string, random: () => number): Promise<never> {
-  const say = (report: Report): void => {
+  const emit = (report: Report): void => {
     writeSync(1, `${JSON.stringify(report)}\n`);
   };
   const storage = await openStorage(directory, { segmentBytes: 16 * 1024 });
@@ -46,9 +46,9 @@ async function run(directory: string, random: () => number): Promise<never> {
       return { index, term, payload: { kind: 'command', data: dataOf(index, term) } };
     });
     const vote = `v${term}`;
-    say({ kind: 'append', done: false, firstIndex, n, term, vote });
+    emit({ kind: 'append', done: false, firstIndex, n, term, vote });
     await storage.append({ hardState: { term, vote, commit: covered }, firstIndex, entries: list });
-    say({ kind: 'append', done: true, firstIndex, n, term, vote });
+    emit({ kind: 'append', done: true, firstIndex, n, term, vote });
     for (const entry of list) terms.set(entry.index, entry.term);
     last = firstIndex - 1 + n;
     const target = last - 10;
@@ -60,7 +60,7 @@ async function run(directory: string, random: () => number): Promise<never> {
     });
     await writer.write([`state at ${target}`]);
     await writer.commit();
-    say({ kind: 'snapshot', index: target });
+    emit({ kind: 'snapshot', index: target });
     covered = target;
     await storage.dropThrough(target);
   }

@@ -1,6 +1,6 @@
 /** Prints `ready`, waits for a line, tries to take the lock, prints the result and keeps running. */
 import { createInterface } from 'node:readline';
-import { messageOf } from '../../../shared/contract/message-of.ts';
+import { errorMessage } from '../../../shared/contract/message-of.ts';
 import { lockDirectory } from '../lock.ts';
 
 const directory = process.argv[2] ?? '.';
@@ -8,6 +8,6 @@ console.log('ready');
 createInterface({ input: process.stdin }).on('line', () => {
   lockDirectory(directory).then(
     () => console.log('locked'),
-    (error: unknown) => console.log(messageOf(error)),
+    (error: unknown) => console.log(errorMessage(error)),
   );
 });

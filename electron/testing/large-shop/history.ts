@@ -47,8 +47,8 @@ function* spools(): Generator<CommandInput> {
 function* finished(jobs: number): Generator<CommandInput> {
   for (let n = 0; n < jobs; n++) {
     const [id, file] = [`J${n}`, `order-${n}/bracket-v3.gcode`];
-    const place = { printer: `P${n % PRINTERS}`, spool: `S${n % SPOOLS}` };
-    yield { type: 'job.create', id, ...place, file, weightMg: 40_000 + n };
+    const assignment = { printer: `P${n % PRINTERS}`, spool: `S${n % SPOOLS}` };
+    yield { type: 'job.create', id, ...assignment, file, weightMg: 40_000 + n };
     yield { type: 'job.start', id, cleared: true, anyway: true };
     yield { type: 'job.finish', id };
   }
@@ -66,13 +66,13 @@ function* running(): Generator<CommandInput> {
 
 function* queued(): Generator<CommandInput> {
   for (let n = 0; n < QUEUED; n++) {
-    const asks = { material: pick(MATERIALS, n), colour: n % 3 === 0 ? pick(COLOURS, n) : null };
+    const requirements = { material: pick(MATERIALS, n), colour: n % 3 === 0 ? pick(COLOURS, n) : null };
     const order = { copies: 1 + (n % 3), priority: n % 3, nozzleUm: n % 5 === 0 ? 600 : null };
     yield {
       type: 'job.create',
       id: `Q${n}`,
       file: `queued-${n}.gcode`,
-      ...asks,
+      ...requirements,
       ...order,
       weightMg: 30_000 + n,
     };

@@ -1,26 +1,26 @@
 /** Writes a state into data directories, as if their workstations had built it up and then stopped. */
 import { cp } from 'node:fs/promises';
 import type { ClusterFile } from '../../cluster-file.ts';
-import { writeBelonging } from '../../found.ts';
-import { recordsOf } from '../../in-directory.ts';
-import { belongingFor } from '../../intent.ts';
-import { claimRecords } from '../../records-owner.ts';
-import type { Machine } from '../../replica/machine.ts';
+import { writeShopFile } from '../../found.ts';
+import { recordsDir } from '../../in-directory.ts';
+import { resolveMembership } from '../../intent.ts';
+import { writeOwner } from '../../records-owner.ts';
+import type { StateMachine } from '../../replica/machine.ts';
 import { writeSnapshot } from '../../replica/snapshots.ts';
 import { openStorage } from '../../storage/open.ts';
 import { TERM } from './machine.ts';
 
 /** A member's data directory, which must already contain its identity. */
-export type Place = Readonly<{ node: string; directory: string }>;
+export type MemberDirectory = Readonly<{ node: string; directory: string }>;
 
-export async function layRecords(
-  machine: Machine,
+export async function writeDataDirectories(
+  machine: StateMachine,
   cluster: ClusterFile,
-  places: readonly Place[],
+  members: readonly MemberDirectory[],
 ): Promise<void> {
-  const [first, ...others] = places;
+  const [first, ...others] = members;
   if (first === undefined) throw new RangeError('At least one data directory is required.');
-  const storage = await openStorage(recordsOf(first.directory));
+  const storage = await openStorage(recordsDir(first.directory));
   try {
     await writeSnapshot(storage, machine.freeze(), () => true);
     const hardState = { term: TERM, vote: null, commit: machine.index };
@@ -29,12 +29,12 @@ export async function layRecords(
     await storage.close();
   }
   for (const { directory } of others)
-    await cp(recordsOf(first.directory), recordsOf(directory), { recursive: true });
-  for (const { node, directory } of places) {
-    const belonging = belongingFor(directory, null, { kind: 'member', path: directory, cluster, node });
-    if (belonging === null) throw new Error(`${node} has no membership record.`);
-    const { clusterId, shop } = belonging.founding;
-    await claimRecords(recordsOf(directory), { node, clusterId, shop });
-    await writeBelonging(directory, { ...belonging, started: true });
+    await cp(recordsDir(first.directory), recordsDir(directory), { recursive: true });
+  for (const { node, directory } of members) {
+    const membership = resolveMembership(directory, null, { kind: 'member', path: directory, cluster, node });
+    if (membership === null) throw new Error(`${node} has no membership record.`);
+    const { clusterId, shop } = membership.founding;
+    await writeOwner(recordsDir(directory), { node, clusterId, shop });
+    await writeShopFile(directory, { ...membership, started: true });
   }
 }

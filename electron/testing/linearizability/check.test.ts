@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { check } from './check.ts';
+import { checkLinearizability } from './check.ts';
 import { type Operation, Recorder } from './history.ts';
 import { REGISTERS, type RegisterInput, type RegisterOutput } from './model.ts';
 
@@ -21,7 +21,7 @@ const read = (value: string | null, called: number, returned: number, name = 'x'
   called,
   returned,
 });
-const kindOf = (...history: Op[]) => check(REGISTERS, history).kind;
+const kindOf = (...history: Op[]) => checkLinearizability(REGISTERS, history).kind;
 
 describe('a history is linearizable', () => {
   it("if it is empty", () => expect(kindOf()).toBe('linearizable'));
@@ -51,7 +51,7 @@ describe('a history is linearizable', () => {
 describe('a history is a violation', () => {
   it("if a read misses an acknowledged write", () => {
     const stale = read(null, 2, 3);
-    const verdict = check(REGISTERS, [write('a', 0, 1), stale]);
+    const verdict = checkLinearizability(REGISTERS, [write('a', 0, 1), stale]);
     expect(verdict).toMatchObject({ kind: 'violation', partition: 'x', stuck: stale });
   });
 
@@ -82,7 +82,7 @@ describe('a history is a violation', () => {
 
 it("returns undecided when the search budget runs out", () => {
   const writes = Array.from({ length: 12 }, (_, n) => write(`${n}`, 0, 100));
-  expect(check(REGISTERS, [...writes, read('z', 101, 102)], 50).kind).toBe('undecided');
+  expect(checkLinearizability(REGISTERS, [...writes, read('z', 101, 102)], 50).kind).toBe('undecided');
 });
 
 /** Brute-force reference that tries every order. */
@@ -98,16 +98,16 @@ function isLinearizable(history: readonly Op[], state: string | null = null): bo
 const value = fc.constantFrom('a', 'b', null);
 const operation = fc
   .tuple(fc.boolean(), value, fc.nat(12), fc.integer({ min: 1, max: 6 }), fc.nat(9))
-  .map(([writes, seen, called, lasts, luck]): Op => {
-    if (!writes) return read(seen, called, called + lasts);
-    return write(seen ?? 'c', called, luck === 0 ? Infinity : called + lasts);
+  .map(([writes, seen, called, duration, roll]): Op => {
+    if (!writes) return read(seen, called, called + duration);
+    return write(seen ?? 'c', called, roll === 0 ? Infinity : called + duration);
   });
 
 it("agrees with a brute-force search", () => {
   const seen = { linearizable: 0, violation: 0, undecided: 0 };
   fc.assert(
     fc.property(fc.array(operation, { maxLength: 6 }), (history) => {
-      const { kind } = check(REGISTERS, history);
+      const { kind } = checkLinearizability(REGISTERS, history);
       seen[kind] += 1;
       expect(kind).toBe(isLinearizable(history) ? 'linearizable' : 'violation');
     }),
@@ -118,23 +118,23 @@ it("agrees with a brute-force search", () => {
 });
 
 it("checks 2,000 operations by ten clients in time, with and without a stale read", () => {
-  const history = busy(2_000);
-  expect(check(REGISTERS, history).kind).toBe('linearizable');
+  const history = concurrentHistory(2_000);
+  expect(checkLinearizability(REGISTERS, history).kind).toBe('linearizable');
   const last = history.at(-1)!;
   const stale = read('never', last.returned + 1, last.returned + 2);
-  expect(check(REGISTERS, [...history, stale]).kind).toBe('violation');
+  expect(checkLinearizability(REGISTERS, [...history, stale]).kind).toBe('violation');
 });
 
 /** Ten clients on one register. Each operation takes effect halfway through. */
-function busy(size: number): Op[] {
-  let held: string | null = null;
+function concurrentHistory(size: number): Op[] {
+  let current: string | null = null;
   return Array.from({ length: size }, (_, n) => {
     const half = 1 + ((n * 7) % 5);
     if (n % 3 === 0) {
-      held = `v${n}`;
-      return write(held, n - half + 0.5, n + half);
+      current = `v${n}`;
+      return write(current, n - half + 0.5, n + half);
     }
-    return read(held, n - half + 0.5, n + half);
+    return read(current, n - half + 0.5, n + half);
   });
 }
 
@@ -144,7 +144,7 @@ describe("Recorder", () => {
     const recorder = new Recorder<RegisterInput, RegisterOutput>(() => (now += 1));
     const input: RegisterInput = { kind: 'read', name: 'x' };
     const [a, b, c] = [recorder.call(1, input), recorder.call(2, input), recorder.call(3, input)];
-    b.isUnknown();
+    b.markUnknown();
     c.failed();
     a.returns({ value: null });
     expect(recorder.history).toEqual([

@@ -20,12 +20,12 @@ export type Verdict<Input, Output> =
   | Readonly<{ kind: 'undecided'; partition: string }>;
 
 /** Default step budget per partition. */
-const STEPS = 5_000_000;
+const MAX_STEPS = 5_000_000;
 
-export function check<State, Input, Output>(
+export function checkLinearizability<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: readonly Operation<Input, Output>[],
-  steps = STEPS,
+  steps = MAX_STEPS,
 ): Verdict<Input, Output> {
   for (const [partition, part] of partitions(model, history)) {
     const verdict = search(model, part, steps);
@@ -63,18 +63,18 @@ type Event = {
   next: Event | null;
 };
 
-type Found<Input, Output> = Readonly<{ order: Partition<Input, Output>; stuck: Operation<Input, Output> }>;
+type Counterexample<Input, Output> = Readonly<{ order: Partition<Input, Output>; stuck: Operation<Input, Output> }>;
 
 function search<State, Input, Output>(
   model: Model<State, Input, Output>,
   part: Partition<Input, Output>,
   steps: number,
-): 'linearizable' | 'undecided' | Found<Input, Output> {
-  const head = linked(part);
-  const placed = new Placed(part.length);
-  const tried = new Set<string>();
+): 'linearizable' | 'undecided' | Counterexample<Input, Output> {
+  const head = buildEventList(part);
+  const linearized = new BitSet(part.length);
+  const visited = new Set<string>();
   const order: { call: Event; before: State }[] = [];
-  let longest: Found<Input, Output> | null = null;
+  let longest: Counterexample<Input, Output> | null = null;
   let state = model.initial;
   let event = head.next;
   for (let step = 0; ; step += 1) {
@@ -85,17 +85,17 @@ function search<State, Input, Output>(
     if (event.isCall) {
       const next = model.step(state, operation.input, operation.output);
       if (next !== null) {
-        placed.add(event.operation);
-        const key = `${placed.key()} ${model.key(next.state)}`;
-        if (!tried.has(key)) {
-          tried.add(key);
+        linearized.add(event.operation);
+        const key = `${linearized.key()} ${model.key(next.state)}`;
+        if (!visited.has(key)) {
+          visited.add(key);
           order.push({ call: event, before: state });
           state = next.state;
           lift(event);
           event = head.next;
           continue;
         }
-        placed.remove(event.operation);
+        linearized.remove(event.operation);
       }
       event = event.next;
       continue;
@@ -107,8 +107,8 @@ function search<State, Input, Output>(
     const last = order.pop();
     if (last === undefined) return longest;
     state = last.before;
-    placed.remove(last.call.operation);
-    putBack(last.call);
+    linearized.remove(last.call.operation);
+    unlift(last.call);
     event = last.call.next;
   }
 }
@@ -119,7 +119,7 @@ function at<T>(list: readonly T[], index: number): T {
   return found;
 }
 
-function linked(part: Partition<unknown, unknown>): Event {
+function buildEventList(part: Partition<unknown, unknown>): Event {
   const moments = part.flatMap(({ called, returned }, operation) => [
     { time: called, isCall: true, operation },
     { time: returned, isCall: false, operation },
@@ -159,7 +159,7 @@ function lift(call: Event): void {
 }
 
 /** Reverses `lift`, using the pointers the events still hold. */
-function putBack(call: Event): void {
+function unlift(call: Event): void {
   for (const event of [call.match, call]) {
     if (event === null) continue;
     event.previous.next = event;
@@ -168,7 +168,7 @@ function putBack(call: Event): void {
 }
 
 /** The set of linearized operations. */
-class Placed {
+class BitSet {
   readonly #words: Uint32Array;
 
   constructor(size: number) {

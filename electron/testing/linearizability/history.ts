@@ -24,11 +24,11 @@ export class Recorder<Input, Output> {
   /** Records the start of an operation. Call exactly one of the returned functions when it ends. */
   call(client: number, input: Input): Call<Output> {
     const called = this.#now();
-    const keep = (output: Output | null, returned: number) =>
+    const record = (output: Output | null, returned: number) =>
       void this.#operations.push({ client, input, output, called, returned });
     return {
-      returns: (output) => keep(output, this.#now()),
-      isUnknown: () => keep(null, Infinity),
+      returns: (output) => record(output, this.#now()),
+      markUnknown: () => record(null, Infinity),
       failed: () => undefined,
     };
   }
@@ -40,7 +40,7 @@ export class Recorder<Input, Output> {
 
 export type Call<Output> = Readonly<{
   returns: (output: Output) => void;
-  isUnknown: () => void;
+  markUnknown: () => void;
   /** The operation definitely had no effect. */
   failed: () => void;
 }>;

@@ -19,7 +19,7 @@ export type Call = Readonly<{
 }>;
 
 /** Longer than any valid response time. */
-const SILENCE_MS = 15_000;
+const RESPONSE_TIMEOUT_MS = 15_000;
 
 export class Client {
   readonly url: string;
@@ -43,12 +43,12 @@ export class Client {
       const broken = (cause: Error) => resolve({ kind: 'broken', reason: codeOf(cause) });
       const outgoing = request(
         this.url + path,
-        { method, headers, agent: this.#agent, timeout: SILENCE_MS },
+        { method, headers, agent: this.#agent, timeout: RESPONSE_TIMEOUT_MS },
         (incoming) => {
           const chunks: Buffer[] = [];
           incoming.on('data', (chunk: Buffer) => chunks.push(chunk));
           incoming.on('error', broken);
-          incoming.on('end', () => resolve(answered(incoming.statusCode ?? 0, Buffer.concat(chunks))));
+          incoming.on('end', () => resolve(parseReply(incoming.statusCode ?? 0, Buffer.concat(chunks))));
         },
       );
       outgoing.on('timeout', () => outgoing.destroy(new Error('silent')));
@@ -64,7 +64,7 @@ export class Client {
   }
 }
 
-function answered(status: number, bytes: Buffer): Reply {
+function parseReply(status: number, bytes: Buffer): Reply {
   try {
     return { kind: 'answered', status, body: JSON.parse(bytes.toString('utf8')) as unknown };
   } catch {

@@ -13,7 +13,7 @@ const Reply = z.compile(
 );
 
 /** The server returned an error or the connection was lost. */
-export class NotDone extends Error {
+export class RequestError extends Error {
   override readonly name = 'RequestError';
   /** True if the request was definitely not applied, false if its outcome is unknown. */
   readonly isCertain: boolean;
@@ -24,22 +24,22 @@ export class NotDone extends Error {
   }
 }
 
-type Waiting = Readonly<{ resolve: (result: unknown) => void; reject: (error: Error) => void }>;
+type PendingRequest = Readonly<{ resolve: (result: unknown) => void; reject: (error: Error) => void }>;
 
-export class ConsoleLine {
+export class SocketClient {
   readonly #socket: WebSocket;
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #pending = new Map<number, PendingRequest>();
   #next = 0;
 
   private constructor(socket: WebSocket) {
     this.#socket = socket;
-    socket.on('message', (data: Buffer) => this.#take(data));
-    socket.on('close', () => this.#lost());
-    socket.on('error', () => this.#lost());
+    socket.on('message', (data: Buffer) => this.#onMessage(data));
+    socket.on('close', () => this.#onDisconnect());
+    socket.on('error', () => this.#onDisconnect());
   }
 
   /** @param url the workstation's origin, `http://HOST:PORT` */
-  static async open(url: string): Promise<ConsoleLine> {
+  static async open(url: string): Promise<SocketClient> {
     const origin = new URL(url);
     const socket = new WebSocket(`ws://${origin.host}/console`, {
       origin: url,
@@ -47,16 +47,16 @@ export class ConsoleLine {
       skipUTF8Validation: true,
     });
     await once(socket, 'open');
-    const line = new ConsoleLine(socket);
-    await line.ask('hello', { protocol: PROTOCOL_VERSION });
-    return line;
+    const client = new SocketClient(socket);
+    await client.request('hello', { protocol: PROTOCOL_VERSION });
+    return client;
   }
 
   /** Resolves with the result or rejects with RequestError. */
-  ask(request: string, params: unknown): Promise<unknown> {
+  request(request: string, params: unknown): Promise<unknown> {
     return new Promise((resolve, reject) => {
       const id = this.#next++;
-      this.#waiting.set(id, { resolve, reject });
+      this.#pending.set(id, { resolve, reject });
       this.#socket.send(JSON.stringify({ id, request, params }));
     });
   }
@@ -65,16 +65,16 @@ export class ConsoleLine {
     this.#socket.terminate();
   }
 
-  #take(data: Buffer): void {
+  #onMessage(data: Buffer): void {
     const { id, result, error } = Reply.parse(JSON.parse(data.toString()));
-    const waiting = this.#waiting.get(id);
-    this.#waiting.delete(id);
-    if (error === undefined) waiting?.resolve(result);
-    else waiting?.reject(new NotDone(`${error.code}: ${error.message}`, error.code !== 'unknownOutcome'));
+    const pending = this.#pending.get(id);
+    this.#pending.delete(id);
+    if (error === undefined) pending?.resolve(result);
+    else pending?.reject(new RequestError(`${error.code}: ${error.message}`, error.code !== 'unknownOutcome'));
   }
 
-  #lost(): void {
-    for (const { reject } of this.#waiting.values()) reject(new NotDone('the connection was lost', false));
-    this.#waiting.clear();
+  #onDisconnect(): void {
+    for (const { reject } of this.#pending.values()) reject(new RequestError('the connection was lost', false));
+    this.#pending.clear();
   }
 }

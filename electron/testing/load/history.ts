@@ -4,10 +4,10 @@ export const LISTS = ['printers', 'filaments', 'jobs'] as const;
 export type ListName = (typeof LISTS)[number];
 
 /** `notApplied`: 503. `unknown`: 504 or a broken connection that no retry resolved. */
-export type Fate = 'acknowledged' | 'refused' | 'notApplied' | 'unknown';
+export type WriteOutcome = 'acknowledged' | 'refused' | 'notApplied' | 'unknown';
 
 /** A record to add to a list. */
-export type Wish = Readonly<{
+export type WriteRequest = Readonly<{
   id: string;
   list: ListName;
   body: Readonly<Record<string, unknown>>;
@@ -15,7 +15,7 @@ export type Wish = Readonly<{
   expected: number;
 }>;
 
-export type Write = Wish & Readonly<{ fate: Fate; status: number | null; attempts: number }>;
+export type Write = WriteRequest & Readonly<{ fate: WriteOutcome; status: number | null; attempts: number }>;
 
 /** A 5xx response. Times are from `performance.now()`. */
 export type ServerError = Readonly<{ status: number; begun: number; ended: number; what: string }>;
@@ -35,14 +35,14 @@ export class History {
   };
 
   /** Records a finished write. Call before any client acts on its response. */
-  wrote(write: Write): void {
+  recordWrite(write: Write): void {
     this.writes.push(write);
     if (write.fate !== 'acknowledged') return;
     this.acknowledged += 1;
-    this.#learn(write.list, write.id);
+    this.#markKnown(write.list, write.id);
   }
 
-  failed(error: ServerError): void {
+  recordServerError(error: ServerError): void {
     this.serverErrors.push(error);
   }
 
@@ -52,17 +52,17 @@ export class History {
   }
 
   /** @param known the result of `beginRead` */
-  endRead(list: ListName, known: number, ids: readonly string[], where: string): void {
+  endRead(list: ListName, known: number, ids: readonly string[], source: string): void {
     this.reads += 1;
-    const shown = new Set(ids);
-    if (shown.size < ids.length) this.contradictions.push(`${where} showed one of ${list} twice`);
+    const returned = new Set(ids);
+    if (returned.size < ids.length) this.contradictions.push(`${source} showed one of ${list} twice`);
     for (const id of this.#known[list].order.slice(0, known)) {
-      if (!shown.has(id)) this.contradictions.push(`${where} did not show ${id} of ${list}`);
+      if (!returned.has(id)) this.contradictions.push(`${source} did not show ${id} of ${list}`);
     }
-    for (const id of ids) this.#learn(list, id);
+    for (const id of ids) this.#markKnown(list, id);
   }
 
-  #learn(list: ListName, id: string): void {
+  #markKnown(list: ListName, id: string): void {
     const { order, ids } = this.#known[list];
     if (ids.has(id)) return;
     ids.add(id);

@@ -1,9 +1,9 @@
 /** Runs writers and readers against a shop's workstations until stopped. */
 import { Client } from './client.ts';
-import { History, type Wish } from './history.ts';
-import { read } from './reader.ts';
-import { BASE, wish as mixed } from './wishes.ts';
-import { write } from './writer.ts';
+import { History, type WriteRequest } from './history.ts';
+import { runReader } from './reader.ts';
+import { BASE, mixedWrite as mixed } from './wishes.ts';
+import { runWriter } from './writer.ts';
 
 export type LoadOptions = Readonly<{
   /** URLs of all workstations, including stopped ones. */
@@ -11,7 +11,7 @@ export type LoadOptions = Readonly<{
   writers: number;
   readers: number;
   /** Returns a writer's `n`-th write. Defaults to a mixed workload. */
-  wish?: (writer: number, n: number) => Wish;
+  nextWrite?: (writer: number, n: number) => WriteRequest;
   /** Uniform in [0, 1). */
   random?: () => number;
 }>;
@@ -24,39 +24,39 @@ export type Load = Readonly<{
    */
   acknowledgedAfter(moment: number): Promise<number>;
   /** Resolves once `count` more writes are acknowledged. */
-  acknowledge(count: number): Promise<void>;
+  waitForAcks(count: number): Promise<void>;
   /**
    * Calls `listener` with the start and end time of each acknowledged attempt. Returns an unsubscribe
    * function.
    */
-  watch(listener: Acknowledged): () => void;
+  watch(listener: AckListener): () => void;
   /** Stops the load and waits up to 20 s for pending writes. */
   end(): Promise<History>;
 }>;
 
-export type Acknowledged = (begun: number, ended: number) => void;
+export type AckListener = (startedAt: number, endedAt: number) => void;
 
-const PATIENCE_MS = 20_000;
+const DRAIN_TIMEOUT_MS = 20_000;
 
 /** Creates the records that the workload refers to, then starts all clients. */
 export async function startLoad(options: LoadOptions): Promise<Load> {
-  const { urls, writers, readers, wish = mixed, random = Math.random } = options;
+  const { urls, writers, readers, nextWrite = mixed, random = Math.random } = options;
   const clients = urls.map((url) => new Client(url));
   const history = new History();
-  const listeners = new Set<Acknowledged>();
+  const listeners = new Set<AckListener>();
   let isEnding = false;
   const ending = () => isEnding;
 
-  const acknowledged: Acknowledged = (begun, ended) => {
-    for (const listener of [...listeners]) listener(begun, ended);
+  const acknowledged: AckListener = (startedAt, endedAt) => {
+    for (const listener of [...listeners]) listener(startedAt, endedAt);
   };
-  const writer = (wishAt: (n: number) => Wish, until: () => boolean) =>
-    write({
+  const writer = (writeAt: (n: number) => WriteRequest, until: () => boolean) =>
+    runWriter({
       clients,
       history,
-      wish: wishAt,
+      nextWrite: writeAt,
       ending: until,
-      patience: PATIENCE_MS,
+      drainTimeoutMs: DRAIN_TIMEOUT_MS,
       random,
       acknowledged,
     });
@@ -67,24 +67,24 @@ export async function startLoad(options: LoadOptions): Promise<Load> {
     await writer((n) => BASE[n] ?? first, base);
   }
   const running = Promise.all([
-    ...Array.from({ length: writers }, (_, number) => writer((n) => wish(number, n), ending)),
-    ...Array.from({ length: readers }, () => read({ clients, history, ending, random })),
+    ...Array.from({ length: writers }, (_, number) => writer((n) => nextWrite(number, n), ending)),
+    ...Array.from({ length: readers }, () => runReader({ clients, history, ending, random })),
   ]);
 
-  const when = (holds: (begun: number, ended: number) => boolean) =>
+  const when = (matches: (startedAt: number, endedAt: number) => boolean) =>
     new Promise<number>((resolve) => {
-      const listener: Acknowledged = (begun, ended) => {
-        if (!holds(begun, ended)) return;
+      const listener: AckListener = (startedAt, endedAt) => {
+        if (!matches(startedAt, endedAt)) return;
         listeners.delete(listener);
-        resolve(ended);
+        resolve(endedAt);
       };
       listeners.add(listener);
     });
 
   return {
     history,
-    acknowledgedAfter: (moment) => when((begun) => begun >= moment),
-    async acknowledge(count) {
+    acknowledgedAfter: (moment) => when((startedAt) => startedAt >= moment),
+    async waitForAcks(count) {
       let left = count;
       await when(() => --left <= 0);
     },

@@ -2,7 +2,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Client } from './client.ts';
 import { type History, LISTS } from './history.ts';
-import { noteServerError, pick } from './writer.ts';
+import { recordIfServerError, pick } from './writer.ts';
 
 export type ReaderOptions = Readonly<{
   clients: readonly Client[];
@@ -14,14 +14,14 @@ export type ReaderOptions = Readonly<{
 /** Reads are paced because lists grow to megabytes under load. */
 const PAUSE_MS = 50;
 
-export async function read({ clients, history, ending, random }: ReaderOptions): Promise<void> {
+export async function runReader({ clients, history, ending, random }: ReaderOptions): Promise<void> {
   while (!ending()) {
     const client = pick(clients, random);
     const list = pick(LISTS, random);
     const known = history.beginRead(list);
-    const begun = performance.now();
+    const startedAt = performance.now();
     const reply = await client.call({ method: 'GET', path: `/api/v1/${list}` });
-    noteServerError(history, client, begun, reply);
+    recordIfServerError(history, client, startedAt, reply);
     if (reply.kind === 'answered' && reply.status === 200) {
       history.endRead(list, known, idsOf(reply.body), client.url);
     }

@@ -3,25 +3,25 @@ import type { ShopProcesses } from '../shop-processes.ts';
 import { until } from '../until.ts';
 import { Client } from './client.ts';
 import { LISTS, type ListName } from './history.ts';
-import type { Shown } from './verdict.ts';
+import type { NodeLists } from './verdict.ts';
 
 /** Allows for an election on a busy machine. */
-const PATIENCE_MS = 30_000;
+const TIMEOUT_MS = 30_000;
 
 /** Retries on 503. Rejects if a workstation never returns its lists. */
-export async function shownBy(shop: ShopProcesses): Promise<Shown[]> {
+export async function fetchAllLists(shop: ShopProcesses): Promise<NodeLists[]> {
   return Promise.all(
     shop.numbers.map(async (number) => {
       const client = new Client(shop.url(number));
       const lists: Record<ListName, unknown[]> = { printers: [], filaments: [], jobs: [] };
-      for (const list of LISTS) lists[list] = await rowsOf(client, list);
+      for (const list of LISTS) lists[list] = await fetchList(client, list);
       client.close();
       return { node: shop.id(number), lists };
     }),
   );
 }
 
-function rowsOf(client: Client, list: ListName): Promise<unknown[]> {
+function fetchList(client: Client, list: ListName): Promise<unknown[]> {
   return until(
     `${client.url} shows its ${list}`,
     async () => {
@@ -30,6 +30,6 @@ function rowsOf(client: Client, list: ListName): Promise<unknown[]> {
       if (reply.kind === 'answered' && Array.isArray(reply.body)) return reply.body as unknown[];
       throw new Error(`${client.url} does not show its ${list}: ${JSON.stringify(reply)}`);
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   );
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { History, type Write } from './history.ts';
-import { type Shown, verdict } from './verdict.ts';
+import { type NodeLists, findViolations } from './verdict.ts';
 
 const written = (id: string, fate: Write['fate'], status: number | null): Write => ({
   id,
@@ -12,14 +12,14 @@ const written = (id: string, fate: Write['fate'], status: number | null): Write 
   attempts: 1,
 });
 const row = (id: string, company = 'Prusa') => ({ id, company, model: 'XL', status: 'Available' });
-const shows = (node: string, ...printers: unknown[]): Shown => ({
+const nodeLists = (node: string, ...printers: unknown[]): NodeLists => ({
   node,
   lists: { printers, filaments: [], jobs: [] },
 });
 
 function historyOf(...writes: Write[]): History {
   const history = new History();
-  for (const write of writes) history.wrote(write);
+  for (const write of writes) history.recordWrite(write);
   return history;
 }
 
@@ -30,41 +30,41 @@ describe("findViolations", () => {
       written('b', 'notApplied', 503),
       written('c', 'unknown', 504),
     );
-    expect(verdict(history, [shows('1', row('a')), shows('2', row('a'))], [])).toEqual([]);
-    expect(verdict(history, [shows('1', row('a'), row('c'))], [])).toEqual([]);
+    expect(findViolations(history, [nodeLists('1', row('a')), nodeLists('2', row('a'))], [])).toEqual([]);
+    expect(findViolations(history, [nodeLists('1', row('a'), row('c'))], [])).toEqual([]);
   });
 
   it.each([
-    ['a lost write', [shows('1')]],
-    ['a duplicate write', [shows('1', row('a'), row('a'))]],
-    ['a wrong field value', [shows('1', row('a', 'Anycubic'))]],
-    ['a record that was never written', [shows('1', row('a'), row('z'))]],
-    ['nodes that differ', [shows('1', row('a')), shows('2')]],
+    ['a lost write', [nodeLists('1')]],
+    ['a duplicate write', [nodeLists('1', row('a'), row('a'))]],
+    ['a wrong field value', [nodeLists('1', row('a', 'Anycubic'))]],
+    ['a record that was never written', [nodeLists('1', row('a'), row('z'))]],
+    ['nodes that differ', [nodeLists('1', row('a')), nodeLists('2')]],
     ['no node at all', []],
   ])('finds %s', (_, shown) => {
-    expect(verdict(historyOf(written('a', 'acknowledged', 201)), shown, [])).not.toEqual([]);
+    expect(findViolations(historyOf(written('a', 'acknowledged', 201)), shown, [])).not.toEqual([]);
   });
 
   it.each(['refused', 'notApplied'] as const)("finds a %s write that was applied", (fate) => {
     const history = historyOf({ ...written('a', fate, 400), expected: 400 });
-    expect(verdict(history, [shows('1')], [])).toEqual([]);
-    expect(verdict(history, [shows('1', row('a'))], [])).toHaveLength(1);
+    expect(findViolations(history, [nodeLists('1')], [])).toEqual([]);
+    expect(findViolations(history, [nodeLists('1', row('a'))], [])).toHaveLength(1);
   });
 
   it("finds a valid write that was refused, such as a retry mistaken for a duplicate", () => {
-    expect(verdict(historyOf(written('a', 'refused', 400)), [shows('1')], [])).toHaveLength(1);
+    expect(findViolations(historyOf(written('a', 'refused', 400)), [nodeLists('1')], [])).toHaveLength(1);
   });
 
   it("allows only 503 and 504, and only during an injected fault", () => {
     const failing = (status: number) => {
       const history = historyOf();
-      history.failed({ status, begun: 100, ended: 200, what: 'x' });
+      history.recordServerError({ status, begun: 100, ended: 200, what: 'x' });
       return history;
     };
-    const disturbances = [{ from: 150, to: 300 }];
-    expect(verdict(failing(503), [shows('1')], disturbances)).toEqual([]);
-    expect(verdict(failing(500), [shows('1')], disturbances)).toHaveLength(1);
-    expect(verdict(failing(503), [shows('1')], [{ from: 201, to: 300 }])).toHaveLength(1);
+    const faultWindows = [{ from: 150, to: 300 }];
+    expect(findViolations(failing(503), [nodeLists('1')], faultWindows)).toEqual([]);
+    expect(findViolations(failing(500), [nodeLists('1')], faultWindows)).toHaveLength(1);
+    expect(findViolations(failing(503), [nodeLists('1')], [{ from: 201, to: 300 }])).toHaveLength(1);
   });
 });
 
@@ -72,7 +72,7 @@ describe('a read', () => {
   it("must include writes acknowledged before it started", () => {
     const history = historyOf(written('a', 'acknowledged', 201));
     const known = history.beginRead('printers');
-    history.wrote(written('b', 'acknowledged', 201));
+    history.recordWrite(written('b', 'acknowledged', 201));
     history.endRead('printers', known, ['a'], '1');
     expect(history.contradictions).toEqual([]);
     history.endRead('printers', known, [], '1');

@@ -2,32 +2,32 @@
 import { type History, LISTS, type ListName, type Write } from './history.ts';
 
 /** One workstation's lists, read linearizably after the load. */
-export type Shown = Readonly<{ node: string; lists: Readonly<Record<ListName, readonly unknown[]>> }>;
+export type NodeLists = Readonly<{ node: string; lists: Readonly<Record<ListName, readonly unknown[]>> }>;
 
 /** The period of an injected fault (`performance.now()`), during which 503 and 504 are allowed. */
-export type Disturbance = Readonly<{ from: number; to: number }>;
+export type FaultWindow = Readonly<{ from: number; to: number }>;
 
 type Row = Readonly<Record<string, unknown>>;
 
 /** Returns a description of each violation. */
-export function verdict(
+export function findViolations(
   history: History,
-  shown: readonly Shown[],
-  disturbances: readonly Disturbance[],
+  nodes: readonly NodeLists[],
+  faultWindows: readonly FaultWindow[],
 ): string[] {
   return [
     ...history.contradictions,
-    ...differences(shown),
-    ...shown
+    ...differences(nodes),
+    ...nodes
       .slice(0, 1)
       .flatMap(({ lists }) => LISTS.flatMap((list) => wrongRows(history, list, lists[list]))),
-    ...history.writes.flatMap(wrongAnswer),
-    ...wrongErrors(history, disturbances),
+    ...history.writes.flatMap(wrongStatus),
+    ...unexpectedErrors(history, faultWindows),
   ];
 }
 
-function differences(shown: readonly Shown[]): string[] {
-  const [first, ...others] = shown;
+function differences(nodes: readonly NodeLists[]): string[] {
+  const [first, ...others] = nodes;
   if (first === undefined) return ['no workstation was asked'];
   return others.flatMap(({ node, lists }) =>
     LISTS.filter((list) => JSON.stringify(lists[list]) !== JSON.stringify(first.lists[list])).map(
@@ -62,24 +62,24 @@ function wrongRows(history: History, list: ListName, rows: readonly unknown[]): 
 }
 
 /** `/api/v1` names these two fields differently in requests and responses. */
-const SHOWN_AS: Readonly<Record<string, string>> = {
+const RESPONSE_FIELD_NAMES: Readonly<Record<string, string>> = {
   total_weight_in_grams: 'total_weight',
   remaining_weight_in_grams: 'remaining_weight',
 };
 
 function isSame({ body }: Write, row: Row): boolean {
-  return Object.entries(body).every(([name, value]) => row[SHOWN_AS[name] ?? name] === value);
+  return Object.entries(body).every(([name, value]) => row[RESPONSE_FIELD_NAMES[name] ?? name] === value);
 }
 
-function wrongAnswer({ id, fate, status, expected }: Write): string[] {
+function wrongStatus({ id, fate, status, expected }: Write): string[] {
   const isExpected = status === expected || (fate !== 'acknowledged' && fate !== 'refused');
   return isExpected ? [] : [`${id} was answered ${String(status)} instead of ${expected}`];
 }
 
-function wrongErrors(history: History, disturbances: readonly Disturbance[]): string[] {
+function unexpectedErrors(history: History, faultWindows: readonly FaultWindow[]): string[] {
   return history.serverErrors.flatMap(({ status, begun, ended, what }) => {
-    const isDisturbed = disturbances.some(({ from, to }) => begun <= to && ended >= from);
-    if ((status === 503 || status === 504) && isDisturbed) return [];
+    const isDuringFault = faultWindows.some(({ from, to }) => begun <= to && ended >= from);
+    if ((status === 503 || status === 504) && isDuringFault) return [];
     return [`${what} with ${status} from ${Math.round(begun)} to ${Math.round(ended)} ms`];
   });
 }

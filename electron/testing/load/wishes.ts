@@ -1,8 +1,8 @@
 /** The mixed workload: printers, spools, jobs, and an occasional job that is refused. */
-import type { Wish } from './history.ts';
+import type { WriteRequest } from './history.ts';
 
 /** Records that the jobs refer to, created before the load starts. */
-export const BASE: readonly Wish[] = [
+export const BASE: readonly WriteRequest[] = [
   {
     id: 'base-printer',
     list: 'printers',
@@ -24,7 +24,7 @@ export const BASE: readonly Wish[] = [
 ];
 
 /** A writer's `n`-th write. */
-export function wish(writer: number, n: number): Wish {
+export function mixedWrite(writer: number, n: number): WriteRequest {
   const id = `w${writer}-${n}`;
   switch ((writer + n) % 8) {
     case 0:
@@ -50,11 +50,11 @@ export function wish(writer: number, n: number): Wish {
 }
 
 /** Creates a printer, the smallest write. */
-export function printer(id: string): Wish {
+export function printer(id: string): WriteRequest {
   return { id, list: 'printers', body: { id, company: 'Bambu Lab', model: 'X1 Carbon' }, expected: 201 };
 }
 
-function job(id: string, printerId: string, expected: number): Wish {
+function job(id: string, printerId: string, expected: number): WriteRequest {
   return {
     id,
     list: 'jobs',

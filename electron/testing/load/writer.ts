@@ -1,32 +1,32 @@
 /** A client that writes to random workstations in a closed loop and determines each write's outcome. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Client, Reply } from './client.ts';
-import type { Fate, History, Wish, Write } from './history.ts';
+import type { WriteOutcome, History, WriteRequest, Write } from './history.ts';
 
 export type WriterOptions = Readonly<{
   /** Includes stopped workstations, which a real client could not tell apart. */
   clients: readonly Client[];
   history: History;
   /** Returns the `n`-th write, counting from 0. */
-  wish: (n: number) => Wish;
+  nextWrite: (n: number) => WriteRequest;
   /** Returns true once no new write should start. */
   ending: () => boolean;
   /** How long in ms to keep retrying the last write after stopping. */
-  patience: number;
+  drainTimeoutMs: number;
   random: () => number;
   /** Called with the start and end time of each acknowledged attempt. */
   acknowledged: (begun: number, ended: number) => void;
 }>;
 
-const AGAIN_MS = 20;
+const RETRY_DELAY_MS = 20;
 
-export async function write(options: WriterOptions): Promise<void> {
-  for (let n = 0; !options.ending(); n++) options.history.wrote(await grant(options, options.wish(n)));
+export async function runWriter(options: WriterOptions): Promise<void> {
+  for (let n = 0; !options.ending(); n++) options.history.recordWrite(await writeWithRetry(options, options.nextWrite(n)));
 }
 
 /** Retries a write with the same Idempotency-Key while its outcome is unknown. */
-async function grant(options: WriterOptions, wish: Wish): Promise<Write> {
-  const { clients, ending, patience } = options;
+async function writeWithRetry(options: WriterOptions, request: WriteRequest): Promise<Write> {
+  const { clients, ending, drainTimeoutMs } = options;
   let inDoubt = false;
   let giveUpAt = Infinity;
   for (let attempts = 1; ; attempts++) {
@@ -34,14 +34,14 @@ async function grant(options: WriterOptions, wish: Wish): Promise<Write> {
     const begun = performance.now();
     const reply = await client.call({
       method: 'POST',
-      path: `/api/v1/${wish.list}`,
-      body: wish.body,
-      key: wish.id,
+      path: `/api/v1/${request.list}`,
+      body: request.body,
+      key: request.id,
     });
     const status = reply.kind === 'answered' ? reply.status : null;
-    noteServerError(options.history, client, begun, reply);
-    const end = (fate: Fate): Write => ({ ...wish, fate, status, attempts });
-    const outcome = fateOf(reply);
+    recordIfServerError(options.history, client, begun, reply);
+    const end = (fate: WriteOutcome): Write => ({ ...request, fate, status, attempts });
+    const outcome = outcomeOf(reply);
     if (outcome === 'acknowledged') {
       const ended = performance.now();
       options.acknowledged(begun, ended);
@@ -50,16 +50,16 @@ async function grant(options: WriterOptions, wish: Wish): Promise<Write> {
     if (outcome === 'refused') return end(outcome);
     if (outcome === 'unknown') inDoubt = true;
     else if (status !== null && !inDoubt) {
-      await pause(AGAIN_MS);
+      await pause(RETRY_DELAY_MS);
       return end('notApplied');
     }
-    if (ending()) giveUpAt = Math.min(giveUpAt, performance.now() + patience);
+    if (ending()) giveUpAt = Math.min(giveUpAt, performance.now() + drainTimeoutMs);
     if (performance.now() >= giveUpAt) return end(inDoubt ? 'unknown' : 'notApplied');
-    await pause(AGAIN_MS);
+    await pause(RETRY_DELAY_MS);
   }
 }
 
-function fateOf(reply: Reply): Fate {
+function outcomeOf(reply: Reply): WriteOutcome {
   if (reply.kind === 'unsent') return 'notApplied';
   if (reply.kind === 'broken') return 'unknown';
   if (reply.status < 300) return 'acknowledged';
@@ -73,12 +73,12 @@ export function pick<T>(items: readonly T[], random: () => number): T {
   return item;
 }
 
-export function noteServerError(history: History, client: Client, begun: number, reply: Reply): void {
+export function recordIfServerError(history: History, client: Client, begun: number, reply: Reply): void {
   const ended = performance.now();
   if (reply.kind === 'answered' && reply.status >= 500) {
     const what = `${client.url} answered ${JSON.stringify(reply.body)}`;
-    history.failed({ status: reply.status, begun, ended, what });
+    history.recordServerError({ status: reply.status, begun, ended, what });
   } else if (reply.kind === 'broken' && reply.reason === 'silent') {
-    history.failed({ status: 0, begun, ended, what: `${client.url} did not answer at all` });
+    history.recordServerError({ status: 0, begun, ended, what: `${client.url} did not answer at all` });
   }
 }

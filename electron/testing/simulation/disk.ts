@@ -3,18 +3,18 @@
  * be cut short by a crash or become unreadable.
  */
 import type { Random } from '../../raft/testing/random.ts';
-import type { HardState, Index, Restored, SnapshotMeta, Term } from '../../raft/types.ts';
+import type { HardState, Index, RestoredState, SnapshotMeta, Term } from '../../raft/types.ts';
 import type { Write } from '../../storage/document.ts';
 import { FullError, StorageError } from '../../storage/errors.ts';
-import { afterSnapshot, replay, type Replayed, startsAfresh } from '../../storage/replay.ts';
+import { afterSnapshot, replay, type ReplayedLog, resetsLog } from '../../storage/replay.ts';
 import type { Append, Opened, SnapshotWriter, Storage } from '../../storage/types.ts';
 import type { Timeline } from './timeline.ts';
 
 type Snapshot = Readonly<{ meta: SnapshotMeta; records: readonly string[] }>;
-type Job = Readonly<{ takes: () => void; done: (cause?: Error) => void; syncs: boolean }>;
+type Job = Readonly<{ apply: () => void; done: (cause?: Error) => void; syncs: boolean }>;
 
 const CHUNK_BYTES = 2_000;
-const NOTHING: HardState = { term: 0, vote: null, commit: 0 };
+const EMPTY_HARD_STATE: HardState = { term: 0, vote: null, commit: 0 };
 
 /** The durable state, which survives restarts. */
 export class SimDisk {
@@ -40,16 +40,16 @@ export class SimDisk {
   }
 
   /** Recovers the contents as real storage would. */
-  read(): Restored & Readonly<{ superseded: boolean }> {
-    const log: Replayed = { base: null, entries: [] };
+  read(): RestoredState & Readonly<{ superseded: boolean }> {
+    const log: ReplayedLog = { base: null, entries: [] };
     for (const write of this.writes) if (!replay(log, write)) throw new Error('the disk holds a gap');
     const snapshot = this.snapshot?.meta ?? null;
     const { entries, missing, superseded } = afterSnapshot(log, snapshot);
     if (missing) throw new Error('the disk has dropped what no snapshot covers');
-    const stated = this.writes.at(-1)?.hardState ?? NOTHING;
+    const persisted = this.writes.at(-1)?.hardState ?? EMPTY_HARD_STATE;
     const base = snapshot?.index ?? 0;
-    const commit = Math.max(base, Math.min(stated.commit, base + entries.length));
-    return { hardState: { ...stated, commit }, snapshot, entries, damaged: this.damaged, superseded };
+    const commit = Math.max(base, Math.min(persisted.commit, base + entries.length));
+    return { hardState: { ...persisted, commit }, snapshot, entries, damaged: this.damaged, superseded };
   }
 
   /** Whether the entry, or a snapshot covering it, would survive a crash now. */
@@ -92,11 +92,11 @@ export class SimDisk {
   }
 
   /** Clears injected faults and resumes hung writes. */
-  mend(): void {
+  heal(): void {
     this.hangs = false;
     this.isFull = false;
     this.fails = false;
-    this.#opened?.goOn();
+    this.#opened?.resume();
   }
 }
 
@@ -107,7 +107,7 @@ export class SimStorage implements Storage {
   readonly #timeline: Timeline;
   readonly #random: Random;
   /** Log and snapshot writes use independent FIFO queues. */
-  readonly #lanes: Readonly<Record<'log' | 'snapshots', Job[]>> = { log: [], snapshots: [] };
+  readonly #queues: Readonly<Record<'log' | 'snapshots', Job[]>> = { log: [], snapshots: [] };
   #lastIndex: Index;
   #lastWrite: number;
   #superseded: boolean;
@@ -128,7 +128,7 @@ export class SimStorage implements Storage {
 
   append({ hardState, firstIndex, entries }: Append): Promise<void> {
     const log = { lastIndex: this.#lastIndex, superseded: this.#superseded };
-    const reset = startsAfresh(firstIndex, log, this.#disk.snapshot?.meta ?? null);
+    const reset = resetsLog(firstIndex, log, this.#disk.snapshot?.meta ?? null);
     if (firstIndex > this.#lastIndex + 1 && !reset)
       return Promise.reject(
         new StorageError(`The log ends at ${this.#lastIndex}: cannot append at ${firstIndex}.`),
@@ -146,7 +146,7 @@ export class SimStorage implements Storage {
     const records: string[] = [];
     return Promise.resolve({
       write: (slice) => this.#write('snapshots', () => void records.push(...slice), { syncs: false }),
-      commit: () => this.#write('snapshots', () => this.#settle({ meta, records })),
+      commit: () => this.#write('snapshots', () => this.#install({ meta, records })),
       abort: () => Promise.resolve(),
     });
   }
@@ -171,10 +171,10 @@ export class SimStorage implements Storage {
 
   async storeSnapshotChunk(meta: SnapshotMeta, offset: number, data: Uint8Array, done: boolean) {
     let result: 'stored' | 'installed' | 'rejected' = 'rejected';
-    const takes = () => {
+    const apply = () => {
       result = this.#store(meta, offset, data, done);
     };
-    await this.#write('snapshots', takes, { syncs: done });
+    await this.#write('snapshots', apply, { syncs: done });
     return result as 'stored' | 'installed' | 'rejected';
   }
 
@@ -198,47 +198,47 @@ export class SimStorage implements Storage {
   }
 
   async close(): Promise<void> {
-    while (!this.#dead && this.#lanes.log.length + this.#lanes.snapshots.length > 0 && !this.#disk.hangs)
+    while (!this.#dead && this.#queues.log.length + this.#queues.snapshots.length > 0 && !this.#disk.hangs)
       await this.#timeline.sleep(1);
   }
 
   crash(random: Random): void {
     this.#dead = true;
     if (this.#failure !== null) return;
-    for (const lane of Object.values(this.#lanes))
-      for (let left = random.int(lane.length + 1); left > 0; left--) lane.shift()?.takes();
+    for (const queue of Object.values(this.#queues))
+      for (let left = random.int(queue.length + 1); left > 0; left--) queue.shift()?.apply();
   }
 
   /** Resumes hung writes in order. */
-  goOn(): void {
-    for (const lane of ['log', 'snapshots'] as const)
-      if (this.#lanes[lane].length > 0) this.#finishLater(lane);
+  resume(): void {
+    for (const queue of ['log', 'snapshots'] as const)
+      if (this.#queues[queue].length > 0) this.#finishLater(queue);
   }
 
   /** Never settles after a crash, because the caller is gone. */
-  #write(lane: 'log' | 'snapshots', takes: () => void, { syncs } = { syncs: true }): Promise<void> {
+  #write(queue: 'log' | 'snapshots', apply: () => void, { syncs } = { syncs: true }): Promise<void> {
     return new Promise((resolve, reject) => {
       const done = (cause?: Error) => (cause === undefined ? resolve() : reject(cause));
-      this.#lanes[lane].push({ takes, done, syncs });
-      if (this.#lanes[lane].length === 1) this.#finishLater(lane);
+      this.#queues[queue].push({ apply, done, syncs });
+      if (this.#queues[queue].length === 1) this.#finishLater(queue);
     });
   }
 
-  #finishLater(lane: 'log' | 'snapshots'): void {
-    const syncMs = this.#lanes[lane][0]?.syncs === true ? this.#disk.syncMs : 0;
-    this.#timeline.after(syncMs + this.#random.between(0, this.#disk.latency), () => this.#finish(lane));
+  #finishLater(queue: 'log' | 'snapshots'): void {
+    const syncMs = this.#queues[queue][0]?.syncs === true ? this.#disk.syncMs : 0;
+    this.#timeline.after(syncMs + this.#random.between(0, this.#disk.latency), () => this.#finish(queue));
   }
 
-  #finish(lane: 'log' | 'snapshots'): void {
+  #finish(queue: 'log' | 'snapshots'): void {
     if (this.#dead || this.#disk.hangs) return;
-    const job = this.#lanes[lane].shift();
+    const job = this.#queues[queue].shift();
     if (job === undefined) return;
     this.#failure ??= this.#failureNow();
     if (this.#failure === null) {
-      job.takes();
+      job.apply();
       job.done();
     } else job.done(this.#failure);
-    if (this.#lanes[lane].length > 0) this.#finishLater(lane);
+    if (this.#queues[queue].length > 0) this.#finishLater(queue);
   }
 
   #failureNow(): StorageError | null {
@@ -267,12 +267,12 @@ export class SimStorage implements Storage {
     this.#incoming = null;
     const snapshot = JSON.parse(incoming.bytes.toString()) as Snapshot;
     if (snapshot.meta.index !== meta.index || snapshot.meta.term !== meta.term) return 'rejected';
-    this.#settle(snapshot);
+    this.#install(snapshot);
     this.#superseded = true;
     return 'installed';
   }
 
-  #settle(snapshot: Snapshot): void {
+  #install(snapshot: Snapshot): void {
     if (snapshot.meta.index > (this.#disk.snapshot?.meta.index ?? 0)) this.#disk.snapshot = snapshot;
   }
 }

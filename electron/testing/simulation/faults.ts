@@ -59,7 +59,7 @@ export function drawWeights(random: Random): Weights {
 }
 
 /** @returns a description of the target, or null if the fault does not apply now */
-export function befall({ shop, network, random }: World, fault: Fault): string | null {
+export function injectFault({ shop, network, random }: World, fault: Fault): string | null {
   const leader = shop.find(({ view }) => view?.role === 'leader');
   // Favour the leader, where faults do the most harm.
   const victim = leader !== undefined && random.chance(0.4) ? leader : random.pick(shop);
@@ -88,9 +88,9 @@ export function befall({ shop, network, random }: World, fault: Fault): string |
       victim.sleep('frozen');
       return id;
     case 'wake': {
-      const away = shop.filter(({ isOn, isAwake }) => isOn && !isAwake);
-      if (away.length === 0) return null;
-      const chosen = random.pick(away);
+      const asleep = shop.filter(({ isOn, isAwake }) => isOn && !isAwake);
+      if (asleep.length === 0) return null;
+      const chosen = random.pick(asleep);
       chosen.wake();
       return chosen.id;
     }
@@ -113,7 +113,7 @@ export function befall({ shop, network, random }: World, fault: Fault): string |
       network.disconnect(id, other.id);
       return `${id} ${other.id}`;
     case 'mend the network':
-      network.mend();
+      network.heal();
       return 'all';
     case 'disk hangs':
       victim.disk.hangs = true;
@@ -127,18 +127,18 @@ export function befall({ shop, network, random }: World, fault: Fault): string |
     case 'damage': {
       // Damage to two disks at once, or to a single voter's, can legitimately lose committed entries.
       const voters = leader?.view?.configuration;
-      const spares = voters !== undefined && voters.outgoing.length === 0 && voters.voters.length >= 3;
+      const hasRedundancy = voters !== undefined && voters.outgoing.length === 0 && voters.voters.length >= 3;
       const settled = leader?.view?.configurationCommitted === true;
-      if (!spares || !settled || shop.some(({ disk }) => disk.damaged)) return null;
+      if (!hasRedundancy || !settled || shop.some(({ disk }) => disk.damaged)) return null;
       victim.crash();
       victim.disk.damage(random.between(1, 20));
       return id;
     }
     case 'mend the disks':
-      for (const { disk } of shop) disk.mend();
+      for (const { disk } of shop) disk.heal();
       return 'all';
     case 'clock slow or fast':
-      victim.goesAt(random.pick([0.5, 0.9, 1, 1.1, 2]));
+      victim.setClockRate(random.pick([0.5, 0.9, 1, 1.1, 2]));
       return `${id} at ${victim.rate}`;
     case 'clock steps':
       victim.wallOffset += random.pick([-365, -1, 1, 365]) * 86_400_000 * random.next();

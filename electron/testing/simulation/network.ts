@@ -3,25 +3,25 @@
  * reordered or blocked in one direction. A two-way cut closes the connection after a delay.
  */
 import { decodeBody, encodeFrame, HEADER_BYTES } from '../../links/frames.ts';
-import type { Hello, LinkEvents, Links } from '../../links/types.ts';
+import type { Hello, TransportEvents, Transport } from '../../links/types.ts';
 import type { Random } from '../../raft/testing/random.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { parseWire, type WireMessage } from '../../replica/wire.ts';
 import type { Timeline } from './timeline.ts';
 
 /** The network endpoint of one boot of a node. */
-export type End = {
+export type Endpoint = {
   readonly hello: Hello;
-  readonly events: LinkEvents<WireMessage>;
+  readonly events: TransportEvents<WireMessage>;
   readonly connected: Set<NodeId>;
   /** Runs `work` once the node is awake. */
   readonly whenAwake: (work: () => void) => void;
 };
 
-const NOTICED_MS = { from: 100, to: 800 };
+const DETECTION_MS = { from: 100, to: 800 };
 /** Longer than the resend timeout of a write. */
 const LATE_MS = 3_000;
-const MET_MS = { from: 5, to: 100 };
+const CONNECT_MS = { from: 5, to: 100 };
 
 export class SimNetwork {
   loss = 0;
@@ -32,10 +32,10 @@ export class SimNetwork {
   stragglers = 0;
   delivered = 0;
   lost = 0;
-  doubled = 0;
+  duplicated = 0;
   readonly #timeline: Timeline;
   readonly #random: Random;
-  readonly #ends = new Map<NodeId, End>();
+  readonly #endpoints = new Map<NodeId, Endpoint>();
   readonly #cuts = new Set<string>();
 
   constructor(timeline: Timeline, random: Random) {
@@ -43,28 +43,28 @@ export class SimNetwork {
     this.#random = random;
   }
 
-  links(hello: Hello, whenAwake: End['whenAwake']): Links<WireMessage> {
+  links(hello: Hello, whenAwake: Endpoint['whenAwake']): Transport<WireMessage> {
     const id = hello.node;
-    let end: End | null = null;
+    let endpoint: Endpoint | null = null;
     return {
       start: (events) => {
-        end = { hello, events, connected: new Set(), whenAwake };
-        this.#ends.set(id, end);
-        for (const other of this.#ends.keys()) this.#meetLater(id, other);
+        endpoint = { hello, events, connected: new Set(), whenAwake };
+        this.#endpoints.set(id, endpoint);
+        for (const other of this.#endpoints.keys()) this.#connectLater(id, other);
         return Promise.resolve({ host: 'simulated', port: 7_100 });
       },
       send: (to, message) => {
-        if (end !== null && this.#ends.get(id) === end) this.#send(end, to, message);
+        if (endpoint !== null && this.#endpoints.get(id) === endpoint) this.#send(endpoint, to, message);
       },
-      connected: () => end?.connected ?? new Set(),
+      connected: () => endpoint?.connected ?? new Set(),
       disconnect: (peer) => {
-        this.#hangUp(id, peer);
-        this.#meetLater(id, peer);
+        this.#close(id, peer);
+        this.#connectLater(id, peer);
       },
       drops: () => ({}),
       backlogs: () => new Map(),
       stop: () => {
-        if (end !== null && this.#ends.get(id) === end) this.unplug(id);
+        if (endpoint !== null && this.#endpoints.get(id) === endpoint) this.unplug(id);
         return Promise.resolve();
       },
     };
@@ -72,15 +72,15 @@ export class SimNetwork {
 
   /** Removes a node. Peers notice immediately, as when a process exits. */
   unplug(id: NodeId): void {
-    for (const other of this.#ends.get(id)?.connected ?? []) this.#hangUp(id, other);
-    this.#ends.delete(id);
+    for (const other of this.#endpoints.get(id)?.connected ?? []) this.#close(id, other);
+    this.#endpoints.delete(id);
   }
 
   /** Blocks traffic in one direction. */
   cut(from: NodeId, to: NodeId): void {
     this.#cuts.add(`${from}>${to}`);
-    this.#timeline.after(this.#random.between(NOTICED_MS.from, NOTICED_MS.to), () => {
-      if (this.#isCut(from, to) && this.#isCut(to, from)) this.#hangUp(from, to);
+    this.#timeline.after(this.#random.between(DETECTION_MS.from, DETECTION_MS.to), () => {
+      if (this.#isCut(from, to) && this.#isCut(to, from)) this.#close(from, to);
     });
   }
 
@@ -89,26 +89,26 @@ export class SimNetwork {
     this.cut(b, a);
   }
 
-  mend(): void {
+  heal(): void {
     this.#cuts.clear();
-    const ids = [...this.#ends.keys()];
-    for (const a of ids) for (const b of ids) if (a < b) this.#meetLater(a, b);
+    const ids = [...this.#endpoints.keys()];
+    for (const a of ids) for (const b of ids) if (a < b) this.#connectLater(a, b);
   }
 
   /** Closes the connection. The nodes reconnect later. */
   disconnect(a: NodeId, b: NodeId): void {
-    this.#hangUp(a, b);
-    this.#meetLater(a, b);
+    this.#close(a, b);
+    this.#connectLater(a, b);
   }
 
   #isCut(from: NodeId, to: NodeId): boolean {
     return this.#cuts.has(`${from}>${to}`);
   }
 
-  #meetLater(a: NodeId, b: NodeId): void {
+  #connectLater(a: NodeId, b: NodeId): void {
     if (a === b) return;
-    this.#timeline.after(this.#random.between(MET_MS.from, MET_MS.to), () => {
-      const [one, other] = [this.#ends.get(a), this.#ends.get(b)];
+    this.#timeline.after(this.#random.between(CONNECT_MS.from, CONNECT_MS.to), () => {
+      const [one, other] = [this.#endpoints.get(a), this.#endpoints.get(b)];
       if (one === undefined || other === undefined || one.connected.has(b)) return;
       if (this.#isCut(a, b) || this.#isCut(b, a)) return;
       one.connected.add(b);
@@ -118,17 +118,17 @@ export class SimNetwork {
     });
   }
 
-  #hangUp(a: NodeId, b: NodeId): void {
+  #close(a: NodeId, b: NodeId): void {
     for (const [id, peer] of [
       [a, b],
       [b, a],
     ] as const) {
-      const end = this.#ends.get(id);
-      if (end?.connected.delete(peer) === true) end.whenAwake(() => end.events.down(peer));
+      const endpoint = this.#endpoints.get(id);
+      if (endpoint?.connected.delete(peer) === true) endpoint.whenAwake(() => endpoint.events.down(peer));
     }
   }
 
-  #send(from: End, to: NodeId, message: WireMessage): void {
+  #send(from: Endpoint, to: NodeId, message: WireMessage): void {
     const id = from.hello.node;
     if (!from.connected.has(to)) return;
     if (this.#isCut(id, to) || this.#random.chance(this.loss)) {
@@ -138,21 +138,21 @@ export class SimNetwork {
     const frame = encodeFrame(message);
     // The real transport never duplicates, which forwarded writes rely on. Only Raft messages tolerate it.
     const copies = message.type === 'raft' && this.#random.chance(this.duplication) ? 2 : 1;
-    this.doubled += copies - 1;
+    this.duplicated += copies - 1;
     for (let copy = 0; copy < copies; copy++)
       this.#timeline.after(
         this.#random.between(0, this.#random.chance(this.stragglers) ? LATE_MS : this.delay),
         () => {
-          const end = this.#ends.get(to);
-          if (end === undefined || this.#ends.get(id) !== from || this.#isCut(id, to)) return;
-          end.whenAwake(() => {
+          const endpoint = this.#endpoints.get(to);
+          if (endpoint === undefined || this.#endpoints.get(id) !== from || this.#isCut(id, to)) return;
+          endpoint.whenAwake(() => {
             // Deliver nothing after the connection has been reported down.
-            if (this.#ends.get(to) !== end || !end.connected.has(id)) return;
+            if (this.#endpoints.get(to) !== endpoint || !endpoint.connected.has(id)) return;
             const decoded = decodeBody(frame.subarray(HEADER_BYTES));
             const received = decoded.ok ? parseWire(decoded.value) : null;
             if (received === null) throw new Error(`a ${message.type} that cannot be read was sent`);
             this.delivered += 1;
-            end.events.message(id, received);
+            endpoint.events.message(id, received);
           });
         },
       );

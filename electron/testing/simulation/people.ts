@@ -8,7 +8,7 @@ import { KeyUsedOtherwise, NotApplied } from '../../replica/errors.ts';
 import { Recorder } from '../linearizability/history.ts';
 import type { RegisterInput, RegisterOutput } from '../linearizability/model.ts';
 import type { Timeline } from './timeline.ts';
-import { Gone, type SimWorkstation } from './workstation.ts';
+import { NodeDownError, type SimWorkstation } from './workstation.ts';
 
 export const REGISTERS = ['R-1', 'R-2', 'R-3'] as const;
 const SPOOL = 'S-1';
@@ -17,7 +17,7 @@ const UNWRITTEN = 'none';
 
 export type Counts = { writes: number; reads: number; refused: number; unknown: number; retried: number };
 
-export class People {
+export class SimClients {
   readonly recorder: Recorder<RegisterInput, RegisterOutput>;
   readonly counts: Counts = { writes: 0, reads: 0, refused: 0, unknown: 0, retried: 0 };
   /** Whether each submitted printer model must exist once, must not exist, or may do either. */
@@ -28,7 +28,7 @@ export class People {
   readonly #random: Random;
   readonly #shop: readonly SimWorkstation[];
   #next = 0;
-  #isEvening = false;
+  #isStopped = false;
 
   constructor(timeline: Timeline, random: Random, shop: readonly SimWorkstation[]) {
     this.#timeline = timeline;
@@ -38,7 +38,7 @@ export class People {
   }
 
   /** Creates the records that the clients use. */
-  async begin(at: SimWorkstation): Promise<void> {
+  async setUp(target: SimWorkstation): Promise<void> {
     const first: Command[] = [
       ...REGISTERS.map((id) =>
         CommandSchema.parse({ type: 'printer.create', id, maker: 'M', model: UNWRITTEN }),
@@ -51,20 +51,20 @@ export class People {
         remainingMg: 1_000_000,
       }),
     ];
-    for (const [n, command] of first.entries()) await this.#insist(at, command, `begin-${n}`);
+    for (const [n, command] of first.entries()) await this.#submitWithRetry(target, command, `begin-${n}`);
   }
 
-  come(client: number, workstation: SimWorkstation): void {
-    void this.#work(client, workstation);
+  startClient(client: number, workstation: SimWorkstation): void {
+    void this.#runClient(client, workstation);
   }
 
   /** Stops clients from starting new operations. */
-  goHome(): void {
-    this.#isEvening = true;
+  stop(): void {
+    this.#isStopped = true;
   }
 
-  async #work(client: number, workstation: SimWorkstation): Promise<void> {
-    while (!this.#isEvening) {
+  async #runClient(client: number, workstation: SimWorkstation): Promise<void> {
+    while (!this.#isStopped) {
       await this.#timeline.sleep(this.#random.between(5, 300));
       if (!workstation.isAwake) continue;
       this.waiting += 1;
@@ -100,7 +100,7 @@ export class People {
         call.failed();
       } else {
         this.counts.unknown += 1;
-        call.isUnknown();
+        call.markUnknown();
       }
     }
   }
@@ -111,7 +111,7 @@ export class People {
     try {
       const { replica } = workstation;
       await workstation.barrier();
-      if (replica === null || workstation.replica !== replica) throw new Gone('the workstation stopped during the read');
+      if (replica === null || workstation.replica !== replica) throw new NodeDownError('the workstation stopped during the read');
       const model = replica.shop.printers.get(name)?.model ?? null;
       this.counts.reads += 1;
       call.returns({ value: model === UNWRITTEN ? null : model });
@@ -126,7 +126,7 @@ export class People {
     const command = CommandSchema.parse({ type: 'printer.create', maker: 'M', model });
     this.added.set(model, 'perhaps');
     if (this.#random.chance(0.6)) {
-      await this.#insist(workstation, command, model);
+      await this.#submitWithRetry(workstation, command, model);
       this.added.set(model, 'once');
       return;
     }
@@ -152,10 +152,10 @@ export class People {
     }
   }
 
-  async #insist(first: SimWorkstation, command: Command, key: string): Promise<void> {
-    for (let at = first; ; at = this.#random.pick(this.#shop)) {
+  async #submitWithRetry(first: SimWorkstation, command: Command, key: string): Promise<void> {
+    for (let target = first; ; target = this.#random.pick(this.#shop)) {
       try {
-        await at.submit(command, key);
+        await target.submit(command, key);
         this.counts.writes += 1;
         return;
       } catch (cause) {

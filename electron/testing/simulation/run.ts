@@ -6,16 +6,16 @@
 import { defaultRules, type PolicyRules } from '../../membership/policy/types.ts';
 import { Random } from '../../raft/testing/random.ts';
 import type { RunOptions } from '../../raft/testing/run-options.ts';
-import { must } from '../../raft/testing/violation.ts';
+import { ensure } from '../../raft/testing/violation.ts';
 import type { Timing } from '../../replica/replica.ts';
-import { check } from '../linearizability/check.ts';
+import { checkLinearizability } from '../linearizability/check.ts';
 import { REGISTERS as MODEL } from '../linearizability/model.ts';
-import { befall, drawWeights, type Fault, type World } from './faults.ts';
-import { found } from './founding.ts';
+import { injectFault, drawWeights, type Fault, type World } from './faults.ts';
+import { bootstrapShop } from './founding.ts';
 import { SimNetwork } from './network.ts';
-import { type Counts, People } from './people.ts';
+import { type Counts, SimClients } from './people.ts';
 import { Timeline } from './timeline.ts';
-import { Watch } from './watch.ts';
+import { InvariantChecker } from './watch.ts';
 import type { SimWorkstation } from './workstation.ts';
 
 export type ShopRunResult = Readonly<{
@@ -32,7 +32,7 @@ export type ShopRunResult = Readonly<{
 /** Interval between possible faults. */
 const STEP_MS = 200;
 /** Time limit for each recovery condition after healing. */
-const HEALED_MS = 30_000;
+const RECOVERY_TIMEOUT_MS = 30_000;
 /** Production rules, but an unresponsive voter is replaced ten times sooner. */
 const RULES: PolicyRules = {
   ...defaultRules,
@@ -50,7 +50,7 @@ const SLOW_SYNCS_MS = [0, 0, 300, 700, 1_800];
 /** @throws Violation, or a replica's error, at the first failure */
 export async function runShop(seed: number, options: RunOptions): Promise<ShopRunResult> {
   const run = new Run(seed, options);
-  return run.timeline.asTheClock(() => run.run());
+  return run.timeline.withVirtualClock(() => run.run());
 }
 
 class Run {
@@ -60,8 +60,8 @@ class Run {
   readonly #random: Random;
   readonly #network: SimNetwork;
   readonly #shop: readonly SimWorkstation[];
-  readonly #people: People;
-  readonly #watch = new Watch(RULES);
+  readonly #clients: SimClients;
+  readonly #invariants = new InvariantChecker(RULES);
   readonly #faults = new Map<Fault | 'message lost' | 'message doubled', number>();
   #failure: unknown = null;
 
@@ -82,7 +82,7 @@ class Run {
       catchUpBytes: random.pick([0, 10_000, 1_000_000]),
     };
     const violated = (cause: unknown) => (this.#failure ??= cause);
-    const around = {
+    const environment = {
       timeline: this.timeline,
       network: this.#network,
       random,
@@ -90,8 +90,8 @@ class Run {
       timing,
       violated,
     };
-    this.#shop = found(configuration, around);
-    this.#people = new People(this.timeline, random, this.#shop);
+    this.#shop = bootstrapShop(configuration, environment);
+    this.#clients = new SimClients(this.timeline, random, this.#shop);
     for (const { disk } of this.#shop) {
       disk.latency = random.pick([1, 3, 30, 100]);
       if (seed % SLOW_EVERY === 0) disk.syncMs = random.pick(SLOW_SYNCS_MS);
@@ -103,9 +103,9 @@ class Run {
     const random = this.#random;
     for (const workstation of this.#shop) workstation.start();
     const [first] = this.#shop;
-    if (first !== undefined) await this.#until('the shop is set up', this.#people.begin(first));
+    if (first !== undefined) await this.#until('the shop is set up', this.#clients.setUp(first));
     this.#shop.forEach((workstation, n) => {
-      for (let client = 0; client < CLIENTS; client++) this.#people.come(n * CLIENTS + client, workstation);
+      for (let client = 0; client < CLIENTS; client++) this.#clients.startClient(n * CLIENTS + client, workstation);
     });
     const weights = drawWeights(random);
     this.#network.loss = random.pick([0, 0, 0.01, 0.1]);
@@ -114,31 +114,31 @@ class Run {
     this.#network.stragglers = random.pick([0, 0, 0.01, 0.05]);
     for (let step = 0; step < steps; step++) {
       // Each step has its own generator, so omitting one fault does not change the others.
-      const chance = new Random(Math.imul(this.#seed, 1_000_003) + step);
-      const fault = chance.weighted(weights);
-      if (without?.has(step) !== true) this.#befall(fault, chance, trace);
-      await this.#pass(STEP_MS);
+      const stepRandom = new Random(Math.imul(this.#seed, 1_000_003) + step);
+      const fault = stepRandom.weighted(weights);
+      if (without?.has(step) !== true) this.#injectFault(fault, stepRandom, trace);
+      await this.#advance(STEP_MS);
     }
     trace?.(`${this.timeline.now} healed`);
     await this.#heal();
-    this.#judge();
+    this.#verify();
     return this.#result();
   }
 
-  #befall(fault: Fault, random: Random, trace: RunOptions['trace']): void {
+  #injectFault(fault: Fault, random: Random, trace: RunOptions['trace']): void {
     const world: World = { shop: this.#shop, network: this.#network, random };
-    const what = befall(world, fault);
-    if (what === null) return;
-    trace?.(`${Math.round(this.timeline.now)} ${fault}: ${what}`);
+    const description = injectFault(world, fault);
+    if (description === null) return;
+    trace?.(`${Math.round(this.timeline.now)} ${fault}: ${description}`);
     this.#faults.set(fault, (this.#faults.get(fault) ?? 0) + 1);
   }
 
-  async #pass(ms: number): Promise<void> {
-    await this.timeline.run(ms, () => this.#watch.look(this.#shop));
+  async #advance(ms: number): Promise<void> {
+    await this.timeline.run(ms, () => this.#invariants.check(this.#shop));
     if (this.#failure !== null) throw asError(this.#failure);
   }
 
-  async #until(what: string, done: Promise<void> | (() => boolean), limit = HEALED_MS): Promise<void> {
+  async #until(description: string, done: Promise<void> | (() => boolean), limit = RECOVERY_TIMEOUT_MS): Promise<void> {
     let isDone = false;
     if (typeof done !== 'function')
       void done.then(
@@ -147,73 +147,73 @@ class Run {
       );
     const end = this.timeline.now + limit;
     while (!(typeof done === 'function' ? done() : isDone)) {
-      must(this.timeline.now < end, () => `not within ${limit} ms of a healthy shop: ${what}`);
-      await this.#pass(50);
+      ensure(this.timeline.now < end, () => `not within ${limit} ms of a healthy shop: ${description}`);
+      await this.#advance(50);
     }
   }
 
   async #heal(): Promise<void> {
     const { loss, duplication } = this.#network;
     if (loss > 0) this.#faults.set('message lost', this.#network.lost);
-    if (duplication > 0) this.#faults.set('message doubled', this.#network.doubled);
+    if (duplication > 0) this.#faults.set('message doubled', this.#network.duplicated);
     Object.assign(this.#network, { loss: 0, duplication: 0, delay: 2, stragglers: 0 });
-    this.#network.mend();
+    this.#network.heal();
     for (const workstation of this.#shop) {
-      workstation.disk.mend();
+      workstation.disk.heal();
       // Liveness, unlike safety, depends on timing (Raft §5.6): no timeout tolerates a clock four times as
       // fast as the leader's.
-      workstation.goesAt(Math.min(Math.max(workstation.rate, 0.9), 1.1));
+      workstation.setClockRate(Math.min(Math.max(workstation.rate, 0.9), 1.1));
       workstation.wake();
       workstation.start();
     }
     await this.#until('all workstations are running', () => {
       for (const workstation of this.#shop) workstation.start();
-      return this.#shop.every(({ stays }) => stays);
+      return this.#shop.every(({ isUp: stays }) => stays);
     });
     await this.#until('a leader', () => this.#shop.some(leads));
-    this.#people.goHome();
-    await this.#until('all requests have completed', () => this.#people.waiting === 0);
+    this.#clients.stop();
+    await this.#until('all requests have completed', () => this.#clients.waiting === 0);
     const wanted = Math.min(3, this.#shop.length < 3 ? 1 : 3);
     const votes = () =>
       this.#shop.find(({ view }) => view?.role === 'leader')?.view?.configuration.voters.length ?? 0;
-    await this.#until('the target voter count is reached', () => votes() >= wanted, 2 * HEALED_MS);
+    await this.#until('the target voter count is reached', () => votes() >= wanted, 2 * RECOVERY_TIMEOUT_MS);
     const applied = () => new Set(this.#shop.map(({ replica }) => replica?.appliedIndex));
     const last = () => Math.max(...this.#shop.map(({ view }) => view?.lastIndex ?? 0));
     const equal = () => applied().size === 1 && applied().has(last());
     await this.#until('equal logs, all of them applied', equal);
     await this.#until('all damaged logs are repaired', () => this.#shop.every(({ disk }) => !disk.damaged));
     // Repair needs a leadership transfer, which outlasts the read timeout on slow disks.
-    await this.#until('a stable leader', () => hasLastingLeader(this.#shop));
+    await this.#until('a stable leader', () => hasStableLeader(this.#shop));
     for (const workstation of this.#shop) await this.#until('a read on every workstation', workstation.barrier());
     await this.#until('equal logs again', equal);
   }
 
   /** Checks the final state against the results that clients received. */
-  #judge(): void {
+  #verify(): void {
     const digests = this.#shop.map(({ replica }) => replica?.status().digest);
-    must(new Set(digests).size === 1, () => `in the end the workstations hold different records`);
+    ensure(new Set(digests).size === 1, () => `in the end the workstations hold different records`);
     for (const { id, replica } of this.#shop) {
       const models = [...(replica?.shop.printers.values() ?? [])].map(({ model }) => model);
-      for (const [model, known] of this.#people.added) {
+      for (const [model, expected] of this.#clients.added) {
         const times = models.filter((one) => one === model).length;
-        must(times <= 1, () => `${model} was added ${times} times on ${id}`);
-        must(known !== 'once' || times === 1, () => `${model} was acknowledged and is not there on ${id}`);
-        must(known !== 'never' || times === 0, () => `${model} was refused and is there on ${id}`);
+        ensure(times <= 1, () => `${model} was added ${times} times on ${id}`);
+        ensure(expected !== 'once' || times === 1, () => `${model} was acknowledged and is not there on ${id}`);
+        ensure(expected !== 'never' || times === 0, () => `${model} was refused and is there on ${id}`);
       }
     }
-    const verdict = check(MODEL, this.#people.recorder.history);
-    must(
+    const verdict = checkLinearizability(MODEL, this.#clients.recorder.history);
+    ensure(
       verdict.kind === 'linearizable',
       () => `the history is not linearizable: ${JSON.stringify(verdict)}`,
     );
   }
 
   #result(): ShopRunResult {
-    const { leaders, committed, configurations } = this.#watch;
+    const { leaders, committed, configurations } = this.#invariants;
     return {
       time: this.timeline.now,
       faults: this.#faults,
-      counts: this.#people.counts,
+      counts: this.#clients.counts,
       leaders: leaders.size,
       committed,
       configurations: configurations.size,
@@ -228,7 +228,7 @@ const leads = ({ view }: SimWorkstation): boolean => view?.role === 'leader' && 
  * Whether all nodes follow a leader that is not transferring leadership and knows of no damage that would
  * make it.
  */
-function hasLastingLeader(shop: readonly SimWorkstation[]): boolean {
+function hasStableLeader(shop: readonly SimWorkstation[]): boolean {
   const leader = shop.find(leads);
   if (leader?.view?.transferringTo !== null) return false;
   return shop.every(

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { CommandSchema } from '../../../shared/domain/commands.ts';
 import { defaultRules } from '../../membership/policy/types.ts';
 import { Random } from '../../raft/testing/random.ts';
-import { found } from './founding.ts';
+import { bootstrapShop } from './founding.ts';
 import { SimNetwork } from './network.ts';
 import { Timeline } from './timeline.ts';
 import type { SimWorkstation } from './workstation.ts';
@@ -24,33 +24,33 @@ const leads = ({ view }: SimWorkstation) => view?.role === 'leader';
  * Simulates a minute with one client on each of three workstations.
  * @param syncsMs sync time of each disk, the leader's first
  */
-async function minuteWith(syncsMs: readonly number[]) {
+async function simulateMinute(syncsMs: readonly number[]) {
   const [timeline, random] = [new Timeline(), new Random(1)];
   const failures: unknown[] = [];
   const violated = (cause: unknown) => failures.push(cause);
   const network = new SimNetwork(timeline, random);
-  const shop = found(THREE, { timeline, network, random, rules: defaultRules, timing: {}, violated });
-  const pass = (ms: number) => timeline.asTheClock(() => timeline.run(ms, () => undefined));
+  const shop = bootstrapShop(THREE, { timeline, network, random, rules: defaultRules, timing: {}, violated });
+  const advance = (ms: number) => timeline.withVirtualClock(() => timeline.run(ms, () => undefined));
   const term = () => Math.max(...shop.map(({ view }) => view?.term ?? 0));
-  const work = async (at: SimWorkstation, waitsMs: number[]) => {
+  const runClient = async (at: SimWorkstation, waitsMs: number[]) => {
     for (;;) {
       await timeline.sleep(random.between(50, 500));
-      const asked = timeline.now;
-      await at.submit(CHANGE).then(() => waitsMs.push(timeline.now - asked), violated);
+      const startedAt = timeline.now;
+      await at.submit(CHANGE).then(() => waitsMs.push(timeline.now - startedAt), violated);
     }
   };
   for (const workstation of shop) workstation.start();
-  await pass(3_000);
+  await advance(3_000);
   const firstTerm = term();
   shop.sort((one, other) => Number(leads(other)) - Number(leads(one)));
   const waitsMs = shop.map((workstation, n) => {
     workstation.disk.syncMs = syncsMs[n] ?? 0;
     workstation.disk.latency += Math.round(JITTER * workstation.disk.syncMs);
     const own: number[] = [];
-    void work(workstation, own);
+    void runClient(workstation, own);
     return own;
   });
-  await pass(60_000);
+  await advance(60_000);
   return { elections: term() - firstTerm, failures, waitsMs };
 }
 
@@ -59,7 +59,7 @@ describe.each([50, 700, 2_000])("with %i ms syncs", (slow) => {
     ['the leader', [slow, 0, 0]],
     ['a follower', [0, slow, 0]],
   ])("on %s only, just the clients of a slow follower wait", async (_, syncsMs) => {
-    const minute = await minuteWith(syncsMs);
+    const minute = await simulateMinute(syncsMs);
     expect(minute).toMatchObject({ elections: 0, failures: [] });
     const others = minute.waitsMs.filter((_, n) => n === 0 || syncsMs[n] === 0).flat();
     expect(others.length).toBeGreaterThan(400);
@@ -71,7 +71,7 @@ describe.each([50, 700, 2_000])("with %i ms syncs", (slow) => {
     ['both followers', [0, slow, slow]],
     ['all three', [slow, slow, slow]],
   ])("on %s, a command waits for at most the write in flight and its own", async (_, syncsMs) => {
-    const minute = await minuteWith(syncsMs);
+    const minute = await simulateMinute(syncsMs);
     expect(minute).toMatchObject({ elections: 0, failures: [] });
     for (const { length } of minute.waitsMs) expect(length).toBeGreaterThan(10);
     const longestMs = Math.max(...minute.waitsMs.flat());

@@ -2,7 +2,7 @@
 import { performance } from 'node:perf_hooks';
 import { setImmediate as turn } from 'node:timers/promises';
 
-type Due = { readonly at: number; readonly order: number; work: (() => void) | null };
+type ScheduledEvent = { readonly at: number; readonly order: number; work: (() => void) | null };
 
 /** Event loop turns after each instant, so that triggered async work can finish. */
 const TURNS = 4;
@@ -11,14 +11,14 @@ export class Timeline {
   now = 0;
   #order = 0;
   /** A binary min-heap. */
-  readonly #due: Due[] = [];
+  readonly #events: ScheduledEvent[] = [];
 
   /** @returns a function that cancels the event */
   after(ms: number, work: () => void): () => void {
-    const due: Due = { at: this.now + Math.max(0, ms), order: this.#order++, work };
-    this.#push(due);
+    const event: ScheduledEvent = { at: this.now + Math.max(0, ms), order: this.#order++, work };
+    this.#push(event);
     return () => {
-      due.work = null;
+      event.work = null;
     };
   }
 
@@ -27,23 +27,23 @@ export class Timeline {
   }
 
   /** Advances time and calls `afterInstant` after each instant that has events. */
-  async run(ms: number, each: () => void): Promise<void> {
+  async run(ms: number, afterInstant: () => void): Promise<void> {
     const end = this.now + ms;
-    for (let next = this.#due[0]; next !== undefined && next.at <= end; next = this.#due[0]) {
+    for (let next = this.#events[0]; next !== undefined && next.at <= end; next = this.#events[0]) {
       this.now = Math.max(this.now, next.at);
-      for (let due: Due | undefined = next; due !== undefined && due.at <= this.now; due = this.#due[0]) {
+      for (let event: ScheduledEvent | undefined = next; event !== undefined && event.at <= this.now; event = this.#events[0]) {
         this.#pop();
-        due.work?.();
+        event.work?.();
       }
       for (let n = 0; n < TURNS; n++) await turn();
-      each();
+      afterInstant();
     }
     this.now = end;
   }
 
-  #push(due: Due): void {
-    const heap = this.#due;
-    heap.push(due);
+  #push(event: ScheduledEvent): void {
+    const heap = this.#events;
+    heap.push(event);
     for (let at = heap.length - 1; at > 0;) {
       const parent = (at - 1) >> 1;
       if (!isBefore(heap[at], heap[parent])) return;
@@ -53,7 +53,7 @@ export class Timeline {
   }
 
   #pop(): void {
-    const heap = this.#due;
+    const heap = this.#events;
     const last = heap.pop();
     if (last === undefined || heap.length === 0) return;
     heap[0] = last;
@@ -70,7 +70,7 @@ export class Timeline {
    * Makes `performance.now` return virtual time during `work`, so that time slices do not depend on the
    * machine.
    */
-  async asTheClock<T>(work: () => Promise<T>): Promise<T> {
+  async withVirtualClock<T>(work: () => Promise<T>): Promise<T> {
     const now = performance.now.bind(performance);
     performance.now = () => this.now;
     try {
@@ -81,12 +81,12 @@ export class Timeline {
   }
 }
 
-function isBefore(a: Due | undefined, b: Due | undefined): boolean {
+function isBefore(a: ScheduledEvent | undefined, b: ScheduledEvent | undefined): boolean {
   if (a === undefined) return false;
   return b === undefined || a.at < b.at || (a.at === b.at && a.order < b.order);
 }
 
-function swap(heap: Due[], a: number, b: number): void {
+function swap(heap: ScheduledEvent[], a: number, b: number): void {
   const [one, other] = [heap[a], heap[b]];
   if (one === undefined || other === undefined) return;
   heap[a] = other;

@@ -1,6 +1,6 @@
 /** Invariants checked across all workstations at every instant of a run. */
 import { isQuorum } from '../../raft/configuration.ts';
-import { must } from '../../raft/testing/violation.ts';
+import { ensure } from '../../raft/testing/violation.ts';
 import type { PolicyRules } from '../../membership/policy/types.ts';
 import type { CoreView, Index, NodeId, Term } from '../../raft/types.ts';
 import type { SimWorkstation } from './workstation.ts';
@@ -10,7 +10,7 @@ type Voting = Readonly<{ term: Term; index: Index; voters: readonly NodeId[] }>;
 
 type Last = Readonly<{ boot: number; term: Term; commit: Index; applied: Index }>;
 
-export class Watch {
+export class InvariantChecker {
   readonly leaders = new Map<Term, NodeId>();
   /** Indexes of the committed configurations seen. */
   readonly configurations = new Set<Index>();
@@ -24,40 +24,40 @@ export class Watch {
     this.#rules = rules;
   }
 
-  look(shop: readonly SimWorkstation[]): void {
+  check(shop: readonly SimWorkstation[]): void {
     for (const workstation of shop) {
       const status = workstation.replica?.status();
       if (status === undefined) continue;
       const { core, applied, digest } = status;
-      this.#leads(core);
-      this.#neverBack(workstation, core, applied);
-      this.#agrees(workstation.id, applied, digest);
-      this.#votes(core, shop);
+      this.#checkSingleLeader(core);
+      this.#checkMonotonic(workstation, core, applied);
+      this.#checkDigest(workstation.id, applied, digest);
+      this.#checkVoters(core, shop);
       if (core.configurationCommitted) this.configurations.add(core.configurationIndex);
       if (core.commit > this.committed) {
         this.committed = core.commit;
-        this.#isDurable(core, shop);
+        this.#checkDurability(core, shop);
       }
     }
   }
 
   /** At most one leader per term (Raft §5.2). */
-  #leads({ id, role, term }: CoreView): void {
+  #checkSingleLeader({ id, role, term }: CoreView): void {
     if (role !== 'leader') return;
     const known = this.leaders.get(term) ?? id;
-    must(known === id, () => `${known} and ${id} both lead in term ${term}`);
+    ensure(known === id, () => `${known} and ${id} both lead in term ${term}`);
     this.leaders.set(term, id);
   }
 
   /** Term, commit index and applied index never decrease within a boot. */
-  #neverBack({ id, boots: boot }: SimWorkstation, { term, commit }: CoreView, applied: Index): void {
+  #checkMonotonic({ id, boots: boot }: SimWorkstation, { term, commit }: CoreView, applied: Index): void {
     const last = this.#last.get(id) ?? { boot: 0, term: 0, commit: 0, applied: 0 };
-    must(
+    ensure(
       last.boot !== boot || term >= last.term,
       () => `${id}'s term went back from ${last.term} to ${term}`,
     );
-    must(last.boot !== boot || commit >= last.commit, () => `${id}'s commit index went back to ${commit}`);
-    must(
+    ensure(last.boot !== boot || commit >= last.commit, () => `${id}'s commit index went back to ${commit}`);
+    ensure(
       last.boot !== boot || applied >= last.applied,
       () => `${id}'s applied index went back to ${applied}`,
     );
@@ -68,7 +68,7 @@ export class Watch {
    * Only nearly caught-up nodes are promoted, and the voter count never shrinks. Checks only a leader's own
    * changes, because progress at the time of earlier ones is unknown.
    */
-  #votes(
+  #checkVoters(
     { id, role, term, configuration, configurationIndex: index }: CoreView,
     shop: readonly SimWorkstation[],
   ): void {
@@ -77,7 +77,7 @@ export class Watch {
     const before = this.#voting.get(id);
     this.#voting.set(id, { term, index, voters });
     if (before?.term !== term || before.index === index) return;
-    must(
+    ensure(
       voters.length >= before.voters.length,
       () => `${id} has ${voters.join()} vote, and had ${before.voters.join()}`,
     );
@@ -88,7 +88,7 @@ export class Watch {
         entries: [],
       };
       const behind = index - 1 - ((snapshot?.index ?? 0) + entries.length);
-      must(
+      ensure(
         behind <= 2 * this.#rules.lag,
         () => `${id} lets ${voter} vote, which is ${behind} entries behind`,
       );
@@ -96,19 +96,19 @@ export class Watch {
   }
 
   /** Equal applied indexes imply equal state digests. */
-  #agrees(id: NodeId, applied: Index, digest: string): void {
+  #checkDigest(id: NodeId, applied: Index, digest: string): void {
     if (applied === 0) return;
     const known = this.#digests.get(applied);
     if (known === undefined) this.#digests.set(applied, { digest, id });
     else
-      must(
+      ensure(
         known.digest === digest,
         () => `after entry ${applied} ${id} holds something else than ${known.id}`,
       );
   }
 
   /** Committed entries are on a majority of disks. Skipped while any disk is damaged. */
-  #isDurable(
+  #checkDurability(
     { commit, configuration, configurationCommitted, role, id }: CoreView,
     shop: readonly SimWorkstation[],
   ): void {
@@ -119,7 +119,7 @@ export class Watch {
         configuration,
         (voter) => shop.find((one) => one.id === voter)?.disk.holds(commit, term) ?? false,
       );
-    must(
+    ensure(
       [...terms].some((term) => term !== null && holds(term)),
       () => `${id} counts entry ${commit} as committed, which is not on the disks of a majority`,
     );

@@ -2,11 +2,11 @@
  * A real replica and voter manager on a simulated disk, network and clock. It can crash, sleep, freeze and
  * restart, keeping its disk and clock.
  */
-import { Steward } from '../../membership/steward.ts';
+import { VoterManager } from '../../membership/steward.ts';
 import type { PolicyRules } from '../../membership/policy/types.ts';
 import type { Random } from '../../raft/testing/random.ts';
 import type { Configuration, CoreView, NodeId } from '../../raft/types.ts';
-import type { AnswerTo, LogCommand } from '../../replica/envelope.ts';
+import type { ResultFor, LogCommand } from '../../replica/envelope.ts';
 import { defaultTiming, Replica, type Timing } from '../../replica/replica.ts';
 import { StorageError } from '../../storage/errors.ts';
 import { SimDisk } from './disk.ts';
@@ -14,11 +14,11 @@ import type { SimNetwork } from './network.ts';
 import type { Timeline } from './timeline.ts';
 
 /** The workstation is down, so the request's outcome is unknown. */
-export class Gone extends Error {
+export class NodeDownError extends Error {
   override readonly name = 'NodeDownError';
 }
 
-export type Surroundings = Readonly<{
+export type SimEnvironment = Readonly<{
   timeline: Timeline;
   network: SimNetwork;
   random: Random;
@@ -28,7 +28,7 @@ export type Surroundings = Readonly<{
   violated: (cause: unknown) => void;
 }>;
 
-const STEWARD_MS = 250;
+const VOTER_MANAGER_TICK_MS = 250;
 
 export class SimWorkstation {
   readonly id: NodeId;
@@ -38,29 +38,29 @@ export class SimWorkstation {
   wallOffset = 0;
   boots = 0;
   #replica: Replica | null = null;
-  #steward: Steward | null = null;
-  readonly #around: Surroundings;
+  #voterManager: VoterManager | null = null;
+  readonly #environment: SimEnvironment;
   readonly #fallback: Configuration;
   /** Monotonic ms as of `#asOf`. Pauses during sleep. */
   #monotonic = 1_000;
   #asOf = 0;
   #asleep: 'frozen' | 'sleeps' | null = null;
-  #leaves = false;
-  #held: (() => void)[] = [];
+  #isStopping = false;
+  #deferred: (() => void)[] = [];
   #timers: (() => void)[] = [];
-  #gone: (() => void)[] = [];
+  #crashListeners: (() => void)[] = [];
 
   /** @param fallback the configuration to use until the log has one */
-  constructor(id: NodeId, fallback: Configuration, around: Surroundings) {
+  constructor(id: NodeId, fallback: Configuration, environment: SimEnvironment) {
     this.id = id;
     this.#fallback = fallback;
-    this.#around = around;
-    this.disk = new SimDisk(around.timeline, around.random);
+    this.#environment = environment;
+    this.disk = new SimDisk(environment.timeline, environment.random);
   }
 
   /** Whether it is running and not shutting down. */
-  get stays(): boolean {
-    return this.isOn && !this.#leaves;
+  get isUp(): boolean {
+    return this.isOn && !this.#isStopping;
   }
   get isOn(): boolean {
     return this.#replica !== null;
@@ -78,7 +78,7 @@ export class SimWorkstation {
 
   start(): void {
     if (this.isOn) return;
-    const { timeline, network, random, rules, timing, violated } = this.#around;
+    const { timeline, network, random, rules, timing, violated } = this.#environment;
     const boot = ++this.boots;
     const storage = this.disk.open();
     const whenAwake = (work: () => void) => this.#whenAwake(boot, work);
@@ -95,7 +95,7 @@ export class SimWorkstation {
       },
       whenAwake,
     );
-    const nothing = () => undefined;
+    const noop = () => undefined;
     const replica = new Replica({
       id: this.id,
       boot: String(boot),
@@ -111,15 +111,15 @@ export class SimWorkstation {
       },
       random: random.next,
       on: {
-        changes: nothing,
-        reset: nothing,
-        status: nothing,
-        beat: nothing,
-        roster: nothing,
-        aside: nothing,
-        refused: nothing,
-        stalled: nothing,
-        up: (peer) => this.#steward?.isBack(peer),
+        changes: noop,
+        reset: noop,
+        status: noop,
+        beat: noop,
+        roster: noop,
+        aside: noop,
+        refused: noop,
+        stalled: noop,
+        up: (peer) => this.#voterManager?.markRestarted(peer),
         fatal: (cause) => {
           if (cause instanceof StorageError) this.crash();
           else violated(cause);
@@ -127,7 +127,7 @@ export class SimWorkstation {
       },
     });
     this.#replica = replica;
-    this.#steward = new Steward({
+    this.#voterManager = new VoterManager({
       self: this.id,
       view: () => replica.core,
       appliedTerm: () => replica.appliedTerm,
@@ -136,37 +136,37 @@ export class SimWorkstation {
       stalled: (peer) => replica.peers.get(peer)?.stalled ?? false,
       damaged: (peer) => replica.peers.get(peer)?.damaged ?? false,
       reconfigure: (change) => replica.reconfigure(change),
-      handOver: (to) => replica.handOver(to),
+      transferLeadership: (to) => replica.handOver(to),
       versions: () => ({ inForce: replica.rules, known: replica.knownRules, age: replica.age }),
-      raise: (to) => replica.raise(to),
-      sample: (online) => void replica.submit({ type: 'roster.sample', online }).catch(nothing),
+      upgrade: (to) => replica.raise(to),
+      sample: (online) => void replica.submit({ type: 'roster.sample', online }).catch(noop),
       now: () => this.#now(),
       rules,
     });
     void replica.start();
-    this.#every(STEWARD_MS, () => this.#steward?.tick());
+    this.#every(VOTER_MANAGER_TICK_MS, () => this.#voterManager?.tick());
   }
 
   /** Stops abruptly, like a power loss or kill -9. */
   crash(): void {
     if (!this.isOn) return;
-    this.#pass();
+    this.#syncClock();
     this.#replica = null;
-    this.#leaves = false;
-    this.#steward = null;
+    this.#isStopping = false;
+    this.#voterManager = null;
     this.#asleep = null;
-    this.#held = [];
+    this.#deferred = [];
     for (const end of this.#timers.splice(0)) end();
-    this.#around.network.unplug(this.id);
+    this.#environment.network.unplug(this.id);
     this.disk.crash();
-    for (const tell of this.#gone.splice(0)) tell();
+    for (const listener of this.#crashListeners.splice(0)) listener();
   }
 
   /** Stops gracefully: steps down and finishes its writes. */
   shutDown(): void {
     const replica = this.#replica;
     if (replica === null || this.#asleep !== null) return;
-    this.#leaves = true;
+    this.#isStopping = true;
     replica.stepDown();
     const boot = this.boots;
     void replica.stop().then(
@@ -180,7 +180,7 @@ export class SimWorkstation {
   /** `frozen`: paused without notice (SIGSTOP). `sleeps`: notified first, and its monotonic clock pauses. */
   sleep(how: 'frozen' | 'sleeps'): void {
     if (!this.isAwake) return;
-    this.#pass();
+    this.#syncClock();
     if (how === 'sleeps') this.#replica?.stepDown();
     this.#asleep = how;
   }
@@ -188,18 +188,18 @@ export class SimWorkstation {
   wake(): void {
     const how = this.#asleep;
     if (how === null) return;
-    this.#pass();
+    this.#syncClock();
     this.#asleep = null;
-    for (const work of this.#held.splice(0)) work();
+    for (const work of this.#deferred.splice(0)) work();
     if (how === 'sleeps') this.#replica?.listen();
   }
 
-  goesAt(rate: number): void {
-    this.#pass();
+  setClockRate(rate: number): void {
+    this.#syncClock();
     this.rate = rate;
   }
 
-  submit<C extends LogCommand>(command: C, key?: string): Promise<AnswerTo<C>> {
+  submit<C extends LogCommand>(command: C, key?: string): Promise<ResultFor<C>> {
     return this.#whileOn((replica) => replica.submit(command, { key }));
   }
 
@@ -207,28 +207,28 @@ export class SimWorkstation {
     return this.#whileOn((replica) => replica.barrier());
   }
 
-  #whileOn<T>(ask: (replica: Replica) => Promise<T>): Promise<T> {
+  #whileOn<T>(request: (replica: Replica) => Promise<T>): Promise<T> {
     const replica = this.#replica;
-    if (replica === null || this.#asleep !== null) return Promise.reject(new Gone('the workstation is not running'));
+    if (replica === null || this.#asleep !== null) return Promise.reject(new NodeDownError('the workstation is not running'));
     return new Promise<T>((resolve, reject) => {
-      const gone = () => reject(new Gone('the workstation crashed'));
-      this.#gone.push(gone);
-      void ask(replica)
+      const onCrash = () => reject(new NodeDownError('the workstation crashed'));
+      this.#crashListeners.push(onCrash);
+      void request(replica)
         .then(resolve, reject)
         .finally(() => {
-          this.#gone = this.#gone.filter((one) => one !== gone);
+          this.#crashListeners = this.#crashListeners.filter((one) => one !== onCrash);
         });
     });
   }
 
   #now(): number {
-    this.#pass();
+    this.#syncClock();
     return this.#monotonic;
   }
 
   /** Advances the monotonic clock to the present at the current rate. */
-  #pass(): void {
-    const { now } = this.#around.timeline;
+  #syncClock(): void {
+    const { now } = this.#environment.timeline;
     if (this.#asleep !== 'sleeps') this.#monotonic += (now - this.#asOf) * this.rate;
     this.#asOf = now;
   }
@@ -236,22 +236,22 @@ export class SimWorkstation {
   #whenAwake(boot: number, work: () => void): void {
     if (boot !== this.boots || !this.isOn) return;
     if (this.#asleep === null) work();
-    else this.#held.push(work);
+    else this.#deferred.push(work);
   }
 
   /** Calls missed during sleep collapse into one. */
   #every(ms: number, work: () => void): () => void {
-    const { timeline } = this.#around;
+    const { timeline } = this.#environment;
     const boot = this.boots;
     const timer = { ended: false, isHeld: false };
     const call = () => {
       timer.isHeld = false;
       if (!timer.ended) work();
     };
-    const again = () => timeline.after(ms / this.rate, fire);
+    const schedule = () => timeline.after(ms / this.rate, fire);
     const fire = () => {
       if (timer.ended) return;
-      again();
+      schedule();
       if (timer.isHeld) return;
       timer.isHeld = true;
       this.#whenAwake(boot, call);
@@ -259,7 +259,7 @@ export class SimWorkstation {
     const end = () => {
       timer.ended = true;
     };
-    again();
+    schedule();
     this.#timers.push(end);
     return end;
   }

@@ -3,36 +3,36 @@ import { memo } from 'react';
 import { Trans } from 'react-i18next';
 import type { Activity } from '../../../shared/domain/model.ts';
 import { BusyButton } from '../../parts/busy-button.tsx';
-import { NoticeLine } from '../../parts/notice-line.tsx';
-import { useTakeBack } from '../../store/commander-context.ts';
-import { isUnderWay } from '../../store/done.ts';
+import { InlineNotice } from '../../parts/notice-line.tsx';
+import { useUndo } from '../../store/commander-context.ts';
+import { isUndoInFlight } from '../../store/done.ts';
 import type { RowPosition } from '../../parts/virtual-list.tsx';
-import { useWords } from '../../store/language.ts';
-import { usePendings } from '../../store/pendings.ts';
+import { useTranslator } from '../../store/language.ts';
+import { usePendingCommands } from '../../store/pendings.ts';
 import { useReplica } from '../../store/replica.ts';
-import { stillStands } from '../../view/activity.ts';
+import { shouldOfferUndo } from '../../view/activity.ts';
 import { ActivityTime } from './activity-time.tsx';
-import { Deed } from './deed.tsx';
-import { Who } from './who.tsx';
+import { ActivityDescription } from './deed.tsx';
+import { ActorName } from './who.tsx';
 
 type ActivityRowProps = Readonly<{
   activity: Activity;
-  undo: boolean;
-  gone: boolean;
+  undoable: boolean;
+  undone: boolean;
 }>;
 
 /** An activity entry with its Undo button. */
 export const ActivityRow = memo(function ActivityRow({
   activity,
-  undo,
-  gone,
+  undoable: undo,
+  undone: gone,
   ...position
 }: ActivityRowProps & RowPosition) {
   const { id, at, workstation, operator } = activity;
-  const takeBack = useTakeBack();
-  const { t } = useWords();
-  const stands = useReplica(({ tables }) => stillStands(activity, tables));
-  const busy = usePendings(({ byKey }) => isUnderWay([id], byKey));
+  const runUndo = useUndo();
+  const { t } = useTranslator();
+  const isInEffect = useReplica(({ tables }) => shouldOfferUndo(activity, tables));
+  const busy = usePendingCommands(({ byKey }) => isUndoInFlight([id], byKey));
   const scope = `activity:${id}`;
   return (
     <li {...position} className="activity" aria-label={t('activity.entry', { id })} data-gone={gone}>
@@ -41,23 +41,23 @@ export const ActivityRow = memo(function ActivityRow({
         <Trans
           t={t}
           i18nKey="activity.row"
-          components={{ who: <Who of={activity} />, deed: <Deed activity={activity} /> }}
+          components={{ who: <ActorName activity={activity} />, deed: <ActivityDescription activity={activity} /> }}
         />
         {operator !== '' && workstation !== '' && <span className="muted"> · {workstation}</span>}
         {gone && <span className="muted"> · {t('activity.takenBack')}</span>}
       </p>
-      {undo && (stands || busy) && (
+      {undo && (isInEffect || busy) && (
         <BusyButton
           busy={busy}
           kind="quiet"
           icon={<Undo2 aria-hidden size={14} />}
           title={t('activity.takeBack', { id })}
-          onClick={() => takeBack([id], scope)}
+          onClick={() => runUndo([id], scope)}
         >
           <span className="activity-undo">{t('activity.undo')}</span>
         </BusyButton>
       )}
-      <NoticeLine scope={scope} />
+      <InlineNotice scope={scope} />
     </li>
   );
 });

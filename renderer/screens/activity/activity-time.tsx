@@ -1,8 +1,8 @@
-import { useWords } from '../../store/language.ts';
+import { useTranslator } from '../../store/language.ts';
 
 /** Time of day only; the section heading has the date. */
 export function ActivityTime({ at }: Readonly<{ at: number }>) {
-  const { exactMoment, timeOfDay } = useWords();
+  const { exactMoment, timeOfDay } = useTranslator();
   return (
     <time dateTime={new Date(at).toISOString()} title={exactMoment(at)}>
       {timeOfDay(at)}

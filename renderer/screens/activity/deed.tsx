@@ -1,32 +1,32 @@
 import { createContext, useContext } from 'react';
 import type { Activity } from '../../../shared/domain/model.ts';
-import { Sentence } from '../../parts/sentence.tsx';
-import { addressOf } from '../../shell/route.ts';
-import { useWords } from '../../store/language.ts';
+import { TextWithIds } from '../../parts/sentence.tsx';
+import { routeHref } from '../../shell/route.ts';
+import { useTranslator } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
-import { deedParts, type Original } from '../../view/activity-words.ts';
+import { formatActionParts, type ActivityLookup } from '../../view/activity-words.ts';
 
 /** Looks up the activity that an undo entry reverted. */
-export const Originals = createContext<Original>(() => undefined);
+export const OriginalsContext = createContext<ActivityLookup>(() => undefined);
 
-type DeedProps = Readonly<{ activity: Activity }>;
+type DescriptionProps = Readonly<{ activity: Activity }>;
 
 /** Describes an activity, with links to the printers involved. */
-export const Deed = ({ activity }: DeedProps) =>
-  activity.undoes === null ? <Parts activity={activity} /> : <Undo activity={activity} />;
+export const ActivityDescription = ({ activity }: DescriptionProps) =>
+  activity.undoes === null ? <Parts activity={activity} /> : <UndoDescription activity={activity} />;
 
 /** A separate component, so only undo entries re-render when the context changes. */
-function Undo({ activity }: DeedProps) {
-  return <Parts activity={activity} original={useContext(Originals)} />;
+function UndoDescription({ activity }: DescriptionProps) {
+  return <Parts activity={activity} original={useContext(OriginalsContext)} />;
 }
 
-function Parts({ activity, original }: DeedProps & Readonly<{ original?: Original }>) {
-  const words = useWords();
+function Parts({ activity, original }: DescriptionProps & Readonly<{ original?: ActivityLookup }>) {
+  const words = useTranslator();
   return (
     <span className="deed">
-      {deedParts(words, activity, original).map((part, n) =>
+      {formatActionParts(words, activity, original).map((part, n) =>
         typeof part === 'string' ? (
-          <Sentence key={n}>{part}</Sentence>
+          <TextWithIds key={n}>{part}</TextWithIds>
         ) : (
           <PrinterLink key={n} id={part.printer} />
         ),
@@ -36,7 +36,7 @@ function Parts({ activity, original }: DeedProps & Readonly<{ original?: Origina
 }
 
 function PrinterLink({ id }: Readonly<{ id: string }>) {
-  const isThere = useReplica(({ tables }) => tables.printers.has(id));
-  const name = <Sentence>{id}</Sentence>;
-  return isThere ? <a href={addressOf('printers', id)}>{name}</a> : name;
+  const exists = useReplica(({ tables }) => tables.printers.has(id));
+  const name = <TextWithIds>{id}</TextWithIds>;
+  return exists ? <a href={routeHref('printers', id)}>{name}</a> : name;
 }

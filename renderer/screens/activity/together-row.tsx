@@ -4,23 +4,23 @@ import { Trans } from 'react-i18next';
 import type { Activity } from '../../../shared/domain/model.ts';
 import { BusyButton } from '../../parts/busy-button.tsx';
 import { idOf, VirtualList } from '../../parts/virtual-list.tsx';
-import { NoticeLine } from '../../parts/notice-line.tsx';
-import { useTakeBack } from '../../store/commander-context.ts';
-import { isUnderWay } from '../../store/done.ts';
-import { useWords } from '../../store/language.ts';
-import { usePendings } from '../../store/pendings.ts';
+import { InlineNotice } from '../../parts/notice-line.tsx';
+import { useUndo } from '../../store/commander-context.ts';
+import { isUndoInFlight } from '../../store/done.ts';
+import { useTranslator } from '../../store/language.ts';
+import { usePendingCommands } from '../../store/pendings.ts';
 import { useReplica } from '../../store/replica.ts';
 import { canUndo, isCurrent } from '../../view/activity.ts';
-import { manyOf, manyWords } from '../../view/activity-together.ts';
+import { summariseBatch, formatBatch } from '../../view/activity-together.ts';
 import { ActivityRow } from './activity-row.tsx';
 import { ActivityTime } from './activity-time.tsx';
-import { Who } from './who.tsx';
+import { ActorName } from './who.tsx';
 
-type TogetherRowProps = Readonly<{ activities: readonly Activity[]; gone: ReadonlySet<string> }>;
+type ActivityBatchRowProps = Readonly<{ activities: readonly Activity[]; undoneIds: ReadonlySet<string> }>;
 
 /** A batch of activities as one expandable row. */
-export function TogetherRow({ activities, gone }: TogetherRowProps) {
-  const words = useWords();
+export function ActivityBatchRow({ activities, undoneIds: gone }: ActivityBatchRowProps) {
+  const words = useTranslator();
   const { t } = words;
   const [open, setOpen] = useState(false);
   const [newest, oldest] = [activities[0], activities.at(-1)];
@@ -40,8 +40,8 @@ export function TogetherRow({ activities, gone }: TogetherRowProps) {
                 t={t}
                 i18nKey="activity.row"
                 components={{
-                  who: <Who of={newest} />,
-                  deed: <span className="deed">{manyWords(words, manyOf(activities))}</span>,
+                  who: <ActorName activity={newest} />,
+                  deed: <span className="deed">{formatBatch(words, summariseBatch(activities))}</span>,
                 }}
               />
               {operator !== '' && workstation !== '' && <span className="muted"> · {workstation}</span>}
@@ -49,22 +49,22 @@ export function TogetherRow({ activities, gone }: TogetherRowProps) {
             <ChevronRight aria-hidden size={16} className="activity-open" />
           </summary>
         </details>
-        <UndoAll activities={activities} gone={gone} scope={scope} />
+        <UndoAll activities={activities} undoneIds={gone} scope={scope} />
       </div>
-      <NoticeLine scope={scope} />
-      {open && <Entries activities={activities} gone={gone} />}
+      <InlineNotice scope={scope} />
+      {open && <Entries activities={activities} undoneIds={gone} />}
     </li>
   );
 }
 
 /** Undoes the batch's remaining undoable entries. Hidden if there are none. */
-function UndoAll({ activities, gone, scope }: TogetherRowProps & Readonly<{ scope: string }>) {
-  const { t } = useWords();
-  const takeBack = useTakeBack();
-  const left = activities.filter((activity) => canUndo(activity, gone));
-  const ids = left.map(({ id }) => id);
-  const busy = usePendings(({ byKey }) => isUnderWay(ids, byKey));
-  const canUndoAny = useReplica(({ tables }) => left.some((activity) => isCurrent(activity, tables)));
+function UndoAll({ activities, undoneIds: gone, scope }: ActivityBatchRowProps & Readonly<{ scope: string }>) {
+  const { t } = useTranslator();
+  const runUndo = useUndo();
+  const remaining = activities.filter((activity) => canUndo(activity, gone));
+  const ids = remaining.map(({ id }) => id);
+  const busy = usePendingCommands(({ byKey }) => isUndoInFlight(ids, byKey));
+  const canUndoAny = useReplica(({ tables }) => remaining.some((activity) => isCurrent(activity, tables)));
   if (!canUndoAny && !busy) return null;
   return (
     <BusyButton
@@ -72,7 +72,7 @@ function UndoAll({ activities, gone, scope }: TogetherRowProps & Readonly<{ scop
       kind="quiet"
       icon={<Undo2 aria-hidden size={14} />}
       title={t('activity.takeBackAll', { first: ids.at(-1) ?? '', last: ids[0] ?? '' })}
-      onClick={() => takeBack(ids, scope)}
+      onClick={() => runUndo(ids, scope)}
     >
       {t('activity.undoAll')}
     </BusyButton>
@@ -81,14 +81,14 @@ function UndoAll({ activities, gone, scope }: TogetherRowProps & Readonly<{ scop
 
 const ROW_HEIGHT = 36;
 
-function Entries({ activities, gone }: TogetherRowProps) {
+function Entries({ activities, undoneIds: gone }: ActivityBatchRowProps) {
   return (
     <VirtualList as="ul" items={activities} getKey={idOf} rowHeight={ROW_HEIGHT}>
       {(activity, position) => (
         <ActivityRow
           activity={activity}
-          undo={canUndo(activity, gone)}
-          gone={gone.has(activity.id)}
+          undoable={canUndo(activity, gone)}
+          undone={gone.has(activity.id)}
           {...position}
         />
       )}

@@ -3,20 +3,20 @@ import { memo } from 'react';
 import type { Filament, Spool } from '../../../shared/domain/model.ts';
 import { ActionMenu } from '../../parts/action-menu.tsx';
 import { idOf, VirtualList } from '../../parts/virtual-list.tsx';
-import { NoticeLine } from '../../parts/notice-line.tsx';
+import { InlineNotice } from '../../parts/notice-line.tsx';
 import { useRecordActions } from '../../parts/record-actions.tsx';
-import { Saving } from '../../parts/saving.tsx';
-import { StateWord } from '../../parts/state-word.tsx';
+import { SavingIndicator } from '../../parts/saving.tsx';
+import { StatusBadge } from '../../parts/state-word.tsx';
 import { Swatch } from '../../parts/swatch.tsx';
 import { openDialog } from '../../store/desk.ts';
-import { useWords } from '../../store/language.ts';
+import { useTranslator } from '../../store/language.ts';
 import { SpoolRow } from './spool-row.tsx';
 
 type FilamentCardProps = Readonly<{ filament: Filament; spools: readonly Spool[] }>;
 
 /** A filament and its spools. Each row re-renders only when its own spool changes. */
 export function FilamentCard({ filament, spools }: FilamentCardProps) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const left = spools.reduce((sum, spool) => sum + (spool.retired ? 0 : spool.remainingMg), 0);
   return (
     <article
@@ -24,8 +24,8 @@ export function FilamentCard({ filament, spools }: FilamentCardProps) {
       aria-label={t('filament.card.name', { id: filament.id })}
       data-state={filament.retired ? 'retired' : 'offered'}
     >
-      <FilamentHead filament={filament} left={spools.length === 0 ? null : left} />
-      <NoticeLine scope={`filament:${filament.id}`} />
+      <FilamentHeader filament={filament} left={spools.length === 0 ? null : left} />
+      <InlineNotice scope={`filament:${filament.id}`} />
       {spools.length === 0 ? (
         <p className="muted card-none">{t('filament.card.noSpools')}</p>
       ) : (
@@ -38,7 +38,7 @@ export function FilamentCard({ filament, spools }: FilamentCardProps) {
 const ROW_HEIGHT = 36;
 
 function Spools({ filament, spools }: Readonly<{ filament: string; spools: readonly Spool[] }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   return (
     <table
       role="table"
@@ -61,11 +61,11 @@ function Spools({ filament, spools }: Readonly<{ filament: string; spools: reado
   );
 }
 
-const FilamentHead = memo(function FilamentHead({
+const FilamentHeader = memo(function FilamentHeader({
   filament,
   left,
 }: Readonly<{ filament: Filament; left: number | null }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const { id, maker, material, colour, hex, moreHexes, retired } = filament;
   const actions = useRecordActions('filament', filament);
   return (
@@ -78,8 +78,8 @@ const FilamentHead = memo(function FilamentHead({
           <span className="material">{material}</span> <span className="id">{id}</span>
         </p>
       </div>
-      <Saving subject="filament" id={id} />
-      {retired ? <StateWord state="retired" /> : left !== null && <LeftOf mg={left} />}
+      <SavingIndicator subject="filament" id={id} />
+      {retired ? <StatusBadge state="retired" /> : left !== null && <RemainingWeight mg={left} />}
       {!retired && (
         <button
           type="button"
@@ -96,8 +96,8 @@ const FilamentHead = memo(function FilamentHead({
   );
 });
 
-function LeftOf({ mg }: Readonly<{ mg: number }>) {
-  const { t, roughly } = useWords();
+function RemainingWeight({ mg }: Readonly<{ mg: number }>) {
+  const { t, roughly } = useTranslator();
   return (
     <p className="filament-left">
       <span aria-hidden>{roughly(mg)}</span>

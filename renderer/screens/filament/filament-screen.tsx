@@ -1,39 +1,39 @@
 import { Layers, Plus } from 'lucide-react';
 import { useDeferredValue } from 'react';
 import { CheckBox } from '../../parts/check-box.tsx';
-import { Empty } from '../../parts/empty.tsx';
-import { FilesMenu, ImportButton } from '../../parts/files-menu.tsx';
-import { SavingNew } from '../../parts/saving.tsx';
-import { ScreenHead } from '../../parts/screen-head.tsx';
+import { EmptyState } from '../../parts/empty.tsx';
+import { ImportExportMenu, ImportButton } from '../../parts/files-menu.tsx';
+import { PendingRecords } from '../../parts/saving.tsx';
+import { ScreenHeader } from '../../parts/screen-head.tsx';
 import { SearchBox } from '../../parts/search-box.tsx';
 import { openDialog } from '../../store/desk.ts';
 import { setFilter, useFilters } from '../../store/filters.ts';
-import { useWords } from '../../store/language.ts';
+import { useTranslator } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
 import { useSpoolList } from '../../store/spool-list.ts';
 import { anyRetired, stock } from '../../view/filaments.ts';
-import { stockWords } from '../../view/stock-words.ts';
+import { formatStock } from '../../view/stock-words.ts';
 import { SpoolList } from './list/spool-list.tsx';
-import { Shelf } from './shelf.tsx';
-import { ToReorder } from './to-reorder.tsx';
+import { FilamentGrid } from './shelf.tsx';
+import { ReorderList } from './to-reorder.tsx';
 import { ViewSwitch } from './view-switch.tsx';
 
 /** The inventory, grouped by filament or as a flat spool list. */
 export function FilamentScreen() {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const hasFilaments = useReplica(({ tables }) => tables.filaments.size > 0);
   const saving = (
     <>
-      <SavingNew subject="filament" />
-      <SavingNew subject="spool" />
+      <PendingRecords subject="filament" />
+      <PendingRecords subject="spool" />
     </>
   );
   if (!hasFilaments) {
     return (
       <>
-        <ScreenHead title={t('filament.title')} summary={t('filament.noneYet')} />
+        <ScreenHeader title={t('filament.title')} summary={t('filament.noneYet')} />
         {saving}
-        <Empty
+        <EmptyState
           icon={<Layers aria-hidden size={32} />}
           title={t('filament.empty.title')}
           action={
@@ -45,15 +45,15 @@ export function FilamentScreen() {
           }
         >
           {t('filament.empty.text')}
-        </Empty>
+        </EmptyState>
       </>
     );
   }
   return (
     <>
-      <Head />
+      <Header />
       {saving}
-      <ToReorder />
+      <ReorderList />
       <Spools />
     </>
   );
@@ -69,16 +69,16 @@ function Spools() {
         <ViewSwitch view={view} />
         <ShowRetired />
       </div>
-      {view === 'products' ? <Shelf filter={filter} /> : <SpoolList filter={filter} />}
+      {view === 'products' ? <FilamentGrid filter={filter} /> : <SpoolList filter={filter} />}
     </>
   );
 }
 
 function ShowRetired() {
-  const { t } = useWords();
-  const any = useReplica(({ tables }) => anyRetired(tables.filaments) || anyRetired(tables.spools));
+  const { t } = useTranslator();
+  const hasRetired = useReplica(({ tables }) => anyRetired(tables.filaments) || anyRetired(tables.spools));
   const checked = useFilters((filters) => filters.filament.retired);
-  if (!any) return null;
+  if (!hasRetired) return null;
   return (
     <CheckBox
       label={t('filament.showRetired')}
@@ -89,13 +89,13 @@ function ShowRetired() {
 }
 
 /** Subscribes separately so the search box updates before the list re-renders. */
-function Head() {
-  const words = useWords();
+function Header() {
+  const words = useTranslator();
   const { t } = words;
   const spools = useReplica(({ tables }) => tables.spools);
   const filter = useFilters((filters) => filters.filament);
   return (
-    <ScreenHead title={t('filament.title')} summary={stockWords(words, stock(spools))}>
+    <ScreenHeader title={t('filament.title')} summary={formatStock(words, stock(spools))}>
       <SearchBox
         label={t('filament.search')}
         value={filter.search}
@@ -103,13 +103,13 @@ function Head() {
       />
       <AddFilament />
       <AddSpool />
-      <FilesMenu exports={{ filament: t('filament.exportFilament'), spools: t('filament.exportSpools') }} />
-    </ScreenHead>
+      <ImportExportMenu exports={{ filament: t('filament.exportFilament'), spools: t('filament.exportSpools') }} />
+    </ScreenHeader>
   );
 }
 
 function AddFilament() {
-  const { t } = useWords();
+  const { t } = useTranslator();
   return (
     <button type="button" className="button" onClick={() => openDialog({ form: 'filament.create' })}>
       <Plus aria-hidden size={16} />
@@ -119,7 +119,7 @@ function AddFilament() {
 }
 
 function AddSpool() {
-  const { t } = useWords();
+  const { t } = useTranslator();
   return (
     <button type="button" className="button primary" onClick={() => openDialog({ form: 'spool.create' })}>
       <Plus aria-hidden size={16} />

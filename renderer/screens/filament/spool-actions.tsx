@@ -3,22 +3,22 @@ import type { Spool } from '../../../shared/domain/model.ts';
 import { ActionMenu } from '../../parts/action-menu.tsx';
 import { useRecordActions } from '../../parts/record-actions.tsx';
 import { openDialog } from '../../store/desk.ts';
-import { useWords } from '../../store/language.ts';
+import { useTranslator } from '../../store/language.ts';
 
 /** A spool's Weigh button and action menu. */
 export function SpoolActions({ spool }: Readonly<{ spool: Spool }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const { id, retired } = spool;
-  const keptActions = useRecordActions('spool', spool);
+  const getRecordActions = useRecordActions('spool', spool);
   const actions = () => {
-    const kept = keptActions();
-    if (retired) return kept;
+    const common = getRecordActions();
+    if (retired) return common;
     const move = {
       label: t('filament.spool.move'),
       icon: <ArrowRightLeft aria-hidden size={15} />,
       run: () => openDialog({ form: 'spool.move', id }),
     };
-    return [...kept.slice(0, -1), move, ...kept.slice(-1)];
+    return [...common.slice(0, -1), move, ...common.slice(-1)];
   };
   return (
     <>

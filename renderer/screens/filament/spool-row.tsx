@@ -1,12 +1,12 @@
 import { memo } from 'react';
 import type { Spool } from '../../../shared/domain/model.ts';
-import { NoticeLine } from '../../parts/notice-line.tsx';
-import { Saving } from '../../parts/saving.tsx';
+import { InlineNotice } from '../../parts/notice-line.tsx';
+import { SavingIndicator } from '../../parts/saving.tsx';
 import { SpoolBar } from '../../parts/spool-bar.tsx';
-import { StateWord } from '../../parts/state-word.tsx';
+import { StatusBadge } from '../../parts/state-word.tsx';
 import type { RowPosition } from '../../parts/virtual-list.tsx';
-import { useWords } from '../../store/language.ts';
-import { placeWords } from '../../view/filaments.ts';
+import { useTranslator } from '../../store/language.ts';
+import { formatSpoolLocation } from '../../view/filaments.ts';
 import { SpoolActions } from './spool-actions.tsx';
 
 /** A spool's remaining and reserved weight, location and actions. */
@@ -15,9 +15,9 @@ export const SpoolRow = memo(function SpoolRow({
   ...position
 }: Readonly<{ spool: Spool }> & RowPosition) {
   const { id, note, reservedMg, retired, lot } = spool;
-  const words = useWords();
+  const words = useTranslator();
   const { t, roughly } = words;
-  const place = placeWords(words, spool);
+  const place = formatSpoolLocation(words, spool);
   return (
     <tr
       {...position}
@@ -34,7 +34,7 @@ export const SpoolRow = memo(function SpoolRow({
       </td>
       <td role="cell" className="spool-note">
         <div className="spool-facts">
-          {retired && <StateWord state="retired" />}
+          {retired && <StatusBadge state="retired" />}
           {reservedMg > 0 && (
             <span className="reserved">{t('filament.spool.reserved', { amount: roughly(reservedMg) })}</span>
           )}
@@ -45,9 +45,9 @@ export const SpoolRow = memo(function SpoolRow({
               {note}
             </span>
           )}
-          <Saving subject="spool" id={id} />
+          <SavingIndicator subject="spool" id={id} />
         </div>
-        <NoticeLine scope={`spool:${id}`} />
+        <InlineNotice scope={`spool:${id}`} />
       </td>
       <td role="cell" className="row-actions">
         <SpoolActions spool={spool} />

@@ -1,13 +1,13 @@
 import { ShoppingCart } from 'lucide-react';
 import { productName } from '../../../shared/contract/words.ts';
 import { Swatch } from '../../parts/swatch.tsx';
-import { useWords } from '../../store/language.ts';
+import { useTranslator } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
 import { shortages } from '../../view/filaments.ts';
 
 /** Filaments below their reorder threshold. Hidden if there are none. */
-export function ToReorder() {
-  const { t, number, roughly } = useWords();
+export function ReorderList() {
+  const { t, number, roughly } = useTranslator();
   const filaments = useReplica(({ tables }) => tables.filaments);
   const spools = useReplica(({ tables }) => tables.spools);
   const demands = useReplica(({ tables }) => tables.demands);

@@ -1,21 +1,21 @@
 import { LayoutGrid, Rows3 } from 'lucide-react';
-import { useWords } from '../../store/language.ts';
-import { chooseView, VIEWS } from '../../store/spool-list.ts';
+import { useTranslator } from '../../store/language.ts';
+import { setView, VIEWS } from '../../store/spool-list.ts';
 import type { View } from '../../store/spool-list.ts';
 
 const ICONS = { products: LayoutGrid, spools: Rows3 } as const;
 
 /** Switches between the grouped and list views. The browser remembers the choice. */
 export function ViewSwitch({ view }: Readonly<{ view: View }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   return (
     <div className="segments" role="group" aria-label={t('filament.views.label')}>
-      {VIEWS.map((each) => {
-        const Icon = ICONS[each];
+      {VIEWS.map((option) => {
+        const Icon = ICONS[option];
         return (
-          <button key={each} type="button" aria-pressed={each === view} onClick={() => chooseView(each)}>
+          <button key={option} type="button" aria-pressed={option === view} onClick={() => setView(option)}>
             <Icon aria-hidden size={15} />
-            {t(`filament.views.${each}`)}
+            {t(`filament.views.${option}`)}
           </button>
         );
       })}

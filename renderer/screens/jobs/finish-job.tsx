@@ -2,16 +2,16 @@ import { Check } from 'lucide-react';
 import type { Job } from '../../../shared/domain/model.ts';
 import { ActionMenu } from '../../parts/action-menu.tsx';
 import { BusyButton } from '../../parts/busy-button.tsx';
-import { useAct } from '../../store/commander-context.ts';
-import { useWords } from '../../store/language.ts';
+import { useRunCommand } from '../../store/commander-context.ts';
+import { useTranslator } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
 import { runningPrints } from '../../view/queue.ts';
 
 /** Finishes a print. Offers a menu if several copies are printing. */
 export function FinishJob({ job, busy }: Readonly<{ job: Job; busy: boolean }>) {
   const { id } = job;
-  const { t } = useWords();
-  const act = useAct();
+  const { t } = useTranslator();
+  const act = useRunCommand();
   const finish = (print?: string) =>
     act({ type: 'job.finish', id, ...(print !== undefined && { print }) }, `job:${id}`);
   const icon = <Check aria-hidden size={14} />;

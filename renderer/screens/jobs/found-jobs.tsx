@@ -1,30 +1,30 @@
 import { ArrowDown, RefreshCw } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import type { Words } from '../../../shared/words/words.ts';
-import type { HistoryView } from '../../store/history.ts';
-import { useWords } from '../../store/language.ts';
+import type { Translator } from '../../../shared/words/words.ts';
+import type { HistorySearchState } from '../../store/history.ts';
+import { useTranslator } from '../../store/language.ts';
 import type { HistoryQuery } from '../../store/reader.ts';
-import { useHistory } from '../../store/use-history.ts';
-import { OlderSection } from './older-section.tsx';
+import { useHistorySearch } from '../../store/use-history.ts';
+import { ArchiveSection } from './older-section.tsx';
 
 /** Faster searches show no progress. */
-const LONG_MS = 1_000;
+const PROGRESS_DELAY_MS = 1_000;
 
 /** Archived jobs that match the query, newest first, shown as they are found. */
-export function FoundJobs({ query }: Readonly<{ query: HistoryQuery }>) {
-  const words = useWords();
+export function ArchiveSearchResults({ query }: Readonly<{ query: HistoryQuery }>) {
+  const words = useTranslator();
   const { t } = words;
-  const { more, ...view } = useHistory(query);
+  const { more, ...view } = useHistorySearch(query);
   const { found, looking, failed, looked } = view;
-  const takesLong = useLong(looking);
-  const isAll = looked !== null && looked.through === looked.of;
+  const isSlow = useIsSlow(looking);
+  const isComplete = looked !== null && looked.through === looked.of;
   return (
-    <OlderSection
+    <ArchiveSection
       jobs={found}
-      said={saidOf(words, view)}
-      progress={looking && takesLong ? progressOf(words, view) : ''}
+      summary={formatSummary(words, view)}
+      progress={looking && isSlow ? formatProgress(words, view) : ''}
     >
-      {!looking && !isAll && (
+      {!looking && !isComplete && (
         <div className="read-on">
           <button type="button" className="button" onClick={more}>
             {failed ? <RefreshCw aria-hidden size={15} /> : <ArrowDown aria-hidden size={15} />}
@@ -32,36 +32,36 @@ export function FoundJobs({ query }: Readonly<{ query: HistoryQuery }>) {
           </button>
         </div>
       )}
-    </OlderSection>
+    </ArchiveSection>
   );
 }
 
 /** Summarises the result. Empty while searching. */
-function saidOf({ t, number }: Words, { found, looking, failed, looked }: HistoryView): string {
+function formatSummary({ t, number }: Translator, { found, looking, failed, looked }: HistorySearchState): string {
   if (failed) return t('jobs.unreachable');
   if (looking || looked === null) return '';
   const count = found.length;
-  const isAll = looked.through === looked.of;
-  if (count === 0) return isAll ? t('jobs.history.nothing', { jobs: number(looked.of) }) : '';
-  return isAll ? t('jobs.history.found', { count }) : t('jobs.history.foundSoFar', { count });
+  const isComplete = looked.through === looked.of;
+  if (count === 0) return isComplete ? t('jobs.history.nothing', { jobs: number(looked.of) }) : '';
+  return isComplete ? t('jobs.history.found', { count }) : t('jobs.history.foundSoFar', { count });
 }
 
-function progressOf({ t, number }: Words, { looked }: HistoryView): string {
+function formatProgress({ t, number }: Translator, { looked }: HistorySearchState): string {
   if (looked === null || looked.of === 0) return t('jobs.history.looking');
   const percent = number(Math.floor((100 * looked.through) / looked.of));
   return t('jobs.history.progress', { percent, jobs: number(looked.of) });
 }
 
 /** Whether `active` has been true for `PROGRESS_DELAY_MS`. */
-function useLong(is: boolean): boolean {
-  const [long, setLong] = useState(false);
+function useIsSlow(active: boolean): boolean {
+  const [slow, setSlow] = useState(false);
   useEffect(() => {
-    if (!is) return;
-    const timer = setTimeout(() => setLong(true), LONG_MS);
+    if (!active) return;
+    const timer = setTimeout(() => setSlow(true), PROGRESS_DELAY_MS);
     return () => {
       clearTimeout(timer);
-      setLong(false);
+      setSlow(false);
     };
-  }, [is]);
-  return long;
+  }, [active]);
+  return slow;
 }

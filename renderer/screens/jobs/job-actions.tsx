@@ -3,10 +3,10 @@ import { useShallow } from 'zustand/react/shallow';
 import type { Job, Shop } from '../../../shared/domain/model.ts';
 import { ActionMenu } from '../../parts/action-menu.tsx';
 import { BusyButton } from '../../parts/busy-button.tsx';
-import { useAct } from '../../store/commander-context.ts';
+import { useRunCommand } from '../../store/commander-context.ts';
 import { openDialog } from '../../store/desk.ts';
-import { useWords } from '../../store/language.ts';
-import { pendingFor, usePendings } from '../../store/pendings.ts';
+import { useTranslator } from '../../store/language.ts';
+import { pendingFor, usePendingCommands } from '../../store/pendings.ts';
 import { useQueue } from '../../store/queue.ts';
 import { isOpen } from '../../view/jobs.ts';
 import { bestStart } from '../../view/queue.ts';
@@ -17,11 +17,11 @@ import { StartJob } from './start-job.tsx';
 /** The actions available in a job's current state. Errors appear in its row. */
 export function JobActions({ job }: Readonly<{ job: Job }>) {
   const { id, held, status, running } = job;
-  const words = useWords();
+  const words = useTranslator();
   const { t } = words;
   const start = useQueue(useShallow((tables: Shop) => bestStart(words, tables, id)));
-  const pending = usePendings((pendings) => pendingFor(pendings, 'job', id)?.type);
-  const act = useAct();
+  const pending = usePendingCommands((pendings) => pendingFor(pendings, 'job', id)?.type);
+  const act = useRunCommand();
   const menu = useJobMenu(job);
   return (
     <div className="actions">

@@ -1,24 +1,24 @@
 import { LayoutDashboard, Rows3, X } from 'lucide-react';
 import { setFilter } from '../../store/filters.ts';
-import { chooseDays, chooseJobView, JOB_VIEWS, useJobsView } from '../../store/jobs-view.ts';
-import { useWords } from '../../store/language.ts';
+import { setDateRange, setJobView, JOB_VIEWS, useJobsView } from '../../store/jobs-view.ts';
+import { useTranslator } from '../../store/language.ts';
 import { JOB_FILTERS } from '../../view/jobs.ts';
 import type { JobFilter } from '../../view/jobs.ts';
 
-type JobBarProps = Readonly<{
+type JobToolbarProps = Readonly<{
   /** Null if the count is unknown. */
   counts: Readonly<Record<JobFilter, number | null>>;
   chosen: JobFilter;
 }>;
 
 /** View switch and filters. The board has a column per status, so it needs no filters. */
-export function JobBar({ counts, chosen }: JobBarProps) {
+export function JobToolbar({ counts, chosen }: JobToolbarProps) {
   const view = useJobsView((state) => state.view);
   return (
     <div className="jobs-bar">
       <ViewSwitch />
       {view === 'table' && <StateFilter counts={counts} chosen={chosen} />}
-      {view === 'table' && chosen !== 'Queued' && chosen !== 'Running' && <Days />}
+      {view === 'table' && chosen !== 'Queued' && chosen !== 'Running' && <DateRangeFilter />}
     </div>
   );
 }
@@ -26,16 +26,16 @@ export function JobBar({ counts, chosen }: JobBarProps) {
 const ICONS = { table: Rows3, board: LayoutDashboard } as const;
 
 function ViewSwitch() {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const view = useJobsView((state) => state.view);
   return (
     <div role="group" aria-label={t('jobs.view.name')} className="segments">
-      {JOB_VIEWS.map((each) => {
-        const Icon = ICONS[each];
+      {JOB_VIEWS.map((option) => {
+        const Icon = ICONS[option];
         return (
-          <button key={each} type="button" aria-pressed={each === view} onClick={() => chooseJobView(each)}>
+          <button key={option} type="button" aria-pressed={option === view} onClick={() => setJobView(option)}>
             <Icon aria-hidden size={14} />
-            {t(`jobs.view.${each}`)}
+            {t(`jobs.view.${option}`)}
           </button>
         );
       })}
@@ -44,8 +44,8 @@ function ViewSwitch() {
 }
 
 /** Status filter with job counts. */
-function StateFilter({ counts, chosen }: JobBarProps) {
-  const { t, number } = useWords();
+function StateFilter({ counts, chosen }: JobToolbarProps) {
+  const { t, number } = useTranslator();
   return (
     <div role="group" aria-label={t('jobs.show')} className="segments">
       {JOB_FILTERS.map((filter) => (
@@ -68,8 +68,8 @@ function StateFilter({ counts, chosen }: JobBarProps) {
 }
 
 /** Filters by the date a job was finished or cancelled. */
-function Days() {
-  const { t, locale } = useWords();
+function DateRangeFilter() {
+  const { t, locale } = useTranslator();
   const { from, to } = useJobsView();
   return (
     <div role="group" aria-label={t('jobs.history.finished')} className="job-days">
@@ -84,7 +84,7 @@ function Days() {
             lang={locale}
             type="date"
             value={end === 'from' ? from : to}
-            onChange={({ target }) => chooseDays({ [end]: target.value })}
+            onChange={({ target }) => setDateRange({ [end]: target.value })}
           />
         </label>
       ))}
@@ -94,7 +94,7 @@ function Days() {
           className="button icon quiet"
           aria-label={t('jobs.history.anyTime')}
           title={t('jobs.history.anyTime')}
-          onClick={() => chooseDays({ from: '', to: '' })}
+          onClick={() => setDateRange({ from: '', to: '' })}
         >
           <X aria-hidden size={14} />
         </button>

@@ -2,11 +2,11 @@ import { memo } from 'react';
 import { idOf, VirtualList } from '../../parts/virtual-list.tsx';
 import { useNow } from '../../parts/time.tsx';
 import type { Job } from '../../../shared/domain/model.ts';
-import { useWords } from '../../store/language.ts';
+import { useTranslator } from '../../store/language.ts';
 import { useQueueOrder } from '../../store/queue-order.ts';
 import { type BoardColumn, boardColumns } from '../../view/board.ts';
 import { JobCard, QueuedCard } from './job-card.tsx';
-import { QueueSorting } from './queue-sorting.tsx';
+import { SortableQueue } from './queue-sorting.tsx';
 
 type JobBoardProps = Readonly<{
   /** Jobs that match the search, newest first. */
@@ -19,29 +19,29 @@ export const JobBoard = memo(function JobBoard({ jobs, search }: JobBoardProps) 
   const columns = boardColumns(jobs, useNow());
   return (
     <div className="board">
-      <Waiting jobs={columns.waiting} search={search} />
-      <Others column="printing" jobs={columns.printing} search={search} />
-      <Others column="doneToday" jobs={columns.doneToday} search={search} />
+      <QueueColumn jobs={columns.waiting} search={search} />
+      <StaticColumn column="printing" jobs={columns.printing} search={search} />
+      <StaticColumn column="doneToday" jobs={columns.doneToday} search={search} />
     </div>
   );
 });
 
 const ROW_HEIGHT = 140;
 
-function Waiting({ jobs, search }: JobBoardProps) {
+function QueueColumn({ jobs, search }: JobBoardProps) {
   const queue = useQueueOrder(jobs);
   return (
-    <QueueSorting queue={queue}>
+    <SortableQueue queue={queue}>
       <Column column="waiting" length={queue.length} search={search}>
         <VirtualList as="ul" className="board-cards" items={queue} getKey={idOf} rowHeight={ROW_HEIGHT}>
-          {({ id }, position) => <QueuedCard id={id} parted={search.trim() !== ''} {...position} />}
+          {({ id }, position) => <QueuedCard id={id} filtered={search.trim() !== ''} {...position} />}
         </VirtualList>
       </Column>
-    </QueueSorting>
+    </SortableQueue>
   );
 }
 
-function Others({ column, jobs, search }: JobBoardProps & Readonly<{ column: 'printing' | 'doneToday' }>) {
+function StaticColumn({ column, jobs, search }: JobBoardProps & Readonly<{ column: 'printing' | 'doneToday' }>) {
   return (
     <Column column={column} length={jobs.length} search={search}>
       <VirtualList as="ul" className="board-cards" items={jobs} getKey={idOf} rowHeight={ROW_HEIGHT}>
@@ -51,7 +51,7 @@ function Others({ column, jobs, search }: JobBoardProps & Readonly<{ column: 'pr
   );
 }
 
-const NOTHING = { waiting: 'noneWaiting', printing: 'nonePrinting', doneToday: 'noneDone' } as const;
+const EMPTY_KEYS = { waiting: 'noneWaiting', printing: 'nonePrinting', doneToday: 'noneDone' } as const;
 
 type ColumnProps = Readonly<{
   column: BoardColumn;
@@ -61,7 +61,7 @@ type ColumnProps = Readonly<{
 }>;
 
 function Column({ column, length, search, children }: ColumnProps) {
-  const { t, number } = useWords();
+  const { t, number } = useTranslator();
   const name = t(`jobs.board.${column}`);
   return (
     <section className="board-column" aria-label={name}>
@@ -70,7 +70,7 @@ function Column({ column, length, search, children }: ColumnProps) {
       </h2>
       {length === 0 ? (
         <p className="board-nothing muted">
-          {search.trim() === '' ? t(`jobs.board.${NOTHING[column]}`) : t('jobs.board.noneFound', { search })}
+          {search.trim() === '' ? t(`jobs.board.${EMPTY_KEYS[column]}`) : t('jobs.board.noneFound', { search })}
         </p>
       ) : (
         children

@@ -1,29 +1,29 @@
 import { CalendarClock, ChevronsUp, Pause, UserRound } from 'lucide-react';
 import { Trans } from 'react-i18next';
 import type { Job } from '../../../shared/domain/model.ts';
-import { Moment, useNow } from '../../parts/time.tsx';
-import { useWords } from '../../store/language.ts';
+import { Timestamp, useNow } from '../../parts/time.tsx';
+import { useTranslator } from '../../store/language.ts';
 import { useQueue } from '../../store/queue.ts';
-import { copiesWords, priorityWords } from '../../view/job-words.ts';
+import { formatCopies, formatPriority } from '../../view/job-words.ts';
 import { isOpen } from '../../view/jobs.ts';
-import { bestStart, whereFits, whyWaits } from '../../view/queue.ts';
+import { bestStart, formatSuggestedPlacement, formatWaitReason } from '../../view/queue.ts';
 
 /** A job's hold status, copies, priority, customer and reason for waiting. */
-export function JobMarks({ job }: Readonly<{ job: Job }>) {
-  const words = useWords();
-  const why = useQueue((tables) => {
+export function JobBadges({ job }: Readonly<{ job: Job }>) {
+  const words = useTranslator();
+  const waitReason = useQueue((tables) => {
     const start = bestStart(words, tables, job.id);
-    return start === null ? '' : whyWaits(words, start);
+    return start === null ? '' : formatWaitReason(words, start);
   });
   const fits = useQueue((tables) => {
     const start = bestStart(words, tables, job.id);
-    return start === null ? '' : whereFits(start, job);
+    return start === null ? '' : formatSuggestedPlacement(start, job);
   });
   const { t } = words;
-  const copies = copiesWords(words, job);
+  const copies = formatCopies(words, job);
   const open = isOpen(job.status);
-  const nothing = copies === '' && !job.held && job.priority === 0 && job.customer === '';
-  if (nothing && why === '' && fits === '') return null;
+  const hasNoBadges = copies === '' && !job.held && job.priority === 0 && job.customer === '';
+  if (hasNoBadges && waitReason === '' && fits === '') return null;
   return (
     <div className="job-marks">
       {job.held && (
@@ -36,7 +36,7 @@ export function JobMarks({ job }: Readonly<{ job: Job }>) {
       {job.priority !== 0 && open && (
         <span className="job-mark" data-tone={job.priority > 0 ? 'high' : undefined}>
           {job.priority > 0 && <ChevronsUp aria-hidden size={13} />}
-          {priorityWords(words, job.priority)}
+          {formatPriority(words, job.priority)}
         </span>
       )}
       {job.customer !== '' && (
@@ -47,15 +47,15 @@ export function JobMarks({ job }: Readonly<{ job: Job }>) {
           </span>
         </span>
       )}
-      {why !== '' && <span className="job-why">{why}</span>}
+      {waitReason !== '' && <span className="job-why">{waitReason}</span>}
       {fits !== '' && <span className="job-why">{t('jobs.fits', { where: fits })}</span>}
     </div>
   );
 }
 
 /** The due date of an open job. */
-export function Due({ job: { dueAt, status } }: Readonly<{ job: Job }>) {
-  const { t } = useWords();
+export function DueDate({ job: { dueAt, status } }: Readonly<{ job: Job }>) {
+  const { t } = useTranslator();
   const now = useNow();
   if (dueAt === null || !isOpen(status)) return null;
   const late = now > dueAt;
@@ -66,7 +66,7 @@ export function Due({ job: { dueAt, status } }: Readonly<{ job: Job }>) {
         <Trans
           t={t}
           i18nKey={late ? 'jobs.wasDue' : 'jobs.due'}
-          components={{ moment: <Moment at={dueAt} /> }}
+          components={{ moment: <Timestamp at={dueAt} /> }}
         />
       </span>
     </span>

@@ -1,58 +1,58 @@
 import { type ComponentType, memo, type Ref } from 'react';
 import { Trans } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
-import { asksWords } from '../../../shared/contract/words.ts';
+import { formatRequiredFilament } from '../../../shared/contract/words.ts';
 import type { Job } from '../../../shared/domain/model.ts';
 import { FileName } from '../../parts/file-name.tsx';
-import { NoticeLine } from '../../parts/notice-line.tsx';
-import { Saving } from '../../parts/saving.tsx';
-import { SpoolLine } from '../../parts/spool-line.tsx';
-import { StateWord } from '../../parts/state-word.tsx';
-import { Moment, Since } from '../../parts/time.tsx';
+import { InlineNotice } from '../../parts/notice-line.tsx';
+import { SavingIndicator } from '../../parts/saving.tsx';
+import { SpoolLabel } from '../../parts/spool-line.tsx';
+import { StatusBadge } from '../../parts/state-word.tsx';
+import { Timestamp, Elapsed } from '../../parts/time.tsx';
 import type { RowPosition } from '../../parts/virtual-list.tsx';
-import { useWords } from '../../store/language.ts';
+import { useTranslator } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
-import { weightWords } from '../../view/job-words.ts';
-import { isOpen, printerWords, spoolsPrinting } from '../../view/jobs.ts';
+import { formatJobWeight } from '../../view/job-words.ts';
+import { isOpen, formatJobPrinters, spoolsPrinting } from '../../view/jobs.ts';
 import { JobActions } from './job-actions.tsx';
-import { Due, JobMarks } from './job-marks.tsx';
-import { type Sorted, useSorted } from './use-sorted.tsx';
+import { DueDate, JobBadges } from './job-marks.tsx';
+import { type SortableJob, useSortableJob } from './use-sorted.tsx';
 
 /** A job in the table. Subscribes only to its own record. */
 export const JobRow = memo(function JobRow({ id, ...position }: Readonly<{ id: string }> & RowPosition) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
-  return job ? <JobLine job={job} actions={JobActions} {...position} /> : null;
+  return job ? <JobRowView job={job} actions={JobActions} {...position} /> : null;
 });
 
-type QueuedRowProps = Readonly<{ id: string; parted: boolean }>;
+type QueuedRowProps = Readonly<{ id: string; filtered: boolean }>;
 
 /** A draggable row for the queue. */
-export const QueuedRow = memo(function QueuedRow({ id, parted, ...position }: QueuedRowProps & RowPosition) {
+export const QueuedRow = memo(function QueuedRow({ id, filtered: parted, ...position }: QueuedRowProps & RowPosition) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
-  const sorted = useSorted(id, parted);
-  return job ? <JobLine job={job} actions={JobActions} sorted={sorted} {...position} /> : null;
+  const sortable = useSortableJob(id, parted);
+  return job ? <JobRowView job={job} actions={JobActions} sortable={sortable} {...position} /> : null;
 });
 
 type Actions = ComponentType<Readonly<{ job: Job }>>;
-type JobLineProps = Readonly<{ job: Job; actions: Actions; sorted?: Sorted }>;
+type JobRowViewProps = Readonly<{ job: Job; actions: Actions; sortable?: SortableJob }>;
 
 /** Row markup shared by current and archived jobs. */
-export function JobLine({ job, actions, sorted, ...position }: JobLineProps & RowPosition) {
-  const { t } = useWords();
+export function JobRowView({ job, actions, sortable, ...position }: JobRowViewProps & RowPosition) {
+  const { t } = useTranslator();
   return (
     <tr
       {...position}
       // The hook's ref is typed for any element.
-      ref={sorted?.ref as Ref<HTMLTableRowElement> | undefined}
-      style={sorted?.style}
+      ref={sortable?.ref as Ref<HTMLTableRowElement> | undefined}
+      style={sortable?.style}
       role="row"
       aria-label={t('jobs.row', { job: job.id })}
       data-state={job.held ? 'held' : job.status.toLowerCase()}
-      data-dragged={sorted?.isDragged}
+      data-dragged={sortable?.isDragged}
     >
-      {sorted && (
+      {sortable && (
         <td role="cell" className="job-place">
-          {sorted.handle}
+          {sortable.handle}
         </td>
       )}
       <Cells job={job} actions={actions} />
@@ -62,7 +62,7 @@ export function JobLine({ job, actions, sorted, ...position }: JobLineProps & Ro
 
 /** Memoised so that dragging does not re-render it. */
 const Cells = memo(function Cells({ job, actions: Actions }: Readonly<{ job: Job; actions: Actions }>) {
-  const words = useWords();
+  const words = useTranslator();
   const { id, file, note } = job;
   return (
     <>
@@ -81,15 +81,15 @@ const Cells = memo(function Cells({ job, actions: Actions }: Readonly<{ job: Job
               {note}
             </span>
           )}
-          <Saving subject="job" id={id} />
+          <SavingIndicator subject="job" id={id} />
         </div>
-        <JobMarks job={job} />
+        <JobBadges job={job} />
       </td>
       <td role="cell" className="job-state">
         <span className="job-when">
-          <StateWord state={job.status} /> <When job={job} />
+          <StatusBadge state={job.status} /> <JobTime job={job} />
         </span>
-        <Due job={job} />
+        <DueDate job={job} />
       </td>
       <td role="cell" className="job-printer">
         <JobPrinters job={job} />
@@ -98,13 +98,13 @@ const Cells = memo(function Cells({ job, actions: Actions }: Readonly<{ job: Job
         <JobSpool job={job} />
       </td>
       <td role="cell" className="job-weight end">
-        {weightWords(words, job)}
+        {formatJobWeight(words, job)}
       </td>
       <td role="cell" className="row-actions">
         <Actions job={job} />
       </td>
       <td role="cell" className="row-notice">
-        <NoticeLine scope={`job:${id}`} />
+        <InlineNotice scope={`job:${id}`} />
       </td>
     </>
   );
@@ -114,11 +114,11 @@ const Cells = memo(function Cells({ job, actions: Actions }: Readonly<{ job: Job
 export function JobSpool({ job }: Readonly<{ job: Job }>) {
   const printed = useReplica(useShallow(({ tables }) => spoolsPrinting(tables, job)));
   const spools = printed.length === 0 && job.spool !== null ? [job.spool] : printed;
-  if (spools.length === 0) return <span className="truncate">{asksWords(job)}</span>;
+  if (spools.length === 0) return <span className="truncate">{formatRequiredFilament(job)}</span>;
   return (
     <span className="job-spools">
       {spools.map((id) => (
-        <SpoolLine key={id} id={id} />
+        <SpoolLabel key={id} id={id} />
       ))}
     </span>
   );
@@ -126,8 +126,8 @@ export function JobSpool({ job }: Readonly<{ job: Job }>) {
 
 /** The assigned printer, or the printers used. */
 export function JobPrinters({ job }: Readonly<{ job: Job }>) {
-  const { t } = useWords();
-  const printers = useReplica(({ tables }) => printerWords(tables, job));
+  const { t } = useTranslator();
+  const printers = useReplica(({ tables }) => formatJobPrinters(tables, job));
   return printers === '' ? (
     <span className="muted">{isOpen(job.status) || job.print === null ? t('jobs.anyPrinter') : '–'}</span>
   ) : (
@@ -136,14 +136,14 @@ export function JobPrinters({ job }: Readonly<{ job: Job }>) {
 }
 
 /** Elapsed time for a running job; otherwise its completion or creation time. */
-export function When({ job }: Readonly<{ job: Job }>) {
-  const { t } = useWords();
+export function JobTime({ job }: Readonly<{ job: Job }>) {
+  const { t } = useTranslator();
   const startedAt = useReplica(({ tables }) => tables.prints.get(job.print ?? '')?.startedAt);
   if (job.status === 'Running' && startedAt !== undefined)
     return (
       <span className="muted">
-        <Trans t={t} i18nKey="printers.elapsed" components={{ since: <Since at={startedAt} /> }} />
+        <Trans t={t} i18nKey="printers.elapsed" components={{ since: <Elapsed at={startedAt} /> }} />
       </span>
     );
-  return <Moment at={job.completedAt ?? job.createdAt} />;
+  return <Timestamp at={job.completedAt ?? job.createdAt} />;
 }

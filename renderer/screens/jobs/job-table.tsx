@@ -1,28 +1,28 @@
 import { memo } from 'react';
 import { idOf, VirtualList } from '../../parts/virtual-list.tsx';
 import type { JobStatus } from '../../../shared/domain/model.ts';
-import { useWords } from '../../store/language.ts';
+import { useTranslator } from '../../store/language.ts';
 import { useQueueOrder } from '../../store/queue-order.ts';
 import type { JobSection } from '../../view/jobs.ts';
 import { JobRow, QueuedRow } from './job-row.tsx';
-import { QueueSorting } from './queue-sorting.tsx';
+import { SortableQueue } from './queue-sorting.tsx';
 
 type JobTableProps = Readonly<{
   sections: readonly JobSection[];
   /** Whether a search hides some jobs. */
-  parted: boolean;
+  filtered: boolean;
 }>;
 
 /**
  * Jobs grouped by status. Column headers are for screen readers only. Roles are explicit because narrow
  * layouts restyle the rows as cards.
  */
-export const JobTable = memo(function JobTable({ sections, parted }: JobTableProps) {
+export const JobTable = memo(function JobTable({ sections, filtered: parted }: JobTableProps) {
   return (
     <div className="sections">
       {sections.map((section) =>
         section.status === 'Queued' ? (
-          <Queue key={section.status} section={section} parted={parted} />
+          <Queue key={section.status} section={section} filtered={parted} />
         ) : (
           <Section key={section.status} section={section} />
         ),
@@ -46,16 +46,16 @@ function Section({ section: { status, jobs } }: SectionProps) {
 }
 
 /** The sortable section of queued jobs. */
-function Queue({ section: { status, jobs }, parted }: SectionProps & Readonly<{ parted: boolean }>) {
+function Queue({ section: { status, jobs }, filtered: parted }: SectionProps & Readonly<{ filtered: boolean }>) {
   const queue = useQueueOrder(jobs);
   return (
-    <QueueSorting queue={queue}>
+    <SortableQueue queue={queue}>
       <Frame status={status} length={queue.length}>
         <VirtualList as="tbody" items={queue} getKey={idOf} rowHeight={ROW_HEIGHT}>
-          {({ id }, position) => <QueuedRow id={id} parted={parted} {...position} />}
+          {({ id }, position) => <QueuedRow id={id} filtered={parted} {...position} />}
         </VirtualList>
       </Frame>
-    </QueueSorting>
+    </SortableQueue>
   );
 }
 
@@ -66,7 +66,7 @@ type FrameProps = Readonly<{
 }>;
 
 function Frame({ status, length, children }: FrameProps) {
-  const { t, number } = useWords();
+  const { t, number } = useTranslator();
   const name = t(`jobs.sections.${status}.name`);
   return (
     <section className="section" aria-label={name}>
@@ -80,15 +80,15 @@ function Frame({ status, length, children }: FrameProps) {
         aria-rowcount={length + 1}
         data-sorted={status === 'Queued'}
       >
-        <JobColumns status={status} />
+        <JobTableHeader status={status} />
         {children}
       </table>
     </section>
   );
 }
 
-export function JobColumns({ status }: Readonly<{ status: JobStatus }>) {
-  const { t } = useWords();
+export function JobTableHeader({ status }: Readonly<{ status: JobStatus }>) {
+  const { t } = useTranslator();
   const place = status === 'Queued' ? (['place'] as const) : [];
   const columns = [
     ...place,

@@ -1,52 +1,52 @@
 import { ListChecks, Plus, SearchX } from 'lucide-react';
 import { useDeferredValue, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { type During, WHENEVER } from '../../../shared/domain/job-search.ts';
+import { type TimeRange, ANY_TIME } from '../../../shared/domain/job-search.ts';
 import type { Shop } from '../../../shared/domain/model.ts';
-import type { Words } from '../../../shared/words/words.ts';
-import { Empty } from '../../parts/empty.tsx';
-import { FilesMenu, ImportButton } from '../../parts/files-menu.tsx';
-import { SavingNew } from '../../parts/saving.tsx';
-import { ScreenHead } from '../../parts/screen-head.tsx';
+import type { Translator } from '../../../shared/words/words.ts';
+import { EmptyState } from '../../parts/empty.tsx';
+import { ImportExportMenu, ImportButton } from '../../parts/files-menu.tsx';
+import { PendingRecords } from '../../parts/saving.tsx';
+import { ScreenHeader } from '../../parts/screen-head.tsx';
 import { SearchBox } from '../../parts/search-box.tsx';
 import { openDialog } from '../../store/desk.ts';
 import { setFilter, useFilters } from '../../store/filters.ts';
 import { useJobsView } from '../../store/jobs-view.ts';
-import { useWords } from '../../store/language.ts';
+import { useTranslator } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
-import { duringDays } from '../../view/days.ts';
-import { isSearch, knownCounts, reachesOlder } from '../../view/history.ts';
+import { toTimeRange } from '../../view/days.ts';
+import { isSearch, knownCounts, mayHaveArchivedJobs } from '../../view/history.ts';
 import { findJobs, jobCounts, jobSections } from '../../view/jobs.ts';
 import type { JobFilter } from '../../view/jobs.ts';
 import { BoardHistory } from './board-history.tsx';
-import { JobBar } from './job-bar.tsx';
+import { JobToolbar } from './job-bar.tsx';
 import { JobBoard } from './job-board.tsx';
 import { JobTable } from './job-table.tsx';
-import { OlderJobs } from './older-jobs.tsx';
+import { ArchivedJobs } from './older-jobs.tsx';
 
 /** All jobs, as a table grouped by status or as a board. */
 export function JobsScreen() {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const jobs = useReplica(({ tables }) => tables.jobs);
   if (jobs.size > 0) return <Jobs jobs={jobs} />;
   return (
     <>
-      <ScreenHead title={t('jobs.title')} summary={t('jobs.none')} />
-      <SavingNew subject="job" />
-      <FirstJob action={<NewJob />} />
+      <ScreenHeader title={t('jobs.title')} summary={t('jobs.none')} />
+      <PendingRecords subject="job" />
+      <NoJobs action={<NewJob />} />
     </>
   );
 }
 
 function Jobs({ jobs }: Readonly<{ jobs: Shop['jobs'] }>) {
-  const { t, number } = useWords();
+  const { t, number } = useTranslator();
   const filter = useFilters((filters) => filters.jobs);
   const { status, search } = useDeferredValue(filter);
   const { view, from, to } = useJobsView();
   const counts = jobCounts(jobs);
   return (
     <>
-      <ScreenHead
+      <ScreenHeader
         title={t('jobs.title')}
         summary={t('jobs.summary', { running: number(counts.Running), waiting: number(counts.Queued) })}
       >
@@ -56,10 +56,10 @@ function Jobs({ jobs }: Readonly<{ jobs: Shop['jobs'] }>) {
           onChange={(typed) => setFilter('jobs', { search: typed })}
         />
         <NewJob />
-        <FilesMenu exports={{ jobs: t('jobs.export') }} />
-      </ScreenHead>
-      <JobBar counts={knownCounts(counts)} chosen={filter.status} />
-      <SavingNew subject="job" />
+        <ImportExportMenu exports={{ jobs: t('jobs.export') }} />
+      </ScreenHeader>
+      <JobToolbar counts={knownCounts(counts)} chosen={filter.status} />
+      <PendingRecords subject="job" />
       {view === 'board' ? (
         <Board jobs={jobs} search={search} />
       ) : (
@@ -70,14 +70,14 @@ function Jobs({ jobs }: Readonly<{ jobs: Shop['jobs'] }>) {
 }
 
 function Board({ jobs, search }: Readonly<{ jobs: Shop['jobs']; search: string }>) {
-  const around = useAround();
-  const found = useMemo(() => findJobs(jobs, 'All', search, WHENEVER, around), [jobs, search, around]);
+  const related = useRelatedTables();
+  const found = useMemo(() => findJobs(jobs, 'All', search, ANY_TIME, related), [jobs, search, related]);
   const counts = jobCounts(jobs);
   return (
     <>
       <JobBoard jobs={found} search={search} />
       {search.trim() !== '' && (
-        <BoardHistory jobs={found} search={search} over={counts.Done + counts.Cancelled} />
+        <BoardHistory jobs={found} search={search} endedCount={counts.Done + counts.Cancelled} />
       )}
     </>
   );
@@ -94,35 +94,35 @@ type JobListProps = Readonly<{
 
 /** Jobs grouped by status, followed by archived jobs. */
 function JobList({ jobs, filter, search, from, to }: JobListProps) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   // The date filter applies only while it is visible.
   const isOpenOnly = filter === 'Queued' || filter === 'Running';
-  const during = useMemo(() => (isOpenOnly ? WHENEVER : duringDays(from, to)), [isOpenOnly, from, to]);
-  const around = useAround();
+  const during = useMemo(() => (isOpenOnly ? ANY_TIME : toTimeRange(from, to)), [isOpenOnly, from, to]);
+  const related = useRelatedTables();
   const sections = useMemo(
-    () => jobSections(findJobs(jobs, filter, search, during, around)),
-    [jobs, filter, search, during, around],
+    () => jobSections(findJobs(jobs, filter, search, during, related)),
+    [jobs, filter, search, during, related],
   );
   const counts = jobCounts(jobs);
-  const over = counts.Done + counts.Cancelled;
-  const isElsewhere = reachesOlder(over, filter) && isSearch(search, during);
+  const endedCount = counts.Done + counts.Cancelled;
+  const searchesArchive = mayHaveArchivedJobs(endedCount, filter) && isSearch(search, during);
   return (
     <>
-      {sections.length > 0 && <JobTable sections={sections} parted={search.trim() !== ''} />}
-      {sections.length === 0 && isElsewhere && (
+      {sections.length > 0 && <JobTable sections={sections} filtered={search.trim() !== ''} />}
+      {sections.length === 0 && searchesArchive && (
         <p className="muted not-recent">{t('jobs.empty.notRecent')}</p>
       )}
-      {sections.length === 0 && !isElsewhere && (
-        <Empty icon={<SearchX aria-hidden size={32} />} title={t('jobs.empty.found')}>
-          {nothingFound(t, filter, search, during)}
-        </Empty>
+      {sections.length === 0 && !searchesArchive && (
+        <EmptyState icon={<SearchX aria-hidden size={32} />} title={t('jobs.empty.found')}>
+          {formatNoResults(t, filter, search, during)}
+        </EmptyState>
       )}
-      <OlderJobs over={over} filter={filter} search={search} during={during} />
+      <ArchivedJobs endedCount={endedCount} filter={filter} search={search} during={during} />
     </>
   );
 }
 
-function nothingFound(t: Words['t'], filter: JobFilter, search: string, during: During): string {
+function formatNoResults(t: Translator['t'], filter: JobFilter, search: string, during: TimeRange): string {
   if (search.trim() !== '')
     return filter === 'All'
       ? t('jobs.empty.mentions', { search })
@@ -131,11 +131,11 @@ function nothingFound(t: Words['t'], filter: JobFilter, search: string, during: 
 }
 
 /** Related tables, so a search also matches a job's printers and filament. */
-const useAround = () =>
+const useRelatedTables = () =>
   useReplica(useShallow(({ tables: { prints, spools, filaments } }) => ({ prints, spools, filaments })));
 
 function NewJob() {
-  const { t } = useWords();
+  const { t } = useTranslator();
   return (
     <button type="button" className="button primary" onClick={() => openDialog({ form: 'job.create' })}>
       <Plus aria-hidden size={16} />
@@ -145,13 +145,13 @@ function NewJob() {
 }
 
 /** Empty state that prompts for a missing printer or spool. */
-function FirstJob({ action }: Readonly<{ action: React.ReactNode }>) {
-  const { t } = useWords();
+function NoJobs({ action }: Readonly<{ action: React.ReactNode }>) {
+  const { t } = useTranslator();
   const printers = useReplica(({ tables }) => tables.printers.size);
   const spools = useReplica(({ tables }) => tables.spools.size);
   const ready = printers > 0 && spools > 0;
   return (
-    <Empty
+    <EmptyState
       icon={<ListChecks aria-hidden size={32} />}
       title={t('jobs.empty.first')}
       action={
@@ -180,6 +180,6 @@ function FirstJob({ action }: Readonly<{ action: React.ReactNode }>) {
       }
     >
       {ready ? t('jobs.empty.ready') : t('jobs.empty.notReady')}
-    </Empty>
+    </EmptyState>
   );
 }

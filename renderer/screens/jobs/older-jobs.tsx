@@ -1,39 +1,39 @@
 import { ArrowDown } from 'lucide-react';
 import { useState } from 'react';
 import { MAX_SEARCH } from '../../../shared/contract/protocol.ts';
-import { type During, wantedIn } from '../../../shared/domain/job-search.ts';
-import { ReadOn } from '../../parts/read-on.tsx';
-import { useWords } from '../../store/language.ts';
+import { type TimeRange, normaliseQuery } from '../../../shared/domain/job-search.ts';
+import { LoadMore } from '../../parts/read-on.tsx';
+import { useTranslator } from '../../store/language.ts';
 import { useArchive } from '../../store/use-archive.ts';
-import { isSearch, reachesOlder } from '../../view/history.ts';
-import { passing } from '../../view/jobs.ts';
+import { isSearch, mayHaveArchivedJobs } from '../../view/history.ts';
+import { filterJobs } from '../../view/jobs.ts';
 import type { JobFilter } from '../../view/jobs.ts';
-import { FoundJobs } from './found-jobs.tsx';
-import { OlderSection } from './older-section.tsx';
+import { ArchiveSearchResults } from './found-jobs.tsx';
+import { ArchiveSection } from './older-section.tsx';
 
-type OlderJobsProps = Readonly<{
+type ArchivedJobsProps = Readonly<{
   /** Number of ended jobs in the store. */
-  over: number;
+  endedCount: number;
   filter: JobFilter;
   search: string;
-  during: During;
+  during: TimeRange;
 }>;
 
 /** Archived jobs. Searched automatically; otherwise loaded on demand. */
-export function OlderJobs({ over, filter, search, during }: OlderJobsProps) {
-  const { t } = useWords();
-  const [wanted, setWanted] = useState(false);
-  if (!reachesOlder(over, filter)) return null;
+export function ArchivedJobs({ endedCount: over, filter, search, during }: ArchivedJobsProps) {
+  const { t } = useTranslator();
+  const [expanded, setExpanded] = useState(false);
+  if (!mayHaveArchivedJobs(over, filter)) return null;
   if (isSearch(search, during))
     return (
-      <FoundJobs
-        query={{ text: wantedIn(search).slice(0, MAX_SEARCH), status: asStatus(filter), ...during }}
+      <ArchiveSearchResults
+        query={{ text: normaliseQuery(search).slice(0, MAX_SEARCH), status: asStatus(filter), ...during }}
       />
     );
-  if (wanted) return <Older filter={filter} />;
+  if (expanded) return <ArchivePages filter={filter} />;
   return (
     <div className="read-on">
-      <button type="button" className="button" onClick={() => setWanted(true)}>
+      <button type="button" className="button" onClick={() => setExpanded(true)}>
         <ArrowDown aria-hidden size={15} />
         {t('jobs.showOlder')}
       </button>
@@ -44,14 +44,14 @@ export function OlderJobs({ over, filter, search, during }: OlderJobsProps) {
 /** Archived jobs are always done or cancelled. */
 const asStatus = (filter: JobFilter) => (filter === 'Done' || filter === 'Cancelled' ? filter : null);
 
-function Older({ filter }: Readonly<{ filter: JobFilter }>) {
-  const { t } = useWords();
+function ArchivePages({ filter }: Readonly<{ filter: JobFilter }>) {
+  const { t } = useTranslator();
   const { shown, reading, failed, older } = useArchive('jobs');
-  const jobs = passing(shown?.records ?? [], filter, '');
-  const said = shown === null ? t('jobs.reading') : t('jobs.nothingOlder');
+  const jobs = filterJobs(shown?.records ?? [], filter, '');
+  const emptyText = shown === null ? t('jobs.reading') : t('jobs.nothingOlder');
   return (
-    <OlderSection jobs={jobs} said={jobs.length === 0 && !failed ? said : ''}>
-      <ReadOn more={shown !== null && shown.next !== null} reading={reading} failed={failed} onRead={older} />
-    </OlderSection>
+    <ArchiveSection jobs={jobs} summary={jobs.length === 0 && !failed ? emptyText : ''}>
+      <LoadMore hasMore={shown !== null && shown.next !== null} loading={reading} failed={failed} onLoad={older} />
+    </ArchiveSection>
   );
 }

@@ -3,16 +3,16 @@ import type { ReactNode } from 'react';
 import type { Job } from '../../../shared/domain/model.ts';
 import { BusyButton } from '../../parts/busy-button.tsx';
 import { idOf, VirtualList } from '../../parts/virtual-list.tsx';
-import { useAct } from '../../store/commander-context.ts';
-import { useWords } from '../../store/language.ts';
-import { usePendings } from '../../store/pendings.ts';
-import { JobLine } from './job-row.tsx';
-import { JobColumns } from './job-table.tsx';
+import { useRunCommand } from '../../store/commander-context.ts';
+import { useTranslator } from '../../store/language.ts';
+import { usePendingCommands } from '../../store/pendings.ts';
+import { JobRowView } from './job-row.tsx';
+import { JobTableHeader } from './job-table.tsx';
 
-type OlderSectionProps = Readonly<{
+type ArchiveSectionProps = Readonly<{
   jobs: readonly Job[];
   /** Status text. May be empty. */
-  said: string;
+  summary: string;
   /** Search progress, hidden from screen readers. */
   progress?: string;
   /** The load-more control. */
@@ -22,8 +22,8 @@ type OlderSectionProps = Readonly<{
 const ROW_HEIGHT = 56;
 
 /** A table of archived jobs. */
-export function OlderSection({ jobs, said, progress = '', children }: OlderSectionProps) {
-  const { t } = useWords();
+export function ArchiveSection({ jobs, summary: said, progress = '', children }: ArchiveSectionProps) {
+  const { t } = useTranslator();
   return (
     <section className="section older" aria-label={t('jobs.olderJobs')}>
       <h2 className="section-title">{t('jobs.older')}</h2>
@@ -38,9 +38,9 @@ export function OlderSection({ jobs, said, progress = '', children }: OlderSecti
       )}
       {jobs.length > 0 && (
         <table role="table" className="jobs" aria-label={t('jobs.olderJobs')} aria-rowcount={jobs.length + 1}>
-          <JobColumns status="Done" />
+          <JobTableHeader status="Done" />
           <VirtualList as="tbody" items={jobs} getKey={idOf} rowHeight={ROW_HEIGHT}>
-            {(job, position) => <JobLine job={job} actions={Again} {...position} />}
+            {(job, position) => <JobRowView job={job} actions={PrintAgainButton} {...position} />}
           </VirtualList>
         </table>
       )}
@@ -49,10 +49,10 @@ export function OlderSection({ jobs, said, progress = '', children }: OlderSecti
   );
 }
 
-function Again({ job }: Readonly<{ job: Job }>) {
-  const { t } = useWords();
-  const act = useAct();
-  const busy = usePendings(({ byKey }) =>
+function PrintAgainButton({ job }: Readonly<{ job: Job }>) {
+  const { t } = useTranslator();
+  const act = useRunCommand();
+  const busy = usePendingCommands(({ byKey }) =>
     [...byKey.values()].some((command) => command.type === 'job.repeat' && command.job === job.id),
   );
   return (

@@ -12,25 +12,25 @@ import {
 import { SortableContext, sortableKeyboardCoordinates, verticalListSortingStrategy } from '@dnd-kit/sortable';
 import { type ReactNode, useMemo, useRef, useState } from 'react';
 import type { Job } from '../../../shared/domain/model.ts';
-import { useAct } from '../../store/commander-context.ts';
-import { useWords } from '../../store/language.ts';
+import { useRunCommand } from '../../store/commander-context.ts';
+import { useTranslator } from '../../store/language.ts';
 import { dropOn } from '../../view/sorting.ts';
-import { givenUpWords, overWords, pickedUpWords, putDownWords } from '../../view/sort-words.ts';
-import { PromptKeyboardSensor } from './prompt-keyboard-sensor.ts';
+import { formatDragCancel, formatDragOver, formatDragStart, formatDragEnd } from '../../view/sort-words.ts';
+import { BufferedKeyboardSensor } from './prompt-keyboard-sensor.ts';
 
-type QueueSortingProps = Readonly<{
+type SortableQueueProps = Readonly<{
   /** The whole queue in display order. */
   queue: readonly Job[];
   children: ReactNode;
 }>;
 
-const upAndDown: Modifier = ({ transform }) => ({ ...transform, x: 0 });
+const verticalOnly: Modifier = ({ transform }) => ({ ...transform, x: 0 });
 
 /** Auto-scroll vertically only. */
 const AUTO_SCROLL = { threshold: { x: 0, y: 0.2 } };
 
 /** Pixels the pointer must move before a click becomes a drag. */
-const DISTANCE = 4;
+const DRAG_THRESHOLD = 4;
 
 /** Returns the drop target. dnd-kit's `over` lags one render behind fast input. */
 function targetOf({ collisions, over }: DragEndEvent): string | null {
@@ -39,32 +39,32 @@ function targetOf({ collisions, over }: DragEndEvent): string | null {
 }
 
 /** Drag-and-drop context for reordering the queue by pointer or keyboard, with position announcements. */
-export function QueueSorting({ queue, children }: QueueSortingProps) {
-  const words = useWords();
-  const act = useAct();
+export function SortableQueue({ queue, children }: SortableQueueProps) {
+  const words = useTranslator();
+  const act = useRunCommand();
   const [hint, setHint] = useState('');
   const sensors = useSensors(
-    useSensor(PointerSensor, { activationConstraint: { distance: DISTANCE } }),
-    useSensor(PromptKeyboardSensor, { coordinateGetter: sortableKeyboardCoordinates }),
+    useSensor(PointerSensor, { activationConstraint: { distance: DRAG_THRESHOLD } }),
+    useSensor(BufferedKeyboardSensor, { coordinateGetter: sortableKeyboardCoordinates }),
   );
   const ids = useMemo(() => queue.map(({ id }) => id), [queue]);
   const hasMoved = useRef(false);
-  const putDown = useRef('');
+  const dropAnnouncement = useRef('');
   const pickUp = ({ active }: Pick<DragStartEvent, 'active'>) => {
     hasMoved.current = false;
-    return pickedUpWords(words, queue, String(active.id));
+    return formatDragStart(words, queue, String(active.id));
   };
   /** Silent until the job first moves, so the pick-up announcement is not interrupted. */
   const over = (event: Pick<DragOverEvent, 'active' | 'over'>): string | undefined => {
     const id = String(event.active.id);
     const target = String(event.over?.id ?? id);
     if (target !== id) hasMoved.current = true;
-    return hasMoved.current ? overWords(words, queue, id, target) : undefined;
+    return hasMoved.current ? formatDragOver(words, queue, id, target) : undefined;
   };
   const drop = (event: DragEndEvent) => {
     setHint('');
     const [id, target] = [String(event.active.id), targetOf(event)];
-    putDown.current = putDownWords(words, queue, id, target);
+    dropAnnouncement.current = formatDragEnd(words, queue, id, target);
     const move = target === null ? null : dropOn(queue, id, target);
     if (move !== null) act({ type: 'job.move', ...move }, `job:${move.id}`);
   };
@@ -72,15 +72,15 @@ export function QueueSorting({ queue, children }: QueueSortingProps) {
     <DndContext
       sensors={sensors}
       collisionDetection={closestCenter}
-      modifiers={[upAndDown]}
+      modifiers={[verticalOnly]}
       autoScroll={AUTO_SCROLL}
       accessibility={{
         screenReaderInstructions: { draggable: words.t('jobs.sort.how') },
         announcements: {
           onDragStart: pickUp,
           onDragOver: over,
-          onDragEnd: () => putDown.current,
-          onDragCancel: ({ active }) => givenUpWords(words, queue, String(active.id)),
+          onDragEnd: () => dropAnnouncement.current,
+          onDragCancel: ({ active }) => formatDragCancel(words, queue, String(active.id)),
         },
       }}
       onDragStart={(event) => setHint(pickUp(event))}

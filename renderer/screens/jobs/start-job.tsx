@@ -1,13 +1,13 @@
 import { Play } from 'lucide-react';
 import { BusyButton } from '../../parts/busy-button.tsx';
-import { useAct } from '../../store/commander-context.ts';
-import { useWords } from '../../store/language.ts';
-import type { Words } from '../../../shared/words/words.ts';
-import type { Start } from '../../view/queue.ts';
-import { startCommand, startLabel, whyWaits } from '../../view/queue.ts';
+import { useRunCommand } from '../../store/commander-context.ts';
+import { useTranslator } from '../../store/language.ts';
+import type { Translator } from '../../../shared/words/words.ts';
+import type { StartOption } from '../../view/queue.ts';
+import { startCommand, startLabel, formatWaitReason } from '../../view/queue.ts';
 
 type StartJobProps = Readonly<{
-  start: Start;
+  start: StartOption;
   busy: boolean;
   /** Whether other copies are already printing, which makes the button secondary. */
   another: boolean;
@@ -15,10 +15,10 @@ type StartJobProps = Readonly<{
 
 /** Starts a job on the best printer and spool. If none is available, the refusal explains why. */
 export function StartJob({ start, busy, another }: StartJobProps) {
-  const act = useAct();
-  const words = useWords();
+  const act = useRunCommand();
+  const words = useTranslator();
   const { job, blocked } = start;
-  const title = blocked === '' ? whereWords(words, start) : whyWaits(words, start);
+  const title = blocked === '' ? formatStartTarget(words, start) : formatWaitReason(words, start);
   return (
     <BusyButton
       busy={busy}
@@ -32,7 +32,7 @@ export function StartJob({ start, busy, another }: StartJobProps) {
   );
 }
 
-function whereWords({ t }: Words, { printer, spool, load }: Start): string {
+function formatStartTarget({ t }: Translator, { printer, spool, load }: StartOption): string {
   if (printer === null) return t('jobs.startSomewhere');
   if (spool === null) return t('jobs.startOn', { printer });
   return load ? t('jobs.startOnFromLoad', { printer, spool }) : t('jobs.startOnFrom', { printer, spool });

@@ -2,10 +2,10 @@ import { useSortable } from '@dnd-kit/sortable';
 import { CSS } from '@dnd-kit/utilities';
 import { GripVertical } from 'lucide-react';
 import type { CSSProperties, ReactNode, Ref } from 'react';
-import { useWords } from '../../store/language.ts';
+import { useTranslator } from '../../store/language.ts';
 
 /** Props that make a row or card draggable. */
-export type Sorted = Readonly<{
+export type SortableJob = Readonly<{
   ref: Ref<HTMLElement>;
   style: CSSProperties;
   isDragged: boolean;
@@ -13,11 +13,11 @@ export type Sorted = Readonly<{
 }>;
 
 /** @param filtered disables dragging, since positions in a filtered queue are ambiguous */
-export function useSorted(id: string, parted: boolean): Sorted {
-  const { t } = useWords();
+export function useSortableJob(id: string, filtered: boolean): SortableJob {
+  const { t } = useTranslator();
   const sortable = useSortable({
     id,
-    disabled: parted,
+    disabled: filtered,
     attributes: { roleDescription: t('jobs.sort.kind') },
   });
   const { attributes, listeners, setNodeRef, setActivatorNodeRef, transform, transition } = sortable;
@@ -33,10 +33,10 @@ export function useSorted(id: string, parted: boolean): Sorted {
         {...attributes}
         {...listeners}
         // When disabled, the title explains why and the drag instructions are omitted.
-        aria-describedby={parted ? undefined : attributes['aria-describedby']}
+        aria-describedby={filtered ? undefined : attributes['aria-describedby']}
         className="button icon quiet sort-handle"
         aria-label={t('jobs.sort.handle', { job: id })}
-        title={parted ? t('jobs.sort.parted') : t('jobs.sort.hint')}
+        title={filtered ? t('jobs.sort.parted') : t('jobs.sort.hint')}
       >
         <GripVertical aria-hidden size={15} />
       </button>

@@ -1,14 +1,14 @@
 import { SquareCheck } from 'lucide-react';
 import { BusyButton } from '../../parts/busy-button.tsx';
-import { useAct } from '../../store/commander-context.ts';
-import { useWords } from '../../store/language.ts';
-import { pendingFor, usePendings } from '../../store/pendings.ts';
+import { useRunCommand } from '../../store/commander-context.ts';
+import { useTranslator } from '../../store/language.ts';
+import { pendingFor, usePendingCommands } from '../../store/pendings.ts';
 
 /** Marks the build plate as clear so the printer can start again. */
 export function ClearPlate({ printer }: Readonly<{ printer: string }>) {
-  const { t } = useWords();
-  const act = useAct();
-  const busy = usePendings((pendings) => pendingFor(pendings, 'printer', printer)?.type === 'printer.clear');
+  const { t } = useTranslator();
+  const act = useRunCommand();
+  const busy = usePendingCommands((pendings) => pendingFor(pendings, 'printer', printer)?.type === 'printer.clear');
   return (
     <BusyButton
       busy={busy}

@@ -3,18 +3,18 @@ import type { ReactNode } from 'react';
 import { ImportButton } from '../../parts/files-menu.tsx';
 import { SampleRecords } from '../../samples/sample-records.tsx';
 import { openDialog } from '../../store/desk.ts';
-import { useWords } from '../../store/language.ts';
+import { useTranslator } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
 
 /** Setup checklist for a shop without printers. Offers sample data if the shop is empty. */
-export function FirstSteps() {
-  const { t } = useWords();
+export function GettingStarted() {
+  const { t } = useTranslator();
   const hasSpools = useReplica(({ tables }) => tables.spools.size > 0);
   const hasJobs = useReplica(({ tables }) => tables.jobs.size > 0);
   return (
     <>
       <ol className="first-steps">
-        <Step title={t('printers.steps.printers')} says={t('printers.steps.printersSays')}>
+        <Step title={t('printers.steps.printers')} description={t('printers.steps.printersSays')}>
           <button
             type="button"
             className="button primary"
@@ -27,7 +27,7 @@ export function FirstSteps() {
         </Step>
         <Step
           title={t('printers.steps.spools')}
-          says={t('printers.steps.spoolsSays')}
+          description={t('printers.steps.spoolsSays')}
           done={hasSpools ? t('printers.steps.done') : null}
         >
           <button type="button" className="button" onClick={() => openDialog({ form: 'spool.create' })}>
@@ -37,7 +37,7 @@ export function FirstSteps() {
         </Step>
         <Step
           title={t('printers.steps.jobs')}
-          says={t('printers.steps.jobsSays')}
+          description={t('printers.steps.jobsSays')}
           done={hasJobs ? t('printers.steps.done') : null}
         >
           <a className="button" href="#/jobs">
@@ -53,13 +53,13 @@ export function FirstSteps() {
 
 type StepProps = Readonly<{
   title: string;
-  says: string;
+  description: string;
   /** The "done" label, or null if the step is incomplete. */
   done?: string | null;
   children: ReactNode;
 }>;
 
-function Step({ title, says, done = null, children }: StepProps) {
+function Step({ title, description: says, done = null, children }: StepProps) {
   return (
     <li className="first-step">
       <h3>

@@ -2,24 +2,24 @@ import { CircleAlert, Play, Plus } from 'lucide-react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Job, Shop } from '../../../shared/domain/model.ts';
 import { BusyButton } from '../../parts/busy-button.tsx';
-import { JobFacts, JobLabel } from '../../parts/job-facts.tsx';
-import { Saving } from '../../parts/saving.tsx';
-import { useAct } from '../../store/commander-context.ts';
+import { JobSummary, JobLabel } from '../../parts/job-facts.tsx';
+import { SavingIndicator } from '../../parts/saving.tsx';
+import { useRunCommand } from '../../store/commander-context.ts';
 import { openDialog } from '../../store/desk.ts';
-import { pendingFor, usePendings } from '../../store/pendings.ts';
-import { useWords } from '../../store/language.ts';
+import { pendingFor, usePendingCommands } from '../../store/pendings.ts';
+import { useTranslator } from '../../store/language.ts';
 import { useQueue } from '../../store/queue.ts';
 import { useReplica } from '../../store/replica.ts';
-import type { Doing, PrinterState } from '../../view/printers.ts';
+import type { PrinterStatus, PrinterState } from '../../view/printers.ts';
 import { countFor, nextOn, startCommand, startLabel } from '../../view/queue.ts';
-import type { Start } from '../../view/queue.ts';
+import type { StartOption } from '../../view/queue.ts';
 import { ClearPlate } from './clear-plate.tsx';
 
-type NextJobProps = Readonly<{ printer: Doing; state: PrinterState }>;
+type NextJobProps = Readonly<{ printer: PrinterStatus; state: PrinterState }>;
 
 /** A printer's next job: in full if the printer can start it, otherwise on one line. */
-export function NextJob({ printer: { id: printer, state: lasting }, state }: NextJobProps) {
-  const words = useWords();
+export function NextJob({ printer: { id: printer, state: storedState }, state }: NextJobProps) {
+  const words = useTranslator();
   const { t } = words;
   const start = useQueue(useShallow((tables: Shop) => nextOn(words, tables, printer)));
   const job = useReplica(({ tables }) => tables.jobs.get(start?.job ?? ''));
@@ -29,7 +29,7 @@ export function NextJob({ printer: { id: printer, state: lasting }, state }: Nex
     return (
       <p className="card-next">
         <span className="card-label">{t('printers.next.label')}</span>
-        {lasting === 'maintenance' ? (
+        {storedState === 'maintenance' ? (
           <span className="muted">
             {t(state === 'printing' ? 'printers.next.maintenance' : 'printers.next.untilBack')}
           </span>
@@ -38,20 +38,20 @@ export function NextJob({ printer: { id: printer, state: lasting }, state }: Nex
             {job ? job.file : t('printers.next.nothing')}
           </span>
         )}
-        {job && lasting !== 'maintenance' && <More count={others} />}
+        {job && storedState !== 'maintenance' && <More count={others} />}
       </p>
     );
   }
-  if (!start || !job) return <NothingNext printer={printer} state={state} />;
+  if (!start || !job) return <NoNextJob printer={printer} state={state} />;
   return (
     <div role="group" className="card-part" aria-label={t('printers.next.ofJob', { job: job.id })}>
       <p className="card-label">
         <span>{t('printers.next.label')}</span>
         <JobLabel job={job} />
-        <Saving subject="job" id={job.id} />
+        <SavingIndicator subject="job" id={job.id} />
         <More count={others} />
       </p>
-      <JobFacts job={job} spool={start.spool} />
+      <JobSummary job={job} spool={start.spool} />
       {start.blocked !== '' && (
         <p className="mark card-why" data-mark="short">
           <CircleAlert aria-hidden size={13} />
@@ -66,10 +66,10 @@ export function NextJob({ printer: { id: printer, state: lasting }, state }: Nex
   );
 }
 
-function Actions({ printer, start, job }: Readonly<{ printer: string; start: Start; job: Job }>) {
-  const { t } = useWords();
-  const act = useAct();
-  const starting = usePendings((pendings) => pendingFor(pendings, 'job', job.id)?.type === 'job.start');
+function Actions({ printer, start, job }: Readonly<{ printer: string; start: StartOption; job: Job }>) {
+  const { t } = useTranslator();
+  const act = useRunCommand();
+  const starting = usePendingCommands((pendings) => pendingFor(pendings, 'job', job.id)?.type === 'job.start');
   return (
     <div className="card-actions">
       <BusyButton
@@ -83,7 +83,7 @@ function Actions({ printer, start, job }: Readonly<{ printer: string; start: Sta
         }
         onClick={() => act(startCommand(start), `printer:${printer}`)}
       >
-        {startLabel(useWords(), start)}
+        {startLabel(useTranslator(), start)}
       </BusyButton>
       {start.clear && <ClearPlate printer={printer} />}
       {!start.clear && <NewJob printer={printer} />}
@@ -92,7 +92,7 @@ function Actions({ printer, start, job }: Readonly<{ printer: string; start: Sta
 }
 
 function NewJob({ printer }: Readonly<{ printer: string }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   return (
     <button type="button" className="button" onClick={() => openDialog({ form: 'job.create', printer })}>
       <Plus aria-hidden size={15} />
@@ -102,13 +102,13 @@ function NewJob({ printer }: Readonly<{ printer: string }>) {
 }
 
 function More({ count }: Readonly<{ count: number }>) {
-  const { t, number } = useWords();
+  const { t, number } = useTranslator();
   if (count <= 0) return null;
   return <span className="card-more">{t('printers.next.more', { number: number(count) })}</span>;
 }
 
-function NothingNext({ printer, state }: Readonly<{ printer: string; state: PrinterState }>) {
-  const { t } = useWords();
+function NoNextJob({ printer, state }: Readonly<{ printer: string; state: PrinterState }>) {
+  const { t } = useTranslator();
   return (
     <div role="group" className="card-part" aria-label={t('printers.next.label')}>
       <p className="muted">{t('printers.next.nothingHere')}</p>

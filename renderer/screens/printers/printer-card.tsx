@@ -1,16 +1,16 @@
 import { memo } from 'react';
 import type { Printer } from '../../../shared/domain/model.ts';
-import { isolated } from '../../../shared/words/isolate.ts';
-import { NoticeLine } from '../../parts/notice-line.tsx';
-import { Saving } from '../../parts/saving.tsx';
-import { addressOf } from '../../shell/route.ts';
-import { useWords } from '../../store/language.ts';
+import { isolateRtl } from '../../../shared/words/isolate.ts';
+import { InlineNotice } from '../../parts/notice-line.tsx';
+import { SavingIndicator } from '../../parts/saving.tsx';
+import { routeHref } from '../../shell/route.ts';
+import { useTranslator } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
-import { useShared } from '../../store/use-shared.ts';
-import { doingOf, stateOf } from '../../view/printers.ts';
+import { useDeepSelector } from '../../store/use-shared.ts';
+import { toPrinterStatus, getPrinterState } from '../../view/printers.ts';
 import { NextJob } from './next-job.tsx';
 import { PrinterActions } from './printer-actions.tsx';
-import { PrinterStateLine } from './printer-state-line.tsx';
+import { PrinterStatus } from './printer-state-line.tsx';
 import { RunningJob } from './running-job.tsx';
 import { SlotList } from './slot-list.tsx';
 
@@ -25,51 +25,51 @@ type PrinterCardProps = Readonly<{
  * only the subtitle.
  */
 export const PrinterCard = memo(function PrinterCard({ id, level }: PrinterCardProps) {
-  const { t } = useWords();
-  const printer = useShared(({ tables }) => {
+  const { t } = useTranslator();
+  const printer = useDeepSelector(({ tables }) => {
     const found = tables.printers.get(id);
-    return found && doingOf(found);
+    return found && toPrinterStatus(found);
   });
   if (!printer) return null;
-  const state = stateOf(printer);
+  const state = getPrinterState(printer);
   const Heading = level === 2 ? 'h2' : 'h3';
   return (
     <article className="card printer" data-state={state} aria-label={t('printers.card', { id })}>
       <header className="card-head">
         <div className="card-title">
           <Heading className="truncate">
-            <a href={addressOf('printers', id)}>{id}</a>
+            <a href={routeHref('printers', id)}>{id}</a>
           </Heading>
-          <About id={id} level={level} />
+          <Subtitle id={id} level={level} />
         </div>
-        <Saving subject="printer" id={id} />
+        <SavingIndicator subject="printer" id={id} />
         <PrinterActions printer={printer} />
       </header>
-      <PrinterStateLine printer={printer} />
+      <PrinterStatus printer={printer} />
       {!printer.retired && <SlotList printer={printer} />}
       {printer.print !== null && <RunningJob print={printer.print} />}
       {!printer.retired && <NextJob printer={printer} state={state} />}
-      <NoticeLine scope={`printer:${id}`} />
+      <InlineNotice scope={`printer:${id}`} />
     </article>
   );
 });
 
-function About({ id, level }: PrinterCardProps) {
-  const about = useReplica(({ tables }) => {
+function Subtitle({ id, level }: PrinterCardProps) {
+  const subtitle = useReplica(({ tables }) => {
     const printer = tables.printers.get(id);
     if (!printer) return '';
     // The group heading already shows the group.
-    return aboutWords(level === 2 ? printer : { ...printer, group: '' });
+    return formatPrinterSubtitle(level === 2 ? printer : { ...printer, group: '' });
   });
   return (
-    <p className="muted" title={about}>
-      {about}
+    <p className="muted" title={subtitle}>
+      {subtitle}
     </p>
   );
 }
 
 /** `Prusa MK4S · Hall 2 · By the window`. */
-export function aboutWords({
+export function formatPrinterSubtitle({
   maker,
   model,
   group,
@@ -77,6 +77,6 @@ export function aboutWords({
 }: Pick<Printer, 'maker' | 'model' | 'group' | 'note'>): string {
   return [`${maker} ${model}`, group, note]
     .filter((part) => part !== '')
-    .map(isolated)
+    .map(isolateRtl)
     .join(' · ');
 }

@@ -1,42 +1,42 @@
 import { memo } from 'react';
-import { useGrowing } from '../../parts/growing.tsx';
-import { useFolded } from '../../store/folded.ts';
-import { beginningOf, type PrinterGroup as PrinterGroupOf } from '../../view/printers-groups.ts';
+import { useIncrementalRender } from '../../parts/growing.tsx';
+import { useCollapsedGroups } from '../../store/folded.ts';
+import { truncateGroups, type PrinterGroup as PrinterGroupOf } from '../../view/printers-groups.ts';
 import { PrinterCard } from './printer-card.tsx';
 import { PrinterGroup } from './printer-group.tsx';
 
 /** Cards rendered per batch. */
-const STEP = 40;
+const BATCH_SIZE = 40;
 
 type PrinterCardsProps = Readonly<{
   groups: readonly PrinterGroupOf[];
   /** False if the shop has only one group. */
-  headed: boolean;
+  showHeadings: boolean;
 }>;
 
 /** Printer cards, grouped if there are several groups. */
-export const PrinterCards = memo(function PrinterCards({ groups, headed }: PrinterCardsProps) {
-  const folded = useFolded(({ groups }) => groups);
-  const [drawn, end] = useGrowing(
+export const PrinterCards = memo(function PrinterCards({ groups, showHeadings: headed }: PrinterCardsProps) {
+  const collapsed = useCollapsedGroups(({ groups }) => groups);
+  const [renderedCount, sentinel] = useIncrementalRender(
     groups.reduce((count, { ids }) => count + ids.length, 0),
-    STEP,
+    BATCH_SIZE,
   );
   if (!headed)
     return (
       <>
-        <Cards ids={groups.flatMap(({ ids }) => ids).slice(0, drawn)} level={2} />
-        {end}
+        <Cards ids={groups.flatMap(({ ids }) => ids).slice(0, renderedCount)} level={2} />
+        {sentinel}
       </>
     );
-  const shown = beginningOf(groups, folded, drawn);
+  const shown = truncateGroups(groups, collapsed, renderedCount);
   return (
     <>
-      {groups.map((group, at) => (
-        <PrinterGroup key={group.group} group={group} folded={folded.has(group.group)}>
-          <Cards ids={shown[at]?.ids ?? []} level={3} />
+      {groups.map((group, index) => (
+        <PrinterGroup key={group.group} group={group} collapsed={collapsed.has(group.group)}>
+          <Cards ids={shown[index]?.ids ?? []} level={3} />
         </PrinterGroup>
       ))}
-      {end}
+      {sentinel}
     </>
   );
 });

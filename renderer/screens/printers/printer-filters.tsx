@@ -1,6 +1,6 @@
 import { setFilter, useFilters } from '../../store/filters.ts';
-import { useWords } from '../../store/language.ts';
-import { useShared } from '../../store/use-shared.ts';
+import { useTranslator } from '../../store/language.ts';
+import { useDeepSelector } from '../../store/use-shared.ts';
 import { groupNames } from '../../view/printers-groups.ts';
 import { STATES } from '../../view/printers.ts';
 
@@ -9,9 +9,9 @@ const ALL = '';
 
 /** Filters by status and, if there are several groups, by group. */
 export function PrinterFilters() {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const { group, state, retired } = useFilters((filters) => filters.printers);
-  const groups = useShared(({ tables }) => groupNames(tables.printers));
+  const groups = useDeepSelector(({ tables }) => groupNames(tables.printers));
   const chosen = group !== null && groups.includes(group) ? `=${group}` : ALL;
   return (
     <>
@@ -25,9 +25,9 @@ export function PrinterFilters() {
           }
         >
           <option value={ALL}>{t('printers.filter.allGroups')}</option>
-          {groups.map((each) => (
-            <option key={each} value={`=${each}`}>
-              {each === '' ? t('printers.filter.noGroup') : each}
+          {groups.map((option) => (
+            <option key={option} value={`=${option}`}>
+              {option === '' ? t('printers.filter.noGroup') : option}
             </option>
           ))}
         </select>
@@ -37,13 +37,13 @@ export function PrinterFilters() {
         aria-label={t('printers.filter.state')}
         value={state ?? ALL}
         onChange={({ target: { value } }) =>
-          setFilter('printers', { state: STATES.find((each) => each === value) ?? null })
+          setFilter('printers', { state: STATES.find((option) => option === value) ?? null })
         }
       >
         <option value={ALL}>{t('printers.filter.allStates')}</option>
-        {STATES.filter((each) => retired || each !== 'retired' || each === state).map((each) => (
-          <option key={each} value={each}>
-            {t(`parts.states.${each}`)}
+        {STATES.filter((option) => retired || option !== 'retired' || option === state).map((option) => (
+          <option key={option} value={option}>
+            {t(`parts.states.${option}`)}
           </option>
         ))}
       </select>

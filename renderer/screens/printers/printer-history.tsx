@@ -1,21 +1,21 @@
 import { FileName } from '../../parts/file-name.tsx';
 import { idOf, type RowPosition, VirtualList } from '../../parts/virtual-list.tsx';
-import { ReadOn } from '../../parts/read-on.tsx';
-import { SpoolLine } from '../../parts/spool-line.tsx';
-import { StateWord } from '../../parts/state-word.tsx';
-import { Moment } from '../../parts/time.tsx';
-import { useWords } from '../../store/language.ts';
+import { LoadMore } from '../../parts/read-on.tsx';
+import { SpoolLabel } from '../../parts/spool-line.tsx';
+import { StatusBadge } from '../../parts/state-word.tsx';
+import { Timestamp } from '../../parts/time.tsx';
+import { useTranslator } from '../../store/language.ts';
 import type { Job } from '../../../shared/domain/model.ts';
 import { weighedMg } from '../../../shared/domain/weighed.ts';
-import { type FinishedPrint, tookMs } from '../../view/printers-history.ts';
+import { type FinishedPrint, printDurationMs } from '../../view/printers-history.ts';
 import { usePrinterHistory } from './use-printer-history.ts';
 
 const ROW_HEIGHT = 34;
 
 /** A printer's past prints, newest first. */
 export function PrinterHistory({ printer }: Readonly<{ printer: string }>) {
-  const { t } = useWords();
-  const { prints, job, more, reading, failed, older } = usePrinterHistory(printer);
+  const { t } = useTranslator();
+  const { prints, job, hasMore: more, loading: reading, failed, loadMore: older } = usePrinterHistory(printer);
   return (
     <section className="card page-part page-history" aria-labelledby="printer-history">
       <h2 id="printer-history">{t('printers.page.history')}</h2>
@@ -27,7 +27,7 @@ export function PrinterHistory({ printer }: Readonly<{ printer: string }>) {
           {(print, position) => <PastPrint print={print} job={job(print.job)} {...position} />}
         </VirtualList>
       )}
-      <ReadOn more={more} reading={reading} failed={failed} onRead={older} />
+      <LoadMore hasMore={more} loading={reading} failed={failed} onLoad={older} />
     </section>
   );
 }
@@ -39,11 +39,11 @@ function PastPrint({
   job,
   ...position
 }: Readonly<{ print: FinishedPrint; job: Job | undefined }> & RowPosition) {
-  const { t, grams, span } = useWords();
+  const { t, grams, span } = useTranslator();
   return (
     <li {...position} data-outcome={print.outcome}>
       <span className="past-state">
-        <StateWord state={STATES[print.outcome]}>{t(`printers.page.outcome.${print.outcome}`)}</StateWord>
+        <StatusBadge state={STATES[print.outcome]}>{t(`printers.page.outcome.${print.outcome}`)}</StatusBadge>
       </span>
       <span className="past-file">
         <span className="id muted">{print.job}</span> {job && <FileName file={job.file} />}
@@ -51,14 +51,14 @@ function PastPrint({
       <span>
         {[...print.earlier, { spool: print.spool, usedMg: weighedMg(print) }].map(({ spool, usedMg }, n) => (
           <span key={n} className="past-spool">
-            <SpoolLine id={spool} />
+            <SpoolLabel id={spool} />
             <span className="amount">{grams(usedMg)}</span>
           </span>
         ))}
       </span>
       <span className="past-when muted">
-        <Moment at={print.endedAt} />
-        <span>{t('printers.page.took', { time: span(tookMs(print)) })}</span>
+        <Timestamp at={print.endedAt} />
+        <span>{t('printers.page.took', { time: span(printDurationMs(print)) })}</span>
         {print.operator !== '' && <span>{t('printers.page.by', { operator: print.operator })}</span>}
       </span>
     </li>

@@ -1,16 +1,16 @@
 import { Pause, Pin } from 'lucide-react';
 import { useShallow } from 'zustand/react/shallow';
-import { JobFacts, JobLabel } from '../../parts/job-facts.tsx';
-import { useWords } from '../../store/language.ts';
+import { JobSummary, JobLabel } from '../../parts/job-facts.tsx';
+import { useTranslator } from '../../store/language.ts';
 import { useQueue } from '../../store/queue.ts';
 import { useReplica } from '../../store/replica.ts';
 import { jobsFor } from '../../view/queue.ts';
 
-const SHOWN = 10;
+const MAX_VISIBLE_JOBS = 10;
 
 /** Jobs waiting for a printer, in queue order. */
 export function PrinterQueue({ printer }: Readonly<{ printer: string }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const jobs = useQueue(useShallow((tables) => jobsFor(tables, printer)));
   return (
     <section className="card page-part page-jobs" aria-labelledby="printer-queue">
@@ -18,20 +18,20 @@ export function PrinterQueue({ printer }: Readonly<{ printer: string }>) {
       <p className="muted">{t(jobs.length === 0 ? 'printers.page.queueEmpty' : 'printers.page.queueNote')}</p>
       {jobs.length > 0 && (
         <ol className="page-queue">
-          {jobs.slice(0, SHOWN).map((id) => (
+          {jobs.slice(0, MAX_VISIBLE_JOBS).map((id) => (
             <QueuedJob key={id} id={id} printer={printer} />
           ))}
         </ol>
       )}
-      {jobs.length > SHOWN && (
-        <p className="muted">{t('printers.page.queueMore', { count: jobs.length - SHOWN })}</p>
+      {jobs.length > MAX_VISIBLE_JOBS && (
+        <p className="muted">{t('printers.page.queueMore', { count: jobs.length - MAX_VISIBLE_JOBS })}</p>
       )}
     </section>
   );
 }
 
 function QueuedJob({ id, printer }: Readonly<{ id: string; printer: string }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const job = useReplica(({ tables }) => tables.jobs.get(id));
   if (!job) return null;
   return (
@@ -51,7 +51,7 @@ function QueuedJob({ id, printer }: Readonly<{ id: string; printer: string }>) {
           </span>
         )}
       </p>
-      <JobFacts job={job} />
+      <JobSummary job={job} />
     </li>
   );
 }

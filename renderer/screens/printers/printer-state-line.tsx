@@ -1,20 +1,20 @@
 import { TriangleAlert } from 'lucide-react';
 import { Trans } from 'react-i18next';
-import { StateWord } from '../../parts/state-word.tsx';
-import { Since } from '../../parts/time.tsx';
-import { useWords } from '../../store/language.ts';
+import { StatusBadge } from '../../parts/state-word.tsx';
+import { Elapsed } from '../../parts/time.tsx';
+import { useTranslator } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
-import { type Doing, freeSince, holdsFailure, stateOf } from '../../view/printers.ts';
+import { type PrinterStatus as Doing, freeSince, hasFailedPrint, getPrinterState } from '../../view/printers.ts';
 
 /** A printer's state and how long it has been in it. */
-export function PrinterStateLine({ printer }: Readonly<{ printer: Doing }>) {
-  const { t } = useWords();
-  const failed = useReplica(({ tables }) => holdsFailure(tables.prints, printer));
+export function PrinterStatus({ printer }: Readonly<{ printer: Doing }>) {
+  const { t } = useTranslator();
+  const failed = useReplica(({ tables }) => hasFailedPrint(tables.prints, printer));
   return (
     <div className="printer-state">
       <p className="printer-does">
-        <StateWord state={stateOf(printer)} />
-        <SinceWhen printer={printer} />
+        <StatusBadge state={getPrinterState(printer)} />
+        <StateDuration printer={printer} />
       </p>
       {failed && (
         <p className="printer-failed">
@@ -26,8 +26,8 @@ export function PrinterStateLine({ printer }: Readonly<{ printer: Doing }>) {
   );
 }
 
-function SinceWhen({ printer }: Readonly<{ printer: Doing }>) {
-  const { t } = useWords();
+function StateDuration({ printer }: Readonly<{ printer: Doing }>) {
+  const { t } = useTranslator();
   const at = useReplica(({ tables }) =>
     printer.print === null
       ? freeSince(tables.prints, printer)
@@ -39,7 +39,7 @@ function SinceWhen({ printer }: Readonly<{ printer: Doing }>) {
       <Trans
         t={t}
         i18nKey={printer.print === null ? 'printers.lasting' : 'printers.elapsed'}
-        components={{ since: <Since at={at} /> }}
+        components={{ since: <Elapsed at={at} /> }}
       />
     </span>
   );

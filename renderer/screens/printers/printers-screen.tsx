@@ -1,18 +1,18 @@
 import { Plus, Printer, SearchX, Tv } from 'lucide-react';
 import { CheckBox } from '../../parts/check-box.tsx';
-import { Empty } from '../../parts/empty.tsx';
-import { FilesMenu } from '../../parts/files-menu.tsx';
-import { SavingNew } from '../../parts/saving.tsx';
-import { ScreenHead } from '../../parts/screen-head.tsx';
-import { useRoute, wallAddress } from '../../shell/route.ts';
+import { EmptyState } from '../../parts/empty.tsx';
+import { ImportExportMenu } from '../../parts/files-menu.tsx';
+import { PendingRecords } from '../../parts/saving.tsx';
+import { ScreenHeader } from '../../parts/screen-head.tsx';
+import { useRoute, wallHref } from '../../shell/route.ts';
 import { openDialog } from '../../store/desk.ts';
 import { setFilter, useFilters } from '../../store/filters.ts';
-import { useWords } from '../../store/language.ts';
+import { useTranslator } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
-import { useShared } from '../../store/use-shared.ts';
-import { inUse, wallWords } from '../../view/printers.ts';
-import { findPrinters, groupNames, inGroups } from '../../view/printers-groups.ts';
-import { FirstSteps } from './first-steps.tsx';
+import { useDeepSelector } from '../../store/use-shared.ts';
+import { activePrinters, formatPrinterCounts } from '../../view/printers.ts';
+import { findPrinters, groupNames, groupPrinters } from '../../view/printers-groups.ts';
+import { GettingStarted } from './first-steps.tsx';
 import { PrinterCards } from './printer-cards.tsx';
 import { PrinterFilters } from './printer-filters.tsx';
 import { PrinterPage } from './printer-page.tsx';
@@ -22,7 +22,7 @@ export function PrintersScreen() {
   const { item } = useRoute();
   const isEmpty = useReplica(({ tables }) => tables.printers.size === 0);
   if (item !== null) return <PrinterPage key={item} id={item} />;
-  return isEmpty ? <FirstPrinter /> : <AllPrinters />;
+  return isEmpty ? <EmptyScreen /> : <AllPrinters />;
 }
 
 /**
@@ -30,37 +30,37 @@ export function PrintersScreen() {
  */
 function AllPrinters() {
   const filter = useFilters((filters) => filters.printers);
-  const groups = useShared(({ tables: { printers } }) =>
-    inGroups(groupNames(printers), findPrinters(printers, filter)),
+  const groups = useDeepSelector(({ tables: { printers } }) =>
+    groupPrinters(groupNames(printers), findPrinters(printers, filter)),
   );
-  const noneInUse = useReplica(({ tables }) => inUse(tables.printers).length === 0);
-  const headed = useReplica(({ tables }) => groupNames(tables.printers).length > 1);
+  const noneInUse = useReplica(({ tables }) => activePrinters(tables.printers).length === 0);
+  const showHeadings = useReplica(({ tables }) => groupNames(tables.printers).length > 1);
   return (
     <>
-      <Head />
-      <SavingNew subject="printer" />
+      <Header />
+      <PendingRecords subject="printer" />
       {groups.length > 0 ? (
-        <PrinterCards groups={groups} headed={headed} />
+        <PrinterCards groups={groups} showHeadings={showHeadings} />
       ) : noneInUse ? (
-        <HowToBegin />
+        <NoPrinters />
       ) : (
-        <NothingFound />
+        <NoResults />
       )}
     </>
   );
 }
 
-function Head() {
-  const words = useWords();
+function Header() {
+  const words = useTranslator();
   const { t } = words;
   const filter = useFilters((filters) => filters.printers);
-  const summary = useReplica(({ tables }) => wallWords(words, inUse(tables.printers)));
-  const anyRetired = useReplica(({ tables: { printers } }) => printers.size > inUse(printers).length);
+  const summary = useReplica(({ tables }) => formatPrinterCounts(words, activePrinters(tables.printers)));
+  const anyRetired = useReplica(({ tables: { printers } }) => printers.size > activePrinters(printers).length);
   const wall = useReplica(({ tables: { printers } }) =>
     filter.group !== null && groupNames(printers).includes(filter.group) ? filter.group : null,
   );
   return (
-    <ScreenHead title={t('printers.title')} summary={summary}>
+    <ScreenHeader title={t('printers.title')} summary={summary}>
       {anyRetired && (
         <CheckBox
           label={t('printers.showRetired')}
@@ -69,20 +69,20 @@ function Head() {
         />
       )}
       <PrinterFilters />
-      <a className="button" href={wallAddress(wall)} title={t('printers.wall.openTitle')}>
+      <a className="button" href={wallHref(wall)} title={t('printers.wall.openTitle')}>
         <Tv aria-hidden size={16} />
         {t('printers.wall.open')}
       </a>
       <AddPrinter />
-      <FilesMenu exports={{ printers: t('printers.exportCsv') }} />
-    </ScreenHead>
+      <ImportExportMenu exports={{ printers: t('printers.exportCsv') }} />
+    </ScreenHeader>
   );
 }
 
-function NothingFound() {
-  const { t } = useWords();
+function NoResults() {
+  const { t } = useTranslator();
   return (
-    <Empty
+    <EmptyState
       icon={<SearchX aria-hidden size={32} />}
       title={t('printers.filter.nothing')}
       action={
@@ -96,32 +96,32 @@ function NothingFound() {
       }
     >
       {t('printers.filter.nothingText')}
-    </Empty>
+    </EmptyState>
   );
 }
 
-function FirstPrinter() {
-  const { t } = useWords();
+function EmptyScreen() {
+  const { t } = useTranslator();
   return (
     <>
-      <ScreenHead title={t('printers.title')} summary={t('printers.none')} />
-      <SavingNew subject="printer" />
-      <HowToBegin />
+      <ScreenHeader title={t('printers.title')} summary={t('printers.none')} />
+      <PendingRecords subject="printer" />
+      <NoPrinters />
     </>
   );
 }
 
-function HowToBegin() {
-  const { t } = useWords();
+function NoPrinters() {
+  const { t } = useTranslator();
   return (
-    <Empty icon={<Printer aria-hidden size={32} />} title={t('printers.firstTitle')} action={<FirstSteps />}>
+    <EmptyState icon={<Printer aria-hidden size={32} />} title={t('printers.firstTitle')} action={<GettingStarted />}>
       {t('printers.first')}
-    </Empty>
+    </EmptyState>
   );
 }
 
 function AddPrinter() {
-  const { t } = useWords();
+  const { t } = useTranslator();
   return (
     <button type="button" className="button plain" onClick={() => openDialog({ form: 'printer.create' })}>
       <Plus aria-hidden size={16} />

@@ -1,30 +1,30 @@
 import { Check } from 'lucide-react';
-import { wholeMg } from '../../../shared/domain/prints.ts';
+import { expectedUsageMg } from '../../../shared/domain/prints.ts';
 import { BusyButton } from '../../parts/busy-button.tsx';
-import { JobFacts, JobLabel } from '../../parts/job-facts.tsx';
-import { Saving } from '../../parts/saving.tsx';
-import { useAct } from '../../store/commander-context.ts';
+import { JobSummary, JobLabel } from '../../parts/job-facts.tsx';
+import { SavingIndicator } from '../../parts/saving.tsx';
+import { useRunCommand } from '../../store/commander-context.ts';
 import { openDialog } from '../../store/desk.ts';
-import { useWords } from '../../store/language.ts';
-import { pendingFor, usePendings } from '../../store/pendings.ts';
+import { useTranslator } from '../../store/language.ts';
+import { pendingFor, usePendingCommands } from '../../store/pendings.ts';
 import { useReplica } from '../../store/replica.ts';
 import { PrintProgress } from './print-progress.tsx';
 
 /** The current print with its progress and its finish, fail and cancel buttons. */
 export function RunningJob({ print: id }: Readonly<{ print: string }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const print = useReplica(({ tables }) => tables.prints.get(id));
   const job = useReplica(({ tables }) => tables.jobs.get(print?.job ?? ''));
-  const pending = usePendings((pendings) => job && pendingFor(pendings, 'job', job.id)?.type);
-  const act = useAct();
+  const pending = usePendingCommands((pendings) => job && pendingFor(pendings, 'job', job.id)?.type);
+  const act = useRunCommand();
   if (!print || !job) return <p className="muted">{t('printers.now.unknown')}</p>;
   return (
     <div role="group" className="card-part" aria-label={t('printers.now.printing', { job: job.id })}>
       <p className="card-label">
         <JobLabel job={job} />
-        <Saving subject="job" id={job.id} />
+        <SavingIndicator subject="job" id={job.id} />
       </p>
-      <JobFacts job={job} spool={print.spool} weightMg={wholeMg(print, job)} />
+      <JobSummary job={job} spool={print.spool} weightMg={expectedUsageMg(print, job)} />
       <PrintProgress print={print} job={job} />
       <div className="card-actions">
         <BusyButton

@@ -1,14 +1,14 @@
 import { ArrowUpFromLine, Plus } from 'lucide-react';
 import { Swatch } from '../../parts/swatch.tsx';
-import { useAct } from '../../store/commander-context.ts';
+import { useRunCommand } from '../../store/commander-context.ts';
 import { openDialog } from '../../store/desk.ts';
-import { useWords } from '../../store/language.ts';
+import { useTranslator } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
-import { type Doing, slotsOf } from '../../view/printers.ts';
+import { type PrinterStatus, slotsOf } from '../../view/printers.ts';
 
 /** A printer's spool slots with load and unload buttons. */
-export function SlotList({ printer }: Readonly<{ printer: Doing }>) {
-  const { t } = useWords();
+export function SlotList({ printer }: Readonly<{ printer: PrinterStatus }>) {
+  const { t } = useTranslator();
   const slots = slotsOf(printer);
   return (
     <ul className="slots" aria-label={t('printers.slots.label', { id: printer.id })}>
@@ -32,7 +32,7 @@ export function SlotList({ printer }: Readonly<{ printer: Doing }>) {
 }
 
 function EmptySlot({ printer, slot }: Readonly<{ printer: string; slot: number }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   return (
     <>
       <span className="muted slot-what">{t('printers.slots.empty')}</span>
@@ -50,11 +50,11 @@ function EmptySlot({ printer, slot }: Readonly<{ printer: string; slot: number }
   );
 }
 
-function LoadedSpool({ printer, spool: id }: Readonly<{ printer: Doing; spool: string }>) {
-  const { t, roughly } = useWords();
+function LoadedSpool({ printer, spool: id }: Readonly<{ printer: PrinterStatus; spool: string }>) {
+  const { t, roughly } = useTranslator();
   const spool = useReplica(({ tables }) => tables.spools.get(id));
   const filament = useReplica(({ tables }) => tables.filaments.get(spool?.filament ?? ''));
-  const act = useAct();
+  const act = useRunCommand();
   const isPrinting = useReplica(({ tables }) => tables.prints.get(printer.print ?? '')?.spool === id);
   return (
     <>

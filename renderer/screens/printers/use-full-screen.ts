@@ -1,5 +1,5 @@
 import { useEffect, useSyncExternalStore } from 'react';
-import { bridgeOf } from '../../net/bridge.ts';
+import { getBridge } from '../../net/bridge.ts';
 
 function subscribe(listener: () => void): () => void {
   document.addEventListener('fullscreenchange', listener);
@@ -8,7 +8,7 @@ function subscribe(listener: () => void): () => void {
 
 export type FullScreen = Readonly<{
   /** False in the desktop app, which enters full screen only through its menu. */
-  possible: boolean;
+  supported: boolean;
   on: boolean;
   toggle: () => void;
 }>;
@@ -18,12 +18,12 @@ export function useFullScreen(): FullScreen {
   const on = useSyncExternalStore(subscribe, () => document.fullscreenElement !== null);
   useEffect(() => () => void (document.fullscreenElement !== null && document.exitFullscreen()), []);
   return {
-    possible: bridgeOf(window) === null && document.fullscreenEnabled,
+    supported: getBridge(window) === null && document.fullscreenEnabled,
     on,
     toggle: () => {
       // If the browser refuses, nothing changes and the button still shows the right state.
-      const asked = on ? document.exitFullscreen() : document.documentElement.requestFullscreen();
-      asked.catch(() => undefined);
+      const request = on ? document.exitFullscreen() : document.documentElement.requestFullscreen();
+      request.catch(() => undefined);
     },
   };
 }

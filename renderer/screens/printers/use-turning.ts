@@ -1,9 +1,9 @@
 /** Automatic page rotation that can be paused. */
 import { useEffect, useState } from 'react';
 
-const TURN_MS = 15_000;
+const ROTATION_MS = 15_000;
 
-export type Turning = Readonly<{
+export type PageRotation = Readonly<{
   /** Zero-based. */
   page: number;
   paused: boolean;
@@ -13,15 +13,15 @@ export type Turning = Readonly<{
 }>;
 
 /** @param pages at least one */
-export function useTurning(pages: number): Turning {
-  const [at, setAt] = useState(0);
+export function usePageRotation(pages: number): PageRotation {
+  const [index, setIndex] = useState(0);
   const [paused, pause] = useState(false);
-  const page = at % pages;
+  const page = index % pages;
   useEffect(() => {
     if (paused || pages === 1) return;
     // The timer restarts on every page, so a manually selected page gets the full interval.
-    const timer = setTimeout(() => setAt((page + 1) % pages), TURN_MS);
+    const timer = setTimeout(() => setIndex((page + 1) % pages), ROTATION_MS);
     return () => clearTimeout(timer);
   }, [page, pages, paused]);
-  return { page, paused, pause, turn: (by) => setAt((page + by + pages) % pages) };
+  return { page, paused, pause, turn: (by) => setIndex((page + by + pages) % pages) };
 }

@@ -1,38 +1,38 @@
 import { ChevronLeft, ChevronRight, Maximize, Minimize, Pause, Play, X } from 'lucide-react';
-import { addressOf } from '../../shell/route.ts';
-import { useWords } from '../../store/language.ts';
+import { routeHref } from '../../shell/route.ts';
+import { useTranslator } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
-import { inUse, wallWords } from '../../view/printers.ts';
+import { activePrinters, formatPrinterCounts } from '../../view/printers.ts';
 import { findPrinters } from '../../view/printers-groups.ts';
 import type { FullScreen } from './use-full-screen.ts';
-import type { Turning } from './use-turning.ts';
+import type { PageRotation } from './use-turning.ts';
 
-type WallHeadProps = Readonly<{
+type WallHeaderProps = Readonly<{
   group: string | null;
   pages: number;
-  turning: Turning;
+  rotation: PageRotation;
   fullScreen: FullScreen;
 }>;
 
 /** The wall's title, summary, pagination and close button. */
-export function WallHead({ group, pages, turning, fullScreen }: WallHeadProps) {
-  const words = useWords();
+export function WallHeader({ group, pages, rotation: turning, fullScreen }: WallHeaderProps) {
+  const words = useTranslator();
   const { t } = words;
-  const says = useReplica(({ tables: { printers } }) =>
-    wallWords(
+  const summary = useReplica(({ tables: { printers } }) =>
+    formatPrinterCounts(
       words,
-      group === null ? inUse(printers) : findPrinters(printers, { retired: false, group, state: null }),
+      group === null ? activePrinters(printers) : findPrinters(printers, { retired: false, group, state: null }),
     ),
   );
   const name = group === null ? t('printers.title') : group === '' ? t('printers.filter.noGroup') : group;
   return (
     <header className="wall-head">
       <h1>{name}</h1>
-      <p>{says}</p>
+      <p>{summary}</p>
       <p className="wall-estimated">{t('printers.wall.estimated')}</p>
       <div className="wall-actions">
-        {pages > 1 && <Pages pages={pages} turning={turning} />}
-        {fullScreen.possible ? (
+        {pages > 1 && <Pagination pages={pages} rotation={turning} />}
+        {fullScreen.supported ? (
           <button type="button" className="button" onClick={fullScreen.toggle}>
             {fullScreen.on ? <Minimize aria-hidden size={16} /> : <Maximize aria-hidden size={16} />}
             {t(fullScreen.on ? 'printers.wall.windowed' : 'printers.wall.fullScreen')}
@@ -42,7 +42,7 @@ export function WallHead({ group, pages, turning, fullScreen }: WallHeadProps) {
         )}
         <a
           className="button icon"
-          href={addressOf('printers')}
+          href={routeHref('printers')}
           aria-label={t('printers.wall.close')}
           title={t('printers.wall.close')}
         >
@@ -53,8 +53,8 @@ export function WallHead({ group, pages, turning, fullScreen }: WallHeadProps) {
   );
 }
 
-function Pages({ pages, turning: { page, paused, pause, turn } }: Pick<WallHeadProps, 'pages' | 'turning'>) {
-  const { t } = useWords();
+function Pagination({ pages, rotation: { page, paused, pause, turn } }: Pick<WallHeaderProps, 'pages' | 'rotation'>) {
+  const { t } = useTranslator();
   return (
     <>
       <button

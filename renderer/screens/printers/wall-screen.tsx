@@ -2,16 +2,16 @@ import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { useNow } from '../../parts/time.tsx';
 import { usePageFocus } from '../../shell/page-focus.ts';
-import { addressOf, wallAddress } from '../../shell/route.ts';
+import { routeHref, wallHref } from '../../shell/route.ts';
 import { isForScreen } from '../../shell/use-shortcuts.ts';
-import { Waiting } from '../../shell/waiting.tsx';
-import { useWords } from '../../store/language.ts';
+import { LoadingScreen } from '../../shell/waiting.tsx';
+import { useTranslator } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
 import { wallLayout, wallOrder, wallPages } from '../../view/printers-wall.ts';
 import { useFullScreen } from './use-full-screen.ts';
 import { useSize } from './use-size.ts';
-import { type Turning, useTurning } from './use-turning.ts';
-import { WallHead } from './wall-head.tsx';
+import { type PageRotation, usePageRotation } from './use-turning.ts';
+import { WallHeader } from './wall-head.tsx';
 import { WallTile } from './wall-tile.tsx';
 
 type WallScreenProps = Readonly<{
@@ -23,35 +23,35 @@ type WallScreenProps = Readonly<{
 
 /** A full-window, non-scrolling printer overview for a wall-mounted display. */
 export function WallScreen({ group, banner }: WallScreenProps) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const main = useRef<HTMLElement>(null);
   const loaded = useReplica(({ index }) => index !== null);
   const tiles = useRef<HTMLDivElement>(null);
   const now = useNow();
-  const room = useSize(tiles);
+  const size = useSize(tiles);
   const ids = useReplica(useShallow(({ tables }) => wallOrder(tables, group, now)));
-  const layout = wallLayout(ids.length, room ?? { width: 0, height: 0 });
+  const layout = wallLayout(ids.length, size ?? { width: 0, height: 0 });
   const pages = wallPages(ids, layout);
-  const turning = useTurning(pages.length);
+  const rotation = usePageRotation(pages.length);
   const fullScreen = useFullScreen();
   const shop = useReplica(({ health }) => health?.shop ?? '');
 
   useEffect(() => {
     document.title = [t('printers.wall.title'), shop, 'PrintRaft'].filter((part) => part !== '').join(' · ');
   }, [t, shop]);
-  usePageFocus(main, wallAddress(group));
-  useWallKeys(turning);
+  usePageFocus(main, wallHref(group));
+  useWallKeys(rotation);
 
   const style = { '--columns': layout.columns, '--rows': layout.rows, '--scale': layout.scale };
   return (
     <div className="wall-mode">
       {banner}
       <main ref={main} tabIndex={-1}>
-        <WallHead group={group} pages={pages.length} turning={turning} fullScreen={fullScreen} />
+        <WallHeader group={group} pages={pages.length} rotation={rotation} fullScreen={fullScreen} />
         {/* `CSSProperties` does not include custom properties. */}
         <div ref={tiles} className="wall-tiles" style={style as CSSProperties}>
-          {room !== null && pages[turning.page]?.map((id) => <WallTile key={id} id={id} />)}
-          {!loaded && <Waiting />}
+          {size !== null && pages[rotation.page]?.map((id) => <WallTile key={id} id={id} />)}
+          {!loaded && <LoadingScreen />}
           {loaded && ids.length === 0 && <p className="wall-nobody">{t('printers.wall.nobody')}</p>}
         </div>
       </main>
@@ -60,14 +60,14 @@ export function WallScreen({ group, banner }: WallScreenProps) {
 }
 
 /** Esc exits full screen, then the wall. Arrow keys change page and Space pauses. */
-function useWallKeys({ turn, pause, paused }: Turning): void {
+function useWallKeys({ turn, pause, paused }: PageRotation): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (event.ctrlKey || event.altKey || event.metaKey || !isForScreen(event)) return;
       const onButton = event.target instanceof Element && event.target.closest('button, a') !== null;
       if (event.key === 'Escape') {
         if (document.fullscreenElement !== null) void document.exitFullscreen();
-        else location.hash = addressOf('printers');
+        else location.hash = routeHref('printers');
       } else if (event.key === 'ArrowRight') turn(1);
       else if (event.key === 'ArrowLeft') turn(-1);
       else if (event.key === ' ' && !onButton) {

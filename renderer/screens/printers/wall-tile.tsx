@@ -3,34 +3,34 @@ import { memo } from 'react';
 import { Trans } from 'react-i18next';
 import type { Job, Print, Printer } from '../../../shared/domain/model.ts';
 import { FileName } from '../../parts/file-name.tsx';
-import { StateWord } from '../../parts/state-word.tsx';
-import { Moment, useNow } from '../../parts/time.tsx';
-import { addressOf } from '../../shell/route.ts';
-import { useWords } from '../../store/language.ts';
+import { StatusBadge } from '../../parts/state-word.tsx';
+import { Timestamp, useNow } from '../../parts/time.tsx';
+import { routeHref } from '../../shell/route.ts';
+import { useTranslator } from '../../store/language.ts';
 import { useQueue } from '../../store/queue.ts';
 import { useReplica } from '../../store/replica.ts';
 import { freeSince, lastPrintOn } from '../../view/printers.ts';
 import { wallStateOf } from '../../view/printers-wall.ts';
-import { progressOf, progressWords } from '../../view/progress.ts';
+import { progressOf, formatProgress } from '../../view/progress.ts';
 import { nextOn } from '../../view/queue.ts';
 import { ProgressBar } from './print-progress.tsx';
 
 /** A printer on the wall. Subscribes only to its own records. */
 export const WallTile = memo(function WallTile({ id }: Readonly<{ id: string }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const printer = useReplica(({ tables }) => tables.printers.get(id));
   const state = useReplica(({ tables }) => (printer ? wallStateOf(tables, printer) : 'free'));
   if (!printer) return null;
   return (
     <article className="tile" data-state={state} aria-label={t('printers.card', { id })}>
       <h2 className="truncate">
-        <a href={addressOf('printers', id)}>{id}</a>
+        <a href={routeHref('printers', id)}>{id}</a>
       </h2>
       <p className="tile-state">
         {state === 'maintenance' ? (
-          <StateWord state={state}>{t('printers.wall.maintenance')}</StateWord>
+          <StatusBadge state={state}>{t('printers.wall.maintenance')}</StatusBadge>
         ) : (
-          <StateWord state={state} />
+          <StatusBadge state={state} />
         )}
       </p>
       {printer.print === null ? <Idle printer={printer} /> : <Printing print={printer.print} />}
@@ -54,15 +54,15 @@ function Printing({ print: id }: Readonly<{ print: string }>) {
 }
 
 function Time({ print, job }: Readonly<{ print: Print; job: Job }>) {
-  const words = useWords();
+  const words = useTranslator();
   const { t, span, number } = words;
   const now = useNow();
   const progress = progressOf(print, job, now);
-  if (progress === null) return <SinceMoment at={print.startedAt} />;
+  if (progress === null) return <SinceTime at={print.startedAt} />;
   const over = progress.overMs;
   return (
     <>
-      <ProgressBar progress={progress} job={job.id} said={progressWords(words, progress, now)} />
+      <ProgressBar progress={progress} job={job.id} valueText={formatProgress(words, progress, now)} />
       <p className="tile-time">
         {over === null ? (
           <>
@@ -82,33 +82,33 @@ function Time({ print, job }: Readonly<{ print: Print; job: Job }>) {
 
 /** The next job, or the print still on the plate, and how long the printer has been idle. */
 function Idle({ printer }: Readonly<{ printer: Printer }>) {
-  const words = useWords();
+  const words = useTranslator();
   const { t } = words;
   const { id, state, note } = printer;
   const since = useReplica(({ tables }) => freeSince(tables.prints, printer));
-  const lying = useReplica(({ tables }) => tables.jobs.get(lastPrintOn(tables.prints, id)?.job ?? '')?.file);
+  const fileOnPlate = useReplica(({ tables }) => tables.jobs.get(lastPrintOn(tables.prints, id)?.job ?? '')?.file);
   const next = useQueue((tables) => tables.jobs.get(nextOn(words, tables, id)?.job ?? '')?.file);
   if (state === 'maintenance') return <p className="tile-file">{note}</p>;
   return (
     <>
       <p className="tile-file">
-        {state === 'plate' && <FileName file={lying ?? ''} />}
+        {state === 'plate' && <FileName file={fileOnPlate ?? ''} />}
         {state === 'ready' && next === undefined && t('printers.wall.nothingNext')}
         {state === 'ready' && next !== undefined && (
           <Trans t={t} i18nKey="printers.wall.nextFile" components={{ file: <FileName file={next} /> }} />
         )}
       </p>
-      <SinceMoment at={since} />
+      <SinceTime at={since} />
     </>
   );
 }
 
-function SinceMoment({ at }: Readonly<{ at: number }>) {
-  const { t } = useWords();
+function SinceTime({ at }: Readonly<{ at: number }>) {
+  const { t } = useTranslator();
   return (
     <p className="tile-time">
       <span>
-        <Trans t={t} i18nKey="printers.wall.since" components={{ moment: <Moment at={at} /> }} />
+        <Trans t={t} i18nKey="printers.wall.since" components={{ moment: <Timestamp at={at} /> }} />
       </span>
     </p>
   );

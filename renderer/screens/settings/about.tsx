@@ -1,41 +1,41 @@
 import { Check, ClipboardCopy, FolderOpen } from 'lucide-react';
 import { useState } from 'react';
-import type { DesktopTold } from '../../../shared/contract/desktop.ts';
-import type { AskApp } from '../../store/ask-app.ts';
-import { useWords } from '../../store/language.ts';
-import { useFound } from '../../store/sought.ts';
-import { Group, Row } from './rows.tsx';
+import type { DesktopStatus } from '../../../shared/contract/desktop.ts';
+import type { DesktopRequestFn } from '../../store/ask-app.ts';
+import { useTranslator } from '../../store/language.ts';
+import { useSectionFocus } from '../../store/sought.ts';
+import { SettingsGroup, SettingsRow } from './rows.tsx';
 
-type AboutProps = Readonly<{ about: DesktopTold['about']; ask: AskApp }>;
+type AboutProps = Readonly<{ about: DesktopStatus['about']; ask: DesktopRequestFn }>;
 
 /** The About section of the desktop app. */
 export function About(props: AboutProps) {
-  const { t } = useWords();
-  const group = useFound<HTMLElement>('about');
+  const { t } = useTranslator();
+  const group = useSectionFocus<HTMLElement>('about');
   return (
-    <Group title={t('settings.about.title')} ref={group}>
+    <SettingsGroup title={t('settings.about.title')} ref={group}>
       <AboutRows {...props} />
-    </Group>
+    </SettingsGroup>
   );
 }
 
 /** The About section in a browser, which shows only the build. */
-export function AboutPage() {
-  const { t } = useWords();
-  const group = useFound<HTMLElement>('about');
+export function BrowserAbout() {
+  const { t } = useTranslator();
+  const group = useSectionFocus<HTMLElement>('about');
   return (
-    <Group title={t('settings.about.title')} ref={group}>
+    <SettingsGroup title={t('settings.about.title')} ref={group}>
       <dl className="settings-facts">
         <dt>{t('settings.about.version')}</dt>
         <dd>{t('settings.about.buildIs', { build: __BUILD__ })}</dd>
       </dl>
-    </Group>
+    </SettingsGroup>
   );
 }
 
 /** Version, data directory, diagnostics and logs. */
 export function AboutRows({ about, ask }: AboutProps) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const [copied, setCopied] = useState(false);
   const copy = async () => {
     setCopied(false);
@@ -50,7 +50,7 @@ export function AboutRows({ about, ask }: AboutProps) {
         <dt>{t('settings.about.records')}</dt>
         <dd className="settings-path">{records}</dd>
       </dl>
-      <Row name={t('settings.about.diagnosis')} says={t('settings.about.diagnosisSays')}>
+      <SettingsRow name={t('settings.about.diagnosis')} description={t('settings.about.diagnosisSays')}>
         <div className="settings-act">
           <button type="button" className="button" onClick={() => void copy()}>
             <ClipboardCopy aria-hidden size={15} />
@@ -65,15 +65,15 @@ export function AboutRows({ about, ask }: AboutProps) {
             )}
           </p>
         </div>
-      </Row>
-      <Row name={t('settings.about.logs')} says={t('settings.about.logsSays')}>
+      </SettingsRow>
+      <SettingsRow name={t('settings.about.logs')} description={t('settings.about.logsSays')}>
         <div className="settings-act">
           <button type="button" className="button" onClick={() => void ask({ ask: 'openLogs' })}>
             <FolderOpen aria-hidden size={15} />
             {t('settings.about.open')}
           </button>
         </div>
-      </Row>
+      </SettingsRow>
     </>
   );
 }

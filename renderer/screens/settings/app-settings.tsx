@@ -1,42 +1,42 @@
 import { NOTICE_KINDS } from '../../../shared/contract/desktop.ts';
 import type { DesktopSettings, StartAtLogin } from '../../../shared/contract/desktop.ts';
-import type { AskApp } from '../../store/ask-app.ts';
-import { useWords } from '../../store/language.ts';
-import { Group, Toggle } from './rows.tsx';
+import type { DesktopRequestFn } from '../../store/ask-app.ts';
+import { useTranslator } from '../../store/language.ts';
+import { SettingsGroup, Toggle } from './rows.tsx';
 
-type NoticesProps = Readonly<{ notices: DesktopSettings['notices']; ask: AskApp }>;
+type NotificationSettingsProps = Readonly<{ notices: DesktopSettings['notices']; ask: DesktopRequestFn }>;
 
 /** Toggles for desktop notifications. */
-export function NoticeSettings({ notices, ask }: NoticesProps) {
-  const { t } = useWords();
+export function NotificationSettings({ notices, ask }: NotificationSettingsProps) {
+  const { t } = useTranslator();
   return (
-    <Group title={t('settings.notices.title')} says={t('settings.notices.says')}>
+    <SettingsGroup title={t('settings.notices.title')} description={t('settings.notices.says')}>
       {NOTICE_KINDS.map((notice) => (
         <Toggle
           key={notice}
           name={t(`settings.notices.${notice}`)}
-          says={t(`settings.notices.${notice}Says`)}
+          description={t(`settings.notices.${notice}Says`)}
           on={notices[notice]}
-          turn={(told) => ask({ ask: 'change', change: { notice, told } })}
+          onChange={(enabled) => ask({ ask: 'change', change: { notice, told: enabled } })}
         />
       ))}
-    </Group>
+    </SettingsGroup>
   );
 }
 
 /** The start-at-login toggle, as reported by the OS. */
-export function StartSetting({ start, ask }: Readonly<{ start: StartAtLogin; ask: AskApp }>) {
-  const { t } = useWords();
+export function StartAtLoginSetting({ start, ask }: Readonly<{ start: StartAtLogin; ask: DesktopRequestFn }>) {
+  const { t } = useTranslator();
   const { on, fixed, sentence } = start;
   return (
-    <Group title={t('settings.login.title')}>
+    <SettingsGroup title={t('settings.login.title')}>
       <Toggle
         name={t('settings.login.name')}
-        says={fixed || sentence === null ? t('settings.login.says') : sentence}
-        fixed={fixed ? (sentence ?? '') : null}
+        description={fixed || sentence === null ? t('settings.login.says') : sentence}
+        disabledReason={fixed ? (sentence ?? '') : null}
         on={on}
-        turn={(wanted) => ask({ ask: 'startAtLogin', on: wanted })}
+        onChange={(enabled) => ask({ ask: 'startAtLogin', on: enabled })}
       />
-    </Group>
+    </SettingsGroup>
   );
 }

@@ -1,23 +1,23 @@
 import { UserRound, X } from 'lucide-react';
 import { useRef, useState } from 'react';
-import { useWords } from '../../store/language.ts';
-import { forgetOperator, useOperators } from '../../store/operator.ts';
-import { Group } from './rows.tsx';
+import { useTranslator } from '../../store/language.ts';
+import { removeOperator, useOperators } from '../../store/operator.ts';
+import { SettingsGroup } from './rows.tsx';
 
 /** Lists and removes the operators saved on this computer. */
-export function People() {
-  const { t } = useWords();
+export function OperatorSettings() {
+  const { t } = useTranslator();
   const { picked, known } = useOperators();
   const [removed, setRemoved] = useState<string | null>(null);
   const list = useRef<HTMLUListElement>(null);
   const forget = (name: string) => {
-    forgetOperator(name);
+    removeOperator(name);
     setRemoved(name);
     // The focused button is removed with its row.
     list.current?.focus();
   };
   return (
-    <Group title={t('settings.people.title')} says={t('settings.people.says')}>
+    <SettingsGroup title={t('settings.people.title')} description={t('settings.people.says')}>
       {known.length === 0 && <p className="muted settings-row">{t('settings.people.nobody')}</p>}
       <ul ref={list} tabIndex={-1} className="settings-people" aria-label={t('settings.people.title')}>
         {known.map((name) => (
@@ -42,6 +42,6 @@ export function People() {
       <p role="status" className="sr-only">
         {removed !== null && t('settings.people.removed', { name: removed })}
       </p>
-    </Group>
+    </SettingsGroup>
   );
 }

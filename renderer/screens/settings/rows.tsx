@@ -1,16 +1,16 @@
 import { useId, useState } from 'react';
 import type { ReactNode, Ref } from 'react';
 
-type GroupProps = Readonly<{
+type SettingsGroupProps = Readonly<{
   title: string;
-  says?: string;
+  description?: string;
   /** Makes the group focusable as a navigation target. */
   ref?: Ref<HTMLElement>;
   children: ReactNode;
 }>;
 
 /** A titled group of settings. */
-export function Group({ title, says, ref, children }: GroupProps) {
+export function SettingsGroup({ title, description: says, ref, children }: SettingsGroupProps) {
   const id = useId();
   return (
     <section
@@ -28,10 +28,10 @@ export function Group({ title, says, ref, children }: GroupProps) {
   );
 }
 
-type RowProps = Readonly<{ name: string; says: ReactNode; children: ReactNode }>;
+type SettingsRowProps = Readonly<{ name: string; description: ReactNode; children: ReactNode }>;
 
 /** A setting's name, description and control. */
-export function Row({ name, says, children }: RowProps) {
+export function SettingsRow({ name, description: says, children }: SettingsRowProps) {
   return (
     <div className="settings-row">
       <div className="settings-words">
@@ -43,16 +43,16 @@ export function Row({ name, says, children }: RowProps) {
   );
 }
 
-type ChoiceProps<T extends string> = Readonly<{
+type RadioSettingProps<T extends string> = Readonly<{
   name: string;
-  says: string;
+  description: string;
   options: readonly Readonly<{ value: T; label: string; lang?: string }>[];
   value: T;
   choose: (value: T) => void;
 }>;
 
 /** A setting shown as a radio group. */
-export function Choice<T extends string>({ name, says, options, value, choose }: ChoiceProps<T>) {
+export function RadioSetting<T extends string>({ name, description: says, options, value, choose }: RadioSettingProps<T>) {
   const id = useId();
   return (
     <div
@@ -89,21 +89,21 @@ export function Choice<T extends string>({ name, says, options, value, choose }:
 
 type ToggleProps = Readonly<{
   name: string;
-  says: string;
+  description: string;
   /** Why the setting cannot be changed here, or null if it can. */
-  fixed?: string | null;
+  disabledReason?: string | null;
   on: boolean;
   /** Resolves once `on` reflects the result. */
-  turn: (on: boolean) => Promise<unknown>;
+  onChange: (on: boolean) => Promise<unknown>;
 }>;
 
 /** A switch that updates optimistically while the change is pending. */
-export function Toggle({ name, says, fixed = null, on, turn }: ToggleProps) {
+export function Toggle({ name, description: says, disabledReason: fixed = null, on, onChange: turn }: ToggleProps) {
   const id = useId();
-  const [wanted, setWanted] = useState<boolean | null>(null);
+  const [optimistic, setOptimistic] = useState<boolean | null>(null);
   const change = (next: boolean) => {
-    setWanted(next);
-    void turn(next).finally(() => setWanted(null));
+    setOptimistic(next);
+    void turn(next).finally(() => setOptimistic(null));
   };
   return (
     <div className="settings-row">
@@ -123,7 +123,7 @@ export function Toggle({ name, says, fixed = null, on, turn }: ToggleProps) {
         aria-describedby={`${id}-says`}
         // Not `disabled`, so keyboard users can still reach it and hear the reason.
         aria-disabled={fixed !== null}
-        checked={wanted ?? on}
+        checked={optimistic ?? on}
         onChange={(event) => {
           if (fixed === null) change(event.target.checked);
         }}

@@ -1,40 +1,40 @@
-import type { DesktopTold } from '../../../shared/contract/desktop.ts';
-import { Problem } from '../../parts/problem.tsx';
-import { ScreenHead } from '../../parts/screen-head.tsx';
-import { useAskApp } from '../../store/ask-app.ts';
-import type { AskApp } from '../../store/ask-app.ts';
-import { useApp, useDesktop } from '../../store/desktop.ts';
-import { useWords } from '../../store/language.ts';
-import { About, AboutPage } from './about.tsx';
+import type { DesktopStatus } from '../../../shared/contract/desktop.ts';
+import { ErrorAlert } from '../../parts/problem.tsx';
+import { ScreenHeader } from '../../parts/screen-head.tsx';
+import { useDesktopRequest } from '../../store/ask-app.ts';
+import type { DesktopRequestFn } from '../../store/ask-app.ts';
+import { useDesktopClient, useDesktopStore } from '../../store/desktop.ts';
+import { useTranslator } from '../../store/language.ts';
+import { About, BrowserAbout } from './about.tsx';
 import { Appearance } from './appearance.tsx';
-import { NoticeSettings, StartSetting } from './app-settings.tsx';
-import { People } from './people.tsx';
+import { NotificationSettings, StartAtLoginSetting } from './app-settings.tsx';
+import { OperatorSettings } from './people.tsx';
 
 /** Settings local to this browser or desktop app. */
 export function SettingsScreen() {
-  const { t } = useWords();
-  const app = useApp();
-  const told = useDesktop((desktop) => desktop.told);
-  const { ask, problem } = useAskApp();
+  const { t } = useTranslator();
+  const app = useDesktopClient();
+  const desktopState = useDesktopStore((desktop) => desktop.state);
+  const { ask, problem } = useDesktopRequest();
   return (
     <>
-      <ScreenHead title={t('settings.title')} summary={t('settings.summary')} />
-      <Problem sentence={problem} />
+      <ScreenHeader title={t('settings.title')} summary={t('settings.summary')} />
+      <ErrorAlert message={problem} />
       <div className="settings">
         <Appearance inApp={app !== null} ask={ask} />
-        <People />
-        {told !== null ? <OfTheApp told={told} ask={ask} /> : app === null && <AboutPage />}
+        <OperatorSettings />
+        {desktopState !== null ? <DesktopSections desktopState={desktopState} ask={ask} /> : app === null && <BrowserAbout />}
       </div>
     </>
   );
 }
 
-function OfTheApp({ told, ask }: Readonly<{ told: DesktopTold; ask: AskApp }>) {
+function DesktopSections({ desktopState, ask }: Readonly<{ desktopState: DesktopStatus; ask: DesktopRequestFn }>) {
   return (
     <>
-      <NoticeSettings notices={told.settings.notices} ask={ask} />
-      <StartSetting start={told.startAtLogin} ask={ask} />
-      <About about={told.about} ask={ask} />
+      <NotificationSettings notices={desktopState.settings.notices} ask={ask} />
+      <StartAtLoginSetting start={desktopState.startAtLogin} ask={ask} />
+      <About about={desktopState.about} ask={ask} />
     </>
   );
 }

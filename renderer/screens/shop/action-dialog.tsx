@@ -1,12 +1,12 @@
 import { useState, type ReactNode } from 'react';
-import type { Action } from '../../../shared/contract/membership.ts';
+import type { MembershipAction } from '../../../shared/contract/membership.ts';
 import { BusyButton } from '../../parts/busy-button.tsx';
-import { Unfinished } from '../../forms/unfinished.tsx';
-import { FormSaid } from '../../parts/form-said.tsx';
+import { DraftPrompt } from '../../forms/unfinished.tsx';
+import { FormError } from '../../parts/form-said.tsx';
 import { Modal } from '../../parts/modal.tsx';
-import { useDesk } from '../../store/desk.ts';
-import { useWords } from '../../store/language.ts';
-import { useManaging } from '../../store/manager-context.ts';
+import { useUiStore } from '../../store/desk.ts';
+import { useTranslator } from '../../store/language.ts';
+import { useMembershipAction } from '../../store/manager-context.ts';
 
 type ActionDialogProps = Readonly<{
   title: string;
@@ -14,7 +14,7 @@ type ActionDialogProps = Readonly<{
   submit: string;
   danger?: boolean;
   /** Null while the input is incomplete. */
-  action: Action | null;
+  action: MembershipAction | null;
   onClose: () => void;
   children?: ReactNode;
 }>;
@@ -22,14 +22,14 @@ type ActionDialogProps = Readonly<{
 /** Confirms a membership change. Stays open and shows the reason if it is refused. */
 export function ActionDialog(props: ActionDialogProps) {
   const { title, description, submit, danger = false, action, onClose, children } = props;
-  const { t } = useWords();
-  const { busy, sentence, manage } = useManaging();
-  const [dialog] = useState(() => useDesk.getState().dialog);
+  const { t } = useTranslator();
+  const { busy, sentence, manage } = useMembershipAction();
+  const [dialog] = useState(() => useUiStore.getState().dialog);
   const send = async () => {
     if (action === null) return;
-    const answer = await manage(action);
+    const result = await manage(action);
     // The user may have closed this dialog and opened another in the meantime.
-    if (answer.ok && useDesk.getState().dialog === dialog) onClose();
+    if (result.ok && useUiStore.getState().dialog === dialog) onClose();
   };
   return (
     <Modal title={title} description={description} onClose={onClose}>
@@ -40,9 +40,9 @@ export function ActionDialog(props: ActionDialogProps) {
           if (!busy) void send();
         }}
       >
-        {children !== undefined && <Unfinished />}
+        {children !== undefined && <DraftPrompt />}
         {children !== undefined && <fieldset className="fields">{children}</fieldset>}
-        <FormSaid sentence={sentence} />
+        <FormError message={sentence} />
         <footer className="modal-foot">
           <BusyButton busy={false} onClick={onClose}>
             {t('shop.cancel')}

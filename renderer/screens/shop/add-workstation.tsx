@@ -2,14 +2,14 @@ import { useRef, useState } from 'react';
 import { InvitationLabel } from '../../../shared/contract/membership.ts';
 import type { NewInvitation } from '../../../shared/contract/membership.ts';
 import { BusyButton } from '../../parts/busy-button.tsx';
-import { FormSaid } from '../../parts/form-said.tsx';
+import { FormError } from '../../parts/form-said.tsx';
 import { Modal } from '../../parts/modal.tsx';
-import { Unfinished } from '../../forms/unfinished.tsx';
-import { closeDialog, useDesk } from '../../store/desk.ts';
-import { useWords } from '../../store/language.ts';
-import { useManaging } from '../../store/manager-context.ts';
-import { forgetTyped, useTyped } from '../../store/typed.ts';
-import { MadeInvitation } from './made-invitation.tsx';
+import { DraftPrompt } from '../../forms/unfinished.tsx';
+import { closeDialog, useUiStore } from '../../store/desk.ts';
+import { useTranslator } from '../../store/language.ts';
+import { useMembershipAction } from '../../store/manager-context.ts';
+import { clearDraftFields, useDraftFields } from '../../store/typed.ts';
+import { ShareInvitation } from './made-invitation.tsx';
 
 /** Invitation lifetimes in hours, with their message keys. */
 const HOURS = [
@@ -22,54 +22,54 @@ const USES = ['1', '2', '5', '10', 'any'] as const;
 
 /** Dialog that creates an invitation for another computer. */
 export function AddWorkstation() {
-  const { t } = useWords();
+  const { t } = useTranslator();
   // An invitation is a secret and is never persisted, even across a reload.
-  const [made, setMade] = useState<NewInvitation | null>(null);
+  const [invitation, setInvitation] = useState<NewInvitation | null>(null);
   return (
     <Modal
       title={t('shop.add.title')}
       // Once it is created, lead with what the invitation grants.
-      description={t(made === null ? 'shop.add.description' : 'shop.add.once')}
+      description={t(invitation === null ? 'shop.add.description' : 'shop.add.once')}
       onClose={closeDialog}
     >
-      {made === null ? <Make onMade={setMade} /> : <MadeInvitation invitation={made} />}
+      {invitation === null ? <InvitationForm onCreated={setInvitation} /> : <ShareInvitation invitation={invitation} />}
     </Modal>
   );
 }
 
-function Make({ onMade }: Readonly<{ onMade: (made: NewInvitation) => void }>) {
-  const { t } = useWords();
-  const { busy, sentence, manage } = useManaging();
-  const [{ label, uses, hours }, type] = useTyped({ label: '', uses: '1', hours: '24' });
-  const [dialog] = useState(() => useDesk.getState().dialog);
+function InvitationForm({ onCreated: onMade }: Readonly<{ onCreated: (invitation: NewInvitation) => void }>) {
+  const { t } = useTranslator();
+  const { busy, sentence, manage } = useMembershipAction();
+  const [{ label, uses, hours }, update] = useDraftFields({ label: '', uses: '1', hours: '24' });
+  const [dialog] = useState(() => useUiStore.getState().dialog);
   const field = useRef<HTMLInputElement>(null);
-  const named = InvitationLabel.safeParse(label);
-  const make = async () => {
-    if (!named.success) {
+  const parsedLabel = InvitationLabel.safeParse(label);
+  const create = async () => {
+    if (!parsedLabel.success) {
       field.current?.focus();
       return;
     }
-    const answer = await manage({
+    const result = await manage({
       action: 'invite',
       kind: 'invitation',
-      label: named.data,
+      label: parsedLabel.data,
       uses: uses === 'any' ? null : Number(uses),
       hours: Number(hours),
     });
     // The user may have closed this dialog and opened another in the meantime.
-    if (!answer.ok || answer.invitation === null || useDesk.getState().dialog !== dialog) return;
-    forgetTyped();
-    onMade(answer.invitation);
+    if (!result.ok || result.invitation === null || useUiStore.getState().dialog !== dialog) return;
+    clearDraftFields();
+    onMade(result.invitation);
   };
   return (
     <form
       noValidate
       onSubmit={(event) => {
         event.preventDefault();
-        if (!busy) void make();
+        if (!busy) void create();
       }}
     >
-      <Unfinished />
+      <DraftPrompt />
       <fieldset className="fields">
         <div className="field">
           <label htmlFor="invite-label">{t('shop.add.label')}</label>
@@ -81,12 +81,12 @@ function Make({ onMade }: Readonly<{ onMade: (made: NewInvitation) => void }>) {
             maxLength={80}
             autoComplete="off"
             value={label}
-            aria-invalid={!named.success}
+            aria-invalid={!parsedLabel.success}
             aria-describedby="invite-label-below"
-            onChange={(event) => type({ label: event.target.value })}
+            onChange={(event) => update({ label: event.target.value })}
           />
-          <p id="invite-label-below" className={named.success ? 'hint' : 'field-error'}>
-            {t(named.success ? 'shop.add.labelHint' : 'shop.add.labelStrange')}
+          <p id="invite-label-below" className={parsedLabel.success ? 'hint' : 'field-error'}>
+            {t(parsedLabel.success ? 'shop.add.labelHint' : 'shop.add.labelStrange')}
           </p>
         </div>
         <div className="field" data-width={3}>
@@ -95,7 +95,7 @@ function Make({ onMade }: Readonly<{ onMade: (made: NewInvitation) => void }>) {
             id="invite-uses"
             name="uses"
             value={uses}
-            onChange={(event) => type({ uses: event.target.value })}
+            onChange={(event) => update({ uses: event.target.value })}
           >
             {USES.map((count) => (
               <option key={count} value={count}>
@@ -110,7 +110,7 @@ function Make({ onMade }: Readonly<{ onMade: (made: NewInvitation) => void }>) {
             id="invite-hours"
             name="hours"
             value={hours}
-            onChange={(event) => type({ hours: event.target.value })}
+            onChange={(event) => update({ hours: event.target.value })}
           >
             {HOURS.map(([count, span]) => (
               <option key={count} value={count}>
@@ -120,7 +120,7 @@ function Make({ onMade }: Readonly<{ onMade: (made: NewInvitation) => void }>) {
           </select>
         </div>
       </fieldset>
-      <FormSaid sentence={sentence} />
+      <FormError message={sentence} />
       <footer className="modal-foot">
         <BusyButton busy={false} onClick={closeDialog}>
           {t('shop.cancel')}

@@ -1,12 +1,12 @@
-import { useWords } from '../../store/language.ts';
-import { axisTop, EDGE, mostOf, type Series, seriesPath } from '../../view/series.ts';
+import { useTranslator } from '../../store/language.ts';
+import { axisTop, PLOT_PADDING, seriesMax, type Series, seriesPath } from '../../view/series.ts';
 import { STEPS } from '../../view/trends.ts';
 
 const SIZE = { width: 300, height: 48 } as const;
 /** Keeps tiny values from filling the chart. */
-const LEAST_TOP = 10;
+const MIN_AXIS_TOP = 10;
 
-const across = (y: number) => `M0 ${y}H${SIZE.width}`;
+const horizontalLine = (y: number) => `M0 ${y}H${SIZE.width}`;
 
 type ChartProps = Readonly<{
   name: string;
@@ -14,20 +14,20 @@ type ChartProps = Readonly<{
   figure: string | null;
   series: Series;
   /** Formats a value with its unit. */
-  say: (value: number) => string;
+  format: (value: number) => string;
   /** Shorter format for the axis. */
-  sayShortly?: (value: number) => string;
+  formatAxis?: (value: number) => string;
   /** Names the plotted series if `figure` has several values. */
   legend?: string;
 }>;
 
 /** A description list item with a metric's current value and a five-minute line chart. */
-export function Chart({ name, figure, series, say, sayShortly = say, legend }: ChartProps) {
-  const { t, number } = useWords();
-  const most = mostOf(series);
-  const top = axisTop(Math.max(LEAST_TOP, most));
-  const told = series.some((value) => value !== null)
-    ? t('shop.details.peak', { name, value: say(most) })
+export function Chart({ name, figure, series, format: say, formatAxis: sayShortly = say, legend }: ChartProps) {
+  const { t, number } = useTranslator();
+  const peak = seriesMax(series);
+  const top = axisTop(Math.max(MIN_AXIS_TOP, peak));
+  const ariaLabel = series.some((value) => value !== null)
+    ? t('shop.details.peak', { name, value: say(peak) })
     : t('shop.details.noPeak', { name });
   return (
     <div>
@@ -36,11 +36,11 @@ export function Chart({ name, figure, series, say, sayShortly = say, legend }: C
       <dd className="chart">
         <svg
           role="img"
-          aria-label={told}
+          aria-label={ariaLabel}
           viewBox={`0 0 ${SIZE.width} ${SIZE.height}`}
           preserveAspectRatio="none"
         >
-          <path className="chart-grid" d={across(EDGE) + across(SIZE.height - EDGE)} />
+          <path className="chart-grid" d={horizontalLine(PLOT_PADDING) + horizontalLine(SIZE.height - PLOT_PADDING)} />
           <path d={seriesPath(series, { ...SIZE, points: STEPS, most: top })} />
         </svg>
         <div className="chart-values" aria-hidden>

@@ -1,17 +1,17 @@
 import { useSyncExternalStore } from 'react';
-import type { Health, Times } from '../../../shared/contract/health.ts';
-import { useWords } from '../../store/language.ts';
-import { createNow } from '../../store/now.ts';
+import type { Health, Latency } from '../../../shared/contract/health.ts';
+import { useTranslator } from '../../store/language.ts';
+import { createClock } from '../../store/now.ts';
 import { useTrends } from '../../store/trends.ts';
 import { MEGABYTE, type Metric, seriesOf, silentSteps, STEP_MS } from '../../view/trends.ts';
 import { Chart } from './chart.tsx';
 
 /** Advances the charts even when no samples arrive. */
-const clock = createNow(STEP_MS);
+const clock = createClock(STEP_MS);
 
 /** This workstation's main metrics over the last five minutes. */
 export function Charts({ details }: Readonly<{ details: Health['details'] }>) {
-  const { t, number, megabytes } = useWords();
+  const { t, number, megabytes } = useTranslator();
   const trends = useTrends();
   const now = useSyncExternalStore(clock.subscribe, clock.get, clock.get);
   const rate = seriesOf(trends, 'rate', now).at(-1) ?? null;
@@ -19,7 +19,7 @@ export function Charts({ details }: Readonly<{ details: Health['details'] }>) {
   const tenths = (value: number) => number(Math.round(value * 10) / 10);
   const ms = (value: number) => t('shop.details.ms', { ms: tenths(value) });
   const perSecond = (value: number) => t('shop.details.perSecond', { number: tenths(value) });
-  const times = (of: Times) =>
+  const times = (of: Latency) =>
     of === null
       ? t('shop.details.none')
       : t('shop.details.times', { median: number(of.medianMs), worst: number(of.worstMs) });
@@ -40,14 +40,14 @@ export function Charts({ details }: Readonly<{ details: Health['details'] }>) {
       <dl>
         <Chart
           {...of('rate', rate === null ? null : perSecond(rate))}
-          say={perSecond}
-          sayShortly={(value) => t('shop.details.perSecondShort', { number: number(value) })}
+          format={perSecond}
+          formatAxis={(value) => t('shop.details.perSecondShort', { number: number(value) })}
         />
-        <Chart {...of('write', times(quickness.write))} say={ms} legend={t('shop.details.lines.median')} />
-        <Chart {...of('disk', times(quickness.disk))} say={ms} legend={t('shop.details.lines.median')} />
-        <Chart {...of('delay', t('shop.details.delayed', { ms: tenths(quickness.delayMs) }))} say={ms} />
-        <Chart {...of('memory', megabytes(details.residentBytes))} say={(mb) => megabytes(mb * MEGABYTE)} />
-        <Chart {...of('waiting', queues)} say={number} legend={t('shop.details.lines.queue')} />
+        <Chart {...of('write', times(quickness.write))} format={ms} legend={t('shop.details.lines.median')} />
+        <Chart {...of('disk', times(quickness.disk))} format={ms} legend={t('shop.details.lines.median')} />
+        <Chart {...of('delay', t('shop.details.delayed', { ms: tenths(quickness.delayMs) }))} format={ms} />
+        <Chart {...of('memory', megabytes(details.residentBytes))} format={(mb) => megabytes(mb * MEGABYTE)} />
+        <Chart {...of('waiting', queues)} format={number} legend={t('shop.details.lines.queue')} />
       </dl>
     </section>
   );

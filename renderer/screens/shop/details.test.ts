@@ -8,8 +8,8 @@ import { Details } from './details.tsx';
 it("shows the workstation's resident memory", () => {
   const health = aHealth();
   const details = { ...health.details, residentBytes: 118.4 * 1024 * 1024 };
-  const drawn = renderToStaticMarkup(createElement(Details, { health: { ...health, details } }));
+  const html = renderToStaticMarkup(createElement(Details, { health: { ...health, details } }));
   // The language depends on the test machine's locale.
-  const { t, megabytes } = useLanguage.getInitialState().words;
-  expect(drawn).toContain(`<dt>${t('shop.details.memory')}</dt><dd>${megabytes(details.residentBytes)}</dd>`);
+  const { t, megabytes } = useLanguage.getInitialState().translator;
+  expect(html).toContain(`<dt>${t('shop.details.memory')}</dt><dd>${megabytes(details.residentBytes)}</dd>`);
 });

@@ -1,13 +1,13 @@
 import { ChevronRight } from 'lucide-react';
 import { formatAddress } from '../../../shared/contract/address.ts';
 import type { Health, Member } from '../../../shared/contract/health.ts';
-import { useWords } from '../../store/language.ts';
+import { useTranslator } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
 import { Charts } from './charts.tsx';
 
 /** Technical details. The only part of the UI that uses Raft terms. */
 export function Details({ health }: Readonly<{ health: Health }>) {
-  const { t, number } = useWords();
+  const { t, number } = useTranslator();
   const index = useReplica((replica) => replica.index);
   const { details, members } = health;
   const drops = Object.entries(details.drops).filter(([, count]) => count > 0);
@@ -20,31 +20,31 @@ export function Details({ health }: Readonly<{ health: Health }>) {
       <div className="details-body">
         <Charts details={details} />
         <dl className="facts">
-          <Fact name={t('shop.details.node')} value={details.node} />
-          <Fact name={t('shop.details.role')} value={details.role} />
-          <Fact name={t('shop.details.term')} value={details.term} />
-          <Fact
+          <Detail name={t('shop.details.node')} value={details.node} />
+          <Detail name={t('shop.details.role')} value={details.role} />
+          <Detail name={t('shop.details.term')} value={details.term} />
+          <Detail
             name={t('shop.details.leader')}
             value={members.find(({ id }) => id === details.leader)?.name ?? details.leader}
           />
-          <Fact name={t('shop.details.commitIndex')} value={details.commitIndex} />
-          <Fact name={t('shop.details.appliedIndex')} value={details.appliedIndex} />
-          <Fact name={t('shop.details.lastIndex')} value={details.lastIndex} />
-          <Fact name={t('shop.details.snapshotIndex')} value={details.snapshotIndex} />
-          <Fact name={t('shop.details.shownIndex')} value={index} />
-          <Fact
+          <Detail name={t('shop.details.commitIndex')} value={details.commitIndex} />
+          <Detail name={t('shop.details.appliedIndex')} value={details.appliedIndex} />
+          <Detail name={t('shop.details.lastIndex')} value={details.lastIndex} />
+          <Detail name={t('shop.details.snapshotIndex')} value={details.snapshotIndex} />
+          <Detail name={t('shop.details.shownIndex')} value={index} />
+          <Detail
             name={t('shop.details.damaged')}
             value={t(details.damaged ? 'shop.details.damagedYes' : 'shop.details.damagedNo')}
           />
-          <Fact name={t('shop.details.cluster')} value={details.clusterId} />
-          <Fact name={t('shop.details.digest')} value={details.digest} />
-          <Fact name={t('shop.details.build')} value={__BUILD__} />
-          <Fact
+          <Detail name={t('shop.details.cluster')} value={details.clusterId} />
+          <Detail name={t('shop.details.digest')} value={details.digest} />
+          <Detail name={t('shop.details.build')} value={__BUILD__} />
+          <Detail
             name={t('shop.details.dropped')}
             value={
               drops.length === 0
                 ? t('shop.details.nothing')
-                : drops.map(([why, count]) => `${why} ${number(count)}`).join(', ')
+                : drops.map(([reason, count]) => `${reason} ${number(count)}`).join(', ')
             }
           />
         </dl>
@@ -81,7 +81,7 @@ function roleOf({ leader, voter }: Member): 'leader' | 'voter' | 'learner' {
   return leader ? 'leader' : voter ? 'voter' : 'learner';
 }
 
-function Fact({ name, value }: Readonly<{ name: string; value: string | number | null }>) {
+function Detail({ name, value }: Readonly<{ name: string; value: string | number | null }>) {
   return (
     <div>
       <dt>{name}</dt>

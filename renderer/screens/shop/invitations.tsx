@@ -1,30 +1,30 @@
 import { KeyRound, Ticket } from 'lucide-react';
 import { useState } from 'react';
 import type { OpenInvitation } from '../../../shared/contract/membership.ts';
-import { useWords } from '../../store/language.ts';
-import { invitationWords } from '../../view/membership.ts';
+import { useTranslator } from '../../store/language.ts';
+import { formatInvitation } from '../../view/membership.ts';
 import { ActionDialog } from './action-dialog.tsx';
 
 /** Invitations and key files that are still valid. */
 export function Invitations({ invitations }: Readonly<{ invitations: readonly OpenInvitation[] }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   if (invitations.length === 0) return null;
   return (
     <section aria-label={t('shop.invitations.title')} className="open-invitations">
       <h2 className="section-title">{t('shop.invitations.title')}</h2>
       <ul>
         {invitations.map((invitation) => (
-          <Open key={invitation.id} invitation={invitation} />
+          <InvitationRow key={invitation.id} invitation={invitation} />
         ))}
       </ul>
     </section>
   );
 }
 
-function Open({ invitation }: Readonly<{ invitation: OpenInvitation }>) {
-  const words = useWords();
+function InvitationRow({ invitation }: Readonly<{ invitation: OpenInvitation }>) {
+  const words = useTranslator();
   const { t } = words;
-  const [asking, setAsking] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   const { id, label, kind } = invitation;
   const name = label === '' ? t(`shop.invitations.${kind}`) : label;
   const Icon = kind === 'keyFile' ? KeyRound : Ticket;
@@ -32,24 +32,24 @@ function Open({ invitation }: Readonly<{ invitation: OpenInvitation }>) {
     <li className="open-invitation">
       <Icon aria-hidden size={16} />
       <p className="truncate">
-        {name} <span className="muted">{invitationWords(words, invitation)}</span>
+        {name} <span className="muted">{formatInvitation(words, invitation)}</span>
       </p>
       <button
         type="button"
         className="button"
         aria-label={t('shop.invitations.withdrawNamed', { name })}
-        onClick={() => setAsking(true)}
+        onClick={() => setConfirming(true)}
       >
         {t('shop.invitations.withdraw')}
       </button>
-      {asking && (
+      {isConfirming && (
         <ActionDialog
           title={t('shop.invitations.ask', { name })}
           description={t('shop.invitations.askWhy')}
           submit={t('shop.invitations.withdraw')}
           danger
           action={{ action: 'revoke', id }}
-          onClose={() => setAsking(false)}
+          onClose={() => setConfirming(false)}
         />
       )}
     </li>

@@ -1,23 +1,23 @@
-import { useWords } from '../../store/language.ts';
+import { useTranslator } from '../../store/language.ts';
 import type { Lags } from '../../view/membership-lag.ts';
-import { lagHistoryWords, lagPath } from '../../view/membership-lag.ts';
+import { formatLagHistory, lagPath } from '../../view/membership-lag.ts';
 
 const SIZE = { width: 88, height: 22 } as const;
 
 /** A workstation's replication lag over the last minute. */
-export function LagLine({ lags }: Readonly<{ lags: Lags }>) {
-  const words = useWords();
-  const told = lagHistoryWords(words, lags);
+export function LagSparkline({ lags }: Readonly<{ lags: Lags }>) {
+  const words = useTranslator();
+  const label = formatLagHistory(words, lags);
   return (
     <div className="lag muted">
       <svg
         className="lag-line"
         role="img"
-        aria-label={told}
+        aria-label={label}
         viewBox={`0 0 ${SIZE.width} ${SIZE.height}`}
         {...SIZE}
       >
-        <title>{told}</title>
+        <title>{label}</title>
         <path className="lag-ground" d={`M1.5 ${SIZE.height - 1.5}H${SIZE.width - 1.5}`} />
         <path d={lagPath(lags, SIZE)} />
       </svg>

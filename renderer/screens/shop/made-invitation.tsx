@@ -5,20 +5,20 @@ import type { NewInvitation } from '../../../shared/contract/membership.ts';
 import { invitationLink } from '../../lobby/invitation-link.ts';
 import { BusyButton } from '../../parts/busy-button.tsx';
 import { closeDialog } from '../../store/desk.ts';
-import { useWords } from '../../store/language.ts';
+import { useTranslator } from '../../store/language.ts';
 
 /** Shows a new invitation as a QR code, as text and as a link. */
-export function MadeInvitation({ invitation }: Readonly<{ invitation: NewInvitation }>) {
-  const { t } = useWords();
+export function ShareInvitation({ invitation }: Readonly<{ invitation: NewInvitation }>) {
+  const { t } = useTranslator();
   const [copied, setCopied] = useState('');
   const { text, qr } = invitation;
   // The submit button that had the focus has been unmounted.
   const first = useRef<HTMLButtonElement>(null);
   useEffect(() => first.current?.focus(), []);
-  const copy = async (what: string) => {
+  const copy = async (value: string) => {
     setCopied('');
     try {
-      await navigator.clipboard.writeText(what);
+      await navigator.clipboard.writeText(value);
       setCopied(t('shop.add.copied'));
     } catch {
       // The clipboard needs a secure context, and the browser may deny access.
@@ -34,7 +34,7 @@ export function MadeInvitation({ invitation }: Readonly<{ invitation: NewInvitat
           src={`data:image/svg+xml,${encodeURIComponent(qr)}`}
         />
       )}
-      <Way name={t('shop.add.text')} text={text}>
+      <ShareOption name={t('shop.add.text')} text={text}>
         <BusyButton
           ref={first}
           busy={false}
@@ -43,8 +43,8 @@ export function MadeInvitation({ invitation }: Readonly<{ invitation: NewInvitat
         >
           {t('shop.add.copy')}
         </BusyButton>
-      </Way>
-      <Way name={t('shop.add.link')} says={t('shop.add.linkHint')} text={invitationLink(text)}>
+      </ShareOption>
+      <ShareOption name={t('shop.add.link')} hint={t('shop.add.linkHint')} text={invitationLink(text)}>
         <BusyButton
           busy={false}
           icon={<Link aria-hidden size={15} />}
@@ -52,7 +52,7 @@ export function MadeInvitation({ invitation }: Readonly<{ invitation: NewInvitat
         >
           {t('shop.add.copyLink')}
         </BusyButton>
-      </Way>
+      </ShareOption>
       <footer className="modal-foot">
         <span role="status" className="muted invitation-copied">
           {copied}
@@ -65,9 +65,9 @@ export function MadeInvitation({ invitation }: Readonly<{ invitation: NewInvitat
   );
 }
 
-type WayProps = Readonly<{ name: string; says?: string; text: string; children: ReactNode }>;
+type ShareOptionProps = Readonly<{ name: string; hint?: string; text: string; children: ReactNode }>;
 
-function Way({ name, says, text, children }: WayProps) {
+function ShareOption({ name, hint: says, text, children }: ShareOptionProps) {
   return (
     <section className="invitation-way">
       <div className="invitation-way-head">

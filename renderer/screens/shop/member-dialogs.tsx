@@ -1,15 +1,15 @@
 import { formatAddress } from '../../../shared/contract/address.ts';
 import type { Member } from '../../../shared/contract/health.ts';
 import { closeDialog, type OpenDialog } from '../../store/desk.ts';
-import { useWords } from '../../store/language.ts';
-import { useTyped } from '../../store/typed.ts';
+import { useTranslator } from '../../store/language.ts';
+import { useDraftFields } from '../../store/typed.ts';
 import { checkAddress, checkName } from '../../view/lobby.ts';
-import { chosenOf } from '../../view/membership.ts';
+import { selectedOrFirst } from '../../view/membership.ts';
 import { ActionDialog } from './action-dialog.tsx';
 
 export type MemberForms = Extract<OpenDialog['form'], `member.${string}`>;
-type Of = Readonly<{ member: Member }>;
-type MemberDialogProps = Of & Readonly<{ form: MemberForms; members: readonly Member[] }>;
+type MemberProps = Readonly<{ member: Member }>;
+type MemberDialogProps = MemberProps & Readonly<{ form: MemberForms; members: readonly Member[] }>;
 
 /** Renders the dialog for an action on a member workstation. */
 export function MemberDialog({ form, member, members }: MemberDialogProps) {
@@ -19,20 +19,20 @@ export function MemberDialog({ form, member, members }: MemberDialogProps) {
     case 'member.find':
       return <Find member={member} />;
     case 'member.replace':
-      return <Replace member={member} others={othersOf(member, members)} />;
+      return <Replace member={member} others={replacementCandidates(member, members)} />;
     case 'member.remove':
       return <Remove member={member} />;
   }
 }
 
 /** Members that could replace the given one. */
-export const othersOf = ({ id }: Member, members: readonly Member[]): readonly Member[] =>
+export const replacementCandidates = ({ id }: Member, members: readonly Member[]): readonly Member[] =>
   members.filter((other) => other.id !== id && !other.leaving);
 
-function Rename({ member }: Of) {
-  const words = useWords();
+function Rename({ member }: MemberProps) {
+  const words = useTranslator();
   const { t } = words;
-  const [{ name }, type] = useTyped({ name: member.name });
+  const [{ name }, update] = useDraftFields({ name: member.name });
   const checked = checkName(words, 'name', name);
   return (
     <ActionDialog
@@ -42,22 +42,22 @@ function Rename({ member }: Of) {
       action={checked.ok ? { action: 'rename', id: member.id, name: checked.value } : null}
       onClose={closeDialog}
     >
-      <Line
+      <TextInput
         name="name"
         label={t('shop.rename.name')}
         text={name}
-        wrong={checked.ok ? null : checked.sentence}
-        onText={(text) => type({ name: text })}
+        error={checked.ok ? null : checked.sentence}
+        onText={(text) => update({ name: text })}
       />
     </ActionDialog>
   );
 }
 
-function Find({ member }: Of) {
-  const words = useWords();
+function Find({ member }: MemberProps) {
+  const words = useTranslator();
   const { t } = words;
   // The new address is usually similar to the old one.
-  const [{ address }, type] = useTyped({ address: member.link === null ? '' : formatAddress(member.link) });
+  const [{ address }, update] = useDraftFields({ address: member.link === null ? '' : formatAddress(member.link) });
   const checked = checkAddress(words, address);
   return (
     <ActionDialog
@@ -67,27 +67,27 @@ function Find({ member }: Of) {
       action={checked.ok ? { action: 'find', id: member.id, address: checked.value } : null}
       onClose={closeDialog}
     >
-      <Line
+      <TextInput
         name="address"
         label={t('shop.find.address')}
         text={address}
-        wrong={checked.ok ? null : checked.sentence}
-        onText={(text) => type({ address: text })}
+        error={checked.ok ? null : checked.sentence}
+        onText={(text) => update({ address: text })}
       />
     </ActionDialog>
   );
 }
 
-type LineProps = Readonly<{
+type TextInputProps = Readonly<{
   name: string;
   label: string;
   text: string;
   /** Validation error, or null. */
-  wrong: string | null;
+  error: string | null;
   onText: (text: string) => void;
 }>;
 
-function Line({ name, label, text, wrong, onText }: LineProps) {
+function TextInput({ name, label, text, error: wrong, onText }: TextInputProps) {
   const id = `member-${name}`;
   return (
     <div className="field">
@@ -112,8 +112,8 @@ function Line({ name, label, text, wrong, onText }: LineProps) {
   );
 }
 
-function Remove({ member }: Of) {
-  const { t } = useWords();
+function Remove({ member }: MemberProps) {
+  const { t } = useTranslator();
   return (
     <ActionDialog
       title={t('shop.remove.title', { name: member.name })}
@@ -126,8 +126,8 @@ function Remove({ member }: Of) {
   );
 }
 
-export function Leave() {
-  const { t } = useWords();
+export function LeaveShopDialog() {
+  const { t } = useTranslator();
   return (
     <ActionDialog
       title={t('shop.leave.title')}
@@ -140,10 +140,10 @@ export function Leave() {
   );
 }
 
-function Replace({ member, others }: Of & Readonly<{ others: readonly Member[] }>) {
-  const { t } = useWords();
-  const [typed, type] = useTyped({ by: others[0]?.id ?? '' });
-  const by = chosenOf(others, typed.by);
+function Replace({ member, others }: MemberProps & Readonly<{ others: readonly Member[] }>) {
+  const { t } = useTranslator();
+  const [values, update] = useDraftFields({ by: others[0]?.id ?? '' });
+  const by = selectedOrFirst(others, values.by);
   return (
     <ActionDialog
       title={t('shop.replace.title', { name: member.name })}
@@ -155,7 +155,7 @@ function Replace({ member, others }: Of & Readonly<{ others: readonly Member[] }
     >
       <div className="field">
         <label htmlFor="member-by">{t('shop.replace.by')}</label>
-        <select id="member-by" name="by" value={by} onChange={(event) => type({ by: event.target.value })}>
+        <select id="member-by" name="by" value={by} onChange={(event) => update({ by: event.target.value })}>
           {others.map(({ id, name }) => (
             <option key={id} value={id}>
               {name}

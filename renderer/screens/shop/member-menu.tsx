@@ -1,24 +1,24 @@
 import { LogOut, MonitorX, Pencil, Pin, PinOff, Replace as Swap, Search } from 'lucide-react';
 import type { Member } from '../../../shared/contract/health.ts';
 import { ActionMenu, type MenuAction } from '../../parts/action-menu.tsx';
-import { useWords } from '../../store/language.ts';
-import { useManaging } from '../../store/manager-context.ts';
+import { useTranslator } from '../../store/language.ts';
+import { useMembershipAction } from '../../store/manager-context.ts';
 import { openDialog, setNotice } from '../../store/desk.ts';
-import { toldIfSlow } from '../../store/slow-work.ts';
-import { othersOf } from './member-dialogs.tsx';
+import { trackSlowTask } from '../../store/slow-work.ts';
+import { replacementCandidates } from './member-dialogs.tsx';
 
 type MemberMenuProps = Readonly<{ member: Member; members: readonly Member[] }>;
 
 /** A member workstation's action menu. */
 export function MemberMenu({ member, members }: MemberMenuProps) {
-  const { t } = useWords();
-  const { manage } = useManaging();
+  const { t } = useTranslator();
+  const { manage } = useMembershipAction();
   const { id, name, self, pinned, leaving, reachable } = member;
   if (leaving) return null;
-  const isAlone = othersOf(member, members).length === 0;
+  const isAlone = replacementCandidates(member, members).length === 0;
   const pin = async () => {
-    const answer = await toldIfSlow('members', manage({ action: 'pin', id, pinned: !pinned }));
-    if (!answer.ok) setNotice('page', { text: answer.sentence, doubt: null });
+    const result = await trackSlowTask('members', manage({ action: 'pin', id, pinned: !pinned }));
+    if (!result.ok) setNotice('page', { text: result.sentence, doubt: null });
   };
   const actions: readonly MenuAction[] = [
     {

@@ -1,10 +1,10 @@
 import { Download } from 'lucide-react';
 import { ImportButton, useExport } from '../../parts/files-menu.tsx';
-import { useWords } from '../../store/language.ts';
+import { useTranslator } from '../../store/language.ts';
 
 /** Full export and import of the shop's data. */
-export function Records() {
-  const { t } = useWords();
+export function DataSection() {
+  const { t } = useTranslator();
   const save = useExport();
   return (
     <section aria-label={t('shop.records.title')}>

@@ -1,33 +1,33 @@
 import { MonitorUp, TriangleAlert } from 'lucide-react';
-import { membershipWords } from '../../../shared/contract/membership-words.ts';
-import { findingWords, hasFinding } from '../../../shared/contract/health-words.ts';
+import { formatMembershipMessage } from '../../../shared/contract/membership-words.ts';
+import { formatHealthWarning, hasWarning } from '../../../shared/contract/health-words.ts';
 import { Trans } from 'react-i18next';
-import { ScreenHead } from '../../parts/screen-head.tsx';
-import { Moment, Since } from '../../parts/time.tsx';
+import { ScreenHeader } from '../../parts/screen-head.tsx';
+import { Timestamp, Elapsed } from '../../parts/time.tsx';
 import { ToneIcon } from '../../parts/tone-icon.tsx';
-import { useHealthWords } from '../../parts/use-health-words.ts';
+import { useHealthSummary } from '../../parts/use-health-words.ts';
 import { openDialog } from '../../store/desk.ts';
 import { useFreshness } from '../../store/freshness.ts';
-import { useWords } from '../../store/language.ts';
+import { useTranslator } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
 import { SampleRecords } from '../../samples/sample-records.tsx';
-import { sentenceUnder } from '../../view/health.ts';
+import { formatHealthDetail } from '../../view/health.ts';
 import { Details } from './details.tsx';
 import { Invitations } from './invitations.tsx';
-import { Records } from './records.tsx';
-import { useLags } from './use-lags.ts';
-import { Workstation } from './workstation.tsx';
+import { DataSection } from './records.tsx';
+import { useLagHistory } from './use-lags.ts';
+import { WorkstationCard } from './workstation.tsx';
 
 /** Number of recent membership changes shown. */
-const REASONS = 5;
+const MAX_REASONS = 5;
 
 /** Shop health, workstations and replication status. */
 export function ShopScreen() {
   const health = useReplica((replica) => replica.health);
   const connected = useReplica(({ connection }) => connection === 'connected');
-  const words = useWords();
+  const words = useTranslator();
   const { t, number } = words;
-  const lags = useLags();
+  const lags = useLagHistory();
   if (!health) return null;
   const { members, findings, membership } = health;
   const reachable = members.filter((member) => member.reachable).length;
@@ -37,7 +37,7 @@ export function ShopScreen() {
       : t('shop.reachable', { reachable: number(reachable), number: number(members.length) });
   return (
     <>
-      <ScreenHead title={t('shop.title')} summary={connected ? summary : t('shop.lastHeard')}>
+      <ScreenHeader title={t('shop.title')} summary={connected ? summary : t('shop.lastHeard')}>
         {membership !== null && (
           <button
             type="button"
@@ -48,15 +48,15 @@ export function ShopScreen() {
             {t('shop.add.open')}
           </button>
         )}
-      </ScreenHead>
-      <HealthLine />
+      </ScreenHeader>
+      <HealthPanel />
       <SampleRecords />
       {findings.length > 0 && (
         <section className="findings" aria-label={t('shop.findings')}>
           <h2 className="section-title">{t('shop.findings')}</h2>
           <ul>
-            {findings.map((finding) => {
-              const { sentence, help } = findingWords(words, finding);
+            {findings.map((warning) => {
+              const { sentence, help } = formatHealthWarning(words, warning);
               return (
                 <li key={sentence}>
                   <TriangleAlert aria-hidden size={15} className="tone" data-tone="warn" />
@@ -71,12 +71,12 @@ export function ShopScreen() {
         <h2 className="section-title">{t('shop.workstations')}</h2>
         <div className="workstations">
           {members.map((member) => (
-            <Workstation
+            <WorkstationCard
               key={member.id}
               member={member}
               members={membership === null ? null : members}
               connected={connected}
-              cutOff={health.mode === 'readingOnly' && !hasFinding(health, 'behind')}
+              cutOff={health.mode === 'readingOnly' && !hasWarning(health, 'behind')}
               lags={members.length === 1 ? [] : (lags.get(member.id) ?? [])}
             />
           ))}
@@ -94,36 +94,36 @@ export function ShopScreen() {
         <section className="reasons" aria-label={t('shop.safe')}>
           <h2 className="section-title">{t('shop.safe')}</h2>
           <ul>
-            {membership.reasons.slice(0, REASONS).map((reason, n) => (
+            {membership.reasons.slice(0, MAX_REASONS).map((reason, n) => (
               // Messages are not unique.
-              <li key={`${n} ${reason.sentence}`}>{membershipWords(words, reason)}</li>
+              <li key={`${n} ${reason.sentence}`}>{formatMembershipMessage(words, reason)}</li>
             ))}
           </ul>
         </section>
       )}
-      <Records />
+      <DataSection />
       <Details health={health} />
     </>
   );
 }
 
-function HealthLine() {
-  const { t } = useWords();
-  const healthWords = useHealthWords();
-  const { tone, short } = healthWords;
+function HealthPanel() {
+  const { t } = useTranslator();
+  const healthSummary = useHealthSummary();
+  const { tone, short } = healthSummary;
   const until = useFreshness((freshness) => freshness.until);
   return (
     <section className="health" data-tone={tone} aria-label={t('shop.health')}>
       <ToneIcon tone={tone} size={28} />
       <div>
         <p className="health-short">{short}</p>
-        <p>{sentenceUnder(healthWords)}</p>
+        <p>{formatHealthDetail(healthSummary)}</p>
         {until !== null && (
           <p className="muted">
             <Trans
               t={t}
               i18nKey="shop.shownFrom"
-              components={{ moment: <Moment at={until} />, since: <Since at={until} /> }}
+              components={{ moment: <Timestamp at={until} />, since: <Elapsed at={until} /> }}
             />
           </p>
         )}

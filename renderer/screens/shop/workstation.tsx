@@ -1,13 +1,13 @@
 import { ExternalLink, MonitorCheck, MonitorX } from 'lucide-react';
 import type { Member } from '../../../shared/contract/health.ts';
-import { useWords } from '../../store/language.ts';
-import { placeOf } from '../../view/health.ts';
-import { stateWords } from '../../view/membership.ts';
+import { useTranslator } from '../../store/language.ts';
+import { getMemberAddress } from '../../view/health.ts';
+import { formatMemberStatus } from '../../view/membership.ts';
 import type { Lags } from '../../view/membership-lag.ts';
-import { LagLine } from './lag-line.tsx';
+import { LagSparkline } from './lag-line.tsx';
 import { MemberMenu } from './member-menu.tsx';
 
-type WorkstationProps = Readonly<{
+type WorkstationCardProps = Readonly<{
   member: Member;
   /** All members, or null if this client may not change membership. */
   members: readonly Member[] | null;
@@ -19,11 +19,11 @@ type WorkstationProps = Readonly<{
 }>;
 
 /** A workstation's reachability and replication status. */
-export function Workstation({ member, members, connected, cutOff, lags }: WorkstationProps) {
-  const words = useWords();
+export function WorkstationCard({ member, members, connected, cutOff, lags }: WorkstationCardProps) {
+  const words = useTranslator();
   const { t } = words;
   const { name, self, reachable, pinned, diskHangs } = member;
-  const place = placeOf(member);
+  const address = getMemberAddress(member);
   const state = !connected ? 'unknown' : reachable && !diskHangs ? 'reachable' : 'silent';
   const Icon = state === 'reachable' ? MonitorCheck : MonitorX;
   return (
@@ -40,21 +40,21 @@ export function Workstation({ member, members, connected, cutOff, lags }: Workst
           {pinned && <span className="tag">{t('shop.workstation.pinned')}</span>}
         </h3>
         <p className="workstation-state">
-          {connected ? stateWords(words, member, cutOff) : t('shop.workstation.unknown')}
+          {connected ? formatMemberStatus(words, member, cutOff) : t('shop.workstation.unknown')}
         </p>
-        {place !== null && (
+        {address !== null && (
           <p className="muted">
-            {place.href === null ? (
-              place.text
+            {address.href === null ? (
+              address.text
             ) : (
-              <a href={place.href} target="_blank" rel="noreferrer">
-                {place.text}
+              <a href={address.href} target="_blank" rel="noreferrer">
+                {address.text}
                 <ExternalLink aria-hidden size={12} />
               </a>
             )}
           </p>
         )}
-        {lags.length > 1 && <LagLine lags={lags} />}
+        {lags.length > 1 && <LagSparkline lags={lags} />}
       </div>
       {members !== null && <MemberMenu member={member} members={members} />}
     </article>

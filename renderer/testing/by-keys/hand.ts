@@ -3,54 +3,54 @@
  * and the arrow keys and then press keys; pointer-only actions throw.
  */
 import type { Locator, Page } from 'playwright-core';
-import { reach } from './reach.ts';
+import { focusByKeyboard } from './reach.ts';
 import { chooseOption, typeInto } from './typing.ts';
 
-export type Hand = 'pointer' | 'keyboard';
+export type InputMode = 'pointer' | 'keyboard';
 
 declare module 'vitest' {
   interface ProvidedContext {
     /** Provided by the Vitest project. */
-    hand: Hand;
+    hand: InputMode;
   }
 }
 
-const byKeys: Partial<Locator> & ThisType<Locator> = {
+const keyboardActions: Partial<Locator> & ThisType<Locator> = {
   async click({ timeout, modifiers = [] } = {}) {
-    const type = await reach(this, timeout);
+    const type = await focusByKeyboard(this, timeout);
     await this.page().keyboard.press([...modifiers, type === 'checkbox' ? 'Space' : 'Enter'].join('+'));
   },
   async check({ timeout } = {}) {
-    await reach(this, timeout);
+    await focusByKeyboard(this, timeout);
     if (!(await this.isChecked())) await this.page().keyboard.press('Space');
   },
   async uncheck({ timeout } = {}) {
-    await reach(this, timeout);
+    await focusByKeyboard(this, timeout);
     if (await this.isChecked()) await this.page().keyboard.press('Space');
   },
   async fill(value, { timeout } = {}) {
-    await typeInto(this, value, await reach(this, timeout));
+    await typeInto(this, value, await focusByKeyboard(this, timeout));
   },
   async pressSequentially(text, { timeout } = {}) {
-    await reach(this, timeout);
+    await focusByKeyboard(this, timeout);
     await this.page().keyboard.type(text);
   },
   async press(key, { timeout } = {}) {
-    await reach(this, timeout);
+    await focusByKeyboard(this, timeout);
     await this.page().keyboard.press(key);
   },
-  async selectOption(wanted, { timeout } = {}) {
+  async selectOption(option, { timeout } = {}) {
     const name =
-      typeof wanted === 'string' ? wanted : wanted !== null && 'label' in wanted ? wanted.label : undefined;
+      typeof option === 'string' ? option : option !== null && 'label' in option ? option.label : undefined;
     if (name === undefined) throw new Error('select an option by value or label');
-    await reach(this, timeout);
+    await focusByKeyboard(this, timeout);
     await chooseOption(this, name);
     return [name];
   },
   async setInputFiles(files, { timeout } = {}) {
     // The input is hidden; the button next to it opens the file chooser.
     const opener = this.locator('xpath=..').locator('button');
-    await reach(opener, timeout);
+    await focusByKeyboard(opener, timeout);
     const [chooser] = await Promise.all([
       this.page().waitForEvent('filechooser'),
       this.page().keyboard.press('Enter'),
@@ -58,7 +58,7 @@ const byKeys: Partial<Locator> & ThisType<Locator> = {
     await chooser.setFiles(files);
   },
   async focus({ timeout } = {}) {
-    await reach(this, timeout);
+    await focusByKeyboard(this, timeout);
   },
   async blur() {
     await this.page().keyboard.press('Tab');
@@ -69,7 +69,7 @@ const byKeys: Partial<Locator> & ThisType<Locator> = {
 };
 
 /** Methods that need a pointer or would bypass the keyboard. */
-const REFUSED = {
+const FORBIDDEN = {
   locator: ['dblclick', 'dispatchEvent', 'dragTo', 'hover', 'setChecked', 'tap'],
   page: [
     'check',
@@ -88,19 +88,19 @@ const REFUSED = {
 } as const;
 
 /** Disables pointer input for this page and every other page in this process. */
-export function leaveKeysOnly(page: Page): void {
+export function enforceKeyboardOnly(page: Page): void {
   const locator = prototypeOf(page.locator('html'));
-  Object.assign(locator, byKeys);
-  refuse(locator, REFUSED.locator);
-  refuse(prototypeOf(page), REFUSED.page);
-  refuse(prototypeOf(page.mouse), REFUSED.mouse);
+  Object.assign(locator, keyboardActions);
+  forbid(locator, FORBIDDEN.locator);
+  forbid(prototypeOf(page), FORBIDDEN.page);
+  forbid(prototypeOf(page.mouse), FORBIDDEN.mouse);
   // Listen from the start: a listener added as the chooser opens can miss the event.
   page.on('filechooser', () => undefined);
 }
 
-const prototypeOf = (of: object) => Object.getPrototypeOf(of) as object;
+const prototypeOf = (value: object) => Object.getPrototypeOf(value) as object;
 
-function refuse(prototype: object, methods: readonly string[]): void {
+function forbid(prototype: object, methods: readonly string[]): void {
   for (const method of methods) {
     Reflect.set(prototype, method, () => {
       throw new Error(`${method} is not available in keyboard-only mode.`);

@@ -3,7 +3,7 @@ import { chromium } from 'playwright-core';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { findBrowser, launchOptions } from '../../../build/browser.ts';
-import { reach } from './reach.ts';
+import { focusByKeyboard } from './reach.ts';
 import { chooseOption, typeInto } from './typing.ts';
 
 let browser: Browser;
@@ -15,39 +15,39 @@ beforeAll(async () => {
 afterAll(() => browser.close());
 
 /** Renders the HTML and returns the target element. */
-async function shown(html: string): Promise<Locator> {
+async function render(html: string): Promise<Locator> {
   await page.setContent(html);
   // Forget the focus recorded for the previous page.
   await page.evaluate(() => Reflect.deleteProperty(window, 'focusWasAt'));
   return page.locator('#it');
 }
 /** On a busy machine, even finding an existing element takes a while. */
-const PATIENCE_MS = 500;
-const refused = (it: Locator, why: RegExp) => expect(reach(it, PATIENCE_MS)).rejects.toThrow(why);
+const TIMEOUT_MS = 500;
+const expectUnreachable = (it: Locator, reason: RegExp) => expect(focusByKeyboard(it, TIMEOUT_MS)).rejects.toThrow(reason);
 const hasFocus = (it: Locator) => it.evaluate((element) => element === document.activeElement);
 
 describe("reachable controls", () => {
   it("tabs forwards and backwards past other elements", async () => {
-    const it = await shown(
+    const it = await render(
       '<button>A</button><details><summary>More</summary><button>Hidden</button></details>' +
         '<input type=radio name=r><input type=radio name=r checked><button disabled>B</button><button id=it>C</button>',
     );
-    await reach(it);
+    await focusByKeyboard(it);
     expect(await hasFocus(it)).toBe(true);
-    await reach(page.getByText('A'));
+    await focusByKeyboard(page.getByText('A'));
     expect(await hasFocus(page.getByText('A'))).toBe(true);
   });
 
   it("resolves labels and moves through radio groups with the arrow keys", async () => {
-    await shown(
+    await render(
       '<label><input type=radio name=r checked>One</label><label><input type=radio name=r>Two</label>',
     );
-    await reach(page.getByText('Two'));
+    await focusByKeyboard(page.getByText('Two'));
     expect(await page.getByLabel('Two').isChecked()).toBe(true);
   });
 
   it("reaches a menu item without extra presses, even if the focus moves late", async () => {
-    const it = await shown(
+    const it = await render(
       '<div role=menu onkeydown="const had = event.target; window.keys = (window.keys ?? 0) + 1; ' +
         'setTimeout(() => had.nextElementSibling.focus(), 100)">' +
         '<button role=menuitem>A</button><button role=menuitem>B</button><button role=menuitem id=it>C</button>' +
@@ -56,25 +56,25 @@ describe("reachable controls", () => {
     await page.getByText('A').evaluate((first) => {
       first.focus();
     });
-    await reach(it);
+    await focusByKeyboard(it);
     expect(await page.evaluate(() => Reflect.get(window, 'keys') as unknown)).toBe(2);
   });
 
   it("types into fields and selects options", async () => {
-    const field = await shown(
+    const field = await render(
       '<input id=it value=old><input type=date><input type=datetime-local><select><option>a<option disabled>b<option>c</select>',
     );
-    await typeInto(field, 'new', await reach(field));
+    await typeInto(field, 'new', await focusByKeyboard(field));
     expect(await field.inputValue()).toBe('new');
     for (const [type, value] of [
       ['date', '2026-03-01'],
       ['datetime-local', '2026-12-31T00:05'],
     ] as const) {
       const date = page.locator(`[type=${type}]`);
-      await typeInto(date, value, await reach(date));
+      await typeInto(date, value, await focusByKeyboard(date));
       expect(await date.inputValue()).toBe(value);
     }
-    await reach(page.locator('select'));
+    await focusByKeyboard(page.locator('select'));
     await chooseOption(page.locator('select'), 'c');
     expect(await page.locator('select').inputValue()).toBe('c');
   });
@@ -110,14 +110,14 @@ describe("unreachable controls", () => {
       '<button>A</button><button onfocus="this.previousElementSibling.focus()">B</button><button id=it>Go</button>',
       /key presses did not reach it/,
     ],
-  ])("rejects an element that %s", async (_what, html, why) => {
-    await refused(await shown(html), why);
+  ])("rejects an element that %s", async (_what, html, reason) => {
+    await expectUnreachable(await render(html), reason);
   });
 
   it("rejects if the focused element was removed", async () => {
-    const it = await shown('<button onclick="this.remove()">Vanish</button><button id=it>Go</button>');
-    await reach(page.getByText('Vanish'));
+    const it = await render('<button onclick="this.remove()">Vanish</button><button id=it>Go</button>');
+    await focusByKeyboard(page.getByText('Vanish'));
     await page.keyboard.press('Enter');
-    await refused(it, /the focus was lost after button "Vanish"/);
+    await expectUnreachable(it, /the focus was lost after button "Vanish"/);
   });
 });

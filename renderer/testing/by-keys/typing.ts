@@ -2,7 +2,7 @@
 import type { Locator } from 'playwright-core';
 
 /** Longer values are pasted, as a user would do. */
-const MOST_TYPED = 60;
+const MAX_TYPED_LENGTH = 60;
 
 /**
  * Replaces the field's value.
@@ -13,7 +13,7 @@ export async function typeInto(field: Locator, value: string, type: string | nul
   if (type === 'date' || type === 'datetime-local') return typeDate(field, value);
   await keyboard.press('ControlOrMeta+a');
   if (value === '') await keyboard.press('Delete');
-  else if (value.length > MOST_TYPED || value.includes('\n')) await keyboard.insertText(value);
+  else if (value.length > MAX_TYPED_LENGTH || value.includes('\n')) await keyboard.insertText(value);
   else await keyboard.type(value);
 }
 

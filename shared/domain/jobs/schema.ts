@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { input, managed, type RecordOf } from '../fields.ts';
 import { MaterialName } from '../filaments/schema.ts';
-import { Copies, Count, Length, Moment, Nozzle, PositiveMg, Priority, Seconds } from '../quantities.ts';
+import { Copies, Count, Length, Timestamp, Nozzle, PositiveMg, Priority, Seconds } from '../quantities.ts';
 import { Id, line, Note, requiredLine, Tags } from '../text.ts';
 
 export const JOB_STATUSES = ['Queued', 'Running', 'Done', 'Cancelled'] as const;
@@ -19,7 +19,7 @@ export const jobFields = {
   copies: input(Copies.default(1), { lockedWhen: 'finished', csv: ['Copies', 'quantity'] }),
   /** Jobs with a higher priority print first. */
   priority: input(Priority.default(0), { lockedWhen: 'archived', csv: ['Priority'] }),
-  dueAt: input(Moment.nullable().default(null), {
+  dueAt: input(Timestamp.nullable().default(null), {
     unit: 'epochMs',
     lockedWhen: 'archived',
     csv: ['Due (UTC)', 'due', 'due date', 'due_at'],

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { input, managed, omitFields, type RecordOf } from '../fields.ts';
-import { Count, Mg, Moment, PositiveMg, Price } from '../quantities.ts';
+import { Count, Mg, Timestamp, PositiveMg, Price } from '../quantities.ts';
 import { line, Note } from '../text.ts';
 
 export const spoolFields = {
@@ -26,11 +26,11 @@ export const spoolFields = {
     csv: ['Empty reel (g)', 'spool weight', 'spool_weight', 'empty_reel_g'],
   }),
   priceCents: input(Price.nullable().default(null), { unit: 'cents', csv: ['Price'] }),
-  openedAt: input(Moment.nullable().default(null), {
+  openedAt: input(Timestamp.nullable().default(null), {
     unit: 'epochMs',
     csv: ['Opened (UTC)', 'opened', 'opened_at', 'first_used'],
   }),
-  driedAt: input(Moment.nullable().default(null), {
+  driedAt: input(Timestamp.nullable().default(null), {
     unit: 'epochMs',
     csv: ['Dried (UTC)', 'dried', 'dried_at'],
   }),

@@ -12,7 +12,7 @@ const printer = fc.constantFrom('PR-0001', 'PR-0002', 'ﬁ İ');
 const spool = fc.constantFrom('S-0001', 'S-0002', '🧵e\u0301');
 const job = fc.constantFrom('J-0001', 'J-0002', 'J-0003', 'toString');
 const filament = fc.constantFrom('F-0001', 'F-0002', 'F-0003');
-const chosen = (id: fc.Arbitrary<string>) => fc.option(id, { nil: undefined });
+const optionalId = (id: fc.Arbitrary<string>) => fc.option(id, { nil: undefined });
 /** Every colour and material that the generators use. */
 export const COLOURS = ['Red', 'red', 'Blue', 'ẞ'] as const;
 export const MATERIALS = ['PLA', 'PETG'] as const;
@@ -20,7 +20,7 @@ const colour = fc.constantFrom(...COLOURS);
 const maker = fc.constantFrom('', 'eSun');
 const note = fc.constantFrom('', 'urgent', '×2 🧵');
 export const maybe = <T>(value: fc.Arbitrary<T>) => fc.option(value, { nil: undefined });
-export const orNone = <T>(value: fc.Arbitrary<T>): fc.Arbitrary<T | null> => fc.option(value);
+export const nullable = <T>(value: fc.Arbitrary<T>): fc.Arbitrary<T | null> => fc.option(value);
 const material = fc.constantFrom('PLA', ...MATERIALS);
 const product = fc.record({
   maker,
@@ -33,21 +33,21 @@ export const type = <T extends Command['type']>(...types: T[]) => fc.constantFro
 
 const addPrinter = fc.record({
   type: type('printer.create'),
-  id: chosen(printer),
+  id: optionalId(printer),
   maker: colour,
   model: colour,
   note,
 });
 const addSpool = fc.record({
   type: type('spool.create'),
-  id: chosen(spool),
+  id: optionalId(spool),
   filament: fc.record({ product }),
   totalMg: fc.integer({ min: 150, max: 300 }),
   remainingMg: mg,
 });
 const addJob = fc.record({
   type: type('job.create'),
-  id: chosen(job),
+  id: optionalId(job),
   printer,
   spool,
   file: fc.constantFrom('a.gcode', 'b.gcode'),
@@ -59,9 +59,9 @@ const addJob = fc.record({
 const addSpoolById = addSpool.chain((body) => filament.map((id) => ({ ...body, filament: { id } })));
 
 /** A job that may leave its printer and spool unassigned. */
-const addOpenJob = fc.record({
+const addUnassignedJob = fc.record({
   type: type('job.create'),
-  id: chosen(job),
+  id: optionalId(job),
   printer: fc.option(printer),
   spool: fc.option(spool),
   file: fc.constantFrom('a.gcode', 'b.gcode'),
@@ -87,8 +87,8 @@ const basics: readonly fc.WeightedArbitrary<CommandInput>[] = [
   { weight: 2, arbitrary: fc.record({ type: type('spool.weigh'), id: spool, remainingMg: mg }) },
   {
     weight: 1,
-    arbitrary: product.chain((one) =>
-      fc.record({ id: chosen(filament) }).map(({ id }) => ({ type: 'filament.create' as const, id, ...one })),
+    arbitrary: product.chain((fields) =>
+      fc.record({ id: optionalId(filament) }).map(({ id }) => ({ type: 'filament.create' as const, id, ...fields })),
     ),
   },
   {
@@ -122,8 +122,8 @@ export const used = fc.integer({ min: 0, max: 90 });
 const activity = fc.integer({ min: 1, max: 40 }).map(String);
 
 /** The remaining commands and optional fields. */
-const more: readonly fc.WeightedArbitrary<CommandInput>[] = [
-  { weight: 12, arbitrary: addOpenJob },
+const advanced: readonly fc.WeightedArbitrary<CommandInput>[] = [
+  { weight: 12, arbitrary: addUnassignedJob },
   {
     weight: 14,
     arbitrary: fc.record({
@@ -169,22 +169,22 @@ const more: readonly fc.WeightedArbitrary<CommandInput>[] = [
       note: maybe(note),
       weightMg: maybe(fc.integer({ min: 1, max: 80 })),
       copies: maybe(fc.integer({ min: 1, max: 4 })),
-      spool: maybe(orNone(spool)),
-      printer: maybe(orNone(printer)),
-      material: maybe(orNone(material)),
-      dueAt: maybe(orNone(fc.constantFrom(5_000, 9_000))),
+      spool: maybe(nullable(spool)),
+      printer: maybe(nullable(printer)),
+      material: maybe(nullable(material)),
+      dueAt: maybe(nullable(fc.constantFrom(5_000, 9_000))),
       priority: maybe(fc.integer({ min: -1, max: 1 })),
     }),
   },
-  { weight: 4, arbitrary: fc.record({ type: type('job.move'), id: job, before: orNone(job) }) },
+  { weight: 4, arbitrary: fc.record({ type: type('job.move'), id: job, before: nullable(job) }) },
   { weight: 2, arbitrary: fc.record({ type: type('job.hold'), id: job, held: fc.boolean() }) },
   {
     weight: 3,
-    arbitrary: fc.record({ type: type('job.repeat'), id: chosen(job), job }),
+    arbitrary: fc.record({ type: type('job.repeat'), id: optionalId(job), job }),
   },
   {
     weight: 6,
-    arbitrary: fc.record({ type: type('spool.move'), id: spool, printer: orNone(printer), slot }),
+    arbitrary: fc.record({ type: type('spool.move'), id: spool, printer: nullable(printer), slot }),
   },
   {
     weight: 2,
@@ -216,7 +216,7 @@ const more: readonly fc.WeightedArbitrary<CommandInput>[] = [
   { weight: 8, arbitrary: fc.record({ type: type('activity.undo'), id: activity }) },
 ];
 
-const opening: readonly CommandInput[] = [
+const setup: readonly CommandInput[] = [
   { type: 'printer.create', maker: 'Prusa', model: 'MK4S' },
   { type: 'printer.create', id: 'ﬁ İ', maker: 'Voron', model: '2.4' },
   ...['S-0001', '🧵e\u0301'].map((id): CommandInput => ({
@@ -229,23 +229,23 @@ const opening: readonly CommandInput[] = [
 ];
 
 /** Validates the inputs and prepends commands that create two printers and two spools. */
-export const checked = (inputs: readonly CommandInput[]) =>
-  [...opening, ...inputs].map((input) => CommandSchema.parse(input));
+export const withSetup = (inputs: readonly CommandInput[]) =>
+  [...setup, ...inputs].map((input) => CommandSchema.parse(input));
 
 const logs = (steps: readonly fc.WeightedArbitrary<CommandInput>[], maxLength: number) =>
-  fc.array(fc.oneof(...steps), { maxLength, size: 'max' }).map(checked);
+  fc.array(fc.oneof(...steps), { maxLength, size: 'max' }).map(withSetup);
 
 /** Random logs of validated commands, starting with two printers and two spools. */
-export const commandLogs: fc.Arbitrary<readonly Command[]> = logs([...basics, ...more], 120);
+export const commandLogs: fc.Arbitrary<readonly Command[]> = logs([...basics, ...advanced], 120);
 
 /** Logs in which any command may be followed by an undo, usually of a recent activity. */
-export const hesitantLogs: fc.Arbitrary<readonly Command[]> = fc
+export const undoHeavyLogs: fc.Arbitrary<readonly Command[]> = fc
   .tuple(commandLogs, fc.array(fc.integer({ min: 0, max: 25 }), { minLength: 130, maxLength: 130 }))
-  .map(([log, backs]) =>
+  .map(([log, distances]) =>
     log.flatMap((command, n) => {
-      const back = backs[n] ?? 0;
+      const distance = distances[n] ?? 0;
       // There is about one activity per command so far, minus the refused ones.
-      const id = String(Math.max(1, Math.round(n * 0.8) - (back % 13)));
-      return back > 12 ? [command] : [command, { type: 'activity.undo', id } as const];
+      const id = String(Math.max(1, Math.round(n * 0.8) - (distance % 13)));
+      return distance > 12 ? [command] : [command, { type: 'activity.undo', id } as const];
     }),
   );

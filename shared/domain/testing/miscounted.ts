@@ -2,7 +2,7 @@ import type { CommandInput } from '../commands.ts';
 import { job, printer, spool } from './play.ts';
 
 /** Regression case: adds a copy to a job whose spool was retired mid-print. Accepting that corrupts the reservations. */
-export const MISCOUNTED: readonly CommandInput[] = [
+export const RETIRED_SPOOL_REGRESSION: readonly CommandInput[] = [
   ...[printer('P'), spool('S1'), spool('S2'), job('J', { spool: 'S1' })],
   { type: 'job.start', id: 'J', printer: 'P' },
   { type: 'job.changeSpool', id: 'J', spool: 'S2', usedMg: 0 },

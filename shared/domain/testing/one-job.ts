@@ -1,12 +1,12 @@
 /** Generators for command logs about a single job. */
 import fc from 'fast-check';
 import type { Command, CommandInput } from '../commands.ts';
-import { checked, maybe, mg, orNone, type, used } from './commands.ts';
+import { withSetup, maybe, mg, nullable, type, used } from './commands.ts';
 
-const theJob = fc.constant('J-0001');
-const itsSpools = fc.constantFrom('S-0001', '🧵e\u0301');
-const itsPrinters = fc.constantFrom('PR-0001', 'ﬁ İ');
-const itsPrint = fc.constantFrom(undefined, undefined, 'P-0001', 'P-0002');
+const jobId = fc.constant('J-0001');
+const spoolId = fc.constantFrom('S-0001', '🧵e\u0301');
+const printerId = fc.constantFrom('PR-0001', 'ﬁ İ');
+const printId = fc.constantFrom(undefined, undefined, 'P-0001', 'P-0002');
 const copies = fc.integer({ min: 1, max: 3 });
 
 const whilePrinting: readonly fc.WeightedArbitrary<CommandInput>[] = [
@@ -14,9 +14,9 @@ const whilePrinting: readonly fc.WeightedArbitrary<CommandInput>[] = [
     weight: 3,
     arbitrary: fc.record({
       type: type('job.start'),
-      id: theJob,
-      printer: itsPrinters,
-      spool: maybe(itsSpools),
+      id: jobId,
+      printer: printerId,
+      spool: maybe(spoolId),
       anyway: fc.constant(true),
     }),
   },
@@ -24,38 +24,38 @@ const whilePrinting: readonly fc.WeightedArbitrary<CommandInput>[] = [
     weight: 4,
     arbitrary: fc.record({
       type: type('job.changeSpool'),
-      id: theJob,
-      print: itsPrint,
-      spool: itsSpools,
+      id: jobId,
+      print: printId,
+      spool: spoolId,
       usedMg: fc.oneof(fc.constant(0), maybe(used)),
     }),
   },
-  { weight: 3, arbitrary: fc.record({ type: type('job.edit'), id: theJob, copies }) },
-  { weight: 1, arbitrary: fc.record({ type: type('job.edit'), id: theJob, spool: orNone(itsSpools) }) },
-  { weight: 2, arbitrary: fc.record({ type: type('job.finish'), id: theJob, print: itsPrint }) },
+  { weight: 3, arbitrary: fc.record({ type: type('job.edit'), id: jobId, copies }) },
+  { weight: 1, arbitrary: fc.record({ type: type('job.edit'), id: jobId, spool: nullable(spoolId) }) },
+  { weight: 2, arbitrary: fc.record({ type: type('job.finish'), id: jobId, print: printId }) },
   {
     weight: 1,
-    arbitrary: fc.record({ type: type('job.fail'), id: theJob, print: itsPrint, retry: fc.boolean() }),
+    arbitrary: fc.record({ type: type('job.fail'), id: jobId, print: printId, retry: fc.boolean() }),
   },
-  { weight: 4, arbitrary: fc.record({ type: type('spool.retire'), id: itsSpools }) },
-  { weight: 1, arbitrary: fc.record({ type: type('spool.restore'), id: itsSpools }) },
-  { weight: 1, arbitrary: fc.record({ type: type('spool.weigh'), id: itsSpools, remainingMg: mg }) },
+  { weight: 4, arbitrary: fc.record({ type: type('spool.retire'), id: spoolId }) },
+  { weight: 1, arbitrary: fc.record({ type: type('spool.restore'), id: spoolId }) },
+  { weight: 1, arbitrary: fc.record({ type: type('spool.weigh'), id: spoolId, remainingMg: mg }) },
   {
     weight: 8,
     arbitrary: fc.record({ type: type('activity.undo'), id: fc.integer({ min: 6, max: 13 }).map(String) }),
   },
 ];
 
-const life = fc.array(fc.oneof(...whilePrinting), { maxLength: 40, size: 'max' });
+const history = fc.array(fc.oneof(...whilePrinting), { maxLength: 40, size: 'max' });
 
 /**
  * One job's history from its first start, with spool changes, retirements and edits to its copies. General
  * random logs rarely have so many consecutive steps about one job.
  */
-export const eventfulLogs: fc.Arbitrary<readonly Command[]> = fc
-  .tuple(orNone(fc.constant('S-0001')), copies, life)
+export const singleJobLogs: fc.Arbitrary<readonly Command[]> = fc
+  .tuple(nullable(fc.constant('S-0001')), copies, history)
   .map(([spool, copies, inputs]) =>
-    checked([
+    withSetup([
       { type: 'job.create', id: 'J-0001', file: 'a.gcode', weightMg: 40, material: 'PLA', spool, copies },
       { type: 'job.start', id: 'J-0001', printer: 'PR-0001', spool: 'S-0001' },
       ...inputs,
@@ -66,8 +66,8 @@ export const eventfulLogs: fc.Arbitrary<readonly Command[]> = fc
  * Like `singleJobLogs`, but starts with the case in `retired-spool-regression.ts`, which random logs rarely
  * reach.
  */
-export const miscountedLogs: fc.Arbitrary<readonly Command[]> = life.map((inputs) =>
-  checked([
+export const retiredSpoolLogs: fc.Arbitrary<readonly Command[]> = history.map((inputs) =>
+  withSetup([
     { type: 'job.create', id: 'J-0001', file: 'a.gcode', weightMg: 40, spool: 'S-0001' },
     { type: 'job.start', id: 'J-0001', printer: 'PR-0001' },
     { type: 'job.changeSpool', id: 'J-0001', spool: '🧵e\u0301', usedMg: 0 },

@@ -11,12 +11,12 @@ const FINISH = { type: 'job.finish', id: 'J' } as const;
 const GIVE_UP = { type: 'job.fail', id: 'J', retry: false } as const;
 
 /** Five activities that leave a copy of job `J` printing. */
-const started = (order: object): readonly CommandInput[] => [
-  ...[printer('P'), spool('S1'), spool('S2'), job('J', { copies: 2, ...order })],
+const started = (fields: object): readonly CommandInput[] => [
+  ...[printer('P'), spool('S1'), spool('S2'), job('J', { copies: 2, ...fields })],
   { type: 'job.start', id: 'J', printer: 'P', spool: 'S1' },
 ];
 
-export const OVERDONE = {
+export const UNDO_REGRESSIONS = {
   noCopies: [...started({}), GIVE_UP, undo(6), edit({ copies: 1 }), undo(7)],
   tooManyCopies: [...started({ weightMg: 10 }), GIVE_UP, edit({ copies: 10_000 }), undo(6)],
   /** Would turn five copies into nine. */

@@ -1,25 +1,25 @@
-import type { Answer } from '../answers.ts';
+import type { CommandResult } from '../answers.ts';
 import { apply } from '../apply.ts';
 import { type CommandInput, CommandSchema } from '../commands.ts';
 import { Tables } from '../tables.ts';
 import { metaOf } from './meta.ts';
 
 /** An in-memory shop with helpers for running commands and inspecting records in tests. */
-export class Play extends Tables {
+export class ShopFixture extends Tables {
   #index = 0;
-  #passedMs = 0;
+  #elapsedMs = 0;
 
   /** Advances the clock. */
-  pass(ms: number): this {
-    this.#passedMs += ms;
+  advance(ms: number): this {
+    this.#elapsedMs += ms;
     return this;
   }
 
   /** Runs a command and returns its result. */
-  try(input: CommandInput): Answer {
+  try(input: CommandInput): CommandResult {
     const command = CommandSchema.parse(input);
     const meta = metaOf(++this.#index);
-    const { answer, changes, filings } = apply(this, command, { ...meta, at: meta.at + this.#passedMs });
+    const { answer, changes, filings } = apply(this, command, { ...meta, at: meta.at + this.#elapsedMs });
     this.commit(changes, filings);
     return answer;
   }
@@ -40,48 +40,48 @@ export class Play extends Tables {
   }
 
   spool(id: string) {
-    return found(this.spools.get(id));
+    return required(this.spools.get(id));
   }
   printer(id: string) {
-    return found(this.printers.get(id));
+    return required(this.printers.get(id));
   }
   job(id: string) {
-    return found(this.jobs.get(id) ?? this.archive.jobs.get(id));
+    return required(this.jobs.get(id) ?? this.archive.jobs.get(id));
   }
   print(id: string) {
-    return found(this.prints.get(id) ?? this.archive.prints.get(id));
+    return required(this.prints.get(id) ?? this.archive.prints.get(id));
   }
 }
 
-function found<T>(entity: T | undefined): T {
+function required<T>(entity: T | undefined): T {
   if (entity === undefined) throw new Error('record not found');
   return entity;
 }
 
-export const printer = (id: string, more: object = {}): CommandInput => ({
+export const printer = (id: string, overrides: object = {}): CommandInput => ({
   type: 'printer.create',
   id,
   maker: 'Prusa',
   model: 'MK4S',
-  ...more,
+  ...overrides,
 });
 
 /** A full 1 kg spool of black PLA. */
-export const spool = (id: string, more: object = {}, product: object = {}): CommandInput => ({
+export const spool = (id: string, overrides: object = {}, product: object = {}): CommandInput => ({
   type: 'spool.create',
   id,
   filament: { product: { material: 'PLA', colour: 'Black', ...product } },
   totalMg: 1_000_000,
   remainingMg: 1_000_000,
-  ...more,
+  ...overrides,
 });
 
 /** A 100 g PLA job for any printer. */
-export const job = (id: string, more: object = {}): CommandInput => ({
+export const job = (id: string, overrides: object = {}): CommandInput => ({
   type: 'job.create',
   id,
   file: `${id}.gcode`,
   weightMg: 100_000,
   material: 'PLA',
-  ...more,
+  ...overrides,
 });

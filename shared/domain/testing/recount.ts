@@ -62,14 +62,14 @@ export function freeByColour(shop: Shop): ReadonlyMap<string, number> {
 }
 
 /** Milligrams reserved in excess of stock: by spool, by material, and by material and colour. */
-export function overdraft(shop: Shop): ReadonlyMap<string, number> {
-  const over = new Map<string, number>();
+export function overbooked(shop: Shop): ReadonlyMap<string, number> {
+  const excess = new Map<string, number>();
   for (const spool of shop.spools.values())
-    over.set(spool.id, Math.max(0, spool.reservedMg - spool.remainingMg));
+    excess.set(spool.id, Math.max(0, spool.reservedMg - spool.remainingMg));
   const free = freeByColour(shop);
-  const asked = new Map<string, number>();
+  const demanded = new Map<string, number>();
   for (const { material, colour, reservedMg } of shop.demands.values())
-    for (const key of keys(material, colour)) asked.set(key, (asked.get(key) ?? 0) + reservedMg);
-  for (const [key, mg] of asked) over.set(key, Math.max(0, mg - (free.get(key) ?? 0)));
-  return over;
+    for (const key of keys(material, colour)) demanded.set(key, (demanded.get(key) ?? 0) + reservedMg);
+  for (const [key, mg] of demanded) excess.set(key, Math.max(0, mg - (free.get(key) ?? 0)));
+  return excess;
 }

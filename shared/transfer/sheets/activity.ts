@@ -1,7 +1,7 @@
 /** Exports the activity log as CSV. It cannot be imported. */
 import type { Activity, State } from '../../domain/model.ts';
 import { BYTE_ORDER_MARK, writeCsv } from '../csv.ts';
-import { momentText } from '../moments.ts';
+import { formatTimestamp } from '../moments.ts';
 
 const HEADER = [
   ...['Number', 'When (UTC)', 'Operator', 'Workstation', 'Action'],
@@ -14,19 +14,19 @@ const HEADER = [
 export function* writeActivity({ archive: { activity } }: State): Generator<string, undefined> {
   yield BYTE_ORDER_MARK;
   yield* writeCsv([HEADER]);
-  for (let at = 0; at < activity.length; at++) {
-    const one = activity.at(at);
-    if (one !== undefined) yield* writeCsv(rowsOf(one));
+  for (let position = 0; position < activity.length; position++) {
+    const entry = activity.at(position);
+    if (entry !== undefined) yield* writeCsv(rowsOf(entry));
   }
 }
 
-function* rowsOf(one: Activity): Generator<readonly string[]> {
-  const who = [one.id, momentText(one.at), one.operator, one.workstation, one.action];
-  if (one.changes.length === 0) yield [...who, '', '', '', '', one.note, one.undoes ?? ''];
-  for (const { table, id, before, after } of one.changes)
-    yield [...who, table, id, fields(before), fields(after), one.note, one.undoes ?? ''];
+function* rowsOf(entry: Activity): Generator<readonly string[]> {
+  const common = [entry.id, formatTimestamp(entry.at), entry.operator, entry.workstation, entry.action];
+  if (entry.changes.length === 0) yield [...common, '', '', '', '', entry.note, entry.undoes ?? ''];
+  for (const { table, id, before, after } of entry.changes)
+    yield [...common, table, id, formatFields(before), formatFields(after), entry.note, entry.undoes ?? ''];
 }
 
 /** The stored values as JSON, or an empty cell if the record did not exist. */
-const fields = (values: Readonly<Record<string, unknown>> | null) =>
+const formatFields = (values: Readonly<Record<string, unknown>> | null) =>
   values === null ? '' : JSON.stringify(values);

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../testing/depth.ts';
-import { momentText, readMoment } from '../moments.ts';
+import { formatTimestamp, parseTimestamp } from '../moments.ts';
 import { list, text } from './codecs.ts';
-import { readDecimal, writeDecimal } from './decimals.ts';
+import { parseDecimal, formatDecimal } from './decimals.ts';
 
 it("round-trips integers through fixed-point decimals", () => {
   fc.assert(
@@ -13,13 +13,13 @@ it("round-trips integers through fixed-point decimals", () => {
       // In the other pairings, three decimal places are ambiguous and rejected.
       fc.constantFrom(['.', ','] as const, [',', ';'] as const),
       (value, places, [mark, delimiter]) => {
-        const written = writeDecimal(value, places);
+        const written = formatDecimal(value, places);
         expect(Number(written)).toBeCloseTo(value / 10 ** places, 6);
-        expect(readDecimal(written.replace('.', mark), places, delimiter)).toEqual({ ok: true, value });
+        expect(parseDecimal(written.replace('.', mark), places, delimiter)).toEqual({ ok: true, value });
       },
     ),
   );
-  expect([writeDecimal(12_500, 3), writeDecimal(5, 3), writeDecimal(-50, 2), writeDecimal(100, 0)]).toEqual([
+  expect([formatDecimal(12_500, 3), formatDecimal(5, 3), formatDecimal(-50, 2), formatDecimal(100, 0)]).toEqual([
     '12.5',
     '0.005',
     '-0.5',
@@ -28,9 +28,9 @@ it("round-trips integers through fixed-point decimals", () => {
 });
 
 it("accepts a plus sign and leading or trailing zeros", () => {
-  expect(readDecimal('+0012.500', 3, ',')).toEqual({ ok: true, value: 12_500 });
-  expect(readDecimal('12.000', 0, ',')).toEqual({ ok: true, value: 12 });
-  expect(readDecimal('-0', 3, ',')).toEqual({ ok: true, value: 0 });
+  expect(parseDecimal('+0012.500', 3, ',')).toEqual({ ok: true, value: 12_500 });
+  expect(parseDecimal('12.000', 0, ',')).toEqual({ ok: true, value: 12 });
+  expect(parseDecimal('-0', 3, ',')).toEqual({ ok: true, value: 0 });
 });
 
 it.each([
@@ -47,13 +47,13 @@ it.each([
   'Infinity',
   '--1',
   '5 g',
-])('%j is not a number', (cell) => expect(readDecimal(cell, 3, ';')).toMatchObject({ ok: false }));
+])('%j is not a number', (cell) => expect(parseDecimal(cell, 3, ';')).toMatchObject({ ok: false }));
 
 it("round-trips list items that contain semicolons or backslashes", () => {
   const item = fc
     .string({ unit: fc.constantFrom(';', '\\', 'a', 'b', ' '), minLength: 1 })
-    .map((one) => one.trim())
-    .filter((one) => one !== '');
+    .map((value) => value.trim())
+    .filter((value) => value !== '');
   fc.assert(
     fc.property(fc.array(item), (items) => {
       expect(list(text).read(list(text).write(items), ',')).toEqual({ ok: true, value: items });
@@ -67,11 +67,11 @@ describe("timestamps", () => {
   it("round-trip exactly", () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 7_258_118_400_000 }), (at) => {
-        expect(readMoment(momentText(at))).toBe(at);
+        expect(parseTimestamp(formatTimestamp(at))).toBe(at);
       }),
     );
-    expect(momentText(0)).toBe('1970-01-01T00:00:00Z');
-    expect(momentText(1)).toBe('1970-01-01T00:00:00.001Z');
+    expect(formatTimestamp(0)).toBe('1970-01-01T00:00:00Z');
+    expect(formatTimestamp(1)).toBe('1970-01-01T00:00:00.001Z');
   });
 
   it("accept bare dates, a space separator, offsets and missing seconds, and default to UTC", () => {
@@ -82,9 +82,9 @@ describe("timestamps", () => {
       '2026-02-28t13:00:00+01:00',
       '2026-02-28T07:30:00.0009-0430',
     ];
-    expect(same.map(readMoment)).toEqual([noon, noon, noon, noon]);
-    expect(readMoment('2026-02-28')).toBe(Date.UTC(2026, 1, 28));
-    expect(readMoment('0001-01-01')).toBeLessThan(0);
+    expect(same.map(parseTimestamp)).toEqual([noon, noon, noon, noon]);
+    expect(parseTimestamp('2026-02-28')).toBe(Date.UTC(2026, 1, 28));
+    expect(parseTimestamp('0001-01-01')).toBeLessThan(0);
   });
 
   it.each([
@@ -98,5 +98,5 @@ describe("timestamps", () => {
     '2026-1-1',
     '2026-01-01T00:00+24:00',
     '20260101',
-  ])("reject %j", (text) => expect(readMoment(text)).toBeNull());
+  ])("reject %j", (text) => expect(parseTimestamp(text)).toBeNull());
 });

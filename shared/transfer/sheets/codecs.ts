@@ -3,22 +3,22 @@
  * existing record keeps its value, and a new one gets the default.
  */
 import { z } from 'zod';
-import { type Said, said } from '../../contract/file-flaws.ts';
+import { type FileMessage, fileMessage } from '../../contract/file-flaws.ts';
 import { defaultOf, type Field, valueType } from '../../domain/fields.ts';
 import type { Delimiter } from '../csv.ts';
-import { momentText, readMoment } from '../moments.ts';
-import { readDecimal, writeDecimal } from './decimals.ts';
+import { formatTimestamp, parseTimestamp } from '../moments.ts';
+import { parseDecimal, formatDecimal } from './decimals.ts';
 
-export type Read<V> =
-  Readonly<{ ok: true; value: V | undefined }> | (Readonly<{ ok: false }> & Required<Said>);
+export type CellResult<V> =
+  Readonly<{ ok: true; value: V | undefined }> | (Readonly<{ ok: false }> & Required<FileMessage>);
 export type Codec<V> = Readonly<{
   write: (value: V) => string;
   /** @param cell already trimmed */
-  read: (cell: string, delimiter: Delimiter) => Read<V>;
+  read: (cell: string, delimiter: Delimiter) => CellResult<V>;
 }>;
 
-const ok = <V>(value: V | undefined): Read<V> => ({ ok: true, value });
-const wrong = (why: Required<Said>) => ({ ok: false, ...why }) as const;
+const ok = <V>(value: V | undefined): CellResult<V> => ({ ok: true, value });
+const fail = (message: Required<FileMessage>) => ({ ok: false, ...message }) as const;
 
 /** Maps null to an empty cell. */
 function optional<V>(codec: Codec<V>): Codec<V | null> {
@@ -29,7 +29,7 @@ function optional<V>(codec: Codec<V>): Codec<V | null> {
 }
 
 export const text: Codec<string> = { write: (value) => value, read: (cell) => ok(cell) };
-export const word: Codec<string> = {
+export const nonEmptyText: Codec<string> = {
   write: (value) => value,
   read: (cell) => ok(cell === '' ? undefined : cell),
 };
@@ -37,8 +37,8 @@ export const word: Codec<string> = {
 /** A fixed-point decimal: 3 places for mg ⇔ g and µm ⇔ mm, 2 for cents, 0 for integers. */
 export function decimal(places: number): Codec<number> {
   return {
-    write: (value) => writeDecimal(value, places),
-    read: (cell, delimiter) => (cell === '' ? ok<number>(undefined) : readDecimal(cell, places, delimiter)),
+    write: (value) => formatDecimal(value, places),
+    read: (cell, delimiter) => (cell === '' ? ok<number>(undefined) : parseDecimal(cell, places, delimiter)),
   };
 }
 
@@ -49,15 +49,15 @@ export const yesNo: Codec<boolean> = {
   read: (cell) => {
     const answer = cell.toLowerCase();
     if (cell === '') return ok<boolean>(undefined);
-    return YES.has(answer) ? ok(true) : NO.has(answer) ? ok(false) : wrong(said('notYesNo'));
+    return YES.has(answer) ? ok(true) : NO.has(answer) ? ok(false) : fail(fileMessage('notYesNo'));
   },
 };
 
-export const moment: Codec<number> = {
-  write: momentText,
+export const timestamp: Codec<number> = {
+  write: formatTimestamp,
   read: (cell) => {
-    const at = readMoment(cell);
-    return at === null ? wrong(said('notDate')) : ok(at);
+    const at = parseTimestamp(cell);
+    return at === null ? fail(fileMessage('notDate')) : ok(at);
   },
 };
 
@@ -67,8 +67,8 @@ export function oneOf<W extends string>(words: readonly W[]): Codec<W> {
     write: (value) => value,
     read: (cell) => {
       if (cell === '') return ok<W>(undefined);
-      const found = words.find((one) => one.toLowerCase() === cell.toLowerCase());
-      return found === undefined ? wrong(said('oneOf', { words })) : ok(found);
+      const found = words.find((entry) => entry.toLowerCase() === cell.toLowerCase());
+      return found === undefined ? fail(fileMessage('oneOf', { words })) : ok(found);
     },
   };
 }
@@ -80,10 +80,10 @@ export function list<V>(item: Codec<V>): Codec<readonly V[]> {
     read: (cell, delimiter) => {
       const values: V[] = [];
       for (const part of cell.match(/(?:\\[\\;]|[^;])+/g) ?? []) {
-        const one = part.replace(/\\([\\;])/g, '$1').trim();
-        if (one === '') continue;
-        const read = item.read(one, delimiter);
-        if (!read.ok) return wrong(said('inList', { flaw: read.why }));
+        const entry = part.replace(/\\([\\;])/g, '$1').trim();
+        if (entry === '') continue;
+        const read = item.read(entry, delimiter);
+        if (!read.ok) return fail(fileMessage('inList', { flaw: read.why }));
         if (read.value !== undefined) values.push(read.value);
       }
       return ok<readonly V[]>(values);
@@ -103,10 +103,10 @@ const DECIMAL_PLACES = { mg: 3, um: 3, mgPerCm3: 3, cents: 2, seconds: 0 };
 
 function scalarCodec(scalar: z.ZodType, field: Field) {
   const { unit } = field;
-  if (unit === 'epochMs') return moment;
+  if (unit === 'epochMs') return timestamp;
   if (scalar instanceof z.ZodNumber) return decimal(unit === undefined ? 0 : DECIMAL_PLACES[unit]);
   if (scalar instanceof z.ZodBoolean) return yesNo;
   if (scalar instanceof z.ZodEnum) return oneOf(scalar.options.map(String));
-  if (scalar instanceof z.ZodString) return defaultOf(field) === '' ? text : word;
+  if (scalar instanceof z.ZodString) return defaultOf(field) === '' ? text : nonEmptyText;
   throw new TypeError(`No CSV codec for a field of type ${scalar.type}`);
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bringIn, planCsv } from '../testing/bring-in.ts';
+import { importCsv, planCsv } from '../testing/bring-in.ts';
 import { commands, error, errors, shop } from '../testing/small-shop.ts';
 
 describe("filament CSV import", () => {
@@ -39,11 +39,11 @@ describe("filament CSV import", () => {
   });
 
   it("retires and restores a filament along with other edits", () => {
-    const here = shop();
-    bringIn('filament', 'ID,Retired,Note\nF2,yes,gone\n', here);
-    expect(here.filaments.get('F2')).toMatchObject({ retired: true, note: 'gone' });
-    bringIn('filament', 'ID,Retired,Colour\nF2,no,Navy\n', here);
-    expect(here.filaments.get('F2')).toMatchObject({ retired: false, colour: 'Navy' });
+    const state = shop();
+    importCsv('filament', 'ID,Retired,Note\nF2,yes,gone\n', state);
+    expect(state.filaments.get('F2')).toMatchObject({ retired: true, note: 'gone' });
+    importCsv('filament', 'ID,Retired,Colour\nF2,no,Navy\n', state);
+    expect(state.filaments.get('F2')).toMatchObject({ retired: false, colour: 'Navy' });
     expect(errors('filament', 'ID,Retired\nF1,yes\n')).toEqual([error(2, null, 'still has spools')]);
   });
 
@@ -82,10 +82,10 @@ describe("filament CSV import", () => {
     ['Retired', 'perhaps', 'must be yes or no'],
     ['Colour', '', 'is missing'],
     ['Note', 'a\u0007b', 'control characters'],
-  ])("rejects %s %j", (header, cell, words) => {
+  ])("rejects %s %j", (header, cell, message) => {
     const csv =
       header === 'Colour' ? 'Material,Colour\nPLA,\n' : `Material,Colour,${header}\nPLA,Green,${cell}\n`;
-    expect(errors('filament', csv)).toEqual([error(2, header, words)]);
+    expect(errors('filament', csv)).toEqual([error(2, header, message)]);
   });
 
   it("accepts an unambiguous decimal comma", () => {

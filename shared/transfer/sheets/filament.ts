@@ -1,9 +1,9 @@
 /** The filament sheet. A filament's material cannot be edited. */
-import { said } from '../../contract/file-flaws.ts';
+import { fileMessage } from '../../contract/file-flaws.ts';
 import { filamentFields, MaterialName } from '../../domain/filaments/schema.ts';
 import type { Filament } from '../../domain/model.ts';
-import { edited } from './edited.ts';
-import { columnsFor, type Flaw, inIdOrder, type RowPlan, type Sheet } from './sheet.ts';
+import { planEdit } from './edited.ts';
+import { columnsFor, type RowIssue, inIdOrder, type RowPlan, type Sheet } from './sheet.ts';
 
 /** The Spools and Created columns are export-only. */
 export const filamentSheet: Sheet = {
@@ -20,12 +20,12 @@ export const filamentSheet: Sheet = {
       const after = (id: string) => (retired === true ? [{ type: 'filament.retire', id } as const] : []);
       return { flaws: [], create: { ...given, type: 'filament.create' }, after };
     }
-    const edit = edited('filament.edit', given, filament);
-    const flaws: Flaw[] = [...edit.flaws];
+    const edit = planEdit('filament.edit', given, filament);
+    const flaws: RowIssue[] = [...edit.flaws];
     if (material !== undefined && MaterialName.safeParse(material).data !== filament.material)
       flaws.push({
         field: 'material',
-        ...said('materialStays', { material: filament.material }),
+        ...fileMessage('materialStays', { material: filament.material }),
       });
     return {
       flaws,

@@ -3,21 +3,21 @@
  * cannot finish or cancel a job. Unknown finished jobs are skipped, because their usage was already deducted.
  * A new, partly finished job is created with its remaining copies.
  */
-import { said } from '../../contract/file-flaws.ts';
+import { fileMessage } from '../../contract/file-flaws.ts';
 import { jobFields } from '../../domain/jobs/schema.ts';
 import type { Job, State } from '../../domain/model.ts';
-import { isOver } from '../../domain/indexes.ts';
+import { isFinished } from '../../domain/indexes.ts';
 import { isSameSource } from '../../domain/promises.ts';
 import { inQueueOrder } from '../../domain/queue.ts';
-import { filed } from '../filed.ts';
-import { edited } from './edited.ts';
-import { type Ask, columnsFor, type Flaw, type RowPlan, type Sheet } from './sheet.ts';
+import { archivedRecords } from '../filed.ts';
+import { planEdit } from './edited.ts';
+import { type UnvalidatedCommand, columnsFor, type RowIssue, type RowPlan, type Sheet } from './sheet.ts';
 
-function* rows(shop: State, past: boolean): Generator<Job> {
+function* rows(shop: State, includeArchived: boolean): Generator<Job> {
   const jobs = [...shop.jobs.values()].sort(inQueueOrder);
-  yield* jobs.filter((job) => !isOver(job));
-  yield* jobs.filter(isOver);
-  if (past) yield* filed(shop.archive.jobs);
+  yield* jobs.filter((job) => !isFinished(job));
+  yield* jobs.filter(isFinished);
+  if (includeArchived) yield* archivedRecords(shop.archive.jobs);
 }
 
 /**
@@ -25,28 +25,28 @@ function* rows(shop: State, past: boolean): Generator<Job> {
  * back to the row's material, or else the spool's, as `failJob` does.
  * @returns the replacement and a warning, or null if the row needs none
  */
-function insteadOfSpool(row: Partial<Job>, { spools, filaments }: State) {
+function replaceRetiredSpool(row: Partial<Job>, { spools, filaments }: State) {
   const spool = row.status === 'Running' && row.spool ? spools.get(row.spool) : undefined;
-  const kind = spool?.retired === true ? filaments.get(spool.filament) : undefined;
-  if (spool === undefined || kind === undefined) return null;
-  const { material, colour = null } = row.material ? { material: row.material, colour: row.colour } : kind;
+  const filament = spool?.retired === true ? filaments.get(spool.filament) : undefined;
+  if (spool === undefined || filament === undefined) return null;
+  const { material, colour = null } = row.material ? { material: row.material, colour: row.colour } : filament;
   const wanted = colour === null ? material : `${material} ${colour}`;
-  const warning: Flaw = { field: 'spool', ...said('spoolGone', { spool: spool.id, wanted }) };
+  const warning: RowIssue = { field: 'spool', ...fileMessage('spoolGone', { spool: spool.id, wanted }) };
   return { source: { spool: null, material, colour }, warning };
 }
 
 function planNew(given: Partial<Job>): RowPlan {
   const { copies = 1, done = 0, status = 'Queued', held } = given;
-  const flaws: Flaw[] = [];
-  if (isOver({ status })) {
-    const leave = { field: 'status', ...said('jobOver', { status }) };
+  const flaws: RowIssue[] = [];
+  if (isFinished({ status })) {
+    const leave = { field: 'status', ...fileMessage('jobOver', { status }) };
     return { flaws, leave, create: null, after: () => [] };
   }
   if (done < 0 || (done > 0 && done >= copies))
-    flaws.push({ field: 'done', ...said('noneLeft', { done, copies }) });
-  const after = (id: string): Ask[] => (held === true ? [{ type: 'job.hold', id, held }] : []);
-  const left = done === 0 ? given.copies : copies - done;
-  return { flaws, create: { ...given, type: 'job.create', copies: left }, after };
+    flaws.push({ field: 'done', ...fileMessage('noneLeft', { done, copies }) });
+  const after = (id: string): UnvalidatedCommand[] => (held === true ? [{ type: 'job.hold', id, held }] : []);
+  const remaining = done === 0 ? given.copies : copies - done;
+  return { flaws, create: { ...given, type: 'job.create', copies: remaining }, after };
 }
 
 /** The Copies printing, Failed prints, Created and Completed columns are export-only. */
@@ -58,19 +58,19 @@ export const jobSheet: Sheet = {
   plan(given, shop): RowPlan {
     const row = given as Partial<Job>;
     const job = row.id === undefined ? undefined : (shop.jobs.get(row.id) ?? shop.archive.jobs.get(row.id));
-    const instead = insteadOfSpool(row, shop);
+    const replacement = replaceRetiredSpool(row, shop);
     if (job === undefined)
-      return instead === null
+      return replacement === null
         ? planNew(row)
-        : { ...planNew({ ...row, ...instead.source }), warning: instead.warning };
+        : { ...planNew({ ...row, ...replacement.source }), warning: replacement.warning };
     // A repeated import: the job already has the replacement.
-    const isAsked = instead !== null && isSameSource(job, { ...job, ...instead.source });
-    const edit = edited('job.edit', isAsked ? { ...row, ...instead.source } : row, job);
-    const flaws: Flaw[] = [...edit.flaws];
-    if (row.status !== undefined && isOver({ status: row.status }) && !isOver(job))
-      flaws.push({ field: 'status', ...said('notByFile') });
+    const isReplaced = replacement !== null && isSameSource(job, { ...job, ...replacement.source });
+    const edit = planEdit('job.edit', isReplaced ? { ...row, ...replacement.source } : row, job);
+    const flaws: RowIssue[] = [...edit.flaws];
+    if (row.status !== undefined && isFinished({ status: row.status }) && !isFinished(job))
+      flaws.push({ field: 'status', ...fileMessage('notByFile') });
     const { held } = row;
-    const hold = (id: string): Ask[] =>
+    const hold = (id: string): UnvalidatedCommand[] =>
       held === undefined || held === job.held ? [] : [{ type: 'job.hold', id, held }];
     return { flaws, create: null, after: (id) => [...edit.asks, ...hold(id)] };
   },

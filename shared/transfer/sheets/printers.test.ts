@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bringIn } from '../testing/bring-in.ts';
+import { importCsv } from '../testing/bring-in.ts';
 import { commands, error, errors, shop } from '../testing/small-shop.ts';
 
 describe("printer CSV import", () => {
@@ -22,10 +22,10 @@ describe("printer CSV import", () => {
   });
 
   it("retires and restores printers", () => {
-    const here = shop();
-    bringIn('printers', 'ID,Retired\nP2,yes\n', here);
-    bringIn('printers', 'ID,Retired,Maintenance\nP2,no,yes\n', here);
-    expect(here.printers.get('P2')).toMatchObject({ retired: false, state: 'maintenance' });
+    const state = shop();
+    importCsv('printers', 'ID,Retired\nP2,yes\n', state);
+    importCsv('printers', 'ID,Retired,Maintenance\nP2,no,yes\n', state);
+    expect(state.printers.get('P2')).toMatchObject({ retired: false, state: 'maintenance' });
   });
 
   it("rejects removing an occupied slot, and invalid nozzles", () => {

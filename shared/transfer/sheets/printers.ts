@@ -4,20 +4,20 @@ import { managed } from '../../domain/fields.ts';
 import type { Printer } from '../../domain/model.ts';
 import { printerFields } from '../../domain/printers/schema.ts';
 import { type Codec, list, text } from './codecs.ts';
-import { edited } from './edited.ts';
-import { type Ask, columnsFor, inIdOrder, type RowPlan, type Sheet, withColumnsAfter } from './sheet.ts';
+import { planEdit } from './edited.ts';
+import { type UnvalidatedCommand, columnsFor, inIdOrder, type RowPlan, type Sheet, withColumnsAfter } from './sheet.ts';
 import { MATERIALS } from '../../domain/model.ts';
 
 type PrinterRow = Printer & Readonly<{ maintenance: boolean; spools: readonly string[] }>;
 
-const USUAL: ReadonlySet<string> = new Set(MATERIALS);
+const KNOWN_MATERIALS: ReadonlySet<string> = new Set(MATERIALS);
 /** Splits `PLA, PETG` only if every part is a known material, since a custom name may contain a comma. */
 const materials: Codec<readonly string[]> = {
   ...list(text),
   read: (cell, delimiter) => {
     const parts = cell.split(',').map((part) => part.trim());
-    const isTwo = parts.every((part) => USUAL.has(part.toUpperCase()));
-    return list(text).read(isTwo ? parts.join(';') : cell, delimiter);
+    const isList = parts.every((part) => KNOWN_MATERIALS.has(part.toUpperCase()));
+    return list(text).read(isList ? parts.join(';') : cell, delimiter);
   },
 };
 
@@ -41,25 +41,25 @@ export const printerSheet: Sheet = {
   plan(given, { printers }): RowPlan {
     const { id, maintenance, retired } = given as Partial<PrinterRow>;
     const printer = id === undefined ? undefined : printers.get(id);
-    const state = (id: string): readonly Ask[] => {
-      const asks: Ask[] = [];
-      const now = printer?.state === 'maintenance';
-      if (maintenance !== undefined && maintenance !== now)
-        asks.push({ type: 'printer.maintain', id, on: maintenance });
-      if (retired === true && printer?.retired !== true) asks.push({ type: 'printer.retire', id });
-      return asks;
+    const stateCommands = (id: string): readonly UnvalidatedCommand[] => {
+      const commands: UnvalidatedCommand[] = [];
+      const inMaintenance = printer?.state === 'maintenance';
+      if (maintenance !== undefined && maintenance !== inMaintenance)
+        commands.push({ type: 'printer.maintain', id, on: maintenance });
+      if (retired === true && printer?.retired !== true) commands.push({ type: 'printer.retire', id });
+      return commands;
     };
     if (printer === undefined)
-      return { flaws: [], create: { ...given, type: 'printer.create' }, after: state };
-    const edit = edited('printer.edit', given, printer);
-    const back = retired === false && printer.retired;
+      return { flaws: [], create: { ...given, type: 'printer.create' }, after: stateCommands };
+    const edit = planEdit('printer.edit', given, printer);
+    const shouldRestore = retired === false && printer.retired;
     return {
       flaws: edit.flaws,
       create: null,
       after: (id) => [
-        ...(back ? [{ type: 'printer.restore', id } as const] : []),
+        ...(shouldRestore ? [{ type: 'printer.restore', id } as const] : []),
         ...edit.asks,
-        ...state(id),
+        ...stateCommands(id),
       ],
     };
   },

@@ -1,16 +1,16 @@
 /** Matches a CSV header to a sheet's columns and parses each cell with its column's codec. */
-import { type Said, said } from '../../contract/file-flaws.ts';
-import { type CsvFault, type CsvPlace, type CsvRow, meant } from '../csv.ts';
-import type { Read } from './codecs.ts';
+import { type FileMessage, fileMessage } from '../../contract/file-flaws.ts';
+import { type CsvSyntaxError, type CsvPosition, type CsvRow, unescapeFormula } from '../csv.ts';
+import type { CellResult } from './codecs.ts';
 import type { Column, Fields, Sheet } from './sheet.ts';
 
 /**
  * `column` is the invalid cell's header, its offset in the line if it has none, or null for the whole row.
  * `character` is the cell's 1-based offset, for text editors.
  */
-export type LineError = Readonly<{ line: number; column: string | null; character: number }> & Said;
+export type LineError = Readonly<{ line: number; column: string | null; character: number }> & FileMessage;
 /** A parsed row. `place` returns the start of a field's cell, or of the row if it has none. */
-export type Row = Readonly<{ line: number; given: Fields; place: (field: string | null) => CsvPlace }>;
+export type Row = Readonly<{ line: number; given: Fields; place: (field: string | null) => CsvPosition }>;
 export type SheetItem =
   | Readonly<{ kind: 'ignored'; headers: readonly string[] }>
   | (Row & Readonly<{ kind: 'given' }>)
@@ -22,8 +22,8 @@ export const MAX_COLUMNS = 200;
 /** Longer than any valid field. */
 const MAX_CELL = 16_384;
 
-const plain = (header: string) => meant(header).trim().replace(/\s+/g, ' ');
-const key = (header: string) => plain(header).toLowerCase();
+const cleanHeader = (header: string) => unescapeFormula(header).trim().replace(/\s+/g, ' ');
+const key = (header: string) => cleanHeader(header).toLowerCase();
 
 function columnFor({ columns }: Sheet, header: string): Column | undefined {
   const name = key(header);
@@ -34,7 +34,7 @@ function columnFor({ columns }: Sheet, header: string): Column | undefined {
 }
 
 /** Counts the sheet's columns in a header and checks whether they suffice for an import. */
-export function knows(sheet: Sheet, header: readonly string[]): Readonly<{ count: number; enough: boolean }> {
+export function matchHeader(sheet: Sheet, header: readonly string[]): Readonly<{ count: number; enough: boolean }> {
   const fields = new Set(header.map((name) => columnFor(sheet, name)?.field));
   fields.delete(undefined);
   return {
@@ -48,7 +48,7 @@ export function knows(sheet: Sheet, header: readonly string[]): Readonly<{ count
  * no values, and cells missing from a short row are left unset.
  * @param rows from `parseCsv`
  */
-export function* readSheet(sheet: Sheet, rows: Iterable<CsvRow | CsvFault>): Generator<SheetItem, undefined> {
+export function* readSheet(sheet: Sheet, rows: Iterable<CsvRow | CsvSyntaxError>): Generator<SheetItem, undefined> {
   let columns: readonly (Column | undefined)[] | null = null;
   for (const row of rows) {
     if (row.kind === 'fault') {
@@ -64,24 +64,24 @@ export function* readSheet(sheet: Sheet, rows: Iterable<CsvRow | CsvFault>): Gen
       continue;
     }
     if (row.cells.length > MAX_COLUMNS) {
-      yield error(row.place(0), null, said('tooManyColumns', { has: row.cells.length, most: MAX_COLUMNS }));
+      yield error(row.place(0), null, fileMessage('tooManyColumns', { has: row.cells.length, most: MAX_COLUMNS }));
       return;
     }
     columns = row.cells.map((header) => columnFor(sheet, header));
     const errors = [...headerErrors(sheet, columns, row)];
     yield* errors;
     if (errors.length > 0) return;
-    const ignored = row.cells.filter((header, i) => columns?.[i] === undefined && plain(header) !== '');
-    yield { kind: 'ignored', headers: ignored.map(plain) };
+    const ignored = row.cells.filter((header, i) => columns?.[i] === undefined && cleanHeader(header) !== '');
+    yield { kind: 'ignored', headers: ignored.map(cleanHeader) };
   }
-  if (columns === null) yield error(START, null, said('noHeader'));
+  if (columns === null) yield error(START, null, fileMessage('noHeader'));
 }
 
-const START: CsvPlace = { line: 1, column: 1 };
+const START: CsvPosition = { line: 1, column: 1 };
 
-const error = ({ line, column: character }: CsvPlace, column: string | null, why: Said): SheetItem => ({
+const error = ({ line, column: character }: CsvPosition, column: string | null, message: FileMessage): SheetItem => ({
   kind: 'error',
-  error: { line, column, character, ...why },
+  error: { line, column, character, ...message },
 });
 
 function* headerErrors(
@@ -91,18 +91,18 @@ function* headerErrors(
 ): Generator<SheetItem, undefined> {
   const keys = cells.map(key);
   for (const [i, column] of columns.entries()) {
-    const header = plain(cells[i] ?? '');
-    const earlier = columns.findIndex((one, at) => (one && column ? one === column : keys[at] === keys[i]));
+    const header = cleanHeader(cells[i] ?? '');
+    const earlier = columns.findIndex((other, at) => (other && column ? other === column : keys[at] === keys[i]));
     if (header === '' || earlier === i) continue;
-    const both = { one: plain(cells[earlier] ?? ''), other: header };
-    yield error(place(i), header, said('columnTwice', both));
+    const both = { one: cleanHeader(cells[earlier] ?? ''), other: header };
+    yield error(place(i), header, fileMessage('columnTwice', both));
   }
   const fields = new Set(columns.map((column) => column?.field));
   const missing = sheet.needs.map((needed) => needed.filter((field) => !fields.has(field)));
   if (missing.some((needed) => needed.length === 0)) return;
-  const named = (field: string) => sheet.columns.find((column) => column.field === field)?.header ?? field;
-  const ways = missing.map((needed) => needed.map(named));
-  yield error(place(0), null, said('columnsMissing', { ways }));
+  const headerOf = (field: string) => sheet.columns.find((column) => column.field === field)?.header ?? field;
+  const ways = missing.map((needed) => needed.map(headerOf));
+  yield error(place(0), null, fileMessage('columnsMissing', { ways }));
 }
 
 function* readRow(
@@ -113,30 +113,30 @@ function* readRow(
     yield error(
       place(columns.length),
       null,
-      said('tooManyCells', { has: cells.length, header: columns.length }),
+      fileMessage('tooManyCells', { has: cells.length, header: columns.length }),
     );
     return;
   }
   const given: Record<string, unknown> = {};
-  let wrong = false;
+  let hasErrors = false;
   for (const [i, cell] of cells.entries()) {
     const column = columns[i];
     if (column === undefined || column.computed) continue;
-    const read: Read<unknown> =
+    const read: CellResult<unknown> =
       cell.length > MAX_CELL
-        ? { ok: false, ...said('longCell', { has: cell.length, most: MAX_CELL }) }
-        : column.read(meant(cell).trim(), delimiter);
+        ? { ok: false, ...fileMessage('longCell', { has: cell.length, most: MAX_CELL }) }
+        : column.read(unescapeFormula(cell).trim(), delimiter);
     if (read.ok) given[column.field] = read.value;
     else yield error(place(i), column.header, { message: read.message, why: read.why });
-    wrong ||= !read.ok;
+    hasErrors ||= !read.ok;
   }
-  if (wrong) return;
-  const placeOf = (field: string | null) =>
+  if (hasErrors) return;
+  const positionOf = (field: string | null) =>
     place(
       Math.max(
         0,
         columns.findIndex((column) => column?.field === field),
       ),
     );
-  yield { kind: 'given', line, given, place: placeOf };
+  yield { kind: 'given', line, given, place: positionOf };
 }

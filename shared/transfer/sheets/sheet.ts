@@ -1,31 +1,31 @@
 /** A sheet defines how one table is exported to and imported from CSV. */
-import type { Said } from '../../contract/file-flaws.ts';
+import type { FileMessage } from '../../contract/file-flaws.ts';
 import type { CommandType } from '../../domain/commands.ts';
 import type { FieldMap, RecordOf } from '../../domain/fields.ts';
 import type { State } from '../../domain/model.ts';
 import type { Id } from '../../domain/text.ts';
 import type { Delimiter } from '../csv.ts';
-import { type Codec, codecFor, type Read } from './codecs.ts';
+import { type Codec, codecFor, type CellResult } from './codecs.ts';
 
 /** A row's values by field: all of them on export, and those present in the file on import. */
 export type Fields = Readonly<Record<string, unknown>>;
-export type Ask = Readonly<{ type: CommandType } & Record<string, unknown>>;
+export type UnvalidatedCommand = Readonly<{ type: CommandType } & Record<string, unknown>>;
 /** A problem with a row. `field` is null if it is not specific to one cell. */
-export type Flaw = Readonly<{ field: string | null }> & Said;
+export type RowIssue = Readonly<{ field: string | null }> & FileMessage;
 
 /** The commands that make a record match its row. */
 export type RowPlan = Readonly<{
-  flaws: readonly Flaw[];
+  flaws: readonly RowIssue[];
   /** If set, the row is skipped with this warning. */
-  leave?: Flaw;
+  leave?: RowIssue;
   /** Describes how the imported record differs from the row. */
-  warning?: Flaw;
+  warning?: RowIssue;
   /** Creates the record if it is new. `before` runs ahead of it, and `after` once the id is known. */
-  create: Ask | null;
-  before?: readonly Ask[];
-  after: (id: Id) => readonly Ask[];
+  create: UnvalidatedCommand | null;
+  before?: readonly UnvalidatedCommand[];
+  after: (id: Id) => readonly UnvalidatedCommand[];
   /** Commands deferred until all rows have been processed. */
-  last?: (id: Id) => readonly Ask[];
+  last?: (id: Id) => readonly UnvalidatedCommand[];
 }>;
 
 export type Column = Readonly<{
@@ -36,7 +36,7 @@ export type Column = Readonly<{
   /** Maintained by the shop: exported, but ignored on import. */
   computed: boolean;
   write: (row: Fields) => string;
-  read: (cell: string, delimiter: Delimiter) => Read<unknown>;
+  read: (cell: string, delimiter: Delimiter) => CellResult<unknown>;
 }>;
 
 export type Sheet = Readonly<{
@@ -48,7 +48,7 @@ export type Sheet = Readonly<{
    * The rows to export, in order.
    * @param includeArchived adds the table's archive, if it has one
    */
-  rows: (shop: State, past: boolean) => Iterable<Fields>;
+  rows: (shop: State, includeArchived: boolean) => Iterable<Fields>;
   /** Whether a new record must be imported before the others. */
   isFirst?: (given: Fields) => boolean;
   /**
@@ -91,7 +91,7 @@ export function withColumnsAfter(
   return columns.flatMap((column) => [column, ...columnsFor(extras[column.field] ?? {})]);
 }
 
-const byId = (one: Readonly<{ id: Id }>, other: Readonly<{ id: Id }>) => (one.id < other.id ? -1 : 1);
+const byId = (a: Readonly<{ id: Id }>, b: Readonly<{ id: Id }>) => (a.id < b.id ? -1 : 1);
 /** Sorts records by id, so that every workstation exports the same order. */
 export const inIdOrder = <E extends Readonly<{ id: Id }>>(table: ReadonlyMap<Id, E>): E[] =>
   [...table.values()].sort(byId);

@@ -6,10 +6,10 @@
 import { MaterialName } from '../../domain/filaments/schema.ts';
 import type { Filament, Spool, State } from '../../domain/model.ts';
 import { sameText } from '../../domain/text.ts';
-import { said } from '../../contract/file-flaws.ts';
+import { fileMessage } from '../../contract/file-flaws.ts';
 import { productName } from '../../contract/words.ts';
-import { edited } from './edited.ts';
-import type { Ask, Fields, Flaw, RowPlan } from './sheet.ts';
+import { planEdit } from './edited.ts';
+import type { UnvalidatedCommand, Fields, RowIssue, RowPlan } from './sheet.ts';
 
 /** A spool with its filament's maker, material and colour. */
 export type SpoolRow = Spool & Pick<Filament, 'maker' | 'material' | 'colour'>;
@@ -19,25 +19,25 @@ type Given = Partial<SpoolRow>;
 export function planSpool(given: Fields, shop: State): RowPlan {
   const row = given as Given;
   const spool = row.id === undefined ? undefined : shop.spools.get(row.id);
-  return spool === undefined ? planNew(row, shop) : planKnown(row, spool, shop);
+  return spool === undefined ? planNew(row, shop) : planExisting(row, spool, shop);
 }
 
 /** Checks that the row's maker, material and colour match its filament id. */
-function productFlaws({ maker, material, colour }: Given, filament: Filament): readonly Flaw[] {
-  const says = (field: string): Flaw => ({
+function productIssues({ maker, material, colour }: Given, filament: Filament): readonly RowIssue[] {
+  const mismatch = (field: string): RowIssue => ({
     field,
-    ...said('otherProduct', { filament: filament.id, product: productName(filament) }),
+    ...fileMessage('otherProduct', { filament: filament.id, product: productName(filament) }),
   });
-  if (maker !== undefined && !sameText(maker, filament.maker)) return [says('maker')];
+  if (maker !== undefined && !sameText(maker, filament.maker)) return [mismatch('maker')];
   if (material !== undefined && MaterialName.safeParse(material).data !== filament.material)
-    return [says('material')];
-  return colour !== undefined && !sameText(colour, filament.colour) ? [says('colour')] : [];
+    return [mismatch('material')];
+  return colour !== undefined && !sameText(colour, filament.colour) ? [mismatch('colour')] : [];
 }
 
-type Place = Readonly<{ printer: string | null; slot: number | null; location: string }>;
+type Position = Readonly<{ printer: string | null; slot: number | null; location: string }>;
 
 /** The spool's target position, or null if the row does not specify one. */
-function placeOf(row: Given, spool: Spool | null, flaws: Flaw[]): Place | null {
+function targetPosition(row: Given, spool: Spool | null, flaws: RowIssue[]): Position | null {
   const { printer = spool?.printer ?? null, slot = null } = row;
   if (row.retired === true) {
     const location = row.location ?? '';
@@ -45,80 +45,80 @@ function placeOf(row: Given, spool: Spool | null, flaws: Flaw[]): Place | null {
   }
   if (row.printer === undefined && row.slot === undefined && row.location === undefined) return null;
   if (printer === null) {
-    if (slot !== null) flaws.push({ field: 'slot', ...said('slotAlone') });
+    if (slot !== null) flaws.push({ field: 'slot', ...fileMessage('slotAlone') });
     return { printer, slot: null, location: row.location ?? spool?.location ?? '' };
   }
-  if ((row.location ?? '') !== '') flaws.push({ field: 'location', ...said('inPrinter', { printer }) });
-  const stays = printer === spool?.printer ? spool.slot : 1;
-  return { printer, slot: slot ?? stays, location: '' };
+  if ((row.location ?? '') !== '') flaws.push({ field: 'location', ...fileMessage('inPrinter', { printer }) });
+  const defaultSlot = printer === spool?.printer ? spool.slot : 1;
+  return { printer, slot: slot ?? defaultSlot, location: '' };
 }
 
-function weightFlaw({ remainingMg }: Given, totalMg: number | undefined): readonly Flaw[] {
+function weightIssues({ remainingMg }: Given, totalMg: number | undefined): readonly RowIssue[] {
   if (remainingMg === undefined || totalMg === undefined || remainingMg <= totalMg) return [];
-  return [{ field: 'remainingMg', ...said('moreThanTotal') }];
+  return [{ field: 'remainingMg', ...fileMessage('moreThanTotal') }];
 }
 
 function planNew(row: Given, { filaments }: State): RowPlan {
   const { maker, material, colour, retired = false } = row;
-  const named = row.filament === undefined ? undefined : filaments.get(row.filament);
-  const totalMg = row.totalMg ?? named?.netMg ?? undefined;
-  const flaws: Flaw[] = [...(named ? productFlaws(row, named) : []), ...weightFlaw(row, totalMg)];
+  const existing = row.filament === undefined ? undefined : filaments.get(row.filament);
+  const totalMg = row.totalMg ?? existing?.netMg ?? undefined;
+  const flaws: RowIssue[] = [...(existing ? productIssues(row, existing) : []), ...weightIssues(row, totalMg)];
   if (row.filament === undefined)
     for (const field of ['material', 'colour'] as const)
-      if (row[field] === undefined) flaws.push({ field, ...said('missing') });
-  const place = placeOf(row, null, flaws);
+      if (row[field] === undefined) flaws.push({ field, ...fileMessage('missing') });
+  const position = targetPosition(row, null, flaws);
   // Creating a spool needs an active filament. For a retired spool, restore its retired filament temporarily.
-  const bracket = retired && named?.retired === true;
-  const create: Ask = {
+  const restoreTemporarily = retired && existing?.retired === true;
+  const create: UnvalidatedCommand = {
     ...row,
     type: 'spool.create',
     filament: row.filament === undefined ? { product: { maker, material, colour } } : { id: row.filament },
     totalMg,
     remainingMg: row.remainingMg ?? totalMg,
-    location: place?.location ?? row.location,
+    location: position?.location ?? row.location,
   };
   return {
     flaws,
-    before: bracket ? [{ type: 'filament.restore', id: named.id }] : [],
+    before: restoreTemporarily ? [{ type: 'filament.restore', id: existing.id }] : [],
     create,
     after: (id) => [
       ...(retired ? [{ type: 'spool.retire', id } as const] : []),
-      ...(bracket ? [{ type: 'filament.retire', id: named.id } as const] : []),
+      ...(restoreTemporarily ? [{ type: 'filament.retire', id: existing.id } as const] : []),
     ],
-    last: (id) => (place === null || place.printer === null ? [] : [{ ...place, type: 'spool.move', id }]),
+    last: (id) => (position === null || position.printer === null ? [] : [{ ...position, type: 'spool.move', id }]),
   };
 }
 
-function planKnown(row: Given, spool: Spool, { filaments }: State): RowPlan {
+function planExisting(row: Given, spool: Spool, { filaments }: State): RowPlan {
   const filament = filaments.get(spool.filament);
-  const edit = edited('spool.edit', row, spool);
-  const flaws: Flaw[] = [...edit.flaws, ...weightFlaw(row, spool.totalMg)];
+  const edit = planEdit('spool.edit', row, spool);
+  const flaws: RowIssue[] = [...edit.flaws, ...weightIssues(row, spool.totalMg)];
   if (row.filament !== undefined && row.filament !== spool.filament)
-    flaws.push({ field: 'filament', ...said('filamentStays', { filament: spool.filament }) });
-  else if (filament !== undefined) flaws.push(...productFlaws(row, filament));
+    flaws.push({ field: 'filament', ...fileMessage('filamentStays', { filament: spool.filament }) });
+  else if (filament !== undefined) flaws.push(...productIssues(row, filament));
   if (row.totalMg !== undefined && row.totalMg !== spool.totalMg)
-    flaws.push({ field: 'totalMg', ...said('totalStays') });
+    flaws.push({ field: 'totalMg', ...fileMessage('totalStays') });
   const { remainingMg, retired } = row;
-  const place = placeOf(row, spool, flaws);
+  const position = targetPosition(row, spool, flaws);
   const moves =
-    place !== null &&
-    (place.printer !== spool.printer || place.slot !== spool.slot || place.location !== spool.location);
+    position !== null &&
+    (position.printer !== spool.printer || position.slot !== spool.slot || position.location !== spool.location);
   // Unload all spools before loading any, so that they can swap slots. A printing spool can only change slots
   // within its printer, so it stays loaded until then.
-  const outFirst = moves && (place.printer === null || (spool.printer !== null && spool.printingMg === 0));
+  const unloadFirst = moves && (position.printer === null || (spool.printer !== null && spool.printingMg === 0));
   return {
     flaws,
     create: null,
     after: (id) => {
-      const asks: Ask[] = [];
-      if (retired === false && spool.retired) asks.push({ type: 'spool.restore', id });
-      asks.push(...edit.asks);
+      const commands: UnvalidatedCommand[] = [];
+      if (retired === false && spool.retired) commands.push({ type: 'spool.restore', id });
+      commands.push(...edit.asks);
       if (remainingMg !== undefined && remainingMg !== spool.remainingMg)
-        asks.push({ type: 'spool.weigh', id, remainingMg });
-      if (outFirst) asks.push({ type: 'spool.move', id, location: place.location });
-      if (retired === true && !spool.retired) asks.push({ type: 'spool.retire', id });
-      return asks;
+        commands.push({ type: 'spool.weigh', id, remainingMg });
+      if (unloadFirst) commands.push({ type: 'spool.move', id, location: position.location });
+      if (retired === true && !spool.retired) commands.push({ type: 'spool.retire', id });
+      return commands;
     },
-    last: (id) => (moves && place.printer !== null ? [{ ...place, type: 'spool.move', id }] : []),
+    last: (id) => (moves && position.printer !== null ? [{ ...position, type: 'spool.move', id }] : []),
   };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bringIn, planCsv } from '../testing/bring-in.ts';
+import { importCsv, planCsv } from '../testing/bring-in.ts';
 import { shopOf } from '../testing/shops.ts';
 import { commands, error, errors, shop } from '../testing/small-shop.ts';
 
@@ -16,15 +16,15 @@ describe("spool CSV import", () => {
   it("finds the filament by id or name and defaults to a full spool", () => {
     const csv =
       'Filament,Maker,Material,Colour,Total (g)\nF2,,,,750\n,eSun,pla,red,1000\n,new,ASA,Grey,1000.5\n';
-    const here = shop();
-    expect(bringIn('spools', csv, here).creates).toHaveLength(3);
-    expect(here.spools.get('S-0001')).toMatchObject({
+    const state = shop();
+    expect(importCsv('spools', csv, state).creates).toHaveLength(3);
+    expect(state.spools.get('S-0001')).toMatchObject({
       filament: 'F2',
       totalMg: 750_000,
       remainingMg: 750_000,
     });
-    expect(here.spools.get('S-0002')).toMatchObject({ filament: 'F1' });
-    expect(here.spools.get('S-0003')).toMatchObject({ filament: 'F-0001', remainingMg: 1_000_500 });
+    expect(state.spools.get('S-0002')).toMatchObject({ filament: 'F1' });
+    expect(state.spools.get('S-0003')).toMatchObject({ filament: 'F-0001', remainingMg: 1_000_500 });
   });
 
   it("edits, weighs, moves and retires spools to match their rows", () => {
@@ -40,9 +40,9 @@ describe("spool CSV import", () => {
   });
 
   it("swaps the slots of two spools", () => {
-    const here = shop();
-    expect(bringIn('spools', 'ID,Printer,Slot\nS1,P1,2\nS2,P1,1\n', here).errors).toEqual([]);
-    expect(here.printers.get('P1')?.loaded).toEqual(['S2', 'S1']);
+    const state = shop();
+    expect(importCsv('spools', 'ID,Printer,Slot\nS1,P1,2\nS2,P1,1\n', state).errors).toEqual([]);
+    expect(state.printers.get('P1')?.loaded).toEqual(['S2', 'S1']);
   });
 
   it("refuses to unload a spool that is printing", () => {
@@ -72,11 +72,11 @@ describe("spool CSV import", () => {
   });
 
   it("allows a retired filament only for retired spools", () => {
-    const here = shop();
-    bringIn('filament', 'ID,Retired\nF2,yes\n', here);
-    expect(bringIn('spools', 'ID,Filament,Total (g),Retired\nS9,F2,1000,yes\n', here).errors).toEqual([]);
-    expect(here.filaments.get('F2')).toMatchObject({ retired: true, spools: 0 });
-    expect(planCsv('spools', 'ID,Filament,Total (g)\nS8,F2,1000\n', here).errors).toEqual([
+    const state = shop();
+    importCsv('filament', 'ID,Retired\nF2,yes\n', state);
+    expect(importCsv('spools', 'ID,Filament,Total (g),Retired\nS9,F2,1000,yes\n', state).errors).toEqual([]);
+    expect(state.filaments.get('F2')).toMatchObject({ retired: true, spools: 0 });
+    expect(planCsv('spools', 'ID,Filament,Total (g)\nS8,F2,1000\n', state).errors).toEqual([
       error(2, null, 'is retired'),
     ]);
   });

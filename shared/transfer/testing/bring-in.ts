@@ -18,7 +18,7 @@ export const csvOf = (name: SheetName, shop: State, past = false): string =>
   [...writeSheet(SHEETS[name], shop, { past })].join('');
 
 /** Applies planned commands, throwing if one is refused. */
-export function send(commands: readonly Command[], shop: Tables): void {
+export function applyCommands(commands: readonly Command[], shop: Tables): void {
   for (const [n, command] of commands.entries()) {
     const { answer, changes, filings } = apply(shop, command, metaOf(10_000 + n));
     if (!answer.ok) throw new Error(`${JSON.stringify(command)}: ${JSON.stringify(answer.refusal)}`);
@@ -27,8 +27,8 @@ export function send(commands: readonly Command[], shop: Tables): void {
 }
 
 /** Plans an import and applies it if there are no errors. */
-export function bringIn(name: SheetName, csv: string, shop: Tables): ImportPlan {
+export function importCsv(name: SheetName, csv: string, shop: Tables): ImportPlan {
   const plan = planCsv(name, csv, shop);
-  send(plan.commands, shop);
+  applyCommands(plan.commands, shop);
   return plan;
 }

@@ -1,7 +1,7 @@
 /** Generators for field values, including awkward ones. */
 import fc from 'fast-check';
 
-export const maybe = <T>(value: fc.Arbitrary<T>) => fc.option(value, { nil: null });
+export const nullable = <T>(value: fc.Arbitrary<T>) => fc.option(value, { nil: null });
 /** Strings that are awkward for CSV, spreadsheets, list cells or UTF-16. */
 export const nasty = fc.constantFrom(
   ...[
@@ -21,64 +21,64 @@ export const nasty = fc.constantFrom(
   ],
   ...['PETG\u00a0HF', '🧵', 'ﬁ İ', 'yes', '2026-01-31', '-', '"', '# x', 'µ'],
 );
-const wordly = nasty.map((text) => (text === '' ? 'x' : text));
+const nonEmpty = nasty.map((text) => (text === '' ? 'x' : text));
 const hex = fc.constantFrom('#00ff00', '#123abc');
 export const mg = fc.integer({ min: 0, max: 1_100_000 });
-const moment = fc.oneof(fc.integer({ min: 0, max: 7_258_118_400_000 }), fc.constant(1_767_225_600_000));
+const timestamp = fc.oneof(fc.integer({ min: 0, max: 7_258_118_400_000 }), fc.constant(1_767_225_600_000));
 const cents = fc.integer({ min: 0, max: 1_000_000_000 });
 const mm = fc.integer({ min: 1, max: 10_000 });
 
-export const details = {
-  hex: maybe(hex),
+export const filamentValues = {
+  hex: nullable(hex),
   moreHexes: fc.array(hex, { maxLength: 3 }),
-  densityMgPerCm3: maybe(fc.integer({ min: 100, max: 20_000 })),
+  densityMgPerCm3: nullable(fc.integer({ min: 100, max: 20_000 })),
   diameterUm: fc.constantFrom(1_750, 2_850, 500),
-  priceCents: maybe(cents),
-  netMg: maybe(fc.integer({ min: 1, max: 1_000_000 })),
-  emptyReelMg: maybe(mg),
-  nozzleC: maybe(fc.integer({ min: 0, max: 600 })),
-  bedC: maybe(fc.integer({ min: 0, max: 600 })),
-  reorderBelowMg: maybe(fc.integer({ min: 1, max: 1_000_000 })),
+  priceCents: nullable(cents),
+  netMg: nullable(fc.integer({ min: 1, max: 1_000_000 })),
+  emptyReelMg: nullable(mg),
+  nozzleC: nullable(fc.integer({ min: 0, max: 600 })),
+  bedC: nullable(fc.integer({ min: 0, max: 600 })),
+  reorderBelowMg: nullable(fc.integer({ min: 1, max: 1_000_000 })),
   article: nasty,
   note: nasty,
 };
-export const ofPrinter = {
-  maker: wordly,
-  model: wordly,
+export const printerValues = {
+  maker: nonEmpty,
+  model: nonEmpty,
   note: nasty,
-  widthMm: maybe(mm),
-  depthMm: maybe(mm),
-  heightMm: maybe(mm),
+  widthMm: nullable(mm),
+  depthMm: nullable(mm),
+  heightMm: nullable(mm),
   nozzlesUm: fc.array(fc.constantFrom(400, 600, 250, 1_005), { maxLength: 3 }),
   slots: fc.integer({ min: 1, max: 4 }),
   plate: fc.constantFrom('', 'PEI; rough'),
   materials: fc.array(fc.constantFrom('PLA', 'PETG', 'PA;CF'), { maxLength: 2 }),
-  tags: fc.array(wordly, { maxLength: 3 }),
+  tags: fc.array(nonEmpty, { maxLength: 3 }),
   group: nasty,
 };
-export const ofSpool = {
+export const spoolValues = {
   note: nasty,
   lot: nasty,
-  emptyReelMg: maybe(mg),
-  priceCents: maybe(cents),
-  openedAt: maybe(moment),
-  driedAt: maybe(moment),
+  emptyReelMg: nullable(mg),
+  priceCents: nullable(cents),
+  openedAt: nullable(timestamp),
+  driedAt: nullable(timestamp),
 };
-export const ofJob = {
-  file: wordly,
+export const jobValues = {
+  file: nonEmpty,
   weightMg: fc.integer({ min: 1, max: 200_000 }),
   note: nasty,
   copies: fc.integer({ min: 1, max: 3 }),
   priority: fc.integer({ min: -9, max: 9 }),
-  dueAt: maybe(moment),
-  estimateSeconds: maybe(fc.integer({ min: 1, max: 10_000_000 })),
+  dueAt: nullable(timestamp),
+  estimateSeconds: nullable(fc.integer({ min: 1, max: 10_000_000 })),
   customer: nasty,
-  nozzleUm: maybe(fc.constantFrom(400, 255)),
-  plate: maybe(fc.constantFrom('PEI')),
-  widthMm: maybe(mm),
-  depthMm: maybe(mm),
-  heightMm: maybe(mm),
-  tags: fc.array(wordly, { maxLength: 2 }),
+  nozzleUm: nullable(fc.constantFrom(400, 255)),
+  plate: nullable(fc.constantFrom('PEI')),
+  widthMm: nullable(mm),
+  depthMm: nullable(mm),
+  heightMm: nullable(mm),
+  tags: fc.array(nonEmpty, { maxLength: 2 }),
 };
-export const named = { maker: fc.constantFrom('', 'eSun'), colour: fc.constantFrom('Red', 'red', '=Blue') };
+export const productNames = { maker: fc.constantFrom('', 'eSun'), colour: fc.constantFrom('Red', 'red', '=Blue') };
 export const material = fc.constantFrom('PLA', 'PETG');

@@ -4,7 +4,7 @@ import { apply } from '../../domain/apply.ts';
 import { type CommandInput, CommandSchema } from '../../domain/commands.ts';
 import { Tables } from '../../domain/tables.ts';
 import { metaOf } from '../../domain/testing/meta.ts';
-import { details, material, maybe, mg, named, nasty, ofJob, ofPrinter, ofSpool } from './fields.ts';
+import { filamentValues, material, nullable, mg, productNames, nasty, jobValues, printerValues, spoolValues } from './fields.ts';
 
 /** Applies commands to an empty shop, ignoring refusals. */
 export function shopOf(inputs: readonly CommandInput[]): Tables {
@@ -22,13 +22,13 @@ const printer = fc.constantFrom('PR-0001', 'PR-0002', "'=P");
 const spool = fc.constantFrom('S-0001', 'S-0002', '-1', 'ﬁ İ');
 const job = fc.constantFrom('J-0001', 'J-0002', 'toString', '+J');
 
-const addPrinter = fc.record({ type: type('printer.create'), id: printer, ...ofPrinter });
+const addPrinter = fc.record({ type: type('printer.create'), id: printer, ...printerValues });
 const addFilament = fc.record({
   type: type('filament.create'),
   id: filament,
-  ...named,
+  ...productNames,
   material,
-  ...details,
+  ...filamentValues,
 });
 const addSpool = fc.record({
   type: type('spool.create'),
@@ -37,16 +37,16 @@ const addSpool = fc.record({
   totalMg: fc.integer({ min: 500_000, max: 1_000_000 }),
   remainingMg: mg,
   location: nasty,
-  ...ofSpool,
+  ...spoolValues,
 });
 const addJob = fc.record({
   type: type('job.create'),
   id: job,
-  printer: maybe(printer),
-  spool: maybe(spool),
-  material: maybe(material),
-  colour: maybe(named.colour),
-  ...ofJob,
+  printer: nullable(printer),
+  spool: nullable(spool),
+  material: nullable(material),
+  colour: nullable(productNames.colour),
+  ...jobValues,
 });
 
 const step: fc.Arbitrary<CommandInput> = fc.oneof(
@@ -54,7 +54,7 @@ const step: fc.Arbitrary<CommandInput> = fc.oneof(
   { weight: 3, arbitrary: addFilament },
   { weight: 5, arbitrary: addSpool },
   { weight: 6, arbitrary: addJob },
-  fc.record({ type: type('filament.edit'), id: filament, ...named }),
+  fc.record({ type: type('filament.edit'), id: filament, ...productNames }),
   fc.record({ type: type('filament.retire'), id: filament }),
   fc.record({ type: type('printer.maintain'), id: printer, on: fc.boolean() }),
   fc.record({ type: type('printer.retire'), id: printer }),
@@ -65,7 +65,7 @@ const step: fc.Arbitrary<CommandInput> = fc.oneof(
     arbitrary: fc.record({
       type: type('spool.move'),
       id: spool,
-      printer: maybe(printer),
+      printer: nullable(printer),
       slot: fc.integer({ min: 1, max: 4 }),
       location: nasty,
     }),
@@ -81,7 +81,7 @@ const step: fc.Arbitrary<CommandInput> = fc.oneof(
 
 /** A job with several copies, some finished or printing. */
 const halfDone: fc.Arbitrary<readonly CommandInput[]> = fc
-  .tuple(job, fc.constantFrom('S-0001', 'S-0002'), fc.record(ofJob), fc.subarray([1, 2, 3, 4]))
+  .tuple(job, fc.constantFrom('S-0001', 'S-0002'), fc.record(jobValues), fc.subarray([1, 2, 3, 4]))
   .map(([id, spool, order, events]) => {
     const steps: readonly CommandInput[] = [
       { type: 'job.start', id, printer: 'PR-0001', anyway: true },
@@ -100,8 +100,8 @@ export const shops: fc.Arbitrary<Tables> = fc
   .tuple(
     fc.tuple(addPrinter, addFilament, addFilament, addSpool, addSpool),
     fc.array(
-      fc.oneof({ weight: 9, arbitrary: step.map((one) => [one]) }, { weight: 1, arbitrary: halfDone }),
+      fc.oneof({ weight: 9, arbitrary: step.map((command) => [command]) }, { weight: 1, arbitrary: halfDone }),
       { maxLength: 40, size: 'max' },
     ),
   )
-  .map(([opening, steps]) => shopOf([...opening, ...steps.flat()]));
+  .map(([setup, steps]) => shopOf([...setup, ...steps.flat()]));

@@ -34,9 +34,9 @@ export const errors = (name: SheetName, csv: string) => {
   expect(plan.commands).toEqual([]);
   return plan.errors;
 };
-export const error = (line: number, column: string | null, words: string | RegExp) =>
+export const error = (line: number, column: string | null, pattern: string | RegExp) =>
   expect.objectContaining({
     ...{ line, column },
     character: expect.any(Number) as number,
-    message: expect.stringMatching(words) as string,
+    message: expect.stringMatching(pattern) as string,
   }) as object;

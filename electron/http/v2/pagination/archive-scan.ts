@@ -5,72 +5,72 @@
  */
 import { hash } from 'node:crypto';
 import type { Archive } from '../../../../shared/domain/model.ts';
-import { ownTurn } from '../../../viewer/turns.ts';
-import type { InArchive, Page } from './page.ts';
+import { exclusiveTurn } from '../../../viewer/turns.ts';
+import type { ArchiveCursor, Page } from './page.ts';
 
 /** Records examined per page and per event loop turn. Each may need decompressing and parsing. */
-export const MAX_LOOKED = 2_000;
-const SLICE = 50;
+export const MAX_SCANNED = 2_000;
+const SLICE_SIZE = 50;
 /** How many already handled IDs a cursor remembers, and the hash length for each. */
 const MAX_SETTLED = 256;
-const WORD = 8;
+const ID_HASH_LENGTH = 8;
 
 type Row = Readonly<{ id: string }>;
 
-export const fromTop = (length: number): InArchive => ({ in: 'archive', below: length, length });
+export const initialArchiveCursor = (length: number): ArchiveCursor => ({ in: 'archive', below: length, length });
 
 /**
  * @param repeats whether a record can be appended more than once
  * @returns the next cursor, or null at the end
  */
-export async function walkArchive<E extends Row>(
+export async function scanArchive<E extends Row>(
   archive: Archive<E>,
-  from: InArchive,
+  from: ArchiveCursor,
   { matches, repeats }: Readonly<{ matches: (record: E) => boolean; repeats: boolean }>,
   page: Page,
-): Promise<InArchive | null> {
+): Promise<ArchiveCursor | null> {
   const settled = readSettled(from.settled);
-  let since: ReadonlySet<string> | null = null;
-  let looked = 0;
+  let appended: ReadonlySet<string> | null = null;
+  let scanned = 0;
   for (let position = Math.min(from.below, archive.length) - 1; position >= 0; position -= 1) {
-    if (page.room === 0 || looked >= MAX_LOOKED) {
-      const word = [...settled].slice(-MAX_SETTLED).join('');
+    if (page.remaining === 0 || scanned >= MAX_SCANNED) {
+      const encoded = [...settled].slice(-MAX_SETTLED).join('');
       const { length } = from;
-      return { in: 'archive', below: position + 1, length, ...(word === '' ? {} : { settled: word }) };
+      return { in: 'archive', below: position + 1, length, ...(encoded === '' ? {} : { settled: encoded }) };
     }
-    looked += 1;
-    if (looked % SLICE === 0) await ownTurn();
+    scanned += 1;
+    if (scanned % SLICE_SIZE === 0) await exclusiveTurn();
     const record = archive.at(position);
     if (record === undefined) continue;
     const newest = repeats ? (archive.get(record.id) ?? record) : record;
     if (newest === record || JSON.stringify(newest) === JSON.stringify(record)) {
-      const isDone = repeats && settled.size > 0 && settled.has(wordOf(record.id));
+      const isDone = repeats && settled.size > 0 && settled.has(hashId(record.id));
       if (!isDone && matches(record)) page.add(record);
       continue;
     }
-    const word = wordOf(record.id);
-    if (settled.has(word)) continue;
-    settled.add(word);
+    const encoded = hashId(record.id);
+    if (settled.has(encoded)) continue;
+    settled.add(encoded);
     // If the latest version was appended after the scan began, the scan will never reach it.
-    since ??= await cameInSince(archive, from.length);
-    if (since.has(record.id) && matches(newest)) page.add(newest);
+    appended ??= await idsAppendedSince(archive, from.length);
+    if (appended.has(record.id) && matches(newest)) page.add(newest);
   }
   return null;
 }
 
 /** Returns the IDs appended at or after position `first`. */
-async function cameInSince(archive: Archive<Row>, first: number): Promise<ReadonlySet<string>> {
+async function idsAppendedSince(archive: Archive<Row>, first: number): Promise<ReadonlySet<string>> {
   const ids = new Set<string>();
   for (let position = first; position < archive.length; position += 1) {
-    if (position % SLICE === 0) await ownTurn();
+    if (position % SLICE_SIZE === 0) await exclusiveTurn();
     const record = archive.at(position);
     if (record !== undefined) ids.add(record.id);
   }
   return ids;
 }
 
-const wordOf = (id: string) => hash('sha256', id, 'base64url').slice(0, WORD);
+const hashId = (id: string) => hash('sha256', id, 'base64url').slice(0, ID_HASH_LENGTH);
 
-function readSettled(word = ''): Set<string> {
-  return new Set(word.match(new RegExp(`.{${WORD}}`, 'gs')) ?? []);
+function readSettled(encoded = ''): Set<string> {
+  return new Set(encoded.match(new RegExp(`.{${ID_HASH_LENGTH}}`, 'gs')) ?? []);
 }

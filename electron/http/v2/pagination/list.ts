@@ -3,21 +3,21 @@ import { z } from 'zod';
 import type { KindName } from '../../../../shared/contract/v2.ts';
 import type { Archive, State } from '../../../../shared/domain/model.ts';
 import { Consistency } from '../../consistency.ts';
-import { fromTop, walkArchive } from './archive-scan.ts';
-import { type Cursor, decode, Page } from './page.ts';
-import { filterOf, filterShape } from '../filters.ts';
+import { initialArchiveCursor, scanArchive } from './archive-scan.ts';
+import { type Cursor, decodeCursor, Page } from './page.ts';
+import { buildFilter, filterShape } from '../filters.ts';
 import type { Records } from '../collections.ts';
 import { STAGES } from './order.ts';
-import { type Walk, walkTable } from './table-scan.ts';
+import { type TableScan, scanTable } from './table-scan.ts';
 
-const MOST = 500;
-export const USUAL = 100;
+const MAX_PAGE_SIZE = 500;
+export const DEFAULT_PAGE_SIZE = 100;
 const Limit = z
   .string()
   .regex(/^\d{1,4}$/, 'must be a whole number')
   .transform(Number)
-  .pipe(z.int().min(1, 'must be at least 1').max(MOST, `must be at most ${MOST}`))
-  .meta({ type: 'integer', minimum: 1, maximum: MOST, description: `Page size. Defaults to ${USUAL}.` });
+  .pipe(z.int().min(1, 'must be at least 1').max(MAX_PAGE_SIZE, `must be at most ${MAX_PAGE_SIZE}`))
+  .meta({ type: 'integer', minimum: 1, maximum: MAX_PAGE_SIZE, description: `Page size. Defaults to ${DEFAULT_PAGE_SIZE}.` });
 
 /** Query parameters shared by all lists. */
 export const PAGING = {
@@ -47,33 +47,33 @@ export async function readPage(
   kind: KindName,
   query: ListQuery,
 ): Promise<string> {
-  const page = new Page(query.limit ?? USUAL);
-  const cursor = query.cursor === undefined ? null : decode(kind, query.cursor);
-  const { stages, rows, archive, matches } = partsOf(shop, kind, query);
-  const top = fromTop(archive?.length ?? 0);
+  const page = new Page(query.limit ?? DEFAULT_PAGE_SIZE);
+  const cursor = query.cursor === undefined ? null : decodeCursor(kind, query.cursor);
+  const { stages, rows, archive, matches } = listSource(shop, kind, query);
+  const top = initialArchiveCursor(archive?.length ?? 0);
 
   let next: Cursor | null = null;
-  if (cursor?.in !== 'archive') next = await walkTable({ stages, rows, matches }, cursor, page);
+  if (cursor?.in !== 'archive') next = await scanTable({ stages, rows, matches }, cursor, page);
   if (next === null && archive !== null) {
     const from = cursor?.in === 'archive' ? cursor : top;
-    next = await walkArchive(archive, from, { matches, repeats: kind !== 'activity' }, page);
+    next = await scanArchive(archive, from, { matches, repeats: kind !== 'activity' }, page);
   }
-  return page.toText(kind, next, index);
+  return page.serialise(kind, next, index);
 }
 
 type Row = Records[KindName];
-type Parts = Readonly<{ archive: Archive<Row> | null }> & Walk<Row>;
+type ListSource = Readonly<{ archive: Archive<Row> | null }> & TableScan<Row>;
 
 /**
  * Captures the table up front, so that a record archived while the page is built comes only from the table.
  */
-function partsOf(shop: State, kind: KindName, query: ListQuery): Parts {
+function listSource(shop: State, kind: KindName, query: ListQuery): ListSource {
   const parts = {
     stages: STAGES[kind],
     rows: kind === 'activity' ? [] : Array.from<Row>(shop[kind].values()),
     archive: kind === 'jobs' || kind === 'prints' || kind === 'activity' ? shop.archive[kind] : null,
-    matches: filterOf(kind, query as Readonly<Record<string, string | undefined>>),
+    matches: buildFilter(kind, query as Readonly<Record<string, string | undefined>>),
   };
   // All parts have the same record type, which the compiler cannot infer across the union.
-  return parts as unknown as Parts;
+  return parts as unknown as ListSource;
 }

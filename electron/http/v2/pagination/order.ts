@@ -1,7 +1,7 @@
 /** List ordering. A list is a sequence of stages, each a subset of a table with its own sort order. */
 import { z } from 'zod';
 import type { KindName } from '../../../../shared/contract/v2.ts';
-import { isOver } from '../../../../shared/domain/indexes.ts';
+import { isFinished } from '../../../../shared/domain/indexes.ts';
 import type { Job, Print } from '../../../../shared/domain/model.ts';
 import { inQueueOrder } from '../../../../shared/domain/queue.ts';
 import { badCursor } from './page.ts';
@@ -9,98 +9,98 @@ import type { Records } from '../collections.ts';
 
 export type Stage<E> = Readonly<{
   name: string;
-  holds: (record: E) => boolean;
-  compare: (one: E, other: E) => number;
+  includes: (record: E) => boolean;
+  compare: (a: E, b: E) => number;
   /** The sort key that a cursor stores for the last record returned. */
-  mark: (record: E) => unknown;
+  cursorKey: (record: E) => unknown;
   /** Returns a predicate for the records after a cursor key. Throws `HttpError` if the key is invalid. */
-  follows: (mark: unknown) => (record: E) => boolean;
+  follows: (cursorKey: unknown) => (record: E) => boolean;
   /** The order can change between pages. The next stage returns any records that moved past the cursor. */
-  shifting?: true;
+  reorderable?: true;
   /** Includes only the ID groups that changed during the previous stage. */
   again?: true;
 }>;
 
-type Shape<E, K> = Readonly<{
+type StageSpec<E, K> = Readonly<{
   name: string;
-  holds: (record: E) => boolean;
+  includes: (record: E) => boolean;
   key: (record: E) => K;
   schema: z.ZodType<K>;
-  compare: (one: K, other: K) => number;
+  compare: (a: K, b: K) => number;
 }>;
 
-function stage<E, K>({ name, holds, key, schema, compare }: Shape<E, K>): Stage<E> {
+function stage<E, K>({ name, includes, key, schema, compare }: StageSpec<E, K>): Stage<E> {
   return {
     name,
-    holds,
-    compare: (one, other) => compare(key(one), key(other)),
-    mark: key,
-    follows: (mark) => {
-      const read = schema.safeParse(mark);
-      if (!read.success) throw badCursor();
-      return (record) => compare(key(record), read.data) > 0;
+    includes,
+    compare: (a, b) => compare(key(a), key(b)),
+    cursorKey: key,
+    follows: (cursorKey) => {
+      const parsed = schema.safeParse(cursorKey);
+      if (!parsed.success) throw badCursor();
+      return (record) => compare(key(record), parsed.data) > 0;
     },
   };
 }
 
-const Moment = z.strictObject({ at: z.number(), id: z.string() });
-type Moment = z.infer<typeof Moment>;
-const byId = (one: string, other: string) => (one < other ? -1 : one === other ? 0 : 1);
-const byTime = (one: Moment, other: Moment) => one.at - other.at || byId(one.id, other.id);
+const TimeKey = z.strictObject({ at: z.number(), id: z.string() });
+type TimeKey = z.infer<typeof TimeKey>;
+const byId = (a: string, b: string) => (a < b ? -1 : a === b ? 0 : 1);
+const byTime = (a: TimeKey, b: TimeKey) => a.at - b.at || byId(a.id, b.id);
 
 const ANY = () => true;
 
-function inTime<E extends Readonly<{ id: string }>>(
+function oldestFirst<E extends Readonly<{ id: string }>>(
   name: string,
   at: (record: E) => number,
-  holds: (record: E) => boolean = ANY,
+  includes: (record: E) => boolean = ANY,
 ): Stage<E> {
   const key = (record: E) => ({ at: at(record), id: record.id });
-  return stage({ name, holds, key, schema: Moment, compare: byTime });
+  return stage({ name, includes, key, schema: TimeKey, compare: byTime });
 }
 
 function newestFirst<E extends Readonly<{ id: string }>>(
   name: string,
   at: (record: E) => number,
-  holds: (record: E) => boolean,
+  includes: (record: E) => boolean,
 ): Stage<E> {
   const key = (record: E) => ({ at: at(record), id: record.id });
-  return stage({ name, holds, key, schema: Moment, compare: (one, other) => byTime(other, one) });
+  return stage({ name, includes, key, schema: TimeKey, compare: (a, b) => byTime(b, a) });
 }
 
-const Placed = z.strictObject({
+const QueueKey = z.strictObject({
   id: z.string(),
   priority: z.number(),
   orderDueAt: z.number().nullable(),
   rank: z.number(),
 });
-const isOpen = (job: Job) => !isOver(job);
+const isOpen = (job: Job) => !isFinished(job);
 type Created = Readonly<{ id: string; createdAt: number }>;
 const created = ({ createdAt }: Created) => createdAt;
-const asAdded: Stage<Created> = inTime('all', created);
+const byCreation: Stage<Created> = oldestFirst('all', created);
 const isRunning = ({ outcome }: Print) => outcome === 'running';
 
 /** Open jobs in queue order. */
 export const queue: Stage<Job> = {
-  ...stage<Job, z.infer<typeof Placed>>({
+  ...stage<Job, z.infer<typeof QueueKey>>({
     name: 'queue',
-    holds: isOpen,
+    includes: isOpen,
     key: ({ id, priority, orderDueAt, rank }) => ({ id, priority, orderDueAt, rank }),
-    schema: Placed,
+    schema: QueueKey,
     compare: inQueueOrder,
   }),
-  shifting: true,
+  reorderable: true,
 };
 
 /** The stages of each table. Archived records follow them. */
 export const STAGES = {
-  filaments: [asAdded],
-  spools: [asAdded],
-  printers: [asAdded],
+  filaments: [byCreation],
+  spools: [byCreation],
+  printers: [byCreation],
   jobs: [
     queue,
     // Creation time never changes, so this stage cannot miss a record.
-    { ...inTime<Job>('again', created, isOpen), again: true },
+    { ...oldestFirst<Job>('again', created, isOpen), again: true },
     newestFirst(
       'finished',
       (job) => job.completedAt ?? 0,
@@ -108,7 +108,7 @@ export const STAGES = {
     ),
   ],
   prints: [
-    inTime('running', (print) => print.startedAt, isRunning),
+    oldestFirst('running', (print) => print.startedAt, isRunning),
     newestFirst(
       'ended',
       (print) => print.endedAt ?? 0,

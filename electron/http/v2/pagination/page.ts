@@ -3,45 +3,45 @@
  * offset, because records can be added, removed and reordered between pages.
  */
 import { z } from 'zod';
-import { ownTurn } from '../../../viewer/turns.ts';
+import { exclusiveTurn } from '../../../viewer/turns.ts';
 import { invalidRequest } from '../../plugins/validation.ts';
 
-const whole = z.int().min(0);
+const NonNegativeInt = z.int().min(0);
 
-const InTable = z.strictObject({
+const TableCursor = z.strictObject({
   in: z.literal('table'),
   stage: z.string(),
   /** Key of the last record returned in this stage. Absent at its start. */
   after: z.unknown().optional(),
   /** Checksums for a reorderable stage, and the groups to rescan. See `table-scan.ts`. */
   passed: z.string().max(400).optional(),
-  again: z.array(whole.max(63)).max(64).optional(),
+  again: z.array(NonNegativeInt.max(63)).max(64).optional(),
 });
-const InArchive = z.strictObject({
+const ArchiveCursor = z.strictObject({
   in: z.literal('archive'),
   /** The scan continues below this position. */
-  below: whole,
+  below: NonNegativeInt,
   /** Length of the archive when the scan began. */
-  length: whole,
+  length: NonNegativeInt,
   /** Hashes of the IDs already handled. See `archive-scan.ts`. */
   settled: z.string().max(4_096).optional(),
 });
-const Cursor = z.discriminatedUnion('in', [InTable, InArchive]);
+const Cursor = z.discriminatedUnion('in', [TableCursor, ArchiveCursor]);
 export type Cursor = z.infer<typeof Cursor>;
-export type InTable = z.infer<typeof InTable>;
-export type InArchive = z.infer<typeof InArchive>;
+export type TableCursor = z.infer<typeof TableCursor>;
+export type ArchiveCursor = z.infer<typeof ArchiveCursor>;
 
-const Word = z.tuple([z.string(), Cursor]);
+const CursorPayload = z.tuple([z.string(), Cursor]);
 
-export function encode(list: string, cursor: Cursor): string {
+export function encodeCursor(list: string, cursor: Cursor): string {
   return Buffer.from(JSON.stringify([list, cursor])).toString('base64url');
 }
 
 /** @throws HttpError 400 if the token is not a cursor for this list */
-export function decode(list: string, word: string): Cursor {
-  const read = Word.safeParse(parsed(word));
-  if (!read.success || read.data[0] !== list) throw badCursor();
-  return read.data[1];
+export function decodeCursor(list: string, token: string): Cursor {
+  const result = CursorPayload.safeParse(parseToken(token));
+  if (!result.success || result.data[0] !== list) throw badCursor();
+  return result.data[1];
 }
 
 export function badCursor() {
@@ -50,9 +50,9 @@ export function badCursor() {
   ]);
 }
 
-function parsed(word: string): unknown {
+function parseToken(token: string): unknown {
   try {
-    return JSON.parse(Buffer.from(word, 'base64url').toString('utf8'));
+    return JSON.parse(Buffer.from(token, 'base64url').toString('utf8'));
   } catch {
     return undefined;
   }
@@ -61,11 +61,11 @@ function parsed(word: string): unknown {
 /** Size limit for a page, regardless of its record count. */
 const MAX_CHARACTERS = 1_000_000;
 /** Records serialised per event loop turn. */
-const SLICE = 100;
+const SLICE_SIZE = 100;
 
 export class Page {
   readonly #limit: number;
-  readonly #texts: string[] = [];
+  readonly #items: string[] = [];
   #characters = 0;
 
   constructor(limit: number) {
@@ -73,13 +73,13 @@ export class Page {
   }
 
   /** How many more records fit. */
-  get room(): number {
-    return this.#characters < MAX_CHARACTERS ? this.#limit - this.#texts.length : 0;
+  get remaining(): number {
+    return this.#characters < MAX_CHARACTERS ? this.#limit - this.#items.length : 0;
   }
 
   add(record: object): void {
     const text = JSON.stringify(record);
-    this.#texts.push(text);
+    this.#items.push(text);
     this.#characters += text.length;
   }
 
@@ -87,10 +87,10 @@ export class Page {
   async addAll(records: readonly object[]): Promise<number> {
     let added = 0;
     for (const record of records) {
-      if (this.room === 0) break;
+      if (this.remaining === 0) break;
       this.add(record);
       added += 1;
-      if (added % SLICE === 0) await ownTurn();
+      if (added % SLICE_SIZE === 0) await exclusiveTurn();
     }
     return added;
   }
@@ -99,8 +99,8 @@ export class Page {
    * Returns the response body.
    * @param index the applied index at which the page was read
    */
-  toText(list: string, next: Cursor | null, index: number): string {
-    const word = next === null ? null : encode(list, next);
-    return `{"items":[${this.#texts.join(',')}],"next":${JSON.stringify(word)},"index":${index}}`;
+  serialise(list: string, next: Cursor | null, index: number): string {
+    const token = next === null ? null : encodeCursor(list, next);
+    return `{"items":[${this.#items.join(',')}],"next":${JSON.stringify(token)},"index":${index}}`;
   }
 }

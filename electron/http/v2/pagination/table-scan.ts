@@ -1,16 +1,16 @@
 /** Scans a table's stages from a cursor until the page is full. */
 import { hash } from 'node:crypto';
-import { ownTurn } from '../../../viewer/turns.ts';
+import { exclusiveTurn } from '../../../viewer/turns.ts';
 import type { Stage } from './order.ts';
-import { badCursor, type InTable, type Page } from './page.ts';
+import { badCursor, type TableCursor, type Page } from './page.ts';
 
 /** Records per event loop turn: a few tenths of a millisecond. */
-const SLICE = 1_000;
+const SLICE_SIZE = 1_000;
 
 type Row = Readonly<{ id: string }>;
 
 /** A point-in-time copy of a table, with its order and filter. */
-export type Walk<E> = Readonly<{
+export type TableScan<E> = Readonly<{
   stages: readonly Stage<E>[];
   rows: readonly E[];
   matches: (record: E) => boolean;
@@ -20,72 +20,72 @@ export type Walk<E> = Readonly<{
  * @returns the next cursor, or null at the end of the table
  * @throws HttpError if `from` is invalid for this table
  */
-export async function walkTable<E extends Row>(
-  { stages, rows, matches }: Walk<E>,
-  from: InTable | null,
+export async function scanTable<E extends Row>(
+  { stages, rows, matches }: TableScan<E>,
+  from: TableCursor | null,
   page: Page,
-): Promise<InTable | null> {
+): Promise<TableCursor | null> {
   const first = from === null ? 0 : stages.findIndex(({ name }) => name === from.stage);
   if (first < 0) throw badCursor();
-  let again: readonly number[] = from?.again ?? [];
+  let rescanGroups: readonly number[] = from?.again ?? [];
   for (const [offset, stage] of stages.slice(first).entries()) {
-    const place = offset === 0 ? from : null;
-    if (stage.again && again.length === 0) continue;
-    const groups = new Set(again);
-    const holds = (row: E) => stage.holds(row) && (!stage.again || groups.has(groupOf(row.id)));
-    const follows = place?.after === undefined ? () => true : stage.follows(place.after);
-    const isNext = (row: E) => holds(row) && follows(row) && matches(row);
-    const found = await firstOf(rows, isNext, stage.compare, page.room + 1);
-    const given = await page.addAll(found.slice(0, page.room));
-    const last = found[given - 1];
-    const mark = last === undefined ? place?.after : stage.mark(last);
-    const passed = stage.shifting ? new Passed(place?.passed) : null;
-    if (found.length > given) {
-      const behind = mark === undefined ? () => true : stage.follows(mark);
-      if (passed !== null) await addTo(passed, rows, (row) => holds(row) && follows(row) && !behind(row));
+    const cursor = offset === 0 ? from : null;
+    if (stage.again && rescanGroups.length === 0) continue;
+    const groups = new Set(rescanGroups);
+    const includes = (row: E) => stage.includes(row) && (!stage.again || groups.has(groupOf(row.id)));
+    const follows = cursor?.after === undefined ? () => true : stage.follows(cursor.after);
+    const isNext = (row: E) => includes(row) && follows(row) && matches(row);
+    const found = await selectFirst(rows, isNext, stage.compare, page.remaining + 1);
+    const added = await page.addAll(found.slice(0, page.remaining));
+    const last = found[added - 1];
+    const lastKey = last === undefined ? cursor?.after : stage.cursorKey(last);
+    const passed = stage.reorderable ? new GroupChecksums(cursor?.passed) : null;
+    if (found.length > added) {
+      const isAfterPage = lastKey === undefined ? () => true : stage.follows(lastKey);
+      if (passed !== null) await addTo(passed, rows, (row) => includes(row) && follows(row) && !isAfterPage(row));
       return {
         in: 'table',
         stage: stage.name,
-        ...(mark === undefined ? {} : { after: mark }),
+        ...(lastKey === undefined ? {} : { after: lastKey }),
         ...(passed === null ? {} : { passed: passed.toString() }),
-        ...(stage.again ? { again: [...again] } : {}),
+        ...(stage.again ? { again: [...rescanGroups] } : {}),
       };
     }
     // A stage that fits in one page was read from one snapshot and needs no check.
-    if (passed !== null && place?.after !== undefined) {
-      await addTo(passed, rows, (row) => holds(row) && follows(row));
-      const there = new Passed();
-      await addTo(there, rows, holds);
-      again = passed.differing(there);
+    if (passed !== null && cursor?.after !== undefined) {
+      await addTo(passed, rows, (row) => includes(row) && follows(row));
+      const current = new GroupChecksums();
+      await addTo(current, rows, includes);
+      rescanGroups = passed.differing(current);
     }
   }
   return null;
 }
 
 /** Returns the first `count` accepted rows in order, yielding between slices. */
-async function firstOf<E>(
+async function selectFirst<E>(
   rows: readonly E[],
   accepts: (row: E) => boolean,
-  compare: (one: E, other: E) => number,
+  compare: (a: E, b: E) => number,
   count: number,
 ): Promise<readonly E[]> {
   let best: E[] = [];
-  for (let start = 0; start < rows.length; start += SLICE) {
-    if (start > 0) await ownTurn();
-    const fresh = rows.slice(start, start + SLICE).filter(accepts);
-    if (fresh.length > 0) best = [...best, ...fresh].sort(compare).slice(0, count);
+  for (let start = 0; start < rows.length; start += SLICE_SIZE) {
+    if (start > 0) await exclusiveTurn();
+    const accepted = rows.slice(start, start + SLICE_SIZE).filter(accepts);
+    if (accepted.length > 0) best = [...best, ...accepted].sort(compare).slice(0, count);
   }
   return best;
 }
 
 async function addTo<E extends Row>(
-  passed: Passed,
+  passed: GroupChecksums,
   rows: readonly E[],
   accepts: (row: E) => boolean,
 ): Promise<void> {
   for (const [position, row] of rows.entries()) {
     if (accepts(row)) passed.add(row.id);
-    if ((position + 1) % SLICE === 0) await ownTurn();
+    if ((position + 1) % SLICE_SIZE === 0) await exclusiveTurn();
   }
 }
 
@@ -99,30 +99,30 @@ const GROUPS = 64;
 const BYTES = GROUPS * 4;
 
 /** A 32-bit hash, which also determines the ID's group. */
-function numberOf(id: string): number {
+function hashId(id: string): number {
   return Buffer.from(hash('sha256', id, 'hex').slice(0, 8), 'hex').readUInt32BE();
 }
 
-const groupOf = (id: string) => numberOf(id) % GROUPS;
+const groupOf = (id: string) => hashId(id) % GROUPS;
 
-class Passed {
+class GroupChecksums {
   readonly #sums: Uint32Array;
 
   /** @param encoded the output of `toString`; missing data counts as zero */
-  constructor(word = '') {
+  constructor(encoded = '') {
     const bytes = Buffer.alloc(BYTES);
-    Buffer.from(word, 'base64url').copy(bytes);
+    Buffer.from(encoded, 'base64url').copy(bytes);
     this.#sums = Uint32Array.from({ length: GROUPS }, (_, group) => bytes.readUInt32LE(group * 4));
   }
 
   add(id: string): void {
     const group = groupOf(id);
-    this.#sums[group] = (this.#sums[group] ?? 0) + numberOf(id);
+    this.#sums[group] = (this.#sums[group] ?? 0) + hashId(id);
   }
 
   /** Returns the groups whose checksums differ. */
-  differing(there: Passed): number[] {
-    return [...this.#sums.keys()].filter((group) => this.#sums[group] !== there.#sums[group]);
+  differing(current: GroupChecksums): number[] {
+    return [...this.#sums.keys()].filter((group) => this.#sums[group] !== current.#sums[group]);
   }
 
   toString(): string {

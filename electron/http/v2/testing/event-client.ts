@@ -1,10 +1,10 @@
 /** A test client for `/api/v2/events` that can pause, disconnect and resume from an event ID. */
 import { type ClientRequest, type IncomingMessage, request } from 'node:http';
 
-export type Received = Readonly<{ event: string; id: string; data: string }>;
+export type ReceivedEvent = Readonly<{ event: string; id: string; data: string }>;
 
 export class EventClient {
-  readonly events: Received[] = [];
+  readonly events: ReceivedEvent[] = [];
   readonly comments: string[] = [];
   status = 0;
   body = '';
@@ -15,7 +15,7 @@ export class EventClient {
   pauseAtHead = false;
   readonly #request: ClientRequest;
   #response: IncomingMessage | null = null;
-  #rest = '';
+  #buffer = '';
 
   constructor(port: number, path = '/api/v2/events', lastId = '', headers: Record<string, string> = {}) {
     this.lastId = lastId;
@@ -27,14 +27,14 @@ export class EventClient {
       agent: false,
       headers: { ...headers, ...resumed },
     });
-    this.#request.on('response', (response) => this.#take(response));
+    this.#request.on('response', (response) => this.#onResponse(response));
     this.#request.on('error', () => (this.ended ??= false));
     this.#request.end();
   }
 
   /** Returns the parsed data of all events of a type. */
   data<T>(event: string): T[] {
-    return this.events.filter((one) => one.event === event).map(({ data }) => JSON.parse(data) as T);
+    return this.events.filter((received) => received.event === event).map(({ data }) => JSON.parse(data) as T);
   }
 
   /** Stops reading from the socket. */
@@ -51,7 +51,7 @@ export class EventClient {
     this.#request.destroy();
   }
 
-  #take(response: IncomingMessage): void {
+  #onResponse(response: IncomingMessage): void {
     this.#response = response;
     this.status = response.statusCode ?? 0;
     this.headers = response.headers;
@@ -64,8 +64,8 @@ export class EventClient {
 
   #read(text: string): void {
     this.body += this.status === 200 ? '' : text;
-    const parts = (this.#rest + text).split('\n\n');
-    this.#rest = parts.pop() ?? '';
+    const parts = (this.#buffer + text).split('\n\n');
+    this.#buffer = parts.pop() ?? '';
     for (const part of parts) this.#dispatch(part.split('\n'));
   }
 

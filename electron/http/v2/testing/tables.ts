@@ -1,23 +1,23 @@
 /** Fixtures that write directly to tables and archives, bypassing the command handlers. */
 import type { Job, Print } from '../../../../shared/domain/model.ts';
 import { Tables } from '../../../../shared/domain/tables.ts';
-import { fresh } from '../../../../shared/domain/testing/records.ts';
+import { makeRecord } from '../../../../shared/domain/testing/records.ts';
 
-export const job = (id: string, more: Partial<Job> = {}): Job =>
-  fresh('jobs', {
+export const job = (id: string, overrides: Partial<Job> = {}): Job =>
+  makeRecord('jobs', {
     ...{ id, printer: null, spool: null, file: 'a.gcode', weightMg: 1, note: '', status: 'Queued' },
     ...{ print: null, createdAt: 1, completedAt: null },
-    ...more,
+    ...overrides,
   });
 
-export const print = (id: string, more: Partial<Print> = {}): Print =>
-  fresh('prints', {
+export const print = (id: string, overrides: Partial<Print> = {}): Print =>
+  makeRecord('prints', {
     ...{ id, job: 'J', printer: 'P', spool: 'S', startedAt: 1, endedAt: 2, outcome: 'done', usedMg: 1 },
-    ...more,
+    ...overrides,
   });
 
 /** Adds, reorders, finishes, archives and edits jobs. */
-export class Workday {
+export class JobFixture {
   readonly tables = new Tables();
   #clock = 1;
 
@@ -26,15 +26,15 @@ export class Workday {
   }
 
   /** @param seed determines the priority, with frequent ties */
-  add(id: string, place: number): void {
+  add(id: string, seed: number): void {
     this.#clock += 1;
-    this.put(job(id, { createdAt: this.#clock, rank: this.#clock, priority: place % 3 }));
+    this.put(job(id, { createdAt: this.#clock, rank: this.#clock, priority: seed % 3 }));
   }
 
-  move(id: string, place: number): void {
+  move(id: string, seed: number): void {
     const moved = this.tables.jobs.get(id);
     if (moved?.completedAt !== null) return;
-    this.put({ ...moved, priority: place % 3, orderDueAt: place % 2 ? place : null, rank: place / 7 });
+    this.put({ ...moved, priority: seed % 3, orderDueAt: seed % 2 ? seed : null, rank: seed / 7 });
   }
 
   finish(id: string): void {

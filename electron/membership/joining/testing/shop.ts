@@ -1,13 +1,13 @@
 /** A test shop with real keys and certificates, and contexts for both sides of the join protocol. */
 import { randomBytes } from 'node:crypto';
-import { type Authority, createAuthority, issueLeaf, selfSigned } from '../../identity/authority.ts';
+import { type Authority, createAuthority, issueLeaf, createSelfSigned } from '../../identity/authority.ts';
 import { fingerprintOf } from '../../identity/fingerprint.ts';
 import { createKeyPair, type KeyPair, publicKeyOf } from '../../identity/keys.ts';
 import { signAsAuthority } from '../authority-proof.ts';
-import type { CandidateContext, Claim } from '../candidate.ts';
+import type { JoinerContext, JoinCredential } from '../candidate.ts';
 import type { Admission, Applicant, HostContext } from '../host.ts';
 import type { Grant } from '../protocol.ts';
-import { invitationIdOf, SECRET_BYTES, verifierOf } from '../secrets.ts';
+import { deriveInvitationId, SECRET_BYTES, deriveVerifier } from '../secrets.ts';
 
 export const nonce = () => randomBytes(32).toString('base64url');
 
@@ -20,26 +20,26 @@ export class TestShop {
   /** Admitted joiners, in order. */
   readonly admitted: Applicant[] = [];
   readonly authorities: Authority[];
-  readonly newcomer: TestIdentity;
+  readonly joiner: TestIdentity;
   /** Signed by the first CA. */
   readonly member: TestIdentity;
   readonly verifiers = new Map<string, string>();
 
-  private constructor(clusterId: string, first: Authority, member: TestIdentity, newcomer: TestIdentity) {
+  private constructor(clusterId: string, first: Authority, member: TestIdentity, joiner: TestIdentity) {
     this.clusterId = clusterId;
     this.authorities = [first];
     this.member = member;
-    this.newcomer = newcomer;
+    this.joiner = joiner;
   }
 
   static async create(): Promise<TestShop> {
     const clusterId = randomBytes(16).toString('hex');
-    const [member, newcomer] = await Promise.all([createKeyPair(), createKeyPair()]);
+    const [member, joiner] = await Promise.all([createKeyPair(), createKeyPair()]);
     const first = await createAuthority({ clusterId, generation: 0 });
     const { publicKey } = member;
     const leaf = await issueLeaf(first, { clusterId, epoch: 0, node: 'n-0', publicKey });
-    const own = await selfSigned(newcomer.privateKey);
-    return new TestShop(clusterId, first, identity(member, leaf), identity(newcomer, own));
+    const selfSignedLeaf = await createSelfSigned(joiner.privateKey);
+    return new TestShop(clusterId, first, identity(member, leaf), identity(joiner, selfSignedLeaf));
   }
 
   get memberKey(): string {
@@ -53,17 +53,17 @@ export class TestShop {
   }
 
   /** Rotates the CA, as after a removal. */
-  async succeed(): Promise<void> {
+  async rotateCa(): Promise<void> {
     const parent = this.newest;
     const generation = parent.generation + 1;
     this.authorities.push(await createAuthority({ clusterId: this.clusterId, generation, parent }));
   }
 
   /** Issues the credential of an invitation or key file under the current CA. */
-  invite(clusterId: string | null = null): Extract<Claim, { way: 'secret' }> {
+  invite(clusterId: string | null = null): Extract<JoinCredential, { way: 'secret' }> {
     const secret = randomBytes(SECRET_BYTES);
-    const id = invitationIdOf(secret);
-    this.verifiers.set(id, verifierOf(secret));
+    const id = deriveInvitationId(secret);
+    this.verifiers.set(id, deriveVerifier(secret));
     return { way: 'secret', clusterId, authority: keyOf(publicKeyOf(this.newest.privateKey)), id, secret };
   }
 
@@ -73,29 +73,29 @@ export class TestShop {
     return { clusterId: this.clusterId, shop: this.name, member: 'CNC-PC', authorities };
   }
 
-  host(more: Partial<HostContext> = {}): HostContext {
+  hostContext(overrides: Partial<HostContext> = {}): HostContext {
     return {
       ...this.terms(),
-      keys: { newcomer: this.newcomer.key, member: this.memberKey },
+      keys: { newcomer: this.joiner.key, member: this.memberKey },
       nonce: nonce(),
       opening: nonce(),
       sign: (transcript) => signAsAuthority(this.newest.privateKey, transcript),
       verifierOf: (id) => this.verifiers.get(id) ?? null,
       attempt: () => null,
-      ...more,
+      ...overrides,
     };
   }
 
-  candidate(claim: Claim, more: Partial<CandidateContext> = {}): CandidateContext {
+  joinerContext(claim: JoinCredential, overrides: Partial<JoinerContext> = {}): JoinerContext {
     return {
       node: 'n-1',
       name: 'Laser-PC',
       addresses: [{ host: '192.168.1.7', port: 7100 }],
-      keys: { newcomer: this.newcomer.key, member: this.memberKey },
+      keys: { newcomer: this.joiner.key, member: this.memberKey },
       claim,
       nonce: nonce(),
       opening: nonce(),
-      ...more,
+      ...overrides,
     };
   }
 
@@ -106,7 +106,7 @@ export class TestShop {
   async admit(applicant: Applicant, members = 1): Promise<Admission & { ok: true }> {
     this.admitted.push(applicant);
     const { clusterId, newest } = this;
-    const { publicKey } = this.newcomer;
+    const { publicKey } = this.joiner;
     const leaf = await issueLeaf(newest, { clusterId, epoch: 0, node: applicant.node, publicKey });
     const grant: Grant = {
       name: applicant.name,

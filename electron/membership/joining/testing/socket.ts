@@ -4,12 +4,12 @@
 import { decodeBody, encodeFrame, HEADER_BYTES } from '../../../links/frames.ts';
 import type { FramedHandlers, FramedSocket, OnJoin } from '../../../links/joins.ts';
 
-class End implements FramedSocket {
+class MemorySocket implements FramedSocket {
   readonly remoteAddress: string;
   readonly ownCertificate: Uint8Array;
   readonly peerCertificate: Uint8Array | null;
   handlers: FramedHandlers | null = null;
-  other: End | null = null;
+  other: MemorySocket | null = null;
   isOpen = true;
 
   constructor(remoteAddress: string, own: Uint8Array, peer: Uint8Array | null) {
@@ -40,7 +40,7 @@ class End implements FramedSocket {
   }
 }
 
-export type Connected = Readonly<{
+export type SocketPair = Readonly<{
   /** Closes both ends abruptly. */
   cut: () => void;
   isOpen: () => boolean;
@@ -48,18 +48,18 @@ export type Connected = Readonly<{
 
 /** Connects a joiner to a member. Certificates are base64 DER. */
 export function connect(
-  newcomer: Readonly<{ certificate: string | null; host: string; open: OnJoin }>,
+  joiner: Readonly<{ certificate: string | null; host: string; open: OnJoin }>,
   member: Readonly<{ certificate: string; open: OnJoin }>,
-): Connected {
-  const theirs = newcomer.certificate === null ? null : Buffer.from(newcomer.certificate, 'base64');
-  const ours = Buffer.from(member.certificate, 'base64');
-  const near = new End('10.0.0.1', theirs ?? Buffer.alloc(0), ours);
-  const far = new End(newcomer.host, ours, theirs);
-  [near.other, far.other] = [far, near];
-  far.handlers = member.open(far);
-  near.handlers = newcomer.open(near);
+): SocketPair {
+  const joinerCertificate = joiner.certificate === null ? null : Buffer.from(joiner.certificate, 'base64');
+  const memberCertificate = Buffer.from(member.certificate, 'base64');
+  const joinerSocket = new MemorySocket('10.0.0.1', joinerCertificate ?? Buffer.alloc(0), memberCertificate);
+  const memberSocket = new MemorySocket(joiner.host, memberCertificate, joinerCertificate);
+  [joinerSocket.other, memberSocket.other] = [memberSocket, joinerSocket];
+  memberSocket.handlers = member.open(memberSocket);
+  joinerSocket.handlers = joiner.open(joinerSocket);
   return {
-    cut: () => [near, far].forEach((end) => end.close()),
-    isOpen: () => near.isOpen && far.isOpen,
+    cut: () => [joinerSocket, memberSocket].forEach((end) => end.close()),
+    isOpen: () => joinerSocket.isOpen && memberSocket.isOpen,
   };
 }

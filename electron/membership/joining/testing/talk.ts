@@ -1,11 +1,11 @@
 /** Runs both join state machines without a socket. Every frame goes through the wire encoding. */
 import {
-  CANDIDATE_START,
-  type CandidateContext,
-  type CandidateEffect,
-  type CandidateInput,
-  type CandidateState,
-  stepCandidate,
+  JOINER_START,
+  type JoinerContext,
+  type JoinerEffect,
+  type JoinerInput,
+  type JoinerState,
+  stepJoiner,
 } from '../candidate.ts';
 import {
   HOST_START,
@@ -17,17 +17,17 @@ import {
 } from '../host.ts';
 import { decodeBody, encodeFrame, HEADER_BYTES } from '../../../links/frames.ts';
 import { MAX_JOIN_FRAME } from '../../../links/joins.ts';
-import { type Frame, read } from '../protocol.ts';
+import { type Frame, parseFrame } from '../protocol.ts';
 
 /** Encodes and decodes a frame into an input for the other side. */
-export function received(frame: unknown) {
+export function toInput(frame: unknown) {
   const body = encodeFrame(frame).subarray(HEADER_BYTES);
   if (body.length > MAX_JOIN_FRAME) throw new RangeError('frame exceeds MAX_JOIN_FRAME');
   const decoded = decodeBody(body);
-  const said = decoded.ok ? read(decoded.value) : ({ ok: false, code: 'malformed' } as const);
-  return said.ok
-    ? ({ type: 'frame', frame: said.frame } as const)
-    : ({ type: 'unreadable', code: said.code } as const);
+  const parsed = decoded.ok ? parseFrame(decoded.value) : ({ ok: false, code: 'malformed' } as const);
+  return parsed.ok
+    ? ({ type: 'frame', frame: parsed.frame } as const)
+    : ({ type: 'unreadable', code: parsed.code } as const);
 }
 
 export class HostSide {
@@ -40,7 +40,7 @@ export class HostSide {
   }
 
   /** Applies an input and returns the frames to send. */
-  take(input: HostInput): Frame[] {
+  step(input: HostInput): Frame[] {
     const { state, effects } = stepHost(this.context, this.state, input);
     this.state = state;
     this.effects.push(...effects);
@@ -60,17 +60,17 @@ export class HostSide {
   }
 }
 
-export class CandidateSide {
-  state: CandidateState = CANDIDATE_START;
-  readonly effects: CandidateEffect[] = [];
-  readonly context: CandidateContext;
+export class JoinerSide {
+  state: JoinerState = JOINER_START;
+  readonly effects: JoinerEffect[] = [];
+  readonly context: JoinerContext;
 
-  constructor(context: CandidateContext) {
+  constructor(context: JoinerContext) {
     this.context = context;
   }
 
-  take(input: CandidateInput): Frame[] {
-    const { state, effects } = stepCandidate(this.context, this.state, input);
+  step(input: JoinerInput): Frame[] {
+    const { state, effects } = stepJoiner(this.context, this.state, input);
     this.state = state;
     this.effects.push(...effects);
     return effects.flatMap((effect) => (effect.type === 'send' ? [effect.frame] : []));
@@ -89,42 +89,42 @@ export class CandidateSide {
   }
 }
 
-export class Talk {
+export class Handshake {
   readonly host: HostSide;
-  readonly candidate: CandidateSide;
+  readonly joiner: JoinerSide;
   readonly sent: { by: 'host' | 'candidate'; frame: Frame }[] = [];
 
-  constructor(host: HostContext, candidate: CandidateContext) {
+  constructor(host: HostContext, joiner: JoinerContext) {
     this.host = new HostSide(host);
-    this.candidate = new CandidateSide(candidate);
+    this.joiner = new JoinerSide(joiner);
   }
 
   /** Starts the handshake and runs until both sides are waiting. */
   start(): this {
-    return this.toHost(this.candidate.take({ type: 'start' }));
+    return this.toHost(this.joiner.step({ type: 'start' }));
   }
 
   /** Applies an input to the host and runs until both sides are waiting again. */
   onHost(input: HostInput): this {
-    return this.toCandidate(this.host.take(input));
+    return this.toJoiner(this.host.step(input));
   }
 
-  onCandidate(input: CandidateInput): this {
-    return this.toHost(this.candidate.take(input));
+  onJoiner(input: JoinerInput): this {
+    return this.toHost(this.joiner.step(input));
   }
 
   toHost(frames: readonly Frame[]): this {
     for (const frame of frames) {
       this.sent.push({ by: 'candidate', frame });
-      this.toCandidate(this.host.take(received(frame)));
+      this.toJoiner(this.host.step(toInput(frame)));
     }
     return this;
   }
 
-  toCandidate(frames: readonly Frame[]): this {
+  toJoiner(frames: readonly Frame[]): this {
     for (const frame of frames) {
       this.sent.push({ by: 'host', frame });
-      this.toHost(this.candidate.take(received(frame)));
+      this.toHost(this.joiner.step(toInput(frame)));
     }
     return this;
   }

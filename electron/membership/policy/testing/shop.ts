@@ -1,14 +1,14 @@
 /** Builds policy inputs for table-driven tests. Members are healthy unless overridden. */
-import type { Knowledge, MemberFacts } from '../types.ts';
+import type { PolicyInput, MemberState } from '../types.ts';
 
 /** Large enough for all past times to be positive. */
 export const NOW = 10_000_000;
-export const LAST = 1_000;
+export const LAST_INDEX = 1_000;
 
-type Facts = Partial<Omit<MemberFacts, 'id'>>;
+type MemberOverrides = Partial<Omit<MemberState, 'id'>>;
 
 /** An ordinary member that has long been online and caught up. */
-export function member(id: string, facts: Facts = {}): MemberFacts {
+export function member(id: string, facts: MemberOverrides = {}): MemberState {
   return {
     id,
     name: id,
@@ -18,7 +18,7 @@ export function member(id: string, facts: Facts = {}): MemberFacts {
     online: true,
     since: NOW - 3_600_000,
     flaps: 0,
-    match: LAST,
+    match: LAST_INDEX,
     caughtUpSince: NOW - 3_600_000,
     readsVersion: true,
     damaged: false,
@@ -30,8 +30,8 @@ export function member(id: string, facts: Facts = {}): MemberFacts {
 }
 
 /** Offline for `ms`. */
-export function silent(ms: number): Facts {
-  return { online: false, since: NOW - ms, match: LAST - 500, caughtUpSince: null };
+export function offlineFor(ms: number): MemberOverrides {
+  return { online: false, since: NOW - ms, match: LAST_INDEX - 500, caughtUpSince: null };
 }
 
 /**
@@ -41,9 +41,9 @@ export function silent(ms: number): Facts {
 export function shop(
   voters: string,
   members: string,
-  described: Readonly<Record<string, Facts>> = {},
-  more: Partial<Knowledge> = {},
-): Knowledge {
+  memberOverrides: Readonly<Record<string, MemberOverrides>> = {},
+  overrides: Partial<PolicyInput> = {},
+): PolicyInput {
   const ids = letters(members);
   return {
     now: NOW,
@@ -57,14 +57,14 @@ export function shop(
     },
     configurationIndex: 7,
     configurationCommitted: true,
-    lastIndex: LAST,
-    members: ids.map((id) => member(id, described[id])),
-    ...more,
+    lastIndex: LAST_INDEX,
+    members: ids.map((id) => member(id, memberOverrides[id])),
+    ...overrides,
   };
 }
 
 /** Overrides the configuration, for cases where it differs from the roster. */
-export function configured(voters: string, learners: string): Partial<Knowledge> {
+export function withConfiguration(voters: string, learners: string): Partial<PolicyInput> {
   return { configuration: { voters: letters(voters), outgoing: [], learners: letters(learners) } };
 }
 

@@ -18,38 +18,38 @@ export function bestPossible(slices: readonly Slice[], machines: number, sizes: 
   const states = sizes.flatMap((size) => subsets(machines, size).map((voters) => ({ voters, size })));
   let values = states.map(() => 0);
   for (const { ms, on } of slices) {
-    const works = ({ voters, size }: (typeof states)[number]) => 2 * bits(voters & on) > size;
+    const hasQuorum = ({ voters, size }: (typeof states)[number]) => 2 * popcount(voters & on) > size;
     // Keyed by the set of offline voters: they may stay, but no other offline machine can be promoted.
     const best = new Map<number, Map<number, number>>();
     states.forEach((state, n) => {
       const value = values[n] ?? 0;
-      if (!works(state)) return;
-      for (const off of parts(state.voters & ~on)) {
+      if (!hasQuorum(state)) return;
+      for (const off of submasks(state.voters & ~on)) {
         const bySize = best.get(off) ?? new Map<number, number>();
         best.set(off, bySize);
         bySize.set(state.size, Math.max(bySize.get(state.size) ?? -Infinity, value + ms));
       }
     });
     values = states.map((state, n) => {
-      if (!works(state)) return values[n] ?? 0;
+      if (!hasQuorum(state)) return values[n] ?? 0;
       const from = [...(best.get(state.voters & ~on) ?? [])].filter(([size]) => size <= state.size);
-      return from.reduce((most, [, value]) => Math.max(most, value), 0);
+      return from.reduce((max, [, value]) => Math.max(max, value), 0);
     });
   }
-  return values.reduce((most, value) => Math.max(most, value), 0);
+  return values.reduce((max, value) => Math.max(max, value), 0);
 }
 
 /** Availability of the best fixed voter set, chosen with hindsight. */
 export function bestFixed(slices: readonly Slice[], machines: number, size: number): number {
-  return subsets(machines, size).reduce((most, voters) => {
-    const working = slices.filter(({ on }) => 2 * bits(voters & on) > size);
-    return Math.max(most, total(working));
+  return subsets(machines, size).reduce((max, voters) => {
+    const working = slices.filter(({ on }) => 2 * popcount(voters & on) > size);
+    return Math.max(max, total(working));
   }, 0);
 }
 
 /** Total ms in which at least this many machines are on. */
-export function atLeast(slices: readonly Slice[], machines: number): number {
-  return total(slices.filter(({ on }) => bits(on) >= machines));
+export function timeWithAtLeast(slices: readonly Slice[], machines: number): number {
+  return total(slices.filter(({ on }) => popcount(on) >= machines));
 }
 
 function total(slices: readonly Slice[]): number {
@@ -57,18 +57,18 @@ function total(slices: readonly Slice[]): number {
 }
 
 function subsets(machines: number, size: number): number[] {
-  return Array.from({ length: 1 << machines }, (_, mask) => mask).filter((mask) => bits(mask) === size);
+  return Array.from({ length: 1 << machines }, (_, mask) => mask).filter((mask) => popcount(mask) === size);
 }
 
 /** Returns all subsets, including the empty set and `mask` itself. */
-function parts(mask: number): number[] {
+function submasks(mask: number): number[] {
   const found = [0];
   for (let part = mask; part > 0; part = (part - 1) & mask) found.push(part);
   return found;
 }
 
-function bits(mask: number): number {
+function popcount(mask: number): number {
   let count = 0;
-  for (let left = mask; left > 0; left &= left - 1) count++;
+  for (let rest = mask; rest > 0; rest &= rest - 1) count++;
   return count;
 }

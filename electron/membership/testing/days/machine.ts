@@ -1,6 +1,6 @@
 /** A simulated machine: a Raft node with its disk and voter manager. */
 import type { SimNode } from '../../../raft/testing/node.ts';
-import { Steward, type StewardPorts } from '../../steward.ts';
+import { VoterManager, type VoterManagerPorts } from '../../steward.ts';
 
 export type Power = 'off' | 'on' | 'asleep';
 
@@ -9,22 +9,22 @@ export class ShopMachine {
   power: Power = 'off';
   plugged = true;
   /** While shutting down: the deadline for being replaced, as in the app. */
-  retiringUntil: number | null = null;
+  shutdownDeadline: number | null = null;
   boots = 0;
-  #steward: Steward;
-  readonly #ports: StewardPorts;
+  #voterManager: VoterManager;
+  readonly #ports: VoterManagerPorts;
 
-  constructor(node: SimNode, ports: StewardPorts) {
+  constructor(node: SimNode, ports: VoterManagerPorts) {
     this.node = node;
     this.#ports = ports;
-    this.#steward = new Steward(ports);
+    this.#voterManager = new VoterManager(ports);
   }
 
   get id(): string {
     return this.node.id;
   }
-  get steward(): Steward {
-    return this.#steward;
+  get voterManager(): VoterManager {
+    return this.#voterManager;
   }
   /** Powered on and awake. */
   get isOn(): boolean {
@@ -37,8 +37,8 @@ export class ShopMachine {
   boot(): void {
     this.boots += 1;
     this.power = 'on';
-    this.retiringUntil = null;
+    this.shutdownDeadline = null;
     this.node.start();
-    this.#steward = new Steward(this.#ports);
+    this.#voterManager = new VoterManager(this.#ports);
   }
 }

@@ -1,24 +1,24 @@
 /** Simulated users: issues reads and writes, records the results and checks them. */
 import { Recorder } from '../../../testing/linearizability/history.ts';
-import { check } from '../../../testing/linearizability/check.ts';
+import { checkLinearizability } from '../../../testing/linearizability/check.ts';
 import {
   REGISTERS,
   type RegisterInput,
   type RegisterOutput,
 } from '../../../testing/linearizability/model.ts';
-import { must } from '../../../raft/testing/violation.ts';
+import { ensure } from '../../../raft/testing/violation.ts';
 import type { ShopMachine } from './machine.ts';
 import type { Shop } from './shop.ts';
 import { MINUTE } from './timetable.ts';
 
 /** Mean interval between operations on a machine. */
-const EVERY = 5 * MINUTE;
+const OPERATION_INTERVAL_MS = 5 * MINUTE;
 const REGISTERS_IN_USE = 40;
 
 type Call = ReturnType<Recorder<RegisterInput, RegisterOutput>['call']>;
 type Pending = Readonly<{ command: string; name: string; at: ShopMachine; life: number; call: Call }>;
 
-export class People {
+export class Workload {
   readonly acknowledged = new Set<string>();
   refused = 0;
   unknown = 0;
@@ -35,32 +35,32 @@ export class People {
   }
 
   /** Simulates `ms` of user activity. */
-  work(ms: number): void {
+  run(ms: number): void {
     const { machines, random } = this.#shop;
     machines.forEach((machine, n) => {
-      if (!machine.isOn || !random.chance(ms / EVERY)) return;
+      if (!machine.isOn || !random.chance(ms / OPERATION_INTERVAL_MS)) return;
       if (random.chance(0.6)) this.#write(machine, n);
       else this.#read(machine, n);
     });
     this.#shop.cluster.settle();
-    this.learn();
+    this.collectResults();
   }
 
   /** Starts writes that will still be in flight at the next event. */
-  hurry(): void {
+  startWrites(): void {
     this.#shop.machines.forEach((machine, n) => {
       if (machine.isOn && this.#shop.random.chance(0.5)) this.#write(machine, n);
     });
   }
 
   /** Resolves the pending writes whose outcome is now known. */
-  learn(): void {
+  collectResults(): void {
     const { appliedAt, refused } = this.#shop.cluster.clients;
     this.#pending = this.#pending.filter(({ command, at, life, call }) => {
       const index = appliedAt.get(command);
-      if (at.node.lives !== life || !at.node.up) {
+      if (at.node.startCount !== life || !at.node.up) {
         this.unknown += 1;
-        call.isUnknown();
+        call.markUnknown();
       } else if (refused.has(command)) {
         this.refused += 1;
         call.failed();
@@ -76,26 +76,26 @@ export class People {
    * Call once all machines are on.
    * @throws Violation if a member lacks an acknowledged write or the history is not linearizable
    */
-  judge(): void {
+  verify(): void {
     const { writer, machines } = this.#shop;
-    must(writer !== null, () => 'all machines are on, but none can write');
+    ensure(writer !== null, () => 'all machines are on, but none can write');
     const { members } = this.#shop.rosterOf(writer);
     for (const { node } of machines.filter(({ id }) => members.some((member) => member.id === id))) {
-      const has = new Set(node.machine.commands.map(({ data }) => data));
+      const applied = new Set(node.machine.commands.map(({ data }) => data));
       for (const command of this.acknowledged)
-        must(has.has(command), () => `${node.id} lost ${command}, which was acknowledged`);
+        ensure(applied.has(command), () => `${node.id} lost ${command}, which was acknowledged`);
     }
-    for (const { call } of this.#pending) call.isUnknown();
-    const { kind } = check(REGISTERS, this.#recorder.history);
-    must(kind === 'linearizable', () => `the history is not linearizable: ${kind}`);
+    for (const { call } of this.#pending) call.markUnknown();
+    const { kind } = checkLinearizability(REGISTERS, this.#recorder.history);
+    ensure(kind === 'linearizable', () => `the history is not linearizable: ${kind}`);
   }
 
   #write(machine: ShopMachine, client: number): void {
     const { cluster, machines, random } = this.#shop;
     const { leader } = machine.node.view;
     const at = machines.find(({ id }) => id === leader);
-    const isReached = at === machine || (at !== undefined && this.#shop.connected(machine).has(at.id));
-    if (at === undefined || !isReached) {
+    const isReachable = at === machine || (at !== undefined && this.#shop.connected(machine).has(at.id));
+    if (at === undefined || !isReachable) {
       this.refused += 1;
       return;
     }
@@ -103,7 +103,7 @@ export class People {
     const [command = ''] = cluster.write(at.id);
     this.#names.set(command, name);
     const call = this.#recorder.call(client, { kind: 'write', name, value: command });
-    this.#pending.push({ command, name, at, life: at.node.lives, call });
+    this.#pending.push({ command, name, at, life: at.node.startCount, call });
   }
 
   #read(machine: ShopMachine, client: number): void {

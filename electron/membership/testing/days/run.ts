@@ -1,10 +1,10 @@
 /** Simulates a shop over several days and measures its write availability. */
 import { Random } from '../../../raft/testing/random.ts';
 import { defaultRules, type PolicyRules } from '../../policy/types.ts';
-import { People } from './people.ts';
+import { Workload } from './people.ts';
 import { Shop } from './shop.ts';
-import { type Hours, Tally } from './tally.ts';
-import { DAY, drawTimetable, type Happening, type TimetableOptions } from './timetable.ts';
+import { type AvailabilityStats, AvailabilityTracker } from './tally.ts';
+import { DAY, generateSchedule, type MachineEvent, type ScheduleOptions } from './timetable.ts';
 
 /**
  * Virtual ms per Raft tick. Once the shop has been idle for longer than the policy's voter timeouts, ticks
@@ -14,11 +14,11 @@ const TICK = 1_000;
 const QUIET_TICK = 20_000;
 const QUIET_AFTER = 120_000;
 /** Polling interval while a machine is shutting down. */
-const RETIRING_STEP = 250;
+const SHUTDOWN_POLL_MS = 250;
 /** Ticks allowed for all machines to catch up at the end. */
-const LAST_TICKS = 900;
+const FINAL_TICKS = 900;
 
-export type DaysResult = Hours &
+export type DaysResult = AvailabilityStats &
   Readonly<{
     /** Number of voter changes. */
     changes: number;
@@ -31,58 +31,58 @@ export type DaysResult = Hours &
     unknown: number;
   }>;
 
-export type DaysOptions = TimetableOptions &
+export type DaysOptions = ScheduleOptions &
   Readonly<{ seed: number; rules?: PolicyRules; trace?: ((line: string) => void) | undefined }>;
 
 /** @throws Violation, or the Raft core's error, at the first failure */
 export function runDays({ seed, rules = defaultRules, trace, ...options }: DaysOptions): DaysResult {
   const { machines, alwaysOn, days } = options;
   const shop = new Shop({ machines, pinned: alwaysOn, seed, rules });
-  const people = new People(shop);
-  const tally = new Tally(shop);
-  const timetable = [...drawTimetable(options, new Random(seed))].reverse();
-  const say = (what: string) => trace?.(`${clock(shop.now)} ${what}`);
+  const workload = new Workload(shop);
+  const tracker = new AvailabilityTracker(shop);
+  const schedule = [...generateSchedule(options, new Random(seed))].reverse();
+  const log = (message: string) => trace?.(`${formatTime(shop.now)} ${message}`);
   const end = days * DAY;
   const { configurations } = shop.cluster.checker;
-  let known = 0;
+  let seenConfigurations = 0;
   let busyUntil = 0;
   let nextTick = 0;
   while (shop.now < end) {
-    for (const happening of due(timetable, shop.now)) {
-      if (happening.kind === 'crash') people.hurry();
-      shop.happens(happening);
-      people.learn();
+    for (const event of takeDue(schedule, shop.now)) {
+      if (event.kind === 'crash') workload.startWrites();
+      shop.applyEvent(event);
+      workload.collectResults();
       busyUntil = shop.now + QUIET_AFTER;
-      say(`machine ${happening.machine + 1}: ${happening.kind}`);
+      log(`machine ${event.machine + 1}: ${event.kind}`);
     }
     if (shop.now >= nextTick) {
       shop.tick();
       nextTick = shop.now + (shop.now < busyUntil ? TICK : QUIET_TICK);
     }
-    shop.look();
+    shop.poll();
     const configuration = shop.cluster.checker.configurationAt(Infinity);
-    if (known !== configurations.length) {
-      known = configurations.length;
+    if (seenConfigurations !== configurations.length) {
+      seenConfigurations = configurations.length;
       busyUntil = shop.now + QUIET_AFTER;
-      say(`${configuration.voters.join()} vote`);
+      log(`${configuration.voters.join()} vote`);
     }
-    const step = shop.isSomebodyRetiring ? RETIRING_STEP : Infinity;
-    const until = Math.min(nextTick, shop.now + step, timetable.at(-1)?.at ?? end, end);
-    if (tally.take(until - shop.now, configuration)) say('two machines are on, but none can write');
-    people.work(until - shop.now);
+    const step = shop.isAnyShuttingDown ? SHUTDOWN_POLL_MS : Infinity;
+    const until = Math.min(nextTick, shop.now + step, schedule.at(-1)?.at ?? end, end);
+    if (tracker.record(until - shop.now, configuration)) log('two machines are on, but none can write');
+    workload.run(until - shop.now);
     shop.now = until;
   }
-  comeBack(shop);
-  people.judge();
-  const largest = Math.max(...configurations.map((one) => one.configuration.voters.length));
+  restoreAll(shop);
+  workload.verify();
+  const largest = Math.max(...configurations.map((entry) => entry.configuration.voters.length));
   return {
-    ...tally.hours(largest > 3 ? [3, 5] : [3]),
-    changes: configurations.filter((one) => one.configuration.outgoing.length > 0).length,
+    ...tracker.summarise(largest > 3 ? [3, 5] : [3]),
+    changes: configurations.filter((entry) => entry.configuration.outgoing.length > 0).length,
     largest,
-    acknowledged: people.acknowledged.size,
-    reads: people.reads,
-    refused: people.refused,
-    unknown: people.unknown,
+    acknowledged: workload.acknowledged.size,
+    reads: workload.reads,
+    refused: workload.refused,
+    unknown: workload.unknown,
   };
 }
 
@@ -90,28 +90,28 @@ export function runDays({ seed, rules = defaultRules, trace, ...options }: DaysO
  * Removes and yields the events that are due.
  * @param schedule in reverse order of time
  */
-function* due(timetable: Happening[], now: number): Generator<Happening> {
-  for (let next = timetable.at(-1); next !== undefined && next.at <= now; next = timetable.at(-1)) {
-    timetable.pop();
+function* takeDue(schedule: MachineEvent[], now: number): Generator<MachineEvent> {
+  for (let next = schedule.at(-1); next !== undefined && next.at <= now; next = schedule.at(-1)) {
+    schedule.pop();
     yield next;
   }
 }
 
 /** Brings all machines online, including removed ones, and lets them catch up. */
-function comeBack(shop: Shop): void {
+function restoreAll(shop: Shop): void {
   shop.machines.forEach(({ power, plugged }, machine) => {
-    if (!plugged) shop.happens({ at: shop.now, machine, kind: 'plug' });
+    if (!plugged) shop.applyEvent({ at: shop.now, machine, kind: 'plug' });
     if (power === 'on') return;
-    shop.happens({ at: shop.now, machine, kind: power === 'asleep' ? 'wake' : 'on' });
+    shop.applyEvent({ at: shop.now, machine, kind: power === 'asleep' ? 'wake' : 'on' });
   });
-  for (let ticks = 0; ticks < LAST_TICKS; ticks++) {
+  for (let ticks = 0; ticks < FINAL_TICKS; ticks++) {
     shop.now += TICK;
     shop.tick();
-    shop.look();
+    shop.poll();
   }
 }
 
-function clock(ms: number): string {
+function formatTime(ms: number): string {
   const day = Math.floor(ms / DAY);
   return `day ${day + 1} ${new Date(ms % DAY).toISOString().slice(11, 19)}`;
 }

@@ -8,16 +8,16 @@ import { Cluster } from '../../../raft/testing/cluster.ts';
 import type { SimNode } from '../../../raft/testing/node.ts';
 import { Random } from '../../../raft/testing/random.ts';
 import type { PolicyRules } from '../../policy/types.ts';
-import { memberOf } from '../../roster/roster.ts';
+import { findMember } from '../../roster/roster.ts';
 import { EMPTY_ROSTER, type MemberRow, type Roster, type RosterCommand } from '../../roster/types.ts';
 import { ShopMachine } from './machine.ts';
 import { encodeRosterCommand, RosterHistory } from './roster-history.ts';
-import type { Happening } from './timetable.ts';
+import type { MachineEvent } from './timetable.ts';
 
 /** Matches the app's shutdown wait. */
-const RETIRE_MS = 1_500;
+const SHUTDOWN_WAIT_MS = 1_500;
 /** Entries between snapshots. */
-const COMPACT = 2_000;
+const SNAPSHOT_INTERVAL = 2_000;
 
 /** In one-second ticks. Ten times slower than the app, which is negligible when counting hours. */
 const TIMING = {
@@ -35,7 +35,7 @@ const SIZES = {
 };
 const SNAPSHOTS = { keepBehindSnapshot: 1_000, chunkBytes: 50_000 };
 
-type Wish = Readonly<{ command: () => RosterCommand | null; isDone: (roster: Roster) => boolean }>;
+type RosterRequest = Readonly<{ command: () => RosterCommand | null; isDone: (roster: Roster) => boolean }>;
 
 export type ShopOptions = Readonly<{
   machines: number;
@@ -52,7 +52,7 @@ export class Shop {
   now = 0;
   readonly #rosters: RosterHistory;
   /** Roster changes that are retried until they take effect. */
-  #wishes: Wish[] = [];
+  #requests: RosterRequest[] = [];
   #commands = 0;
 
   readonly #rules: PolicyRules;
@@ -64,22 +64,22 @@ export class Shop {
     this.cluster = new Cluster({ size: 1, seed, ...TIMING, ...SIZES, ...SNAPSHOTS });
     while (this.cluster.nodes.length < machines) this.cluster.join();
     for (const node of this.cluster.nodes) node.stop();
-    const founding = { ...EMPTY_ROSTER, members: [founder(this.cluster.nodes[0]?.id ?? '')] };
-    this.#rosters = new RosterHistory(this.cluster.checker, founding);
-    this.machines = this.cluster.nodes.map((node) => this.#machine(node));
-    for (const { id } of this.machines.slice(0, pinned)) this.#wishPinned(id);
+    const initial = { ...EMPTY_ROSTER, members: [initialMember(this.cluster.nodes[0]?.id ?? '')] };
+    this.#rosters = new RosterHistory(this.cluster.checker, initial);
+    this.machines = this.cluster.nodes.map((node) => this.#createMachine(node));
+    for (const { id } of this.machines.slice(0, pinned)) this.#requestPin(id);
   }
 
   /** The leader, if it can reach a quorum and has committed in its term. */
   get writer(): ShopMachine | null {
-    const able = this.machines.find((machine) => {
+    const leader = this.machines.find((machine) => {
       const { view, leads } = machine.node;
-      const heard = new Set([machine.id, ...this.connected(machine)]);
+      const reachable = new Set([machine.id, ...this.connected(machine)]);
       return (
-        machine.isOn && leads && view.committedInTerm && isQuorum(view.configuration, (id) => heard.has(id))
+        machine.isOn && leads && view.committedInTerm && isQuorum(view.configuration, (id) => reachable.has(id))
       );
     });
-    return able ?? null;
+    return leader ?? null;
   }
 
   connected(machine: ShopMachine): ReadonlySet<string> {
@@ -92,44 +92,44 @@ export class Shop {
     return this.#rosters.at(node.machine.index);
   }
 
-  happens({ machine: n, kind }: Happening): void {
+  applyEvent({ machine: n, kind }: MachineEvent): void {
     const machine = this.machines[n];
     if (machine === undefined) return;
     switch (kind) {
       case 'on':
         machine.boot();
-        this.#linked(machine);
-        return this.#wishArrival(machine);
+        this.#connect(machine);
+        return this.#requestArrival(machine);
       case 'shutDown':
-        machine.retiringUntil = this.now + RETIRE_MS;
-        return this.#says(machine, true);
+        machine.shutdownDeadline = this.now + SHUTDOWN_WAIT_MS;
+        return this.#broadcastQuitting(machine, true);
       case 'crash':
         return this.#crash(machine);
       case 'sleep':
-        this.#says(machine, true);
+        this.#broadcastQuitting(machine, true);
         machine.node.step({ type: 'stepDown' });
         this.cluster.settle();
-        this.#unlinked(machine);
+        this.#disconnect(machine);
         machine.power = 'asleep';
         return;
       case 'wake':
         machine.power = 'on';
         machine.node.step({ type: 'listen' });
-        machine.steward.quits(machine.id, false);
-        return this.#linked(machine);
+        machine.voterManager.setQuitting(machine.id, false);
+        return this.#connect(machine);
       case 'unplug':
         if (!machine.isReachable) return;
-        this.#unlinked(machine);
+        this.#disconnect(machine);
         machine.plugged = false;
         return;
       case 'plug':
         machine.plugged = true;
-        if (machine.isOn) this.#linked(machine);
+        if (machine.isOn) this.#connect(machine);
         return;
       case 'remove':
-        this.#wishes.push({
+        this.#requests.push({
           command: () => ({ type: 'roster.remove', id: machine.id, why: 'removed' }),
-          isDone: (roster) => memberOf(roster, machine.id) === null,
+          isDone: (roster) => findMember(roster, machine.id) === null,
         });
     }
   }
@@ -139,28 +139,28 @@ export class Shop {
     for (const { isOn, node } of this.machines) if (isOn) node.step({ type: 'tick' });
     this.cluster.settle();
     for (const { node } of this.machines)
-      if (node.machine.index - (node.disk.snapshot?.meta.index ?? 0) >= COMPACT) node.compact();
+      if (node.machine.index - (node.disk.snapshot?.meta.index ?? 0) >= SNAPSHOT_INTERVAL) node.compact();
   }
 
   /** Runs the voter managers, pending shutdowns and roster requests. */
-  look(): void {
-    for (const machine of this.machines) if (machine.isOn) machine.steward.tick();
+  poll(): void {
+    for (const machine of this.machines) if (machine.isOn) machine.voterManager.tick();
     this.cluster.settle();
     for (const machine of this.machines) {
-      const { retiringUntil } = machine;
-      if (retiringUntil === null) continue;
-      if (machine.steward.canBeRelieved && this.now < retiringUntil) continue;
-      machine.retiringUntil = null;
-      this.#goes(machine);
+      const { shutdownDeadline } = machine;
+      if (shutdownDeadline === null) continue;
+      if (machine.voterManager.hasReplacement && this.now < shutdownDeadline) continue;
+      machine.shutdownDeadline = null;
+      this.#powerOff(machine);
     }
-    this.#askWishes();
+    this.#submitRequests();
   }
 
-  get isSomebodyRetiring(): boolean {
-    return this.machines.some(({ retiringUntil }) => retiringUntil !== null);
+  get isAnyShuttingDown(): boolean {
+    return this.machines.some(({ shutdownDeadline }) => shutdownDeadline !== null);
   }
 
-  #machine(node: SimNode): ShopMachine {
+  #createMachine(node: SimNode): ShopMachine {
     const own = (): ShopMachine => machine;
     const machine = new ShopMachine(node, {
       self: node.id,
@@ -171,9 +171,9 @@ export class Shop {
       damaged: (peer) => this.cluster.node(peer).view.damaged,
       stalled: () => false,
       reconfigure: (change) => void this.cluster.reconfigure(node.id, change),
-      handOver: (to) => this.cluster.transfer(node.id, to),
+      transferLeadership: (to) => this.cluster.transfer(node.id, to),
       versions: () => ({ inForce: RULES_VERSION, known: new Map(), age: 0 }),
-      raise: () => undefined,
+      upgrade: () => undefined,
       sample: (online) => this.#append(own(), { type: 'roster.sample', online }),
       now: () => this.now,
       rules: this.#rules,
@@ -181,27 +181,27 @@ export class Shop {
     return machine;
   }
 
-  #says(machine: ShopMachine, quitting: boolean): void {
-    machine.steward.quits(machine.id, quitting);
+  #broadcastQuitting(machine: ShopMachine, quitting: boolean): void {
+    machine.voterManager.setQuitting(machine.id, quitting);
     for (const other of this.machines)
-      if (this.connected(machine).has(other.id)) other.steward.quits(machine.id, quitting);
+      if (this.connected(machine).has(other.id)) other.voterManager.setQuitting(machine.id, quitting);
   }
 
   /** Connects the machine to all reachable peers and exchanges hellos. */
-  #linked(machine: ShopMachine): void {
+  #connect(machine: ShopMachine): void {
     for (const other of this.machines) {
       if (!this.connected(machine).has(other.id)) continue;
-      this.cluster.network.mendBoth(machine.id, other.id);
+      this.cluster.network.healBoth(machine.id, other.id);
       for (const [to, from] of [
         [machine, other],
         [other, machine],
       ] as const)
-        if (from.retiringUntil === null) to.steward.isBack(from.id);
-        else to.steward.quits(from.id, true);
+        if (from.shutdownDeadline === null) to.voterManager.markRestarted(from.id);
+        else to.voterManager.setQuitting(from.id, true);
     }
   }
 
-  #unlinked(machine: ShopMachine): void {
+  #disconnect(machine: ShopMachine): void {
     this.cluster.isolate(machine.id);
     for (const { id } of this.machines)
       if (id !== machine.id) machine.node.step({ type: 'disconnected', peer: id });
@@ -215,40 +215,40 @@ export class Shop {
         if (random.chance(0.3)) random.pick(cluster.nodes).sync(1);
         else cluster.deliver(0);
       }
-    this.#goes(machine);
+    this.#powerOff(machine);
     cluster.settle();
   }
 
-  #goes(machine: ShopMachine): void {
-    machine.retiringUntil = null;
+  #powerOff(machine: ShopMachine): void {
+    machine.shutdownDeadline = null;
     machine.power = 'off';
     machine.plugged = true;
     this.cluster.crash(machine.id);
   }
 
-  #wishArrival(machine: ShopMachine): void {
+  #requestArrival(machine: ShopMachine): void {
     const { id, boots } = machine;
     const boot = { counter: boots, nonce: `${id}.${boots}` };
-    this.#wishes.push({
+    this.#requests.push({
       command: () => {
         const { writer } = this;
         if (writer === null || machine.boots !== boots) return null;
-        const known = memberOf(this.rosterOf(writer), id) !== null;
-        if (known) return { type: 'roster.arrive', id, boot, addresses: [], http: null };
+        const isMember = findMember(this.rosterOf(writer), id) !== null;
+        if (isMember) return { type: 'roster.arrive', id, boot, addresses: [], http: null };
         const consent = { kind: 'approval' as const, by: writer.id };
         return { type: 'roster.admit', member: { id, name: id, key: keyOf(id), addresses: [] }, consent };
       },
       isDone: (roster) =>
         machine.boots !== boots ||
-        memberOf(roster, id)?.boot?.counter === boots ||
+        findMember(roster, id)?.boot?.counter === boots ||
         roster.tombstones.some((tombstone) => tombstone.id === id),
     });
   }
 
-  #wishPinned(id: string): void {
-    this.#wishes.push({
+  #requestPin(id: string): void {
+    this.#requests.push({
       command: () => ({ type: 'roster.pin', id, pinned: true }),
-      isDone: (roster) => memberOf(roster, id)?.pinned === true,
+      isDone: (roster) => findMember(roster, id)?.pinned === true,
     });
   }
 
@@ -257,19 +257,19 @@ export class Shop {
     this.cluster.submit(id, [encodeRosterCommand(command, this.now, ++this.#commands)]);
   }
 
-  #askWishes(): void {
+  #submitRequests(): void {
     const { writer } = this;
-    if (writer === null || this.#wishes.length === 0) return;
-    this.#wishes = this.#wishes.filter(({ isDone }) => !isDone(this.rosterOf(writer)));
-    for (const { command } of this.#wishes) {
-      const wanted = command();
-      if (wanted !== null) this.#append(writer, wanted);
+    if (writer === null || this.#requests.length === 0) return;
+    this.#requests = this.#requests.filter(({ isDone }) => !isDone(this.rosterOf(writer)));
+    for (const { command } of this.#requests) {
+      const next = command();
+      if (next !== null) this.#append(writer, next);
     }
     this.cluster.settle();
   }
 }
 
-function founder(id: string): MemberRow {
+function initialMember(id: string): MemberRow {
   const none = { addresses: [], http: null, leaving: null, boot: null };
   return { id, name: id, key: keyOf(id), admittedAt: 0, pinned: false, ...none };
 }

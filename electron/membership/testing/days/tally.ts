@@ -1,10 +1,10 @@
 /** Measures actual write availability against what was possible. */
 import type { Configuration } from '../../../raft/types.ts';
-import { atLeast, bestFixed, bestPossible, type Slice } from './bound.ts';
+import { timeWithAtLeast, bestFixed, bestPossible, type Slice } from './bound.ts';
 import type { Shop } from './shop.ts';
 
 /** Times in ms, counted from when there are three voters. Before that the policy makes no difference. */
-export type Hours = Readonly<{
+export type AvailabilityStats = Readonly<{
   total: number;
   /** Time with at least one, and at least two, machines reachable. */
   oneOn: number;
@@ -21,7 +21,7 @@ export type Hours = Readonly<{
   longestWait: number;
 }>;
 
-export class Tally {
+export class AvailabilityTracker {
   readonly #shop: Shop;
   readonly #slices: Slice[] = [];
   #writable = 0;
@@ -36,7 +36,7 @@ export class Tally {
    * Records that the current state lasts for `ms`.
    * @returns whether an outage with two or more machines on has just begun
    */
-  take(ms: number, { voters }: Configuration): boolean {
+  record(ms: number, { voters }: Configuration): boolean {
     if (ms === 0 || (voters.length === 1 && this.#slices.length === 0)) return false;
     const { machines, writer } = this.#shop;
     const on = machines.reduce((mask, { isReachable }, n) => mask | (isReachable ? 1 << n : 0), 0);
@@ -49,17 +49,17 @@ export class Tally {
   }
 
   /** @param sizes allowed numbers of voters */
-  hours(sizes: readonly number[]): Hours {
+  summarise(sizes: readonly number[]): AvailabilityStats {
     const slices = this.#slices;
     const { length } = this.#shop.machines;
     return {
-      total: atLeast(slices, 0),
-      oneOn: atLeast(slices, 1),
-      twoOn: atLeast(slices, 2),
+      total: timeWithAtLeast(slices, 0),
+      oneOn: timeWithAtLeast(slices, 1),
+      twoOn: timeWithAtLeast(slices, 2),
       writable: this.#writable,
       best: bestPossible(slices, length, sizes),
       bestFixedThree: bestFixed(slices, length, 3),
-      majorityOfAll: atLeast(slices, Math.floor(length / 2) + 1),
+      majorityOfAll: timeWithAtLeast(slices, Math.floor(length / 2) + 1),
       longestWait: this.#longestWait,
     };
   }

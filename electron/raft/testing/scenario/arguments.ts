@@ -7,7 +7,7 @@ export class ScenarioError extends Error {
 }
 
 /** Selects messages by sender, recipient and type. Null matches any. */
-export type Path = Readonly<{ from: NodeId | null; to: NodeId | null; type: Message['type'] | null }>;
+export type MessageFilter = Readonly<{ from: NodeId | null; to: NodeId | null; type: Message['type'] | null }>;
 
 /** A record, so that the compiler checks that it is exhaustive. */
 const TYPES: Readonly<Record<Message['type'], true>> = {
@@ -40,7 +40,7 @@ export class Arguments {
 
   /** Consumes a required node id. */
   node(): NodeId {
-    return nodeOf(this.#words.shift() ?? '');
+    return parseNode(this.#words.shift() ?? '');
   }
 
   /** Consumes consecutive node ids. */
@@ -51,8 +51,8 @@ export class Arguments {
   }
 
   /** Consumes an optional integer. */
-  count(otherwise: number): number {
-    if (!/^\d+$/.test(this.#words[0] ?? '')) return otherwise;
+  count(fallback: number): number {
+    if (!/^\d+$/.test(this.#words[0] ?? '')) return fallback;
     return Number(this.#words.shift());
   }
 
@@ -62,7 +62,7 @@ export class Arguments {
   }
 
   /** Consumes an optional `FROM>TO` (each a node or `*`) and an optional message type. */
-  path(): Path {
+  messageFilter(): MessageFilter {
     const match = PATH.exec(this.#words[0] ?? '');
     if (match !== null) this.#words.shift();
     const named = (name: string | undefined) => (name === undefined || name === '*' ? null : name);
@@ -98,31 +98,31 @@ export class Arguments {
   }
 }
 
-export function nodeOf(word: string): NodeId {
+export function parseNode(word: string): NodeId {
   if (!NODE.test(word)) throw new ScenarioError(`“${word}” is not a node id (n1 to n9)`);
   return word;
 }
 
 /** Parses a possibly empty list such as `n1,n2`. */
-export const nodesOf = (text: string): readonly NodeId[] => (text === '' ? [] : text.split(',').map(nodeOf));
+export const parseNodes = (text: string): readonly NodeId[] => (text === '' ? [] : text.split(',').map(parseNode));
 
 /** Parses a log such as `1,1,2(n1+n2|n1;n3)`: one term per entry, with configurations in parentheses. */
-export function logOf(
+export function parseLog(
   text: string,
 ): readonly Readonly<{ term: Term; configuration: Configuration | null }>[] {
   if (text === '') return [];
   return text.split(',').map((item) => {
     const match = ENTRY.exec(item);
     if (match === null) throw new ScenarioError(`“${item}” is not a valid log entry`);
-    const [, term, who] = match;
-    return { term: Number(term), configuration: who === undefined ? null : configurationOf(who) };
+    const [, term, members] = match;
+    return { term: Number(term), configuration: members === undefined ? null : parseConfiguration(members) };
   });
 }
 
 /** Parses `VOTERS[|OUTGOING][;LEARNERS]`, with `+` between node ids. */
-function configurationOf(text: string): Configuration {
+function parseConfiguration(text: string): Configuration {
   const [voting = '', learners = ''] = text.split(';');
   const [voters = '', outgoing = ''] = voting.split('|');
-  const names = (list: string) => (list === '' ? [] : list.split('+').map(nodeOf));
+  const names = (list: string) => (list === '' ? [] : list.split('+').map(parseNode));
   return { voters: names(voters), outgoing: names(outgoing), learners: names(learners) };
 }

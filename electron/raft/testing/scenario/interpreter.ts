@@ -17,14 +17,14 @@ import { ScenarioWorld } from './world.ts';
  */
 export function runScenario(text: string): string {
   const world = new ScenarioWorld();
-  const shown: string[] = [];
+  const output: string[] = [];
   let violated = false;
   for (const [i, line] of text.split('\n').entries()) {
     if (line.startsWith(' ')) continue;
-    shown.push(line.trimEnd());
+    output.push(line.trimEnd());
     if (violated) continue;
     try {
-      perform(world, line);
+      runCommand(world, line);
     } catch (cause) {
       if (cause instanceof ScenarioError)
         throw new ScenarioError(`line ${i + 1}, “${line.trim()}”: ${cause.message}`, { cause });
@@ -32,17 +32,17 @@ export function runScenario(text: string): string {
       violated = true;
       world.lines.push(`VIOLATED: ${cause.message}`);
     }
-    shown.push(...world.lines.splice(0).map((told) => `  ${told}`));
+    output.push(...world.lines.splice(0).map((outputLine) => `  ${outputLine}`));
   }
-  return shown.join('\n');
+  return output.join('\n');
 }
 
-function perform(world: ScenarioWorld, line: string): void {
+function runCommand(world: ScenarioWorld, line: string): void {
   const [name, ...words] = line.replace(/#.*/, '').trim().split(/\s+/);
   if (name === undefined || name === '') return;
   const verb = Object.hasOwn(VERBS, name) ? VERBS[name] : undefined;
   if (verb === undefined) throw new ScenarioError(`unknown command “${name}”`);
-  const given = new Arguments(words);
-  verb.run(world, given);
-  given.end();
+  const args = new Arguments(words);
+  verb.run(world, args);
+  args.end();
 }

@@ -4,28 +4,28 @@ import type { Packet } from '../network.ts';
 import type { SimNode } from '../node.ts';
 
 /** `3/t2`: index 3, term 2. */
-const at = ({ index, term }: Readonly<{ index: Index; term: Term }>): string => `${index}/t${term}`;
+const formatPosition = ({ index, term }: Readonly<{ index: Index; term: Term }>): string => `${index}/t${term}`;
 
 /** One line with role, term, vote, log, durable and commit indexes, and configuration. */
-export function showNode(node: SimNode): string {
+export function formatNode(node: SimNode): string {
   const { id, view, up, disk } = node;
   if (!up) return `${id} is off`;
-  const who = view.leader === null || view.leader === id ? view.role : `${view.role} of ${view.leader}`;
-  const marks = [...(view.damaged ? ['damaged'] : []), ...(disk.hangs ? ['disk hangs'] : [])];
+  const roleText = view.leader === null || view.leader === id ? view.role : `${view.role} of ${view.leader}`;
+  const flags = [...(view.damaged ? ['damaged'] : []), ...(disk.hangs ? ['disk hangs'] : [])];
   return [
-    `${id} ${who}`,
+    `${id} ${roleText}`,
     `term ${view.term}`,
     ...(view.vote === null ? [] : [`vote ${view.vote}`]),
-    `log ${showLog(node)}`,
+    `log ${formatLog(node)}`,
     `durable ${view.stable}`,
     `commit ${view.commit}`,
-    showConfiguration(view.configuration),
-    ...marks,
+    formatConfiguration(view.configuration),
+    ...flags,
   ].join(', ');
 }
 
 /** Groups entries by term: `1-3/t1 4/t2`. A snapshot appears as `[..3/t1]`. */
-function showLog({ view, mirror }: SimNode): string {
+function formatLog({ view, mirror }: SimNode): string {
   const runs: { from: Index; to: Index; term: Term }[] = [];
   for (let index = mirror.base + 1; index <= view.lastIndex; index++) {
     const term = mirror.termAt(index) ?? 0;
@@ -33,18 +33,18 @@ function showLog({ view, mirror }: SimNode): string {
     if (last?.term === term) last.to = index;
     else runs.push({ from: index, to: index, term });
   }
-  const shown = runs.map(({ from, to, term }) => `${from === to ? from : `${from}-${to}`}/t${term}`);
-  if (mirror.base > 0) shown.unshift(`[..${mirror.base}/t${mirror.termAt(mirror.base) ?? 0}]`);
-  return shown.length === 0 ? 'empty' : shown.join(' ');
+  const parts = runs.map(({ from, to, term }) => `${from === to ? from : `${from}-${to}`}/t${term}`);
+  if (mirror.base > 0) parts.unshift(`[..${mirror.base}/t${mirror.termAt(mirror.base) ?? 0}]`);
+  return parts.length === 0 ? 'empty' : parts.join(' ');
 }
 
-export function showConfiguration({ voters, outgoing, learners }: Configuration): string {
+export function formatConfiguration({ voters, outgoing, learners }: Configuration): string {
   const joint = outgoing.length === 0 ? '' : ` with ${outgoing.join(' ')}`;
   return `voters ${voters.join(' ')}${joint}${learners.length === 0 ? '' : `, learners ${learners.join(' ')}`}`;
 }
 
 /** `n1>n2 append term=2 prev=1/t1 entries=2/t2 commit=1`. */
-export function showPacket({ from, to, message }: Packet): string {
+export function formatPacket({ from, to, message }: Packet): string {
   return `${from}>${to} ${message.type}${fieldsOf(message)
     .map(([name, value]) => ` ${name}=${value}`)
     .join('')}`;
@@ -54,10 +54,10 @@ function fieldsOf(message: Message): readonly (readonly [string, string])[] {
   const { type, ...fields } = message;
   if (type === 'append') {
     const { prevIndex: index, prevTerm: term, entries, commit } = message;
-    const carried = entries.length === 0 ? '-' : entries.map(at).join(',');
+    const carried = entries.length === 0 ? '-' : entries.map(formatPosition).join(',');
     return [
       ['term', String(message.term)],
-      ['prev', at({ index, term })],
+      ['prev', formatPosition({ index, term })],
       ['entries', carried],
       ['commit', String(commit)],
       ...(message.notice === true ? ([['notice', 'true']] as const) : []),
@@ -65,13 +65,13 @@ function fieldsOf(message: Message): readonly (readonly [string, string])[] {
   }
   return Object.entries(fields).map(([name, value]: [string, unknown]) => {
     if (value instanceof Uint8Array) return ['bytes', String(value.length)];
-    if (name === 'snapshot') return [name, at(value as Entry)];
+    if (name === 'snapshot') return [name, formatPosition(value as Entry)];
     return [name, String(value)];
   });
 }
 
 /** Returns null for effects that are too noisy or shown elsewhere. */
-export function showEffect({ id }: SimNode, effect: Effect, nameOf: (ref: number) => string): string | null {
+export function formatEffect({ id }: SimNode, effect: Effect, nameOf: (ref: number) => string): string | null {
   switch (effect.type) {
     case 'leadership': {
       const { role, term, leader } = effect;
@@ -85,10 +85,10 @@ export function showEffect({ id }: SimNode, effect: Effect, nameOf: (ref: number
       const [first] = effect.entries;
       const last = effect.entries.at(-1);
       if (first === undefined || last === undefined) return null;
-      return `${id} applies ${first === last ? at(first) : `${first.index}-${at(last)}`}`;
+      return `${id} applies ${first === last ? formatPosition(first) : `${first.index}-${formatPosition(last)}`}`;
     }
     case 'restore':
-      return `${id} becomes the snapshot ${at(effect.snapshot)}`;
+      return `${id} becomes the snapshot ${formatPosition(effect.snapshot)}`;
     case 'proposed':
       return `${id} appends ${nameOf(effect.ref)} at ${effect.firstIndex}`;
     case 'notProposed':

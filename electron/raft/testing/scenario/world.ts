@@ -4,8 +4,8 @@ import { Cluster, type ClusterSettings } from '../cluster.ts';
 import { SimDisk } from '../disk.ts';
 import type { Packet } from '../network.ts';
 import type { SimNode } from '../node.ts';
-import { type Path, ScenarioError } from './arguments.ts';
-import { showEffect } from './show.ts';
+import { type MessageFilter, ScenarioError } from './arguments.ts';
+import { formatEffect } from './show.ts';
 
 /** A node's initial disk contents. */
 export type DiskContents = Readonly<{
@@ -20,31 +20,31 @@ export class ScenarioWorld {
   /** Output not yet collected. */
   lines: string[] = [];
   readonly heldDisks = new Set<NodeId>();
-  readonly held: Path[] = [];
+  readonly held: MessageFilter[] = [];
   readonly #disks = new Map<NodeId, SimDisk>();
-  readonly #questions = new Map<number, string>();
+  readonly #requestLabels = new Map<number, string>();
   #settings: ClusterSettings | null = null;
   #cluster: Cluster | null = null;
 
   /** Sets the cluster's size and options. */
-  found(settings: ClusterSettings): void {
+  configure(settings: ClusterSettings): void {
     if (this.#settings !== null) throw new ScenarioError('nodes are already defined');
     this.#settings = settings;
   }
 
   /** Sets a node's initial disk. Any other command starts the nodes. */
-  write(id: NodeId, { term, vote, commit, log, damaged }: DiskContents): void {
+  setDisk(id: NodeId, { term, vote, commit, log, damaged }: DiskContents): void {
     if (this.#cluster !== null)
       throw new ScenarioError('the nodes have started: disks can no longer be set');
     const disk = new SimDisk();
-    const entries = log.map((one, i): Entry => {
-      const data = `${i + 1}/t${one.term}`;
-      const { configuration } = one;
+    const entries = log.map((entry, i): Entry => {
+      const data = `${i + 1}/t${entry.term}`;
+      const { configuration } = entry;
       const payload =
         configuration === null
           ? { kind: 'command' as const, data }
           : { kind: 'configuration' as const, configuration, data };
-      return { index: i + 1, term: one.term, payload };
+      return { index: i + 1, term: entry.term, payload };
     });
     disk.push({ write: 0, hardState: { term, vote, commit }, firstIndex: 1, entries });
     disk.sync(1);
@@ -61,7 +61,7 @@ export class ScenarioWorld {
       // Always use the shortest timeout, so that the scenario controls the timing.
       draw: () => 0,
       observe: (node, effect) => {
-        const line = showEffect(node, effect, (ref) => this.#questions.get(ref) ?? `question ${ref}`);
+        const line = formatEffect(node, effect, (ref) => this.#requestLabels.get(ref) ?? `question ${ref}`);
         if (line !== null) this.lines.push(line);
       },
     });
@@ -76,29 +76,29 @@ export class ScenarioWorld {
   }
 
   /** Labels the next request in the output. */
-  call(name: string): void {
-    this.#questions.set(this.cluster.clients.nextRef, name);
+  labelNextRequest(name: string): void {
+    this.#requestLabels.set(this.cluster.clients.nextRef, name);
   }
 
   /** Matching in-flight messages, oldest first. */
-  meant(path: Path): readonly Packet[] {
-    return this.cluster.network.underWay.filter((packet) => isMeant(path, packet));
+  matchingPackets(filter: MessageFilter): readonly Packet[] {
+    return this.cluster.network.inFlight.filter((packet) => matchesFilter(filter, packet));
   }
 
   deliver(packet: Packet): void {
-    this.cluster.deliver(this.cluster.network.underWay.indexOf(packet));
+    this.cluster.deliver(this.cluster.network.inFlight.indexOf(packet));
   }
 
   /** Delivers and syncs everything that is not held, oldest first. */
   settle(): void {
     this.cluster.settle({
-      packet: (packet) => this.held.some((path) => isMeant(path, packet)),
+      packet: (packet) => this.held.some((filter) => matchesFilter(filter, packet)),
       disk: (id) => this.heldDisks.has(id),
     });
   }
 }
 
-function isMeant({ from, to, type }: Path, packet: Packet): boolean {
+function matchesFilter({ from, to, type }: MessageFilter, packet: Packet): boolean {
   return (
     (from ?? packet.from) === packet.from &&
     (to ?? packet.to) === packet.to &&

@@ -4,50 +4,50 @@ import type { Entry } from '../../../raft/types.ts';
 import { openStorage } from '../../open.ts';
 import { recordsOf } from '../../storage.fixture.ts';
 import type { Storage } from '../../types.ts';
-import { type Known, possible, shown } from './known.ts';
+import { type Expectation, possibleStates, toOpenedState } from './known.ts';
 import { OPTIONS, recordOf } from './life.ts';
 
 /** The recovered state breaks the durability guarantee. */
-export class Lost extends Error {
+export class DataLossError extends Error {
   override readonly name = 'DataLossError';
 }
 
-type Shown = ReturnType<typeof shown>;
+type OpenedState = ReturnType<typeof toOpenedState>;
 
 /**
  * @param then with `goOn`, also appends an entry and checks the state again after reopening
  * @throws DataLossError, or StorageError if the directory does not open
  */
-export async function check(
+export async function checkRecovery(
   directory: string,
-  known: Known,
+  expectation: Expectation,
   then: 'goOn' | 'as it is' = 'goOn',
 ): Promise<void> {
-  const found = await opened(directory, async (storage) => {
-    const { findings, ...what } = storage.opened;
-    const expected = possible(known).map(shown);
-    if (!expected.some((one) => isDeepStrictEqual(one, what)))
-      throw new Lost(`recovered ${brief(what)}, expected one of ${expected.map(brief).join(' | ')}`);
-    if (findings.length > 0 && !what.damaged)
-      throw new Lost(`found ${findings.map(({ message }) => message).join(' ')}`);
+  const found = await withOpenStorage(directory, async (storage) => {
+    const { findings, ...actual } = storage.opened;
+    const expected = possibleStates(expectation).map(toOpenedState);
+    if (!expected.some((one) => isDeepStrictEqual(one, actual)))
+      throw new DataLossError(`recovered ${formatState(actual)}, expected one of ${expected.map(formatState).join(' | ')}`);
+    if (findings.length > 0 && !actual.damaged)
+      throw new DataLossError(`found ${findings.map(({ message }) => message).join(' ')}`);
     const records = await recordsOf(storage);
-    const wanted = what.snapshot === null ? [] : [recordOf(what.snapshot)];
-    if (!isDeepStrictEqual(records, wanted)) throw new Lost(`the snapshot holds ${records.join(', ')}`);
-    if (then === 'goOn') await storage.append(next(what));
-    return what;
+    const wanted = actual.snapshot === null ? [] : [recordOf(actual.snapshot)];
+    if (!isDeepStrictEqual(records, wanted)) throw new DataLossError(`the snapshot holds ${records.join(', ')}`);
+    if (then === 'goOn') await storage.append(nextAppend(actual));
+    return actual;
   });
   if (then === 'as it is') return;
-  const { hardState, entries } = next(found);
-  await opened(directory, (storage) => {
-    const again = { ...storage.opened, findings: [] };
+  const { hardState, entries } = nextAppend(found);
+  await withOpenStorage(directory, (storage) => {
+    const reopened = { ...storage.opened, findings: [] };
     const wanted = { ...found, findings: [], hardState, entries: [...found.entries, ...entries] };
-    if (!isDeepStrictEqual(again, wanted))
-      throw new Lost(`after an append got ${brief(again)}, expected ${brief(wanted)}`);
+    if (!isDeepStrictEqual(reopened, wanted))
+      throw new DataLossError(`after an append got ${formatState(reopened)}, expected ${formatState(wanted)}`);
     return Promise.resolve();
   });
 }
 
-async function opened<T>(directory: string, work: (storage: Storage) => Promise<T>): Promise<T> {
+async function withOpenStorage<T>(directory: string, work: (storage: Storage) => Promise<T>): Promise<T> {
   const storage = await openStorage(directory, OPTIONS);
   try {
     return await work(storage);
@@ -56,14 +56,14 @@ async function opened<T>(directory: string, work: (storage: Storage) => Promise<
   }
 }
 
-function next({ hardState, snapshot, entries }: Shown) {
+function nextAppend({ hardState, snapshot, entries }: OpenedState) {
   const index = (entries.at(-1)?.index ?? snapshot?.index ?? 0) + 1;
   const term = hardState.term + 1;
   const entry: Entry = { index, term, payload: { kind: 'noop' } };
   return { hardState: { ...hardState, term, vote: null }, firstIndex: index, entries: [entry] };
 }
 
-function brief({ hardState, snapshot, entries, damaged }: Shown): string {
+function formatState({ hardState, snapshot, entries, damaged }: OpenedState): string {
   const { term, vote, commit } = hardState;
   const log = entries.map((entry) => `${entry.index}/${entry.term}`).join(' ');
   const base = snapshot === null ? '' : `snapshot ${snapshot.index}/${snapshot.term} `;

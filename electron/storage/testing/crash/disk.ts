@@ -27,22 +27,22 @@ export type Files = Readonly<{ directories: ReadonlySet<string>; files: Readonly
 /** The durable initial files and the operations on them. `base` files are numbered in order from 0. */
 export type Trace = Readonly<{ base: Files; ops: readonly Op[] }>;
 
-type Change = Extract<Op, { kind: 'write' | 'truncate' }>;
+type DataOp = Extract<Op, { kind: 'write' | 'truncate' }>;
 export type Sync = Extract<Op, { kind: 'sync' | 'syncDirectory' }>;
-type Naming = Exclude<Op, Change | Sync | { kind: 'syncFailed' }>;
+type DirectoryOp = Exclude<Op, DataOp | Sync | { kind: 'syncFailed' }>;
 
 /** What happens to an unsynced write. `zeroed` extends the file without the data. */
-export type Fate = 'kept' | 'lost' | 'torn' | 'zeroed';
+export type WriteOutcome = 'kept' | 'lost' | 'torn' | 'zeroed';
 
-export type Choice = Readonly<{
+export type CrashChoice = Readonly<{
   /** Whether the nth operation survives, if it is a directory operation. */
   name: (n: number) => boolean;
   /** The outcome of the nth operation, if it changes file contents. */
-  bytes: (n: number) => Fate;
+  bytes: (n: number) => WriteOutcome;
 }>;
 
-export const ALL: Choice = { name: () => true, bytes: () => 'kept' };
-export const NONE: Choice = { name: () => false, bytes: () => 'lost' };
+export const KEEP_ALL: CrashChoice = { name: () => true, bytes: () => 'kept' };
+export const KEEP_NONE: CrashChoice = { name: () => false, bytes: () => 'lost' };
 
 /**
  * @param length number of operations before the crash
@@ -51,25 +51,25 @@ export const NONE: Choice = { name: () => false, bytes: () => 'lost' };
 export function afterCrash(
   { base, ops }: Trace,
   length: number,
-  choice: Choice,
-  deaf: (sync: Sync) => boolean = () => false,
+  choice: CrashChoice,
+  isSyncDropped: (sync: Sync) => boolean = () => false,
 ): Files {
-  const happened = ops.slice(0, length);
-  const durable = durableBytes(happened, deaf);
+  const executed = ops.slice(0, length);
+  const durable = syncedDataOps(executed, isSyncDropped);
   const syncedDirectories = new Map<string, number>();
-  for (const op of happened)
-    if (op.kind === 'syncDirectory' && !deaf(op))
+  for (const op of executed)
+    if (op.kind === 'syncDirectory' && !isSyncDropped(op))
       syncedDirectories.set(op.path, Math.max(op.upto, syncedDirectories.get(op.path) ?? 0));
   const directories = new Set(base.directories);
   const names = new Map([...base.files.keys()].map((path, id): [string, FileId] => [path, id]));
   const contents = new Map([...base.files.values()].map((data, id): [FileId, Buffer] => [id, data]));
-  for (const [n, op] of happened.entries()) {
+  for (const [n, op] of executed.entries()) {
     if (op.kind === 'write' || op.kind === 'truncate') {
-      const fate = durable.has(n) ? 'kept' : choice.bytes(n);
-      contents.set(op.file, changed(contents.get(op.file) ?? Buffer.alloc(0), op, fate));
+      const outcome = durable.has(n) ? 'kept' : choice.bytes(n);
+      contents.set(op.file, applyDataOp(contents.get(op.file) ?? Buffer.alloc(0), op, outcome));
     } else if (op.kind !== 'syncFailed' && !('upto' in op)) {
-      const isCovered = placesOf(op).every((path) => n < (syncedDirectories.get(path) ?? 0));
-      if (isCovered || choice.name(n)) rename(op, names, directories);
+      const isCovered = affectedDirectories(op).every((path) => n < (syncedDirectories.get(path) ?? 0));
+      if (isCovered || choice.name(n)) applyDirectoryOp(op, names, directories);
     }
   }
   const reachable = [...names].filter(([path]) => isReachable(path, directories));
@@ -80,30 +80,30 @@ export function afterCrash(
 }
 
 /** Indexes of the writes and truncations that were synced. */
-function durableBytes(ops: readonly Op[], deaf: (sync: Sync) => boolean): ReadonlySet<number> {
+function syncedDataOps(ops: readonly Op[], isSyncDropped: (sync: Sync) => boolean): ReadonlySet<number> {
   const durable = new Set<number>();
   const pending = new Map<FileId, number[]>();
   for (const [n, op] of ops.entries()) {
     if (op.kind === 'write' || op.kind === 'truncate')
       pending.set(op.file, [...(pending.get(op.file) ?? []), n]);
     else if (op.kind === 'syncFailed') pending.delete(op.file);
-    else if (op.kind === 'sync' && !deaf(op)) {
-      const left = pending.get(op.file) ?? [];
-      for (const one of left) if (one < op.upto) durable.add(one);
+    else if (op.kind === 'sync' && !isSyncDropped(op)) {
+      const unsynced = pending.get(op.file) ?? [];
+      for (const index of unsynced) if (index < op.upto) durable.add(index);
       pending.set(
         op.file,
-        left.filter((one) => one >= op.upto),
+        unsynced.filter((index) => index >= op.upto),
       );
     }
   }
   return durable;
 }
 
-function placesOf(op: Naming): readonly string[] {
+function affectedDirectories(op: DirectoryOp): readonly string[] {
   return op.kind === 'rename' ? [dirname(op.from), dirname(op.to)] : [dirname(op.path)];
 }
 
-function rename(op: Naming, names: Map<string, FileId>, directories: Set<string>): void {
+function applyDirectoryOp(op: DirectoryOp, names: Map<string, FileId>, directories: Set<string>): void {
   switch (op.kind) {
     case 'create':
       names.set(op.path, op.file);
@@ -128,17 +128,17 @@ function rename(op: Naming, names: Map<string, FileId>, directories: Set<string>
   }
 }
 
-function changed(before: Buffer, op: Change, fate: Fate): Buffer {
-  if (fate === 'lost') return before;
+function applyDataOp(before: Buffer, op: DataOp, outcome: WriteOutcome): Buffer {
+  if (outcome === 'lost') return before;
   if (op.kind === 'truncate') {
     const after = Buffer.alloc(op.size);
     before.copy(after);
-    return fate === 'kept' ? after : before;
+    return outcome === 'kept' ? after : before;
   }
-  const data = fate === 'torn' ? op.data.subarray(0, op.data.length >> 1) : op.data;
+  const data = outcome === 'torn' ? op.data.subarray(0, op.data.length >> 1) : op.data;
   const after = Buffer.alloc(Math.max(before.length, op.offset + data.length));
   before.copy(after);
-  if (fate !== 'zeroed') data.copy(after, op.offset);
+  if (outcome !== 'zeroed') data.copy(after, op.offset);
   return after;
 }
 

@@ -22,33 +22,33 @@ const bytesOf = (data: unknown): Buffer =>
 
 const halfOf = (data: Buffer): Buffer => data.subarray(0, data.length >> 1);
 
-const writesFlag = (flags: unknown) => typeof flags === 'string' && /[wa+]/.test(flags);
+const isWriteFlag = (flags: unknown) => typeof flags === 'string' && /[wa+]/.test(flags);
 
 const hooks = {
   async open(path: string, flags: string = 'r', mode?: number): Promise<Handle> {
-    const place = recordedAt(path);
-    if (place === null) return promises.open(path, flags, mode);
-    const { recording, path: at } = place;
+    const target = recordedAt(path);
+    if (target === null) return promises.open(path, flags, mode);
+    const { recording, path: at } = target;
     const exists = real.existsSync(path);
-    if (writesFlag(flags) && (!exists || flags.startsWith('w'))) recording.attempt('create', at);
+    if (isWriteFlag(flags) && (!exists || flags.startsWith('w'))) recording.attempt('create', at);
     const handle = await promises.open(path, flags, mode);
     const isFile = (await handle.stat()).isFile();
-    const file = isFile && writesFlag(flags) ? recording.opened(at, flags.startsWith('w')) : null;
+    const file = isFile && isWriteFlag(flags) ? recording.opened(at, flags.startsWith('w')) : null;
     handles.set(handle, { recording, path: at, file, position: flags.startsWith('a') ? null : 0 });
     return handle;
   },
   async writeFile(path: string, data: unknown, options?: fs.ObjectEncodingOptions): Promise<void> {
-    const place = recordedAt(path);
-    if (place === null) return promises.writeFile(path, data as string, options);
-    place.recording.attempt('create', place.path);
+    const target = recordedAt(path);
+    if (target === null) return promises.writeFile(path, data as string, options);
+    target.recording.attempt('create', target.path);
     await promises.writeFile(path, data as string, options);
-    const file = place.recording.opened(place.path, true);
-    if (bytesOf(data).length > 0) place.recording.written(file, 0, bytesOf(data));
+    const file = target.recording.opened(target.path, true);
+    if (bytesOf(data).length > 0) target.recording.written(file, 0, bytesOf(data));
   },
   async appendFile(path: string, data: unknown, options?: fs.ObjectEncodingOptions): Promise<void> {
-    const place = recordedAt(path);
-    if (place === null) return promises.appendFile(path, data as string, options);
-    const { recording, path: at } = place;
+    const target = recordedAt(path);
+    if (target === null) return promises.appendFile(path, data as string, options);
+    const { recording, path: at } = target;
     const failure = recording.attempt('write', at);
     const bytes = failure === null ? bytesOf(data) : halfOf(bytesOf(data));
     await promises.appendFile(path, bytes, options);
@@ -56,39 +56,39 @@ const hooks = {
     if (failure !== null) throw failure;
   },
   async copyFile(from: string, to: string): Promise<void> {
-    const place = recordedAt(to);
-    place?.recording.attempt('create', place.path);
+    const target = recordedAt(to);
+    target?.recording.attempt('create', target.path);
     await promises.copyFile(from, to);
-    if (place !== null)
-      place.recording.written(place.recording.opened(place.path, true), 0, real.readFileSync(to));
+    if (target !== null)
+      target.recording.written(target.recording.opened(target.path, true), 0, real.readFileSync(to));
   },
   async rename(from: string, to: string): Promise<void> {
-    const [old, place] = [recordedAt(from), recordedAt(to)];
-    place?.recording.attempt('rename', place.path);
+    const [old, target] = [recordedAt(from), recordedAt(to)];
+    target?.recording.attempt('rename', target.path);
     await promises.rename(from, to);
-    if (old !== null && place !== null) place.recording.renamed(old.path, place.path);
+    if (old !== null && target !== null) target.recording.renamed(old.path, target.path);
   },
   async unlink(path: string): Promise<void> {
-    const place = recordedAt(path);
-    if (place !== null && real.existsSync(path)) place.recording.attempt('remove', place.path);
+    const target = recordedAt(path);
+    if (target !== null && real.existsSync(path)) target.recording.attempt('remove', target.path);
     await promises.unlink(path);
-    place?.recording.removed(place.path);
+    target?.recording.removed(target.path);
   },
   async rm(path: string, options?: fs.RmOptions): Promise<void> {
-    const place = recordedAt(path);
+    const target = recordedAt(path);
     const exists = real.existsSync(path);
-    if (exists) place?.recording.attempt('remove', place.path);
+    if (exists) target?.recording.attempt('remove', target.path);
     await promises.rm(path, options);
-    if (exists) place?.recording.removed(place.path);
+    if (exists) target?.recording.removed(target.path);
   },
   async mkdir(path: string, options?: fs.MakeDirectoryOptions): Promise<string | undefined> {
-    const place = recordedAt(path);
+    const target = recordedAt(path);
     const missing = real.existsSync(path) ? [] : [path];
-    if (missing.length > 0) place?.recording.attempt('mkdir', place.path);
-    const made = await promises.mkdir(path, options);
+    if (missing.length > 0) target?.recording.attempt('mkdir', target.path);
+    const created = await promises.mkdir(path, options);
     // The recorded root exists, so at most one level is created at a time.
-    if (missing.length > 0 && place !== null) place.recording.ops.push({ kind: 'mkdir', path: place.path });
-    return made;
+    if (missing.length > 0 && target !== null) target.recording.ops.push({ kind: 'mkdir', path: target.path });
+    return created;
   },
 };
 
@@ -96,9 +96,9 @@ Object.assign(fs.promises, hooks);
 
 /** NeDB uses this to rewrite a file. */
 fs.createWriteStream = ((path: string, options: Parameters<typeof fs.createWriteStream>[1] & object) => {
-  const place = recordedAt(path);
-  if (place === null) return real.createWriteStream(path, options);
-  const { recording, path: at } = place;
+  const target = recordedAt(path);
+  if (target === null) return real.createWriteStream(path, options);
+  const { recording, path: at } = target;
   let file: FileId = 0;
   const write = (
     fd: number,
@@ -117,7 +117,7 @@ fs.createWriteStream = ((path: string, options: Parameters<typeof fs.createWrite
     }
     real.write(fd, data, offset, length, null, (error, written, buffer) => {
       if (!error) recording.written(file, null, data.subarray(offset, offset + written));
-      (done as (...given: unknown[]) => void)(error, written, buffer);
+      (done as (...args: unknown[]) => void)(error, written, buffer);
     });
   };
   return real.createWriteStream(path, {
@@ -151,7 +151,7 @@ const original = {
   datasync: Reflect.get<Handle, 'datasync'>(prototype, 'datasync'),
 };
 
-async function syncing(handle: Handle, sync: Handle['sync']): Promise<void> {
+async function recordSync(handle: Handle, sync: Handle['sync']): Promise<void> {
   const opened = handles.get(handle);
   if (opened === undefined) return sync.call(handle);
   const { recording, path, file } = opened;
@@ -187,10 +187,10 @@ Object.assign(prototype, {
     if (opened !== undefined && opened.file !== null) opened.recording.resized(opened.file, size);
   },
   sync(this: Handle): Promise<void> {
-    return syncing(this, original.sync);
+    return recordSync(this, original.sync);
   },
   datasync(this: Handle): Promise<void> {
-    return syncing(this, original.datasync);
+    return recordSync(this, original.datasync);
   },
 });
 syncBuiltinESMExports();

@@ -3,7 +3,7 @@ import type { Entry, HardState, Index, SnapshotMeta } from '../../../raft/types.
 import type { Append, Opened } from '../../types.ts';
 
 /** The log from its base on, and the newest snapshot. */
-export type Held = Readonly<{
+export type ModelState = Readonly<{
   hardState: HardState;
   base: Index;
   entries: readonly Entry[];
@@ -12,7 +12,7 @@ export type Held = Readonly<{
   damaged: boolean;
 }>;
 
-export const NOTHING: Held = {
+export const EMPTY_STATE: ModelState = {
   hardState: { term: 0, vote: null, commit: 0 },
   base: 0,
   entries: [],
@@ -20,7 +20,7 @@ export const NOTHING: Held = {
   damaged: false,
 };
 
-export type Work =
+export type StorageOperation =
   | Readonly<{ kind: 'append'; append: Append }>
   | Readonly<{ kind: 'snapshot'; meta: SnapshotMeta }>
   /** A snapshot from another node, which replaces the log. */
@@ -34,36 +34,36 @@ export type Work =
 /**
  * The start of an operation or, with `done`, its acknowledgement. `at` counts the file operations before it.
  */
-export type Mark = Readonly<{ at: number; work: Work; done: boolean }>;
+export type OperationEvent = Readonly<{ at: number; work: StorageOperation; done: boolean }>;
 
 /** The acknowledged state, and the in-flight operations that may have been partly applied. */
-export type Known = Readonly<{ held: Held; begun: readonly Work[] }>;
+export type Expectation = Readonly<{ state: ModelState; inFlight: readonly StorageOperation[] }>;
 
-export function knownAt(marks: readonly Mark[], operations: number, first: Held = NOTHING): Known {
-  let held = first;
-  let begun: readonly Work[] = [];
+export function expectationAt(marks: readonly OperationEvent[], operations: number, first: ModelState = EMPTY_STATE): Expectation {
+  let state = first;
+  let inFlight: readonly StorageOperation[] = [];
   for (const { at, work, done } of marks) {
     // Ignore events after the crash point.
     if (at > operations) break;
-    if (!done) begun = [...begun, work];
+    if (!done) inFlight = [...inFlight, work];
     else {
-      begun = begun.filter((one) => one !== work);
-      held = after(held, work);
+      inFlight = inFlight.filter((one) => one !== work);
+      state = applyOperation(state, work);
     }
   }
-  return { held, begun };
+  return { state, inFlight };
 }
 
 /** All valid states after a crash, the most complete last. */
-export function possible({ held, begun }: Known): readonly Held[] {
-  return begun.reduce<readonly Held[]>(
-    (all, work) => all.flatMap((one) => [one, ...partsOf(work).map((part) => after(one, part))]),
-    [held],
+export function possibleStates({ state, inFlight }: Expectation): readonly ModelState[] {
+  return inFlight.reduce<readonly ModelState[]>(
+    (all, work) => all.flatMap((one) => [one, ...partialResults(work).map((part) => applyOperation(one, part))]),
+    [state],
   );
 }
 
 /** The partial results an interrupted operation can leave, such as any prefix of an append. */
-function partsOf(work: Work): readonly Work[] {
+function partialResults(work: StorageOperation): readonly StorageOperation[] {
   if (work.kind === 'forget') return [{ kind: 'marked' }, { kind: 'emptied' }, work];
   if (work.kind !== 'append') return [work];
   const { append } = work;
@@ -73,34 +73,34 @@ function partsOf(work: Work): readonly Work[] {
   }));
 }
 
-export function after(held: Held, work: Work): Held {
+export function applyOperation(state: ModelState, work: StorageOperation): ModelState {
   switch (work.kind) {
     case 'append': {
       const { hardState, firstIndex, entries } = work.append;
-      const isAfresh = firstIndex <= held.base || firstIndex > held.base + held.entries.length + 1;
-      const before = isAfresh ? [] : held.entries.slice(0, firstIndex - 1 - held.base);
-      return { ...held, hardState, base: firstIndex - 1 - before.length, entries: [...before, ...entries] };
+      const isReset = firstIndex <= state.base || firstIndex > state.base + state.entries.length + 1;
+      const before = isReset ? [] : state.entries.slice(0, firstIndex - 1 - state.base);
+      return { ...state, hardState, base: firstIndex - 1 - before.length, entries: [...before, ...entries] };
     }
     case 'snapshot':
-      return { ...held, snapshot: newer(held.snapshot, work.meta) };
+      return { ...state, snapshot: newer(state.snapshot, work.meta) };
     case 'received':
-      return { ...held, snapshot: work.meta, base: work.meta.index, entries: [] };
+      return { ...state, snapshot: work.meta, base: work.meta.index, entries: [] };
     case 'marked':
-      return { ...held, damaged: true };
+      return { ...state, damaged: true };
     case 'emptied':
-      return { ...after(held, { kind: 'forget' }), snapshot: held.snapshot };
+      return { ...applyOperation(state, { kind: 'forget' }), snapshot: state.snapshot };
     case 'forget':
-      return { ...NOTHING, hardState: { ...held.hardState, commit: 0 }, damaged: true };
+      return { ...EMPTY_STATE, hardState: { ...state.hardState, commit: 0 }, damaged: true };
     case 'healed':
-      return { ...held, damaged: false };
+      return { ...state, damaged: false };
   }
 }
 
 const newer = (a: SnapshotMeta | null, b: SnapshotMeta) => (a !== null && a.index > b.index ? a : b);
 
 /** The state that opening storage should report. */
-export function shown(held: Held): Omit<Opened, 'findings'> {
-  const { hardState, base, entries, snapshot, damaged } = held;
+export function toOpenedState(state: ModelState): Omit<Opened, 'findings'> {
+  const { hardState, base, entries, snapshot, damaged } = state;
   const covered = snapshot?.index ?? 0;
   const rest = entries.slice(Math.max(0, covered - base));
   const last = Math.max(covered, base + entries.length);

@@ -4,25 +4,25 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Entry, SnapshotMeta } from '../../../raft/types.ts';
 import { Random } from '../../../raft/testing/random.ts';
-import { forgetRecords } from '../../forget.ts';
+import { quarantineData } from '../../forget.ts';
 import { openStorage, type StorageOptions } from '../../open.ts';
 import { createSnapshotFile } from '../../snapshot-file.ts';
-import { trouble } from '../../../../shared/contract/troubles.ts';
+import { errorDetail } from '../../../../shared/contract/troubles.ts';
 import type { Storage } from '../../types.ts';
-import { after, type Held, type Mark, NOTHING, type Work } from './known.ts';
+import { applyOperation, type ModelState, type OperationEvent, EMPTY_STATE, type StorageOperation } from './known.ts';
 
 /** Small segments, and too little free space for a reserve file, whose contents are irrelevant. */
 export const OPTIONS: StorageOptions = { segmentBytes: 1_000, freeBytes: () => Promise.resolve(1_000) };
 
 export const recordOf = (meta: SnapshotMeta): string => `state at ${meta.index} of term ${meta.term}`;
 
-export class Life {
-  readonly marks: Mark[] = [];
+export class Workload {
+  readonly marks: OperationEvent[] = [];
   readonly #directory: string;
   readonly #random: Random;
   /** Returns the number of file operations so far. */
   readonly #operations: () => number;
-  #held: Held = NOTHING;
+  #state: ModelState = EMPTY_STATE;
   #storage: Storage | null = null;
 
   constructor(directory: string, seed: number, operations: () => number) {
@@ -32,7 +32,7 @@ export class Life {
   }
 
   /** Runs `steps` random operations. Propagates storage errors and always closes the storage. */
-  async live(steps: number): Promise<void> {
+  async run(steps: number): Promise<void> {
     try {
       this.#storage = await openStorage(this.#directory, OPTIONS);
       await this.#append(this.#storage, 0, 1);
@@ -66,7 +66,7 @@ export class Life {
         return this.#append(storage, 0, 0);
       case 'compact':
         // Appends continue during compaction, as in production.
-        return this.#both(this.#compact(storage), this.#append(storage, 0, 1 + random.int(3)));
+        return this.#concurrently(this.#compact(storage), this.#append(storage, 0, 1 + random.int(3)));
       case 'receive':
         return this.#receive(storage);
       case 'reopen':
@@ -75,19 +75,19 @@ export class Life {
         return;
       case 'forget': {
         await storage.close();
-        await this.#noted({ kind: 'forget' }, () => forgetRecords(this.#directory, trouble('diverged')));
+        await this.#track({ kind: 'forget' }, () => quarantineData(this.#directory, errorDetail('diverged')));
         this.#storage = await openStorage(this.#directory, OPTIONS);
-        await this.#noted({ kind: 'healed' }, () => this.#opened.healed());
+        await this.#track({ kind: 'healed' }, () => this.#opened.healed());
         return;
       }
     }
   }
 
-  async #both(...works: readonly Promise<void>[]): Promise<void> {
+  async #concurrently(...promises: readonly Promise<void>[]): Promise<void> {
     try {
-      await Promise.all(works);
+      await Promise.all(promises);
     } finally {
-      await Promise.allSettled(works);
+      await Promise.allSettled(promises);
     }
   }
 
@@ -96,16 +96,16 @@ export class Life {
     return this.#storage;
   }
 
-  get #last(): number {
-    return Math.max(this.#held.base + this.#held.entries.length, this.#held.snapshot?.index ?? 0);
+  get #lastIndex(): number {
+    return Math.max(this.#state.base + this.#state.entries.length, this.#state.snapshot?.index ?? 0);
   }
 
   /** @param back how many entries at the end are replaced */
   async #append(storage: Storage, back: number, count: number): Promise<void> {
-    const covered = this.#held.snapshot?.index ?? 0;
-    const firstIndex = Math.max(covered, this.#last - back) + 1;
+    const covered = this.#state.snapshot?.index ?? 0;
+    const firstIndex = Math.max(covered, this.#lastIndex - back) + 1;
     const term =
-      this.#held.hardState.term + (back > 0 || this.#held.hardState.term === 0 ? 1 : this.#random.int(2));
+      this.#state.hardState.term + (back > 0 || this.#state.hardState.term === 0 ? 1 : this.#random.int(2));
     const entries = Array.from({ length: count }, (_, n): Entry => {
       const data = `entry ${firstIndex + n} of term ${term}${' '.repeat(this.#random.int(200))}`;
       return { index: firstIndex + n, term, payload: { kind: 'command', data } };
@@ -113,15 +113,15 @@ export class Life {
     const vote = this.#random.pick([null, 'a', 'b']);
     const hardState = { term, vote, commit: Math.max(covered, firstIndex - 1 - this.#random.int(3)) };
     const append = { hardState, firstIndex, entries };
-    await this.#noted({ kind: 'append', append }, () => storage.append(append));
+    await this.#track({ kind: 'append', append }, () => storage.append(append));
   }
 
   async #compact(storage: Storage): Promise<void> {
-    const { entries, base, snapshot } = this.#held;
+    const { entries, base, snapshot } = this.#state;
     const entry = entries[this.#random.int(entries.length)];
     if (entry === undefined || entry.index <= Math.max(base, snapshot?.index ?? 0)) return;
     const meta = metaOf(entry.index, entry.term);
-    await this.#noted({ kind: 'snapshot', meta }, async () => {
+    await this.#track({ kind: 'snapshot', meta }, async () => {
       const writer = await storage.createSnapshot(meta);
       await writer.write([recordOf(meta)]);
       await writer.commit();
@@ -131,9 +131,9 @@ export class Life {
 
   /** Receives, in two chunks, a snapshot beyond the end of the log. */
   async #receive(storage: Storage): Promise<void> {
-    const term = this.#held.hardState.term;
-    const meta = metaOf(this.#last + 1 + this.#random.int(5), term);
-    await this.#noted({ kind: 'received', meta }, async () => {
+    const term = this.#state.hardState.term;
+    const meta = metaOf(this.#lastIndex + 1 + this.#random.int(5), term);
+    await this.#track({ kind: 'received', meta }, async () => {
       const bytes = await snapshotOf(meta);
       const half = bytes.length >> 1;
       await storage.storeSnapshotChunk(meta, 0, bytes.subarray(0, half), false);
@@ -143,10 +143,10 @@ export class Life {
     await this.#append(storage, 0, this.#random.int(3));
   }
 
-  async #noted(work: Work, does: () => Promise<void>): Promise<void> {
+  async #track(work: StorageOperation, run: () => Promise<void>): Promise<void> {
     this.marks.push({ at: this.#operations(), work, done: false });
-    await does();
-    this.#held = after(this.#held, work);
+    await run();
+    this.#state = applyOperation(this.#state, work);
     this.marks.push({ at: this.#operations(), work, done: true });
   }
 }
@@ -156,8 +156,8 @@ async function snapshotOf(meta: SnapshotMeta): Promise<Uint8Array> {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-snapshot-'));
   try {
     const path = join(directory, 'file');
-    const nothing = () => Promise.resolve();
-    const writer = await createSnapshotFile(path, meta, nothing, nothing);
+    const noop = () => Promise.resolve();
+    const writer = await createSnapshotFile(path, meta, noop, noop);
     await writer.write([recordOf(meta)]);
     await writer.commit();
     return await readFile(path);

@@ -43,7 +43,7 @@ export class Recording {
   }
 
   /** The path relative to the root, or null if it is outside. */
-  at(path: unknown): string | null {
+  relativePath(path: unknown): string | null {
     if (typeof path !== 'string') return null;
     const full = resolve(path);
     if (full !== this.#root && !full.startsWith(this.#root + sep)) return null;
@@ -115,13 +115,13 @@ export function readFiles(root: string): Files {
 }
 
 /** Writes a directory tree into an empty directory. */
-export function layFiles(root: string, { directories, files }: Files): void {
+export function writeFiles(root: string, { directories, files }: Files): void {
   for (const path of [...directories].sort()) mkdirSync(join(root, path), { recursive: true });
   for (const [path, data] of files) writeFileSync(join(root, path), data);
 }
 
 /** The active recording that covers this path, or null. */
 export function recordedAt(path: unknown): Readonly<{ recording: Recording; path: string }> | null {
-  const at = current?.at(path) ?? null;
+  const at = current?.relativePath(path) ?? null;
   return current === null || at === null ? null : { recording: current, path: at };
 }

@@ -1,18 +1,18 @@
 /** Chooses the disk states to test for one crash point. */
 import { createHash } from 'node:crypto';
 import type { Random } from '../../../raft/testing/random.ts';
-import { afterCrash, ALL, type Choice, type Fate, type Files, NONE, type Sync, type Trace } from './disk.ts';
+import { afterCrash, KEEP_ALL, type CrashChoice, type WriteOutcome, type Files, KEEP_NONE, type Sync, type Trace } from './disk.ts';
 
-const everything = (name: boolean, bytes: Fate): Choice => ({ name: () => name, bytes: () => bytes });
+const uniform = (name: boolean, bytes: WriteOutcome): CrashChoice => ({ name: () => name, bytes: () => bytes });
 
 /** Unsynced changes are all lost, all kept, kept for names or data only, all torn, or all zeroed. */
-const PLAIN: readonly Choice[] = [
-  NONE,
-  ALL,
-  everything(true, 'lost'),
-  everything(false, 'kept'),
-  everything(true, 'torn'),
-  everything(true, 'zeroed'),
+const UNIFORM_CHOICES: readonly CrashChoice[] = [
+  KEEP_NONE,
+  KEEP_ALL,
+  uniform(true, 'lost'),
+  uniform(false, 'kept'),
+  uniform(true, 'torn'),
+  uniform(true, 'zeroed'),
 ];
 
 /**
@@ -23,16 +23,16 @@ export function crashStates(
   trace: Trace,
   length: number,
   random: Random,
-  mixed: number,
-  deaf?: (sync: Sync) => boolean,
+  randomCount: number,
+  isSyncDropped?: (sync: Sync) => boolean,
 ): readonly Files[] {
-  const draws = Array.from({ length: mixed }, (): Choice => ({
+  const randomChoices = Array.from({ length: randomCount }, (): CrashChoice => ({
     name: () => random.chance(0.5),
     bytes: () => random.pick(['kept', 'kept', 'lost', 'torn', 'zeroed']),
   }));
   const states = new Map<string, Files>();
-  for (const choice of [...PLAIN, ...draws]) {
-    const state = afterCrash(trace, length, choice, deaf);
+  for (const choice of [...UNIFORM_CHOICES, ...randomChoices]) {
+    const state = afterCrash(trace, length, choice, isSyncDropped);
     states.set(fingerprint(state), state);
   }
   return [...states.values()];

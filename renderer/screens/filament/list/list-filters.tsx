@@ -1,7 +1,7 @@
 import { useId } from 'react';
 import type { ReactNode } from 'react';
 import { CheckBox } from '../../../parts/check-box.tsx';
-import { useWords } from '../../../store/language.ts';
+import { useTranslator } from '../../../store/language.ts';
 import { useReplica } from '../../../store/replica.ts';
 import { setListFilter, setOrder, useSpoolList } from '../../../store/spool-list.ts';
 import { materialsOf } from '../../../view/filaments.ts';
@@ -9,7 +9,7 @@ import { COLUMNS, PLACES } from '../../../view/spool-list.ts';
 
 /** Filters and result count, plus sort controls for layouts without column headers. */
 export function ListFilters({ shown }: Readonly<{ shown: number }>) {
-  const { t, number } = useWords();
+  const { t, number } = useTranslator();
   const all = useReplica(({ tables }) => tables.spools.size);
   const filaments = useReplica(({ tables }) => tables.filaments);
   const { material, place, little } = useSpoolList((list) => list.filter);
@@ -18,36 +18,36 @@ export function ListFilters({ shown }: Readonly<{ shown: number }>) {
   const count = { count: shown, shown: number(shown), all: number(all) };
   return (
     <div className="list-filters" role="group" aria-label={t('filament.list.filters')}>
-      <Choice
+      <FilterSelect
         label={t('filament.list.material')}
         value={material}
         onChange={(chosen) => setListFilter({ material: chosen })}
       >
         <option value="">{t('filament.list.anyMaterial')}</option>
         {(material === '' || materials.includes(material) ? materials : [...materials, material]).map(
-          (each) => (
-            <option key={each}>{each}</option>
+          (option) => (
+            <option key={option}>{option}</option>
           ),
         )}
-      </Choice>
-      <Choice
+      </FilterSelect>
+      <FilterSelect
         label={t('filament.list.place')}
         value={place}
-        onChange={(chosen) => setListFilter({ place: PLACES.find((each) => each === chosen) ?? '' })}
+        onChange={(chosen) => setListFilter({ place: PLACES.find((option) => option === chosen) ?? '' })}
       >
         <option value="">{t('filament.list.anywhere')}</option>
-        {PLACES.map((each) => (
-          <option key={each} value={each}>
-            {t(`filament.list.${each}`)}
+        {PLACES.map((option) => (
+          <option key={option} value={option}>
+            {t(`filament.list.${option}`)}
           </option>
         ))}
-      </Choice>
+      </FilterSelect>
       <span className="list-sort">
-        <Choice
+        <FilterSelect
           label={t('filament.list.sort')}
           value={order.column}
           onChange={(chosen) =>
-            setOrder({ ...order, column: COLUMNS.find((each) => each === chosen) ?? order.column })
+            setOrder({ ...order, column: COLUMNS.find((option) => option === chosen) ?? order.column })
           }
         >
           {COLUMNS.map((column) => (
@@ -55,7 +55,7 @@ export function ListFilters({ shown }: Readonly<{ shown: number }>) {
               {t(`filament.list.columns.${column}`)}
             </option>
           ))}
-        </Choice>
+        </FilterSelect>
         <CheckBox
           label={t('filament.list.descending')}
           checked={order.descending}
@@ -74,14 +74,14 @@ export function ListFilters({ shown }: Readonly<{ shown: number }>) {
   );
 }
 
-type ChoiceProps = Readonly<{
+type FilterSelectProps = Readonly<{
   label: string;
   value: string;
   onChange: (value: string) => void;
   children: ReactNode;
 }>;
 
-function Choice({ label, value, onChange, children }: ChoiceProps) {
+function FilterSelect({ label, value, onChange, children }: FilterSelectProps) {
   const id = useId();
   return (
     <span className="list-choice">

@@ -1,20 +1,20 @@
 import { memo } from 'react';
 import type { Filament, Spool } from '../../../../shared/domain/model.ts';
-import { NoticeLine } from '../../../parts/notice-line.tsx';
-import { Saving } from '../../../parts/saving.tsx';
+import { InlineNotice } from '../../../parts/notice-line.tsx';
+import { SavingIndicator } from '../../../parts/saving.tsx';
 import { SpoolBar } from '../../../parts/spool-bar.tsx';
-import { StateWord } from '../../../parts/state-word.tsx';
+import { StatusBadge } from '../../../parts/state-word.tsx';
 import { Swatch } from '../../../parts/swatch.tsx';
 import type { RowPosition } from '../../../parts/virtual-list.tsx';
-import { useWords } from '../../../store/language.ts';
+import { useTranslator } from '../../../store/language.ts';
 import { useSpoolList } from '../../../store/spool-list.ts';
-import { freeMg, placeWords } from '../../../view/filaments.ts';
+import { freeMg, formatSpoolLocation } from '../../../view/filaments.ts';
 import { SpoolActions } from '../spool-actions.tsx';
 
 /** Called when a row's checkbox is toggled. `range` extends the selection from the previous one. */
-export type Choose = (id: string, range: boolean) => void;
+export type SelectHandler = (id: string, range: boolean) => void;
 
-type ListRowProps = Readonly<{ spool: Spool; filament: Filament | undefined; choose: Choose }>;
+type ListRowProps = Readonly<{ spool: Spool; filament: Filament | undefined; choose: SelectHandler }>;
 
 /** Re-renders only when its spool, filament or selection state changes. */
 export const ListRow = memo(function ListRow({
@@ -23,7 +23,7 @@ export const ListRow = memo(function ListRow({
   choose,
   ...position
 }: ListRowProps & RowPosition) {
-  const words = useWords();
+  const words = useTranslator();
   const { t, roughly } = words;
   const { id, retired, lot, note, openedAt, driedAt } = spool;
   const selected = useSpoolList(({ selection }) => selection.ids.has(id));
@@ -59,19 +59,19 @@ export const ListRow = memo(function ListRow({
         {roughly(Math.max(0, freeMg(spool)))}
       </td>
       <td role="cell" className="list-place">
-        {retired ? <StateWord state="retired" /> : placeWords(words, spool)}
+        {retired ? <StatusBadge state="retired" /> : formatSpoolLocation(words, spool)}
       </td>
-      <Fact name="lot" text={lot} />
-      <Fact name="opened" text={openedAt === null ? '' : words.day(openedAt)} />
-      <Fact name="dried" text={driedAt === null ? '' : words.day(driedAt)} />
+      <OptionalCell name="lot" text={lot} />
+      <OptionalCell name="opened" text={openedAt === null ? '' : words.day(openedAt)} />
+      <OptionalCell name="dried" text={driedAt === null ? '' : words.day(driedAt)} />
       <td role="cell" className="list-note">
         {note !== '' && (
           <p className="truncate" title={note}>
             {note}
           </p>
         )}
-        <Saving subject="spool" id={id} />
-        <NoticeLine scope={`spool:${id}`} />
+        <SavingIndicator subject="spool" id={id} />
+        <InlineNotice scope={`spool:${id}`} />
       </td>
       <td role="cell" className="row-actions">
         <SpoolActions spool={spool} />
@@ -81,7 +81,7 @@ export const ListRow = memo(function ListRow({
 });
 
 function Product({ spool, filament }: Pick<ListRowProps, 'spool' | 'filament'>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   if (filament === undefined) return <>{t('filament.spool.unknownFilament')}</>;
   const { hex, moreHexes, maker, material, colour } = filament;
   return (
@@ -100,8 +100,8 @@ function Product({ spool, filament }: Pick<ListRowProps, 'spool' | 'filament'>) 
 }
 
 /** A cell that narrow layouts hide when it is empty. */
-function Fact({ name, text }: Readonly<{ name: 'lot' | 'opened' | 'dried'; text: string }>) {
-  const { t } = useWords();
+function OptionalCell({ name, text }: Readonly<{ name: 'lot' | 'opened' | 'dried'; text: string }>) {
+  const { t } = useTranslator();
   return (
     <td role="cell" className={`list-${name}`} data-label={t(`filament.list.columns.${name}`)}>
       {text}

@@ -2,12 +2,12 @@ import { Archive, ArchiveRestore, ArrowRightLeft, Pencil, Scale, X } from 'lucid
 import { useMemo } from 'react';
 import { MAX_BATCH } from '../../../../shared/domain/commands.ts';
 import { BusyButton } from '../../../parts/busy-button.tsx';
-import { NoticeLine } from '../../../parts/notice-line.tsx';
+import { InlineNotice } from '../../../parts/notice-line.tsx';
 import { openDialog } from '../../../store/desk.ts';
-import { useWords } from '../../../store/language.ts';
+import { useTranslator } from '../../../store/language.ts';
 import { useReplica } from '../../../store/replica.ts';
-import { select, useSpoolList } from '../../../store/spool-list.ts';
-import { NOTHING, withAll } from '../../../view/selection.ts';
+import { updateSelection, useSpoolList } from '../../../store/spool-list.ts';
+import { EMPTY_SELECTION, withAll } from '../../../view/selection.ts';
 import { selectedIds } from '../../../view/spool-list.ts';
 import { RESTORE_SCOPE, useRestore } from './use-restore.ts';
 
@@ -15,8 +15,8 @@ import { RESTORE_SCOPE, useRestore } from './use-restore.ts';
  * Bulk actions for the selected spools, including any hidden by filters. `shown` lists the visible ids in
  * order.
  */
-export function SelectedBar({ shown }: Readonly<{ shown: readonly string[] }>) {
-  const { t, number } = useWords();
+export function SelectionBar({ shown }: Readonly<{ shown: readonly string[] }>) {
+  const { t, number } = useTranslator();
   const ids = useSpoolList(({ selection }) => selection.ids);
   const spools = useReplica(({ tables }) => tables.spools);
   const { all, usable, retired, hidden } = useMemo(
@@ -24,19 +24,19 @@ export function SelectedBar({ shown }: Readonly<{ shown: readonly string[] }>) {
     [ids, spools, shown],
   );
   const [restoring, restore] = useRestore();
-  const counted = (count: number) => ({ count, spools: number(count) });
-  const open = (form: 'spools.move' | 'spools.edit' | 'spools.retire' | 'spools.weigh', of: typeof all) =>
-    openDialog({ form, ids: of });
+  const countParams = (count: number) => ({ count, spools: number(count) });
+  const open = (form: 'spools.move' | 'spools.edit' | 'spools.retire' | 'spools.weigh', targetIds: typeof all) =>
+    openDialog({ form, ids: targetIds });
   const tooMany = all.length > MAX_BATCH;
   return (
     <>
       <p role="status" className="sr-only">
-        {all.length > 0 && t('filament.many.chosen', counted(all.length))}
+        {all.length > 0 && t('filament.many.chosen', countParams(all.length))}
       </p>
       {all.length > 0 && (
         <div role="region" className="selected-bar" aria-label={t('filament.many.bar')}>
           <p className="selected-count">
-            <strong>{t('filament.many.chosen', counted(all.length))}</strong>
+            <strong>{t('filament.many.chosen', countParams(all.length))}</strong>
             {hidden > 0 && (
               <span className="muted">{t('filament.many.hidden', { spools: number(hidden) })}</span>
             )}
@@ -46,7 +46,7 @@ export function SelectedBar({ shown }: Readonly<{ shown: readonly string[] }>) {
             className="button icon quiet"
             aria-label={t('filament.many.clear')}
             title={t('filament.many.clear')}
-            onClick={() => select(() => NOTHING)}
+            onClick={() => updateSelection(() => EMPTY_SELECTION)}
           >
             <X aria-hidden size={16} />
           </button>
@@ -54,7 +54,7 @@ export function SelectedBar({ shown }: Readonly<{ shown: readonly string[] }>) {
             <button
               type="button"
               className="button small quiet"
-              onClick={() => select((selection) => withAll(selection, shown))}
+              onClick={() => updateSelection((selection) => withAll(selection, shown))}
             >
               {t('filament.many.all', { spools: number(shown.length) })}
             </button>
@@ -96,7 +96,7 @@ export function SelectedBar({ shown }: Readonly<{ shown: readonly string[] }>) {
               )}
             </div>
           )}
-          <NoticeLine scope={RESTORE_SCOPE} />
+          <InlineNotice scope={RESTORE_SCOPE} />
         </div>
       )}
     </>

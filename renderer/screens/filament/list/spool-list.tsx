@@ -1,15 +1,15 @@
 import { SearchX } from 'lucide-react';
 import { memo, useDeferredValue, useMemo } from 'react';
-import { Empty } from '../../../parts/empty.tsx';
+import { EmptyState } from '../../../parts/empty.tsx';
 import { setFilter } from '../../../store/filters.ts';
-import { useWords } from '../../../store/language.ts';
+import { useTranslator } from '../../../store/language.ts';
 import { useReplica } from '../../../store/replica.ts';
-import { NO_FILTER, select, setListFilter, useSpoolList } from '../../../store/spool-list.ts';
+import { NO_FILTER, updateSelection, setListFilter, useSpoolList } from '../../../store/spool-list.ts';
 import type { FilamentFilter } from '../../../view/filaments.ts';
 import { withAll } from '../../../view/selection.ts';
 import { spoolList } from '../../../view/spool-list.ts';
 import { ListFilters } from './list-filters.tsx';
-import { SelectedBar } from './selected-bar.tsx';
+import { SelectionBar } from './selected-bar.tsx';
 import { SpoolTable } from './spool-table.tsx';
 
 /** A table of all spools with filtering, sorting and bulk actions. */
@@ -32,13 +32,13 @@ export const SpoolList = memo(function SpoolList({
         if (event.defaultPrevented || isTyping(event.target)) return;
         if ((event.ctrlKey || event.metaKey) && !event.altKey && event.key.toLowerCase() === 'a') {
           event.preventDefault();
-          select((selection) => withAll(selection, shown));
+          updateSelection((selection) => withAll(selection, shown));
         }
       }}
     >
       <ListFilters shown={entries.length} />
-      {entries.length === 0 ? <NothingLike /> : <SpoolTable entries={entries} shown={shown} order={order} />}
-      <SelectedBar shown={shown} />
+      {entries.length === 0 ? <NoResults /> : <SpoolTable entries={entries} shown={shown} order={order} />}
+      <SelectionBar shown={shown} />
     </section>
   );
 });
@@ -48,14 +48,14 @@ function isTyping(target: EventTarget): boolean {
   return target instanceof HTMLElement && target.matches('input:not([type="checkbox"]), select, textarea');
 }
 
-function NothingLike() {
-  const { t } = useWords();
+function NoResults() {
+  const { t } = useTranslator();
   const showAll = () => {
     setFilter('filament', { search: '' });
     setListFilter(NO_FILTER);
   };
   return (
-    <Empty
+    <EmptyState
       icon={<SearchX aria-hidden size={32} />}
       title={t('filament.nothing.title')}
       action={
@@ -65,6 +65,6 @@ function NothingLike() {
       }
     >
       {t('filament.nothing.like')}
-    </Empty>
+    </EmptyState>
   );
 }

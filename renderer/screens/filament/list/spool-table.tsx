@@ -1,14 +1,14 @@
 import { ArrowDown, ArrowUp, ChevronsUpDown } from 'lucide-react';
 import { useCallback, useEffect, useRef } from 'react';
 import { VirtualList } from '../../../parts/virtual-list.tsx';
-import { useWords } from '../../../store/language.ts';
+import { useTranslator } from '../../../store/language.ts';
 import { useReplica } from '../../../store/replica.ts';
-import { select, sortBy, useSpoolList } from '../../../store/spool-list.ts';
-import { rangeTo, toggled, withAll, withoutAll } from '../../../view/selection.ts';
+import { updateSelection, sortBy, useSpoolList } from '../../../store/spool-list.ts';
+import { selectRange, toggleRow, withAll, withoutAll } from '../../../view/selection.ts';
 import { COLUMNS, unusedColumns } from '../../../view/spool-list.ts';
 import type { Column, SpoolEntry, SpoolOrder } from '../../../view/spool-list.ts';
 import { ListRow } from './list-row.tsx';
-import type { Choose } from './list-row.tsx';
+import type { SelectHandler } from './list-row.tsx';
 
 type SpoolTableProps = Readonly<{
   entries: readonly SpoolEntry[];
@@ -18,15 +18,15 @@ type SpoolTableProps = Readonly<{
 }>;
 
 export function SpoolTable({ entries, shown, order }: SpoolTableProps) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const unused = useReplica(({ tables }) => unusedColumns(tables.spools).join(' '));
   const latest = useRef(shown);
   useEffect(() => {
     latest.current = shown;
   }, [shown]);
   // A stable callback, so rows do not re-render when the list changes.
-  const choose: Choose = useCallback((id, range) => {
-    select((selection) => (range ? rangeTo(selection, id, latest.current) : toggled(selection, id)));
+  const choose: SelectHandler = useCallback((id, range) => {
+    updateSelection((selection) => (range ? selectRange(selection, id, latest.current) : toggleRow(selection, id)));
   }, []);
   return (
     <table
@@ -47,14 +47,14 @@ export function SpoolTable({ entries, shown, order }: SpoolTableProps) {
             <SelectAll shown={shown} />
           </th>
           {COLUMNS.map((column) => (
-            <Head key={column} column={column} order={order} />
+            <ColumnHeader key={column} column={column} order={order} />
           ))}
           <th role="columnheader" scope="col">
             <span className="sr-only">{t('filament.spool.actions')}</span>
           </th>
         </tr>
       </thead>
-      <VirtualList as="tbody" onKeyDown={walk} items={entries} getKey={spoolId} rowHeight={ROW_HEIGHT}>
+      <VirtualList as="tbody" onKeyDown={handleArrowKeys} items={entries} getKey={spoolId} rowHeight={ROW_HEIGHT}>
         {({ spool, filament }, position) => (
           <ListRow spool={spool} filament={filament} choose={choose} {...position} />
         )}
@@ -68,7 +68,7 @@ const ROW_HEIGHT = 46;
 const spoolId = ({ spool }: SpoolEntry) => spool.id;
 
 /** Arrow keys move between checkboxes; Shift extends the selection. */
-function walk(event: React.KeyboardEvent<HTMLElement>): void {
+function handleArrowKeys(event: React.KeyboardEvent<HTMLElement>): void {
   if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return;
   const box = event.target;
   if (!(box instanceof HTMLInputElement) || box.type !== 'checkbox') return;
@@ -83,12 +83,12 @@ function walk(event: React.KeyboardEvent<HTMLElement>): void {
 }
 
 function SelectAll({ shown }: Readonly<{ shown: readonly string[] }>) {
-  const { t } = useWords();
+  const { t } = useTranslator();
   const ids = useSpoolList(({ selection }) => selection.ids);
   const box = useRef<HTMLInputElement>(null);
-  const chosen = shown.reduce((count, id) => count + (ids.has(id) ? 1 : 0), 0);
-  const every = chosen === shown.length;
-  const some = chosen > 0 && !every;
+  const selectedCount = shown.reduce((count, id) => count + (ids.has(id) ? 1 : 0), 0);
+  const every = selectedCount === shown.length;
+  const some = selectedCount > 0 && !every;
   useEffect(() => {
     if (box.current) box.current.indeterminate = some;
   }, [some]);
@@ -99,13 +99,13 @@ function SelectAll({ shown }: Readonly<{ shown: readonly string[] }>) {
       aria-label={t('filament.list.selectAll')}
       title={t('filament.list.selectAll')}
       checked={every}
-      onChange={() => select((selection) => (every ? withoutAll : withAll)(selection, shown))}
+      onChange={() => updateSelection((selection) => (every ? withoutAll : withAll)(selection, shown))}
     />
   );
 }
 
-function Head({ column, order }: Readonly<{ column: Column; order: SpoolOrder }>) {
-  const { t } = useWords();
+function ColumnHeader({ column, order }: Readonly<{ column: Column; order: SpoolOrder }>) {
+  const { t } = useTranslator();
   const sorted = order.column === column;
   const Arrow = !sorted ? ChevronsUpDown : order.descending ? ArrowDown : ArrowUp;
   return (
