@@ -1,161 +1,142 @@
-// The table of rooms in docs/architecture.md, checked: a room may import only what its row allows.
-const test = '\\.(test|fixture)\\.tsx?$|(^|/)testing/';
-
-/** Files of build/ that are started, by npm, another program or by hand, and so are imported by nobody. */
+// The layer rules, checked by `npm run check:layers`. See docs/development/architecture.md.
 const { scripts } = require('./package.json');
-const started = [
+
+const TEST_CODE = '\\.(test|fixture)\\.tsx?$|/testing/|^(electron|renderer)/test/';
+const ENTRY_POINTS = '^electron/(main|start|headless|cli)\\.ts$';
+
+/** Folders that assemble a workstation, highest first. Each may import the later ones and every module. */
+const COMPOSITION = ['demo', 'node', 'config', 'data-dir', 'cluster'];
+
+/** Available to every module except the Raft core. */
+const BASE = ['platform', 'logging', 'rate-limit'];
+
+/** The modules in electron/, and what else each may import from electron/. */
+const MODULES = {
+  launch: [],
+  cli: ['transport/address', 'transport/types'],
+  desktop: ['api'],
+  http: ['api', 'storage/files'],
+  api: [],
+  metrics: ['replica/metrics'],
+  replica: ['raft', 'storage', 'transport', 'membership/roster', 'membership/control-messages'],
+  membership: ['raft/types', 'transport', 'storage/files'],
+  discovery: [],
+  transport: ['raft/types'],
+  storage: ['raft/types'],
+};
+
+/** The modules that work with a shop's records. The others may import only the contract from shared/. */
+const USES_DOMAIN = ['cli', 'desktop', 'http', 'api', 'replica', 'membership'];
+
+/** Files in build/ that are started by path instead of being imported. */
+const TOOL_ENTRY_POINTS = [
   ...Object.values(scripts).flatMap((script) => script.match(/\bbuild\/[\w./-]+\.(ts|mjs)\b/g) ?? []),
-  // Vitest, electron-builder, and whoever changes the icons.
   'build/bundle.ts',
-  'build/vitest.ts',
-  'build/test-build.ts',
+  'build/config/vitest.ts',
+  'build/icons/write-sheet.ts',
   'build/package/hooks.mjs',
-  'build/icon-sheet.ts',
-  // Processes of their own, by path.
-  'build/mutants/hunter.ts',
-  'build/shots/ahead.mjs',
+  'build/tools/mutants/worker.ts',
+  'build/tools/screenshots/clock-offset.mjs',
+  'build/tools/test/global-setup.ts',
 ];
-const entries = started.map((path) => `^${path.replaceAll('.', '\\.')}$`);
 
-/** A rule that forbids a room to import anything of ours but the named paths. */
-const room = (name, from, allowed) => ({
-  name: `room-${name}`,
-  severity: 'error',
-  from: { path: from, pathNot: test },
-  to: { path: '^(electron|renderer|shared|build)/', pathNot: [from, ...allowed] },
+const inElectron = (paths) => paths.map((path) => `electron/${path}`);
+const folderOrFile = (path) => `^${path}(/|\\.ts$)`;
+
+/** Restricts a folder's imports of project code to itself and `allowed`. */
+const layer = (folder, allowed) => ({
+  name: `layer:${folder}`,
+  from: { path: `^${folder}/`, pathNot: TEST_CODE },
+  to: { path: '^(electron|renderer|shared|build)/', pathNot: [folder, ...allowed].map(folderOrFile) },
 });
 
-/** A rule that forbids a room to import packages but the named ones. */
-const packages = (name, from, allowed) => ({
-  name: `packages-${name}`,
-  severity: 'error',
-  from: { path: from, pathNot: test },
-  to: { dependencyTypes: ['npm', 'npm-dev', 'core'], pathNot: allowed.length ? allowed : ['^$'] },
+/** Keeps a folder free of Node's modules and of all packages except `allowed`. */
+const pure = (folder, allowed) => ({
+  name: `pure:${folder}`,
+  from: { path: `^${folder}/`, pathNot: TEST_CODE },
+  to: { dependencyTypes: ['npm', 'npm-dev', 'core'], pathNot: `node_modules/(${allowed.join('|')})/` },
 });
 
-const domain = '^shared/domain/';
-const contract = '^shared/contract/';
-const words = '^shared/words/';
-const transfer = '^shared/transfer/';
-const csv = '^shared/transfer/csv\\.ts$';
-const raft = '^electron/raft/';
-const raftTypes = '^electron/raft/types\\.ts$';
-const storage = '^electron/storage/';
-const links = '^electron/links/';
-const rations = '^electron/rations/';
-const replica = '^electron/replica/';
-const membership = '^electron/membership/';
-const roster = '^electron/membership/(roster/|asides\\.ts$)';
-const discovery = '^electron/discovery/';
-const files = '^electron/storage/files\\.ts$';
-const certificates = '^electron/x509\\.ts$';
-const cards = '^electron/network-cards\\.ts$';
-const logging = '^electron/logging/';
-const metrics = '^electron/metrics/';
-const viewer = '^electron/viewer/';
-const address = '^electron/links/(address|types)\\.ts$';
-const flags = '^electron/flags\\.ts$';
-const fileTrouble = '^electron/file-trouble\\.ts$';
-const diskWait = '^electron/disk-wait\\.ts$';
-const beside = '^electron/write-beside\\.ts$';
-const api = '^electron/workstation-interface\\.ts$';
+/** Forbids files that match `path` but not `pathNot`, however many dependents they have. */
+const misplaced = (name, path, pathNot) => ({
+  name,
+  from: {},
+  module: { path, pathNot, numberOfDependentsLessThan: 100 },
+});
+
+const rules = [
+  { name: 'no-circular', from: {}, to: { circular: true } },
+  {
+    name: 'no-orphans',
+    from: { orphan: true, path: '^(electron|renderer|shared)/', pathNot: ['\\.d\\.ts$', TEST_CODE] },
+    to: {},
+  },
+  {
+    name: 'no-unused-tools',
+    from: {},
+    module: { path: '^build/', pathNot: [...TOOL_ENTRY_POINTS, TEST_CODE], numberOfDependentsLessThan: 1 },
+  },
+  { name: 'no-test-code-in-product', from: { pathNot: ['^build/', TEST_CODE] }, to: { path: TEST_CODE } },
+  {
+    name: 'electron-only-in-desktop',
+    from: { pathNot: '^electron/(test/)?desktop/' },
+    to: { path: '^electron$|node_modules/electron/' },
+  },
+
+  misplaced('electron-file-outside-a-layer', '^electron/', [
+    ENTRY_POINTS,
+    `^electron/(${[...COMPOSITION, ...Object.keys(MODULES), ...BASE, 'raft', 'test'].join('|')})/`,
+  ]),
+  misplaced('renderer-file-outside-a-layer', '^renderer/', [
+    '^renderer/(main\\.tsx|css\\.d\\.ts)$',
+    '^renderer/(shell|features/[^/]+|components|store|net|lib|styles|test)/',
+  ]),
+  misplaced('system-test-outside-test-folder', '\\.(system|desktop|browser|e2e)\\.test\\.ts$', [
+    '^(electron/test|renderer/test|build)/',
+  ]),
+
+  layer('shared/domain', []),
+  layer('shared/i18n', []),
+  layer('shared/contract', ['shared/domain', 'shared/i18n']),
+  layer('shared/transfer', ['shared']),
+  pure('shared/domain', ['zod']),
+  pure('shared/i18n', ['i18next']),
+  pure('shared/contract', ['zod']),
+  pure('shared/transfer', ['zod', 'csv-parse', 'csv-stringify']),
+
+  ...COMPOSITION.map((folder, index) =>
+    layer(`electron/${folder}`, [
+      'shared',
+      ...inElectron([...COMPOSITION.slice(index), ...Object.keys(MODULES), ...BASE, 'raft']),
+    ]),
+  ),
+  ...Object.entries(MODULES).map(([folder, allowed]) =>
+    layer(`electron/${folder}`, [
+      USES_DOMAIN.includes(folder) ? 'shared' : 'shared/contract',
+      ...inElectron([...allowed, ...BASE]),
+    ]),
+  ),
+  layer('electron/platform', ['shared', 'electron/logging']),
+  layer('electron/logging', []),
+  layer('electron/rate-limit', []),
+  layer('electron/raft', []),
+  pure('electron/raft', []),
+
+  layer('renderer', ['shared/contract', 'shared/domain', 'shared/i18n', 'shared/transfer/csv']),
+  {
+    name: 'shared-ui-imports-no-feature',
+    from: { path: '^renderer/(components|store|net|lib)/', pathNot: TEST_CODE },
+    to: { path: '^renderer/(features|shell)/' },
+  },
+  {
+    name: 'no-node-in-renderer',
+    from: { path: '^renderer/', pathNot: TEST_CODE },
+    to: { dependencyTypes: ['core'] },
+  },
+];
 
 module.exports = {
-  forbidden: [
-    {
-      name: 'no-circular',
-      severity: 'error',
-      from: {},
-      to: { circular: true },
-    },
-    {
-      name: 'no-orphans',
-      severity: 'error',
-      from: { orphan: true, path: '^(electron|renderer|shared)/', pathNot: ['\\.d\\.ts$', test] },
-      to: {},
-    },
-    {
-      // `no-orphans` finds only what imports nothing either.
-      name: 'no-tool-that-nobody-uses',
-      severity: 'error',
-      from: {},
-      module: { path: '^build/', pathNot: [...entries, test], numberOfDependentsLessThan: 1 },
-    },
-    {
-      name: 'tests-stay-outside',
-      severity: 'error',
-      from: { pathNot: ['^build/', test] },
-      to: { path: '(^|/)testing/|\\.test\\.tsx?$' },
-    },
-    {
-      name: 'electron-only-on-the-desk',
-      severity: 'error',
-      from: { pathNot: '^electron/desktop/' },
-      to: { path: '^electron$|node_modules/electron/' },
-    },
-    room('domain', domain, []),
-    packages('domain', domain, ['node_modules/zod/']),
-    room('words', words, []),
-    packages('words', words, ['node_modules/i18next/']),
-    room('contract', contract, [domain, words]),
-    packages('contract', contract, ['node_modules/zod/']),
-    room('transfer', transfer, [domain, contract, words]),
-    packages('transfer', transfer, ['node_modules/(zod|csv-parse|csv-stringify)/']),
-    room('raft', raft, []),
-    packages('raft', raft, []),
-    room('storage', storage, [raftTypes, contract]),
-    room('logging', logging, []),
-    room('rations', rations, []),
-    room('links', links, [logging, raftTypes, contract, rations]),
-    room('discovery', discovery, [cards]),
-    packages('discovery', discovery, [
-      'node_modules/(mdns-js|dns-js|dns-packet|zod)/',
-      '^(node:)?(crypto|dgram|events|os)$',
-    ]),
-    room('membership', membership, [raftTypes, links, domain, contract, files, certificates]),
-    room('replica', replica, [raft, storage, links, domain, contract, roster]),
-    room('metrics', metrics, [contract, '^electron/replica/meters\\.ts$']),
-    packages('metrics', metrics, ['node_modules/prom-client/', '^(node:)?(perf_hooks|fs)$']),
-    room('viewer', viewer, [logging, contract, domain, words, transfer, api]),
-    room('http', '^electron/http/', [
-      logging,
-      contract,
-      domain,
-      words,
-      transfer,
-      viewer,
-      api,
-      files,
-      certificates,
-      cards,
-      rations,
-    ]),
-    room('desktop', '^electron/desktop/', [
-      logging,
-      contract,
-      domain,
-      words,
-      viewer,
-      api,
-      beside,
-      diskWait,
-      rations,
-      fileTrouble,
-    ]),
-    room('cli', '^electron/cli/', [domain, contract, words, flags, address, beside, fileTrouble]),
-    packages('cli', '^electron/cli/', [
-      'node_modules/(commander|zod|uqr)/',
-      '^(node:)?(crypto|fs|http|readline|timers|util)(/promises)?$',
-      '^(node:)?stream/consumers$',
-    ]),
-    room('renderer', '^renderer/', [contract, domain, words, csv]),
-    {
-      name: 'renderer-runs-in-a-browser',
-      severity: 'error',
-      from: { path: '^renderer/', pathNot: test },
-      to: { dependencyTypes: ['core'] },
-    },
-  ],
+  forbidden: rules.map((rule) => ({ severity: 'error', ...rule })),
   options: {
     doNotFollow: { path: 'node_modules' },
     exclude: { path: '^dist/' },

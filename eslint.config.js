@@ -68,7 +68,12 @@ export default tseslint.config(
   {
     // Also ban behaviour that varies between runtimes. Search is exempt because it writes no records.
     files: ['shared/domain/**/*.ts', 'electron/membership/roster/**/*.ts'],
-    ignores: ['**/*.test.ts', '**/testing/**', 'shared/domain/{letter-case,job-search}.ts'],
+    ignores: [
+      '**/*.test.ts',
+      '**/testing/**',
+      'shared/domain/letter-case.ts',
+      'shared/domain/jobs/search.ts',
+    ],
     rules: {
       'no-restricted-syntax': [
         'error',

@@ -4,7 +4,7 @@ import { build } from 'vite';
 import { main, node, preload, renderer } from './config/vite.ts';
 
 const steps = Object.entries({
-  icons: () => import('./icons.ts'),
+  icons: () => import('./icons/main.ts'),
   'workstation and command line': () => build(node),
   'desktop app': () => build(main).then(() => build(preload)),
   'user interface': () => build(renderer),

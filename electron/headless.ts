@@ -1,9 +1,9 @@
 /** `npm run node`: one workstation without a window. */
 import { formatAddress } from '../shared/contract/address.ts';
-import { resolveDataDir, resolveStartupMode } from './asked.ts';
-import { parseOptions } from './headless-options.ts';
-import { resolveLanAddress } from './lan-address.ts';
-import { die, runProcess } from './process.ts';
+import { resolveDataDir, resolveStartupMode } from './config/resolve-options.ts';
+import { parseOptions } from './config/headless-options.ts';
+import { resolveLanAddress } from './config/lan-address.ts';
+import { die, runProcess } from './node/process.ts';
 
 async function main(): Promise<void> {
   const options = parseOptions(process.argv.slice(2));

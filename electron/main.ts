@@ -2,19 +2,19 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { formatAddress } from '../shared/contract/address.ts';
-import { resolveDataDir, resolveStartupMode } from './asked.ts';
-import { writeCrashReport } from './crash.ts';
-import { parseDesktopArguments } from './desktop-options.ts';
+import { resolveDataDir, resolveStartupMode } from './config/resolve-options.ts';
+import { writeCrashReport } from './node/crash.ts';
+import { parseDesktopArguments } from './config/desktop-options.ts';
 import { runDesktop } from './desktop/app.ts';
 import { createLogFile } from './desktop/logs/log-file.ts';
 import { temporaryProfileRoot } from './desktop/profile.ts';
-import { hasObsoleteFormat } from './found.ts';
-import type { StartupMode } from './intent.ts';
-import { listenToLauncher, notifyLauncher } from './launch/obey.ts';
-import { resolveLanAddress } from './lan-address.ts';
+import { hasObsoleteFormat } from './data-dir/shop-file.ts';
+import type { StartupMode } from './config/startup-mode.ts';
+import { listenToLauncher, notifyLauncher } from './launch/launcher-channel.ts';
+import { resolveLanAddress } from './config/lan-address.ts';
 import { createLogger, writeToStderr } from './logging/logger.ts';
-import { webUiDirectory, die } from './process.ts';
-import { runNode } from './run-node.ts';
+import { webUiDirectory, die } from './node/process.ts';
+import { runNode } from './node/run-node.ts';
 
 const siblingPath = (file: string) => fileURLToPath(new URL(file, import.meta.url));
 

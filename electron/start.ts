@@ -4,15 +4,15 @@
  */
 import { formatAddress } from '../shared/contract/address.ts';
 import { fileURLToPath } from 'node:url';
-import { resolveDataDir, resolveStartupMode } from './asked.ts';
-import { type Options, parseStartOptions } from './headless-options.ts';
+import { resolveDataDir, resolveStartupMode } from './config/resolve-options.ts';
+import { type Options, parseStartOptions } from './config/headless-options.ts';
 import type { AppProcess } from './launch/app-process.ts';
-import { resolveLanAddress } from './lan-address.ts';
+import { resolveLanAddress } from './config/lan-address.ts';
 import { launch } from './launch/launch.ts';
 import { ToApp } from './launch/messages.ts';
-import { formatFallback } from './launch/sentences.ts';
+import { formatFallback } from './launch/output-text.ts';
 import { catchStopSignals } from './launch/stop-signals.ts';
-import { die, runProcess, printError } from './process.ts';
+import { die, runProcess, printError } from './node/process.ts';
 
 const print = (line: string) => process.stdout.write(`${line}\n`);
 
@@ -56,7 +56,13 @@ async function runHeadless(options: Options): Promise<void> {
   const { http, link } = options;
   const lanHttp = resolveLanAddress(options.lanHttp);
   const directory = resolveDataDir(options);
-  const running = await runProcess({ directory, http, link, lanHttp, intent: await resolveStartupMode(options) });
+  const running = await runProcess({
+    directory,
+    http,
+    link,
+    lanHttp,
+    intent: await resolveStartupMode(options),
+  });
   print(`PrintRaft is running. Open http://${formatAddress(running.http)} in a browser.`);
   print(`Data is stored in ${directory}.`);
   print('Press Ctrl-C to stop.');

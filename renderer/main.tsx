@@ -6,30 +6,30 @@ import { getDeviceRedirect } from './net/device-link.ts';
 import { shouldReload } from './net/reload.ts';
 import { getWebSocketUrl, openWebSocket } from './net/websocket.ts';
 import { App } from './shell/app.tsx';
-import { requestAction } from './store/asked-action.ts';
-import { createCommandClient } from './store/commander.ts';
-import { startDrafts } from './store/drafts.ts';
-import { createDesktopClient } from './store/desktop.ts';
-import { createFileClient } from './store/files.ts';
-import { trackFreshness } from './store/freshness.ts';
-import { applyLanguage, setLanguage, useLanguage } from './store/language.ts';
-import { createMembershipClient } from './store/manager.ts';
-import { withMembershipFeedback } from './store/telling-members.ts';
-import { useOperators } from './store/operator.ts';
-import { usePendingCommands } from './store/pendings.ts';
-import { createActivityTracker } from './store/own-activity.ts';
-import { createArchiveReader } from './store/reader.ts';
-import { useReplica } from './store/replica.ts';
-import { saveFile } from './store/save-file.ts';
-import { startSession } from './store/session.ts';
-import { trackCurrentShop } from './store/shop-here.ts';
-import { withCommandFeedback } from './store/telling.ts';
-import { reportOrphanedCommands } from './store/tell-left.ts';
-import { unconfirmedCommands } from './store/unanswered.ts';
-import { initTrans } from './store/trans.ts';
-import { trackTrends } from './store/trends.ts';
-import { trackSlowCommands } from './store/slow-pendings.ts';
-import { applyTheme, useTheme } from './store/theme.ts';
+import { requestAction } from './shell/requested-action-store.ts';
+import { createCommandClient } from './store/commands/command-client.ts';
+import { startDrafts } from './store/drafts/draft-manager.ts';
+import { createDesktopClient } from './store/desktop/desktop-store.ts';
+import { createFileClient } from './store/files/file-client.ts';
+import { trackFreshness } from './store/replica/freshness-store.ts';
+import { applyLanguage, setLanguage, useLanguage } from './store/preferences/language-store.ts';
+import { createMembershipClient } from './store/membership/membership-client.ts';
+import { withMembershipFeedback } from './store/membership/membership-feedback.ts';
+import { useOperators } from './store/preferences/operator-store.ts';
+import { usePendingCommands } from './store/commands/pending-store.ts';
+import { createActivityTracker } from './store/undo/activity-tracker.ts';
+import { createArchiveReader } from './store/archive/archive-reader.ts';
+import { useReplica } from './store/replica/replica-store.ts';
+import { saveFile } from './lib/save-file.ts';
+import { startSession } from './store/replica/session.ts';
+import { trackCurrentShop } from './store/current-shop.ts';
+import { withCommandFeedback } from './store/commands/command-feedback.ts';
+import { reportOrphanedCommands } from './store/commands/report-orphaned.ts';
+import { unconfirmedCommands } from './store/commands/unconfirmed-commands.ts';
+import { initTrans } from './lib/init-trans.ts';
+import { trackTrends } from './features/shop/trends-store.ts';
+import { trackSlowCommands } from './store/commands/slow-commands-store.ts';
+import { applyTheme, useTheme } from './store/preferences/theme-store.ts';
 import './styles/index.css';
 
 const link = getDeviceRedirect(location);
@@ -65,7 +65,12 @@ const session = startSession(transport, useReplica, {
   runAction: requestAction,
 });
 const reader = createArchiveReader(transport);
-const baseCommander = createCommandClient(transport, usePendingCommands, session.settled, () => useOperators.getState().picked);
+const baseCommander = createCommandClient(
+  transport,
+  usePendingCommands,
+  session.settled,
+  () => useOperators.getState().picked,
+);
 const ownActivity = createActivityTracker(reader, () => ({
   operator: useOperators.getState().picked,
   workstation: useReplica.getState().health?.members.find(({ self }) => self)?.name ?? null,

@@ -3,7 +3,7 @@
 /** One run of Vitest. Without `files` it runs the whole suite. */
 export type Stage = Readonly<{ suite: string; files?: readonly string[] }>;
 
-const KILL_AND_RESTART = 'electron/chaos/kill-all.system.test.ts';
+const KILL_AND_RESTART = 'electron/test/faults/kill-all.system.test.ts';
 
 export const TIERS = {
   /** `npm test`: needs only Node. */
@@ -15,22 +15,23 @@ export const TIERS = {
     {
       suite: 'system',
       files: [
-        'electron/chaos/kill-leader.system.test.ts',
-        'electron/chaos/last-one.system.test.ts',
-        'electron/chaos/restart.system.test.ts',
-        'electron/full-disk.system.test.ts',
-        'electron/joining.system.test.ts',
-        'electron/demo.system.test.ts',
+        'electron/test/faults/kill-leader.system.test.ts',
+        'electron/test/faults/quorum-loss.system.test.ts',
+        'electron/test/faults/restart.system.test.ts',
+        'electron/test/faults/storage-power-cut.system.test.ts',
+        'electron/test/system/full-disk.system.test.ts',
+        'electron/test/system/joining.system.test.ts',
+        'electron/test/system/demo.system.test.ts',
       ],
     },
     { suite: 'keyboard' },
-    { suite: 'browser', files: ['build/shots/accessible.browser.test.ts'] },
+    { suite: 'browser', files: ['build/tools/screenshots/accessibility.browser.test.ts'] },
     {
       suite: 'desktop',
       files: [
-        'electron/app.desktop.test.ts',
-        'electron/desktop/attacks-ipc.desktop.test.ts',
-        'electron/desktop/tray.desktop.test.ts',
+        'electron/test/desktop/app.desktop.test.ts',
+        'electron/test/desktop/security-ipc.desktop.test.ts',
+        'electron/test/desktop/tray.desktop.test.ts',
       ],
     },
   ],

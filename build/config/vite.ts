@@ -51,7 +51,7 @@ export const node: InlineConfig = {
       input: {
         headless: 'electron/headless.ts',
         start: 'electron/start.ts',
-        demo: 'electron/demo.ts',
+        demo: 'electron/demo/main.ts',
         printraft: 'electron/cli.ts',
       },
       // Chunks stay beside the entries, because they locate other files relative to themselves.

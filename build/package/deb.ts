@@ -18,7 +18,7 @@ import {
 } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
-import { runQuietly } from '../run-quietly.ts';
+import { runQuietly } from '../tools/test/run-quietly.ts';
 import { CONFFILES, controlFile, debVersion, LAUNCHER } from './deb-files.ts';
 
 export type DebOptions = Readonly<{

@@ -3,13 +3,13 @@ import { DistUsageError, planDist } from './dist-plan.ts';
 
 const LINUX = { platform: 'linux', arch: 'x64' } as const;
 
-describe("planDist", () => {
-  it("passes arguments through to electron-builder", () => {
+describe('planDist', () => {
+  it('passes arguments through to electron-builder', () => {
     const args = ['--linux', 'dir', '-c.compression=store'];
     expect(planDist(args, LINUX)).toEqual({ passed: args, deb: false, output: null, fitsHost: true });
   });
 
-  it("builds a Debian package from the unpacked app with --deb", () => {
+  it('builds a Debian package from the unpacked app with --deb', () => {
     const plan = planDist(['--deb', '--output', '/tmp/there'], LINUX);
     expect(plan).toEqual({ passed: ['--linux', 'dir'], deb: true, output: '/tmp/there', fitsHost: true });
   });
@@ -22,18 +22,18 @@ describe("planDist", () => {
     [['--linux', 'dir', '--arm64'], false],
     [['--linux', 'deb:arm64'], false],
     [['--linux', '--win'], false],
-  ])("uses the local Electron for %j: %s", (args, fits) => {
+  ])('uses the local Electron for %j: %s', (args, fits) => {
     expect(planDist(args, LINUX).fitsHost).toBe(fits);
   });
 
   it.each([[['--output']], [['--output', '--linux']], [['--deb', '--linux', 'rpm']]])(
-    "rejects %j",
+    'rejects %j',
     (args) => {
       expect(() => planDist(args, LINUX)).toThrow(DistUsageError);
     },
   );
 
-  it("rejects --deb outside Linux", () => {
+  it('rejects --deb outside Linux', () => {
     expect(() => planDist(['--deb'], { platform: 'win32', arch: 'x64' })).toThrow(DistUsageError);
   });
 });

@@ -62,7 +62,8 @@ export function planDist(
   const archs = passed.flatMap((arg) => ARCH_FLAGS[arg] ?? ARCH_FLAGS[`--${arg.split(':')[1] ?? ''}`] ?? []);
   const fitsHost =
     platforms.every((platform) => platform === host.platform) && archs.every((arch) => arch === host.arch);
-  if (deb && passed.length > 0) throw new DistUsageError('--deb builds for this machine and cannot be combined with other targets.');
+  if (deb && passed.length > 0)
+    throw new DistUsageError('--deb builds for this machine and cannot be combined with other targets.');
   if (deb && host.platform !== 'linux') throw new DistUsageError('--deb requires Linux and dpkg-deb.');
   return { passed: deb ? ['--linux', 'dir'] : passed, deb, output, fitsHost };
 }

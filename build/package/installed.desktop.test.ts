@@ -3,15 +3,15 @@ import { existsSync, readFileSync } from 'node:fs';
 import { chmod, chown, copyFile, mkdir, readdir, readFile, readlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { addPrinterWithRetry } from '../../electron/testing/add-printer.ts';
-import { runApp } from '../../electron/testing/app-process.ts';
-import { freePorts } from '../../electron/testing/free-ports.ts';
-import { readTree, createTempDir } from '../../electron/testing/place.ts';
-import { RunningProcess } from '../../electron/testing/running-process.ts';
+import { addPrinterWithRetry } from '../../electron/test/support/add-printer.ts';
+import { runApp } from '../../electron/test/support/app-process.ts';
+import { freePorts } from '../../electron/test/support/free-ports.ts';
+import { readTree, createTempDir } from '../../electron/test/support/fixtures.ts';
+import { RunningProcess } from '../../electron/test/support/running-process.ts';
 import { pack } from './testing/pack.ts';
 import type { Packed } from './testing/pack.ts';
-import { createOverlayRoot } from './testing/spare-machine.ts';
-import type { OverlayRoot } from './testing/spare-machine.ts';
+import { createOverlayRoot } from './testing/overlay-root.ts';
+import type { OverlayRoot } from './testing/overlay-root.ts';
 
 /** dpkg's database and logs, which remember removed packages. */
 const DPKG_STATE = /^\/var\/(lib\/dpkg\/|log\/(dpkg|alternatives)\.log$)/;
@@ -25,7 +25,7 @@ const canSwitchUser =
 const USER = 61_234;
 const AUTOSTART = '/etc/xdg/autostart/printraft.desktop';
 
-describe.runIf(existsSync('/usr/bin/dpkg-deb'))("Debian package", () => {
+describe.runIf(existsSync('/usr/bin/dpkg-deb'))('Debian package', () => {
   let packed: Packed;
   let machine: OverlayRoot;
   let deb: string;
@@ -44,7 +44,7 @@ describe.runIf(existsSync('/usr/bin/dpkg-deb'))("Debian package", () => {
   const changedPaths = async () =>
     (await machine.changes()).filter((path) => !DPKG_STATE.test(path) && !TRIGGERED.test(path));
 
-  it("installs, runs, uninstalls and purges, leaving only user data", async () => {
+  it('installs, runs, uninstalls and purges, leaving only user data', async () => {
     const before = await changedPaths();
     await machine.run(['dpkg', '-i', deb]);
     const installed = await changedPaths();
@@ -70,7 +70,7 @@ describe.runIf(existsSync('/usr/bin/dpkg-deb'))("Debian package", () => {
     expect(await readTree(records)).toEqual(userData);
   });
 
-  it.runIf(canSwitchUser)("sandboxes the renderer when run as an unprivileged user", async () => {
+  it.runIf(canSwitchUser)('sandboxes the renderer when run as an unprivileged user', async () => {
     await machine.run(['dpkg', '-i', deb]);
     const home = await createTempDir();
     const [http = 0, link = 0] = await freePorts(2);

@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { listPackage } from '@electron/asar';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { addPrinterWithRetry } from '../../electron/testing/add-printer.ts';
-import { runApp } from '../../electron/testing/app-process.ts';
-import type { RunningApp } from '../../electron/testing/app-process.ts';
-import { freePorts } from '../../electron/testing/free-ports.ts';
-import { createTempDir } from '../../electron/testing/place.ts';
-import { until } from '../../electron/testing/until.ts';
+import { addPrinterWithRetry } from '../../electron/test/support/add-printer.ts';
+import { runApp } from '../../electron/test/support/app-process.ts';
+import type { RunningApp } from '../../electron/test/support/app-process.ts';
+import { freePorts } from '../../electron/test/support/free-ports.ts';
+import { createTempDir } from '../../electron/test/support/fixtures.ts';
+import { until } from '../../electron/test/support/until.ts';
 import { renderIcons } from '../icons/files.ts';
 import { pack } from './testing/pack.ts';
 import type { Packed } from './testing/pack.ts';
@@ -42,8 +42,8 @@ async function start(args: readonly string[] = [], env: Record<string, string> =
   return { app, url: `http://127.0.0.1:${http}`, data };
 }
 
-describe("packaged app", () => {
-  it("contains exactly the expected files", async () => {
+describe('packaged app', () => {
+  it('contains exactly the expected files', async () => {
     const icons = (await renderIcons())
       .map(({ path }) => `/dist/desktop/icons/${path}`)
       .filter((path) => /\/(app\/|tray-)/.test(path));
@@ -65,12 +65,12 @@ describe("packaged app", () => {
     expect(normalised.sort()).toEqual(expected.sort());
   });
 
-  it("omits the default Electron app", async () => {
+  it('omits the default Electron app', async () => {
     const all = await readFile(join(packed.app, 'resources', 'default_app.asar')).catch(() => null);
     expect(all).toBeNull();
   });
 
-  it("starts, opens its window, serves the REST API and exits", async () => {
+  it('starts, opens its window, serves the REST API and exits', async () => {
     const { app, url } = await start();
     await addPrinterWithRetry(url, 'packed');
     const printers = (await (await fetch(`${url}/api/v1/printers`)).json()) as { id: string }[];
@@ -79,8 +79,8 @@ describe("packaged app", () => {
   });
 });
 
-describe("fuses", () => {
-  it("are set in the executable", async () => {
+describe('fuses', () => {
+  it('are set in the executable', async () => {
     const wire = await getCurrentFuseWire(executable);
     const on = (option: FuseV1Options) => Number(wire[option]) === FUSE_ENABLED;
     expect({
@@ -104,7 +104,7 @@ describe("fuses", () => {
     });
   });
 
-  it("block run-as-Node, NODE_OPTIONS, --inspect and loading an unpacked app", async () => {
+  it('block run-as-Node, NODE_OPTIONS, --inspect and loading an unpacked app', async () => {
     const dir = await createTempDir();
     const trace = join(dir, 'trace');
     const script = join(dir, 'intruder.cjs');

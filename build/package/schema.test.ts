@@ -22,12 +22,12 @@ beforeAll(async () => {
 const validate = (candidate: Configuration) => validateConfiguration(candidate, new DebugLogger(false));
 
 describe('electron-builder.yml', () => {
-  it("matches the electron-builder schema", async () => {
+  it('matches the electron-builder schema', async () => {
     await expect(validate(config)).resolves.toBeUndefined();
   });
 
   it.each(['nsis', 'mac', 'deb', 'rpm', 'electronFuses'] as const)(
-    "fails validation with an unknown key in %s",
+    'fails validation with an unknown key in %s',
     async (part) => {
       await expect(validate({ ...config, [part]: { ...config[part], perMachina: true } })).rejects.toThrow(
         `configuration.${part} `,
@@ -35,20 +35,25 @@ describe('electron-builder.yml', () => {
     },
   );
 
-  it("defines installers for every platform", () => {
+  it('defines installers for every platform', () => {
     const both = ['x64', 'arm64'];
     expect(config.win?.target).toEqual([{ target: 'nsis', arch: both }]);
     expect(config.mac?.target).toEqual([{ target: 'dmg', arch: both }]);
     expect(config.linux?.target).toEqual(['AppImage', 'deb', 'rpm']);
   });
 
-  it("registers the URL scheme for invitations", () => {
+  it('registers the URL scheme for invitations', () => {
     expect(config.protocols).toEqual([{ name: 'PrintRaft invitation', schemes: ['printraft'] }]);
   });
 
-  it("references only files that exist", () => {
+  it('references only files that exist', () => {
     const hooks = [config.beforeBuild, config.afterExtract].map(String);
-    const referenced = [config.nsis?.include, config.mac?.entitlements, config.mac?.entitlementsInherit, ...hooks];
+    const referenced = [
+      config.nsis?.include,
+      config.mac?.entitlements,
+      config.mac?.entitlementsInherit,
+      ...hooks,
+    ];
     const autostartFiles = [config.deb, config.rpm]
       .flatMap((item) => item?.fpm ?? [])
       .map((item) => item.split('=')[0]);
@@ -59,8 +64,8 @@ describe('electron-builder.yml', () => {
   });
 });
 
-describe("Windows installer", () => {
-  it("opens the firewall ports on non-public networks and removes the rules on uninstall", async () => {
+describe('Windows installer', () => {
+  it('opens the firewall ports on non-public networks and removes the rules on uninstall', async () => {
     expect(config.nsis).toMatchObject({ perMachine: true, oneClick: false });
     const script = await readFile(join(ROOT, config.nsis?.include ?? ''), 'utf8');
     const added = [...script.matchAll(/add rule name="\$\{(\w+)\}" (.*)'/g)].map(([, name, rest]) => ({
@@ -79,8 +84,8 @@ describe("Windows installer", () => {
   });
 });
 
-describe("macOS app", () => {
-  it("declares local network use and has only the JIT entitlement", async () => {
+describe('macOS app', () => {
+  it('declares local network use and has only the JIT entitlement', async () => {
     expect(config.mac).toMatchObject({ hardenedRuntime: true });
     expect(config.mac?.extendInfo).toMatchObject({
       NSLocalNetworkUsageDescription: expect.stringContaining('local network') as unknown,

@@ -13,7 +13,11 @@ import {
 import type { ExportName, FileKind } from '../../shared/contract/files.ts';
 import { ImportResponse } from '../../shared/contract/imports.ts';
 import { DeviceAdded, DeviceList, DeviceRemoved } from '../../shared/contract/devices.ts';
-import { type MembershipAction, MembershipResult, type NewInvitation } from '../../shared/contract/membership.ts';
+import {
+  type MembershipAction,
+  MembershipResult,
+  type NewInvitation,
+} from '../../shared/contract/membership.ts';
 import { MembershipResponse } from '../../shared/contract/membership-rest.ts';
 import { CliError } from './errors.ts';
 import type { RestClient } from './client.ts';

@@ -1,6 +1,6 @@
 /** What every command needs from the program. */
 import { Option } from 'commander';
-import { UsageError } from '../flags.ts';
+import { UsageError } from '../platform/flags.ts';
 import type { ShopApi } from './api.ts';
 
 export type CliContext = Readonly<{

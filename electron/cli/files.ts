@@ -2,12 +2,12 @@
 import { createReadStream } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
-import { isExport, withoutHistory } from '../../shared/contract/everything.ts';
+import { isExport, withoutHistory } from '../../shared/contract/full-export.ts';
 import { MAX_UPLOAD_BYTES } from '../../shared/contract/limits.ts';
 import { drain } from '../../shared/domain/steps.ts';
-import { ENGLISH } from '../../shared/words/words.ts';
-import { describeFsError } from '../file-trouble.ts';
-import { openAtomicFile } from '../write-beside.ts';
+import { ENGLISH } from '../../shared/i18n/translator.ts';
+import { describeFsError } from '../platform/fs-errors.ts';
+import { openAtomicFile } from '../platform/atomic-write.ts';
 import { CliError, type ErrorReason } from './errors.ts';
 
 /**

@@ -8,10 +8,10 @@ import { MAX_UPLOAD_BYTES } from '../../shared/contract/limits.ts';
 import { exportShop } from '../../shared/transfer/export.ts';
 import { shopOf } from '../../shared/transfer/testing/shops.ts';
 import { testLogger } from '../logging/testing/test-logger.ts';
-import { runNode } from '../run-node.ts';
-import { freePorts } from '../testing/free-ports.ts';
-import { createTempDir } from '../testing/place.ts';
-import { until } from '../testing/until.ts';
+import { runNode } from '../node/run-node.ts';
+import { freePorts } from '../test/support/free-ports.ts';
+import { createTempDir } from '../test/support/fixtures.ts';
+import { until } from '../test/support/until.ts';
 import { listen, runCli } from './testing/run-cli.ts';
 
 let address: string;

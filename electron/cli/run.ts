@@ -2,9 +2,15 @@
 import { randomUUID } from 'node:crypto';
 import { type Command, CommanderError } from 'commander';
 import { formatAddress } from '../../shared/contract/address.ts';
-import { errorMessage } from '../../shared/contract/message-of.ts';
-import { beforeTerminator, createProgram, parseAddress, toUsageError, UsageError } from '../flags.ts';
-import type { Address } from '../links/types.ts';
+import { errorMessage } from '../../shared/contract/error-message.ts';
+import {
+  beforeTerminator,
+  createProgram,
+  parseAddress,
+  toUsageError,
+  UsageError,
+} from '../platform/flags.ts';
+import type { Address } from '../transport/types.ts';
 import { addDeviceCommands } from './commands/devices.ts';
 import { addImportExportCommands, formatFileErrors } from './commands/import-export.ts';
 import { addMemberCommands } from './commands/members.ts';

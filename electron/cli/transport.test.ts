@@ -3,7 +3,7 @@ import type { RequestListener } from 'node:http';
 import { createServer as createTcpServer } from 'node:net';
 import type { Socket } from 'node:net';
 import { describe, expect, it } from 'vitest';
-import { freePorts } from '../testing/free-ports.ts';
+import { freePorts } from '../test/support/free-ports.ts';
 import { listen } from './testing/run-cli.ts';
 import { createTransport, ResponseLostError, InvalidResponseError, NotSentError } from './transport.ts';
 import type { HttpRequest, Limits } from './transport.ts';

@@ -2,8 +2,8 @@
 import { request } from 'node:http';
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import { formatAddress } from '../../shared/contract/address.ts';
-import { errorMessage } from '../../shared/contract/message-of.ts';
-import type { Address } from '../links/types.ts';
+import { errorMessage } from '../../shared/contract/error-message.ts';
+import type { Address } from '../transport/types.ts';
 
 export type HttpRequest = Readonly<{
   method: 'GET' | 'POST' | 'PATCH' | 'DELETE';

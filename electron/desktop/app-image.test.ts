@@ -1,12 +1,12 @@
 import { mkdir, realpath, rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { createTempDir } from '../testing/place.ts';
+import { createTempDir } from '../test/support/fixtures.ts';
 import { findAppImage } from './app-image.ts';
 
 const APPIMAGE = '/home/ada/PrintRaft.AppImage';
 
-it("detects an executable inside the AppImage mount, even through a symlink", async () => {
+it('detects an executable inside the AppImage mount, even through a symlink', async () => {
   const dir = await realpath(await createTempDir());
   const APPDIR = join(dir, 'mounted');
   await mkdir(APPDIR);
@@ -16,7 +16,7 @@ it("detects an executable inside the AppImage mount, even through a symlink", as
   expect(findAppImage({ APPIMAGE, APPDIR: join(dir, 'tmp', 'mounted') }, program)).toBe(APPIMAGE);
 });
 
-it("ignores variables inherited from another AppImage, mounted or not", async () => {
+it('ignores variables inherited from another AppImage, mounted or not', async () => {
   const APPDIR = await createTempDir();
   expect(findAppImage({ APPIMAGE, APPDIR }, '/opt/PrintRaft/printraft')).toBeNull();
   expect(findAppImage({ APPIMAGE, APPDIR }, `${APPDIR}-2/printraft`)).toBeNull();

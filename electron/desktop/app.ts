@@ -2,32 +2,32 @@
 import { join } from 'node:path';
 import { app, Menu, powerMonitor, session } from 'electron';
 import type { PageActionId } from '../../shared/contract/actions.ts';
-import { errorMessage } from '../../shared/contract/message-of.ts';
-import { ENGLISH, type Translator } from '../../shared/words/words.ts';
+import { errorMessage } from '../../shared/contract/error-message.ts';
+import { ENGLISH, type Translator } from '../../shared/i18n/translator.ts';
 import type { Logger } from '../logging/logger.ts';
-import type { Workstation } from '../workstation-interface.ts';
+import type { Workstation } from '../api/workstation-interface.ts';
 import { listAssets } from './assets.ts';
-import { createViolationReporter } from './breaches.ts';
+import { createViolationReporter } from './violations.ts';
 import { buildAppMenu } from './menu.ts';
 import { createMenuBar } from './menu-bar.ts';
 import { createProtocolHandler } from './protocol.ts';
 import { SCHEME } from './origin.ts';
-import { secureSession } from './policy.ts';
+import { secureSession } from './security-policy.ts';
 import { watchPowerEvents, type Suspendable } from './power.ts';
-import { createStatusIndicators } from './presence.ts';
+import { createStatusIndicators } from './status-indicators.ts';
 import { ensureProfileDir } from './profile.ts';
 import { type QuitState, installQuitHandlers } from './quit.ts';
-import { createDesktopServices } from './desk-services.ts';
-import { handleDeepLinks } from './links/follow-links.ts';
-import { HIDDEN_FLAG } from './login/login.ts';
+import { createDesktopServices } from './services.ts';
+import { handleDeepLinks } from './deep-links/handler.ts';
+import { HIDDEN_FLAG } from './login-item/login-item.ts';
 import type { LogFile } from './logs/log-file.ts';
 import { openSettings } from './settings/settings.ts';
-import { createTranslatorStore } from './settings/speaker.ts';
+import { createTranslatorStore } from './settings/translator-store.ts';
 import { createSaveAs } from './save-as.ts';
 import { registerScheme } from './scheme.ts';
-import { renderErrorPage } from './trouble.ts';
-import { describeStartupError, type ErrorDescription } from './trouble-words.ts';
-import { type RendererConnection, connectRenderer } from './viewers.ts';
+import { renderErrorPage } from './error-page.ts';
+import { describeStartupError, type ErrorDescription } from './startup-error.ts';
+import { type RendererConnection, connectRenderer } from './ipc/renderer-connection.ts';
 import { openWindow } from './window.ts';
 import type { AppWindow } from './window.ts';
 
@@ -133,7 +133,12 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
   let startupError: ErrorFormatter | null = null;
   let running: Promise<DesktopNode> | null = null;
   let workstation: Workstation | null = null;
-  const services = createDesktopServices({ ...options, settings, translatorStore, workstation: () => workstation });
+  const services = createDesktopServices({
+    ...options,
+    settings,
+    translatorStore,
+    workstation: () => workstation,
+  });
 
   const act = (id: PageActionId) => {
     appWindow.show();

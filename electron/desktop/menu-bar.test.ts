@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { NO_SHOP, type Health } from '../../shared/contract/health.ts';
-import { createTranslator, ENGLISH, type Translator } from '../../shared/words/words.ts';
+import { createTranslator, ENGLISH, type Translator } from '../../shared/i18n/translator.ts';
 import { createMenuBar } from './menu-bar.ts';
 import { aHealth, FakeWorkstation } from './testing/fake-workstation.ts';
 
@@ -32,10 +32,10 @@ function setup() {
   return { menuBar, shown, speak };
 }
 
-describe("MenuBar", () => {
-  it("is set before a workstation starts", () => expect(setup().shown).toEqual(['en nowhere']));
+describe('MenuBar', () => {
+  it('is set before a workstation starts', () => expect(setup().shown).toEqual(['en nowhere']));
 
-  it("ignores health changes other than joining or leaving a shop", () => {
+  it('ignores health changes other than joining or leaving a shop', () => {
     const { menuBar, shown } = setup();
     const workstation = new FakeWorkstation(UNJOINED);
     menuBar.setWorkstation(workstation);
@@ -46,7 +46,7 @@ describe("MenuBar", () => {
     expect(shown.slice(1)).toEqual(['en lobby', 'en shop', 'en lobby']);
   });
 
-  it("resets and unsubscribes when the workstation stops", () => {
+  it('resets and unsubscribes when the workstation stops', () => {
     const { menuBar, shown } = setup();
     const workstation = new FakeWorkstation();
     menuBar.setWorkstation(workstation);
@@ -55,7 +55,7 @@ describe("MenuBar", () => {
     expect(workstation.listenerCount).toBe(0);
   });
 
-  it("is rebuilt when the language changes", () => {
+  it('is rebuilt when the language changes', () => {
     const { menuBar, shown, speak } = setup();
     menuBar.setWorkstation(new FakeWorkstation(UNJOINED));
     speak(GERMAN);

@@ -1,8 +1,8 @@
 /** Keeps the application menu in sync with the language and the available actions. */
 import type { Health } from '../../shared/contract/health.ts';
-import type { Workstation } from '../workstation-interface.ts';
+import type { Workstation } from '../api/workstation-interface.ts';
 import type { MenuOptions, MenuContext } from './menu.ts';
-import type { TranslatorStore } from './settings/speaker.ts';
+import type { TranslatorStore } from './settings/translator-store.ts';
 
 export type MenuBarOptions = Readonly<{
   translatorStore: TranslatorStore;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { MenuItemConstructorOptions } from 'electron';
 import { PAGE_ACTIONS } from '../../shared/contract/actions.ts';
-import { createTranslator, ENGLISH } from '../../shared/words/words.ts';
+import { createTranslator, ENGLISH } from '../../shared/i18n/translator.ts';
 import { buildAppMenu } from './menu.ts';
 import type { MenuContext } from './menu.ts';
 
@@ -24,8 +24,8 @@ function buildMenu(platform: NodeJS.Platform, translator = ENGLISH, context: Men
   return { menu, items, done: dispatched, roles: items.map(({ role }) => role) };
 }
 
-describe("buildAppMenu", () => {
-  it.each(platforms)("includes the standard edit and view roles on %s", (platform) => {
+describe('buildAppMenu', () => {
+  it.each(platforms)('includes the standard edit and view roles on %s', (platform) => {
     expect(buildMenu(platform).roles).toEqual(
       expect.arrayContaining([
         ...['undo', 'redo', 'cut', 'copy', 'paste', 'selectAll'],
@@ -34,18 +34,18 @@ describe("buildAppMenu", () => {
     );
   });
 
-  it.each(['win32', 'linux'] as const)("includes Close and Quit on %s", (platform) => {
+  it.each(['win32', 'linux'] as const)('includes Close and Quit on %s', (platform) => {
     expect(buildMenu(platform).roles).toEqual(expect.arrayContaining(['close', 'quit']));
   });
 
-  it("puts Quit in the app menu on macOS", () => {
+  it('puts Quit in the app menu on macOS', () => {
     const { menu, roles } = buildMenu('darwin');
     expect(menu[0]?.role).toBe('appMenu');
     expect(menu[0]?.submenu).toContainEqual(expect.objectContaining({ role: 'quit' }));
     expect(roles.filter((role) => role === 'quit')).toHaveLength(1);
   });
 
-  it.each(platforms)("lists and dispatches every menu action exactly once on %s", (platform) => {
+  it.each(platforms)('lists and dispatches every menu action exactly once on %s', (platform) => {
     const { items, done: dispatched } = buildMenu(platform);
     const menuActions = PAGE_ACTIONS.filter(({ menu }) => menu !== undefined).map(({ id }) => id);
     const all = [...menuActions, 'logs'].sort();
@@ -54,7 +54,7 @@ describe("buildAppMenu", () => {
     expect([...dispatched].sort()).toEqual(all);
   });
 
-  it("leaves shortcut handling to the page", () => {
+  it('leaves shortcut handling to the page', () => {
     for (const { id, accelerator, registerAccelerator } of buildMenu('linux').items)
       if (id !== undefined && accelerator !== undefined)
         expect([id, registerAccelerator]).toEqual([id, false]);
@@ -63,7 +63,7 @@ describe("buildAppMenu", () => {
   it.each([
     ['lobby', ['about', 'themeDark', 'themeLight', 'themeSystem']],
     ['nowhere', []],
-  ] as const)("disables unavailable actions: %s", (context, available) => {
+  ] as const)('disables unavailable actions: %s', (context, available) => {
     const { items } = buildMenu('linux', ENGLISH, context);
     const offered = items.flatMap(({ id, enabled }) => (id === undefined || enabled === false ? [] : [id]));
     // The log folder is always available.
@@ -71,7 +71,7 @@ describe("buildAppMenu", () => {
     expect(buildMenu('linux').items.filter(({ enabled }) => enabled === false)).toEqual([]);
   });
 
-  it.each(platforms)("labels every item instead of using the English defaults on %s", (platform) => {
+  it.each(platforms)('labels every item instead of using the English defaults on %s', (platform) => {
     const { items } = buildMenu(platform);
     expect(items.filter(({ type, label }) => type !== 'separator' && label === undefined)).toEqual([]);
     // Electron fills in default items for a role menu without a submenu.
@@ -81,7 +81,7 @@ describe("buildAppMenu", () => {
   it.each([
     ['linux', ['&Datei', 'Neuer Auftrag …', 'Kopieren']],
     ['darwin', ['Über PrintRaft', 'Andere ausblenden', 'PrintRaft &beenden', 'Fenster', 'Im Dock ablegen']],
-  ] as const)("translates labels on %s", (platform, german) => {
+  ] as const)('translates labels on %s', (platform, german) => {
     const labels = (translator: typeof ENGLISH) =>
       buildMenu(platform, translator).items.flatMap(({ label }) => label ?? []);
     expect(labels(GERMAN)).toEqual(expect.arrayContaining([...german]));

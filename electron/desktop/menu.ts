@@ -2,7 +2,7 @@
 import type { MenuItemConstructorOptions } from 'electron';
 import { isShopless, PAGE_ACTIONS } from '../../shared/contract/actions.ts';
 import type { MenuName, PageAction, PageActionId } from '../../shared/contract/actions.ts';
-import type { Translator } from '../../shared/words/words.ts';
+import type { Translator } from '../../shared/i18n/translator.ts';
 
 /** What the window shows: a shop, onboarding (`lobby`), or neither because no workstation is running. */
 export type MenuContext = 'shop' | 'lobby' | 'nowhere';
@@ -37,7 +37,8 @@ export function buildAppMenu({
     click: () => act(id),
     enabled: place === 'shop' || (place === 'lobby' && isShopless(id)),
     // Display only. The page handles the shortcut, because it knows when to ignore it.
-    ...(chord !== undefined && !RESERVED_SHORTCUTS.has(chord) && { accelerator: chord, registerAccelerator: false }),
+    ...(chord !== undefined &&
+      !RESERVED_SHORTCUTS.has(chord) && { accelerator: chord, registerAccelerator: false }),
   });
   const actionItems = (name: MenuName) => PAGE_ACTIONS.filter(({ menu }) => menu === name).map(item);
   const file: MenuItemConstructorOptions = {
@@ -85,7 +86,11 @@ export function buildAppMenu({
   const help: MenuItemConstructorOptions = {
     label: t('actions.menu.help'),
     role: 'help',
-    submenu: [...actionItems('help'), SEPARATOR, { id: 'logs', label: t('actions.menu.logs'), click: openLogs }],
+    submenu: [
+      ...actionItems('help'),
+      SEPARATOR,
+      { id: 'logs', label: t('actions.menu.logs'), click: openLogs },
+    ],
   };
   return isMac ? [macAppMenu(t), file, edit, view, go, macWindowMenu(t), help] : [file, edit, view, go, help];
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { UI_URL, isUiUrl, isAllowedResource } from './origin.ts';
 
-describe("isUiUrl", () => {
-  it.each([UI_URL, `${UI_URL}#/jobs`, 'app://printraft/other.html'])("accepts %s", (url) => {
+describe('isUiUrl', () => {
+  it.each([UI_URL, `${UI_URL}#/jobs`, 'app://printraft/other.html'])('accepts %s', (url) => {
     expect(isUiUrl(url)).toBe(true);
   });
 
@@ -19,18 +19,18 @@ describe("isUiUrl", () => {
     'file:///app/printraft/index.html',
     'blob:app://printraft/6e2f',
     'data:text/html,app://printraft/',
-  ])("rejects “%s”", (url) => {
+  ])('rejects “%s”', (url) => {
     expect(isUiUrl(url)).toBe(false);
   });
 });
 
-describe("isAllowedResource", () => {
+describe('isAllowedResource', () => {
   it.each([
     UI_URL,
     'app://printraft/assets/index.js',
     'data:image/png;base64,AA==',
     'devtools://devtools/x.js',
-  ])("allows %s", (url) => expect(isAllowedResource(url)).toBe(true));
+  ])('allows %s', (url) => expect(isAllowedResource(url)).toBe(true));
 
   it.each([
     'http://127.0.0.1:7100/',
@@ -42,5 +42,5 @@ describe("isAllowedResource", () => {
     'chrome://gpu',
     'filesystem:app://printraft/',
     'nonsense',
-  ])("blocks %s", (url) => expect(isAllowedResource(url)).toBe(false));
+  ])('blocks %s', (url) => expect(isAllowedResource(url)).toBe(false));
 });

@@ -9,8 +9,8 @@ function setup(node: () => Promise<Suspendable> | null) {
   return { power, said: events };
 }
 
-describe("watchPowerEvents", () => {
-  it("forwards suspend and resume to the workstation", async () => {
+describe('watchPowerEvents', () => {
+  it('forwards suspend and resume to the workstation', async () => {
     const calls: string[] = [];
     const node = { sleep: () => calls.push('sleep'), wake: () => calls.push('wake') };
     const { power } = setup(() => Promise.resolve(node));
@@ -21,14 +21,14 @@ describe("watchPowerEvents", () => {
     expect(calls).toEqual(['sleep', 'wake']);
   });
 
-  it("delays system shutdown to quit gracefully", () => {
+  it('delays system shutdown to quit gracefully', () => {
     const { power, said: events } = setup(() => null);
     let prevented = false;
     power.emit('shutdown', { preventDefault: () => (prevented = true) });
     expect([prevented, events]).toEqual([true, ['quit']]);
   });
 
-  it("ignores events if no workstation is running", async () => {
+  it('ignores events if no workstation is running', async () => {
     const { power } = setup(() => null);
     power.emit('suspend');
     const failed = setup(() => Promise.reject(new Error('it did not start')));

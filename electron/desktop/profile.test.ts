@@ -2,8 +2,8 @@ import { readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { fillDisk, canMount, mount } from '../testing/disks.ts';
-import { createTempDir } from '../testing/place.ts';
+import { fillDisk, canMount, mount } from '../test/support/disks.ts';
+import { createTempDir } from '../test/support/fixtures.ts';
 import { ensureProfileDir } from './profile.ts';
 
 function expectTemporary(profile: string): void {
@@ -12,8 +12,8 @@ function expectTemporary(profile: string): void {
   expect(readdirSync(profile)).toEqual([]);
 }
 
-describe("ensureProfileDir", () => {
-  it("creates a private folder in the data directory and preserves its contents", async () => {
+describe('ensureProfileDir', () => {
+  it('creates a private folder in the data directory and preserves its contents', async () => {
     const data = await createTempDir();
     const profile = ensureProfileDir(data);
     expect(profile).toBe(join(data, 'desktop'));
@@ -23,13 +23,13 @@ describe("ensureProfileDir", () => {
     expect(readdirSync(profile)).toEqual(['kept']);
   });
 
-  it("falls back to a temporary folder if the path is a file", async () => {
+  it('falls back to a temporary folder if the path is a file', async () => {
     const data = await createTempDir();
     writeFileSync(join(data, 'desktop'), 'a file');
     expectTemporary(ensureProfileDir(data));
   });
 
-  it.runIf(canMount)("falls back to a temporary folder if the disk is full", async () => {
+  it.runIf(canMount)('falls back to a temporary folder if the disk is full', async () => {
     const data = await createTempDir();
     mount(data, 'size=1m');
     await fillDisk(data);

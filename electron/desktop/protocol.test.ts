@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { createTempDir } from '../testing/place.ts';
+import { createTempDir } from '../test/support/fixtures.ts';
 import { listAssets } from './assets.ts';
 import { createProtocolHandler } from './protocol.ts';
 
@@ -27,7 +27,7 @@ describe('app://', () => {
     ['app://printraft/index.html', 'text/html; charset=utf-8', '<!doctype html>'],
     ['app://printraft/assets/index-1.js', 'text/javascript; charset=utf-8', 'run()'],
     ['app://trouble/', 'text/html; charset=utf-8', '<h1>No disk</h1>'],
-  ])("serves %s", async (url, type, text) => {
+  ])('serves %s', async (url, type, text) => {
     const response = await get(url);
     expect(response.status).toBe(200);
     expect(response.headers.get('content-type')).toBe(type);
@@ -48,19 +48,19 @@ describe('app://', () => {
     'app://printraft/__proto__',
     'app://trouble/index.html',
     'app://elsewhere/index.html',
-  ])("returns 404 for %s", async (url) => {
+  ])('returns 404 for %s', async (url) => {
     const response = await get(url);
     expect(response.status).toBe(404);
     expect(await response.text()).toBe('');
   });
 
-  it.each(['POST', 'PUT', 'DELETE', 'HEAD', 'OPTIONS'])("returns 405 for %s", async (method) => {
+  it.each(['POST', 'PUT', 'DELETE', 'HEAD', 'OPTIONS'])('returns 405 for %s', async (method) => {
     const response = await handle(new Request('app://printraft/index.html', { method }));
     expect(response.status).toBe(405);
   });
 
   it.each(['app://printraft/index.html', 'app://trouble/', 'app://elsewhere/'])(
-    "forbids connections and framing in the CSP of %s",
+    'forbids connections and framing in the CSP of %s',
     async (url) => {
       const { headers } = await get(url);
       const policy = headers.get('content-security-policy')?.split('; ');

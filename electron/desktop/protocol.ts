@@ -40,7 +40,8 @@ export function createProtocolHandler(
   return async ({ method, url }) => {
     if (method !== 'GET') return errorResponse(405);
     const { host, pathname } = new URL(url);
-    if (host === ERROR_PAGE_HOST && pathname === '/') return okResponse(errorPage(), 'text/html; charset=utf-8');
+    if (host === ERROR_PAGE_HOST && pathname === '/')
+      return okResponse(errorPage(), 'text/html; charset=utf-8');
     const asset = host === UI_HOST ? assets().get(pathname) : undefined;
     if (asset === undefined) return errorResponse(404);
     return okResponse(await readFile(asset.file), asset.type);

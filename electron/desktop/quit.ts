@@ -1,6 +1,6 @@
 /** Graceful shutdown, with a forced exit if it takes too long. */
 import { app } from 'electron';
-import { exitWithoutWaiting, DISK_WAIT_MS, hasPendingIo } from '../disk-wait.ts';
+import { exitWithoutWaiting, DISK_WAIT_MS, hasPendingIo } from '../platform/pending-io.ts';
 import type { Logger } from '../logging/logger.ts';
 
 /** Time allowed for the workstation to stop, extended while disk I/O is pending. */

@@ -2,7 +2,7 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { ENGLISH } from '../../shared/words/words.ts';
+import { ENGLISH } from '../../shared/i18n/translator.ts';
 import { testLogger } from '../logging/testing/test-logger.ts';
 import { createSaveAs } from './save-as.ts';
 
@@ -31,8 +31,8 @@ const saveAs = () =>
   });
 const file = (...parts: string[]) => ({ name: 'printers.csv', parts });
 
-describe("saving a file", () => {
-  it("writes the whole file to the chosen path", async () => {
+describe('saving a file', () => {
+  it('writes the whole file to the chosen path', async () => {
     const saved = await saveAs()(file('ID,', 'Maker\r\n', 'x'.repeat(100_000)));
     expect(promptForPath).toHaveBeenCalledWith('printers.csv');
     expect(saved).toEqual({ outcome: 'saved', name: 'mine.csv' });
@@ -40,13 +40,13 @@ describe("saving a file", () => {
     expect(await readdir(folder)).toEqual(['mine.csv']);
   });
 
-  it("writes nothing if the dialog is cancelled", async () => {
+  it('writes nothing if the dialog is cancelled', async () => {
     chosenPath = null;
     expect(await saveAs()(file('x'))).toEqual({ outcome: 'dismissed' });
     expect(await readdir(folder)).toEqual([]);
   });
 
-  it("enforces the extension and never overwrites without confirmation", async () => {
+  it('enforces the extension and never overwrites without confirmation', async () => {
     chosenPath = join(folder, 'run.sh');
     expect(await saveAs()(file('x'))).toEqual({ outcome: 'saved', name: 'run.sh.csv' });
     expect(await saveAs()(file('y'))).toMatchObject({
@@ -55,7 +55,7 @@ describe("saving a file", () => {
     expect(await readFile(join(folder, 'run.sh.csv'), 'utf8')).toBe('x');
   });
 
-  it("keeps the existing file and reports the error if writing fails midway", async () => {
+  it('keeps the existing file and reports the error if writing fails midway', async () => {
     await writeFile(join(folder, 'mine.csv'), 'of yesterday');
     const parts = (function* () {
       yield 'x'.repeat(50_000);
@@ -67,7 +67,7 @@ describe("saving a file", () => {
     expect(await readFile(join(folder, 'mine.csv'), 'utf8')).toBe('of yesterday');
   });
 
-  it("reports a missing folder", async () => {
+  it('reports a missing folder', async () => {
     chosenPath = join(folder, 'gone', 'mine.csv');
     expect(await saveAs()(file('x'))).toMatchObject({
       sentence: 'Not saved: the file or folder does not exist.',
@@ -75,15 +75,15 @@ describe("saving a file", () => {
   });
 });
 
-describe("dialog limits", () => {
-  it("opens one dialog for concurrent requests", async () => {
+describe('dialog limits', () => {
+  it('opens one dialog for concurrent requests', async () => {
     const save = saveAs();
     const [first, second] = await Promise.all([save(file('x')), save(file('y'))]);
     expect([first.outcome, second.outcome]).toEqual(['saved', 'failed']);
     expect(promptForPath).toHaveBeenCalledTimes(1);
   });
 
-  it("rejects and reports requests over the per-minute limit", async () => {
+  it('rejects and reports requests over the per-minute limit', async () => {
     chosenPath = null;
     const save = saveAs();
     for (let n = 0; n < 12; n += 1) await save(file('x'));
@@ -93,7 +93,7 @@ describe("dialog limits", () => {
     expect(await save(file('x'))).toEqual({ outcome: 'dismissed' });
   });
 
-  it("opens no dialog while the window is hidden", async () => {
+  it('opens no dialog while the window is hidden', async () => {
     shown = false;
     expect((await saveAs()(file('x'))).outcome).toBe('failed');
     expect(promptForPath).not.toHaveBeenCalled();

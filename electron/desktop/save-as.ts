@@ -6,11 +6,11 @@ import { access } from 'node:fs/promises';
 import { basename, extname } from 'node:path';
 import type { SaveResult } from '../../shared/contract/files.ts';
 import type { Logger } from '../logging/logger.ts';
-import type { FileToSave, Saver } from '../viewer/files.ts';
-import { coalesceChunks } from '../viewer/slices.ts';
-import { openAtomicFile } from '../write-beside.ts';
-import type { Translator } from '../../shared/words/words.ts';
-import { describeFsError } from '../file-trouble.ts';
+import type { FileToSave, Saver } from '../api/clients/files.ts';
+import { coalesceChunks } from '../api/clients/time-slices.ts';
+import { openAtomicFile } from '../platform/atomic-write.ts';
+import type { Translator } from '../../shared/i18n/translator.ts';
+import { describeFsError } from '../platform/fs-errors.ts';
 
 /** Resolves with the chosen path, or null if cancelled. */
 export type PathPrompt = (defaultName: string) => Promise<string | null>;
@@ -36,7 +36,14 @@ const failed = (sentence: string): SaveResult => ({ outcome: 'failed', sentence 
 
 /** Dialogs are rate-limited and open one at a time, only while the window is visible. */
 export function createSaveAs(options: SaveAsOptions): Saver {
-  const { translator: words, promptForPath: ask, isVisible: isShown, reportViolation: breach, log, now = () => performance.now() } = options;
+  const {
+    translator: words,
+    promptForPath: ask,
+    isVisible: isShown,
+    reportViolation: breach,
+    log,
+    now = () => performance.now(),
+  } = options;
   let promptTimes: number[] = [];
   let busy = false;
   return async (file) => {

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createTempDir } from '../testing/place.ts';
+import { createTempDir } from '../test/support/fixtures.ts';
 import { MIN_SIZE, initialBounds, readWindowState, createWindowStateWriter } from './window-state.ts';
 
 const SCREEN = { x: 0, y: 0, width: 1920, height: 1040 };
@@ -12,17 +12,17 @@ const at = (x: number, y: number, width = 900, height = 700) => ({
   maximized: false,
 });
 
-describe("initialBounds", () => {
-  it("leaves the position to the OS on first launch", () => {
+describe('initialBounds', () => {
+  it('leaves the position to the OS on first launch', () => {
     expect(initialBounds(null, [SCREEN])).toEqual({ width: 1280, height: 860 });
   });
 
-  it("restores the saved bounds on any screen", () => {
+  it('restores the saved bounds on any screen', () => {
     expect(initialBounds(at(60, 50), [SCREEN])).toEqual(at(60, 50).bounds);
     expect(initialBounds(at(-1200, 250), [SCREEN, LEFT])).toEqual(at(-1200, 250).bounds);
   });
 
-  it("keeps only the size if the screen is gone", () => {
+  it('keeps only the size if the screen is gone', () => {
     expect(initialBounds(at(-1200, 250), [SCREEN])).toEqual({ width: 900, height: 700 });
   });
 
@@ -31,11 +31,11 @@ describe("initialBounds", () => {
     ['right of it', at(1900, 50)],
     ['below it', at(60, 1030)],
     ['with its upper edge above it', at(60, -30)],
-  ])("discards an unreachable position: %s", (_where, saved) => {
+  ])('discards an unreachable position: %s', (_where, saved) => {
     expect(initialBounds(saved, [SCREEN])).not.toHaveProperty('x');
   });
 
-  it("is always on screen and at least the minimum size", () => {
+  it('is always on screen and at least the minimum size', () => {
     const side = fc.integer({ min: 1, max: 32_767 });
     const coordinate = fc.integer({ min: -32_767, max: 32_767 });
     fc.assert(
@@ -62,8 +62,8 @@ describe("initialBounds", () => {
   });
 });
 
-describe("window state file", () => {
-  it("returns the last state written", async () => {
+describe('window state file', () => {
+  it('returns the last state written', async () => {
     const file = join(await createTempDir(), 'window.json');
     const state = { ...at(60, 50), maximized: true };
     const write = createWindowStateWriter(file);
@@ -77,13 +77,13 @@ describe("window state file", () => {
     'null',
     '{"bounds":{"x":0,"y":0,"width":0,"height":700},"maximized":false}',
     '{"bounds":1}',
-  ])("returns null for %s", async (text) => {
+  ])('returns null for %s', async (text) => {
     const file = join(await createTempDir(), 'window.json');
     await writeFile(file, text);
     expect(readWindowState(file)).toBeNull();
   });
 
-  it("tolerates a missing and unwritable file", async () => {
+  it('tolerates a missing and unwritable file', async () => {
     const file = join(await createTempDir(), 'no', 'such', 'window.json');
     await createWindowStateWriter(file)(at(0, 0));
     expect(readWindowState(file)).toBeNull();

@@ -1,7 +1,7 @@
 /** Saves and restores the window's bounds. */
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { writeFileAtomic } from '../write-beside.ts';
+import { writeFileAtomic } from '../platform/atomic-write.ts';
 
 /** Upper bound for window sizes and positions on any platform. */
 const MAX_COORDINATE = 32_767;

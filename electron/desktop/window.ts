@@ -1,14 +1,14 @@
 /** The app's single window. It hides instead of closing and remembers its bounds. */
 import { BrowserWindow, nativeTheme, screen } from 'electron';
-import type { Translator } from '../../shared/words/words.ts';
+import type { Translator } from '../../shared/i18n/translator.ts';
 import type { Logger } from '../logging/logger.ts';
-import { promptForSavePath } from './ask-for-place.ts';
-import { createCrashLimiter } from './crashes.ts';
+import { promptForSavePath } from './save-dialog.ts';
+import { createCrashLimiter } from './crash-limiter.ts';
 import { UI_URL } from './origin.ts';
-import { secureContents } from './policy.ts';
-import type { ViolationReporter } from './policy.ts';
-import { ERROR_PAGE_URL, parseRecoveryAction } from './trouble.ts';
-import type { RecoveryAction } from './trouble.ts';
+import { secureContents } from './security-policy.ts';
+import type { ViolationReporter } from './security-policy.ts';
+import { ERROR_PAGE_URL, parseRecoveryAction } from './error-page.ts';
+import type { RecoveryAction } from './error-page.ts';
 import { MIN_SIZE, initialBounds, readWindowState, createWindowStateWriter } from './window-state.ts';
 
 export type WindowOptions = Readonly<{
@@ -162,7 +162,10 @@ export function openWindow(options: WindowOptions): AppWindow {
       webContents.forcefullyCrashRenderer();
     }, HANG_GRACE_MS);
   });
-  webContents.on('responsive', clearHangTimer).on('render-process-gone', clearHangTimer).on('destroyed', clearHangTimer);
+  webContents
+    .on('responsive', clearHangTimer)
+    .on('render-process-gone', clearHangTimer)
+    .on('destroyed', clearHangTimer);
 
   const writeState = createWindowStateWriter(options.stateFile);
   const saveBounds = () => writeState({ bounds: window.getNormalBounds(), maximized: window.isMaximized() });

@@ -1,17 +1,17 @@
 /** Discovers workstations on the LAN, using mdns-js over our own sockets, one per network link. */
 import type { DNSPacket } from 'dns-js';
 import { DropCounter } from './drops.ts';
-import { PacketReader } from './inbound.ts';
+import { PacketReader } from './packet-reader.ts';
 import { isOnLink } from './interfaces.ts';
 import type { LinkSocket } from './link-socket.ts';
 import { LinkSockets, type ReceivedDatagram } from './link-sockets.ts';
-import { ServiceBrowser, type ServiceInstance } from './listener.ts';
-import { Throttle } from './pace.ts';
-import { encodeResponse, encodeQuery } from './packet-write.ts';
+import { ServiceBrowser, type ServiceInstance } from './service-browser.ts';
+import { Throttle } from './throttle.ts';
+import { encodeResponse, encodeQuery } from './packet-encoder.ts';
 import { Repeater } from './repeater.ts';
-import { PeerCache } from './sightings.ts';
-import { Advertiser } from './speaker.ts';
-import { instanceName, parseTxtRecord, toTxtRecord } from './texts.ts';
+import { PeerCache } from './peer-cache.ts';
+import { Advertiser } from './advertiser.ts';
+import { instanceName, parseTxtRecord, toTxtRecord } from './txt-record.ts';
 import type { Announcement, Discovery, DiscoveredPeer } from './types.ts';
 
 export type DiscoveryOptions = Readonly<{
@@ -174,7 +174,9 @@ class MulticastDiscovery implements Discovery {
     const packet = this.#reader.read({ bytes, host, port }, performance.now());
     if (packet === null) return;
     if (packet.header.qr === 0) this.#onQuery(packet, socket);
-    else for (const instance of this.#browser.read(packet, host, socket.link.name)) this.#onAnnouncement(instance, host);
+    else
+      for (const instance of this.#browser.read(packet, host, socket.link.name))
+        this.#onAnnouncement(instance, host);
   }
 
   #onQuery({ question, answer }: DNSPacket, socket: LinkSocket): void {
@@ -205,7 +207,8 @@ class MulticastDiscovery implements Discovery {
     const fresh = this.#peers.fresh((host) => isOnLink(socket.link, host), performance.now());
     const known = fresh.map(({ node, seconds }) => ({ instance: instanceName(node), ttl: seconds }));
     // Multicast loops back, so list this node as known to avoid answering our own query.
-    if (this.#announcement !== null) known.unshift({ instance: instanceName(this.#announcement.node), ttl: this.#ttl });
+    if (this.#announcement !== null)
+      known.unshift({ instance: instanceName(this.#announcement.node), ttl: this.#ttl });
     await socket.send(encodeQuery(question, known));
   }
 

@@ -21,8 +21,8 @@ const v6 = (address: string, scopeid: number): NetworkInterfaceInfo => ({
 });
 const lo = v4('127.0.0.1', '255.0.0.0', true);
 
-describe("listLinks", () => {
-  it("lists interfaces with an IPv4 address, with loopback last and only on request", () => {
+describe('listLinks', () => {
+  it('lists interfaces with an IPv4 address, with loopback last and only on request', () => {
     const interfaces = { lo: [lo], eth0: [v4('10.0.0.1'), v4('10.0.9.1')], wlan0: [v6('fe80::1', 3)] };
     expect(listLinks(interfaces, false).map(({ name, address }) => [name, address])).toEqual([
       ['eth0', '10.0.0.1'],
@@ -31,7 +31,7 @@ describe("listLinks", () => {
     expect(listLinks({ lo: [lo] }, false)).toEqual([]);
   });
 
-  it("changes the key when the address, netmask or adapter changes", () => {
+  it('changes the key when the address, netmask or adapter changes', () => {
     const key = (...infos: NetworkInterfaceInfo[]) => listLinks({ eth0: infos }, false)[0]?.key;
     const same = key(v4('10.0.0.1'), v6('fe80::1', 3));
     expect(key(v4('10.0.0.1'), v6('fe80::1', 3))).toBe(same);
@@ -40,9 +40,10 @@ describe("listLinks", () => {
     expect(key(v4('10.0.0.1'), v6('fe80::1', 4))).not.toBe(same);
   });
 
-  it("matches addresses against all subnets of a link", () => {
+  it('matches addresses against all subnets of a link', () => {
     const [link] = listLinks({ eth0: [v4('192.168.1.10'), v4('10.0.0.1', '255.0.0.0')] }, false);
     for (const address of ['192.168.1.200', '10.250.1.1']) expect(isOnLink(link!, address)).toBe(true);
-    for (const address of ['192.168.2.10', '11.0.0.1', '8.8.8.8']) expect(isOnLink(link!, address)).toBe(false);
+    for (const address of ['192.168.2.10', '11.0.0.1', '8.8.8.8'])
+      expect(isOnLink(link!, address)).toBe(false);
   });
 });

@@ -1,6 +1,6 @@
 /** Derives this machine's network links from the operating system's interface list. Pure. */
 import type { NetworkInterfaceInfo } from 'node:os';
-import { physicalFirst } from '../network-cards.ts';
+import { physicalFirst } from '../platform/interfaces.ts';
 
 /** Maximum number of links that get a socket. Containers and virtual machines can add dozens. */
 export const MAX_LINKS = 16;

@@ -12,14 +12,14 @@ function parse(bytes: Buffer): DNSPacket {
   return packet;
 }
 
-describe("checkPacket", () => {
-  it("accepts our queries and announcements, which then parse correctly", () => {
+describe('checkPacket', () => {
+  it('accepts our queries and announcements, which then parse correctly', () => {
     for (const bytes of [queryPacket(), announcementPacket()]) expect(checkPacket(bytes)).toBe('ours');
     const { answer } = parse(announcementPacket({ port: 7_123 }));
     expect(answer.find(({ type }) => type === 33)).toMatchObject({ port: 7_123 });
   });
 
-  it("reports other services as foreign, even if dns-js would misparse them", () => {
+  it('reports other services as foreign, even if dns-js would misparse them', () => {
     expect(checkPacket(foreignPacket())).toBe('foreign');
     // A 200-byte TXT string is valid, but dns-js mistakes its length for a pointer.
     const long = record(
@@ -30,7 +30,7 @@ describe("checkPacket", () => {
     expect(checkPacket(Buffer.concat([header({ answers: 1 }), long]))).toBe('foreign');
   });
 
-  it("rejects the 18-byte self-referencing name that would hang the parser", () => {
+  it('rejects the 18-byte self-referencing name that would hang the parser', () => {
     const bytes = Buffer.concat([header({ questions: 1 }), Buffer.from([0xc0, 12, 0, 12, 0, 1])]);
     expect(bytes).toHaveLength(18);
     expect(checkPacket(bytes)).toBe('bad name');
@@ -42,11 +42,11 @@ describe("checkPacket", () => {
     ['beyond the packet', [0xff, 0xff, 0, 12, 0, 1]],
     ['into its own labels', [1, 97, 1, 98, 0xc0, 14, 0, 12, 0, 1]],
     ['that is truncated', [0xc0]],
-  ])("rejects a pointer %s", (_label, bytes) => {
+  ])('rejects a pointer %s', (_label, bytes) => {
     expect(checkPacket(Buffer.concat([header({ questions: 1 }), Buffer.from(bytes)]))).toBe('bad name');
   });
 
-  it("rejects a chain of more than 16 pointers", () => {
+  it('rejects a chain of more than 16 pointers', () => {
     /** Builds a record whose name is reached through a chain of `pointers` backward pointers. */
     const chained = (pointers: number) => {
       const data = 12 + 1 + 10;
@@ -61,7 +61,7 @@ describe("checkPacket", () => {
     expect(checkPacket(chained(17))).toBe('bad name');
   });
 
-  it("rejects labels over 63 bytes and names over 255", () => {
+  it('rejects labels over 63 bytes and names over 255', () => {
     const question = (labels: Buffer) =>
       Buffer.concat([header({ questions: 1 }), labels, Buffer.from([0, 12, 0, 1])]);
     const label = (length: number) => Buffer.concat([Buffer.from([length]), Buffer.alloc(length, 97)]);
@@ -72,7 +72,7 @@ describe("checkPacket", () => {
     expect(checkPacket(question(Buffer.concat([...full, label(62), end])))).toBe('bad name');
   });
 
-  it("rejects a packet that is too long, too short, or neither query nor response", () => {
+  it('rejects a packet that is too long, too short, or neither query nor response', () => {
     expect(checkPacket(Buffer.alloc(9_001))).toBe('packet too long');
     expect(checkPacket(Buffer.alloc(11))).toBe('packet too short');
     expect(checkPacket(Buffer.alloc(0))).toBe('packet too short');
@@ -80,7 +80,7 @@ describe("checkPacket", () => {
     expect(checkPacket(header({ flags: 0x8403 }))).toBe('neither query nor answer');
   });
 
-  it("rejects excessive or overstated record counts", () => {
+  it('rejects excessive or overstated record counts', () => {
     expect(checkPacket(header({ answers: 65_535 }))).toBe('too many records');
     expect(checkPacket(header({ questions: 33 }))).toBe('too many records');
     expect(checkPacket(Buffer.concat([header({ questions: 2 }), queryPacket().subarray(12)]))).toBe(
@@ -88,7 +88,7 @@ describe("checkPacket", () => {
     );
   });
 
-  it("rejects truncated records and trailing bytes", () => {
+  it('rejects truncated records and trailing bytes', () => {
     const whole = announcementPacket();
     expect(checkPacket(whole.subarray(0, -1))).toBe('record beyond the packet');
     expect(checkPacket(Buffer.concat([whole, Buffer.from([0])]))).toBe('bytes behind the last record');
@@ -108,13 +108,13 @@ describe("checkPacket", () => {
     ['a target that ends before its record', 33, Buffer.from([0, 0, 0, 0, 1, 1, 0, 0])],
     ['a self-referencing pointer in its data', 12, Buffer.from([0xc0, 50])],
     ['an option that is longer than its record', 41, Buffer.from([0, 1, 0, 9])],
-  ])("rejects a packet for our service with %s", (_label, type, data) => {
+  ])('rejects a packet for our service with %s', (_label, type, data) => {
     const bytes = Buffer.concat([header({ answers: 1 }), record('x._printraft._tcp.local', type, data)]);
     expect(checkPacket(bytes)).toBe('record of another shape');
   });
 });
 
-describe("checkPacket (fuzzed)", () => {
+describe('checkPacket (fuzzed)', () => {
   const valid = [queryPacket(), announcementPacket(), foreignPacket(), compressed()];
 
   /** A valid packet with bytes changed, removed, duplicated or inserted. */
@@ -142,7 +142,7 @@ describe("checkPacket (fuzzed)", () => {
       }, Buffer.from(packet)),
     );
 
-  it("accepts only mutations that parse to one packet without hanging or throwing", () => {
+  it('accepts only mutations that parse to one packet without hanging or throwing', () => {
     let passed = 0;
     fc.assert(
       fc.property(mutated, (bytes) => {
@@ -157,7 +157,7 @@ describe("checkPacket (fuzzed)", () => {
     expect(passed).toBeGreaterThan(500);
   });
 
-  it("handles random bytes", () => {
+  it('handles random bytes', () => {
     const noise = fc.uint8Array({ maxLength: 600 }).map((bytes) => Buffer.from(bytes));
     const withHeader = noise.map((bytes) => Buffer.concat([header({ questions: 1, answers: 2 }), bytes]));
     fc.assert(

@@ -7,7 +7,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { validatorCompiler } from 'fastify-type-provider-zod';
 import { PROBLEM_TYPE } from '../../shared/contract/problem.ts';
 import type { Logger } from '../logging/logger.ts';
-import type { Workstation } from '../workstation-interface.ts';
+import type { Workstation } from '../api/workstation-interface.ts';
 import { validationError, validationFailure } from './plugins/validation.ts';
 import {
   acceptOnlyJson,
@@ -47,7 +47,9 @@ export function createApp(
     const path = pathOf(request.url);
     const hasLeader = () => leaderOf(workstation.health()) !== null;
     const invalid = validationFailure(error, request);
-    const httpError = invalid ? validationError(invalid) : toHttpError(error, isProxied(path), hasLeader, log);
+    const httpError = invalid
+      ? validationError(invalid)
+      : toHttpError(error, isProxied(path), hasLeader, log);
     reply.code(httpError.status).headers({ 'cache-control': 'no-store', ...httpError.headers });
     return path.startsWith(V2_PREFIX)
       ? reply.type(PROBLEM_TYPE).send(JSON.stringify(problemBody(httpError)))

@@ -1,6 +1,6 @@
 /** The `consistency` query parameter that every read accepts. */
 import { z } from 'zod';
-import type { Workstation } from '../workstation-interface.ts';
+import type { Workstation } from '../api/workstation-interface.ts';
 
 export const Consistency = z.enum(['linearizable', 'local']).optional().meta({
   description:

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { testLogger } from '../logging/testing/test-logger.ts';
 import { toHttpError } from './error-handler.ts';
 
-it("logs server errors but not client aborts", async () => {
+it('logs server errors but not client aborts', async () => {
   const logged: string[] = [];
   const log = testLogger(logged);
   const aborted = await finished(new PassThrough().destroy()).catch((cause: unknown) => cause);

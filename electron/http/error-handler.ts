@@ -1,6 +1,6 @@
 /** Maps errors to an HTTP status, headers and message. */
 import type { Logger } from '../logging/logger.ts';
-import { KeyReused, Unavailable, UnknownOutcome } from '../workstation-interface.ts';
+import { KeyReused, Unavailable, UnknownOutcome } from '../api/workstation-interface.ts';
 import { HttpError } from './errors.ts';
 
 /** Messages for Fastify's built-in errors. */
@@ -15,7 +15,12 @@ const FASTIFY_MESSAGES: Readonly<Record<string, string>> = {
 };
 
 /** For proxied requests, `hasLeader` chooses between the original API's "No leader found" and a 503. */
-export function toHttpError(error: unknown, proxied: boolean, hasLeader: () => boolean, log: Logger): HttpError {
+export function toHttpError(
+  error: unknown,
+  proxied: boolean,
+  hasLeader: () => boolean,
+  log: Logger,
+): HttpError {
   if (error instanceof HttpError) return error;
   if (error instanceof Unavailable) {
     if (proxied && !hasLeader()) return new HttpError(404, `No leader found: ${error.message}`);

@@ -3,14 +3,14 @@ import { once } from 'node:events';
 import { type ClientRequest, createServer, get, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { createWorkstationProxy } from '../switchboard.ts';
-import { call, serveSolo } from '../testing/http.ts';
-import { createSolo } from '../testing/solo.ts';
-import { exclusiveTurn } from '../viewer/turns.ts';
-import { Unavailable } from '../workstation-interface.ts';
+import { createWorkstationProxy } from '../node/workstation-proxy.ts';
+import { call, serveSolo } from '../test/support/http.ts';
+import { createSolo } from '../test/support/solo.ts';
+import { exclusiveTurn } from '../api/clients/turn-queue.ts';
+import { Unavailable } from '../api/workstation-interface.ts';
 import { createListQueue, MAX_LISTS, MAX_QUEUED } from './list-queue.ts';
 import { HttpError } from './errors.ts';
-import { eventually } from './v2/testing/soon.ts';
+import { eventually } from './v2/testing/eventually.ts';
 
 /** Larger than the socket buffers. */
 const LARGE = Buffer.alloc(30e6);
@@ -48,7 +48,7 @@ async function slowLists(unreadMs?: number) {
   return { workstation, begun, caller, first, later: () => [...begun.keys()].slice(MAX_LISTS) };
 }
 
-it("limits concurrent lists and starts the rest in FIFO order", async () => {
+it('limits concurrent lists and starts the rest in FIFO order', async () => {
   const { begun, caller, later } = await slowLists();
   for (const name of ['a', 'b']) await caller(name);
   expect(later()).toEqual([]);
@@ -58,7 +58,7 @@ it("limits concurrent lists and starts the rest in FIFO order", async () => {
   await eventually(later).toEqual(['a', 'b']);
 });
 
-it("skips requests whose client has disconnected", async () => {
+it('skips requests whose client has disconnected', async () => {
   const { begun, caller, later } = await slowLists();
   await (await caller('a')).giveUp();
   await caller('b');
@@ -79,7 +79,7 @@ it('returns 503 while the queue is full, and accepts requests again once a clien
   await eventually(later).toEqual(['accepted']);
 });
 
-it("holds the slot until the build finishes, even if the client disconnects", async () => {
+it('holds the slot until the build finishes, even if the client disconnects', async () => {
   const { begun, caller, first, later } = await slowLists();
   await first.giveUp();
   await caller('a');
@@ -89,7 +89,7 @@ it("holds the slot until the build finishes, even if the client disconnects", as
   await eventually(later).toEqual(['a']);
 });
 
-it("returns 503 if the state is replaced while the request waits", async () => {
+it('returns 503 if the state is replaced while the request waits', async () => {
   const { workstation, begun, caller, later } = await slowLists();
   const answered = once((await caller('before')).request, 'response');
   workstation.connect(createSolo());
@@ -99,7 +99,7 @@ it("returns 503 if the state is replaced while the request waits", async () => {
   expect(await answered).toMatchObject([{ statusCode: 503 }]);
 });
 
-it("aborts an unread response and frees its slot", async () => {
+it('aborts an unread response and frees its slot', async () => {
   const { begun, caller, first, later } = await slowLists(300);
   await caller('a');
   begun.get('first')?.(LARGE);
@@ -108,7 +108,7 @@ it("aborts an unread response and frees its slot", async () => {
   await expect(once(response.resume(), 'end')).rejects.toThrow('aborted');
 });
 
-it("frees slots within seconds if every client has stalled", async () => {
+it('frees slots within seconds if every client has stalled', async () => {
   const { begun, caller, later } = await slowLists();
   for (const finish of begun.values()) finish(LARGE);
   await caller('a');
@@ -116,11 +116,13 @@ it("frees slots within seconds if every client has stalled", async () => {
 });
 
 describe.each(['/api/v1/jobs', '/api/v2/jobs', '/api/v2/queue', '/api/v2/stock'])('%s', (path) => {
-  it("builds nothing and holds no slot for clients that disconnect during the read barrier", async () => {
+  it('builds nothing and holds no slot for clients that disconnect during the read barrier', async () => {
     const served = await serveSolo();
     onTestFinished(() => served.http.close());
     const barriers: (() => void)[] = [];
-    vi.spyOn(served.solo, 'barrier').mockImplementation(() => new Promise((release) => barriers.push(release)));
+    vi.spyOn(served.solo, 'barrier').mockImplementation(
+      () => new Promise((release) => barriers.push(release)),
+    );
     const requests = Array.from({ length: 2 * MAX_LISTS }, () => sendRequest(served.url + path));
     await eventually(() => barriers.length).toBe(requests.length);
     for (const request of requests) request.destroy();

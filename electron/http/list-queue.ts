@@ -3,8 +3,8 @@
  * event loop, so only a few run at once.
  */
 import type { ServerResponse } from 'node:http';
-import { exclusiveTurn } from '../viewer/turns.ts';
-import { Unavailable, type Workstation } from '../workstation-interface.ts';
+import { exclusiveTurn } from '../api/clients/turn-queue.ts';
+import { Unavailable, type Workstation } from '../api/workstation-interface.ts';
 import { abortWhenStalled, onResponseClosed, onResponseStalled } from './responses.ts';
 import { HttpError } from './errors.ts';
 

@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { testLogger } from '../logging/testing/test-logger.ts';
-import { call, rawRequest, serveSolo } from '../testing/http.ts';
-import { createSolo } from '../testing/solo.ts';
+import { call, rawRequest, serveSolo } from '../test/support/http.ts';
+import { createSolo } from '../test/support/solo.ts';
 import { STALL_TIMEOUT_MS } from './responses.ts';
 import { ListenError, PortTakenError, startHttp } from './server.ts';
 import { createConcurrencyLimit } from './concurrency-limit.ts';
@@ -46,7 +46,7 @@ const sendRaw = (port: number, bytes: string) =>
   });
 
 describe('listening', () => {
-  it("rejects with PortTakenError if the port is in use", async () => {
+  it('rejects with PortTakenError if the port is in use', async () => {
     const { port } = await serve(null);
     const second = start('127.0.0.1', port);
     await expect(second).rejects.toBeInstanceOf(PortTakenError);
@@ -54,7 +54,7 @@ describe('listening', () => {
   });
 
   it.each(['0.0.0.0', '::', '192.168.1.5', 'printraft.local', 'constructor', ''])(
-    "rejects the host %j",
+    'rejects the host %j',
     async (host) => {
       const listening = start(host, 0);
       await expect(listening).rejects.toBeInstanceOf(ListenError);
@@ -62,7 +62,7 @@ describe('listening', () => {
     },
   );
 
-  it("maps localhost to 127.0.0.1", async () => {
+  it('maps localhost to 127.0.0.1', async () => {
     const http = await start('localhost', 0);
     cleanups.push(() => http.close());
     expect(http.address.host).toBe('127.0.0.1');
@@ -93,7 +93,7 @@ describe('listening', () => {
       417,
       /Expect/,
     ],
-  ])("rejects %s with a message and keeps serving", async (_what, request, status, message) => {
+  ])('rejects %s with a message and keeps serving', async (_what, request, status, message) => {
     const served = await serve(null);
     const text = await sendRaw(served.port, request.replace('HERE', `127.0.0.1:${served.port}`));
     const [head = '', body = ''] = text.split('\r\n\r\n');
@@ -103,15 +103,15 @@ describe('listening', () => {
   });
 });
 
-describe("web UI", () => {
-  it("shows build instructions if it has not been built", async () => {
+describe('web UI', () => {
+  it('shows build instructions if it has not been built', async () => {
     for (const directory of [null, '/nowhere/at/all']) {
       const { body } = await call(await serve(directory), 'GET', '/');
       expect(body).toMatch(/npm run build/);
     }
   });
 
-  it("serves files, caching only hashed assets", async () => {
+  it('serves files, caching only hashed assets', async () => {
     const directory = mkdtempSync(join(tmpdir(), 'console-'));
     cleanups.push(() => rmSync(directory, { recursive: true }));
     mkdirSync(join(directory, 'assets'));
@@ -144,31 +144,34 @@ describe("web UI", () => {
     expect((await call(served, 'GET', '/peers')).status).toBe(200);
   });
 
-  it.each(['/', '/index.html'])("serves a complete page at %s while the file is being replaced", async (path) => {
-    const directory = mkdtempSync(join(tmpdir(), 'console-'));
-    cleanups.push(() => rmSync(directory, { recursive: true }));
-    let length = 0;
-    const replace = () => {
-      writeFileSync(join(directory, 'next'), `<html>${' '.repeat(length++)}</html>`);
-      renameSync(join(directory, 'next'), join(directory, 'index.html'));
-    };
-    replace();
-    const served = await serve(directory);
-
-    // Replace on every turn, so that it happens between any two file system calls.
-    let turn = setImmediate(function again() {
+  it.each(['/', '/index.html'])(
+    'serves a complete page at %s while the file is being replaced',
+    async (path) => {
+      const directory = mkdtempSync(join(tmpdir(), 'console-'));
+      cleanups.push(() => rmSync(directory, { recursive: true }));
+      let length = 0;
+      const replace = () => {
+        writeFileSync(join(directory, 'next'), `<html>${' '.repeat(length++)}</html>`);
+        renameSync(join(directory, 'next'), join(directory, 'index.html'));
+      };
       replace();
-      turn = setImmediate(again);
-    });
-    cleanups.unshift(() => clearImmediate(turn));
-    for (let n = 0; n < 20; n++) {
-      const page = await call(served, 'GET', path);
-      expect(page.body).toMatch(/^<html> *<\/html>$/);
-      expect(page.headers.get('content-type')).toBe('text/html; charset=utf-8');
-    }
-  });
+      const served = await serve(directory);
 
-  it("returns 404 while a build has removed the page", async () => {
+      // Replace on every turn, so that it happens between any two file system calls.
+      let turn = setImmediate(function again() {
+        replace();
+        turn = setImmediate(again);
+      });
+      cleanups.unshift(() => clearImmediate(turn));
+      for (let n = 0; n < 20; n++) {
+        const page = await call(served, 'GET', path);
+        expect(page.body).toMatch(/^<html> *<\/html>$/);
+        expect(page.headers.get('content-type')).toBe('text/html; charset=utf-8');
+      }
+    },
+  );
+
+  it('returns 404 while a build has removed the page', async () => {
     const directory = mkdtempSync(join(tmpdir(), 'console-'));
     writeFileSync(join(directory, 'index.html'), '<!doctype html>');
     const served = await serve(directory);
@@ -176,7 +179,7 @@ describe("web UI", () => {
     expect((await call(served, 'GET', '/')).status).toBe(404);
   });
 
-  it("aborts a response that the client stops reading", async () => {
+  it('aborts a response that the client stops reading', async () => {
     const directory = mkdtempSync(join(tmpdir(), 'console-'));
     cleanups.push(() => rmSync(directory, { recursive: true }), vi.useRealTimers);
     // Larger than the socket buffers.

@@ -1,9 +1,9 @@
 /** The loopback HTTP server: REST, the web UI and its WebSocket. */
 import type { IncomingMessage } from 'node:http';
-import { errorMessage } from '../../shared/contract/message-of.ts';
-import { SystemError, errorDetail } from '../../shared/contract/troubles.ts';
+import { errorMessage } from '../../shared/contract/error-message.ts';
+import { SystemError, errorDetail } from '../../shared/contract/system-errors.ts';
 import type { Logger } from '../logging/logger.ts';
-import type { Workstation } from '../workstation-interface.ts';
+import type { Workstation } from '../api/workstation-interface.ts';
 import { createCloser, createApp, MAX_CONNECTIONS, listeningPort } from './app.ts';
 import { registerWebUi } from './plugins/static-files.ts';
 import { type DeviceContext, registerDevices } from './v2/devices.ts';

@@ -4,8 +4,8 @@ import type { ChildProcess } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { errorMessage } from '../../shared/contract/message-of.ts';
-import { outputText } from './sentences.ts';
+import { errorMessage } from '../../shared/contract/error-message.ts';
+import { outputText } from './output-text.ts';
 
 export type FetchOptions = Readonly<{
   /** Path of the package's install script. */

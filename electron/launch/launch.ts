@@ -8,7 +8,7 @@ import { fetchElectron } from './fetch-electron.ts';
 import { findElectron } from './find-electron.ts';
 import { appArguments, type AppArguments, planLaunch } from './plan.ts';
 import { type AppReport, createReport } from './report.ts';
-import { outputText } from './sentences.ts';
+import { outputText } from './output-text.ts';
 import type { StopSignals } from './stop-signals.ts';
 
 export type Limits = Readonly<{
@@ -63,7 +63,12 @@ export async function launch(options: LaunchOptions): Promise<LaunchResult> {
 /** Resolves when the app has exited. */
 async function open(program: string, options: LaunchOptions, limits: Limits): Promise<LaunchResult> {
   const { env, directory, signals, print, warn, started } = options;
-  const report = createReport({ print, warn, directory, verbose: (env.ELECTRON_ENABLE_LOGGING ?? '') !== '' });
+  const report = createReport({
+    print,
+    warn,
+    directory,
+    verbose: (env.ELECTRON_ENABLE_LOGGING ?? '') !== '',
+  });
   const app = startApp({ ...report, program, args: appArguments(options), env });
   const slowTimer = setTimeout(() => {
     if (!report.isOpen()) warn(outputText.slow(limits.readyMs));
@@ -80,7 +85,8 @@ async function open(program: string, options: LaunchOptions, limits: Limits): Pr
   try {
     const exit = await app.ended;
     // Dying from the forwarded signal counts as a clean stop; SIGKILL does not.
-    if (signals.stop.aborted) return { kind: 'ended', code: exit.signal === 'SIGKILL' ? 1 : (exit.code ?? 0) };
+    if (signals.stop.aborted)
+      return { kind: 'ended', code: exit.signal === 'SIGKILL' ? 1 : (exit.code ?? 0) };
     return toLaunchResult(exit, report);
   } catch (cause) {
     const code = (cause as NodeJS.ErrnoException).code ?? String(cause);

@@ -1,15 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import type { LaunchEnvironment } from './plan.ts';
 import { appArguments, planLaunch } from './plan.ts';
-import { formatFallback } from './sentences.ts';
+import { formatFallback } from './output-text.ts';
 
 const installed = { kind: 'there', program: '/e/electron' } as const;
 const fetchable = { kind: 'fetchable', installer: '/e/install.js' } as const;
 const misnamed = { kind: 'misnamed', directory: '/no', program: 'electron' } as const;
 const uninstalled = { kind: 'uninstalled' } as const;
 
-const plan = (platform: LaunchEnvironment['platform'], env: LaunchEnvironment['env'], electron: LaunchEnvironment['electron']) =>
-  planLaunch({ platform, env, electron });
+const plan = (
+  platform: LaunchEnvironment['platform'],
+  env: LaunchEnvironment['env'],
+  electron: LaunchEnvironment['electron'],
+) => planLaunch({ platform, env, electron });
 const fallbackReason = (...args: Parameters<typeof plan>) => {
   const planned = plan(...args);
   return planned.kind === 'windowless' ? formatFallback(planned.why) : planned.kind;
@@ -18,7 +21,7 @@ const fallbackReason = (...args: Parameters<typeof plan>) => {
 const open = { kind: 'open', program: '/e/electron' };
 const fetch = { kind: 'fetch', installer: '/e/install.js' };
 
-describe("with a display", () => {
+describe('with a display', () => {
   it.each<[LaunchEnvironment['platform'], LaunchEnvironment['env']]>([
     ['linux', { DISPLAY: ':0' }],
     ['linux', { WAYLAND_DISPLAY: 'wayland-0' }],
@@ -27,31 +30,31 @@ describe("with a display", () => {
     ['freebsd', { DISPLAY: ':0' }],
     ['darwin', {}],
     ['win32', {}],
-  ])("on %s with %j opens Electron, or downloads it if missing", (platform, env) => {
+  ])('on %s with %j opens Electron, or downloads it if missing', (platform, env) => {
     expect(plan(platform, env, installed)).toEqual(open);
     expect(plan(platform, env, fetchable)).toEqual(fetch);
   });
 
-  it("runs headless if the override path is invalid", () => {
+  it('runs headless if the override path is invalid', () => {
     expect(fallbackReason('linux', { DISPLAY: ':0' }, misnamed)).toBe(
       'ELECTRON_OVERRIDE_DIST_PATH is set to /no, which does not contain electron. Starting PrintRaft without a window.',
     );
   });
 
-  it("runs headless if the package is not installed", () => {
+  it('runs headless if the package is not installed', () => {
     expect(fallbackReason('darwin', {}, uninstalled)).toBe(
       'Electron is not installed (run npm ci to install it). Starting PrintRaft without a window.',
     );
   });
 });
 
-describe("without a display", () => {
+describe('without a display', () => {
   it.each<[LaunchEnvironment['platform'], LaunchEnvironment['env']]>([
     ['linux', {}],
     ['linux', { DISPLAY: '' }],
     ['linux', { DISPLAY: '', WAYLAND_DISPLAY: '' }],
     ['freebsd', {}],
-  ])("on %s with %j runs headless and does not download", (platform, env) => {
+  ])('on %s with %j runs headless and does not download', (platform, env) => {
     for (const electron of [installed, fetchable, misnamed, uninstalled]) {
       expect(fallbackReason(platform, env, electron)).toBe(
         'No display found (neither DISPLAY nor WAYLAND_DISPLAY is set). Starting PrintRaft without a window.',
@@ -60,14 +63,14 @@ describe("without a display", () => {
   });
 });
 
-describe("appArguments", () => {
+describe('appArguments', () => {
   const base = { root: '/p', scheme: '/p/dist/node/scheme.cjs', own: ['--data', 'd'] };
 
-  it("passes the scheme script, the project and the user flags in that order", () => {
+  it('passes the scheme script, the project and the user flags in that order', () => {
     expect(appArguments({ ...base, isRoot: false })).toEqual(['-r', base.scheme, '/p', '--data', 'd']);
   });
 
-  it("disables the sandbox only for root", () => {
+  it('disables the sandbox only for root', () => {
     expect(appArguments({ ...base, isRoot: true })).toEqual([
       '-r',
       base.scheme,

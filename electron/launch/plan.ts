@@ -1,5 +1,5 @@
 /** Decides whether `npm start` opens a window or runs headless. Pure. */
-import { outputText } from './sentences.ts';
+import { outputText } from './output-text.ts';
 
 /** Result of looking for the Electron executable. */
 export type FoundElectron =

@@ -21,8 +21,8 @@ beforeEach(() => {
   report = create(false);
 });
 
-describe("startup output", () => {
-  it("prints the URL, data directory and how to stop once the app is ready", () => {
+describe('startup output', () => {
+  it('prints the URL, data directory and how to stop once the app is ready', () => {
     report.onMessage({ rest: '127.0.0.1:5100' });
     expect([report.isOpen(), printed]).toEqual([false, []]);
     report.onMessage('ready');
@@ -36,13 +36,13 @@ describe("startup output", () => {
     ]);
   });
 
-  it("reports that REST is off", () => {
+  it('reports that REST is off', () => {
     report.onMessage({ rest: null });
     report.onMessage('ready');
     expect(printed[1]).toMatch(/^The web console and REST API are off/);
   });
 
-  it("refers to the window if startup failed, and prints the URL after recovery", () => {
+  it('refers to the window if startup failed, and prints the URL after recovery', () => {
     report.onMessage('ready');
     expect(printed).not.toContainEqual(expect.stringContaining('REST'));
     expect(printed[0]).toBe(
@@ -53,33 +53,35 @@ describe("startup output", () => {
   });
 });
 
-describe("app stderr", () => {
-  it("is forwarded without noise", () => {
+describe('app stderr', () => {
+  it('is forwarded without noise', () => {
     report.onLine(NOISE);
     report.onLine('printraft: a sentence.');
     expect(warned).toEqual(['printraft: a sentence.']);
   });
 
-  it("is forwarded in full in verbose mode", () => {
+  it('is forwarded in full in verbose mode', () => {
     create(true).onLine(NOISE);
     expect(warned).toEqual([NOISE]);
   });
 
-  it("includes suppressed lines after a crash", () => {
+  it('includes suppressed lines after a crash', () => {
     report.onLine(NOISE);
     report.onLine('printraft: a sentence.');
     expect(report.reportExit({ code: null, signal: 'SIGSEGV' })).toBe(139);
     expect(warned).toEqual(['printraft: a sentence.', NOISE, 'The app exited (SIGSEGV).']);
   });
 
-  it("omits suppressed lines if the app was killed", () => {
+  it('omits suppressed lines if the app was killed', () => {
     report.onLine(NOISE);
     expect(report.reportExit({ code: null, signal: 'SIGKILL' })).toBe(137);
     expect(warned).toEqual(['The app exited (SIGKILL).']);
   });
 
-  it("is searched, including noise, for the cause of an early exit", () => {
+  it('is searched, including noise, for the cause of an early exit', () => {
     report.onLine('[1:1125/205340.4:ERROR:ozone_platform_x11.cc(245)] Missing X server or $DISPLAY');
-    expect(report.explainEarlyExit({ code: null, signal: 'SIGSEGV' })).toContain('Cannot connect to the display');
+    expect(report.explainEarlyExit({ code: null, signal: 'SIGSEGV' })).toContain(
+      'Cannot connect to the display',
+    );
   });
 });

@@ -1,9 +1,9 @@
 /** Prints the desktop app's status and exit to the terminal. */
 import type { AppExit } from './app-process.ts';
 import type { FromApp } from './messages.ts';
-import { isNoise } from './noise.ts';
-import { formatExit, exitCodeOf, outputText } from './sentences.ts';
-import { isCrash, describeEarlyExit } from './why-not.ts';
+import { isNoise } from './stderr-filter.ts';
+import { formatExit, exitCodeOf, outputText } from './output-text.ts';
+import { isCrash, describeEarlyExit } from './failure-reason.ts';
 
 export type ReportOptions = Readonly<{
   print: (line: string) => void;

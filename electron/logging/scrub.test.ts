@@ -20,7 +20,7 @@ const around = fc.constantFrom('', ' ', '"', ': ', '(', '=', '\n', 'printraft://
 const piecesOf = (text: string) =>
   Array.from({ length: Math.max(0, text.length - 11) }, (_, at) => text.slice(at, at + 12));
 
-it("redacts tokens, keys and invitations in any context", () => {
+it('redacts tokens, keys and invitations in any context', () => {
   fc.assert(
     fc.property(around, secret, around, (before, hidden, after) => {
       const redacted = redactSecrets(`Refused${before}${hidden}${after} at once.`);
@@ -31,13 +31,13 @@ it("redacts tokens, keys and invitations in any context", () => {
   );
 });
 
-it("fully redacts a token that happens to contain an invitation prefix", () => {
+it('fully redacts a token that happens to contain an invitation prefix', () => {
   expect(redactSecrets('Refused q3Vx81mKd0Lw-Pr-Zt7_hB5nYc2GfA9s at once.')).toBe(
     'Refused [invitation] at once.',
   );
 });
 
-it("redacts complete and truncated private keys", () => {
+it('redacts complete and truncated private keys', () => {
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const pem = privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
   expect(redactSecrets(`It was ${pem}so.`)).toBe('It was [key]\nso.');
@@ -52,7 +52,7 @@ it.each([
   'PrintRaft is open already; its window is shown.',
   'ENOSPC: no space left on device, write /opt/PrintRaft/resources/app.asar/dist/node/main.cjs',
   'Listening at 22:25:24, at 2026-11-28T22:25:24.123Z.',
-])("leaves ordinary text unchanged: %s", (text) => expect(anonymise(text, '/home/ada')).toBe(text));
+])('leaves ordinary text unchanged: %s', (text) => expect(anonymise(text, '/home/ada')).toBe(text));
 
 it.each([
   ['Links are at 192.168.1.7:7100.', 'Links are at [address].'],
@@ -61,6 +61,6 @@ it.each([
   ['[::1]:7100 is taken', '[address] is taken'],
   ['office-pc.local is gone', '[address] is gone'],
   ['/home/ada/.local/share/PrintRaft is full', '~/.local/share/PrintRaft is full'],
-])("redacts addresses and home directories: %s", (text, expected) => {
+])('redacts addresses and home directories: %s', (text, expected) => {
   expect(anonymise(text, '/home/ada')).toBe(expected);
 });

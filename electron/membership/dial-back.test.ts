@@ -1,6 +1,6 @@
 import { createServer } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { Address } from '../links/types.ts';
+import type { Address } from '../transport/types.ts';
 import { isReachable } from './dial-back.ts';
 
 const OWN_PORT = 7100;
@@ -14,23 +14,23 @@ async function startServer(): Promise<Address> {
   return { host: '127.0.0.1', port: bound.port };
 }
 
-describe("isReachable", () => {
-  it("returns true if any address accepts a connection", async () => {
+describe('isReachable', () => {
+  it('returns true if any address accepts a connection', async () => {
     const open = await startServer();
     expect(await isReachable([{ host: '127.0.0.1', port: 1 }, open], OWN_PORT)).toBe(true);
   });
 
-  it("ignores an address that leads back to this node", async () => {
+  it('ignores an address that leads back to this node', async () => {
     const own = await startServer();
     expect(await isReachable([own], own.port)).toBe(false);
   });
 
-  it("returns false if no address answers or the list is empty", async () => {
+  it('returns false if no address answers or the list is empty', async () => {
     expect(await isReachable([{ host: '127.0.0.1', port: 1 }], OWN_PORT)).toBe(false);
     expect(await isReachable([], OWN_PORT)).toBe(false);
   });
 
-  it("times out if packets are dropped", async () => {
+  it('times out if packets are dropped', async () => {
     // A documentation network (RFC 5737), which is either silent or unroutable.
     expect(await isReachable([{ host: '192.0.2.1', port: 7100 }], OWN_PORT, 50)).toBe(false);
   });

@@ -3,7 +3,7 @@
  * a connection dials back and reports the result.
  */
 import { connect } from 'node:net';
-import type { Address } from '../links/types.ts';
+import type { Address } from '../transport/types.ts';
 
 const TIMEOUT_MS = 2_000;
 

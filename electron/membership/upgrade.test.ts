@@ -29,15 +29,15 @@ const upgrade = (known: Record<string, number>, roster = shop(), age = 15 * DAY)
     age,
   });
 
-describe("planUpgrade", () => {
-  it("waits for every voter and every recently seen member", () => {
+describe('planUpgrade', () => {
+  it('waits for every voter and every recently seen member', () => {
     expect(upgrade({ b: 3, c: 3, d: 3 })).toEqual({ to: 3, missing: [] });
     expect(upgrade({ b: 3, c: 2, d: 3 })).toEqual({ to: 2, missing: ['Desk c'] });
     expect(upgrade({ b: 3, c: 3 })).toEqual({ to: 0, missing: ['Desk d'] });
     expect(upgrade({ b: 4, c: 5, d: 4 }).to).toBe(3);
   });
 
-  it("ignores learners that are leaving or have been offline for 14 days", () => {
+  it('ignores learners that are leaving or have been offline for 14 days', () => {
     expect(upgrade({ b: 3, c: 3 }, shop(seen('a', 'b', 'c')))).toEqual({ to: 3, missing: [] });
     const leaving = {
       ...shop(),
@@ -46,12 +46,12 @@ describe("planUpgrade", () => {
     expect(upgrade({ b: 3, c: 3 }, leaving as Roster).missing).toEqual([]);
   });
 
-  it("waits for unseen voters and recently admitted members", () => {
+  it('waits for unseen voters and recently admitted members', () => {
     expect(upgrade({ b: 3, d: 3 }, shop(seen('a', 'b', 'd'))).missing).toEqual(['Desk c']);
     expect(upgrade({ b: 3, c: 3 }, shop(seen('a', 'b', 'c')), 13 * DAY).missing).toEqual(['Desk d']);
   });
 
-  it("upgrades a single-member shop immediately", () => {
+  it('upgrades a single-member shop immediately', () => {
     const alone = planUpgrade({
       self: 'a',
       own: 3,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
-import { entries, CoreHarness } from './testing/lone.ts';
+import { entries, CoreHarness } from './testing/core-harness.ts';
 
-describe("leader commit rule", () => {
-  it("commits entries of earlier terms only through an entry of the current term (Raft fig. 8)", () => {
+describe('leader commit rule', () => {
+  it('commits entries of earlier terms only through an entry of the current term (Raft fig. 8)', () => {
     // Elected in term 4 with an entry from term 2 that no peer is known to have.
     const raft = new CoreHarness({ voters: ['a', 'b', 'c', 'd', 'e'], terms: [1, 2], term: 3 });
     raft.ticks(20);
@@ -20,7 +20,7 @@ describe("leader commit rule", () => {
     expect(raft.view.commit).toBe(3);
   });
 
-  it("can overwrite an uncommitted entry stored on a majority (Raft fig. 8)", () => {
+  it('can overwrite an uncommitted entry stored on a majority (Raft fig. 8)', () => {
     // One entry per message, so that the entry from the earlier term can arrive alone.
     const cluster = new Cluster({ size: 5, maxAppendBytes: 1 });
     const { network, nodes } = cluster;
@@ -69,7 +69,7 @@ describe("leader commit rule", () => {
     expect(cluster.clients.appliedAt.has(command!)).toBe(false);
   });
 
-  it("does not count the leader until its disk has synced", () => {
+  it('does not count the leader until its disk has synced', () => {
     const raft = new CoreHarness().becomeLeader();
     raft.receive('b', { type: 'appendReply', term: raft.view.term, match: 1 });
     expect(raft.view.commit).toBe(0);
@@ -77,14 +77,14 @@ describe("leader commit rule", () => {
     expect(raft.view.commit).toBe(1);
   });
 
-  it("commits before the leader has synced if the followers form a majority (dissertation §10.2.1)", () => {
+  it('commits before the leader has synced if the followers form a majority (dissertation §10.2.1)', () => {
     const raft = new CoreHarness().becomeLeader();
     for (const from of ['b', 'c'])
       raft.receive(from, { type: 'appendReply', term: raft.view.term, match: 1 });
     expect(raft.view).toMatchObject({ commit: 1, stable: 0 });
   });
 
-  it("commits on a single node only after the sync", () => {
+  it('commits on a single node only after the sync', () => {
     const cluster = new Cluster({ size: 1 });
     cluster.tick(...Array.from({ length: 40 }, () => 'n1'));
     const node = cluster.node('n1');
@@ -101,7 +101,7 @@ describe("leader commit rule", () => {
     expect(node.machine.commands.map(({ data }) => data)).toEqual([command]);
   });
 
-  it("keeps the commit index when a peer disconnects", () => {
+  it('keeps the commit index when a peer disconnects', () => {
     const raft = new CoreHarness().becomeLeader();
     raft.sync();
     const { term } = raft.view;
@@ -115,14 +115,14 @@ describe("leader commit rule", () => {
   });
 });
 
-describe("follower commit index", () => {
-  it("never advances past the last index an append matched", () => {
+describe('follower commit index', () => {
+  it('never advances past the last index an append matched', () => {
     const raft = new CoreHarness({ terms: [1, 1, 1, 1, 1] });
     raft.receive('b', { type: 'append', term: 2, prevIndex: 2, prevTerm: 1, entries: [], commit: 5 });
     expect(raft.view).toMatchObject({ commit: 2, lastIndex: 5 });
   });
 
-  it("is capped at the match index in heartbeats", () => {
+  it('is capped at the match index in heartbeats', () => {
     const raft = new CoreHarness({ terms: [1, 1, 1] }).becomeLeader();
     raft.sync();
     for (const from of ['b', 'c'])
@@ -137,13 +137,13 @@ describe("follower commit index", () => {
     ]);
   });
 
-  it("ignores a heartbeat that commits beyond the end of the log", () => {
+  it('ignores a heartbeat that commits beyond the end of the log', () => {
     const raft = new CoreHarness({ terms: [] });
     raft.receive('b', { type: 'heartbeat', term: 1, commit: 500, round: 1 });
     expect(raft.view).toMatchObject({ commit: 0, leader: 'b' });
   });
 
-  it("never decreases on a stale append, and committed entries are kept", () => {
+  it('never decreases on a stale append, and committed entries are kept', () => {
     const raft = new CoreHarness({ terms: [1, 1, 1] });
     const append = { type: 'append', term: 2, prevIndex: 3, prevTerm: 1 } as const;
     raft.receive('b', { ...append, entries: entries(4, 2), commit: 4 });

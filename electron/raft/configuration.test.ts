@@ -21,8 +21,8 @@ const anyConfiguration = fc
 const majorityOf = (half: readonly NodeId[], agree: ReadonlySet<NodeId>) =>
   2 * half.filter((id) => agree.has(id)).length > half.length;
 
-describe("quorum", () => {
-  it("requires a majority of both halves of a joint configuration (Raft §6)", () => {
+describe('quorum', () => {
+  it('requires a majority of both halves of a joint configuration (Raft §6)', () => {
     const agree = (...agreeing: NodeId[]) => isQuorum(joint, (id) => agreeing.includes(id));
     expect(agree('a', 'd')).toBe(false);
     expect(agree('a', 'b')).toBe(false);
@@ -31,16 +31,16 @@ describe("quorum", () => {
     expect(agree('b', 'c', 'd', 'e')).toBe(true);
   });
 
-  it("counts each voter once and ignores learners", () => {
+  it('counts each voter once and ignores learners', () => {
     const plain = { voters: ['a', 'b', 'c'], outgoing: [], learners: ['l', 'm', 'n'] };
     expect(isQuorum(plain, (id) => id !== 'b' && id !== 'c')).toBe(false);
   });
 
-  it("is impossible without voters", () => {
+  it('is impossible without voters', () => {
     expect(isQuorum({ voters: [], outgoing: [], learners: ['a'] }, () => true)).toBe(false);
   });
 
-  it("intersects every other quorum", () => {
+  it('intersects every other quorum', () => {
     const subset = fc.uniqueArray(fc.constantFrom(...NODES));
     fc.assert(
       fc.property(anyConfiguration, subset, subset, (configuration, one, other) => {
@@ -56,7 +56,7 @@ describe("quorum", () => {
     );
   });
 
-  it("exists up to the quorum index and no further", () => {
+  it('exists up to the quorum index and no further', () => {
     fc.assert(
       fc.property(anyConfiguration, fc.array(fc.nat(9), { minLength: 8, maxLength: 8 }), (known, matches) => {
         const matchOf = (id: NodeId) => matches[NODES.indexOf(id)] ?? 0;
@@ -69,7 +69,7 @@ describe("quorum", () => {
 });
 
 describe('members', () => {
-  it("include both halves and the learners, without duplicates", () => {
+  it('include both halves and the learners, without duplicates', () => {
     expect(votersOf(joint)).toEqual(['a', 'd', 'e', 'b', 'c']);
     expect(peersOf(joint, 'd')).toEqual(['a', 'e', 'b', 'c', 'l']);
     expect(['a', 'b', 'e', 'l', 'x'].map((id) => isVoter(joint, id))).toEqual([
@@ -88,7 +88,7 @@ describe('members', () => {
     ]);
   });
 
-  it("isSoleVoter requires that neither half has another voter", () => {
+  it('isSoleVoter requires that neither half has another voter', () => {
     const sole = (voters: NodeId[], outgoing: NodeId[] = []) =>
       isSoleVoter({ voters, outgoing, learners: ['l'] }, 'a');
     expect(sole(['a'])).toBe(true);
@@ -99,7 +99,7 @@ describe('members', () => {
   });
 });
 
-describe("ConfigurationHistory", () => {
+describe('ConfigurationHistory', () => {
   const withVoters = (...voters: NodeId[]): Configuration => ({ voters, outgoing: [], learners: [] });
   const entry = (index: number, configuration: Configuration): Entry => ({
     index,
@@ -112,7 +112,7 @@ describe("ConfigurationHistory", () => {
     return configurations;
   };
 
-  it("uses the latest configuration, committed or not, and rolls back on truncation", () => {
+  it('uses the latest configuration, committed or not, and rolls back on truncation', () => {
     const configurations = known();
     expect(configurations.newest).toEqual({ index: 5, configuration: withVoters('c'), data: 'at 5' });
     configurations.truncatedFrom(5);
@@ -121,21 +121,21 @@ describe("ConfigurationHistory", () => {
     expect(configurations.newest).toMatchObject({ index: 0, configuration: withVoters('a') });
   });
 
-  it("keeps the configuration at the snapshot index on compaction", () => {
+  it('keeps the configuration at the snapshot index on compaction', () => {
     const configurations = known();
     configurations.compacted({ index: 4, term: 1, configuration: withVoters('b') });
     configurations.truncatedFrom(5);
     expect(configurations.newest).toMatchObject({ index: 2, configuration: withVoters('b') });
   });
 
-  it("adopts the configuration of an installed snapshot", () => {
+  it('adopts the configuration of an installed snapshot', () => {
     const configurations = known();
     configurations.reset({ index: 9, term: 2, configuration: withVoters('d') });
     expect(configurations.newest).toMatchObject({ index: 9, configuration: withVoters('d') });
     expect(configurations.inPlay(9)).toEqual([withVoters('d')]);
   });
 
-  it("lists the configuration at the commit index and all later ones", () => {
+  it('lists the configuration at the commit index and all later ones', () => {
     expect(known().inPlay(1)).toEqual([withVoters('a'), withVoters('b'), withVoters('c')]);
     expect(known().inPlay(2)).toEqual([withVoters('b'), withVoters('c')]);
     expect(known().inPlay(4)).toEqual([withVoters('b'), withVoters('c')]);

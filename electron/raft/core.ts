@@ -2,10 +2,10 @@
  * The consensus core: Raft as a pure function from inputs to effects, with no clock, no I/O and only injected
  * randomness. This module dispatches inputs to the rules in its sibling modules.
  */
-import { isSendingSnapshot } from './catching-up.ts';
+import { isSendingSnapshot } from './log-retention.ts';
 import { applyCommitted } from './commit.ts';
 import { isMember } from './configuration.ts';
-import { maybeHeal } from './damage.ts';
+import { maybeHeal } from './damaged-log.ts';
 import {
   onLeaderDisconnected,
   listen,
@@ -17,10 +17,10 @@ import {
   stepDown,
   tickElection,
 } from './election.ts';
-import { onAppend, onHeartbeat } from './following.ts';
+import { onAppend, onHeartbeat } from './follower.ts';
 import { invariant } from './invariant.ts';
 import { batchableTicks } from './heartbeat.ts';
-import { advanceLeadershipTransfer, transferLeadership } from './handover.ts';
+import { advanceLeadershipTransfer, transferLeadership } from './leadership-transfer.ts';
 import { onPeerDisconnected, propose, tickLeader } from './leadership.ts';
 import { reconfigure, advanceMembership } from './membership.ts';
 import { validateMessage, MAX_TERM_STEP } from './messages.ts';
@@ -41,8 +41,8 @@ import {
   onSnapshotChunk,
   onSnapshotRejected,
   onSnapshotStored,
-} from './snapshot-receiving.ts';
-import { onSnapshotReply } from './snapshot-sending.ts';
+} from './snapshot-receiver.ts';
+import { onSnapshotReply } from './snapshot-sender.ts';
 import type { Core, CoreOptions, Effect, Input, Message, MessageOf, NodeId } from './types.ts';
 
 export { InvariantError } from './invariant.ts';
@@ -163,7 +163,8 @@ function receive(server: Server, from: NodeId, message: Message): void {
     case 'voteReply':
       return onVoteReply(server, from, message);
     default:
-      if (message.term > server.term) becomeFollower(server, message.term, isFromLeader(message) ? from : null);
+      if (message.term > server.term)
+        becomeFollower(server, message.term, isFromLeader(message) ? from : null);
       if (message.term < server.term) return replyToStale(server, from, message);
       return receiveInTerm(server, from, message);
   }

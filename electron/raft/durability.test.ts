@@ -1,12 +1,12 @@
 /** Nothing is sent or counted before it is on disk. */
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
-import { entries, CoreHarness } from './testing/lone.ts';
+import { entries, CoreHarness } from './testing/core-harness.ts';
 
 const sentTypes = (raft: CoreHarness) => raft.sent().map(({ message }) => message.type);
 
-describe("sync before reply", () => {
-  it("sends a vote only once it is durable", () => {
+describe('sync before reply', () => {
+  it('sends a vote only once it is durable', () => {
     const raft = new CoreHarness();
     raft.receive('b', { type: 'vote', term: 1, lastIndex: 0, lastTerm: 0, transfer: false });
     expect(raft.sent()).toEqual([]);
@@ -14,7 +14,7 @@ describe("sync before reply", () => {
     expect(raft.sent()).toEqual([{ to: 'b', message: { type: 'voteReply', term: 1, granted: true } }]);
   });
 
-  it("keeps a vote across a restart and rejects other candidates in that term", () => {
+  it('keeps a vote across a restart and rejects other candidates in that term', () => {
     const raft = new CoreHarness({ term: 1, vote: 'b' });
     raft.receive('c', { type: 'vote', term: 1, lastIndex: 9, lastTerm: 1, transfer: false });
     expect(raft.sent()).toEqual([{ to: 'c', message: { type: 'voteReply', term: 1, granted: false } }]);
@@ -22,7 +22,7 @@ describe("sync before reply", () => {
     expect(raft.sent()).toEqual([{ to: 'b', message: { type: 'voteReply', term: 1, granted: true } }]);
   });
 
-  it("a candidate neither requests votes nor counts its own until it is durable", () => {
+  it('a candidate neither requests votes nor counts its own until it is durable', () => {
     const raft = new CoreHarness();
     raft.ticks(20);
     raft.receive('b', { type: 'preVoteReply', term: 1, granted: true });
@@ -36,7 +36,7 @@ describe("sync before reply", () => {
     expect(sentTypes(raft)).toContain('vote');
   });
 
-  it("a pre-vote writes nothing and does not reset the timer", () => {
+  it('a pre-vote writes nothing and does not reset the timer', () => {
     const probed = new CoreHarness();
     const control = new CoreHarness();
     for (let tick = 0; tick < 30; tick++) {
@@ -49,7 +49,7 @@ describe("sync before reply", () => {
     expect(probed.view.role).toBe('preCandidate');
   });
 
-  it("acknowledges entries as soon as their own write completes", () => {
+  it('acknowledges entries as soon as their own write completes', () => {
     const raft = new CoreHarness();
     const append = { type: 'append', term: 1, commit: 0 } as const;
     raft.receive('b', { ...append, prevIndex: 0, prevTerm: 0, entries: entries(1, 1) });
@@ -62,7 +62,7 @@ describe("sync before reply", () => {
     expect(raft.sent().map(({ message }) => message)).toEqual([{ type: 'appendReply', term: 1, match: 2 }]);
   });
 
-  it("sends one acknowledgement for appends that are synced together", () => {
+  it('sends one acknowledgement for appends that are synced together', () => {
     const raft = new CoreHarness();
     const append = { type: 'append', term: 1, commit: 0 } as const;
     raft.receive('b', { ...append, prevIndex: 0, prevTerm: 0, entries: entries(1, 1) });
@@ -72,7 +72,7 @@ describe("sync before reply", () => {
     expect(raft.sent().map(({ message }) => message)).toEqual([{ type: 'appendReply', term: 1, match: 4 }]);
   });
 
-  it("does not acknowledge duplicate entries while their write is in flight", () => {
+  it('does not acknowledge duplicate entries while their write is in flight', () => {
     const raft = new CoreHarness();
     const append = {
       type: 'append',
@@ -91,7 +91,7 @@ describe("sync before reply", () => {
 });
 
 describe('term and entries', () => {
-  it("are persisted in a single write", () => {
+  it('are persisted in a single write', () => {
     const raft = new CoreHarness({ terms: [1] });
     const append = {
       type: 'append',
@@ -111,7 +111,7 @@ describe('term and entries', () => {
     ]);
   });
 
-  it("use the term of the last entry on restart if the stored term is lower", () => {
+  it('use the term of the last entry on restart if the stored term is lower', () => {
     const raft = new CoreHarness({ terms: [1, 5], term: 4, vote: 'c' });
     expect(raft.view).toMatchObject({ term: 5, vote: null });
     raft.receive('b', {
@@ -126,8 +126,8 @@ describe('term and entries', () => {
   });
 });
 
-describe("a stale write completion", () => {
-  it("does not mark replacement entries as stable", () => {
+describe('a stale write completion', () => {
+  it('does not mark replacement entries as stable', () => {
     const raft = new CoreHarness({ terms: [1, 1, 1, 1] });
     raft.receive('b', {
       type: 'append',
@@ -156,7 +156,7 @@ describe("a stale write completion", () => {
     expect(raft.sent()).toEqual([{ to: 'c', message: { type: 'appendReply', term: 3, match: 6 } }]);
   });
 
-  it("from a term as leader does not count in a later term", () => {
+  it('from a term as leader does not count in a later term', () => {
     const raft = new CoreHarness().becomeLeader();
     const own = raft.lastWrite;
     const { term } = raft.view;
@@ -176,26 +176,23 @@ describe("a stale write completion", () => {
 });
 
 describe('a power cut', () => {
-  it.each([1, 2, 3, 5])(
-    "on all %i nodes loses no committed entry",
-    (size) => {
-      const cluster = new Cluster({ size });
+  it.each([1, 2, 3, 5])('on all %i nodes loses no committed entry', (size) => {
+    const cluster = new Cluster({ size });
+    cluster.elect();
+    for (let round = 0; round < 10; round++) {
+      const leader = cluster.elect();
+      cluster.write(leader.id, 2);
+      cluster.settle();
+      const committed = cluster.checker.committed.length;
+      // These writes have reached only some nodes when the power fails.
+      cluster.write(leader.id, 2);
+      for (let i = 0; i < round; i++) cluster.deliver();
+      for (const { id } of cluster.nodes) cluster.crash(id);
+      for (const { id } of cluster.nodes) cluster.restart(id);
       cluster.elect();
-      for (let round = 0; round < 10; round++) {
-        const leader = cluster.elect();
-        cluster.write(leader.id, 2);
-        cluster.settle();
-        const committed = cluster.checker.committed.length;
-        // These writes have reached only some nodes when the power fails.
-        cluster.write(leader.id, 2);
-        for (let i = 0; i < round; i++) cluster.deliver();
-        for (const { id } of cluster.nodes) cluster.crash(id);
-        for (const { id } of cluster.nodes) cluster.restart(id);
-        cluster.elect();
-        cluster.run(20);
-        expect(cluster.checker.committed.length).toBeGreaterThan(committed);
-        for (const { machine } of cluster.nodes) expect(machine.index).toBe(cluster.checker.committed.length);
-      }
-    },
-  );
+      cluster.run(20);
+      expect(cluster.checker.committed.length).toBeGreaterThan(committed);
+      for (const { machine } of cluster.nodes) expect(machine.index).toBe(cluster.checker.committed.length);
+    }
+  });
 });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
-import { CoreHarness } from './testing/lone.ts';
+import { CoreHarness } from './testing/core-harness.ts';
 
 const replies = (raft: CoreHarness) => raft.sent().map(({ message }) => message);
 
-it("only a sole voter becomes leader immediately", () => {
+it('only a sole voter becomes leader immediately', () => {
   const leadsAfterATick = (voters: readonly string[]) => {
     const raft = new CoreHarness({ voters });
     raft.ticks(1);
@@ -14,7 +14,7 @@ it("only a sole voter becomes leader immediately", () => {
   expect([['a'], ['b'], ['a', 'b']].map(leadsAfterATick)).toEqual([true, false, false]);
 });
 
-it("a sole voter waits for its vote to be durable, however long that takes", () => {
+it('a sole voter waits for its vote to be durable, however long that takes', () => {
   const raft = new CoreHarness({ voters: ['a'] });
   raft.ticks(500);
   expect(raft.view).toMatchObject({ role: 'candidate', term: 1 });
@@ -33,7 +33,7 @@ describe('votes', () => {
   };
   const grant = { type: 'voteReply', term: 1, granted: true } as const;
 
-  it("count once per voter, even if duplicated", () => {
+  it('count once per voter, even if duplicated', () => {
     const raft = candidate();
     raft.receive('b', grant);
     raft.receive('b', grant);
@@ -42,7 +42,7 @@ describe('votes', () => {
     expect(raft.view.role).toBe('leader');
   });
 
-  it("exclude pre-votes, votes of earlier terms and votes from non-members", () => {
+  it('exclude pre-votes, votes of earlier terms and votes from non-members', () => {
     const raft = candidate();
     raft.receive('b', { type: 'preVoteReply', term: 1, granted: true });
     raft.receive('c', { type: 'preVoteReply', term: 2, granted: true });
@@ -53,7 +53,7 @@ describe('votes', () => {
     expect(raft.view.role).toBe('candidate');
   });
 
-  it("from learners do not count", () => {
+  it('from learners do not count', () => {
     const raft = new CoreHarness({
       fallbackConfiguration: { voters: ['a', 'b', 'c'], outgoing: [], learners: ['l'] },
     });
@@ -73,21 +73,18 @@ describe('votes', () => {
     [3, 3, false],
     [4, 1, true],
     [2, 100, false],
-  ])(
-    "compare last term, then log length: term %i, index %i, granted %s",
-    (lastTerm, lastIndex, granted) => {
-      const raft = new CoreHarness({ terms: [1, 1, 3, 3] });
-      raft.receive('b', { type: 'preVote', term: 9, lastIndex, lastTerm });
-      raft.receive('b', { type: 'vote', term: 9, lastIndex, lastTerm, transfer: false });
-      raft.sync();
-      expect(replies(raft)).toEqual([
-        { type: 'preVoteReply', term: granted ? 9 : 3, granted },
-        { type: 'voteReply', term: 9, granted },
-      ]);
-    },
-  );
+  ])('compare last term, then log length: term %i, index %i, granted %s', (lastTerm, lastIndex, granted) => {
+    const raft = new CoreHarness({ terms: [1, 1, 3, 3] });
+    raft.receive('b', { type: 'preVote', term: 9, lastIndex, lastTerm });
+    raft.receive('b', { type: 'vote', term: 9, lastIndex, lastTerm, transfer: false });
+    raft.sync();
+    expect(replies(raft)).toEqual([
+      { type: 'preVoteReply', term: granted ? 9 : 3, granted },
+      { type: 'voteReply', term: 9, granted },
+    ]);
+  });
 
-  it("go to the first candidate in each term", () => {
+  it('go to the first candidate in each term', () => {
     const raft = new CoreHarness();
     for (const from of ['b', 'c', 'b'])
       raft.receive(from, { type: 'vote', term: 1, lastIndex: 0, lastTerm: 0, transfer: false });
@@ -99,7 +96,7 @@ describe('votes', () => {
   });
 });
 
-describe("with an active leader", () => {
+describe('with an active leader', () => {
   const follower = () => {
     const raft = new CoreHarness();
     raft.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
@@ -108,7 +105,7 @@ describe("with an active leader", () => {
     return raft;
   };
 
-  it("a follower rejects votes and pre-votes and keeps its term", () => {
+  it('a follower rejects votes and pre-votes and keeps its term', () => {
     const raft = follower();
     raft.receive('c', { type: 'preVote', term: 9, lastIndex: 9, lastTerm: 8 });
     raft.receive('c', { type: 'vote', term: 9, lastIndex: 9, lastTerm: 8, transfer: false });
@@ -116,13 +113,13 @@ describe("with an active leader", () => {
     expect(raft.view).toMatchObject({ term: 1, leader: 'b' });
   });
 
-  it("a follower grants a pre-vote to the leader itself, which must have stepped down", () => {
+  it('a follower grants a pre-vote to the leader itself, which must have stepped down', () => {
     const raft = follower();
     raft.receive('b', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
     expect(replies(raft)).toEqual([{ type: 'preVoteReply', term: 2, granted: true }]);
   });
 
-  it("a pre-vote from the leader does not reset the election timer", () => {
+  it('a pre-vote from the leader does not reset the election timer', () => {
     const [probed, control] = [follower(), follower()];
     const campaigns = (raft: CoreHarness) => raft.view.role === 'preCandidate';
     for (let tick = 0; tick < 40 && !campaigns(control); tick++) {
@@ -133,7 +130,7 @@ describe("with an active leader", () => {
     expect([control, probed].map(campaigns)).toEqual([true, true]);
   });
 
-  it("a node rejoining after a long partition changes neither leader nor term", () => {
+  it('a node rejoining after a long partition changes neither leader nor term', () => {
     const cluster = new Cluster({ size: 3 });
     const leader = cluster.electNode('n1');
     const { term } = leader.view;
@@ -147,8 +144,8 @@ describe("with an active leader", () => {
   });
 });
 
-describe("simultaneous pre-candidates", () => {
-  it("elect a leader without waiting for another timeout", () => {
+describe('simultaneous pre-candidates', () => {
+  it('elect a leader without waiting for another timeout', () => {
     const cluster = new Cluster({ size: 3, draw: () => 0 });
     cluster.electNode('n3');
     cluster.write('n3');
@@ -161,7 +158,7 @@ describe("simultaneous pre-candidates", () => {
     expect(cluster.node('n1').view).toMatchObject({ role: 'follower', leader: 'n2' });
   });
 
-  it("elect the one with the up-to-date log", () => {
+  it('elect the one with the up-to-date log', () => {
     const cluster = new Cluster({ size: 3, draw: () => 0 });
     cluster.electNode('n3');
     cluster.network.partition(['n1', 'n3'], ['n2']);
@@ -175,8 +172,8 @@ describe("simultaneous pre-candidates", () => {
   });
 });
 
-describe("mismatched terms", () => {
-  it("a candidate adopts the higher term of a pre-vote rejection", () => {
+describe('mismatched terms', () => {
+  it('a candidate adopts the higher term of a pre-vote rejection', () => {
     const late = new CoreHarness({ term: 10 });
     late.receive('b', { type: 'preVote', term: 4, lastIndex: 9, lastTerm: 3 });
     expect(replies(late)).toEqual([{ type: 'preVoteReply', term: 10, granted: false }]);
@@ -186,7 +183,7 @@ describe("mismatched terms", () => {
     expect(early.view).toMatchObject({ role: 'follower', term: 10 });
   });
 
-  it("do not deadlock a short log with a high term and a long log with a low term", () => {
+  it('do not deadlock a short log with a high term and a long log with a low term', () => {
     const cluster = new Cluster({ size: 2 });
     cluster.electNode('n1');
     // n2 learns of a much higher term that has no leader.
@@ -203,7 +200,7 @@ describe("mismatched terms", () => {
 });
 
 describe('check-quorum', () => {
-  it("a leader without a quorum for an election timeout steps down and rejects proposals", () => {
+  it('a leader without a quorum for an election timeout steps down and rejects proposals', () => {
     const cluster = new Cluster({ size: 3 });
     const leader = cluster.electNode('n1');
     const commands = cluster.write('n1', 1);
@@ -217,7 +214,7 @@ describe('check-quorum', () => {
     expect(commands.every((command) => cluster.clients.accepted.has(command))).toBe(true);
   });
 
-  it("a leader stays if one of two followers responds", () => {
+  it('a leader stays if one of two followers responds', () => {
     const cluster = new Cluster({ size: 3 });
     const leader = cluster.electNode('n1');
     cluster.network.partition(['n1', 'n2'], ['n3']);
@@ -225,7 +222,7 @@ describe('check-quorum', () => {
     expect(leader.leads).toBe(true);
   });
 
-  it("a leader that stepped down waits a full timeout before campaigning", () => {
+  it('a leader that stepped down waits a full timeout before campaigning', () => {
     const raft = new CoreHarness().becomeLeader();
     for (let i = 0; i < 100 && raft.view.role === 'leader'; i++) raft.ticks(1);
     expect(raft.view.role).toBe('follower');
@@ -234,32 +231,29 @@ describe('check-quorum', () => {
   });
 });
 
-describe("asymmetric partitions", () => {
+describe('asymmetric partitions', () => {
   const cases = ['n1', 'n2', 'n3'].flatMap((from) =>
     ['n1', 'n2', 'n3'].filter((to) => to !== from).map((to) => [from, to] as const),
   );
-  it.each(cases)(
-    "leader and term are stable if %s receives nothing from %s",
-    (to, from) => {
-      const cluster = new Cluster({ size: 3 });
-      const before = cluster.electNode('n1').view.term;
-      cluster.network.cut(from, to);
-      cluster.run(3 * cluster.electionTicks);
-      const leader = cluster.leader!;
-      const { term } = leader.view;
-      expect(term - before).toBeLessThanOrEqual(2);
-      cluster.run(20 * cluster.electionTicks);
-      expect(cluster.leader).toBe(leader);
-      expect(leader.view.term).toBe(term);
-      cluster.write(leader.id);
-      cluster.settle();
-      expect(leader.view.commit).toBe(leader.view.lastIndex);
-    },
-  );
+  it.each(cases)('leader and term are stable if %s receives nothing from %s', (to, from) => {
+    const cluster = new Cluster({ size: 3 });
+    const before = cluster.electNode('n1').view.term;
+    cluster.network.cut(from, to);
+    cluster.run(3 * cluster.electionTicks);
+    const leader = cluster.leader!;
+    const { term } = leader.view;
+    expect(term - before).toBeLessThanOrEqual(2);
+    cluster.run(20 * cluster.electionTicks);
+    expect(cluster.leader).toBe(leader);
+    expect(leader.view.term).toBe(term);
+    cluster.write(leader.id);
+    cluster.settle();
+    expect(leader.view.commit).toBe(leader.view.lastIndex);
+  });
 });
 
-describe("partial connectivity", () => {
-  it.each(['n1', 'n2', 'n3'])("a chain n1–n2–n3 first led by %s keeps a stable leader", (first) => {
+describe('partial connectivity', () => {
+  it.each(['n1', 'n2', 'n3'])('a chain n1–n2–n3 first led by %s keeps a stable leader', (first) => {
     const cluster = new Cluster({ size: 3 });
     cluster.electNode(first);
     cluster.network.cutBoth('n1', 'n3');
@@ -271,7 +265,7 @@ describe("partial connectivity", () => {
     expect(leader.view.term).toBe(term);
   });
 
-  it("a star of five nodes keeps a stable leader and commits", () => {
+  it('a star of five nodes keeps a stable leader and commits', () => {
     const cluster = new Cluster({ size: 5 });
     cluster.electNode('n5');
     const ids = ['n2', 'n3', 'n4', 'n5'];
@@ -286,8 +280,8 @@ describe("partial connectivity", () => {
   });
 });
 
-describe("timing", () => {
-  it("randomised timeouts quickly elect a leader among nodes started together", () => {
+describe('timing', () => {
+  it('randomised timeouts quickly elect a leader among nodes started together', () => {
     for (let seed = 1; seed <= 30; seed++) {
       const cluster = new Cluster({ size: 5, seed });
       cluster.runUntil(
@@ -298,7 +292,7 @@ describe("timing", () => {
     }
   });
 
-  it("timeouts are spread over [electionTicks, 2 × electionTicks)", () => {
+  it('timeouts are spread over [electionTicks, 2 × electionTicks)', () => {
     const waits = Array.from({ length: 50 }, (_, i) => {
       const raft = new CoreHarness({ random: () => i / 50 });
       let ticks = 0;
@@ -309,7 +303,7 @@ describe("timing", () => {
     expect(Math.max(...waits)).toBe(19);
   });
 
-  it("a leader resuming from sleep steps down without disrupting its successor", () => {
+  it('a leader resuming from sleep steps down without disrupting its successor', () => {
     const cluster = new Cluster({ size: 3 });
     const sleeper = cluster.electNode('n1');
     // Time passes for the others, but the sleeping node gets no ticks.
@@ -324,7 +318,7 @@ describe("timing", () => {
     expect(cluster.nodes.map(({ view }) => view.term)).toEqual([term, term, term]);
   });
 
-  it("a follower campaigns within disconnectTicks of its leader disconnecting", () => {
+  it('a follower campaigns within disconnectTicks of its leader disconnecting', () => {
     const raft = new CoreHarness();
     raft.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
     raft.step({ type: 'disconnected', peer: 'b' });

@@ -1,6 +1,6 @@
 /** Leader election with pre-vote (Raft §5.2, §5.4.1; dissertation §9.6). */
 import { isQuorum, isSoleVoter, isVoter, votersOf } from './configuration.ts';
-import { isDamaged, mustRecoverAlone } from './damage.ts';
+import { isDamaged, mustRecoverAlone } from './damaged-log.ts';
 import { becomeLeader } from './leadership.ts';
 import { MAX_TERM } from './messages.ts';
 import { becomeFollower, enterTerm, resetTimer, setLeader } from './roles.ts';
@@ -130,7 +130,8 @@ const hasOpenCandidacy = ({ role, votes, id }: Server): boolean =>
 const isWritingVote = ({ durability }: Server): boolean => durability.holds('voteReply');
 
 export function onPreVote(server: Server, from: NodeId, request: MessageOf<'preVote'>): void {
-  const granted = request.term > server.term && !isWritingVote(server) && !mustRejectVote(server, from, request);
+  const granted =
+    request.term > server.term && !isWritingVote(server) && !mustRejectVote(server, from, request);
   if (granted) maybeYield(server, from);
   // A grant echoes the requested term; a rejection carries ours, which may be higher.
   send(server, from, { type: 'preVoteReply', term: granted ? request.term : server.term, granted });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
-import { CoreHarness } from './testing/lone.ts';
+import { CoreHarness } from './testing/core-harness.ts';
 import type { NodeId } from './types.ts';
 
 const TIMING = { electionTicks: 10, heartbeatTicks: 1, learnerHeartbeatTicks: 3, restHeartbeatTicks: 15 };
@@ -18,7 +18,7 @@ function settledCluster(): Cluster {
 const heartbeats = (cluster: Cluster): readonly NodeId[] =>
   cluster.network.inFlight.filter(({ message }) => message.type === 'heartbeat').map(({ to }) => to);
 
-describe("heartbeats", () => {
+describe('heartbeats', () => {
   /** Counts the heartbeats sent to n2 to n5 in 30 ticks. */
   function countHeartbeats(cluster: Cluster, stuck: NodeId | null = null): readonly number[] {
     const recipients: NodeId[] = [];
@@ -30,7 +30,7 @@ describe("heartbeats", () => {
     return ['n2', 'n3', 'n4', 'n5'].map((id) => recipients.filter((to) => to === id).length);
   }
 
-  it("go to voters frequently and to up-to-date learners rarely", () => {
+  it('go to voters frequently and to up-to-date learners rarely', () => {
     const cluster = settledCluster();
     cluster.run(30);
     // Every other tick, plus one extra round when the learners are due.
@@ -42,7 +42,7 @@ describe("heartbeats", () => {
     expect([one, other]).toEqual([21, 21]);
   });
 
-  it("fall due only on the last tick of a batch", () => {
+  it('fall due only on the last tick of a batch', () => {
     const timing = {
       electionTicks: 25,
       heartbeatTicks: 5,
@@ -66,7 +66,7 @@ describe("heartbeats", () => {
     expect([...batchSizes]).toEqual(expect.arrayContaining([5, 10]));
   });
 
-  it("stay at full rate if a voter is unresponsive or there is only one other voter", () => {
+  it('stay at full rate if a voter is unresponsive or there is only one other voter', () => {
     const cluster = settledCluster();
     cluster.run(30);
     let sent = 0;
@@ -89,14 +89,14 @@ describe("heartbeats", () => {
     expect(toOther).toBe(30);
   });
 
-  it("go to a lagging learner more often", () => {
+  it('go to a lagging learner more often', () => {
     const cluster = settledCluster();
     cluster.run(15);
     cluster.write('n1');
     expect(countHeartbeats(cluster, 'n5').slice(2)).toEqual([3, 10]);
   });
 
-  it("reach learners soon after the last write, in case the commit notice was lost", () => {
+  it('reach learners soon after the last write, in case the commit notice was lost', () => {
     const cluster = settledCluster();
     cluster.run(15);
     cluster.write('n1');
@@ -104,7 +104,7 @@ describe("heartbeats", () => {
     expect(countHeartbeats(cluster).slice(2)).toEqual([3, 3]);
   });
 
-  it("reach learners during continuous reads", () => {
+  it('reach learners during continuous reads', () => {
     const cluster = settledCluster();
     const recipients: NodeId[] = [];
     for (let tick = 0; tick < 30; tick++) {
@@ -117,8 +117,12 @@ describe("heartbeats", () => {
     expect(recipients).toContain('n4');
   });
 
-  it("go more often to a learner that has not confirmed its longer timeout", () => {
-    const raft = new CoreHarness({ fallbackConfiguration, learnerHeartbeatTicks: 4, restHeartbeatTicks: 20 }).becomeLeader();
+  it('go more often to a learner that has not confirmed its longer timeout', () => {
+    const raft = new CoreHarness({
+      fallbackConfiguration,
+      learnerHeartbeatTicks: 4,
+      restHeartbeatTicks: 20,
+    }).becomeLeader();
     const { term, lastIndex } = raft.view;
     raft.sync();
     const answer = (patient: { patient?: true }) => {
@@ -138,7 +142,7 @@ describe("heartbeats", () => {
     expect(toLearner({ patient: true })).toBe(1);
   });
 
-  it("that confirm a read go only to voters", () => {
+  it('that confirm a read go only to voters', () => {
     const cluster = settledCluster();
     const ref = cluster.read('n1');
     expect(new Set(heartbeats(cluster))).toEqual(new Set(['n2', 'n3']));
@@ -146,7 +150,7 @@ describe("heartbeats", () => {
     expect(cluster.clients.readAt.has(ref)).toBe(true);
   });
 
-  it("keep learners from timing out", () => {
+  it('keep learners from timing out', () => {
     const cluster = settledCluster();
     cluster.run(200);
     expect(cluster.nodes.map(({ view }) => [view.leader, view.term])).toEqual(Array(5).fill(['n1', 1]));

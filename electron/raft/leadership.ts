@@ -1,15 +1,15 @@
 /** Becoming leader, the leader's tick, and proposals (Raft §5.2, §5.3, §8). */
-import { append, trackPeers } from './appending.ts';
-import { isTransferringLeadership, tickLeadershipTransfer } from './handover.ts';
+import { append, trackPeers } from './leader-append.ts';
+import { isTransferringLeadership, tickLeadershipTransfer } from './leadership-transfer.ts';
 import { isQuorumActive, tickHeartbeats } from './heartbeat.ts';
 import { invariant } from './invariant.ts';
 import { entryBytes } from './log.ts';
-import { isOverloaded } from './pressure.ts';
+import { isOverloaded } from './backpressure.ts';
 import { resetOnDisconnect } from './progress.ts';
 import { tickReplication } from './replication.ts';
 import { becomeFollower, setLeader } from './roles.ts';
 import { markAwaited, emit, type Server } from './server.ts';
-import { tickSnapshotTransfer } from './snapshot-sending.ts';
+import { tickSnapshotTransfer } from './snapshot-sender.ts';
 import { tickStalledDisk } from './stalled-disk.ts';
 import type { Input, NodeId } from './types.ts';
 
@@ -65,7 +65,8 @@ export function propose(server: Server, { ref, payloads, askers = [] }: Propose)
     'configurations must be changed with reconfigure',
   );
   if (leading === null) return emit(server, { type: 'notProposed', ref, reason: 'notLeader', leader });
-  if (isTransferringLeadership(server)) return emit(server, { type: 'notProposed', ref, reason: 'transferring', leader });
+  if (isTransferringLeadership(server))
+    return emit(server, { type: 'notProposed', ref, reason: 'transferring', leader });
   if (leading.uncommittedBytes > server.options.maxUncommittedBytes || isOverloaded(server, leading))
     return emit(server, { type: 'notProposed', ref, reason: 'busy', leader });
   for (const id of askers) markAwaited(leading, id, server.log.lastIndex + payloads.length);

@@ -119,7 +119,10 @@ export class Log {
 
   /** Records a newer snapshot and drops the entries up to `index`, which it must cover. */
   compact(snapshot: SnapshotMeta, index: Index): void {
-    invariant(this.termAt(snapshot.index) === snapshot.term, `snapshot ${snapshot.index} does not match the log`);
+    invariant(
+      this.termAt(snapshot.index) === snapshot.term,
+      `snapshot ${snapshot.index} does not match the log`,
+    );
     invariant(index <= snapshot.index, `snapshot ${snapshot.index} does not cover ${index}`);
     this.#snapshot = snapshot;
     const term = this.termAt(index);

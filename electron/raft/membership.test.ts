@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
-import { CoreHarness, type HarnessOptions } from './testing/lone.ts';
+import { CoreHarness, type HarnessOptions } from './testing/core-harness.ts';
 import type { Configuration, Input, NodeId } from './types.ts';
 
 type Reconfigure = Extract<Input, { type: 'reconfigure' }>;
@@ -33,8 +33,8 @@ const appended = (raft: CoreHarness) =>
     effect.type === 'persist' ? effect.entries.filter(({ payload }) => payload.kind === 'configuration') : [],
   );
 
-describe("a voter change", () => {
-  it("enters the joint configuration as soon as it is appended (Raft §6)", () => {
+describe('a voter change', () => {
+  it('enters the joint configuration as soon as it is appended (Raft §6)', () => {
     const raft = leader();
     const effects = change(raft, ['a', 'd', 'e'], { learners: ['b'] });
     expect(effects).toContainEqual({
@@ -54,7 +54,7 @@ describe("a voter change", () => {
     expect(raft.sent().map(({ to }) => to)).toEqual(expect.arrayContaining(['d', 'e']));
   });
 
-  it("gives a promoted learner a full election timeout to respond", () => {
+  it('gives a promoted learner a full election timeout to respond', () => {
     const raft = leader({
       fallbackConfiguration: { voters: ['a', 'b', 'c'], outgoing: [], learners: ['d'] },
     });
@@ -68,7 +68,7 @@ describe("a voter change", () => {
     expect(raft.view.role).toBe('leader');
   });
 
-  it("commits with both majorities, then leaves the joint configuration with the same data", () => {
+  it('commits with both majorities, then leaves the joint configuration with the same data', () => {
     const raft = leader();
     change(raft, ['a', 'd', 'e']);
     raft.sync();
@@ -91,7 +91,7 @@ describe("a voter change", () => {
     expect(appended(raft).map(({ payload }) => 'data' in payload && payload.data)).toEqual(['why', 'why']);
   });
 
-  it("notifies removed members of the commit, then stops tracking them", () => {
+  it('notifies removed members of the commit, then stops tracking them', () => {
     const raft = leader();
     change(raft, ['a', 'b']);
     raft.sync();
@@ -108,7 +108,7 @@ describe("a voter change", () => {
     expect(ack(raft, 'c').map(({ type }) => type)).toEqual(['dropped']);
   });
 
-  it("can go from one voter to three in one step", () => {
+  it('can go from one voter to three in one step', () => {
     const cluster = new Cluster({ size: 1, learners: 2 });
     cluster.elect();
     cluster.write('n1', 5);
@@ -124,7 +124,7 @@ describe("a voter change", () => {
     expect(cluster.leader!.view.commit).toBe(cluster.leader!.view.lastIndex);
   });
 
-  it("releases a read that was waiting for removed voters", () => {
+  it('releases a read that was waiting for removed voters', () => {
     const raft = leader({ voters: ['a', 'b'] });
     change(raft, ['a']);
     raft.sync();
@@ -136,7 +136,7 @@ describe("a voter change", () => {
 });
 
 describe('learners', () => {
-  it("are added and removed by a single entry and never count towards a quorum", () => {
+  it('are added and removed by a single entry and never count towards a quorum', () => {
     const raft = leader();
     change(raft, ['c', 'b', 'a'], { learners: ['d', 'e'] });
     expect(raft.view.configuration).toEqual({ voters: ['c', 'b', 'a'], outgoing: [], learners: ['d', 'e'] });
@@ -152,7 +152,7 @@ describe('learners', () => {
     expect([...raft.view.progress.keys()].sort()).toEqual(['b', 'c', 'e']);
   });
 
-  it("with an empty disk catch up by snapshot if the log is compacted", () => {
+  it('with an empty disk catch up by snapshot if the log is compacted', () => {
     const cluster = new Cluster({ size: 3, keepBehindSnapshot: 0 });
     cluster.electNode('n1');
     cluster.write('n1', 20);
@@ -166,7 +166,7 @@ describe('learners', () => {
     expect(joiner.view.configuration.learners).toEqual(['n4']);
   });
 
-  it("get continuous writes in batches, less often the more learners there are", () => {
+  it('get continuous writes in batches, less often the more learners there are', () => {
     const sentIn40Ticks = (learners: number) => {
       // No heartbeat falls within the test.
       const timing = { electionTicks: 100, heartbeatTicks: 50, learnerHeartbeatTicks: 50 };
@@ -194,7 +194,7 @@ describe('learners', () => {
     expect(sentIn40Ticks(25)).toBe(2 + 7);
   });
 
-  it("get entries immediately if their own write or read is waiting", () => {
+  it('get entries immediately if their own write or read is waiting', () => {
     const cluster = new Cluster({ size: 3, learners: 25 });
     cluster.electNode('n1');
     cluster.settle();
@@ -221,7 +221,7 @@ describe('learners', () => {
     expect([commandsOf('n5'), commandsOf('n6')]).toEqual([6, fewer(6)]);
   });
 
-  it("unaware of their promotion vote but do not campaign", () => {
+  it('unaware of their promotion vote but do not campaign', () => {
     const cluster = new Cluster({ size: 3, learners: 1 });
     cluster.electNode('n1');
     cluster.network.cutBoth('n1', 'n4');
@@ -239,12 +239,12 @@ describe('learners', () => {
   });
 });
 
-describe("a membership change is rejected", () => {
-  it("on a follower", () => {
+describe('a membership change is rejected', () => {
+  it('on a follower', () => {
     expect(reasonOf(change(new CoreHarness(), ['a', 'b', 'c']))).toEqual(['notLeader']);
   });
 
-  it("until an entry of the current term is committed", () => {
+  it('until an entry of the current term is committed', () => {
     const raft = new CoreHarness({ terms: [1, 1], commit: 2 }).becomeLeader();
     raft.sync();
     expect(reasonOf(change(raft, ['a', 'b']))).toEqual(['tooEarly']);
@@ -252,7 +252,7 @@ describe("a membership change is rejected", () => {
     expect(reasonOf(change(raft, ['a', 'b']))).toContain('proposed');
   });
 
-  it("until both entries of the previous change are committed", () => {
+  it('until both entries of the previous change are committed', () => {
     const raft = leader();
     change(raft, ['a', 'b']);
     expect(reasonOf(change(raft, ['a', 'c']))).toEqual(['changing']);
@@ -265,7 +265,7 @@ describe("a membership change is rejected", () => {
     expect(reasonOf(change(raft, ['a', 'b'], { learners: ['d'] }))).toContain('proposed');
   });
 
-  it("if it is based on a stale configuration", () => {
+  it('if it is based on a stale configuration', () => {
     const raft = leader();
     const basedOn = raft.view.configurationIndex;
     change(raft, ['a', 'b', 'c'], { learners: ['d'] });
@@ -274,7 +274,7 @@ describe("a membership change is rejected", () => {
     expect(reasonOf(change(raft, ['a', 'b', 'c'], { learners: ['e'], basedOn }))).toEqual(['stale']);
   });
 
-  it("during a leadership transfer or above the uncommitted limit", () => {
+  it('during a leadership transfer or above the uncommitted limit', () => {
     const raft = leader({ maxUncommittedBytes: 100 });
     raft.step({ type: 'transfer', to: 'b' });
     expect(reasonOf(change(raft, ['a', 'b']))).toEqual(['transferring']);
@@ -293,11 +293,11 @@ describe("a membership change is rejected", () => {
     ['an id is malformed Unicode', ['a', '\ud800'], [], ''],
     ['there are too many members', ['a'], Array.from({ length: 1_001 }, (_, n) => `n${n}`), ''],
     ['its data is malformed Unicode', ['a', 'b'], [], '\udfff'],
-  ])("if %s", (_, voters, learners, data) => {
+  ])('if %s', (_, voters, learners, data) => {
     expect(reasonOf(change(leader(), voters, { learners, data }))).toEqual(['invalid']);
   });
 
-  it("if it could give two leaders disjoint majorities", () => {
+  it('if it could give two leaders disjoint majorities', () => {
     // n1 adds n5 while partitioned; n2 then tries to remove n1 and has to wait.
     const cluster = new Cluster({ size: 4, learners: 1 });
     cluster.electNode('n1');
@@ -331,7 +331,8 @@ describe("a membership change is rejected", () => {
 
 describe('a joint configuration', () => {
   const joint: Configuration = { voters: ['a', 'd', 'e'], outgoing: ['a', 'b', 'c'], learners: [] };
-  const inJoint = (overrides: HarnessOptions = {}) => new CoreHarness({ fallbackConfiguration: joint, ...overrides });
+  const inJoint = (overrides: HarnessOptions = {}) =>
+    new CoreHarness({ fallbackConfiguration: joint, ...overrides });
   const grant = (raft: CoreHarness, from: NodeId, type: 'preVoteReply' | 'voteReply') =>
     raft.receive(from, {
       type,
@@ -339,7 +340,7 @@ describe('a joint configuration', () => {
       granted: true,
     });
 
-  it("requests votes from both halves and needs a majority of each", () => {
+  it('requests votes from both halves and needs a majority of each', () => {
     const raft = inJoint();
     raft.ticks(20);
     expect(raft.sent().map(({ to }) => to)).toEqual(['d', 'e', 'b', 'c']);
@@ -363,7 +364,7 @@ describe('a joint configuration', () => {
     return raft;
   };
 
-  it("makes the leader step down if one half is silent for an election timeout", () => {
+  it('makes the leader step down if one half is silent for an election timeout', () => {
     const raft = elected();
     for (let tick = 0; tick < 30 && raft.view.role === 'leader'; tick++) {
       for (const from of ['b', 'c'])
@@ -373,7 +374,7 @@ describe('a joint configuration', () => {
     expect(raft.view.role).toBe('follower');
   });
 
-  it("needs both halves to confirm a read", () => {
+  it('needs both halves to confirm a read', () => {
     const cluster = new Cluster({ size: 3, learners: 2 });
     cluster.electNode('n1');
     cluster.reconfigure('n1', { voters: ['n1', 'n4', 'n5'] });
@@ -391,7 +392,7 @@ describe('a joint configuration', () => {
     expect(cluster.clients.readAt.has(ref)).toBe(true);
   });
 
-  it("is completed by the next leader if the first crashes", () => {
+  it('is completed by the next leader if the first crashes', () => {
     const cluster = new Cluster({ size: 3, learners: 2 });
     cluster.electNode('n1');
     cluster.reconfigure('n1', { voters: ['n3', 'n4', 'n5'] });
@@ -408,7 +409,7 @@ describe('a joint configuration', () => {
     });
   });
 
-  it("is left only after the new leader commits an entry of its term", () => {
+  it('is left only after the new leader commits an entry of its term', () => {
     const payload = { kind: 'configuration' as const, configuration: joint, data: 'why' };
     const hardState = { term: 1, vote: null, commit: 1 };
     const restored = { hardState, snapshot: null, entries: [{ index: 1, term: 1, payload }], damaged: false };
@@ -426,7 +427,7 @@ describe('a joint configuration', () => {
     expect(appended(raft).at(-1)?.payload).toMatchObject({ data: 'why' });
   });
 
-  it("restored from a snapshot is left with empty data", () => {
+  it('restored from a snapshot is left with empty data', () => {
     const snapshot = { index: 5, term: 1, configuration: joint };
     const hardState = { term: 1, vote: null, commit: 5 };
     const raft = new CoreHarness({ restored: { hardState, snapshot, entries: [], damaged: false } });
@@ -441,7 +442,7 @@ describe('a joint configuration', () => {
     ]);
   });
 
-  it("is left even during a leadership transfer", () => {
+  it('is left even during a leadership transfer', () => {
     const raft = leader();
     change(raft, ['a', 'b', 'd']);
     raft.step({ type: 'transfer', to: 'b' });
@@ -455,7 +456,7 @@ describe('a joint configuration', () => {
     expect(raft.sent().some(({ message }) => message.type === 'timeoutNow')).toBe(true);
   });
 
-  it("is completed by an outgoing voter if only it has the final entry (dissertation §4.2.2, fig. 4.6)", () => {
+  it('is completed by an outgoing voter if only it has the final entry (dissertation §4.2.2, fig. 4.6)', () => {
     // n2 cannot win without n1's vote, and n1's log is longer.
     const cluster = new Cluster({ size: 1, learners: 1 });
     cluster.elect();
@@ -474,8 +475,8 @@ describe('a joint configuration', () => {
   });
 });
 
-describe("a truncated configuration", () => {
-  it("is rolled back to the previous one", () => {
+describe('a truncated configuration', () => {
+  it('is rolled back to the previous one', () => {
     const cluster = new Cluster({ size: 3, learners: 1 });
     cluster.electNode('n1');
     cluster.isolate('n1');
@@ -494,7 +495,7 @@ describe("a truncated configuration", () => {
   });
 });
 
-describe("a leader removed from the voters", () => {
+describe('a leader removed from the voters', () => {
   const removedLeader = (learners: NodeId[] = []) => {
     const raft = leader();
     change(raft, ['b', 'c', 'd'], { learners });
@@ -506,7 +507,7 @@ describe("a leader removed from the voters", () => {
     return raft;
   };
 
-  it("leads without counting itself until the change commits, then transfers leadership", () => {
+  it('leads without counting itself until the change commits, then transfers leadership', () => {
     const raft = removedLeader();
     ack(raft, 'c');
     expect(raft.view).toMatchObject({ role: 'leader', commit: 2 });
@@ -523,7 +524,7 @@ describe("a leader removed from the voters", () => {
     });
   });
 
-  it("stays until an entry of its term commits if it was elected after its removal", () => {
+  it('stays until an entry of its term commits if it was elected after its removal', () => {
     // The removal is in its log but not known to be committed.
     const voters = ['b', 'c', 'd'];
     const before: Configuration = { voters, outgoing: ['a', 'b', 'c'], learners: [] };
@@ -558,13 +559,13 @@ describe("a leader removed from the voters", () => {
     expect(raft.sent().filter(({ message }) => message.type === 'timeoutNow')).toHaveLength(1);
   });
 
-  it("rejects proposals so that its successor can catch up", () => {
+  it('rejects proposals so that its successor can catch up', () => {
     const raft = removedLeader();
     const refused = raft.step({ type: 'propose', ref: 1, payloads: [{ kind: 'noop' }] });
     expect(reasonOf(refused)).toEqual(['transferring']);
   });
 
-  it("never campaigns afterwards, even as a learner", () => {
+  it('never campaigns afterwards, even as a learner', () => {
     for (const learners of [[], ['a']]) {
       const raft = removedLeader(learners);
       for (const from of ['c', 'd']) ack(raft, from);
@@ -573,7 +574,7 @@ describe("a leader removed from the voters", () => {
     }
   });
 
-  it("is replaced without a timeout or lost entries", () => {
+  it('is replaced without a timeout or lost entries', () => {
     const cluster = new Cluster({ size: 3 });
     cluster.electNode('n1');
     const commands = cluster.write('n1', 3);
@@ -596,7 +597,7 @@ describe('a removed node', () => {
     return cluster;
   };
 
-  it("unaware of its removal campaigns without disrupting the cluster", () => {
+  it('unaware of its removal campaigns without disrupting the cluster', () => {
     const cluster = removed();
     const { term } = cluster.leader!.view;
     cluster.network.heal();
@@ -606,7 +607,7 @@ describe('a removed node', () => {
     expect(cluster.node('n4').view.role).not.toBe('leader');
   });
 
-  it("is not elected even if there is no leader", () => {
+  it('is not elected even if there is no leader', () => {
     const cluster = removed();
     cluster.crash('n1');
     cluster.network.heal();
@@ -614,7 +615,7 @@ describe('a removed node', () => {
     expect(cluster.leader?.id).toMatch(/n2|n3/);
   });
 
-  it("cannot force an election with the transfer flag", () => {
+  it('cannot force an election with the transfer flag', () => {
     const cluster = removed();
     cluster.network.heal();
     const { view } = cluster.node('n2');
@@ -624,7 +625,7 @@ describe('a removed node', () => {
     expect(cluster.leader?.view).toMatchObject({ id: 'n1', term: view.term });
   });
 
-  it("returning with a wiped disk and its old id does not crash the leader", () => {
+  it('returning with a wiped disk and its old id does not crash the leader', () => {
     const raft = leader();
     for (let index = 0; index < 3; index++)
       raft.step({ type: 'propose', ref: index, payloads: [{ kind: 'noop' }] });
@@ -639,8 +640,8 @@ describe('a removed node', () => {
   });
 });
 
-describe("candidates missing from the local configuration", () => {
-  it("still get votes, which a quorum may depend on (dissertation §4.1)", () => {
+describe('candidates missing from the local configuration', () => {
+  it('still get votes, which a quorum may depend on (dissertation §4.1)', () => {
     // n3 does not know about n4, n1 is down, and n4's log is longer than n2's.
     const cluster = new Cluster({ size: 3 });
     cluster.electNode('n1');

@@ -2,10 +2,16 @@
  * Leader: membership changes, one at a time (Raft §6, dissertation §4). Voter changes use a joint
  * configuration, which is left as soon as it commits. Learner-only changes take a single entry.
  */
-import { append } from './appending.ts';
+import { append } from './leader-append.ts';
 import { isJoint, peersOf, sameIds } from './configuration.ts';
-import { isTransferringLeadership } from './handover.ts';
-import { hasCommittedInTerm, isConfigurationCommitted, type LeaderState, emit, type Server } from './server.ts';
+import { isTransferringLeadership } from './leadership-transfer.ts';
+import {
+  hasCommittedInTerm,
+  isConfigurationCommitted,
+  type LeaderState,
+  emit,
+  type Server,
+} from './server.ts';
 import type { Configuration, Input, NodeId, NotProposedReason } from './types.ts';
 
 /** The transport's limits. An entry that it would reject must never enter the log. */
@@ -59,7 +65,10 @@ function dropRemovedPeers({ id }: Server, leading: LeaderState, configuration: C
   for (const peer of leading.peers.keys()) if (!remaining.has(peer)) leading.peers.delete(peer);
 }
 
-function rejectionReason(server: Server, { basedOn, voters, learners, data }: Reconfigure): NotProposedReason | null {
+function rejectionReason(
+  server: Server,
+  { basedOn, voters, learners, data }: Reconfigure,
+): NotProposedReason | null {
   const { leading, configurations, options } = server;
   if (leading === null) return 'notLeader';
   if (!isValidMembership(voters, learners) || !data.isWellFormed()) return 'invalid';

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../shared/testing/depth.ts';
 import { anyMessage, invalidValue, validMessages } from './testing/arbitrary.ts';
-import { CoreHarness } from './testing/lone.ts';
+import { CoreHarness } from './testing/core-harness.ts';
 import { validateMessage, MAX_TERM, MAX_TERM_STEP } from './messages.ts';
 import type { Effect, Input, Message } from './types.ts';
 
@@ -18,7 +18,8 @@ function inRole(role: (typeof roles)[number]): CoreHarness {
 }
 
 /** Delivers an untyped value, as the network could. */
-const receive = (raft: CoreHarness, message: unknown): readonly Effect[] => raft.receive('b', message as Message);
+const receive = (raft: CoreHarness, message: unknown): readonly Effect[] =>
+  raft.receive('b', message as Message);
 
 function expectDropped(raft: CoreHarness, message: unknown): void {
   const before = raft.view;
@@ -28,7 +29,7 @@ function expectDropped(raft: CoreHarness, message: unknown): void {
 }
 
 describe.each(roles)('a %s', (role) => {
-  it.each(types)("drops a %s with an invalid field, without side effects", (type) => {
+  it.each(types)('drops a %s with an invalid field, without side effects', (type) => {
     const raft = inRole(role);
     const broken = validMessages[type].chain((message) =>
       fc
@@ -41,7 +42,7 @@ describe.each(roles)('a %s', (role) => {
     );
   });
 
-  it.each(types)("drops a %s with a missing field", (type) => {
+  it.each(types)('drops a %s with a missing field', (type) => {
     const raft = inRole(role);
     fc.assert(
       fc.property(validMessages[type], (message) => {
@@ -54,7 +55,7 @@ describe.each(roles)('a %s', (role) => {
     );
   });
 
-  it.each(types)("drops a %s with an implausibly high term", (type) => {
+  it.each(types)('drops a %s with an implausibly high term', (type) => {
     const raft = inRole(role);
     fc.assert(
       fc.property(validMessages[type], fc.integer({ min: 1, max: 2 ** 40 }), (message, beyond) =>
@@ -65,7 +66,7 @@ describe.each(roles)('a %s', (role) => {
     expectDropped(raft, { ...fc.sample(validMessages[type], 1)[0], term: Number.MAX_SAFE_INTEGER });
   });
 
-  it("accepts leaders and candidates missing from its configuration (dissertation §4.1)", () => {
+  it('accepts leaders and candidates missing from its configuration (dissertation §4.1)', () => {
     const raft = inRole(role);
     const { term } = raft.view;
     const heartbeat = { type: 'heartbeat', term: term + 1, commit: 0, round: 1 } as const;
@@ -78,12 +79,12 @@ describe.each(roles)('a %s', (role) => {
     expect(raft.view.vote).toBe('y');
   });
 
-  it("drops values that are not messages", () => {
+  it('drops values that are not messages', () => {
     const raft = inRole(role);
     fc.assert(fc.property(fc.oneof(fc.anything(), fc.object()), (message) => expectDropped(raft, message)));
   });
 
-  it("drops malformed entries and snapshots", () => {
+  it('drops malformed entries and snapshots', () => {
     const raft = inRole(role);
     const entry = { index: 4, term: 2, payload: { kind: 'command', data: 'x' } };
     const configuration = { voters: ['a'], outgoing: [] as string[], learners: [] as string[] };
@@ -116,7 +117,7 @@ describe.each(roles)('a %s', (role) => {
       });
   });
 
-  it("drops entries with a gap, decreasing terms or a term above that of the sender", () => {
+  it('drops entries with a gap, decreasing terms or a term above that of the sender', () => {
     const raft = inRole(role);
     const append = { type: 'append', term: 2, prevIndex: 3, prevTerm: 2, commit: 0 };
     const payload = { kind: 'noop' };
@@ -126,7 +127,7 @@ describe.each(roles)('a %s', (role) => {
     expectDropped(raft, { ...append, prevTerm: 3, entries: [] });
   });
 
-  it("drops messages from non-members and from its own id", () => {
+  it('drops messages from non-members and from its own id', () => {
     const raft = inRole(role);
     const harmless = fc.oneof(
       ...types
@@ -143,7 +144,7 @@ describe.each(roles)('a %s', (role) => {
   });
 });
 
-describe("well-formed but inconsistent messages", () => {
+describe('well-formed but inconsistent messages', () => {
   const input: fc.Arbitrary<Input> = fc.oneof(
     {
       weight: 12,
@@ -177,10 +178,14 @@ describe("well-formed but inconsistent messages", () => {
     },
   );
 
-  it("never crash a node, in any order", () => {
+  it('never crash a node, in any order', () => {
     fc.assert(
       fc.property(fc.array(input, { minLength: 10, maxLength: 60 }), fc.boolean(), (inputs, soleVoter) => {
-        const raft = new CoreHarness({ terms: [1, 1, 2], electionTicks: 3, ...(soleVoter ? { voters: ['a'] } : {}) });
+        const raft = new CoreHarness({
+          terms: [1, 1, 2],
+          electionTicks: 3,
+          ...(soleVoter ? { voters: ['a'] } : {}),
+        });
         for (const next of inputs) {
           const effects = raft.step(next);
           // Act as a driver that completes every effect immediately.
@@ -198,8 +203,8 @@ describe("well-formed but inconsistent messages", () => {
   });
 });
 
-describe("integer limits", () => {
-  it("does not campaign at the maximum term", () => {
+describe('integer limits', () => {
+  it('does not campaign at the maximum term', () => {
     const raft = new CoreHarness({ term: MAX_TERM });
     raft.ticks(100);
     expect(raft.view).toMatchObject({ term: MAX_TERM, role: 'follower' });
@@ -208,13 +213,13 @@ describe("integer limits", () => {
     expect(raft.view).toMatchObject({ term: Number.MAX_SAFE_INTEGER, role: 'follower' });
   });
 
-  it("accepts indexes up to MAX_SAFE_INTEGER only", () => {
+  it('accepts indexes up to MAX_SAFE_INTEGER only', () => {
     const heartbeat = { type: 'heartbeat', term: 1, round: 0 };
     expect(validateMessage({ ...heartbeat, commit: Number.MAX_SAFE_INTEGER })).toBeNull();
     expect(validateMessage({ ...heartbeat, commit: Number.MAX_SAFE_INTEGER + 1 })).not.toBeNull();
   });
 
-  it("survives an append at the maximum index", () => {
+  it('survives an append at the maximum index', () => {
     const raft = new CoreHarness();
     const prevIndex = Number.MAX_SAFE_INTEGER;
     raft.receive('b', { type: 'append', term: 1, prevIndex, prevTerm: 1, entries: [], commit: prevIndex });

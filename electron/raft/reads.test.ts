@@ -1,7 +1,7 @@
 /** Linearizable reads: ReadIndex (dissertation §6.4), from any node. */
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
-import { CoreHarness } from './testing/lone.ts';
+import { CoreHarness } from './testing/core-harness.ts';
 
 const results = (raft: CoreHarness, ref: number) =>
   raft.emitted.filter(
@@ -19,7 +19,7 @@ describe('a read on the leader', () => {
   const roundSent = (raft: CoreHarness) =>
     Math.max(0, ...raft.sent().map(({ message }) => (message.type === 'heartbeat' ? message.round : 0)));
 
-  it("waits until an entry of the current term is committed", () => {
+  it('waits until an entry of the current term is committed', () => {
     const raft = leader();
     raft.step({ type: 'read', ref: 1 });
     confirm(raft, 0);
@@ -30,7 +30,7 @@ describe('a read on the leader', () => {
     expect(results(raft, 1)).toEqual([{ type: 'readable', ref: 1, index: 1 }]);
   });
 
-  it("is confirmed only by a heartbeat round started after it", () => {
+  it('is confirmed only by a heartbeat round started after it', () => {
     const raft = leader();
     raft.receive('b', { type: 'appendReply', term: raft.view.term, match: 1 });
     raft.ticks(2);
@@ -45,7 +45,7 @@ describe('a read on the leader', () => {
     expect(results(raft, 1)).toHaveLength(1);
   });
 
-  it("shares a heartbeat round with other pending reads", () => {
+  it('shares a heartbeat round with other pending reads', () => {
     const raft = leader();
     raft.receive('b', { type: 'appendReply', term: raft.view.term, match: 1 });
     raft.sent();
@@ -57,7 +57,7 @@ describe('a read on the leader', () => {
     expect(raft.emitted.filter((e) => e.type === 'send' && e.message.type === 'heartbeat')).toHaveLength(4);
   });
 
-  it("fails as soon as leadership is lost", () => {
+  it('fails as soon as leadership is lost', () => {
     const raft = leader();
     raft.receive('b', { type: 'appendReply', term: raft.view.term, match: 1 });
     raft.step({ type: 'read', ref: 1 });
@@ -69,7 +69,7 @@ describe('a read on the leader', () => {
     ]);
   });
 
-  it("completes immediately on a single node", () => {
+  it('completes immediately on a single node', () => {
     const cluster = new Cluster({ size: 1 });
     cluster.elect();
     const ref = cluster.read('n1');
@@ -78,7 +78,7 @@ describe('a read on the leader', () => {
 });
 
 describe('a read on a follower', () => {
-  it("sees every previously acknowledged write", () => {
+  it('sees every previously acknowledged write', () => {
     const cluster = new Cluster({ size: 3 });
     cluster.electNode('n1');
     cluster.run(3);
@@ -93,7 +93,7 @@ describe('a read on a follower', () => {
     expect(cluster.clients.readAt.get(ref)).toBe(cluster.checker.committed.length);
   });
 
-  it("fails immediately if no leader is known or the leader changes", () => {
+  it('fails immediately if no leader is known or the leader changes', () => {
     const raft = new CoreHarness();
     raft.step({ type: 'read', ref: 1 });
     expect(results(raft, 1)).toEqual([{ type: 'notReadable', ref: 1 }]);
@@ -103,7 +103,7 @@ describe('a read on a follower', () => {
     expect(results(raft, 2)).toEqual([{ type: 'notReadable', ref: 2 }]);
   });
 
-  it("fails after an election timeout and ignores a late reply", () => {
+  it('fails after an election timeout and ignores a late reply', () => {
     const raft = new CoreHarness();
     const heartbeat = { type: 'heartbeat', term: 1, commit: 0, round: 1 } as const;
     raft.receive('b', heartbeat);
@@ -119,7 +119,7 @@ describe('a read on a follower', () => {
     expect(results(raft, 1)).toHaveLength(1);
   });
 
-  it("accepts one reply, and only from the leader", () => {
+  it('accepts one reply, and only from the leader', () => {
     const raft = new CoreHarness();
     raft.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
     raft.step({ type: 'read', ref: 1 });
@@ -132,7 +132,7 @@ describe('a read on a follower', () => {
     expect(results(raft, 1)).toEqual([{ type: 'readable', ref: 1, index: 3 }]);
   });
 
-  it("does not reuse request refs after a restart", () => {
+  it('does not reuse request refs after a restart', () => {
     const firstRef = (seed: number) => {
       const raft = new CoreHarness({ random: () => seed / 100 });
       raft.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
@@ -146,7 +146,7 @@ describe('a read on a follower', () => {
   });
 });
 
-describe("a leader unaware that it was deposed", () => {
+describe('a leader unaware that it was deposed', () => {
   const deposed = () => {
     const cluster = new Cluster({ size: 3 });
     cluster.electNode('n1');
@@ -161,7 +161,7 @@ describe("a leader unaware that it was deposed", () => {
     return { cluster, successor };
   };
 
-  it("serves no reads, even if its clock was stopped", () => {
+  it('serves no reads, even if its clock was stopped', () => {
     const { cluster } = deposed();
     const ref = cluster.read('n1');
     cluster.settle();
@@ -172,7 +172,7 @@ describe("a leader unaware that it was deposed", () => {
     expect(cluster.clients.counts.notReadable).toBe(1);
   });
 
-  it("fails pending reads when it steps down", () => {
+  it('fails pending reads when it steps down', () => {
     const { cluster } = deposed();
     cluster.read('n1');
     cluster.run(cluster.electionTicks, ['n1']);

@@ -5,7 +5,15 @@
  */
 import { isQuorum } from './configuration.ts';
 import { sendHeartbeats } from './heartbeat.ts';
-import { configuration, hasCommittedInTerm, markAwaited, type ReadOrigin, emit, send, type Server } from './server.ts';
+import {
+  configuration,
+  hasCommittedInTerm,
+  markAwaited,
+  type ReadOrigin,
+  emit,
+  send,
+  type Server,
+} from './server.ts';
 import type { Index, NodeId } from './types.ts';
 
 /** Maximum reads queued on the leader. Further reads from peers are rejected. */

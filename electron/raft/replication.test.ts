@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
-import { entries, CoreHarness, type HarnessOptions } from './testing/lone.ts';
+import { entries, CoreHarness, type HarnessOptions } from './testing/core-harness.ts';
 import type { Message, Term } from './types.ts';
 
 const noop = { kind: 'noop' } as const;
 
-describe("a follower receiving an append", () => {
-  it("keeps later entries on a stale append and acknowledges only what it carried", () => {
+describe('a follower receiving an append', () => {
+  it('keeps later entries on a stale append and acknowledges only what it carried', () => {
     const raft = new CoreHarness();
     const append = { type: 'append', term: 1, prevIndex: 0, prevTerm: 0, commit: 0 } as const;
     raft.receive('b', { ...append, entries: entries(1, 1, 1, 1, 1) });
@@ -17,7 +17,7 @@ describe("a follower receiving an append", () => {
     expect(raft.sent()).toEqual([{ to: 'b', message: { type: 'appendReply', term: 1, match: 2 } }]);
   });
 
-  it("replies to a commit notice only to reject it", () => {
+  it('replies to a commit notice only to reject it', () => {
     const raft = new CoreHarness({ terms: [1, 1, 1] });
     const notice = { type: 'append', term: 1, prevTerm: 1, entries: [], notice: true } as const;
     raft.receive('b', { ...notice, prevIndex: 3, commit: 2 });
@@ -37,7 +37,7 @@ describe("a follower receiving an append", () => {
     expect(raft.view).toMatchObject({ lastIndex: 3, lastTerm: 2 });
   });
 
-  it("rejects a mismatched append with a hint", () => {
+  it('rejects a mismatched append with a hint', () => {
     const raft = new CoreHarness({ terms: [1, 1, 2, 2] });
     raft.receive('b', { type: 'append', term: 5, prevIndex: 9, prevTerm: 4, entries: [], commit: 0 });
     raft.receive('b', { type: 'append', term: 5, prevIndex: 4, prevTerm: 1, entries: [], commit: 0 });
@@ -47,7 +47,7 @@ describe("a follower receiving an append", () => {
     ]);
   });
 
-  it("accepts an append that starts in the compacted prefix", () => {
+  it('accepts an append that starts in the compacted prefix', () => {
     const snapshot = {
       index: 5,
       term: 2,
@@ -62,7 +62,7 @@ describe("a follower receiving an append", () => {
     expect(raft.sent()).toEqual([{ to: 'b', message: { type: 'appendReply', term: 3, match: 6 } }]);
   });
 
-  it("drops an append that conflicts with its snapshot", () => {
+  it('drops an append that conflicts with its snapshot', () => {
     const snapshot = {
       index: 5,
       term: 4,
@@ -83,7 +83,7 @@ describe("a follower receiving an append", () => {
   });
 });
 
-describe("stale replies", () => {
+describe('stale replies', () => {
   const leader = () => {
     const raft = new CoreHarness({ terms: [1, 1, 1] }).becomeLeader();
     raft.sync();
@@ -92,7 +92,7 @@ describe("stale replies", () => {
     return raft;
   };
 
-  it("ignores a rejection at or below the match index", () => {
+  it('ignores a rejection at or below the match index', () => {
     const raft = leader();
     const { term, progress } = raft.view;
     for (const prevIndex of [1, 3, 4])
@@ -101,34 +101,34 @@ describe("stale replies", () => {
     expect(raft.sent()).toEqual([]);
   });
 
-  it("drops an acknowledgement beyond the last index", () => {
+  it('drops an acknowledgement beyond the last index', () => {
     const raft = leader();
     const effects = raft.receive('b', { type: 'appendReply', term: raft.view.term, match: 99 });
     expect(effects).toContainEqual(expect.objectContaining({ type: 'dropped' }));
     expect(raft.view.progress.get('b')?.match).toBe(4);
   });
 
-  it("ignores an acknowledgement from an earlier term", () => {
+  it('ignores an acknowledgement from an earlier term', () => {
     const raft = leader();
     raft.receive('c', { type: 'appendReply', term: raft.view.term - 1, match: 4 });
     expect(raft.view.progress.get('c')?.match).toBe(0);
   });
 
-  it("never lowers the match index on an acknowledgement", () => {
+  it('never lowers the match index on an acknowledgement', () => {
     const raft = leader();
     raft.receive('b', { type: 'appendReply', term: raft.view.term, match: 1 });
     expect(raft.view.progress.get('b')?.match).toBe(4);
   });
 });
 
-describe("divergent logs", () => {
+describe('divergent logs', () => {
   it.each<[string, Term[], Term[]]>([
     ['missing entries', [1, 1, 1, 4, 4, 5, 5, 6, 6], [1, 1, 1, 4]],
     ['extra entries of its own term', [1, 1, 1, 4, 4, 5, 5, 6, 6], [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]],
     ['a long tail of other terms', [1, 1, 1, 4, 4, 5, 5, 6, 6], [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]],
     ['nothing', [1, 1, 1, 4, 4, 5, 5, 6, 6], []],
   ])(
-    "converge with at most one rejection per term for a follower with %s (Raft fig. 7)",
+    'converge with at most one rejection per term for a follower with %s (Raft fig. 7)',
     (_what, leaderTerms, followerTerms) => {
       const leader = new CoreHarness({ terms: leaderTerms, term: 7 }).becomeLeader();
       leader.sync();
@@ -144,13 +144,16 @@ describe("divergent logs", () => {
         }
       }
       expect(follower.view).toMatchObject({ lastIndex: leader.view.lastIndex, commit: leader.view.commit });
-      expect(leader.view.progress.get('b')).toMatchObject({ state: 'replicate', match: leaderTerms.length + 1 });
+      expect(leader.view.progress.get('b')).toMatchObject({
+        state: 'replicate',
+        match: leaderTerms.length + 1,
+      });
       expect(rejections).toBeLessThanOrEqual(new Set(followerTerms).size + 1);
     },
   );
 });
 
-describe("flow control", () => {
+describe('flow control', () => {
   const replicating = (options: HarnessOptions = {}) => {
     const raft = new CoreHarness(options).becomeLeader();
     raft.sync();
@@ -165,7 +168,7 @@ describe("flow control", () => {
       .sent()
       .flatMap(({ to: peer, message }) => (peer === to && message.type === 'append' ? [message] : []));
 
-  it("sends one append at a time while probing, then pipelines", () => {
+  it('sends one append at a time while probing, then pipelines', () => {
     const raft = replicating();
     for (let i = 0; i < 3; i++) propose(raft);
     const sent = raft.sent().filter(({ message }) => message.type === 'append');
@@ -173,11 +176,12 @@ describe("flow control", () => {
     expect(sent.filter(({ to }) => to === 'c')).toHaveLength(0);
   });
 
-  it("sends the commit index immediately, or on the next tick if entries are in flight", () => {
+  it('sends the commit index immediately, or on the next tick if entries are in flight', () => {
     const raft = replicating();
     const acknowledge = (match: number) =>
       raft.receive('b', { type: 'appendReply', term: raft.view.term, match });
-    const sentCommits = () => appends(raft, 'b').map((message) => ('commit' in message ? message.commit : null));
+    const sentCommits = () =>
+      appends(raft, 'b').map((message) => ('commit' in message ? message.commit : null));
     propose(raft);
     raft.sync();
     acknowledge(2);
@@ -194,7 +198,7 @@ describe("flow control", () => {
     expect(sentCommits()).toEqual([]);
   });
 
-  it("pauses on a full window and recovers if the whole window is lost", () => {
+  it('pauses on a full window and recovers if the whole window is lost', () => {
     const cluster = new Cluster({ size: 2, maxInflightAppends: 4, maxAppendBytes: 1 });
     cluster.electNode('n1');
     cluster.run(4);
@@ -207,7 +211,7 @@ describe("flow control", () => {
     expect(cluster.node('n1').view.progress.get('n2')?.state).toBe('replicate');
   });
 
-  it("also limits the window by bytes", () => {
+  it('also limits the window by bytes', () => {
     const raft = replicating({ maxInflightBytes: 250 });
     for (let i = 0; i < 8; i++) raft.step({ type: 'propose', ref: 1, payloads: [large] });
     expect(appends(raft, 'b')).toHaveLength(2);
@@ -215,7 +219,7 @@ describe("flow control", () => {
     expect(appends(raft, 'b')).toHaveLength(1);
   });
 
-  it("does not free the window on a duplicate acknowledgement", () => {
+  it('does not free the window on a duplicate acknowledgement', () => {
     const raft = replicating();
     for (let i = 0; i < 8; i++) propose(raft);
     expect(appends(raft, 'b')).toHaveLength(4);
@@ -229,7 +233,7 @@ describe("flow control", () => {
     expect(appends(raft, 'b')).toHaveLength(0);
   });
 
-  it("returns an up-to-date peer from probe to replicate without a new write", () => {
+  it('returns an up-to-date peer from probe to replicate without a new write', () => {
     const cluster = new Cluster({ size: 3 });
     cluster.electNode('n1');
     cluster.run(5);
@@ -244,7 +248,7 @@ describe("flow control", () => {
     expect(cluster.node('n1').view.lastIndex).toBe(lastIndex);
   });
 
-  it("resends a lost probe", () => {
+  it('resends a lost probe', () => {
     const cluster = new Cluster({ size: 2 });
     cluster.electNode('n1');
     cluster.disconnect('n1', 'n2');
@@ -254,7 +258,7 @@ describe("flow control", () => {
     expect(cluster.node('n2').machine.commands).toHaveLength(1);
   });
 
-  it("sends the commit index to a restarted follower without a new write", () => {
+  it('sends the commit index to a restarted follower without a new write', () => {
     const cluster = new Cluster({ size: 3 });
     cluster.electNode('n1');
     cluster.write('n1', 3);
@@ -266,8 +270,8 @@ describe("flow control", () => {
   });
 });
 
-describe("the uncommitted size limit", () => {
-  it("rejects proposals as busy until a commit, but never the no-op of a new leader", () => {
+describe('the uncommitted size limit', () => {
+  it('rejects proposals as busy until a commit, but never the no-op of a new leader', () => {
     const raft = new CoreHarness({ maxUncommittedBytes: 200 }).becomeLeader();
     raft.sync();
     const propose = () =>
@@ -287,7 +291,7 @@ describe("the uncommitted size limit", () => {
     expect(raft.view.lastIndex).toBe(lastIndex + 1);
   });
 
-  it("bounds the log of a partitioned leader and lifts once the partition heals", () => {
+  it('bounds the log of a partitioned leader and lifts once the partition heals', () => {
     const cluster = new Cluster({ size: 3, maxUncommittedBytes: 500 });
     cluster.electNode('n1');
     cluster.isolate('n1');

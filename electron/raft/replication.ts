@@ -2,7 +2,7 @@
 import { maybeCommit } from './commit.ts';
 import { isMember, isSoleVoter, isVoter } from './configuration.ts';
 import { entryBytes } from './log.ts';
-import { isPaused } from './pressure.ts';
+import { isPaused } from './backpressure.ts';
 import {
   recordAck,
   becomeProbe,
@@ -13,7 +13,7 @@ import {
 } from './progress.ts';
 import { confirmReads, startReads } from './reads.ts';
 import { configuration, drop, hasCommittedInTerm, type LeaderState, send, type Server } from './server.ts';
-import { startSnapshotTransfer } from './snapshot-sending.ts';
+import { startSnapshotTransfer } from './snapshot-sender.ts';
 import type { MessageOf, NodeId } from './types.ts';
 
 /**
@@ -96,8 +96,13 @@ const needsUpdate = (server: Server, peer: PeerProgress) =>
  * The commit index waits for the next append or tick if more entries are in flight, or if writes are frequent
  * and the peer has no client waiting. Removed peers get no next tick, so they are always notified now.
  */
-function shouldNotifyNow(server: Server, to: NodeId, { sendsSinceBatch, sentCommit, awaitedIndex }: PeerProgress): boolean {
-  if (server.log.lastIndex === server.commit && (sendsSinceBatch < BUSY_SENDS || sentCommit < awaitedIndex)) return true;
+function shouldNotifyNow(
+  server: Server,
+  to: NodeId,
+  { sendsSinceBatch, sentCommit, awaitedIndex }: PeerProgress,
+): boolean {
+  if (server.log.lastIndex === server.commit && (sendsSinceBatch < BUSY_SENDS || sentCommit < awaitedIndex))
+    return true;
   return !isMember(configuration(server), to);
 }
 
@@ -126,9 +131,18 @@ export function tickReplication(server: Server, leading: LeaderState): void {
  * Whether a learner must wait for the next batch. Never under a sole voter, which relies on the learners'
  * disks.
  */
-function isLearnerThrottled(server: Server, to: NodeId, { sendsSinceBatch, awaitedIndex, sentCommit }: PeerProgress): boolean {
+function isLearnerThrottled(
+  server: Server,
+  to: NodeId,
+  { sendsSinceBatch, awaitedIndex, sentCommit }: PeerProgress,
+): boolean {
   const known = configuration(server);
-  if (sendsSinceBatch < MAX_LEARNER_SENDS || sentCommit < awaitedIndex || isVoter(known, to) || isSoleVoter(known, server.id))
+  if (
+    sendsSinceBatch < MAX_LEARNER_SENDS ||
+    sentCommit < awaitedIndex ||
+    isVoter(known, to) ||
+    isSoleVoter(known, server.id)
+  )
     return false;
   // A removed member is never throttled: it has little time left to learn of its removal.
   return known.learners.includes(to);
@@ -231,7 +245,12 @@ function sendAppend(
   return sendAndTrack(server, to, peer, message);
 }
 
-function sendAndTrack(server: Server, to: NodeId, peer: PeerProgress, message: MessageOf<'append'>): InFlight {
+function sendAndTrack(
+  server: Server,
+  to: NodeId,
+  peer: PeerProgress,
+  message: MessageOf<'append'>,
+): InFlight {
   const { prevIndex, entries, commit } = message;
   const last = prevIndex + entries.length;
   peer.sentCommit = Math.min(commit, last);

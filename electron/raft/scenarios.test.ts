@@ -5,16 +5,16 @@ import { runScenario } from './testing/scenario/interpreter.ts';
 
 const DIRECTORY = new URL('scenarios/', import.meta.url);
 
-describe("scenario", () => {
-  it.each(readdirSync(DIRECTORY))("%s produces its expected output", (file) => {
+describe('scenario', () => {
+  it.each(readdirSync(DIRECTORY))('%s produces its expected output', (file) => {
     const text = readFileSync(new URL(file, DIRECTORY), 'utf8');
     expect(runScenario(text)).toBe(text);
     expect(text).not.toContain('VIOLATED');
   });
 });
 
-describe("scenario language", () => {
-  it("reports errors with their line number", () => {
+describe('scenario language', () => {
+  it('reports errors with their line number', () => {
     const failing = (text: string) => () => runScenario(text);
     expect(failing('# a test\nnodes 3\nfly n1')).toThrow('line 3, “fly n1”: unknown command “fly”');
     expect(failing('nodes 3\nconstructor')).toThrow(ScenarioError);
@@ -27,7 +27,7 @@ describe("scenario language", () => {
     expect(failing('nodes 3\nsettle\ndisk n1 log=1')).toThrow('the nodes have started');
   });
 
-  it("reports a safety violation and stops", () => {
+  it('reports a safety violation and stops', () => {
     // Impossible state: different entries committed at the same index.
     const text = 'nodes 3\ndisk n1 log=1 commit=1\ndisk n2 term=2 log=2 commit=1\ntick n1 n2\nstate';
     expect(runScenario(text)).toMatch(/VIOLATED: .*\nstate$/);

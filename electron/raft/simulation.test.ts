@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { isFullDepth } from '../../shared/testing/depth.ts';
-import { errorMessage } from '../../shared/contract/message-of.ts';
+import { errorMessage } from '../../shared/contract/error-message.ts';
 import { runSeed } from './testing/swarm.ts';
 
 const FIRST = Number(process.env['PRINTRAFT_SIM_FROM'] ?? 1);
@@ -26,11 +26,11 @@ function describeFailure(seed: number): Error {
   return new Error(`seed ${seed} fails only sometimes: the simulation is not deterministic`);
 }
 
-describe("a cluster under network faults, crashes, disk damage, membership changes and leadership transfers", () => {
+describe('a cluster under network faults, crashes, disk damage, membership changes and leadership transfers', () => {
   const totals = { leaders: 0, committed: 0, reads: 0, changes: 0 };
 
   it.each(Array.from({ length: GROUPS }, (_, group) => group))(
-    "stays safe and recovers once the faults stop (part %i)",
+    'stays safe and recovers once the faults stop (part %i)',
     (group) => {
       for (let seed = FIRST + group; seed < FIRST + SEEDS; seed += GROUPS) {
         try {
@@ -47,14 +47,14 @@ describe("a cluster under network faults, crashes, disk damage, membership chang
   );
 
   // Averages are meaningless for a few seeds, such as in a replay.
-  it.runIf(SEEDS >= 100)("makes enough progress for the checks to be meaningful", () => {
+  it.runIf(SEEDS >= 100)('makes enough progress for the checks to be meaningful', () => {
     expect(totals.leaders).toBeGreaterThan(2 * SEEDS);
     expect(totals.committed).toBeGreaterThan(20 * SEEDS);
     expect(totals.reads).toBeGreaterThan(5 * SEEDS);
     expect(totals.changes).toBeGreaterThan(SEEDS);
   });
 
-  it("is deterministic for a given seed", () => {
+  it('is deterministic for a given seed', () => {
     const trace = () => {
       const lines: string[] = [];
       runSeed(FIRST, { steps: 500, trace: (line) => lines.push(line) });

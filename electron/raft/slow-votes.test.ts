@@ -1,7 +1,7 @@
 /** Elections in which syncing a vote takes longer than the election timeout. */
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
-import { entries, CoreHarness } from './testing/lone.ts';
+import { entries, CoreHarness } from './testing/core-harness.ts';
 import type { SimNode } from './testing/node.ts';
 
 const SEEDS = Array.from({ length: 20 }, (_, n) => n + 1);
@@ -44,7 +44,7 @@ function afterElection(disks: readonly number[], seed: number): Cluster {
 }
 
 it.each([[[0, 3]], [[3, 0]], [[0, 6]], [[0, 30]], [[3, 3]], [[6, 6]]])(
-  "needs one election if syncs take %j election timeouts",
+  'needs one election if syncs take %j election timeouts',
   (disks) => {
     expect(SEEDS.filter((seed) => afterElection(disks, seed).leader?.view.term !== 2)).toEqual([]);
   },
@@ -52,14 +52,14 @@ it.each([[[0, 3]], [[3, 0]], [[0, 6]], [[0, 30]], [[3, 3]], [[6, 6]]])(
 
 // With four nodes left, three may bypass a candidate that is still syncing its own vote.
 it.each([[[0, 0, 3, 3]], [[0, 1, 3, 6]]])(
-  "needs at most three elections if syncs take %j election timeouts",
+  'needs at most three elections if syncs take %j election timeouts',
   (disks) => {
     const terms = SEEDS.map((seed) => afterElection(disks, seed).leader?.view.term ?? Infinity);
     expect(Math.max(...terms)).toBeLessThanOrEqual(4);
   },
 );
 
-it("grants no pre-vote while syncing a vote", () => {
+it('grants no pre-vote while syncing a vote', () => {
   const raft = new CoreHarness();
   const grants = () => {
     raft.receive('c', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
@@ -71,7 +71,7 @@ it("grants no pre-vote while syncing a vote", () => {
   expect(grants()).toBe(true);
 });
 
-it("grants a pre-vote immediately if it is only syncing entries", () => {
+it('grants a pre-vote immediately if it is only syncing entries', () => {
   const raft = new CoreHarness();
   raft.receive('b', {
     type: 'append',
@@ -86,7 +86,7 @@ it("grants a pre-vote immediately if it is only syncing entries", () => {
   expect(raft.sent()).toEqual([{ to: 'c', message: { type: 'preVoteReply', term: 2, granted: true } }]);
 });
 
-describe("a timed-out candidate in a new pre-vote", () => {
+describe('a timed-out candidate in a new pre-vote', () => {
   const LATE_VOTE = { type: 'voteReply', term: 1, granted: true } as const;
 
   function timedOut(): CoreHarness {
@@ -99,7 +99,7 @@ describe("a timed-out candidate in a new pre-vote", () => {
     return raft;
   }
 
-  it("is still elected by late votes, even after granting a pre-vote", () => {
+  it('is still elected by late votes, even after granting a pre-vote', () => {
     const raft = timedOut();
     raft.receive('b', LATE_VOTE);
     raft.receive('b', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
@@ -108,21 +108,21 @@ describe("a timed-out candidate in a new pre-vote", () => {
     expect(raft.view).toMatchObject({ role: 'leader', term: 1 });
   });
 
-  it("yields the next term to a simultaneous pre-candidate", () => {
+  it('yields the next term to a simultaneous pre-candidate', () => {
     const raft = timedOut();
     raft.receive('b', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
     for (const from of ['b', 'c']) raft.receive(from, { type: 'preVoteReply', term: 2, granted: true });
     expect(raft.view.term).toBe(1);
   });
 
-  it("counts votes and pre-votes separately", () => {
+  it('counts votes and pre-votes separately', () => {
     const raft = timedOut();
     raft.receive('b', { type: 'preVoteReply', term: 2, granted: true });
     raft.receive('c', LATE_VOTE);
     expect(raft.view).toMatchObject({ role: 'preCandidate', term: 1 });
   });
 
-  it("does not carry votes over to the next term", () => {
+  it('does not carry votes over to the next term', () => {
     const raft = timedOut();
     raft.receive('b', LATE_VOTE);
     for (const from of ['c', 'd']) raft.receive(from, { type: 'preVoteReply', term: 2, granted: true });
@@ -131,7 +131,7 @@ describe("a timed-out candidate in a new pre-vote", () => {
     expect(raft.view).toMatchObject({ role: 'candidate', term: 2 });
   });
 
-  it("is not elected twice in one term", () => {
+  it('is not elected twice in one term', () => {
     const raft = timedOut();
     for (const from of ['b', 'c']) raft.receive(from, LATE_VOTE);
     raft.sync();

@@ -1,7 +1,7 @@
 /** Log compaction and snapshot transfer. */
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
-import { entries, CoreHarness } from './testing/lone.ts';
+import { entries, CoreHarness } from './testing/core-harness.ts';
 import type { SnapshotMeta, Term } from './types.ts';
 
 const configuration = { voters: ['a', 'b', 'c'], outgoing: [], learners: [] };
@@ -13,8 +13,8 @@ const restores = (raft: CoreHarness) => raft.emitted.filter(({ type }) => type =
 const replies = (raft: CoreHarness) =>
   raft.sent().flatMap(({ message }) => (message.type === 'snapshotReply' ? [message] : []));
 
-describe("a follower receiving a snapshot", () => {
-  it("acknowledges it without storing it if its index is already committed", () => {
+describe('a follower receiving a snapshot', () => {
+  it('acknowledges it without storing it if its index is already committed', () => {
     const raft = new CoreHarness({ terms: [1, 1, 2, 2], commit: 4 });
     raft.receive('b', chunk(snapshotAt(3, 2), 0, true));
     raft.sync();
@@ -23,7 +23,7 @@ describe("a follower receiving a snapshot", () => {
     expect(raft.view).toMatchObject({ lastIndex: 4, commit: 4 });
   });
 
-  it("commits up to it and keeps later entries if the log matches", () => {
+  it('commits up to it and keeps later entries if the log matches', () => {
     const raft = new CoreHarness({ terms: [1, 1, 2, 2] });
     raft.receive('b', chunk(snapshotAt(3, 2), 0, true));
     expect(stores(raft)).toEqual([]);
@@ -31,7 +31,7 @@ describe("a follower receiving a snapshot", () => {
     expect(restores(raft)).toEqual([]);
   });
 
-  it("drops it if it conflicts with a committed entry", () => {
+  it('drops it if it conflicts with a committed entry', () => {
     const raft = new CoreHarness({ terms: [1, 1, 2, 2], commit: 4 });
     const effects = raft.receive('b', chunk(snapshotAt(3, 3), 0, true));
     expect(effects).toContainEqual(expect.objectContaining({ type: 'dropped' }));
@@ -39,7 +39,7 @@ describe("a follower receiving a snapshot", () => {
     expect(replies(raft)).toEqual([]);
   });
 
-  it("durably discards a conflicting log before acknowledging", () => {
+  it('durably discards a conflicting log before acknowledging', () => {
     const raft = new CoreHarness({ terms: [1, 1, 1, 1, 1, 1] });
     raft.receive('b', chunk(snapshotAt(4, 2), 0, true));
     raft.sync();
@@ -52,7 +52,7 @@ describe("a follower receiving a snapshot", () => {
     expect(replies(raft)).toEqual([{ type: 'snapshotReply', term: 3, index: 4, offset: 0, installed: true }]);
   });
 
-  it("keeps its log if it caught up while the snapshot was being stored", () => {
+  it('keeps its log if it caught up while the snapshot was being stored', () => {
     const raft = new CoreHarness({ terms: [1] });
     raft.receive('b', chunk(snapshotAt(3, 2), 0, true));
     const log = [...entries(2, 2), ...entries(3, 2), ...entries(4, 3)];
@@ -62,7 +62,7 @@ describe("a follower receiving a snapshot", () => {
     expect(raft.view).toMatchObject({ lastIndex: 4, lastTerm: 3, commit: 3, stable: 4 });
   });
 
-  it("stays leader if it was elected while the snapshot was being stored", () => {
+  it('stays leader if it was elected while the snapshot was being stored', () => {
     const raft = new CoreHarness({ terms: [1] });
     raft.receive('b', chunk(snapshotAt(3, 2), 0, true));
     const log = [...entries(2, 2), ...entries(3, 2)];
@@ -74,7 +74,7 @@ describe("a follower receiving a snapshot", () => {
     expect(raft.view).toMatchObject({ role: 'leader', commit: 3, applied: 3, lastIndex: 4 });
   });
 
-  it("restarts from offset 0 when the leader changes", () => {
+  it('restarts from offset 0 when the leader changes', () => {
     const raft = new CoreHarness({ terms: [] });
     raft.receive('b', chunk(snapshotAt(9, 2), 0, false));
     raft.step({ type: 'snapshotChunkStored', snapshot: snapshotAt(9, 2), offset: 3 });
@@ -88,7 +88,7 @@ describe("a follower receiving a snapshot", () => {
     expect(stores(raft).at(-1)).toMatchObject({ offset: 0, done: true });
   });
 
-  it("replies to out-of-order and duplicate chunks with its current offset", () => {
+  it('replies to out-of-order and duplicate chunks with its current offset', () => {
     const raft = new CoreHarness({ terms: [] });
     const meta = snapshotAt(9, 2);
     raft.receive('b', chunk(meta, 6, false));
@@ -101,7 +101,7 @@ describe("a follower receiving a snapshot", () => {
     expect(replies(raft).map(({ offset }) => offset)).toEqual([0, 3, 3]);
   });
 
-  it("switches to a newer snapshot from the same leader, but not to an older one", () => {
+  it('switches to a newer snapshot from the same leader, but not to an older one', () => {
     const raft = new CoreHarness({ terms: [] });
     raft.receive('b', chunk(snapshotAt(9, 2), 0, false));
     raft.step({ type: 'snapshotChunkStored', snapshot: snapshotAt(9, 2), offset: 3 });
@@ -111,7 +111,7 @@ describe("a follower receiving a snapshot", () => {
     expect(stores(raft).map((effect) => 'snapshot' in effect && effect.snapshot.index)).toEqual([9, 12]);
   });
 
-  it("requests it again if verification fails", () => {
+  it('requests it again if verification fails', () => {
     const raft = new CoreHarness({ terms: [] });
     const meta = snapshotAt(9, 2);
     raft.receive('b', chunk(meta, 0, false));
@@ -125,7 +125,7 @@ describe("a follower receiving a snapshot", () => {
   });
 });
 
-describe("restart after a crash during snapshot installation", () => {
+describe('restart after a crash during snapshot installation', () => {
   const open = (snapshot: SnapshotMeta, ...terms: Term[]) =>
     new CoreHarness({
       restored: {
@@ -136,7 +136,7 @@ describe("restart after a crash during snapshot installation", () => {
       },
     });
 
-  it("skips covered entries and keeps the tail", () => {
+  it('skips covered entries and keeps the tail', () => {
     expect(open(snapshotAt(2, 1), 1, 1, 2).view).toMatchObject({
       firstIndex: 3,
       lastIndex: 3,
@@ -144,10 +144,10 @@ describe("restart after a crash during snapshot installation", () => {
       commit: 2,
     });
   });
-  it("uses only the snapshot if the log ends before it", () => {
+  it('uses only the snapshot if the log ends before it', () => {
     expect(open(snapshotAt(5, 2), 1, 1, 2).view).toMatchObject({ firstIndex: 6, lastIndex: 5, lastTerm: 2 });
   });
-  it("discards a tail with a lower term than the snapshot", () => {
+  it('discards a tail with a lower term than the snapshot', () => {
     expect(open(snapshotAt(2, 3), 1, 1, 2).view).toMatchObject({ lastIndex: 2, lastTerm: 3 });
   });
 });
@@ -165,7 +165,7 @@ describe('a leader with a snapshot', () => {
     return cluster;
   };
 
-  it("sends it in chunks to a lagging follower when the log is fully compacted", () => {
+  it('sends it in chunks to a lagging follower when the log is fully compacted', () => {
     const cluster = compacted();
     expect(cluster.node('n1').view.firstIndex).toBe(cluster.node('n1').view.lastIndex + 1);
     cluster.restart('n3');
@@ -175,7 +175,7 @@ describe('a leader with a snapshot', () => {
     expect(cluster.node('n1').view.progress.get('n3')?.state).toBe('replicate');
   });
 
-  it("accepts writes during the transfer and replicates them afterwards", () => {
+  it('accepts writes during the transfer and replicates them afterwards', () => {
     const cluster = compacted();
     cluster.restart('n3');
     for (let i = 0; i < 30; i++) {
@@ -189,7 +189,7 @@ describe('a leader with a snapshot', () => {
     expect(cluster.node('n3').machine.commands).toHaveLength(40);
   });
 
-  it("restarts the transfer if a newer snapshot replaces it", () => {
+  it('restarts the transfer if a newer snapshot replaces it', () => {
     const cluster = compacted();
     cluster.restart('n3');
     const started = () => cluster.node('n1').view.progress.get('n3')?.state === 'snapshot';
@@ -211,38 +211,35 @@ describe('a leader with a snapshot', () => {
     expect(cluster.node('n3').disk.rejections).toBe(0);
   });
 
-  it.each([1, 2, 3, 4, 5, 6])(
-    "survives the loss of chunk %i followed by a leader change",
-    (nth) => {
-      const cluster = compacted();
-      cluster.node('n2').compact();
-      cluster.settle();
-      cluster.restart('n3');
-      let chunks = 0;
-      for (let i = 0; i < 400; i++) {
-        const next = cluster.network.inFlight[0];
-        if (next?.message.type === 'snapshotChunk' && ++chunks === nth) {
-          cluster.network.take(0);
-          cluster.crash('n1');
-          cluster.restart('n1');
-          cluster.electNode('n2');
-        } else if (next !== undefined) cluster.deliver();
-        else {
-          for (const node of cluster.nodes) node.sync();
-          cluster.node('n3').syncSnapshot();
-          cluster.tick('n1', 'n2', 'n3');
-        }
+  it.each([1, 2, 3, 4, 5, 6])('survives the loss of chunk %i followed by a leader change', (nth) => {
+    const cluster = compacted();
+    cluster.node('n2').compact();
+    cluster.settle();
+    cluster.restart('n3');
+    let chunks = 0;
+    for (let i = 0; i < 400; i++) {
+      const next = cluster.network.inFlight[0];
+      if (next?.message.type === 'snapshotChunk' && ++chunks === nth) {
+        cluster.network.take(0);
+        cluster.crash('n1');
+        cluster.restart('n1');
+        cluster.electNode('n2');
+      } else if (next !== undefined) cluster.deliver();
+      else {
+        for (const node of cluster.nodes) node.sync();
+        cluster.node('n3').syncSnapshot();
+        cluster.tick('n1', 'n2', 'n3');
       }
-      cluster.run(60);
-      expect(chunks).toBeGreaterThanOrEqual(nth);
-      expect(cluster.node('n3').machine.commands).toHaveLength(10);
-      expect(cluster.node('n3').disk.rejections).toBe(0);
-    },
-  );
+    }
+    cluster.run(60);
+    expect(chunks).toBeGreaterThanOrEqual(nth);
+    expect(cluster.node('n3').machine.commands).toHaveLength(10);
+    expect(cluster.node('n3').disk.rejections).toBe(0);
+  });
 });
 
 describe('compaction', () => {
-  it("retains some entries for slightly lagging followers", () => {
+  it('retains some entries for slightly lagging followers', () => {
     const cluster = new Cluster({ size: 3, keepBehindSnapshot: 4 });
     cluster.electNode('n1');
     cluster.run(3);
@@ -257,7 +254,7 @@ describe('compaction', () => {
     expect(cluster.node('n3').disk.snapshot).toBeNull();
   });
 
-  it("throws if the snapshot covers unapplied entries", () => {
+  it('throws if the snapshot covers unapplied entries', () => {
     const raft = new CoreHarness({ terms: [1, 1] });
     expect(() => raft.step({ type: 'compacted', snapshot: snapshotAt(2, 1) })).toThrow('not applied');
   });

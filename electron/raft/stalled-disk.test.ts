@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
-import { CoreHarness } from './testing/lone.ts';
+import { CoreHarness } from './testing/core-harness.ts';
 
 /** Ticks after which a leader gives up on its stalled disk. */
 const stalledDiskTicks = 30;
@@ -14,8 +14,8 @@ function stalled(): Cluster {
   return cluster;
 }
 
-describe("a leader with a stalled disk", () => {
-  it("initially keeps leading and commits on the followers", () => {
+describe('a leader with a stalled disk', () => {
+  it('initially keeps leading and commits on the followers', () => {
     const cluster = stalled();
     const [command = ''] = cluster.write('n1');
     cluster.run(stalledDiskTicks - 1);
@@ -23,7 +23,7 @@ describe("a leader with a stalled disk", () => {
     expect(cluster.clients.appliedAt.has(command)).toBe(true);
   });
 
-  it("then transfers leadership without losing writes", () => {
+  it('then transfers leadership without losing writes', () => {
     const cluster = stalled();
     const commands = cluster.write('n1', 3);
     cluster.run(stalledDiskTicks);
@@ -35,7 +35,7 @@ describe("a leader with a stalled disk", () => {
     expect(cluster.clients.appliedAt.has(next)).toBe(true);
   });
 
-  it("steps down an election timeout later if the transfer fails", () => {
+  it('steps down an election timeout later if the transfer fails', () => {
     const cluster = stalled();
     cluster.write('n1');
     cluster.run(stalledDiskTicks - 2);
@@ -47,13 +47,13 @@ describe("a leader with a stalled disk", () => {
     expect(cluster.node('n1').leads).toBe(false);
   });
 
-  it("keeps leading while no write is pending", () => {
+  it('keeps leading while no write is pending', () => {
     const cluster = stalled();
     cluster.run(5 * stalledDiskTicks);
     expect(cluster.leader?.id).toBe('n1');
   });
 
-  it("keeps leading if the others cannot form a quorum", () => {
+  it('keeps leading if the others cannot form a quorum', () => {
     const cluster = stalled();
     cluster.crash('n3');
     cluster.write('n1');
@@ -61,7 +61,7 @@ describe("a leader with a stalled disk", () => {
     expect(cluster.leader?.id).toBe('n1');
   });
 
-  it("keeps leading if the other disks are stalled too", () => {
+  it('keeps leading if the other disks are stalled too', () => {
     const cluster = stalled();
     for (const { disk } of cluster.nodes) disk.hangs = true;
     cluster.write('n1');
@@ -69,7 +69,7 @@ describe("a leader with a stalled disk", () => {
     expect(cluster.leader?.id).toBe('n1');
   });
 
-  it("keeps leading if its writes are slow but complete", () => {
+  it('keeps leading if its writes are slow but complete', () => {
     const cluster = stalled();
     const { disk } = cluster.node('n1');
     for (let i = 0; i < 10; i++) {
@@ -83,7 +83,7 @@ describe("a leader with a stalled disk", () => {
   });
 });
 
-it("measures a stall from the last completed write", () => {
+it('measures a stall from the last completed write', () => {
   const raft = new CoreHarness({ stalledDiskTicks }).becomeLeader();
   const advance = (ticks: number) => {
     for (let tick = 0; tick < ticks; tick++) {
@@ -102,10 +102,10 @@ it("measures a stall from the last completed write", () => {
   expect(raft.view.transferringTo).toBe('b');
 });
 
-describe("a non-leader with a stalled disk", () => {
+describe('a non-leader with a stalled disk', () => {
   const sentTypes = (raft: CoreHarness) => raft.sent().map(({ message }) => message.type);
 
-  it("times out its leader but does not campaign until the write completes", () => {
+  it('times out its leader but does not campaign until the write completes', () => {
     const raft = new CoreHarness();
     raft.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
     raft.ticks(100);
@@ -116,7 +116,7 @@ describe("a non-leader with a stalled disk", () => {
     expect(sentTypes(raft)).toContain('preVote');
   });
 
-  it("resumes its election once its own vote is synced", () => {
+  it('resumes its election once its own vote is synced', () => {
     const raft = new CoreHarness();
     raft.ticks(20);
     raft.receive('b', { type: 'preVoteReply', term: 1, granted: true });

@@ -3,7 +3,7 @@
  * (dissertation §10.2.1), but with one copy fewer than expected, and anything waiting on its disk would hang.
  */
 import { quorumIndex } from './configuration.ts';
-import { mostUpToDateVoter, transferLeadership } from './handover.ts';
+import { mostUpToDateVoter, transferLeadership } from './leadership-transfer.ts';
 import { becomeFollower } from './roles.ts';
 import { configuration, type LeaderState, type Server } from './server.ts';
 

@@ -1,8 +1,8 @@
 /** Group commit and idle traffic, counted in disk writes and messages. */
 import { describe, expect, it } from 'vitest';
 import type { WireMessage } from './wire.ts';
-import { openShop, type TestCluster } from './testing/shop.ts';
-import { addPrinter } from './testing/workplace.ts';
+import { openShop, type TestCluster } from './testing/cluster.ts';
+import { addPrinter } from './testing/node.ts';
 
 type Cost = { writes: number; messages: number };
 
@@ -40,8 +40,8 @@ function countWrites(shop: TestCluster, id: string, cost: Cost): void {
   };
 }
 
-describe("one command on three nodes", () => {
-  it("costs one write per disk and three messages per follower", async () => {
+describe('one command on three nodes', () => {
+  it('costs one write per disk and three messages per follower', async () => {
     const cost = await costOf(1);
     expect(cost.writes).toBe(3);
     // The append, its reply, and a commit notice that needs no reply.
@@ -49,16 +49,16 @@ describe("one command on three nodes", () => {
   });
 });
 
-describe("200 concurrent commands on three nodes", () => {
-  it("cost about as many writes and messages as one", async () => {
+describe('200 concurrent commands on three nodes', () => {
+  it('cost about as many writes and messages as one', async () => {
     const [one, many] = [await costOf(1), await costOf(200)];
     expect(many.writes).toBeLessThanOrEqual(one.writes + 3);
     expect(many.messages).toBeLessThanOrEqual(one.messages + 6);
   });
 });
 
-describe("three idle nodes", () => {
-  it("exchange only heartbeats and status messages", async () => {
+describe('three idle nodes', () => {
+  it('exchange only heartbeats and status messages', async () => {
     const shop = await openShop();
     const leader = await shop.ready();
     // Let startup traffic finish.
@@ -81,7 +81,7 @@ describe("three idle nodes", () => {
   });
 });
 
-describe("20 sequential commands within one tick", () => {
+describe('20 sequential commands within one tick', () => {
   /** The clock is frozen, so a command that waited for a tick would hang. */
   async function submitSequentially(at: 'leader' | 'follower') {
     const shop = await openShop();
@@ -99,7 +99,7 @@ describe("20 sequential commands within one tick", () => {
   }
 
   it.each(['leader', 'follower'] as const)(
-    "complete immediately on the %s, with few commit notices to the other follower",
+    'complete immediately on the %s, with few commit notices to the other follower',
     async (at) => {
       const { shop, notices, bystander } = await submitSequentially(at);
       expect(notices).toBeLessThanOrEqual(3);
@@ -108,7 +108,7 @@ describe("20 sequential commands within one tick", () => {
     },
   );
 
-  it("are immediately visible to a linearizable read", async () => {
+  it('are immediately visible to a linearizable read', async () => {
     const { bystander } = await submitSequentially('leader');
     await bystander.barrier();
     expect(bystander.shop.printers.size).toBe(20);

@@ -16,7 +16,7 @@ const after = (log: readonly Entry[], { firstIndex, entries }: Append) =>
   log.filter(({ index }) => index < firstIndex).concat(entries);
 
 describe('merging writes for one fsync', () => {
-  it("produces the same log as sequential writes", () => {
+  it('produces the same log as sequential writes', () => {
     const base = Array.from({ length: 10 }, (_, n) => entry(n + 1, 1));
     const writes = fc.array(fc.record({ at: fc.nat(20), count: fc.nat(4) }), { minLength: 1, maxLength: 12 });
     fc.assert(
@@ -35,8 +35,8 @@ describe('merging writes for one fsync', () => {
   });
 });
 
-describe("DiskQueue", () => {
-  it("batches writes queued during an fsync and reports them in order", async () => {
+describe('DiskQueue', () => {
+  it('batches writes queued during an fsync and reports them in order', async () => {
     const written: number[] = [];
     const durable: number[] = [];
     let release: () => void = () => undefined;
@@ -64,7 +64,7 @@ describe("DiskQueue", () => {
     expect(queue.isBusy).toBe(false);
   });
 
-  it("does not merge writes from before a snapshot install with later ones", async () => {
+  it('does not merge writes from before a snapshot install with later ones', async () => {
     const written: Append[] = [];
     const durable: number[] = [];
     let release: () => void = () => undefined;
@@ -93,7 +93,7 @@ describe("DiskQueue", () => {
     expect(durable).toEqual([1, 4]);
   });
 
-  it("stops writing and reports nothing as durable after a failure", async () => {
+  it('stops writing and reports nothing as durable after a failure', async () => {
     let calls = 0;
     const durable: number[] = [];
     const failures: unknown[] = [];

@@ -16,7 +16,7 @@ function recordingCore(failing = false) {
 }
 const noop = () => undefined;
 
-it("steps inputs added by the before hook first", () => {
+it('steps inputs added by the before hook first', () => {
   const { core, inputs } = recordingCore();
   const driver: Driver = new Driver(core, noop, noop, ({ type }) => {
     if (type === 'listen') driver.input({ type: 'tick' });
@@ -25,7 +25,7 @@ it("steps inputs added by the before hook first", () => {
   expect(inputs).toEqual(['tick', 'listen']);
 });
 
-it("accepts no input after a failure, including the one that triggered it", () => {
+it('accepts no input after a failure, including the one that triggered it', () => {
   const { core, inputs } = recordingCore(true);
   const failed = () => driver.halt();
   const driver: Driver = new Driver(core, noop, failed, ({ type }) => {

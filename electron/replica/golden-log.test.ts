@@ -5,12 +5,12 @@
  * version instead (see `RULES_VERSION`).
  */
 import { expect, it } from 'vitest';
-import { canonical } from '../../shared/domain/canonical.ts';
+import { canonical } from '../../shared/domain/state/canonical.ts';
 import type { CommandInput } from '../../shared/domain/commands.ts';
-import { job, printer, spool } from '../../shared/domain/testing/play.ts';
-import { encodeEnvelope, type Proposal } from './envelope.ts';
-import { StateMachine } from './machine.ts';
-import { firstEntry } from './testing/workplace.ts';
+import { job, printer, spool } from '../../shared/domain/testing/shop-fixture.ts';
+import { encodeEnvelope, type Proposal } from './state-machine/envelope.ts';
+import { StateMachine } from './state-machine/state-machine.ts';
+import { firstEntry } from './testing/node.ts';
 
 const COMMANDS: readonly CommandInput[] = [
   printer('P'),

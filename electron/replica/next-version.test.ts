@@ -2,8 +2,8 @@
 import { expect, it, vi } from 'vitest';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import { NewerEntryError, NewerSnapshotError } from './errors.ts';
-import { StateMachine } from './machine.ts';
-import { addPrinter, firstEntry } from './testing/workplace.ts';
+import { StateMachine } from './state-machine/state-machine.ts';
+import { addPrinter, firstEntry } from './testing/node.ts';
 
 const NEXT = RULES_VERSION + 1;
 
@@ -13,9 +13,9 @@ vi.doMock('../../shared/domain/versions.ts', async (original) => ({
   RULES_VERSION: NEXT,
 }));
 // The cluster was created by the current program, before the update.
-vi.doMock('./testing/workplace.ts', async (original) => ({ ...(await original<object>()), firstEntry }));
-const { openShop } = await import('./testing/shop.ts');
-const { StateMachine: NextMachine } = await import('./machine.ts');
+vi.doMock('./testing/node.ts', async (original) => ({ ...(await original<object>()), firstEntry }));
+const { openShop } = await import('./testing/cluster.ts');
+const { StateMachine: NextMachine } = await import('./state-machine/state-machine.ts');
 
 /** A cluster of updated nodes that has committed one write under the current rules. */
 async function updatedCluster() {

@@ -1,11 +1,11 @@
 import type { Change, ArchiveAppend } from '../../shared/domain/model.ts';
-import type { Hello, Transport, RejectionCode } from '../links/types.ts';
+import type { Hello, Transport, RejectionCode } from '../transport/types.ts';
 import type { Configuration, CoreOptions, Index, NodeId, RestoredState } from '../raft/types.ts';
-import type { ControlMessage } from '../membership/asides.ts';
+import type { ControlMessage } from '../membership/control-messages.ts';
 import type { Roster } from '../membership/roster/types.ts';
 import type { Storage } from '../storage/types.ts';
-import type { ReplicaMetrics } from './meters.ts';
-import type { Clock } from './stamps.ts';
+import type { ReplicaMetrics } from './metrics.ts';
+import type { Clock } from './timestamper.ts';
 import type { WireMessage } from './wire.ts';
 
 /** Durations are in milliseconds. */
@@ -73,7 +73,12 @@ export type ReplicaOptions = Readonly<{
   on: Readonly<{
     /** Committed changes were applied locally. */
     changes: (
-      batch: Readonly<{ from: Index; to: Index; changes: readonly Change[]; filings: readonly ArchiveAppend[] }>,
+      batch: Readonly<{
+        from: Index;
+        to: Index;
+        changes: readonly Change[];
+        filings: readonly ArchiveAppend[];
+      }>,
     ) => void;
     /** The state was replaced by a snapshot. */
     reset: () => void;

@@ -1,16 +1,16 @@
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import { describe, expect, it } from 'vitest';
-import { encodeEnvelope } from './envelope.ts';
+import { encodeEnvelope } from './state-machine/envelope.ts';
 import { KeyUsedOtherwise, NewerEntryError, NotApplied, OutcomeUnknown } from './errors.ts';
-import { WINDOW } from './sessions.ts';
-import { openShop } from './testing/shop.ts';
-import { addPrinter } from './testing/workplace.ts';
+import { WINDOW } from './state-machine/sessions.ts';
+import { openShop } from './testing/cluster.ts';
+import { addPrinter } from './testing/node.ts';
 
 const KEY = { key: 'key-0001' };
 const done = (id: string) => ({ ok: true, id });
 
 describe('a write', () => {
-  it("is forwarded by a follower and returns the result or refusal", async () => {
+  it('is forwarded by a follower and returns the result or refusal', async () => {
     const shop = await openShop();
     await shop.ready();
     const [follower] = shop.followers();
@@ -21,7 +21,7 @@ describe('a write', () => {
     expect(refused).toMatchObject({ ok: false, refusal: { code: 'notFound' } });
   });
 
-  it("is visible on every node after a read barrier", async () => {
+  it('is visible on every node after a read barrier', async () => {
     const shop = await openShop();
     await shop.ready();
     for (const [n, writer] of ['a', 'b', 'c', 'a'].entries()) {
@@ -34,7 +34,7 @@ describe('a write', () => {
     }
   });
 
-  it("is applied once and completes if the leader fails mid-write", async () => {
+  it('is applied once and completes if the leader fails mid-write', async () => {
     const shop = await openShop();
     const first = await shop.ready();
     const [follower] = shop.followers();
@@ -56,7 +56,7 @@ describe('a write', () => {
     }
   });
 
-  it("is applied once if the forwarded message is lost or delayed", async () => {
+  it('is applied once if the forwarded message is lost or delayed', async () => {
     const shop = await openShop();
     await shop.ready();
     const [follower] = shop.followers();
@@ -75,7 +75,7 @@ describe('a write', () => {
     }
   });
 
-  it("returns the original result when retried elsewhere with its key, and rejects key reuse", async () => {
+  it('returns the original result when retried elsewhere with its key, and rejects key reuse', async () => {
     const shop = await openShop();
     await shop.ready();
     const first = await shop.settled(shop.node('a').running.submit(addPrinter('MK4'), KEY));
@@ -85,7 +85,7 @@ describe('a write', () => {
     expect(shop.node('c').running.shop.printers.size).toBe(1);
   });
 
-  it("fails as not applied after 2 s without a quorum and reports the reachable voters", async () => {
+  it('fails as not applied after 2 s without a quorum and reports the reachable voters', async () => {
     const shop = await openShop();
     const leader = await shop.ready();
     for (const id of shop.followers()) await shop.stop(id);
@@ -105,7 +105,7 @@ describe('a write', () => {
     expect(shop.node(leader).printers('MK4')).toBe(0);
   });
 
-  it("has an unknown outcome after 5 s if a leader may have received it", async () => {
+  it('has an unknown outcome after 5 s if a leader may have received it', async () => {
     const shop = await openShop();
     await shop.ready();
     const [follower] = shop.followers();
@@ -118,7 +118,7 @@ describe('a write', () => {
     expect(shop.now - from).toBeLessThanOrEqual(5_050);
   });
 
-  it("is rejected immediately when the window is full, while earlier writes complete", async () => {
+  it('is rejected immediately when the window is full, while earlier writes complete', async () => {
     const shop = await openShop();
     await shop.ready();
     const { running } = shop.node(shop.followers()[0]!);
@@ -131,13 +131,15 @@ describe('a write', () => {
 });
 
 describe('a node', () => {
-  it("opens a new session and catches up after a restart mid-write", async () => {
+  it('opens a new session and catches up after a restart mid-write', async () => {
     const shop = await openShop();
     await shop.ready();
     const [follower, other] = shop.followers();
     await shop.settled(shop.node(follower!).running.submit(addPrinter('before')));
     // In flight at shutdown, and delivered after the restart.
-    const end = shop.intercept((_from, _to, message) => (message.type === 'forward' ? { later: 300 } : 'pass'));
+    const end = shop.intercept((_from, _to, message) =>
+      message.type === 'forward' ? { later: 300 } : 'pass',
+    );
     const cutOff = shop.node(follower!).running.submit(addPrinter('meanwhile'));
     const outcome = shop.settled(cutOff);
     await shop.run(50);
@@ -155,12 +157,14 @@ describe('a node', () => {
     }
   });
 
-  it("opens a new session if its session ends, and reports in-flight writes as unknown", async () => {
+  it('opens a new session if its session ends, and reports in-flight writes as unknown', async () => {
     const shop = await openShop();
     const leader = await shop.ready();
     const [follower] = shop.followers();
     const { running } = shop.node(follower!);
-    const end = shop.intercept((_from, _to, message) => (message.type === 'forward' ? { later: 400 } : 'pass'));
+    const end = shop.intercept((_from, _to, message) =>
+      message.type === 'forward' ? { later: 400 } : 'pass',
+    );
     const write = shop.settled(running.submit(addPrinter('under way')));
     await shop.run(50);
     shop.sendAs(follower!, leader, { type: 'open', session: 'another boot' });
@@ -173,7 +177,7 @@ describe('a node', () => {
     ]);
   });
 
-  it("compacts its log and sends a snapshot to a follower that was offline", async () => {
+  it('compacts its log and sends a snapshot to a follower that was offline', async () => {
     const shop = await openShop({ snapshotEntries: 400 });
     const leader = await shop.ready();
     const [offline, other] = shop.followers();
@@ -203,7 +207,7 @@ describe('a node', () => {
     expect(shop.node(offline!).running.status().digest).toBe(shop.node(leader).running.status().digest);
   });
 
-  it("replaces a corrupt snapshot when a follower needs it", async () => {
+  it('replaces a corrupt snapshot when a follower needs it', async () => {
     const shop = await openShop({ snapshotEntries: 100, keepBehindSnapshot: 10 });
     const { running, storage } = shop.node(await shop.ready());
     const [offline] = shop.followers();
@@ -219,7 +223,7 @@ describe('a node', () => {
     expect(shop.node(offline!).running.status().digest).toBe(running.status().digest);
   });
 
-  describe("with a large apply backlog", () => {
+  describe('with a large apply backlog', () => {
     /** Starts three nodes and blocks one follower from applying entries. */
     async function withBlockedFollower() {
       const shop = await openShop({ snapshotEntries: 20, unappliedBytes: 10_000 });
@@ -241,7 +245,7 @@ describe('a node', () => {
       return { shop, leader, slow: slow!, other: other!, write, goOn: resume, lastOf };
     }
 
-    it("is throttled while the others form a quorum, and catches up", async () => {
+    it('is throttled while the others form a quorum, and catches up', async () => {
       const { shop, leader, slow, write, goOn: resume, lastOf } = await withBlockedFollower();
       const before = lastOf(slow);
       await write(200);
@@ -254,7 +258,7 @@ describe('a node', () => {
       expect(shop.node(slow).running.status().digest).toBe(shop.node(leader).running.status().digest);
     });
 
-    it("still completes a quorum, which then accepts writes only up to its backlog limit", async () => {
+    it('still completes a quorum, which then accepts writes only up to its backlog limit', async () => {
       const { shop, leader, slow, other, goOn: resume, lastOf } = await withBlockedFollower();
       await shop.stop(other);
       const write = () => shop.settled(shop.node(leader).running.submit(addPrinter('x'.repeat(80))));
@@ -271,7 +275,7 @@ describe('a node', () => {
     });
   });
 
-  it("reports a damaged log to its peers until it is repaired", async () => {
+  it('reports a damaged log to its peers until it is repaired', async () => {
     const shop = await openShop();
     const leader = await shop.ready();
     const [one] = shop.followers();
@@ -288,7 +292,7 @@ describe('a node', () => {
     await shop.until('the log is repaired', () => reportedDamaged(shop.leader()!) === false);
   });
 
-  it("rejects pending and new requests when stopped", async () => {
+  it('rejects pending and new requests when stopped', async () => {
     const shop = await openShop();
     await shop.ready();
     const [follower] = shop.followers();
@@ -309,7 +313,7 @@ describe('a node', () => {
     expect(shop.node(follower!).storage.closed).toBe(1);
   });
 
-  it("reports a disk failure and stops while the others continue", async () => {
+  it('reports a disk failure and stops while the others continue', async () => {
     const shop = await openShop();
     const leader = await shop.ready();
     const failure = new Error('the disk is gone');
@@ -332,7 +336,7 @@ describe('a node', () => {
     expect(shop.node(leader).storage.closed).toBe(1);
   });
 
-  it("stays marked as stalled between writes that each take 4 s", async () => {
+  it('stays marked as stalled between writes that each take 4 s', async () => {
     const shop = await openShop();
     const leader = shop.node(await shop.ready());
     const slow = shop.node(shop.followers()[0]!);
@@ -350,7 +354,7 @@ describe('a node', () => {
     expect(stalledSamples).toEqual(Array(8).fill(true));
   });
 
-  it("is not marked as stalled by 2 s writes, even if a command waits for two", async () => {
+  it('is not marked as stalled by 2 s writes, even if a command waits for two', async () => {
     const shop = await openShop({}, ['a']);
     const { storage, running } = shop.node(await shop.ready());
     storage.writing = () => new Promise((resolve) => setTimeout(resolve, 2_000));
@@ -366,7 +370,7 @@ describe('a node', () => {
     expect(stalledSamples).not.toContain(true);
   });
 
-  it("drops protocol violations, counts them by reason and continues", async () => {
+  it('drops protocol violations, counts them by reason and continues', async () => {
     const shop = await openShop();
     const leader = await shop.ready();
     const [faulty] = shop.followers();
@@ -378,7 +382,7 @@ describe('a node', () => {
     expect(shop.leader()).toBe(leader);
   });
 
-  it("stops before an entry from a newer version", async () => {
+  it('stops before an entry from a newer version', async () => {
     const shop = await openShop();
     await shop.ready();
     const [old] = shop.followers();

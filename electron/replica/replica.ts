@@ -9,19 +9,19 @@
  * - `status/` tracks the leader, peers, lag and divergence.
  * If any component fails, the replica rejects pending requests, disconnects and reports the cause.
  */
-import type { CommandResult } from '../../shared/domain/answers.ts';
+import type { CommandResult } from '../../shared/domain/results.ts';
 import type { LiveState } from '../../shared/domain/model.ts';
-import type { Address } from '../links/types.ts';
+import type { Address } from '../transport/types.ts';
 import type { CoreView, Index, NodeId, Term } from '../raft/types.ts';
-import type { ControlMessage } from '../membership/asides.ts';
+import type { ControlMessage } from '../membership/control-messages.ts';
 import type { Roster } from '../membership/roster/types.ts';
 import { NotApplied } from './errors.ts';
-import { type ResultFor, encodeEnvelope, type LogInput, type Proposal } from './envelope.ts';
-import { LeaderTracker } from './leadership.ts';
-import { type ReplicaMetrics, NO_METRICS } from './meters.ts';
+import { type ResultFor, encodeEnvelope, type LogInput, type Proposal } from './state-machine/envelope.ts';
+import { LeaderTracker } from './status/leader-tracker.ts';
+import { type ReplicaMetrics, NO_METRICS } from './metrics.ts';
 import { defaultTiming, type ReplicaOptions, type Timing } from './options.ts';
-import { createComponents, type ReplicaComponents } from './parts.ts';
-import { type Clock, Timestamper, systemClock } from './stamps.ts';
+import { createComponents, type ReplicaComponents } from './components.ts';
+import { type Clock, Timestamper, systemClock } from './timestamper.ts';
 import {
   FORKED_MESSAGE,
   hasQuorum,
@@ -33,12 +33,12 @@ import {
   SPLIT_MESSAGE,
   STALLED_MESSAGE,
   unavailableReason,
-} from './status.ts';
+} from './status/status.ts';
 import { rejectionFor, toProposal, type WireMessage } from './wire.ts';
-import type { WriteContext } from './submissions.ts';
+import type { WriteContext } from './requests/pending-writes.ts';
 
 export { defaultTiming, type ReplicaOptions, type Timing } from './options.ts';
-export type { PeerStatus, ReplicaStatus } from './status.ts';
+export type { PeerStatus, ReplicaStatus } from './status/status.ts';
 
 /** The voters and learners to replace the configuration at index `basedOn`. */
 export type Reconfiguration = Readonly<{
@@ -325,7 +325,8 @@ export class Replica {
   #onLeadershipChange(leader: NodeId | null, term: Term): void {
     const { elected } = this.#leadership;
     const changed = this.#leadership.update(leader, term, this.#clock.monotonic());
-    if (changed) this.#components.lag.leaderChanged(leader === null ? undefined : this.peers.get(leader)?.applied);
+    if (changed)
+      this.#components.lag.leaderChanged(leader === null ? undefined : this.peers.get(leader)?.applied);
     this.#components.outbox.leaderChanged(changed);
     if (this.#leadership.elected !== elected) this.#metrics.led();
     this.#options.on.status();

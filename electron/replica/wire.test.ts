@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../shared/testing/depth.ts';
-import { decodeBody, encodeFrame, HEADER_BYTES } from '../links/frames.ts';
+import { decodeBody, encodeFrame, HEADER_BYTES } from '../transport/frames.ts';
 import { commandLogs } from '../../shared/domain/testing/commands.ts';
-import { omitDefaults } from '../../shared/domain/lean.ts';
+import { omitDefaults } from '../../shared/domain/omit-defaults.ts';
 import { FORWARD_WRITES, splitIntoMessages, parseWire, rejectionFor } from './wire.ts';
 
 const type = fc.constantFrom('raft', 'open', 'forward', 'refused', 'status', 'other');
@@ -19,8 +19,8 @@ const almostValid = fc.record(
   { requiredKeys: ['type'] },
 );
 
-describe("wire messages", () => {
-  it("parses any input to a message or null", () => {
+describe('wire messages', () => {
+  it('parses any input to a message or null', () => {
     fc.assert(
       fc.property(fc.oneof(fc.anything({ withNullPrototype: true }), almostValid), (value) => {
         const message = parseWire(value);
@@ -30,7 +30,7 @@ describe("wire messages", () => {
     );
   });
 
-  it("round-trips forwarded writes and their rejection", () => {
+  it('round-trips forwarded writes and their rejection', () => {
     const writes = commandLogs.map((commands) =>
       commands
         .slice(0, FORWARD_WRITES)
@@ -48,7 +48,7 @@ describe("wire messages", () => {
     );
   });
 
-  it("fits writes with maximum-length fields in a 1 MiB frame", () => {
+  it('fits writes with maximum-length fields in a 1 MiB frame', () => {
     const wide = '😀';
     const command = {
       type: 'job.create' as const,
@@ -90,7 +90,7 @@ describe("wire messages", () => {
     expect(parseWire({ ...message, writes: Array.from({ length: 129 }, () => write) })).toBeNull();
   });
 
-  it.each([0, 32, 33, 60, 200])("fits job cancellations with %i prints each in a frame", (prints) => {
+  it.each([0, 32, 33, 60, 200])('fits job cancellations with %i prints each in a frame', (prints) => {
     const id = '😀'.repeat(64);
     const used = Array.from({ length: prints }, () => ({ print: id, usedMg: 1_000_000 }));
     const command = { type: 'job.cancel' as const, id, used };

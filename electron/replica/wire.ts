@@ -1,9 +1,16 @@
 /** Messages between replicas: Raft messages, forwarded writes, status and digests. */
 import { z } from 'zod';
-import { ControlMessage } from '../membership/asides.ts';
-import { parseRaftMessage } from '../links/messages.ts';
+import { ControlMessage } from '../membership/control-messages.ts';
+import { parseRaftMessage } from '../transport/messages.ts';
 import type { Message } from '../raft/types.ts';
-import { Key, LogCommand, type LogInput, Operator, type Proposal, SessionId } from './envelope.ts';
+import {
+  Key,
+  LogCommand,
+  type LogInput,
+  Operator,
+  type Proposal,
+  SessionId,
+} from './state-machine/envelope.ts';
 
 /** A write forwarded to the leader. `attempt` distinguishes resends. */
 const ForwardedWrite = z.object({
@@ -14,7 +21,8 @@ const ForwardedWrite = z.object({
   operator: Operator.optional(),
   command: LogCommand,
 });
-export type ForwardedWrite = Omit<z.output<typeof ForwardedWrite>, 'command'> & Readonly<{ command: LogInput }>;
+export type ForwardedWrite = Omit<z.output<typeof ForwardedWrite>, 'command'> &
+  Readonly<{ command: LogInput }>;
 
 const Refused = z.object({ seq: z.int().positive(), attempt: z.int().positive() });
 

@@ -2,7 +2,7 @@
  * Crash consistency. Records the file operations of a random workload, then builds and opens the states that
  * a power failure could leave after each operation.
  */
-import { checkAllCrashPoints, recordWorkload } from './testing/crash/everywhere.ts';
+import { checkAllCrashPoints, recordWorkload } from './testing/crash/enumerate.ts';
 import { describe, expect, it } from 'vitest';
 import { isFullDepth } from '../../shared/testing/depth.ts';
 import { DataLossError } from './testing/crash/check.ts';
@@ -16,7 +16,7 @@ const SEEDS = Array.from(
 const STEPS = 24;
 
 describe('after a power failure at any moment', () => {
-  it.each(SEEDS)("acknowledged writes survive and nothing is invented (seed %i)", async (seed) => {
+  it.each(SEEDS)('acknowledged writes survive and nothing is invented (seed %i)', async (seed) => {
     const recorded = await recordWorkload(seed, STEPS);
     expect(recorded.failure).toBeNull();
     const { states, nestedStates } = await checkAllCrashPoints(recorded, seed);
@@ -27,7 +27,7 @@ describe('after a power failure at any moment', () => {
   });
 });
 
-describe("the crash test detects a dropped fsync", () => {
+describe('the crash test detects a dropped fsync', () => {
   const isLog = ({ path }: { path: string }) => /^log\/\d+\.db$/.test(path);
   it.each<[string, (sync: Sync) => boolean]>([
     ['of the log', (sync) => sync.kind === 'sync' && isLog(sync)],

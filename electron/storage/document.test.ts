@@ -11,26 +11,26 @@ const configuration = { voters: ['a', 'b'], outgoing: ['a'], learners: ['c'] };
 const entry = { index: 1, term: 3, payload: { kind: 'configuration', configuration, data: 'x' } };
 
 describe('a configuration', () => {
-  it("round-trips with its outgoing voters", () => {
+  it('round-trips with its outgoing voters', () => {
     expect(readLine(line(entry))).toMatchObject({ entries: [entry] });
   });
 });
 
-describe("othersVote", () => {
-  it.each([hardState, { ...hardState, othersVote: true as const }])("round-trips: %o", (written) => {
+describe('othersVote', () => {
+  it.each([hardState, { ...hardState, othersVote: true as const }])('round-trips: %o', (written) => {
     const text = toLine(toDocument(1, written, 1, []));
     expect(readLine(text)).toMatchObject({ hardState: written });
     expect((readLine(text) as { hardState: object }).hardState).toEqual(written);
   });
 
-  it("counts as damage unless it is true or absent", () => {
+  it('counts as damage unless it is true or absent', () => {
     const fields = parseChecksummed(toLine(toDocument(1, hardState, 1, [])));
     expect(readLine(JSON.stringify(withChecksum({ ...fields })))).not.toBe('damaged');
     expect(readLine(JSON.stringify(withChecksum({ ...fields, others: false })))).toBe('damaged');
   });
 });
 
-describe("toDocuments", () => {
+describe('toDocuments', () => {
   const plain = fc.constantFrom('"', '\\', 'a', ' ', '~', '/');
   const special = fc.constantFrom('\n', '\u001f', '\u007f', '\u0085', '\u2028', '\ud800', 'é', '🖨');
   const text = fc.oneof(fc.string({ unit: plain }), fc.string({ unit: fc.oneof(plain, special) }));
@@ -41,7 +41,7 @@ describe("toDocuments", () => {
   const numbered = (payloads: readonly Payload[]) =>
     payloads.map((payload, n): Entry => ({ index: 7 + n, term: 3, payload }));
 
-  it("produces checksummed documents with the entries as a JSON string", () => {
+  it('produces checksummed documents with the entries as a JSON string', () => {
     fc.assert(
       fc.property(fc.array(payload), text, (payloads, vote) => {
         const entries = numbered(payloads);
@@ -57,7 +57,7 @@ describe("toDocuments", () => {
     );
   });
 
-  it("keeps every entry once and in order, regardless of size and escaping", () => {
+  it('keeps every entry once and in order, regardless of size and escaping', () => {
     const long = fc
       .tuple(fc.oneof(plain, special), fc.nat(140_000))
       .map(([unit, times]): Payload => ({ kind: 'command', data: unit.repeat(times) }));

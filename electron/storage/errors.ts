@@ -1,6 +1,6 @@
 /** Storage errors. Each message is one sentence suitable for showing to users. */
-import { errorMessage } from '../../shared/contract/message-of.ts';
-import { SystemError, errorDetail } from '../../shared/contract/troubles.ts';
+import { errorMessage } from '../../shared/contract/error-message.ts';
+import { SystemError, errorDetail } from '../../shared/contract/system-errors.ts';
 
 /** Any failure of the data directory. `cause` is the underlying system or NeDB error. */
 export class StorageError extends SystemError {
@@ -48,7 +48,8 @@ export function errorCode(error: unknown): string {
   return typeof error.code === 'string' ? error.code : '';
 }
 
-export const isDiskFull = (error: unknown): boolean => ['ENOSPC', 'EDQUOT', 'EFBIG'].includes(errorCode(error));
+export const isDiskFull = (error: unknown): boolean =>
+  ['ENOSPC', 'EDQUOT', 'EFBIG'].includes(errorCode(error));
 
 /** Wraps an error from an operation on `directory` in a `StorageError`. */
 export function toStorageError(directory: string, cause: unknown): StorageError {

@@ -8,7 +8,7 @@ import { appendEach, emptyDirectory, entries, withStorage } from './storage.fixt
 
 const FILLER = fileURLToPath(new URL('./testing/fill-disk.ts', import.meta.url));
 
-it("reports a full disk, stops writing and loses no acknowledged entry", async () => {
+it('reports a full disk, stops writing and loses no acknowledged entry', async () => {
   const directory = await emptyDirectory();
   // Limit files to 64 blocks of 512 bytes, less than a segment. SIGXFSZ would kill the process.
   const limited = `trap '' XFSZ; ulimit -f 64; exec "$0" --import tsx "$1" "$2"`;
@@ -25,7 +25,9 @@ it("reports a full disk, stops writing and loses no acknowledged entry", async (
   expect(secondError).toMatch(/^StorageError: .* an earlier write failed\.$/);
 
   const last = Number(acknowledged);
-  const opened = await withStorage(directory, (storage) => appendEach(storage, entries(last + 1, last + 1, 2)));
+  const opened = await withStorage(directory, (storage) =>
+    appendEach(storage, entries(last + 1, last + 1, 2)),
+  );
   expect(opened.damaged).toBe(false);
   expect(opened.entries.map(({ index }) => index)).toEqual(Array.from({ length: last }, (_, at) => at + 1));
   expect((await withStorage(directory)).entries).toHaveLength(last + 1);

@@ -1,6 +1,6 @@
 /** Reports the contents of a data directory and any damage, without modifying it. */
-import { errorDetail } from '../../shared/contract/troubles.ts';
-import { readDamageMarker, type Inspection } from './damage.ts';
+import { errorDetail } from '../../shared/contract/system-errors.ts';
+import { readDamageMarker, type Inspection } from './repair.ts';
 import { VoteLostError } from './errors.ts';
 import { storagePaths } from './files.ts';
 import { scanLog } from './log-scan.ts';

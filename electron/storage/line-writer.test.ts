@@ -23,7 +23,7 @@ async function expectRoundTrip(slices: readonly (readonly string[])[]): Promise<
   expect(sha256).toBe(hash('sha256', text));
 }
 
-it("writes lines of any length and characters and returns their hash", async () => {
+it('writes lines of any length and characters and returns their hash', async () => {
   const times = fc.oneof(fc.nat(3), fc.nat(BUFFER_BYTES / 2));
   const line = fc
     .tuple(fc.constantFrom('a', 'ü', '€', '🖨', '\ud800'), times)
@@ -33,16 +33,13 @@ it("writes lines of any length and characters and returns their hash", async () 
   );
 });
 
-it.each([0, 1, 2, 3, 4, 5])(
-  "does not truncate a line at the buffer boundary (offset %i)",
-  async (n) => {
-    const longest = Math.floor(BUFFER_BYTES / 3);
-    for (const length of [longest - 1, longest, longest + 1])
-      await expectRoundTrip([['a'.repeat(n), '€'.repeat(length), '']]);
-  },
-);
+it.each([0, 1, 2, 3, 4, 5])('does not truncate a line at the buffer boundary (offset %i)', async (n) => {
+  const longest = Math.floor(BUFFER_BYTES / 3);
+  for (const length of [longest - 1, longest, longest + 1])
+    await expectRoundTrip([['a'.repeat(n), '€'.repeat(length), '']]);
+});
 
-it("reuses one buffer and makes at most three writes per megabyte", async () => {
+it('reuses one buffer and makes at most three writes per megabyte', async () => {
   const megabytes = 30;
   const segment = 'x'.repeat(2 ** 20 / 32);
   const { pieces, memory } = await writeAll(Array.from({ length: 32 * megabytes }, () => [segment]));
@@ -50,7 +47,7 @@ it("reuses one buffer and makes at most three writes per megabyte", async () => 
   expect(pieces.length).toBeLessThanOrEqual(3 * megabytes);
 });
 
-it("propagates write errors", async () => {
+it('propagates write errors', async () => {
   const full = new Error('disk full');
   const failing = () => new LineWriter(() => Promise.reject(full));
   await expect(failing().add(['x'.repeat(BUFFER_BYTES)])).rejects.toBe(full);

@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { LockedError, StorageError } from './errors.ts';
 import { lockDirectory } from './lock.ts';
 import { lockPipe } from './pipe-lock.ts';
-import { bootId, startTime } from './process-stamp.ts';
+import { bootId, startTime } from './process-identity.ts';
 import { emptyDirectory } from './storage.fixture.ts';
 
 const HOLDER = fileURLToPath(new URL('./testing/lock-holder.ts', import.meta.url));
@@ -25,8 +25,8 @@ function spawnContenders(directory: string, count: number) {
   });
 }
 
-describe("lockDirectory", () => {
-  it("is exclusive until released", async () => {
+describe('lockDirectory', () => {
+  it('is exclusive until released', async () => {
     const directory = join(await emptyDirectory(), 'new');
     const lock = await lockDirectory(directory);
     await expect(lockDirectory(directory)).rejects.toThrow(LockedError);
@@ -37,7 +37,7 @@ describe("lockDirectory", () => {
     await again.release();
   });
 
-  it("has exactly one winner among racing processes, including when the holder died", async () => {
+  it('has exactly one winner among racing processes, including when the holder died', async () => {
     const directory = await emptyDirectory();
     for (let round = 0; round < 2; round += 1) {
       const contenders = spawnContenders(directory, 4);
@@ -63,13 +63,10 @@ describe("lockDirectory", () => {
       'from an earlier boot',
       async () => ({ pid: process.pid, boot: 'another', start: await startTime(process.pid) }),
     ],
-    [
-      'whose pid was reused',
-      async () => ({ pid: process.pid, boot: await bootId(), start: '1' }),
-    ],
+    ['whose pid was reused', async () => ({ pid: process.pid, boot: await bootId(), start: '1' })],
     ['of a dead process', async () => ({ pid: 2 ** 22 + 1, boot: await bootId(), start: '1' })],
     ['truncated by a power failure', () => Promise.resolve('')],
-  ])("takes over a stale lock %s", async (_name, staleContents) => {
+  ])('takes over a stale lock %s', async (_name, staleContents) => {
     const directory = await emptyDirectory();
     await writeFile(join(directory, 'lock-7'), JSON.stringify(await staleContents()));
     const lock = await lockDirectory(directory);
@@ -77,15 +74,15 @@ describe("lockDirectory", () => {
     await lock.release();
   });
 
-  it("throws StorageError if the directory is unusable", async () => {
+  it('throws StorageError if the directory is unusable', async () => {
     const directory = await emptyDirectory();
     await writeFile(join(directory, 'file'), '');
     await expect(lockDirectory(join(directory, 'file', 'data'))).rejects.toThrow(StorageError);
   });
 });
 
-describe("lockPipe", () => {
-  it("is exclusive until released and names its holder", async () => {
+describe('lockPipe', () => {
+  it('is exclusive until released and names its holder', async () => {
     const directory = await emptyDirectory();
     // A Unix socket behaves like a named pipe while its holder is alive.
     const name = process.platform === 'win32' ? `\\\\.\\pipe\\${process.pid}` : join(directory, 'pipe');

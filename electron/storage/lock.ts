@@ -1,5 +1,5 @@
 /** Keeps a second process out of a data directory. */
-import { errorDetail } from '../../shared/contract/troubles.ts';
+import { errorDetail } from '../../shared/contract/system-errors.ts';
 import { randomUUID } from 'node:crypto';
 import { link, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { errorCode, LockedError, StorageError, toStorageError } from './errors.ts';
 import { listDirectory, makeDirectory, readTextFile, removeFile } from './files.ts';
 import { lockPipe, pipeName } from './pipe-lock.ts';
-import { bootId, startTime } from './process-stamp.ts';
+import { bootId, startTime } from './process-identity.ts';
 
 export type Lock = Readonly<{ release(): Promise<void> }>;
 
@@ -54,7 +54,8 @@ async function lockByFile(directory: string): Promise<Lock> {
         await removeFile(path);
         continue;
       }
-      for (const number of present) if (number < candidate) await removeFile(join(directory, `lock-${number}`));
+      for (const number of present)
+        if (number < candidate) await removeFile(join(directory, `lock-${number}`));
       return { release: () => release(directory, path) };
     }
   } finally {

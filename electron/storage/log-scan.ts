@@ -2,7 +2,7 @@
  * A read-only integrity scan of the log. It must run before NeDB loads a file, because NeDB silently drops
  * bad lines and rewrites the file, destroying the evidence.
  */
-import { type ErrorDetail, errorDetail } from '../../shared/contract/troubles.ts';
+import { type ErrorDetail, errorDetail } from '../../shared/contract/system-errors.ts';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setImmediate as turn } from 'node:timers/promises';
@@ -136,7 +136,8 @@ class Scan implements LogScan {
     }
     // A crash leaves a prefix of a line. A complete line plus one byte means that the line break is corrupt.
     const write = readLine(data.toString('utf8', start, data.length - 1));
-    if (write === 'newer' || readLine(data.toString('utf8', start)) === 'newer') throw newerFormatError(segment.path);
+    if (write === 'newer' || readLine(data.toString('utf8', start)) === 'newer')
+      throw newerFormatError(segment.path);
     if (write === 'damaged') {
       this.torn = { file: segment.path, offset: start };
       return;
@@ -153,7 +154,8 @@ class Scan implements LogScan {
   }
 }
 
-const newerFormatError = (path: string): NewerFormatError => new NewerFormatError(errorDetail('newerFile', { path }));
+const newerFormatError = (path: string): NewerFormatError =>
+  new NewerFormatError(errorDetail('newerFile', { path }));
 
 /** The path of the segment that begins with this write. */
 export const segmentPath = (directory: string, firstWrite: number): string =>

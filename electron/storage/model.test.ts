@@ -64,7 +64,11 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 2, arbitrary: fc.record({ kind: fc.constant('reopen' as const) }) },
 );
 
-async function append(model: Model, storage: Storage, operation: Extract<Step, { kind: 'append' }>): Promise<void> {
+async function append(
+  model: Model,
+  storage: Storage,
+  operation: Extract<Step, { kind: 'append' }>,
+): Promise<void> {
   const firstIndex = Math.max(model.covered, model.last - operation.back) + 1;
   const minTerm = Math.max(model.hardState.term, model.snapshot?.term ?? 0);
   const term: Term = minTerm + (operation.newTerm || minTerm === 0 ? 1 : 0);
@@ -128,7 +132,7 @@ function check(model: Model, storage: Storage): void {
   expect(hardState).toEqual({ ...model.hardState, commit: Math.max(model.covered, model.hardState.commit) });
 }
 
-it("matches the model after any appends, truncations, snapshots and reopens", async () => {
+it('matches the model after any appends, truncations, snapshots and reopens', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 25 }), async (steps) => {
       const directory = await emptyDirectory();

@@ -17,13 +17,19 @@ import {
 } from './storage.fixture.ts';
 
 describe('a data directory', () => {
-  it("is created empty if it does not exist", async () => {
+  it('is created empty if it does not exist', async () => {
     const directory = join(await emptyDirectory(), 'not', 'yet');
     const opened = await withStorage(directory);
-    expect(opened).toEqual({ hardState: hardStateOf(0), snapshot: null, entries: [], damaged: false, findings: [] });
+    expect(opened).toEqual({
+      hardState: hardStateOf(0),
+      snapshot: null,
+      entries: [],
+      damaged: false,
+      findings: [],
+    });
   });
 
-  it("restores the hard state and entries of every kind", async () => {
+  it('restores the hard state and entries of every kind', async () => {
     const directory = await emptyDirectory();
     const list: Entry[] = [
       {
@@ -42,7 +48,7 @@ describe('a data directory', () => {
     expect(opened.hardState).toEqual(hardStateOf(2, 'node.$a', 2));
   });
 
-  it("preserves special characters across reopens", async () => {
+  it('preserves special characters across reopens', async () => {
     const directory = await emptyDirectory();
     // NeDB treats some of these as line breaks when loading.
     const text = 'Ä\u0085\u2028\u2029\u000b\f\r\n\0"\\ 🖨 \ud800 $x.y';
@@ -57,7 +63,7 @@ describe('a data directory', () => {
     expect(opened.damaged).toBe(false);
   });
 
-  it("persists a term and vote without entries", async () => {
+  it('persists a term and vote without entries', async () => {
     const directory = await emptyDirectory();
     await withStorage(directory, async (storage) => {
       await appendEach(storage, entries(1, 3, 1));
@@ -68,7 +74,7 @@ describe('a data directory', () => {
     expect(opened.entries).toEqual(entries(1, 3, 1));
   });
 
-  it("overwrites entries from the first index of a later write", async () => {
+  it('overwrites entries from the first index of a later write', async () => {
     const directory = await emptyDirectory();
     await withStorage(directory, async (storage) => {
       await appendEach(storage, entries(1, 9, 1));
@@ -78,7 +84,7 @@ describe('a data directory', () => {
     expect((await withStorage(directory)).entries).toEqual([...entries(1, 4, 1), ...entries(5, 5, 2)]);
   });
 
-  it("clamps the commit index to the last entry", async () => {
+  it('clamps the commit index to the last entry', async () => {
     const directory = await emptyDirectory();
     await withStorage(directory, (storage) =>
       storage.append({ hardState: hardStateOf(1, null, 99), firstIndex: 1, entries: entries(1, 3, 1) }),
@@ -86,7 +92,7 @@ describe('a data directory', () => {
     expect((await withStorage(directory)).hardState.commit).toBe(3);
   });
 
-  it("splits a large append into several documents", async () => {
+  it('splits a large append into several documents', async () => {
     const directory = await emptyDirectory();
     const list = entries(1, 30, 1, 'y'.repeat(100_000));
     await withStorage(
@@ -103,7 +109,7 @@ describe('a data directory', () => {
     expect((await withStorage(directory)).entries).toEqual(list);
   });
 
-  it("rejects an append that leaves a gap and stops writing", async () => {
+  it('rejects an append that leaves a gap and stops writing', async () => {
     const directory = await emptyDirectory();
     await withStorage(directory, async (storage) => {
       await appendEach(storage, entries(1, 3, 1));
@@ -117,7 +123,7 @@ describe('a data directory', () => {
     expect((await withStorage(directory)).entries).toEqual(entries(1, 3, 1));
   });
 
-  it("rejects writes after close", async () => {
+  it('rejects writes after close', async () => {
     const storage = await openStorage(await emptyDirectory(), SMALL_SEGMENTS);
     await storage.close();
     await expect(appendEach(storage, entries(1, 1, 1))).rejects.toThrow(/closed/);
@@ -125,14 +131,14 @@ describe('a data directory', () => {
 });
 
 describe('segments', () => {
-  it("roll over when full and are read in order", async () => {
+  it('roll over when full and are read in order', async () => {
     const directory = await emptyDirectory();
     await withStorage(directory, (storage) => appendEach(storage, entries(1, 60, 1)));
     expect((await segments(directory)).length).toBeGreaterThan(3);
     expect((await withStorage(directory)).entries).toEqual(entries(1, 60, 1));
   });
 
-  it("do not accumulate across reopens", async () => {
+  it('do not accumulate across reopens', async () => {
     const directory = await emptyDirectory();
     await withStorage(directory, (storage) => appendEach(storage, entries(1, 1, 1)), {});
     for (let opening = 0; opening < 4; opening += 1) await withStorage(directory, undefined, {});
@@ -154,11 +160,15 @@ describe('segments', () => {
       await storage.dropThrough(60);
     });
     const opened = await withStorage(directory);
-    expect(opened).toMatchObject({ snapshot: meta(40, 1), damaged: false, hardState: hardStateOf(1, 'a', 40) });
+    expect(opened).toMatchObject({
+      snapshot: meta(40, 1),
+      damaged: false,
+      hardState: hardStateOf(1, 'a', 40),
+    });
     expect(opened.entries).toEqual(entries(41, 60, 1));
   });
 
-  it("keep the latest term and vote when a snapshot covers the whole log", async () => {
+  it('keep the latest term and vote when a snapshot covers the whole log', async () => {
     const directory = await emptyDirectory();
     await withStorage(directory, async (storage) => {
       await appendEach(storage, entries(1, 60, 4));
@@ -170,8 +180,8 @@ describe('segments', () => {
   });
 });
 
-describe("the log after a snapshot", () => {
-  it("is discarded if it conflicts with the snapshot", async () => {
+describe('the log after a snapshot', () => {
+  it('is discarded if it conflicts with the snapshot', async () => {
     const directory = await emptyDirectory();
     await withStorage(directory, async (storage) => {
       await appendEach(storage, entries(1, 30, 1));
@@ -180,7 +190,7 @@ describe("the log after a snapshot", () => {
     expect((await withStorage(directory)).entries).toEqual([]);
   });
 
-  it("keeps entries appended after a conflicting snapshot", async () => {
+  it('keeps entries appended after a conflicting snapshot', async () => {
     const directory = await emptyDirectory();
     await withStorage(directory, async (storage) => {
       await appendEach(storage, entries(1, 30, 1));
@@ -190,7 +200,7 @@ describe("the log after a snapshot", () => {
     expect((await withStorage(directory)).entries).toEqual(entries(21, 25, 3));
   });
 
-  it("can continue from a snapshot beyond its end", async () => {
+  it('can continue from a snapshot beyond its end', async () => {
     const directory = await emptyDirectory();
     await withStorage(directory, async (storage) => {
       await appendEach(storage, entries(1, 5, 1));
@@ -202,7 +212,7 @@ describe("the log after a snapshot", () => {
     expect(opened.entries).toEqual(entries(51, 53, 2));
   });
 
-  it("can continue from such a snapshot after a restart", async () => {
+  it('can continue from such a snapshot after a restart', async () => {
     const directory = await emptyDirectory();
     await withStorage(directory, async (storage) => {
       await appendEach(storage, entries(1, 5, 1));
@@ -216,8 +226,8 @@ describe("the log after a snapshot", () => {
   });
 });
 
-describe("the reserve file", () => {
-  it("is one segment in size and is released when space is low", async () => {
+describe('the reserve file', () => {
+  it('is one segment in size and is released when space is low', async () => {
     const directory = await emptyDirectory();
     const reserve = join(directory, 'reserve');
     await withStorage(directory);

@@ -1,6 +1,6 @@
 /** Opens a node's data directory, repairing it if needed. */
-import { errorDetail } from '../../shared/contract/troubles.ts';
-import { repair, type Inspection } from './damage.ts';
+import { errorDetail } from '../../shared/contract/system-errors.ts';
+import { repair, type Inspection } from './repair.ts';
 import { FullError, StorageError, toStorageError } from './errors.ts';
 import { storagePaths, makeDirectory } from './files.ts';
 import { inspect } from './inspect.ts';
@@ -9,7 +9,7 @@ import type { FreeBytes } from './reserve.ts';
 import { freeBytes, ensureReserve, releaseReserve } from './reserve.ts';
 import { Snapshots, cleanUpSnapshots } from './snapshots.ts';
 import { Store } from './store.ts';
-import { cleanUpLog } from './tidy-log.ts';
+import { cleanUpLog } from './log-cleanup.ts';
 import type { Storage } from './types.ts';
 
 export type StorageOptions = Readonly<{
@@ -33,7 +33,9 @@ export async function openStorage(directory: string, options: StorageOptions = {
     const inspection = await inspect(directory);
     await makeDirectories(directory);
     if ((await free(directory)) < segmentBytes) await releaseReserve(directory);
-    const store = await retryWithoutReserve(directory, () => createStore(directory, inspection, segmentBytes, free));
+    const store = await retryWithoutReserve(directory, () =>
+      createStore(directory, inspection, segmentBytes, free),
+    );
     await ensureReserve(directory, segmentBytes, free);
     return store;
   } catch (error) {

@@ -1,5 +1,5 @@
 // Imported first, because it patches the file system functions that NeDB captures.
-import { withTempDirectory } from './testing/crash/everywhere.ts';
+import { withTempDirectory } from './testing/crash/enumerate.ts';
 import { appendFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
 import { toDocuments, toLine } from './document.ts';

@@ -6,11 +6,11 @@ import { open } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import Datastore from 'nedb-promises';
-import { errorDetail } from '../../shared/contract/troubles.ts';
+import { errorDetail } from '../../shared/contract/system-errors.ts';
 import { escapeLineEnds, type LogDocument } from './document.ts';
 import { errorCode, StorageError } from './errors.ts';
 import { fsyncDirectory } from './files.ts';
-import { retryWhileLocked } from './held.ts';
+import { retryWhileLocked } from './retry-locked-file.ts';
 
 /** The segment being appended to. NeDB never syncs an insert, so this holds its own file handle for fdatasync. */
 export class Segment {

@@ -23,7 +23,7 @@ async function read(path: string): Promise<readonly string[]> {
   return records;
 }
 
-it("round-trips records of any length", async () => {
+it('round-trips records of any length', async () => {
   const path = join(await emptyDirectory(), 'snapshot');
   const length = fc.oneof(fc.nat(3), fc.nat(600 * KB));
   const record = fc.tuple(fc.constantFrom('a', 'ü'), length).map(([letter, times]) => letter.repeat(times));
@@ -35,21 +35,18 @@ it("round-trips records of any length", async () => {
   );
 });
 
-it.each([-2, -1, 0, 1, 2])(
-  "round-trips a record that ends %i bytes from a read boundary",
-  async (offset) => {
-    const path = join(await emptyDirectory(), 'snapshot');
-    await write(path, []);
-    const header = (await readFile(path)).indexOf('\n') + 1;
-    const first = 'a'.repeat(READ_BYTES - header - 1 + offset);
-    for (const records of [[first], [first, '', 'b']]) {
-      await write(path, records);
-      expect(await read(path)).toEqual(records);
-    }
-  },
-);
+it.each([-2, -1, 0, 1, 2])('round-trips a record that ends %i bytes from a read boundary', async (offset) => {
+  const path = join(await emptyDirectory(), 'snapshot');
+  await write(path, []);
+  const header = (await readFile(path)).indexOf('\n') + 1;
+  const first = 'a'.repeat(READ_BYTES - header - 1 + offset);
+  for (const records of [[first], [first, '', 'b']]) {
+    await write(path, records);
+    expect(await read(path)).toEqual(records);
+  }
+});
 
-it("rejects an oversized line", async () => {
+it('rejects an oversized line', async () => {
   const path = join(await emptyDirectory(), 'snapshot');
   await write(path, ['x'.repeat(17 * KB * KB), 'and more']);
   await expect(read(path)).rejects.toThrow(DamagedSnapshotError);

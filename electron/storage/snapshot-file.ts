@@ -2,7 +2,7 @@
  * The snapshot file format: a checksummed header line, one line per record, and a trailer with the SHA-256 of
  * everything before it. Files are written and read in slices.
  */
-import { type ErrorDetail, errorDetail } from '../../shared/contract/troubles.ts';
+import { type ErrorDetail, errorDetail } from '../../shared/contract/system-errors.ts';
 import { createHash } from 'node:crypto';
 import { open } from 'node:fs/promises';
 import { crc32 } from 'node:zlib';
@@ -43,7 +43,9 @@ export async function createSnapshotFile(
   const file = new LineWriter((bytes) => handle.writeFile(bytes));
   let count = 0;
   const { index, term, configuration } = meta;
-  await file.add([JSON.stringify(withChecksum({ format: SNAPSHOT_FORMAT, kind: KIND, index, term, configuration }))]);
+  await file.add([
+    JSON.stringify(withChecksum({ format: SNAPSHOT_FORMAT, kind: KIND, index, term, configuration })),
+  ]);
   return {
     async write(records) {
       if (records.some((record) => record.includes('\n'))) {
@@ -102,7 +104,10 @@ export async function readFileChunk(path: string, offset: number): Promise<Chunk
 }
 
 /** Like `readSnapshotFile`, but yields raw blocks of record lines. */
-async function* readVerifiedBlocks(path: string, knownCrc?: number): AsyncGenerator<Buffer, VerifiedSnapshot> {
+async function* readVerifiedBlocks(
+  path: string,
+  knownCrc?: number,
+): AsyncGenerator<Buffer, VerifiedSnapshot> {
   const hash = knownCrc === undefined ? createHash('sha256') : null;
   let crc = 0;
   let meta: SnapshotMeta | null = null;

@@ -29,7 +29,7 @@ import {
 import type { Storage } from './types.ts';
 
 describe('a snapshot', () => {
-  it("returns its records in order, before and after reopening", async () => {
+  it('returns its records in order, before and after reopening', async () => {
     const directory = await emptyDirectory();
     const records = Array.from({ length: 2500 }, (_, number) => `{"n":${number},"name":"a\u2028.$ü"}`);
     await withStorage(directory, async (storage) => {
@@ -44,7 +44,7 @@ describe('a snapshot', () => {
     });
   });
 
-  it.runIf(process.platform === 'linux')("closes its file when iteration stops early", async () => {
+  it.runIf(process.platform === 'linux')('closes its file when iteration stops early', async () => {
     const directory = await emptyDirectory();
     const openFiles = async () =>
       (
@@ -62,7 +62,7 @@ describe('a snapshot', () => {
     });
   });
 
-  it("yields no records if it is empty or absent", async () => {
+  it('yields no records if it is empty or absent', async () => {
     await withStorage(await emptyDirectory(), async (storage) => {
       expect(await recordsOf(storage)).toEqual([]);
       await takeSnapshot(storage, meta(3, 1), []);
@@ -70,7 +70,7 @@ describe('a snapshot', () => {
     });
   });
 
-  it("replaces the previous one only on commit", async () => {
+  it('replaces the previous one only on commit', async () => {
     const directory = await emptyDirectory();
     await withStorage(directory, async (storage) => {
       await appendEach(storage, entries(1, 9, 1));
@@ -84,7 +84,7 @@ describe('a snapshot', () => {
     });
   });
 
-  it("leaves no file if aborted or interrupted", async () => {
+  it('leaves no file if aborted or interrupted', async () => {
     const directory = await emptyDirectory();
     await withStorage(directory, async (storage) => {
       await appendEach(storage, entries(1, 9, 1));
@@ -99,11 +99,11 @@ describe('a snapshot', () => {
     expect(await snapshotFiles(directory)).toEqual([]);
   });
 
-  describe.runIf(existsSync('/dev/full'))("on a full disk", () => {
+  describe.runIf(existsSync('/dev/full'))('on a full disk', () => {
     it.each([
       ['during a write', 'x'.repeat(BUFFER_BYTES)],
       ['at its end', 'short'],
-    ])("is aborted %s, keeping the previous snapshot and a writable log", async (_, record) => {
+    ])('is aborted %s, keeping the previous snapshot and a writable log', async (_, record) => {
       const directory = await emptyDirectory();
       await withStorage(directory, async (storage) => {
         await appendEach(storage, entries(1, 9, 1));
@@ -113,13 +113,19 @@ describe('a snapshot', () => {
         expect(await snapshotFiles(directory)).toEqual(['3-1.snap']);
         await appendEach(storage, entries(10, 10, 1));
       });
-      expect(await withStorage(directory)).toMatchObject({ snapshot: meta(3, 1), entries: entries(4, 10, 1) });
+      expect(await withStorage(directory)).toMatchObject({
+        snapshot: meta(3, 1),
+        entries: entries(4, 10, 1),
+      });
     });
 
-    it("is not retried until more space is free", async () => {
+    it('is not retried until more space is free', async () => {
       const directory = await emptyDirectory();
       let free = 1_000_000;
-      const storage = await openStorage(directory, { ...SMALL_SEGMENTS, freeBytes: () => Promise.resolve(free) });
+      const storage = await openStorage(directory, {
+        ...SMALL_SEGMENTS,
+        freeBytes: () => Promise.resolve(free),
+      });
       onTestFinished(() => storage.close());
       await symlink('/dev/full', join(storagePaths(directory).snapshots, 'writing-1.tmp'));
       await expect(takeSnapshot(storage, meta(3, 1), ['three'])).rejects.toThrow(SnapshotTooLargeError);
@@ -130,7 +136,7 @@ describe('a snapshot', () => {
     });
   });
 
-  it("does not replace a newer one", async () => {
+  it('does not replace a newer one', async () => {
     await withStorage(await emptyDirectory(), async (storage) => {
       const older = await storage.createSnapshot(meta(5, 1));
       await takeSnapshot(storage, meta(9, 1), ['nine']);
@@ -139,7 +145,7 @@ describe('a snapshot', () => {
     });
   });
 
-  it("rejects a record with a line break", async () => {
+  it('rejects a record with a line break', async () => {
     await withStorage(await emptyDirectory(), async (storage) => {
       const writer = await storage.createSnapshot(meta(5, 1));
       await expect(writer.write(['a\nb'])).rejects.toThrow(StorageError);
@@ -147,7 +153,7 @@ describe('a snapshot', () => {
     });
   });
 
-  it("is verified without blocking the event loop", async () => {
+  it('is verified without blocking the event loop', async () => {
     const directory = await emptyDirectory();
     const records = Array.from({ length: 60_000 }, (_, number) => `{"n":${number},"t":"${'z'.repeat(80)}"}`);
     await withStorage(directory, async (storage) => {
@@ -172,7 +178,7 @@ describe('a snapshot', () => {
   });
 });
 
-describe("snapshot transfer", () => {
+describe('snapshot transfer', () => {
   const records = Array.from({ length: 9000 }, (_, number) => `record ${number} ${'w'.repeat(40)}`);
 
   async function* chunks(storage: Storage, snapshot: SnapshotMeta) {
@@ -192,7 +198,7 @@ describe("snapshot transfer", () => {
     return storage;
   }
 
-  it("sends chunks that the receiver verifies and installs durably", async () => {
+  it('sends chunks that the receiver verifies and installs durably', async () => {
     const from = await sender();
     const directory = await emptyDirectory();
     await withStorage(directory, async (to) => {
@@ -212,7 +218,7 @@ describe("snapshot transfer", () => {
     await from.close();
   });
 
-  it("syncs after each MiB and at the end, not after each chunk", async () => {
+  it('syncs after each MiB and at the end, not after each chunk', async () => {
     const from = await openStorage(await emptyDirectory(), SMALL_SEGMENTS);
     await takeSnapshot(from, meta(4, 2), Array<string>(2_600).fill('x'.repeat(1_023)));
     const directory = await emptyDirectory();
@@ -231,7 +237,7 @@ describe("snapshot transfer", () => {
     await from.close();
   });
 
-  it("replaces a conflicting log, even a longer one", async () => {
+  it('replaces a conflicting log, even a longer one', async () => {
     const from = await sender();
     const directory = await emptyDirectory();
     await withStorage(directory, async (to) => {
@@ -245,7 +251,7 @@ describe("snapshot transfer", () => {
     await from.close();
   });
 
-  it("returns null for an unknown snapshot or invalid offset", async () => {
+  it('returns null for an unknown snapshot or invalid offset', async () => {
     const from = await sender();
     expect(await from.readSnapshotChunk(meta(3, 2), 0)).toBeNull();
     expect(await from.readSnapshotChunk(meta(4, 1), 0)).toBeNull();
@@ -255,7 +261,7 @@ describe("snapshot transfer", () => {
     await from.close();
   });
 
-  it("rejects out-of-order, corrupt, truncated or mislabelled data and allows a restart", async () => {
+  it('rejects out-of-order, corrupt, truncated or mislabelled data and allows a restart', async () => {
     const from = await sender();
     const sent: { offset: number; data: Uint8Array }[] = [];
     for await (const chunk of chunks(from, meta(4, 2))) sent.push(chunk);
@@ -290,7 +296,7 @@ describe("snapshot transfer", () => {
     return result;
   }
 
-  it("sends a corrupt snapshot at most once and recovers with a new one", async () => {
+  it('sends a corrupt snapshot at most once and recovers with a new one', async () => {
     const directory = await emptyDirectory();
     const from = await sender(directory);
     await flipBits(join(storagePaths(directory).snapshots, '4-2.snap'), 200_000, 1);
@@ -304,7 +310,7 @@ describe("snapshot transfer", () => {
     await from.close();
   });
 
-  it("reports a missing file as damage", async () => {
+  it('reports a missing file as damage', async () => {
     const directory = await emptyDirectory();
     const from = await sender(directory);
     await rm(join(storagePaths(directory).snapshots, '4-2.snap'));
@@ -312,26 +318,23 @@ describe("snapshot transfer", () => {
     await from.close();
   });
 
-  it.runIf(existsSync('/dev/full'))(
-    "releases the reserve and restarts if the disk is full",
-    async () => {
-      const [from, directory] = [await sender(), await emptyDirectory()];
-      await withStorage(directory, async (to) => {
-        await symlink('/dev/full', join(storagePaths(directory).snapshots, 'incoming.tmp'));
-        expect(existsSync(storagePaths(directory).reserve)).toBe(true);
-        expect(await send(from, to)).toBe('rejected');
-        expect(existsSync(storagePaths(directory).reserve)).toBe(false);
-        expect(await send(from, to)).toBe('installed');
+  it.runIf(existsSync('/dev/full'))('releases the reserve and restarts if the disk is full', async () => {
+    const [from, directory] = [await sender(), await emptyDirectory()];
+    await withStorage(directory, async (to) => {
+      await symlink('/dev/full', join(storagePaths(directory).snapshots, 'incoming.tmp'));
+      expect(existsSync(storagePaths(directory).reserve)).toBe(true);
+      expect(await send(from, to)).toBe('rejected');
+      expect(existsSync(storagePaths(directory).reserve)).toBe(false);
+      expect(await send(from, to)).toBe('installed');
 
-        await symlink('/dev/full', join(storagePaths(directory).snapshots, 'incoming.tmp'));
-        await expect(send(from, to)).rejects.toThrow(FullError);
-        expect(await snapshotFiles(directory)).toEqual(['4-2.snap']);
-      });
-      await from.close();
-    },
-  );
+      await symlink('/dev/full', join(storagePaths(directory).snapshots, 'incoming.tmp'));
+      await expect(send(from, to)).rejects.toThrow(FullError);
+      expect(await snapshotFiles(directory)).toEqual(['4-2.snap']);
+    });
+    await from.close();
+  });
 
-  it("rejects a newer format and leaves the store usable", async () => {
+  it('rejects a newer format and leaves the store usable', async () => {
     await withStorage(await emptyDirectory(), async (to) => {
       const head = Buffer.from(`${JSON.stringify(withChecksum({ format: 2, kind: 'snapshot' }))}\nx\ny\n`);
       await expect(to.storeSnapshotChunk(meta(4, 2), 0, head, true)).rejects.toThrow(NewerFormatError);
@@ -340,7 +343,7 @@ describe("snapshot transfer", () => {
   });
 });
 
-it("checks the SHA-256 of a snapshot on open, but not again on load", async () => {
+it('checks the SHA-256 of a snapshot on open, but not again on load', async () => {
   const directory = await emptyDirectory();
   await withStorage(directory, async (storage) => {
     await appendEach(storage, entries(1, 4, 2));
@@ -348,15 +351,12 @@ it("checks the SHA-256 of a snapshot on open, but not again on load", async () =
   });
   await withStorage(directory, async (storage) => {
     const path = join(directory, 'snapshots', '4-2.snap');
-    await writeFile(
-      path,
-      (await readFile(path, 'utf8')).replace(/"sha256":"\w+"/, '"sha256":"ignored"'),
-    );
+    await writeFile(path, (await readFile(path, 'utf8')).replace(/"sha256":"\w+"/, '"sha256":"ignored"'));
     expect(await recordsOf(storage)).toEqual(['one']);
   });
 });
 
-describe("reading detects a snapshot corrupted", () => {
+describe('reading detects a snapshot corrupted', () => {
   const take = (storage: Storage) => takeSnapshot(storage, meta(4, 2), ['one', 'two']);
   const fileIn = (directory: string) => join(directory, 'snapshots', '4-2.snap');
 
@@ -366,7 +366,7 @@ describe("reading detects a snapshot corrupted", () => {
     await expect(recordsOf(storage)).rejects.toThrow(/does not match its checksum/);
   }
 
-  it("after it was written", async () => {
+  it('after it was written', async () => {
     const directory = await emptyDirectory();
     await withStorage(directory, async (storage) => {
       await take(storage);
@@ -374,7 +374,7 @@ describe("reading detects a snapshot corrupted", () => {
     });
   });
 
-  it("after it was verified at startup", async () => {
+  it('after it was verified at startup', async () => {
     const directory = await emptyDirectory();
     await withStorage(directory, async (storage) => {
       await appendEach(storage, entries(1, 4, 2));
@@ -383,7 +383,7 @@ describe("reading detects a snapshot corrupted", () => {
     await withStorage(directory, (storage) => expectCorruptionDetected(storage, directory));
   });
 
-  it("after it was received", async () => {
+  it('after it was received', async () => {
     const [from, to] = [await emptyDirectory(), await emptyDirectory()];
     await withStorage(from, take);
     await withStorage(to, async (storage) => {

@@ -1,5 +1,5 @@
 /** The snapshot directory: the newest durable snapshot, one being written, one being received. */
-import { type ErrorDetail, errorDetail } from '../../shared/contract/troubles.ts';
+import { type ErrorDetail, errorDetail } from '../../shared/contract/system-errors.ts';
 import { open, rename } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -196,7 +196,9 @@ export class Snapshots {
   }
 
   async #recordDiskFull(cause: unknown): Promise<SnapshotTooLargeError> {
-    const error = new SnapshotTooLargeError(errorDetail('full', { directory: this.#dataDirectory }), { cause });
+    const error = new SnapshotTooLargeError(errorDetail('full', { directory: this.#dataDirectory }), {
+      cause,
+    });
     this.#lastDiskFull = { bytes: await this.#free(this.#dataDirectory), error };
     return error;
   }

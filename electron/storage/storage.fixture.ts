@@ -50,7 +50,11 @@ export function entries(first: Index, last: Index, term: Term, data = 'x'): Entr
 /** Appends each entry in a separate write. */
 export async function appendEach(storage: Storage, list: readonly Entry[]): Promise<void> {
   for (const entry of list) {
-    await storage.append({ hardState: hardStateOf(entry.term, 'a'), firstIndex: entry.index, entries: [entry] });
+    await storage.append({
+      hardState: hardStateOf(entry.term, 'a'),
+      firstIndex: entry.index,
+      entries: [entry],
+    });
   }
 }
 

@@ -1,7 +1,7 @@
 /** Implements `Storage` for an open data directory, and rejects further use after a failed write. */
-import { errorDetail } from '../../shared/contract/troubles.ts';
+import { errorDetail } from '../../shared/contract/system-errors.ts';
 import type { Index, SnapshotMeta } from '../raft/types.ts';
-import { removeDamageMarker } from './damage.ts';
+import { removeDamageMarker } from './repair.ts';
 import { NewerFormatError, SnapshotTooLargeError, StorageError, toStorageError } from './errors.ts';
 import type { Log } from './log.ts';
 import type { Snapshots } from './snapshots.ts';

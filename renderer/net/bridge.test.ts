@@ -22,15 +22,15 @@ function open(bridge: Bridge) {
   return { line: channel, told: events };
 }
 
-describe("openBridge", () => {
-  it("reports the channel as open only after returning it", async () => {
+describe('openBridge', () => {
+  it('reports the channel as open only after returning it', async () => {
     const { told: events } = open(fakeBridge().bridge);
     expect(events).toEqual([]);
     await Promise.resolve();
     expect(events).toEqual(['opened']);
   });
 
-  it("carries messages in both directions", async () => {
+  it('carries messages in both directions', async () => {
     const { bridge, sent, listeners } = fakeBridge();
     const { line: channel, told: events } = open(bridge);
     await Promise.resolve();
@@ -40,7 +40,7 @@ describe("openBridge", () => {
     expect(events).toEqual(['opened', 'down']);
   });
 
-  it("emits nothing after close, even messages in flight", async () => {
+  it('emits nothing after close, even messages in flight', async () => {
     const { bridge, listeners } = fakeBridge();
     const { line: channel, told: events } = open(bridge);
     channel.close();
@@ -50,13 +50,13 @@ describe("openBridge", () => {
   });
 });
 
-describe("getBridge", () => {
-  it("returns the bridge in the desktop app", () => {
+describe('getBridge', () => {
+  it('returns the bridge in the desktop app', () => {
     const { bridge } = fakeBridge();
     expect(getBridge({ printraft: bridge })).toBe(bridge);
   });
 
-  it("returns null in a browser", () => {
+  it('returns null in a browser', () => {
     expect(getBridge({})).toBeNull();
   });
 });

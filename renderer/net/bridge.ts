@@ -1,7 +1,7 @@
 /** A channel over the preload bridge, which connects the desktop window to the main process. */
 import { BRIDGE } from '../../shared/contract/bridge.ts';
 import type { Bridge } from '../../shared/contract/bridge.ts';
-import type { Channel, ChannelListener } from './line.ts';
+import type { Channel, ChannelListener } from './channel.ts';
 
 /** Returns the preload bridge, or null in a browser. */
 export function getBridge(page: object): Bridge | null {

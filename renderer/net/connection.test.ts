@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { PROTOCOL_VERSION } from '../../shared/contract/protocol.ts';
 import type { CommandInput } from '../../shared/domain/commands.ts';
-import { aHealth } from '../testing/records.ts';
+import { aHealth } from '../test/support/records.ts';
 import { RequestFailure } from './transport.ts';
 import { createTransport } from './connection.ts';
-import type { Channel, ChannelListener } from './line.ts';
+import type { Channel, ChannelListener } from './channel.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -74,8 +74,8 @@ function setup(reloads: (build: string) => boolean = () => false) {
 
 const codeOf = (failure: unknown) => (failure instanceof RequestFailure ? failure.code : failure);
 
-describe("connection", () => {
-  it("sends hello and is connected once it is answered", () => {
+describe('connection', () => {
+  it('sends hello and is connected once it is answered', () => {
     const { told: events, line: channel } = setup();
     expect(channel().received).toEqual([]);
     channel().emitOpen();
@@ -85,7 +85,7 @@ describe("connection", () => {
     expect(events).toEqual(['connected']);
   });
 
-  it("forwards pushes and drops unreadable messages", () => {
+  it('forwards pushes and drops unreadable messages', () => {
     const { told: events, line: channel } = setup();
     channel().completeHandshake();
     channel().emitMessage({ push: 'health', body: aHealth() });
@@ -94,7 +94,7 @@ describe("connection", () => {
     expect(events).toEqual(['connected', 'push health']);
   });
 
-  it("reconnects with exponential backoff capped at two seconds", async () => {
+  it('reconnects with exponential backoff capped at two seconds', async () => {
     const { told: events, lines: channels, line: channel } = setup();
     channel().completeHandshake();
     const waits: number[] = [];
@@ -116,7 +116,7 @@ describe("connection", () => {
     expect(channels).toHaveLength(9);
   });
 
-  it("emits nothing after it is stopped", () => {
+  it('emits nothing after it is stopped', () => {
     const { told: events, line: channel, stop, lines: channels } = setup();
     channel().completeHandshake();
     stop();
@@ -127,21 +127,21 @@ describe("connection", () => {
   });
 });
 
-describe("build mismatch", () => {
-  it("reports the build and does not connect if the page reloads", () => {
+describe('build mismatch', () => {
+  it('reports the build and does not connect if the page reloads', () => {
     const builds: string[] = [];
     const { told: events, line: channel } = setup((build) => builds.push(build) > 0);
     channel().completeHandshake('newer');
     expect([builds, events]).toEqual([['newer'], []]);
   });
 
-  it("connects if reloading did not help but the protocol matches", () => {
+  it('connects if reloading did not help but the protocol matches', () => {
     const { told: events, line: channel } = setup(() => false);
     channel().completeHandshake('newer');
     expect(events).toEqual(['connected']);
   });
 
-  it("disconnects and retries if the protocol differs", async () => {
+  it('disconnects and retries if the protocol differs', async () => {
     const { told: events, lines: channels, line: channel, transport } = setup();
     channel().completeHandshake('newer', PROTOCOL_VERSION + 1);
     expect(events).toEqual(['outdated']);
@@ -152,7 +152,7 @@ describe("build mismatch", () => {
     expect(events).toEqual(['outdated', 'connected']);
   });
 
-  it("treats a malformed hello reply as a protocol mismatch", () => {
+  it('treats a malformed hello reply as a protocol mismatch', () => {
     for (const reply of [{ error: { code: 'badRequest', message: '' } }, { result: null }, { result: 7 }]) {
       const { told: events, line: channel } = setup();
       channel().emitOpen();
@@ -162,8 +162,8 @@ describe("build mismatch", () => {
   });
 });
 
-describe("commands", () => {
-  it("queues a command until the first connection", async () => {
+describe('commands', () => {
+  it('queues a command until the first connection', async () => {
     const { line: channel, transport } = setup();
     const request = transport.request('execute', execute);
     channel().completeHandshake();
@@ -172,7 +172,7 @@ describe("commands", () => {
     expect(await request).toEqual({ ok: true, id: 'J-1' });
   });
 
-  it("resends a command with the same key after every reconnect", async () => {
+  it('resends a command with the same key after every reconnect', async () => {
     const { line: channel, transport } = setup();
     channel().completeHandshake();
     const request = transport.request('execute', execute);
@@ -187,7 +187,7 @@ describe("commands", () => {
     expect(await request).toEqual({ ok: true, id: 'J-1' });
   });
 
-  it("fails with unknownOutcome on timeout and replaces the connection", async () => {
+  it('fails with unknownOutcome on timeout and replaces the connection', async () => {
     const { told: events, lines: channels, line: channel, transport } = setup();
     channel().completeHandshake();
     const failed = transport.request('execute', execute).catch(codeOf);
@@ -198,11 +198,14 @@ describe("commands", () => {
     expect(channels).toHaveLength(2);
   });
 
-  it("passes on errors from the workstation", async () => {
+  it('passes on errors from the workstation', async () => {
     const { line: channel, transport } = setup();
     channel().completeHandshake();
     const failed = transport.request('execute', execute).catch(codeOf);
-    channel().emitMessage({ id: channel().last.id, error: { code: 'unknownOutcome', message: 'no answer in time' } });
+    channel().emitMessage({
+      id: channel().last.id,
+      error: { code: 'unknownOutcome', message: 'no answer in time' },
+    });
     expect(await failed).toBe('unknownOutcome');
   });
 });

@@ -1,10 +1,10 @@
 /** The transport: JSON messages over a channel that reconnects automatically. */
-import { splitIntoChunks } from '../../shared/contract/long-text.ts';
+import { splitIntoChunks } from '../../shared/contract/chunking.ts';
 import { PROTOCOL_VERSION } from '../../shared/contract/protocol.ts';
 import type { Push, Results } from '../../shared/contract/protocol.ts';
-import { createPendingRequests } from './ledger.ts';
-import type { OutgoingRequest } from './ledger.ts';
-import type { Channel, OpenChannel } from './line.ts';
+import { createPendingRequests } from './pending-requests.ts';
+import type { OutgoingRequest } from './pending-requests.ts';
+import type { Channel, OpenChannel } from './channel.ts';
 import { parseFrame } from './messages.ts';
 import type { Transport, TransportListener } from './transport.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { getDeviceRedirect } from './device-link.ts';
 
-it("redirects a token URL to the token exchange page", () => {
+it('redirects a token URL to the token exchange page', () => {
   expect(getDeviceRedirect({ protocol: 'https:', hash: '#token=abc' })).toBe('/device#token=abc');
 });
 
@@ -10,6 +10,6 @@ it.each([
   ['https:', '#/jobs'],
   ['http:', '#token=abc'],
   ['app:', '#token=abc'],
-])("does not redirect %s with %j", (protocol, hash) => {
+])('does not redirect %s with %j', (protocol, hash) => {
   expect(getDeviceRedirect({ protocol, hash })).toBeNull();
 });

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { aHealth } from '../testing/records.ts';
+import { aHealth } from '../test/support/records.ts';
 import { parseFrame, parseMessage } from './messages.ts';
 
 const row = { table: 'printers', id: 'MK4S-1', entity: { id: 'MK4S-1', maker: 'Prusa' } };
 
-describe("push messages", () => {
-  it("parses valid pushes unchanged", () => {
+describe('push messages', () => {
+  it('parses valid pushes unchanged', () => {
     const state = { push: 'state', body: { index: 4, first: true, done: false, rows: [row] } };
     const changes = {
       push: 'changes',
@@ -20,18 +20,18 @@ describe("push messages", () => {
     }
   });
 
-  it("rejects unknown and main-process actions", () => {
+  it('rejects unknown and main-process actions', () => {
     for (const id of ['quit', 'constructor', 7, null])
       expect(parseMessage({ push: 'action', body: { id } })).toBeNull();
   });
 
-  it("drops rows of unknown tables", () => {
+  it('drops rows of unknown tables', () => {
     const body = { from: 1, to: 2, changes: [{ table: 'cameras', id: 'C-1', entity: {} }, row] };
     const read = parseMessage({ push: 'changes', body });
     expect(read).toEqual({ kind: 'push', push: { push: 'changes', body: { ...body, changes: [row] } } });
   });
 
-  it("does not mistake Object.prototype keys for tables", () => {
+  it('does not mistake Object.prototype keys for tables', () => {
     const changes = [
       { table: '__proto__', id: 'x', entity: {} },
       { table: 'constructor', id: 'x', entity: {} },
@@ -41,8 +41,8 @@ describe("push messages", () => {
   });
 });
 
-describe("replies", () => {
-  it("parses any result, or an error with a code", () => {
+describe('replies', () => {
+  it('parses any result, or an error with a code', () => {
     expect(parseMessage({ id: 3, result: { ok: true, id: 'P-1' } })).toEqual({
       kind: 'result',
       id: 3,
@@ -53,12 +53,13 @@ describe("replies", () => {
   });
 });
 
-describe("invalid input", () => {
-  it("returns null", () => {
+describe('invalid input', () => {
+  it('returns null', () => {
     for (const text of ['', '{', 'null', '[]', '7', '{"push":"dance","body":{}}', '{"id":"1"}']) {
       expect(parseFrame(text)).toBeNull();
     }
-    for (const frame of [null, undefined, new ArrayBuffer(4), { id: 1 }]) expect(parseFrame(frame)).toBeNull();
+    for (const frame of [null, undefined, new ArrayBuffer(4), { id: 1 }])
+      expect(parseFrame(frame)).toBeNull();
     expect(parseMessage({ id: 1, error: { code: 'strange', message: '' } })).toBeNull();
   });
 

@@ -1,5 +1,5 @@
 /** A channel over a WebSocket, used by the web UI. */
-import type { Channel, ChannelListener } from './line.ts';
+import type { Channel, ChannelListener } from './channel.ts';
 
 /** Returns the WebSocket URL on the host that served the page. */
 export function getWebSocketUrl(location: Pick<Location, 'protocol' | 'host'>): string {

@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Health } from '../../shared/contract/health.ts';
-import { useTranslator } from '../store/language.ts';
-import { useReplica } from '../store/replica.ts';
-import { formatMembershipChanges, toMembershipSnapshot } from '../view/membership.ts';
-import { formatPrintChanges } from '../view/prints-told.ts';
+import { useTranslator } from '../store/preferences/language-store.ts';
+import { useReplica } from '../store/replica/replica-store.ts';
+import { formatMembershipChanges, toMembershipSnapshot } from '../features/shop/format-membership.ts';
+import { formatPrintChanges } from '../features/printers/format-print-changes.ts';
 
 /** Number of announcements kept in the live region. */
 const MAX_MESSAGES = 4;
@@ -20,7 +20,9 @@ export function Announcements() {
   };
   // A workstation that is catching up replays old membership changes; do not announce them.
   const health = useReplica((replica) => (isBehind(replica.health) ? null : replica.health));
-  useChanges(health, (previous, next) => announce(formatMembershipChanges(words, toMembershipSnapshot(previous), toMembershipSnapshot(next))));
+  useChanges(health, (previous, next) =>
+    announce(formatMembershipChanges(words, toMembershipSnapshot(previous), toMembershipSnapshot(next))),
+  );
   const shop = useReplica(({ index, tables }) => (index === null ? null : tables));
   useChanges(shop, (previous, next) => announce(formatPrintChanges(words, previous, next)));
   return (

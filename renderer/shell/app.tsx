@@ -1,37 +1,41 @@
 import { useEffect, useRef } from 'react';
-import { Dialogs } from '../forms/dialogs.tsx';
-import { OnboardingPage } from '../lobby/lobby-page.tsx';
-import { ActivityScreen } from '../screens/activity/activity-screen.tsx';
-import { FilamentScreen } from '../screens/filament/filament-screen.tsx';
-import { JobsScreen } from '../screens/jobs/jobs-screen.tsx';
-import { PrintersScreen } from '../screens/printers/printers-screen.tsx';
-import { WallScreen } from '../screens/printers/wall-screen.tsx';
-import { SettingsScreen } from '../screens/settings/settings-screen.tsx';
-import { ShopScreen } from '../screens/shop/shop-screen.tsx';
-import { CommandClientContext } from '../store/commander-context.ts';
-import { closeDialog } from '../store/desk.ts';
-import { useTranslator } from '../store/language.ts';
-import type { UndoableMembershipClient } from '../store/telling-members.ts';
-import { MembershipClientContext } from '../store/manager-context.ts';
-import { closeOverlay } from '../store/overlay.ts';
-import { type DesktopClient, DesktopContext } from '../store/desktop.ts';
-import { type FileClient, FilesContext } from '../store/files.ts';
-import { type ArchiveReader, ArchiveReaderContext, type ArchiveSearcher } from '../store/reader.ts';
-import { useReplica } from '../store/replica.ts';
-import type { UndoableCommandClient } from '../store/telling.ts';
+import { Dialogs } from './dialogs.tsx';
+import { OnboardingPage } from '../features/onboarding/onboarding-page.tsx';
+import { ActivityScreen } from '../features/activity/activity-screen.tsx';
+import { FilamentScreen } from '../features/filament/filament-screen.tsx';
+import { JobsScreen } from '../features/jobs/jobs-screen.tsx';
+import { PrintersScreen } from '../features/printers/printers-screen.tsx';
+import { WallScreen } from '../features/printers/wall/wall-screen.tsx';
+import { SettingsScreen } from '../features/settings/settings-screen.tsx';
+import { ShopScreen } from '../features/shop/shop-screen.tsx';
+import { CommandClientContext } from '../store/commands/command-context.ts';
+import { closeDialog } from '../store/ui-store.ts';
+import { useTranslator } from '../store/preferences/language-store.ts';
+import type { UndoableMembershipClient } from '../store/membership/membership-feedback.ts';
+import { MembershipClientContext } from '../store/membership/membership-context.ts';
+import { closeOverlay } from './overlay-store.ts';
+import { type DesktopClient, DesktopContext } from '../store/desktop/desktop-store.ts';
+import { type FileClient, FilesContext } from '../store/files/file-client.ts';
+import {
+  type ArchiveReader,
+  ArchiveReaderContext,
+  type ArchiveSearcher,
+} from '../store/archive/archive-reader.ts';
+import { useReplica } from '../store/replica/replica-store.ts';
+import type { UndoableCommandClient } from '../store/commands/command-feedback.ts';
 import { Announcements } from './announcements.tsx';
 import { Banner } from './banner.tsx';
 import { DialogBoundary, PageBoundary } from './error-boundaries.tsx';
-import { useFocusRecovery } from './focus-keeper.ts';
+import { useFocusRecovery } from './use-focus-recovery.ts';
 import { JoinLink } from './join-link.tsx';
 import { JoinRequests } from './join-requests.tsx';
 import { Overlays } from './overlays.tsx';
-import { usePageFocus } from './page-focus.ts';
+import { usePageFocus } from './use-page-focus.ts';
 import { routeHref, useHash, useRoute, useWallRoute } from './route.ts';
 import type { Screen } from './route.ts';
 import { Sidebar } from './sidebar.tsx';
 import { Toasts } from './toasts.tsx';
-import { LoadingScreen } from './waiting.tsx';
+import { LoadingScreen } from './loading-screen.tsx';
 
 const SCREENS: Readonly<Record<Screen, () => React.ReactNode>> = {
   printers: PrintersScreen,

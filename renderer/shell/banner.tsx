@@ -1,13 +1,13 @@
 import { MonitorCheck } from 'lucide-react';
 import { Trans } from 'react-i18next';
-import { InlineNotice } from '../parts/notice-line.tsx';
-import { Timestamp, Elapsed } from '../parts/time.tsx';
-import { ToneIcon } from '../parts/tone-icon.tsx';
-import { useFreshness } from '../store/freshness.ts';
-import { useTranslator } from '../store/language.ts';
-import { useReplica } from '../store/replica.ts';
-import { selectAlerts } from '../view/troubles.ts';
-import type { BannerAlert } from '../view/troubles.ts';
+import { InlineNotice } from '../components/inline-notice.tsx';
+import { Timestamp, Elapsed } from '../components/time.tsx';
+import { ToneIcon } from '../components/tone-icon.tsx';
+import { useFreshness } from '../store/replica/freshness-store.ts';
+import { useTranslator } from '../store/preferences/language-store.ts';
+import { useReplica } from '../store/replica/replica-store.ts';
+import { selectAlerts } from './banner-selectors.ts';
+import type { BannerAlert } from './banner-selectors.ts';
 import { ReloadButton } from './reload-button.tsx';
 import { useScreen } from './route.ts';
 

@@ -2,9 +2,9 @@
 import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
-import { EmptyState } from '../parts/empty.tsx';
-import { Modal } from '../parts/modal.tsx';
-import { useTranslator } from '../store/language.ts';
+import { EmptyState } from '../components/empty-state.tsx';
+import { Modal } from '../components/modal.tsx';
+import { useTranslator } from '../store/preferences/language-store.ts';
 import { ReloadButton } from './reload-button.tsx';
 
 type PageBoundaryProps = Readonly<{ address: string; children: ReactNode }>;

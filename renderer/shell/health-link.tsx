@@ -1,6 +1,6 @@
-import { ToneIcon } from '../parts/tone-icon.tsx';
-import { useHealthSummary } from '../parts/use-health-words.ts';
-import { useTranslator } from '../store/language.ts';
+import { ToneIcon } from '../components/tone-icon.tsx';
+import { useHealthSummary } from '../components/use-health-summary.ts';
+import { useTranslator } from '../store/preferences/language-store.ts';
 
 /** A short health status that links to the Shop screen. */
 export function HealthLink() {

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
-import { setNotice } from '../store/desk.ts';
-import { useTranslator } from '../store/language.ts';
-import { useReplica } from '../store/replica.ts';
+import { setNotice } from '../store/ui-store.ts';
+import { useTranslator } from '../store/preferences/language-store.ts';
+import { useReplica } from '../store/replica/replica-store.ts';
 import { useHash } from './route.ts';
 
 /** Shows a notice and discards a join link opened on a workstation that is already in a shop. */

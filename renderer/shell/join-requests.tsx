@@ -2,11 +2,11 @@ import { Check, MonitorUp, X } from 'lucide-react';
 import { Trans } from 'react-i18next';
 import { useState } from 'react';
 import type { JoinRequest } from '../../shared/contract/membership.ts';
-import { BusyButton } from '../parts/busy-button.tsx';
-import { useTranslator } from '../store/language.ts';
-import { useMembershipAction } from '../store/manager-context.ts';
-import { useReplica } from '../store/replica.ts';
-import { groupDigits } from '../view/lobby.ts';
+import { BusyButton } from '../components/busy-button.tsx';
+import { useTranslator } from '../store/preferences/language-store.ts';
+import { useMembershipAction } from '../store/membership/membership-context.ts';
+import { useReplica } from '../store/replica/replica-store.ts';
+import { groupDigits } from '../features/onboarding/format-onboarding.ts';
 
 /** Pending join requests. Shown on every screen because they expire within minutes. */
 export function JoinRequests() {

@@ -1,7 +1,7 @@
 import type { PageAction } from '../../shared/contract/actions.ts';
-import { useTranslator } from '../store/language.ts';
-import { useSingleKeys } from '../store/single-keys.ts';
-import { getKeyCaps } from '../view/keys.ts';
+import { useTranslator } from '../store/preferences/language-store.ts';
+import { useSingleKeys } from './single-keys-store.ts';
+import { getKeyCaps } from './match-shortcut.ts';
 import { KEYBOARD } from './use-shortcuts.ts';
 
 /** Shows an action's shortcuts as key caps. */

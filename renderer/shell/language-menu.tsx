@@ -1,9 +1,9 @@
 import { Languages } from 'lucide-react';
-import { ChoiceMenu } from '../parts/choice-menu.tsx';
-import { changeLanguage } from '../store/ask-app.ts';
-import type { DesktopRequestFn } from '../store/ask-app.ts';
-import { useLanguage, useTranslator } from '../store/language.ts';
-import { languageOptions } from '../view/language-options.ts';
+import { ChoiceMenu } from '../components/choice-menu.tsx';
+import { changeLanguage } from '../store/desktop/use-desktop-request.ts';
+import type { DesktopRequestFn } from '../store/desktop/use-desktop-request.ts';
+import { useLanguage, useTranslator } from '../store/preferences/language-store.ts';
+import { languageOptions } from '../lib/language-options.ts';
 
 export function LanguageMenu({ ask }: Readonly<{ ask: DesktopRequestFn }>) {
   const words = useTranslator();

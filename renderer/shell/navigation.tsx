@@ -1,8 +1,8 @@
 import { History, Layers, ListChecks, MonitorCheck, Printer, SlidersHorizontal } from 'lucide-react';
-import { useTranslator } from '../store/language.ts';
-import { useReplica } from '../store/replica.ts';
-import { jobCounts } from '../view/jobs.ts';
-import { freePrinters } from '../view/printers.ts';
+import { useTranslator } from '../store/preferences/language-store.ts';
+import { useReplica } from '../store/replica/replica-store.ts';
+import { jobCounts } from '../features/jobs/selectors.ts';
+import { freePrinters } from '../store/replica/printer-selectors.ts';
 import { SCREENS } from './route.ts';
 import type { Screen } from './route.ts';
 

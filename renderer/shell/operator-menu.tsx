@@ -1,10 +1,10 @@
 import { Check, UserPlus, UserRound, UserRoundX } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { useRef } from 'react';
-import { MenuContent } from '../parts/menu-content.tsx';
-import { openDialog } from '../store/desk.ts';
-import { useTranslator } from '../store/language.ts';
-import { pickOperator, useOperators } from '../store/operator.ts';
+import { MenuContent } from '../components/menu-content.tsx';
+import { openDialog } from '../store/ui-store.ts';
+import { useTranslator } from '../store/preferences/language-store.ts';
+import { pickOperator, useOperators } from '../store/preferences/operator-store.ts';
 
 /** Selects the operator that subsequent changes are attributed to. */
 export function OperatorMenu() {
@@ -37,7 +37,11 @@ export function OperatorMenu() {
           {known.map((name) => (
             <OperatorItem key={name} name={name} icon={<UserRound aria-hidden size={15} />} label={name} />
           ))}
-          <OperatorItem name="" icon={<UserRoundX aria-hidden size={15} />} label={t('shell.operator.nobody')} />
+          <OperatorItem
+            name=""
+            icon={<UserRoundX aria-hidden size={15} />}
+            label={t('shell.operator.nobody')}
+          />
         </DropdownMenu.RadioGroup>
         <DropdownMenu.Separator className="menu-line" />
         <DropdownMenu.Item className="menu-item" onSelect={() => (wantsName.current = true)}>

@@ -1,6 +1,6 @@
-import { closeOverlay, useOverlay } from '../store/overlay.ts';
+import { closeOverlay, useOverlay } from './overlay-store.ts';
 import { usePageActions } from './page-actions.ts';
-import { CommandPalette } from './palette.tsx';
+import { CommandPalette } from './command-palette.tsx';
 import { ShortcutsDialog } from './shortcuts-dialog.tsx';
 import { useShortcuts } from './use-shortcuts.ts';
 

@@ -1,13 +1,13 @@
 import { useRef } from 'react';
 import type { PageActionId } from '../../shared/contract/actions.ts';
-import { useExport } from '../parts/files-menu.tsx';
-import { useCommandClient, useUndo } from '../store/commander-context.ts';
-import { openDialog } from '../store/desk.ts';
-import { isUndoInFlight, reportNothingToUndo, useUndoStore } from '../store/done.ts';
-import { openOverlay } from '../store/overlay.ts';
-import { usePendingCommands } from '../store/pendings.ts';
-import { requestSectionFocus } from '../store/sought.ts';
-import { setTheme } from '../store/theme.ts';
+import { useExport } from '../features/imports/import-export-menu.tsx';
+import { useCommandClient, useUndo } from '../store/commands/command-context.ts';
+import { openDialog } from '../store/ui-store.ts';
+import { isUndoInFlight, reportNothingToUndo, useUndoStore } from '../store/undo/undo-store.ts';
+import { openOverlay } from './overlay-store.ts';
+import { usePendingCommands } from '../store/commands/pending-store.ts';
+import { requestSectionFocus } from '../store/section-focus-store.ts';
+import { setTheme } from '../store/preferences/theme-store.ts';
 
 const go = (address: string) => () => {
   location.hash = address;

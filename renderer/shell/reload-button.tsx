@@ -1,5 +1,5 @@
 import { RefreshCw } from 'lucide-react';
-import { useTranslator } from '../store/language.ts';
+import { useTranslator } from '../store/preferences/language-store.ts';
 
 /** Reloads the page, for example after a version mismatch with the workstation. */
 export function ReloadButton() {

@@ -10,11 +10,11 @@ it.each([
   ['#/printers/MK4S-1', 'printers', 'MK4S-1'],
   ['#/printers/%E0%A4%A', 'printers', '%E0%A4%A'],
   ['#/nothing/MK4S-1', 'printers', null],
-])("parses %s as %s, %s", (hash, screen, item) => {
+])('parses %s as %s, %s', (hash, screen, item) => {
   expect(parseRoute(hash)).toEqual({ screen, item });
 });
 
-it("round-trips any record id", () => {
+it('round-trips any record id', () => {
   fc.assert(
     fc.property(
       fc.constantFrom(...SCREENS),
@@ -26,7 +26,7 @@ it("round-trips any record id", () => {
   );
 });
 
-it("resolves any hash to a screen", () => {
+it('resolves any hash to a screen', () => {
   const rest = fc.oneof(fc.string({ unit: 'binary' }), fc.stringMatching(/^[%/#?.0-9a-f]{0,30}$/));
   fc.assert(
     fc.property(fc.constantFrom('', '#', '#/', '#/join/', '#/wall/', '#/printers/'), rest, (prefix, text) => {
@@ -36,7 +36,7 @@ it("resolves any hash to a screen", () => {
   );
 });
 
-it("round-trips wall routes with and without a group", () => {
+it('round-trips wall routes with and without a group', () => {
   expect(parseWallRoute('#/wall')).toBeNull();
   expect(parseWallRoute('#/printers/wall')).toBeUndefined();
   expect(parseWallRoute('#/wallet')).toBeUndefined();

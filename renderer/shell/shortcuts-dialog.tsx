@@ -1,9 +1,9 @@
 import { ACTION_GROUPS, PAGE_ACTIONS } from '../../shared/contract/actions.ts';
-import { CheckBox } from '../parts/check-box.tsx';
-import { Modal } from '../parts/modal.tsx';
-import { useTranslator } from '../store/language.ts';
-import { setSingleKeysEnabled, useSingleKeys } from '../store/single-keys.ts';
-import { getKeyCaps } from '../view/keys.ts';
+import { CheckBox } from '../components/check-box.tsx';
+import { Modal } from '../components/modal.tsx';
+import { useTranslator } from '../store/preferences/language-store.ts';
+import { setSingleKeysEnabled, useSingleKeys } from './single-keys-store.ts';
+import { getKeyCaps } from './match-shortcut.ts';
 import { KeyCaps } from './key-caps.tsx';
 import { TOASTS_KEY } from './toasts.tsx';
 import { KEYBOARD } from './use-shortcuts.ts';

@@ -1,10 +1,10 @@
 import { Search } from 'lucide-react';
-import { useTranslator } from '../store/language.ts';
-import { openOverlay } from '../store/overlay.ts';
-import { useReplica } from '../store/replica.ts';
+import { useTranslator } from '../store/preferences/language-store.ts';
+import { openOverlay } from './overlay-store.ts';
+import { useReplica } from '../store/replica/replica-store.ts';
 import { HealthLink } from './health-link.tsx';
 import { Navigation } from './navigation.tsx';
-import { PendingIndicator } from './pending-note.tsx';
+import { PendingIndicator } from './pending-indicator.tsx';
 import type { Screen } from './route.ts';
 import { OperatorMenu } from './operator-menu.tsx';
 import { ThemeMenu } from './theme-menu.tsx';
@@ -13,7 +13,9 @@ import { ThemeMenu } from './theme-menu.tsx';
 export function Sidebar({ screen }: Readonly<{ screen: Screen }>) {
   const { t } = useTranslator();
   const shop = useReplica(({ health }) => health?.shop ?? '');
-  const workstationName = useReplica(({ health }) => health?.members.find((member) => member.self)?.name ?? '');
+  const workstationName = useReplica(
+    ({ health }) => health?.members.find((member) => member.self)?.name ?? '',
+  );
   return (
     <header className="side">
       <div className="side-shop">

@@ -1,7 +1,7 @@
 import { Monitor, Moon, Sun } from 'lucide-react';
-import { ChoiceMenu } from '../parts/choice-menu.tsx';
-import { useTranslator } from '../store/language.ts';
-import { THEMES, setTheme, useTheme } from '../store/theme.ts';
+import { ChoiceMenu } from '../components/choice-menu.tsx';
+import { useTranslator } from '../store/preferences/language-store.ts';
+import { THEMES, setTheme, useTheme } from '../store/preferences/theme-store.ts';
 
 const ICONS = { system: Monitor, light: Sun, dark: Moon } as const;
 

@@ -1,15 +1,15 @@
 import { CircleCheck, Undo2, X } from 'lucide-react';
 import { createContext, useContext, useEffect, useRef, useState } from 'react';
 import { toast, Toaster } from 'sonner';
-import type { Translator } from '../../shared/words/words.ts';
-import { TextWithIds } from '../parts/sentence.tsx';
-import { useUndo } from '../store/commander-context.ts';
-import { dismissToast, useUndoStore } from '../store/done.ts';
-import type { CompletedAction } from '../store/done.ts';
-import { useTranslator } from '../store/language.ts';
-import { formatBatch } from '../view/activity-together.ts';
-import { formatOwnAction, formatOwnUndo } from '../view/activity-words.ts';
-import { formatUndoHint } from '../view/taken-back.ts';
+import type { Translator } from '../../shared/i18n/translator.ts';
+import { TextWithIds } from '../components/text-with-ids.tsx';
+import { useUndo } from '../store/commands/command-context.ts';
+import { dismissToast, useUndoStore } from '../store/undo/undo-store.ts';
+import type { CompletedAction } from '../store/undo/undo-store.ts';
+import { useTranslator } from '../store/preferences/language-store.ts';
+import { formatBatch } from '../lib/activity-batches.ts';
+import { formatOwnAction, formatOwnUndo } from '../features/activity/format-activity.ts';
+import { formatUndoHint } from '../store/undo/format-undo.ts';
 import { useCountdown } from './use-countdown.ts';
 
 /** The change remains available on the Activity screen afterwards. */
@@ -32,7 +32,8 @@ export function Toasts() {
     for (const id of shownIds.current) if (!currentIds.has(id)) toast.dismiss(id);
     for (const done of toasts) {
       const { id } = done;
-      if (!shownIds.current.has(id)) toast.custom(() => <ChangeToast done={done} />, { id, duration: Infinity });
+      if (!shownIds.current.has(id))
+        toast.custom(() => <ChangeToast done={done} />, { id, duration: Infinity });
     }
     shownIds.current = currentIds;
   }, [toasts]);

@@ -1,11 +1,11 @@
 import { useEffect, useRef } from 'react';
 import type { PageActionId } from '../../shared/contract/actions.ts';
 import { getBridge } from '../net/bridge.ts';
-import { closeOverlay, useOverlay } from '../store/overlay.ts';
-import { useSingleKeys } from '../store/single-keys.ts';
-import { matchShortcut } from '../view/keys.ts';
-import type { ShortcutContext, PendingSequence } from '../view/keys.ts';
-import { OVERLAY_SELECTOR, useMenuActionHandler } from './use-asked.ts';
+import { closeOverlay, useOverlay } from './overlay-store.ts';
+import { useSingleKeys } from './single-keys-store.ts';
+import { matchShortcut } from './match-shortcut.ts';
+import type { ShortcutContext, PendingSequence } from './match-shortcut.ts';
+import { OVERLAY_SELECTOR, useMenuActionHandler } from './use-menu-action-handler.ts';
 
 /** The platform determines the modifier keys and which shortcuts a browser reserves. */
 export const KEYBOARD = {
@@ -30,7 +30,11 @@ export function useShortcuts(actions: Readonly<Record<PageActionId, () => void>>
       // A bare modifier must not interrupt a key sequence.
       if (['Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) return;
       const { key, ctrlKey, metaKey, altKey, shiftKey, timeStamp: at } = event;
-      const match = matchShortcut({ key, ctrlKey, metaKey, altKey, shiftKey, at }, getKeyContext(event), sequence);
+      const match = matchShortcut(
+        { key, ctrlKey, metaKey, altKey, shiftKey, at },
+        getKeyContext(event),
+        sequence,
+      );
       sequence = match.begun;
       if (match.action === null) return;
       event.preventDefault();
@@ -60,6 +64,10 @@ function getKeyContext({ target }: KeyboardEvent): ShortcutContext {
     ...KEYBOARD,
     singleKeys: useSingleKeys.getState().on,
     typing: target instanceof Element && target.closest(FIELDS) !== null,
-    over: isPaletteOpen() ? 'palette' : document.querySelector(OVERLAY_SELECTOR) === null ? 'nothing' : 'dialog',
+    over: isPaletteOpen()
+      ? 'palette'
+      : document.querySelector(OVERLAY_SELECTOR) === null
+        ? 'nothing'
+        : 'dialog',
   };
 }

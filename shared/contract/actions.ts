@@ -102,6 +102,8 @@ const isPageAction = (action: Action): action is PageAction => action.byApp !== 
 export const PAGE_ACTIONS: readonly PageAction[] = ACTIONS.filter(isPageAction);
 
 /** Validates a page action id. */
-export const PageActionSchema = z.custom<PageActionId>((id) => PAGE_ACTIONS.some((action) => action.id === id));
+export const PageActionSchema = z.custom<PageActionId>((id) =>
+  PAGE_ACTIONS.some((action) => action.id === id),
+);
 
 export const isShopless = (id: PageActionId): id is ShoplessActionId => 'withoutShop' in DEFINITIONS[id];

@@ -3,7 +3,7 @@
  * and never replicated.
  */
 import { z } from 'zod';
-import { LANGUAGE_CHOICES } from '../words/language.ts';
+import { LANGUAGE_CHOICES } from '../i18n/language.ts';
 
 /**
  * Notification categories that can be turned off. `majority`: the shop became read-only, or writable again.

@@ -12,7 +12,10 @@ export const DeviceRow = z.object({
   id: z.string(),
   name: z.string(),
   createdAt: z.number().meta({ description: 'Epoch milliseconds.' }),
-  lastUsedDay: z.string().nullable().meta({ description: 'YYYY-MM-DD (UTC), or null if the device has never connected.' }),
+  lastUsedDay: z
+    .string()
+    .nullable()
+    .meta({ description: 'YYYY-MM-DD (UTC), or null if the device has never connected.' }),
 });
 export type DeviceRow = z.infer<typeof DeviceRow>;
 
@@ -33,7 +36,12 @@ export const DeviceList = z.object({ lan: LanEndpoint.nullable(), devices: z.arr
 export type DeviceList = z.infer<typeof DeviceList>;
 
 /** The only response that includes the token. */
-export const DeviceAdded = z.object({ device: DeviceRow, token: z.string(), url: z.string(), lan: LanEndpoint });
+export const DeviceAdded = z.object({
+  device: DeviceRow,
+  token: z.string(),
+  url: z.string(),
+  lan: LanEndpoint,
+});
 export type DeviceAdded = z.infer<typeof DeviceAdded>;
 
 export const DeviceRemoved = z.object({ removed: z.string() });

@@ -1,7 +1,7 @@
 /** Types for importing and exporting files from the UI. */
 import { z } from 'zod';
 import type { SingleInput } from '../domain/commands.ts';
-import type { FileMessage } from './file-flaws.ts';
+import type { FileMessage } from './file-issues.ts';
 import { MAX_FILE_BYTES } from './limits.ts';
 
 /** CSV tables. */

@@ -1,6 +1,6 @@
 /** Shop health, as reported by the UI, the tray and the status endpoints. */
 import { z } from 'zod';
-import { OptionalMessageCode } from './coded.ts';
+import { OptionalMessageCode } from './message-code.ts';
 import { UnjoinedState, Membership } from './membership.ts';
 
 /**

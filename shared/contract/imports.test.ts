@@ -4,7 +4,7 @@ import { formatErrorCount, problemErrors } from './imports.ts';
 
 type ProblemError = ReturnType<typeof problemErrors>[number];
 
-describe("import errors", () => {
+describe('import errors', () => {
   it.each<[string, FilePosition, Omit<ProblemError, 'message'>]>([
     [
       'in a cell',
@@ -19,11 +19,14 @@ describe("import errors", () => {
     ['in a row', { line: 5, column: null, character: 1 }, { path: 'line 5', line: 5, character: 1 }],
     ['in a record', { path: '[3].density' }, { path: '[3].density' }],
     ['in the whole file', {}, { path: '' }],
-  ])("reports the position of an error %s", (_what, position, expected) => {
+  ])('reports the position of an error %s', (_what, position, expected) => {
     expect(problemErrors([{ ...position, message: 'x' }])).toEqual([{ message: 'x', ...expected }]);
   });
 
-  it("pluralises the error count", () => {
-    expect([formatErrorCount(1), formatErrorCount(2)]).toEqual(['the file has one error', 'the file has 2 errors']);
+  it('pluralises the error count', () => {
+    expect([formatErrorCount(1), formatErrorCount(2)]).toEqual([
+      'the file has one error',
+      'the file has 2 errors',
+    ]);
   });
 });

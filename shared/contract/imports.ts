@@ -21,7 +21,10 @@ export const ImportResponse = z.object({
   kind: z.enum(FILE_KINDS).meta({ description: 'The kind of file, as given or detected.' }),
   applied: z.boolean(),
   counts: z.object({ creates: count, changes: count, same: count, errors: count, warnings: count }),
-  creates: z.array(Row).max(MAX_LISTED).meta({ description: 'The records created. Long lists are truncated.' }),
+  creates: z
+    .array(Row)
+    .max(MAX_LISTED)
+    .meta({ description: 'The records created. Long lists are truncated.' }),
   changes: z.array(Row).max(MAX_LISTED),
   errors: z.array(Note).max(MAX_LISTED),
   warnings: z.array(Note).max(MAX_LISTED),

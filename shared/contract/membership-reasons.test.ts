@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ENGLISH } from '../words/words.ts';
+import { ENGLISH } from '../i18n/translator.ts';
 import { type Reason, formatReason } from './membership-reasons.ts';
 
 const S = 1_000;
@@ -35,7 +35,7 @@ const cases: readonly (readonly [string, Reason])[] = [
   ],
 ];
 
-describe("formatReason", () => {
+describe('formatReason', () => {
   it.each(cases)('%s', (expected, reason) => {
     expect(formatReason(ENGLISH, reason)).toBe(expected);
   });
@@ -47,7 +47,7 @@ describe("formatReason", () => {
     [7_199, '1 h'],
     [47 * 3_600, '47 h'],
     [72 * 3_600, '3 days'],
-  ])("formats %d s as %s", (seconds, expected) => {
+  ])('formats %d s as %s', (seconds, expected) => {
     const why = { kind: 'silent', forMs: seconds * S } as const;
     const sentence = formatReason(ENGLISH, { kind: 'noSubstitute', who: 'A', why });
     expect(sentence).toBe(

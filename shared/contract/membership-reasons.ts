@@ -1,7 +1,7 @@
 /** Reasons why the voter set changed or cannot change, and their user-facing text. */
 import { z } from 'zod';
-import type { Translator } from '../words/words.ts';
-import { spellNumber } from './number-word.ts';
+import type { Translator } from '../i18n/translator.ts';
+import { spellNumber } from './spell-number.ts';
 
 const Name = z.string();
 const Names = z.array(Name).readonly();
@@ -86,7 +86,9 @@ export function formatReason(translator: Translator, reason: Reason): string {
 /** @param variant `why` follows a colon; `still` describes a member that remains a voter */
 function formatAbsence(translator: Translator, variant: 'why' | 'still', why: Absence): string {
   if (why.kind === 'silent')
-    return translator.t(`membership.reasons.${variant}.silent`, { time: formatDuration(translator, why.forMs) });
+    return translator.t(`membership.reasons.${variant}.silent`, {
+      time: formatDuration(translator, why.forMs),
+    });
   return translator.t(`membership.reasons.${variant}.${why.kind}`);
 }
 

@@ -4,8 +4,8 @@
  */
 import { z } from 'zod';
 import { Id, line, requiredLine } from '../domain/text.ts';
-import { OptionalMessageCode } from './coded.ts';
-import type { MembershipMessage } from './membership-words.ts';
+import { OptionalMessageCode } from './message-code.ts';
+import type { MembershipMessage } from './membership-messages.ts';
 
 const Address = z.object({ host: z.string().trim().min(1).max(255), port: z.int().min(1).max(65_535) });
 

@@ -19,7 +19,7 @@ import {
   TABLES,
 } from '../domain/model.ts';
 import { Id, line } from '../domain/text.ts';
-import type { CommandResult } from '../domain/answers.ts';
+import type { CommandResult } from '../domain/results.ts';
 import type { PageActionId } from './actions.ts';
 import { DesktopParams, type DesktopStatus } from './desktop.ts';
 import { type ImportPreview, PlanParams, type SaveResult, SaveParams } from './files.ts';

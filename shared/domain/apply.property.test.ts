@@ -2,20 +2,20 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
-import type { CommandResult } from './answers.ts';
+import type { CommandResult } from './results.ts';
 import { apply } from './apply.ts';
-import { canonical } from './canonical.ts';
+import { canonical } from './state/canonical.ts';
 import { type Command, Commands } from './commands.ts';
-import { colourKey } from './free-grams.ts';
+import { colourKey } from './spools/free-grams.ts';
 import { type Activity, ARCHIVES, type Print, TABLES } from './model.ts';
-import { weighedMg } from './weighed.ts';
-import { productKey } from './products.ts';
-import { inQueueOrder } from './queue.ts';
+import { weighedMg } from './spools/weighing.ts';
+import { productKey } from './filaments/products.ts';
+import { inQueueOrder } from './jobs/queue.ts';
 import type { Change, ArchiveAppend, Shop } from './model.ts';
-import { Tables } from './tables.ts';
+import { Tables } from './state/tables.ts';
 import { pacedMeta } from './testing/meta.ts';
 import { COLOURS, commandLogs, undoHeavyLogs, MATERIALS } from './testing/commands.ts';
-import { singleJobLogs } from './testing/one-job.ts';
+import { singleJobLogs } from './testing/single-job-logs.ts';
 import { freeByColour, overbooked, recount } from './testing/recount.ts';
 
 const MATERIAL_COLOURS = MATERIALS.flatMap((material) =>
@@ -59,8 +59,8 @@ const assertInvariant = (check: () => (step: Step) => void) =>
     { numRuns: 150 },
   );
 
-describe("invariants after every command", () => {
-  it("a spool holds between zero and its total, and its reservations match its jobs", () => {
+describe('invariants after every command', () => {
+  it('a spool holds between zero and its total, and its reservations match its jobs', () => {
     assertInvariant(() => ({ shop }) => {
       const counted = recount(shop);
       for (const spool of shop.spools.values()) {
@@ -72,7 +72,7 @@ describe("invariants after every command", () => {
     });
   });
 
-  it("the amount missing from an unweighed spool equals the usage recorded by prints", () => {
+  it('the amount missing from an unweighed spool equals the usage recorded by prints', () => {
     const unweighed = singleJobLogs.map((log) => log.filter(({ type }) => type !== 'spool.weigh'));
     const takenMg = (print: Print, from: string) =>
       [...print.earlier, { spool: print.spool, usedMg: weighedMg(print) }]
@@ -90,22 +90,30 @@ describe("invariants after every command", () => {
     );
   });
 
-  it("filament is overbooked only by commands that correct the stock", () => {
+  it('filament is overbooked only by commands that correct the stock', () => {
     // Weighings, actual usage, retirements and renames record facts, so they may overbook.
-    const corrections = ['spool.weigh', 'job.finish', 'job.fail', 'job.cancel', 'job.changeSpool', 'spool.retire'];
+    const corrections = [
+      'spool.weigh',
+      'job.finish',
+      'job.fail',
+      'job.cancel',
+      'job.changeSpool',
+      'spool.retire',
+    ];
     assertInvariant(() => {
       let overdrawn: ReadonlyMap<string, number> = new Map();
       return ({ command, shop }) => {
         const now = overbooked(shop);
         if (![...corrections, 'filament.edit', 'activity.undo'].includes(command.type)) {
-          for (const [key, mg] of now) expect([key, mg]).toEqual([key, Math.min(mg, overdrawn.get(key) ?? 0)]);
+          for (const [key, mg] of now)
+            expect([key, mg]).toEqual([key, Math.min(mg, overdrawn.get(key) ?? 0)]);
         }
         overdrawn = now;
       };
     });
   });
 
-  it("material reservations equal the needs of waiting copies without a spool", () => {
+  it('material reservations equal the needs of waiting copies without a spool', () => {
     assertInvariant(() => ({ shop }) => {
       const { demandedMg } = recount(shop);
       const stored = new Map([...shop.demands.values()].map(({ id, reservedMg }) => [id, reservedMg]));
@@ -113,7 +121,7 @@ describe("invariants after every command", () => {
     });
   });
 
-  it("the free-grams and product indexes match a full scan", () => {
+  it('the free-grams and product indexes match a full scan', () => {
     assertInvariant(() => ({ shop }) => {
       const free = freeByColour(shop);
       // Include colours with no stock, or a stale sum would go unnoticed.
@@ -132,7 +140,7 @@ describe("invariants after every command", () => {
     });
   });
 
-  it("a spool is in at most one slot, and the printer agrees", () => {
+  it('a spool is in at most one slot, and the printer agrees', () => {
     assertInvariant(() => ({ shop }) => {
       const fromPrinters = new Set<string>();
       for (const { id, slots, loaded, retired } of shop.printers.values()) {
@@ -153,7 +161,7 @@ describe("invariants after every command", () => {
     });
   });
 
-  it("job status is consistent with the copy counts", () => {
+  it('job status is consistent with the copy counts', () => {
     assertInvariant(() => ({ shop }) => {
       for (const { copies, done, running, status, completedAt } of shop.jobs.values()) {
         expect(done + running).toBeLessThanOrEqual(copies);
@@ -171,7 +179,7 @@ describe("invariants after every command", () => {
     });
   });
 
-  it("a moved job comes directly before its target", () => {
+  it('a moved job comes directly before its target', () => {
     assertInvariant(() => ({ command, answer, shop }) => {
       if (
         command.type !== 'job.move' ||
@@ -186,7 +194,7 @@ describe("invariants after every command", () => {
     });
   });
 
-  it("the activity log names the actor and replays to the current records", () => {
+  it('the activity log names the actor and replays to the current records', () => {
     assertInvariant(() => {
       const mirror = new Map<string, Record<string, unknown>>();
       return ({ command, answer, filings, shop }) => {
@@ -214,7 +222,7 @@ describe("invariants after every command", () => {
     });
   });
 
-  it("a printer has at most one running print and references it", () => {
+  it('a printer has at most one running print and references it', () => {
     assertInvariant(() => ({ shop }) => {
       const counted = recount(shop);
       for (const printer of shop.printers.values()) {
@@ -225,7 +233,7 @@ describe("invariants after every command", () => {
     });
   });
 
-  it("no retired record is in use, and active filaments are unique", () => {
+  it('no retired record is in use, and active filaments are unique', () => {
     assertInvariant(() => ({ shop }) => {
       const { openJobs, reservedMg, spools } = recount(shop);
       for (const { id, retired } of shop.printers.values())
@@ -250,7 +258,7 @@ describe("invariants after every command", () => {
     });
   });
 
-  it("records are never deleted and ids are never reused", () => {
+  it('records are never deleted and ids are never reused', () => {
     assertInvariant(() => {
       const known = new Map<string, number>();
       return ({ command, answer, changes, shop }) => {
@@ -286,8 +294,8 @@ describe("invariants after every command", () => {
   });
 });
 
-describe("determinism", () => {
-  it("replaying a log gives the same records and results", () => {
+describe('determinism', () => {
+  it('replaying a log gives the same records and results', () => {
     fc.assert(
       fc.property(commandLogs, (log) => {
         const first = applyLog(log);
@@ -298,7 +306,7 @@ describe("determinism", () => {
     );
   });
 
-  it("results do not depend on table iteration order", () => {
+  it('results do not depend on table iteration order', () => {
     fc.assert(
       fc.property(commandLogs, (log) => {
         const reversed = new Tables();
@@ -323,7 +331,7 @@ describe("determinism", () => {
   });
 
   // Also catches `apply` mutating the shop directly, which the mirror would miss.
-  it("a mirror fed only the JSON changes has the same records", () => {
+  it('a mirror fed only the JSON changes has the same records', () => {
     fc.assert(
       fc.property(commandLogs, (log) => {
         const mirror = new Tables();
@@ -359,8 +367,8 @@ function withoutPrint(shop: Tables, started: Print | undefined): string {
   return serialise(copy);
 }
 
-describe("undo", () => {
-  it("undoing a list has the same effect as undoing its activities one by one", () => {
+describe('undo', () => {
+  it('undoing a list has the same effect as undoing its activities one by one', () => {
     fc.assert(
       fc.property(commandLogs, (log) => {
         const [together, oneByOne] = [new Tables(), new Tables()];
@@ -380,7 +388,7 @@ describe("undo", () => {
     );
   });
 
-  it("an immediate undo restores the previous state, and undoing that reapplies the command", () => {
+  it('an immediate undo restores the previous state, and undoing that reapplies the command', () => {
     const examples = fc.sample(fc.tuple(commandLogs), { numRuns: 80, seed: 1 });
     const undone = new Map<string, number>();
     fc.assert(
@@ -431,7 +439,7 @@ describe("undo", () => {
   });
 });
 
-it("the generated logs cover every command outcome", () => {
+it('the generated logs cover every command outcome', () => {
   const reached = new Map<string, number>();
   for (const log of fc.sample(commandLogs, { numRuns: 1_500, seed: 1 })) {
     applyLog(log, ({ command, answer }) => {

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
-import type { CommandResult } from './answers.ts';
+import type { CommandResult } from './results.ts';
 import { apply } from './apply.ts';
-import { canonical } from './canonical.ts';
+import { canonical } from './state/canonical.ts';
 import { CommandSchema, type Command, type CommandInput } from './commands.ts';
 import { type Change, TABLES } from './model.ts';
-import { Tables } from './tables.ts';
+import { Tables } from './state/tables.ts';
 import { metaOf } from './testing/meta.ts';
 
 /** Applies commands to an empty shop. Entities are frozen, so mutating them throws. */
@@ -97,8 +97,8 @@ const command: fc.Arbitrary<CommandInput> = fc.oneof(
 );
 const commands = fc.array(command, { maxLength: 80 });
 
-describe("for any command sequence", () => {
-  it("no spool goes negative or is overbooked, and a printer runs at most one print", () => {
+describe('for any command sequence', () => {
+  it('no spool goes negative or is overbooked, and a printer runs at most one print', () => {
     fc.assert(
       fc.property(commands, (inputs) => {
         const open = new Map<string, number>();
@@ -129,7 +129,7 @@ describe("for any command sequence", () => {
     );
   });
 
-  it("no record is deleted or changes id, and derived counts are correct", () => {
+  it('no record is deleted or changes id, and derived counts are correct', () => {
     fc.assert(
       fc.property(commands, (inputs) => {
         const sizes = new Map<string, number>();
@@ -148,7 +148,9 @@ describe("for any command sequence", () => {
         }
         for (const printer of shop.printers.values()) {
           const open = [...shop.jobs.values()].filter(
-            (candidate) => candidate.printer === printer.id && (candidate.status === 'Queued' || candidate.status === 'Running'),
+            (candidate) =>
+              candidate.printer === printer.id &&
+              (candidate.status === 'Queued' || candidate.status === 'Running'),
           );
           expect(printer.openJobs).toBe(open.length);
         }
@@ -157,7 +159,7 @@ describe("for any command sequence", () => {
     );
   });
 
-  it("replay is deterministic, and the changes reproduce the state", () => {
+  it('replay is deterministic, and the changes reproduce the state', () => {
     fc.assert(
       fc.property(commands, (inputs) => {
         const mirror = new Tables();
@@ -175,7 +177,7 @@ describe("for any command sequence", () => {
 });
 
 describe('jobs', () => {
-  it("can be queued for a busy printer but not started", () => {
+  it('can be queued for a busy printer but not started', () => {
     const { answers } = applyAll([
       ...minimalShop,
       job('J1', 100_000),
@@ -186,7 +188,7 @@ describe('jobs', () => {
     expect(answers.map(code)).toEqual(['ok', 'ok', 'ok', 'ok', 'ok', 'printerBusy']);
   });
 
-  it("cannot reserve filament held by open jobs, and report what is available", () => {
+  it('cannot reserve filament held by open jobs, and report what is available', () => {
     expect(lastResult(job('J1', 700_000), job('J2', 400_000))).toEqual({
       ok: false,
       refusal: {
@@ -196,7 +198,7 @@ describe('jobs', () => {
     });
   });
 
-  it("consume their reservation when done and release it when cancelled", () => {
+  it('consume their reservation when done and release it when cancelled', () => {
     const { shop } = applyAll([
       ...minimalShop,
       job('J1', 200_000),
@@ -214,7 +216,7 @@ describe('jobs', () => {
     });
   });
 
-  it("do not start if a weighing leaves too little filament", () => {
+  it('do not start if a weighing leaves too little filament', () => {
     expect(
       code(
         lastResult(
@@ -235,29 +237,31 @@ describe('jobs', () => {
     expect(code(lastResult(job('J1', 1), { type: 'job.finish', id: 'J1' }))).toBe('invalidTransition');
   });
 
-  it("skip ids that are taken when generating one", () => {
+  it('skip ids that are taken when generating one', () => {
     const withoutId = { ...job('', 1), id: undefined } as CommandInput;
     expect(lastResult(job('J-0001', 1), withoutId)).toEqual({ ok: true, id: 'J-0002' });
   });
 });
 
-describe("retiring", () => {
-  it("is refused for records in use", () => {
+describe('retiring', () => {
+  it('is refused for records in use', () => {
     expect(code(lastResult(job('J1', 1), { type: 'printer.retire', id: 'MK4' }))).toBe('inUse');
     expect(code(lastResult(job('J1', 1), { type: 'spool.retire', id: 'S1' }))).toBe('inUse');
     expect(code(lastResult({ type: 'filament.retire', id: 'F-0001' }))).toBe('inUse');
   });
 
-  it("blocks new jobs but still allows edits", () => {
+  it('blocks new jobs but still allows edits', () => {
     expect(code(lastResult({ type: 'printer.retire', id: 'MK4' }, job('J1', 1)))).toBe('retired');
     expect(
-      code(lastResult({ type: 'printer.retire', id: 'MK4' }, { type: 'printer.edit', id: 'MK4', note: 'sold' })),
+      code(
+        lastResult({ type: 'printer.retire', id: 'MK4' }, { type: 'printer.edit', id: 'MK4', note: 'sold' }),
+      ),
     ).toBe('ok');
   });
 });
 
 describe('products', () => {
-  it("are reused for a matching spool, ignoring case", () => {
+  it('are reused for a matching spool, ignoring case', () => {
     const { shop } = applyAll([
       ...minimalShop,
       {
@@ -272,7 +276,7 @@ describe('products', () => {
   });
 });
 
-describe("CommandSchema", () => {
+describe('CommandSchema', () => {
   const bad: [string, unknown][] = [
     ['nothing', undefined],
     ['an unknown type', { type: 'shop.burn' }],
@@ -292,7 +296,7 @@ describe("CommandSchema", () => {
       { ...minimalShop[1], filament: { product: { material: ' ', colour: 'Oak' } } },
     ],
   ];
-  it.each(bad)("rejects %s", (_what, value) => {
+  it.each(bad)('rejects %s', (_what, value) => {
     expect(CommandSchema.safeParse(value).success).toBe(false);
   });
 });

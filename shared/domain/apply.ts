@@ -2,19 +2,23 @@
  * The state machine's transition function. It is pure, so all workstations that apply the same log reach the
  * same state.
  */
-import type { CommandResult, Meta, UndoConflict } from './answers.ts';
+import type { CommandResult, Meta, UndoConflict } from './results.ts';
 import { type Batch, type Command, COMMANDS, type SingleCommand } from './commands.ts';
-import { Draft } from './draft.ts';
-import { logActivity, archiveFinishedJobs } from './filing.ts';
-import { ShopOverlay } from './layer.ts';
+import { Draft } from './state/draft.ts';
+import { logActivity, archiveFinishedJobs } from './state/archive-append.ts';
+import { ShopOverlay } from './state/overlay.ts';
 import type { Change, ArchiveAppend, State } from './model.ts';
-import { type CommandDefinition, refuse } from './rule.ts';
+import { type CommandDefinition, refuse } from './handler.ts';
 import { drain } from './steps.ts';
 import type { Id } from './text.ts';
-import { MAX_UNDO_RECORDS } from './undo.ts';
+import { MAX_UNDO_RECORDS } from './activity/undo.ts';
 
 /** A command's result, with the complete new entities and the records to archive. A refusal has neither. */
-export type Applied = Readonly<{ answer: CommandResult; changes: readonly Change[]; filings: readonly ArchiveAppend[] }>;
+export type Applied = Readonly<{
+  answer: CommandResult;
+  changes: readonly Change[];
+  filings: readonly ArchiveAppend[];
+}>;
 
 /** Applies a validated command under the rules of `meta.version`. Does not mutate `state`. */
 export function apply(state: State, command: Command, meta: Meta): Applied {

@@ -2,14 +2,14 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
 import { apply } from './apply.ts';
-import { canonical } from './canonical.ts';
+import { canonical } from './state/canonical.ts';
 import { CommandSchema, MAX_BATCH, MAX_BATCH_SPOOLS, type SingleCommand } from './commands.ts';
 import { TABLES } from './model.ts';
-import { inQueueOrder } from './queue.ts';
-import { Tables } from './tables.ts';
+import { inQueueOrder } from './jobs/queue.ts';
+import { Tables } from './state/tables.ts';
 import { commandLogs } from './testing/commands.ts';
 import { metaOf } from './testing/meta.ts';
-import { job, ShopFixture, printer, spool } from './testing/play.ts';
+import { job, ShopFixture, printer, spool } from './testing/shop-fixture.ts';
 
 const serialise = (shop: Tables) =>
   canonical([
@@ -17,8 +17,8 @@ const serialise = (shop: Tables) =>
     Array.from({ length: shop.archive.activity.length }, (_, n) => shop.archive.activity.at(n)),
   ]);
 
-describe("batch", () => {
-  it("equals applying its commands in sequence, and logs each one", () => {
+describe('batch', () => {
+  it('equals applying its commands in sequence, and logs each one', () => {
     fc.assert(
       fc.property(commandLogs, fc.integer({ min: 0, max: 60 }), (log, splitAt) => {
         const sequential = new Tables();
@@ -51,7 +51,7 @@ describe("batch", () => {
     );
   });
 
-  it("queues jobs in batch order, regardless of their ids", () => {
+  it('queues jobs in batch order, regardless of their ids', () => {
     const fixture = new ShopFixture().do(printer('P1'), spool('S1'), {
       type: 'batch',
       commands: [job('C'), job('A'), job('B')] as never,
@@ -60,7 +60,7 @@ describe("batch", () => {
     expect(queue.map(({ id }) => id)).toEqual(['C', 'A', 'B']);
   });
 
-  it("changes nothing if a command is refused, and reports which and why", () => {
+  it('changes nothing if a command is refused, and reports which and why', () => {
     const fixture = new ShopFixture().do(printer('P1'), spool('S1'));
     const before = serialise(fixture);
     const refusal = fixture.refusal({
@@ -74,7 +74,7 @@ describe("batch", () => {
     expect(serialise(fixture)).toBe(before);
   });
 
-  it("is limited in size and cannot be nested", () => {
+  it('is limited in size and cannot be nested', () => {
     const many = (count: number) => ({
       type: 'batch',
       commands: Array.from({ length: count }, () => spool('S')),

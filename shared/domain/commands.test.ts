@@ -34,11 +34,11 @@ const isValid = (value: unknown) => CommandSchema.safeParse(value).success;
 const errorsFor = (value: unknown) =>
   CommandSchema.safeParse(value).error?.issues.map(({ message }) => message);
 
-it("preserves the fields of valid commands", () => {
+it('preserves the fields of valid commands', () => {
   for (const sample of samples) expect(CommandSchema.parse(sample)).toMatchObject(sample);
 });
 
-describe("required fields", () => {
+describe('required fields', () => {
   const optional = ['id', 'note', 'maker', 'hex', 'printer', 'spool'];
   const required = samples.flatMap((sample) =>
     Object.keys(sample)
@@ -46,14 +46,14 @@ describe("required fields", () => {
       .map((field) => [String(sample['type']), field, sample] as const),
   );
 
-  it.each(required)("%s rejects a missing or mistyped %s", (_type, field, sample) => {
+  it.each(required)('%s rejects a missing or mistyped %s', (_type, field, sample) => {
     for (const value of [undefined, null, true, [], {}, () => 1]) {
       expect(isValid({ ...sample, [field]: value })).toBe(false);
     }
   });
 });
 
-describe("text fields", () => {
+describe('text fields', () => {
   const invalid: readonly (readonly [string, string])[] = [
     ['empty', ''],
     ['blank', ' \t '],
@@ -66,7 +66,7 @@ describe("text fields", () => {
     ['a lone high surrogate', 'a\ud83d'],
     ['a lone low surrogate', '\udc00a'],
   ];
-  it.each(invalid)("reject invalid input: %s", (_what, text) => {
+  it.each(invalid)('reject invalid input: %s', (_what, text) => {
     expect(isValid({ ...job, id: text })).toBe(false);
     expect(isValid({ ...job, file: text })).toBe(false);
     expect(isValid({ ...filament, colour: text })).toBe(false);
@@ -74,11 +74,11 @@ describe("text fields", () => {
     expect(isValid({ ...printer, note: `x${text}x` })).toBe(text === '');
   });
 
-  it("are trimmed and accept any script", () => {
+  it('are trimmed and accept any script', () => {
     expect(CommandSchema.parse({ ...job, id: '  Kö-1 🧵 ' })).toMatchObject({ id: 'Kö-1 🧵' });
   });
 
-  it("have a maximum length", () => {
+  it('have a maximum length', () => {
     const limits = [
       [job, 'id', 64],
       [job, 'file', 1024],
@@ -95,7 +95,7 @@ describe("text fields", () => {
     }
   });
 
-  it.each(['__proto__', 'constructor', 'prototype'])("reject %s as an id", (id) => {
+  it.each(['__proto__', 'constructor', 'prototype'])('reject %s as an id', (id) => {
     expect(errorsFor({ ...job, id })).toEqual(['is a reserved word']);
     expect(isValid({ ...job, printer: id })).toBe(false);
     expect(isValid({ ...spool, filament: { id } })).toBe(false);
@@ -117,14 +117,14 @@ describe('weights', () => {
     12n,
     null,
   ];
-  it.each(invalid)("cannot be %s", (weight) => {
+  it.each(invalid)('cannot be %s', (weight) => {
     expect(isValid({ ...job, weightMg: weight })).toBe(false);
     expect(isValid({ ...spool, totalMg: weight })).toBe(false);
     expect(isValid({ ...spool, remainingMg: weight })).toBe(false);
     expect(isValid({ type: 'spool.weigh', id: 'S-1', remainingMg: weight })).toBe(false);
   });
 
-  it("may be zero for a weighing, but not for a new job or spool", () => {
+  it('may be zero for a weighing, but not for a new job or spool', () => {
     expect(isValid({ type: 'spool.weigh', id: 'S-1', remainingMg: 0 })).toBe(true);
     expect(errorsFor({ ...job, weightMg: 0 })).toEqual(['must be more than 0']);
     expect(errorsFor({ ...spool, totalMg: 0 })).toEqual(['must be more than 0']);
@@ -133,7 +133,7 @@ describe('weights', () => {
 });
 
 describe('products', () => {
-  it("accept any non-blank material and convert it to upper case", () => {
+  it('accept any non-blank material and convert it to upper case', () => {
     expect(CommandSchema.parse({ ...filament, material: ' pla+ ' })).toMatchObject({ material: 'PLA+' });
     const longest = CommandSchema.parse({ ...filament, material: 'ß'.repeat(20) });
     expect(CommandSchema.parse(longest)).toEqual(longest);
@@ -142,7 +142,7 @@ describe('products', () => {
       expect(isValid({ ...filament, material })).toBe(false);
   });
 
-  it("reject invalid colours, densities and amounts", () => {
+  it('reject invalid colours, densities and amounts', () => {
     const invalid: Record<string, unknown>[] = [
       { hex: '#GGG' },
       { hex: '#12345' },
@@ -157,7 +157,7 @@ describe('products', () => {
     for (const fields of invalid) expect(isValid({ ...filament, ...fields })).toBe(false);
   });
 
-  it("require hex colours of the form #1a2b3c", () => {
+  it('require hex colours of the form #1a2b3c', () => {
     expect(CommandSchema.parse({ ...filament, hex: '#AABBCC' })).toMatchObject({ hex: '#aabbcc' });
     for (const hex of ['red', '#abc', '#aabbccdd', '#gggggg', '#aabbcc\n']) {
       expect(isValid({ ...filament, hex })).toBe(false);
@@ -165,8 +165,18 @@ describe('products', () => {
   });
 });
 
-describe("rejects non-commands", () => {
-  const nonCommands: readonly unknown[] = [undefined, null, 0, '', 'job.start', [], [job], {}, { type: null }];
+describe('rejects non-commands', () => {
+  const nonCommands: readonly unknown[] = [
+    undefined,
+    null,
+    0,
+    '',
+    'job.start',
+    [],
+    [job],
+    {},
+    { type: null },
+  ];
   it.each(nonCommands)('%j', (value) => expect(isValid(value)).toBe(false));
   it.each(['__proto__', 'constructor', 'toString', 'job', 'job.explode', 'JOB.START', ''])(
     'type %j',
@@ -174,7 +184,7 @@ describe("rejects non-commands", () => {
   );
 });
 
-it("drops unknown fields, including prototype pollution attempts", () => {
+it('drops unknown fields, including prototype pollution attempts', () => {
   const text =
     '{"type":"job.start","id":"J-1","retired":true,"__proto__":{"polluted":1},"constructor":{"x":1}}';
   const command: object = CommandSchema.parse(JSON.parse(text));

@@ -1,7 +1,7 @@
 /** The command registry, and the types and schemas derived from it. */
 import { z } from 'zod';
-import { createFilament, editFilament, restoreFilament, retireFilament } from './filaments.ts';
-import { createJob, editJob, holdJob, repeatJob } from './jobs.ts';
+import { createFilament, editFilament, restoreFilament, retireFilament } from './filaments/handlers.ts';
+import { createJob, editJob, holdJob, repeatJob } from './jobs/handlers.ts';
 import {
   clearPrinter,
   createPrinter,
@@ -9,12 +9,19 @@ import {
   maintainPrinter,
   restorePrinter,
   retirePrinter,
-} from './printers.ts';
-import { cancelJob, changeSpool, failJob, finishJob } from './prints.ts';
-import { startJob } from './starts.ts';
-import { moveJob } from './queue.ts';
-import { createSpool, editSpool, moveSpool, restoreSpool, retireSpool, weighSpool } from './spools.ts';
-import { undoActivity } from './undo.ts';
+} from './printers/handlers.ts';
+import { cancelJob, changeSpool, failJob, finishJob } from './prints/handlers.ts';
+import { startJob } from './prints/start.ts';
+import { moveJob } from './jobs/queue.ts';
+import {
+  createSpool,
+  editSpool,
+  moveSpool,
+  restoreSpool,
+  retireSpool,
+  weighSpool,
+} from './spools/handlers.ts';
+import { undoActivity } from './activity/undo.ts';
 
 export { MAX_MG } from './quantities.ts';
 
@@ -101,7 +108,10 @@ export const batchSchema = (single: typeof SingleSchema) =>
       .array(single.refine(({ type }) => !UNBATCHABLE.has(type), 'cannot be one of several'))
       .min(1, 'must not be empty')
       .max(MAX_BATCH, `must be at most ${MAX_BATCH} commands`)
-      .refine((commands) => countCreatedSpools(commands) <= MAX_BATCH_SPOOLS, `must make at most ${MAX_BATCH_SPOOLS} spools`),
+      .refine(
+        (commands) => countCreatedSpools(commands) <= MAX_BATCH_SPOOLS,
+        `must make at most ${MAX_BATCH_SPOOLS} spools`,
+      ),
   });
 
 /** Counts the spools that the commands create. One small command can create hundreds. */

@@ -1,15 +1,15 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { MaterialName } from './filaments/schema.ts';
-import { colourKey } from './free-grams.ts';
+import { colourKey } from './spools/free-grams.ts';
 import { lowerCase, upperCase } from './letter-case.ts';
-import { productKey } from './products.ts';
+import { productKey } from './filaments/products.ts';
 import { sameText } from './text.ts';
 
 const sha256 = (text: string) => createHash('sha256').update(text).digest('hex');
 
-describe("case conversion", () => {
-  it("matches Unicode 15.1 for every code point", () => {
+describe('case conversion', () => {
+  it('matches Unicode 15.1 for every code point', () => {
     const all = Array.from({ length: 0x110000 }, (_, point) => `${String.fromCodePoint(point)} `).join('');
     // Hashes of the built-in conversions in Electron 33, which has Unicode 15.1.
     expect(sha256(lowerCase(all))).toBe('25ae5c2d5cc51d50ce338c40c1dd503298a3d216549ba8a2d11047e7fd2d2bcb');
@@ -27,11 +27,11 @@ describe("case conversion", () => {
     'ΚΑΦΕ‘Σ',
     'ΑʼΣ',
     'PLA+ 🌈 – Silk',
-  ])("matches the built-in conversion of \"%s\"", (text) => {
+  ])('matches the built-in conversion of "%s"', (text) => {
     expect([lowerCase(text), upperCase(text)]).toEqual([text.toLowerCase(), text.toUpperCase()]);
   });
 
-  it("ignores case pairs added in later Unicode versions", () => {
+  it('ignores case pairs added in later Unicode versions', () => {
     const [lower, upper] = ['\u019b', '\ua7dc'];
     expect(MaterialName.parse(`pla ${lower}`)).toBe(`PLA ${lower}`);
     expect(sameText(lower, upper)).toBe(false);

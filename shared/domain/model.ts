@@ -1,6 +1,6 @@
 /** The shop's state: tables, archives and indexes. Also re-exports the entity types, which `entities.ts` registers. */
 import type { Entities, EntityTable, TableName } from './entities.ts';
-import type { FreeGrams } from './free-grams.ts';
+import type { FreeGrams } from './spools/free-grams.ts';
 import type { Job } from './jobs/schema.ts';
 import type { Print } from './prints/schema.ts';
 import type { Id } from './text.ts';

@@ -7,7 +7,9 @@ const between = (unit: string, minimum: number, maximum: number) =>
     .min(minimum, `must be at least ${minimum} ${unit}`)
     .max(maximum, `must be at most ${maximum} ${unit}`);
 const count = (singular: string, plural: string, maximum: number) =>
-  integer(plural).min(1, `must be at least 1 ${singular}`).max(maximum, `must be at most ${maximum} ${plural}`);
+  integer(plural)
+    .min(1, `must be at least 1 ${singular}`)
+    .max(maximum, `must be at most ${maximum} ${plural}`);
 
 /** 100 kg: more than any spool or print, and small enough for sums to stay exact as doubles. */
 export const MAX_MG = 100_000_000;

@@ -15,19 +15,19 @@ const cells = (text: string) => [...parseCsv(text)].map((row) => (row.kind === '
 const lines = (text: string) => [...parseCsv(text)].map(({ line }) => line);
 const fault = (text: string): CsvRow | CsvSyntaxError | undefined => [...parseCsv(text)].at(-1);
 
-describe("parseCsv", () => {
+describe('parseCsv', () => {
   it.each([
     ['plain', (length: number) => 'x'.repeat(length)],
     ['quoted', (length: number) => `"${'x'.repeat(length - 2)}"`],
     ['escaped quote', (length: number) => `"${'x'.repeat(length - 4)}"""`],
     ['empty cells', (length: number) => ','.repeat(length)],
-  ])("accepts rows up to MAX_ROW and rejects longer ones: %s", (_what, row) => {
+  ])('accepts rows up to MAX_ROW and rejects longer ones: %s', (_what, row) => {
     expect(lines(`a,b\n${row(MAX_ROW)}\nc`)).toEqual([1, 2, 3]);
     for (const more of [1, 2, 3])
       expect(fault(`a,b\n${row(MAX_ROW + more)}\nc`)).toMatchObject({ line: 2, why: { code: 'longRow' } });
   });
 
-  it("accepts CRLF, LF and CR, with or without a final line break", () => {
+  it('accepts CRLF, LF and CR, with or without a final line break', () => {
     for (const end of ['\r\n', '\n', '\r']) {
       expect(cells(`a,b${end}1,2${end}`)).toEqual([
         ['a', 'b'],
@@ -40,14 +40,14 @@ describe("parseCsv", () => {
     }
   });
 
-  it("preserves delimiters, quotes and line breaks in quoted cells", () => {
+  it('preserves delimiters, quotes and line breaks in quoted cells', () => {
     expect(cells('a,b\n"1,""2""\r\n3","4"')).toEqual([
       ['a', 'b'],
       ['1,"2"\r\n3', '4'],
     ]);
   });
 
-  it("keeps empty cells, including trailing ones", () => {
+  it('keeps empty cells, including trailing ones', () => {
     expect(cells('a,b,\n,,\n"",x,')).toEqual([
       ['a', 'b', ''],
       ['', '', ''],
@@ -55,7 +55,7 @@ describe("parseCsv", () => {
     ]);
   });
 
-  it("reports the starting line of rows with multi-line cells", () => {
+  it('reports the starting line of rows with multi-line cells', () => {
     expect(lines('a\n"1\r\n2\r3\n4"\n5\n\n7')).toEqual([1, 2, 6, 7, 8]);
   });
 
@@ -70,18 +70,18 @@ describe("parseCsv", () => {
     ['"a,b,c";d', ';'],
     ['a', ','],
     ['', ','],
-  ])("detects the delimiter of %j as %j", (text, delimiter) => expect(detectDelimiter(text)).toBe(delimiter));
+  ])('detects the delimiter of %j as %j', (text, delimiter) => expect(detectDelimiter(text)).toBe(delimiter));
 
-  it("reports an unclosed quote at the opening quote", () => {
+  it('reports an unclosed quote at the opening quote', () => {
     expect(fault('a,b\n1,"2\n3')).toMatchObject({ kind: 'fault', line: 2, column: 3 });
   });
 
-  it("reports the position of a stray quote", () => {
+  it('reports the position of a stray quote', () => {
     expect(fault('a,b\r\n1,2"3"')).toMatchObject({ kind: 'fault', line: 2, column: 4 });
     expect(fault('"a" ,b')).toMatchObject({ kind: 'fault', line: 1, column: 4 });
   });
 
-  it("reports the position of a NUL, even inside quotes", () => {
+  it('reports the position of a NUL, even inside quotes', () => {
     expect(fault('\uFEFFa\n"b\0"')).toMatchObject({ kind: 'fault', line: 2, column: 3 });
   });
 
@@ -96,22 +96,22 @@ describe("parseCsv", () => {
     }
   });
 
-  it("yields the rows before a syntax error", () => {
+  it('yields the rows before a syntax error', () => {
     expect(cells('a\n1\n2"')).toMatchObject([['a'], ['1'], { kind: 'fault', line: 3 }]);
   });
 });
 
-describe("writeCsv", () => {
+describe('writeCsv', () => {
   const csvCell = (text: string) => [...writeCsv([[text]])].join('').slice(0, -2);
 
-  it("escapes formulas but not plain numbers", () => {
+  it('escapes formulas but not plain numbers', () => {
     const written = ['=1', '+1', '-x', '@a', '-5', '-0.25', 'a=b', "'=1", "'a"].map(csvCell);
     expect(written).toEqual(["'=1", "'+1", "'-x", "'@a", '-5', '-0.25', 'a=b', "''=1", "'a"]);
     expect(csvCell('\tx')).toBe('"\'\tx"');
     expect(csvCell('\rx')).toBe('"\'\rx"');
   });
 
-  it("quotes cells with any delimiter, a quote or surrounding whitespace", () => {
+  it('quotes cells with any delimiter, a quote or surrounding whitespace', () => {
     expect(['a', 'a b', ' a', 'a,', 'a;', 'a\t', 'a"'].map(csvCell)).toEqual([
       'a',
       'a b',
@@ -138,19 +138,21 @@ const table = fc
     fc.array(fc.array(text, { minLength: width, maxLength: width }), { minLength: 1, maxLength: 6 }),
   );
 
-it("round-trips any table with any delimiter", () => {
+it('round-trips any table with any delimiter', () => {
   fc.assert(
     fc.property(table, fc.constantFrom(...DELIMITERS), (rows, delimiter) => {
       const csv = [...writeCsv(rows, delimiter)].join('');
       const explicit = delimiter === ',' || (rows[0]?.length ?? 0) > 1 ? undefined : delimiter;
-      const read = [...parseCsv(csv, explicit)].map((row) => (row.kind === 'row' ? row.cells.map(unescapeFormula) : row));
+      const read = [...parseCsv(csv, explicit)].map((row) =>
+        row.kind === 'row' ? row.cells.map(unescapeFormula) : row,
+      );
       expect(read).toEqual(rows);
     }),
     { numRuns: 500 },
   );
 });
 
-it("streams 100,000 rows and can stop early", () => {
+it('streams 100,000 rows and can stop early', () => {
   const csv = `a,b,c\n${'S-0001,"a ""quoted"" cell",12.5\n'.repeat(100_000)}`;
   const started = performance.now();
   let rows = 0;

@@ -6,7 +6,7 @@
 // The browser builds, because the renderer imports this module too.
 import { CsvError, parse } from 'csv-parse/browser/esm/sync';
 import { stringify } from 'csv-stringify/browser/esm/sync';
-import { type FileMessage, fileMessage } from '../contract/file-flaws.ts';
+import { type FileMessage, fileMessage } from '../contract/file-issues.ts';
 
 export const DELIMITERS = [',', ';', '\t'] as const;
 export type Delimiter = (typeof DELIMITERS)[number];
@@ -68,7 +68,10 @@ const stripBom = (text: string) => (text.startsWith(BYTE_ORDER_MARK) ? text.slic
  * @param text may start with a byte order mark; lines may end in CRLF, LF or CR
  * @param delimiter detected from the first line if omitted
  */
-export function* parseCsv(text: string, delimiter?: Delimiter): Generator<CsvRow | CsvSyntaxError, undefined> {
+export function* parseCsv(
+  text: string,
+  delimiter?: Delimiter,
+): Generator<CsvRow | CsvSyntaxError, undefined> {
   const source = stripBom(text);
   const separator = delimiter ?? detectDelimiter(source);
   const fault = (offset: number, message: Required<FileMessage>): CsvSyntaxError => ({
@@ -170,7 +173,10 @@ function locateError(
   // A quote is still open. Close it to find where its cell starts.
   const [cells = []] = parseChunk(`${consumed}"`, delimiter).records;
   const offset = locateCells(text, start, cells).starts.at(-1) ?? start;
-  return [offset, text.includes('"', end) ? fileMessage('longRow', { most: MAX_ROW }) : fileMessage('openQuote')];
+  return [
+    offset,
+    text.includes('"', end) ? fileMessage('longRow', { most: MAX_ROW }) : fileMessage('openQuote'),
+  ];
 }
 
 /** Matches cells that a spreadsheet would evaluate, and cells that look already escaped. */

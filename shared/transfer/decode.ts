@@ -2,7 +2,7 @@
  * Decodes a file of unknown encoding and reports the encoding it detected. Ambiguous input is rejected,
  * because a garbled name would be stored permanently.
  */
-import { type FileMessage, fileMessage } from '../contract/file-flaws.ts';
+import { type FileMessage, fileMessage } from '../contract/file-issues.ts';
 import { positionAt } from './csv.ts';
 
 export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be' | 'windows-1252';

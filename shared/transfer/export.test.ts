@@ -1,20 +1,20 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
-import { Tables } from '../domain/tables.ts';
+import { Tables } from '../domain/state/tables.ts';
 import { exportShop } from './export.ts';
 import { shopOf, shops } from './testing/shops.ts';
 
 const parseExport = (shop: Tables) => JSON.parse([...exportShop(shop)].join('')) as Record<string, unknown>;
 
-it("exports an empty shop", () => {
+it('exports an empty shop', () => {
   expect(parseExport(new Tables())).toEqual({
     ...{ format: 'printraft-export', version: 1 },
     ...{ filaments: [], spools: [], printers: [], jobs: [], prints: [], activity: [] },
   });
 });
 
-it("includes every record in full", () => {
+it('includes every record in full', () => {
   fc.assert(
     fc.property(shops, (shop) => {
       const { filaments, spools, printers, jobs, prints, activity } = parseExport(shop);
@@ -29,7 +29,7 @@ it("includes every record in full", () => {
   );
 });
 
-it("includes the latest version of each archived record once, in bounded chunks", () => {
+it('includes the latest version of each archived record once, in bounded chunks', () => {
   const shop = shopOf([
     { type: 'printer.create', id: 'P', maker: 'a', model: 'b' },
     {

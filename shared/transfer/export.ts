@@ -1,9 +1,9 @@
 /** Exports the whole shop as JSON, for migration, inspection or backup. */
-import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/everything.ts';
+import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/full-export.ts';
 import { ENTITY_TABLES, type EntityTable } from '../domain/entities.ts';
 import type { State } from '../domain/model.ts';
 import type { Id } from '../domain/text.ts';
-import { archivedRecords } from './filed.ts';
+import { archivedRecords } from './archived-records.ts';
 
 /** Approximate chunk length in characters. */
 const CHUNK_LENGTH = 32_768;
@@ -37,6 +37,7 @@ function* sections(state: State): Generator<readonly [name: string, records: Ite
 }
 
 function* recordsOf(state: State, table: EntityTable): Generator<object> {
-  if (table === 'jobs' || table === 'prints') yield* archivedRecords<Readonly<{ id: Id }>>(state.archive[table]);
+  if (table === 'jobs' || table === 'prints')
+    yield* archivedRecords<Readonly<{ id: Id }>>(state.archive[table]);
   yield* state[table].values();
 }

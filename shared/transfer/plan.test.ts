@@ -1,16 +1,16 @@
 /** Behaviour common to all CSV imports. Each sheet also has its own tests. */
 import { describe, expect, it } from 'vitest';
 import { SHEET_NAMES } from '../contract/files.ts';
-import { Tables } from '../domain/tables.ts';
+import { Tables } from '../domain/state/tables.ts';
 import { parseCsv } from './csv.ts';
 import { planSteps } from './plan.ts';
 import { SHEETS } from './sheets/index.ts';
 import { drain } from '../domain/steps.ts';
-import { csvOf, planCsv } from './testing/bring-in.ts';
+import { csvOf, planCsv } from './testing/import-csv.ts';
 import { commands, error, errors, shop } from './testing/small-shop.ts';
 
-describe("CSV import", () => {
-  it("reports every error by line and produces no commands", () => {
+describe('CSV import', () => {
+  it('reports every error by line and produces no commands', () => {
     const csv = 'ID,Material,Colour\nF7,PLA,Green\nF8,PLA,green\nF9,,x\n';
     expect(errors('filament', csv)).toEqual([
       error(3, 'Colour', 'filament already appears on line 2'),
@@ -28,14 +28,14 @@ describe("CSV import", () => {
     ['no content', '\n\n', error(1, null, 'the file is empty')],
     ['an unclosed quote', 'ID,Note\nF1,"a\n', error(2, '4', 'Missing closing quote')],
     ['a NUL', 'ID,Note\nF1,\0\n', error(2, '4', 'NUL')],
-  ])("rejects a file with %s", (_name, csv, expected) => expect(errors('filament', csv)).toEqual([expected]));
+  ])('rejects a file with %s', (_name, csv, expected) => expect(errors('filament', csv)).toEqual([expected]));
 
-  it("treats a header-only file, blank rows and missing cells as no change", () => {
+  it('treats a header-only file, blank rows and missing cells as no change', () => {
     expect(commands('filament', 'ID,Note')).toEqual([]);
     expect(planCsv('filament', 'ID,Note,Price\n,,\nF1\n', shop()).same).toEqual([{ line: 3, id: 'F1' }]);
   });
 
-  it("plans incrementally without modifying the shop", () => {
+  it('plans incrementally without modifying the shop', () => {
     const state = shop();
     const before = csvOf('filament', state) + String(state.archive.activity.length);
     const rows = Array.from({ length: 1_000 }, (_, i) => `PLA,C${i}\n`).join('');
@@ -46,7 +46,7 @@ describe("CSV import", () => {
   });
 });
 
-it("an empty shop exports only headers, which import cleanly", () => {
+it('an empty shop exports only headers, which import cleanly', () => {
   for (const name of SHEET_NAMES) {
     const csv = csvOf(name, new Tables());
     expect(csv.split('\r\n')).toHaveLength(2);

@@ -8,12 +8,12 @@
  */
 import type { State } from '../domain/model.ts';
 import type { CsvSyntaxError, CsvRow } from './csv.ts';
-import { type ImportPlan, ImportPlanner } from './planning.ts';
-import { DryRun } from './rehearsal.ts';
+import { type ImportPlan, ImportPlanner } from './import-planner.ts';
+import { DryRun } from './dry-run.ts';
 import { readRows } from './rows.ts';
 import type { Sheet } from './sheets/sheet.ts';
 
-export type { CreatedRow, ImportPlan, PlannedRow } from './planning.ts';
+export type { CreatedRow, ImportPlan, PlannedRow } from './import-planner.ts';
 
 /** `most` limits the commands and rows of a file. Beyond it, the plan reports only the overflow. */
 export type PlanOptions = Readonly<{ most?: Readonly<{ commands: number; rows: number }> }>;

@@ -1,14 +1,14 @@
 /** Parses a full export, skipping finished jobs. */
 import { z } from 'zod';
-import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/everything.ts';
-import { zodIssueMessage, fileMessage } from '../contract/file-flaws.ts';
+import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/full-export.ts';
+import { zodIssueMessage, fileMessage } from '../contract/file-issues.ts';
 import { ENTITIES, type Entities, type EntityTable } from '../domain/entities.ts';
 import { defaultOf, mapFields, storedSchema } from '../domain/fields.ts';
-import { isFinished } from '../domain/indexes.ts';
+import { isFinished } from '../domain/state/indexes.ts';
 import type { Change, State } from '../domain/model.ts';
-import { Tables } from '../domain/tables.ts';
-import { type PathNote, formatPath } from './source.ts';
-import { MAX_ERRORS } from './wrong.ts';
+import { Tables } from '../domain/state/tables.ts';
+import { type PathNote, formatPath } from './json-plan.ts';
+import { MAX_ERRORS } from './limits.ts';
 
 /** An export may predate an optional field, which then gets its default. */
 function exportedRecord<T extends EntityTable>(table: T) {
@@ -45,7 +45,8 @@ type ParseFailure = Readonly<{ errors: readonly PathNote[] }>;
  */
 export function* readExport(json: unknown): Generator<undefined, State | ParseFailure> {
   const version = Header.safeParse(json).data?.version ?? null;
-  if (version !== null && version > EXPORT_VERSION) return { errors: [{ path: '', ...fileMessage('newerExport') }] };
+  if (version !== null && version > EXPORT_VERSION)
+    return { errors: [{ path: '', ...fileMessage('newerExport') }] };
   const lists = Lists.safeParse(json).data;
   if (version === null || lists === undefined) return { errors: [{ path: '', ...fileMessage('notExport') }] };
   const shop = new Tables();

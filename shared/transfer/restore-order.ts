@@ -6,7 +6,10 @@ import type { UnvalidatedCommand, Fields, Sheet } from './sheets/sheet.ts';
 export type RestoreItem = Readonly<{ row: Fields; placing?: (shop: State) => UnvalidatedCommand }>;
 
 /** @param file the result of `readExport` */
-export function restoreOrder({ table, rows, isFirst = () => false }: Sheet, file: State): readonly RestoreItem[] {
+export function restoreOrder(
+  { table, rows, isFirst = () => false }: Sheet,
+  file: State,
+): readonly RestoreItem[] {
   const all = [...rows(file, false)];
   // The jobs sheet lists jobs in queue order.
   if (table === 'jobs') return jobOrder(all as Job[]);

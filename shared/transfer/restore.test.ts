@@ -1,20 +1,20 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
-import { withoutHistory } from '../contract/everything.ts';
+import { withoutHistory } from '../contract/full-export.ts';
 import { SHEET_NAMES } from '../contract/files.ts';
 import type { CommandInput } from '../domain/commands.ts';
-import { isFinished } from '../domain/indexes.ts';
+import { isFinished } from '../domain/state/indexes.ts';
 import type { Job } from '../domain/model.ts';
-import { inQueueOrder } from '../domain/queue.ts';
+import { inQueueOrder } from '../domain/jobs/queue.ts';
 import { drain } from '../domain/steps.ts';
-import { Tables } from '../domain/tables.ts';
+import { Tables } from '../domain/state/tables.ts';
 import { commandLogs } from '../domain/testing/commands.ts';
-import { ShopFixture } from '../domain/testing/play.ts';
+import { ShopFixture } from '../domain/testing/shop-fixture.ts';
 import { exportShop } from './export.ts';
-import { type FilePlan, planFileSteps, detectKindSteps, MAX_JSON_BYTES } from './file.ts';
+import { type FilePlan, planFileSteps, detectKindSteps, MAX_JSON_BYTES } from './import-file.ts';
 import { SHEETS } from './sheets/index.ts';
-import { applyCommands } from './testing/bring-in.ts';
+import { applyCommands } from './testing/import-csv.ts';
 import { shopOf, shops } from './testing/shops.ts';
 
 const anyShop = fc.oneof(shops, commandLogs.map(shopOf));
@@ -53,7 +53,7 @@ const job = (id: string, weightMg: number, on = 'S'): CommandInput => ({
   ...{ type: 'job.create', id, spool: on, file: `${id}.gcode`, weightMg },
 });
 
-it("restores every record or warns about it, and is idempotent", () => {
+it('restores every record or warns about it, and is idempotent', () => {
   fc.assert(
     fc.property(anyShop, (shop) => {
       const other = new Tables();
@@ -73,7 +73,7 @@ it("restores every record or warns about it, and is idempotent", () => {
   );
 });
 
-it("preserves queue order after any moves", () => {
+it('preserves queue order after any moves', () => {
   const ids = ['E', 'B', 'A', 'D', 'C'];
   const id = fc.constantFrom(...ids);
   const placed = fc.record({ priority: fc.nat(1), dueAt: fc.option(fc.nat(3)) });
@@ -90,7 +90,7 @@ it("preserves queue order after any moves", () => {
   );
 });
 
-it("skips only the overbooked job, and restores it once there is enough filament", () => {
+it('skips only the overbooked job, and restores it once there is enough filament', () => {
   const weighed = (remainingMg: number) => ({ type: 'spool.weigh', id: 'S', remainingMg, note: '' }) as const;
   const text = exported(
     shopOf([spool('S'), spool('T'), job('big', 400_000), job('other', 1, 'T'), weighed(390_000)]),
@@ -110,7 +110,7 @@ it("skips only the overbooked job, and restores it once there is enough filament
 it.each([
   ['many records', 2_500, ''],
   ['large records', 900, 'ü'.repeat(500)],
-])("restores %s in several batches, reporting how many remain", (_what, count, note) => {
+])('restores %s in several batches, reporting how many remain', (_what, count, note) => {
   const text = exported(shopOf(Array.from({ length: count }, (_, n) => spool(`S${n}`, note))));
   const other = new Tables();
   let parts = 0;
@@ -123,32 +123,32 @@ it.each([
   expect(parts).toBeGreaterThan(1);
 });
 
-describe("restoring into a non-empty shop", () => {
+describe('restoring into a non-empty shop', () => {
   const text = exported(shopOf([spool('S'), job('J', 1)]));
 
-  it("leaves records that have changed since untouched", () => {
+  it('leaves records that have changed since untouched', () => {
     const changed = shopOf([spool('S', 'newer'), job('J', 1), { type: 'job.cancel', id: 'J' }]);
     expect(restore(text, changed)).toMatchObject({ commands: [], errors: [], warnings: [] });
   });
 
-  it("fails entirely if the same filament exists under another id", () => {
+  it('fails entirely if the same filament exists under another id', () => {
     const other = shopOf([{ type: 'filament.create', id: 'Sample', ...product }]);
     expect(restore(text, other)).toMatchObject({ commands: [], errors: [{ why: { code: 'equalHere' } }] });
   });
 
-  it("skips only the job whose id belongs to a different job", () => {
+  it('skips only the job whose id belongs to a different job', () => {
     const other = shopOf([spool('S'), { ...job('J', 1), file: 'another.gcode' } as CommandInput]);
     expect(restore(text, other)).toMatchObject({ errors: [], leftOut: 1 });
   });
 
-  it("fails entirely if a spool id belongs to a different spool", () => {
+  it('fails entirely if a spool id belongs to a different spool', () => {
     const other = shopOf([{ ...spool('S'), totalMg: 2_000_000 } as CommandInput]);
     expect(restore(text, other)).toMatchObject({ commands: [], errors: [{ path: 'spools.S' }] });
   });
 });
 
-describe("withoutHistory", () => {
-  it("removes only finished jobs, prints and activity", () => {
+describe('withoutHistory', () => {
+  it('removes only finished jobs, prints and activity', () => {
     fc.assert(
       fc.property(anyShop, (shop) => {
         const whole = JSON.parse(exported(shop)) as Record<string, Job[]>;
@@ -164,12 +164,12 @@ describe("withoutHistory", () => {
     );
   });
 
-  it("gives up on a file with too many job lines", () => {
+  it('gives up on a file with too many job lines', () => {
     const text = exported(new Tables()).replace('"jobs":[', `$&${'\n'.repeat(100_000)}`);
     expect(drain(withoutHistory(text))).toBe(text);
   });
 
-  it("lets an export exceed the JSON size limit", () => {
+  it('lets an export exceed the JSON size limit', () => {
     const history = `\n${JSON.stringify({ note: 'x'.repeat(MAX_JSON_BYTES) })},`;
     const text = exported(shopOf([spool('S')])).replace('"activity":[', `$&${history}`);
     expect(drain(detectKindSteps(bytesOf(text)))).toEqual({ kind: 'everything', sure: true });
@@ -177,10 +177,10 @@ describe("withoutHistory", () => {
   });
 });
 
-describe("an export file", () => {
+describe('an export file', () => {
   const text = exported(shopOf([spool('S')]));
 
-  it("still restores after being reformatted", () => {
+  it('still restores after being reformatted', () => {
     expect(restore(JSON.stringify(JSON.parse(text), null, 2), new Tables()).creates).toHaveLength(2);
   });
 
@@ -194,7 +194,7 @@ describe("an export file", () => {
     ],
     ['is unrelated JSON', '{"spools":[]}', /not a full PrintRaft export/],
     ['has a malformed record', text.replace('"totalMg":1000000', '"totalMg":"x"'), /./],
-  ])("that %s is rejected with a reason", (_what, invalid, pattern) => {
+  ])('that %s is rejected with a reason', (_what, invalid, pattern) => {
     const { commands, errors } = restore(invalid, new Tables());
     expect(commands).toEqual([]);
     expect(errors[0]?.message).toMatch(pattern);

@@ -4,16 +4,16 @@
  * CSV import, a refused record is skipped with a warning, and a large file is restored one batch at a time by
  * importing it repeatedly.
  */
-import { type FileMessage, fileMessage } from '../contract/file-flaws.ts';
+import { type FileMessage, fileMessage } from '../contract/file-issues.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
 import { MAX_BATCH } from '../domain/commands.ts';
 import type { State } from '../domain/model.ts';
-import { DryRun, type DryRunError } from './rehearsal.ts';
+import { DryRun, type DryRunError } from './dry-run.ts';
 import { readExport } from './restore-file.ts';
 import { type RestoreItem, restoreOrder } from './restore-order.ts';
 import { SHEETS } from './sheets/index.ts';
 import type { UnvalidatedCommand, Fields, Sheet } from './sheets/sheet.ts';
-import { failedJsonPlan, formatPath, JsonPlanBuilder, type JsonPlan } from './source.ts';
+import { failedJsonPlan, formatPath, JsonPlanBuilder, type JsonPlan } from './json-plan.ts';
 
 /** Headroom for the commands of one more record. */
 const RECORD_HEADROOM = { commands: 5, bytes: 64 * 1024 } as const;
@@ -84,7 +84,10 @@ class RestorePlanner {
   #addIfItFits(sheet: Sheet, id: string, item: RestoreItem): void {
     const { commands } = this.#builder.dryRun;
     const before = commands.length;
-    if (before + RECORD_HEADROOM.commands > MAX_BATCH || this.#bytes + RECORD_HEADROOM.bytes > MAX_CHANGE_BYTES) {
+    if (
+      before + RECORD_HEADROOM.commands > MAX_BATCH ||
+      this.#bytes + RECORD_HEADROOM.bytes > MAX_CHANGE_BYTES
+    ) {
       this.#remaining += 1;
       return;
     }
@@ -127,7 +130,8 @@ class RestorePlanner {
 
   #skip(path: string, { message, why }: FileMessage): void {
     this.#skipped += 1;
-    const notice = why === undefined ? { message: `left out: ${message}` } : fileMessage('leftOut', { flaw: why });
+    const notice =
+      why === undefined ? { message: `left out: ${message}` } : fileMessage('leftOut', { flaw: why });
     this.#builder.warnings.push({ path, ...notice });
   }
 }

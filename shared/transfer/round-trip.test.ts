@@ -5,15 +5,15 @@ import { fuzzRuns } from '../testing/depth.ts';
 import { SHEET_NAMES, type SheetName } from '../contract/files.ts';
 import { CommandSchema } from '../domain/commands.ts';
 import type { Job, Shop } from '../domain/model.ts';
-import { isFinished } from '../domain/indexes.ts';
-import { Tables } from '../domain/tables.ts';
+import { isFinished } from '../domain/state/indexes.ts';
+import { Tables } from '../domain/state/tables.ts';
 import { commandLogs } from '../domain/testing/commands.ts';
 import { BYTE_ORDER_MARK, DELIMITERS, unescapeFormula, parseCsv, writeCsv } from './csv.ts';
 import { planSteps } from './plan.ts';
 import { SHEETS } from './sheets/index.ts';
 import { writeSheet } from './sheets/write.ts';
 import { drain } from '../domain/steps.ts';
-import { importCsv, csvOf, planCsv, applyCommands } from './testing/bring-in.ts';
+import { importCsv, csvOf, planCsv, applyCommands } from './testing/import-csv.ts';
 import { shopOf, shops } from './testing/shops.ts';
 
 const anyShop = fc.oneof(shops, commandLogs.map(shopOf));
@@ -26,7 +26,7 @@ const idsOf = ({ archive: { jobs } }: Tables) =>
 const cellsOf = (csv: string) =>
   [...parseCsv(csv)].flatMap((row) => (row.kind === 'row' ? [row.cells.map(unescapeFormula)] : []));
 
-describe("re-importing an export into the same shop changes nothing", () => {
+describe('re-importing an export into the same shop changes nothing', () => {
   it.each(names)('%s', (name) => {
     // Semicolon files usually have decimal commas, so decimal points would be ambiguous.
     const anyDelimiter = fc.constantFrom(...DELIMITERS.filter((delimiter) => delimiter !== ';'));
@@ -46,7 +46,9 @@ describe("re-importing an export into the same shop changes nothing", () => {
 
 /** A sheet's cells by header, excluding computed columns. */
 function userFields(name: SheetName, shop: Tables, excluded: readonly string[] = []) {
-  const columns = SHEETS[name].columns.filter(({ computed, header }) => !computed && !excluded.includes(header));
+  const columns = SHEETS[name].columns.filter(
+    ({ computed, header }) => !computed && !excluded.includes(header),
+  );
   return [...SHEETS[name].rows(shop, false)]
     .filter((row) => name !== 'jobs' || !isFinished(row as Job))
     .map((row) => columns.map(({ header, write }) => `${header}: ${write(row)}`).join('\n'))
@@ -57,13 +59,17 @@ function userFields(name: SheetName, shop: Tables, excluded: readonly string[] =
 const hasRetiredFilamentSpools = (shop: Shop) =>
   [...shop.spools.values()].some(({ filament }) => shop.filaments.get(filament)?.retired === true);
 
-it("importing an export into an empty shop reproduces the records", () => {
+it('importing an export into an empty shop reproduces the records', () => {
   fc.assert(
     fc.property(anyShop, (shop) => {
       fc.pre(!hasRetiredFilamentSpools(shop));
       const other = new Tables();
       for (const name of ['filament', 'printers', 'spools'] as const) {
-        expect(importCsv(name, csvOf(name, shop), other)).toMatchObject({ changes: [], same: [], errors: [] });
+        expect(importCsv(name, csvOf(name, shop), other)).toMatchObject({
+          changes: [],
+          same: [],
+          errors: [],
+        });
         expect(userFields(name, other)).toEqual(userFields(name, shop));
       }
     }),
@@ -71,7 +77,7 @@ it("importing an export into an empty shop reproduces the records", () => {
   );
 });
 
-it("open jobs are imported as queued, with their remaining copies", () => {
+it('open jobs are imported as queued, with their remaining copies', () => {
   fc.assert(
     fc.property(anyShop, (shop) => {
       fc.pre(!hasRetiredFilamentSpools(shop));
@@ -102,7 +108,7 @@ it("open jobs are imported as queued, with their remaining copies", () => {
   );
 });
 
-describe("a job whose spool was retired mid-print", () => {
+describe('a job whose spool was retired mid-print', () => {
   const reel = { filament: { product: { material: 'PLA', colour: 'Red' } }, totalMg: 9, remainingMg: 9 };
   const shop = shopOf([
     { type: 'printer.create', id: 'P', maker: 'Prusa', model: 'MK4S' },
@@ -121,7 +127,7 @@ describe("a job whose spool was retired mid-print", () => {
     return other;
   }
 
-  it("is imported for matching filament, with a warning", () => {
+  it('is imported for matching filament, with a warning', () => {
     const other = withSameStock();
     expect(importCsv('jobs', jobs, other)).toMatchObject({
       errors: [],
@@ -135,28 +141,28 @@ describe("a job whose spool was retired mid-print", () => {
     });
   });
 
-  it("is unchanged by a second import, in either shop", () => {
+  it('is unchanged by a second import, in either shop', () => {
     const other = withSameStock();
     importCsv('jobs', jobs, other);
     for (const either of [shop, other])
       expect(planCsv('jobs', jobs, either)).toMatchObject({ commands: [], errors: [], warnings: [] });
   });
 
-  it("keeps the material given in its row", () => {
+  it('keeps the material given in its row', () => {
     const petg = 'File,Weight (g),Spool,Material,Status\nb.gcode,0.001,empty,PETG,Running';
     expect(planCsv('jobs', petg, withSameStock()).errors).toMatchObject([
       { why: { params: { refusal: { code: 'insufficientStock', params: { material: 'PETG' } } } } },
     ]);
   });
 
-  it("does not lose a spool assigned since the first import", () => {
+  it('does not lose a spool assigned since the first import', () => {
     const other = withSameStock();
     importCsv('jobs', jobs, other);
     applyCommands([CommandSchema.parse({ type: 'job.edit', id: 'J', spool: 'next' })], other);
     expect(planCsv('jobs', jobs, other).errors).toMatchObject(refused);
   });
 
-  it("does not make a retired spool valid for new jobs", () => {
+  it('does not make a retired spool valid for new jobs', () => {
     const order = 'File,Weight (g),Spool\nb.gcode,0.001,empty';
     expect(planCsv('jobs', order, withSameStock()).errors).toMatchObject(refused);
   });
@@ -199,7 +205,7 @@ function withFullSpools(shop: Tables): Tables {
   return full;
 }
 
-it("exports an edited archived job once, in its latest version", () => {
+it('exports an edited archived job once, in its latest version', () => {
   const log = Array.from({ length: 201 }, (_, i) => `J${i}`).flatMap((id) => [
     { type: 'job.create', id, spool: 'S', file: 'a.gcode', weightMg: 1 } as const,
     { type: 'job.cancel', id } as const,

@@ -1,9 +1,9 @@
 /** Reads a sheet's rows and sorts them into import order. */
-import { fileMessage } from '../contract/file-flaws.ts';
-import { MAX_ERRORS } from './wrong.ts';
+import { fileMessage } from '../contract/file-issues.ts';
+import { MAX_ERRORS } from './limits.ts';
 import type { State } from '../domain/model.ts';
 import type { CsvSyntaxError, CsvRow } from './csv.ts';
-import { rowError } from './planning.ts';
+import { rowError } from './import-planner.ts';
 import { type LineError, readSheet, type Row } from './sheets/read.ts';
 import type { Fields, Sheet } from './sheets/sheet.ts';
 
@@ -55,7 +55,8 @@ export function* readRows(
       errors.push(tooManyErrors(errors));
       break;
     }
-    if (newRecords > limits.commands || rows.length > limits.rows) return { ...NONE, overflow: rows.length - 1 };
+    if (newRecords > limits.commands || rows.length > limits.rows)
+      return { ...NONE, overflow: rows.length - 1 };
     yield;
   }
   return { rows: sortForImport(sheet, rows, shop), errors, ignored, overflow: null };

@@ -3,13 +3,13 @@
  * which nests filament and vendor, and the export format (`/api/v1/export/spools?fmt=json`), which has dotted
  * keys (`"filament.vendor.name"`) and Python-style timestamps.
  */
-import { type JsonObject, isJsonObject } from '../contract/fields.ts';
-import { fileMessage } from '../contract/file-flaws.ts';
-import { fieldIssueMessage, mustBe } from './field-said.ts';
-import { MAX_ERRORS } from './wrong.ts';
+import { type JsonObject, isJsonObject } from '../contract/json-object.ts';
+import { fileMessage } from '../contract/file-issues.ts';
+import { fieldIssueMessage, mustBe } from './field-issues.ts';
+import { MAX_ERRORS } from './limits.ts';
 import { z } from 'zod';
-import { parseTimestamp } from './moments.ts';
-import { formatPath, type PathNote } from './source.ts';
+import { parseTimestamp } from './timestamps.ts';
+import { formatPath, type PathNote } from './json-plan.ts';
 
 const number = z.number(mustBe('number')).nullish();
 const text = z.string(mustBe('text')).nullish();

@@ -1,10 +1,10 @@
 /** Imports Spoolman filaments. */
 import { upperCase } from '../domain/letter-case.ts';
 import type { Filament } from '../domain/model.ts';
-import { productKey } from '../domain/products.ts';
-import { fileMessage } from '../contract/file-flaws.ts';
-import { productName } from '../contract/words.ts';
-import type { JsonPlanBuilder } from './source.ts';
+import { productKey } from '../domain/filaments/products.ts';
+import { fileMessage } from '../contract/file-issues.ts';
+import { productName } from '../contract/refusal-messages.ts';
+import type { JsonPlanBuilder } from './json-plan.ts';
 import type { SpoolmanFilament, SpoolmanFile } from './spoolman-file.ts';
 
 /** Converts to integer thousandths, or null if the value is missing. */
@@ -108,7 +108,11 @@ export class SpoolmanProducts {
     this.#imported.set(spoolmanId, id);
   }
 
-  #findActive({ maker, material, colour }: Pick<Filament, 'maker' | 'material' | 'colour'>): Filament | undefined {
+  #findActive({
+    maker,
+    material,
+    colour,
+  }: Pick<Filament, 'maker' | 'material' | 'colour'>): Filament | undefined {
     const { filaments, index } = this.#builder.dryRun.shop;
     for (const id of index.filamentsLike(productKey({ maker, material: upperCase(material), colour }))) {
       const filament = filaments.get(id);

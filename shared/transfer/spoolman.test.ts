@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { Tables } from '../domain/tables.ts';
+import { Tables } from '../domain/state/tables.ts';
 import { spoolmanSteps } from './spoolman.ts';
 import { drain } from '../domain/steps.ts';
-import { applyCommands } from './testing/bring-in.ts';
+import { applyCommands } from './testing/import-csv.ts';
 import { shopOf } from './testing/shops.ts';
 
 const planSpoolman = (json: unknown, shop: Tables) => drain(spoolmanSteps(json, shop));
@@ -75,7 +75,7 @@ function runImport(json: unknown, shop = new Tables()) {
   return { plan, shop };
 }
 
-describe("a spool with its filament and vendor", () => {
+describe('a spool with its filament and vendor', () => {
   it.each([
     ['from the API format', [spool]],
     ['from the export format', [flat]],
@@ -87,7 +87,7 @@ describe("a spool with its filament and vendor", () => {
         spools: [{ ...spool, filament: undefined, filament_id: 7 }],
       },
     ],
-  ])("imports as a filament and a spool %s", (_name, json) => {
+  ])('imports as a filament and a spool %s', (_name, json) => {
     const { plan, shop } = runImport(json);
     expect(plan.creates.map(({ id }) => id)).toEqual(['F-SM-7', 'S-SM-3']);
     expect(shop.filaments.get('F-SM-7')).toMatchObject({
@@ -119,7 +119,7 @@ describe("a spool with its filament and vendor", () => {
     });
   });
 
-  it("is left unchanged by a second import", () => {
+  it('is left unchanged by a second import', () => {
     const { shop } = runImport([spool]);
     const again = planSpoolman([{ ...spool, used_weight: 900 }], shop);
     expect(again).toMatchObject({ creates: [], commands: [], errors: [] });
@@ -127,7 +127,7 @@ describe("a spool with its filament and vendor", () => {
   });
 });
 
-describe("other Spoolman versions", () => {
+describe('other Spoolman versions', () => {
   const plain = { id: 7, name: 'Galaxy Black', material: 'PLA', diameter: 1.75 };
   it.each<[string, unknown, object]>([
     [
@@ -157,16 +157,16 @@ describe("other Spoolman versions", () => {
       { filament: 'F-SM-esun_pla' },
     ],
     ['without optional fields', [{ id: 3, filament: plain, initial_weight: 500 }], { location: '' }],
-  ])("imports a file %s", (_name, json, expected) => {
+  ])('imports a file %s', (_name, json, expected) => {
     expect(runImport(json).shop.spools.get('S-SM-3')).toMatchObject(expected);
   });
 });
 
-it("imports a list of filaments without spools", () => {
+it('imports a list of filaments without spools', () => {
   expect(runImport([filament]).shop.filaments.size).toBe(1);
 });
 
-it("retires archived spools, empties overdrawn ones and defaults to the weight of the filament", () => {
+it('retires archived spools, empties overdrawn ones and defaults to the weight of the filament', () => {
   const { shop } = runImport([
     { ...spool, id: 1, archived: true },
     { ...spool, id: 2, used_weight: 1_200 },
@@ -177,7 +177,7 @@ it("retires archived spools, empties overdrawn ones and defaults to the weight o
   expect(shop.spools.get('S-SM-3')?.remainingMg).toBe(1_000_000);
 });
 
-it("imports multiple hex colours and names an unnamed colour after its hex", () => {
+it('imports multiple hex colours and names an unnamed colour after its hex', () => {
   const { shop } = runImport([
     { ...filament, name: null, color_hex: null, multi_color_hexes: 'FF0000,00ff00,0000FF' },
   ]);
@@ -186,13 +186,13 @@ it("imports multiple hex colours and names an unnamed colour after its hex", () 
   });
 });
 
-describe("an existing product", () => {
+describe('an existing product', () => {
   const existingShop = () =>
     shopOf([
       { type: 'filament.create', id: 'F1', maker: 'prusament', material: 'PLA', colour: 'galaxy black' },
     ]);
 
-  it("is reused, with a warning", () => {
+  it('is reused, with a warning', () => {
     const { plan, shop } = runImport([spool], existingShop());
     expect(shop.spools.get('S-SM-3')?.filament).toBe('F1');
     expect(plan.same).toEqual([{ path: '[0].filament', id: 'F1' }]);
@@ -201,13 +201,13 @@ describe("an existing product", () => {
     ]);
   });
 
-  it("is not reused if the diameter differs", () => {
+  it('is not reused if the diameter differs', () => {
     const { shop } = runImport([{ ...filament, diameter: 2.85 }], existingShop());
     expect(shop.filaments.get('F-SM-7')?.colour).toBe('Galaxy Black (2.85 mm)');
   });
 });
 
-it("truncates long text with a warning", () => {
+it('truncates long text with a warning', () => {
   const { plan, shop } = runImport([{ ...filament, comment: `${'x'.repeat(499)}🧵` }]);
   expect(shop.filaments.get('F-SM-7')?.note).toBe('x'.repeat(499));
   expect(plan.warnings).toMatchObject([{ path: '[0].comment' }]);
@@ -249,7 +249,7 @@ it.each([
     ],
     '[0].initial_weight',
   ],
-])("reports the error path for %s", (_name, json, path) => {
+])('reports the error path for %s', (_name, json, path) => {
   const plan = planSpoolman(json, new Tables());
   expect(plan.errors.map((error) => error.path)).toEqual([path]);
   expect(plan.commands).toEqual([]);

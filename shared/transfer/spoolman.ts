@@ -2,14 +2,14 @@
  * Converts a Spoolman export to commands. Ids are derived from Spoolman's, so a repeated import recognises
  * its records and leaves them unchanged; the shop's versions may be newer.
  */
-import { fileMessage } from '../contract/file-flaws.ts';
+import { fileMessage } from '../contract/file-issues.ts';
 import type { State } from '../domain/model.ts';
-import { DryRun } from './rehearsal.ts';
+import { DryRun } from './dry-run.ts';
 import type { UnvalidatedCommand } from './sheets/sheet.ts';
-import { failedJsonPlan, JsonPlanBuilder, type JsonPlanOptions, type JsonPlan } from './source.ts';
+import { failedJsonPlan, JsonPlanBuilder, type JsonPlanOptions, type JsonPlan } from './json-plan.ts';
 import { type Located, readSpoolman, type SpoolmanFile, type SpoolmanSpool } from './spoolman-file.ts';
 import { cents, cleanText, milli, SpoolmanProducts } from './spoolman-products.ts';
-import { MAX_ERRORS } from './wrong.ts';
+import { MAX_ERRORS } from './limits.ts';
 
 /**
  * Incrementally plans a Spoolman import.
@@ -70,7 +70,8 @@ function importSpool(
   }
   const sourceFilament = value.filament ?? byId.get(number);
   if (product === undefined) {
-    if (!sourceFilament) builder.errors.push({ path: `${path}.filament_id`, ...fileMessage('noFilament', { number }) });
+    if (!sourceFilament)
+      builder.errors.push({ path: `${path}.filament_id`, ...fileMessage('noFilament', { number }) });
     return;
   }
   const total = [
@@ -98,5 +99,10 @@ function importSpool(
     priceCents: cents(value.price),
     openedAt: value.first_used ?? null,
   };
-  builder.create(path, id, value.archived === true ? [create, { type: 'spool.retire', id }] : [create], NAMES);
+  builder.create(
+    path,
+    id,
+    value.archived === true ? [create, { type: 'spool.retire', id }] : [create],
+    NAMES,
+  );
 }

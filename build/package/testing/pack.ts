@@ -3,9 +3,9 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { runQuietly } from '../../run-quietly.ts';
+import { runQuietly } from '../../tools/test/run-quietly.ts';
 
-const DIST = fileURLToPath(new URL('../../dist.ts', import.meta.url));
+const DIST = fileURLToPath(new URL('../main.ts', import.meta.url));
 const PACK_MS = 180_000;
 
 export type Packed = Readonly<{

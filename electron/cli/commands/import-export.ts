@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import { type ExportName, EXPORTS, FILE_KINDS, type FileKind } from '../../../shared/contract/files.ts';
 import { formatErrorCount, type ImportResponse, problemErrors } from '../../../shared/contract/imports.ts';
-import { UsageError } from '../../flags.ts';
+import { UsageError } from '../../platform/flags.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { CliError, type FileError, ImportError } from '../errors.ts';
 import { writeExportFile, readImportFile } from '../files.ts';

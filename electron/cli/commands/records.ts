@@ -1,7 +1,7 @@
 /** `printers`, `filaments` and `jobs`. As in `/api/v1`, a "filament" here is a spool. */
 import type { Command } from 'commander';
 import type { FilamentRow, JobRow, PrinterRow } from '../../../shared/contract/v1.ts';
-import { UsageError } from '../../flags.ts';
+import { UsageError } from '../../platform/flags.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { parseGrams, formatTable, formatTime } from '../format.ts';
 import type { NewFilament, NewJob, NewPrinter } from '../api.ts';

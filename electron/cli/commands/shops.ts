@@ -1,9 +1,13 @@
 /** `shops`, for a workstation that is not in a shop yet. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Command, Option } from 'commander';
-import { type Address, formatAddress, parsePeerAddress as readLinkAddress } from '../../../shared/contract/address.ts';
+import {
+  type Address,
+  formatAddress,
+  parsePeerAddress as readLinkAddress,
+} from '../../../shared/contract/address.ts';
 import type { MembershipAction, UnjoinedState } from '../../../shared/contract/membership.ts';
-import { UsageError } from '../../flags.ts';
+import { UsageError } from '../../platform/flags.ts';
 import type { CliContext } from '../context.ts';
 import { CliError } from '../errors.ts';
 import type { ShopApi } from '../api.ts';
@@ -114,7 +118,10 @@ async function fetchJoinState(api: ShopApi): Promise<UnjoinedState> {
 }
 
 /** Sends the action, then polls until joining succeeds, fails or needs its code confirmed. */
-async function sendAndWait({ api, print, printSuccess }: CliContext, action: MembershipAction): Promise<void> {
+async function sendAndWait(
+  { api, print, printSuccess }: CliContext,
+  action: MembershipAction,
+): Promise<void> {
   await api().manage(action);
   let joining: UnjoinedState['joining'] = { phase: 'idle' };
   const deadline = performance.now() + JOIN_TIMEOUT_MS;

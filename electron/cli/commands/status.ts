@@ -1,10 +1,10 @@
 /** `status`, `leader` and `peers`. */
 import type { Command } from 'commander';
 import { formatAddress } from '../../../shared/contract/address.ts';
-import { formatAwaited } from '../../../shared/contract/health-words.ts';
+import { formatAwaited } from '../../../shared/contract/health-messages.ts';
 import type { MembershipResponse } from '../../../shared/contract/membership-rest.ts';
 import type { Leader, NodeStatusResponse, Peer } from '../../../shared/contract/v1.ts';
-import { ENGLISH } from '../../../shared/words/words.ts';
+import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import type { CliContext } from '../context.ts';
 import { formatTable, escapeText } from '../format.ts';
 

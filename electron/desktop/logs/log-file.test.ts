@@ -15,7 +15,7 @@ const record = (message: string) => ({ time: '2026-11-28T22:25:24.123Z', level: 
 const logs = () => join(folder, 'logs');
 const read = (name: string) => readFile(join(logs(), name), 'utf8');
 
-it("appends one timestamped line per record, across restarts", async () => {
+it('appends one timestamped line per record, across restarts', async () => {
   for (const message of ['It began.', 'It went on,\n  and on.']) {
     const log = createLogFile(logs());
     log.write(record(message));
@@ -26,7 +26,7 @@ it("appends one timestamped line per record, across restarts", async () => {
   );
 });
 
-it("rotates within the size and file limits, keeping the newest lines", async () => {
+it('rotates within the size and file limits, keeping the newest lines', async () => {
   const log = createLogFile(logs(), { fileBytes: 1_000, files: 3 });
   for (let n = 0; n < 200; n += 1) log.write(record(`Line ${n}`));
   await log.written();
@@ -38,7 +38,7 @@ it("rotates within the size and file limits, keeping the newest lines", async ()
   expect(await log.tail(30)).toHaveLength(30);
 });
 
-it("redacts secrets and restricts the file to its owner", async () => {
+it('redacts secrets and restricts the file to its owner', async () => {
   const log = createLogFile(logs());
   const invitation = `PR1-${Array.from({ length: 12 }, () => '0K3ZQ').join('-')}`;
   log.write(record(`Refused: ${invitation}.`));
@@ -47,7 +47,7 @@ it("redacts secrets and restricts the file to its owner", async () => {
   expect((await stat(join(logs(), 'printraft.log'))).mode & 0o077).toBe(0);
 });
 
-it("drops lines while the file is unwritable, then recovers", async () => {
+it('drops lines while the file is unwritable, then recovers', async () => {
   await writeFile(logs(), 'in the way');
   const log = createLogFile(logs());
   log.write(record('Lost.'));
@@ -59,7 +59,7 @@ it("drops lines while the file is unwritable, then recovers", async () => {
   expect(await read('printraft.log')).toMatch(/ Kept\.\n$/);
 });
 
-it("flushes queued lines synchronously and only once", async () => {
+it('flushes queued lines synchronously and only once', async () => {
   const log = createLogFile(logs());
   log.write(record('The last.'));
   log.flush();
@@ -68,7 +68,7 @@ it("flushes queued lines synchronously and only once", async () => {
   expect(await log.tail(5)).toHaveLength(1);
 });
 
-it("keeps the newest lines when the queue overflows", async () => {
+it('keeps the newest lines when the queue overflows', async () => {
   const log = createLogFile(logs());
   for (let n = 1; n <= 1_500; n += 1) log.write(record(`Line ${n}`));
   log.flush();

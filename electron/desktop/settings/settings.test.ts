@@ -13,14 +13,14 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true, force: true }));
 
-it("defaults to the system language with all notifications on", () => {
+it('defaults to the system language with all notifications on', () => {
   expect(openSettings(file()).now()).toEqual({
     language: 'system',
     notices: { finished: true, low: true, asks: true, majority: true, summary: true },
   });
 });
 
-it("applies a change immediately, notifies listeners and persists it", async () => {
+it('applies a change immediately, notifies listeners and persists it', async () => {
   const settings = openSettings(file());
   const languages: string[] = [];
   const stop = settings.follow(({ language }) => languages.push(language));
@@ -35,7 +35,7 @@ it("applies a change immediately, notifies listeners and persists it", async () 
   expect(await readdir(folder)).toEqual(['settings.json']);
 });
 
-it("persists the last of several concurrent changes", async () => {
+it('persists the last of several concurrent changes', async () => {
   const settings = openSettings(file());
   await Promise.all((['de', 'en', 'system', 'de'] as const).map((language) => settings.change({ language })));
   expect(openSettings(file()).now().language).toBe('de');
@@ -52,18 +52,18 @@ it.each([
     '{"language":"de","notices":{"low":false,"asks":"no"},"more":1}',
     { language: 'de', notices: { ...DEFAULT_SETTINGS.notices, low: false } },
   ],
-])("keeps only the valid parts of %s", async (text, expected) => {
+])('keeps only the valid parts of %s', async (text, expected) => {
   await writeFile(file(), text);
   expect(openSettings(file()).now()).toEqual(expected);
 });
 
-it("applies the change but rejects if it cannot be saved", async () => {
+it('applies the change but rejects if it cannot be saved', async () => {
   const settings = openSettings(join(folder, 'nowhere', 'settings.json'));
   await expect(settings.change({ language: 'de' })).rejects.toThrow(/ENOENT/);
   expect(settings.now().language).toBe('de');
 });
 
-it("writes human-readable JSON", async () => {
+it('writes human-readable JSON', async () => {
   await openSettings(file()).change({ language: 'en' });
   expect(await readFile(file(), 'utf8')).toContain('\n  "language": "en"');
 });

@@ -1,7 +1,7 @@
 /** An observable store for this computer's settings, backed by a JSON file. */
 import { readFileSync } from 'node:fs';
 import { DesktopSettings, type SettingsChange, DEFAULT_SETTINGS } from '../../../shared/contract/desktop.ts';
-import { writeFileAtomic } from '../../write-beside.ts';
+import { writeFileAtomic } from '../../platform/atomic-write.ts';
 
 export type Settings = Readonly<{
   now: () => DesktopSettings;

@@ -2,7 +2,7 @@
 import { chromium } from 'playwright-core';
 import type { Page } from 'playwright-core';
 import { onTestFinished } from 'vitest';
-import type { RunningApp } from '../../testing/app-process.ts';
+import type { RunningApp } from '../../test/support/app-process.ts';
 
 /** Connects to the window's current page. */
 export async function connectToPage(app: Pick<RunningApp, 'devTools'>): Promise<Page> {

@@ -8,10 +8,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { runApp } from '../../testing/app-process.ts';
-import type { RunningApp } from '../../testing/app-process.ts';
-import { freePorts } from '../../testing/free-ports.ts';
-import { until } from '../../testing/until.ts';
+import { runApp } from '../../test/support/app-process.ts';
+import type { RunningApp } from '../../test/support/app-process.ts';
+import { freePorts } from '../../test/support/free-ports.ts';
+import { until } from '../../test/support/until.ts';
 import { connectToPage } from './app-page.ts';
 import { INSPECT_FLAG } from './main-process.ts';
 

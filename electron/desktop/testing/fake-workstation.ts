@@ -1,9 +1,9 @@
 /** A workstation whose tables and health are set by the test. */
 import { NO_SHOP, type Health, type Member } from '../../../shared/contract/health.ts';
 import { makeRecord } from '../../../shared/domain/testing/records.ts';
-import { Tables } from '../../../shared/domain/tables.ts';
+import { Tables } from '../../../shared/domain/state/tables.ts';
 import type { Change, Job, Spool } from '../../../shared/domain/model.ts';
-import type { Watcher } from '../../workstation-interface.ts';
+import type { Watcher } from '../../api/workstation-interface.ts';
 
 export class FakeWorkstation {
   shop = new Tables();
@@ -82,6 +82,13 @@ export function jobChange(id: string, status: Job['status'] | null, fields: Part
 
 export function spoolChange(id: string, remainingMg: number, fields: Partial<Spool> = {}): Change {
   const defaults = { filament: 'F-0001', totalMg: 1_000_000, reservedMg: 0, printingMg: 0, note: '' };
-  const entity = makeRecord('spools', { id, ...defaults, remainingMg, retired: false, createdAt: 0, ...fields });
+  const entity = makeRecord('spools', {
+    id,
+    ...defaults,
+    remainingMg,
+    retired: false,
+    createdAt: 0,
+    ...fields,
+  });
   return { table: 'spools', id, entity };
 }

@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { RunningProcess } from '../../testing/running-process.ts';
+import { RunningProcess } from '../../test/support/running-process.ts';
 import { evalInMain, INSPECT_FLAG } from './main-process.ts';
 
 let busy: RunningProcess | undefined;
@@ -8,7 +8,7 @@ afterEach(() => busy?.kill());
 /** Without deferred evaluation, the process stalls within about 200 iterations. */
 const ITERATIONS = 2_000;
 
-it("does not stall the nextTick queue of the inspected process", async () => {
+it('does not stall the nextTick queue of the inspected process', async () => {
   const ticking = 'const go = () => { process.nextTick(() => {}); setImmediate(go); }; go();';
   busy = new RunningProcess(process.execPath, [INSPECT_FLAG, '-e', ticking], {});
   for (let n = 0; n < ITERATIONS; n += 1) {

@@ -1,7 +1,7 @@
 /** Accesses a test app's main process through Node's inspector. */
 import { WebSocket } from 'ws';
 import { z } from 'zod';
-import type { RunningApp } from '../../testing/app-process.ts';
+import type { RunningApp } from '../../test/support/app-process.ts';
 
 /** Enables the inspector. Packaged builds do not allow it. */
 export const INSPECT_FLAG = '--inspect=0';
@@ -20,7 +20,10 @@ const InspectorResponse = z.object({
  * lost, along with all later ones, which stalls every socket and stream. The expression is therefore deferred
  * to its own event loop turn.
  */
-export async function evalInMain(app: Pick<RunningApp, 'waitForOutput'>, expression: string): Promise<unknown> {
+export async function evalInMain(
+  app: Pick<RunningApp, 'waitForOutput'>,
+  expression: string,
+): Promise<unknown> {
   const deferred = `((require) => new Promise(setImmediate).then(() => (${expression})))(require)`;
   const [, address = ''] = await app.waitForOutput(/Debugger listening on (ws:\S+)/);
   const socket = new WebSocket(address);

@@ -4,7 +4,13 @@ import { Message, type MessageBus } from 'dbus-next';
 const NAME = 'org.freedesktop.Notifications';
 const PATH = '/org/freedesktop/Notifications';
 
-export type ShownNotification = Readonly<{ id: number; app: string; icon: string; title: string; body: string }>;
+export type ShownNotification = Readonly<{
+  id: number;
+  app: string;
+  icon: string;
+  title: string;
+  body: string;
+}>;
 
 export class NotificationService {
   readonly shown: ShownNotification[] = [];

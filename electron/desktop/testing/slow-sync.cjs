@@ -1,2 +1,2 @@
 // Loads the slow-disk shim through `NODE_OPTIONS=--require`, because Electron does not support `--import`.
-void import('../../testing/slow-sync.mjs');
+void import('../../test/support/slow-sync.mjs');

@@ -1,9 +1,9 @@
 /** Starts single-workstation apps for tests and waits for their screens. */
 import type { Page } from 'playwright-core';
 import { onTestFinished } from 'vitest';
-import { RunningApp, runApp } from '../../testing/app-process.ts';
-import type { AppOptions } from '../../testing/app-process.ts';
-import { freePorts } from '../../testing/free-ports.ts';
+import { RunningApp, runApp } from '../../test/support/app-process.ts';
+import type { AppOptions } from '../../test/support/app-process.ts';
+import { freePorts } from '../../test/support/free-ports.ts';
 import { connectToPage } from './app-page.ts';
 import { INSPECT_FLAG } from './main-process.ts';
 
@@ -20,7 +20,15 @@ export async function startSolo(data: string, env: AppOptions['env'] = {}): Prom
 /** Like `startSolo`, but without a shop. */
 export async function startUnjoinedApp(data: string, ...extraArgs: readonly string[]): Promise<RunningApp> {
   const [http, link] = await freePorts(2);
-  return startApp(['--data', data, '--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`, ...extraArgs]);
+  return startApp([
+    '--data',
+    data,
+    '--http',
+    `127.0.0.1:${http}`,
+    '--link',
+    `127.0.0.1:${link}`,
+    ...extraArgs,
+  ]);
 }
 
 /** Like `startSolo`, but with custom arguments. */
@@ -35,7 +43,8 @@ export async function startApp(args: readonly string[], env: AppOptions['env'] =
 
 /** Pass the page instead of the app if a navigation may be in progress. */
 type AppOrPage = RunningApp | Page;
-const toPage = (target: AppOrPage) => (target instanceof RunningApp ? connectToPage(target) : Promise.resolve(target));
+const toPage = (target: AppOrPage) =>
+  target instanceof RunningApp ? connectToPage(target) : Promise.resolve(target);
 
 /** Waits until the UI shows the shop. */
 export async function waitForShopUi(target: AppOrPage): Promise<Page> {

@@ -98,7 +98,11 @@ export class PanelItem {
   }
 
   /** Resolves with the first snapshot that satisfies `condition`, checking now and after each signal. */
-  waitFor(description: string, condition: (snapshot: TraySnapshot) => boolean, timeoutMs = 30_000): Promise<TraySnapshot> {
+  waitFor(
+    description: string,
+    condition: (snapshot: TraySnapshot) => boolean,
+    timeoutMs = 30_000,
+  ): Promise<TraySnapshot> {
     return new Promise((resolve, reject) => {
       let latest: TraySnapshot | null = null;
       const finish = (settle: () => void) => {

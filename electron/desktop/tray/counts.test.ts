@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { JOB_STATUSES } from '../../../shared/domain/model.ts';
-import { Tables } from '../../../shared/domain/tables.ts';
+import { Tables } from '../../../shared/domain/state/tables.ts';
 import { FakeWorkstation, jobChange, spoolChange } from '../testing/fake-workstation.ts';
 import { watchJobCounts } from './counts.ts';
 
@@ -19,8 +19,8 @@ function recount({ jobs }: Tables) {
   return { printing: countByStatus('Running'), waiting: countByStatus('Queued') };
 }
 
-describe("watchJobCounts", () => {
-  it("always matches a full recount and notifies exactly when the counts change", () => {
+describe('watchJobCounts', () => {
+  it('always matches a full recount and notifies exactly when the counts change', () => {
     fc.assert(
       fc.property(batch, fc.array(step, { maxLength: 12 }), (before, steps) => {
         const workstation = new FakeWorkstation();
@@ -48,7 +48,7 @@ describe("watchJobCounts", () => {
     );
   });
 
-  it("does not scan all jobs on a change", () => {
+  it('does not scan all jobs on a change', () => {
     const workstation = new FakeWorkstation();
     const counts = watchJobCounts(workstation, () => undefined);
     workstation.shop.jobs[Symbol.iterator] = () => {

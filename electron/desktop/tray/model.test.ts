@@ -3,19 +3,19 @@ import { describe, expect, it } from 'vitest';
 import { Mode, NO_SHOP } from '../../../shared/contract/health.ts';
 import type { Health } from '../../../shared/contract/health.ts';
 import { aHealth, members } from '../testing/fake-workstation.ts';
-import { createTranslator, ENGLISH } from '../../../shared/words/words.ts';
+import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
 import { failedView, startingView, trayView, type TrayView } from './model.ts';
 
 const noJobs = { printing: 0, waiting: 0 };
 const viewOf = (fields: Partial<Health>, counts = noJobs) => trayView(ENGLISH, aHealth(fields), counts);
 const labels = ({ menu }: TrayView) => menu.flatMap((item) => ('label' in item ? item.label : []));
 
-describe("trayView", () => {
+describe('trayView', () => {
   it.each(['well', 'degraded', 'alone', 'readingOnly', 'starting'] as const)('has an icon for %s', (mode) => {
     expect(viewOf({ mode }).icon).toBe(mode);
   });
 
-  it("shows fault tolerance, job counts and actions when healthy", () => {
+  it('shows fault tolerance, job counts and actions when healthy', () => {
     const view = viewOf({}, { printing: 2, waiting: 5 });
     expect(view.tooltip).toBe('Print shop: The shop keeps running if any one workstation goes offline.');
     expect(view.menu).toEqual([
@@ -30,7 +30,7 @@ describe("trayView", () => {
     ]);
   });
 
-  it("names the missing workstation and warns about quitting when degraded", () => {
+  it('names the missing workstation and warns about quitting when degraded', () => {
     expect(labels(viewOf({ mode: 'degraded', mayFail: 0, members: members('Laser-PC') }))).toEqual([
       'To save changes, Office and Workshop must stay on until Laser-PC can be reached again.',
       'To fix this, turn on Laser-PC or check the network.',
@@ -42,33 +42,33 @@ describe("trayView", () => {
     ]);
   });
 
-  it("names the workstations needed for a quorum when read-only", () => {
+  it('names the workstations needed for a quorum when read-only', () => {
     const waitingFor = { count: 1, names: ['Workshop', 'Laser-PC'] };
     const view = viewOf({ mode: 'readingOnly', members: members('Workshop', 'Laser-PC'), waitingFor });
     expect(view.tooltip).toBe('Print shop: Read-only: waiting for Workshop or Laser-PC.');
     expect(labels(view)).toContain('To fix this, turn on Workshop or Laser-PC or check the network.');
   });
 
-  it("names the workstations that could resolve conflicting data", () => {
+  it('names the workstations that could resolve conflicting data', () => {
     const view = viewOf({ mode: 'readingOnly', contradicted: true, members: members('Laser-PC') });
     expect(view.tooltip).toContain('Read-only: the workstations have conflicting data.');
     expect(labels(view)).toContain('To fix this, turn on Laser-PC or check the network.');
   });
 
-  it("lists pending join requests", () => {
+  it('lists pending join requests', () => {
     const request = { id: 'r', name: 'Laser-PC', host: '10.0.0.9', digits: '123456' };
     const membership = { requests: [request], invitations: [], reasons: [] };
     expect(labels(viewOf({ membership }))).toContain('Laser-PC wants to join.');
   });
 
-  it("suggests no fix when the user can only wait", () => {
+  it('suggests no fix when the user can only wait', () => {
     expect(labels(viewOf({ mode: 'readingOnly' })).join()).not.toMatch('To fix this');
     expect(labels(viewOf({ mode: 'starting', members: members('Workshop') })).join()).not.toMatch(
       'To fix this',
     );
   });
 
-  it("uses the given language", () => {
+  it('uses the given language', () => {
     const german = createTranslator({ language: 'de', locale: 'de' });
     const view = trayView(
       german,
@@ -86,7 +86,7 @@ describe("trayView", () => {
     ]);
   });
 
-  it("omits job counts without a shop", () => {
+  it('omits job counts without a shop', () => {
     const view = trayView(ENGLISH, NO_SHOP, noJobs);
     expect(view.icon).toBe('starting');
     expect(labels(view)).toEqual([
@@ -96,7 +96,7 @@ describe("trayView", () => {
     ]);
   });
 
-  it("shows at most two health warnings", () => {
+  it('shows at most two health warnings', () => {
     const findings = ['One record was damaged.', 'Two were.', 'Three were.'].map(
       (what) => ({ code: 'records', what }) as const,
     );
@@ -107,7 +107,7 @@ describe("trayView", () => {
   });
 });
 
-it("failedView shows why the workstation is not running", () => {
+it('failedView shows why the workstation is not running', () => {
   const view = failedView(ENGLISH, 'the disk is full\nand more');
   expect(view.icon).toBe('readingOnly');
   expect(view.tooltip).toBe('PrintRaft is not running: the disk is full and more');
@@ -119,7 +119,7 @@ it("failedView shows why the workstation is not running", () => {
   ]);
 });
 
-describe("trayView with arbitrary names and states", () => {
+describe('trayView with arbitrary names and states', () => {
   const name = fc.oneof(
     fc.string({ unit: 'binary', maxLength: 90 }),
     fc.constantFrom('A & B', '_x_', '<img src="http://x/">', 'a\u202eb', '\n\n', ''),
@@ -156,7 +156,7 @@ describe("trayView with arbitrary names and states", () => {
     );
   });
 
-  it("always puts Show first and Quit last", () => {
+  it('always puts Show first and Quit last', () => {
     fc.assert(
       fc.property(health, counts, (generated, jobs) => {
         const offered = trayView(ENGLISH, generated, jobs).menu.flatMap((item) =>

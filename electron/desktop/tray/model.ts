@@ -1,8 +1,12 @@
 /** The tray's view model, a pure function of health and job counts. */
 import type { TrayActionId } from '../../../shared/contract/actions.ts';
 import type { Health, Mode } from '../../../shared/contract/health.ts';
-import { formatHealthWarning, formatShopHealth, formatNeededWorkstations } from '../../../shared/contract/health-words.ts';
-import type { Translator } from '../../../shared/words/words.ts';
+import {
+  formatHealthWarning,
+  formatShopHealth,
+  formatNeededWorkstations,
+} from '../../../shared/contract/health-messages.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
 import { escapeMenuLabel, sanitiseLine } from '../native-text.ts';
 import type { JobCounts } from './counts.ts';
 import type { TrayState } from './icon-files.ts';
@@ -35,7 +39,11 @@ const ICON: Readonly<Record<Mode, TrayState>> = {
 /** Shown until the first health report. */
 export function startingView(translator: Translator): TrayView {
   const sentence = translator.t('actions.tray.starting');
-  return { icon: 'starting', tooltip: sentence, menu: [textItem(sentence), SEPARATOR, ...actionItems(translator, null)] };
+  return {
+    icon: 'starting',
+    tooltip: sentence,
+    menu: [textItem(sentence), SEPARATOR, ...actionItems(translator, null)],
+  };
 }
 
 /** Shown when no workstation is running. */
@@ -53,7 +61,9 @@ export function trayView(translator: Translator, rawHealth: Health, counts: JobC
   const health = sanitiseNames(rawHealth);
   const { sentence } = formatShopHealth(translator, health);
   const names = formatNeededWorkstations(translator, health);
-  const warnings = health.findings.slice(0, MAX_WARNINGS).map((warning) => formatHealthWarning(translator, warning).sentence);
+  const warnings = health.findings
+    .slice(0, MAX_WARNINGS)
+    .map((warning) => formatHealthWarning(translator, warning).sentence);
   return {
     icon: ICON[health.mode],
     tooltip: sanitiseLine(

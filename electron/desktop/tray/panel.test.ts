@@ -4,11 +4,7 @@ import { awaitPanel } from './panel.ts';
 const NEVER_MS = 60_000;
 
 /** Resolves with the names of the first `count` callbacks, in order. */
-function calls(
-  count: number,
-  command: [string, ...string[]],
-  timeoutMs: number,
-): Promise<readonly string[]> {
+function calls(count: number, command: [string, ...string[]], timeoutMs: number): Promise<readonly string[]> {
   const recorded: string[] = [];
   return new Promise((resolve) => {
     const call = (name: string) => () => {
@@ -21,17 +17,17 @@ function calls(
   });
 }
 
-describe("awaitPanel", () => {
-  it("is ready immediately if a panel exists", async () => {
+describe('awaitPanel', () => {
+  it('is ready immediately if a panel exists', async () => {
     expect(await calls(1, ['true'], NEVER_MS)).toEqual(['ready']);
   });
 
-  it("is ready immediately if detection fails", async () => {
+  it('is ready immediately if detection fails', async () => {
     expect(await calls(1, ['/no/such/program'], NEVER_MS)).toEqual(['ready']);
     expect(await calls(1, ['false'], NEVER_MS)).toEqual(['ready']);
   });
 
-  it("is ready after the timeout and reports a panel that starts later", async () => {
+  it('is ready after the timeout and reports a panel that starts later', async () => {
     expect(await calls(2, ['sleep', '0.3'], 0)).toEqual(['ready', 'late']);
   });
 });

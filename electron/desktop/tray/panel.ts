@@ -13,7 +13,14 @@ export type PanelCallbacks = Readonly<{
 }>;
 
 /** Gives up after 5 min: a panel rarely appears that long after login. */
-const WAIT_COMMAND = ['gdbus', 'wait', '--session', '--timeout', '300', 'org.kde.StatusNotifierWatcher'] as const;
+const WAIT_COMMAND = [
+  'gdbus',
+  'wait',
+  '--session',
+  '--timeout',
+  '300',
+  'org.kde.StatusNotifierWatcher',
+] as const;
 /** After this the icon is created anyway, for desktops with a legacy tray. */
 const TIMEOUT_MS = 500;
 

@@ -2,8 +2,8 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Menu, MenuItemConstructorOptions, NativeImage } from 'electron';
 import { testLogger } from '../../logging/testing/test-logger.ts';
 import { aHealth, FakeWorkstation, jobChange, members } from '../testing/fake-workstation.ts';
-import { ENGLISH } from '../../../shared/words/words.ts';
-import { syncTray } from './follow.ts';
+import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { syncTray } from './watcher.ts';
 import { trayView } from './model.ts';
 import type { PanelCallbacks } from './panel.ts';
 import { openTray, type TrayAdapter } from './tray.ts';
@@ -71,8 +71,8 @@ const press = (menu: MenuItemConstructorOptions[], label: string) =>
   (menu.find((item) => item.label === label)!.click as () => void)();
 const healthy = trayView(ENGLISH, aHealth(), { printing: 0, waiting: 0 });
 
-describe("openTray", () => {
-  it("starts with the starting view", () => {
+describe('openTray', () => {
+  it('starts with the starting view', () => {
     expect(setup().calls()).toEqual([
       'create /icons/tray-starting.png',
       'tooltip PrintRaft is starting.',
@@ -80,7 +80,7 @@ describe("openTray", () => {
     ]);
   });
 
-  it("updates only the parts that changed", () => {
+  it('updates only the parts that changed', () => {
     const { tray, calls } = setup();
     calls();
     tray.show(healthy);
@@ -91,7 +91,7 @@ describe("openTray", () => {
     expect(calls()).toEqual(['menu']);
   });
 
-  it("dispatches menu actions and clicks", () => {
+  it('dispatches menu actions and clicks', () => {
     const { tray, menu, click, done: dispatched } = setup();
     press(menu(), 'Show PrintRaft');
     tray.show(healthy);
@@ -102,7 +102,7 @@ describe("openTray", () => {
     expect(dispatched).toEqual(['show', 'newJob', 'wall', 'quit', 'show']);
   });
 
-  it("uses template icons and no click handler on macOS", () => {
+  it('uses template icons and no click handler on macOS', () => {
     const { tray, calls, click } = setup('darwin');
     expect(calls()[0]).toBe('create /icons/tray-startingTemplate.png');
     tray.show(healthy);
@@ -110,7 +110,7 @@ describe("openTray", () => {
     expect(click()).toBeNull();
   });
 
-  it("destroys the icon on close", () => {
+  it('destroys the icon on close', () => {
     const { tray, calls } = setup();
     tray.show(healthy);
     calls();
@@ -119,7 +119,7 @@ describe("openTray", () => {
     expect(calls()).toEqual(['destroy']);
   });
 
-  it("logs instead of throwing if the icon cannot be created", () => {
+  it('logs instead of throwing if the icon cannot be created', () => {
     const { tray, said: logged } = setup('win32', { broken: true });
     tray.show(healthy);
     tray.close();
@@ -127,8 +127,8 @@ describe("openTray", () => {
   });
 });
 
-describe("openTray on Linux", () => {
-  it("waits for a panel, then shows the latest view", () => {
+describe('openTray on Linux', () => {
+  it('waits for a panel, then shows the latest view', () => {
     const { tray, calls, panel } = setup('linux');
     tray.show(healthy);
     expect(calls()).toEqual([]);
@@ -136,7 +136,7 @@ describe("openTray on Linux", () => {
     expect(calls()).toEqual(['create /icons/tray-well.png', `tooltip ${healthy.tooltip}`, 'menu']);
   });
 
-  it("recreates the icon for a late panel", () => {
+  it('recreates the icon for a late panel', () => {
     const { tray, calls, panel } = setup('linux');
     panel().ready();
     tray.show(healthy);
@@ -148,11 +148,11 @@ describe("openTray on Linux", () => {
   });
 });
 
-describe("syncTray", () => {
+describe('syncTray', () => {
   beforeEach(() => void vi.useFakeTimers());
   afterEach(() => void vi.useRealTimers());
 
-  it("shows the current state and throttles health and job updates", () => {
+  it('shows the current state and throttles health and job updates', () => {
     const workstation = new FakeWorkstation();
     const shown: ReturnType<typeof trayView>[] = [];
     const stop = syncTray(ENGLISH, workstation, { show: (view) => shown.push(view) });

@@ -1,7 +1,7 @@
 /** Controls a node-program.ts process on a virtual host. */
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
-import type { RunningProcess } from '../../testing/running-process.ts';
-import { until } from '../../testing/until.ts';
+import type { RunningProcess } from '../../test/support/running-process.ts';
+import { until } from '../../test/support/until.ts';
 import type { DiscoveryOptions } from '../discovery.ts';
 import type { Announcement, DiscoveredPeer } from '../types.ts';
 import type { Host } from './namespaces.ts';
@@ -11,7 +11,14 @@ import type { Command, Stats } from './node-program.ts';
 const TIMEOUT_MS = 30_000;
 
 export function createAnnouncement(node: string, overrides: Partial<Announcement> = {}): Announcement {
-  return { clusterId: 'c-1', shop: 'Test shop', node, name: `Workstation ${node}`, port: 7_100, ...overrides };
+  return {
+    clusterId: 'c-1',
+    shop: 'Test shop',
+    node,
+    name: `Workstation ${node}`,
+    port: 7_100,
+    ...overrides,
+  };
 }
 
 export class LanNode {
@@ -62,7 +69,12 @@ export class LanNode {
   /** Waits until the node sees the peer at these hosts, in this order. Returns the elapsed ms. */
   async waitForHosts(node: string, hosts: readonly string[]): Promise<number> {
     const currentHosts = () => this.seen().find((peer) => peer.node === node)?.hosts ?? [];
-    return this.#waitFor(`${node} at ${hosts.join()}`, () => currentHosts().join() === hosts.join(), currentHosts, TIMEOUT_MS);
+    return this.#waitFor(
+      `${node} at ${hosts.join()}`,
+      () => currentHosts().join() === hosts.join(),
+      currentHosts,
+      TIMEOUT_MS,
+    );
   }
 
   async stats(): Promise<Stats> {

@@ -1,6 +1,6 @@
 /** Virtual hosts and switches: network namespaces joined by veth pairs. Requires root on Linux. */
 import { execFileSync } from 'node:child_process';
-import { RunningProcess } from '../../testing/running-process.ts';
+import { RunningProcess } from '../../test/support/running-process.ts';
 
 const ip = (...args: readonly string[]) => execFileSync('ip', args, { stdio: ['ignore', 'pipe', 'pipe'] });
 

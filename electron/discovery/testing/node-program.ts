@@ -19,7 +19,8 @@ export type Stats = Readonly<{
   heap: number;
 }>;
 
-const print = (label: string, value: unknown) => void process.stdout.write(`${label} ${JSON.stringify(value)}\n`);
+const print = (label: string, value: unknown) =>
+  void process.stdout.write(`${label} ${JSON.stringify(value)}\n`);
 const discovery = createDiscovery(JSON.parse(process.argv[2] ?? '{}') as DiscoveryOptions);
 discovery.watch(() => print('seen', discovery.seen()));
 // Like discovery's own timers and sockets, this does not keep the process alive.

@@ -1,6 +1,6 @@
 /** This machine's names and addresses on the LAN, and rate-limit keys for client addresses. */
 import { hostname, networkInterfaces, type NetworkInterfaceInfo } from 'node:os';
-import { rankAddresses } from '../../network-cards.ts';
+import { rankAddresses } from '../../platform/interfaces.ts';
 
 export type MachineNames = Readonly<{
   /** Interface addresses, IPv4 first. Excludes link-local IPv6, because URLs cannot carry a zone. */

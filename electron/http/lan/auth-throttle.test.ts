@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { createAuthThrottle, MAX_FAILURES, WINDOW_MS } from './auth-throttle.ts';
 import { rateLimitKey, normaliseAddress } from './addresses.ts';
 
-describe("rateLimitKey", () => {
+describe('rateLimitKey', () => {
   it.each([
     ['192.168.1.5', '192.168.1.5'],
     ['::ffff:192.168.1.5', '192.168.1.5'],
@@ -12,17 +12,17 @@ describe("rateLimitKey", () => {
     ['2001:db8::1', '2001:db8:0:0::/64'],
     ['fe80::1%eth0', 'fe80:0:0:0::/64'],
     ['::1', '0:0:0:0::/64'],
-  ])("maps %s to %s", (address, network) => {
+  ])('maps %s to %s', (address, network) => {
     expect(rateLimitKey(address)).toBe(network);
   });
 
-  it("normalises different spellings of an address", () => {
+  it('normalises different spellings of an address', () => {
     expect(normaliseAddress('::FFFF:10.0.0.1')).toBe('10.0.0.1');
     expect(normaliseAddress('FE80::1%eth0')).toBe('fe80::1');
   });
 });
 
-describe("AuthThrottle", () => {
+describe('AuthThrottle', () => {
   function setup() {
     let time = 0;
     return { attempts: createAuthThrottle(() => time), pass: (ms: number) => void (time += ms) };
@@ -30,7 +30,7 @@ describe("AuthThrottle", () => {
   const guessAll = (attempts: ReturnType<typeof createAuthThrottle>, address: string, count = MAX_FAILURES) =>
     Array.from({ length: count }, (_, n) => attempts.recordFailure(address, `guess ${n}`));
 
-  it("blocks only the offending network, for a minute", () => {
+  it('blocks only the offending network, for a minute', () => {
     const { attempts, pass } = setup();
     const blocked = guessAll(attempts, '10.0.0.1');
     expect(blocked.indexOf(true)).toBe(MAX_FAILURES - 1);
@@ -43,7 +43,7 @@ describe("AuthThrottle", () => {
     expect(guessAll(attempts, '10.0.0.1').at(-1)).toBe(true);
   });
 
-  it("blocks for a full minute however slow the guesses were", () => {
+  it('blocks for a full minute however slow the guesses were', () => {
     const { attempts, pass } = setup();
     guessAll(attempts, '10.0.0.1', MAX_FAILURES - 1);
     pass(WINDOW_MS - 1);
@@ -51,19 +51,20 @@ describe("AuthThrottle", () => {
     expect(attempts.retryAfterMs('10.0.0.1')).toBe(WINDOW_MS);
   });
 
-  it("counts a repeated token once", () => {
+  it('counts a repeated token once', () => {
     const { attempts } = setup();
     for (let n = 0; n < 1000; n += 1) expect(attempts.recordFailure('10.0.0.1', 'the same')).toBe(false);
     expect(attempts.retryAfterMs('10.0.0.1')).toBe(0);
   });
 
-  it("counts all addresses in an IPv6 /64 together", () => {
+  it('counts all addresses in an IPv6 /64 together', () => {
     const { attempts } = setup();
-    for (let n = 0; n < MAX_FAILURES; n += 1) attempts.recordFailure(`2001:db8::${n.toString(16)}:1`, `guess ${n}`);
+    for (let n = 0; n < MAX_FAILURES; n += 1)
+      attempts.recordFailure(`2001:db8::${n.toString(16)}:1`, `guess ${n}`);
     expect(attempts.retryAfterMs('2001:db8::beef')).toBe(WINDOW_MS);
   });
 
-  it("bounds the guess rate for any timing", () => {
+  it('bounds the guess rate for any timing', () => {
     const step = fc.record({
       wait: fc.integer({ min: 0, max: 30_000 }),
       guesses: fc.integer({ min: 1, max: 40 }),
@@ -91,7 +92,7 @@ describe("AuthThrottle", () => {
     );
   });
 
-  it("evicts the oldest network to bound memory", () => {
+  it('evicts the oldest network to bound memory', () => {
     const { attempts } = setup();
     guessAll(attempts, '10.0.0.1');
     for (let n = 0; n < 5000; n += 1) attempts.recordFailure(`10.1.${n >> 8}.${n & 255}`, 'x');

@@ -47,7 +47,12 @@ export type AuthenticatorOptions = Readonly<{
   log: Logger;
 }>;
 
-export function createAuthenticator({ devices, throttle: attempts, port, log }: AuthenticatorOptions): Authenticator {
+export function createAuthenticator({
+  devices,
+  throttle: attempts,
+  port,
+  log,
+}: AuthenticatorOptions): Authenticator {
   const connections = new Map<string, Set<Duplex>>();
   const stopWatching = devices.watchRemoved((id) => {
     const sockets = connections.get(id) ?? [];

@@ -19,14 +19,14 @@ const NAMES = { addresses: ['192.168.1.5', '2001:db8::5'], names: ['cnc-pc', 'cn
 const publicKeyOf = (cert: string) =>
   new X509Certificate(cert).publicKey.export({ format: 'der', type: 'spki' });
 
-describe("machineNames", () => {
+describe('machineNames', () => {
   const iface = (address: string, family: 'IPv4' | 'IPv6', internal = false) => ({
     address,
     family,
     internal,
   });
 
-  it("returns URL-safe addresses, IPv4 first, and the host names", () => {
+  it('returns URL-safe addresses, IPv4 first, and the host names', () => {
     const interfaces = {
       lo: [iface('127.0.0.1', 'IPv4', true), iface('::1', 'IPv6', true)],
       eth0: [iface('fe80::1', 'IPv6'), iface('2001:DB8::5', 'IPv6'), iface('192.168.1.5', 'IPv4')],
@@ -38,13 +38,16 @@ describe("machineNames", () => {
     });
   });
 
-  it.each(['', 'localhost', 'a b', 'Büro', '-x', '10.0.0.1', 'x'.repeat(64)])("omits the host name %j", (host) => {
-    expect(machineNames({}, host)).toEqual({ addresses: [], names: [] });
-  });
+  it.each(['', 'localhost', 'a b', 'Büro', '-x', '10.0.0.1', 'x'.repeat(64)])(
+    'omits the host name %j',
+    (host) => {
+      expect(machineNames({}, host)).toEqual({ addresses: [], names: [] });
+    },
+  );
 });
 
-describe("self-signed certificate", () => {
-  it("is a server certificate for the given names and loopback", async () => {
+describe('self-signed certificate', () => {
+  it('is a server certificate for the given names and loopback', async () => {
     const { cert } = await createSelfSignedSource(directory)(NAMES);
     const parsed = new X509Certificate(cert);
     for (const address of [...NAMES.addresses, '127.0.0.1', '::1'])
@@ -58,7 +61,7 @@ describe("self-signed certificate", () => {
     expect(Date.parse(parsed.validTo) - Date.parse(parsed.validFrom)).toBeLessThanOrEqual(397 * DAY);
   });
 
-  it("is reused across restarts and readable only by its owner", async () => {
+  it('is reused across restarts and readable only by its owner', async () => {
     const first = await createSelfSignedSource(directory)(NAMES);
     expect((await stat(file)).mode & 0o777).toBe(0o600);
     await chmod(file, 0o644);
@@ -73,7 +76,7 @@ describe("self-signed certificate", () => {
     ['the machine has another address', { ...NAMES, addresses: ['10.0.0.7'] }, 0],
     ['it expires within a month', NAMES, 370 * DAY],
     ['it is not yet valid', NAMES, -10 * DAY],
-  ])("is renewed with the same key when %s", async (_when, names, offsetMs) => {
+  ])('is renewed with the same key when %s', async (_when, names, offsetMs) => {
     const first = await createSelfSignedSource(directory)(NAMES);
     const second = await createSelfSignedSource(directory, () => Date.now() + offsetMs)(names);
     expect(second.cert).not.toBe(first.cert);
@@ -92,7 +95,7 @@ describe("self-signed certificate", () => {
         return JSON.stringify({ ...(JSON.parse(text) as object), key });
       },
     ],
-  ])("is regenerated if the file has %s", async (_what, corrupt) => {
+  ])('is regenerated if the file has %s', async (_what, corrupt) => {
     const first = await createSelfSignedSource(directory)(NAMES);
     const text = await readFile(file, 'utf8');
     await rm(file);
@@ -103,7 +106,7 @@ describe("self-signed certificate", () => {
     expect(await createSelfSignedSource(directory)(NAMES)).toEqual(regenerated);
   });
 
-  it("leaves a file from a newer version untouched", async () => {
+  it('leaves a file from a newer version untouched', async () => {
     await writeFile(file, '{"format":2}');
     await expect(createSelfSignedSource(directory)(NAMES)).rejects.toThrow(
       /newer version of PrintRaft: please update/,
@@ -111,7 +114,7 @@ describe("self-signed certificate", () => {
     expect(await readFile(file, 'utf8')).toBe('{"format":2}');
   });
 
-  it("rejects if it cannot be saved", async () => {
+  it('rejects if it cannot be saved', async () => {
     await rm(directory, { recursive: true });
     await expect(createSelfSignedSource(directory)(NAMES)).rejects.toBeInstanceOf(CertificateError);
   });

@@ -7,9 +7,9 @@ import { chmod } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { SystemError, errorDetail } from '../../../shared/contract/troubles.ts';
+import { SystemError, errorDetail } from '../../../shared/contract/system-errors.ts';
 import { readTextFile, SECRET_MODE, writeAtomically } from '../../storage/files.ts';
-import { loadX509 } from '../../x509.ts';
+import { loadX509 } from '../../platform/x509.ts';
 import type { MachineNames } from './addresses.ts';
 
 /** PEM-encoded. `cert` may include the issuer chain. */
@@ -53,7 +53,11 @@ export function createSelfSignedSource(directory: string, now: () => number = Da
     if (stored !== null && isUsable(stored.cert, all, now())) return stored;
     const generated = await generate(all, now(), stored?.key ?? null);
     try {
-      await writeAtomically(path, `${JSON.stringify({ format: FORMAT, ...generated }, null, 2)}\n`, SECRET_MODE);
+      await writeAtomically(
+        path,
+        `${JSON.stringify({ format: FORMAT, ...generated }, null, 2)}\n`,
+        SECRET_MODE,
+      );
     } catch (cause) {
       throw new CertificateError(errorDetail('certificateNotKept', { path }), { cause });
     }

@@ -24,8 +24,8 @@ async function open(now = () => NOON) {
 }
 const modeOf = async (path: string) => (await stat(path)).mode & 0o777;
 
-describe("DeviceStore", () => {
-  it("finds a device by token across restarts without storing the token", async () => {
+describe('DeviceStore', () => {
+  it('finds a device by token across restarts without storing the token', async () => {
     const devices = await open();
     const { device, token } = await devices.add('Tablet');
     expect(isTokenShaped(token)).toBe(true);
@@ -40,7 +40,7 @@ describe("DeviceStore", () => {
     expect(text).not.toContain(Buffer.from(token, 'base64url').toString('hex'));
   });
 
-  it("returns null for any other token", async () => {
+  it('returns null for any other token', async () => {
     const devices = await open();
     const { token } = await devices.add('Tablet');
     const other = token.startsWith('A') ? `B${token.slice(1)}` : `A${token.slice(1)}`;
@@ -56,7 +56,7 @@ describe("DeviceStore", () => {
       expect(devices.find(wrong), wrong).toBeNull();
   });
 
-  it("removes a device durably and notifies listeners", async () => {
+  it('removes a device durably and notifies listeners', async () => {
     const devices = await open();
     const removed: string[] = [];
     devices.watchRemoved((id) => removed.push(id));
@@ -71,7 +71,7 @@ describe("DeviceStore", () => {
     expect(reopened.find(phone.token)).toMatchObject({ name: 'Phone' });
   });
 
-  it("rejects duplicate names", async () => {
+  it('rejects duplicate names', async () => {
     const devices = await open();
     await devices.add('Büro 1');
     for (const name of ['Büro 1', 'BÜRO 1', 'Bu\u0308ro 1', 'Büro １'])
@@ -82,7 +82,7 @@ describe("DeviceStore", () => {
     expect(devices.list().map(({ name }) => name)).toEqual(['Büro 1', 'Shed']);
   });
 
-  it("records the last-used date, writing once a day", async () => {
+  it('records the last-used date, writing once a day', async () => {
     let time = NOON;
     const devices = await open(() => time);
     const { token } = await devices.add('Tablet');
@@ -100,7 +100,7 @@ describe("DeviceStore", () => {
     expect((await open()).list()[0]?.lastUsedDay).toBe('2026-11-27');
   });
 
-  it("does not restore a device that is used during its removal", async () => {
+  it('does not restore a device that is used during its removal', async () => {
     const devices = await open();
     const { token } = await devices.add('Tablet');
     const removing = devices.remove('Tablet');
@@ -111,7 +111,7 @@ describe("DeviceStore", () => {
     expect((await open()).list()).toEqual([]);
   });
 
-  it("allows at most 256 devices", async () => {
+  it('allows at most 256 devices', async () => {
     const device = (n: number) => ({
       id: n.toString(16).padStart(16, '0'),
       name: `Device ${n}`,
@@ -127,8 +127,8 @@ describe("DeviceStore", () => {
   });
 });
 
-describe("devices.json", () => {
-  it("is restricted to its owner, even after being restored with other permissions", async () => {
+describe('devices.json', () => {
+  it('is restricted to its owner, even after being restored with other permissions', async () => {
     await (await open()).add('Tablet');
     expect(await modeOf(file)).toBe(0o600);
     await chmod(file, 0o644);
@@ -145,7 +145,7 @@ describe("devices.json", () => {
     ['the wrong shape', '{"format":1,"devices":[{"id":"x"}]}', /is damaged: restore it from a backup/],
     ['extended with unknown fields', '{"format":1,"devices":[],"more":1}', /is damaged/],
     ['from a newer version', '{"format":2,"devices":[]}', /newer version of PrintRaft: please update/],
-  ])("is rejected and left untouched if it is %s", async (_what, text, message) => {
+  ])('is rejected and left untouched if it is %s', async (_what, text, message) => {
     await writeFile(file, text);
     const opening = open();
     await expect(opening).rejects.toBeInstanceOf(DevicesError);
@@ -153,7 +153,7 @@ describe("devices.json", () => {
     expect(await readFile(file, 'utf8')).toBe(text);
   });
 
-  it("changes nothing if the write fails", async () => {
+  it('changes nothing if the write fails', async () => {
     const devices = await open();
     const { token } = await devices.add('Tablet');
     // A directory blocks the temporary file.

@@ -2,7 +2,7 @@
  * The devices allowed to use this workstation over the LAN, stored in `devices.json`. Only token hashes are
  * stored. Tokens are long and random, so plain SHA-256 is as good as a slow hash.
  */
-import { SystemError, errorDetail } from '../../../shared/contract/troubles.ts';
+import { SystemError, errorDetail } from '../../../shared/contract/system-errors.ts';
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import { chmod } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -24,7 +24,10 @@ const StoredDevice = z.strictObject({
   createdAt: z.number(),
   lastUsedDay: Day.nullable(),
 });
-const DevicesFile = z.strictObject({ format: z.literal(FORMAT), devices: z.array(StoredDevice).max(MAX_DEVICES) });
+const DevicesFile = z.strictObject({
+  format: z.literal(FORMAT),
+  devices: z.array(StoredDevice).max(MAX_DEVICES),
+});
 type StoredDevice = z.output<typeof StoredDevice>;
 
 /** The device list cannot be read or written. The message is user-facing. */
@@ -87,7 +90,8 @@ export async function openDeviceStore(
   };
 
   const markUsed = (id: string, today: string): void => {
-    const stamp = (stored: StoredDevice): StoredDevice => (stored.id === id ? { ...stored, lastUsedDay: today } : stored);
+    const stamp = (stored: StoredDevice): StoredDevice =>
+      stored.id === id ? { ...stored, lastUsedDay: today } : stored;
     devices = devices.map(stamp);
     change(() => ({ next: devices.map(stamp), result: undefined })).catch((cause: unknown) =>
       log.warn({ err: cause }, "Could not save a device's last-seen date."),

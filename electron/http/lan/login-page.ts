@@ -4,8 +4,8 @@
  */
 import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
-import { type Language, resolveLocale } from '../../../shared/words/language.ts';
-import { createTranslator, type Translator } from '../../../shared/words/words.ts';
+import { type Language, resolveLocale } from '../../../shared/i18n/language.ts';
+import { createTranslator, type Translator } from '../../../shared/i18n/translator.ts';
 import type { Authenticator } from './auth.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { pathOf } from '../plugins/security.ts';

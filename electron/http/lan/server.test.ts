@@ -9,10 +9,10 @@ import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
-import { callLan, serveLan } from '../../testing/lan.ts';
-import { createTempDir } from '../../testing/place.ts';
-import { spyOnRootCerts } from '../../testing/public-authorities.ts';
-import { until } from '../../testing/until.ts';
+import { callLan, serveLan } from '../../test/support/lan-server.ts';
+import { createTempDir } from '../../test/support/fixtures.ts';
+import { spyOnRootCerts } from '../../test/support/root-certs-spy.ts';
+import { until } from '../../test/support/until.ts';
 import type { LanOptions } from './server.ts';
 import { createSelfSignedSource } from './certificate.ts';
 import { PortTakenError } from '../server.ts';
@@ -46,7 +46,7 @@ async function logIn(served: Awaited<ReturnType<typeof serveTablet>>): Promise<s
   return cookie;
 }
 
-describe("bearer token client", () => {
+describe('bearer token client', () => {
   it('reads and writes as on loopback', async () => {
     const served = await serveTablet();
     const printer = JSON.stringify({ id: 'P1', company: 'Prusa', model: 'MK4S' });
@@ -59,7 +59,7 @@ describe("bearer token client", () => {
     expect(served.devices.list()[0]?.lastUsedDay).toMatch(/^\d{4}-/);
   });
 
-  it("gets 405 with Allow only when authenticated and only for API routes", async () => {
+  it('gets 405 with Allow only when authenticated and only for API routes', async () => {
     const served = await serveTablet({ consoleDirectory: createUiDir() });
     const statusAndAllow = async (method: string, path: string, headers: object = served.bearer) => {
       const response = await callLan(served, method, path, { ...headers });
@@ -83,7 +83,7 @@ describe("bearer token client", () => {
     expect(JSON.parse(data.toString())).toMatchObject({ id: 0 });
   });
 
-  it("can use the host name or localhost", async () => {
+  it('can use the host name or localhost', async () => {
     const served = await serveTablet();
     for (const host of ['cnc-pc.local', 'CNC-PC.local', 'localhost', '127.0.0.1']) {
       const headers = { ...served.bearer, host: `${host}:${served.port}` };
@@ -92,10 +92,10 @@ describe("bearer token client", () => {
   });
 });
 
-describe("browser", () => {
+describe('browser', () => {
   const navigation = { accept: 'text/html', 'sec-fetch-mode': 'navigate', 'sec-fetch-dest': 'document' };
 
-  it("gets the login page without a cookie", async () => {
+  it('gets the login page without a cookie', async () => {
     const served = await serveTablet();
     for (const path of ['/', '/index.html', '/nothing']) {
       const { status, text, headers } = await callLan(served, 'GET', path, navigation);
@@ -117,7 +117,7 @@ describe("browser", () => {
     ['fr, en-GB;q=0.9, de;q=0.1', 'en', 'This device does not have access yet'],
     [';;q=,,', 'en', 'This device does not have access yet'],
     [undefined, 'en', 'This device does not have access yet'],
-  ])("gets a translated page for Accept-Language %s", async (languages, lang, expected) => {
+  ])('gets a translated page for Accept-Language %s', async (languages, lang, expected) => {
     const served = await serveTablet();
     const headers = { ...navigation, ...(languages !== undefined && { 'accept-language': languages }) };
     const { text } = await callLan(served, 'GET', '/device', headers);
@@ -126,7 +126,7 @@ describe("browser", () => {
     expect(text).not.toMatch(/\{\{|device\./);
   });
 
-  it("exchanges its token for a Secure, HttpOnly, SameSite cookie", async () => {
+  it('exchanges its token for a Secure, HttpOnly, SameSite cookie', async () => {
     const served = await serveTablet();
     const cookie = await logIn(served);
     expect(cookie).toMatch(
@@ -139,7 +139,7 @@ describe("browser", () => {
     expect((await callLan(served, 'GET', '/device/session', { cookie: pair })).status).toBe(204);
   });
 
-  it("loads the UI, opens a WebSocket and writes with only the cookie", async () => {
+  it('loads the UI, opens a WebSocket and writes with only the cookie', async () => {
     const served = await serveTablet({ consoleDirectory: createUiDir() });
     const [cookie = ''] = (await logIn(served)).split(';');
     const page = await callLan(served, 'GET', '/', { ...navigation, cookie });
@@ -159,7 +159,7 @@ describe("browser", () => {
     expect((await callLan(served, 'POST', '/api/v1/printers', headers, printer)).status).toBe(201);
   });
 
-  it("has its cookie cleared once the device is removed", async () => {
+  it('has its cookie cleared once the device is removed', async () => {
     const served = await serveTablet();
     const [cookie = ''] = (await logIn(served)).split(';');
     await served.devices.remove('Tablet');
@@ -169,7 +169,7 @@ describe("browser", () => {
   });
 });
 
-describe("startLanServer", () => {
+describe('startLanServer', () => {
   const handshake = async (port: number, options: object) => {
     const socket = connectTls({ port, host: '127.0.0.1', rejectUnauthorized: false, ...options });
     onTestFinished(() => void socket.destroy());
@@ -178,7 +178,7 @@ describe("startLanServer", () => {
   };
   const fingerprintAt = (socket: TLSSocket) => socket.getPeerCertificate().fingerprint256;
 
-  it("supports only TLS 1.2 and 1.3", async () => {
+  it('supports only TLS 1.2 and 1.3', async () => {
     const { port } = await serve();
     for (const version of ['TLSv1.2', 'TLSv1.3'] as const) {
       const socket = await handshake(port, { minVersion: version, maxVersion: version });
@@ -189,7 +189,7 @@ describe("startLanServer", () => {
     await expect(handshake(port, old)).rejects.toThrow(/alert protocol version/i);
   });
 
-  it("reports its origins and certificate fingerprint", async () => {
+  it('reports its origins and certificate fingerprint', async () => {
     const { lan, cert, port } = await serve({ host: null });
     expect(lan.endpoint()).toEqual({
       origins: [`https://127.0.0.1:${port}`, `https://cnc-pc.local:${port}`],
@@ -198,7 +198,7 @@ describe("startLanServer", () => {
     expect(fingerprintAt(await handshake(port, {}))).toBe(lan.endpoint().fingerprint);
   });
 
-  it("renews the certificate when the address changes", async () => {
+  it('renews the certificate when the address changes', async () => {
     const directory = mkdtempSync(join(tmpdir(), 'certificate-'));
     onTestFinished(() => rmSync(directory, { recursive: true }));
     let addresses = ['192.168.1.5'];
@@ -219,7 +219,7 @@ describe("startLanServer", () => {
     expect(socket.getPeerX509Certificate()?.checkIP('10.0.0.7')).toBe('10.0.0.7');
   });
 
-  it("waits for an in-flight renewal when closing", async () => {
+  it('waits for an in-flight renewal when closing', async () => {
     const source = createSelfSignedSource(await createTempDir());
     let inFlight = 0;
     const certificate: typeof source = async (names) => {
@@ -233,12 +233,12 @@ describe("startLanServer", () => {
     expect(inFlight).toBe(0);
   });
 
-  it("rejects with PortTakenError if the port is in use", async () => {
+  it('rejects with PortTakenError if the port is in use', async () => {
     const { port } = await serve();
     await expect(serveLan({ port })).rejects.toBeInstanceOf(PortTakenError);
   });
 
-  it("closes all connections immediately and frees the port", async () => {
+  it('closes all connections immediately and frees the port', async () => {
     const served = await serveTablet();
     const socket = new WebSocket(`wss://${served.own}/console`, { ca: served.cert, headers: served.bearer });
     await once(socket, 'open');
@@ -252,7 +252,7 @@ describe("startLanServer", () => {
   });
 });
 
-it("does not load the public root certificates, which would slow startup", async () => {
+it('does not load the public root certificates, which would slow startup', async () => {
   const timesRead = spyOnRootCerts();
   await serve();
   expect(timesRead()).toBe(0);

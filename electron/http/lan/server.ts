@@ -7,14 +7,20 @@ import type { Server as TlsServer, ServerOptions } from 'node:https';
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { Logger } from '../../logging/logger.ts';
 import type { LanEndpoint } from '../../../shared/contract/devices.ts';
-import type { Workstation } from '../../workstation-interface.ts';
+import type { Workstation } from '../../api/workstation-interface.ts';
 import { createAuthenticator } from './auth.ts';
 import { createCloser, createApp, MAX_CONNECTIONS, listeningPort } from '../app.ts';
 import { createAuthThrottle } from './auth-throttle.ts';
 import { registerWebUi } from '../plugins/static-files.ts';
 import { isPublicRoute, LOGIN_PATH, registerLoginPage, sendLoginPage } from './login-page.ts';
 import type { DeviceStore } from './devices.ts';
-import { UI_PATHS, requestHeadOf, checkRequestOrigin, type Site, securityHeaders } from '../plugins/security.ts';
+import {
+  UI_PATHS,
+  requestHeadOf,
+  checkRequestOrigin,
+  type Site,
+  securityHeaders,
+} from '../plugins/security.ts';
 import { type CertificateSource, fingerprintOf, type LanCertificate } from './certificate.ts';
 import { machineNames, type MachineNames, normaliseAddress } from './addresses.ts';
 import { registerMetrics } from '../plugins/metrics.ts';
@@ -171,11 +177,14 @@ function describeEndpoint(
   certificate: LanCertificate,
 ): LanEndpoint {
   const hosts = host === null ? [...addresses, ...names] : [host];
-  const origins = (hosts.length === 0 ? ['localhost'] : hosts).map((name) => `https://${formatHost(name)}:${port}`);
+  const origins = (hosts.length === 0 ? ['localhost'] : hosts).map(
+    (name) => `https://${formatHost(name)}:${port}`,
+  );
   return { origins, fingerprint: fingerprintOf(certificate) };
 }
 
-const formatHost = (host: string): string => (host.includes(':') && !host.startsWith('[') ? `[${host}]` : host);
+const formatHost = (host: string): string =>
+  host.includes(':') && !host.startsWith('[') ? `[${host}]` : host;
 
 /** Whether the request is a browser navigation rather than an API call. */
 function isNavigation({ method, headers }: IncomingMessage): boolean {

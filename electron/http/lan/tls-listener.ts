@@ -6,8 +6,8 @@ import type { IncomingMessage, Server } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
-import { UNAUTHENTICATED_TIME_BUDGET, ThrottledStream } from '../../rations/rationed-stream.ts';
-import { type RateLimit, TokenBuckets } from '../../rations/token-buckets.ts';
+import { UNAUTHENTICATED_TIME_BUDGET, ThrottledStream } from '../../rate-limit/throttled-stream.ts';
+import { type RateLimit, TokenBuckets } from '../../rate-limit/token-buckets.ts';
 import { rateLimitKey } from './addresses.ts';
 import { rawErrorResponse } from '../errors.ts';
 
@@ -129,7 +129,9 @@ function createStreamLimiter(server: Server, budget: TokenBuckets) {
     emitting.markSecured();
   });
   for (const event of ['request', 'checkExpectation']) {
-    server.prependListener(event, ({ socket }: IncomingMessage) => streams.get(socket)?.charge(RESPONSE_COST_MS));
+    server.prependListener(event, ({ socket }: IncomingMessage) =>
+      streams.get(socket)?.charge(RESPONSE_COST_MS),
+    );
   }
   return {
     of: (socket: Socket, network: string): ThrottledStream => {

@@ -4,7 +4,7 @@ import swagger from '@fastify/swagger';
 import type { FastifyInstance, FastifySchema, RouteOptions } from 'fastify';
 import { createJsonSchemaTransform, createJsonSchemaTransformObject } from 'fastify-type-provider-zod';
 import { z } from 'zod';
-import { exclusiveTurn } from '../../viewer/turns.ts';
+import { exclusiveTurn } from '../../api/clients/turn-queue.ts';
 import { sendJson } from '../responses.ts';
 
 /** A request and its response. Its parameters, body and response all appear in the document under `name`. */

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { call, rawRequest, type TestServer, serveSolo } from '../../testing/http.ts';
+import { call, rawRequest, type TestServer, serveSolo } from '../../test/support/http.ts';
 import { MAX_PIPELINED } from './protocol.ts';
 
 let served: TestServer;
@@ -35,8 +35,8 @@ const printer = (id: string) => JSON.stringify({ id, company: 'Prusa', model: 'M
 const ids = (count: number) => Array.from({ length: count }, (_, n) => `P${n}`);
 const addPrinterRequest = (id: string) => request('POST /api/v1/printers', JSON_TYPE, printer(id));
 
-describe("pipelining", () => {
-  it("executes and responds in order", async () => {
+describe('pipelining', () => {
+  it('executes and responds in order', async () => {
     const all = ids(MAX_PIPELINED);
     const responses = await text(
       send(...all.map(addPrinterRequest), request('GET /api/v1/printers', { connection: 'close' })),
@@ -46,7 +46,7 @@ describe("pipelining", () => {
     expect(all.filter((id) => !last.includes(`"${id}"`))).toEqual([]);
   });
 
-  it("closes the connection over the limit without executing queued requests", async () => {
+  it('closes the connection over the limit without executing queued requests', async () => {
     await ended(send(request('GET /api/v2/events'), ...ids(MAX_PIPELINED + 1).map(addPrinterRequest)));
     expect(served.solo.shop.printers.size).toBe(0);
   });
@@ -54,13 +54,13 @@ describe("pipelining", () => {
   it.each([
     ['a malformed path', () => request('GET /%zz')],
     ['an unknown expectation', () => request('GET /peers', { expect: 'much' })],
-  ])("also counts and orders requests with %s", async (_what, badRequest) => {
+  ])('also counts and orders requests with %s', async (_what, badRequest) => {
     const few = await text(send(badRequest(), badRequest(), request('GET /peers', { connection: 'close' })));
     expect(few.match(/HTTP\/1.1 \d/g)).toEqual(['HTTP/1.1 4', 'HTTP/1.1 4', 'HTTP/1.1 2']);
     await ended(send(request('GET /api/v2/events'), ...ids(MAX_PIPELINED + 1).map(badRequest)));
   });
 
-  it("stops parsing over the limit and releases the active request", async () => {
+  it('stops parsing over the limit and releases the active request', async () => {
     const read = vi.fn();
     subscribe('http.server.request.start', read);
     onTestFinished(() => void unsubscribe('http.server.request.start', read));
@@ -71,7 +71,7 @@ describe("pipelining", () => {
     expect(String(await once(send(events), 'data'))).toMatch(/^HTTP\/1.1 200/);
   });
 
-  it("holds no import or stream slots after the connection closes", async () => {
+  it('holds no import or stream slots after the connection closes', async () => {
     const [path, type, file] = [
       '/api/v2/import/printers?dryRun=true',
       { 'content-type': 'text/csv' },
@@ -87,15 +87,21 @@ describe("pipelining", () => {
   });
 });
 
-describe("upgrades", () => {
-  it("ignores protocols other than WebSocket", async () => {
+describe('upgrades', () => {
+  it('ignores protocols other than WebSocket', async () => {
     const offer = { connection: 'Upgrade, HTTP2-Settings', upgrade: 'h2c', 'http2-settings': 'AAMAAABk' };
-    const added = await rawRequest(served, 'POST', '/api/v1/printers', { ...offer, ...JSON_TYPE }, printer('P1'));
+    const added = await rawRequest(
+      served,
+      'POST',
+      '/api/v1/printers',
+      { ...offer, ...JSON_TYPE },
+      printer('P1'),
+    );
     expect(added.status).toBe(201);
     expect((await rawRequest(served, 'GET', '/api/v1/printers', offer)).text).toContain('"P1"');
   });
 
-  it("closes the connection after an ignored upgrade to prevent request smuggling", async () => {
+  it('closes the connection after an ignored upgrade to prevent request smuggling', async () => {
     const smuggled = addPrinterRequest('P1');
     const carrier = request('POST /elsewhere', { 'content-type': 'text/plain' }, smuggled);
     const socket = send(
@@ -108,7 +114,7 @@ describe("upgrades", () => {
     expect(served.solo.shop.printers.size).toBe(0);
   });
 
-  it("fully closes the connection after a rejected upgrade", async () => {
+  it('fully closes the connection after a rejected upgrade', async () => {
     const socket = send(request('GET /elsewhere', { connection: 'Upgrade', upgrade: 'websocket' }));
     expect(String(await once(socket, 'data'))).toMatch(/^HTTP\/1.1 404/);
     // Only a write reveals whether the server has closed the socket.

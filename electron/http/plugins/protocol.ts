@@ -26,7 +26,8 @@ export function handleClientError(error: NodeJS.ErrnoException, socket: Socket):
     socket.destroy();
     return;
   }
-  const [status, message] = (Object.hasOwn(CLIENT_ERRORS, code) ? CLIENT_ERRORS[code] : undefined) ?? NOT_HTTP;
+  const [status, message] =
+    (Object.hasOwn(CLIENT_ERRORS, code) ? CLIENT_ERRORS[code] : undefined) ?? NOT_HTTP;
   socket.end(rawErrorResponse(status, message), () => socket.destroy());
 }
 

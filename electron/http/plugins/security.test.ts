@@ -1,14 +1,20 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { rawRequest, SERVER_WATCHERS, dumpRecords, serveSolo, type TestServer } from '../../testing/http.ts';
+import {
+  rawRequest,
+  SERVER_WATCHERS,
+  dumpRecords,
+  serveSolo,
+  type TestServer,
+} from '../../test/support/http.ts';
 import { loopbackSite, checkRequestOrigin } from './security.ts';
 
-describe("checkRequestOrigin", () => {
+describe('checkRequestOrigin', () => {
   const check = (headers: Record<string, string>, path = '/api/v1/jobs', method = 'GET') =>
     checkRequestOrigin({ method, path, headers }, loopbackSite(5100));
   const own = { host: '127.0.0.1:5100' };
 
-  it.each(['127.0.0.1:5100', 'localhost:5100', 'LOCALHOST:5100', '[::1]:5100'])("accepts %s", (host) => {
+  it.each(['127.0.0.1:5100', 'localhost:5100', 'LOCALHOST:5100', '[::1]:5100'])('accepts %s', (host) => {
     expect(check({ host })).toBeNull();
     expect(check({ ...own, origin: `http://${host}` })).toBeNull();
   });
@@ -22,11 +28,11 @@ describe("checkRequestOrigin", () => {
     '127.1:5100',
     '0.0.0.0:5100',
     '',
-  ])("rejects the host %j", (host) => {
+  ])('rejects the host %j', (host) => {
     expect(check({ host })).toMatch(/^Host must be one of/);
   });
 
-  it("rejects a missing Host header", () => {
+  it('rejects a missing Host header', () => {
     expect(check({})).toMatch(/^Host/);
   });
 
@@ -39,11 +45,11 @@ describe("checkRequestOrigin", () => {
     'http://127.0.0.1:5100.evil.example',
     'http://127.0.0.1:5100, http://evil.example',
     'file://',
-  ])("rejects the origin %j", (origin) => {
+  ])('rejects the origin %j', (origin) => {
     expect(check({ ...own, origin })).toMatch(/^Origin/);
   });
 
-  it("rejects cross-site requests except navigation to the web UI", () => {
+  it('rejects cross-site requests except navigation to the web UI', () => {
     for (const site of ['cross-site', 'same-site', 'new-kind']) {
       const from = { ...own, 'sec-fetch-site': site };
       const navigation = { ...from, 'sec-fetch-mode': 'navigate', 'sec-fetch-dest': 'document' };
@@ -60,7 +66,7 @@ describe("checkRequestOrigin", () => {
   });
 });
 
-describe("a malicious web page", () => {
+describe('a malicious web page', () => {
   let served: TestServer;
   let own: string;
   beforeEach(async () => {
@@ -83,7 +89,7 @@ describe("a malicious web page", () => {
     ['application/json', 'http://evil.example'],
     ['text/plain', 'null'],
     ['application/x-www-form-urlencoded', 'null'],
-  ])("cannot post %s from %s", async (type, origin) => {
+  ])('cannot post %s from %s', async (type, origin) => {
     const before = dumpRecords(served);
     for (const path of ['/api/v1/printers', '/proxy/api/v1/printers']) {
       const headers = { host: own, origin, 'content-type': type };
@@ -92,12 +98,12 @@ describe("a malicious web page", () => {
     expect(dumpRecords(served)).toBe(before);
   });
 
-  it("cannot post text/plain even without an Origin header", async () => {
+  it('cannot post text/plain even without an Origin header', async () => {
     const headers = { host: own, 'content-type': 'text/plain' };
     expect((await rawRequest(served, 'POST', '/api/v1/printers', headers, printer)).status).toBe(415);
   });
 
-  it("gets no CORS headers, with or without a preflight", async () => {
+  it('gets no CORS headers, with or without a preflight', async () => {
     const origin = 'http://evil.example';
     const preflight = { host: own, origin, 'access-control-request-method': 'POST' };
     const responses = [
@@ -127,7 +133,7 @@ describe("a malicious web page", () => {
     expect(served.solo.watchers).toBe(SERVER_WATCHERS);
   });
 
-  it("gets security headers on every response", async () => {
+  it('gets security headers on every response', async () => {
     for (const path of ['/', '/api/v1/jobs', '/nothing', '/%zz']) {
       const { headers } = await rawRequest(served, 'GET', path, { host: own });
       expect(headers).toMatchObject({

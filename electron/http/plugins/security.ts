@@ -16,7 +16,12 @@ export type RequestHead = Readonly<{
 }>;
 
 /** Treats duplicate Host headers as missing. Node keeps the first, but RFC 9112 §3.2 requires rejection. */
-export function requestHeadOf({ method = '', url = '/', headers, headersDistinct }: IncomingMessage): RequestHead {
+export function requestHeadOf({
+  method = '',
+  url = '/',
+  headers,
+  headersDistinct,
+}: IncomingMessage): RequestHead {
   const hasDuplicateHost = (headersDistinct.host?.length ?? 0) > 1;
   return { method, path: pathOf(url), headers: hasDuplicateHost ? { ...headers, host: undefined } : headers };
 }

@@ -5,7 +5,7 @@ import { readInSlices } from './sliced-reader.ts';
 
 const BYTES = Buffer.from(Array.from({ length: 20_000 }, (_, n) => n % 251));
 
-it("delivers all data in order, then ends", async () => {
+it('delivers all data in order, then ends', async () => {
   const stream = new PassThrough();
   const chunks: Buffer[] = [];
   readInSlices(stream.on('data', (chunk: Buffer) => chunks.push(chunk)));
@@ -13,7 +13,7 @@ it("delivers all data in order, then ends", async () => {
   expect(Buffer.concat(chunks)).toEqual(BYTES);
 });
 
-it("shares event loop turns fairly between busy streams", async () => {
+it('shares event loop turns fairly between busy streams', async () => {
   const order: number[] = [];
   let [thisTurn, maxPerTurn] = [0, 0];
   const ends = [0, 1, 2, 3].map((n) => {
@@ -31,7 +31,7 @@ it("shares event loop turns fairly between busy streams", async () => {
   expect(new Set(order.slice(0, 5)).size).toBe(4);
 });
 
-it("discards buffered data when the stream is destroyed", async () => {
+it('discards buffered data when the stream is destroyed', async () => {
   const stream = new PassThrough();
   let bytes = 0;
   stream.on('data', (chunk: Buffer) => {

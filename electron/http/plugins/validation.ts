@@ -9,7 +9,7 @@ import type {
 } from 'fastify';
 import { hasZodFastifySchemaValidationErrors, type ZodTypeProvider } from 'fastify-type-provider-zod';
 import type { z } from 'zod';
-import { formatIssue as wordIssue } from '../../viewer/describe.ts';
+import { formatIssue as wordIssue } from '../../api/clients/format-issues.ts';
 import { HttpError } from '../errors.ts';
 
 /** A Fastify instance whose handlers are typed by their zod schemas. */

@@ -6,8 +6,8 @@ import { WebSocket } from 'ws';
 import { testLogger } from '../../logging/testing/test-logger.ts';
 import { CHUNK_BYTES } from './sliced-reader.ts';
 import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
-import { SERVER_WATCHERS, serveSolo, type TestServer } from '../../testing/http.ts';
-import { createSolo } from '../../testing/solo.ts';
+import { SERVER_WATCHERS, serveSolo, type TestServer } from '../../test/support/http.ts';
+import { createSolo } from '../../test/support/solo.ts';
 import { serveWebSockets } from './websocket.ts';
 
 type Json = Record<string, unknown> & {
@@ -55,15 +55,15 @@ async function connect(port = served.port) {
   };
 }
 
-describe("WebSocket server", () => {
-  it("rejects a request with too many values before parsing it", async () => {
+describe('WebSocket server', () => {
+  it('rejects a request with too many values before parsing it', async () => {
     const client = await connect();
     for (const mark of '+.') client.socket.send(mark + '['.repeat(60_000));
     const { error } = await client.until(({ error }) => error !== undefined);
     expect(error).toEqual({ code: 'badRequest', message: 'The request is too long.' });
   });
 
-  it("pushes changes made over REST", async () => {
+  it('pushes changes made over REST', async () => {
     const client = await connect();
     client.hello();
     client.say({ id: 1, request: 'subscribe', params: {} });
@@ -82,7 +82,7 @@ describe("WebSocket server", () => {
     });
   });
 
-  it("reports invalid frames and keeps the connection open", async () => {
+  it('reports invalid frames and keeps the connection open', async () => {
     const client = await connect();
     for (const frame of ['', '{', 'null', '[]', '{"id":1}']) client.socket.send(frame);
     client.hello();
@@ -95,7 +95,7 @@ describe("WebSocket server", () => {
     expect(client.received[4]).toMatchObject({ id: 1, error: { code: 'badRequest' } });
   });
 
-  it("yields the event loop during a burst of messages", async () => {
+  it('yields the event loop during a burst of messages', async () => {
     const client = await connect();
     client.hello();
     await client.until(({ id }) => id === 0);
@@ -122,7 +122,7 @@ describe("WebSocket server", () => {
   });
 
   it.each(['\ud800'.repeat(8), '\0'.repeat(8), 'ü'.repeat(8), 'short'])(
-    "rejects the invalid idempotency key %j",
+    'rejects the invalid idempotency key %j',
     async (key) => {
       const client = await connect();
       client.hello();
@@ -135,7 +135,7 @@ describe("WebSocket server", () => {
     },
   );
 
-  it("closes the connection on a binary frame or one over 64 KiB", async () => {
+  it('closes the connection on a binary frame or one over 64 KiB', async () => {
     const binary = await connect();
     binary.socket.send(Buffer.from('{}'));
     expect(await binary.closed()).toBe(1003);
@@ -147,7 +147,7 @@ describe("WebSocket server", () => {
     expect(await next.until(({ id }) => id === 0)).toMatchObject({ result: { build: 'test' } });
   });
 
-  it("drops the subscription of a client that stops reading", async () => {
+  it('drops the subscription of a client that stops reading', async () => {
     const slow = await connect();
     slow.hello();
     slow.say({ id: 1, request: 'subscribe', params: {} });
@@ -167,7 +167,7 @@ describe("WebSocket server", () => {
     expect(body?.index).toBe(served.solo.appliedIndex);
   });
 
-  it("disconnects a client that sends but never reads, even if responses are small", async () => {
+  it('disconnects a client that sends but never reads, even if responses are small', async () => {
     const send = vi.spyOn(WebSocket.prototype, 'send');
     onTestFinished(() => send.mockRestore());
     const { socket, hello, until } = await connect();
@@ -183,7 +183,7 @@ describe("WebSocket server", () => {
     expect(send.mock.contexts.filter((context) => context === serverSide).length).toBeLessThan(9_000);
   });
 
-  it("unsubscribes when the client disconnects", async () => {
+  it('unsubscribes when the client disconnects', async () => {
     const client = await connect();
     client.hello();
     client.say({ id: 1, request: 'subscribe', params: {} });
@@ -194,14 +194,14 @@ describe("WebSocket server", () => {
     await expect.poll(() => served.solo.watchers).toBe(SERVER_WATCHERS);
   });
 
-  it("accepts connections only at /console", async () => {
+  it('accepts connections only at /console', async () => {
     const socket = new WebSocket(`ws://127.0.0.1:${served.port}/api/v1/jobs`);
     socket.on('error', () => undefined);
     const [, response] = (await once(socket, 'unexpected-response')) as [unknown, { statusCode: number }];
     expect(response.statusCode).toBe(404);
   });
 
-  it("limits the number of connections", async () => {
+  it('limits the number of connections', async () => {
     for (let n = 0; n < 64; n += 1) await connect();
     const socket = new WebSocket(`ws://127.0.0.1:${served.port}/console`);
     socket.on('error', () => undefined);
@@ -209,7 +209,7 @@ describe("WebSocket server", () => {
     expect(response.statusCode).toBe(503);
   });
 
-  it("disconnects a client that sends neither pongs nor messages", async () => {
+  it('disconnects a client that sends neither pongs nor messages', async () => {
     const server = createServer().listen(0, '127.0.0.1');
     await once(server, 'listening');
     const { port } = server.address() as AddressInfo;

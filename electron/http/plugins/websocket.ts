@@ -3,11 +3,11 @@ import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { Logger } from '../../logging/logger.ts';
 import { WebSocketServer, type WebSocket } from 'ws';
-import type { Workstation } from '../../workstation-interface.ts';
+import type { Workstation } from '../../api/workstation-interface.ts';
 import { pathOf } from './security.ts';
 import { readInSlices } from './sliced-reader.ts';
 import { rawErrorResponse, type HttpError, unknownRoute } from '../errors.ts';
-import { createTextConnection, type TextPort } from '../../viewer/text.ts';
+import { createTextConnection, type TextPort } from '../../api/clients/text-connection.ts';
 import { MAX_MESSAGE_LENGTH } from '../../../shared/contract/limits.ts';
 
 const SOCKET_PATH = '/console';

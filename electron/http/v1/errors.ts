@@ -1,10 +1,10 @@
 /** Maps refusals to the statuses and messages of the original API. */
 import type { FastifyRequest } from 'fastify';
-import { isJsonObject } from '../../../shared/contract/fields.ts';
-import { formatRefusal } from '../../../shared/contract/words.ts';
-import { ENGLISH } from '../../../shared/words/words.ts';
-import type { Kind, Refusal } from '../../../shared/domain/answers.ts';
-import { formatIssues, formatIssue } from '../../viewer/describe.ts';
+import { isJsonObject } from '../../../shared/contract/json-object.ts';
+import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
+import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import type { Kind, Refusal } from '../../../shared/domain/results.ts';
+import { formatIssues, formatIssue } from '../../api/clients/format-issues.ts';
 import { type ValidationFailure, validationFailure } from '../plugins/validation.ts';
 import { HttpError } from '../errors.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../../shared/testing/depth.ts';
-import { call, dumpRecords, serveSolo, type TestServer } from '../../testing/http.ts';
+import { call, dumpRecords, serveSolo, type TestServer } from '../../test/support/http.ts';
 
 let served: TestServer;
 beforeAll(async () => {
@@ -49,8 +49,8 @@ const write = fc.oneof(
   }),
 );
 
-describe("/api/v1 fuzzing", () => {
-  it("writes return 2xx, or 4xx with a message and no state change", async () => {
+describe('/api/v1 fuzzing', () => {
+  it('writes return 2xx, or 4xx with a message and no state change', async () => {
     let accepted = 0;
     await fc.assert(
       fc.asyncProperty(write, fc.boolean(), async ({ path, body }, proxied) => {
@@ -77,7 +77,7 @@ describe("/api/v1 fuzzing", () => {
     expect(served.logged).toEqual([]);
   });
 
-  it("arbitrary text bodies return 4xx", async () => {
+  it('arbitrary text bodies return 4xx', async () => {
     const fragment = fc.constantFrom(
       '{',
       '}',
@@ -109,7 +109,7 @@ describe("/api/v1 fuzzing", () => {
     );
   });
 
-  it("arbitrary paths and queries never return 5xx", async () => {
+  it('arbitrary paths and queries never return 5xx', async () => {
     const segment = fc.oneof(
       fc.constantFrom('api', 'v1', 'proxy', 'jobs', 'printers', 'status', '%', '%zz', '..', 'console', '%00'),
       fc.webSegment(),
@@ -134,7 +134,7 @@ describe("/api/v1 fuzzing", () => {
     );
   });
 
-  it("lists still work afterwards", async () => {
+  it('lists still work afterwards', async () => {
     for (const path of LISTS) expect((await call(served, 'GET', path)).body).toBeInstanceOf(Array);
   });
 });

@@ -1,5 +1,5 @@
 /** Serialises long lists in slices, yielding the event loop between them. */
-import { exclusiveTurn } from '../../viewer/turns.ts';
+import { exclusiveTurn } from '../../api/clients/turn-queue.ts';
 
 /** Serialising this many entities takes well under a millisecond. */
 const SLICE_SIZE = 500;
@@ -45,7 +45,5 @@ function serialiseSlice(items: readonly unknown[], row: Rows['row']): string[] {
 export function oldestFirst<T extends Readonly<{ id: string; createdAt: number }>>(
   entities: ReadonlyMap<string, T>,
 ): T[] {
-  return Array.from(entities.values()).sort(
-    (a, b) => a.createdAt - b.createdAt || (a.id < b.id ? -1 : 1),
-  );
+  return Array.from(entities.values()).sort((a, b) => a.createdAt - b.createdAt || (a.id < b.id ? -1 : 1));
 }

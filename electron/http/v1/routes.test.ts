@@ -1,7 +1,14 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { call, rawRequest, dumpRecords, serveSolo, type TestResponse, type TestServer } from '../../testing/http.ts';
+import {
+  call,
+  rawRequest,
+  dumpRecords,
+  serveSolo,
+  type TestResponse,
+  type TestServer,
+} from '../../test/support/http.ts';
 import { JobList } from '../../../shared/contract/v1.ts';
-import { UnknownOutcome } from '../../workstation-interface.ts';
+import { UnknownOutcome } from '../../api/workstation-interface.ts';
 
 let served: TestServer;
 beforeEach(async () => {
@@ -39,17 +46,17 @@ const seedShop = async (prefix = '') => {
 };
 
 describe('printers', () => {
-  it("creates a printer and lists it as Available", async () => {
+  it('creates a printer and lists it as Available', async () => {
     expect(await post('/api/v1/printers', printer())).toMatchObject(success(201));
     const listed = [{ id: 'P1', company: 'Prusa', model: 'MK4', status: 'Available' }];
     expect((await get('/api/v1/printers')).body).toEqual(listed);
   });
 
-  it("returns an empty array if there are none", async () => {
+  it('returns an empty array if there are none', async () => {
     expect(await get('/api/v1/printers')).toMatchObject({ status: 200, body: [] });
   });
 
-  it("rejects a duplicate or invalid ID", async () => {
+  it('rejects a duplicate or invalid ID', async () => {
     await post('/api/v1/printers', printer());
     const prefix = 'Invalid or duplicate printer ID';
     expect(await post('/api/v1/printers', printer())).toMatchObject(failure(400, prefix));
@@ -64,7 +71,7 @@ describe('printers', () => {
     );
   });
 
-  it("omits retired printers", async () => {
+  it('omits retired printers', async () => {
     await post('/api/v1/printers', printer());
     await served.solo.execute({ type: 'printer.retire', id: 'P1' });
     expect((await get('/api/v1/printers')).body).toEqual([]);
@@ -72,33 +79,33 @@ describe('printers', () => {
 });
 
 describe('filaments', () => {
-  it("uses different field names for creating and listing", async () => {
+  it('uses different field names for creating and listing', async () => {
     expect(await post('/api/v1/filaments', { ...filament(), type: 'pla' })).toMatchObject(success(201));
     expect((await get('/api/v1/filaments')).body).toEqual([
       { id: 'F1', type: 'PLA', color: 'Galaxy Black', total_weight: 1000, remaining_weight: 800.5 },
     ]);
   });
 
-  it("clamps the remaining weight to the total", async () => {
+  it('clamps the remaining weight to the total', async () => {
     await post('/api/v1/filaments', { ...filament(), remaining_weight_in_grams: 5000 });
     expect((await get('/api/v1/filaments')).body).toMatchObject([{ remaining_weight: 1000 }]);
   });
 
-  it("rejects a duplicate ID", async () => {
+  it('rejects a duplicate ID', async () => {
     await post('/api/v1/filaments', filament());
     expect(await post('/api/v1/filaments', filament())).toMatchObject(
       failure(400, 'Invalid or duplicate filament ID'),
     );
   });
 
-  it("rejects an unknown type and lists the valid ones", async () => {
+  it('rejects an unknown type and lists the valid ones', async () => {
     expect(await post('/api/v1/filaments', { ...filament(), type: 'WOOD' })).toMatchObject(
       failure(400, expect.stringMatching(/^type: must be one of PLA, PETG, ABS, TPU/)),
     );
   });
 
   it.each(['1e999', '1e308', '-1', '0', '0.0004', '100001', '"5"', 'null', 'true', '[]'])(
-    "rejects a weight of %s and names the field",
+    'rejects a weight of %s and names the field',
     async (weight) => {
       for (const field of ['total_weight_in_grams', 'remaining_weight_in_grams']) {
         const body = JSON.stringify({ ...filament(), [field]: '?' }).replace('"?"', weight);
@@ -110,7 +117,7 @@ describe('filaments', () => {
     },
   );
 
-  it("rejects missing weights without changing state", async () => {
+  it('rejects missing weights without changing state', async () => {
     const { id, type, color } = filament();
     const before = dumpRecords(served);
     expect(await post('/api/v1/filaments', { id, type, color })).toMatchObject(
@@ -123,7 +130,7 @@ describe('filaments', () => {
 describe('jobs', () => {
   beforeEach(() => seedShop());
 
-  it("queues a job with created_at in epoch seconds and no completed_at", async () => {
+  it('queues a job with created_at in epoch seconds and no completed_at', async () => {
     const start = Date.now() / 1000;
     expect(await post('/api/v1/jobs', job())).toMatchObject(success(201));
     const [listed] = (await get('/api/v1/jobs')).body as Record<string, unknown>[];
@@ -131,7 +138,7 @@ describe('jobs', () => {
     expect(Math.abs(Number(listed!.created_at) - start)).toBeLessThan(10);
   });
 
-  it("reports empty IDs for an unassigned job, then those of its print", async () => {
+  it('reports empty IDs for an unassigned job, then those of its print', async () => {
     await served.solo.execute({
       type: 'job.create',
       id: 'J1',
@@ -147,18 +154,18 @@ describe('jobs', () => {
     expect(await listJobs()).toMatchObject([{ printer_id: 'P1', filament_id: 'F1', status: 'Done' }]);
   });
 
-  it("names missing fields", async () => {
+  it('names missing fields', async () => {
     expect(await post('/api/v1/jobs', { id: 'J1', filepath: 'a' })).toMatchObject(
       failure(400, 'Missing required fields: printer_id, filament_id, print_weight_in_grams'),
     );
   });
 
-  it("returns 409 for a duplicate ID", async () => {
+  it('returns 409 for a duplicate ID', async () => {
     await post('/api/v1/jobs', job());
     expect(await post('/api/v1/jobs', job())).toMatchObject(failure(409, 'Job ID already exists'));
   });
 
-  it("returns 404 for an unknown printer or filament", async () => {
+  it('returns 404 for an unknown printer or filament', async () => {
     expect(await post('/api/v1/jobs', job('J1', { printer_id: 'X' }))).toMatchObject(
       failure(404, 'Printer not found'),
     );
@@ -167,14 +174,14 @@ describe('jobs', () => {
     );
   });
 
-  it("rejects a job if the filament is reserved by others", async () => {
+  it('rejects a job if the filament is reserved by others', async () => {
     await post('/api/v1/jobs', job('J1', { print_weight_in_grams: 600 }));
     expect(await post('/api/v1/jobs', job('J2', { print_weight_in_grams: 200.75 }))).toMatchObject(
       failure(400, 'Insufficient filament. Available: 200.5g, Required: 200.75g'),
     );
   });
 
-  it("queues a job on a busy printer but refuses to start it", async () => {
+  it('queues a job on a busy printer but refuses to start it', async () => {
     await post('/api/v1/jobs', job('J1'));
     expect(await setStatus('J1', 'Running')).toMatchObject(success(200));
     expect(await post('/api/v1/jobs', job('J2'))).toMatchObject(success(201));
@@ -183,7 +190,7 @@ describe('jobs', () => {
     );
   });
 
-  it("deducts the weight and sets completed_at when done", async () => {
+  it('deducts the weight and sets completed_at when done', async () => {
     await post('/api/v1/jobs', job());
     await setStatus('J1', 'rUNNING');
     expect(await setStatus('J1', 'done')).toMatchObject(success(200));
@@ -200,7 +207,7 @@ describe('jobs', () => {
     ['Done', ['Running', 'Done'], 'Cancelled'],
     ['Done', ['Running', 'Done'], 'Queued'],
     ['Cancelled', ['Cancelled'], 'Running'],
-  ])("rejects the transition from %s (after %j) to %s", async (from, transitions, to) => {
+  ])('rejects the transition from %s (after %j) to %s', async (from, transitions, to) => {
     await post('/api/v1/jobs', job());
     for (const status of transitions) expect(await setStatus('J1', status)).toMatchObject(success(200));
     expect(await setStatus('J1', to.toLowerCase())).toMatchObject(
@@ -208,7 +215,7 @@ describe('jobs', () => {
     );
   });
 
-  it("accepts only the four known statuses", async () => {
+  it('accepts only the four known statuses', async () => {
     await post('/api/v1/jobs', job());
     const text = 'status: must be one of Queued, Running, Done, Cancelled';
     expect(await setStatus('J1', 'Paused')).toMatchObject(failure(400, text));
@@ -218,13 +225,13 @@ describe('jobs', () => {
     );
   });
 
-  it("returns 404 when setting the status of an unknown job", async () => {
+  it('returns 404 when setting the status of an unknown job', async () => {
     for (const status of ['Running', 'Queued']) {
       expect(await setStatus('J9', status)).toMatchObject(failure(404, 'Job not found'));
     }
   });
 
-  it("accepts any percent-encoded ID in the path", async () => {
+  it('accepts any percent-encoded ID in the path', async () => {
     const longest = '漢'.repeat(64);
     for (const id of ['a/b', 'ü ñ?#%', '...', longest, 'a%2Fb']) {
       expect(await post('/api/v1/jobs', job(id, { print_weight_in_grams: 1 }))).toMatchObject(success(201));
@@ -233,7 +240,7 @@ describe('jobs', () => {
     expect((await get('/api/v1/jobs?status=cancelled')).body).toHaveLength(5);
   });
 
-  it("filters by status case-insensitively", async () => {
+  it('filters by status case-insensitively', async () => {
     for (const id of ['J1', 'J2', 'J3']) await post('/api/v1/jobs', job(id));
     await setStatus('J2', 'Running');
     expect((await get('/api/v1/jobs?status=RUNNING')).body).toMatchObject([{ id: 'J2' }]);
@@ -244,10 +251,10 @@ describe('jobs', () => {
   });
 });
 
-describe("cluster status", () => {
+describe('cluster status', () => {
   const self = { host: '127.0.0.1', port: 5100 };
 
-  it("matches the format of the original welcome server", async () => {
+  it('matches the format of the original welcome server', async () => {
     expect(await get('/NodeStatus')).toMatchObject({
       status: 200,
       body: {
@@ -260,7 +267,7 @@ describe("cluster status", () => {
     expect((await get('/leader')).body).toEqual({ success: true, leader: { ...self, node_id: 'node-1' } });
   });
 
-  it("reports dead peers, omits those without an address and has no leader without a quorum", async () => {
+  it('reports dead peers, omits those without an address and has no leader without a quorum', async () => {
     const [member] = served.solo.health().members;
     const dead = { ...member!, id: 'b', self: false, leader: false, reachable: false };
     served.solo.setHealth({
@@ -279,8 +286,8 @@ describe("cluster status", () => {
   });
 });
 
-describe("/proxy", () => {
-  it("supports the full workflow of an unmodified client", async () => {
+describe('/proxy', () => {
+  it('supports the full workflow of an unmodified client', async () => {
     expect(await get('/proxy/api/v1/printers')).toMatchObject({ status: 200, body: [] });
     await seedShop('/proxy');
     expect(await post('/proxy/api/v1/jobs', job())).toMatchObject(success(201));
@@ -295,7 +302,7 @@ describe("/proxy", () => {
     expect((await get('/proxy/NodeStatus')).body).toEqual((await get('/NodeStatus')).body);
   });
 
-  it("reports a missing leader and a leader timeout", async () => {
+  it('reports a missing leader and a leader timeout', async () => {
     served.solo.failNext(new UnknownOutcome('The leader was lost on the way.'));
     expect(await post('/proxy/api/v1/printers', printer())).toMatchObject(
       failure(504, expect.stringContaining('leader timed out')),
@@ -309,8 +316,8 @@ describe("/proxy", () => {
   });
 });
 
-describe("failures", () => {
-  it("returns 503 without a quorum, except for local reads", async () => {
+describe('failures', () => {
+  it('returns 503 without a quorum, except for local reads', async () => {
     await seedShop();
     served.solo.setMode('readingOnly');
     const responses = [
@@ -326,14 +333,14 @@ describe("failures", () => {
     expect((await get('/api/v1/printers?consistency=eventual')).status).toBe(400);
   });
 
-  it("returns 504 for an unknown outcome", async () => {
+  it('returns 504 for an unknown outcome', async () => {
     served.solo.failNext(new UnknownOutcome('The leader was lost on the way.'));
     expect(await post('/api/v1/printers', printer())).toMatchObject(
       failure(504, 'The leader was lost on the way.'),
     );
   });
 
-  it("logs an unexpected error and returns 500 without details", async () => {
+  it('logs an unexpected error and returns 500 without details', async () => {
     served.solo.failNext(new Error('secret path'));
     const response = await post('/api/v1/printers', printer());
     expect(response).toMatchObject(failure(500, 'Internal server error'));
@@ -341,28 +348,28 @@ describe("failures", () => {
   });
 });
 
-describe("Idempotency-Key", () => {
+describe('Idempotency-Key', () => {
   const keyed = (body: unknown, key: string) => post('/api/v1/printers', body, { 'idempotency-key': key });
 
-  it("replays the first response and rejects reuse for another command", async () => {
+  it('replays the first response and rejects reuse for another command', async () => {
     expect(await keyed(printer(), 'k-1')).toMatchObject(success(201));
     expect(await keyed(printer(), 'k-1')).toMatchObject(success(201));
     expect((await keyed(printer('P2'), 'k-1')).status).toBe(422);
     expect(served.solo.shop.printers.size).toBe(1);
   });
 
-  it.each(['', 'x'.repeat(65), 'a\tb', 'ü'])("rejects %j", async (key) => {
+  it.each(['', 'x'.repeat(65), 'a\tb', 'ü'])('rejects %j', async (key) => {
     const response = await keyed(printer(), key);
     expect(response).toMatchObject(failure(400, expect.stringContaining('Idempotency-Key')));
     expect(served.solo.shop.printers.size).toBe(0);
   });
 });
 
-describe("request validation", () => {
+describe('request validation', () => {
   const expectError = (response: TestResponse, status: number, message: RegExp) =>
     expect(response).toMatchObject(failure(status, expect.stringMatching(message)));
 
-  it("accepts only JSON objects", async () => {
+  it('accepts only JSON objects', async () => {
     const plain = { 'content-type': 'text/plain' };
     expectError(await post('/api/v1/printers', JSON.stringify(printer()), plain), 415, /application\/json/);
     const form = { 'content-type': 'application/x-www-form-urlencoded' };
@@ -375,7 +382,7 @@ describe("request validation", () => {
     }
   });
 
-  it("rejects prototype pollution", async () => {
+  it('rejects prototype pollution', async () => {
     for (const payload of ['"__proto__":{"a":1}', '"constructor":{"prototype":{"a":1}}']) {
       const body = JSON.stringify(printer()).replace('{', `{${payload},`);
       expectError(await post('/api/v1/printers', body), 400, /__proto__/);
@@ -384,15 +391,12 @@ describe("request validation", () => {
     expect(served.solo.shop.printers.size).toBe(0);
   });
 
-  it.each([64 * 1024, 1024 * 1024])(
-    "returns 413 for a body over %i bytes",
-    async (length) => {
-      const body = JSON.stringify({ ...printer(), model: 'x'.repeat(length) });
-      expectError(await post('/api/v1/printers', body), 413, /64 KiB/);
-    },
-  );
+  it.each([64 * 1024, 1024 * 1024])('returns 413 for a body over %i bytes', async (length) => {
+    const body = JSON.stringify({ ...printer(), model: 'x'.repeat(length) });
+    expectError(await post('/api/v1/printers', body), 413, /64 KiB/);
+  });
 
-  it("rejects invalid UTF-8", async () => {
+  it('rejects invalid UTF-8', async () => {
     const [before, after] = JSON.stringify(printer('P-?')).split('?');
     const body = Buffer.concat([Buffer.from(before!), Buffer.of(0xff), Buffer.from(after!)]);
     const host = `127.0.0.1:${served.port}`;
@@ -408,7 +412,7 @@ describe("request validation", () => {
     ['%20', 'must not be empty'],
     ['__proto__', 'is a reserved word'],
     ['x'.repeat(65), 'must be at most 64 characters'],
-  ])("rejects the path ID %s", async (id, reason) => {
+  ])('rejects the path ID %s', async (id, reason) => {
     for (const prefix of ['', '/proxy']) {
       for (const status of ['Running', 'Queued']) {
         const response = await call(served, 'PATCH', `${prefix}/api/v1/jobs/${id}/status`, { status });
@@ -417,14 +421,14 @@ describe("request validation", () => {
     }
   });
 
-  it("does not echo a long path in full", async () => {
+  it('does not echo a long path in full', async () => {
     const response = await get(`/${'a/'.repeat(5000)}`);
     expectError(response, 404, /^Unknown route: GET \/a\/.{0,250}$/);
     const tooLong = await call(served, 'PATCH', `/api/v1/jobs/${'x'.repeat(3000)}/status`, {});
     expectError(tooLong, 414, /^.{1,250}$/);
   });
 
-  it("returns 404 for unknown routes and 405 with Allow for unknown methods", async () => {
+  it('returns 404 for unknown routes and 405 with Allow for unknown methods', async () => {
     expectError(await get('/api/v1/nothing'), 404, /Unknown route: GET \/api\/v1\/nothing/);
     expectError(await get('/proxy/nothing'), 404, /Unknown route/);
     for (const prefix of ['', '/proxy']) {
@@ -440,7 +444,7 @@ describe("request validation", () => {
 });
 
 describe('long lists', () => {
-  it("returns every item", async () => {
+  it('returns every item', async () => {
     for (let n = 0; n < 1700; n += 1) {
       const id = `P${String(n).padStart(4, '0')}`;
       await served.solo.execute({ type: 'printer.create', id, maker: 'm', model: 'x', note: '' });
@@ -449,7 +453,7 @@ describe('long lists', () => {
     expect(ids).toEqual([...served.solo.shop.printers.keys()]);
   });
 
-  it("returns an empty array if every item is filtered out", async () => {
+  it('returns an empty array if every item is filtered out', async () => {
     await seedShop();
     for (let n = 0; n < 1200; n += 1) {
       await served.solo.execute({ type: 'printer.create', id: `R${n}`, maker: 'm', model: 'x', note: '' });
@@ -461,8 +465,8 @@ describe('long lists', () => {
   });
 });
 
-describe("OpenAPI document", () => {
-  it("describes the routes and their schemas", async () => {
+describe('OpenAPI document', () => {
+  it('describes the routes and their schemas', async () => {
     const { body } = await get('/api/v1/openapi.json');
     expect(body).toMatchObject({
       openapi: '3.1.0',

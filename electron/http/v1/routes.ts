@@ -5,7 +5,7 @@ import type { Health, Member } from '../../../shared/contract/health.ts';
 import type { Leader, Peer } from '../../../shared/contract/v1.ts';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
 import type { Job, JobStatus, State } from '../../../shared/domain/model.ts';
-import type { Workstation } from '../../workstation-interface.ts';
+import type { Workstation } from '../../api/workstation-interface.ts';
 import { awaitConsistency } from '../consistency.ts';
 import { HttpError } from '../errors.ts';
 import { createListQueue, type ListQueue } from '../list-queue.ts';
@@ -156,7 +156,10 @@ function registerWrites(app: ZodApp, workstation: Workstation): void {
       await workstation.barrier();
       const job = workstation.shop.jobs.get(id);
       if (!job) throw refusalToHttpError({ code: 'notFound', params: { kind: 'job', id } });
-      throw refusalToHttpError({ code: 'invalidTransition', params: { job: id, from: job.status, to: status } });
+      throw refusalToHttpError({
+        code: 'invalidTransition',
+        params: { job: id, from: job.status, to: status },
+      });
     },
   });
 }

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { printer, spool } from '../../../shared/domain/testing/play.ts';
-import { createSolo } from '../../testing/solo.ts';
-import type { ChangeBatch, Watcher, Workstation } from '../../workstation-interface.ts';
+import { printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { createSolo } from '../../test/support/solo.ts';
+import type { ChangeBatch, Watcher, Workstation } from '../../api/workstation-interface.ts';
 import { type Frame, ChangeBuffer, DEFAULT_BUFFER_LIMITS } from './change-buffer.ts';
 import { job } from './testing/tables.ts';
 
@@ -35,8 +35,8 @@ const dataOf = (frame: Frame | null | 'gone') => {
   return JSON.parse(data) as ChangeBatch;
 };
 
-describe("ChangeBuffer", () => {
-  it("returns consecutive batches from the starting index", () => {
+describe('ChangeBuffer', () => {
+  it('returns consecutive batches from the starting index', () => {
     const buffer = new ChangeBuffer(workstation);
     put(10, 11);
     put(11, 15);
@@ -53,7 +53,7 @@ describe("ChangeBuffer", () => {
     ]);
   });
 
-  it("skips indexes that were applied before it was created", () => {
+  it('skips indexes that were applied before it was created', () => {
     const buffer = new ChangeBuffer(workstation);
     put(8, 10);
     put(9, 12);
@@ -61,14 +61,14 @@ describe("ChangeBuffer", () => {
     expect(dataOf(buffer.next(10))).toMatchObject({ from: 10, to: 12 });
   });
 
-  it("evicts batches over the change limit", () => {
+  it('evicts batches over the change limit', () => {
     const buffer = new ChangeBuffer(workstation, { changes: 100, bytes: 1e9 });
     for (let at = 10; at < 5_000; at += 1) put(at, at + 1, 2);
     expect(buffer.next(4_949)).toBe('gone');
     expect(dataOf(buffer.next(4_950))).toMatchObject({ from: 4_950 });
   });
 
-  it("evicts batches over the byte limit", () => {
+  it('evicts batches over the byte limit', () => {
     const buffer = new ChangeBuffer(workstation, { changes: 1e9, bytes: 100_000 });
     for (let at = 10; at < 1_000; at += 1) put(at, at + 1);
     let bytes = 0;
@@ -79,7 +79,7 @@ describe("ChangeBuffer", () => {
     expect(bytes).toBeLessThan(101_000);
   });
 
-  it("delivers a large batch in order once it is serialised", async () => {
+  it('delivers a large batch in order once it is serialised', async () => {
     const buffer = new ChangeBuffer(workstation);
     let notified = 0;
     buffer.listen(() => (notified += 1));
@@ -91,7 +91,7 @@ describe("ChangeBuffer", () => {
     expect(notified).toBe(3);
   });
 
-  it("serialises lazily and only once", () => {
+  it('serialises lazily and only once', () => {
     const buffer = new ChangeBuffer(workstation);
     const toJSON = vi.fn(() => job('J1'));
     const entity = { ...job('J1'), toJSON };
@@ -101,7 +101,7 @@ describe("ChangeBuffer", () => {
     expect(toJSON).toHaveBeenCalledOnce();
   });
 
-  it("drops a batch that exceeds a limit on its own", async () => {
+  it('drops a batch that exceeds a limit on its own', async () => {
     const buffer = new ChangeBuffer(workstation, { changes: 10_000, bytes: 100_000 });
     put(10, 11, 10_001);
     expect(buffer.next(10)).toBe('gone');
@@ -110,7 +110,7 @@ describe("ChangeBuffer", () => {
     expect(buffer.next(12)).toBeNull();
   });
 
-  it("stops serialising at the byte limit", async () => {
+  it('stops serialising at the byte limit', async () => {
     const buffer = new ChangeBuffer(workstation, { changes: 10_000, bytes: 100_000 });
     const toJSON = vi.fn(() => 'x'.repeat(30_000));
     const entity = { ...job('J1'), toJSON };
@@ -120,33 +120,34 @@ describe("ChangeBuffer", () => {
     expect(toJSON).toHaveBeenCalledTimes(4);
   });
 
-  it("counts empty batches towards the limit", () => {
+  it('counts empty batches towards the limit', () => {
     const buffer = new ChangeBuffer(workstation, { changes: 10, bytes: 1e9 });
     for (let at = 10; at < 100; at += 1) put(at, at + 1, 0);
     expect(buffer.canResumeFrom(89)).toBe(false);
     expect(buffer.canResumeFrom(90)).toBe(true);
   });
 
-  it("uses the documented limits", () => expect(DEFAULT_BUFFER_LIMITS).toEqual({ changes: 10_000, bytes: 8_388_608 }));
+  it('uses the documented limits', () =>
+    expect(DEFAULT_BUFFER_LIMITS).toEqual({ changes: 10_000, bytes: 8_388_608 }));
 });
 
-describe("state replacement", () => {
-  it("clears the buffer and starts a new epoch", () => {
+describe('state replacement', () => {
+  it('clears the buffer and starts a new epoch', () => {
     const buffer = new ChangeBuffer(workstation);
     const { epoch } = buffer;
     put(10, 11);
     index = 500;
     watcher.reset();
     expect(buffer.epoch).not.toBe(epoch);
-    expect([buffer.index, buffer.canResumeFrom(10), buffer.canResumeFrom(11), buffer.canResumeFrom(500)]).toEqual([
-      500,
-      false,
-      false,
-      true,
-    ]);
+    expect([
+      buffer.index,
+      buffer.canResumeFrom(10),
+      buffer.canResumeFrom(11),
+      buffer.canResumeFrom(500),
+    ]).toEqual([500, false, false, true]);
   });
 
-  it("does not resume from indexes that the previous state also used", () => {
+  it('does not resume from indexes that the previous state also used', () => {
     const buffer = new ChangeBuffer(workstation);
     put(10, 300);
     index = 2;
@@ -157,7 +158,7 @@ describe("state replacement", () => {
     expect(buffer.canResumeFrom(305)).toBe(true);
   });
 
-  it("is assumed after a gap", () => {
+  it('is assumed after a gap', () => {
     const buffer = new ChangeBuffer(workstation);
     put(10, 11);
     put(12, 13);
@@ -166,7 +167,7 @@ describe("state replacement", () => {
   });
 });
 
-it("notifies listeners until closed", () => {
+it('notifies listeners until closed', () => {
   const buffer = new ChangeBuffer(workstation);
   let notified = 0;
   const stop = buffer.listen(() => (notified += 1));
@@ -180,7 +181,7 @@ it("notifies listeners until closed", () => {
   expect([notified, buffer.index]).toEqual([2, 12]);
 });
 
-it("gives late and live readers the same batches, including activity", async () => {
+it('gives late and live readers the same batches, including activity', async () => {
   const solo = createSolo();
   const [live, later] = [new ChangeBuffer(solo), new ChangeBuffer(solo)];
   const notified: ChangeBatch[] = [];

@@ -3,8 +3,8 @@
  * lazily, because most workstations have no stream clients.
  */
 import { drain } from '../../../shared/domain/steps.ts';
-import { runInSlices } from '../../viewer/slices.ts';
-import type { ChangeBatch, Workstation } from '../../workstation-interface.ts';
+import { runInSlices } from '../../api/clients/time-slices.ts';
+import type { ChangeBatch, Workstation } from '../../api/workstation-interface.ts';
 
 /** The oldest batches are evicted first. `bytes` counts only serialised batches. */
 export type ChangeBufferLimits = Readonly<{ changes: number; bytes: number }>;

@@ -1,6 +1,6 @@
 /** The collections of `/api/v2` and record lookup. */
 import type { KindName } from '../../../shared/contract/v2.ts';
-import type { Kind } from '../../../shared/domain/answers.ts';
+import type { Kind } from '../../../shared/domain/results.ts';
 import type { Activity, Entities, State } from '../../../shared/domain/model.ts';
 
 /** The record type of each collection. */

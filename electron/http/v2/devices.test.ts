@@ -6,7 +6,7 @@ import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { testLogger } from '../../logging/testing/test-logger.ts';
 import { DeviceAdded, DeviceList, type LanEndpoint } from '../../../shared/contract/devices.ts';
 import { Problem } from '../../../shared/contract/problem.ts';
-import { createSolo } from '../../testing/solo.ts';
+import { createSolo } from '../../test/support/solo.ts';
 import { type DeviceStore, DevicesError, openDeviceStore } from '../lan/devices.ts';
 import { startHttp } from '../server.ts';
 import { createConcurrencyLimit } from '../concurrency-limit.ts';
@@ -67,7 +67,11 @@ async function request(method: string, path = '', body?: unknown) {
 }
 
 /** Expects RFC 9457 problem details with the given status and detail. */
-async function expectProblem(response: ReturnType<typeof request>, status: number, detail: RegExp): Promise<void> {
+async function expectProblem(
+  response: ReturnType<typeof request>,
+  status: number,
+  detail: RegExp,
+): Promise<void> {
   const { status: actualStatus, json, type, cache } = await response;
   expect(type).toBe('application/problem+json; charset=utf-8');
   expect(cache).toBe('no-store');
@@ -79,8 +83,8 @@ async function expectProblem(response: ReturnType<typeof request>, status: numbe
   expect(actualStatus).toBe(status);
 }
 
-describe("device routes", () => {
-  it("adds, lists and removes a device, returning its token only once", async () => {
+describe('device routes', () => {
+  it('adds, lists and removes a device, returning its token only once', async () => {
     const added = await request('POST', '', { name: ' Tablet ' });
     expect(added).toMatchObject({ status: 201, cache: 'no-store' });
     const { device, token, url: address, lan: endpoint } = DeviceAdded.parse(added.json);
@@ -96,14 +100,14 @@ describe("device routes", () => {
     expect(devices.find(token)).toBeNull();
   });
 
-  it("removes a device whose name contains percent signs and slashes", async () => {
+  it('removes a device whose name contains percent signs and slashes', async () => {
     const name = 'Büro 1/2 100 %?#';
     expect((await request('POST', '', { name })).status).toBe(201);
     expect((await request('DELETE', `/${encodeURIComponent(name)}`)).status).toBe(200);
   });
 });
 
-describe("errors", () => {
+describe('errors', () => {
   it.each([
     ['no name', {}, /name/],
     ['an empty name', { name: '  ' }, /name: must not be empty/],
@@ -111,19 +115,19 @@ describe("errors", () => {
     ['a name with terminal escapes', { name: '\u001b[2J' }, /control characters/],
     ['an unknown field', { name: 'x', token: 'mine' }, /token/],
     ['a non-object body', [], /Body/],
-  ])("returns 400 for %s", async (_what, body, reason) => {
+  ])('returns 400 for %s', async (_what, body, reason) => {
     await expectProblem(request('POST', '', body), 400, reason);
     expect(devices.list()).toEqual([]);
   });
 
-  it("rejects a duplicate name, an unknown name and an unsupported method", async () => {
+  it('rejects a duplicate name, an unknown name and an unsupported method', async () => {
     await request('POST', '', { name: 'Tablet' });
     await expectProblem(request('POST', '', { name: 'TABLET' }), 409, /named TABLET already/);
     await expectProblem(request('DELETE', '/Phone'), 404, /Device Phone not found/);
     await expectProblem(request('PUT', '', {}), 405, /Allowed methods: GET, HEAD, POST/);
   });
 
-  it("rejects adding but allows removing while LAN access is off", async () => {
+  it('rejects adding but allows removing while LAN access is off', async () => {
     await request('POST', '', { name: 'Tablet' });
     lan = null;
     await expectProblem(request('POST', '', { name: 'Phone' }), 409, /--lan-http HOST:PORT/);
@@ -131,14 +135,18 @@ describe("errors", () => {
     expect((await request('DELETE', '/Tablet')).status).toBe(200);
   });
 
-  it("returns 503 if the device list is corrupt", async () => {
+  it('returns 503 if the device list is corrupt', async () => {
     failure = new DevicesError('devices.json is damaged.');
-    for (const response of [request('GET'), request('POST', '', { name: 'Tablet' }), request('DELETE', '/Tablet')])
+    for (const response of [
+      request('GET'),
+      request('POST', '', { name: 'Tablet' }),
+      request('DELETE', '/Tablet'),
+    ])
       await expectProblem(response, 503, /devices\.json is damaged/);
     expect((await fetch(`${url}/api/v2/devices`)).headers.get('retry-after')).toBe('60');
   });
 
-  it("returns 403 for cross-origin requests", async () => {
+  it('returns 403 for cross-origin requests', async () => {
     const response = await fetch(`${url}/api/v2/devices`, {
       method: 'POST',
       headers: { 'content-type': 'application/json', origin: 'http://evil.example' },

@@ -1,7 +1,7 @@
 /** Maps refusals to problem details that include the refusal's code and parameters. */
-import { formatRefusal } from '../../../shared/contract/words.ts';
-import { ENGLISH } from '../../../shared/words/words.ts';
-import type { Refusal, RefusalCode } from '../../../shared/domain/answers.ts';
+import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
+import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import type { Refusal, RefusalCode } from '../../../shared/domain/results.ts';
 import { HttpError } from '../errors.ts';
 
 /** Conflicts with existing state are 409. Unlisted codes are 422. */
@@ -19,7 +19,9 @@ const STATUS: Readonly<Partial<Record<RefusalCode, 404 | 409>>> = {
 
 export function refusalToHttpError(refusal: Refusal): HttpError {
   const { code, params } = refusal;
-  return new HttpError(statusOf(refusal), formatRefusal(ENGLISH, refusal), {}, code, { params: { ...params } });
+  return new HttpError(statusOf(refusal), formatRefusal(ENGLISH, refusal), {}, code, {
+    params: { ...params },
+  });
 }
 
 /** A batch takes the status of the command that was refused. */

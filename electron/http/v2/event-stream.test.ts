@@ -4,12 +4,12 @@ import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { testLogger } from '../../logging/testing/test-logger.ts';
-import { createSolo, type Solo } from '../../testing/solo.ts';
-import type { ChangeBatch } from '../../workstation-interface.ts';
+import { createSolo, type Solo } from '../../test/support/solo.ts';
+import type { ChangeBatch } from '../../api/workstation-interface.ts';
 import { MAX_UNSENT_BYTES, streamEvents } from './event-stream.ts';
 import { ChangeBuffer } from './change-buffer.ts';
 import { EventClient } from './testing/event-client.ts';
-import { eventually } from './testing/soon.ts';
+import { eventually } from './testing/eventually.ts';
 
 let solo: Solo;
 let buffer: ChangeBuffer;
@@ -66,8 +66,8 @@ function change(characters: number): Promise<unknown> {
 const indexes = (client: EventClient) => client.data<ChangeBatch>('change').map(({ to }) => to);
 const upTo = (last: number) => Array.from({ length: last }, (_, n) => n + 1);
 
-describe("caught-up client", () => {
-  it("is disconnected with 1 MiB unsent and can reconnect", async () => {
+describe('caught-up client', () => {
+  it('is disconnected with 1 MiB unsent and can reconnect', async () => {
     const client = await open(0);
     client.pause();
     const [response] = responses;
@@ -84,11 +84,13 @@ describe("caught-up client", () => {
     const canResume = buffer.canResumeFrom(known);
     const reconnected = await open(known);
     await eventually(() => reconnected.lastId).toBe(String(solo.appliedIndex));
-    expect([...indexes(client), ...indexes(reconnected)]).toEqual(upTo(canResume ? solo.appliedIndex : known));
+    expect([...indexes(client), ...indexes(reconnected)]).toEqual(
+      upTo(canResume ? solo.appliedIndex : known),
+    );
     expect(reconnected.data('reset')).toHaveLength(canResume ? 0 : 1);
   });
 
-  it("receives every change if it keeps reading", async () => {
+  it('receives every change if it keeps reading', async () => {
     const client = await open(0);
     for (let n = 0; n < 50; n += 1) {
       await change(100_000);
@@ -98,8 +100,8 @@ describe("caught-up client", () => {
   });
 });
 
-describe("resuming client", () => {
-  it("receives a large backlog at its own pace, followed by new changes", async () => {
+describe('resuming client', () => {
+  it('receives a large backlog at its own pace, followed by new changes', async () => {
     for (let n = 0; n < 40; n += 1) await change(100_000);
     const client = await open(0, false);
     await change(1_000);
@@ -109,7 +111,7 @@ describe("resuming client", () => {
     expect(client.ended).toBeNull();
   });
 
-  it("is reset if its backlog is evicted", async () => {
+  it('is reset if its backlog is evicted', async () => {
     for (let n = 0; n < 30; n += 1) await change(190_000);
     const client = await open(0, false);
     await new Promise((resolve) => setTimeout(resolve, 30));
@@ -126,15 +128,15 @@ describe("resuming client", () => {
   });
 });
 
-describe("idle stream", () => {
-  it("sends heartbeat comments", async () => {
+describe('idle stream', () => {
+  it('sends heartbeat comments', async () => {
     heartbeatMs = 20;
     const client = await open(0);
     await eventually(() => client.comments.length).toBeGreaterThan(2);
     expect(client.events).toEqual([]);
   });
 
-  it("disconnects a client that reads nothing", async () => {
+  it('disconnects a client that reads nothing', async () => {
     for (let n = 0; n < 30; n += 1) await change(190_000);
     heartbeatMs = 100;
     const client = await open(0, false);

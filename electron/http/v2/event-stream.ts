@@ -1,7 +1,7 @@
 /** One client's event stream: replays missed changes, then streams live ones. */
 import type { ServerResponse } from 'node:http';
 import type { Logger } from '../../logging/logger.ts';
-import { exclusiveTurn } from '../../viewer/turns.ts';
+import { exclusiveTurn } from '../../api/clients/turn-queue.ts';
 import type { ChangeBuffer } from './change-buffer.ts';
 
 /** A caught-up client with a larger backlog is disconnected. */
@@ -25,7 +25,11 @@ export type StreamOptions = Readonly<{
  * Streams until the client disconnects or falls behind, or the returned function is called. The headers must
  * already be written. Sends `reset` if the buffer cannot resume from the client's index.
  */
-export function streamEvents(response: ServerResponse, buffer: ChangeBuffer, options: StreamOptions): () => void {
+export function streamEvents(
+  response: ServerResponse,
+  buffer: ChangeBuffer,
+  options: StreamOptions,
+): () => void {
   const { after, shop, log, heartbeatMs = HEARTBEAT_MS } = options;
   let live = true;
   let isPumping = false;

@@ -2,11 +2,11 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { fuzzRuns } from '../../../shared/testing/depth.ts';
-import { call, rawRequest, SERVER_WATCHERS, serveSolo, type TestServer } from '../../testing/http.ts';
-import type { ChangeBatch } from '../../workstation-interface.ts';
+import { call, rawRequest, SERVER_WATCHERS, serveSolo, type TestServer } from '../../test/support/http.ts';
+import type { ChangeBatch } from '../../api/workstation-interface.ts';
 import { MAX_STREAMS } from './events.ts';
 import { EventClient } from './testing/event-client.ts';
-import { eventually } from './testing/soon.ts';
+import { eventually } from './testing/eventually.ts';
 
 let served: TestServer;
 beforeEach(async () => {
@@ -34,8 +34,8 @@ const add = (note = '') => {
 const changes = (client: EventClient) => client.data<ChangeBatch>('change');
 const resets = (client: EventClient) => client.data<{ index: number; shop: string }>('reset');
 
-describe("event stream", () => {
-  it("starts with a reset, then sends changes with complete records", async () => {
+describe('event stream', () => {
+  it('starts with a reset, then sends changes with complete records', async () => {
     await add();
     const client = await openAndWait();
     await add();
@@ -56,14 +56,14 @@ describe("event stream", () => {
     ['?after=1', ''],
     ['', '1'],
     ['?after=0', '1'],
-  ])("resumes for query %s and Last-Event-ID %j", async (query, lastId) => {
+  ])('resumes for query %s and Last-Event-ID %j', async (query, lastId) => {
     for (let n = 0; n < 3; n += 1) await add();
     const client = await openAndWait(query, lastId);
     await eventually(() => changes(client).map(({ to }) => to)).toEqual([2, 3]);
     expect(resets(client)).toEqual([]);
   });
 
-  it("sends only the event ID to a caught-up client", async () => {
+  it('sends only the event ID to a caught-up client', async () => {
     await add();
     const client = await openAndWait('?after=1');
     expect([client.lastId, client.events]).toEqual(['1', []]);
@@ -73,7 +73,7 @@ describe("event stream", () => {
     ['?after=7', '', 'is in the future'],
     ['', 'seven', 'is malformed'],
     ['?after=1&shop=other', '', 'is from another shop'],
-  ])("resets if the position %s %j %s", async (query, lastId) => {
+  ])('resets if the position %s %j %s', async (query, lastId) => {
     for (let n = 0; n < 2; n += 1) await add();
     const client = await openAndWait(query, lastId);
     await eventually(() => resets(client)).toEqual([{ index: 2, shop: 'solo' }]);
@@ -81,23 +81,24 @@ describe("event stream", () => {
     await eventually(() => changes(client).map(({ to }) => to)).toEqual([3]);
   });
 
-  it("resumes if the shop ID matches", async () => {
+  it('resumes if the shop ID matches', async () => {
     await add();
     const client = await openAndWait('?after=0&shop=solo');
     await eventually(() => changes(client).map(({ to }) => to)).toEqual([1]);
   });
 
-  it("resets connected and resuming clients after the state is replaced", async () => {
+  it('resets connected and resuming clients after the state is replaced', async () => {
     await add();
     const client = await openAndWait('?after=0');
     served.solo.replaceState();
     await eventually(() => resets(client)).toEqual([{ index: 1, shop: 'solo' }]);
     expect(resets(await openAndWait('', '1'))).toEqual([{ index: 1, shop: 'solo' }]);
     await add();
-    for (const stream of [client, await openAndWait('', '2')]) await eventually(() => stream.lastId).toBe('2');
+    for (const stream of [client, await openAndWait('', '2')])
+      await eventually(() => stream.lastId).toBe('2');
   });
 
-  it("resets if the missed changes have been evicted", async () => {
+  it('resets if the missed changes have been evicted', async () => {
     for (let n = 0; n < 5; n += 1) await add('x'.repeat(500));
     for (let n = 0; n < 10_000; n += 1) await served.solo.execute({ type: 'printer.clear', id: 'none' });
     const client = await openAndWait('?after=3');
@@ -105,18 +106,18 @@ describe("event stream", () => {
   });
 
   it.each(['after=x', 'after=-1', 'after=1.5', 'since=1', 'consistency=x'])(
-    "returns 400 for ?%s",
+    'returns 400 for ?%s',
     async (query) => {
       expect(await call(served, 'GET', `/api/v2/events?${query}`)).toMatchObject({ status: 400 });
     },
   );
 
-  it("returns 405 for other methods", async () => {
+  it('returns 405 for other methods', async () => {
     for (const method of ['HEAD', 'POST', 'DELETE'])
       expect((await fetch(`${served.url}/api/v2/events`, { method })).status).toBe(405);
   });
 
-  it("rejects cross-site requests", async () => {
+  it('rejects cross-site requests', async () => {
     const request = (headers: Record<string, string>) => rawRequest(served, 'GET', '/api/v2/events', headers);
     expect((await request({ host: 'evil.example' })).status).toBe(403);
     const host = `127.0.0.1:${served.port}`;
@@ -124,7 +125,7 @@ describe("event stream", () => {
     expect((await request({ host, 'sec-fetch-site': 'cross-site' })).status).toBe(403);
   });
 
-  it("returns 503 without a quorum unless consistency is local", async () => {
+  it('returns 503 without a quorum unless consistency is local', async () => {
     const before = await openAndWait();
     served.solo.setMode('readingOnly');
     const rejected = await call(served, 'GET', '/api/v2/events');
@@ -134,7 +135,7 @@ describe("event stream", () => {
   });
 });
 
-it("delivers every change once and in order across arbitrary reconnects", async () => {
+it('delivers every change once and in order across arbitrary reconnects', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(fc.record({ writes: fc.nat({ max: 6 }), cut: fc.boolean(), early: fc.boolean() }), {
@@ -165,8 +166,8 @@ it("delivers every change once and in order across arbitrary reconnects", async 
   );
 });
 
-describe("server", () => {
-  it("limits concurrent streams and frees a slot on disconnect", async () => {
+describe('server', () => {
+  it('limits concurrent streams and frees a slot on disconnect', async () => {
     const clients = await Promise.all(Array.from({ length: MAX_STREAMS }, () => openAndWait()));
     const tooMany = await call(served, 'GET', '/api/v2/events');
     expect([tooMany.status, tooMany.headers.get('retry-after')]).toEqual([503, '10']);
@@ -179,7 +180,7 @@ describe("server", () => {
     }).toBe(200);
   });
 
-  it("ends streams cleanly and unsubscribes on shutdown", async () => {
+  it('ends streams cleanly and unsubscribes on shutdown', async () => {
     const clients = [await openAndWait(), await openAndWait()];
     const startedAt = performance.now();
     await served.http.close();

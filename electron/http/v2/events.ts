@@ -2,7 +2,7 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import type { Logger } from '../../logging/logger.ts';
-import type { Workstation } from '../../workstation-interface.ts';
+import type { Workstation } from '../../api/workstation-interface.ts';
 import { HttpError } from '../errors.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { Consistency, awaitConsistency } from '../consistency.ts';

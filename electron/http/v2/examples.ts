@@ -1,7 +1,7 @@
 /** The OpenAPI examples, at least one per command. Responses come from the real command handlers, so they stay current. */
 import { apply } from '../../../shared/domain/apply.ts';
 import { type CommandInput, type CommandType, CommandSchema } from '../../../shared/domain/commands.ts';
-import { Tables } from '../../../shared/domain/tables.ts';
+import { Tables } from '../../../shared/domain/state/tables.ts';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
 import { problemBody } from '../errors.ts';
 import type { Example } from '../plugins/openapi.ts';

@@ -3,10 +3,10 @@ import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { testLogger } from '../../logging/testing/test-logger.ts';
-import { createSolo } from '../../testing/solo.ts';
+import { createSolo } from '../../test/support/solo.ts';
 import { createApp } from '../app.ts';
 import { MAX_EXPORTS, registerExports } from './exports.ts';
-import { eventually } from './testing/soon.ts';
+import { eventually } from './testing/eventually.ts';
 import { job, JobFixture } from './testing/tables.ts';
 
 /** About 20 MB of jobs, more than the socket buffers hold. */
@@ -44,7 +44,7 @@ async function largeShop(stallTimeoutMs?: number) {
   return { ask, kept };
 }
 
-it("returns 503 over the concurrency limit until an export ends", async () => {
+it('returns 503 over the concurrency limit until an export ends', async () => {
   const { ask, kept } = await largeShop();
   const [first] = await Promise.all(Array.from({ length: MAX_EXPORTS }, () => ask()));
   for (const path of ['export', 'export/jobs'])
@@ -55,7 +55,7 @@ it("returns 503 over the concurrency limit until an export ends", async () => {
   expect((await ask()).statusCode).toBe(200);
 });
 
-it("frees the slot of a completed export", async () => {
+it('frees the slot of a completed export', async () => {
   const { ask } = await largeShop();
   for (let n = 0; n <= MAX_EXPORTS; n++) {
     const response = await ask('export/printers');
@@ -64,7 +64,7 @@ it("frees the slot of a completed export", async () => {
   }
 });
 
-it("does not generate the body for HEAD", async () => {
+it('does not generate the body for HEAD', async () => {
   const { ask, kept } = await largeShop();
   for (let n = 0; n < 3 * MAX_EXPORTS; n++) {
     (await ask('export', 'HEAD')).resume();
@@ -73,14 +73,14 @@ it("does not generate the body for HEAD", async () => {
   await eventually(() => kept.now).toBe(0);
 });
 
-it("aborts a stalled export in a way the client can detect", async () => {
+it('aborts a stalled export in a way the client can detect', async () => {
   const { ask, kept } = await largeShop(300);
   const response = await ask();
   await eventually(() => kept.now).toBe(0);
   await expect(once(response.resume(), 'end')).rejects.toThrow('aborted');
 });
 
-it("never aborts a slow export that keeps making progress", async () => {
+it('never aborts a slow export that keeps making progress', async () => {
   const { ask } = await largeShop(60_000);
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   onTestFinished(() => void vi.useRealTimers());

@@ -37,7 +37,8 @@ const Timestamp = z
     error: 'must be epoch milliseconds or a timestamp such as 2026-05-01T08:00:00Z',
   })
   .meta({ description: 'Epoch milliseconds, or ISO 8601 with an offset.' });
-const parseTimestamp = (expected: string) => (/^\d+$/.test(expected) ? Number(expected) : Date.parse(expected));
+const parseTimestamp = (expected: string) =>
+  /^\d+$/.test(expected) ? Number(expected) : Date.parse(expected);
 
 export const FILTERS: Filters = {
   filaments: {

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../../shared/testing/depth.ts';
 import { Problem } from '../../../shared/contract/problem.ts';
 import { Commands } from '../../../shared/domain/commands.ts';
-import { call, dumpRecords, serveSolo, type TestServer, write } from '../../testing/http.ts';
+import { call, dumpRecords, serveSolo, type TestServer, write } from '../../test/support/http.ts';
 import { COMMAND_TYPES, routeFor } from './writes.ts';
 
 let served: TestServer;
@@ -73,7 +73,9 @@ const anyWrite = fc.constantFrom(...COMMAND_TYPES).chain((type) => {
   const fields = Object.keys(Commands[type].shape);
   const bodyOf = (values: fc.Arbitrary<unknown>) =>
     fc.record(Object.fromEntries(fields.map((field) => [field, values])), { requiredKeys: [] });
-  const valid = fields.flatMap((field) => (VALID_FIELDS[field] ? [[field, VALID_FIELDS[field]] as const] : []));
+  const valid = fields.flatMap((field) =>
+    VALID_FIELDS[field] ? [[field, VALID_FIELDS[field]] as const] : [],
+  );
   const existingId = EXISTING_IDS[type.slice(0, type.indexOf('.')) as keyof typeof EXISTING_IDS];
   const id = fc.oneof(
     { weight: 8, arbitrary: fc.constant<string>(existingId) },
@@ -103,8 +105,8 @@ const SHOP = [
 const HEADER_CHARS = /^[\t\x20-\x7e\x80-\xff]*$/;
 const stateSnapshot = () => dumpRecords(served) + String(served.solo.shop.archive.activity.length);
 
-describe("/api/v2 fuzzing", () => {
-  it("writes return 2xx, or 4xx with problem details and no state change", async () => {
+describe('/api/v2 fuzzing', () => {
+  it('writes return 2xx, or 4xx with problem details and no state change', async () => {
     for (const [path, body] of SHOP) expect((await write(served, 'POST', path, body)).status).toBe(201);
     const succeeded = new Set<string>();
     await fc.assert(
@@ -137,7 +139,7 @@ describe("/api/v2 fuzzing", () => {
     expect(served.logged).toEqual([]);
   });
 
-  it("arbitrary headers succeed, or return 400 with no state change", async () => {
+  it('arbitrary headers succeed, or return 400 with no state change', async () => {
     const header = fc.oneof(
       fc.string({ unit: 'binary-ascii' }).map((text) => text.replace(/[\r\n\0]/g, ' ')),
       fc.string({ unit: 'grapheme' }).map((text) => encodeURIComponent(text)),
@@ -163,7 +165,7 @@ describe("/api/v2 fuzzing", () => {
     );
   });
 
-  it("arbitrary cursors return 200 or 400", async () => {
+  it('arbitrary cursors return 200 or 400', async () => {
     const anyCursor = fc.oneof(
       fc.string(),
       fc.base64String(),
@@ -196,7 +198,7 @@ describe("/api/v2 fuzzing", () => {
     expect(served.logged).toEqual([]);
   });
 
-  it("lists still work afterwards", async () => {
+  it('lists still work afterwards', async () => {
     for (const kind of ['filaments', 'spools', 'printers', 'jobs', 'prints', 'activity'])
       expect((await call(served, 'GET', `/api/v2/${kind}`)).body).toHaveProperty('items');
   });

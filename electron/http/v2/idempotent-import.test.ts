@@ -1,8 +1,8 @@
 /** Retrying an import with the same key applies it once and returns the original result. */
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
-import { dumpRecords, type TestServer, serveSolo } from '../../testing/http.ts';
-import { UnknownOutcome } from '../../workstation-interface.ts';
+import { dumpRecords, type TestServer, serveSolo } from '../../test/support/http.ts';
+import { UnknownOutcome } from '../../api/workstation-interface.ts';
 
 let served: TestServer;
 beforeEach(async () => {
@@ -37,8 +37,8 @@ const spool = (id?: string): CommandInput => ({
 const SPOOLS =
   'ID,Filament,Total,Remaining,Note,Invoice\n,F1,1000,,a\nX1,F1,1000,,\nX2,F1,,,seen\n,F1,1000,,b\n';
 
-describe("same file and key", () => {
-  it("imports once and reports the IDs actually assigned", async () => {
+describe('same file and key', () => {
+  it('imports once and reports the IDs actually assigned', async () => {
     await run(PRODUCT, spool('X2'));
     const first = await importFile('spools', SPOOLS, 'same-key-1');
     expect(first).toMatchObject({ status: 200, body: { applied: true, counts: { creates: 3, changes: 1 } } });
@@ -60,7 +60,7 @@ describe("same file and key", () => {
     expect(byLine(retried.body.creates)).toEqual(byLine(first.body.creates));
   });
 
-  it("returns the same result after the imported record is edited", async () => {
+  it('returns the same result after the imported record is edited', async () => {
     await run(PRODUCT);
     const first = await importFile('spools', 'Filament,Total\nF1,1000\n', 'same-key-8');
     expect(first.body.creates).toEqual([{ line: 2, id: 'S-0001' }]);
@@ -68,10 +68,12 @@ describe("same file and key", () => {
     expect((await importFile('spools', 'Filament,Total\nF1,1000\n', 'same-key-8')).body).toEqual(first.body);
     const named = await importFile('spools', 'ID,Filament,Total\nX1,F1,1000\n', 'same-key-9');
     await run({ type: 'spool.edit', id: 'X1', note: 'opened' });
-    expect((await importFile('spools', 'ID,Filament,Total\nX1,F1,1000\n', 'same-key-9')).body).toEqual(named.body);
+    expect((await importFile('spools', 'ID,Filament,Total\nX1,F1,1000\n', 'same-key-9')).body).toEqual(
+      named.body,
+    );
   });
 
-  it("returns the same result even if the imported products would now conflict", async () => {
+  it('returns the same result even if the imported products would now conflict', async () => {
     const csv = 'Maker,Material,Colour\na,PLA,Red\nb,PLA,Blue\n';
     const first = await importFile('filament', csv, 'same-key-2');
     expect(first.body.creates.map(({ id }) => id)).toEqual(['F-0001', 'F-0002']);
@@ -82,7 +84,7 @@ describe("same file and key", () => {
     });
   });
 
-  it("returns the same result for a Spoolman file", async () => {
+  it('returns the same result for a Spoolman file', async () => {
     const filament = { id: 3, name: 'Orange', material: 'PETG', diameter: 1.75, vendor: { name: 'P' } };
     const file = JSON.stringify([{ id: 7, remaining_weight: 800, initial_weight: 1000, filament }]);
     const first = await importFile('spoolman', file, 'same-key-3');
@@ -91,7 +93,7 @@ describe("same file and key", () => {
     expect(new Set(retried.body.creates.map(({ id }) => id))).toEqual(new Set(['F-SM-3', 'S-SM-7']));
   });
 
-  it("reports individual IDs for identical spools created by one command", async () => {
+  it('reports individual IDs for identical spools created by one command', async () => {
     await run(PRODUCT);
     const rows = ',F1,1000\n'.repeat(1_200);
     const first = await importFile('spools', `ID,Filament,Total\n${rows}`, 'same-key-4');
@@ -102,7 +104,7 @@ describe("same file and key", () => {
     expect((await importFile('spools', `ID,Filament,Total\n${rows}`, 'same-key-4')).body).toEqual(first.body);
   });
 
-  it("imports once when retried after an unknown outcome", async () => {
+  it('imports once when retried after an unknown outcome', async () => {
     await run(PRODUCT);
     served.solo.failNext(new UnknownOutcome('it is not known'));
     expect((await importFile('spools', SPOOLS.replace(/^X2.*\n/m, ''), 'same-key-5')).status).toBe(504);
@@ -111,23 +113,25 @@ describe("same file and key", () => {
     expect(served.solo.shop.spools.size).toBe(3);
   });
 
-  it("imports once for concurrent requests and responds to both", async () => {
+  it('imports once for concurrent requests and responds to both', async () => {
     await run(PRODUCT);
-    const sent = ['F1,1\n', 'F1,1\n'].map((row) => importFile('spools', `Filament,Total\n${row}`, 'same-key-6'));
+    const sent = ['F1,1\n', 'F1,1\n'].map((row) =>
+      importFile('spools', `Filament,Total\n${row}`, 'same-key-6'),
+    );
     for (const { status, body } of await Promise.all(sent))
       expect([status, body.creates.map(({ id }) => id)]).toEqual([200, ['S-0001']]);
     expect(served.solo.shop.spools.size).toBe(1);
   });
 });
 
-it("rejects a different file with the same key", async () => {
+it('rejects a different file with the same key', async () => {
   await importFile('printers', 'ID,Maker,Model\nP1,a,b\n', 'used-key-1');
   const other = await importFile('printers', 'ID,Maker,Model\nP2,a,b\n', 'used-key-1');
   expect(other).toMatchObject({ status: 422, body: { code: 'keyReused' } });
   expect(served.solo.shop.printers.size).toBe(1);
 });
 
-describe("concurrent changes during planning", () => {
+describe('concurrent changes during planning', () => {
   /** Runs the commands just before the import's first attempt. */
   function interleave(...commands: CommandInput[]): void {
     const execute = served.solo.execute.bind(served.solo);
@@ -137,7 +141,7 @@ describe("concurrent changes during planning", () => {
     });
   }
 
-  it("replans if a predicted ID is taken", async () => {
+  it('replans if a predicted ID is taken', async () => {
     await run(PRODUCT, { type: 'printer.create', id: 'P1', maker: 'a', model: 'b', slots: 4 });
     interleave(spool());
     // Loading the spool into a slot requires predicting its ID.
@@ -146,14 +150,14 @@ describe("concurrent changes during planning", () => {
     expect(served.solo.shop.printers.get('P1')?.loaded).toEqual(['S-0002']);
   });
 
-  it("turns a create into an edit if the record now exists", async () => {
+  it('turns a create into an edit if the record now exists', async () => {
     interleave({ type: 'printer.create', id: 'P1', maker: 'a', model: 'other' });
     const result = await importFile('printers', 'ID,Maker,Model\nP1,a,b\n', 'moved-key-2');
     expect(result).toMatchObject({ status: 200, body: { counts: { creates: 0, changes: 1 } } });
     expect(served.solo.shop.printers.get('P1')?.model).toBe('b');
   });
 
-  it("gives up after repeated conflicts without importing anything", async () => {
+  it('gives up after repeated conflicts without importing anything', async () => {
     let n = 0;
     const execute = served.solo.execute.bind(served.solo);
     vi.spyOn(served.solo, 'execute').mockImplementation(async (command, options) => {
@@ -168,17 +172,19 @@ describe("concurrent changes during planning", () => {
     expect([refused.status, refused.body.code, n]).toEqual([409, 'inBatch', 3]);
     expect(served.solo.shop.printers.get('P1')?.loaded).toEqual([]);
     vi.restoreAllMocks();
-    expect(await importFile('spools', 'Filament,Total,Printer\nF1,1000,P1\n', 'moved-key-4')).toEqual(refused);
+    expect(await importFile('spools', 'Filament,Total,Printer\nF1,1000,P1\n', 'moved-key-4')).toEqual(
+      refused,
+    );
   });
 
-  it("returns tooNew if the cluster does not support imports yet", async () => {
+  it('returns tooNew if the cluster does not support imports yet', async () => {
     const tooNew = { ok: false, refusal: { code: 'tooNew', params: {} } } as const;
     vi.spyOn(served.solo, 'execute').mockResolvedValue(tooNew);
     const refused = await importFile('printers', 'ID,Maker,Model\nP1,a,b\n', 'moved-key-5');
     expect(refused).toMatchObject({ status: 409, body: { code: 'tooNew' } });
   });
 
-  it("reports rows that have become invalid by line", async () => {
+  it('reports rows that have become invalid by line', async () => {
     await run(PRODUCT, spool('X1'));
     interleave({ type: 'spool.retire', id: 'X1' });
     const refused = await importFile('spools', 'ID,Remaining\nX1,0.5\n', 'moved-key-3');

@@ -2,17 +2,17 @@
 import { hash } from 'node:crypto';
 import { type FileKind, type FileRow, isSheet, MAX_LISTED } from '../../../shared/contract/files.ts';
 import { formatErrorCount, problemErrors } from '../../../shared/contract/imports.ts';
-import type { CommandResult } from '../../../shared/domain/answers.ts';
+import type { CommandResult } from '../../../shared/domain/results.ts';
 import { type State, TABLES } from '../../../shared/domain/model.ts';
 import { parseCsv } from '../../../shared/transfer/csv.ts';
 import { decodeSteps } from '../../../shared/transfer/decode.ts';
-import { type FilePlan, planFileSteps, failedFilePlan } from '../../../shared/transfer/file.ts';
+import { type FilePlan, planFileSteps, failedFilePlan } from '../../../shared/transfer/import-file.ts';
 import { readRows } from '../../../shared/transfer/rows.ts';
 import { SHEETS } from '../../../shared/transfer/sheets/index.ts';
-import { planFile } from '../../viewer/plan-file.ts';
-import { runInSlices } from '../../viewer/slices.ts';
-import { exclusiveTurn } from '../../viewer/turns.ts';
-import { KeyReused, type Workstation } from '../../workstation-interface.ts';
+import { planFile } from '../../api/clients/import-plan.ts';
+import { runInSlices } from '../../api/clients/time-slices.ts';
+import { exclusiveTurn } from '../../api/clients/turn-queue.ts';
+import { KeyReused, type Workstation } from '../../api/workstation-interface.ts';
 import { HttpError } from '../errors.ts';
 import { refusalToHttpError } from './errors.ts';
 import { importResultSteps, type SourceRow } from './import-result.ts';
@@ -42,7 +42,11 @@ export async function importOnce(request: ImportRequest): Promise<FilePlan> {
     if (last?.ok === true) {
       const snapshot = workstation.shop.still();
       try {
-        return await buildResult(last, workstation, await runInSlices(readContents(request, snapshot), signal));
+        return await buildResult(
+          last,
+          workstation,
+          await runInSlices(readContents(request, snapshot), signal),
+        );
       } finally {
         snapshot.end();
       }
@@ -56,7 +60,8 @@ export async function importOnce(request: ImportRequest): Promise<FilePlan> {
     const options = { key: key.forAttempt(earlier.length), ...(operator === undefined ? {} : { operator }) };
     try {
       const result = await workstation.execute({ type: 'batch', commands: plan.commands }, options);
-      if (result.ok) return await buildResult(result, workstation, { ...plan, ...plannedContents(kind, plan) });
+      if (result.ok)
+        return await buildResult(result, workstation, { ...plan, ...plannedContents(kind, plan) });
       // This refusal never reaches the Raft log, so it would not count as an attempt.
       if (result.refusal.code === 'tooNew') throw refusalToHttpError(result.refusal);
       // The state changed after planning, so plan again.

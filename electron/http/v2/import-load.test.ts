@@ -4,11 +4,11 @@ import fc from 'fast-check';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { fuzzRuns } from '../../../shared/testing/depth.ts';
 import { Problem } from '../../../shared/contract/problem.ts';
-import { DryRun } from '../../../shared/transfer/rehearsal.ts';
-import { runInSlices } from '../../viewer/slices.ts';
-import { call, rawRequest, type TestServer, serveSolo } from '../../testing/http.ts';
+import { DryRun } from '../../../shared/transfer/dry-run.ts';
+import { runInSlices } from '../../api/clients/time-slices.ts';
+import { call, rawRequest, type TestServer, serveSolo } from '../../test/support/http.ts';
 import { createConcurrencyLimit, MAX_IMPORTS } from '../concurrency-limit.ts';
-import { eventually } from './testing/soon.ts';
+import { eventually } from './testing/eventually.ts';
 
 let served: TestServer;
 beforeEach(async () => {
@@ -37,21 +37,18 @@ describe('a file of 100,000 rows', () => {
     ['filament', 'ID,Material,Colour,Note', /parts of 1000 rows/],
     ['filament', 'SKU,Material,Colour,Note', /parts of 1000 rows/],
     ['spools', 'Lot,Material,Colour,Total', /more than 20000 rows/],
-  ])(
-    "rejects %s (%s) early and explains how to split the file",
-    async (what, header, message) => {
-      const tried = vi.spyOn(DryRun.prototype, 'try');
-      onTestFinished(() => tried.mockRestore());
-      const { status, body } = await importFile(what, `${header}\n${rows}\n`);
-      expect([status, JSON.stringify(body)]).toEqual([422, expect.stringMatching(message)]);
-      // Planning the whole file would take at least one call per row.
-      expect(tried.mock.calls.length).toBeLessThan(5_000);
-      expect(served.solo.shop.filaments.size).toBe(0);
-    },
-  );
+  ])('rejects %s (%s) early and explains how to split the file', async (what, header, message) => {
+    const tried = vi.spyOn(DryRun.prototype, 'try');
+    onTestFinished(() => tried.mockRestore());
+    const { status, body } = await importFile(what, `${header}\n${rows}\n`);
+    expect([status, JSON.stringify(body)]).toEqual([422, expect.stringMatching(message)]);
+    // Planning the whole file would take at least one call per row.
+    expect(tried.mock.calls.length).toBeLessThan(5_000);
+    expect(served.solo.shop.filaments.size).toBe(0);
+  });
 });
 
-it("re-imports a large export with a few changes", async () => {
+it('re-imports a large export with a few changes', async () => {
   await served.solo.execute({ type: 'filament.create', id: 'F1', material: 'PLA', colour: 'Red' });
   for (let n = 0; n < 10; n += 1)
     await served.solo.execute({
@@ -75,7 +72,7 @@ async function dryRunStatus({ url }: TestServer): Promise<number> {
   return status;
 }
 
-it("truncates the warnings but reports their total", async () => {
+it('truncates the warnings but reports their total', async () => {
   const filaments = Array.from({ length: 501 }, (_, id) => ({
     ...{ id, name: `C${id}`, material: 'PLA', diameter: 1.75, comment: 'x'.repeat(600) },
   }));
@@ -86,8 +83,8 @@ it("truncates the warnings but reports their total", async () => {
   expect([counts, warnings.length]).toMatchObject([{ creates: 501, warnings: 501 }, 500]);
 });
 
-describe("concurrent imports", () => {
-  it("returns 503 over the concurrency limit", async () => {
+describe('concurrent imports', () => {
+  it('returns 503 over the concurrency limit', async () => {
     const head = { method: 'POST', path: '/api/v2/import/printers?dryRun=true', agent: false } as const;
     const slow = Array.from({ length: MAX_IMPORTS }, () => {
       const headers = { 'content-type': 'text/csv', 'content-length': 1_000 };
@@ -108,7 +105,7 @@ describe("concurrent imports", () => {
     await eventually(async () => (await importFile('printers', CSV)).status).toBe(200);
   });
 
-  it("holds a slot until processing ends, even if the client disconnects", async () => {
+  it('holds a slot until processing ends, even if the client disconnects', async () => {
     const barriers: (() => void)[] = [];
     const barrier = vi.spyOn(served.solo, 'barrier');
     barrier.mockImplementation(() => new Promise((resolve) => barriers.push(resolve)));
@@ -130,7 +127,7 @@ describe("concurrent imports", () => {
     await eventually(() => dryRunStatus(served)).toBe(200);
   });
 
-  it("shares one limit across servers", async () => {
+  it('shares one limit across servers', async () => {
     const imports = createConcurrencyLimit(1);
     const servers = await Promise.all([serveSolo(null, imports), serveSolo(null, imports)]);
     onTestFinished(() => Promise.all(servers.map(({ http }) => http.close())).then(() => undefined));
@@ -141,7 +138,7 @@ describe("concurrent imports", () => {
     expect([await dryRunStatus(servers[0]), await dryRunStatus(servers[1])]).toEqual([200, 200]);
   });
 
-  it("releases each slot only once", () => {
+  it('releases each slot only once', () => {
     const limit = createConcurrencyLimit(2);
     const [one, two] = [limit.tryAcquire(), limit.tryAcquire()];
     expect(limit.tryAcquire()).toBeNull();
@@ -152,7 +149,7 @@ describe("concurrent imports", () => {
   });
 });
 
-it("stops planning when the client disconnects", async () => {
+it('stops planning when the client disconnects', async () => {
   const tried = vi.spyOn(DryRun.prototype, 'try');
   onTestFinished(() => tried.mockRestore());
   // No-op edits are planned in full, however many there are.
@@ -177,7 +174,7 @@ it("stops planning when the client disconnects", async () => {
   expect(served.logged).toEqual([]);
 });
 
-it("never returns 5xx for arbitrary files", async () => {
+it('never returns 5xx for arbitrary files', async () => {
   const text = fc.oneof(
     fc.uint8Array({ maxLength: 60 }).map((bytes) => Buffer.from(bytes)),
     fc.json().map((json) => Buffer.from(json)),
@@ -196,7 +193,13 @@ it("never returns 5xx for arbitrary files", async () => {
   await fc.assert(
     fc.asyncProperty(what, headers, text, async (kind, given, body) => {
       const length = { host: `127.0.0.1:${served.port}`, 'content-length': String(body.length) };
-      const response = await rawRequest(served, 'POST', `/api/v2/import/${kind}`, { ...given, ...length }, body);
+      const response = await rawRequest(
+        served,
+        'POST',
+        `/api/v2/import/${kind}`,
+        { ...given, ...length },
+        body,
+      );
       expect([200, 400, 415, 422, 428]).toContain(response.status);
       if (response.status !== 200) expect(Problem.parse(JSON.parse(response.text)).detail).not.toBe('');
     }),
@@ -205,7 +208,7 @@ it("never returns 5xx for arbitrary files", async () => {
   expect(served.logged).toEqual([]);
 });
 
-it("inSlices stops when its signal is aborted", async () => {
+it('inSlices stops when its signal is aborted', async () => {
   let steps = 0;
   function* endless(): Generator<undefined, never> {
     for (;;) {
@@ -221,7 +224,7 @@ it("inSlices stops when its signal is aborted", async () => {
   expect(steps).toBe(before);
 });
 
-it("returns 413 for an oversized file", async () => {
+it('returns 413 for an oversized file', async () => {
   const { status, body } = await importFile('printers', 'x'.repeat(25 * 1024 * 1024));
   expect([status, body.detail]).toEqual([413, 'The file is larger than 24 MB. Split it into smaller files.']);
 });

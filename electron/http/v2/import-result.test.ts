@@ -23,8 +23,8 @@ function archive(...activities: readonly (readonly [string, ...Change[]])[]): Ar
   return { length: all.length, has: (id) => get(id) !== undefined, get, at: (position) => all[position] };
 }
 
-describe("row without an ID", () => {
-  it("gets the ID of the created record, regardless of later edits", () => {
+describe('row without an ID', () => {
+  it('gets the ID of the created record, regardless of later edits', () => {
     const activities = archive(
       ['spool.create', created('S-0001')],
       ['spool.edit', noted('S-0001', 'x')],
@@ -35,15 +35,16 @@ describe("row without an ID", () => {
     });
   });
 
-  it("gets IDs in row order, yielding for each row", () => {
+  it('gets IDs in row order, yielding for each row', () => {
     const ids = ['S-0001', 'S-0002', 'S-0003'];
     const rows = ids.map((_, line) => ({ place: { line } }));
-    const steps = () => importResultSteps(['spools'], rows, [0, 1], archive(['spool.create', ...ids.map(created)]));
+    const steps = () =>
+      importResultSteps(['spools'], rows, [0, 1], archive(['spool.create', ...ids.map(created)]));
     expect([...steps()]).toHaveLength(1 + rows.length);
     expect(drain(steps()).creates).toEqual(ids.map((id, line) => ({ line, id })));
   });
 
-  it("gets its ID when a filament was temporarily restored", () => {
+  it('gets its ID when a filament was temporarily restored', () => {
     const product = { ...change('F1', { retired: true }, { retired: false }), table: 'filaments' } as const;
     const activities = archive(
       ['filament.restore', product],
@@ -57,24 +58,24 @@ describe("row without an ID", () => {
     ]);
   });
 
-  it("is omitted if no record was created", () => {
+  it('is omitted if no record was created', () => {
     const rows = [{ place: { line: 2 } }, { place: { line: 3 } }];
     const activities = archive(['spool.create', created('S-0001')]);
     expect(resultOf(['spools'], rows, [0, 1], activities).creates).toEqual([{ line: 2, id: 'S-0001' }]);
   });
 });
 
-describe("row with an ID", () => {
+describe('row with an ID', () => {
   const row = { place: { line: 2 }, id: 'X1' };
 
-  it("is reported as created despite later edits", () => {
+  it('is reported as created despite later edits', () => {
     const activities = archive(['spool.create', created('X1')], ['spool.edit', noted('X1', 'by hand')]);
     expect(resultOf(['spools'], [row], [0, 1], activities)).toMatchObject({
       ...{ creates: [{ line: 2, id: 'X1' }], changes: [] },
     });
   });
 
-  it("is reported as changed despite later edits", () => {
+  it('is reported as changed despite later edits', () => {
     const activities = archive(
       ['spool.create', created('X1')],
       ['spool.edit', noted('X1', 'a')],

@@ -7,10 +7,10 @@ import { z } from 'zod';
 import { FILE_KINDS, type FileKind } from '../../../shared/contract/files.ts';
 import { ImportResponse } from '../../../shared/contract/imports.ts';
 import { MAX_UPLOAD_BYTES } from '../../../shared/contract/limits.ts';
-import { detectKindSteps } from '../../../shared/transfer/file.ts';
-import { planFile, toApiSummary } from '../../viewer/plan-file.ts';
-import { runInSlices } from '../../viewer/slices.ts';
-import type { Workstation } from '../../workstation-interface.ts';
+import { detectKindSteps } from '../../../shared/transfer/import-file.ts';
+import { planFile, toApiSummary } from '../../api/clients/import-plan.ts';
+import { runInSlices } from '../../api/clients/time-slices.ts';
+import type { Workstation } from '../../api/workstation-interface.ts';
 import { onResponseClosed } from '../responses.ts';
 import { HttpError } from '../errors.ts';
 import { importOnce } from './idempotent-import.ts';
@@ -61,7 +61,11 @@ const tooManyImports = () =>
  * Uses a separate scope, because files exceed the normal body limit and are not always JSON.
  * @param limit shared with the workstation's other servers
  */
-export function registerImports(app: FastifyInstance, workstation: Workstation, limit: ConcurrencyLimit): void {
+export function registerImports(
+  app: FastifyInstance,
+  workstation: Workstation,
+  limit: ConcurrencyLimit,
+): void {
   void app.register((child, _options, done) => {
     child.removeAllContentTypeParsers();
     child.addContentTypeParser(
@@ -74,7 +78,8 @@ export function registerImports(app: FastifyInstance, workstation: Workstation, 
     // the client disconnects.
     child.addHook('onRequest', (request, reply, next) => {
       const release = limit.tryAcquire();
-      if (release !== null) onResponseClosed(reply.raw, () => void Promise.allSettled([work.get(request)]).then(release));
+      if (release !== null)
+        onResponseClosed(reply.raw, () => void Promise.allSettled([work.get(request)]).then(release));
       next(release === null ? tooManyImports() : undefined);
     });
     child.setErrorHandler((error) => {

@@ -1,8 +1,8 @@
 /** `/api/v2` over the LAN requires a token and excludes the membership and device routes. */
 import { request } from 'node:https';
 import { expect, it, onTestFinished } from 'vitest';
-import { callLan, serveLan, tlsOptionsFor } from '../../testing/lan.ts';
-import { eventually } from './testing/soon.ts';
+import { callLan, serveLan, tlsOptionsFor } from '../../test/support/lan-server.ts';
+import { eventually } from './testing/eventually.ts';
 
 const PRINTER = JSON.stringify({ id: 'P1', maker: 'Prusa', model: 'MK4S' });
 const WRITE = { 'content-type': 'application/json', 'idempotency-key': 'a-key-of-its-own' };
@@ -14,7 +14,7 @@ async function serve() {
   return { ...served, bearer: { authorization: `Bearer ${token}` } };
 }
 
-it("allows reads and writes with a bearer token", async () => {
+it('allows reads and writes with a bearer token', async () => {
   const served = await serve();
   const headers = { ...served.bearer, ...WRITE, operator: 'Ada' };
   const created = await callLan(served, 'POST', '/api/v2/printers', headers, PRINTER);
@@ -28,7 +28,7 @@ it("allows reads and writes with a bearer token", async () => {
     expect((await callLan(served, 'GET', `/api/v2${path}`, served.bearer)).status, path).toBe(200);
 });
 
-it("allows cookie-authenticated writes only from the same origin", async () => {
+it('allows cookie-authenticated writes only from the same origin', async () => {
   const served = await serve();
   const cookie = `__Host-printraft-${served.port}=${served.bearer.authorization.slice(7)}`;
   const origin = `https://${served.own}`;
@@ -39,7 +39,7 @@ it("allows cookie-authenticated writes only from the same origin", async () => {
   expect((await post({ cookie, origin })).status).toBe(201);
 });
 
-it("returns 401 without a token and changes nothing", async () => {
+it('returns 401 without a token and changes nothing', async () => {
   const served = await serve();
   for (const path of ['/printers', '/jobs/J1', '/activity', '/events', '/openapi.json'])
     expect((await callLan(served, 'GET', `/api/v2${path}`)).status, path).toBe(401);
@@ -48,22 +48,25 @@ it("returns 401 without a token and changes nothing", async () => {
   expect(served.solo.shop.printers.size).toBe(0);
 });
 
-it("returns 404 for membership and devices, even with a token", async () => {
+it('returns 404 for membership and devices, even with a token', async () => {
   const served = await serve();
   for (const path of ['/api/v2/membership', '/api/v2/devices', '/api/v2/devices/Tablet'])
     for (const method of ['GET', 'POST', 'DELETE'])
       expect((await callLan(served, method, path, served.bearer)).status, path).toBe(404);
 });
 
-it("streams events until the device is removed", async () => {
+it('streams events until the device is removed', async () => {
   const served = await serve();
   let received = '';
   const ended = new Promise<void>((resolve) => {
     const target = { host: '127.0.0.1', port: served.port, path: '/api/v2/events', agent: false } as const;
-    const outgoing = request({ ...target, headers: served.bearer, ...tlsOptionsFor(served.cert) }, (response) => {
-      response.setEncoding('utf8').on('data', (chunk: string) => (received += chunk));
-      response.on('error', () => undefined).on('close', resolve);
-    });
+    const outgoing = request(
+      { ...target, headers: served.bearer, ...tlsOptionsFor(served.cert) },
+      (response) => {
+        response.setEncoding('utf8').on('data', (chunk: string) => (received += chunk));
+        response.on('error', () => undefined).on('close', resolve);
+      },
+    );
     outgoing.on('error', () => resolve()).end();
   });
   await eventually(() => received).toContain('event: reset');

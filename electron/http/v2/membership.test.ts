@@ -3,9 +3,9 @@ import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { MembershipResult } from '../../../shared/contract/membership.ts';
 import { MembershipResponse } from '../../../shared/contract/membership-rest.ts';
 import { Problem } from '../../../shared/contract/problem.ts';
-import { rawRequest, serveSolo, type TestServer } from '../../testing/http.ts';
-import { fakeUnjoined, fakeMembership } from '../../testing/pretend-membership.ts';
-import { Unavailable, UnknownOutcome } from '../../workstation-interface.ts';
+import { rawRequest, serveSolo, type TestServer } from '../../test/support/http.ts';
+import { fakeUnjoined, fakeMembership } from '../../test/support/fake-membership.ts';
+import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
 
 const PATH = '/api/v2/membership';
 const request = { id: 'r-1', name: 'CNC-PC', host: '192.168.1.7', digits: '042917' };
@@ -47,8 +47,8 @@ async function expectProblem(
   expect(problem.code).toBe(code);
 }
 
-describe("GET", () => {
-  it("returns only the membership fields of the health report", async () => {
+describe('GET', () => {
+  it('returns only the membership fields of the health report', async () => {
     fakeMembership(served.solo, { requests: [request] });
     const { status, json, cache } = await send('GET');
     expect([status, cache]).toEqual([200, 'no-store']);
@@ -68,15 +68,15 @@ describe("GET", () => {
     });
   });
 
-  it("returns the onboarding state if there is no shop", async () => {
+  it('returns the onboarding state if there is no shop', async () => {
     fakeUnjoined(served.solo, { name: 'Laser-PC' });
     const response = MembershipResponse.parse((await send('GET')).json);
     expect(response).toMatchObject({ mode: 'noShop', membership: null, lobby: { name: 'Laser-PC' } });
   });
 });
 
-describe("POST", () => {
-  it("runs the validated action and returns its result", async () => {
+describe('POST', () => {
+  it('runs the validated action and returns its result', async () => {
     fakeMembership(served.solo, { requests: [request] });
     expect(await send('POST', { action: 'approve', id: ' r-1 ' })).toMatchObject({
       status: 200,
@@ -87,7 +87,7 @@ describe("POST", () => {
     expect(served.solo.health().membership?.requests).toEqual([]);
   });
 
-  it("returns an invitation with caching disabled", async () => {
+  it('returns an invitation with caching disabled', async () => {
     fakeMembership(served.solo);
     const invite = { action: 'invite', label: 'Hall', kind: 'invitation', uses: 3, hours: 24 };
     const { json, cache } = await send('POST', invite);
@@ -95,7 +95,7 @@ describe("POST", () => {
     expect(MembershipResult.parse(json)).toMatchObject({ ok: true, invitation: { id: 'i-1' } });
   });
 
-  it("returns a refusal as problem details with its code and message", async () => {
+  it('returns a refusal as problem details with its code and message', async () => {
     fakeMembership(served.solo);
     await expectProblem(
       send('POST', { action: 'decline', id: 'r-9' }),
@@ -122,19 +122,19 @@ describe("POST", () => {
       { action: 'joinAt', name: 'a', address: { host: 'h', port: 70_000 } },
       /address\.port/,
     ],
-  ])("returns 400 without running the action for %s", async (_what, body, detail) => {
+  ])('returns 400 without running the action for %s', async (_what, body, detail) => {
     await expectProblem(send('POST', body), 400, detail);
     expect(served.solo.managed).toEqual([]);
   });
 
-  it("returns 503 if unavailable and 504 if the outcome is unknown", async () => {
+  it('returns 503 if unavailable and 504 if the outcome is unknown', async () => {
     served.solo.onManage(() => Promise.reject(new Unavailable('Read-only.')));
     await expectProblem(send('POST', { action: 'leave' }), 503, /^Read-only\.$/);
     served.solo.onManage(() => Promise.reject(new UnknownOutcome('The leader went away.')));
     await expectProblem(send('POST', { action: 'leave' }), 504, /went away/);
   });
 
-  it("rejects cross-origin requests and unsupported methods", async () => {
+  it('rejects cross-origin requests and unsupported methods', async () => {
     const headers = {
       host: `127.0.0.1:${served.port}`,
       origin: 'http://evil.example',

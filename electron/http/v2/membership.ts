@@ -4,7 +4,7 @@
  */
 import { MembershipAction, type MembershipResult } from '../../../shared/contract/membership.ts';
 import { type MembershipResponse, toMembershipResponse } from '../../../shared/contract/membership-rest.ts';
-import type { Workstation } from '../../workstation-interface.ts';
+import type { Workstation } from '../../api/workstation-interface.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { OperatorHeaders } from './schemas.ts';
 import { HttpError } from '../errors.ts';

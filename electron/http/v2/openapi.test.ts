@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { RECORDS } from '../../../shared/contract/v2.ts';
 import { Commands } from '../../../shared/domain/commands.ts';
-import { call, serveSolo, type TestServer, write } from '../../testing/http.ts';
+import { call, serveSolo, type TestServer, write } from '../../test/support/http.ts';
 import { routeFor } from './writes.ts';
 
 type Examples = Record<string, { value: unknown }>;
@@ -66,8 +66,8 @@ const maskTimes = (value: unknown): unknown =>
     ),
   );
 
-describe("OpenAPI document", () => {
-  it("covers every collection, every command and the event stream", () => {
+describe('OpenAPI document', () => {
+  it('covers every collection, every command and the event stream', () => {
     expect(document.openapi).toBe('3.1.0');
     for (const kind of Object.keys(RECORDS)) {
       expect(document.paths[`/api/v2/${kind}`]).toHaveProperty('get');
@@ -84,7 +84,7 @@ describe("OpenAPI document", () => {
     expect(document.paths['/api/v2/events']).toHaveProperty('get.responses.200.content.text/event-stream');
   });
 
-  it("defines each record once under components and has no other references", () => {
+  it('defines each record once under components and has no other references', () => {
     expect(Object.keys(document.components.schemas).sort()).toEqual([
       'Activity',
       'Filament',
@@ -104,7 +104,7 @@ describe("OpenAPI document", () => {
       expect(Object.keys(document.components.schemas)).toContain(name.replace('#/components/schemas/', ''));
   });
 
-  it("omits membership and devices and does not affect the /api/v1 document", async () => {
+  it('omits membership and devices and does not affect the /api/v1 document', async () => {
     expect(Object.keys(document.paths).join()).not.toMatch(/membership|devices/);
     const frozen = (await call(served, 'GET', '/api/v1/openapi.json')).body as Document;
     expect(Object.keys(frozen)).toEqual(['openapi', 'info', 'paths']);
@@ -112,8 +112,8 @@ describe("OpenAPI document", () => {
   });
 });
 
-describe("examples", () => {
-  it("cover every write route", () => {
+describe('examples', () => {
+  it('cover every write route', () => {
     const documented = new Set(
       Object.entries(document.paths).flatMap(([path, operations]) =>
         Object.entries(operations)
@@ -129,7 +129,7 @@ describe("examples", () => {
     expect(examplesOf(document).filter(({ method }) => method === 'GET')).toHaveLength(2);
   });
 
-  it("produce the documented responses when run in order", async () => {
+  it('produce the documented responses when run in order', async () => {
     const examples = examplesOf(document);
     expect(examples.length).toBeGreaterThan(Object.keys(Commands).length);
     for (const { name, method, at, body, status, type, answer } of examples) {
@@ -140,7 +140,7 @@ describe("examples", () => {
     expect(new Set(examples.map(({ status }) => status))).toEqual(new Set([200, 201, 404, 409, 422]));
   });
 
-  it("create records that match their schemas exactly", async () => {
+  it('create records that match their schemas exactly', async () => {
     for (const { method, at, body } of examplesOf(document)) await write(served, method, at, body);
     for (const [kind, schema] of Object.entries(RECORDS)) {
       const { items } = (await call(served, 'GET', `/api/v2/${kind}`)).body as { items: unknown[] };

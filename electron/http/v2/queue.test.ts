@@ -1,7 +1,7 @@
 /** `GET /api/v2/queue`. The rules for matching jobs to printers are tested in the domain. */
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
-import { call, serveSolo, type TestServer } from '../../testing/http.ts';
+import { call, serveSolo, type TestServer } from '../../test/support/http.ts';
 import { readQueue, WaitingJob } from './queue.ts';
 import { JobFixture } from './testing/tables.ts';
 
@@ -29,8 +29,8 @@ const SHOP: readonly CommandInput[] = [
   { type: 'job.create', id: 'J1', file: 'a', weightMg: 1, material: 'PLA' },
 ];
 
-describe("GET /api/v2/queue", () => {
-  it("lists suitable printers and spools for each job", async () => {
+describe('GET /api/v2/queue', () => {
+  it('lists suitable printers and spools for each job', async () => {
     await execute(...SHOP);
     const { items, index } = await queue();
     expect(items).toEqual([
@@ -44,14 +44,14 @@ describe("GET /api/v2/queue", () => {
     expect(index).toBe(served.solo.appliedIndex);
   });
 
-  it("explains why a job is waiting with codes and messages", async () => {
+  it('explains why a job is waiting with codes and messages', async () => {
     await execute(...SHOP, { type: 'printer.maintain', id: 'P1', on: true });
     const { items } = await queue();
     expect(items).toMatchObject([{ waits: [{ code: 'maintenance', words: 'in maintenance' }] }]);
     expect(WaitingJob.parse(items[0])).toEqual(items[0]);
   });
 
-  it("paginates in queue order", async () => {
+  it('paginates in queue order', async () => {
     await execute(...SHOP);
     for (const id of ['J2', 'J3', 'J4'])
       await execute({ type: 'job.create', id, file: 'a', weightMg: 1, material: 'PLA' });
@@ -62,7 +62,7 @@ describe("GET /api/v2/queue", () => {
     expect(second.next).toBeNull();
   });
 
-  it("returns 400 for an invalid query and 503 without a quorum", async () => {
+  it('returns 400 for an invalid query and 503 without a quorum', async () => {
     expect((await call(served, 'GET', '/api/v2/queue?cursor=x')).status).toBe(400);
     expect((await call(served, 'GET', '/api/v2/queue?status=Queued')).status).toBe(400);
     served.solo.setMode('readingOnly');
@@ -71,7 +71,7 @@ describe("GET /api/v2/queue", () => {
   });
 });
 
-it("builds a consistent page despite concurrent changes", async () => {
+it('builds a consistent page despite concurrent changes', async () => {
   const fixture = new JobFixture();
   for (let n = 0; n < 200; n += 1) fixture.add(`J${n}`, 0);
   const before = await readQueue(fixture.tables, 1, { limit: 500 });

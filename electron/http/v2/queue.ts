@@ -1,11 +1,11 @@
 /** `GET /api/v2/queue` lists jobs with copies left to print, their suitable printers and any blockers. */
 import { z } from 'zod';
-import { formatMismatch } from '../../../shared/contract/words.ts';
-import { ENGLISH } from '../../../shared/words/words.ts';
-import type { Mismatch } from '../../../shared/domain/fit.ts';
+import { formatMismatch } from '../../../shared/contract/refusal-messages.ts';
+import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import type { Mismatch } from '../../../shared/domain/jobs/fit.ts';
 import type { Shop } from '../../../shared/domain/model.ts';
-import { type JobSuggestions, waitingJobs } from '../../../shared/domain/suggest.ts';
-import { runInSlices } from '../../viewer/slices.ts';
+import { type JobSuggestions, waitingJobs } from '../../../shared/domain/jobs/suggest.ts';
+import { runInSlices } from '../../api/clients/time-slices.ts';
 import { badCursor, decodeCursor, Page } from './pagination/page.ts';
 import { DEFAULT_PAGE_SIZE } from './pagination/list.ts';
 import { queue as order } from './pagination/order.ts';
@@ -65,7 +65,8 @@ function* queueSteps(shop: Shop, index: number, { limit, cursor }: PageQuery): G
     yield;
     const job = jobs.get(waiting.job);
     if (job === undefined || !follows(job)) continue;
-    if (page.remaining === 0) return page.serialise(LIST, { in: 'table', stage: order.name, after: lastKey }, index);
+    if (page.remaining === 0)
+      return page.serialise(LIST, { in: 'table', stage: order.name, after: lastKey }, index);
     page.add(toWaitingJob(waiting));
     lastKey = order.cursorKey(job);
   }

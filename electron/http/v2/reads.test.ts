@@ -1,7 +1,7 @@
 /** `/api/v2` lists, filters and lookups over HTTP. */
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
-import { call, serveSolo, type TestServer } from '../../testing/http.ts';
+import { call, serveSolo, type TestServer } from '../../test/support/http.ts';
 
 let served: TestServer;
 beforeEach(async () => {
@@ -50,13 +50,13 @@ async function seedShop(): Promise<void> {
   );
 }
 
-describe("lists", () => {
-  it("returns an empty page with the index if there are no records", async () => {
+describe('lists', () => {
+  it('returns an empty page with the index if there are no records', async () => {
     for (const kind of ['filaments', 'spools', 'printers', 'jobs', 'prints', 'activity'])
       expect(await get(`/${kind}`)).toMatchObject({ status: 200, body: { items: [], next: null, index: 0 } });
   });
 
-  it("returns records as stored", async () => {
+  it('returns records as stored', async () => {
     await seedShop();
     const { items, index } = await page('/spools');
     expect(items).toEqual([...served.solo.shop.spools.values()]);
@@ -64,7 +64,7 @@ describe("lists", () => {
     expect((await get('/spools')).headers.get('cache-control')).toBe('no-store');
   });
 
-  it("lists open records first, then finished ones newest first", async () => {
+  it('lists open records first, then finished ones newest first', async () => {
     await seedShop();
     await execute(
       { type: 'job.cancel', id: 'J1' },
@@ -113,7 +113,7 @@ describe("lists", () => {
     expect(await idsOf(path)).toEqual(ids);
   });
 
-  it("honours the page size", async () => {
+  it('honours the page size', async () => {
     await seedShop();
     const first = await page('/activity?limit=10');
     expect(first.items).toHaveLength(10);
@@ -134,27 +134,30 @@ describe("lists", () => {
     'status=done',
     'held=1',
     'consistency=maybe',
-  ])("returns 400 with field errors for ?%s", async (query) => {
+  ])('returns 400 with field errors for ?%s', async (query) => {
     const path = query.split('=', 1)[0] === 'statu' ? '' : query.split('=', 1)[0];
     expect(await get(`/jobs?${query}`)).toMatchObject(
       problem(400, { detail: expect.stringMatching(/^Query: /) as string, errors: [{ path }] }),
     );
   });
 
-  it.each(['since=yesterday', 'until=2026-05-01', 'since=-1'])("rejects the invalid timestamp in ?%s", async (query) => {
-    const path = query.split('=', 1)[0];
-    expect(await get(`/activity?${query}`)).toMatchObject(problem(400, { errors: [{ path }] }));
-  });
+  it.each(['since=yesterday', 'until=2026-05-01', 'since=-1'])(
+    'rejects the invalid timestamp in ?%s',
+    async (query) => {
+      const path = query.split('=', 1)[0];
+      expect(await get(`/activity?${query}`)).toMatchObject(problem(400, { errors: [{ path }] }));
+    },
+  );
 });
 
-describe("lookup by ID", () => {
-  it("accepts any percent-encoded ID", async () => {
+describe('lookup by ID', () => {
+  it('accepts any percent-encoded ID', async () => {
     await execute({ ...black, id: 'a/b ü?%2F' });
     const { status, body } = await get(`/filaments/${encodeURIComponent('a/b ü?%2F')}`);
     expect([status, body]).toEqual([200, served.solo.shop.filaments.get('a/b ü?%2F')]);
   });
 
-  it("finds an archived record and lists it once", async () => {
+  it('finds an archived record and lists it once', async () => {
     for (let n = 0; n < 205; n += 1)
       await execute(
         { type: 'printer.create', id: `P${n}`, maker: 'a', model: 'b' },
@@ -184,7 +187,7 @@ describe("lookup by ID", () => {
   });
 
   it.each(['filaments', 'spools', 'printers', 'jobs', 'prints', 'activity'])(
-    "returns 404 with the ID for unknown %s",
+    'returns 404 with the ID for unknown %s',
     async (kind) => {
       const result = await get(`/${kind}/X9`);
       expect(result).toMatchObject(problem(404, { code: 'notFound', params: { id: 'X9' } }));
@@ -192,13 +195,13 @@ describe("lookup by ID", () => {
     },
   );
 
-  it.each(['%00', '%20', '__proto__', 'x'.repeat(65)])("returns 400 for the invalid ID %s", async (id) => {
+  it.each(['%00', '%20', '__proto__', 'x'.repeat(65)])('returns 400 for the invalid ID %s', async (id) => {
     expect(await get(`/jobs/${id}`)).toMatchObject(problem(400, { errors: [{ path: 'id' }] }));
   });
 });
 
-describe("without a quorum", () => {
-  it("returns 503 with Retry-After, except for local reads", async () => {
+describe('without a quorum', () => {
+  it('returns 503 with Retry-After, except for local reads', async () => {
     await seedShop();
     served.solo.setMode('readingOnly');
     for (const path of ['/jobs', '/jobs/J1', '/activity']) {
@@ -213,8 +216,8 @@ describe("without a quorum", () => {
   });
 });
 
-describe("unsupported methods", () => {
-  it("returns 405 with Allow", async () => {
+describe('unsupported methods', () => {
+  it('returns 405 with Allow', async () => {
     const wrong = await call(served, 'DELETE', '/api/v2/jobs/J1');
     expect(wrong).toMatchObject(problem(405, {}));
     expect(wrong.headers.get('allow')).toBe('GET, HEAD, PATCH');
@@ -222,13 +225,13 @@ describe("unsupported methods", () => {
     expect((await get('/nothing')).status).toBe(404);
   });
 
-  it("returns 405 for the import route too", async () => {
+  it('returns 405 for the import route too', async () => {
     const wrong = await get('/import/filament');
     expect(wrong).toMatchObject(problem(405, {}));
     expect(wrong.headers.get('allow')).toBe('POST');
   });
 
-  it("does not affect the membership route", async () => {
+  it('does not affect the membership route', async () => {
     expect((await get('/membership')).body).toMatchObject({ shop: 'Sample shop' });
   });
 });

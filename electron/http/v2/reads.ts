@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { type KindName, pageSchema, RECORDS } from '../../../shared/contract/v2.ts';
 import type { State } from '../../../shared/domain/model.ts';
 import type { FastifyReply } from 'fastify';
-import type { Workstation } from '../../workstation-interface.ts';
+import type { Workstation } from '../../api/workstation-interface.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { awaitConsistency } from '../consistency.ts';
 import { createListQueue } from '../list-queue.ts';
@@ -68,7 +68,8 @@ export function registerReads(app: ZodApp, workstation: Workstation): void {
       handler: async ({ params: { id }, query }) => {
         await awaitConsistency(workstation, query.consistency);
         const found = findRecord(workstation.shop, kind, id);
-        if (found === undefined) throw refusalToHttpError({ code: 'notFound', params: { kind: KIND_OF[kind], id } });
+        if (found === undefined)
+          throw refusalToHttpError({ code: 'notFound', params: { kind: KIND_OF[kind], id } });
         return found;
       },
     });

@@ -1,6 +1,6 @@
 /** Registers `/api/v2`: reads, writes, events, imports, exports and the OpenAPI document. */
 import type { FastifyInstance } from 'fastify';
-import type { Workstation } from '../../workstation-interface.ts';
+import type { Workstation } from '../../api/workstation-interface.ts';
 import { disableCaching } from '../plugins/security.ts';
 import { registerOpenApi } from '../plugins/openapi.ts';
 import { type EventsOptions, registerEvents } from './events.ts';

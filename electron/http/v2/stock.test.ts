@@ -1,7 +1,7 @@
 /** `GET /api/v2/stock`. Reservation and reorder rules are tested in the domain. */
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
-import { call, serveSolo, type TestServer } from '../../testing/http.ts';
+import { call, serveSolo, type TestServer } from '../../test/support/http.ts';
 import { Stock } from './stock.ts';
 
 let served: TestServer;
@@ -40,8 +40,8 @@ const SHOP: readonly CommandInput[] = [
   { type: 'filament.retire', id: 'F4' },
 ];
 
-describe("GET /api/v2/stock", () => {
-  it("reports the remaining, reserved, free and missing amount of each filament", async () => {
+describe('GET /api/v2/stock', () => {
+  it('reports the remaining, reserved, free and missing amount of each filament', async () => {
     const { items, index, next } = await stock();
     expect(items).toEqual([
       {
@@ -64,9 +64,9 @@ describe("GET /api/v2/stock", () => {
     ['?material=pla&maker=ESUN', ['F1']],
     ['?colour=black', ['F3']],
     ['?retired=true', []],
-  ])("filters by %s", async (query, expected) => expect(await ids(query)).toEqual(expected));
+  ])('filters by %s', async (query, expected) => expect(await ids(query)).toEqual(expected));
 
-  it("paginates without gaps when a filament is added between pages", async () => {
+  it('paginates without gaps when a filament is added between pages', async () => {
     const first = await stock('?limit=2');
     await served.solo.execute({ type: 'filament.create', id: 'F0', material: 'PC', colour: 'Clear' });
     const second = await stock(`?limit=2&cursor=${first.next ?? ''}`);
@@ -74,7 +74,7 @@ describe("GET /api/v2/stock", () => {
     expect(second.next).toBeNull();
   });
 
-  it("rejects invalid requests and returns 503 without a quorum", async () => {
+  it('rejects invalid requests and returns 503 without a quorum', async () => {
     for (const query of ['?cursor=x', '?reorder=yes', '?reorders=true', '?limit=0'])
       expect((await call(served, 'GET', `/api/v2/stock${query}`)).status, query).toBe(400);
     expect((await call(served, 'POST', '/api/v2/stock', {})).status).toBe(405);

@@ -1,7 +1,7 @@
 /** `GET /api/v2/stock` reports how much of each filament remains, is reserved and needs reordering. */
 import { z } from 'zod';
 import type { Filament, Shop } from '../../../shared/domain/model.ts';
-import { type FilamentStock, needsReorder, stockOf } from '../../../shared/domain/stock.ts';
+import { type FilamentStock, needsReorder, stockOf } from '../../../shared/domain/filaments/stock.ts';
 import { badCursor, decodeCursor, Page } from './pagination/page.ts';
 import { buildFilter, filterShape } from './filters.ts';
 import { PAGING, DEFAULT_PAGE_SIZE } from './pagination/list.ts';
@@ -58,7 +58,8 @@ export function readStock(shop: Shop, index: number, query: StockParams): string
       const { filament } = stock;
       if (query.filament !== undefined && filament.id !== query.filament) return false;
       return (
-        matches(filament) && (query.reorder === undefined || needsReorder(stock) === (query.reorder === 'true'))
+        matches(filament) &&
+        (query.reorder === undefined || needsReorder(stock) === (query.reorder === 'true'))
       );
     })
     .sort((a, b) => order.compare(a.filament, b.filament));

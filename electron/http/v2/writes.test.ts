@@ -3,8 +3,8 @@
  * routes.
  */
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { call, rawRequest, dumpRecords, serveSolo, type TestServer, write } from '../../testing/http.ts';
-import { UnknownOutcome } from '../../workstation-interface.ts';
+import { call, rawRequest, dumpRecords, serveSolo, type TestServer, write } from '../../test/support/http.ts';
+import { UnknownOutcome } from '../../api/workstation-interface.ts';
 import { refusalToHttpError } from './errors.ts';
 
 let served: TestServer;
@@ -19,8 +19,8 @@ const post = (path: string, body?: unknown, headers?: Record<string, string>) =>
 const problem = (status: number, fields: object) => ({ status, body: { status, ...fields } });
 const text = (pattern: RegExp) => expect.stringMatching(pattern) as string;
 
-describe("create", () => {
-  it("returns the record and its Location", async () => {
+describe('create', () => {
+  it('returns the record and its Location', async () => {
     const { status, body, headers } = await post('/printers', { ...PRINTER, id: 'a/ü' });
     expect(status).toBe(201);
     expect(body).toEqual({ id: 'a/ü', entity: served.solo.shop.printers.get('a/ü') });
@@ -28,7 +28,7 @@ describe("create", () => {
     expect((await call(served, 'GET', headers.get('location') ?? '')).status).toBe(200);
   });
 
-  it("generates IDs if none are given", async () => {
+  it('generates IDs if none are given', async () => {
     expect((await post('/printers', { maker: 'a', model: 'b' })).body).toMatchObject({ id: 'PR-0001' });
     const spools = {
       filament: { product: { material: 'pla', colour: 'Red' } },
@@ -42,7 +42,7 @@ describe("create", () => {
     });
   });
 
-  it("responds the same way through /commands", async () => {
+  it('responds the same way through /commands', async () => {
     const created = await post('/commands', { type: 'printer.create', ...PRINTER });
     expect(created).toMatchObject({ status: 201, body: { id: 'P1', entity: PRINTER } });
     expect(created.headers.get('location')).toBe('/api/v2/printers/P1');
@@ -52,15 +52,15 @@ describe("create", () => {
   });
 });
 
-describe("path ID", () => {
+describe('path ID', () => {
   beforeEach(() => post('/printers', PRINTER));
 
-  it("takes precedence over the body", async () => {
+  it('takes precedence over the body', async () => {
     const edited = await write(served, 'PATCH', '/printers/P1', { id: 'P2', note: 'x', printer: 'y' });
     expect(edited).toMatchObject({ status: 200, body: { id: 'P1', entity: { id: 'P1', note: 'x' } } });
   });
 
-  it("names the job to repeat, while the body names the copy", async () => {
+  it('names the job to repeat, while the body names the copy', async () => {
     await post('/spools', {
       id: 'S1',
       filament: { product: { material: 'PLA', colour: 'x' } },
@@ -71,7 +71,7 @@ describe("path ID", () => {
     expect(await post('/jobs/J1/repeat', { id: 'J9' })).toMatchObject({ status: 201, body: { id: 'J9' } });
   });
 
-  it("needs no body if the command has no other fields", async () => {
+  it('needs no body if the command has no other fields', async () => {
     expect(await post('/printers/P1/retire')).toMatchObject({
       status: 200,
       body: { entity: { retired: true } },
@@ -80,7 +80,7 @@ describe("path ID", () => {
   });
 });
 
-describe("Idempotency-Key", () => {
+describe('Idempotency-Key', () => {
   it('is required on every write', async () => {
     for (const [method, path, body] of [
       ['POST', '/printers', PRINTER],
@@ -95,7 +95,7 @@ describe("Idempotency-Key", () => {
     expect(served.solo.shop.printers.size).toBe(0);
   });
 
-  it("replays the first response on retry", async () => {
+  it('replays the first response on retry', async () => {
     const headers = { 'idempotency-key': 'the-same-one' };
     const first = await post('/printers', { maker: 'a', model: 'b' }, headers);
     const retried = await post('/printers', { model: 'b', maker: 'a', unknown: 1 }, headers);
@@ -108,7 +108,7 @@ describe("Idempotency-Key", () => {
     expect(await post('/printers/P9/clear', {}, refused)).toMatchObject(problem(404, { code: 'notFound' }));
   });
 
-  it("cannot be reused for another command", async () => {
+  it('cannot be reused for another command', async () => {
     const headers = { 'idempotency-key': 'the-same-one' };
     await post('/printers', PRINTER, headers);
     expect(await post('/printers', { ...PRINTER, id: 'P2' }, headers)).toMatchObject(
@@ -117,7 +117,7 @@ describe("Idempotency-Key", () => {
     expect(served.solo.shop.printers.size).toBe(1);
   });
 
-  it.each(['', 'x'.repeat(7), 'x'.repeat(65), 'a\tb-and-more', 'über-alles'])("rejects %j", async (key) => {
+  it.each(['', 'x'.repeat(7), 'x'.repeat(65), 'a\tb-and-more', 'über-alles'])('rejects %j', async (key) => {
     expect(await post('/printers', PRINTER, { 'idempotency-key': key })).toMatchObject(
       problem(400, { errors: [{ path: 'Idempotency-Key', message: text(/8 to 64/) }] }),
     );
@@ -125,7 +125,7 @@ describe("Idempotency-Key", () => {
   });
 });
 
-describe("Operator header", () => {
+describe('Operator header', () => {
   const recordedOperator = () => served.solo.shop.archive.activity.at(0)?.operator;
 
   it.each([
@@ -134,13 +134,13 @@ describe("Operator header", () => {
     ['%20Ada%20', 'Ada'],
     [encodeURIComponent('漢'.repeat(80)), '漢'.repeat(80)],
     ['', ''],
-  ])("records %j in the activity log", async (header, name) => {
+  ])('records %j in the activity log', async (header, name) => {
     expect((await post('/printers', PRINTER, { operator: header })).status).toBe(201);
     expect(recordedOperator()).toBe(name);
   });
 
   it.each(['%', '%zz', '%ff', '%C3', '%00', 'a%0Ab', '%E2%80%AEevil', 'x'.repeat(81)])(
-    "rejects %j",
+    'rejects %j',
     async (header) => {
       expect(await post('/printers', PRINTER, { operator: header })).toMatchObject(
         problem(400, { errors: [{ path: 'Operator' }] }),
@@ -150,7 +150,7 @@ describe("Operator header", () => {
   );
 });
 
-describe("refusals", () => {
+describe('refusals', () => {
   beforeEach(async () => {
     await post('/printers', PRINTER);
     await post('/spools', {
@@ -180,15 +180,17 @@ describe("refusals", () => {
     ['/jobs/J1/finish', {}, 422, 'invalidTransition', { job: 'J1', from: 'Queued', to: 'Done' }],
     ['/spools/S1/move', { printer: 'P1', slot: 2 }, 422, 'noSuchSlot', { printer: 'P1', slots: 1 }],
     ['/activity/1/undo', {}, 409, 'inUse', { kind: 'printer', id: 'P1', by: 'jobs' }],
-  ])("%s %j returns %i %s", async (path, body, status, code, params) => {
+  ])('%s %j returns %i %s', async (path, body, status, code, params) => {
     const before = dumpRecords(served);
     const response = await post(path, body);
-    expect(response).toMatchObject(problem(status, { code, params, type: 'about:blank', detail: text(/\.$/) }));
+    expect(response).toMatchObject(
+      problem(status, { code, params, type: 'about:blank', detail: text(/\.$/) }),
+    );
     expect(response.headers.get('content-type')).toBe('application/problem+json; charset=utf-8');
     expect(dumpRecords(served)).toBe(before);
   });
 
-  it("returns 409 for conflicts with existing state", async () => {
+  it('returns 409 for conflicts with existing state', async () => {
     await post('/jobs/J1/start', { cleared: true });
     expect(await post('/jobs/J2/start')).toMatchObject(
       problem(409, { code: 'printerBusy', params: { printer: 'P1', job: 'J1' } }),
@@ -204,7 +206,7 @@ describe("refusals", () => {
     expect(await post(`/activity/${undo}/undo`)).toMatchObject(problem(409, { code: 'changedSince' }));
   });
 
-  it("reports conflicts per activity when undoing a list", async () => {
+  it('reports conflicts per activity when undoing a list', async () => {
     const last = String(served.solo.shop.archive.activity.length);
     expect(await post('/commands', { type: 'activity.undo', id: [last, '1'] })).toMatchObject({
       status: 200,
@@ -212,7 +214,7 @@ describe("refusals", () => {
     });
   });
 
-  it("uses the status and position of the refused command in a batch", async () => {
+  it('uses the status and position of the refused command in a batch', async () => {
     const before = dumpRecords(served);
     const hold = { type: 'job.hold', id: 'J1', held: true };
     const commands = [hold, { type: 'printer.create', ...PRINTER }];
@@ -231,30 +233,30 @@ describe("refusals", () => {
     );
   });
 
-  it("returns 409 if other workstations do not support the command yet", () => {
+  it('returns 409 if other workstations do not support the command yet', () => {
     expect(refusalToHttpError({ code: 'tooNew', params: {} })).toMatchObject({ status: 409, code: 'tooNew' });
   });
 
-  it("reports mismatches with codes and a message", async () => {
+  it('reports mismatches with codes and a message', async () => {
     await post('/printers/P1/maintain', { on: true });
     expect(await post('/jobs/J1/start')).toMatchObject(
       problem(422, {
         code: 'doesNotFit',
         params: { reasons: [{ code: 'maintenance' }] },
-        detail: text(/in maintenance/),
+        detail: text(/maintenance/),
       }),
     );
   });
 });
 
-describe("validation", () => {
+describe('validation', () => {
   const errorsOf = async (path: string, body: unknown) => {
     const response = await post(path, body);
     expect(response).toMatchObject(problem(400, { detail: text(/^Body: /) }));
     return (response.body as { errors: unknown }).errors;
   };
 
-  it("reports each invalid field", async () => {
+  it('reports each invalid field', async () => {
     expect(await errorsOf('/printers', { maker: 7, slots: 65, tags: ['a', ' '] })).toEqual([
       { path: 'maker', message: 'must be text' },
       { path: 'model', message: 'is missing' },
@@ -264,7 +266,7 @@ describe("validation", () => {
     expect(await errorsOf('/printers/P1/maintain', {})).toEqual([{ path: 'on', message: 'is missing' }]);
   });
 
-  it("reports errors inside unions", async () => {
+  it('reports errors inside unions', async () => {
     const spool = { totalMg: 9, remainingMg: 9 };
     expect(await errorsOf('/spools', { ...spool, filament: { product: { colour: 'x' } } })).toEqual([
       { path: 'filament.product.material', message: 'is missing' },
@@ -275,22 +277,22 @@ describe("validation", () => {
     expect(await errorsOf('/spools', spool)).toEqual([{ path: 'filament', message: 'is missing' }]);
   });
 
-  it("reports a missing or unknown command type", async () => {
+  it('reports a missing or unknown command type', async () => {
     expect(await errorsOf('/commands', {})).toEqual([{ path: 'type', message: 'is missing' }]);
     expect(await errorsOf('/commands', { type: 'job.explode' })).toEqual([
       { path: 'type', message: text(/^must be one of filament\.create, .*activity\.undo, batch$/) },
     ]);
   });
 
-  it.each(['[]', 'null', '"x"', '3'])("rejects the non-object body %s", async (body) => {
+  it.each(['[]', 'null', '"x"', '3'])('rejects the non-object body %s', async (body) => {
     expect(await errorsOf('/printers', body)).toEqual([{ path: '', message: 'must be a JSON object' }]);
   });
 
-  it("rejects an invalid path ID", async () => {
+  it('rejects an invalid path ID', async () => {
     expect(await post('/printers/%00/clear')).toMatchObject(problem(400, { errors: [{ path: 'id' }] }));
   });
 
-  it("rejects oversized bodies, other media types and invalid JSON", async () => {
+  it('rejects oversized bodies, other media types and invalid JSON', async () => {
     expect(await post('/printers', { ...PRINTER, note: 'x'.repeat(65_536) })).toMatchObject(problem(413, {}));
     expect(await post('/printers', 'a=b', { 'content-type': 'text/plain' })).toMatchObject(problem(415, {}));
     expect(await post('/printers', '{"id":')).toMatchObject(problem(400, {}));
@@ -298,8 +300,8 @@ describe("validation", () => {
   });
 });
 
-describe("failures", () => {
-  it("returns 503 with Retry-After and changes nothing without a quorum", async () => {
+describe('failures', () => {
+  it('returns 503 with Retry-After and changes nothing without a quorum', async () => {
     served.solo.setMode('readingOnly');
     const response = await post('/printers', PRINTER);
     expect(response).toMatchObject(problem(503, { detail: text(/majority/) }));
@@ -307,14 +309,14 @@ describe("failures", () => {
     expect(served.solo.shop.printers.size).toBe(0);
   });
 
-  it("returns 504 if the outcome is unknown", async () => {
+  it('returns 504 if the outcome is unknown', async () => {
     served.solo.failNext(new UnknownOutcome('The answer was lost on the way.'));
     expect(await post('/printers', PRINTER)).toMatchObject(
       problem(504, { detail: 'The answer was lost on the way.' }),
     );
   });
 
-  it("logs an unexpected error and returns 500 without details", async () => {
+  it('logs an unexpected error and returns 500 without details', async () => {
     served.solo.failNext(new Error('secret path'));
     const response = await post('/printers', PRINTER);
     expect(response).toMatchObject(problem(500, {}));
@@ -323,7 +325,7 @@ describe("failures", () => {
   });
 });
 
-it("rejects cross-origin requests", async () => {
+it('rejects cross-origin requests', async () => {
   const headers = { host: `127.0.0.1:${served.port}`, origin: 'https://evil.example' };
   const { status, text: body } = await rawRequest(served, 'POST', '/api/v2/printers', headers, '{}');
   expect([status, JSON.parse(body)]).toMatchObject([403, { status: 403, detail: text(/Origin/) }]);

@@ -5,9 +5,9 @@
  */
 import type { FastifyReply, preValidationHookHandler } from 'fastify';
 import { z } from 'zod';
-import { isJsonObject } from '../../../shared/contract/fields.ts';
+import { isJsonObject } from '../../../shared/contract/json-object.ts';
 import { type KindName, RECORDS, writeResponseSchema } from '../../../shared/contract/v2.ts';
-import type { CommandResult } from '../../../shared/domain/answers.ts';
+import type { CommandResult } from '../../../shared/domain/results.ts';
 import {
   Commands,
   type CommandInput,
@@ -15,8 +15,8 @@ import {
   type CommandType,
 } from '../../../shared/domain/commands.ts';
 import type { State } from '../../../shared/domain/model.ts';
-import { truncateCommand } from '../../viewer/abridged.ts';
-import type { Workstation } from '../../workstation-interface.ts';
+import { truncateCommand } from '../../api/clients/truncate-command.ts';
+import type { Workstation } from '../../api/workstation-interface.ts';
 import { invalidRequest, type ZodApp } from '../plugins/validation.ts';
 import { locationOf, PATH_OF, findRecord } from './collections.ts';
 import { refusalToHttpError } from './errors.ts';
@@ -89,7 +89,8 @@ export const COMMAND_TYPES = Object.keys(Commands) as CommandType[];
 const preValidation: preValidationHookHandler = (request, _reply, done) => {
   const { headers, body = {} } = request;
   if (headers['idempotency-key'] === undefined) return done(keyRequired());
-  if (!isJsonObject(body)) return done(invalidRequest('Body', [{ path: '', message: 'must be a JSON object' }]));
+  if (!isJsonObject(body))
+    return done(invalidRequest('Body', [{ path: '', message: 'must be a JSON object' }]));
   request.body = truncateCommand(body);
   done();
 };
@@ -131,7 +132,10 @@ export function registerWrites(app: ZodApp, workstation: Workstation): void {
         params,
         headers: WriteHeaders,
         body: hasId ? withoutField(fields, idField(type)) : fields,
-        response: { [CREATES.has(type) ? 201 : 200]: writeResponseSchema(RECORDS[kindOf(type)]), ...WRITE_PROBLEMS },
+        response: {
+          [CREATES.has(type) ? 201 : 200]: writeResponseSchema(RECORDS[kindOf(type)]),
+          ...WRITE_PROBLEMS,
+        },
       },
       preValidation,
       handler: (request, reply) =>

@@ -4,11 +4,11 @@ import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { onTestFinished } from 'vitest';
-import { chooseElectron, electronPaths } from '../../../build/choose-electron.ts';
-import { freePorts } from '../../testing/free-ports.ts';
-import { createTempDir } from '../../testing/place.ts';
-import { RunningProcess } from '../../testing/running-process.ts';
-import { until } from '../../testing/until.ts';
+import { chooseElectron, electronPaths } from '../../../build/tools/test/choose-electron.ts';
+import { freePorts } from '../../test/support/free-ports.ts';
+import { createTempDir } from '../../test/support/fixtures.ts';
+import { RunningProcess } from '../../test/support/running-process.ts';
+import { until } from '../../test/support/until.ts';
 
 export const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
 

@@ -2,10 +2,10 @@
 import { chmod, cp, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { freePorts } from '../../testing/free-ports.ts';
-import { createTempDir } from '../../testing/place.ts';
-import { DIST } from '../../testing/run-entry.ts';
-import { RunningProcess } from '../../testing/running-process.ts';
+import { freePorts } from '../../test/support/free-ports.ts';
+import { createTempDir } from '../../test/support/fixtures.ts';
+import { DIST } from '../../test/support/run-entry.ts';
+import { RunningProcess } from '../../test/support/running-process.ts';
 
 export type Project = Readonly<{
   root: string;

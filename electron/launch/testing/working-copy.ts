@@ -1,7 +1,7 @@
 /** An editable copy of the sources that shares this project's node_modules. */
 import { cp, readFile, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { createTempDir } from '../../testing/place.ts';
+import { createTempDir } from '../../test/support/fixtures.ts';
 import { ROOT } from './npm.ts';
 
 export type WorkingCopy = Readonly<{

@@ -5,9 +5,9 @@
  */
 import { randomBytes, webcrypto } from 'node:crypto';
 import type { Extension, JsonName } from '@peculiar/x509';
-import { loadX509, type X509 } from '../../x509.ts';
+import { loadX509, type X509 } from '../../platform/x509.ts';
 import { createKeyPair, ECDSA, publicKeyOf } from './keys.ts';
-import { authorityCommonName, authorityUri, type LeafName, leafUri } from './names.ts';
+import { authorityCommonName, authorityUri, type LeafName, leafUri } from './certificate-names.ts';
 
 export type Authority = Readonly<{
   /** Starts at 0 and increases with each rotation. */

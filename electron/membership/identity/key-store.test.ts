@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createAuthority, issueLeaf } from './authority.ts';
 import { createKeyStore, IdentityError, NewerIdentityError, startBoot } from './key-store.ts';
 import { createKeyPair } from './keys.ts';
-import { icaclsArguments, windowsUser } from './own-access.ts';
+import { icaclsArguments, windowsUser } from './permissions.ts';
 
 let directory: string;
 beforeEach(async () => {
@@ -25,8 +25,8 @@ async function createIdentity(node = 'n-1') {
   return { authority, own: { node, key: privateKey, leaf, chain: [authority.certificate], boot } };
 }
 
-describe("KeyStore", () => {
-  it("starts empty and reads back what was written", async () => {
+describe('KeyStore', () => {
+  it('starts empty and reads back what was written', async () => {
     const store = createKeyStore(directory);
     expect([await store.readNode(), await store.readAuthorities()]).toEqual([null, []]);
     const { own, authority } = await createIdentity();
@@ -38,7 +38,7 @@ describe("KeyStore", () => {
     expect((await readdir(path(''))).sort()).toEqual(['authority.json', 'node.json']);
   });
 
-  it("keeps the three newest CA keys", async () => {
+  it('keeps the three newest CA keys', async () => {
     const { own, authority } = await createIdentity();
     const store = createKeyStore(directory);
     await store.writeNode(own);
@@ -50,7 +50,7 @@ describe("KeyStore", () => {
     expect(await store.readAuthorities()).toEqual([{ generation: 7, privateKey: authority.privateKey }]);
   });
 
-  it("encrypts CA keys with the node key", async () => {
+  it('encrypts CA keys with the node key', async () => {
     const { own, authority } = await createIdentity();
     const store = createKeyStore(directory);
     await store.writeNode(own);
@@ -68,7 +68,7 @@ describe("KeyStore", () => {
     );
   });
 
-  it("rejects a CA file with an added generation field", async () => {
+  it('rejects a CA file with an added generation field', async () => {
     const { own, authority } = await createIdentity();
     const store = createKeyStore(directory);
     await store.writeNode(own);
@@ -78,7 +78,7 @@ describe("KeyStore", () => {
     expect(await failureOf(store.readAuthorities())).toBeInstanceOf(IdentityError);
   });
 
-  it("does not write data that it could not read back", async () => {
+  it('does not write data that it could not read back', async () => {
     const { own, authority } = await createIdentity();
     const store = createKeyStore(directory);
     await expect(store.writeAuthority(authority)).rejects.toThrow('This workstation has no identity yet.');
@@ -86,28 +86,31 @@ describe("KeyStore", () => {
     expect(await readdir(directory)).toEqual([]);
   });
 
-  it.runIf(process.platform !== 'win32')("restricts its files to the owner and repairs loosened permissions", async () => {
-    const { own, authority } = await createIdentity();
-    const store = createKeyStore(directory);
-    // The mode of a temporary file left by a crash must not carry over.
-    await store.writeNode(own);
-    await writeFile(path('authority.json.tmp'), 'half', { mode: 0o666 });
-    await chmod(path('authority.json.tmp'), 0o666);
-    await store.writeAuthority(authority);
-    const modes = async () =>
-      Promise.all(['', 'node.json', 'authority.json'].map((name) => modeOf(path(name))));
-    expect(await modes()).toEqual([0o700, 0o600, 0o600]);
+  it.runIf(process.platform !== 'win32')(
+    'restricts its files to the owner and repairs loosened permissions',
+    async () => {
+      const { own, authority } = await createIdentity();
+      const store = createKeyStore(directory);
+      // The mode of a temporary file left by a crash must not carry over.
+      await store.writeNode(own);
+      await writeFile(path('authority.json.tmp'), 'half', { mode: 0o666 });
+      await chmod(path('authority.json.tmp'), 0o666);
+      await store.writeAuthority(authority);
+      const modes = async () =>
+        Promise.all(['', 'node.json', 'authority.json'].map((name) => modeOf(path(name))));
+      expect(await modes()).toEqual([0o700, 0o600, 0o600]);
 
-    await chmod(path(''), 0o755);
-    await chmod(path('node.json'), 0o644);
-    await chmod(path('authority.json'), 0o666);
-    await store.readAuthorities();
-    expect(await modes()).toEqual([0o700, 0o600, 0o600]);
-  });
+      await chmod(path(''), 0o755);
+      await chmod(path('node.json'), 0o644);
+      await chmod(path('authority.json'), 0o666);
+      await store.readAuthorities();
+      expect(await modes()).toEqual([0o700, 0o600, 0o600]);
+    },
+  );
 });
 
-describe("startBoot", () => {
-  it("persists a higher counter and a new nonce before returning", async () => {
+describe('startBoot', () => {
+  it('persists a higher counter and a new nonce before returning', async () => {
     const store = createKeyStore(directory);
     const { own } = await createIdentity();
     await store.writeNode(own);
@@ -117,7 +120,7 @@ describe("startBoot", () => {
     expect(await createKeyStore(directory).readNode()).toEqual({ ...own, boot: boots[2]!.boot });
   });
 
-  it("rejects if the identity is missing or inaccessible", async () => {
+  it('rejects if the identity is missing or inaccessible', async () => {
     await expect(startBoot(createKeyStore(directory))).rejects.toThrow(
       'This workstation has no identity yet.',
     );
@@ -137,7 +140,7 @@ it.each([
     /was written by a newer version of PrintRaft: please update this workstation\.$/,
     NewerIdentityError,
   ],
-])("rejects %s with a one-line error that names the file", async (_label, text, pattern, errorClass) => {
+])('rejects %s with a one-line error that names the file', async (_label, text, pattern, errorClass) => {
   const store = createKeyStore(directory);
   await store.writeNode((await createIdentity()).own);
   await writeFile(path('node.json'), text);
@@ -149,7 +152,7 @@ it.each([
   expect(message).not.toContain('\n');
 });
 
-it("builds a Windows ACL that grants access to the current user only", () => {
+it('builds a Windows ACL that grants access to the current user only', () => {
   expect(icaclsArguments('C:\\Users\\Ann B\\PrintRaft\\identity', 'SHOP\\Ann B')).toEqual([
     'C:\\Users\\Ann B\\PrintRaft\\identity',
     '/inheritance:r',

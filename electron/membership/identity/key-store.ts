@@ -2,17 +2,17 @@
  * Stores the node's identity in `identity/` under its data directory, and never in the log, a snapshot or a
  * backup. Only the owner can read the files; loosened permissions are restored on read.
  */
-import { SystemError, errorDetail } from '../../../shared/contract/troubles.ts';
+import { SystemError, errorDetail } from '../../../shared/contract/system-errors.ts';
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { makeDirectory, readTextFile, SECRET_MODE, writeAtomically } from '../../storage/files.ts';
 import { Boot, Roster } from '../roster/types.ts';
 import type { Authority } from './authority.ts';
-import { MAX_CERTIFICATE_BYTES, MAX_CHAIN } from './judge.ts';
-import { restrictDirectory, restrictFile } from './own-access.ts';
+import { MAX_CERTIFICATE_BYTES, MAX_CHAIN } from './verify-certificate.ts';
+import { restrictDirectory, restrictFile } from './permissions.ts';
 import type { TrustState } from './trust.ts';
-import { unwrap, wrap } from './wrapping.ts';
+import { unwrap, wrap } from './key-wrap.ts';
 
 const FORMAT = 1;
 

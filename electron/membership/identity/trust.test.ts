@@ -28,23 +28,23 @@ const codeOf = (hello: Parameters<typeof verifyPeer>[4], current = roster, shopI
   return verdict.ok ? verdict.node : verdict.code;
 };
 
-it("accepts a member with its latest boot or a later one", () => {
+it('accepts a member with its latest boot or a later one', () => {
   expect(codeOf(boot(3, 'third'))).toBe('b');
   expect(codeOf(boot(4, 'fourth'))).toBe('b');
   expect(codeOf(null)).toBe('b');
 });
 
-it("rejects an older boot, or the same counter with another nonce, as a clone", () => {
+it('rejects an older boot, or the same counter with another nonce, as a clone', () => {
   expect(codeOf(boot(2, 'second'))).toBe('copy');
   expect(codeOf(boot(3, 'another'))).toBe('copy');
 });
 
-it("rejects a removed node from its tombstone alone", () => {
+it('rejects a removed node from its tombstone alone', () => {
   const tombstone = { id: 'b', name: 'B', key: 'k'.repeat(43), why: 'removed' as const, at: 0 };
   expect(codeOf(boot(3, 'third'), { ...roster, members: [], tombstones: [tombstone] })).toBe('removed');
 });
 
-it("reports another shop or epoch, but gives unknown peers no reason", () => {
+it('reports another shop or epoch, but gives unknown peers no reason', () => {
   expect(codeOf(null, roster, { ...ids, clusterId: 'cluster-2' })).toBe('otherShop');
   expect(codeOf(null, roster, { ...ids, epoch: 1 })).toBe('otherShop');
   expect(codeOf(null, { ...roster, authorities: [] })).toBe('refused');

@@ -1,9 +1,9 @@
 /** Authorises peer connections against the current roster. */
-import { isClone } from '../../links/boot.ts';
-import type { Hello, RejectionCode, PeerVerdict } from '../../links/types.ts';
+import { isClone } from '../../transport/boot.ts';
+import type { Hello, RejectionCode, PeerVerdict } from '../../transport/types.ts';
 import { findMember } from '../roster/roster.ts';
 import type { Roster } from '../roster/types.ts';
-import { verifyCertificate, type CertificateRejection, type TrustStore } from './judge.ts';
+import { verifyCertificate, type CertificateRejection, type TrustStore } from './verify-certificate.ts';
 
 export type ShopIds = Readonly<{ clusterId: string; epoch: number }>;
 

@@ -3,11 +3,11 @@ import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../../shared/testing/depth.ts';
-import { type JoinerContext, type JoinerInput, type JoinCredential, stepJoiner } from './candidate.ts';
+import { type JoinerContext, type JoinerInput, type JoinCredential, stepJoiner } from './joiner.ts';
 import { type HostContext, type HostInput, stepHost } from './host.ts';
 import type { Frame } from './protocol.ts';
 import { TestShop } from './testing/shop.ts';
-import { JoinerSide, HostSide, toInput, Handshake } from './testing/talk.ts';
+import { JoinerSide, HostSide, toInput, Handshake } from './testing/handshake.ts';
 
 const digits: JoinCredential = { way: 'digits', clusterId: null };
 const seeded = (text: string) => createHash('sha256').update(text).digest('base64url');
@@ -30,8 +30,8 @@ function last<T extends Frame['type']>(frames: readonly Frame[], type: T): Extra
   return found;
 }
 
-describe("a man in the middle", () => {
-  it("that relays frames is detected by the joiner, which aborts", () => {
+describe('a man in the middle', () => {
+  it('that relays frames is detected by the joiner, which aborts', () => {
     for (const claim of [digits, shop.invite()]) {
       const current = new Handshake(
         shop.hostContext({ keys: seenByMember }),
@@ -42,7 +42,7 @@ describe("a man in the middle", () => {
     }
   });
 
-  it("that impersonates the shop never receives the proof of a secret", () => {
+  it('that impersonates the shop never receives the proof of a secret', () => {
     const invitation = shop.invite();
     const impostor = { ...mallory.hostContext({ keys: seenByJoiner }), ...shop.terms() };
     const current = new Handshake(impostor, shop.joinerContext(invitation, { keys: seenByJoiner })).start();
@@ -53,7 +53,10 @@ describe("a man in the middle", () => {
   /** Impersonates each side to the other and returns the digits that each displays. */
   function intercept(seed: number): { newcomer: string; member: string } {
     const terms = { clusterId: 'the-shop', member: 'CNC-PC' };
-    const own = (side: string) => ({ nonce: seeded(`nonce ${side} ${seed}`), opening: seeded(`${side} ${seed}`) });
+    const own = (side: string) => ({
+      nonce: seeded(`nonce ${side} ${seed}`),
+      opening: seeded(`${side} ${seed}`),
+    });
     const toJoiner = new Handshake(
       mallory.hostContext({ ...terms, ...own('m1'), keys: seenByJoiner }),
       shop.joinerContext(digits, { ...own('newcomer'), keys: seenByJoiner }),
@@ -65,7 +68,7 @@ describe("a man in the middle", () => {
     return { newcomer: toJoiner.joiner.digits!, member: toMember.host.digits! };
   }
 
-  it("causes different digits, which match per position only by chance", () => {
+  it('causes different digits, which match per position only by chance', () => {
     let matches = 0;
     const runs = 300;
     // Fixed seeds keep the test deterministic.
@@ -78,7 +81,7 @@ describe("a man in the middle", () => {
     expect(Math.abs(matches - 180)).toBeLessThan(3 * 12.7);
   });
 
-  it("cannot change its opening after seeing the other one", () => {
+  it('cannot change its opening after seeing the other one', () => {
     const joiner = new JoinerSide(shop.joinerContext(digits));
     const host = new HostSide(shop.hostContext());
     const terms = host.step(toInput(joiner.step({ type: 'start' })[0]));
@@ -101,7 +104,7 @@ describe("a man in the middle", () => {
     );
   });
 
-  it("cannot reflect a commitment and opening back to their sender", () => {
+  it('cannot reflect a commitment and opening back to their sender', () => {
     const joiner = new JoinerSide(shop.joinerContext(digits));
     const host = new HostSide(shop.hostContext());
     const terms = host.step(toInput(joiner.step({ type: 'start' })[0]));
@@ -120,8 +123,8 @@ describe("a man in the middle", () => {
   const shopHello = () => new JoinerSide(shop.joinerContext(digits)).step({ type: 'start' })[0];
 });
 
-describe("a replayed handshake", () => {
-  it("is not admitted", async () => {
+describe('a replayed handshake', () => {
+  it('is not admitted', async () => {
     const invitation = shop.invite();
     const recorded = new Handshake(shop.hostContext(), shop.joinerContext(invitation)).start();
     const [admission] = recorded.host.admissions;
@@ -133,7 +136,7 @@ describe("a replayed handshake", () => {
     expect(replayed.refusal).toBe('wrong');
   });
 
-  it("fails with another member or from another machine", () => {
+  it('fails with another member or from another machine', () => {
     const invitation = shop.invite();
     const context = shop.hostContext();
     const recorded = new Handshake(context, shop.joinerContext(invitation)).start();
@@ -146,7 +149,7 @@ describe("a replayed handshake", () => {
     }
   });
 
-  it("cannot impersonate the shop", () => {
+  it('cannot impersonate the shop', () => {
     const invitation = shop.invite();
     const recorded = new Handshake(shop.hostContext(), shop.joinerContext(invitation)).start();
     const terms = last(
@@ -178,7 +181,7 @@ async function honestFrames(): Promise<Frame[]> {
   ];
 }
 
-describe("reordered, duplicated, foreign and malformed frames", () => {
+describe('reordered, duplicated, foreign and malformed frames', () => {
   let pool: Frame[];
   beforeAll(async () => {
     pool = await honestFrames();
@@ -204,7 +207,7 @@ describe("reordered, duplicated, foreign and malformed frames", () => {
     return { toHost: toHost!, toCandidate: toCandidate! };
   }
 
-  it("never cause an admission without consent, or a second one", () => {
+  it('never cause an admission without consent, or a second one', () => {
     const context = shop.hostContext();
     const invitation = shop.invite();
     for (const claim of [digits, invitation]) {
@@ -235,9 +238,9 @@ describe("reordered, duplicated, foreign and malformed frames", () => {
           expect(host.admissions.length).toBeLessThanOrEqual(1);
           if (claim.way === 'digits' && wasRequested) {
             expect(inputs.some(({ type }) => type === 'approve')).toBe(true);
-            expect(inputs.some((current) => current.type === 'frame' && current.frame.type === 'confirmation')).toBe(
-              true,
-            );
+            expect(
+              inputs.some((current) => current.type === 'frame' && current.frame.type === 'confirmation'),
+            ).toBe(true);
           }
           if (wholeProof) expect(wasRequested).toBe(true);
           for (const current of host.admissions)
@@ -252,7 +255,7 @@ describe("reordered, duplicated, foreign and malformed frames", () => {
     }
   });
 
-  it("never make a joiner save an unconfirmed grant or leak its proof", () => {
+  it('never make a joiner save an unconfirmed grant or leak its proof', () => {
     const invitation = shop.invite();
     for (const claim of [digits, invitation]) {
       const context = shop.joinerContext(claim);
@@ -297,7 +300,7 @@ describe("reordered, duplicated, foreign and malformed frames", () => {
     }
   });
 
-  it("reach the late protocol states", () => {
+  it('reach the late protocol states', () => {
     // Otherwise the two properties above would be vacuous.
     const { toHost, toCandidate } = runHandshake(shop.hostContext(), shop.joinerContext(digits));
     expect(toHost.map(({ type }) => type)).toEqual(['hello', 'commitment', 'opening']);

@@ -33,13 +33,23 @@ export const NO_ATTEMPTS: Attempts = { total: null, sources: new Map() };
  * Returns the ms until the source may try again, or 0.
  * @param now monotonic time in ms
  */
-export function retryDelay({ total, sources }: Attempts, way: JoinMethod, source: string, now: number): number {
+export function retryDelay(
+  { total, sources }: Attempts,
+  way: JoinMethod,
+  source: string,
+  now: number,
+): number {
   const bySource = remainingWait(sources.get(keyOf(way, source)) ?? null, now);
   return way === 'digits' ? Math.max(bySource, remainingWait(total, now)) : bySource;
 }
 
 /** Records an attempt, which counts as failed until `recordSuccess`. */
-export function recordAttempt({ total, sources }: Attempts, way: JoinMethod, source: string, now: number): Attempts {
+export function recordAttempt(
+  { total, sources }: Attempts,
+  way: JoinMethod,
+  source: string,
+  now: number,
+): Attempts {
   const key = keyOf(way, source);
   const others = [...sources].filter(([other]) => other !== key).slice(1 - MAX_SOURCES);
   return {

@@ -5,7 +5,7 @@
  */
 import { createPrivateKey, sign, verify, X509Certificate } from 'node:crypto';
 import { fingerprintOf } from '../identity/fingerprint.ts';
-import { matchesAnchor } from './anchor.ts';
+import { matchesAnchor } from './trust-anchor.ts';
 
 const FORMAT = 'ieee-p1363';
 

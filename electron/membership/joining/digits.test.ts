@@ -16,8 +16,8 @@ const bits = fc
   .uint8Array({ minLength: 32, maxLength: 32 })
   .map((bytes) => Buffer.from(bytes).toString('base64url'));
 
-describe("deriveDigits", () => {
-  it("is uniformly distributed", () => {
+describe('deriveDigits', () => {
+  it('is uniformly distributed', () => {
     // Chi-squared test on fixed inputs. With 99 degrees of freedom, 148 corresponds to p = 0.001.
     const counts = new Map<string, number>();
     const draws = 20_000;
@@ -28,14 +28,16 @@ describe("deriveDigits", () => {
         counts.set(bucket, (counts.get(bucket) ?? 0) + 1);
     }
     for (const side of [true, false]) {
-      const found = [...counts].filter(([bucket]) => bucket.startsWith('-') === side).map(([, count]) => count);
+      const found = [...counts]
+        .filter(([bucket]) => bucket.startsWith('-') === side)
+        .map(([, count]) => count);
       const expected = draws / 100;
       expect(found).toHaveLength(100);
       expect(found.reduce((sum, count) => sum + (count - expected) ** 2 / expected, 0)).toBeLessThan(148);
     }
   });
 
-  it("depends on every field of the binding", () => {
+  it('depends on every field of the binding', () => {
     const baseline = deriveDigits(seeded('a'), seeded('b'), binding);
     const { newcomer } = binding;
     for (const other of [
@@ -52,8 +54,8 @@ describe("deriveDigits", () => {
   });
 });
 
-describe("verifyOpening", () => {
-  it("requires the same nonce, side and binding as the commitment", () => {
+describe('verifyOpening', () => {
+  it('requires the same nonce, side and binding as the commitment', () => {
     fc.assert(
       fc.property(bits, bits, (nonce, other) => {
         fc.pre(nonce !== other);
@@ -67,8 +69,8 @@ describe("verifyOpening", () => {
   });
 });
 
-describe("encodeTranscript", () => {
-  it("differs for different purposes or fields", () => {
+describe('encodeTranscript', () => {
+  it('differs for different purposes or fields', () => {
     const text = fc.string({ unit: 'binary' });
     const purpose = fc.oneof(
       fc.record({ purpose: fc.constant('authority' as const) }),

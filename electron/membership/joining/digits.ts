@@ -10,7 +10,9 @@ export type Side = 'newcomer' | 'member';
 
 /** @param opening 256 random bits, base64url */
 export function createCommitment(opening: string, by: Side, binding: Binding): string {
-  return hashTranscript(encodeTranscript(binding, { purpose: 'commitment', by, opening })).toString('base64url');
+  return hashTranscript(encodeTranscript(binding, { purpose: 'commitment', by, opening })).toString(
+    'base64url',
+  );
 }
 
 /** Whether `opening` matches the other side's commitment. */
@@ -20,6 +22,8 @@ export function verifyOpening(opening: string, commitment: string, by: Side, bin
 
 /** Derives the six digits shown on both screens. */
 export function deriveDigits(newcomerOpening: string, memberOpening: string, binding: Binding): string {
-  const hash = hashTranscript(encodeTranscript(binding, { purpose: 'digits', newcomerOpening, memberOpening }));
+  const hash = hashTranscript(
+    encodeTranscript(binding, { purpose: 'digits', newcomerOpening, memberOpening }),
+  );
   return (BigInt(`0x${hash.toString('hex')}`) % 1_000_000n).toString().padStart(6, '0');
 }

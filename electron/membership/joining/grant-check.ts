@@ -2,7 +2,7 @@
 import { X509Certificate } from 'node:crypto';
 import { publicKeyOf } from '../identity/keys.ts';
 import { fingerprintOf } from '../identity/fingerprint.ts';
-import { parseLeafName } from '../identity/names.ts';
+import { parseLeafName } from '../identity/certificate-names.ts';
 import { chainsFrom } from './authority-proof.ts';
 import type { Grant } from './protocol.ts';
 

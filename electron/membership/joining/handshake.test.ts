@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { signAsAuthority } from './authority-proof.ts';
-import type { JoinCredential } from './candidate.ts';
+import type { JoinCredential } from './joiner.ts';
 import type { Applicant, HostContext, HostInput } from './host.ts';
 import { MAX_PARTS, PART_BYTES } from './protocol.ts';
-import type { RejectionReason } from './refusal.ts';
+import type { RejectionReason } from './rejection.ts';
 import { TestShop } from './testing/shop.ts';
-import { Handshake } from './testing/talk.ts';
+import { Handshake } from './testing/handshake.ts';
 
 const digits: JoinCredential = { way: 'digits', clusterId: null };
 
@@ -14,7 +14,8 @@ beforeAll(async () => {
   shop = await TestShop.create();
 });
 
-const startHandshake = (claim: JoinCredential) => new Handshake(shop.hostContext(), shop.joinerContext(claim)).start();
+const startHandshake = (claim: JoinCredential) =>
+  new Handshake(shop.hostContext(), shop.joinerContext(claim)).start();
 const applicantOf = ({ host }: Handshake): Applicant => {
   expect(host.admissions).toHaveLength(1);
   return host.admissions[0]!.applicant;
@@ -26,8 +27,8 @@ async function completeAdmission(handshake: Handshake, members = 1): Promise<Han
   return handshake.onHost({ type: 'admitted', admission });
 }
 
-describe("joining with digits", () => {
-  it("shows the same six digits on both sides, and the shop to the joiner", () => {
+describe('joining with digits', () => {
+  it('shows the same six digits on both sides, and the shop to the joiner', () => {
     const { host, joiner } = startHandshake(digits);
     expect(joiner.digits).toMatch(/^\d{6}$/);
     expect(host.digits).toBe(joiner.digits);
@@ -37,7 +38,7 @@ describe("joining with digits", () => {
   it.each([
     ['the member first', ['approve', 'confirm']],
     ['the joiner first', ['confirm', 'approve']],
-  ])("requires the consent of both sides, %s", async (_, order) => {
+  ])('requires the consent of both sides, %s', async (_, order) => {
     const handshake = startHandshake(digits);
     for (const action of order) {
       expect(handshake.host.admissions).toEqual([]);
@@ -52,7 +53,7 @@ describe("joining with digits", () => {
     expect(handshake.host.state).toMatchObject({ outcome: { ok: true, way: 'digits', acknowledged: true } });
   });
 
-  it("requests admission once despite repeated approvals and confirmations", () => {
+  it('requests admission once despite repeated approvals and confirmations', () => {
     const handshake = startHandshake(digits);
     handshake.onHost({ type: 'approve', by: 'n-0' }).onHost({ type: 'approve', by: 'n-9' });
     handshake.onJoiner({ type: 'confirm' }).onJoiner({ type: 'confirm' });
@@ -63,26 +64,26 @@ describe("joining with digits", () => {
   it.each<[string, HostInput, RejectionReason]>([
     ['the member declines', { type: 'decline' }, 'declined'],
     ['the request times out', { type: 'timeout' }, 'timedOut'],
-  ])("ends on both sides when %s", (_, input, code) => {
+  ])('ends on both sides when %s', (_, input, code) => {
     const handshake = startHandshake(digits).onHost(input);
     expect([handshake.host.refusal, handshake.joiner.refusal]).toEqual([code, code]);
   });
 
-  it.each(['differ', 'cancel'] as const)("ends on both sides when the joining user chooses %s", (type) => {
+  it.each(['differ', 'cancel'] as const)('ends on both sides when the joining user chooses %s', (type) => {
     const handshake = startHandshake(digits).onHost({ type: 'approve', by: 'n-0' }).onJoiner({ type });
     const code = type === 'differ' ? 'digitsDiffer' : 'cancelled';
     expect([handshake.host.refusal, handshake.joiner.refusal]).toEqual([code, code]);
     expect(handshake.host.admissions).toEqual([]);
   });
 
-  it("rejects a shop other than the selected one", () => {
+  it('rejects a shop other than the selected one', () => {
     expect(startHandshake({ way: 'digits', clusterId: shop.clusterId }).joiner.digits).toMatch(/^\d{6}$/);
     const other = startHandshake({ way: 'digits', clusterId: 'another-shop' });
     expect([other.joiner.refusal, other.host.refusal]).toEqual(['otherShop', 'otherShop']);
     expect(other.sent.map(({ frame }) => frame.type)).toEqual(['hello', 'terms', 'refusal']);
   });
 
-  it("binds the digits to the name and ID of the joiner", () => {
+  it('binds the digits to the name and ID of the joiner', () => {
     const host = shop.hostContext();
     const joiner = shop.joinerContext(digits);
     const baseline = new Handshake(host, joiner).start().host.digits;
@@ -91,8 +92,8 @@ describe("joining with digits", () => {
   });
 });
 
-describe("joining with an invitation or key file", () => {
-  it("needs no user interaction", async () => {
+describe('joining with an invitation or key file', () => {
+  it('needs no user interaction', async () => {
     const invitation = shop.invite();
     const handshake = startHandshake(invitation);
     expect(handshake.host.admissions).toMatchObject([{ consent: { kind: 'invitation', id: invitation.id } }]);
@@ -102,7 +103,7 @@ describe("joining with an invitation or key file", () => {
     expect(handshake.host.state).toMatchObject({ outcome: { ok: true, way: 'secret', acknowledged: true } });
   });
 
-  it("rejects an unknown invitation or a wrong secret", () => {
+  it('rejects an unknown invitation or a wrong secret', () => {
     const invitation = shop.invite();
     const unknown = startHandshake({ ...invitation, id: 'i-none' });
     expect([unknown.host.refusal, unknown.joiner.refusal]).toEqual(Array(2).fill('unknownInvitation'));
@@ -110,7 +111,7 @@ describe("joining with an invitation or key file", () => {
     expect([wrong.host.refusal, wrong.joiner.refusal]).toEqual(['wrong', 'wrong']);
   });
 
-  it("sends no proof to another shop", async () => {
+  it('sends no proof to another shop', async () => {
     const invitation = shop.invite();
     const other = await TestShop.create();
     for (const claim of [invitation, { ...invitation, clusterId: shop.clusterId }]) {
@@ -120,14 +121,17 @@ describe("joining with an invitation or key file", () => {
     }
   });
 
-  it("sends no proof to a host that has the CA certificates but not the key", async () => {
+  it('sends no proof to a host that has the CA certificates but not the key', async () => {
     const invitation = shop.invite();
     const other = await TestShop.create();
-    const handshake = new Handshake(shop.hostContext({ sign: other.hostContext().sign }), shop.joinerContext(invitation)).start();
+    const handshake = new Handshake(
+      shop.hostContext({ sign: other.hostContext().sign }),
+      shop.joinerContext(invitation),
+    ).start();
     expect(handshake.joiner.refusal).toBe('otherShop');
   });
 
-  it("accepts the shop after CA rotations, but not a removed member", async () => {
+  it('accepts the shop after CA rotations, but not a removed member', async () => {
     const shop = await TestShop.create();
     const stale = shop.hostContext();
     await shop.rotateCa();
@@ -148,7 +152,9 @@ describe("joining with an invitation or key file", () => {
     // Or it appends its own CA, which no CA of the shop has signed.
     const { authorities } = shop.terms();
     const forged = [...authorities, attacker.newest.certificate];
-    expect(refusalOf({ ...attacker.hostContext(), authorities: forged, clusterId: shop.clusterId })).toBe('malformed');
+    expect(refusalOf({ ...attacker.hostContext(), authorities: forged, clusterId: shop.clusterId })).toBe(
+      'malformed',
+    );
   });
 
   it.each<[RejectionReason, RejectionReason]>([
@@ -158,17 +164,23 @@ describe("joining with an invitation or key file", () => {
     ['removedId', 'removedId'],
     // The invitation still existed when the proof was checked.
     ['unknownInvitation', 'revoked'],
-  ])("reports the refusal %s to both sides", (code, reported) => {
-    const handshake = startHandshake(shop.invite()).onHost({ type: 'admitted', admission: { ok: false, code } });
+  ])('reports the refusal %s to both sides', (code, reported) => {
+    const handshake = startHandshake(shop.invite()).onHost({
+      type: 'admitted',
+      admission: { ok: false, code },
+    });
     expect([handshake.host.refusal, handshake.joiner.refusal]).toEqual([reported, reported]);
   });
 
-  it("distinguishes a member without the newest CA key from another shop", () => {
-    const handshake = new Handshake(shop.hostContext({ sign: () => null }), shop.joinerContext(shop.invite())).start();
+  it('distinguishes a member without the newest CA key from another shop', () => {
+    const handshake = new Handshake(
+      shop.hostContext({ sign: () => null }),
+      shop.joinerContext(shop.invite()),
+    ).start();
     expect([handshake.host.refusal, handshake.joiner.refusal]).toEqual(['failed', 'failed']);
   });
 
-  it("reports how long to wait after too many attempts", () => {
+  it('reports how long to wait after too many attempts', () => {
     const host = shop.hostContext({ attempt: () => ({ code: 'tooManyAttempts', waitMs: 90_000 }) });
     const handshake = new Handshake(host, shop.joinerContext(shop.invite())).start();
     expect(handshake.host.admissions).toEqual([]);
@@ -178,8 +190,8 @@ describe("joining with an invitation or key file", () => {
   });
 });
 
-describe("the grant", () => {
-  it("is not sent if it exceeds the size limit", async () => {
+describe('the grant', () => {
+  it('is not sent if it exceeds the size limit', async () => {
     const handshake = startHandshake(shop.invite());
     const { grant } = await shop.admit(applicantOf(handshake));
     const founding = 'x'.repeat(PART_BYTES * MAX_PARTS);
@@ -187,7 +199,7 @@ describe("the grant", () => {
     expect([handshake.host.refusal, handshake.joiner.refusal]).toEqual(['failed', 'failed']);
   });
 
-  it("is split into small frames", async () => {
+  it('is split into small frames', async () => {
     const handshake = await completeAdmission(startHandshake(shop.invite()), 100);
     const parts = handshake.sent.filter(({ frame }) => frame.type === 'grant');
     expect(parts.length).toBeGreaterThan(15);
@@ -196,7 +208,7 @@ describe("the grant", () => {
     expect(handshake.joiner.saves).toMatchObject([{ grant: { members: { length: 100 } } }]);
   });
 
-  it("is rejected if it is for another node, key or shop", async () => {
+  it('is rejected if it is for another node, key or shop', async () => {
     const other = await TestShop.create();
     const handshake = startHandshake(shop.invite());
     const { grant } = await shop.admit(applicantOf(handshake));
@@ -211,13 +223,16 @@ describe("the grant", () => {
       { ...grant, leaf: 'AAAA' },
       { ...grant, chain: ['AAAA'] },
     ]) {
-      const attempt = startHandshake(shop.invite()).onHost({ type: 'admitted', admission: { ok: true, grant: wrong } });
+      const attempt = startHandshake(shop.invite()).onHost({
+        type: 'admitted',
+        admission: { ok: true, grant: wrong },
+      });
       expect(attempt.joiner.refusal).toBe('malformed');
       expect(attempt.joiner.saves).toEqual([]);
     }
   });
 
-  it("may be signed by a CA created during the handshake", async () => {
+  it('may be signed by a CA created during the handshake', async () => {
     const shop = await TestShop.create();
     const handshake = new Handshake(shop.hostContext(), shop.joinerContext(shop.invite())).start();
     await shop.rotateCa();
@@ -225,7 +240,7 @@ describe("the grant", () => {
     expect(handshake.joiner.saves).toHaveLength(1);
   });
 
-  it("takes effect once complete, even if the connection then fails", async () => {
+  it('takes effect once complete, even if the connection then fails', async () => {
     const handshake = await completeAdmission(startHandshake(shop.invite()));
     handshake.onHost({ type: 'closed' });
     for (const type of ['closed', 'timeout', 'cancel', 'differ', 'confirm'] as const)
@@ -236,7 +251,7 @@ describe("the grant", () => {
     expect(handshake.host.state).toMatchObject({ outcome: { ok: true, acknowledged: false } });
   });
 
-  it("is not acknowledged if saving fails", async () => {
+  it('is not acknowledged if saving fails', async () => {
     const handshake = (await completeAdmission(startHandshake(shop.invite()))).onJoiner({ type: 'notSaved' });
     expect(handshake.joiner.refusal).toBe('notSaved');
     expect(handshake.host.state).toMatchObject({ outcome: { ok: true, acknowledged: false } });

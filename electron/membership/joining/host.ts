@@ -3,7 +3,7 @@
  * user decisions and the cluster are injected. Any frame that the current state does not expect ends the
  * session, so a joiner can neither prolong it nor request admission twice.
  */
-import type { Address } from '../../links/types.ts';
+import type { Address } from '../../transport/types.ts';
 import type { Consent } from '../roster/types.ts';
 import type { JoinMethod } from './attempts.ts';
 import { createCommitment, deriveDigits, verifyOpening } from './digits.ts';
@@ -17,7 +17,7 @@ import {
   splitGrant,
   STEP_TIMEOUT_MS,
 } from './protocol.ts';
-import type { Rejection, RejectionReason } from './refusal.ts';
+import type { Rejection, RejectionReason } from './rejection.ts';
 import { verifyProof } from './secrets.ts';
 import { type Binding, encodeTranscript } from './transcript.ts';
 

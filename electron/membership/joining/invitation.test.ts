@@ -2,9 +2,9 @@ import { randomBytes } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../../shared/testing/depth.ts';
-import { toAnchor, matchesAnchor } from './anchor.ts';
+import { toAnchor, matchesAnchor } from './trust-anchor.ts';
 import { decodeBase32, encodeBase32 } from './base32.ts';
-import type { InvitationContents } from './invitation-bytes.ts';
+import type { InvitationContents } from './invitation-codec.ts';
 import { formatInvitation, parseInvitation } from './invitation.ts';
 import { deriveInvitationId } from './secrets.ts';
 
@@ -33,7 +33,7 @@ const normalise = (text: string) =>
   text.replaceAll(/[\s-]/g, '').toUpperCase().replaceAll('O', '0').replaceAll(/[IL]/g, '1');
 
 describe("Crockford's base 32", () => {
-  it("round-trips any bytes with no bits left over", () => {
+  it('round-trips any bytes with no bits left over', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
         expect(decodeBase32(encodeBase32(bytes))).toEqual({ bytes, rest: 0 });
@@ -41,14 +41,14 @@ describe("Crockford's base 32", () => {
     );
   });
 
-  it("rejects U and non-ASCII letters", () => {
+  it('rejects U and non-ASCII letters', () => {
     // The last is the Kelvin sign, which lower-cases to a Latin k.
     for (const letter of ['U', 'u', 'ı', 'é', '\u212a']) expect(decodeBase32(letter)).toBeNull();
   });
 });
 
-describe("invitation text", () => {
-  it("round-trips the contents and derives the ID", () => {
+describe('invitation text', () => {
+  it('round-trips the contents and derives the ID', () => {
     fc.assert(
       fc.property(contents, (sample) => {
         const invitation = { ...sample, id: deriveInvitationId(sample.secret) };
@@ -57,7 +57,7 @@ describe("invitation text", () => {
     );
   });
 
-  it("is short enough to type with one address", () => {
+  it('is short enough to type with one address', () => {
     const text = formatInvitation({
       authority: randomBytes(16).toString('base64url'),
       secret: randomBytes(16),
@@ -68,7 +68,7 @@ describe("invitation text", () => {
     expect(text.length).toBeLessThan(130);
   });
 
-  it("tolerates lower case, look-alike letters, whitespace and other dashes", () => {
+  it('tolerates lower case, look-alike letters, whitespace and other dashes', () => {
     fc.assert(
       fc.property(contents, fc.constantFrom('', ' ', '\n', '\r\n', '–', '\u200b'), (sample, separator) => {
         const text = formatInvitation(sample);
@@ -82,7 +82,7 @@ describe("invitation text", () => {
     );
   });
 
-  it("detects any single changed character", () => {
+  it('detects any single changed character', () => {
     fc.assert(
       fc.property(
         contents,
@@ -99,7 +99,7 @@ describe("invitation text", () => {
     );
   });
 
-  it("detects every substitution at every position of a sample", () => {
+  it('detects every substitution at every position of a sample', () => {
     const text = formatInvitation(fc.sample(contents, { seed: 1, numRuns: 1 })[0]!);
     for (let at = 4; at < text.length; at++) {
       for (const letter of '0123456789ABCDEFGHJKMNPQRSTVWXYZU') {
@@ -109,7 +109,7 @@ describe("invitation text", () => {
     }
   });
 
-  it("detects transposed characters", () => {
+  it('detects transposed characters', () => {
     fc.assert(
       fc.property(contents, fc.nat(), (sample, position) => {
         const text = normalise(formatInvitation(sample));
@@ -121,7 +121,7 @@ describe("invitation text", () => {
     );
   });
 
-  it("reports truncation at any position", () => {
+  it('reports truncation at any position', () => {
     fc.assert(
       fc.property(contents, (sample) => {
         const text = formatInvitation(sample);
@@ -131,7 +131,7 @@ describe("invitation text", () => {
     );
   });
 
-  it("reports a missing character after the header as truncation", () => {
+  it('reports a missing character after the header as truncation', () => {
     fc.assert(
       fc.property(contents, fc.nat(), (sample, position) => {
         const text = normalise(formatInvitation(sample));
@@ -141,7 +141,7 @@ describe("invitation text", () => {
     );
   });
 
-  it("rejects trailing characters", () => {
+  it('rejects trailing characters', () => {
     fc.assert(
       fc.property(contents, fc.constantFrom('0', 'Z', '00000', '!'), (sample, suffix) => {
         expect(outcome(formatInvitation(sample) + suffix)).toBe('mistyped');
@@ -149,14 +149,14 @@ describe("invitation text", () => {
     );
   });
 
-  it("distinguishes a newer version from a mistyped one", () => {
+  it('distinguishes a newer version from a mistyped one', () => {
     const text = formatInvitation(fc.sample(contents, { seed: 2, numRuns: 1 })[0]!);
     expect(outcome('PR2-ABCDE-FGHJK')).toBe('newer');
     expect(outcome(text.replace('PR1', 'PR2'))).toBe('mistyped');
     expect(outcome(text.replace('PR1', 'PR0'))).toBe('mistyped');
   });
 
-  it("rejects unrelated text", () => {
+  it('rejects unrelated text', () => {
     for (const text of [
       '',
       '   ',
@@ -168,7 +168,7 @@ describe("invitation text", () => {
       expect(outcome(text)).toBe('notAnInvitation');
   });
 
-  it("never throws, whatever follows the prefix", () => {
+  it('never throws, whatever follows the prefix', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         expect(outcome(`PR1-${text}`)).not.toBe('ok');
@@ -182,7 +182,7 @@ describe("invitation text", () => {
     );
   });
 
-  it("truncates a long shop name at a character boundary", () => {
+  it('truncates a long shop name at a character boundary', () => {
     const sample = fc.sample(contents, { seed: 3, numRuns: 1 })[0]!;
     const parsed = parseInvitation(formatInvitation({ ...sample, shop: '🖨️'.repeat(5_000) }));
     if (!parsed.ok) throw new Error(parsed.sentence);
@@ -190,14 +190,14 @@ describe("invitation text", () => {
     expect(Buffer.byteLength(parsed.invitation.shop!)).toBeLessThanOrEqual(32);
   });
 
-  it("omits a shop name with control characters", () => {
+  it('omits a shop name with control characters', () => {
     const sample = fc.sample(contents, { seed: 5, numRuns: 1 })[0]!;
     expect(parseInvitation(formatInvitation({ ...sample, shop: 'My\u202e\nshop' }))).toMatchObject({
       invitation: { shop: null },
     });
   });
 
-  it("keeps only the first four addresses", () => {
+  it('keeps only the first four addresses', () => {
     const sample = fc.sample(contents, { seed: 4, numRuns: 1 })[0]!;
     const addresses = Array.from({ length: 9 }, (_, n) => ({ host: `10.0.0.${n}`, port: 7100 }));
     expect(parseInvitation(formatInvitation({ ...sample, addresses }))).toMatchObject({
@@ -206,8 +206,8 @@ describe("invitation text", () => {
   });
 });
 
-describe("matchesAnchor", () => {
-  it("matches only the fingerprint that the anchor came from", () => {
+describe('matchesAnchor', () => {
+  it('matches only the fingerprint that the anchor came from', () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 32, maxLength: 32 }), fc.nat(15), (hash, at) => {
         const fingerprint = Buffer.from(hash).toString('base64url');
@@ -220,7 +220,7 @@ describe("matchesAnchor", () => {
     );
   });
 
-  it("rejects an anchor that is too short", () => {
+  it('rejects an anchor that is too short', () => {
     const fingerprint = randomBytes(32).toString('base64url');
     expect(matchesAnchor(fingerprint, '')).toBe(false);
     expect(matchesAnchor(fingerprint, fingerprint.slice(0, 20))).toBe(false);

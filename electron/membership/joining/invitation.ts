@@ -5,8 +5,8 @@
  */
 import { createHash } from 'node:crypto';
 import { base32Length, decodeBase32, encodeBase32 } from './base32.ts';
-import { type MembershipMessage, membershipMessage } from '../../../shared/contract/membership-words.ts';
-import { type InvitationContents, packContents, unpackContents } from './invitation-bytes.ts';
+import { type MembershipMessage, membershipMessage } from '../../../shared/contract/membership-messages.ts';
+import { type InvitationContents, packContents, unpackContents } from './invitation-codec.ts';
 import { deriveInvitationId } from './secrets.ts';
 
 const VERSION = 1;

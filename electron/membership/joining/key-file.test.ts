@@ -34,19 +34,19 @@ function faultOf(content: string): string {
   }
 }
 
-describe("key file", () => {
-  it("round-trips through disk", async () => {
+describe('key file', () => {
+  it('round-trips through disk', async () => {
     const path = join(directory, 'shop.key');
     await writeFile(path, text);
     expect(await readKeyFile(path)).toEqual({ ...contents, id: deriveInvitationId(secret) });
   });
 
-  it("tolerates a BOM, CRLF and reformatting", () => {
+  it('tolerates a BOM, CRLF and reformatting', () => {
     expect(parseKeyFile(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'shop.key')).toMatchObject(contents);
     expect(parseKeyFile(JSON.stringify(JSON.parse(text)), 'shop.key')).toMatchObject(contents);
   });
 
-  it("is damaged if truncated or if any character of a value changes", () => {
+  it('is damaged if truncated or if any character of a value changes', () => {
     for (let end = 0; end < text.trimEnd().length; end++) expect(faultOf(text.slice(0, end))).toBe('damaged');
     fc.assert(
       fc.property(
@@ -63,7 +63,7 @@ describe("key file", () => {
     );
   });
 
-  it("is damaged if a field is missing, has the wrong type or is unknown", () => {
+  it('is damaged if a field is missing, has the wrong type or is unknown', () => {
     for (const key of ['shop', 'clusterId', 'authority', 'secret', 'until', 'id', 'check']) {
       expect(faultOf(JSON.stringify({ ...JSON.parse(text), [key]: undefined }))).toBe('damaged');
       expect(faultOf(JSON.stringify({ ...JSON.parse(text), [key]: 7 }))).toBe('damaged');
@@ -71,16 +71,16 @@ describe("key file", () => {
     expect(faultOf(JSON.stringify({ ...JSON.parse(text), more: 1 }))).toBe('damaged');
   });
 
-  it("reports a newer format", () => {
+  it('reports a newer format', () => {
     expect(faultOf(JSON.stringify({ ...JSON.parse(text), format: 2, more: 1 }))).toBe('newer');
   });
 
-  it("is distinguished from other JSON", () => {
+  it('is distinguished from other JSON', () => {
     for (const other of ['{}', '[]', 'null', '7', '{"kind":"other","format":1}'])
       expect(faultOf(other)).toBe('notAKey');
   });
 
-  it("reports why it cannot be read", async () => {
+  it('reports why it cannot be read', async () => {
     const large = join(directory, 'large.key');
     await writeFile(large, ' '.repeat(100_000));
     const folder = join(directory, 'folder.key');

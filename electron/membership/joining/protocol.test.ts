@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Frame, assembleGrant, MAX_AUTHORITIES_CHARS, newestThatFit, parseFrame } from './protocol.ts';
-import { toInput } from './testing/talk.ts';
-import { formatJoinRejection, JOIN_REJECTION_CODES, toJoinRejection } from './refusal.ts';
+import { toInput } from './testing/handshake.ts';
+import { formatJoinRejection, JOIN_REJECTION_CODES, toJoinRejection } from './rejection.ts';
 
 const hash = 'A'.repeat(43);
 const hello: Frame = {
@@ -15,8 +15,8 @@ const hello: Frame = {
   nonce: hash,
 };
 
-describe("parseFrame", () => {
-  it("round-trips valid frames", () => {
+describe('parseFrame', () => {
+  it('round-trips valid frames', () => {
     const frames: Frame[] = [
       hello,
       { type: 'commitment', hash },
@@ -30,14 +30,14 @@ describe("parseFrame", () => {
     for (const frame of frames) expect(toInput(frame)).toEqual({ type: 'frame', frame });
   });
 
-  it("requires single-line names of at most 80 characters", () => {
+  it('requires single-line names of at most 80 characters', () => {
     for (const name of ['', ' a', 'a\n', 'a\u202eb', 'x'.repeat(81), 'x'.repeat(10_000), '\ud800', 7, null])
       expect(parseFrame({ ...hello, name })).toEqual({ ok: false, code: 'malformed' });
     for (const name of ['<b>&"', 'x'.repeat(80), 'Büro 2', '工作室'])
       expect(parseFrame({ ...hello, name })).toMatchObject({ ok: true, frame: { name } });
   });
 
-  it("rejects missing, extra and invalid fields", () => {
+  it('rejects missing, extra and invalid fields', () => {
     for (const key of Object.keys(hello))
       expect(parseFrame({ ...hello, [key]: undefined })).toEqual({ ok: false, code: 'malformed' });
     for (const overrides of [
@@ -54,7 +54,7 @@ describe("parseFrame", () => {
       expect(parseFrame({ ...hello, ...overrides })).toEqual({ ok: false, code: 'malformed' });
   });
 
-  it("reports which side to update on a version mismatch", () => {
+  it('reports which side to update on a version mismatch', () => {
     expect(parseFrame({ type: 'hello', protocol: 'printraft-join', version: 3, new: true })).toEqual({
       ok: false,
       code: 'updateMember',
@@ -62,7 +62,7 @@ describe("parseFrame", () => {
     expect(parseFrame({ ...hello, version: 1 })).toEqual({ ok: false, code: 'updateNewcomer' });
   });
 
-  it("reports arbitrary values as malformed without throwing", () => {
+  it('reports arbitrary values as malformed without throwing', () => {
     fc.assert(
       fc.property(fc.anything({ withBigInt: true, withDate: true, withTypedArray: true }), (value) => {
         expect(parseFrame(value)).toEqual({ ok: false, code: 'malformed' });
@@ -73,8 +73,8 @@ describe("parseFrame", () => {
   });
 });
 
-describe("join rejections", () => {
-  it("have one distinct, jargon-free message per code", () => {
+describe('join rejections', () => {
+  it('have one distinct, jargon-free message per code', () => {
     const sentences = JOIN_REJECTION_CODES.map((code) => formatJoinRejection({ code }));
     expect(new Set(sentences).size).toBe(JOIN_REJECTION_CODES.length);
     for (const sentence of sentences) {
@@ -85,21 +85,21 @@ describe("join rejections", () => {
     }
   });
 
-  it("include the wait time", () => {
+  it('include the wait time', () => {
     const after = (waitMs: number) => formatJoinRejection({ code: 'tooManyAttempts', waitMs });
     expect(after(1)).toContain('1 second.');
     expect(after(59_001)).toContain('60 seconds.');
     expect(after(3_600_000)).toContain('60 minutes.');
   });
 
-  it("map unknown codes from newer versions to failed", () => {
+  it('map unknown codes from newer versions to failed', () => {
     expect(parseFrame({ type: 'refusal', code: 'somethingNew', more: 1 })).toEqual({
       ok: true,
       frame: { type: 'refusal', code: 'failed' },
     });
   });
 
-  it("are derived from roster refusals", () => {
+  it('are derived from roster refusals', () => {
     expect(toJoinRejection({ code: 'invitationUsedUp', params: {} })).toEqual({ code: 'usedUp' });
     expect(toJoinRejection({ code: 'invitationExpired', params: {} })).toEqual({ code: 'expired' });
     expect(toJoinRejection({ code: 'removedId', params: { id: 'n' } })).toEqual({ code: 'removedId' });
@@ -107,8 +107,8 @@ describe("join rejections", () => {
   });
 });
 
-describe("newestThatFit", () => {
-  it("returns as many of the newest CA certificates as fit", () => {
+describe('newestThatFit', () => {
+  it('returns as many of the newest CA certificates as fit', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 4_096 }), { maxLength: 100 }), (lengths) => {
         const all = lengths.map((length, at) => String(at).padEnd(length, 'x'));

@@ -11,7 +11,7 @@
  */
 import { z } from 'zod';
 import { Id, requiredLine } from '../../../shared/domain/text.ts';
-import { RejectionReason } from './refusal.ts';
+import { RejectionReason } from './rejection.ts';
 
 export const PROTOCOL = 'printraft-join';
 export const VERSION = 2;

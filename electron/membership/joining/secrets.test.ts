@@ -9,8 +9,8 @@ const secret = fc.uint8Array({ minLength: SECRET_BYTES, maxLength: SECRET_BYTES 
 const sample = randomBytes(SECRET_BYTES);
 const transcript = Buffer.from('who, with whom, and when');
 
-describe("invitation secrets", () => {
-  it("produce a proof that is valid for one transcript only", () => {
+describe('invitation secrets', () => {
+  it('produce a proof that is valid for one transcript only', () => {
     fc.assert(
       fc.property(secret, fc.uint8Array({ minLength: 1 }), fc.nat(), (key, message, position) => {
         const proof = createProof(key, message);
@@ -23,25 +23,33 @@ describe("invitation secrets", () => {
     );
   });
 
-  it("cannot be proved with another secret", () => {
-    expect(verifyProof(deriveVerifier(sample), transcript, createProof(randomBytes(SECRET_BYTES), transcript))).toBe(false);
+  it('cannot be proved with another secret', () => {
+    expect(
+      verifyProof(deriveVerifier(sample), transcript, createProof(randomBytes(SECRET_BYTES), transcript)),
+    ).toBe(false);
   });
 
-  it("cannot be proved from the data in the roster", () => {
+  it('cannot be proved from the data in the roster', () => {
     const verifier = deriveVerifier(sample);
     const point = Buffer.from(verifier, 'base64url');
     for (const stolen of [point, point.subarray(1, 17), Buffer.from(deriveInvitationId(sample))])
       expect(verifyProof(verifier, transcript, createProof(stolen, transcript))).toBe(false);
   });
 
-  it("derive a stable verifier and ID that fit the roster schema", () => {
-    const row = { id: deriveInvitationId(sample), label: '', kind: 'keyFile', usesLeft: null, until: 0 } as const;
+  it('derive a stable verifier and ID that fit the roster schema', () => {
+    const row = {
+      id: deriveInvitationId(sample),
+      label: '',
+      kind: 'keyFile',
+      usesLeft: null,
+      until: 0,
+    } as const;
     expect(Invitation.safeParse({ ...row, verifier: deriveVerifier(sample) }).success).toBe(true);
     expect(deriveVerifier(Uint8Array.from(sample))).toBe(deriveVerifier(sample));
     expect(deriveInvitationId(Uint8Array.from(sample))).toBe(deriveInvitationId(sample));
   });
 
-  it("reject malformed proofs and verifiers", () => {
+  it('reject malformed proofs and verifiers', () => {
     const proof = createProof(sample, transcript);
     for (const garbage of ['', 'AAAA', '!', 'A'.repeat(86), 'A'.repeat(10_000)]) {
       expect(verifyProof(deriveVerifier(sample), transcript, garbage)).toBe(false);

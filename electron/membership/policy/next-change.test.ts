@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { nextChange } from './next-change.ts';
 import { formatReason } from '../../../shared/contract/membership-reasons.ts';
-import { ENGLISH } from '../../../shared/words/words.ts';
+import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { all, withConfiguration, LAST_INDEX, NOW, shop, offlineFor } from './testing/shop.ts';
 import type { PolicyInput } from './types.ts';
 
@@ -30,11 +30,12 @@ function check(cases: readonly Case[]): void {
     const { handOverTo, reasons } = nextChange(given);
     expect(formatChange(given)).toBe(then);
     expect(handOverTo).toBe(transfersTo);
-    if (messages !== undefined) expect(reasons.map((reason) => formatReason(ENGLISH, reason))).toEqual(messages);
+    if (messages !== undefined)
+      expect(reasons.map((reason) => formatReason(ENGLISH, reason))).toEqual(messages);
   });
 }
 
-describe("learners", () => {
+describe('learners', () => {
   check([
     {
       rule: 'adds a new member as a learner',
@@ -72,7 +73,7 @@ describe("learners", () => {
   ]);
 });
 
-describe("number of voters", () => {
+describe('number of voters', () => {
   check([
     { rule: 'is one with a single member', given: shop('A', 'A'), then: '-', messages: [] },
     {
@@ -140,7 +141,7 @@ describe("number of voters", () => {
   ]);
 });
 
-describe("promotion criteria", () => {
+describe('promotion criteria', () => {
   const notPromoted = (rule: string, facts: Parameters<typeof offlineFor>[0] | object) => ({
     rule,
     given: shop('A', 'ABC', { C: typeof facts === 'number' ? offlineFor(facts) : facts }),
@@ -149,7 +150,11 @@ describe("promotion criteria", () => {
   check([
     notPromoted('skips an offline learner', 1),
     notPromoted('skips a learner online for less than 10 s', { since: NOW - 9_999 }),
-    { rule: 'promotes a learner online for 10 s', given: shop('A', 'ABC', { C: { since: NOW - 10_000 } }), then: 'ABC |' },
+    {
+      rule: 'promotes a learner online for 10 s',
+      given: shop('A', 'ABC', { C: { since: NOW - 10_000 } }),
+      then: 'ABC |',
+    },
     notPromoted('waits 20 s after one disconnect', { since: NOW - 19_999, flaps: 1 }),
     notPromoted('waits 80 s after three disconnects', { since: NOW - 79_999, flaps: 3 }),
     notPromoted('waits 10 min after many disconnects', { since: NOW - 599_999, flaps: 12 }),
@@ -159,7 +164,11 @@ describe("promotion criteria", () => {
       then: 'ABC |',
     },
     notPromoted('skips a learner more than 64 entries behind', { match: LAST_INDEX - 65 }),
-    { rule: 'promotes a learner 64 entries behind', given: shop('A', 'ABC', { C: { match: LAST_INDEX - 64 } }), then: 'ABC |' },
+    {
+      rule: 'promotes a learner 64 entries behind',
+      given: shop('A', 'ABC', { C: { match: LAST_INDEX - 64 } }),
+      then: 'ABC |',
+    },
     notPromoted('skips a learner caught up for less than an election timeout', { caughtUpSince: NOW - 999 }),
     notPromoted('skips a learner that has only just caught up', { caughtUpSince: null }),
     notPromoted('skips a quitting learner', quitting),
@@ -178,7 +187,7 @@ describe("promotion criteria", () => {
   ]);
 });
 
-describe("promotion ranking", () => {
+describe('promotion ranking', () => {
   /** C is offline, and D and E can both be promoted. `voter` is the expected choice. */
   const prefers = (
     rule: string,
@@ -232,7 +241,7 @@ describe("promotion ranking", () => {
   ]);
 });
 
-describe("an offline voter", () => {
+describe('an offline voter', () => {
   check([
     {
       rule: 'is swapped for a healthy learner after 60 s',
@@ -240,7 +249,12 @@ describe("an offline voter", () => {
       then: 'ABD | C',
       messages: ['D confirms changes instead of C: offline for 3 min'],
     },
-    { rule: 'is not swapped before 60 s', given: shop('ABC', 'ABCD', { C: offlineFor(MIN - 1) }), then: '-', messages: [] },
+    {
+      rule: 'is not swapped before 60 s',
+      given: shop('ABC', 'ABCD', { C: offlineFor(MIN - 1) }),
+      then: '-',
+      messages: [],
+    },
     {
       rule: 'stays if there is no replacement',
       given: shop('ABC', 'ABC', { C: offlineFor(90 * MIN) }),
@@ -282,7 +296,7 @@ describe("an offline voter", () => {
   ]);
 });
 
-describe("quitting or sleeping", () => {
+describe('quitting or sleeping', () => {
   check([
     {
       rule: 'swaps a quitting voter immediately',
@@ -383,7 +397,12 @@ describe("quitting or sleeping", () => {
       then: '-',
       messages: ['Without A: read-only until A is on'],
     },
-    { rule: 'changes nothing for a quitting learner', given: shop('ABC', 'ABCD', { D: quitting }), then: '-', messages: [] },
+    {
+      rule: 'changes nothing for a quitting learner',
+      given: shop('ABC', 'ABCD', { D: quitting }),
+      then: '-',
+      messages: [],
+    },
     {
       rule: 'leaves the last three online members as voters',
       given: shop('ABC', 'ABCDEF', { B: quitting, ...all('DEF', offlineFor(40 * MIN)) }),
@@ -392,7 +411,7 @@ describe("quitting or sleeping", () => {
   ]);
 });
 
-describe("removing a voter", () => {
+describe('removing a voter', () => {
   check([
     {
       rule: 'promotes a replacement in the same change',
@@ -490,8 +509,9 @@ describe("removing a voter", () => {
   ]);
 });
 
-describe("guards", () => {
-  const swap = (overrides: Partial<PolicyInput>) => shop('ABC', 'ABCD', { C: offlineFor(9 * MIN) }, overrides);
+describe('guards', () => {
+  const swap = (overrides: Partial<PolicyInput>) =>
+    shop('ABC', 'ABCD', { C: offlineFor(9 * MIN) }, overrides);
   const joint = { voters: ['A', 'B', 'D'], outgoing: ['A', 'B', 'C'], learners: [] };
   check([
     {
@@ -506,13 +526,21 @@ describe("guards", () => {
       then: '-',
       messages: [],
     },
-    { rule: 'makes no change until an entry of its own term is applied', given: swap({ appliedOwnTerm: false }), then: '-' },
+    {
+      rule: 'makes no change until an entry of its own term is applied',
+      given: swap({ appliedOwnTerm: false }),
+      then: '-',
+    },
     {
       rule: 'does not swap an offline voter during the grace period',
       given: swap({ leadingSince: NOW - 9_999 }),
       then: '-',
     },
-    { rule: 'swaps an offline voter after the grace period', given: swap({ leadingSince: NOW - 10_000 }), then: 'ABD | C' },
+    {
+      rule: 'swaps an offline voter after the grace period',
+      given: swap({ leadingSince: NOW - 10_000 }),
+      then: 'ABD | C',
+    },
     {
       rule: 'does not add voters during the grace period',
       given: shop('A', 'ABC', {}, { leadingSince: NOW - 9_999 }),
@@ -528,7 +556,7 @@ describe("guards", () => {
     },
   ]);
 
-  it("records which configuration a change is based on", () => {
+  it('records which configuration a change is based on', () => {
     expect(nextChange(swap({ configurationIndex: 42 })).change?.basedOn).toBe(42);
   });
 });

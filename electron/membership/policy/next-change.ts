@@ -5,7 +5,13 @@
 import type { NodeId } from '../../raft/types.ts';
 import { isCaughtUp, isHealthy, rankMembers } from './candidates.ts';
 import type { Reason } from '../../../shared/contract/membership-reasons.ts';
-import { defaultRules, type Decision, type PolicyInput, type MemberState, type PolicyRules } from './types.ts';
+import {
+  defaultRules,
+  type Decision,
+  type PolicyInput,
+  type MemberState,
+  type PolicyRules,
+} from './types.ts';
 import { canWrite, isPastGracePeriod, majorityOf, planVoters, type VoterPlan } from './voters.ts';
 
 const NO_CHANGE: Decision = { change: null, reasons: [], handOverTo: null };
@@ -43,8 +49,7 @@ function pickTransferTarget(input: PolicyInput, rules: PolicyRules): NodeId | nu
   const isQuitting = members.some(({ id, quitting }) => id === self && quitting);
   if (!isQuitting && !hasRepairedMember(input, rules)) return null;
   const eligible = members.filter(
-    (member) =>
-      member.id !== self && configuration.voters.includes(member.id) && isHealthy(member, input),
+    (member) => member.id !== self && configuration.voters.includes(member.id) && isHealthy(member, input),
   );
   const caughtUp = eligible.filter((member) => isCaughtUp(member, input, rules));
   // Only a quitting leader falls back to a target that has to catch up first.
@@ -53,9 +58,7 @@ function pickTransferTarget(input: PolicyInput, rules: PolicyRules): NodeId | nu
 
 function hasRepairedMember(input: PolicyInput, rules: PolicyRules): boolean {
   if (!isPastGracePeriod(input, rules)) return false;
-  return input.members.some(
-    (member) => member.damaged && member.online && isCaughtUp(member, input, rules),
-  );
+  return input.members.some((member) => member.damaged && member.online && isCaughtUp(member, input, rules));
 }
 
 function changeReasons(plan: VoterPlan, learners: readonly NodeId[], input: PolicyInput): readonly Reason[] {

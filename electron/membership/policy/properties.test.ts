@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../../shared/testing/depth.ts';
 import { nextChange } from './next-change.ts';
 import { formatReason } from '../../../shared/contract/membership-reasons.ts';
-import { ENGLISH } from '../../../shared/words/words.ts';
+import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { requiredUptime } from './stability.ts';
 import { LAST_INDEX, member, NOW } from './testing/shop.ts';
 import { defaultRules, type PolicyInput, type MemberState } from './types.ts';
@@ -87,8 +87,8 @@ function forEveryChange(check: (change: ProposedChange) => void): void {
   );
 }
 
-describe("nextChange properties", () => {
-  it("names at least one voter, no duplicates and only members", () => {
+describe('nextChange properties', () => {
+  it('names at least one voter, no duplicates and only members', () => {
     forEveryChange(({ input, voters, learners }) => {
       const named = [...voters, ...learners];
       expect(voters.length).toBeGreaterThan(0);
@@ -97,7 +97,7 @@ describe("nextChange properties", () => {
     });
   });
 
-  it("always changes the configuration and gives a readable reason", () => {
+  it('always changes the configuration and gives a readable reason', () => {
     forEveryChange(({ input, voters, learners }) => {
       const sorted = (ids: readonly string[]) => [...ids].sort().join('');
       const { configuration } = input;
@@ -109,32 +109,32 @@ describe("nextChange properties", () => {
     });
   });
 
-  it("never moves to an even number of voters", () => {
+  it('never moves to an even number of voters', () => {
     forEveryChange(({ input, voters }) => {
       const before = input.configuration.voters.length;
       if (voters.length % 2 === 0) expect(voters.length).toBe(before);
     });
   });
 
-  it("reduces the number of voters only for a removal", () => {
+  it('reduces the number of voters only for a removal', () => {
     forEveryChange(({ input, voters, removal }) => {
       if (!removal) expect(voters.length).toBeGreaterThanOrEqual(input.configuration.voters.length);
     });
   });
 
-  it("never exceeds five voters", () => {
+  it('never exceeds five voters', () => {
     forEveryChange(({ voters }) => {
       expect(voters.length).toBeLessThanOrEqual(5);
     });
   });
 
-  it("replaces every demoted voter, except in a removal", () => {
+  it('replaces every demoted voter, except in a removal', () => {
     forEveryChange(({ incoming, outgoing, removal }) => {
       if (!removal) expect(incoming.length).toBeGreaterThanOrEqual(outgoing.length);
     });
   });
 
-  it("never demotes a healthy voter, except in a removal", () => {
+  it('never demotes a healthy voter, except in a removal', () => {
     forEveryChange(({ input, outgoing, removal }) => {
       if (removal) return;
       for (const { leaving, quitting, online, since } of outgoing)
@@ -142,7 +142,7 @@ describe("nextChange properties", () => {
     });
   });
 
-  it("promotes only healthy, stable, caught-up learners", () => {
+  it('promotes only healthy, stable, caught-up learners', () => {
     forEveryChange(({ input, incoming }) => {
       for (const entry of incoming) {
         expect(entry).toMatchObject({ online: true, quitting: false, leaving: false, damaged: false });
@@ -155,7 +155,7 @@ describe("nextChange properties", () => {
     });
   });
 
-  it("never loses an online quorum", () => {
+  it('never loses an online quorum', () => {
     forEveryChange(({ input, voters, outgoing, incoming }) => {
       if (outgoing.length + incoming.length === 0) return;
       const isOnline = (id: string) => input.members.some((entry) => entry.id === id && entry.online);
@@ -164,20 +164,20 @@ describe("nextChange properties", () => {
     });
   });
 
-  it("never keeps a leaving member as a learner", () => {
+  it('never keeps a leaving member as a learner', () => {
     forEveryChange(({ input, learners }) => {
       for (const { id, leaving } of input.members) if (leaving) expect(learners).not.toContain(id);
     });
   });
 
-  it("proposes nothing while a change is in flight or before applying an entry of its own term", () => {
+  it('proposes nothing while a change is in flight or before applying an entry of its own term', () => {
     forEveryChange(({ input }) => {
       expect(input.configuration.outgoing).toEqual([]);
       expect(input).toMatchObject({ configurationCommitted: true, appliedOwnTerm: true });
     });
   });
 
-  it("swaps only leaving or quitting voters during the grace period", () => {
+  it('swaps only leaving or quitting voters during the grace period', () => {
     forEveryChange(({ input, incoming, outgoing }) => {
       if (input.now - input.leadingSince >= defaultRules.grace) return;
       expect(incoming.length).toBe(outgoing.length);
@@ -185,7 +185,7 @@ describe("nextChange properties", () => {
     });
   });
 
-  it("transfers leadership only when quitting or after a repair, to a healthy voter, and never with a change", () => {
+  it('transfers leadership only when quitting or after a repair, to a healthy voter, and never with a change', () => {
     fc.assert(
       fc.property(inputArbitrary, (input) => {
         const { change, handOverTo } = nextChange(input);
@@ -203,7 +203,7 @@ describe("nextChange properties", () => {
     );
   });
 
-  it("is deterministic and independent of member order", () => {
+  it('is deterministic and independent of member order', () => {
     fc.assert(
       fc.property(inputArbitrary, (input) => {
         const reversed = { ...input, members: [...input.members].reverse() };
@@ -213,7 +213,7 @@ describe("nextChange properties", () => {
     );
   });
 
-  it("converges within three changes", () => {
+  it('converges within three changes', () => {
     fc.assert(
       fc.property(inputArbitrary, (input) => {
         let current: PolicyInput = {

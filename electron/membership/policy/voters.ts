@@ -26,7 +26,9 @@ export function planVoters(input: PolicyInput, rules: PolicyRules): VoterPlan {
     staying,
   );
   if (departures.length === 0) {
-    const extra = isPastGracePeriod(input, rules) ? pickPromotions(voters.length, candidates, input, rules) : [];
+    const extra = isPastGracePeriod(input, rules)
+      ? pickPromotions(voters.length, candidates, input, rules)
+      : [];
     return { voters: [...voters, ...extra], departures, removalNeeds: null };
   }
   const replaced = departures.slice(0, candidates.length).map(({ member }) => member);

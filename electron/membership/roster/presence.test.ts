@@ -11,42 +11,42 @@ function addHours(log: PresenceLog, first: number, count: number, online: readon
   return log;
 }
 
-describe("presence", () => {
-  it("is the fraction of 14 days spent online", () => {
+describe('presence', () => {
+  it('is the fraction of 14 days spent online', () => {
     const log = addHours(addHours(EMPTY_PRESENCE, 0, 84, ['A', 'B']), 84, 252, ['A']);
     expect(allMembers.map((id) => presenceOf(log, id))).toEqual([1, 0.25, 0]);
   });
 
-  it("is low in a new shop", () => {
+  it('is low in a new shop', () => {
     expect(presenceOf(addHours(EMPTY_PRESENCE, 0, 24, ['A']), 'A')).toBeCloseTo(1 / 14);
   });
 
-  it("is zero for an unknown member", () => {
+  it('is zero for an unknown member', () => {
     expect(presenceOf(EMPTY_PRESENCE, 'A')).toBe(0);
   });
 
-  it("drops samples older than 14 days", () => {
+  it('drops samples older than 14 days', () => {
     const log = addHours(addHours(EMPTY_PRESENCE, 0, PRESENCE_HOURS, ['A']), PRESENCE_HOURS, 84, ['B']);
     expect(allMembers.map((id) => presenceOf(log, id))).toEqual([0.75, 0.25, 0]);
   });
 
-  it("ignores hours without a sample", () => {
+  it('ignores hours without a sample', () => {
     const log = addHours(addHours(EMPTY_PRESENCE, 0, 168, ['A']), 5_000, 168, ['A']);
     expect(presenceOf(log, 'A')).toBe(1);
   });
 
-  it("merges two samples of the same hour", () => {
+  it('merges two samples of the same hour', () => {
     const once = addSample(EMPTY_PRESENCE, { hour: 3, online: ['A'], members: allMembers });
     const twice = addSample(once, { hour: 3, online: ['B'], members: allMembers });
     expect(allMembers.map((id) => presenceOf(twice, id) * PRESENCE_HOURS)).toEqual([1, 1, 0]);
   });
 
-  it("ignores a late sample", () => {
+  it('ignores a late sample', () => {
     const log = addHours(EMPTY_PRESENCE, 7, 1, ['A']);
     expect(addSample(log, { hour: 6, online: ['B'], members: allMembers })).toBe(log);
   });
 
-  it("drops former members", () => {
+  it('drops former members', () => {
     const log = addHours(EMPTY_PRESENCE, 0, 5, allMembers);
     const next = addSample(log, { hour: 5, online: allMembers, members: ['A', 'B'] });
     expect(next.members.map(([id]) => id)).toEqual(['A', 'B']);
@@ -60,7 +60,7 @@ describe("presence", () => {
     }),
   );
 
-  it("is canonical, passes its schema and stays at 336 bits per member", () => {
+  it('is canonical, passes its schema and stays at 336 bits per member', () => {
     fc.assert(
       fc.property(Samples, (samples) => {
         const log = samples.reduce(addSample, EMPTY_PRESENCE);
@@ -72,7 +72,7 @@ describe("presence", () => {
     );
   });
 
-  it("is independent of member order", () => {
+  it('is independent of member order', () => {
     fc.assert(
       fc.property(Samples, (samples) => {
         const reversed = samples.map((sample) => ({
@@ -85,7 +85,7 @@ describe("presence", () => {
     );
   });
 
-  it("rejects non-canonical data", () => {
+  it('rejects non-canonical data', () => {
     const bits = '0'.repeat(83) + '1';
     const rows = (...members: unknown[]) => PresenceLog.safeParse({ hour: 1, members }).success;
     expect(rows(['A', bits], ['B', bits])).toBe(true);

@@ -60,7 +60,8 @@ const presenceCache = new WeakMap<PresenceLog, ReadonlyMap<string, number>>();
  * shop existed counts as offline.
  */
 export function presenceOf(log: PresenceLog, id: string): number {
-  const shares = presenceCache.get(log) ?? new Map(log.members.map(([member, bits]) => [member, shareOf(bits)]));
+  const shares =
+    presenceCache.get(log) ?? new Map(log.members.map(([member, bits]) => [member, shareOf(bits)]));
   presenceCache.set(log, shares);
   return shares.get(id) ?? 0;
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { isClone } from '../../links/boot.ts';
+import { isClone } from '../../transport/boot.ts';
 import { presenceOf } from './presence.ts';
 import { applyRoster, applyConfiguration, findMember, needsCaRotation } from './roster.ts';
 import { EMPTY_ROSTER, MAX_MEMBERS, Roster, RosterCommand } from './types.ts';
-import { toMembershipMessage } from '../../../shared/contract/membership-words.ts';
+import { toMembershipMessage } from '../../../shared/contract/membership-messages.ts';
 
 const KEY = (id: string) => `key-of-${id}-0123456789`;
 const approval = { kind: 'approval', by: 'a' } as const;
@@ -46,7 +46,15 @@ class Shop {
   }
 
   invite(id: string, uses: number | null, forMs: number): string {
-    return this.apply({ type: 'roster.invite', id, label: '', kind: 'invitation', verifier: 'v', uses, forMs });
+    return this.apply({
+      type: 'roster.invite',
+      id,
+      label: '',
+      kind: 'invitation',
+      verifier: 'v',
+      uses,
+      forMs,
+    });
   }
 
   get names(): string[] {
@@ -63,14 +71,14 @@ function row(id: string, name: string) {
   return { id, name, key: KEY(id), ...rest };
 }
 
-describe("roster.admit", () => {
-  it("is idempotent", () => {
+describe('roster.admit', () => {
+  it('is idempotent', () => {
     const shop = new Shop();
     expect([shop.admit('b'), shop.admit('b')]).toEqual(['ok', 'ok']);
     expect(shop.names).toEqual(['Office', 'b']);
   });
 
-  it("appends a number to a duplicate name", () => {
+  it('appends a number to a duplicate name', () => {
     const shop = new Shop();
     shop.admit('b', 'office');
     shop.admit('c', 'Office');
@@ -80,7 +88,7 @@ describe("roster.admit", () => {
     expect(shop.names.at(-1)).toBe(`${'x'.repeat(78)} 2`);
   });
 
-  it("refuses a reused ID, a reused key and approval by a non-member", () => {
+  it('refuses a reused ID, a reused key and approval by a non-member', () => {
     const shop = new Shop();
     shop.admit('b');
     const other = { id: 'b', name: 'b', key: KEY('x'), addresses: [] };
@@ -91,14 +99,14 @@ describe("roster.admit", () => {
     expect(shop.names).toEqual(['Office', 'b']);
   });
 
-  it("never readmits a removed ID", () => {
+  it('never readmits a removed ID', () => {
     const shop = new Shop();
     shop.admit('b');
     shop.apply({ type: 'roster.remove', id: 'b', why: 'removed' });
     expect(shop.admit('b')).toBe('removedId');
   });
 
-  it("refuses once the roster is full", () => {
+  it('refuses once the roster is full', () => {
     const shop = new Shop();
     for (let n = 1; n < MAX_MEMBERS; n++) shop.admit(`m${n}`);
     expect(shop.admit('one-too-many')).toBe('shopFull');
@@ -106,7 +114,7 @@ describe("roster.admit", () => {
 });
 
 describe('an invitation', () => {
-  it("uses up one use per new member", () => {
+  it('uses up one use per new member', () => {
     const shop = new Shop();
     shop.invite('i', 2, 60_000);
     const by = { kind: 'invitation', id: 'i' } as const;
@@ -115,7 +123,7 @@ describe('an invitation', () => {
     expect(shop.admit('d', 'd', by)).toBe('invitationUsedUp');
   });
 
-  it("expires by log age and is unknown once revoked", () => {
+  it('expires by log age and is unknown once revoked', () => {
     const shop = new Shop();
     const by = { kind: 'invitation', id: 'i' } as const;
     shop.invite('i', null, 60_000);
@@ -129,7 +137,7 @@ describe('an invitation', () => {
     expect(shop.apply({ type: 'roster.revoke', id: 'j' })).toBe('unknownInvitation');
   });
 
-  it("is revoked when a member is removed, but not when one leaves", () => {
+  it('is revoked when a member is removed, but not when one leaves', () => {
     const by = { kind: 'invitation', id: 'i' } as const;
     const reasons = ['removed', 'left'] as const;
     const after = reasons.map((why) => {
@@ -142,7 +150,7 @@ describe('an invitation', () => {
     expect(after).toEqual(['unknownInvitation', 'ok']);
   });
 
-  it("frees its slot once expired", () => {
+  it('frees its slot once expired', () => {
     const shop = new Shop();
     for (let n = 0; n < 100; n++) expect(shop.invite(`i${n}`, 1, 1_000)).toBe('ok');
     expect(shop.invite('more', 1, 1_000)).toBe('tooManyInvitations');
@@ -152,8 +160,8 @@ describe('an invitation', () => {
   });
 });
 
-describe("roster.arrive", () => {
-  it("accepts repeated and later boots but refuses a clone", () => {
+describe('roster.arrive', () => {
+  it('accepts repeated and later boots but refuses a clone', () => {
     const shop = new Shop();
     expect(shop.arrive('a', 1, 'x')).toBe('ok');
     expect(shop.arrive('a', 1, 'x')).toBe('ok');
@@ -164,13 +172,13 @@ describe("roster.arrive", () => {
     expect(findMember(shop.roster, 'a')?.boot).toEqual({ counter: 2, nonce: 'y' });
   });
 
-  it("accepts any first boot", () => {
+  it('accepts any first boot', () => {
     expect(isClone(null, { counter: 0, nonce: 'x' })).toBe(false);
   });
 });
 
-describe("removing a member", () => {
-  it("creates the tombstone once the member has left the configuration", () => {
+describe('removing a member', () => {
+  it('creates the tombstone once the member has left the configuration', () => {
     const shop = new Shop();
     shop.admit('b');
     shop.configure('a', 'b');
@@ -182,14 +190,14 @@ describe("removing a member", () => {
     expect(shop.roster.tombstones).toMatchObject([{ id: 'b', name: 'b', why: 'left' }]);
   });
 
-  it("is immediate if the member is not in the configuration", () => {
+  it('is immediate if the member is not in the configuration', () => {
     const shop = new Shop();
     shop.admit('b');
     shop.apply({ type: 'roster.remove', id: 'b', why: 'removed' });
     expect(shop.roster.tombstones).toMatchObject([{ id: 'b', why: 'removed' }]);
   });
 
-  it("is refused for the last remaining member", () => {
+  it('is refused for the last remaining member', () => {
     const shop = new Shop();
     expect(shop.apply({ type: 'roster.remove', id: 'a', why: 'left' })).toBe('lastMember');
     shop.admit('b');
@@ -198,7 +206,7 @@ describe("removing a member", () => {
     expect(shop.apply({ type: 'roster.remove', id: 'b', why: 'left' })).toBe('lastMember');
   });
 
-  it("passes its name and pin to a replacement", () => {
+  it('passes its name and pin to a replacement', () => {
     const shop = new Shop();
     shop.admit('b', 'CNC-PC');
     shop.admit('c', 'New-PC');
@@ -211,7 +219,7 @@ describe("removing a member", () => {
     expect(shop.apply({ type: 'roster.replace', id: 'c', by: 'c' })).toBe('notAMember');
   });
 
-  it("requires exactly one CA rotation", () => {
+  it('requires exactly one CA rotation', () => {
     const shop = new Shop();
     shop.admit('b');
     shop.apply({ type: 'roster.remove', id: 'b', why: 'removed' });
@@ -222,8 +230,8 @@ describe("removing a member", () => {
   });
 });
 
-describe("roster.rename", () => {
-  it("keeps names unique, ignoring case", () => {
+describe('roster.rename', () => {
+  it('keeps names unique, ignoring case', () => {
     const shop = new Shop();
     shop.admit('b', 'CNC-PC');
     expect(shop.apply({ type: 'roster.rename', id: 'b', name: 'OFFICE' })).toBe('nameTaken');
@@ -235,19 +243,19 @@ describe("roster.rename", () => {
     ['control characters', 'a\u0007'],
     ['nothing', '  '],
     ['10,000 characters', 'x'.repeat(10_000)],
-  ])("rejects a name made of %s", (_, name) => {
+  ])('rejects a name made of %s', (_, name) => {
     expect(RosterCommand.safeParse({ type: 'roster.rename', id: 'a', name }).success).toBe(false);
   });
 });
 
-it("formats a refusal as a sentence", () => {
+it('formats a refusal as a sentence', () => {
   const { sentence } = toMembershipMessage({ code: 'copy', params: { name: 'CNC-PC' } });
   expect(sentence).toContain('CNC-PC');
   expect(sentence).toMatch(/\.$/);
 });
 
-describe("roster.sample", () => {
-  it("records presence by hour of log age", () => {
+describe('roster.sample', () => {
+  it('records presence by hour of log age', () => {
     const shop = new Shop();
     shop.admit('b');
     for (const online of [['a'], ['a', 'b'], ['a']]) {
@@ -260,7 +268,7 @@ describe("roster.sample", () => {
     expect(presenceOf(presence, 'b')).toBeGreaterThan(0);
   });
 
-  it("ignores non-members and drops removed members", () => {
+  it('ignores non-members and drops removed members', () => {
     const shop = new Shop();
     shop.admit('b');
     shop.configure('a', 'b');

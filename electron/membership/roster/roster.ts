@@ -3,7 +3,7 @@
  * uses log age rather than wall clocks, which may be far off.
  */
 import { sameText } from '../../../shared/domain/text.ts';
-import { isClone } from '../../links/boot.ts';
+import { isClone } from '../../transport/boot.ts';
 import { addSample } from './presence.ts';
 import {
   type Consent,
@@ -123,7 +123,9 @@ function redeemConsent(roster: Roster, consent: Consent, age: number): Roster | 
   if (hasExpired(invitation, age)) return { code: 'invitationExpired', params: {} };
   if (invitation.usesLeft === 0) return { code: 'invitationUsedUp', params: {} };
   const usesLeft = invitation.usesLeft === null ? null : invitation.usesLeft - 1;
-  const invitations = roster.invitations.map((entry) => (entry === invitation ? { ...entry, usesLeft } : entry));
+  const invitations = roster.invitations.map((entry) =>
+    entry === invitation ? { ...entry, usesLeft } : entry,
+  );
   return { ...roster, invitations };
 }
 
@@ -151,7 +153,11 @@ function remove(roster: Roster, id: string, why: Departure, context: RosterConte
   return accept(applyConfiguration({ ...marked, invitations }, context), id);
 }
 
-function replace(roster: Roster, { id, by }: CommandOf<'roster.replace'>, context: RosterContext): RosterResult {
+function replace(
+  roster: Roster,
+  { id, by }: CommandOf<'roster.replace'>,
+  context: RosterContext,
+): RosterResult {
   const replaced = findMember(roster, id);
   const replacement = findMember(roster, by);
   if (replaced === null || replacement === null || id === by)

@@ -38,7 +38,11 @@ const append: fc.Arbitrary<Message> = fc
   })
   .map(({ prevIndex, terms, payload: carried, commit, ...rest }) => {
     const [prevTerm = 0, ...entryTerms] = [...terms].sort((a, b) => a - b);
-    const entries = entryTerms.map((entryTerm, i): Entry => ({ index: prevIndex + 1 + i, term: entryTerm, payload: carried }));
+    const entries = entryTerms.map((entryTerm, i): Entry => ({
+      index: prevIndex + 1 + i,
+      term: entryTerm,
+      payload: carried,
+    }));
     return { type: 'append', term: Math.max(rest.term, ...terms, 0), prevIndex, prevTerm, entries, commit };
   });
 

@@ -1,8 +1,8 @@
 /** Checks Raft's safety properties (fig. 3) and our own invariants after every step. */
 import type { Configuration, Entry, Index, Message, NodeId, Term } from '../types.ts';
 import type { DiskWrite } from './disk-image.ts';
-import type { SimStateMachine } from './machine.ts';
-import { checkDurability, type ObservedNode } from './promises.ts';
+import type { SimStateMachine } from './state-machine.ts';
+import { checkDurability, type ObservedNode } from './durability-check.ts';
 import { ensure } from './violation.ts';
 
 export class Checker {
@@ -50,7 +50,10 @@ export class Checker {
     if ((successor?.disk.term ?? 0) > message.term) return;
     const { lastIndex } = node.mirror;
     const hasWholeLog = successor?.disk.holds(lastIndex, node.mirror.termAt(lastIndex)) ?? false;
-    ensure(hasWholeLog || successor?.disk.damaged === true, () => `${node.id} transfers leadership to ${to}, which lacks entries`);
+    ensure(
+      hasWholeLog || successor?.disk.damaged === true,
+      () => `${node.id} transfers leadership to ${to}, which lacks entries`,
+    );
   }
 
   /** At most one vote per term, even across restarts (Raft §5.2). */
@@ -67,7 +70,10 @@ export class Checker {
     const known = this.committed[index - 1];
     if (known !== undefined)
       return ensure(known === entry || same(known, entry), () => formatMismatch(node, known, entry));
-    ensure(index === this.committed.length + 1, () => `${node.id} applied ${index}, but no node applied its predecessor`);
+    ensure(
+      index === this.committed.length + 1,
+      () => `${node.id} applied ${index}, but no node applied its predecessor`,
+    );
     const { voters, outgoing } = node.before.configuration;
     const holders = this.#nodes.filter(({ disk }) => disk.damaged || disk.holds(index, term));
     for (const half of [voters, outgoing])
@@ -78,7 +84,8 @@ export class Checker {
       );
     this.#checkCannotBeLost(node, entry);
     this.committed.push(entry);
-    if (entry.payload.kind === 'configuration') this.#checkReconfiguration(index, entry.payload.configuration);
+    if (entry.payload.kind === 'configuration')
+      this.#checkReconfiguration(index, entry.payload.configuration);
     for (const leader of this.#nodes)
       if (leader.leads && leader.view.term > node.view.term) this.#checkLeaderCompleteness(leader, index);
   }
@@ -130,7 +137,10 @@ export class Checker {
   restored({ id }: ObservedNode, { index, commands, configuration }: SimStateMachine): void {
     ensure(index <= this.committed.length, () => `${id} restored ${index}, which was never committed`);
     const expected = JSON.stringify(this.configurationAt(index));
-    ensure(JSON.stringify(configuration) === expected, () => `${id} restored another configuration at ${index}`);
+    ensure(
+      JSON.stringify(configuration) === expected,
+      () => `${id} restored another configuration at ${index}`,
+    );
     for (const { index: at, data } of commands) {
       const payload = this.committed[at - 1]?.payload;
       ensure(payload?.kind === 'command' && payload.data === data, () => `${id} restored ${data} at ${at}`);
@@ -147,7 +157,10 @@ export class Checker {
       view.lastIndex === mirror.lastIndex && view.lastTerm === mirror.termAt(mirror.lastIndex),
       () => `${id} has a log that differs from its persist effects`,
     );
-    ensure(disk.holds(view.stable, mirror.termAt(view.stable)), () => `${id} believes ${view.stable} durable`);
+    ensure(
+      disk.holds(view.stable, mirror.termAt(view.stable)),
+      () => `${id} believes ${view.stable} durable`,
+    );
     if (view.role !== 'leader') return;
     const leader = this.leaders.get(view.term) ?? id;
     ensure(leader === id, () => `${leader} and ${id} both lead term ${view.term}`);
@@ -162,7 +175,8 @@ export class Checker {
       const won = half.length === 0 || 2 * votes.length > half.length;
       ensure(won, () => `${id} leads term ${view.term} by the votes of ${votes.join()} among ${half.join()}`);
     }
-    for (let index = mirror.base + 1; index <= this.committed.length; index++) this.#checkLeaderCompleteness(node, index);
+    for (let index = mirror.base + 1; index <= this.committed.length; index++)
+      this.#checkLeaderCompleteness(node, index);
   }
 
   /** Leader completeness: every later leader has all committed entries (Raft §5.4.3). */

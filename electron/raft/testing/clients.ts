@@ -92,7 +92,10 @@ export class Clients {
     if (response.type !== 'readable') return;
     this.readAt.set(ref, response.index);
     const floor = request.floor ?? 0;
-    ensure(response.index >= floor, () => `stale read on ${node}: at ${response.index}, though ${floor} was known`);
+    ensure(
+      response.index >= floor,
+      () => `stale read on ${node}: at ${response.index}, though ${floor} was known`,
+    );
   }
 
   applied({ index, payload }: Entry): void {

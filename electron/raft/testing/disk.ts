@@ -4,7 +4,7 @@
  */
 import type { Index, Input, RestoredState, SnapshotMeta, Term } from '../types.ts';
 import { DiskImage, type DiskWrite } from './disk-image.ts';
-import { SimStateMachine } from './machine.ts';
+import { SimStateMachine } from './state-machine.ts';
 import type { Random } from './random.ts';
 
 type StoredSnapshot = Readonly<{ meta: SnapshotMeta; data: Uint8Array }>;

@@ -5,8 +5,8 @@ import type { Core, CoreOptions, CoreView, Effect, Input, NodeId } from '../type
 import type { Checker } from './checker.ts';
 import type { Clients } from './clients.ts';
 import { SimDisk } from './disk.ts';
-import { SimStateMachine } from './machine.ts';
-import { LogMirror } from './mirror.ts';
+import { SimStateMachine } from './state-machine.ts';
+import { LogMirror } from './log-mirror.ts';
 import type { SimNetwork } from './network.ts';
 import { ensure, Violation } from './violation.ts';
 
@@ -140,7 +140,10 @@ export class SimNode {
       case 'restore':
         this.mirror.restore(effect.snapshot);
         this.machine = this.#loadSnapshot();
-        return ensure(this.machine.index >= effect.snapshot.index, () => `${this.id} restored an outdated snapshot`);
+        return ensure(
+          this.machine.index >= effect.snapshot.index,
+          () => `${this.id} restored an outdated snapshot`,
+        );
       case 'sendSnapshotChunk': {
         const { to, term, snapshot, offset } = effect;
         const chunk = this.disk.chunk(snapshot, offset, this.#settings.chunkBytes);

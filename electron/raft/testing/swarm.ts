@@ -5,9 +5,9 @@
 import type { Cluster } from './cluster.ts';
 import type { SimNode } from './node.ts';
 import { Random } from './random.ts';
-import { toleratesOneFailure } from './reconfiguring.ts';
+import { toleratesOneFailure } from './random-reconfiguration.ts';
 import type { RunOptions } from './run-options.ts';
-import { performAction, type Tracer } from './swarm-acts.ts';
+import { performAction, type Tracer } from './swarm-actions.ts';
 import { randomCluster, randomPlan } from './swarm-plan.ts';
 import { ensure } from './violation.ts';
 

@@ -1,11 +1,11 @@
 /** Builds logs for state machine tests and dumps the resulting state. */
-import { canonical } from '../../../shared/domain/canonical.ts';
+import { canonical } from '../../../shared/domain/state/canonical.ts';
 import type { Command } from '../../../shared/domain/commands.ts';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
 import type { Entry } from '../../raft/types.ts';
-import { encodeEnvelope, type Proposal } from '../envelope.ts';
-import type { StateMachine } from '../machine.ts';
-import { firstEntry } from './workplace.ts';
+import { encodeEnvelope, type Proposal } from '../state-machine/envelope.ts';
+import type { StateMachine } from '../state-machine/state-machine.ts';
+import { firstEntry } from './node.ts';
 
 /** A log with the bootstrap entry followed by these bodies, an hour apart. */
 export function logOf(bodies: readonly Proposal[]): Entry[] {

@@ -88,7 +88,9 @@ const basics: readonly fc.WeightedArbitrary<CommandInput>[] = [
   {
     weight: 1,
     arbitrary: product.chain((fields) =>
-      fc.record({ id: optionalId(filament) }).map(({ id }) => ({ type: 'filament.create' as const, id, ...fields })),
+      fc
+        .record({ id: optionalId(filament) })
+        .map(({ id }) => ({ type: 'filament.create' as const, id, ...fields })),
     ),
   },
   {

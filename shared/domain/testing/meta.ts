@@ -1,4 +1,4 @@
-import type { Meta } from '../answers.ts';
+import type { Meta } from '../results.ts';
 import { RULES_VERSION } from '../versions.ts';
 
 /** Log metadata for the command at `index`. Commands are 1 ms apart. */

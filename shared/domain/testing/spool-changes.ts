@@ -1,6 +1,6 @@
 /** A print that alternates between two spools. */
 import type { CommandInput } from '../commands.ts';
-import { job, printer, spool } from './play.ts';
+import { job, printer, spool } from './shop-fixture.ts';
 
 /** Starts job `J` on spool `S0`. */
 export const STARTED: readonly CommandInput[] = [

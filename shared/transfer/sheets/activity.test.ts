@@ -3,7 +3,7 @@ import { parseCsv } from '../csv.ts';
 import { shopOf } from '../testing/shops.ts';
 import { writeActivity } from './activity.ts';
 
-it("exports one row per changed record, oldest first, with formulas escaped", () => {
+it('exports one row per changed record, oldest first, with formulas escaped', () => {
   const shop = shopOf([
     { type: 'printer.create', id: '=P1', maker: 'a', model: 'b' },
     { type: 'printer.edit', id: '=P1', note: 'x, "y"' },

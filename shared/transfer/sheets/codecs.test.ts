@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../testing/depth.ts';
-import { formatTimestamp, parseTimestamp } from '../moments.ts';
+import { formatTimestamp, parseTimestamp } from '../timestamps.ts';
 import { list, text } from './codecs.ts';
 import { parseDecimal, formatDecimal } from './decimals.ts';
 
-it("round-trips integers through fixed-point decimals", () => {
+it('round-trips integers through fixed-point decimals', () => {
   fc.assert(
     fc.property(
       fc.integer(),
@@ -19,15 +19,15 @@ it("round-trips integers through fixed-point decimals", () => {
       },
     ),
   );
-  expect([formatDecimal(12_500, 3), formatDecimal(5, 3), formatDecimal(-50, 2), formatDecimal(100, 0)]).toEqual([
-    '12.5',
-    '0.005',
-    '-0.5',
-    '100',
-  ]);
+  expect([
+    formatDecimal(12_500, 3),
+    formatDecimal(5, 3),
+    formatDecimal(-50, 2),
+    formatDecimal(100, 0),
+  ]).toEqual(['12.5', '0.005', '-0.5', '100']);
 });
 
-it("accepts a plus sign and leading or trailing zeros", () => {
+it('accepts a plus sign and leading or trailing zeros', () => {
   expect(parseDecimal('+0012.500', 3, ',')).toEqual({ ok: true, value: 12_500 });
   expect(parseDecimal('12.000', 0, ',')).toEqual({ ok: true, value: 12 });
   expect(parseDecimal('-0', 3, ',')).toEqual({ ok: true, value: 0 });
@@ -49,7 +49,7 @@ it.each([
   '5 g',
 ])('%j is not a number', (cell) => expect(parseDecimal(cell, 3, ';')).toMatchObject({ ok: false }));
 
-it("round-trips list items that contain semicolons or backslashes", () => {
+it('round-trips list items that contain semicolons or backslashes', () => {
   const item = fc
     .string({ unit: fc.constantFrom(';', '\\', 'a', 'b', ' '), minLength: 1 })
     .map((value) => value.trim())
@@ -63,8 +63,8 @@ it("round-trips list items that contain semicolons or backslashes", () => {
   expect(list(text).read(' a;b ; ;C:\\dir', ',')).toEqual({ ok: true, value: ['a', 'b', 'C:\\dir'] });
 });
 
-describe("timestamps", () => {
-  it("round-trip exactly", () => {
+describe('timestamps', () => {
+  it('round-trip exactly', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 7_258_118_400_000 }), (at) => {
         expect(parseTimestamp(formatTimestamp(at))).toBe(at);
@@ -74,7 +74,7 @@ describe("timestamps", () => {
     expect(formatTimestamp(1)).toBe('1970-01-01T00:00:00.001Z');
   });
 
-  it("accept bare dates, a space separator, offsets and missing seconds, and default to UTC", () => {
+  it('accept bare dates, a space separator, offsets and missing seconds, and default to UTC', () => {
     const noon = Date.UTC(2026, 1, 28, 12);
     const same = [
       '2026-02-28T12:00Z',
@@ -98,5 +98,5 @@ describe("timestamps", () => {
     '2026-1-1',
     '2026-01-01T00:00+24:00',
     '20260101',
-  ])("reject %j", (text) => expect(parseTimestamp(text)).toBeNull());
+  ])('reject %j', (text) => expect(parseTimestamp(text)).toBeNull());
 });

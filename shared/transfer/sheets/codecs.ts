@@ -3,10 +3,10 @@
  * existing record keeps its value, and a new one gets the default.
  */
 import { z } from 'zod';
-import { type FileMessage, fileMessage } from '../../contract/file-flaws.ts';
+import { type FileMessage, fileMessage } from '../../contract/file-issues.ts';
 import { defaultOf, type Field, valueType } from '../../domain/fields.ts';
 import type { Delimiter } from '../csv.ts';
-import { formatTimestamp, parseTimestamp } from '../moments.ts';
+import { formatTimestamp, parseTimestamp } from '../timestamps.ts';
 import { parseDecimal, formatDecimal } from './decimals.ts';
 
 export type CellResult<V> =

@@ -1,5 +1,5 @@
 /** Exact decimal formatting and parsing for cells. Ambiguous input is rejected. */
-import { type FileMessage, fileMessage } from '../../contract/file-flaws.ts';
+import { type FileMessage, fileMessage } from '../../contract/file-issues.ts';
 import type { Delimiter } from '../csv.ts';
 
 /** 12500 with 3 places → `12.5`. */
@@ -26,7 +26,8 @@ export function parseDecimal(
   delimiter: Delimiter,
 ): Readonly<{ ok: true; value: number }> | (Readonly<{ ok: false }> & Required<FileMessage>) {
   const fail = (message: Required<FileMessage>) => ({ ok: false, ...message }) as const;
-  if (cell.length > MAX_LENGTH) return fail(fileMessage('tooLarge', { cell: `${cell.slice(0, MAX_LENGTH)}…` }));
+  if (cell.length > MAX_LENGTH)
+    return fail(fileMessage('tooLarge', { cell: `${cell.slice(0, MAX_LENGTH)}…` }));
   const parts = /^([+-]?)(\d+)(?:([.,])(\d+))?$/.exec(cell);
   if (parts === null) {
     const grouped = /^[+-]?\d{1,3}([.,'’\s]\d{3})+([.,]\d+)?$/.test(cell);
@@ -40,7 +41,9 @@ export function parseDecimal(
   }
   const significant = fraction.replace(/0+$/, '');
   if (significant.length > places)
-    return fail(places === 0 ? fileMessage('notWhole', { cell }) : fileMessage('tooManyDecimals', { cell, places }));
+    return fail(
+      places === 0 ? fileMessage('notWhole', { cell }) : fileMessage('tooManyDecimals', { cell, places }),
+    );
   const digits = `${whole}${significant.padEnd(places, '0')}`.replace(/^0+(?=\d)/, '');
   if (digits.length > 15) return fail(fileMessage('tooLarge', { cell }));
   const value = Number(digits);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { importCsv, planCsv } from '../testing/bring-in.ts';
+import { importCsv, planCsv } from '../testing/import-csv.ts';
 import { commands, error, errors, shop } from '../testing/small-shop.ts';
 
-describe("filament CSV import", () => {
-  it("creates rows with a new or missing id and edits the others", () => {
+describe('filament CSV import', () => {
+  it('creates rows with a new or missing id and edits the others', () => {
     const csv =
       'ID,Maker,Material,Colour,Price\nF1,eSun,pla,Red,19.9\nF2,,PETG,Blue,\nF9,x,asa,White,\n,y,PLA,Black,5\n';
     const plan = planCsv('filament', csv, shop());
@@ -24,7 +24,7 @@ describe("filament CSV import", () => {
     expect(plan.commands[2]).not.toHaveProperty('id');
   });
 
-  it("matches header aliases in any case and lists ignored columns", () => {
+  it('matches header aliases in any case and lists ignored columns', () => {
     const csv = 'BRAND ; type; Color ;remaining_g;Density (g/cm3)\nx;PLA;Green;1;1,24\n';
     const plan = planCsv('filament', csv, shop());
     expect(plan.ignored).toEqual(['remaining_g']);
@@ -33,12 +33,12 @@ describe("filament CSV import", () => {
     ]);
   });
 
-  it("treats formulas as plain text", () => {
+  it('treats formulas as plain text', () => {
     const csv = `ID,Material,Colour,Note\nF9,PLA,White,=cmd|' /C calc'!A0\n`;
     expect(commands('filament', csv)).toMatchObject([{ note: "=cmd|' /C calc'!A0" }]);
   });
 
-  it("retires and restores a filament along with other edits", () => {
+  it('retires and restores a filament along with other edits', () => {
     const state = shop();
     importCsv('filament', 'ID,Retired,Note\nF2,yes,gone\n', state);
     expect(state.filaments.get('F2')).toMatchObject({ retired: true, note: 'gone' });
@@ -47,19 +47,19 @@ describe("filament CSV import", () => {
     expect(errors('filament', 'ID,Retired\nF1,yes\n')).toEqual([error(2, null, 'still has spools')]);
   });
 
-  it("rejects a change of material", () => {
+  it('rejects a change of material', () => {
     expect(errors('filament', 'ID,Material\nF1,ABS\n')).toEqual([
       error(2, 'Material', 'is PLA and cannot be changed'),
     ]);
   });
 
-  it("reports a duplicate with the line of its first occurrence", () => {
+  it('reports a duplicate with the line of its first occurrence', () => {
     expect(errors('filament', 'Maker,Material,Colour\nX,PLA,Mint\nx,pla,mint\n')).toEqual([
       error(3, 'Colour', 'this filament already appears on line 2'),
     ]);
   });
 
-  it("rejects a point before three digits as ambiguous in a semicolon file", () => {
+  it('rejects a point before three digits as ambiguous in a semicolon file', () => {
     const csv = (price: string) => `Material;Colour;Price\nPLA;Green;${price}\n`;
     expect(commands('filament', csv('24,99'))).toMatchObject([{ priceCents: 2_499 }]);
     expect(commands('filament', csv('24.99'))).toMatchObject([{ priceCents: 2_499 }]);
@@ -82,13 +82,13 @@ describe("filament CSV import", () => {
     ['Retired', 'perhaps', 'must be yes or no'],
     ['Colour', '', 'is missing'],
     ['Note', 'a\u0007b', 'control characters'],
-  ])("rejects %s %j", (header, cell, message) => {
+  ])('rejects %s %j', (header, cell, message) => {
     const csv =
       header === 'Colour' ? 'Material,Colour\nPLA,\n' : `Material,Colour,${header}\nPLA,Green,${cell}\n`;
     expect(errors('filament', csv)).toEqual([error(2, header, message)]);
   });
 
-  it("accepts an unambiguous decimal comma", () => {
+  it('accepts an unambiguous decimal comma', () => {
     const price = (csv: string) => commands('filament', csv)[0];
     expect(price('ID,Price\nF1,"19,9"\n')).toMatchObject({ priceCents: 1_990 });
     expect(price('ID;Density\nF1;1,240\n')).toMatchObject({ densityMgPerCm3: 1_240 });

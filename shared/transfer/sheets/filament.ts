@@ -1,8 +1,8 @@
 /** The filament sheet. A filament's material cannot be edited. */
-import { fileMessage } from '../../contract/file-flaws.ts';
+import { fileMessage } from '../../contract/file-issues.ts';
 import { filamentFields, MaterialName } from '../../domain/filaments/schema.ts';
 import type { Filament } from '../../domain/model.ts';
-import { planEdit } from './edited.ts';
+import { planEdit } from './plan-edit.ts';
 import { columnsFor, type RowIssue, inIdOrder, type RowPlan, type Sheet } from './sheet.ts';
 
 /** The Spools and Created columns are export-only. */

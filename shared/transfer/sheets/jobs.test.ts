@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { planCsv } from '../testing/bring-in.ts';
+import { planCsv } from '../testing/import-csv.ts';
 import { commands, error, errors, shop } from '../testing/small-shop.ts';
 
-describe("job CSV import", () => {
-  it("creates queued jobs, preserves holds and edits open jobs", () => {
+describe('job CSV import', () => {
+  it('creates queued jobs, preserves holds and edits open jobs', () => {
     const csv =
       'ID,File,Weight (g),Material,Due,On hold\nJ1,a.gcode,100,,2026-01-31,\nJ9,c.gcode,12.5,pla,2026-01-31T09:05:00+01:00,yes\n';
     expect(commands('jobs', csv)).toMatchObject([
@@ -13,12 +13,12 @@ describe("job CSV import", () => {
     ]);
   });
 
-  it("creates only the remaining copies of a partly finished job", () => {
+  it('creates only the remaining copies of a partly finished job', () => {
     const csv = 'ID,File,Weight,Spool,Copies,Copies done,Status\nJ9,c,1,S1,5,2,Running\n';
     expect(commands('jobs', csv)).toMatchObject([{ type: 'job.create', copies: 3 }]);
   });
 
-  it("skips unknown finished jobs with a warning and imports the rest", () => {
+  it('skips unknown finished jobs with a warning and imports the rest', () => {
     const csv = 'ID,File,Weight,Material,Status\nJ8,b,1,PLA,done\nJ9,c,1,PLA,queued\n';
     const { warnings, creates, same } = planCsv('jobs', csv, shop());
     expect(warnings).toMatchObject([
@@ -27,7 +27,7 @@ describe("job CSV import", () => {
     expect([creates, same]).toEqual([[{ line: 3, id: 'J9', generated: false }], []]);
   });
 
-  it("edits only the descriptions of finished jobs", () => {
+  it('edits only the descriptions of finished jobs', () => {
     expect(planCsv('jobs', 'ID,Status,Copies\nJ2,Cancelled,1\n', shop()).same).toEqual([
       { line: 2, id: 'J2' },
     ]);
@@ -64,9 +64,9 @@ describe("job CSV import", () => {
     ['without a spool or material', 'File,Weight\nc,1\n', error(2, 'Material', 'a spool or a material')],
     ['without a file', 'File,Weight,Spool\n,1,S1\n', error(2, 'File', 'is missing')],
     ['without a weight', 'File,Weight,Spool\nc,,S1\n', error(2, 'Weight (g)', 'is missing')],
-  ])("rejects jobs %s", (_name, csv, expected) => expect(errors('jobs', csv)).toEqual([expected]));
+  ])('rejects jobs %s', (_name, csv, expected) => expect(errors('jobs', csv)).toEqual([expected]));
 
-  it("counts the reservations of earlier rows", () => {
+  it('counts the reservations of earlier rows', () => {
     const csv = 'File,Weight,Spool\na,200,S1\nb,200,S1\n';
     expect(errors('jobs', csv)).toEqual([error(3, 'Weight (g)', '100 g available')]);
   });

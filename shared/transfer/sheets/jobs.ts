@@ -3,14 +3,14 @@
  * cannot finish or cancel a job. Unknown finished jobs are skipped, because their usage was already deducted.
  * A new, partly finished job is created with its remaining copies.
  */
-import { fileMessage } from '../../contract/file-flaws.ts';
+import { fileMessage } from '../../contract/file-issues.ts';
 import { jobFields } from '../../domain/jobs/schema.ts';
 import type { Job, State } from '../../domain/model.ts';
-import { isFinished } from '../../domain/indexes.ts';
-import { isSameSource } from '../../domain/promises.ts';
-import { inQueueOrder } from '../../domain/queue.ts';
-import { archivedRecords } from '../filed.ts';
-import { planEdit } from './edited.ts';
+import { isFinished } from '../../domain/state/indexes.ts';
+import { isSameSource } from '../../domain/jobs/reservations.ts';
+import { inQueueOrder } from '../../domain/jobs/queue.ts';
+import { archivedRecords } from '../archived-records.ts';
+import { planEdit } from './plan-edit.ts';
 import { type UnvalidatedCommand, columnsFor, type RowIssue, type RowPlan, type Sheet } from './sheet.ts';
 
 function* rows(shop: State, includeArchived: boolean): Generator<Job> {
@@ -29,7 +29,9 @@ function replaceRetiredSpool(row: Partial<Job>, { spools, filaments }: State) {
   const spool = row.status === 'Running' && row.spool ? spools.get(row.spool) : undefined;
   const filament = spool?.retired === true ? filaments.get(spool.filament) : undefined;
   if (spool === undefined || filament === undefined) return null;
-  const { material, colour = null } = row.material ? { material: row.material, colour: row.colour } : filament;
+  const { material, colour = null } = row.material
+    ? { material: row.material, colour: row.colour }
+    : filament;
   const wanted = colour === null ? material : `${material} ${colour}`;
   const warning: RowIssue = { field: 'spool', ...fileMessage('spoolGone', { spool: spool.id, wanted }) };
   return { source: { spool: null, material, colour }, warning };

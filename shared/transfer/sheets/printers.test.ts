@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { importCsv } from '../testing/bring-in.ts';
+import { importCsv } from '../testing/import-csv.ts';
 import { commands, error, errors, shop } from '../testing/small-shop.ts';
 
-describe("printer CSV import", () => {
-  it("creates and edits printers and toggles maintenance", () => {
+describe('printer CSV import', () => {
+  it('creates and edits printers and toggles maintenance', () => {
     const csv =
       'ID,Company,Model,Nozzles (mm),Tags,Maintenance\nP1,Prusa,XL,0.4,,yes\nP9,Bambu,X1C,"0,4; 0,6",a\\;b; c,no\n';
     expect(commands('printers', csv)).toMatchObject([
@@ -12,7 +12,7 @@ describe("printer CSV import", () => {
     ]);
   });
 
-  it("accepts Name as the id and comma-separated known materials", () => {
+  it('accepts Name as the id and comma-separated known materials', () => {
     expect(commands('printers', 'Name,Maker,Model,Materials\nMini 1,Prusa,Mini,"pla, PETG"\n')).toMatchObject(
       [{ type: 'printer.create', id: 'Mini 1', materials: ['PLA', 'PETG'] }],
     );
@@ -21,14 +21,14 @@ describe("printer CSV import", () => {
     ]);
   });
 
-  it("retires and restores printers", () => {
+  it('retires and restores printers', () => {
     const state = shop();
     importCsv('printers', 'ID,Retired\nP2,yes\n', state);
     importCsv('printers', 'ID,Retired,Maintenance\nP2,no,yes\n', state);
     expect(state.printers.get('P2')).toMatchObject({ retired: false, state: 'maintenance' });
   });
 
-  it("rejects removing an occupied slot, and invalid nozzles", () => {
+  it('rejects removing an occupied slot, and invalid nozzles', () => {
     expect(errors('printers', 'ID,Slots\nP1,1\n')).toEqual([error(2, null, 'Slot 2 of P1 already holds S2')]);
     expect(errors('printers', 'ID,Nozzles\nP1,0.4; thick\n')).toEqual([error(2, 'Nozzles (mm)', 'thick')]);
   });

@@ -4,8 +4,15 @@ import { managed } from '../../domain/fields.ts';
 import type { Printer } from '../../domain/model.ts';
 import { printerFields } from '../../domain/printers/schema.ts';
 import { type Codec, list, text } from './codecs.ts';
-import { planEdit } from './edited.ts';
-import { type UnvalidatedCommand, columnsFor, inIdOrder, type RowPlan, type Sheet, withColumnsAfter } from './sheet.ts';
+import { planEdit } from './plan-edit.ts';
+import {
+  type UnvalidatedCommand,
+  columnsFor,
+  inIdOrder,
+  type RowPlan,
+  type Sheet,
+  withColumnsAfter,
+} from './sheet.ts';
 import { MATERIALS } from '../../domain/model.ts';
 
 type PrinterRow = Printer & Readonly<{ maintenance: boolean; spools: readonly string[] }>;

@@ -1,5 +1,5 @@
 /** Matches a CSV header to a sheet's columns and parses each cell with its column's codec. */
-import { type FileMessage, fileMessage } from '../../contract/file-flaws.ts';
+import { type FileMessage, fileMessage } from '../../contract/file-issues.ts';
 import { type CsvSyntaxError, type CsvPosition, type CsvRow, unescapeFormula } from '../csv.ts';
 import type { CellResult } from './codecs.ts';
 import type { Column, Fields, Sheet } from './sheet.ts';
@@ -34,7 +34,10 @@ function columnFor({ columns }: Sheet, header: string): Column | undefined {
 }
 
 /** Counts the sheet's columns in a header and checks whether they suffice for an import. */
-export function matchHeader(sheet: Sheet, header: readonly string[]): Readonly<{ count: number; enough: boolean }> {
+export function matchHeader(
+  sheet: Sheet,
+  header: readonly string[],
+): Readonly<{ count: number; enough: boolean }> {
   const fields = new Set(header.map((name) => columnFor(sheet, name)?.field));
   fields.delete(undefined);
   return {
@@ -48,7 +51,10 @@ export function matchHeader(sheet: Sheet, header: readonly string[]): Readonly<{
  * no values, and cells missing from a short row are left unset.
  * @param rows from `parseCsv`
  */
-export function* readSheet(sheet: Sheet, rows: Iterable<CsvRow | CsvSyntaxError>): Generator<SheetItem, undefined> {
+export function* readSheet(
+  sheet: Sheet,
+  rows: Iterable<CsvRow | CsvSyntaxError>,
+): Generator<SheetItem, undefined> {
   let columns: readonly (Column | undefined)[] | null = null;
   for (const row of rows) {
     if (row.kind === 'fault') {
@@ -64,7 +70,11 @@ export function* readSheet(sheet: Sheet, rows: Iterable<CsvRow | CsvSyntaxError>
       continue;
     }
     if (row.cells.length > MAX_COLUMNS) {
-      yield error(row.place(0), null, fileMessage('tooManyColumns', { has: row.cells.length, most: MAX_COLUMNS }));
+      yield error(
+        row.place(0),
+        null,
+        fileMessage('tooManyColumns', { has: row.cells.length, most: MAX_COLUMNS }),
+      );
       return;
     }
     columns = row.cells.map((header) => columnFor(sheet, header));
@@ -79,7 +89,11 @@ export function* readSheet(sheet: Sheet, rows: Iterable<CsvRow | CsvSyntaxError>
 
 const START: CsvPosition = { line: 1, column: 1 };
 
-const error = ({ line, column: character }: CsvPosition, column: string | null, message: FileMessage): SheetItem => ({
+const error = (
+  { line, column: character }: CsvPosition,
+  column: string | null,
+  message: FileMessage,
+): SheetItem => ({
   kind: 'error',
   error: { line, column, character, ...message },
 });
@@ -92,7 +106,9 @@ function* headerErrors(
   const keys = cells.map(key);
   for (const [i, column] of columns.entries()) {
     const header = cleanHeader(cells[i] ?? '');
-    const earlier = columns.findIndex((other, at) => (other && column ? other === column : keys[at] === keys[i]));
+    const earlier = columns.findIndex((other, at) =>
+      other && column ? other === column : keys[at] === keys[i],
+    );
     if (header === '' || earlier === i) continue;
     const both = { one: cleanHeader(cells[earlier] ?? ''), other: header };
     yield error(place(i), header, fileMessage('columnTwice', both));

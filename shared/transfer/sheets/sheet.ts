@@ -1,5 +1,5 @@
 /** A sheet defines how one table is exported to and imported from CSV. */
-import type { FileMessage } from '../../contract/file-flaws.ts';
+import type { FileMessage } from '../../contract/file-issues.ts';
 import type { CommandType } from '../../domain/commands.ts';
 import type { FieldMap, RecordOf } from '../../domain/fields.ts';
 import type { State } from '../../domain/model.ts';

@@ -6,9 +6,9 @@
 import { MaterialName } from '../../domain/filaments/schema.ts';
 import type { Filament, Spool, State } from '../../domain/model.ts';
 import { sameText } from '../../domain/text.ts';
-import { fileMessage } from '../../contract/file-flaws.ts';
-import { productName } from '../../contract/words.ts';
-import { planEdit } from './edited.ts';
+import { fileMessage } from '../../contract/file-issues.ts';
+import { productName } from '../../contract/refusal-messages.ts';
+import { planEdit } from './plan-edit.ts';
 import type { UnvalidatedCommand, Fields, RowIssue, RowPlan } from './sheet.ts';
 
 /** A spool with its filament's maker, material and colour. */
@@ -48,7 +48,8 @@ function targetPosition(row: Given, spool: Spool | null, flaws: RowIssue[]): Pos
     if (slot !== null) flaws.push({ field: 'slot', ...fileMessage('slotAlone') });
     return { printer, slot: null, location: row.location ?? spool?.location ?? '' };
   }
-  if ((row.location ?? '') !== '') flaws.push({ field: 'location', ...fileMessage('inPrinter', { printer }) });
+  if ((row.location ?? '') !== '')
+    flaws.push({ field: 'location', ...fileMessage('inPrinter', { printer }) });
   const defaultSlot = printer === spool?.printer ? spool.slot : 1;
   return { printer, slot: slot ?? defaultSlot, location: '' };
 }
@@ -62,7 +63,10 @@ function planNew(row: Given, { filaments }: State): RowPlan {
   const { maker, material, colour, retired = false } = row;
   const existing = row.filament === undefined ? undefined : filaments.get(row.filament);
   const totalMg = row.totalMg ?? existing?.netMg ?? undefined;
-  const flaws: RowIssue[] = [...(existing ? productIssues(row, existing) : []), ...weightIssues(row, totalMg)];
+  const flaws: RowIssue[] = [
+    ...(existing ? productIssues(row, existing) : []),
+    ...weightIssues(row, totalMg),
+  ];
   if (row.filament === undefined)
     for (const field of ['material', 'colour'] as const)
       if (row[field] === undefined) flaws.push({ field, ...fileMessage('missing') });
@@ -85,7 +89,8 @@ function planNew(row: Given, { filaments }: State): RowPlan {
       ...(retired ? [{ type: 'spool.retire', id } as const] : []),
       ...(restoreTemporarily ? [{ type: 'filament.retire', id: existing.id } as const] : []),
     ],
-    last: (id) => (position === null || position.printer === null ? [] : [{ ...position, type: 'spool.move', id }]),
+    last: (id) =>
+      position === null || position.printer === null ? [] : [{ ...position, type: 'spool.move', id }],
   };
 }
 
@@ -102,10 +107,13 @@ function planExisting(row: Given, spool: Spool, { filaments }: State): RowPlan {
   const position = targetPosition(row, spool, flaws);
   const moves =
     position !== null &&
-    (position.printer !== spool.printer || position.slot !== spool.slot || position.location !== spool.location);
+    (position.printer !== spool.printer ||
+      position.slot !== spool.slot ||
+      position.location !== spool.location);
   // Unload all spools before loading any, so that they can swap slots. A printing spool can only change slots
   // within its printer, so it stays loaded until then.
-  const unloadFirst = moves && (position.printer === null || (spool.printer !== null && spool.printingMg === 0));
+  const unloadFirst =
+    moves && (position.printer === null || (spool.printer !== null && spool.printingMg === 0));
   return {
     flaws,
     create: null,

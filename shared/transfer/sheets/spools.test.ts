@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { importCsv, planCsv } from '../testing/bring-in.ts';
+import { importCsv, planCsv } from '../testing/import-csv.ts';
 import { shopOf } from '../testing/shops.ts';
 import { commands, error, errors, shop } from '../testing/small-shop.ts';
 
@@ -12,8 +12,8 @@ const started = () =>
     { type: 'job.start', id: 'J1' },
   ]);
 
-describe("spool CSV import", () => {
-  it("finds the filament by id or name and defaults to a full spool", () => {
+describe('spool CSV import', () => {
+  it('finds the filament by id or name and defaults to a full spool', () => {
     const csv =
       'Filament,Maker,Material,Colour,Total (g)\nF2,,,,750\n,eSun,pla,red,1000\n,new,ASA,Grey,1000.5\n';
     const state = shop();
@@ -27,7 +27,7 @@ describe("spool CSV import", () => {
     expect(state.spools.get('S-0003')).toMatchObject({ filament: 'F-0001', remainingMg: 1_000_500 });
   });
 
-  it("edits, weighs, moves and retires spools to match their rows", () => {
+  it('edits, weighs, moves and retires spools to match their rows', () => {
     const csv =
       'ID,Remaining (g),Printer,Slot,Location,Lot,Retired\nS1,400,,,Box,L-1,no\nS2,500,,,,,yes\nS3,500,P2,,,,no\n';
     expect(commands('spools', csv)).toMatchObject([
@@ -39,19 +39,19 @@ describe("spool CSV import", () => {
     ]);
   });
 
-  it("swaps the slots of two spools", () => {
+  it('swaps the slots of two spools', () => {
     const state = shop();
     expect(importCsv('spools', 'ID,Printer,Slot\nS1,P1,2\nS2,P1,1\n', state).errors).toEqual([]);
     expect(state.printers.get('P1')?.loaded).toEqual(['S2', 'S1']);
   });
 
-  it("refuses to unload a spool that is printing", () => {
+  it('refuses to unload a spool that is printing', () => {
     expect(planCsv('spools', 'ID,Location,Printer\nS1,Box,\n', started()).errors).toEqual([
       error(2, 'Printer', 'printing now'),
     ]);
   });
 
-  it("assigns explicit ids before generating any", () => {
+  it('assigns explicit ids before generating any', () => {
     const csv = 'ID,Filament,Total (g)\n,F1,1\nS-0001,F1,2\n,F1,3\n';
     expect(planCsv('spools', csv, shop())).toMatchObject({
       creates: [
@@ -63,7 +63,7 @@ describe("spool CSV import", () => {
     });
   });
 
-  it("pins the generated id of a spool that is then loaded", () => {
+  it('pins the generated id of a spool that is then loaded', () => {
     const csv = 'Filament,Total (g),Printer\nF2,1000,P2\n';
     expect(commands('spools', csv)).toMatchObject([
       { type: 'spool.create', id: 'S-0001' },
@@ -71,7 +71,7 @@ describe("spool CSV import", () => {
     ]);
   });
 
-  it("allows a retired filament only for retired spools", () => {
+  it('allows a retired filament only for retired spools', () => {
     const state = shop();
     importCsv('filament', 'ID,Retired\nF2,yes\n', state);
     expect(importCsv('spools', 'ID,Filament,Total (g),Retired\nS9,F2,1000,yes\n', state).errors).toEqual([]);
@@ -83,9 +83,17 @@ describe("spool CSV import", () => {
 
   it.each<[string, string, ReturnType<typeof error>]>([
     ['a changed filament', 'ID,Filament\nS1,F2\n', error(2, 'Filament', 'is F1 and cannot be changed')],
-    ['a colour that does not match its filament', 'ID,Filament,Colour\nS1,F1,Blue\n', error(2, 'Colour', 'F1 is eSun PLA Red')],
+    [
+      'a colour that does not match its filament',
+      'ID,Filament,Colour\nS1,F1,Blue\n',
+      error(2, 'Colour', 'F1 is eSun PLA Red'),
+    ],
     ['a changed total', 'ID,Total (g)\nS1,900\n', error(2, 'Total (g)', 'cannot be changed')],
-    ['more remaining than the total', 'ID,Remaining\nS1,1000.001\n', error(2, 'Remaining (g)', 'initial weight')],
+    [
+      'more remaining than the total',
+      'ID,Remaining\nS1,1000.001\n',
+      error(2, 'Remaining (g)', 'initial weight'),
+    ],
     ['a negative weight', 'ID,Remaining\nS1,-1\n', error(2, 'Remaining (g)', 'must not be negative')],
     [
       'both a printer and a location',
@@ -100,7 +108,7 @@ describe("spool CSV import", () => {
     ['no weight', 'Filament\nF1\n', error(2, 'Total (g)', 'is missing')],
     ['no product', 'Material,Colour,Total\nPLA,,1\n', error(2, 'Colour', 'is missing')],
     ['an invalid date', 'ID,Opened\nS1,2026-02-30\n', error(2, 'Opened (UTC)', 'must be a date')],
-  ])("rejects a row with %s", (_name, csv, expected) => {
+  ])('rejects a row with %s', (_name, csv, expected) => {
     const [first] = errors('spools', csv);
     expect(first).toEqual(expected);
   });

@@ -16,7 +16,11 @@ export function* writeSheet(
   yield* writeCsv(rows(sheet, shop, past));
 }
 
-function* rows({ columns, rows: recordsOf }: Sheet, shop: State, past: boolean): Generator<readonly string[]> {
+function* rows(
+  { columns, rows: recordsOf }: Sheet,
+  shop: State,
+  past: boolean,
+): Generator<readonly string[]> {
   yield columns.map(({ header }) => header);
   for (const row of recordsOf(shop, past)) yield columns.map(({ write }) => write(row));
 }

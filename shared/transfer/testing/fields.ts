@@ -80,5 +80,8 @@ export const jobValues = {
   heightMm: nullable(mm),
   tags: fc.array(nonEmpty, { maxLength: 2 }),
 };
-export const productNames = { maker: fc.constantFrom('', 'eSun'), colour: fc.constantFrom('Red', 'red', '=Blue') };
+export const productNames = {
+  maker: fc.constantFrom('', 'eSun'),
+  colour: fc.constantFrom('Red', 'red', '=Blue'),
+};
 export const material = fc.constantFrom('PLA', 'PETG');

@@ -2,9 +2,19 @@
 import fc from 'fast-check';
 import { apply } from '../../domain/apply.ts';
 import { type CommandInput, CommandSchema } from '../../domain/commands.ts';
-import { Tables } from '../../domain/tables.ts';
+import { Tables } from '../../domain/state/tables.ts';
 import { metaOf } from '../../domain/testing/meta.ts';
-import { filamentValues, material, nullable, mg, productNames, nasty, jobValues, printerValues, spoolValues } from './fields.ts';
+import {
+  filamentValues,
+  material,
+  nullable,
+  mg,
+  productNames,
+  nasty,
+  jobValues,
+  printerValues,
+  spoolValues,
+} from './fields.ts';
 
 /** Applies commands to an empty shop, ignoring refusals. */
 export function shopOf(inputs: readonly CommandInput[]): Tables {
@@ -100,7 +110,10 @@ export const shops: fc.Arbitrary<Tables> = fc
   .tuple(
     fc.tuple(addPrinter, addFilament, addFilament, addSpool, addSpool),
     fc.array(
-      fc.oneof({ weight: 9, arbitrary: step.map((command) => [command]) }, { weight: 1, arbitrary: halfDone }),
+      fc.oneof(
+        { weight: 9, arbitrary: step.map((command) => [command]) },
+        { weight: 1, arbitrary: halfDone },
+      ),
       { maxLength: 40, size: 'max' },
     ),
   )

@@ -1,7 +1,7 @@
 /** A small fixture shop and helpers for planning imports into it. */
 import { expect } from 'vitest';
 import type { SheetName } from '../../contract/files.ts';
-import { planCsv } from './bring-in.ts';
+import { planCsv } from './import-csv.ts';
 import { shopOf } from './shops.ts';
 
 /** Two printers, three spools, one queued job and one cancelled job. */

@@ -5,7 +5,7 @@
  */
 import { hash } from 'node:crypto';
 import type { Archive } from '../../../../shared/domain/model.ts';
-import { exclusiveTurn } from '../../../viewer/turns.ts';
+import { exclusiveTurn } from '../../../api/clients/turn-queue.ts';
 import type { ArchiveCursor, Page } from './page.ts';
 
 /** Records examined per page and per event loop turn. Each may need decompressing and parsing. */
@@ -17,7 +17,11 @@ const ID_HASH_LENGTH = 8;
 
 type Row = Readonly<{ id: string }>;
 
-export const initialArchiveCursor = (length: number): ArchiveCursor => ({ in: 'archive', below: length, length });
+export const initialArchiveCursor = (length: number): ArchiveCursor => ({
+  in: 'archive',
+  below: length,
+  length,
+});
 
 /**
  * @param repeats whether a record can be appended more than once

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../../../shared/testing/depth.ts';
 import type { Job } from '../../../../shared/domain/model.ts';
-import { inQueueOrder } from '../../../../shared/domain/queue.ts';
+import { inQueueOrder } from '../../../../shared/domain/jobs/queue.ts';
 import { HttpError } from '../../errors.ts';
 import { MAX_SCANNED } from './archive-scan.ts';
 import { encodeCursor } from './page.ts';
@@ -77,8 +77,8 @@ function createFixture(): JobFixture {
   return fixture;
 }
 
-describe("pagination", () => {
-  it("returns the latest version of each record once and in order if nothing changes", async () => {
+describe('pagination', () => {
+  it('returns the latest version of each record once and in order if nothing changes', async () => {
     await fc.assert(
       fc.asyncProperty(steps, limit, async (before, size) => {
         const fixture = createFixture();
@@ -98,7 +98,7 @@ describe("pagination", () => {
     );
   });
 
-  it("never skips a record that exists throughout, despite concurrent changes", async () => {
+  it('never skips a record that exists throughout, despite concurrent changes', async () => {
     const meanwhile = fc.array(fc.array(step, { maxLength: 6 }), { maxLength: 14 });
     await fc.assert(
       fc.asyncProperty(steps, meanwhile, limit, async (before, between, size) => {
@@ -115,8 +115,8 @@ describe("pagination", () => {
   });
 });
 
-describe("cursor", () => {
-  it("resumes after its record regardless of insertions before it", async () => {
+describe('cursor', () => {
+  it('resumes after its record regardless of insertions before it', async () => {
     const fixture = createFixture();
     for (const item of IDS) fixture.finish(item);
     const first = await pageOf(fixture, { limit: 5 });
@@ -137,20 +137,20 @@ describe("cursor", () => {
       'key from another stage',
     ],
     [encodeCursor('jobs', { in: 'archive', below: -1, length: 0 }), 'invalid position'],
-  ])("rejects %j: %s", async (cursor) => {
+  ])('rejects %j: %s', async (cursor) => {
     const reading = pageOf(createFixture(), { cursor });
     await expect(reading).rejects.toBeInstanceOf(HttpError);
     await expect(reading).rejects.toMatchObject({ status: 400, more: { errors: [{ path: 'cursor' }] } });
   });
 
-  it("clamps out-of-range archive positions", async () => {
+  it('clamps out-of-range archive positions', async () => {
     const fixture = createFixture();
     const cursor = encodeCursor('jobs', { in: 'archive', below: 1e9, length: 1e9, settled: 'x'.repeat(99) });
     expect(await pageOf(fixture, { cursor })).toEqual({ items: [], next: null, index: 7 });
   });
 });
 
-describe("large archive", () => {
+describe('large archive', () => {
   const LENGTH = 2 * MAX_SCANNED + 100;
   const createLargeArchive = () => {
     const fixture = new JobFixture();
@@ -163,7 +163,7 @@ describe("large archive", () => {
     return fixture;
   };
 
-  it("bounds the scan for a selective filter and yields the event loop", async () => {
+  it('bounds the scan for a selective filter and yields the event loop', async () => {
     const fixture = createLargeArchive();
     let turns = 0;
     let running = true;
@@ -185,7 +185,7 @@ describe("large archive", () => {
     expect(third.next).toBeNull();
   });
 
-  it("returns smaller pages for large records", async () => {
+  it('returns smaller pages for large records', async () => {
     const fixture = new JobFixture();
     const file = 'x'.repeat(1_000);
     const filings = Array.from({ length: 1_500 }, (_, n) => ({

@@ -17,7 +17,12 @@ const Limit = z
   .regex(/^\d{1,4}$/, 'must be a whole number')
   .transform(Number)
   .pipe(z.int().min(1, 'must be at least 1').max(MAX_PAGE_SIZE, `must be at most ${MAX_PAGE_SIZE}`))
-  .meta({ type: 'integer', minimum: 1, maximum: MAX_PAGE_SIZE, description: `Page size. Defaults to ${DEFAULT_PAGE_SIZE}.` });
+  .meta({
+    type: 'integer',
+    minimum: 1,
+    maximum: MAX_PAGE_SIZE,
+    description: `Page size. Defaults to ${DEFAULT_PAGE_SIZE}.`,
+  });
 
 /** Query parameters shared by all lists. */
 export const PAGING = {

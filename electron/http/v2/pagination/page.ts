@@ -3,7 +3,7 @@
  * offset, because records can be added, removed and reordered between pages.
  */
 import { z } from 'zod';
-import { exclusiveTurn } from '../../../viewer/turns.ts';
+import { exclusiveTurn } from '../../../api/clients/turn-queue.ts';
 import { invalidRequest } from '../../plugins/validation.ts';
 
 const NonNegativeInt = z.int().min(0);

@@ -1,6 +1,6 @@
 /** Scans a table's stages from a cursor until the page is full. */
 import { hash } from 'node:crypto';
-import { exclusiveTurn } from '../../../viewer/turns.ts';
+import { exclusiveTurn } from '../../../api/clients/turn-queue.ts';
 import type { Stage } from './order.ts';
 import { badCursor, type TableCursor, type Page } from './page.ts';
 
@@ -42,7 +42,8 @@ export async function scanTable<E extends Row>(
     const passed = stage.reorderable ? new GroupChecksums(cursor?.passed) : null;
     if (found.length > added) {
       const isAfterPage = lastKey === undefined ? () => true : stage.follows(lastKey);
-      if (passed !== null) await addTo(passed, rows, (row) => includes(row) && follows(row) && !isAfterPage(row));
+      if (passed !== null)
+        await addTo(passed, rows, (row) => includes(row) && follows(row) && !isAfterPage(row));
       return {
         in: 'table',
         stage: stage.name,

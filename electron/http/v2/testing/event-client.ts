@@ -34,7 +34,9 @@ export class EventClient {
 
   /** Returns the parsed data of all events of a type. */
   data<T>(event: string): T[] {
-    return this.events.filter((received) => received.event === event).map(({ data }) => JSON.parse(data) as T);
+    return this.events
+      .filter((received) => received.event === event)
+      .map(({ data }) => JSON.parse(data) as T);
   }
 
   /** Stops reading from the socket. */

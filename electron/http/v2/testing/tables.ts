@@ -1,6 +1,6 @@
 /** Fixtures that write directly to tables and archives, bypassing the command handlers. */
 import type { Job, Print } from '../../../../shared/domain/model.ts';
-import { Tables } from '../../../../shared/domain/tables.ts';
+import { Tables } from '../../../../shared/domain/state/tables.ts';
 import { makeRecord } from '../../../../shared/domain/testing/records.ts';
 
 export const job = (id: string, overrides: Partial<Job> = {}): Job =>

@@ -4,7 +4,7 @@ import { type Authority, createAuthority, issueLeaf, createSelfSigned } from '..
 import { fingerprintOf } from '../../identity/fingerprint.ts';
 import { createKeyPair, type KeyPair, publicKeyOf } from '../../identity/keys.ts';
 import { signAsAuthority } from '../authority-proof.ts';
-import type { JoinerContext, JoinCredential } from '../candidate.ts';
+import type { JoinerContext, JoinCredential } from '../joiner.ts';
 import type { Admission, Applicant, HostContext } from '../host.ts';
 import type { Grant } from '../protocol.ts';
 import { deriveInvitationId, SECRET_BYTES, deriveVerifier } from '../secrets.ts';

@@ -1,8 +1,8 @@
 /**
  * An in-memory join socket pair. Frames go through the wire encoding and arrive one event loop turn later.
  */
-import { decodeBody, encodeFrame, HEADER_BYTES } from '../../../links/frames.ts';
-import type { FramedHandlers, FramedSocket, OnJoin } from '../../../links/joins.ts';
+import { decodeBody, encodeFrame, HEADER_BYTES } from '../../../transport/frames.ts';
+import type { FramedHandlers, FramedSocket, OnJoin } from '../../../transport/join-socket.ts';
 
 class MemorySocket implements FramedSocket {
   readonly remoteAddress: string;

@@ -1,6 +1,6 @@
 /** A simulated machine: a Raft node with its disk and voter manager. */
 import type { SimNode } from '../../../raft/testing/node.ts';
-import { VoterManager, type VoterManagerPorts } from '../../steward.ts';
+import { VoterManager, type VoterManagerPorts } from '../../voter-manager.ts';
 
 export type Power = 'off' | 'on' | 'asleep';
 

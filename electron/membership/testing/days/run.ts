@@ -1,10 +1,10 @@
 /** Simulates a shop over several days and measures its write availability. */
 import { Random } from '../../../raft/testing/random.ts';
 import { defaultRules, type PolicyRules } from '../../policy/types.ts';
-import { Workload } from './people.ts';
+import { Workload } from './workload.ts';
 import { Shop } from './shop.ts';
-import { type AvailabilityStats, AvailabilityTracker } from './tally.ts';
-import { DAY, generateSchedule, type MachineEvent, type ScheduleOptions } from './timetable.ts';
+import { type AvailabilityStats, AvailabilityTracker } from './availability-tracker.ts';
+import { DAY, generateSchedule, type MachineEvent, type ScheduleOptions } from './schedule.ts';
 
 /**
  * Virtual ms per Raft tick. Once the shop has been idle for longer than the policy's voter timeouts, ticks

@@ -12,7 +12,7 @@ import { findMember } from '../../roster/roster.ts';
 import { EMPTY_ROSTER, type MemberRow, type Roster, type RosterCommand } from '../../roster/types.ts';
 import { ShopMachine } from './machine.ts';
 import { encodeRosterCommand, RosterHistory } from './roster-history.ts';
-import type { MachineEvent } from './timetable.ts';
+import type { MachineEvent } from './schedule.ts';
 
 /** Matches the app's shutdown wait. */
 const SHUTDOWN_WAIT_MS = 1_500;
@@ -76,7 +76,10 @@ export class Shop {
       const { view, leads } = machine.node;
       const reachable = new Set([machine.id, ...this.connected(machine)]);
       return (
-        machine.isOn && leads && view.committedInTerm && isQuorum(view.configuration, (id) => reachable.has(id))
+        machine.isOn &&
+        leads &&
+        view.committedInTerm &&
+        isQuorum(view.configuration, (id) => reachable.has(id))
       );
     });
     return leader ?? null;

@@ -7,7 +7,11 @@ export class ScenarioError extends Error {
 }
 
 /** Selects messages by sender, recipient and type. Null matches any. */
-export type MessageFilter = Readonly<{ from: NodeId | null; to: NodeId | null; type: Message['type'] | null }>;
+export type MessageFilter = Readonly<{
+  from: NodeId | null;
+  to: NodeId | null;
+  type: Message['type'] | null;
+}>;
 
 /** A record, so that the compiler checks that it is exhaustive. */
 const TYPES: Readonly<Record<Message['type'], true>> = {
@@ -104,7 +108,8 @@ export function parseNode(word: string): NodeId {
 }
 
 /** Parses a possibly empty list such as `n1,n2`. */
-export const parseNodes = (text: string): readonly NodeId[] => (text === '' ? [] : text.split(',').map(parseNode));
+export const parseNodes = (text: string): readonly NodeId[] =>
+  text === '' ? [] : text.split(',').map(parseNode);
 
 /** Parses a log such as `1,1,2(n1+n2|n1;n3)`: one term per entry, with configurations in parentheses. */
 export function parseLog(

@@ -1,6 +1,6 @@
 /** The commands of the scenario language, each with its usage, description and implementation. */
 import { type Arguments, parseLog, parseNodes, ScenarioError } from './arguments.ts';
-import { formatNode, formatPacket } from './show.ts';
+import { formatNode, formatPacket } from './format.ts';
 import type { ScenarioWorld } from './world.ts';
 
 export type Verb = Readonly<{
@@ -26,7 +26,8 @@ const SETTINGS = {
 function campaign(world: ScenarioWorld, args: Arguments): void {
   const node = world.node(args.node());
   const isCampaigning = () => node.view.role !== 'follower';
-  for (let left = 2 * world.cluster.electionTicks; left > 0 && !isCampaigning(); left--) world.cluster.tick(node.id);
+  for (let left = 2 * world.cluster.electionTicks; left > 0 && !isCampaigning(); left--)
+    world.cluster.tick(node.id);
   if (!isCampaigning()) world.lines.push(`${node.id} does not ask`);
 }
 
@@ -34,7 +35,8 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   nodes: {
     usage:
       'nodes VOTERS [LEARNERS] [election=10] [heartbeat=2] [window=8] [windowBytes=N] [appendBytes=N] [uncommittedBytes=N] [keep=3] [chunk=100] [stall=30]',
-    description: 'Must come first. Creates the voters, then the learners, named n1, n2, … Times are in ticks.',
+    description:
+      'Must come first. Creates the voters, then the learners, named n1, n2, … Times are in ticks.',
     run: (world, args) => {
       const entries = Object.entries(SETTINGS).flatMap(([name, option]) => {
         const value = args.number(name);
@@ -47,7 +49,8 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   },
   disk: {
     usage: 'disk NODE [term=N] [vote=NODE] [log=TERM,TERM,…] [commit=N] [damaged]',
-    description: 'Sets the initial disk contents. Entries are given by term, as in log=1,1,2; a configuration entry is 2(VOTERS), 2(VOTERS;LEARNERS) or, joint, 2(VOTERS|OUTGOING), with + between names, as in 2(n1+n2).',
+    description:
+      'Sets the initial disk contents. Entries are given by term, as in log=1,1,2; a configuration entry is 2(VOTERS), 2(VOTERS;LEARNERS) or, joint, 2(VOTERS|OUTGOING), with + between names, as in 2(n1+n2).',
     run: (world, args) => {
       const id = args.node();
       const log = parseLog(args.value('log') ?? '');
@@ -158,7 +161,8 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   },
   deliver: {
     usage: 'deliver [FROM>TO] [TYPE] [COUNT]',
-    description: 'Delivers COUNT (default all) matching in-flight messages, oldest first, even if held. FROM and TO are nodes or *.',
+    description:
+      'Delivers COUNT (default all) matching in-flight messages, oldest first, even if held. FROM and TO are nodes or *.',
     run: (world, args) => {
       const packets = world.matchingPackets(args.messageFilter());
       const count = args.count(packets.length);
@@ -236,7 +240,8 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   },
   crash: {
     usage: 'crash NODE [kept=WRITES]',
-    description: 'Cuts the power and closes all connections. The oldest WRITES unsynced writes survive (default none).',
+    description:
+      'Cuts the power and closes all connections. The oldest WRITES unsynced writes survive (default none).',
     run: (world, args) => {
       const { id } = world.node(args.node());
       world.cluster.crash(id, args.number('kept') ?? 0);
@@ -258,7 +263,8 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   },
   settle: {
     usage: 'settle',
-    description: 'Delivers messages and completes writes, oldest first, until only held ones remain. No time passes.',
+    description:
+      'Delivers messages and completes writes, oldest first, until only held ones remain. No time passes.',
     run: (world) => world.settle(),
   },
   state: {

@@ -5,7 +5,7 @@ import { SimDisk } from '../disk.ts';
 import type { Packet } from '../network.ts';
 import type { SimNode } from '../node.ts';
 import { type MessageFilter, ScenarioError } from './arguments.ts';
-import { formatEffect } from './show.ts';
+import { formatEffect } from './format.ts';
 
 /** A node's initial disk contents. */
 export type DiskContents = Readonly<{
@@ -34,8 +34,7 @@ export class ScenarioWorld {
 
   /** Sets a node's initial disk. Any other command starts the nodes. */
   setDisk(id: NodeId, { term, vote, commit, log, damaged }: DiskContents): void {
-    if (this.#cluster !== null)
-      throw new ScenarioError('the nodes have started: disks can no longer be set');
+    if (this.#cluster !== null) throw new ScenarioError('the nodes have started: disks can no longer be set');
     const disk = new SimDisk();
     const entries = log.map((entry, i): Entry => {
       const data = `${i + 1}/t${entry.term}`;

@@ -4,8 +4,8 @@ import type { Entry } from '../../../raft/types.ts';
 import { openStorage } from '../../open.ts';
 import { recordsOf } from '../../storage.fixture.ts';
 import type { Storage } from '../../types.ts';
-import { type Expectation, possibleStates, toOpenedState } from './known.ts';
-import { OPTIONS, recordOf } from './life.ts';
+import { type Expectation, possibleStates, toOpenedState } from './model.ts';
+import { OPTIONS, recordOf } from './workload.ts';
 
 /** The recovered state breaks the durability guarantee. */
 export class DataLossError extends Error {
@@ -27,12 +27,15 @@ export async function checkRecovery(
     const { findings, ...actual } = storage.opened;
     const expected = possibleStates(expectation).map(toOpenedState);
     if (!expected.some((one) => isDeepStrictEqual(one, actual)))
-      throw new DataLossError(`recovered ${formatState(actual)}, expected one of ${expected.map(formatState).join(' | ')}`);
+      throw new DataLossError(
+        `recovered ${formatState(actual)}, expected one of ${expected.map(formatState).join(' | ')}`,
+      );
     if (findings.length > 0 && !actual.damaged)
       throw new DataLossError(`found ${findings.map(({ message }) => message).join(' ')}`);
     const records = await recordsOf(storage);
     const wanted = actual.snapshot === null ? [] : [recordOf(actual.snapshot)];
-    if (!isDeepStrictEqual(records, wanted)) throw new DataLossError(`the snapshot holds ${records.join(', ')}`);
+    if (!isDeepStrictEqual(records, wanted))
+      throw new DataLossError(`the snapshot holds ${records.join(', ')}`);
     if (then === 'goOn') await storage.append(nextAppend(actual));
     return actual;
   });
@@ -42,7 +45,9 @@ export async function checkRecovery(
     const reopened = { ...storage.opened, findings: [] };
     const wanted = { ...found, findings: [], hardState, entries: [...found.entries, ...entries] };
     if (!isDeepStrictEqual(reopened, wanted))
-      throw new DataLossError(`after an append got ${formatState(reopened)}, expected ${formatState(wanted)}`);
+      throw new DataLossError(
+        `after an append got ${formatState(reopened)}, expected ${formatState(wanted)}`,
+      );
     return Promise.resolve();
   });
 }

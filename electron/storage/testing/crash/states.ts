@@ -1,9 +1,21 @@
 /** Chooses the disk states to test for one crash point. */
 import { createHash } from 'node:crypto';
 import type { Random } from '../../../raft/testing/random.ts';
-import { afterCrash, KEEP_ALL, type CrashChoice, type WriteOutcome, type Files, KEEP_NONE, type Sync, type Trace } from './disk.ts';
+import {
+  afterCrash,
+  KEEP_ALL,
+  type CrashChoice,
+  type WriteOutcome,
+  type Files,
+  KEEP_NONE,
+  type Sync,
+  type Trace,
+} from './disk.ts';
 
-const uniform = (name: boolean, bytes: WriteOutcome): CrashChoice => ({ name: () => name, bytes: () => bytes });
+const uniform = (name: boolean, bytes: WriteOutcome): CrashChoice => ({
+  name: () => name,
+  bytes: () => bytes,
+});
 
 /** Unsynced changes are all lost, all kept, kept for names or data only, all torn, or all zeroed. */
 const UNIFORM_CHOICES: readonly CrashChoice[] = [

@@ -1,0 +1,77 @@
+/** The test suites. A file's suffix selects its suite; test.ts groups the suites into tiers. */
+import { availableParallelism } from 'node:os';
+import { fileURLToPath } from 'node:url';
+import { defineConfig } from 'vitest/config';
+import type { TestProjectInlineConfiguration } from 'vitest/config';
+import { UI_TIMEOUT_MS } from '../../renderer/test/support/ui-driver.ts';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+
+const MUTANTS = 'build/tools/mutants/*.test.ts';
+const NOT_UNIT = ['**/*.{system,browser,desktop,e2e}.test.ts', MUTANTS];
+/** Unit tests that mock modules or use module-level stores. The others share a process, which saves imports. */
+const ISOLATED = [
+  'renderer/**/*.test.ts',
+  'electron/replica/snapshots/snapshots.test.ts',
+  'electron/replica/next-version.test.ts',
+  // Some of these patch node:fs, which must happen before NeDB is first imported.
+  'electron/storage/*.test.ts',
+];
+
+const needsBuild = { globalSetup: ['build/tools/test/global-setup.ts'] };
+const inBrowser = { ...needsBuild, maxWorkers: 2, testTimeout: 120_000 };
+
+const suites: Record<string, TestProjectInlineConfiguration['test']> = {
+  unit: {
+    include: ['{electron,renderer,shared,build}/**/*.test.{ts,tsx}'],
+    exclude: [...NOT_UNIT, ...ISOLATED],
+  },
+  'unit-isolated': { include: ISOLATED, exclude: NOT_UNIT, isolate: true },
+  mutants: { include: [MUTANTS], maxConcurrency: availableParallelism(), testTimeout: 900_000 },
+  // Real processes, disks and sockets. One file at a time, because they depend on real timeouts.
+  system: { ...needsBuild, include: ['{electron,build}/**/*.system.test.ts'], maxWorkers: 1, isolate: true },
+  // Behaviour specific to browsers, and the accessibility and translation checks of every screen.
+  browser: {
+    ...inBrowser,
+    include: ['{renderer,build}/**/*.browser.test.ts'],
+    provide: { world: 'browser', hand: 'pointer' },
+  },
+  // The end-to-end tests in Chromium, using only the keyboard.
+  keyboard: {
+    ...inBrowser,
+    include: [
+      'renderer/test/e2e/*.e2e.test.ts',
+      'renderer/test/e2e/onboarding.browser.test.ts',
+      'renderer/test/e2e/reconnect.browser.test.ts',
+    ],
+    provide: { world: 'browser', hand: 'keyboard' },
+  },
+  // The Electron app, including the end-to-end tests with a pointer.
+  desktop: {
+    ...needsBuild,
+    include: ['{electron,renderer,build}/**/*.{desktop,e2e}.test.ts'],
+    maxWorkers: 1,
+    provide: { world: 'desktop', hand: 'pointer' },
+  },
+};
+
+export default defineConfig({
+  root,
+  test: {
+    projects: Object.entries(suites).map(([name, suite], groupOrder) => ({
+      root,
+      define: { __BUILD__: JSON.stringify('test') },
+      test: {
+        name,
+        sequence: { groupOrder: groupOrder + 1 },
+        isolate: false,
+        maxWorkers: availableParallelism(),
+        // These timeouts only detect hangs, so they leave room for a busy machine.
+        testTimeout: 300_000,
+        hookTimeout: 240_000,
+        expect: { poll: { timeout: UI_TIMEOUT_MS } },
+        ...suite,
+      },
+    })),
+  },
+});

@@ -1,0 +1,77 @@
+/**
+ * `npm run shots:app`: saves screenshots of the real app window to .shots/ in both themes: healthy, read-only
+ * and after a failed start.
+ */
+import { spawnSync } from 'node:child_process';
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { chromium } from 'playwright-core';
+import { z } from 'zod';
+import { seedShop } from '../../../electron/demo/demo-fill.ts';
+import { evalInMain, INSPECT_FLAG } from '../../../electron/desktop/testing/main-process.ts';
+import { ELECTRON } from '../../../electron/test/support/app-process.ts';
+import { createShop } from '../../../electron/test/support/shop-processes.ts';
+import type { ShopProcesses } from '../../../electron/test/support/shop-processes.ts';
+import { sampleShop } from '../../../shared/domain/sample/shop.ts';
+import { findElectron, isRoot } from '../test/electron-runtime.ts';
+import { isolated } from '../test/isolation.ts';
+
+const OUT = fileURLToPath(new URL('../../../.shots/', import.meta.url));
+const APP = 1;
+/** Lets fade-ins finish. */
+const SETTLE_MS = 600;
+
+const CAPTURE_SCRIPT = `require('electron').BrowserWindow.getAllWindows()[0].webContents.capturePage()
+  .then((image) => image.toPNG().toString('base64'))`;
+
+/** Captures the window in both themes. */
+async function capture(shop: ShopProcesses, name: string, expectedText: string): Promise<void> {
+  const browser = await chromium.connectOverCDP(await shop.app(APP).devTools());
+  const [context] = browser.contexts();
+  if (context === undefined) throw new Error('the app has no session');
+  const page = context.pages()[0] ?? (await context.waitForEvent('page'));
+  await page.getByText(expectedText).first().waitFor();
+  for (const colorScheme of ['light', 'dark'] as const) {
+    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+    await page.waitForTimeout(SETTLE_MS);
+    // Playwright's screenshot waits for a frame, which a virtual display may never paint.
+    const png = z.base64().parse(await evalInMain(shop.app(APP), CAPTURE_SCRIPT));
+    await writeFile(join(OUT, `${name}-${colorScheme}.png`), png, 'base64');
+  }
+  await browser.close();
+}
+
+async function captureAll(): Promise<void> {
+  await mkdir(OUT, { recursive: true });
+  const shop = await createShop({
+    apps: (number) => number === APP,
+    flags: (number) => (number === APP ? [INSPECT_FLAG] : []),
+  });
+  try {
+    await shop.startAll();
+    await shop.waitForLeader();
+    await seedShop(shop.url(APP), sampleShop());
+    await capture(shop, 'app-well', 'Healthy');
+    await Promise.all([shop.kill(2), shop.kill(3)]);
+    await capture(shop, 'app-reading-only', 'Read-only');
+    await shop.kill(APP);
+    await writeFile(join(shop.directory(APP), 'shop.json'), 'damaged');
+    shop.spawn(APP);
+    await capture(shop, 'app-trouble', 'Try again');
+  } finally {
+    await shop.stopAll();
+  }
+  process.stdout.write(`6 screenshots in ${OUT}\n`);
+}
+
+if (process.env[ELECTRON] === undefined) {
+  // Re-run this script on a virtual display.
+  const env = { ...process.env, [ELECTRON]: await findElectron(), NO_AT_BRIDGE: '1' };
+  const command = [process.execPath, '--import', 'tsx', fileURLToPath(import.meta.url)];
+  const [file = '', ...args] = process.platform === 'linux' ? isolated(command, isRoot) : command;
+  process.exitCode = spawnSync(file, args, { stdio: 'inherit', env }).status ?? 1;
+} else {
+  await captureAll();
+  process.exit(0);
+}

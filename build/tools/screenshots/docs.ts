@@ -1,0 +1,97 @@
+/** Screenshots for the README and docs, showing a shop on its third day. */
+import { stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Browser, Page } from 'playwright-core';
+import type { Language } from '../../../shared/i18n/language.ts';
+import { CAPTURE_MINUTE, sampleHistory } from './sample-history.ts';
+import { play } from './play.ts';
+import { createTranslate } from './translate.ts';
+import { press, type Scene } from './scenes/scene.ts';
+import { SETTLE_MS } from './page-driver.ts';
+import { startUnjoined, startShopWithHistory } from './shop.ts';
+import type { RunningShop, ShopWithHistory } from './shop.ts';
+
+type Screenshot = Readonly<{
+  /** The scene's name is also the file name. */
+  scene: Scene;
+  theme?: 'light' | 'dark';
+  language?: Language;
+  size?: Readonly<{ width: number; height: number }>;
+}>;
+
+const WIDE = { width: 1440, height: 900 };
+const PHONE = { width: 390, height: 844 };
+const SCREENSHOTS: readonly Screenshot[] = [
+  { scene: { name: 'printers', stage: 'day', screen: 'printers' } },
+  { scene: { name: 'jobs-dark', stage: 'day', screen: 'jobs' }, theme: 'dark' },
+  { scene: { name: 'board-german', stage: 'day', screen: 'jobs', act: press('Board') }, language: 'de' },
+  {
+    scene: { name: 'wall-dark', stage: 'day', screen: 'wall' },
+    theme: 'dark',
+    size: { width: 1920, height: 1080 },
+  },
+  { scene: { name: 'phone', stage: 'day', screen: 'printers' }, size: PHONE },
+];
+/** With two of three workstations off. */
+const READ_ONLY: Screenshot = { scene: { name: 'reading-only', stage: 'readingOnly', screen: 'shop' } };
+const SMALL = { width: 900, height: 460 };
+
+/** Shifts the clock forward so that the simulated history never predates the shop's certificates. */
+const AHEAD_DAYS = 4;
+const NAMES = ['Office', 'Workshop', 'Laser-PC'];
+
+/** Saves the screenshots to `directory`. Returns the path and size of each. */
+export async function captureForDocs(browser: Browser, directory: string): Promise<readonly string[]> {
+  const at = new Date();
+  at.setDate(at.getDate() + AHEAD_DAYS);
+  at.setHours(0, CAPTURE_MINUTE, 0, 0);
+  const shop = await startShopWithHistory(NAMES, sampleHistory(), at.getTime());
+  const saved: string[] = [];
+  const capture = async (shot: Screenshot) => {
+    const page = await openPage(browser, shot);
+    await play(page, shop, shot.scene, createTranslate(shot.language ?? 'en'));
+    saved.push(await save(page, join(directory, `${shot.scene.name}.png`)));
+  };
+  try {
+    for (const shot of SCREENSHOTS) await capture(shot);
+    const page = await openPage(browser, { ...READ_ONLY, size: SMALL });
+    saved.push(await captureJoin(page, shop, join(directory, 'joining.png')));
+    await Promise.all([shop.kill(1), shop.kill(2)]);
+    await capture(READ_ONLY);
+  } finally {
+    await shop.stop();
+  }
+  return saved;
+}
+
+async function openPage(browser: Browser, { theme, language, size }: Screenshot): Promise<Page> {
+  const context = await browser.newContext({
+    viewport: size ?? WIDE,
+    colorScheme: theme ?? 'light',
+    reducedMotion: 'reduce',
+    locale: language === 'de' ? 'de-DE' : 'en-GB',
+  });
+  return context.newPage();
+}
+
+/** Captures a joining workstation at the six-digit comparison. */
+async function captureJoin(page: Page, shop: ShopWithHistory, path: string): Promise<string> {
+  const joiner: RunningShop = await startUnjoined();
+  try {
+    await page.goto(joiner.urls[0] ?? '');
+    await page.getByLabel('Workstation name').fill('Store');
+    await page.getByLabel('Workstation address').fill(`127.0.0.1:${shop.linkPort}`);
+    await page.getByRole('button', { name: 'Connect' }).click();
+    await page.locator('.lobby-digits').waitFor();
+    return await save(page, path);
+  } finally {
+    await joiner.stop();
+  }
+}
+
+async function save(page: Page, path: string): Promise<string> {
+  await page.waitForTimeout(SETTLE_MS);
+  await page.screenshot({ path });
+  await page.context().close();
+  return `${path}: ${Math.ceil((await stat(path)).size / 1000)} kB`;
+}

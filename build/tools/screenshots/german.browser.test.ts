@@ -1,0 +1,76 @@
+/** Checks that no scene shows English in the German UI, apart from user data. */
+import type { Page } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
+import { sampleShop } from '../../../shared/domain/sample/shop.ts';
+import { crowdedShop } from './crowded-shop.ts';
+import { sceneFixture } from './scene-fixture.ts';
+import { STAGES } from './play.ts';
+import { SCENES } from './scenes.ts';
+
+/** Common English words that do not occur in German. */
+const ENGLISH =
+  /(?<![\p{L}\p{N}_'’-])(the|of|is|are|and|with|from|this|that|which|its|it|for|has|have|cannot|must|to|by|be|no|yes|nobody|workstations?|spools?|printers?)(?![\p{L}\p{N}_-])/iu;
+
+/** Collects all visible and screen-reader text on the page. */
+function collectTexts(): string[] {
+  const found: string[] = [];
+  const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+    const inside = node.parentElement?.closest('script, style, noscript');
+    if (inside === null) found.push(node.textContent ?? '');
+  }
+  for (const name of [
+    'aria-label',
+    'aria-description',
+    'aria-roledescription',
+    'title',
+    'placeholder',
+    'alt',
+  ])
+    for (const element of document.querySelectorAll(`[${name}]`))
+      found.push(element.getAttribute(name) ?? '');
+  return [document.title, ...found].map((text) => text.trim()).filter((text) => text !== '');
+}
+
+/** Every string in the sample data, longest first. */
+function sampleStrings(): readonly string[] {
+  const found = new Set<string>();
+  const gather = (value: unknown): void => {
+    if (typeof value === 'string') found.add(value);
+    else if (typeof value === 'object' && value !== null) Object.values(value).forEach(gather);
+  };
+  gather([sampleShop(), crowdedShop()]);
+  return [...found].filter(({ length }) => length > 1).sort((a, b) => b.length - a.length);
+}
+
+async function findUntranslated(page: Page): Promise<readonly string[]> {
+  const shown = await page.evaluate(collectTexts);
+  return shown.filter((text) => {
+    // Stripping user data is slow, so do it only for text that looks English.
+    if (!ENGLISH.test(text) || JSON_PATHS.includes(text)) return false;
+    return ENGLISH.test(USER_TEXTS.reduce((rest, userText) => rest.replaceAll(userText, ''), text));
+  });
+}
+
+/** JSON paths are shown untranslated. */
+const JSON_PATHS = ['spools'];
+
+/** User data: records, imported files and search terms. */
+const USER_TEXTS = [
+  ...sampleStrings(),
+  'printers.csv',
+  'printers of the new hall.csv',
+  'Colour of the case',
+  'glow in the dark',
+];
+
+describe.each(STAGES)('stage %s', (stage) => {
+  const play = sceneFixture(stage, 'de');
+
+  it.each(SCENES.filter((scene) => scene.stage === stage))(
+    '$name is fully translated into German',
+    async (scene) => {
+      expect(await findUntranslated(await play(scene))).toEqual([]);
+    },
+  );
+});

@@ -1,0 +1,51 @@
+/** Starts a stage and drives a scene to the state to be captured. */
+import type { Page } from 'playwright-core';
+import { sampleShop } from '../../../shared/domain/sample/shop.ts';
+import { crowdedShop } from './crowded-shop.ts';
+import type { Translate } from './translate.ts';
+import type { Scene, Stage } from './scenes/scene.ts';
+import { startShop, startUnjoined } from './shop.ts';
+import type { RunningShop } from './shop.ts';
+import { createPageDriver } from './page-driver.ts';
+
+export const STAGES: readonly Stage[] = ['busy', 'readingOnly', 'empty', 'crowded', 'shopless'];
+
+const NAMES = ['Office', 'Workshop', 'Laser-PC'];
+/** Advances the page's clock so that elapsed times are not all zero. */
+const LATER_MS = (2 * 60 + 17) * 60_000;
+const TIMEOUT_MS = 10_000;
+
+/** Starts and seeds a stage's workstations. The caller must stop them. */
+export async function startStage(stage: Stage): Promise<RunningShop> {
+  if (stage === 'shopless') return startUnjoined();
+  if (stage === 'empty') return startShop(NAMES, []);
+  if (stage === 'crowded') return startShop(NAMES, crowdedShop());
+  const shop = await startShop(NAMES, sampleShop());
+  if (stage === 'readingOnly') await Promise.all([shop.kill(1), shop.kill(2)]);
+  return shop;
+}
+
+/** Opens the UI and runs the scene's actions. */
+export async function play(page: Page, shop: RunningShop, scene: Scene, translate: Translate): Promise<void> {
+  page.setDefaultTimeout(TIMEOUT_MS);
+  // tsx inserts `__name` calls into functions that are serialised into the page.
+  await page.addInitScript('globalThis.__name = (target) => target');
+  const ahead = shop.ahead();
+  await page.clock.setFixedTime(Date.now() + (ahead === 0 ? LATER_MS : ahead));
+  await scene.before?.(page);
+  await page.goto(`${shop.urls[0] ?? ''}/#/${scene.screen}`);
+  if (!scene.before) await waitUntilReady(page, scene, translate);
+  await scene.act?.(createPageDriver(page, translate));
+}
+
+async function waitUntilReady(page: Page, { stage, screen }: Scene, translate: Translate): Promise<void> {
+  // The wall display has no navigation shell.
+  if (screen === 'wall') await page.getByRole('article').first().waitFor();
+  else if (stage === 'readingOnly') await page.getByRole('region', { name: translate('Notice') }).waitFor();
+  else if (stage === 'shopless')
+    await page.getByRole('heading', { name: translate('Join your shop') }).waitFor();
+  else
+    await page
+      .getByRole('link', { name: translate(`Shop health: ${String(translate('Healthy'))}`) })
+      .waitFor();
+}

@@ -1,0 +1,21 @@
+/** Every screen, dialog and UI state that is captured and checked. */
+import { DIALOGS } from './scenes/dialogs.ts';
+import { FORMS } from './scenes/forms.ts';
+import { IMPORTS } from './scenes/imports.ts';
+import { MEMBERSHIP } from './scenes/membership.ts';
+import { MENUS } from './scenes/menus.ts';
+import { TRANSIENT_STATES } from './scenes/transient-states.ts';
+import type { Scene } from './scenes/scene.ts';
+import { CROWDED, EMPTY, SCREENS } from './scenes/screens.ts';
+
+export const SCENES: readonly Scene[] = [
+  ...SCREENS,
+  ...MENUS,
+  ...IMPORTS,
+  ...Object.values(FORMS),
+  ...DIALOGS,
+  ...MEMBERSHIP,
+  ...TRANSIENT_STATES,
+  ...EMPTY,
+  ...CROWDED,
+];

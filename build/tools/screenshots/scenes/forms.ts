@@ -1,0 +1,201 @@
+/** Every form in its initial state. The type requires a scene for each form. */
+import type { OpenDialog } from '../../../../renderer/store/ui-store.ts';
+import type { PageDriver } from '../page-driver.ts';
+import { menu, press, type Scene } from './scene.ts';
+import { selectSpools } from './selected.ts';
+
+/** Scoped to the screen's actions, because each filament has a button with the same name. */
+export const addSpool = ({ page, translate }: PageDriver) =>
+  page
+    .locator('.screen-actions')
+    .getByRole('button', { name: translate('Add spool') })
+    .click();
+
+/** Bulk forms open from the selection bar. */
+const withSelected = (name: string) => async (driver: PageDriver) => {
+  await selectSpools(driver);
+  await driver.press(name);
+};
+
+export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
+  'printer.create': {
+    name: 'dialog-add-printer',
+    stage: 'busy',
+    screen: 'printers',
+    act: press('Add printer'),
+  },
+  'printer.edit': {
+    name: 'dialog-edit-printer',
+    stage: 'busy',
+    screen: 'printers',
+    act: menu('MK4S-1', 'Edit'),
+  },
+  'printer.retire': {
+    name: 'dialog-retire-refused',
+    stage: 'busy',
+    screen: 'printers',
+    async act({ menu, press, see }) {
+      await menu('MK4S-1', 'Retire');
+      await press('Retire printer');
+      await see('.form-said p');
+    },
+  },
+  'filament.create': {
+    name: 'dialog-add-filament',
+    stage: 'busy',
+    screen: 'filament',
+    act: press('Add filament'),
+  },
+  'filament.edit': {
+    name: 'dialog-edit-filament',
+    stage: 'busy',
+    screen: 'filament',
+    act: menu('F-0001', 'Edit'),
+  },
+  'filament.retire': {
+    name: 'dialog-retire-filament',
+    stage: 'busy',
+    screen: 'filament',
+    act: menu('F-0001', 'Retire'),
+  },
+  'spool.create': { name: 'dialog-add-spool', stage: 'busy', screen: 'filament', act: addSpool },
+  'spool.weigh': { name: 'dialog-weigh', stage: 'busy', screen: 'filament', act: press('Weigh') },
+  'spool.edit': {
+    name: 'dialog-edit-spool',
+    stage: 'busy',
+    screen: 'filament',
+    act: menu('S-0005', 'Edit'),
+  },
+  'spool.move': {
+    name: 'dialog-move-spool',
+    stage: 'busy',
+    screen: 'filament',
+    act: menu('S-0005', 'Move…'),
+  },
+  'spool.retire': {
+    name: 'dialog-retire-spool',
+    stage: 'busy',
+    screen: 'filament',
+    act: menu('S-0005', 'Retire'),
+  },
+  'spool.load': {
+    // Uses the crowded stage because the busy one has no empty slot.
+    name: 'dialog-load-slot',
+    stage: 'crowded',
+    screen: 'printers/P-01',
+    act: press('Load slot 1'),
+  },
+  'spools.move': {
+    name: 'dialog-move-spools',
+    stage: 'busy',
+    screen: 'filament',
+    act: withSelected('Move to…'),
+  },
+  'spools.edit': {
+    name: 'dialog-edit-spools',
+    stage: 'busy',
+    screen: 'filament',
+    act: withSelected('Edit…'),
+  },
+  'spools.weigh': {
+    name: 'dialog-weigh-spools',
+    stage: 'busy',
+    screen: 'filament',
+    act: withSelected('Weigh one by one…'),
+  },
+  'spools.retire': {
+    name: 'dialog-retire-spools',
+    stage: 'busy',
+    screen: 'filament',
+    act: withSelected('Retire…'),
+  },
+  'job.create': {
+    name: 'dialog-new-job',
+    stage: 'busy',
+    screen: 'jobs',
+    async act({ press, field }) {
+      await press('New job');
+      await field('Spool').selectOption('S-0005');
+    },
+  },
+  'job.edit': { name: 'dialog-edit-job', stage: 'busy', screen: 'jobs', act: menu('J-0047', 'Edit') },
+  'job.start': {
+    name: 'dialog-start-anyway',
+    stage: 'busy',
+    screen: 'jobs',
+    async act({ menu, field, see }) {
+      await menu('J-0047', 'Start anyway…');
+      await field('Printer').selectOption('X1C-2');
+      await field('Spool').selectOption({ index: 3 });
+      await see('.overruled');
+    },
+  },
+  'job.cancel': { name: 'dialog-cancel-job', stage: 'busy', screen: 'printers', act: press('Cancel job') },
+  'job.fail': { name: 'dialog-failed', stage: 'busy', screen: 'printers', act: press('Failed…') },
+  'job.changeSpool': {
+    name: 'dialog-change-spool',
+    stage: 'busy',
+    screen: 'printers',
+    act: menu('MK4S-1', 'Change spool…'),
+  },
+  import: {
+    name: 'import',
+    stage: 'busy',
+    screen: 'printers',
+    async act({ press, item }) {
+      await press('Import and export');
+      await item('Import…').click();
+    },
+  },
+  'operator.add': {
+    name: 'dialog-operator',
+    stage: 'busy',
+    screen: 'printers',
+    async act({ press, item }) {
+      await press('Select operator');
+      await item('Add a name…').click();
+    },
+  },
+  'shop.invite': { name: 'dialog-invite', stage: 'busy', screen: 'shop', act: press('Add a workstation') },
+  'shop.leave': {
+    name: 'dialog-leave-shop',
+    stage: 'busy',
+    screen: 'shop',
+    act: menu('Office', 'Leave the shop…'),
+  },
+  'shop.enter': {
+    // This form is the onboarding page rather than a dialog.
+    name: 'lobby-wrong',
+    stage: 'shopless',
+    screen: 'printers',
+    async act({ page, translate, press, see }) {
+      await page.getByLabel(translate('Workstation address')).fill('Laser-PC:');
+      await press('Connect');
+      await see('.field-error');
+    },
+  },
+  'member.rename': {
+    name: 'dialog-rename-member',
+    stage: 'busy',
+    screen: 'shop',
+    act: menu('Workshop', 'Rename…'),
+  },
+  'member.find': {
+    name: 'dialog-find-member',
+    stage: 'readingOnly',
+    screen: 'shop',
+    act: menu('Workshop', 'Find by address…'),
+  },
+  'member.replace': {
+    name: 'dialog-replace-member',
+    stage: 'busy',
+    screen: 'shop',
+    act: menu('Workshop', 'Replace…'),
+  },
+  'member.remove': {
+    name: 'dialog-remove-member',
+    stage: 'busy',
+    screen: 'shop',
+    act: menu('Workshop', 'Remove from the shop…'),
+  },
+};

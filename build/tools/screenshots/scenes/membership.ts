@@ -1,0 +1,132 @@
+/** Join request and onboarding scenes, driven by faked health pushes. */
+import { renderSVG } from 'uqr';
+import type { UnjoinedState, Membership, NewInvitation } from '../../../../shared/contract/membership.ts';
+import { membershipMessage } from '../../../../shared/contract/membership-messages.ts';
+import { overrideHealth } from './intercept.ts';
+import { fakeDesktop } from './in-app.ts';
+import type { Scene } from './scene.ts';
+
+const TEXT = 'PR1-7KQ4M-XW3TD-9HVNE-2PRAZ-J6YB8-CG5FS-UQ4MX-W3TD9-HVNE2-PRAZJ-6YB8C-G5FSU';
+export const INVITATION: NewInvitation = { id: 'i-1', text: TEXT, qr: renderSVG(TEXT) };
+
+const SHOP = 'Northside Prints';
+const HOUR_MS = 3_600_000;
+
+const withOnboarding = (overrides: Partial<UnjoinedState>) =>
+  overrideHealth((health) => ({ ...health, lobby: health.lobby && { ...health.lobby, ...overrides } }));
+const withMembership = (overrides: Partial<Membership>) =>
+  overrideHealth((health) => ({
+    ...health,
+    membership: health.membership && { ...health.membership, ...overrides },
+  }));
+
+/** Peers cannot reach this workstation. */
+const unreachable = overrideHealth((health) => ({
+  ...health,
+  findings: [{ code: 'unreachable', port: 7100 }],
+}));
+
+/** Marks this workstation as always on. */
+const pinned = overrideHealth((health) => ({
+  ...health,
+  members: health.members.map((member) => ({ ...member, pinned: member.self })),
+}));
+
+const removed = withOnboarding({ former: { shop: SHOP, ...membershipMessage('ended', { why: 'removed' }) } });
+
+export const MEMBERSHIP: readonly Scene[] = [
+  {
+    name: 'shop-requests',
+    stage: 'busy',
+    screen: 'shop',
+    before: withMembership({
+      requests: [{ id: 'r-1', name: 'CNC-PC', host: '192.168.1.23', digits: '418302' }],
+      invitations: [
+        { id: 'i-1', label: 'Ben', kind: 'invitation', usesLeft: 1, leftMs: 23 * HOUR_MS },
+        { id: 'i-2', label: '', kind: 'keyFile', usesLeft: null, leftMs: 29 * 24 * HOUR_MS },
+      ],
+    }),
+    act: ({ see }) => see('.join-request'),
+    whole: true,
+  },
+  {
+    name: 'shop-always-on',
+    stage: 'busy',
+    screen: 'shop',
+    before: pinned,
+    act: ({ see }) => see('.workstation .tag'),
+  },
+  {
+    name: 'dialog-withdraw-invitation',
+    stage: 'busy',
+    screen: 'shop',
+    before: withMembership({
+      invitations: [{ id: 'i-1', label: 'Ben', kind: 'invitation', usesLeft: 1, leftMs: 23 * HOUR_MS }],
+    }),
+    act: ({ press }) => press('Revoke Ben'),
+  },
+  {
+    name: 'lobby-shops',
+    stage: 'shopless',
+    screen: 'printers',
+    before: withOnboarding({
+      shops: [
+        {
+          clusterId: 'a',
+          shop: SHOP,
+          workstations: ['Office', 'Workshop', 'Laser-PC'].map((name, n) => ({
+            name,
+            address: { host: `192.168.1.${20 + n}`, port: 7100 },
+          })),
+        },
+      ],
+    }),
+    act: ({ see }) => see('.lobby-shop'),
+  },
+  {
+    name: 'lobby-digits',
+    stage: 'shopless',
+    screen: 'printers',
+    before: withOnboarding({
+      joining: { phase: 'compare', shop: SHOP, member: 'Office', digits: '418302', confirmed: false },
+    }),
+    act: ({ see }) => see('.lobby-digits'),
+  },
+  {
+    name: 'lobby-declined',
+    stage: 'shopless',
+    screen: 'printers',
+    before: withOnboarding({
+      joining: { phase: 'failed', ...membershipMessage('notLetIn', { refusal: { code: 'declined' } }) },
+    }),
+    act: ({ see }) => see('.lobby-attempt'),
+  },
+  {
+    name: 'lobby-trouble',
+    stage: 'shopless',
+    screen: 'printers',
+    before: unreachable,
+    act: ({ see }) => see('.lobby-finding'),
+  },
+  {
+    name: 'lobby-about',
+    stage: 'shopless',
+    screen: 'printers',
+    before: fakeDesktop,
+    act: ({ press }) => press('About PrintRaft'),
+  },
+  {
+    name: 'lobby-former',
+    stage: 'shopless',
+    screen: 'printers',
+    before: removed,
+    act: ({ see }) => see('.lobby-attempt'),
+  },
+  {
+    name: 'lobby-start-over',
+    stage: 'shopless',
+    screen: 'printers',
+    before: removed,
+    act: ({ press }) => press('Start over…'),
+  },
+];

@@ -1,0 +1,22 @@
+/** A scene defines a screenshot: a shop, a route and the steps to run first. */
+import type { Page } from 'playwright-core';
+import type { PageDriver } from '../page-driver.ts';
+
+/** The shop fixture that a scene runs against. */
+export type Stage = 'busy' | 'readingOnly' | 'empty' | 'crowded' | 'shopless' | 'day';
+
+export type Scene = Readonly<{
+  name: string;
+  stage: Stage;
+  /** The route after `#/`. */
+  screen: string;
+  /** Runs before navigation. */
+  before?: (page: Page) => Promise<void>;
+  /** Drives the page to the state to capture. */
+  act?: (driver: PageDriver) => Promise<void>;
+  /** Capture the full page height in wide windows. */
+  whole?: boolean;
+}>;
+
+export const press = (name: string) => (driver: PageDriver) => driver.press(name);
+export const menu = (record: string, item: string) => (driver: PageDriver) => driver.menu(record, item);

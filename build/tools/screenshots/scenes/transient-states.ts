@@ -1,0 +1,128 @@
+/** Transient and error states. */
+import { intercept, disconnectAfterLoad, fakeWeighing, overrideHealth, dropCommands } from './intercept.ts';
+import { submitNewJob } from './new-job.ts';
+import type { Scene } from './scene.ts';
+
+export const TRANSIENT_STATES: readonly Scene[] = [
+  {
+    name: 'start-refused',
+    stage: 'busy',
+    screen: 'jobs',
+    async act({ page, translate, see }) {
+      const row = page.getByRole('row', { name: translate('Job J-0039') });
+      await row.getByRole('button', { name: translate('Start') }).click();
+      await see('.notice');
+    },
+  },
+  {
+    name: 'saving',
+    stage: 'busy',
+    screen: 'printers',
+    before: dropCommands,
+    act: ({ page, translate }) =>
+      page
+        .getByRole('article', { name: translate('Printer MK4S-1') })
+        .getByRole('button', { name: translate('Finish') })
+        .click(),
+  },
+  {
+    name: 'focus',
+    stage: 'busy',
+    screen: 'printers',
+    async act({ page }) {
+      for (let n = 0; n < 9; n += 1) await page.keyboard.press('Tab');
+    },
+  },
+  {
+    name: 'leader-changing',
+    stage: 'busy',
+    screen: 'printers',
+    before: overrideHealth((health) => ({ ...health, mode: 'readingOnly', waitingFor: null })),
+    act: ({ see }) => see('.banner[data-shown=true]'),
+  },
+  {
+    name: 'own-troubles',
+    stage: 'busy',
+    screen: 'printers',
+    before: overrideHealth((health) => ({
+      ...health,
+      findings: [
+        { code: 'diskLow', freeBytes: 180_000_000 },
+        { code: 'ownOlder', names: ['Laser-PC', 'Workshop'] },
+        { code: 'clock', name: 'Workshop', ms: 47 * 60_000 },
+      ],
+    })),
+    act: ({ see }) => see('.banner[data-shown=true]'),
+  },
+  {
+    name: 'disks-hang',
+    stage: 'busy',
+    screen: 'shop',
+    before: overrideHealth((health) => ({
+      ...health,
+      mode: 'readingOnly',
+      findings: [{ code: 'diskHangs' }, { code: 'disksHang', names: ['Laser-PC'] }],
+    })),
+    act: ({ see }) => see('.banner[data-shown=true]'),
+  },
+  {
+    name: 'far-behind',
+    stage: 'busy',
+    screen: 'shop',
+    before: overrideHealth((health) => ({
+      ...health,
+      mode: 'readingOnly',
+      staleMs: 20_000,
+      findings: [{ code: 'behind' }],
+      members: health.members.map((member) => (member.self ? { ...member, lag: 41_200 } : member)),
+    })),
+    act: ({ see }) => see('.banner[data-shown=true]'),
+  },
+  {
+    name: 'just-done',
+    stage: 'busy',
+    screen: 'filament',
+    before: fakeWeighing,
+    async act({ field, press, see }) {
+      await press('Weigh');
+      await field('Remaining (g)').fill('398');
+      await press('Save weight');
+      await see('.toast');
+    },
+  },
+  { name: 'reading-only', stage: 'readingOnly', screen: 'printers' },
+  { name: 'reading-only-shop', stage: 'readingOnly', screen: 'shop' },
+  {
+    name: 'reading-only-form',
+    stage: 'readingOnly',
+    screen: 'jobs',
+    async act(driver) {
+      await submitNewJob(driver, '25');
+      await driver.see('.form-said p');
+    },
+  },
+  {
+    name: 'connecting',
+    stage: 'busy',
+    screen: 'printers',
+    before: intercept((route) => route.onMessage(() => undefined)),
+    act: ({ see }) => see('.waiting'),
+  },
+  {
+    name: 'outdated',
+    stage: 'busy',
+    screen: 'printers',
+    before: intercept((route, server) =>
+      server.onMessage((message) => route.send(String(message).replace('"protocol":1', '"protocol":99'))),
+    ),
+    // Wait for the recovery button too.
+    act: ({ see }) => see('.waiting button'),
+  },
+  {
+    name: 'connection-lost',
+    stage: 'busy',
+    screen: 'jobs',
+    before: disconnectAfterLoad,
+    act: ({ see }) => see('.banner[data-shown=true]'),
+  },
+];

@@ -1,0 +1,150 @@
+/** Runs real workstation processes for screenshots, on free ports in a temporary directory. */
+import { spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { seedShop } from '../../../electron/demo/demo-fill.ts';
+import { provisionShop } from '../../../electron/demo/provision.ts';
+import { freePorts } from '../../../electron/test/support/free-ports.ts';
+import type { CommandInput } from '../../../shared/domain/commands.ts';
+import type { Event } from './sample-history.ts';
+
+const ENTRY = fileURLToPath(new URL('../../../dist/node/headless.js', import.meta.url));
+const CLOCK_OFFSET_MODULE = new URL('clock-offset.mjs', import.meta.url).href;
+/** Three processes start at once, possibly on a busy machine. */
+const TIMEOUT_MS = 60_000;
+
+export type RunningShop = Readonly<{
+  /** Web UI URLs, in the order of the names. */
+  urls: readonly string[];
+  /** Offset of the workstations' clocks, in ms. */
+  ahead: () => number;
+  /** Kills workstation `number` (zero-based). */
+  kill: (number: number) => Promise<void>;
+  /** Stops all workstations and deletes their data. */
+  stop: () => Promise<void>;
+}>;
+
+/** The first workstation's peer port. */
+type LinkPort = Readonly<{ linkPort: number }>;
+export type ShopWithHistory = RunningShop & LinkPort;
+
+/** Starts a shop and runs `commands` in it. */
+export async function startShop(
+  names: readonly string[],
+  commands: readonly CommandInput[],
+): Promise<RunningShop> {
+  const shop = await startShopWithHistory(names, []);
+  if (commands.length > 0) await seedShop(shop.urls[0] ?? '', commands);
+  return shop;
+}
+
+/**
+ * Starts a shop and replays `events`, setting the clocks to each event's time and finally to `at`.
+ * @param at Unix time in ms; must be far enough ahead that no event is in the past
+ */
+export async function startShopWithHistory(
+  names: readonly string[],
+  events: readonly Event[],
+  at = Date.now(),
+): Promise<ShopWithHistory> {
+  const directory = await mkdtemp(join(tmpdir(), 'printraft-screens-'));
+  const ports = await freePorts(names.length * 2);
+  const host = '127.0.0.1';
+  const members = names.map((name, n) => ({
+    id: `workstation-${n + 1}`,
+    name,
+    http: { host, port: ports[2 * n] ?? 0 },
+    link: { host, port: ports[2 * n + 1] ?? 0 },
+  }));
+  const cluster = join(directory, 'cluster.json');
+  await provisionShop({
+    shop: 'Northside Prints',
+    clusterId: '5c4ee0000000000000005c4ee0000000',
+    members,
+    directoryOf: (id) => join(directory, id),
+    clusterFile: cluster,
+  });
+  const children = members.map(({ id, http, link }) =>
+    start(['--data', join(directory, id), '--cluster', cluster, '--node', id], http.port, link.port),
+  );
+  const urls = members.map(({ http }) => `http://${host}:${http.port}`);
+  await Promise.all(urls.map(waitForHttp));
+  let ahead = 0;
+  const setClocks = async (ms: number) => {
+    ahead = ms;
+    await Promise.all(children.map((child) => setClockOffset(child, ms)));
+  };
+  for (const [n, { ago, operator, command }] of events.entries()) {
+    await setClocks(at - ago - Date.now());
+    await seedShop(urls[n % 2] ?? '', [command], { operator });
+  }
+  if (events.length > 0) await setClocks(at - Date.now());
+  return {
+    urls,
+    linkPort: members[0]?.link.port ?? 0,
+    ahead: () => ahead,
+    kill: (number) => killChild(children[number]),
+    async stop() {
+      await Promise.all(children.map(killChild));
+      await rm(directory, { recursive: true, force: true });
+    },
+  };
+}
+
+/** Starts a workstation that has not joined a shop. */
+export async function startUnjoined(): Promise<RunningShop> {
+  const directory = await mkdtemp(join(tmpdir(), 'printraft-screens-'));
+  const [http, link] = await freePorts(2);
+  const child = start(['--data', directory], http, link);
+  const url = `http://127.0.0.1:${http}`;
+  await waitForHttp(url);
+  return {
+    urls: [url],
+    ahead: () => 0,
+    kill: () => killChild(child),
+    async stop() {
+      await killChild(child);
+      await rm(directory, { recursive: true, force: true });
+    },
+  };
+}
+
+function start(args: readonly string[], http: number | undefined, link: number | undefined): ChildProcess {
+  const addresses = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
+  return spawn(process.execPath, ['--import', CLOCK_OFFSET_MODULE, ENTRY, ...args, ...addresses], {
+    stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+  });
+}
+
+/** Sets a running workstation's clock offset and waits for its acknowledgement. */
+async function setClockOffset(child: ChildProcess, ms: number): Promise<void> {
+  if (child.exitCode !== null || child.signalCode !== null) return;
+  const ack = once(child, 'message');
+  child.send(Math.round(ms));
+  await ack;
+}
+
+async function killChild(child: ChildProcess | undefined): Promise<void> {
+  if (!child || child.exitCode !== null || child.signalCode !== null) return;
+  const exited = once(child, 'exit');
+  child.kill('SIGKILL');
+  await exited;
+}
+
+/** Polls until the server responds. */
+async function waitForHttp(url: string): Promise<void> {
+  for (const deadline = performance.now() + TIMEOUT_MS; ;) {
+    try {
+      await fetch(url);
+      return;
+    } catch (cause) {
+      if (performance.now() > deadline) throw new Error(`No workstation answers at ${url}.`, { cause });
+      await delay(50);
+    }
+  }
+}

@@ -1,0 +1,67 @@
+/** What `npm run sim` simulates: the core alone, or the whole shop. */
+import type { RunOptions } from '../../../electron/raft/testing/run-options.ts';
+import { runSeed } from '../../../electron/raft/testing/swarm.ts';
+import { runShop } from '../../../electron/test/simulation/run.ts';
+
+export type LevelName = 'core' | 'shop';
+
+/** Event counts by kind. */
+export type RunStats = Readonly<Record<string, number>>;
+
+export type Level = Readonly<{
+  /** Default number of seeds, and of steps per seed. */
+  seeds: number;
+  steps: number;
+  /** Rejects with the first violation. */
+  run: (seed: number, options: RunOptions) => Promise<RunStats>;
+}>;
+
+const HOUR = 3_600_000;
+
+export const LEVELS: Readonly<Record<LevelName, Level>> = {
+  core: {
+    seeds: 1_000,
+    steps: 2_000,
+    run: async (seed, options) => {
+      const { leaders, committed, reads, changes } = await Promise.resolve(runSeed(seed, options));
+      return { leaders, 'entries committed': committed, reads, 'membership changes': changes };
+    },
+  },
+  shop: {
+    seeds: 100,
+    steps: 200,
+    run: async (seed, options) => {
+      const { time, faults, counts, leaders, committed, configurations, messages } = await runShop(
+        seed,
+        options,
+      );
+      return {
+        'simulated hours': time / HOUR,
+        leaders,
+        'entries committed': committed,
+        configurations: configurations,
+        messages,
+        writes: counts.writes,
+        reads: counts.reads,
+        'unanswered writes': counts.unknown,
+        'retried writes': counts.retried,
+        ...Object.fromEntries(faults),
+      };
+    },
+  },
+};
+
+/** Sums the counts by kind, in order of first appearance. */
+export function sumStats(all: readonly RunStats[]): RunStats {
+  const total: Record<string, number> = {};
+  for (const stats of all)
+    for (const [kind, count] of Object.entries(stats)) total[kind] = (total[kind] ?? 0) + count;
+  return total;
+}
+
+export function formatStats(stats: RunStats): string {
+  const parts = Object.entries(stats).map(
+    ([kind, count]) => `${kind} ${Number(count.toFixed(1)).toLocaleString('en')}`,
+  );
+  return parts.join(' · ');
+}

@@ -1,0 +1,90 @@
+/** Runs a test tier, or the given test files, and ends with "N passed, M failed". */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, rmSync } from 'node:fs';
+import { constants } from 'node:os';
+import { Command, Option } from 'commander';
+import { ELECTRON } from '../../../electron/test/support/app-process.ts';
+import { findBrowser } from './browser.ts';
+import { NoBrowserError } from './choose-browser.ts';
+import { NoDesktopError } from './choose-electron.ts';
+import { type Stage, TIERS } from '../../config/test-tiers.ts';
+import { findElectron, isRoot } from './electron-runtime.ts';
+import { isolated } from './isolation.ts';
+import { printSummary } from './sum-results.ts';
+
+const VITEST = [
+  process.execPath,
+  'node_modules/vitest/vitest.mjs',
+  'run',
+  '--config',
+  'build/config/vitest.ts',
+];
+
+/** Runs a command in its own process group, so that no workstation or browser outlives it. */
+async function run([file = '', ...args]: readonly string[]): Promise<boolean> {
+  const detached = process.platform !== 'win32';
+  const child = spawn(file, args, { stdio: 'inherit', detached });
+  const killGroup = (signal: NodeJS.Signals) => {
+    try {
+      if (child.pid !== undefined) process.kill(detached ? -child.pid : child.pid, signal);
+    } catch {
+      // The group has already exited.
+    }
+  };
+  const received: NodeJS.Signals[] = [];
+  const forward = (signal: NodeJS.Signals) => {
+    received.push(signal);
+    killGroup(signal);
+  };
+  const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+  for (const signal of signals) process.on(signal, forward);
+  await once(child, 'exit');
+  for (const signal of signals) process.off(signal, forward);
+  killGroup('SIGKILL');
+  if (received[0] !== undefined) process.exit(128 + constants.signals[received[0]]);
+  return child.exitCode === 0;
+}
+
+/** Returns whether the stage passed. A missing browser or Electron fails the stage. */
+async function runStage({ suite, files = [] }: Stage, vitestArgs: readonly string[]): Promise<boolean> {
+  // Vitest ignores a filter that matches nothing, so a renamed file would silently leave its tier.
+  const missing = files.find((file) => !existsSync(file));
+  if (missing !== undefined) throw new Error(`test-tiers.ts lists ${missing}, which does not exist.`);
+  const command = [...VITEST, `--project=${suite}`, ...files, ...vitestArgs];
+  try {
+    // Found once here, so that parallel workers do not both try to install a browser.
+    if (suite === 'keyboard' || suite === 'browser') process.env.PRINTRAFT_BROWSER = await findBrowser();
+    if (suite !== 'desktop') return await run(command);
+    process.env[ELECTRON] = await findElectron();
+    // Keeps GTK from starting the accessibility bus.
+    process.env.NO_AT_BRIDGE = '1';
+    return await run(process.platform === 'linux' ? isolated(command, isRoot) : command);
+  } catch (error) {
+    if (!(error instanceof NoBrowserError || error instanceof NoDesktopError)) throw error;
+    console.error(`Cannot run the ${suite} suite: ${error.message}`);
+    return false;
+  }
+}
+
+const program = new Command('npm test --')
+  .argument('[vitest arguments...]', 'file filters and Vitest options')
+  .addOption(new Option('--tier <tier>', 'the tier to run').choices(Object.keys(TIERS)).default('quick'))
+  .option('--project <suite>', 'run one suite: mutants, system, keyboard, browser or desktop (default: unit)')
+  .allowUnknownOption()
+  .parse();
+const { tier, project } = program.opts<{ tier: keyof typeof TIERS; project?: string }>();
+
+if (tier === 'full') process.env.PRINTRAFT_TEST_DEPTH = 'full';
+const isWholeTier = project === undefined && program.args.length === 0;
+const stages: readonly Stage[] = isWholeTier ? TIERS[tier] : [{ suite: project ?? 'unit*' }];
+
+const reports: string[] = [];
+for (const stage of stages) {
+  const report = `dist/test-results/${tier}-${stage.suite.replace(/\W/g, '')}.json`;
+  rmSync(report, { force: true });
+  reports.push(report);
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+  if (!(await runStage(stage, [...reporters, ...program.args]))) process.exitCode = 1;
+}
+await printSummary(reports);

@@ -1,0 +1,215 @@
+/**
+ * One client's connection to a workstation, independent of the transport: requests in, replies and pushes
+ * out. Used by both the web UI's WebSocket and the desktop app's IPC.
+ */
+import { z } from 'zod';
+import { CommandSchema } from '../../../shared/domain/commands.ts';
+import type { Logger } from '../../logging/logger.ts';
+import { Unavailable, type Workstation } from '../workstation-interface.ts';
+import type { DesktopParams, DesktopStatus } from '../../../shared/contract/desktop.ts';
+import { Envelope, PROTOCOL_VERSION, Requests } from '../../../shared/contract/protocol.ts';
+import type { Failure, Reply, RequestName, Results } from '../../../shared/contract/protocol.ts';
+import { MAX_CHANGE_BYTES } from '../../../shared/contract/limits.ts';
+import { batchBytes } from '../../../shared/transfer/import-file.ts';
+import { truncateCommand } from './truncate-command.ts';
+import { formatIssues } from './format-issues.ts';
+import { toFailure } from './failures.ts';
+import { buildExport, previewImport, type Saver } from './files.ts';
+import { readPage } from './pages.ts';
+import { readRecord } from './read-record.ts';
+import { searchJobs } from './search.ts';
+import { createSubscription, WAIT_AT_BYTES, type StreamPort } from './subscription.ts';
+
+/** The outgoing side of the connection. */
+export type ClientPort = StreamPort &
+  Readonly<{
+    /** Shows a save dialog. Desktop app only; browsers download over HTTP. */
+    save?: Saver;
+    /** Handles requests to the desktop app from its own window. Never rejects. */
+    desktop?: (params: DesktopParams) => Promise<DesktopStatus>;
+  }>;
+
+export type ClientConnection = Readonly<{
+  /** Handles one untrusted message. Never throws. */
+  receive: (message: unknown) => void;
+  /** Closes the connection. Nothing is sent afterwards. */
+  close: () => void;
+}>;
+
+/** Maximum number of pending requests per client. */
+const MAX_PENDING = 100;
+/** Maximum number of pending import previews per client. Each may hold megabytes. */
+const MAX_PLANS = 2;
+
+/** Requests that are handled asynchronously. */
+type AsyncRequest = Exclude<RequestName, 'hello' | 'subscribe'>;
+
+/** The request schemas. Oversized commands are truncated first, so that rejecting them is cheap. */
+const BoundedRequests = {
+  ...Requests,
+  execute: Requests.execute.extend({ command: z.preprocess(truncateCommand, CommandSchema) }),
+};
+
+/** The reply id for a message without a valid id. */
+export const NO_ID = -1;
+
+/** Opens a connection. `build` identifies this build, so that a web UI from another one reloads. */
+export function createClientConnection(
+  workstation: Workstation,
+  build: string,
+  port: ClientPort,
+  log: Logger,
+): ClientConnection {
+  let closed = false;
+  let handshakeDone = false;
+  let pending = 0;
+  let plans = 0;
+  const closing = new AbortController();
+  const subscription = createSubscription(workstation, port, log);
+  let readQueue: Promise<unknown> = Promise.resolve();
+
+  const reply = (message: Reply) => {
+    if (!closed) port.send(message);
+  };
+  const fail = (id: number, code: Failure['code'], message: string) =>
+    reply({ id, error: { code, message } });
+  const succeed = (id: number, result: Results[RequestName]) => reply({ id, result });
+
+  /** Runs a request and replies with its result, unless too many are pending. */
+  const runRequest = <R extends AsyncRequest>(id: number, work: () => Promise<Results[R]>) => {
+    if (pending >= MAX_PENDING) {
+      fail(id, 'unavailable', `More than ${MAX_PENDING} requests are pending on this connection.`);
+      return;
+    }
+    void replyWith(id, work);
+  };
+  const replyWith = async (id: number, work: () => Promise<Results[RequestName]>) => {
+    pending += 1;
+    try {
+      succeed(id, await work());
+    } catch (error) {
+      const failure = toFailure(error);
+      if (failure.code === 'internal') log.error({ err: error }, 'Client command failed.');
+      fail(id, failure.code, failure.message);
+    } finally {
+      pending -= 1;
+    }
+  };
+
+  /** Runs large reads one at a time with back-pressure, because 100 pages or previews take many megabytes. */
+  const enqueueRead = <T>(work: () => Promise<T>): Promise<T> => {
+    const done = readQueue.then(async () => {
+      if (port.unsent() > WAIT_AT_BYTES) await port.drained();
+      closing.signal.throwIfAborted();
+      return work();
+    });
+    readQueue = done.catch(() => undefined);
+    return done;
+  };
+
+  /** Request handlers. Their parameters are already validated. */
+  const handlers: {
+    readonly [R in AsyncRequest]: (id: number, params: z.output<(typeof Requests)[R]>) => void;
+  } = {
+    execute: (id, { command, key, operator }) => {
+      if (command.type === 'batch' && batchBytes(command.commands) > MAX_CHANGE_BYTES)
+        fail(id, 'badRequest', `params.command: must be at most ${MAX_CHANGE_BYTES} bytes`);
+      else
+        runRequest<'execute'>(id, () =>
+          workstation.execute(command, operator === undefined ? { key } : { key, operator }),
+        );
+    },
+    read: (id, params) => runRequest<'read'>(id, () => readRecord(workstation, params)),
+    page: (id, params) => runRequest<'page'>(id, () => enqueueRead(() => readPage(workstation, params))),
+    search: (id, params) =>
+      runRequest<'search'>(id, () => enqueueRead(() => searchJobs(workstation, params))),
+    manage: (id, { action, operator }) =>
+      runRequest<'manage'>(id, () => workstation.manage(action, operator)),
+    plan: (id, params) => {
+      if (plans >= MAX_PLANS) fail(id, 'unavailable', 'Too many import previews are in progress.');
+      else
+        runRequest<'plan'>(id, () => {
+          plans += 1;
+          return enqueueRead(() => previewImport(workstation, params, closing.signal)).finally(
+            () => (plans -= 1),
+          );
+        });
+    },
+    save: (id, params) => {
+      const { save } = port;
+      if (save === undefined) fail(id, 'badRequest', 'request: this client cannot show a save dialog');
+      else runRequest<'save'>(id, () => save(buildExport(workstation.shop, params)));
+    },
+    desktop: (id, params) => {
+      const { desktop } = port;
+      if (desktop === undefined) fail(id, 'badRequest', 'request: only available in the desktop app');
+      else runRequest<'desktop'>(id, () => desktop(params));
+    },
+  };
+  const dispatch = (id: number, request: AsyncRequest, params: unknown) => {
+    const parsed = BoundedRequests[request].safeParse(params);
+    // TypeScript cannot correlate a request with its parameters across the union.
+    if (parsed.success) (handlers[request] as (id: number, params: unknown) => void)(id, parsed.data);
+    else fail(id, 'badRequest', formatIssues(parsed.error));
+  };
+
+  const handleMessage = (message: unknown) => {
+    const envelope = Envelope.safeParse(message);
+    if (!envelope.success) {
+      fail(idOf(message), 'badRequest', formatIssues(envelope.error));
+      return;
+    }
+    const { id, request, params } = envelope.data;
+    if (request === 'hello') {
+      const hello = Requests.hello.safeParse(params);
+      if (!hello.success) {
+        fail(id, 'badRequest', formatIssues(hello.error));
+        return;
+      }
+      handshakeDone = hello.data.protocol === PROTOCOL_VERSION;
+      succeed(id, { protocol: PROTOCOL_VERSION, build });
+      return;
+    }
+    if (!handshakeDone) {
+      fail(id, 'badRequest', `request: must be hello with protocol ${PROTOCOL_VERSION} first`);
+      return;
+    }
+    if (request !== 'subscribe') {
+      dispatch(id, request, params);
+      return;
+    }
+    const subscribe = Requests.subscribe.safeParse(params);
+    if (!subscribe.success) {
+      fail(id, 'badRequest', formatIssues(subscribe.error));
+      return;
+    }
+    subscription.renew();
+    succeed(id, {});
+  };
+
+  return {
+    receive(message) {
+      if (closed) return;
+      try {
+        handleMessage(message);
+      } catch (error) {
+        log.error({ err: error }, 'Could not read a client request.');
+        fail(idOf(message), 'internal', toFailure(error).message);
+      }
+    },
+    close() {
+      closed = true;
+      closing.abort(new Unavailable('The window is closed.'));
+      subscription.end();
+    },
+  };
+}
+
+/** Created once, because compiling a schema costs as much as parsing 100 messages. */
+const IdSchema = Envelope.pick({ id: true });
+
+/** The id of a malformed message, or NO_ID. */
+function idOf(message: unknown): number {
+  const id = IdSchema.safeParse(message);
+  return id.success ? id.data.id : NO_ID;
+}

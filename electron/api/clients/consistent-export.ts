@@ -1,0 +1,19 @@
+import type { ExportName } from '../../../shared/contract/files.ts';
+import type { LiveState } from '../../../shared/domain/model.ts';
+import { type ExportedFile, exportFile } from '../../../shared/transfer/export-file.ts';
+
+/**
+ * Exports from a read snapshot taken when the first part is read, so the file is consistent however long it
+ * takes.
+ */
+export function exportConsistently(name: ExportName | 'activity', shop: LiveState): ExportedFile {
+  function* parts(): Generator<string, void> {
+    const snapshot = shop.still();
+    try {
+      yield* exportFile(name, snapshot).parts;
+    } finally {
+      snapshot.end();
+    }
+  }
+  return { ...exportFile(name, shop), parts: parts() };
+}

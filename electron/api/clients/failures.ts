@@ -1,0 +1,10 @@
+/** Maps a workstation error to the failure sent to the client. */
+import type { Failure } from '../../../shared/contract/protocol.ts';
+import { KeyReused, Unavailable, UnknownOutcome } from '../workstation-interface.ts';
+
+export function toFailure(error: unknown): Failure {
+  if (error instanceof Unavailable) return { code: 'unavailable', message: error.message };
+  if (error instanceof UnknownOutcome) return { code: 'unknownOutcome', message: error.message };
+  if (error instanceof KeyReused) return { code: 'badRequest', message: `params.key: ${error.message}` };
+  return { code: 'internal', message: 'An internal error occurred on the workstation.' };
+}

@@ -1,0 +1,68 @@
+/** Handles clients' import preview and export requests. */
+import { Buffer } from 'node:buffer';
+import type { z } from 'zod';
+import {
+  exportFileName,
+  type ImportPreview,
+  type PlanParams,
+  type SaveResult,
+  type SaveParams,
+} from '../../../shared/contract/files.ts';
+import { omitDefaults } from '../../../shared/domain/omit-defaults.ts';
+import type { LiveState } from '../../../shared/domain/model.ts';
+import { BYTE_ORDER_MARK, writeCsv } from '../../../shared/transfer/csv.ts';
+import { exportConsistently } from './consistent-export.ts';
+import { detectKindSteps, failedFilePlan } from '../../../shared/transfer/import-file.ts';
+import type { Workstation } from '../workstation-interface.ts';
+import { planFile, toUiSummary } from './import-plan.ts';
+import { runInSlices } from './time-slices.ts';
+
+/** A default file name and the file's content. */
+export type FileToSave = Readonly<{ name: string; parts: Iterable<string> }>;
+/** Prompts for a location and writes the file there. Never rejects. */
+export type Saver = (file: FileToSave) => Promise<SaveResult>;
+
+type Shop = Pick<Workstation, 'shop'>;
+
+/**
+ * Previews an import against the local state.
+ * @param signal aborts the work and rejects the promise
+ */
+export async function previewImport(
+  { shop }: Shop,
+  params: z.output<typeof PlanParams>,
+  signal?: AbortSignal,
+): Promise<ImportPreview> {
+  const bytes = Buffer.from(params.file, 'base64');
+  const detected =
+    params.kind === null
+      ? await runInSlices(detectKindSteps(bytes), signal)
+      : { kind: params.kind, sure: true };
+  if (detected.kind === null) {
+    const { message, why } = detected;
+    return {
+      ...toUiSummary(failedFilePlan([{ message, why }])),
+      ...{ kind: null, sure: false, commands: [] },
+    };
+  }
+  const plan = await planFile(detected.kind, bytes, shop, signal);
+  const { commands } = plan;
+  const batch = commands.length === 0 ? null : omitDefaults({ type: 'batch', commands });
+  return {
+    ...toUiSummary(plan),
+    ...{ kind: detected.kind, sure: detected.sure },
+    commands: batch?.type === 'batch' ? batch.commands : [],
+  };
+}
+
+/** Builds the export file for a save request. */
+export function buildExport(shop: LiveState, params: z.output<typeof SaveParams>): FileToSave {
+  if (params.what === 'activity')
+    return { name: exportFileName('activity'), parts: withByteOrderMark(writeCsv(params.rows)) };
+  return exportConsistently(params.what, shop);
+}
+
+function* withByteOrderMark(lines: Iterable<string>): Generator<string, undefined> {
+  yield BYTE_ORDER_MARK;
+  yield* lines;
+}

@@ -1,0 +1,58 @@
+/** Dry run of a file import: what it would create and change, and any errors. */
+import {
+  type FileKind,
+  type FileNote,
+  type ImportPreview,
+  MAX_LISTED,
+} from '../../../shared/contract/files.ts';
+import type { LiveState } from '../../../shared/domain/model.ts';
+import { type FilePlan, planFileSteps } from '../../../shared/transfer/import-file.ts';
+import { runInSlices } from './time-slices.ts';
+
+/**
+ * Plans an import in time slices. A file too large for one batch is reported as a plan error.
+ * @param signal aborts the work and rejects the promise
+ */
+export async function planFile(
+  kind: FileKind,
+  bytes: Uint8Array,
+  shop: LiveState,
+  signal?: AbortSignal,
+): Promise<FilePlan> {
+  const snapshot = shop.still();
+  try {
+    return await runInSlices(planFileSteps(kind, bytes, snapshot), signal);
+  } finally {
+    snapshot.end();
+  }
+}
+
+/** Summarises a plan for API clients, with counts and truncated lists. */
+export function toApiSummary(plan: FilePlan): Omit<ImportPreview, 'kind' | 'sure' | 'commands'> {
+  const { creates, changes, same, errors, warnings, ignored, left, leftOut } = plan;
+  return {
+    counts: {
+      ...{ creates: creates.length, changes: changes.length, same: same.length },
+      ...{ errors: errors.length, warnings: warnings.length },
+    },
+    creates: creates.slice(0, MAX_LISTED),
+    changes: changes.slice(0, MAX_LISTED),
+    errors: errors.slice(0, MAX_LISTED).map(withoutCode),
+    warnings: warnings.slice(0, MAX_LISTED).map(withoutCode),
+    ignored,
+    ...(left !== undefined && { left }),
+    ...(leftOut !== undefined && { leftOut }),
+  };
+}
+
+/** Like `toApiSummary`, but keeps the codes that the UI translates. */
+export function toUiSummary(plan: FilePlan): ReturnType<typeof toApiSummary> {
+  const { errors, warnings } = plan;
+  return {
+    ...toApiSummary(plan),
+    errors: errors.slice(0, MAX_LISTED),
+    warnings: warnings.slice(0, MAX_LISTED),
+  };
+}
+
+const withoutCode = ({ why: _, ...note }: FileNote): FileNote => note;

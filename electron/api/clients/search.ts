@@ -1,0 +1,145 @@
+/**
+ * Searches archived jobs. Prefilters the raw text and parses only records that may match. Runs in slices and
+ * for a limited time, then returns a cursor from which the client can continue.
+ */
+import type { z } from 'zod';
+import type { Page, Requests } from '../../../shared/contract/protocol.ts';
+import {
+  filamentText,
+  isCompletedWithin,
+  matchesTerms,
+  normaliseQuery,
+  splitTerms,
+} from '../../../shared/domain/jobs/search.ts';
+import type { Archive, Job, RawBlock } from '../../../shared/domain/model.ts';
+import type { Workstation } from '../workstation-interface.ts';
+import { runInSlices } from './time-slices.ts';
+import { exclusiveTurn } from './turn-queue.ts';
+
+/** Maximum time to block the event loop. */
+const SLICE_MS = 4;
+/** Time limits per request, including other work on the event loop: with matches, and without. */
+const LIMIT_WITH_MATCHES_MS = 12;
+const LIMIT_MS = 50;
+/** Records serialised at a time if the archive does not store text. */
+const CHUNK_RECORDS = 64;
+
+type SearchParams = z.output<(typeof Requests)['search']>;
+
+/** @returns the matching jobs and a cursor, which is null if there are no older jobs */
+export async function searchJobs(
+  workstation: Pick<Workstation, 'shop'>,
+  params: SearchParams,
+  clock: () => number = () => performance.now(),
+): Promise<Page<'jobs'>> {
+  // Look it up each time, because a snapshot may have replaced the state.
+  const archive = () => workstation.shop.archive;
+  const { length } = archive().jobs;
+  const words = [...new Set(splitTerms(normaliseQuery(params.text)))];
+  const mayMatch = await runInSlices(buildPrefilter(workstation.shop, words, params.status));
+  // Consult the prints archive only if a search word matches a printer.
+  const needsPrints = words.some((word) => matchesPrinter(workstation.shop, word));
+  const context = () => {
+    const { spools, filaments } = workstation.shop;
+    return { spools, filaments, prints: needsPrints ? archive().prints : NO_PRINTS };
+  };
+  const matches = (job: Job) =>
+    (params.status === null || job.status === params.status) &&
+    isCompletedWithin(job, params) &&
+    matchesTerms(job, words, context());
+  const found: Job[] = [];
+  // Many searches may start in the same event loop turn.
+  await exclusiveTurn();
+  const startedAt = clock();
+  let sliceEnd = startedAt + SLICE_MS;
+  const isDone = () =>
+    found.length >= params.limit ||
+    clock() - startedAt >= (found.length > 0 ? LIMIT_WITH_MATCHES_MS : LIMIT_MS);
+  const pause = async () => {
+    if (clock() < sliceEnd) return;
+    await exclusiveTurn();
+    sliceEnd = clock() + SLICE_MS;
+  };
+  let end = Math.min(params.before ?? length, length);
+  while (end > 0 && !isDone()) {
+    const { first, text } = readChunk(archive().jobs, end);
+    const lines = mayMatch(text) ? text.split('\n') : [];
+    if (lines.length === 0) end = first;
+    while (end > first && !isDone()) {
+      end -= 1;
+      const line = lines[end - first] ?? '';
+      const isCandidate =
+        mayMatch(line) && isCompletedWithin({ completedAt: parseCompletedAt(line) }, params);
+      const job = isCandidate ? archive().jobs.at(end) : undefined;
+      if (job !== undefined && matches(job) && isNewest(archive().jobs, job)) found.push(job);
+      await pause();
+    }
+    await pause();
+  }
+  return { records: found, next: end > 0 ? end : null, length };
+}
+
+const NO_PRINTS = { get: () => undefined };
+
+/** Whether any printer's id contains the word. */
+const matchesPrinter = ({ printers }: Workstation['shop'], word: string) =>
+  [...printers.keys()].some((id) => id.toLowerCase().includes(word));
+
+/**
+ * Builds a test on raw JSON that rules out records which cannot match the words and status. Quotes in values
+ * are escaped, so field names match unambiguously. Yields per word, because each needs a scan of all
+ * filaments.
+ */
+function* buildPrefilter(
+  shop: Workstation['shop'],
+  words: readonly string[],
+  status: SearchParams['status'],
+): Generator<undefined, (text: string) => boolean> {
+  const state = status === null ? '' : `"status":"${status}"`;
+  const terms: Readonly<{ mention: string; otherwise: (text: string) => boolean }>[] = [];
+  for (const word of words) {
+    terms.push({ mention: JSON.stringify(word).slice(1, -1), otherwise: buildIndirectFilter(shop, word) });
+    yield;
+  }
+  return (text) => {
+    if (!text.includes(state)) return false;
+    const lowerCase = terms.length === 0 ? '' : text.toLowerCase();
+    return terms.every(({ mention, otherwise }) => lowerCase.includes(mention) || otherwise(text));
+  };
+}
+
+/** Above this many matching spools, any job with a spool passes the prefilter. */
+const MAX_SPOOLS = 20;
+
+/** Builds a test for records that may match the word through their spool or the printer that printed them. */
+function buildIndirectFilter(shop: Workstation['shop'], word: string) {
+  const { spools, filaments } = shop;
+  const isPrinter = matchesPrinter(shop, word);
+  const filamentIds = new Set(
+    [...filaments.values()].filter((candidate) => filamentText(candidate).includes(word)).map(({ id }) => id),
+  );
+  const matchingSpools =
+    filamentIds.size === 0 ? [] : [...spools.values()].filter(({ filament }) => filamentIds.has(filament));
+  const ids = matchingSpools.map(({ id }) => `"spool":${JSON.stringify(id)}`);
+  return (text: string) =>
+    (isPrinter && text.includes('"printer":null')) ||
+    (ids.length > MAX_SPOOLS ? text.includes('"spool":"') : ids.some((id) => text.includes(id)));
+}
+
+function parseCompletedAt(line: string): number | null {
+  const digits = /"completedAt":(\d+)/.exec(line)?.[1];
+  return digits === undefined ? null : Number(digits);
+}
+
+/** Whether this is the latest archived version of the job. */
+function isNewest(jobs: Archive<Job>, job: Job): boolean {
+  const last = jobs.get(job.id);
+  return last === job || JSON.stringify(last) === JSON.stringify(job);
+}
+
+function readChunk(jobs: Archive<Job>, end: number): RawBlock {
+  if (jobs.stretch !== undefined) return jobs.stretch(end);
+  const first = Math.max(0, end - CHUNK_RECORDS);
+  const lines = Array.from({ length: end - first }, (_, n) => JSON.stringify(jobs.at(first + n)));
+  return { first, text: lines.join('\n') };
+}

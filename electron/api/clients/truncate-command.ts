@@ -1,0 +1,42 @@
+/**
+ * Truncates an invalid command so that it is cheap to reject. Zod validates every item before an array's
+ * length and collects all issues, which for 100,000 items takes seconds and overflows the stack.
+ */
+import { type JsonObject, isJsonObject } from '../../../shared/contract/json-object.ts';
+import { MAX_BATCH, SingleSchema } from '../../../shared/domain/commands.ts';
+
+/** Maximum length of any list in a single command. */
+export const MAX_LIST_LENGTH = 200;
+/** Maximum object depth of a list, reached by `filament.product.moreHexes` in `spool.create`. */
+export const MAX_LIST_DEPTH = 3;
+
+const isBatch = (value: unknown): value is Readonly<{ commands: readonly unknown[] }> =>
+  isJsonObject(value) && value['type'] === 'batch' && Array.isArray(value['commands']);
+
+/**
+ * Returns a value that the command schema accepts or rejects exactly as it would `command`. Lists are cut
+ * after their first excess item, and a batch after its first invalid command.
+ * @param command untrusted input, which is not modified
+ */
+export function truncateCommand(command: unknown): unknown {
+  if (!isBatch(command)) return truncateLists(command);
+  const commands: unknown[] = [];
+  for (const item of command.commands.slice(0, MAX_BATCH + 1)) {
+    commands.push(truncateLists(item));
+    if (!SingleSchema.safeParse(commands.at(-1)).success) break;
+  }
+  // `truncateLists` returns an object when given one.
+  return { ...(truncateLists(command) as JsonObject), commands };
+}
+
+function truncateLists(value: unknown, depth = 0): unknown {
+  if (Array.isArray(value))
+    return value.length > MAX_LIST_LENGTH ? value.slice(0, MAX_LIST_LENGTH + 1) : value;
+  if (depth === MAX_LIST_DEPTH || !isJsonObject(value)) return value;
+  let copy: Record<string, unknown> | undefined;
+  for (const name in value) {
+    const truncated = truncateLists(value[name], depth + 1);
+    if (truncated !== value[name]) (copy ??= { ...value })[name] = truncated;
+  }
+  return copy ?? value;
+}

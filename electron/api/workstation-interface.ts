@@ -1,0 +1,66 @@
+/** The interface through which REST, the web UI, the desktop window and the tray use a workstation. */
+import type { CommandResult } from '../../shared/domain/results.ts';
+import type { CommandInput } from '../../shared/domain/commands.ts';
+import type { Change, ArchiveAppend, LiveState } from '../../shared/domain/model.ts';
+import type { Health } from '../../shared/contract/health.ts';
+import type { MembershipAction, MembershipResult } from '../../shared/contract/membership.ts';
+
+/**
+ * The write was definitely not applied, or the read cannot be served: no majority, no leader in time,
+ * shutting down or overloaded.
+ */
+export class Unavailable extends Error {
+  override readonly name = 'Unavailable';
+}
+
+/** The write may or may not have been applied. Retry with the same key to find out. */
+export class UnknownOutcome extends Error {
+  override readonly name = 'UnknownOutcome';
+}
+
+/** An idempotency key was reused for a different command. */
+export class KeyReused extends Error {
+  override readonly name = 'KeyReused';
+}
+
+/** Changes committed and applied locally in the index range (`from`, `to`]. */
+export type ChangeBatch = Readonly<{
+  from: number;
+  to: number;
+  changes: readonly Change[];
+  /** Records appended to the archives. */
+  filings: readonly ArchiveAppend[];
+}>;
+
+export type Watcher = Readonly<{
+  changes: (batch: ChangeBatch) => void;
+  /** A snapshot replaced the whole state; read it again. */
+  reset: () => void;
+}>;
+
+export interface Workstation {
+  /**
+   * Runs a command and resolves with its result once it is committed and applied locally. Repeating a `key`
+   * within 24 h (and 10,000 keys) returns the first result. `operator` names the user. Rejects with
+   * Unavailable, UnknownOutcome or KeyReused.
+   */
+  execute(command: CommandInput, options?: { key?: string; operator?: string }): Promise<CommandResult>;
+  /** Returns locally applied results whose idempotency key starts with `prefix`, keyed by the remainder. */
+  answers(prefix: string): ReadonlyMap<string, CommandResult>;
+  /** Resolves once `shop` holds every write acknowledged before the call (ReadIndex). Rejects with Unavailable after 2 s. */
+  barrier(): Promise<void>;
+  /** The live local state. Read it synchronously and do not retain it. */
+  readonly shop: LiveState;
+  /** The log index that `shop` reflects. */
+  readonly appliedIndex: number;
+  /**
+   * Changes the shop's membership, or joins or creates a shop. Refusals resolve normally. Rejects with
+   * Unavailable or UnknownOutcome.
+   */
+  manage(action: MembershipAction, operator?: string): Promise<MembershipResult>;
+  health(): Health;
+  /** Subscribes to applied batches. Returns an unsubscribe function. */
+  watch(watcher: Watcher): () => void;
+  /** Subscribes to possible health changes, at most every 100 ms. Returns an unsubscribe function. */
+  watchHealth(listener: (health: Health) => void): () => void;
+}

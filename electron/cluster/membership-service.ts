@@ -1,0 +1,347 @@
+/**
+ * Wires up the membership tasks that run next to a replica: announcing addresses, admitting joiners, rotating
+ * the CA, managing voters and shutting down gracefully.
+ */
+import type { HealthWarning } from '../../shared/contract/health.ts';
+import {
+  type MembershipAction,
+  type MembershipResult,
+  type Membership,
+} from '../../shared/contract/membership.ts';
+import { admit } from './admission.ts';
+import { createInvitation } from './invitations.ts';
+import { isClone } from '../transport/boot.ts';
+import type { Address, Hello, Transport, Peer, RejectionCode } from '../transport/types.ts';
+import type { Logger } from '../logging/logger.ts';
+import { manageMember } from './member-actions.ts';
+import type { ControlMessage } from '../membership/control-messages.ts';
+import { createAuthority } from '../membership/identity/authority.ts';
+import type { AuthorityKey, KeyStore } from '../membership/identity/key-store.ts';
+import { publicKeyOf } from '../membership/identity/keys.ts';
+import type { TrustState } from '../membership/identity/trust.ts';
+import { signAsAuthority } from '../membership/joining/authority-proof.ts';
+import { certificateKeyFingerprint, extractPublicKey } from '../membership/joining/certificate-key.ts';
+import { JoinServer } from '../membership/joining/join-server.ts';
+import { formatJoinRejection } from '../membership/joining/rejection.ts';
+import { hasExpired, isRevoked, findMember } from '../membership/roster/roster.ts';
+import { VoterManager } from '../membership/voter-manager.ts';
+import { CaRotation } from '../membership/ca-rotation.ts';
+import { TokenBuckets } from '../rate-limit/token-buckets.ts';
+import type { Replica } from '../replica/replica.ts';
+import type { WireMessage } from '../replica/wire.ts';
+import { PeerLocator, type PeerLocatorOptions } from './peer-locator.ts';
+
+export type MembershipServiceOptions = PeerLocatorOptions &
+  Readonly<{
+    authorities: readonly AuthorityKey[];
+    store: KeyStore;
+    /**
+     * The trust state for verifying peers: the roster, plus anything this node knew that the log has not
+     * replayed yet.
+     */
+    trusted: () => TrustState;
+    replica: Pick<
+      Replica,
+      | 'core'
+      | 'appliedTerm'
+      | 'peers'
+      | 'helpers'
+      | 'rules'
+      | 'knownRules'
+      | 'raise'
+      | 'reconfigure'
+      | 'handOver'
+      | 'stepDown'
+      | 'listen'
+      | 'tell'
+      | 'submit'
+      | 'age'
+    >;
+    links: Pick<Transport<WireMessage>, 'disconnect'>;
+    /** Called when health changes. */
+    changed: () => void;
+    log: Logger;
+  }>;
+
+export class MembershipService {
+  readonly joinServer: JoinServer;
+  readonly #options: MembershipServiceOptions;
+  readonly #node: string;
+  readonly #locator: PeerLocator;
+  readonly #voterManager: VoterManager;
+  readonly #caRotation: CaRotation;
+  readonly #keys = new Map<number, string>();
+  /** The boot from each peer's latest handshake. */
+  readonly #boots = new Map<string, Hello['boot']>();
+  /** The latest CA certificate that open connections were checked against. */
+  #authority: string | undefined;
+  #quitting = false;
+
+  constructor(options: MembershipServiceOptions) {
+    this.#options = options;
+    this.#node = options.identity.node;
+    for (const { generation, privateKey } of options.authorities) this.#keys.set(generation, privateKey);
+    const { roster, replica, links } = options;
+    this.#locator = new PeerLocator(options);
+    this.#voterManager = new VoterManager({
+      self: this.#node,
+      view: () => replica.core,
+      appliedTerm: () => replica.appliedTerm,
+      roster,
+      connected: () => links.connected(),
+      stalled: (peer) => replica.peers.get(peer)?.stalled ?? false,
+      damaged: (peer) => replica.peers.get(peer)?.damaged ?? false,
+      reconfigure: (change) => replica.reconfigure(change),
+      transferLeadership: (to) => replica.handOver(to),
+      versions: () => ({ inForce: replica.rules, known: replica.knownRules, age: replica.age }),
+      upgrade: (to) => replica.raise(to),
+      // Best effort: the leader samples again in an hour, and hours without a majority go unrecorded.
+      sample: (online) => void options.submit({ type: 'roster.sample', online }).catch(() => undefined),
+      now: () => performance.now(),
+    });
+    this.#caRotation = this.#createCaRotation();
+    this.joinServer = this.#createJoinServer();
+    this.rosterChanged();
+  }
+
+  /** Whether this workstation is about to stop or sleep. Sent in every hello. */
+  get quitting(): boolean {
+    return this.#quitting;
+  }
+
+  /** The other members and where to dial them. */
+  peers(): readonly Peer[] {
+    return this.#locator.peers();
+  }
+
+  isMembersHost(host: string): boolean {
+    return this.#locator.isMembersHost(host);
+  }
+
+  /** This workstation's addresses, best first. May be newer than the log. */
+  get addresses(): readonly Address[] {
+    return this.#locator.cachedAddresses;
+  }
+
+  /** @param bound the transport's listen address */
+  start(bound: Address): void {
+    this.#locator.start(bound);
+  }
+
+  /** Call about twice a second. */
+  tick(): void {
+    if (this.#locator.isStarted) this.#tick();
+  }
+
+  /** Disconnects removed members immediately and updates peer addresses. */
+  rosterChanged(): void {
+    const { roster, ended } = this.#options;
+    if (isRevoked(roster(), this.#node)) return ended('removed');
+    this.#disconnectUntrusted();
+    this.#locator.rosterChanged();
+    this.#caRotation.tick();
+  }
+
+  onPeerConnected(peer: string, hello: Hello, remoteAddress: string): void {
+    this.#boots.set(peer, hello.boot);
+    this.#locator.connected(peer, { host: remoteAddress, port: hello.link.port });
+    if (hello.quitting) this.#voterManager.setQuitting(peer, true);
+    else this.#voterManager.markRestarted(peer);
+  }
+
+  onControlMessage(from: string, message: ControlMessage): void {
+    switch (message.type) {
+      case 'quitting':
+        return this.#voterManager.setQuitting(from, message.quitting);
+      case 'dialBack':
+        this.#locator.dialledBack(from, message.reached);
+        return this.#options.changed();
+      case 'introduction':
+        return this.#locator.preferAddress(message.member, message.address);
+      case 'authorityKey':
+      case 'authorityWanted':
+        return this.#caRotation.receive(from, message);
+    }
+  }
+
+  /** Handles a peer's refusal of this node. */
+  onRefused(peer: string | null, code: RejectionCode): void {
+    // Ignore unauthenticated peers.
+    if (peer !== null && (code === 'removed' || code === 'copy')) this.#options.ended(code);
+  }
+
+  /** @param operator the selected operator's name, if any */
+  manage(action: MembershipAction, operator?: string): Promise<MembershipResult> {
+    const { roster, replica, submit, founding } = this.#options;
+    const { requests } = this.joinServer;
+    return manageMember(
+      {
+        self: this.#node,
+        roster,
+        isConnected: (id) => replica.helpers.has(id),
+        find: (id, address) => this.#locator.find(id, address),
+        submit: (command) => submit(command, operator),
+        decide: (id, approved) =>
+          approved ? requests.approve(id, this.#node, operator) : requests.decline(id),
+        createInvitation: (kind, forMs) => {
+          const { shop, clusterId } = founding;
+          const newest = roster().authorities.at(-1)?.certificate ?? '';
+          const authority = certificateKeyFingerprint(Buffer.from(newest, 'base64')) ?? '';
+          const others = this.peers().flatMap(({ addresses }) => addresses.slice(0, 1));
+          const addresses = [...this.#locator.own(), ...others];
+          return createInvitation(kind, { shop, clusterId, authority, addresses }, forMs);
+        },
+      },
+      action,
+    );
+  }
+
+  membership(): Membership {
+    const { roster, replica } = this.#options;
+    const { age } = replica;
+    return {
+      requests: this.joinServer.requests
+        .list()
+        .map(({ id, name, host, digits }) => ({ id, name, host, digits })),
+      invitations: roster()
+        .invitations.filter((invitation) => !hasExpired(invitation, age) && invitation.usesLeft !== 0)
+        .map(({ id, label, kind, usesLeft, until }) => ({ id, label, kind, usesLeft, leftMs: until - age })),
+      reasons: [...this.#voterManager.reasons],
+    };
+  }
+
+  /** Health warnings about this workstation's reachability. */
+  warnings(): readonly HealthWarning[] {
+    return this.#locator.warnings();
+  }
+
+  /** Call before the system suspends. */
+  sleep(): void {
+    this.#announceQuitting(true);
+    this.#options.replica.stepDown();
+  }
+
+  /** Call after the system resumes. */
+  wake(): void {
+    this.#options.replica.listen();
+    this.#options.discovery?.refresh();
+    this.#announceQuitting(false);
+  }
+
+  /**
+   * Transfers this node's vote and leadership. Resolves when there is nothing more to transfer, or after
+   * `withinMs`.
+   */
+  async drain(withinMs: number): Promise<void> {
+    const until = performance.now() + withinMs;
+    this.joinServer.stop();
+    this.#announceQuitting(true);
+    while (performance.now() < until && this.#voterManager.hasReplacement) {
+      this.#tick();
+      await new Promise((resolve) => setTimeout(resolve, 20));
+    }
+  }
+
+  /** Resolves once pending writes have finished. */
+  stop(): Promise<void> {
+    this.joinServer.stop();
+    this.#locator.stop();
+    return this.#caRotation.stop();
+  }
+
+  /**
+   * Rechecks open connections, which are otherwise verified only at the handshake. A CA key can sign any ID,
+   * so a CA rotation also closes connections from unknown IDs; a legitimate new member redials and is
+   * verified again. Connections from a superseded boot of a cloned disk are closed too.
+   */
+  #disconnectUntrusted(): void {
+    const { links } = this.#options;
+    const trusted = this.#options.trusted();
+    const authority = trusted.authorities.at(-1)?.certificate;
+    const caChanged = authority !== this.#authority;
+    this.#authority = authority;
+    for (const peer of links.connected()) {
+      const [member, boot] = [findMember(trusted, peer), this.#boots.get(peer)];
+      if (isRevoked(trusted, peer)) links.disconnect(peer, 'removed');
+      else if (caChanged && member === null) links.disconnect(peer, 'refused');
+      else if (member !== null && boot !== undefined && isClone(member.boot, boot))
+        links.disconnect(peer, 'copy');
+    }
+  }
+
+  #tick(): void {
+    if (this.#voterManager.tick()) this.#options.changed();
+    this.#caRotation.tick();
+    if (this.#quitting) this.#announceQuitting(true);
+    else void this.#locator.register();
+  }
+
+  #announceQuitting(quitting: boolean): void {
+    this.#quitting = quitting;
+    this.#voterManager.setQuitting(this.#node, quitting);
+    for (const peer of this.#options.links.connected())
+      this.#options.replica.tell(peer, { type: 'quitting', quitting });
+  }
+
+  #createCaRotation(): CaRotation {
+    const { roster, replica, links, store, founding, submit, log } = this.#options;
+    return new CaRotation({
+      roster,
+      isLeader: () => replica.core.role === 'leader',
+      appliedOwnTerm: () => replica.appliedTerm === replica.core.term,
+      connected: () => links.connected(),
+      send: (to, message) => replica.tell(to, message),
+      submit,
+      keyOf: (generation) => this.#keys.get(generation) ?? null,
+      storeKey: async (generation, privateKey) => {
+        await store.writeAuthority({ generation, privateKey });
+        this.#keys.set(generation, privateKey);
+      },
+      keyMatches: (privateKey, certificate) => isKeyOf(privateKey, certificate),
+      create: ({ authorities }) => {
+        const generation = authorities.at(-1)?.generation ?? 0;
+        const parent = { generation, privateKey: this.#keys.get(generation) ?? '' };
+        return createAuthority({ clusterId: founding.clusterId, generation: generation + 1, parent });
+      },
+      onError: (cause) => log.warn({ err: cause }, 'Could not rotate the cluster CA.'),
+    });
+  }
+
+  #createJoinServer(): JoinServer {
+    const { founding, roster, submit, changed, log } = this.#options;
+    const { clusterId, shop } = founding;
+    const authority = () => this.#caRotation.signer();
+    // Rate-limit the log, since anyone can send join requests.
+    const logLimiter = new TokenBuckets({ burst: 20, perSecond: 1 / 60 });
+    return new JoinServer({
+      shop: () => {
+        const own = findMember(roster(), this.#node);
+        if (own === null || own.leaving !== null || this.#quitting) return null;
+        const authorities = roster().authorities.map(({ certificate }) => certificate);
+        return { clusterId, shop, member: own.name, authorities };
+      },
+      sign: (transcript) => {
+        const key = authority();
+        return key === null ? null : signAsAuthority(key.privateKey, transcript);
+      },
+      verifierOf: (id) => roster().invitations.find((invitation) => invitation.id === id)?.verifier ?? null,
+      admit: (applicant, consent, publicKey, operator) =>
+        admit({ founding, roster, authority, submit }, applicant, consent, publicKey, operator),
+      changed,
+      ended: (host, outcome) => {
+        if (outcome.ok || !logLimiter.tryTake(host, performance.now())) return;
+        log.warn(`Rejected a join request from ${host}: ${formatJoinRejection(outcome.refusal)}`);
+      },
+      now: () => performance.now(),
+    });
+  }
+}
+
+function isKeyOf(privateKey: string, certificate: string): boolean {
+  try {
+    const own = Buffer.from(publicKeyOf(privateKey), 'base64');
+    return extractPublicKey(Buffer.from(certificate, 'base64'))?.equals(own) ?? false;
+  } catch {
+    return false;
+  }
+}

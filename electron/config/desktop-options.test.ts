@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest';
+import { parseDesktopArguments } from './desktop-options.ts';
+
+it('finds app flags among Chromium switches', () => {
+  const argv = ['--no-sandbox', '--data', 'd', '--hidden', '--name=Office', '--inspect=0'];
+  expect(parseDesktopArguments(argv)).toMatchObject({ data: 'd', name: 'Office', hidden: true });
+});
+
+it('does not parse options after the -- that precedes a deep link', () => {
+  const argv = ['--data', 'd', '--', 'printraft://join/PR1-0', '--hidden', '--data', 'elsewhere'];
+  expect(parseDesktopArguments(argv)).toMatchObject({ data: 'd', hidden: false });
+});
+
+it('ignores unknown switches, their values, deep links and --help', () => {
+  const argv = ['-psn_0_1', '--lang', 'de', '--data-path=x', '--help', 'printraft://join/x', '--data', 'd'];
+  expect(parseDesktopArguments(argv)).toEqual({ data: 'd', hidden: false });
+});
+
+it('still validates its own options', () => {
+  expect(() => parseDesktopArguments(['--no-sandbox', '--node', 'a'])).toThrow('must be used together');
+  expect(() => parseDesktopArguments(['--data', '--', '--hidden'])).toThrow('argument missing');
+});

@@ -1,0 +1,39 @@
+import { describe, expect, it } from 'vitest';
+import { createSingleNodeShop } from '../data-dir/shop-file.ts';
+import { resolveMembership } from './startup-mode.ts';
+import { DEFAULT_HTTP, DEFAULT_LINK, resolveListenAddresses } from './listen-addresses.ts';
+
+const http = { host: '127.0.0.1', port: 5200 };
+const link = { host: '127.0.0.1', port: 7200 };
+const { membership } = await createSingleNodeShop('Northside', { name: 'Office', http, link });
+
+describe('resolveMembership', () => {
+  it('resumes the existing shop even if an invitation or key file is given', () => {
+    expect(resolveMembership('d', membership, { kind: 'goOn' })).toBe(membership);
+    expect(resolveMembership('d', membership, { kind: 'join', invitation: 'PR1-…' })).toBe(membership);
+    expect(resolveMembership('d', membership, { kind: 'key', path: 'shop.key' })).toBe(membership);
+  });
+
+  it('accepts --found only with the same shop name', () => {
+    const intent = { kind: 'found', shop: 'Northside', name: 'X' } as const;
+    expect(resolveMembership('d', membership, intent)).toBe(membership);
+    expect(() => resolveMembership('d', membership, { ...intent, shop: 'Southside' })).toThrow(
+      /already holds the shop/,
+    );
+  });
+});
+
+describe('resolveListenAddresses', () => {
+  it('uses the defaults, with a movable peer port, in a single-node shop', () => {
+    const addresses = resolveListenAddresses({ http: undefined, link: undefined }, membership);
+    expect(addresses).toEqual({ http: DEFAULT_HTTP, link: DEFAULT_LINK, linkMayMove: true });
+  });
+
+  it('uses the recorded addresses in a multi-node shop', () => {
+    const [first] = membership.founding.members;
+    const members = [first!, { ...first!, id: 'other' }];
+    const several = { ...membership, founding: { ...membership.founding, members } };
+    const addresses = resolveListenAddresses({ http: undefined, link: undefined }, several);
+    expect(addresses).toEqual({ http, link, linkMayMove: false });
+  });
+});

@@ -1,0 +1,73 @@
+/** The startup mode requested on the command line, checked against the data directory. Pure. */
+import { errorDetail } from '../../shared/contract/system-errors.ts';
+import { canonical } from '../../shared/domain/state/canonical.ts';
+import type { ClusterFile } from './cluster-file.ts';
+import { type MembershipRecord, ShopFileError } from '../data-dir/shop-file.ts';
+import type { BootstrapRecord } from '../replica/state-machine/envelope.ts';
+
+export type StartupMode =
+  /** Resume the directory's shop, or wait unjoined if it has none. */
+  | Readonly<{ kind: 'goOn'; name?: string | undefined }>
+  /** If unjoined, join with an invitation or key file as soon as the shop is reachable. */
+  | Readonly<{ kind: 'join'; invitation: string; name?: string | undefined }>
+  | Readonly<{ kind: 'key'; path: string; name?: string | undefined }>
+  /** Create a shop with this name, or resume it. */
+  | Readonly<{ kind: 'found'; shop: string; name: string }>
+  /** Run as this member of the shop in a cluster file. */
+  | Readonly<{ kind: 'member'; path: string; cluster: ClusterFile; node: string }>;
+
+/**
+ * Returns the membership to start with, or null if there is none yet. Throws ShopFileError if the directory
+ * belongs to a different shop or node than requested.
+ */
+export function resolveMembership(
+  directory: string,
+  stored: MembershipRecord | null,
+  mode: StartupMode,
+): MembershipRecord | null {
+  switch (mode.kind) {
+    case 'goOn':
+    case 'join':
+    case 'key':
+      return stored;
+    case 'found':
+      if (stored !== null && stored.founding.shop !== mode.shop) {
+        throw new ShopFileError(errorDetail('holdsShop', { directory, shop: stored.founding.shop }));
+      }
+      return stored;
+    case 'member': {
+      const requested = membershipFromClusterFile(mode);
+      if (stored === null) return requested;
+      if (stored.node === requested.node && isSameBootstrap(stored.founding, requested.founding))
+        return stored;
+      throw new ShopFileError(
+        errorDetail('holdsMember', {
+          directory,
+          member: stored.node,
+          shop: stored.founding.shop,
+          path: mode.path,
+          asked: mode.node,
+        }),
+      );
+    }
+  }
+}
+
+function membershipFromClusterFile({
+  path,
+  cluster,
+  node,
+}: StartupMode & { kind: 'member' }): MembershipRecord {
+  const { v, clusterId, shop, members, authority } = cluster;
+  const founding = { v, clusterId, epoch: 0, shop, members, authority };
+  if (!members.some(({ id }) => id === node)) {
+    const ids = members.map(({ id }) => id).join(', ');
+    throw new ShopFileError(errorDetail('noMember', { path, member: node, ids }));
+  }
+  return { node, started: false, joined: null, founding };
+}
+
+/** Every member must have written the identical first log entry. */
+function isSameBootstrap(a: BootstrapRecord, b: BootstrapRecord): boolean {
+  return canonical(a) === canonical(b);
+}

@@ -1,0 +1,29 @@
+/** Wraps data directory operations with user-facing errors. */
+import { join } from 'node:path';
+import { IdentityError } from '../membership/identity/key-store.ts';
+import { errorCode, FullError, toStorageError } from '../storage/errors.ts';
+import { releaseReserve } from '../storage/reserve.ts';
+
+/** If the disk is full, releases the reserved space and retries once. Even taking the lock needs space. */
+export async function retryWithReserve<T>(directory: string, work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (cause) {
+    const released = cause instanceof FullError && (await releaseReserve(recordsDir(directory)));
+    if (!released) throw cause;
+    return work();
+  }
+}
+
+/** Rejects with a StorageError or IdentityError whose message is shown to the user. */
+export async function withStorageErrors<T>(directory: string, work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (cause) {
+    // System errors on a key file are reported against the directory. Content errors keep their own message.
+    if (!(cause instanceof IdentityError)) throw toStorageError(directory, cause);
+    throw errorCode(cause.cause) === '' ? cause : toStorageError(directory, cause.cause);
+  }
+}
+
+export const recordsDir = (directory: string): string => join(directory, 'records');

@@ -1,0 +1,32 @@
+/** Archives a former member's data so that this machine can join as a new workstation. */
+import { mkdir, rename } from 'node:fs/promises';
+import { join } from 'node:path';
+import { errorCode } from '../storage/errors.ts';
+import { listDirectory } from '../storage/files.ts';
+
+/** A member's files. shop.json moves last. */
+const PARTS = ['records', 'identity', 'shop.json'] as const;
+/** Staging directory. Its presence marks an unfinished move. */
+const STAGING_DIR = 'former.tmp';
+
+/**
+ * Moves the member's files into a timestamped subdirectory and returns its path. Deletes nothing. Rejects
+ * with the system error; safe to retry.
+ */
+export async function archiveMemberData(directory: string, now: Date = new Date()): Promise<string> {
+  const staging = join(directory, STAGING_DIR);
+  await mkdir(staging, { mode: 0o700, recursive: true });
+  for (const part of PARTS) {
+    await rename(join(directory, part), join(staging, part)).catch((cause: unknown) => {
+      if (errorCode(cause) !== 'ENOENT') throw cause;
+    });
+  }
+  const archive = join(directory, `former-${now.toISOString().replace(/[:.]/g, '-')}`);
+  await rename(staging, archive);
+  return archive;
+}
+
+/** Completes a move interrupted by a crash. Returns the archive's path, or null if none was pending. */
+export async function resumeArchive(directory: string): Promise<string | null> {
+  return (await listDirectory(directory)).includes(STAGING_DIR) ? archiveMemberData(directory) : null;
+}

@@ -1,0 +1,83 @@
+/** Handles renderer requests for desktop settings, start at login, logs and diagnostics. */
+import type { DesktopParams, DesktopStatus } from '../../../shared/contract/desktop.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { Logger } from '../../logging/logger.ts';
+import type { LoginItem } from '../login-item/login-item.ts';
+import type { Settings } from '../settings/settings.ts';
+import { describeFsError } from '../../platform/fs-errors.ts';
+
+export type DesktopHandlerOptions = Readonly<{
+  settings: Settings;
+  words: () => Translator;
+  login: LoginItem;
+  /** The system's BCP 47 tags, most preferred first. */
+  languages: () => readonly string[];
+  about: DesktopStatus['about'];
+  /** Copies the diagnostics report to the clipboard. */
+  copyDiagnosis: () => Promise<void>;
+  /** Opens the log folder. */
+  openLogs: () => Promise<void>;
+  log: Logger;
+  /** Monotonic time in ms. */
+  now?: () => number;
+}>;
+
+/** Above normal use, but low enough that the user can still reach the menu during abuse. */
+const MAX_ACTIONS_PER_MINUTE = 30;
+const MINUTE_MS = 60_000;
+
+type ActionKind = 'kept' | 'login' | 'copy' | 'open';
+
+/** An error whose message comes from the OS and is shown verbatim. */
+export class OsError extends Error {
+  override readonly name = 'OsError';
+}
+
+/** @returns a request handler that never rejects */
+export function createDesktopHandler(
+  options: DesktopHandlerOptions,
+): (params: DesktopParams) => Promise<DesktopStatus> {
+  const { settings, words, login, languages, about, log, now = () => performance.now() } = options;
+  let actionTimes: number[] = [];
+  const actionFor = (params: DesktopParams): readonly [ActionKind, () => Promise<void>] | null => {
+    switch (params.ask) {
+      case 'look':
+        return null;
+      case 'change':
+        return ['kept', () => settings.change(params.change)];
+      case 'startAtLogin':
+        return ['login', () => login.set(params.on)];
+      case 'copyDiagnosis':
+        return ['copy', options.copyDiagnosis];
+      case 'openLogs':
+        return ['open', options.openLogs];
+    }
+  };
+  const attempt = async (params: DesktopParams): Promise<string | null> => {
+    const action = actionFor(params);
+    if (action === null) return null;
+    const [what, run] = action;
+    // A compromised renderer could otherwise open any number of windows.
+    actionTimes = actionTimes.filter((at) => now() - at < MINUTE_MS);
+    if (actionTimes.length >= MAX_ACTIONS_PER_MINUTE) return words().t('settings.problem.tooOften');
+    actionTimes.push(now());
+    try {
+      await run();
+      return null;
+    } catch (cause) {
+      log.warn({ err: cause }, `Desktop request failed (${what}).`);
+      const why =
+        cause instanceof OsError
+          ? cause.message
+          : (describeFsError(words(), cause) ?? words().t('desktop.why.fault'));
+      return words().t(`settings.problem.${what}`, { why });
+    }
+  };
+  return async (params) => {
+    const problem = await attempt(params);
+    const startAtLogin = await login
+      .getStatus(words())
+      .catch(() => ({ on: false, fixed: true, sentence: null }));
+    return { settings: settings.now(), startAtLogin, languages: [...languages()], about, problem };
+  };
+}

@@ -1,0 +1,171 @@
+/** Serves the client protocol to the renderer over IPC. */
+import type { WebContents } from 'electron';
+import { z } from 'zod';
+import type { DesktopParams, DesktopStatus } from '../../../shared/contract/desktop.ts';
+import { CHANNELS } from '../../../shared/contract/bridge.ts';
+import type { PageActionId } from '../../../shared/contract/actions.ts';
+import { MAX_MESSAGE_LENGTH } from '../../../shared/contract/limits.ts';
+import type { Push } from '../../../shared/contract/protocol.ts';
+import type { Logger } from '../../logging/logger.ts';
+import type { Saver } from '../../api/clients/files.ts';
+import { createTextConnection } from '../../api/clients/text-connection.ts';
+import type { TextConnection } from '../../api/clients/text-connection.ts';
+import type { Workstation } from '../../api/workstation-interface.ts';
+import { createIpcGuard } from './guard.ts';
+import type { IpcGuardCallbacks } from './guard.ts';
+import { createFlowControl } from './flow-control.ts';
+
+const SessionId = z.string().min(1).max(64);
+const OpenArgs = z.tuple([SessionId]);
+const SendArgs = z.tuple([SessionId, z.string().max(MAX_MESSAGE_LENGTH)]);
+const FlushArgs = z.tuple([]);
+const AckArgs = z.tuple([SessionId, z.int().nonnegative()]);
+
+export type RendererConnectionOptions = Readonly<{
+  /** Resolves once the workstation is running. Earlier messages are queued. */
+  workstation: Promise<Workstation>;
+  build: string;
+  /** Saves a file to a path chosen by the user. */
+  save: Saver;
+  /** Handles desktop requests. Never rejects. */
+  desktop: (params: DesktopParams) => Promise<DesktopStatus>;
+  log: Logger;
+}> &
+  IpcGuardCallbacks;
+
+export type RendererConnection = Readonly<{
+  /** Dispatches an action to the page. Does nothing if no page is connected. */
+  dispatch: (id: PageActionId) => void;
+  /** Navigates to a route, waiting for the page to load if necessary. */
+  navigate: (route: string) => void;
+  end: () => void;
+}>;
+
+type IpcSession = Readonly<{
+  session: string;
+  push: (push: Push) => void;
+  receive: (text: string) => void;
+  acknowledge: (total: number) => void;
+  end: () => void;
+}>;
+
+/** Serves the renderer until `end` is called. Each page load gets its own session. */
+export function connectRenderer(
+  contents: WebContents,
+  options: RendererConnectionOptions,
+): RendererConnection {
+  const guard = createIpcGuard(contents, options);
+  // The caller reports startup failures. Avoid an unhandled rejection before a page connects.
+  options.workstation.catch(() => undefined);
+  let current: IpcSession | null = null;
+  /** Set by the session's first desktop request, after which the page handles navigation pushes. */
+  let canNavigate = false;
+  let pendingRoute: string | null = null;
+
+  const flushRoute = () => {
+    if (!canNavigate || pendingRoute === null) return;
+    current?.push({ push: 'go', body: { address: pendingRoute } });
+    pendingRoute = null;
+  };
+  const end = () => {
+    current?.end();
+    current = null;
+    canNavigate = false;
+  };
+  const open = (session: string) => {
+    end();
+    current = openSession(contents, session, {
+      ...options,
+      desktop: async (params) => {
+        const response = await options.desktop(params);
+        canNavigate = current?.session === session;
+        flushRoute();
+        return response;
+      },
+    });
+  };
+  guard.on(CHANNELS.open, OpenArgs, ([session]) => open(session));
+  guard.on(CHANNELS.send, SendArgs, ([session, text]) => {
+    if (current?.session === session) current.receive(text);
+  });
+  guard.on(CHANNELS.taken, AckArgs, ([session, total]) => {
+    if (current?.session === session) current.acknowledge(total);
+  });
+  guard.on(CHANNELS.keep, FlushArgs, () => contents.session.flushStorageData());
+  // Wait for the navigation to commit: one that has only started may still be blocked.
+  contents.on('did-navigate', end);
+  contents.on('render-process-gone', end);
+  contents.on('destroyed', end);
+  return {
+    dispatch: (id) => current?.push({ push: 'action', body: { id } }),
+    navigate: (route) => {
+      pendingRoute = route;
+      flushRoute();
+    },
+    end: () => {
+      end();
+      guard.close();
+      contents.off('did-navigate', end);
+      contents.off('render-process-gone', end);
+      contents.off('destroyed', end);
+    },
+  };
+}
+
+/** Messages queued while the workstation starts. The UI sends only one or two. */
+const MAX_QUEUED = 16;
+/** A renderer with a larger backlog is dead or hostile. */
+const MAX_UNACKED_LENGTH = 8 * 1024 * 1024;
+
+function openSession(contents: WebContents, session: string, options: RendererConnectionOptions): IpcSession {
+  const { build, save, desktop, log, reportViolation: breach, onFlood: flood } = options;
+  const flow = createFlowControl();
+  let client: TextConnection | null = null;
+  let queued: string[] = [];
+  let ended = false;
+
+  const send = (text: string) => {
+    if (ended || contents.isDestroyed()) return;
+    if (flow.unsent() > MAX_UNACKED_LENGTH) {
+      end();
+      flood();
+      return;
+    }
+    flow.sent(text.length);
+    contents.send(CHANNELS.text, session, text);
+  };
+  const end = () => {
+    ended = true;
+    queued = [];
+    client?.close();
+    flow.end();
+  };
+  options.workstation.then(
+    (workstation) => {
+      if (ended) return;
+      client = createTextConnection(
+        workstation,
+        build,
+        { send, unsent: flow.unsent, drained: flow.drained, save, desktop },
+        log,
+      );
+      for (const text of queued) client.receive(text);
+      queued = [];
+    },
+    // The caller reports startup failures.
+    () => undefined,
+  );
+  return {
+    session,
+    push: (push) => send(JSON.stringify(push)),
+    receive(text) {
+      if (ended) return;
+      if (client !== null) client.receive(text);
+      else if (queued.length < MAX_QUEUED) queued.push(text);
+    },
+    acknowledge(total) {
+      if (!flow.acknowledge(total)) breach('acknowledged data that was never sent');
+    },
+    end,
+  };
+}

@@ -1,0 +1,93 @@
+/** Formats notification titles and bodies. */
+import { productName } from '../../../shared/contract/refusal-messages.ts';
+import { formatShopHealth } from '../../../shared/contract/health-messages.ts';
+import type { Shop } from '../../../shared/domain/model.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import { sanitiseLine } from '../native-text.ts';
+import type { AppNotification } from './types.ts';
+
+export type NotificationText = Readonly<{ title: string; body: string }>;
+
+const MAX_TITLE_LENGTH = 60;
+const MAX_BODY_LENGTH = 200;
+const MAX_NAME_LENGTH = 48;
+
+/** `filaments` is used to name the filament on a spool. */
+export function formatNotification(
+  translator: Translator,
+  notification: AppNotification,
+  { filaments }: Pick<Shop, 'filaments'>,
+): NotificationText {
+  const { title, body } = formatRaw(translator, notification, filaments);
+  return { title: sanitiseLine(title, MAX_TITLE_LENGTH), body: sanitiseLine(body, MAX_BODY_LENGTH) };
+}
+
+function formatRaw(
+  translator: Translator,
+  notification: AppNotification,
+  filaments: Shop['filaments'],
+): NotificationText {
+  const { t } = translator;
+  switch (notification.kind) {
+    case 'lost':
+      return {
+        title: t('desktop.notices.lost'),
+        body: t('desktop.notices.lostText', {
+          sentence: formatShopHealth(translator, notification.health).sentence,
+        }),
+      };
+    case 'back':
+      return {
+        title: t('desktop.notices.back'),
+        body: formatShopHealth(translator, notification.health).sentence,
+      };
+    case 'asks':
+      return {
+        title: t('desktop.notices.asks'),
+        body: t('desktop.notices.asksText', { name: sanitiseName(notification.name) }),
+      };
+    case 'finished': {
+      const { id, file, printer } = notification.job;
+      const params = { file: sanitiseName(file), job: sanitiseName(id) };
+      return {
+        title: t('desktop.notices.finished'),
+        body:
+          printer === null
+            ? t('desktop.notices.finishedText', params)
+            : t('desktop.notices.finishedOn', { ...params, printer: sanitiseName(printer) }),
+      };
+    }
+    case 'low': {
+      const { id, filament, remainingMg, totalMg } = notification.spool;
+      const product = filaments.get(filament);
+      const params = {
+        spool: sanitiseName(id),
+        remaining: translator.roughly(remainingMg),
+        total: translator.roughly(totalMg),
+      };
+      return {
+        title: t('desktop.notices.low'),
+        body:
+          product === undefined
+            ? t('desktop.notices.lowText', params)
+            : t('desktop.notices.lowOf', { ...params, product: sanitiseName(productName(product)) }),
+      };
+    }
+    case 'summary':
+      return { title: t('desktop.notices.summary'), body: formatSummary(translator, notification) };
+  }
+}
+
+function formatSummary(
+  { t }: Translator,
+  { finished, low }: Extract<AppNotification, { kind: 'summary' }>,
+): string {
+  const prints = t('desktop.notices.prints', { count: finished });
+  const spools = t('desktop.notices.spools', { count: low });
+  if (finished > 0 && low > 0) return t('desktop.notices.both', { prints, spools });
+  return t('desktop.notices.only', { what: low > 0 ? spools : prints });
+}
+
+function sanitiseName(name: string): string {
+  return sanitiseLine(name, MAX_NAME_LENGTH);
+}

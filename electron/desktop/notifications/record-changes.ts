@@ -1,0 +1,43 @@
+/** Detects finished jobs and spools that run low. */
+import type { Change, Job, Shop, Spool } from '../../../shared/domain/model.ts';
+import { isLow } from '../../../shared/domain/filaments/stock.ts';
+import type { RecordNotification } from './types.ts';
+
+/** Tracks running jobs and spools above the low threshold, so that each transition is reported once. */
+export class RecordRules {
+  readonly #running = new Set<string>();
+  readonly #stocked = new Set<string>();
+
+  /** Takes the current records as the baseline, without notifying. */
+  reset({ jobs, spools }: Pick<Shop, 'jobs' | 'spools'>): void {
+    this.#running.clear();
+    this.#stocked.clear();
+    for (const job of jobs.values()) this.#updateJob(job.id, job);
+    for (const spool of spools.values()) this.#updateSpool(spool.id, spool);
+  }
+
+  /** Returns the notifications for these changes, in order. */
+  apply(changes: readonly Change[]): readonly RecordNotification[] {
+    return changes.flatMap((change) => {
+      if (change.table === 'jobs') return this.#updateJob(change.id, change.entity);
+      if (change.table === 'spools') return this.#updateSpool(change.id, change.entity);
+      return [];
+    });
+  }
+
+  #updateJob(id: string, job: Job | null): readonly RecordNotification[] {
+    const wasRunning = this.#running.delete(id);
+    if (job?.status === 'Running') this.#running.add(id);
+    return wasRunning && job?.status === 'Done' ? [{ kind: 'finished', job }] : [];
+  }
+
+  #updateSpool(id: string, spool: Spool | null): readonly RecordNotification[] {
+    const wasStocked = this.#stocked.delete(id);
+    if (spool === null || spool.retired) return [];
+    if (!isLow(spool)) {
+      this.#stocked.add(id);
+      return [];
+    }
+    return wasStocked ? [{ kind: 'low', spool }] : [];
+  }
+}

@@ -1,0 +1,21 @@
+/** The events that can produce a notification. */
+import type { NoticeKind } from '../../../shared/contract/desktop.ts';
+import type { Health } from '../../../shared/contract/health.ts';
+import type { Job, Spool } from '../../../shared/domain/model.ts';
+
+export type RecordNotification =
+  Readonly<{ kind: 'finished'; job: Job }> | Readonly<{ kind: 'low'; spool: Spool }>;
+export type QuorumNotification = Readonly<{ kind: 'lost' | 'back'; health: Health }>;
+/** Replaces a burst of notifications, such as when a workstation catches up. */
+export type SummaryNotification = Readonly<{ kind: 'summary'; finished: number; low: number }>;
+
+/** A join request. `name` is chosen by the joiner. */
+export type JoinNotification = Readonly<{ kind: 'asks'; name: string }>;
+
+export type AppNotification =
+  RecordNotification | QuorumNotification | SummaryNotification | JoinNotification;
+
+/** Returns the setting that controls a notification. */
+export function settingFor({ kind }: AppNotification): NoticeKind {
+  return kind === 'lost' || kind === 'back' ? 'majority' : kind;
+}

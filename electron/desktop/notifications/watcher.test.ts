@@ -1,0 +1,121 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { Tables } from '../../../shared/domain/state/tables.ts';
+import { aHealth, FakeWorkstation, jobChange, spoolChange } from '../testing/fake-workstation.ts';
+import type { NoticeKind } from '../../../shared/contract/desktop.ts';
+import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
+import { watchNotifications } from './watcher.ts';
+
+const HOUR = 3_600_000;
+const readOnly = aHealth({ mode: 'readingOnly' });
+
+function setup(workstation: FakeWorkstation) {
+  const titles: string[] = [];
+  const window = { isWatched: false, words: ENGLISH, unwanted: new Set<NoticeKind>() };
+  const stop = watchNotifications(workstation, {
+    notify: ({ title }) => titles.push(title),
+    isWatched: () => window.isWatched,
+    words: () => window.words,
+    isEnabled: (kind) => !window.unwanted.has(kind),
+  });
+  return { titles, window, stop };
+}
+
+describe('watchNotifications', () => {
+  beforeEach(() => void vi.useFakeTimers());
+  afterEach(() => void vi.useRealTimers());
+
+  it('notifies of changes only once they are due', () => {
+    const workstation = new FakeWorkstation();
+    workstation.commit(jobChange('J-1', 'Running'), spoolChange('S-1', 500_000));
+    const { titles } = setup(workstation);
+    workstation.commit(jobChange('J-1', 'Done'), spoolChange('S-1', 50_000));
+    vi.advanceTimersByTime(1_000);
+    expect(titles).toEqual([]);
+    vi.advanceTimersByTime(1_000);
+    expect(titles).toEqual(['Print finished', 'Spool running low']);
+    workstation.setHealth(readOnly);
+    vi.advanceTimersByTime(HOUR);
+    workstation.setHealth(aHealth());
+    vi.advanceTimersByTime(HOUR);
+    expect(titles.slice(2)).toEqual(['Read-only', 'Changes can be saved again']);
+  });
+
+  it('ignores the initial state and snapshots', () => {
+    const workstation = new FakeWorkstation(readOnly);
+    workstation.commit(jobChange('J-1', 'Done'), jobChange('J-2', 'Running'), spoolChange('S-1', 1));
+    const { titles } = setup(workstation);
+    const tables = new Tables();
+    tables.commit([jobChange('J-2', 'Done'), spoolChange('S-2', 1)]);
+    workstation.replace(tables);
+    vi.advanceTimersByTime(HOUR);
+    expect(titles).toEqual([]);
+  });
+
+  it('discards notifications while the window has focus', () => {
+    const workstation = new FakeWorkstation();
+    const { titles, window } = setup(workstation);
+    window.isWatched = true;
+    workstation.commit(jobChange('J-1', 'Running'), jobChange('J-1', 'Done'));
+    workstation.setHealth(readOnly);
+    vi.advanceTimersByTime(HOUR);
+    window.isWatched = false;
+    vi.advanceTimersByTime(HOUR);
+    expect(titles).toEqual([]);
+    workstation.setHealth(aHealth());
+    vi.advanceTimersByTime(HOUR);
+    expect(titles).toEqual(['Changes can be saved again']);
+  });
+
+  it('uses the current language', () => {
+    const workstation = new FakeWorkstation();
+    const { titles, window } = setup(workstation);
+    workstation.setHealth(readOnly);
+    window.words = createTranslator({ language: 'de', locale: 'de' });
+    vi.advanceTimersByTime(HOUR);
+    expect(titles).toEqual(['Schreibgeschützt']);
+  });
+
+  it('applies notification settings as soon as they change', () => {
+    const workstation = new FakeWorkstation();
+    const { titles, window } = setup(workstation);
+    window.unwanted.add('finished').add('majority');
+    workstation.commit(jobChange('J-1', 'Running'), jobChange('J-1', 'Done'));
+    workstation.commit(spoolChange('S-1', 500_000), spoolChange('S-1', 1));
+    workstation.setHealth(readOnly);
+    vi.advanceTimersByTime(HOUR);
+    expect(titles).toEqual(['Spool running low']);
+    window.unwanted.clear();
+    workstation.setHealth(aHealth());
+    workstation.commit(jobChange('J-2', 'Running'), jobChange('J-2', 'Done'));
+    vi.advanceTimersByTime(HOUR);
+    expect(titles.slice(1).sort()).toEqual(['Changes can be saved again', 'Print finished']);
+  });
+
+  it('excludes disabled kinds from summaries and honours the summary setting', () => {
+    const workstation = new FakeWorkstation();
+    const { titles, window } = setup(workstation);
+    const burst = () => {
+      for (const n of [1, 2, 3, 4])
+        workstation.commit(jobChange(`J-${n}`, 'Running'), jobChange(`J-${n}`, 'Done'));
+      workstation.commit(spoolChange('S-1', 500_000), spoolChange('S-1', 1));
+      vi.advanceTimersByTime(HOUR);
+    };
+    window.unwanted.add('finished');
+    burst();
+    expect(titles).toEqual(['Spool running low']);
+    window.unwanted.clear();
+    window.unwanted.add('summary');
+    burst();
+    expect(titles).toEqual(['Spool running low']);
+  });
+
+  it('cancels pending notifications when stopped', () => {
+    const workstation = new FakeWorkstation();
+    const { titles, stop } = setup(workstation);
+    workstation.commit(jobChange('J-1', 'Running'), jobChange('J-1', 'Done'));
+    stop();
+    vi.advanceTimersByTime(HOUR);
+    expect(titles).toEqual([]);
+    expect(workstation.listenerCount).toBe(0);
+  });
+});

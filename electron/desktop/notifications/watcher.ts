@@ -1,0 +1,62 @@
+/** Feeds workstation changes to the notification rules and shows the results. */
+import type { NoticeKind } from '../../../shared/contract/desktop.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { Workstation } from '../../api/workstation-interface.ts';
+import { NotificationRules } from './rules.ts';
+import { formatNotification, type NotificationText } from './format.ts';
+
+export type NotificationOptions = Readonly<{
+  notify: (text: NotificationText) => void;
+  /** Notifications are suppressed while the window has focus. */
+  isWatched: () => boolean;
+  words: () => Translator;
+  /** Checked for each notification. */
+  isEnabled: (kind: NoticeKind) => boolean;
+}>;
+
+/** Notifies of future changes only, not of the current state. Returns a function that stops watching. */
+export function watchNotifications(
+  workstation: Pick<Workstation, 'shop' | 'watch' | 'watchHealth' | 'health'>,
+  { notify, isWatched, words, isEnabled: wanted }: NotificationOptions,
+): () => void {
+  const rules = new NotificationRules(wanted);
+  let timer: NodeJS.Timeout | undefined;
+  let scheduledAt: number | null = null;
+  const now = () => performance.now();
+
+  const schedule = () => {
+    const at = rules.nextAt;
+    if (at === scheduledAt) return;
+    scheduledAt = at;
+    clearTimeout(timer);
+    if (at !== null) timer = setTimeout(deliver, Math.max(0, at - now()));
+  };
+  const deliver = () => {
+    scheduledAt = null;
+    const notifications = rules.takeDue(now());
+    if (!isWatched())
+      for (const notification of notifications)
+        notify(formatNotification(words(), notification, workstation.shop));
+    schedule();
+  };
+
+  rules.reset(workstation.shop);
+  rules.onHealth(workstation.health(), now());
+  const unsubscribers = [
+    workstation.watch({
+      changes: ({ changes }) => {
+        rules.onChanges(changes, now());
+        schedule();
+      },
+      reset: () => rules.reset(workstation.shop),
+    }),
+    workstation.watchHealth((health) => {
+      rules.onHealth(health, now());
+      schedule();
+    }),
+  ];
+  return () => {
+    clearTimeout(timer);
+    for (const stop of unsubscribers) stop();
+  };
+}

@@ -1,0 +1,30 @@
+/** The native save dialog. */
+import { extname, join } from 'node:path';
+import { app, type BrowserWindow, dialog } from 'electron';
+import type { Translator } from '../../shared/i18n/translator.ts';
+
+const FILTER_LABELS = { '.csv': 'desktop.export.table', '.json': 'desktop.export.json' } as const;
+const isKnownExtension = (extension: string): extension is keyof typeof FILTER_LABELS =>
+  Object.hasOwn(FILTER_LABELS, extension);
+
+/** Resolves with the chosen path, or null if the dialog was cancelled. */
+export async function promptForSavePath(
+  { t }: Translator,
+  window: BrowserWindow,
+  defaultName: string,
+): Promise<string | null> {
+  const extension = extname(defaultName);
+  const { canceled, filePath } = await dialog.showSaveDialog(window, {
+    title: t('desktop.export.title'),
+    buttonLabel: t('desktop.export.button'),
+    defaultPath: join(app.getPath('documents'), defaultName),
+    filters: [
+      {
+        name: isKnownExtension(extension) ? t(FILTER_LABELS[extension]) : extension,
+        extensions: [extension.slice(1)],
+      },
+    ],
+    properties: ['createDirectory', 'showOverwriteConfirmation'],
+  });
+  return canceled || filePath === '' ? null : filePath;
+}

@@ -1,0 +1,106 @@
+/** Connects the desktop features (settings, start at login, logs, diagnostics) to Electron and the OS. */
+import { readFileSync } from 'node:fs';
+import { mkdir } from 'node:fs/promises';
+import { arch, homedir, release } from 'node:os';
+import { join } from 'node:path';
+import { app, clipboard, shell } from 'electron';
+import type { DesktopParams, DesktopStatus } from '../../shared/contract/desktop.ts';
+import { ENTITY_TABLES } from '../../shared/domain/entities.ts';
+import { ARCHIVES } from '../../shared/domain/model.ts';
+import type { Logger } from '../logging/logger.ts';
+import type { Workstation } from '../api/workstation-interface.ts';
+import { findAppImage } from './app-image.ts';
+import { formatDiagnostics } from './diagnostics.ts';
+import { LINK_SCHEME } from './deep-links/join-link.ts';
+import { createXdgAutostart } from './login-item/xdg-autostart.ts';
+import { type LoginItem, unavailableLoginItem } from './login-item/login-item.ts';
+import { createNativeLoginItem } from './login-item/native.ts';
+import type { LogFile } from './logs/log-file.ts';
+import { createDesktopHandler, OsError } from './ipc/desktop-handler.ts';
+import type { Settings } from './settings/settings.ts';
+import type { TranslatorStore } from './settings/translator-store.ts';
+
+export type DesktopServicesOptions = Readonly<{
+  /** The data directory. */
+  directory: string;
+  build: string;
+  logs: LogFile;
+  /** Arguments for starting at login, in addition to `--hidden`. */
+  loginArgs: readonly string[];
+  settings: Settings;
+  translatorStore: TranslatorStore;
+  /** Returns the running workstation, if any. */
+  workstation: () => Workstation | null;
+  log: Logger;
+}>;
+
+export type DesktopServices = Readonly<{
+  /** Handles a request from the renderer. Never rejects. */
+  handleRequest: (params: DesktopParams) => Promise<DesktopStatus>;
+  /** Opens the log folder. Rejects with `OsError` if the OS cannot open it. */
+  openLogs: () => Promise<void>;
+}>;
+
+const LOG_TAIL_LINES = 50;
+
+/** Call once Electron is ready. */
+export function createDesktopServices(options: DesktopServicesOptions): DesktopServices {
+  const { directory, build, logs, settings, translatorStore: speaker, log } = options;
+  const version = app.getVersion();
+  const languages = () => app.getPreferredSystemLanguages();
+  app.setAboutPanelOptions({ applicationName: 'PrintRaft', applicationVersion: version, version: build });
+  // The package registers the scheme on Linux, and the installer on Windows.
+  if (process.platform === 'darwin' && app.isPackaged) app.setAsDefaultProtocolClient(LINK_SCHEME);
+
+  const openLogs = async () => {
+    await mkdir(logs.folder, { recursive: true });
+    const errorMessage = await shell.openPath(logs.folder);
+    if (errorMessage !== '') throw new OsError(errorMessage);
+  };
+  const copyDiagnosis = async () => {
+    const text = formatDiagnostics({
+      ...{ at: new Date(), version, build, versions: process.versions, home: homedir() },
+      system: `${process.platform} ${release()} ${arch()}`,
+      language: speaker.words().locale,
+      uptimeS: process.uptime(),
+      memory: process.memoryUsage(),
+      shop: summariseShop(options.workstation()),
+      crash: readLastCrash(directory),
+      log: await logs.tail(LOG_TAIL_LINES),
+    });
+    // Returns a promise in newer Electron versions.
+    await clipboard.writeText(text);
+  };
+  const answer = createDesktopHandler({
+    ...{ settings, words: speaker.words, languages, log },
+    login: createLoginItem(options.loginArgs),
+    about: { version, build, records: directory },
+    copyDiagnosis,
+    openLogs,
+  });
+  return { handleRequest: answer, openLogs };
+}
+
+function createLoginItem(args: readonly string[]): LoginItem {
+  if (process.defaultApp) return unavailableLoginItem;
+  if (process.platform !== 'linux') return createNativeLoginItem(app, process.platform);
+  const program = findAppImage(process.env, process.execPath) ?? process.execPath;
+  return createXdgAutostart({ env: process.env, home: homedir(), command: [program, ...args] });
+}
+
+function summariseShop(workstation: Workstation | null): Parameters<typeof formatDiagnostics>[0]['shop'] {
+  if (workstation === null) return null;
+  const { shop } = workstation;
+  const open = ENTITY_TABLES.map((name) => [name, shop[name].size] as const);
+  const archived = ARCHIVES.map((name) => [`archived ${name}`, shop.archive[name].length] as const);
+  return { health: workstation.health(), records: Object.fromEntries([...open, ...archived]) };
+}
+
+/** Returns the time and message from the last crash report. */
+function readLastCrash(directory: string): string | null {
+  try {
+    return readFileSync(join(directory, 'crash.txt'), 'utf8').split('\n').slice(0, 2).join(': ');
+  } catch {
+    return null;
+  }
+}

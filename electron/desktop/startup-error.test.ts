@@ -1,0 +1,51 @@
+import { describe, expect, it } from 'vitest';
+import { createTranslator, ENGLISH } from '../../shared/i18n/translator.ts';
+import { errorDetail } from '../../shared/contract/system-errors.ts';
+import { ShopFileError } from '../data-dir/shop-file.ts';
+import { NewerEntryError, NewerSnapshotError } from '../replica/errors.ts';
+import { LockedError, NewerFormatError, toStorageError } from '../storage/errors.ts';
+import { describeStartupError } from './startup-error.ts';
+
+const german = createTranslator({ language: 'de', locale: 'de' });
+const DIRECTORY = '/home/ada/print raft';
+const storageError = (code: string) => toStorageError(DIRECTORY, Object.assign(new Error(code), { code }));
+
+const CAUSES: readonly (readonly [what: string, cause: Error, names: string])[] = [
+  ['a full disk', storageError('ENOSPC'), DIRECTORY],
+  ['a read-only disk', storageError('EROFS'), DIRECTORY],
+  ['a folder in use', new LockedError(errorDetail('locked', { directory: DIRECTORY, pid: 4711 })), '4711'],
+  ['changes from a newer version', new NewerEntryError(), ''],
+  ['records from a newer version', new NewerSnapshotError(), ''],
+  [
+    'a file from a newer version',
+    new NewerFormatError(errorDetail('newerOwnFile', { path: `${DIRECTORY}/shop.json` })),
+    'shop.json',
+  ],
+];
+
+describe.each(CAUSES)('%s', (_what, cause, fragment) => {
+  it.each([ENGLISH, german])('is translated and suggests a fix', (translator) => {
+    const { sentence, help } = describeStartupError(translator, cause);
+    expect(sentence).toContain(fragment);
+    expect(help).not.toBe('');
+    expect(`${sentence} ${help}`).not.toMatch(/\{\{|undefined/);
+    expect(describeStartupError(translator, cause).mayStartOver).toBeUndefined();
+    if (translator === german) expect(sentence).not.toBe(describeStartupError(ENGLISH, cause).sentence);
+  });
+});
+
+it.each([
+  errorDetail('voteLost', { directory: DIRECTORY }),
+  errorDetail('recordsGone', { directory: DIRECTORY }),
+  errorDetail('identityGone', { path: DIRECTORY }),
+  errorDetail('identityOfAnother', { path: DIRECTORY, theirs: 'a', own: 'b' }),
+])('offers Start over for $code', (reason) => {
+  expect(describeStartupError(ENGLISH, new ShopFileError(reason)).mayStartOver).toBe(true);
+});
+
+it('shows an unknown error verbatim, without help', () => {
+  expect(describeStartupError(ENGLISH, new Error('The moon is full.'))).toEqual({
+    sentence: 'The moon is full.',
+    help: '',
+  });
+});

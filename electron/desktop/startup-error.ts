@@ -1,0 +1,38 @@
+/** Translates a startup error into a message and a suggested fix. */
+import { thrownToReport, formatThrown, type SystemErrorCode } from '../../shared/contract/system-errors.ts';
+import type { Translator } from '../../shared/i18n/translator.ts';
+
+export type ErrorDescription = Readonly<{
+  sentence: string;
+  /** What to do before retrying; empty if unknown. */
+  help: string;
+  /** The workstation cannot keep its identity but can start over as a new one. */
+  mayStartOver?: true;
+}>;
+
+type HelpKey = 'fullHelp' | 'notWritableHelp' | 'lockedHelp' | 'newerHelp' | 'startOverHelp';
+
+const HELP_KEYS: Readonly<Partial<Record<SystemErrorCode, HelpKey>>> = {
+  full: 'fullHelp',
+  notWritable: 'notWritableHelp',
+  locked: 'lockedHelp',
+  newerEntry: 'newerHelp',
+  newerRecords: 'newerHelp',
+  newerFile: 'newerHelp',
+  newerOwnFile: 'newerHelp',
+  voteLost: 'startOverHelp',
+  recordsGone: 'startOverHelp',
+  identityGone: 'startOverHelp',
+  identityOfAnother: 'startOverHelp',
+};
+
+/** @param cause the error that stopped the workstation */
+export function describeStartupError(translator: Translator, cause: unknown): ErrorDescription {
+  const code = thrownToReport(cause).why?.code;
+  const help = code && HELP_KEYS[code];
+  const description = {
+    sentence: formatThrown(translator, cause),
+    help: help ? translator.t(`desktop.trouble.${help}`) : '',
+  };
+  return help === 'startOverHelp' ? { ...description, mayStartOver: true } : description;
+}

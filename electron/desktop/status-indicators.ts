@@ -1,0 +1,96 @@
+/** Status shown outside the window: the tray icon and notifications. */
+import { join } from 'node:path';
+import type { PageActionId } from '../../shared/contract/actions.ts';
+import type { Translator } from '../../shared/i18n/translator.ts';
+import type { Logger } from '../logging/logger.ts';
+import type { Workstation } from '../api/workstation-interface.ts';
+import { notifierAdapter, trayAdapter } from './electron-adapters.ts';
+import { watchNotifications } from './notifications/watcher.ts';
+import { createNotifier } from './notifications/notifier.ts';
+import type { Settings } from './settings/settings.ts';
+import type { TranslatorStore } from './settings/translator-store.ts';
+import { syncTray } from './tray/watcher.ts';
+import { failedView, startingView, type TrayView } from './tray/model.ts';
+import { openTray } from './tray/tray.ts';
+
+export type StatusIndicatorOptions = Readonly<{
+  /** Directory of the generated icons. */
+  icons: string;
+  show: () => void;
+  quit: () => void;
+  /** Shows the window and dispatches the action to the page. */
+  act: (id: PageActionId) => void;
+  /** Whether the window has focus. */
+  isWatched: () => boolean;
+  settings: Pick<Settings, 'now'>;
+  translatorStore: TranslatorStore;
+  log: Logger;
+}>;
+
+export type StatusIndicators = Readonly<{
+  /** Shows the starting state. */
+  starting: () => void;
+  /** Tracks this workstation, replacing any previous one. */
+  setWorkstation: (workstation: Workstation) => void;
+  /** Shows why no workstation is running. */
+  failed: (formatReason: (translator: Translator) => string) => void;
+  close: () => void;
+}>;
+
+/** Creates the tray icon in the starting state. Call once Electron is ready. Never throws. */
+export function createStatusIndicators(options: StatusIndicatorOptions): StatusIndicators {
+  const { icons, show, quit, act, isWatched, settings, translatorStore: speaker, log } = options;
+  const tray = openTray({
+    adapter: trayAdapter,
+    translator: speaker.words(),
+    platform: process.platform,
+    icons,
+    act: { show, quit, newJob: () => act('newJob'), wall: () => act('wall') },
+    log,
+  });
+  // macOS and Windows add the app icon to notifications themselves.
+  const icon = process.platform === 'linux' ? { icon: join(icons, 'app', '64x64.png') } : {};
+  const notify = createNotifier({ adapter: notifierAdapter, ...icon, show, log });
+  let stops: readonly (() => void)[] = [];
+  /** Starts updating the tray and returns a cleanup function. Called again when the language changes. */
+  let bindTray: () => () => void = () => () => undefined;
+  let unbindTray = bindTray();
+  const stopNotifications = () => {
+    for (const stop of stops) stop();
+    stops = [];
+  };
+  const rebindTray = () => {
+    unbindTray();
+    unbindTray = bindTray();
+  };
+  const setTraySource = (next: typeof bindTray) => {
+    stopNotifications();
+    bindTray = next;
+    rebindTray();
+  };
+  const staticSource = (view: (translator: Translator) => TrayView) => () => {
+    tray.show(view(speaker.words()));
+    return () => undefined;
+  };
+  const unsubscribe = speaker.follow(rebindTray);
+  return {
+    starting: () => setTraySource(staticSource(startingView)),
+    setWorkstation: (workstation) => {
+      setTraySource(() => syncTray(speaker.words(), workstation, tray));
+      stops = [
+        watchNotifications(workstation, {
+          ...{ notify, isWatched, words: speaker.words },
+          isEnabled: (kind) => settings.now().notices[kind],
+        }),
+      ];
+    },
+    failed: (formatReason) =>
+      setTraySource(staticSource((translator) => failedView(translator, formatReason(translator)))),
+    close: () => {
+      stopNotifications();
+      unbindTray();
+      unsubscribe();
+      tray.close();
+    },
+  };
+}

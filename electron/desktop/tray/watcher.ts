@@ -1,0 +1,37 @@
+/** Keeps the tray in sync with the workstation. */
+import type { Workstation } from '../../api/workstation-interface.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import { watchJobCounts } from './counts.ts';
+import { trayView } from './model.ts';
+import type { TrayHandle } from './tray.ts';
+
+/** Under load the counts change faster than the menu needs updating. */
+const THROTTLE_MS = 200;
+
+/** Updates the tray now and after changes. Returns a function that stops the updates. */
+export function syncTray(
+  translator: Translator,
+  workstation: Pick<Workstation, 'shop' | 'watch' | 'watchHealth' | 'health'>,
+  tray: Pick<TrayHandle, 'show'>,
+): () => void {
+  let health = workstation.health();
+  let timer: NodeJS.Timeout | null = null;
+  const show = () => tray.show(trayView(translator, health, counts.current()));
+  const scheduleUpdate = () => {
+    timer ??= setTimeout(() => {
+      timer = null;
+      show();
+    }, THROTTLE_MS);
+  };
+  const counts = watchJobCounts(workstation, scheduleUpdate);
+  const stopHealth = workstation.watchHealth((next) => {
+    health = next;
+    scheduleUpdate();
+  });
+  show();
+  return () => {
+    if (timer !== null) clearTimeout(timer);
+    counts.stop();
+    stopHealth();
+  };
+}

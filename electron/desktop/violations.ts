@@ -1,0 +1,30 @@
+/** Logs the renderer's policy violations, rate-limited so that it cannot fill the disk. */
+import type { Logger } from '../logging/logger.ts';
+import type { ViolationReporter } from './security-policy.ts';
+
+/** Further violations are only counted. */
+const MAX_LOGGED_PER_MINUTE = 20;
+const MINUTE_MS = 60_000;
+
+/** @param now monotonic time in ms */
+export function createViolationReporter(
+  log: Logger,
+  now: () => number = () => performance.now(),
+): ViolationReporter {
+  let windowStart = now();
+  let logged = 0;
+  let suppressed = 0;
+  return (violation) => {
+    if (now() - windowStart >= MINUTE_MS) {
+      if (suppressed > 0) log.warn(`Suppressed ${suppressed} more policy violations.`);
+      windowStart = now();
+      logged = suppressed = 0;
+    }
+    if (logged >= MAX_LOGGED_PER_MINUTE) {
+      suppressed += 1;
+      return;
+    }
+    logged += 1;
+    log.warn(`Policy violation: the renderer ${violation}.`);
+  };
+}

@@ -1,0 +1,216 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { RULES_VERSION } from '../../shared/domain/versions.ts';
+import { computeHealth } from './health.ts';
+import type { HealthInputs } from './health.ts';
+
+const address = { host: '127.0.0.1', port: 1 };
+
+/** Inputs for node n-1 in a shop of `size`, connected to `reached` peers. */
+function inputs(
+  size: number,
+  reached: number,
+  { leader = true, leaderlessMs = 0, settled = true, split = false, forked = false } = {},
+): HealthInputs {
+  const ids = Array.from({ length: size }, (_, n) => `n-${n + 1}`);
+  const core = {
+    role: 'follower',
+    term: 3,
+    leader: leader ? 'n-1' : null,
+    commit: 9,
+    lastIndex: 9,
+    damaged: false,
+    configuration: { voters: ids, outgoing: [], learners: [] },
+  } as unknown as HealthInputs['status']['core'];
+  return {
+    self: 'n-1',
+    shop: 'Shop',
+    clusterId: 'c',
+    members: ids.map((id) => ({
+      id,
+      name: id.toUpperCase(),
+      addresses: [address],
+      http: address,
+      pinned: false,
+      leaving: null,
+    })),
+    membership: { requests: [], invitations: [], reasons: [] },
+    addresses: [],
+    learned: new Map(),
+    digest: 'd',
+    findings: [],
+    quickness: { write: null, disk: null, delayMs: 0 },
+    residentBytes: 0,
+    status: {
+      core,
+      applied: 9,
+      lag: 0,
+      behindMs: 0,
+      digest: '',
+      founding: null,
+      connected: new Set(ids.slice(1, reached + 1)),
+      reachableVoters: reached + 1,
+      majority: Math.floor(size / 2) + 1,
+      peers: new Map(),
+      snapshotIndex: 0,
+      leaderlessMs,
+      settled,
+      split,
+      forked,
+      stalled: false,
+      drops: {},
+      waiting: { answer: 0, append: 0, disk: 0 },
+      backlogs: new Map(),
+    },
+  };
+}
+
+/** Like `inputs`, with each peer's clock offset and rules version. */
+function withPeerReports(
+  size: number,
+  reported: readonly (readonly [aheadMs: number | null, rules: number])[],
+): HealthInputs {
+  const base = inputs(size, reported.length);
+  const peers = new Map(
+    reported.map(([clockAheadMs, rules], n) => [
+      `n-${n + 2}`,
+      { applied: 9, last: 9, lag: 0, damaged: false, forked: false, stalled: false, rules, clockAheadMs },
+    ]),
+  );
+  return { ...base, status: { ...base.status, peers } };
+}
+
+describe('warnings from peer reports', () => {
+  const MINUTES = 60_000;
+
+  it('warns if the local clock is minutes off from most peers', () => {
+    const warnings = (...ahead: (number | null)[]) =>
+      computeHealth(
+        withPeerReports(
+          ahead.length + 1,
+          ahead.map((ms) => [ms, RULES_VERSION]),
+        ),
+      ).findings;
+    expect(warnings(-12 * MINUTES)).toEqual([{ code: 'clock', name: 'N-2', ms: 12 * MINUTES }]);
+    expect(warnings(3 * MINUTES, 4 * MINUTES)).toMatchObject([{ code: 'clock' }]);
+    // The outlier reports its own clock.
+    expect(warnings(0, 30 * MINUTES, 0)).toEqual([]);
+    expect(warnings(1.9 * MINUTES, null)).toEqual([]);
+  });
+
+  it('warns about older and newer peer versions', () => {
+    expect(
+      computeHealth(
+        withPeerReports(3, [
+          [0, RULES_VERSION - 1],
+          [0, RULES_VERSION],
+        ]),
+      ).findings,
+    ).toEqual([{ code: 'older', names: ['N-2'] }]);
+    expect(
+      computeHealth(
+        withPeerReports(3, [
+          [0, RULES_VERSION],
+          [0, 99],
+        ]),
+      ).findings,
+    ).toEqual([{ code: 'ownOlder', names: ['N-3'] }]);
+  });
+
+  it('names peers that hold changes this node has lost', () => {
+    const base = inputs(3, 2);
+    const reported = {
+      applied: 9,
+      last: 9,
+      lag: 0,
+      damaged: false,
+      forked: true,
+      stalled: false,
+      rules: RULES_VERSION,
+      clockAheadMs: 0,
+    };
+    const { findings } = computeHealth({
+      ...base,
+      status: { ...base.status, peers: new Map([['n-3', reported]]) },
+    });
+    expect(findings).toEqual([{ code: 'lostChanges', names: ['N-3'] }]);
+  });
+
+  it('ignores disconnected peers', () => {
+    const base = withPeerReports(2, [[99 * MINUTES, 2]]);
+    expect(computeHealth({ ...base, status: { ...base.status, connected: new Set() } }).findings).toEqual([]);
+  });
+});
+
+describe('shop health', () => {
+  it.each([
+    ['well', 3, 2, {}],
+    ['degraded', 3, 1, {}],
+    ['readingOnly', 3, 0, {}],
+    ['readingOnly', 3, 2, { split: true }],
+    ['readingOnly', 3, 2, { forked: true }],
+    ['alone', 1, 0, {}],
+    ['well', 3, 2, { leader: false, leaderlessMs: 1_999 }],
+    ['readingOnly', 3, 2, { leader: false, leaderlessMs: 2_001 }],
+    ['starting', 3, 2, { leader: false, leaderlessMs: 500, settled: false }],
+    ['starting', 3, 2, { leader: false, leaderlessMs: 5_000, settled: false }],
+    ['starting', 3, 0, { leader: false, leaderlessMs: 500, settled: false }],
+    ['readingOnly', 3, 0, { leader: false, leaderlessMs: 2_001, settled: false }],
+  ] as const)('is %s in a shop of %i with %i peers reachable, %o', (mode, size, reached, overrides) => {
+    expect(computeHealth(inputs(size, reached, overrides)).mode).toBe(mode);
+  });
+
+  it('tolerates no failures while read-only, even with all peers reachable', () => {
+    for (const cause of [{ forked: true }, { split: true }, { leader: false, leaderlessMs: 2_001 }])
+      expect(computeHealth(inputs(3, 2, cause)).mayFail).toBe(0);
+  });
+
+  it('is contradicted if divergence cannot be resolved', () => {
+    expect(computeHealth(inputs(3, 2, { split: true })).contradicted).toBe(true);
+    expect(computeHealth(inputs(3, 0)).contradicted).toBe(false);
+  });
+
+  it('reports either spare voters or missing voters, never both', () => {
+    const shops = fc
+      .integer({ min: 1, max: 9 })
+      .chain((size) => fc.tuple(fc.constant(size), fc.nat(size - 1)));
+    fc.assert(
+      fc.property(shops, ([size, reached]) => {
+        const { mayFail, waitingFor, mode } = computeHealth(inputs(size, reached));
+        const majority = Math.floor(size / 2) + 1;
+        expect(reached + 1 - mayFail >= majority).toBe(waitingFor === null);
+        if (waitingFor === null) return;
+        expect(mayFail).toBe(0);
+        expect(mode).toBe('readingOnly');
+        expect(reached + 1 + waitingFor.count).toBe(majority);
+        expect(waitingFor.names).toHaveLength(size - reached - 1);
+      }),
+    );
+  });
+});
+
+it('measures lag against the cluster commit index, not the local log', () => {
+  const base = inputs(3, 2);
+  const { members, details } = computeHealth({ ...base, status: { ...base.status, lag: 500 } });
+  expect([members.find(({ self }) => self)?.lag, details.waiting.apply]).toEqual([500, 0]);
+});
+
+describe('a workstation too far behind to accept writes', () => {
+  const behind = (overrides: Partial<HealthInputs['status']> = {}) => {
+    const base = inputs(3, 2);
+    return computeHealth({ ...base, status: { ...base.status, behindMs: 7_000, ...overrides } });
+  };
+
+  it('is read-only and reports the reason and staleness', () => {
+    expect(behind()).toMatchObject({ mode: 'readingOnly', findings: [{ code: 'behind' }], staleMs: 7_000 });
+  });
+
+  it('does not reduce fault tolerance', () => {
+    expect(behind().mayFail).toBe(1);
+  });
+
+  it.each([{ stalled: true }, { forked: true }, { split: true }, { reachableVoters: 1 }])(
+    'does not report catching up if it cannot: %o',
+    (worse) => expect(behind(worse).findings).not.toContainEqual({ code: 'behind' }),
+  );
+});

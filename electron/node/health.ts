@@ -1,0 +1,146 @@
+/** Computes shop health from this node's view. Pure. */
+import type { HealthWarning, Health, Member, Mode } from '../../shared/contract/health.ts';
+import { RULES_VERSION } from '../../shared/domain/versions.ts';
+import type { Membership } from '../../shared/contract/membership.ts';
+import type { MemberRow } from '../membership/roster/types.ts';
+import type { RecentLatencies } from '../metrics/metrics.ts';
+import { hasQuorum, type ReplicaStatus } from '../replica/status/status.ts';
+
+/** Shorter leader changes are not shown to users. */
+const LEADERLESS_MS = 2_000;
+/** Smaller clock differences do not raise a warning. */
+const MAX_CLOCK_SKEW_MS = 2 * 60_000;
+
+/** The roster fields that health reports. */
+export type KnownMember = Pick<MemberRow, 'id' | 'name' | 'addresses' | 'http' | 'pinned' | 'leaving'>;
+
+export type HealthInputs = Readonly<{
+  self: string;
+  status: ReplicaStatus;
+  /** From the log, or from the join response until the log arrives. */
+  shop: string;
+  clusterId: string;
+  members: readonly KnownMember[];
+  membership: Membership;
+  /** From peer handshakes; more recent than the log. */
+  learned: ReadonlyMap<string, Readonly<{ http: { host: string; port: number } | null }>>;
+  /** This node's listen addresses; more recent than the log, which needs a majority to change. */
+  addresses: KnownMember['addresses'];
+  /** A recent digest of all records. */
+  digest: string;
+  findings: readonly HealthWarning[];
+  quickness: RecentLatencies;
+  residentBytes: number;
+}>;
+
+export function computeHealth(inputs: HealthInputs): Health {
+  const { self, status, shop, clusterId, findings } = inputs;
+  const { core, reachableVoters, majority } = status;
+  const members = inputs.members.map((member) => memberHealth(inputs, member));
+  const mode = computeMode(status, members.length);
+  const unreachable = members.filter((member) => member.voter && !member.self && !member.reachable);
+  return {
+    mode,
+    shop,
+    members,
+    mayFail: mode === 'readingOnly' && !isCatchingUp(status) ? 0 : Math.max(0, reachableVoters - majority),
+    waitingFor:
+      reachableVoters < majority
+        ? { count: majority - reachableVoters, names: unreachable.map((member) => member.name) }
+        : null,
+    contradicted: status.split,
+    staleMs: Math.round(Math.max(status.leaderlessMs, status.behindMs)),
+    findings: [...findings, ...replicaWarnings(inputs)],
+    membership: inputs.membership,
+    lobby: null,
+    details: {
+      node: self,
+      clusterId,
+      role: core.role,
+      term: core.term,
+      leader: core.leader,
+      commitIndex: core.commit,
+      appliedIndex: status.applied,
+      lastIndex: core.lastIndex,
+      snapshotIndex: status.snapshotIndex,
+      digest: inputs.digest,
+      damaged: core.damaged,
+      drops: { ...status.drops },
+      quickness: inputs.quickness,
+      residentBytes: inputs.residentBytes,
+      waiting: { ...status.waiting, apply: core.commit - status.applied },
+      backlogs: Object.fromEntries(status.backlogs),
+    },
+  };
+}
+
+function computeMode(status: ReplicaStatus, members: number): Mode {
+  const { core, reachableVoters, majority, leaderlessMs, settled, split, forked, stalled, behindMs } = status;
+  if (stalled) return 'readingOnly';
+  if (reachableVoters < majority) return settled || leaderlessMs > LEADERLESS_MS ? 'readingOnly' : 'starting';
+  if (core.leader === null && leaderlessMs > LEADERLESS_MS) return settled ? 'readingOnly' : 'starting';
+  if (!settled) return 'starting';
+  if (split || forked || behindMs > 0) return 'readingOnly';
+  if (core.configuration.voters.length === 1 && members <= 1) return 'alone';
+  return reachableVoters > majority ? 'well' : 'degraded';
+}
+
+/** True only if lag is the sole reason for rejecting writes; more serious causes take precedence. */
+function isCatchingUp(status: ReplicaStatus): boolean {
+  const { behindMs, stalled, split, forked } = status;
+  return behindMs > 0 && hasQuorum(status) && !stalled && !split && !forked;
+}
+
+/** Derives warnings from the replica's status and peer reports. */
+function replicaWarnings({ status, members }: HealthInputs): readonly HealthWarning[] {
+  const peers = [...status.peers].flatMap(([id, peer]) => {
+    const member = members.find((row) => row.id === id);
+    return member === undefined || !status.connected.has(id) ? [] : [{ name: member.name, ...peer }];
+  });
+  const skewed = peers.filter(({ clockAheadMs }) => Math.abs(clockAheadMs ?? 0) > MAX_CLOCK_SKEW_MS);
+  const [other] = skewed;
+  const forked = peers.filter((peer) => peer.forked);
+  const stalled = peers.filter((peer) => peer.stalled);
+  const newer = peers.filter(({ rules }) => rules > RULES_VERSION);
+  const older = peers.filter(({ rules }) => rules < RULES_VERSION);
+  const names = (list: readonly Readonly<{ name: string }>[]) => list.map(({ name }) => name);
+  return [
+    ...(status.forked ? [{ code: 'forked' } as const] : []),
+    ...(forked.length > 0 ? [{ code: 'lostChanges', names: names(forked) } as const] : []),
+    ...(status.stalled ? [{ code: 'diskHangs' } as const] : []),
+    ...(stalled.length > 0 ? [{ code: 'disksHang', names: names(stalled) } as const] : []),
+    ...(isCatchingUp(status) ? [{ code: 'behind' } as const] : []),
+    // If only a minority of peers disagree, their clocks are wrong and they warn about it themselves.
+    ...(other !== undefined && skewed.length * 2 >= peers.length
+      ? [{ code: 'clock', name: other.name, ms: Math.abs(other.clockAheadMs ?? 0) } as const]
+      : []),
+    ...(newer.length > 0 ? [{ code: 'ownOlder', names: names(newer) } as const] : []),
+    ...(older.length > 0 ? [{ code: 'older', names: names(older) } as const] : []),
+  ];
+}
+
+function memberHealth(
+  { self, status, learned, addresses: ownAddresses }: HealthInputs,
+  member: KnownMember,
+): Member {
+  const { id, name, http, addresses, pinned, leaving } = member;
+  const isSelf = id === self;
+  const peer = status.peers.get(id);
+  const reachable = isSelf || status.connected.has(id);
+  const handshake = learned.get(id);
+  const lag = isSelf ? status.lag : (peer?.lag ?? null);
+  return {
+    id,
+    name,
+    self: isSelf,
+    voter: status.core.configuration.voters.includes(id),
+    leader: status.core.leader === id,
+    reachable,
+    http: handshake?.http ?? http,
+    link: (isSelf ? ownAddresses[0] : undefined) ?? addresses[0] ?? null,
+    pinned,
+    leaving: leaving !== null,
+    lag: reachable ? lag : null,
+    diskHangs: isSelf ? status.stalled : reachable && peer?.stalled === true,
+  };
+}

@@ -1,0 +1,299 @@
+/**
+ * Moves the workstation between the unjoined, member and former member states. Clients stay connected across
+ * transitions (`workstation-proxy.ts`).
+ */
+import { errorDetail } from '../../shared/contract/system-errors.ts';
+import { computerName } from '../platform/computer-name.ts';
+import type { HealthWarning } from '../../shared/contract/health.ts';
+import type { UnjoinedState as Lobby, DiscoveredShop } from '../../shared/contract/membership.ts';
+import { membershipMessage } from '../../shared/contract/membership-messages.ts';
+import type { Discovery, DiscoveredPeer } from '../discovery/types.ts';
+import { type MembershipRecord, ShopFileError } from '../data-dir/shop-file.ts';
+import type { Address } from '../transport/types.ts';
+import type { Logger } from '../logging/logger.ts';
+import { createUnjoinedWorkstation, type UnjoinedWorkstation } from './unjoined.ts';
+import { startJoining, type JoinMethod, type JoinAttemptEvents } from '../cluster/join-client.ts';
+import type { Roster } from '../membership/roster/types.ts';
+import { createPendingIdentity, type PendingIdentity } from '../cluster/pending-identity.ts';
+import { createWorkstationProxy, type WorkstationProxy } from './workstation-proxy.ts';
+import type { RunningWorkstation, EndReason, MemberEvents } from './workstation.ts';
+import type { Workstation } from '../api/workstation-interface.ts';
+import type { JoinOptions } from '../membership/joining/join-attempt.ts';
+
+export type LifecyclePorts = Readonly<{
+  /** The default workstation name. */
+  name: string;
+  findings: readonly HealthWarning[];
+  /** Null if the node is restricted to this machine. */
+  discovery: Discovery | null;
+  /** The peer listen address, resolved on first use and then cached. */
+  link: () => Promise<Address>;
+  /** Returns the addresses that peers can dial for a listen address. */
+  addressesOf: (link: Address) => readonly Address[];
+  /** Starts the member. Events may fire before the promise resolves. */
+  startMember: (membership: MembershipRecord, link: Address, on: MemberEvents) => Promise<RunningWorkstation>;
+  /** Durably archives a stopped member's records so that it resyncs from its peers. */
+  prepareResync: (membership: MembershipRecord) => Promise<void>;
+  /** Durably marks a stopped member's disk as a clone. */
+  markClone: (membership: MembershipRecord) => Promise<void>;
+  /** Creates and persists a shop. */
+  createShop: (shop: string, name: string, link: Address) => Promise<MembershipRecord>;
+  /** Persists the credentials and membership granted to `identity`. */
+  saveGrant: (
+    identity: PendingIdentity,
+    ...grant: Parameters<JoinOptions['save']>
+  ) => Promise<MembershipRecord>;
+  /** Archives a former member's data. */
+  archive: () => Promise<void>;
+  log: Logger;
+  /** Called if an irreversible transition fails midway. The process must exit. */
+  fatal: (cause: unknown) => void;
+}>;
+
+type MemberState = Readonly<{
+  kind: 'member';
+  membership: MembershipRecord;
+  workstation: RunningWorkstation;
+}>;
+type UnjoinedState = Readonly<{ kind: 'lobby'; workstation: UnjoinedWorkstation }>;
+
+export class NodeLifecycle {
+  readonly #ports: LifecyclePorts;
+  #current: MemberState | UnjoinedState;
+  #proxy: WorkstationProxy | null = null;
+  #stopped = false;
+  /** Serialises state transitions. */
+  #queue: Promise<unknown> = Promise.resolve();
+
+  private constructor(ports: LifecyclePorts, first: UnjoinedState) {
+    this.#ports = ports;
+    this.#current = first;
+  }
+
+  /** Starts as a member if `membership` is set. Rejects if `startMember` does. */
+  static async open(ports: LifecyclePorts, membership: MembershipRecord | null): Promise<NodeLifecycle> {
+    const lifecycle = new NodeLifecycle(ports, {
+      kind: 'lobby',
+      workstation: createUnjoinedWorkstation(placeholderPorts(ports)),
+    });
+    // Queued, so that events raised during startup are handled after it.
+    lifecycle.#current = await lifecycle.#enqueue<MemberState | UnjoinedState>(() => {
+      if (membership === null) return lifecycle.#startUnjoined(null);
+      return membership.copy
+        ? lifecycle.#startUnjoined(formerOf(membership, 'copy'))
+        : lifecycle.#startMember(membership);
+    });
+    lifecycle.#proxy = createWorkstationProxy(lifecycle.#current.workstation);
+    return lifecycle;
+  }
+
+  get workstation(): Workstation {
+    return this.#openProxy;
+  }
+
+  /** The shop's name, or null if unjoined. */
+  get shop(): string | null {
+    return this.#current.kind === 'member' ? this.#current.membership.founding.shop : null;
+  }
+
+  /** Starts an unattended join if unjoined. */
+  joinBy(method: JoinMethod): void {
+    if (this.#current.kind === 'lobby') this.#current.workstation.joinBy(method, this.#ports.name);
+  }
+
+  sleep(): void {
+    if (this.#current.kind === 'member') this.#current.workstation.sleep();
+  }
+
+  wake(): void {
+    if (this.#current.kind === 'member') this.#current.workstation.wake();
+    else this.#ports.discovery?.refresh();
+  }
+
+  async stop(): Promise<void> {
+    this.#stopped = true;
+    await this.#queue.catch(() => undefined);
+    await this.#stopCurrent();
+    await this.#ports.discovery?.stop();
+  }
+
+  get #openProxy(): WorkstationProxy {
+    if (this.#proxy === null) throw new Error('open() has not finished');
+    return this.#proxy;
+  }
+
+  async #stopCurrent(): Promise<void> {
+    const { kind, workstation } = this.#current;
+    if (kind === 'member') await workstation.stop();
+    else workstation.close();
+  }
+
+  /** Runs `work` after earlier transitions. Rejects if the node is stopping. */
+  #enqueue<T>(work: () => Promise<T>): Promise<T> {
+    const done = this.#queue
+      .catch(() => undefined)
+      .then(() => {
+        if (this.#stopped) throw new ShopFileError(errorDetail('stopping'));
+        return work();
+      });
+    this.#queue = done;
+    return done;
+  }
+
+  async #replace(next: () => Promise<MemberState | UnjoinedState>): Promise<void> {
+    await this.#stopCurrent();
+    this.#current = await next();
+    this.#proxy?.connect(this.#current.workstation);
+  }
+
+  #becomeMember(membership: MembershipRecord): Promise<void> {
+    return this.#fatalOnError(this.#replace(() => this.#startMember(membership)));
+  }
+
+  #endMembership(membership: MembershipRecord, why: EndReason): Promise<void> {
+    // A sole member displaces no other node and has no shop to rejoin; its identity was just restored from a
+    // backup.
+    const staysCopy = why === 'copy' && this.#current.workstation.health().members.length > 1;
+    return this.#replace(async () => {
+      if (staysCopy) await this.#ports.markClone(membership).catch(this.#ports.fatal);
+      return this.#startUnjoined(formerOf(membership, why));
+    });
+  }
+
+  #resync(membership: MembershipRecord): Promise<void> {
+    const restart = async () => {
+      await this.#ports.prepareResync(membership);
+      return this.#startMember(membership);
+    };
+    return this.#fatalOnError(this.#replace(restart));
+  }
+
+  #fatalOnError(change: Promise<void>): Promise<void> {
+    return change.catch((cause: unknown) => {
+      this.#ports.fatal(cause);
+      throw cause;
+    });
+  }
+
+  async #startMember(membership: MembershipRecord): Promise<MemberState> {
+    let handled = false;
+    const ended = (why: EndReason) => {
+      if (handled) return;
+      handled = true;
+      this.#enqueue(() => this.#endMembership(membership, why)).catch(() => undefined);
+    };
+    const diverged = (roster: Roster) => {
+      if (handled) return;
+      handled = true;
+      // Keep the roster, since the node needs it to authenticate peers once its log is gone.
+      const updated = { ...membership, joined: roster, started: true };
+      this.#enqueue(() => this.#resync(updated)).catch(() => undefined);
+    };
+    const on = { ended, diverged };
+    const workstation = await this.#ports.startMember(membership, await this.#ports.link(), on);
+    return { kind: 'member', membership, workstation };
+  }
+
+  async #startUnjoined(former: Lobby['former']): Promise<UnjoinedState> {
+    const ports = this.#ports;
+    const { discovery, name, findings } = ports;
+    // Created up front, so that a retry does not create a second member.
+    const identity = await createPendingIdentity();
+    const seen = () => discovery?.seen() ?? [];
+    const watchShops = (listener: () => void) => discovery?.watch(listener) ?? (() => undefined);
+    let link: Address | null = null;
+    let saved: MembershipRecord | null = null;
+    // Only the first of concurrent requests wins; a later one would overwrite a member's directory.
+    const isSuperseded = () => saved !== null || this.#current.workstation !== workstation;
+    const workstation: UnjoinedWorkstation = createUnjoinedWorkstation({
+      name,
+      former,
+      findings,
+      shops: () => groupByShop(seen()),
+      watchShops,
+      found: (shop, chosenName) =>
+        this.#enqueue(async () => {
+          if (isSuperseded()) return false;
+          saved = await ports.createShop(shop, chosenName, await ports.link());
+          await this.#becomeMember(saved);
+          return true;
+        }),
+      join: (method, chosenName, events) =>
+        startJoining(
+          {
+            identity,
+            addresses: () => (link === null ? [] : ports.addressesOf(link)),
+            seen,
+            watchSeen: watchShops,
+            save: (...grant) =>
+              this.#enqueue(async () => {
+                if (isSuperseded()) throw new ShopFileError(membershipMessage('inShop').sentence);
+                saved = await ports.saveGrant(identity, ...grant);
+              }),
+            joined: () => {
+              const membership = saved;
+              if (membership === null) return;
+              this.#enqueue(() => this.#becomeMember(membership)).catch(() => undefined);
+            },
+          },
+          method,
+          chosenName,
+          withLogging(events, ports.log),
+        ),
+      startOver: () =>
+        this.#enqueue(async () => {
+          if (former === null || isSuperseded()) return;
+          await ports.archive();
+          await this.#replace(() => this.#startUnjoined(null));
+        }),
+    });
+    link = await ports.link().catch(() => null);
+    return { kind: 'lobby', workstation };
+  }
+}
+
+const formerOf = ({ founding }: MembershipRecord, why: EndReason): Lobby['former'] => ({
+  shop: founding.shop,
+  ...membershipMessage('ended', { why }),
+});
+
+/** Also logs the attempt's status messages, skipping consecutive duplicates. */
+function withLogging({ joining }: JoinAttemptEvents, log: Logger): JoinAttemptEvents {
+  let last = '';
+  return {
+    joining: (state) => {
+      const sentence = 'sentence' in state ? state.sentence : '';
+      if (sentence !== '' && sentence !== last) log.info(sentence);
+      last = sentence;
+      joining(state);
+    },
+  };
+}
+
+/** Inert ports for use until startup has finished. */
+function placeholderPorts({ findings }: LifecyclePorts): Parameters<typeof createUnjoinedWorkstation>[0] {
+  const reject = () => Promise.reject(new ShopFileError(errorDetail('starting')));
+  return {
+    name: computerName(),
+    former: null,
+    findings,
+    shops: () => [],
+    watchShops: () => () => undefined,
+    found: reject,
+    join: () => ({ confirm: () => undefined, cancel: () => undefined }),
+    startOver: reject,
+  };
+}
+
+/** Groups discovered peers by shop, omitting unjoined ones. Pure. */
+export function groupByShop(seen: readonly DiscoveredPeer[]): readonly DiscoveredShop[] {
+  const shops = new Map<string, DiscoveredShop>();
+  for (const { clusterId, shop, name, hosts, port } of seen) {
+    const [host] = hosts;
+    if (clusterId === null || host === undefined) continue;
+    const known = shops.get(clusterId) ?? { clusterId, shop, workstations: [] };
+    const workstations = [...known.workstations, { name, address: { host, port } }];
+    shops.set(clusterId, { ...known, workstations });
+  }
+  return [...shops.values()].sort((a, b) => a.shop.localeCompare(b.shop));
+}

@@ -1,0 +1,303 @@
+/**
+ * Runs one workstation in this process: locks its directory, opens storage, and starts the node and HTTP.
+ * Stops them in reverse order.
+ */
+import { errorDetail } from '../../shared/contract/system-errors.ts';
+import { access, rm, writeFile } from 'node:fs/promises';
+import { networkInterfaces } from 'node:os';
+import { join } from 'node:path';
+import type { HealthWarning } from '../../shared/contract/health.ts';
+import { Welcome } from '../cluster/admission.ts';
+import { computerName } from '../platform/computer-name.ts';
+import { createDiscovery } from '../discovery/discovery.ts';
+import {
+  type MembershipRecord,
+  ShopFileError,
+  createSingleNodeShop,
+  hasObsoleteFormat,
+  readShopFile,
+  writeShopFile,
+} from '../data-dir/shop-file.ts';
+import { createSelfSignedSource } from '../http/lan/certificate.ts';
+import { saveIdentity } from '../cluster/bootstrap.ts';
+import { withStorageErrors, recordsDir, retryWithReserve } from '../data-dir/access.ts';
+import type { Logger } from '../logging/logger.ts';
+import { startMember } from './start-member.ts';
+import { startHttp } from '../http/server.ts';
+import { createConcurrencyLimit } from '../http/concurrency-limit.ts';
+import { resolveMembership, type StartupMode } from '../config/startup-mode.ts';
+import type { LanAddress } from '../config/lan-address.ts';
+import { serverOffWarning, openLan, prepareLan } from './lan-http.ts';
+import type { Address } from '../transport/types.ts';
+import { Metrics } from '../metrics/metrics.ts';
+import { createKeyStore } from '../membership/identity/key-store.ts';
+import { isLoopback, ownAddresses } from '../platform/own-addresses.ts';
+import {
+  type RequestedAddresses,
+  DEFAULT_HTTP,
+  probeHttpAddress,
+  findPeerAddress,
+  ListenAddressError,
+  type ListenAddresses,
+  resolveListenAddresses,
+} from '../config/listen-addresses.ts';
+import { saveGrant } from '../cluster/pending-identity.ts';
+import { resumeArchive, archiveMemberData } from '../data-dir/archive.ts';
+import { prepareResync } from '../data-dir/resync.ts';
+import { NodeLifecycle, type LifecyclePorts } from './lifecycle.ts';
+import { storagePaths, listDirectory } from '../storage/files.ts';
+import { lockDirectory } from '../storage/lock.ts';
+import type { Workstation } from '../api/workstation-interface.ts';
+
+export type NodeOptions = RequestedAddresses &
+  Readonly<{
+    directory: string;
+    intent: StartupMode;
+    /** Archive the directory's existing member data first. */
+    startsOver?: boolean;
+    /** LAN HTTPS address. Off if null or undefined. */
+    lanHttp?: LanAddress | null;
+    /** Continue if HTTP or HTTPS cannot start. Set by the desktop app, which has a window. */
+    httpMayBeOff?: boolean;
+    /** Directory of the built web UI, or null to serve REST only. */
+    console: string | null;
+    build: string;
+    log: Logger;
+    /** Called after an unrecoverable error has stopped the node. The process should exit. */
+    fatal: (cause: unknown) => void;
+  }>;
+
+export type RunningNode = Readonly<{
+  workstation: Workstation;
+  /** Null if the port was unavailable and `httpMayBeOff` is set. */
+  http: Address | null;
+  /** The shop's name at startup, or null if unjoined. */
+  shop: string | null;
+  /** Call before the system suspends, and `wake` after it resumes. */
+  sleep: () => void;
+  wake: () => void;
+  stop(): Promise<void>;
+}>;
+
+export const pidFilePath = (directory: string): string => join(directory, 'printraft.pid');
+
+type Cleanups = (() => Promise<unknown>)[];
+
+/**
+ * Resolves once HTTP is listening. On failure, releases everything and rejects with a typed error. A shop is
+ * created only after all other checks have passed.
+ */
+export async function runNode(options: NodeOptions): Promise<RunningNode> {
+  const { directory, log } = options;
+  if (hasObsoleteFormat(directory)) throw new ShopFileError(errorDetail('earlierShop', { path: directory }));
+  const cleanups: Cleanups = [];
+  try {
+    await acquireDirectory(directory, cleanups);
+    const move = options.startsOver === true ? archiveMemberData : resumeArchive;
+    const archive = await withStorageErrors<string | null>(directory, () => move(directory));
+    if (archive !== null) log.info(movedMessage(archive));
+    const stored = await readShopFile(directory);
+    if (stored === null) await assertNoOrphanedRecords(directory);
+    const requested = resolveMembership(directory, stored, options.intent);
+    const addresses = resolveListenAddresses(options, requested);
+    const optional = options.httpMayBeOff ?? false;
+    const { http, findings } = await resolveHttp(addresses.http, optional);
+    const prepared = await prepareLan(directory, options.lanHttp ?? null, optional, log);
+    const link = once(() => findPeerAddress(addresses, http ?? addresses.http));
+    if (requested !== null || options.intent.kind === 'found') await link();
+    const membership =
+      requested ?? (await bootstrapIfRequested(directory, options.intent, http ?? addresses.http, link));
+    if (membership !== null) await assertIdentity(directory, membership);
+    if (membership !== null && stored === null)
+      await withStorageErrors(directory, () => writeShopFile(directory, membership));
+
+    const meters = new Metrics();
+    const lifecycle = await NodeLifecycle.open(
+      lifecyclePorts(
+        { ...options, http, findings: [...findings, ...prepared.findings], meters },
+        addresses,
+        link,
+      ),
+      membership,
+    );
+    cleanups.push(() => lifecycle.stop());
+    const { workstation } = lifecycle;
+    if (membership === null) await joinUnattended(lifecycle, directory, options.intent);
+    const imports = createConcurrencyLimit();
+    const metrics = () => meters.text(workstation.health());
+    const { desk, stop: stopLan } = await openLan(prepared, {
+      ...options,
+      workstation,
+      certificate: createSelfSignedSource(directory),
+      imports,
+      metrics,
+    });
+    cleanups.push(stopLan);
+    const running = {
+      workstation,
+      shop: lifecycle.shop,
+      sleep: () => lifecycle.sleep(),
+      wake: () => lifecycle.wake(),
+      stop: () => runCleanups(cleanups),
+    };
+    if (http === null) return { ...running, http };
+    const server = await startHttp({
+      workstation,
+      ...http,
+      consoleDirectory: options.console,
+      build: options.build,
+      devices: desk,
+      imports,
+      metrics,
+      log,
+    });
+    cleanups.push(() => server.close());
+    return { ...running, http: server.address };
+  } catch (cause) {
+    // Report the original error, not a cleanup failure.
+    await runCleanups(cleanups).catch(() => undefined);
+    throw cause;
+  }
+}
+
+/** Returns the HTTP address, or null with a health warning if it is optional and unavailable. */
+async function resolveHttp(
+  requested: Address,
+  optional: boolean,
+): Promise<{ http: Address | null; findings: readonly HealthWarning[] }> {
+  try {
+    return { http: await probeHttpAddress(requested), findings: [] };
+  } catch (cause) {
+    if (!optional || !(cause instanceof ListenAddressError)) throw cause;
+    return { http: null, findings: [serverOffWarning('restOff', cause)] };
+  }
+}
+
+/** Runs every cleanup in reverse order, then rejects with the first failure. */
+async function runCleanups(cleanups: Cleanups): Promise<void> {
+  const failures: unknown[] = [];
+  for (let step = cleanups.pop(); step !== undefined; step = cleanups.pop()) {
+    await step().catch((cause: unknown) => failures.push(cause));
+  }
+  if (failures.length > 0) throw failures[0];
+}
+
+async function acquireDirectory(directory: string, cleanups: Cleanups): Promise<void> {
+  await retryWithReserve(directory, async () => {
+    const lock = await lockDirectory(directory);
+    cleanups.push(() => lock.release());
+  });
+  const pidFile = pidFilePath(directory);
+  cleanups.push(() => rm(pidFile, { force: true }));
+  await retryWithReserve(directory, () =>
+    withStorageErrors(directory, () => writeFile(pidFile, `${process.pid}\n`)),
+  );
+}
+
+/** A new shop must not adopt records whose `shop.json` is missing. */
+async function assertNoOrphanedRecords(directory: string): Promise<void> {
+  const { log, snapshots } = storagePaths(recordsDir(directory));
+  const files = [...(await listDirectory(log)), ...(await listDirectory(snapshots))];
+  if (files.length === 0) return;
+  throw new ShopFileError(errorDetail('recordsWithoutShop', { directory }));
+}
+
+/** Bootstraps a shop and saves this node's secrets. The shop exists once `shop.json` is written. */
+async function bootstrapIfRequested(
+  directory: string,
+  intent: StartupMode,
+  http: Address,
+  link: () => Promise<Address>,
+): Promise<MembershipRecord | null> {
+  if (intent.kind !== 'found') return null;
+  const { shop, name } = intent;
+  const { membership, founded } = await createSingleNodeShop(shop, { name, http, link: await link() });
+  for (const identity of founded.identities)
+    await withStorageErrors(directory, () => saveIdentity(directory, identity, founded.authority));
+  return membership;
+}
+
+/** The node must not start with a missing or foreign key. */
+async function assertIdentity(directory: string, { node }: MembershipRecord): Promise<void> {
+  const identity = await createKeyStore(directory).readNode();
+  if (identity?.node === node) return;
+  const path = join(directory, 'identity');
+  throw new ShopFileError(
+    identity === null
+      ? errorDetail('identityGone', { path })
+      : errorDetail('identityOfAnother', { path, theirs: identity.node, own: node }),
+  );
+}
+
+type MemberContext = Omit<NodeOptions, keyof RequestedAddresses> & {
+  http: Address | null;
+  findings: readonly HealthWarning[];
+  meters: Metrics;
+};
+
+/** @param addresses discovery is disabled if the peer address is loopback */
+function lifecyclePorts(
+  options: MemberContext,
+  addresses: ListenAddresses,
+  link: () => Promise<Address>,
+): LifecyclePorts {
+  const { directory, intent, findings, log, fatal } = options;
+  const discovery = isLoopback(addresses.link.host) ? null : createDiscovery();
+  return {
+    name: (intent.kind === 'member' ? undefined : intent.name) ?? computerName(),
+    findings,
+    discovery,
+    link,
+    addressesOf: (bound) => ownAddresses(bound, networkInterfaces()),
+    startMember: (membership, bound, on) =>
+      startMember({ ...options, ...on, link: bound, discovery }, membership),
+    prepareResync: (membership) => prepareResync(directory, membership),
+    markClone: (membership) =>
+      withStorageErrors(directory, () => writeShopFile(directory, { ...membership, copy: true })),
+    createShop: async (shop, name, bound) => {
+      const founding = { kind: 'found', shop, name } as const;
+      const http = options.http ?? DEFAULT_HTTP;
+      const membership = await bootstrapIfRequested(directory, founding, http, () => Promise.resolve(bound));
+      if (membership === null) throw new ShopFileError(errorDetail('notFounded'));
+      await withStorageErrors(directory, () => writeShopFile(directory, membership));
+      return membership;
+    },
+    saveGrant: async (identity, grant) => {
+      const { founding, roster } = Welcome.parse(grant.founding);
+      const membership = { node: identity.node, founding, joined: roster, started: false };
+      await withStorageErrors(directory, () => saveGrant(createKeyStore(directory), identity, grant));
+      await withStorageErrors(directory, () => writeShopFile(directory, membership));
+      return membership;
+    },
+    archive: async () => {
+      log.info(movedMessage(await withStorageErrors(directory, () => archiveMemberData(directory))));
+    },
+    log,
+    fatal,
+  };
+}
+
+/** Joins with an invitation or key file from the command line or an installer, if there is one. */
+async function joinUnattended(
+  lifecycle: NodeLifecycle,
+  directory: string,
+  intent: StartupMode,
+): Promise<void> {
+  const defaultKeyFile = join(directory, 'shop.key');
+  if (intent.kind === 'join') lifecycle.joinBy({ kind: 'invitation', text: intent.invitation });
+  else if (intent.kind === 'key') lifecycle.joinBy({ kind: 'keyFile', path: intent.path });
+  else if (await exists(defaultKeyFile)) lifecycle.joinBy({ kind: 'keyFile', path: defaultKeyFile });
+}
+
+const movedMessage = (archive: string) => `Moved the previous shop's data to ${archive}.`;
+
+const exists = (path: string): Promise<boolean> =>
+  access(path).then(
+    () => true,
+    () => false,
+  );
+
+function once<T>(work: () => Promise<T>): () => Promise<T> {
+  let done: Promise<T> | null = null;
+  return () => (done ??= work());
+}

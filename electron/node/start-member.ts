@@ -1,0 +1,138 @@
+/**
+ * Starts a shop member from its data directory: opens storage, increments the boot counter and runs the
+ * workstation.
+ */
+import { errorDetail } from '../../shared/contract/system-errors.ts';
+import type { HealthWarning } from '../../shared/contract/health.ts';
+import { watchFreeSpace } from '../data-dir/free-space.ts';
+import type { Discovery } from '../discovery/types.ts';
+import { type MembershipRecord, ShopFileError, writeShopFile } from '../data-dir/shop-file.ts';
+import { withStorageErrors, recordsDir, retryWithReserve } from '../data-dir/access.ts';
+import type { Address } from '../transport/types.ts';
+import type { Logger } from '../logging/logger.ts';
+import type { Metrics } from '../metrics/metrics.ts';
+import { createKeyStore, startBoot } from '../membership/identity/key-store.ts';
+import { RevocationCache } from '../membership/identity/revocations.ts';
+import { writeOwner, type Owner, readOwner } from '../data-dir/owner-file.ts';
+import { readBootstrapRecord } from '../replica/read-bootstrap.ts';
+import { storagePaths } from '../storage/files.ts';
+import { openStorage } from '../storage/open.ts';
+import type { Storage } from '../storage/types.ts';
+import { type RunningWorkstation, startWorkstation, type MemberEvents } from './workstation.ts';
+
+export type MemberOptions = Readonly<{
+  directory: string;
+  http: Address | null;
+  link: Address;
+  /** Null if the node is restricted to this machine. */
+  discovery: Discovery | null;
+  findings: readonly HealthWarning[];
+  meters: Metrics;
+  log: Logger;
+  fatal: (cause: unknown) => void;
+}> &
+  MemberEvents;
+
+/** Rejects with ShopFileError, StorageError or IdentityError, leaving nothing open. */
+export async function startMember(
+  options: MemberOptions,
+  membership: MembershipRecord,
+): Promise<RunningWorkstation> {
+  const { directory, log, fatal } = options;
+  const { clusterId, shop } = membership.founding;
+  // Check before modifying anything, since misplaced records may need to be moved back.
+  const owner = await withStorageErrors(directory, () => readOwner(recordsDir(directory)));
+  assertOwner(owner, membership, directory);
+  const storage = await openStorage(recordsDir(directory));
+  let workstation: RunningWorkstation;
+  let pendingWrite = Promise.resolve();
+  try {
+    for (const { message } of storage.opened.findings) log.warn(message);
+    assertNotLost(storage, membership, directory);
+    await assertOwnRecords(storage, membership, directory);
+    const claim = () => writeOwner(recordsDir(directory), { node: membership.node, clusterId, shop });
+    if (owner === null) await retryWithReserve(directory, () => withStorageErrors(directory, claim));
+    const storageWarnings = storage.opened.findings.map(
+      ({ message, why }) => ({ code: 'records', what: message, trouble: why }) as const,
+    );
+    const spaceWarnings = watchFreeSpace(storagePaths(recordsDir(directory)).log);
+    const findings = () => [...spaceWarnings(), ...storageWarnings, ...options.findings];
+    const store = createKeyStore(directory);
+    const identity = await retryWithReserve(directory, () =>
+      withStorageErrors(directory, () => startBoot(store)),
+    );
+    const authorities = await store.readAuthorities();
+    const removals = await RevocationCache.open(store, (cause) =>
+      log.error({ err: cause }, 'Could not access the list of removed members.'),
+    );
+    const member = { ...options, ...membership, identity, authorities, removals, store, storage, findings };
+    workstation = await startWorkstation({ ...member, written: () => pendingWrite });
+  } catch (cause) {
+    await storage.close();
+    throw cause;
+  }
+  // From here on, the workstation owns the storage.
+  try {
+    await markStarted(directory, membership, workstation, (write) => (pendingWrite = write.catch(fatal)));
+  } catch (cause) {
+    await workstation.stop();
+    throw cause;
+  }
+  return workstation;
+}
+
+/** A node that has lost acknowledged entries must not vote under its old ID. */
+function assertNotLost({ opened }: Storage, { started }: MembershipRecord, directory: string): void {
+  const { snapshot, entries, damaged } = opened;
+  if (!started || snapshot !== null || entries.length > 0 || damaged) return;
+  throw new ShopFileError(errorDetail('recordsGone', { directory }));
+}
+
+/**
+ * Sets `started` in shop.json once the log has entries. For a joiner that happens after startup.
+ * @param onDeferred receives the write if it is deferred
+ */
+async function markStarted(
+  directory: string,
+  membership: MembershipRecord,
+  workstation: RunningWorkstation,
+  onDeferred: (write: Promise<void>) => unknown,
+): Promise<void> {
+  if (membership.started) return;
+  const write = () =>
+    withStorageErrors(directory, () => writeShopFile(directory, { ...membership, started: true }));
+  if (membership.joined === null || workstation.appliedIndex > 0) return write();
+  const stop = workstation.watchHealth(() => {
+    if (workstation.appliedIndex === 0) return;
+    stop();
+    onDeferred(write());
+  });
+}
+
+/** Another member's records contain that member's votes. */
+function assertOwner(owner: Owner | null, { node, founding }: MembershipRecord, directory: string): void {
+  if (owner === null) return;
+  if (owner.clusterId !== founding.clusterId) throw foreignShopError(directory, owner.shop, founding.shop);
+  if (owner.node === node) return;
+  throw new ShopFileError(
+    errorDetail('recordsOfAnother', { directory: recordsDir(directory), theirs: owner.node, own: node }),
+  );
+}
+
+/** Rejects if the log was bootstrapped by a different shop. */
+async function assertOwnRecords(
+  storage: Storage,
+  { founding, node, joined }: MembershipRecord,
+  directory: string,
+) {
+  const stored = await readBootstrapRecord(storage);
+  if (stored === null) return;
+  const { clusterId, epoch, shop, members } = stored;
+  const isOwn = clusterId === founding.clusterId && epoch === founding.epoch;
+  if (isOwn && (joined !== null || members.some(({ id }) => id === node))) return;
+  throw foreignShopError(directory, shop, founding.shop);
+}
+
+function foreignShopError(directory: string, theirs: string, own: string): ShopFileError {
+  return new ShopFileError(errorDetail('recordsOfAnotherShop', { directory, theirs, own }));
+}

@@ -1,0 +1,293 @@
+/**
+ * Composes storage, transport and replica into a running workstation, and stops them in reverse order.
+ * Independent of Electron.
+ */
+import { randomBytes } from 'node:crypto';
+import type { HealthWarning, Health } from '../../shared/contract/health.ts';
+import { computeHealth } from './health.ts';
+import { createTlsTransport } from '../transport/tls-transport.ts';
+import type { Address } from '../transport/types.ts';
+import type { Discovery } from '../discovery/types.ts';
+import type { Logger } from '../logging/logger.ts';
+import type { AuthorityKey, KeyStore, NodeIdentity } from '../membership/identity/key-store.ts';
+import type { RevocationCache } from '../membership/identity/revocations.ts';
+import { verifyPeer } from '../membership/identity/trust.ts';
+import { findMember, wasAdmitted } from '../membership/roster/roster.ts';
+import type { Roster, RosterAnswer, RosterCommand } from '../membership/roster/types.ts';
+import type { Metrics } from '../metrics/metrics.ts';
+import { residentBytes } from '../metrics/process-gauges.ts';
+import type { BootstrapRecord } from '../replica/state-machine/envelope.ts';
+import { DivergedError, KeyUsedOtherwise, NotApplied, OutcomeUnknown } from '../replica/errors.ts';
+import { initialRoster } from '../replica/state-machine/initial-roster.ts';
+import { waitForApplied } from './wait-applied.ts';
+import { initialConfiguration, restoreOrBootstrap } from './bootstrap-log.ts';
+import { Replica } from '../replica/replica.ts';
+import { parseWire } from '../replica/wire.ts';
+import type { Storage } from '../storage/types.ts';
+import { MembershipService } from '../cluster/membership-service.ts';
+import {
+  KeyReused,
+  Unavailable,
+  UnknownOutcome,
+  type Watcher,
+  type Workstation,
+} from '../api/workstation-interface.ts';
+
+export type EndReason = 'removed' | 'copy';
+
+/** Events after which a member cannot keep running. */
+export type MemberEvents = Readonly<{
+  /** The node was removed or is a clone, and must be stopped. */
+  ended: (why: EndReason) => void;
+  /**
+   * The node's state has diverged from its peers'.
+   * @param roster the last known roster
+   */
+  diverged: (roster: Roster) => void;
+}>;
+
+export type WorkstationOptions = Readonly<{
+  node: string;
+  founding: BootstrapRecord;
+  /** The roster when this node joined, or null for an initial member. */
+  joined: Roster | null;
+  /** The node's identity, including the current boot. */
+  identity: NodeIdentity;
+  /** The latest CA keys that this node holds. */
+  authorities: readonly AuthorityKey[];
+  store: KeyStore;
+  /** Known removals, including those that the log has not replayed yet. */
+  removals: RevocationCache;
+  storage: Storage;
+  /** Resolves once the caller's pending writes for this member are durable. `stop` waits for it. */
+  written: () => Promise<void>;
+  /** Null if the node is restricted to this machine. */
+  discovery: Discovery | null;
+  /** This node's HTTP address, advertised to peers. */
+  http: Address | null;
+  /** The peer listen address. */
+  link: Address;
+  /** Additional health warnings. */
+  findings: () => readonly HealthWarning[];
+  meters: Metrics;
+  log: Logger;
+  /** Called after an unrecoverable error has stopped the node. The process should exit. */
+  fatal: (cause: unknown) => void;
+}> &
+  MemberEvents;
+
+export type RunningWorkstation = Workstation &
+  Readonly<{
+    link: Address;
+    /** Call before the system suspends, and `wake` after it resumes. */
+    sleep: () => void;
+    wake: () => void;
+    stop(): Promise<void>;
+  }>;
+
+/** Minimum interval between health notifications. */
+const HEALTH_MS = 100;
+/** Minimum interval between state digests, which take up to 4 ms. */
+const DIGEST_MS = 1_000;
+/** How long `stop` waits for another node to take over. */
+const DRAIN_TIMEOUT_MS = 1_500;
+
+/**
+ * Starts the node. Resolves once it is listening and has replayed up to its stored commit index, so reads
+ * never go back in time. Does not wait for a leader.
+ */
+export async function startWorkstation(options: WorkstationOptions): Promise<RunningWorkstation> {
+  const { node, founding, storage, identity, joined, removals } = options;
+  const restored = await restoreOrBootstrap(storage, founding, joined !== null);
+  const watchers = new Set<Watcher>();
+  const healthListeners = new Set<(health: Health) => void>();
+  const learned = new Map<string, { http: Address | null }>();
+  // A fatal error stops replay, so startup must stop waiting for it.
+  let abortStartup: () => void = () => undefined;
+  const failed = new Promise<void>((resolve) => {
+    abortStartup = resolve;
+  });
+  const watch = (watcher: Watcher) => {
+    watchers.add(watcher);
+    return () => watchers.delete(watcher);
+  };
+
+  let timer: NodeJS.Timeout | null = null;
+  let healthEmittedAt = -Infinity;
+  const emitHealth = () => {
+    timer = null;
+    healthEmittedAt = performance.now();
+    const now = health();
+    for (const listener of [...healthListeners]) listener(now);
+  };
+  const healthChanged = () => {
+    if (timer !== null || healthListeners.size === 0) return;
+    timer = setTimeout(emitHealth, Math.max(0, healthEmittedAt + HEALTH_MS - performance.now()));
+  };
+
+  const { clusterId, epoch } = founding;
+  // Until the log provides a roster, use the one from the join response or the bootstrap entry.
+  let roster: Roster = joined ?? initialRoster(founding);
+  removals.update(roster);
+  const trusted = () => removals.trustState(roster);
+  const tlsIdentity = ({ authorities }: Roster) => ({
+    certificate: identity.leaf,
+    privateKey: identity.key,
+    chain: authorities.map(({ certificate }) => certificate),
+  });
+  // The transport calls this before the membership service exists.
+  let isQuitting = () => false;
+  const links = createTlsTransport({
+    self: () => {
+      const { boot } = identity;
+      const name = findMember(roster, node)?.name ?? node;
+      return { clusterId, epoch, node, name, http: options.http, boot, quitting: isQuitting() };
+    },
+    identity: tlsIdentity(roster),
+    verify: (leaf, chain, hello) => verifyPeer(trusted(), { clusterId, epoch }, leaf, chain, hello),
+    listen: options.link,
+    peers: () => membershipService.peers(),
+    isMembersHost: (host) => membershipService.isMembersHost(host),
+    onJoin: (socket) => membershipService.joinServer.accept(socket),
+    decode: parseWire,
+    log: options.log,
+  });
+  const replica = new Replica({
+    id: node,
+    boot: randomBytes(8).toString('hex'),
+    storage,
+    restored,
+    fallbackConfiguration: initialConfiguration(founding),
+    links,
+    meters: options.meters,
+    on: {
+      changes: (batch) => {
+        for (const watcher of [...watchers]) watcher.changes(batch);
+        healthChanged();
+      },
+      reset: () => {
+        for (const watcher of [...watchers]) watcher.reset();
+      },
+      status: healthChanged,
+      beat: () => membershipService.tick(),
+      roster: (now) => {
+        // Skip rosters from before this node joined; they may contain members removed since.
+        if (joined !== null && !wasAdmitted(now, node)) return;
+        if (now.authorities.length !== roster.authorities.length) links.setIdentity(tlsIdentity(now));
+        roster = now;
+        removals.update(now);
+        membershipService.rosterChanged();
+        healthChanged();
+      },
+      aside: (from, message) => membershipService.onControlMessage(from, message),
+      up: (peer, hello, remoteAddress) => {
+        learned.set(peer, { http: hello.http });
+        membershipService.onPeerConnected(peer, hello, remoteAddress);
+      },
+      refused: (peer, code) => membershipService.onRefused(peer, code),
+      // Logged only after the stall, because the log file may be on the same disk.
+      stalled: (ms) => options.log.warn(`A disk write took ${(ms / 1_000).toFixed(1)} s.`),
+      fatal: (cause) => {
+        abortStartup();
+        if (cause instanceof DivergedError) options.diverged(roster);
+        else options.fatal(cause);
+      },
+    },
+  });
+
+  const submit = async (command: RosterCommand, operator?: string): Promise<RosterAnswer> => {
+    try {
+      return await replica.submit(command, { operator });
+    } catch (cause) {
+      throw toApiError(cause);
+    }
+  };
+  const membershipService: MembershipService = new MembershipService({
+    ...options,
+    roster: () => roster,
+    trusted,
+    replica,
+    links,
+    submit,
+    changed: healthChanged,
+  });
+  isQuitting = () => membershipService.quitting;
+
+  let cached = { digest: '', at: -Infinity };
+  function health(): Health {
+    const status = replica.status();
+    const now = performance.now();
+    if (now - cached.at >= DIGEST_MS) cached = { digest: status.digest, at: now };
+    const { shop, clusterId } = status.founding ?? founding;
+    return computeHealth({
+      self: node,
+      status,
+      digest: cached.digest,
+      shop,
+      clusterId,
+      members: roster.members,
+      membership: membershipService.membership(),
+      learned,
+      addresses: membershipService.addresses,
+      findings: [...options.findings(), ...membershipService.warnings()],
+      quickness: options.meters.lately(),
+      residentBytes: residentBytes(),
+    });
+  }
+
+  const storedCommit = replica.status().core.commit;
+  const link = await replica.start();
+  membershipService.start(link);
+  await Promise.race([
+    waitForApplied({ appliedIndex: () => replica.appliedIndex, watch }, storedCommit),
+    failed,
+  ]);
+
+  return {
+    link,
+    async execute(command, meta = {}) {
+      try {
+        return await replica.submit(command, meta);
+      } catch (cause) {
+        throw toApiError(cause);
+      }
+    },
+    answers: (prefix) => replica.answers(prefix),
+    manage: (action, operator) => membershipService.manage(action, operator),
+    sleep: () => membershipService.sleep(),
+    wake: () => membershipService.wake(),
+    async barrier() {
+      try {
+        await replica.barrier();
+      } catch (cause) {
+        throw toApiError(cause);
+      }
+    },
+    get shop() {
+      return replica.shop;
+    },
+    get appliedIndex() {
+      return replica.appliedIndex;
+    },
+    health,
+    watch,
+    watchHealth(listener) {
+      healthListeners.add(listener);
+      return () => healthListeners.delete(listener);
+    },
+    async stop() {
+      if (timer !== null) clearTimeout(timer);
+      healthListeners.clear();
+      await membershipService.drain(DRAIN_TIMEOUT_MS);
+      await Promise.all([membershipService.stop(), replica.stop()]);
+      await Promise.all([removals.flush(), options.written()]);
+    },
+  };
+}
+
+function toApiError(cause: unknown): unknown {
+  if (cause instanceof NotApplied) return new Unavailable(cause.message, { cause });
+  if (cause instanceof OutcomeUnknown) return new UnknownOutcome(cause.message, { cause });
+  if (cause instanceof KeyUsedOtherwise) return new KeyReused(cause.message, { cause });
+  return cause;
+}

@@ -1,0 +1,51 @@
+import { describe, expect, it } from 'vitest';
+import { ClockJumpDetector } from './clock-jump-detector.ts';
+import { openShop } from '../testing/cluster.ts';
+
+const HOUR = 3_600_000;
+
+describe('ClockJumpDetector', () => {
+  it('detects jumps in both directions but ignores drift', () => {
+    const time = { wall: 1_700_000_000_000, monotonic: 0 };
+    const detector = new ClockJumpDetector({ wall: () => time.wall, monotonic: () => time.monotonic });
+    const after = (offset: number) => {
+      time.monotonic += 500;
+      time.wall += 500 + offset;
+      return detector.hasJumped();
+    };
+    expect([0, HOUR, 0, -HOUR, 0].map(after)).toEqual([false, true, false, true, false]);
+    expect(Array.from({ length: 1_000 }, () => after(5))).not.toContain(true);
+  });
+});
+
+describe('a workstation that missed a peer status', () => {
+  it('requests it without waiting for the periodic update', async () => {
+    const shop = await openShop();
+    const leader = await shop.ready();
+    const [one = '', other = ''] = ['a', 'b', 'c'].filter((id) => id !== leader);
+    await shop.stop(one);
+    // Simulates a connection left open from the previous boot, so the peer does not notice the restart.
+    let hasAsked = false;
+    shop.intercept((from, to, message) => {
+      if (message.type !== 'status') return 'pass';
+      hasAsked ||= from === one && to === other && message.asks === true;
+      return from === other && !hasAsked ? 'lose' : 'pass';
+    });
+    await shop.start(one);
+    await shop.until('it knows', () => shop.node(one).running.peers.has(other), 2_000);
+  });
+});
+
+describe('a clock change in an idle shop', () => {
+  it('updates the clock offsets on both sides within a second', async () => {
+    const shop = await openShop();
+    await shop.ready();
+    await shop.run(2_000);
+    const ahead = (of: string, at: string) => shop.node(at).running.peers.get(of)?.clockAheadMs;
+    expect(ahead('b', 'a')).toBeCloseTo(0, -2);
+    shop.clocksAhead.set('a', HOUR);
+    await shop.run(1_000);
+    expect(ahead('a', 'b')).toBeCloseTo(HOUR, -2);
+    expect(ahead('b', 'a')).toBeCloseTo(-HOUR, -2);
+  });
+});

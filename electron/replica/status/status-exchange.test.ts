@@ -1,0 +1,156 @@
+import { describe, expect, it } from 'vitest';
+import type { NodeId } from '../../raft/types.ts';
+import { StatusExchange } from './status-exchange.ts';
+import { openShop } from '../testing/cluster.ts';
+import type { WireMessageOf } from '../wire.ts';
+
+const PEER_STATUS: WireMessageOf<'status'> = {
+  type: 'status',
+  applied: 7,
+  last: 7,
+  damaged: false,
+  forked: false,
+  stalled: false,
+  rules: 2,
+  wall: 0,
+};
+
+/** An exchange that has already swapped statuses with `b` and `c`. */
+function setup() {
+  const own = { applied: 1, last: 1, damaged: false, forked: false, stalled: false };
+  const backlogs = new Map([
+    ['b', 0],
+    ['c', 0],
+  ]);
+  const time = { wall: 0 };
+  const sent: NodeId[] = [];
+  const lastTo = new Map<NodeId, WireMessageOf<'status'>>();
+  const exchange = new StatusExchange({
+    links: {
+      send: (to, message) => {
+        sent.push(to);
+        lastTo.set(to, message);
+      },
+      connected: () => new Set(backlogs.keys()),
+      backlogs: () => backlogs,
+    },
+    clock: { wall: () => time.wall, monotonic: () => 0 },
+    own: () => own,
+    commit: () => own.applied,
+  });
+  const nextRecipients = () => {
+    exchange.sendDue();
+    return sent.splice(0);
+  };
+  for (const peer of backlogs.keys()) exchange.receive(peer, PEER_STATUS);
+  nextRecipients();
+  return { exchange, own, time, backlogs, sent, lastTo, toldInBeat: nextRecipients };
+}
+
+describe('peer lag', () => {
+  it('excludes entries committed since the last report', () => {
+    const { exchange, own } = setup();
+    for (let round = 0; round < 10; round++) {
+      exchange.receive('b', { ...PEER_STATUS, applied: own.applied - 1 });
+      own.applied += 500;
+      exchange.sendDue();
+      expect(exchange.peers.get('b')?.lag).toBe(1);
+    }
+  });
+
+  it('grows if the peer stops reporting', () => {
+    const { exchange, own } = setup();
+    own.applied = PEER_STATUS.applied + 40;
+    for (let round = 0; round < 4; round++) exchange.sendDue();
+    expect(exchange.peers.get('b')?.lag).toBe(40);
+  });
+});
+
+describe('replica status', () => {
+  it('is broadcast once per change', () => {
+    const { own, toldInBeat: nextRecipients } = setup();
+    expect(nextRecipients()).toEqual([]);
+    own.applied++;
+    expect([nextRecipients(), nextRecipients()]).toEqual([['b', 'c'], []]);
+  });
+
+  it('is sent to a new peer without waking the others', () => {
+    const { exchange, backlogs, toldInBeat: nextRecipients } = setup();
+    backlogs.set('d', 0);
+    exchange.onPeerUp('d');
+    exchange.receive('d', PEER_STATUS);
+    expect([nextRecipients(), nextRecipients()]).toEqual([['d'], []]);
+  });
+
+  it('is requested from a new peer until it replies', () => {
+    const { exchange, backlogs, lastTo, toldInBeat: nextRecipients } = setup();
+    backlogs.set('d', 0);
+    exchange.onPeerUp('d');
+    expect([nextRecipients(), nextRecipients()]).toEqual([['d'], ['d']]);
+    expect(lastTo.get('d')?.asks).toBe(true);
+    exchange.receive('d', PEER_STATUS);
+    expect([nextRecipients(), nextRecipients()]).toEqual([['d'], []]);
+  });
+
+  it('is sent on request without a request in return', () => {
+    const { exchange, backlogs, sent, lastTo, toldInBeat: nextRecipients } = setup();
+    backlogs.set('d', 0);
+    exchange.receive('d', { ...PEER_STATUS, asks: true });
+    expect(sent.splice(0)).toEqual(['d']);
+    expect(lastTo.get('d')).not.toHaveProperty('asks');
+    expect(nextRecipients()).toEqual([]);
+  });
+
+  it('is resent while a connection is congested, and once afterwards', () => {
+    const { own, time, backlogs, lastTo, toldInBeat: nextRecipients } = setup();
+    backlogs.set('b', 8_000_000);
+    own.damaged = true;
+    expect([nextRecipients(), nextRecipients()]).toEqual([['b', 'c'], ['b']]);
+    backlogs.set('b', 0);
+    time.wall = 500;
+    expect([nextRecipients(), nextRecipients()]).toEqual([['b'], []]);
+    expect(lastTo.get('b')).toMatchObject({ damaged: true, wall: 500 });
+  });
+
+  it('is sent once if the backlog is small', () => {
+    const { own, backlogs, toldInBeat: nextRecipients } = setup();
+    backlogs.set('b', 80);
+    own.applied++;
+    expect([nextRecipients(), nextRecipients()]).toEqual([['b', 'c'], []]);
+  });
+
+  it('is resent to a peer that requested it during congestion', () => {
+    const { exchange, backlogs, sent, toldInBeat: nextRecipients } = setup();
+    backlogs.set('b', 8_000_000);
+    exchange.receive('b', { ...PEER_STATUS, asks: true });
+    expect(sent.splice(0)).toEqual(['b']);
+    backlogs.set('b', 0);
+    expect([nextRecipients(), nextRecipients()]).toEqual([['b'], []]);
+  });
+});
+
+describe('idle workstations after a partition', () => {
+  it('exchange statuses within a second of reconnecting', async () => {
+    const shop = await openShop();
+    await shop.ready();
+    await shop.run(2_000);
+    const [one = '', other = ''] = shop.followers();
+    const knows = () => shop.node(one).running.peers.has(other);
+    shop.isolate(one);
+    await shop.until('it is missed', () => !knows());
+    shop.rejoin(one);
+    await shop.until('it knows', knows, 1_000);
+  });
+});
+
+describe('a disconnected peer', () => {
+  it('is forgotten except for its supported rules version', () => {
+    const { exchange, backlogs, toldInBeat: nextRecipients } = setup();
+    exchange.onPeerUp('b');
+    backlogs.delete('b');
+    exchange.onPeerDown('b');
+    expect([...exchange.peers.keys()]).toEqual(['c']);
+    expect(exchange.knownRules.get('b')).toBe(2);
+    expect(nextRecipients()).toEqual([]);
+  });
+});

@@ -1,0 +1,29 @@
+import { chromium } from 'playwright-core';
+import { expect, it, onTestFinished } from 'vitest';
+import { runApp } from '../support/app-process.ts';
+import { freePorts } from '../support/free-ports.ts';
+import { createTempDir } from '../support/fixtures.ts';
+import { until } from '../support/until.ts';
+
+it('starts with a window and a workstation, and exits cleanly on SIGTERM', async () => {
+  const [http, link] = await freePorts(2);
+  const addressFlags = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
+  const app = runApp({ args: ['--data', await createTempDir(), '--found', 'A', ...addressFlags] });
+  onTestFinished(async () => {
+    await app.kill();
+  });
+  await app.ready();
+
+  const printers = await until('an empty list of printers', async () => {
+    const response = await fetch(`http://127.0.0.1:${http}/api/v1/printers`);
+    return response.ok && (response.json() as Promise<unknown>);
+  });
+  expect(printers).toEqual([]);
+
+  const browser = await chromium.connectOverCDP(await app.devTools());
+  const page = browser.contexts()[0]!.pages()[0]!;
+  await page.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
+  expect(page.url()).toMatch(/^app:\/\/printraft\//);
+
+  expect(await app.kill('SIGTERM')).toEqual({ code: 0, signal: null });
+});

@@ -1,0 +1,64 @@
+/** Notifications received over D-Bus while the app's window is closed. */
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { createShop } from '../support/shop-processes.ts';
+import type { ShopProcesses } from '../support/shop-processes.ts';
+import { until } from '../support/until.ts';
+import { RunningApp } from '../support/app-process.ts';
+import { closeWindow, INSPECT_FLAG, isWindowVisible } from '../../desktop/testing/main-process.ts';
+import { finishPrint } from '../../desktop/testing/finish-print.ts';
+import { NotificationService } from '../../desktop/testing/notification-service.ts';
+import { startSessionBus } from '../../desktop/testing/session-bus.ts';
+import type { SessionBus } from '../../desktop/testing/session-bus.ts';
+
+/** The desktop app. Workstations 2 and 3 are headless. */
+const APP = 1;
+
+let bus: SessionBus;
+let desktop: NotificationService;
+let shop: ShopProcesses;
+let app: RunningApp;
+
+beforeAll(async () => {
+  bus = await startSessionBus();
+  desktop = await NotificationService.open(await bus.connect());
+  shop = await createShop({
+    apps: (number) => number === APP,
+    env: () => ({ DBUS_SESSION_BUS_ADDRESS: bus.address }),
+    flags: (number) => (number === APP ? [INSPECT_FLAG] : []),
+  });
+  await shop.startAll();
+  await shop.waitForLeader();
+  const process = shop.process(APP);
+  if (!(process instanceof RunningApp)) throw new Error('workstation 1 is not a desktop app');
+  app = process;
+  await closeWindow(app);
+});
+afterAll(async () => {
+  await shop.stopAll();
+  await bus.stop();
+});
+
+it('notifies of a print finished on another workstation and the resulting low spool', async () => {
+  await finishPrint(shop.url(2));
+
+  const finished = await desktop.waitForTitle('Print finished');
+  expect(finished.body).toBe('bracket.gcode on MK4S-1 (J-1)');
+  const low = await desktop.waitForTitle('Spool running low');
+  expect(low.body).toMatch(/^S-0001.*: 50 g of 1000 g left$/);
+});
+
+it('shows the window when a notification is clicked', async () => {
+  expect(await isWindowVisible(app)).toBe(false);
+  desktop.click(await desktop.waitForTitle('Print finished'));
+  await until('the window', () => isWindowVisible(app));
+  await closeWindow(app);
+});
+
+it('notifies when quorum is lost, naming the missing workstations, and when it returns', async () => {
+  await Promise.all([shop.kill(2), shop.kill(3)]);
+  const lost = await desktop.waitForTitle('Read-only');
+  expect(lost.body).toContain('Workstation 2');
+  expect(lost.body).toContain('Workstation 3');
+  await shop.startAll();
+  await desktop.waitForTitle('Changes can be saved again');
+});

@@ -1,0 +1,66 @@
+/** Stops all workstations at once: by a kill (the page cache survives) or by a power loss (it does not). */
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { simulatePowerLoss } from '../support/power-loss.ts';
+import { rounds, timeoutForRounds } from './rounds.ts';
+import { startLoadedShop } from './loaded-shop.ts';
+
+const ROUNDS = rounds(2);
+const RECORDER = new URL('../support/unsynced.mjs', import.meta.url).href;
+
+it(
+  'loses no acknowledged write when all workstations are killed',
+  { timeout: timeoutForRounds(ROUNDS) },
+  async () => {
+    const { shop, load, injectFault: disturb, verify: conclude } = await startLoadedShop();
+    for (let round = 0; round < ROUNDS; round++) await disturb(() => shop.killAll());
+    expect(await conclude()).toEqual([]);
+    console.info(
+      `all killed ${ROUNDS} times: ${load.history.acknowledged} writes acknowledged, none missing`,
+    );
+  },
+);
+
+it(
+  'loses no acknowledged write when a power loss discards unsynced data on all workstations',
+  { timeout: timeoutForRounds(ROUNDS) },
+  async () => {
+    const journals = await mkdtemp(join(tmpdir(), 'printraft-journals-'));
+    onTestFinished(() => rm(journals, { recursive: true, force: true }));
+    const journalOf = (number: number) => join(journals, String(number));
+    const {
+      shop,
+      load,
+      injectFault: disturb,
+      verify: conclude,
+    } = await startLoadedShop({
+      env: (number) => ({
+        NODE_OPTIONS: `--import ${RECORDER}`,
+        PRINTRAFT_SYNC_JOURNAL: journalOf(number),
+      }),
+    });
+    let cuts = 0;
+    for (let round = 0; round < ROUNDS; round++) {
+      await disturb(async () => {
+        await shop.killAll();
+        for (const number of shop.numbers) {
+          const { shortened, undone } = simulatePowerLoss(
+            journalOf(number),
+            shop.directory(number),
+            Math.random,
+          );
+          cuts += shortened + undone;
+        }
+      });
+    }
+    expect(await conclude()).toEqual([]);
+    // Proves that the simulated power loss did discard data.
+    expect(cuts).toBeGreaterThan(0);
+    console.info(
+      `power lost ${ROUNDS} times, ${cuts} files truncated or reverted: ` +
+        `${load.history.acknowledged} writes acknowledged, none missing`,
+    );
+  },
+);

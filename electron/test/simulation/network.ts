@@ -1,0 +1,160 @@
+/**
+ * A simulated LAN. Messages are encoded and validated as on a socket, and can be lost, duplicated, delayed,
+ * reordered or blocked in one direction. A two-way cut closes the connection after a delay.
+ */
+import { decodeBody, encodeFrame, HEADER_BYTES } from '../../transport/frames.ts';
+import type { Hello, TransportEvents, Transport } from '../../transport/types.ts';
+import type { Random } from '../../raft/testing/random.ts';
+import type { NodeId } from '../../raft/types.ts';
+import { parseWire, type WireMessage } from '../../replica/wire.ts';
+import type { Timeline } from './timeline.ts';
+
+/** The network endpoint of one boot of a node. */
+export type Endpoint = {
+  readonly hello: Hello;
+  readonly events: TransportEvents<WireMessage>;
+  readonly connected: Set<NodeId>;
+  /** Runs `work` once the node is awake. */
+  readonly whenAwake: (work: () => void) => void;
+};
+
+const DETECTION_MS = { from: 100, to: 800 };
+/** Longer than the resend timeout of a write. */
+const LATE_MS = 3_000;
+const CONNECT_MS = { from: 5, to: 100 };
+
+export class SimNetwork {
+  loss = 0;
+  duplication = 0;
+  /** Maximum latency in ms. Drawn per message, so messages are reordered. */
+  delay = 2;
+  /** Probability that a message is delayed by seconds. */
+  stragglers = 0;
+  delivered = 0;
+  lost = 0;
+  duplicated = 0;
+  readonly #timeline: Timeline;
+  readonly #random: Random;
+  readonly #endpoints = new Map<NodeId, Endpoint>();
+  readonly #cuts = new Set<string>();
+
+  constructor(timeline: Timeline, random: Random) {
+    this.#timeline = timeline;
+    this.#random = random;
+  }
+
+  links(hello: Hello, whenAwake: Endpoint['whenAwake']): Transport<WireMessage> {
+    const id = hello.node;
+    let endpoint: Endpoint | null = null;
+    return {
+      start: (events) => {
+        endpoint = { hello, events, connected: new Set(), whenAwake };
+        this.#endpoints.set(id, endpoint);
+        for (const other of this.#endpoints.keys()) this.#connectLater(id, other);
+        return Promise.resolve({ host: 'simulated', port: 7_100 });
+      },
+      send: (to, message) => {
+        if (endpoint !== null && this.#endpoints.get(id) === endpoint) this.#send(endpoint, to, message);
+      },
+      connected: () => endpoint?.connected ?? new Set(),
+      disconnect: (peer) => {
+        this.#close(id, peer);
+        this.#connectLater(id, peer);
+      },
+      drops: () => ({}),
+      backlogs: () => new Map(),
+      stop: () => {
+        if (endpoint !== null && this.#endpoints.get(id) === endpoint) this.unplug(id);
+        return Promise.resolve();
+      },
+    };
+  }
+
+  /** Removes a node. Peers notice immediately, as when a process exits. */
+  unplug(id: NodeId): void {
+    for (const other of this.#endpoints.get(id)?.connected ?? []) this.#close(id, other);
+    this.#endpoints.delete(id);
+  }
+
+  /** Blocks traffic in one direction. */
+  cut(from: NodeId, to: NodeId): void {
+    this.#cuts.add(`${from}>${to}`);
+    this.#timeline.after(this.#random.between(DETECTION_MS.from, DETECTION_MS.to), () => {
+      if (this.#isCut(from, to) && this.#isCut(to, from)) this.#close(from, to);
+    });
+  }
+
+  cutBoth(a: NodeId, b: NodeId): void {
+    this.cut(a, b);
+    this.cut(b, a);
+  }
+
+  heal(): void {
+    this.#cuts.clear();
+    const ids = [...this.#endpoints.keys()];
+    for (const a of ids) for (const b of ids) if (a < b) this.#connectLater(a, b);
+  }
+
+  /** Closes the connection. The nodes reconnect later. */
+  disconnect(a: NodeId, b: NodeId): void {
+    this.#close(a, b);
+    this.#connectLater(a, b);
+  }
+
+  #isCut(from: NodeId, to: NodeId): boolean {
+    return this.#cuts.has(`${from}>${to}`);
+  }
+
+  #connectLater(a: NodeId, b: NodeId): void {
+    if (a === b) return;
+    this.#timeline.after(this.#random.between(CONNECT_MS.from, CONNECT_MS.to), () => {
+      const [one, other] = [this.#endpoints.get(a), this.#endpoints.get(b)];
+      if (one === undefined || other === undefined || one.connected.has(b)) return;
+      if (this.#isCut(a, b) || this.#isCut(b, a)) return;
+      one.connected.add(b);
+      other.connected.add(a);
+      one.whenAwake(() => one.events.up(b, other.hello, 'simulated'));
+      other.whenAwake(() => other.events.up(a, one.hello, 'simulated'));
+    });
+  }
+
+  #close(a: NodeId, b: NodeId): void {
+    for (const [id, peer] of [
+      [a, b],
+      [b, a],
+    ] as const) {
+      const endpoint = this.#endpoints.get(id);
+      if (endpoint?.connected.delete(peer) === true) endpoint.whenAwake(() => endpoint.events.down(peer));
+    }
+  }
+
+  #send(from: Endpoint, to: NodeId, message: WireMessage): void {
+    const id = from.hello.node;
+    if (!from.connected.has(to)) return;
+    if (this.#isCut(id, to) || this.#random.chance(this.loss)) {
+      this.lost += 1;
+      return;
+    }
+    const frame = encodeFrame(message);
+    // The real transport never duplicates, which forwarded writes rely on. Only Raft messages tolerate it.
+    const copies = message.type === 'raft' && this.#random.chance(this.duplication) ? 2 : 1;
+    this.duplicated += copies - 1;
+    for (let copy = 0; copy < copies; copy++)
+      this.#timeline.after(
+        this.#random.between(0, this.#random.chance(this.stragglers) ? LATE_MS : this.delay),
+        () => {
+          const endpoint = this.#endpoints.get(to);
+          if (endpoint === undefined || this.#endpoints.get(id) !== from || this.#isCut(id, to)) return;
+          endpoint.whenAwake(() => {
+            // Deliver nothing after the connection has been reported down.
+            if (this.#endpoints.get(to) !== endpoint || !endpoint.connected.has(id)) return;
+            const decoded = decodeBody(frame.subarray(HEADER_BYTES));
+            const received = decoded.ok ? parseWire(decoded.value) : null;
+            if (received === null) throw new Error(`a ${message.type} that cannot be read was sent`);
+            this.delivered += 1;
+            endpoint.events.message(id, received);
+          });
+        },
+      );
+  }
+}

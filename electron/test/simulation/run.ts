@@ -1,0 +1,248 @@
+/**
+ * One seeded simulation of a whole shop with real replicas, sessions, records and voter policy. Checks safety
+ * under random faults, then liveness after healing. The seed determines everything, so failures are
+ * reproducible.
+ */
+import { defaultRules, type PolicyRules } from '../../membership/policy/types.ts';
+import { Random } from '../../raft/testing/random.ts';
+import type { RunOptions } from '../../raft/testing/run-options.ts';
+import { ensure } from '../../raft/testing/violation.ts';
+import type { Timing } from '../../replica/replica.ts';
+import { checkLinearizability } from '../support/linearizability/check.ts';
+import { REGISTERS as MODEL } from '../support/linearizability/model.ts';
+import { injectFault, drawWeights, type Fault, type World } from './faults.ts';
+import { bootstrapShop } from './bootstrap.ts';
+import { SimNetwork } from './network.ts';
+import { type Counts, SimClients } from './clients.ts';
+import { Timeline } from './timeline.ts';
+import { InvariantChecker } from './invariants.ts';
+import type { SimWorkstation } from './workstation.ts';
+
+export type ShopRunResult = Readonly<{
+  /** Virtual ms. */
+  time: number;
+  faults: ReadonlyMap<Fault | 'message lost' | 'message doubled', number>;
+  counts: Counts;
+  leaders: number;
+  committed: number;
+  configurations: number;
+  messages: number;
+}>;
+
+/** Interval between possible faults. */
+const STEP_MS = 200;
+/** Time limit for each recovery condition after healing. */
+const RECOVERY_TIMEOUT_MS = 30_000;
+/** Production rules, but an unresponsive voter is replaced ten times sooner. */
+const RULES: PolicyRules = {
+  ...defaultRules,
+  grace: 1_000,
+  silent: 6_000,
+  stable: 1_000,
+  stableAtMost: 60_000,
+  lag: 16,
+};
+const CLIENTS = 2;
+/** Every nth seed has disks that may be slower than an election timeout, even after healing. */
+const SLOW_EVERY = 5;
+const SLOW_SYNCS_MS = [0, 0, 300, 700, 1_800];
+
+/** @throws Violation, or a replica's error, at the first failure */
+export async function runShop(seed: number, options: RunOptions): Promise<ShopRunResult> {
+  const run = new Run(seed, options);
+  return run.timeline.withVirtualClock(() => run.run());
+}
+
+class Run {
+  readonly timeline = new Timeline();
+  readonly #seed: number;
+  readonly #options: RunOptions;
+  readonly #random: Random;
+  readonly #network: SimNetwork;
+  readonly #shop: readonly SimWorkstation[];
+  readonly #clients: SimClients;
+  readonly #invariants = new InvariantChecker(RULES);
+  readonly #faults = new Map<Fault | 'message lost' | 'message doubled', number>();
+  #failure: unknown = null;
+
+  constructor(seed: number, options: RunOptions) {
+    this.#seed = seed;
+    this.#options = options;
+    this.#random = new Random(seed);
+    const random = this.#random;
+    this.#network = new SimNetwork(this.timeline, random);
+    const size = options.nodes ?? random.pick([1, 2, 3, 3, 3, 4, 5, 5]);
+    const ids = Array.from({ length: size }, (_, n) => `w${n + 1}`);
+    const voters = ids.slice(0, random.pick([1, 3, 3, size]));
+    const configuration = { voters, outgoing: [], learners: ids.filter((id) => !voters.includes(id)) };
+    const timing: Partial<Timing> = {
+      digestEntries: 16,
+      snapshotEntries: random.pick([20, 60, 10_000]),
+      keepBehindSnapshot: random.pick([0, 0, 10]),
+      catchUpBytes: random.pick([0, 10_000, 1_000_000]),
+    };
+    const violated = (cause: unknown) => (this.#failure ??= cause);
+    const environment = {
+      timeline: this.timeline,
+      network: this.#network,
+      random,
+      rules: RULES,
+      timing,
+      violated,
+    };
+    this.#shop = bootstrapShop(configuration, environment);
+    this.#clients = new SimClients(this.timeline, random, this.#shop);
+    for (const { disk } of this.#shop) {
+      disk.latency = random.pick([1, 3, 30, 100]);
+      if (seed % SLOW_EVERY === 0) disk.syncMs = random.pick(SLOW_SYNCS_MS);
+    }
+  }
+
+  async run(): Promise<ShopRunResult> {
+    const { steps, without, trace } = this.#options;
+    const random = this.#random;
+    for (const workstation of this.#shop) workstation.start();
+    const [first] = this.#shop;
+    if (first !== undefined) await this.#until('the shop is set up', this.#clients.setUp(first));
+    this.#shop.forEach((workstation, n) => {
+      for (let client = 0; client < CLIENTS; client++)
+        this.#clients.startClient(n * CLIENTS + client, workstation);
+    });
+    const weights = drawWeights(random);
+    this.#network.loss = random.pick([0, 0, 0.01, 0.1]);
+    this.#network.duplication = random.pick([0, 0, 0.05, 0.2]);
+    this.#network.delay = random.pick([0, 2, 20, 150]);
+    this.#network.stragglers = random.pick([0, 0, 0.01, 0.05]);
+    for (let step = 0; step < steps; step++) {
+      // Each step has its own generator, so omitting one fault does not change the others.
+      const stepRandom = new Random(Math.imul(this.#seed, 1_000_003) + step);
+      const fault = stepRandom.weighted(weights);
+      if (without?.has(step) !== true) this.#injectFault(fault, stepRandom, trace);
+      await this.#advance(STEP_MS);
+    }
+    trace?.(`${this.timeline.now} healed`);
+    await this.#heal();
+    this.#verify();
+    return this.#result();
+  }
+
+  #injectFault(fault: Fault, random: Random, trace: RunOptions['trace']): void {
+    const world: World = { shop: this.#shop, network: this.#network, random };
+    const description = injectFault(world, fault);
+    if (description === null) return;
+    trace?.(`${Math.round(this.timeline.now)} ${fault}: ${description}`);
+    this.#faults.set(fault, (this.#faults.get(fault) ?? 0) + 1);
+  }
+
+  async #advance(ms: number): Promise<void> {
+    await this.timeline.run(ms, () => this.#invariants.check(this.#shop));
+    if (this.#failure !== null) throw asError(this.#failure);
+  }
+
+  async #until(
+    description: string,
+    done: Promise<void> | (() => boolean),
+    limit = RECOVERY_TIMEOUT_MS,
+  ): Promise<void> {
+    let isDone = false;
+    if (typeof done !== 'function')
+      void done.then(
+        () => (isDone = true),
+        (cause: unknown) => (this.#failure ??= cause),
+      );
+    const end = this.timeline.now + limit;
+    while (!(typeof done === 'function' ? done() : isDone)) {
+      ensure(this.timeline.now < end, () => `not within ${limit} ms of a healthy shop: ${description}`);
+      await this.#advance(50);
+    }
+  }
+
+  async #heal(): Promise<void> {
+    const { loss, duplication } = this.#network;
+    if (loss > 0) this.#faults.set('message lost', this.#network.lost);
+    if (duplication > 0) this.#faults.set('message doubled', this.#network.duplicated);
+    Object.assign(this.#network, { loss: 0, duplication: 0, delay: 2, stragglers: 0 });
+    this.#network.heal();
+    for (const workstation of this.#shop) {
+      workstation.disk.heal();
+      // Liveness, unlike safety, depends on timing (Raft §5.6): no timeout tolerates a clock four times as
+      // fast as the leader's.
+      workstation.setClockRate(Math.min(Math.max(workstation.rate, 0.9), 1.1));
+      workstation.wake();
+      workstation.start();
+    }
+    await this.#until('all workstations are running', () => {
+      for (const workstation of this.#shop) workstation.start();
+      return this.#shop.every(({ isUp: stays }) => stays);
+    });
+    await this.#until('a leader', () => this.#shop.some(leads));
+    this.#clients.stop();
+    await this.#until('all requests have completed', () => this.#clients.waiting === 0);
+    const wanted = Math.min(3, this.#shop.length < 3 ? 1 : 3);
+    const votes = () =>
+      this.#shop.find(({ view }) => view?.role === 'leader')?.view?.configuration.voters.length ?? 0;
+    await this.#until('the target voter count is reached', () => votes() >= wanted, 2 * RECOVERY_TIMEOUT_MS);
+    const applied = () => new Set(this.#shop.map(({ replica }) => replica?.appliedIndex));
+    const last = () => Math.max(...this.#shop.map(({ view }) => view?.lastIndex ?? 0));
+    const equal = () => applied().size === 1 && applied().has(last());
+    await this.#until('equal logs, all of them applied', equal);
+    await this.#until('all damaged logs are repaired', () => this.#shop.every(({ disk }) => !disk.damaged));
+    // Repair needs a leadership transfer, which outlasts the read timeout on slow disks.
+    await this.#until('a stable leader', () => hasStableLeader(this.#shop));
+    for (const workstation of this.#shop)
+      await this.#until('a read on every workstation', workstation.barrier());
+    await this.#until('equal logs again', equal);
+  }
+
+  /** Checks the final state against the results that clients received. */
+  #verify(): void {
+    const digests = this.#shop.map(({ replica }) => replica?.status().digest);
+    ensure(new Set(digests).size === 1, () => `in the end the workstations hold different records`);
+    for (const { id, replica } of this.#shop) {
+      const models = [...(replica?.shop.printers.values() ?? [])].map(({ model }) => model);
+      for (const [model, expected] of this.#clients.added) {
+        const times = models.filter((one) => one === model).length;
+        ensure(times <= 1, () => `${model} was added ${times} times on ${id}`);
+        ensure(
+          expected !== 'once' || times === 1,
+          () => `${model} was acknowledged and is not there on ${id}`,
+        );
+        ensure(expected !== 'never' || times === 0, () => `${model} was refused and is there on ${id}`);
+      }
+    }
+    const verdict = checkLinearizability(MODEL, this.#clients.recorder.history);
+    ensure(
+      verdict.kind === 'linearizable',
+      () => `the history is not linearizable: ${JSON.stringify(verdict)}`,
+    );
+  }
+
+  #result(): ShopRunResult {
+    const { leaders, committed, configurations } = this.#invariants;
+    return {
+      time: this.timeline.now,
+      faults: this.#faults,
+      counts: this.#clients.counts,
+      leaders: leaders.size,
+      committed,
+      configurations: configurations.size,
+      messages: this.#network.delivered,
+    };
+  }
+}
+
+const leads = ({ view }: SimWorkstation): boolean => view?.role === 'leader' && view.committedInTerm;
+
+/**
+ * Whether all nodes follow a leader that is not transferring leadership and knows of no damage that would
+ * make it.
+ */
+function hasStableLeader(shop: readonly SimWorkstation[]): boolean {
+  const leader = shop.find(leads);
+  if (leader?.view?.transferringTo !== null) return false;
+  return shop.every(
+    ({ id, view }) => view?.leader === leader.id && leader.replica?.peers.get(id)?.damaged !== true,
+  );
+}
+
+const asError = (cause: unknown): Error => (cause instanceof Error ? cause : new Error(String(cause)));

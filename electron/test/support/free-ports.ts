@@ -1,0 +1,25 @@
+import { isFree } from '../../config/listen-addresses.ts';
+
+/**
+ * Stays below the ephemeral range (from 32768 on Linux, 49152 on Windows and macOS), where an outgoing
+ * connection could take a restarting workstation's port. Stays above 10080, the highest port that browsers
+ * block (Fetch, "port blocking").
+ */
+const FIRST = 11_000;
+const BLOCK = 1_000;
+const BLOCKS = 21;
+
+/** Parallel test processes use different blocks. */
+const blockStart = FIRST + (process.pid % BLOCKS) * BLOCK;
+let next = Math.floor(Math.random() * BLOCK);
+
+/** Returns `count` ports currently free on 127.0.0.1. Reuses a port only after cycling through the block. */
+export async function freePorts(count: number): Promise<number[]> {
+  const ports: number[] = [];
+  for (let tries = 0; ports.length < count; tries += 1) {
+    if (tries > BLOCK) throw new Error(`of ${BLOCK} ports from ${blockStart} on, ${count} are not free`);
+    const port = blockStart + (next++ % BLOCK);
+    if (await isFree({ host: '127.0.0.1', port })) ports.push(port);
+  }
+  return ports;
+}

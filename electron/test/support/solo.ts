@@ -1,0 +1,184 @@
+/**
+ * A standalone in-memory workstation for API and UI tests: the real domain logic without disk, log or
+ * network.
+ */
+import { type MembershipAction, DONE, type MembershipResult } from '../../../shared/contract/membership.ts';
+import { KeyReused, Unavailable } from '../../api/workstation-interface.ts';
+import type { ChangeBatch, Watcher, Workstation } from '../../api/workstation-interface.ts';
+import { apply } from '../../../shared/domain/apply.ts';
+import { RULES_VERSION } from '../../../shared/domain/versions.ts';
+import { Tables } from '../../../shared/domain/state/tables.ts';
+import type { CommandResult } from '../../../shared/domain/results.ts';
+import { type CommandInput, CommandSchema } from '../../../shared/domain/commands.ts';
+import { type Health, type Member, NO_SHOP } from '../../../shared/contract/health.ts';
+
+export type Solo = Workstation & {
+  /**
+   * In `readingOnly`, `starting` and `noShop` there is no leader, and `execute` and `barrier` reject with
+   * Unavailable.
+   */
+  setMode(mode: Health['mode']): void;
+  /** Overrides fields of `health`. */
+  setHealth(patch: Partial<Health>): void;
+  /** Actions passed to `manage` so far. */
+  readonly managed: readonly MembershipAction[];
+  /** Sets the handler for `manage`. By default every action succeeds without effect. */
+  onManage(answer: (action: MembershipAction) => MembershipResult | Promise<MembershipResult>): void;
+  /** Makes the next `execute` reject with `error`. */
+  failNext(error: Error): void;
+  /** Notifies watchers that the whole state was replaced. */
+  replaceState(): void;
+  /** Number of change watchers. */
+  readonly watchers: number;
+  /** Number of health watchers. */
+  readonly healthWatchers: number;
+};
+
+const self: Member = {
+  id: 'node-1',
+  name: 'Front desk',
+  self: true,
+  voter: true,
+  leader: true,
+  reachable: true,
+  http: { host: '127.0.0.1', port: 5100 },
+  link: { host: '127.0.0.1', port: 7100 },
+  lag: 0,
+  pinned: false,
+  leaving: false,
+  diskHangs: false,
+};
+
+const initialHealth: Health = {
+  ...NO_SHOP,
+  mode: 'alone',
+  shop: 'Sample shop',
+  members: [self],
+  details: {
+    ...NO_SHOP.details,
+    node: self.id,
+    clusterId: 'solo',
+    role: 'leader',
+    term: 1,
+    leader: self.id,
+  },
+};
+
+export function createSolo(): Solo {
+  const tables = new Tables();
+  const watchers = new Set<Watcher>();
+  const healthListeners = new Set<(health: Health) => void>();
+  const answers = new Map<string, { command: string; answer: CommandResult }>();
+  const managed: MembershipAction[] = [];
+  let manageHandler: (action: MembershipAction) => MembershipResult | Promise<MembershipResult> = () => DONE;
+  let health = initialHealth;
+  let index = 0;
+  let nextFailure: Error | null = null;
+
+  const leaderless = () => ['readingOnly', 'starting', 'noShop'].includes(health.mode);
+  const requireLeader = () => {
+    if (leaderless()) throw new Unavailable('No majority of the workstations can be reached.');
+  };
+  const currentHealth = (): Health => ({
+    ...health,
+    members: health.members.map((member) => ({ ...member, leader: member.leader && !leaderless() })),
+    details: {
+      ...health.details,
+      leader: leaderless() ? null : health.details.leader,
+      commitIndex: index,
+      appliedIndex: index,
+      lastIndex: index,
+    },
+  });
+  const notifyHealth = () => {
+    for (const listener of healthListeners) listener(currentHealth());
+  };
+
+  const run = (input: CommandInput, key: string | undefined, operator = ''): CommandResult => {
+    requireLeader();
+    if (nextFailure) {
+      const failure = nextFailure;
+      nextFailure = null;
+      throw failure;
+    }
+    const command = CommandSchema.parse(input);
+    const text = JSON.stringify(command);
+    const known = key === undefined ? undefined : answers.get(key);
+    if (known) {
+      if (known.command !== text) throw new KeyReused('This key was used for a different command.');
+      return known.answer;
+    }
+    const batch = { from: index, to: index + 1 };
+    const { answer, changes, filings } = apply(tables, command, {
+      at: Date.now(),
+      index: index + 1,
+      version: RULES_VERSION,
+      actor: { operator, workstation: self.name },
+    });
+    tables.commit(changes, filings);
+    index += 1;
+    if (key !== undefined) answers.set(key, { command: text, answer });
+    const changeBatch: ChangeBatch = { ...batch, changes, filings };
+    for (const watcher of watchers) watcher.changes(changeBatch);
+    return answer;
+  };
+
+  return {
+    execute: (command, options) =>
+      new Promise((resolve) => {
+        resolve(run(command, options?.key, options?.operator));
+      }),
+    answers: (prefix) =>
+      new Map(
+        [...answers].flatMap(([key, { answer }]) =>
+          key.startsWith(prefix) ? [[key.slice(prefix.length), answer] as const] : [],
+        ),
+      ),
+    manage: async (action) => {
+      managed.push(action);
+      return manageHandler(action);
+    },
+    managed,
+    onManage(answer) {
+      manageHandler = answer;
+    },
+    barrier: () =>
+      new Promise((resolve) => {
+        requireLeader();
+        resolve();
+      }),
+    shop: tables,
+    get appliedIndex() {
+      return index;
+    },
+    get watchers() {
+      return watchers.size;
+    },
+    get healthWatchers() {
+      return healthListeners.size;
+    },
+    health: currentHealth,
+    watch(watcher) {
+      watchers.add(watcher);
+      return () => watchers.delete(watcher);
+    },
+    watchHealth(listener) {
+      healthListeners.add(listener);
+      return () => healthListeners.delete(listener);
+    },
+    setMode(mode) {
+      health = { ...health, mode };
+      notifyHealth();
+    },
+    setHealth(patch) {
+      health = { ...health, ...patch };
+      notifyHealth();
+    },
+    failNext(error) {
+      nextFailure = error;
+    },
+    replaceState() {
+      for (const watcher of watchers) watcher.reset();
+    },
+  };
+}

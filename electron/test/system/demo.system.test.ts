@@ -1,0 +1,165 @@
+/** Runs `npm run demo` as real processes, with its own directory and ports. */
+import { existsSync } from 'node:fs';
+import { readFile, rm } from 'node:fs/promises';
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { isFree } from '../../config/listen-addresses.ts';
+import { addPrinterWithRetry } from '../support/add-printer.ts';
+import { freePorts } from '../support/free-ports.ts';
+import { createTempDir, startEntry } from '../support/fixtures.ts';
+import type { RunningEntry } from '../support/run-entry.ts';
+import { until } from '../support/until.ts';
+
+type Demo = Readonly<{
+  cwd: string;
+  http: number;
+  run: (...args: string[]) => RunningEntry;
+  url: (number: number) => string;
+  pid: (number: number) => Promise<number>;
+}>;
+
+/** Finds a port p such that p to p+2 (HTTP) and p+10 to p+12 (peers) are free. */
+async function firstPort(): Promise<number> {
+  for (;;) {
+    const [first = 0] = await freePorts(1);
+    const all = [0, 1, 2, 10, 11, 12].map((n) => ({ host: '127.0.0.1', port: first + n }));
+    if (first <= 65_000 && (await Promise.all(all.map(isFree))).every(Boolean)) return first;
+  }
+}
+
+async function demo(): Promise<Demo> {
+  const cwd = await createTempDir();
+  const http = await firstPort();
+  const env = { PRINTRAFT_DEMO_PORTS: `${http},${http + 10}` };
+  const pid = async (number: number) =>
+    Number(await readFile(join(cwd, '.demo', String(number), 'printraft.pid'), 'utf8'));
+  onTestFinished(async () => {
+    for (const number of [1, 2, 3]) {
+      const left = await pid(number).catch(() => null);
+      try {
+        if (left !== null) process.kill(left, 'SIGKILL');
+      } catch {
+        // Already exited.
+      }
+    }
+  });
+  return {
+    cwd,
+    http,
+    run: (...args) => startEntry('demo', args, { cwd, env }),
+    url: (number) => `http://127.0.0.1:${http + number - 1}`,
+    pid,
+  };
+}
+
+async function count(url: string, list: string): Promise<number | null> {
+  try {
+    const body: unknown = await (await fetch(`${url}/api/v1/${list}`)).json();
+    return Array.isArray(body) ? body.length : null;
+  } catch {
+    return null;
+  }
+}
+
+async function fatalMessage(entry: RunningEntry): Promise<string> {
+  expect((await entry.ended).code).toBe(1);
+  expect(entry.stderr).toMatch(/^printraft: [^\n]+\.\n$/);
+  return entry.stderr.slice('printraft: '.length, -1);
+}
+
+const READY = /Press Ctrl-C to stop/;
+/** Time to start three workstations and seed them on a busy machine. */
+const READY_MS = 120_000;
+
+it('seeds a shop, survives a killed workstation and restarts it with --only', async () => {
+  const { run, url, pid, cwd } = await demo();
+  const first = run();
+  await first.waitForOutput(READY, READY_MS);
+  for (const number of [1, 2, 3]) expect(first.stdout).toContain(url(number));
+  for (const number of [1, 2, 3])
+    expect(await until('the printers', () => count(url(number), 'printers'))).toBe(8);
+  expect(await until('the jobs', () => count(url(2), 'jobs'))).toBe(60);
+  expect(await until('the spools', () => count(url(3), 'filaments'))).toBe(40);
+  expect(existsSync(join(cwd, '.demo', 'filling'))).toBe(false);
+
+  const running = run();
+  expect(await fatalMessage(running)).toBe(
+    `Workstation 1 is still running (process ${await pid(1)}). Stop it first, or use --only N to restart a stopped workstation.`,
+  );
+  expect(await fatalMessage(run('--fresh'))).toMatch(/^Workstation 1 is still running /);
+  expect(await fatalMessage(run('--only', '2'))).toMatch(/^Workstation 2 is still running /);
+
+  process.kill(await pid(2), 'SIGKILL');
+  await first.waitForOutput(/Workstation 2 exited \(SIGKILL\)/);
+  await addPrinterWithRetry(url(1), 'New-1');
+  expect(first.isRunning).toBe(true);
+  expect(await count(url(2), 'printers')).toBeNull();
+
+  const only = run('--only', '2');
+  await only.waitForOutput(READY, READY_MS);
+  await until('number 2 has what it missed', async () => (await count(url(2), 'printers')) === 9);
+  expect(await only.kill('SIGINT')).toEqual({ code: 0, signal: null });
+  expect(await until('the others go on', () => count(url(3), 'printers'))).toBe(9);
+
+  expect(await first.kill('SIGINT')).toEqual({ code: 0, signal: null });
+  for (const number of [1, 2, 3]) await expect(pid(number)).rejects.toThrow(/ENOENT/);
+
+  const again = run();
+  await again.waitForOutput(READY, READY_MS);
+  expect(await until('the printers', () => count(url(1), 'printers'))).toBe(9);
+  await again.kill('SIGTERM');
+
+  const fresh = run('--fresh', '--empty');
+  await fresh.waitForOutput(READY, READY_MS);
+  expect(await until('an empty list', () => count(url(1), 'printers'))).toBe(0);
+});
+
+it('resumes interrupted seeding without duplicates', async () => {
+  const { run, url, cwd } = await demo();
+  const first = run();
+  const progress = async () => Number(await readFile(join(cwd, '.demo', 'filling'), 'utf8').catch(() => '0'));
+  await until('some of the records', async () => (await progress()) > 30, READY_MS);
+  await first.kill('SIGTERM');
+  expect(existsSync(join(cwd, '.demo', 'filling'))).toBe(true);
+  const second = run();
+  await second.waitForOutput(READY, READY_MS);
+  expect(await until('the printers', () => count(url(1), 'printers'))).toBe(8);
+  expect(await until('the spools', () => count(url(1), 'filaments'))).toBe(40);
+  expect(await until('the jobs', () => count(url(1), 'jobs'))).toBe(60);
+  expect(existsSync(join(cwd, '.demo', 'filling'))).toBe(false);
+});
+
+it('reports a port conflict and starts nothing', async () => {
+  const { run, http, cwd } = await demo();
+  const server = createServer().listen(http + 1, '127.0.0.1');
+  await once(server, 'listening');
+  onTestFinished(() => void server.close());
+  const entry = run();
+  expect(await fatalMessage(entry)).toBe(
+    `Port ${http + 1} is already in use. Workstation 2 needs it for its console.`,
+  );
+  for (const number of [1, 2, 3]) expect(existsSync(join(cwd, '.demo', `${number}`, 'records'))).toBe(false);
+});
+
+it('refuses to restart a workstation whose data is missing', async () => {
+  const { run, cwd } = await demo();
+  const first = run('--empty');
+  await first.waitForOutput(READY, READY_MS);
+  await first.kill('SIGINT');
+  const gone = join(cwd, '.demo', '3');
+  await rm(gone, { recursive: true });
+  const message = `The data for workstation 3 is missing from ${gone}. Use --fresh to create a new demo shop.`;
+  expect(await fatalMessage(run('--only', '3'))).toBe(message);
+  expect(await fatalMessage(run())).toBe(message);
+});
+
+it.each([
+  { args: ['--quick'], says: "Unknown option '--quick'. See --help." },
+  { args: ['--only', '1'], says: 'There is no demo shop in .demo yet. Run without --only to create one.' },
+])('rejects $args with a one-line error', async ({ args, says }) => {
+  const { run, cwd } = await demo();
+  expect(await fatalMessage(run(...args))).toBe(says);
+  expect(existsSync(join(cwd, '.demo'))).toBe(false);
+});

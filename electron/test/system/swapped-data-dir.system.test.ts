@@ -1,0 +1,35 @@
+/** Records placed in another workstation's directory, for example by a wrong restore. */
+import { rename } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { recordsDir } from '../../data-dir/access.ts';
+import { startShop } from '../support/shop-processes.ts';
+
+it('refuses records swapped between members and accepts them once swapped back', async () => {
+  const shop = await startShop();
+  onTestFinished(() => shop.stopAll());
+  await shop.kill(1, 'SIGTERM');
+  await shop.kill(2, 'SIGTERM');
+  const [one, two, temp] = [
+    recordsDir(shop.directory(1)),
+    recordsDir(shop.directory(2)),
+    join(shop.root, 'aside'),
+  ];
+  const swap = async () => {
+    await rename(one, temp);
+    await rename(two, one);
+    await rename(temp, two);
+  };
+  await swap();
+  for (const number of [1, 2]) {
+    const child = shop.spawn(number);
+    expect(await child.ended).toMatchObject({ code: 1 });
+    expect(shop.stderr(number)).toContain(
+      `The data in ${recordsDir(shop.directory(number))} belongs to another workstation ("${shop.id(3 - number)}"), not "${shop.id(number)}"`,
+    );
+  }
+  await swap();
+  await shop.start(1);
+  await shop.start(2);
+  await shop.waitForLeader();
+});

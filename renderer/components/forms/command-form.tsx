@@ -1,0 +1,162 @@
+import { useId, useState } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
+import { FormProvider } from 'react-hook-form';
+import type { z } from 'zod';
+import type { CommandInput } from '../../../shared/domain/commands.ts';
+import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
+import { BusyButton } from '../busy-button.tsx';
+import { FormHealth } from './form-health.tsx';
+import { FormError } from './form-error.tsx';
+import { Modal } from '../modal.tsx';
+import { newKey } from '../../store/commands/command-client.ts';
+import type { Outcome } from '../../store/commands/command-client.ts';
+import { useCommandClient } from '../../store/commands/command-context.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { closeDialog, saveDraft, createShopNotifier, useUiStore } from '../../store/ui-store.ts';
+import type { UnconfirmedCommand, setNotice } from '../../store/ui-store.ts';
+import { closeForm } from '../../store/drafts/close-form.ts';
+import { formatOutcome } from '../../store/commands/format-outcome.ts';
+import { REFUSED } from './fields.tsx';
+import { DraftPrompt } from './draft-prompt.tsx';
+import { useDraftForm } from './use-draft-form.ts';
+import { refusedField, unwrapBatchRefusal } from './refused-field.ts';
+import type { Values } from './resolver.ts';
+import { findConcurrentEdits, ConcurrentEditsContext } from './concurrent-edits.ts';
+import { formatDraftWarning } from './draft-warning.ts';
+
+type CommandFormProps<Body> = Readonly<{
+  title: string;
+  description?: string;
+  /** Label of the submit button. */
+  submit: string;
+  /** Whether the action is destructive. */
+  danger?: boolean;
+  schema: z.ZodType<Body>;
+  /** Initial values. The keys also define the form's field names. */
+  defaults: Values;
+  /** The form edits a record that may change concurrently; `defaults` must track its current values. */
+  edits?: boolean;
+  /** Builds the command from the validated body. `changed` reports whether a field was edited. */
+  command: (body: Body, changed: (field: string) => boolean) => CommandInput;
+  children?: ReactNode;
+}>;
+
+const NO_CHANGES: Values = {};
+
+/**
+ * Blocks input while the command is in flight, since it would be lost when the dialog closes. `disabled`
+ * would drop the focus.
+ */
+const BLOCK_INPUT: ComponentProps<'fieldset'> = {
+  'aria-busy': true,
+  onBeforeInput: (event) => event.preventDefault(),
+  onKeyDown: (event) => {
+    if (event.key !== 'Tab' && event.key !== 'Escape') event.preventDefault();
+  },
+};
+
+/**
+ * A dialog that submits its fields as a command. It keeps its input until the command is accepted, across
+ * refusals, read-only periods, reloads and crashes. If the outcome is unknown, it retries with the same
+ * idempotency key.
+ */
+export function CommandForm<Body>(props: CommandFormProps<Body>) {
+  const { title, description, submit, danger = false, edits = false, schema, command, children } = props;
+  const commander = useCommandClient();
+  const words = useTranslator();
+  const { t } = words;
+  const messageId = useId();
+  const { form, defaults, draft, getDirtyValues: typed } = useDraftForm(schema, props.defaults);
+  const [dialog] = useState(() => useUiStore.getState().dialog);
+  const [unconfirmed, setUnconfirmed] = useState<UnconfirmedCommand | null>(draft?.doubt ?? null);
+  const [busy, setBusy] = useState(false);
+  const [message, setMessage] = useState<string | null>(formatDraftWarning(words, draft));
+  const { getValues, setError } = form;
+
+  /** The user may have closed this dialog and opened another while the command was in flight. */
+  const isOpen = () => useUiStore.getState().dialog === dialog;
+
+  const formatNotice = (outcome: Exclude<Outcome, { kind: 'accepted' }>) =>
+    words.t('forms.outcome', { title, outcome: formatOutcome(words, outcome) });
+  // A command in flight reports its own outcome.
+  const close = () => closeForm(busy ? null : unconfirmed, formatNotice({ kind: 'unknown' }));
+
+  const showFailure = (
+    outcome: Exclude<Outcome, { kind: 'accepted' }>,
+    attempt: UnconfirmedCommand,
+    notify: typeof setNotice,
+  ) => {
+    const next = outcome.kind === 'unknown' ? attempt : null;
+    if (!isOpen()) {
+      notify('page', { text: formatNotice(outcome), doubt: next });
+      return;
+    }
+    setUnconfirmed(next);
+    saveDraft({ values: typed(), doubt: next });
+    if (outcome.kind !== 'refused') {
+      setMessage(formatOutcome(words, outcome));
+      return;
+    }
+    const refusal = unwrapBatchRefusal(outcome.refusal);
+    const field = refusedField(refusal, new Set(Object.keys(defaults)));
+    if (field === null) setMessage(formatRefusal(words, refusal));
+    else setError(field, { type: REFUSED, message: formatRefusal(words, refusal) }, { shouldFocus: true });
+  };
+
+  const send = async (attempt: UnconfirmedCommand) => {
+    setBusy(true);
+    setMessage(null);
+    // After a reload the page must retry with this key instead of sending a new command.
+    saveDraft({ values: typed(), doubt: attempt });
+    const notify = createShopNotifier();
+    const outcome = await commander.send(attempt.command, attempt.key);
+    setBusy(false);
+    if (outcome.kind !== 'accepted') showFailure(outcome, attempt, notify);
+    else if (isOpen()) closeDialog();
+  };
+
+  const onValid = (body: Body) =>
+    send({ key: newKey(), command: command(body, (field) => getValues(field) !== defaults[field]) });
+
+  return (
+    <Modal title={title} {...(description === undefined ? {} : { description })} onClose={close}>
+      <FormProvider {...form}>
+        <form
+          noValidate
+          aria-describedby={messageId}
+          onSubmit={(event) => {
+            event.preventDefault();
+            if (busy) return;
+            if (unconfirmed) void send(unconfirmed);
+            else void form.handleSubmit(onValid)(event);
+          }}
+        >
+          {children !== undefined && <DraftPrompt />}
+          {children !== undefined && (
+            <fieldset className="fields" disabled={unconfirmed !== null} {...(busy ? BLOCK_INPUT : {})}>
+              <ConcurrentEditsContext
+                value={
+                  edits && !busy && unconfirmed === null
+                    ? findConcurrentEdits(defaults, props.defaults)
+                    : NO_CHANGES
+                }
+              >
+                {children}
+              </ConcurrentEditsContext>
+            </fieldset>
+          )}
+          <FormHealth fields={children !== undefined} />
+          <FormError id={messageId} message={message} />
+          <footer className="modal-foot">
+            <button type="button" className="button" onClick={close}>
+              {t(unconfirmed ? 'forms.close' : danger ? 'forms.keep' : 'forms.cancel')}
+            </button>
+            <BusyButton type="submit" kind={danger ? 'danger' : 'primary'} busy={busy}>
+              {unconfirmed ? t('forms.checkAgain') : submit}
+            </BusyButton>
+          </footer>
+        </form>
+      </FormProvider>
+    </Modal>
+  );
+}

@@ -1,0 +1,26 @@
+import { History } from 'lucide-react';
+import { useRecoverableDraft } from '../../store/drafts/draft-manager.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+
+/** Offers to restore a draft of this form left by a closed window. */
+export function DraftPrompt() {
+  const { t, dateAndTime } = useTranslator();
+  const offered = useRecoverableDraft();
+  // Screen readers only announce a live region that existed before its content.
+  return (
+    <div role="status" className="unfinished">
+      {offered && (
+        <p>
+          <History aria-hidden size={15} />
+          <span>{t('forms.unfinished.said', { when: dateAndTime(offered.at) })}</span>
+          <button type="button" className="button small" onClick={offered.restore}>
+            {t('forms.unfinished.goOn')}
+          </button>
+          <button type="button" className="button small quiet" onClick={offered.discard}>
+            {t('forms.unfinished.forget')}
+          </button>
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,180 @@
+import { useId } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
+import { useFormContext, useWatch } from 'react-hook-form';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { formatIssue } from './format-issue.ts';
+import { useConcurrentEditHint } from './concurrent-edits.ts';
+import type { FormFieldError } from './resolver.ts';
+
+/** Error type whose message is a full sentence. Other errors without an issue are appended to the label. */
+export const REFUSED = 'refused';
+
+type FieldProps = Readonly<{
+  name: string;
+  label: string;
+  hint?: string;
+  /** Width in columns, out of six. */
+  width?: 2 | 3 | 4 | 6;
+}>;
+
+type ControlProps = Readonly<{ id: string; 'aria-invalid': boolean; 'aria-describedby': string | undefined }>;
+
+function Field({
+  name,
+  label,
+  hint,
+  width = 6,
+  children,
+}: FieldProps & { children: (control: ControlProps) => ReactNode }) {
+  const id = useId();
+  const { formState } = useFormContext<Record<string, string>>();
+  const words = useTranslator();
+  const errorText = formatFieldError(words, formState.errors[name], label, name);
+  const concurrentEdit = useConcurrentEditHint(name);
+  const helpText = concurrentEdit ?? hint;
+  const hasDescription = errorText !== undefined || helpText !== undefined;
+  return (
+    <div className="field" data-width={width}>
+      <label htmlFor={id}>{label}</label>
+      {children({
+        id,
+        'aria-invalid': errorText !== undefined,
+        'aria-describedby': hasDescription ? `${id}-below` : undefined,
+      })}
+      {hasDescription && (
+        <p id={`${id}-below`} className={errorText === undefined ? 'hint' : 'field-error'}>
+          {errorText ?? helpText}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function formatFieldError(
+  words: Translator,
+  error: FormFieldError | undefined,
+  label: string,
+  name: string,
+): string | undefined {
+  if (!error) return undefined;
+  if (error.issue) return formatIssue(words, error.issue, label, name);
+  if (error.message === undefined) return words.t('forms.issues.wrong', { field: label });
+  return error.type === REFUSED ? error.message : `${label} ${error.message}.`;
+}
+
+type TextInputProps = ComponentProps<'input'> & Readonly<{ control: ControlProps; name: string }>;
+
+function TextInput({ control, name, ...helpText }: TextInputProps) {
+  const { register } = useFormContext<Record<string, string>>();
+  return (
+    <input {...control} {...register(name)} type="text" autoComplete="off" spellCheck={false} {...helpText} />
+  );
+}
+
+type TextFieldProps = FieldProps &
+  Readonly<{
+    placeholder?: string;
+    numeric?: boolean;
+    /** For a field added after the form was initialised. */
+    defaultValue?: string;
+  }>;
+
+export function TextField({ placeholder, defaultValue, numeric = false, ...field }: TextFieldProps) {
+  const kind = numeric ? ({ inputMode: 'decimal', className: 'numeric' } as const) : {};
+  const inputProps = { name: field.name, placeholder, defaultValue, ...kind };
+  return <Field {...field}>{(control) => <TextInput control={control} {...inputProps} />}</Field>;
+}
+
+/** Free text with suggestions. Focus selects the text, since most users replace it. */
+export function SuggestField({
+  suggestions,
+  ...field
+}: FieldProps & Readonly<{ suggestions: readonly string[] }>) {
+  const listId = useId();
+  return (
+    <Field {...field}>
+      {(control) => (
+        <>
+          <TextInput
+            control={control}
+            name={field.name}
+            list={listId}
+            onFocus={(event) => event.target.select()}
+          />
+          <datalist id={listId}>
+            {suggestions.map((suggestion) => (
+              <option key={suggestion} value={suggestion} />
+            ))}
+          </datalist>
+        </>
+      )}
+    </Field>
+  );
+}
+
+export function SelectField({ children, ...field }: FieldProps & Readonly<{ children: ReactNode }>) {
+  const { register } = useFormContext<Record<string, string>>();
+  return (
+    <Field {...field}>
+      {(control) => (
+        <select {...control} {...register(field.name)}>
+          {children}
+        </select>
+      )}
+    </Field>
+  );
+}
+
+/** Native date and time input. */
+export function DateTimeField(field: FieldProps) {
+  const { register } = useFormContext<Record<string, string>>();
+  const { locale } = useTranslator();
+  return (
+    <Field {...field}>
+      {(control) => <input {...control} {...register(field.name)} lang={locale} type="datetime-local" />}
+    </Field>
+  );
+}
+
+/** A checkbox stored as `yes` or an empty string, since all form values are text. */
+export function CheckboxField({ name, label }: Pick<FieldProps, 'name' | 'label'>) {
+  const { setValue } = useFormContext<Record<string, string>>();
+  const checked = useWatch<Record<string, string>>({ name }) === 'yes';
+  return (
+    <label className="check field-check">
+      <input
+        type="checkbox"
+        checked={checked}
+        onChange={(event) => setValue(name, event.target.checked ? 'yes' : '', { shouldDirty: true })}
+      />
+      {label}
+    </label>
+  );
+}
+
+/** A hex colour input next to the native colour picker. */
+export function ColourValueField(field: FieldProps) {
+  const { t } = useTranslator();
+  const { setValue } = useFormContext<Record<string, string>>();
+  const value = useWatch<Record<string, string>>({ name: field.name });
+  const valid = typeof value === 'string' && /^#[0-9a-f]{6}$/i.test(value.trim());
+  return (
+    <Field {...field}>
+      {(control) => (
+        <span className="colour-value">
+          <input
+            type="color"
+            aria-label={t('forms.pickColour')}
+            data-unknown={!valid}
+            value={valid ? value.trim().toLowerCase() : '#808080'}
+            onChange={(event) =>
+              setValue(field.name, event.target.value, { shouldDirty: true, shouldValidate: true })
+            }
+          />
+          <TextInput control={control} name={field.name} placeholder={t('forms.hexExample')} />
+        </span>
+      )}
+    </Field>
+  );
+}

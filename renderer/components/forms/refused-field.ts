@@ -1,0 +1,49 @@
+/** Maps refusals to form fields. */
+import type { Refusal } from '../../../shared/domain/results.ts';
+
+/** Returns the inner refusal of a batch, which the user sees as one action. */
+export function unwrapBatchRefusal(refusal: Refusal): Refusal {
+  return refusal.code === 'inBatch' ? unwrapBatchRefusal(refusal.params.refusal) : refusal;
+}
+
+/** Returns the field that the refusal concerns, or null to show it as a form-level error. */
+export function refusedField(refusal: Refusal, fields: ReadonlySet<string>): string | null {
+  const candidate = candidateOf(refusal);
+  return candidate !== null && fields.has(candidate) ? candidate : null;
+}
+
+function candidateOf(refusal: Refusal): string | null {
+  switch (refusal.code) {
+    case 'duplicateId':
+      return 'id';
+    case 'insufficientFilament':
+    case 'insufficientStock':
+      return 'weightMg';
+    case 'noMaterial':
+      return 'material';
+    case 'oneId':
+      return 'id';
+    case 'tooFewCopies':
+      return 'copies';
+    case 'running':
+      return refusal.params.field;
+    case 'unchosen':
+      return refusal.params.what;
+    case 'slotTaken':
+    case 'noSuchSlot':
+      return 'slot';
+    case 'reelUnknown':
+    case 'underReel':
+    case 'oneWeight':
+      return 'grossMg';
+    case 'duplicateProduct':
+      return 'colour';
+    case 'notFound':
+    case 'retired':
+      return refusal.params.kind;
+    case 'printerBusy':
+      return 'printer';
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,47 @@
+import { CircleAlert, RefreshCw, X } from 'lucide-react';
+import { useRunCommand, useUndo } from '../store/commands/command-context.ts';
+import { useUiStore } from '../store/ui-store.ts';
+import { useTranslator } from '../store/preferences/language-store.ts';
+import { dismissNotice } from '../store/commands/dismiss-notice.ts';
+
+/** Shows a failed action's error next to its record until it is dismissed or retried. */
+export function InlineNotice({ scope }: Readonly<{ scope: string }>) {
+  const notice = useUiStore(({ notices }) => notices[scope]);
+  const act = useRunCommand();
+  const runUndo = useUndo();
+  const { t } = useTranslator();
+  const { doubt = null, undo = [] } = notice ?? {};
+  const retry = () => {
+    if (doubt !== null) act(doubt.command, scope, doubt.key);
+    else {
+      dismissNotice(scope);
+      runUndo(undo, scope);
+    }
+  };
+  const onRetry = doubt !== null || undo.length > 0 ? retry : null;
+  // Screen readers only announce a live region that existed before its content.
+  return (
+    <div role="status" className="notice-region">
+      {notice && (
+        <div className="notice">
+          <CircleAlert aria-hidden size={14} />
+          <span className="notice-text">{notice.text}</span>
+          {onRetry !== null && (
+            <button type="button" className="button small" onClick={onRetry}>
+              <RefreshCw aria-hidden size={13} />
+              {t('components.checkAgain')}
+            </button>
+          )}
+          <button
+            type="button"
+            className="button icon quiet small"
+            aria-label={t('components.dismiss')}
+            onClick={() => dismissNotice(scope)}
+          >
+            <X aria-hidden size={13} />
+          </button>
+        </div>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,70 @@
+import { X } from 'lucide-react';
+import { Dialog } from 'radix-ui';
+import { useRef } from 'react';
+import type { ReactNode } from 'react';
+import { useTranslator } from '../store/preferences/language-store.ts';
+import { TextWithIds } from './text-with-ids.tsx';
+
+type ModalProps = Readonly<{
+  title: string;
+  description?: string;
+  /** Wider layout for read-only content. */
+  wide?: boolean;
+  onClose: () => void;
+  children: ReactNode;
+}>;
+
+/** The first field, or else the first footer button, which is the safe one. */
+const INITIAL_FOCUS = '[data-first], fieldset :is(input, select), footer button';
+
+/**
+ * A dialog that traps the focus, closes on Esc and restores the focus to its opener. Outside clicks are
+ * ignored to protect unsaved input.
+ */
+export function Modal({ title, description, wide = false, onClose, children }: ModalProps) {
+  const opener = useRef<Element | null>(null);
+  const content = useRef<HTMLDivElement>(null);
+  const { t } = useTranslator();
+  return (
+    <Dialog.Root open onOpenChange={(open) => !open && onClose()}>
+      <Dialog.Portal>
+        <Dialog.Overlay className="overlay" />
+        <Dialog.Content
+          ref={content}
+          className="modal"
+          data-wide={wide}
+          {...(description === undefined ? { 'aria-describedby': undefined } : {})}
+          onOpenAutoFocus={(event) => {
+            opener.current = document.activeElement;
+            const first = content.current?.querySelector<HTMLElement>(INITIAL_FOCUS);
+            if (!first) return;
+            event.preventDefault();
+            first.focus();
+            // Select the text, as Tab does, so typing replaces it.
+            if (first instanceof HTMLInputElement) first.select();
+          }}
+          onCloseAutoFocus={(event) => {
+            event.preventDefault();
+            const back = opener.current;
+            if (back instanceof HTMLElement && back.isConnected && back !== document.body) back.focus();
+            else document.querySelector('main')?.focus();
+          }}
+          onInteractOutside={(event) => event.preventDefault()}
+        >
+          <header className="modal-head">
+            <Dialog.Title className="modal-title">{title}</Dialog.Title>
+            <Dialog.Close className="button icon quiet" aria-label={t('components.close')}>
+              <X aria-hidden size={16} />
+            </Dialog.Close>
+          </header>
+          {description !== undefined && (
+            <Dialog.Description className="modal-description">
+              <TextWithIds>{description}</TextWithIds>
+            </Dialog.Description>
+          )}
+          {children}
+        </Dialog.Content>
+      </Dialog.Portal>
+    </Dialog.Root>
+  );
+}

@@ -1,0 +1,53 @@
+import { Archive, ArchiveRestore, Pencil, Plus } from 'lucide-react';
+import { useRunCommand } from '../store/commands/command-context.ts';
+import { openDialog } from '../store/ui-store.ts';
+import { useTranslator } from '../store/preferences/language-store.ts';
+import type { Translator } from '../../shared/i18n/translator.ts';
+import type { MenuAction } from './action-menu.tsx';
+
+type RetirableRecord = Readonly<{ id: string; retired: boolean }>;
+type RecordKind = 'printer' | 'spool' | 'filament';
+
+/**
+ * Menu actions for a printer, spool or filament. Built lazily, because a long list has hundreds of menus that
+ * are never opened.
+ */
+export function useRecordActions(kind: RecordKind, record: RetirableRecord): () => readonly MenuAction[] {
+  const act = useRunCommand();
+  const { t } = useTranslator();
+  return () => recordActions(kind, record, t, act);
+}
+
+function recordActions(
+  kind: RecordKind,
+  { id, retired }: RetirableRecord,
+  t: Translator['t'],
+  act: ReturnType<typeof useRunCommand>,
+): readonly MenuAction[] {
+  const edit: MenuAction = {
+    label: t('components.edit'),
+    icon: <Pencil aria-hidden size={15} />,
+    run: () => openDialog({ form: `${kind}.edit`, id }),
+  };
+  if (retired) {
+    const restore: MenuAction = {
+      label: t('components.bringBack'),
+      icon: <ArchiveRestore aria-hidden size={15} />,
+      run: () => act({ type: `${kind}.restore`, id }, `${kind}:${id}`),
+    };
+    return [edit, restore];
+  }
+  const retire: MenuAction = {
+    label: t('components.retire'),
+    icon: <Archive aria-hidden size={15} />,
+    danger: true,
+    run: () => openDialog({ form: `${kind}.retire`, id }),
+  };
+  if (kind === 'filament') return [edit, retire];
+  const newJob: MenuAction = {
+    label: t('components.newJob'),
+    icon: <Plus aria-hidden size={15} />,
+    run: () => openDialog({ form: 'job.create', ...(kind === 'printer' ? { printer: id } : { spool: id }) }),
+  };
+  return [newJob, edit, retire];
+}

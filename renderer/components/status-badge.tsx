@@ -1,0 +1,47 @@
+import {
+  Archive,
+  CircleCheck,
+  CircleDashed,
+  CirclePlay,
+  CircleSlash,
+  Clock,
+  SquareStack,
+  TriangleAlert,
+  Wrench,
+} from 'lucide-react';
+import type { JobStatus } from '../../shared/domain/model.ts';
+import { useTranslator } from '../store/preferences/language-store.ts';
+import type { PrinterState } from '../store/replica/printer-selectors.ts';
+
+type Status = JobStatus | PrinterState;
+
+const ICONS = {
+  Queued: Clock,
+  Running: CirclePlay,
+  Done: CircleCheck,
+  Cancelled: CircleSlash,
+  printing: CirclePlay,
+  free: CircleDashed,
+  plate: SquareStack,
+  maintenance: Wrench,
+  retired: Archive,
+  failed: TriangleAlert,
+} as const;
+
+type StatusBadgeProps = Readonly<{
+  state: Status | 'failed';
+  /** Overrides the label, for tight spaces. */
+  children?: string;
+}>;
+
+/** Shows a state by icon, label and colour, never by colour alone. */
+export function StatusBadge({ state, children }: StatusBadgeProps) {
+  const { t } = useTranslator();
+  const Icon = ICONS[state];
+  return (
+    <span className="state" data-state={state.toLowerCase()}>
+      <Icon aria-hidden size={14} />
+      {children ?? t(`components.states.${state}`)}
+    </span>
+  );
+}

@@ -1,0 +1,31 @@
+import { useSyncExternalStore } from 'react';
+import { useTranslator } from '../store/preferences/language-store.ts';
+import { createClock } from '../lib/clock.ts';
+
+const now = createClock();
+
+/** The current time, updated every 20 seconds by one shared timer. */
+export function useNow(): number {
+  return useSyncExternalStore(now.subscribe, now.get, now.get);
+}
+
+/** Shows a timestamp as a time of day or a date. */
+export function Timestamp({ at }: Readonly<{ at: number }>) {
+  const { exactMoment, moment } = useTranslator();
+  return (
+    <time dateTime={new Date(at).toISOString()} title={exactMoment(at)}>
+      {moment(at, useNow())}
+    </time>
+  );
+}
+
+/** Shows the time elapsed since `at`. */
+export function Elapsed({ at }: Readonly<{ at: number }>) {
+  const { t, exactMoment, span } = useTranslator();
+  const ago = useNow() - at;
+  return (
+    <time dateTime={new Date(at).toISOString()} title={t('components.since', { moment: exactMoment(at) })}>
+      {ago < 60_000 ? t('components.underMinute') : span(ago)}
+    </time>
+  );
+}

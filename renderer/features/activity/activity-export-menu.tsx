@@ -1,0 +1,68 @@
+import { Download } from 'lucide-react';
+import { useEffect, useRef } from 'react';
+import type { Activity } from '../../../shared/domain/model.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import { ActionMenu } from '../../components/action-menu.tsx';
+import { clearMessage, setNotice } from '../../store/ui-store.ts';
+import { useFiles } from '../../store/files/file-client.ts';
+import { readAll, useArchiveReader } from '../../store/archive/archive-reader.ts';
+import { ACTIVITY_HEADER, toCsvRow, findActivities, createActivityLookup } from './selectors.ts';
+import { trackSlowTask } from '../../store/slow-tasks-store.ts';
+import { formatExportError } from '../../store/files/format-file-error.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import type { ActivityFilter } from './selectors.ts';
+
+/** Entries formatted before yielding to the event loop. */
+const BATCH_SIZE = 500;
+
+async function rowsOf(words: Translator, all: readonly Activity[], filter: ActivityFilter) {
+  const rows = [ACTIVITY_HEADER];
+  const now = Date.now();
+  const original = createActivityLookup(all);
+  for (let from = 0; from < all.length; from += BATCH_SIZE) {
+    const found = findActivities(words, all.slice(from, from + BATCH_SIZE), filter, now, original);
+    rows.push(...found.map((activity) => toCsvRow(words, activity, original)));
+    await new Promise((resolve) => setTimeout(resolve));
+  }
+  return rows;
+}
+
+/** Exports all activity that matches the filter as CSV, including pages not yet loaded. */
+export function ActivityExportMenu({ filter }: Readonly<{ filter: ActivityFilter }>) {
+  const reader = useArchiveReader();
+  const files = useFiles();
+  const words = useTranslator();
+  const mounted = useRef(true);
+  useEffect(() => {
+    mounted.current = true;
+    return () => {
+      mounted.current = false;
+    };
+  }, []);
+  const isMounted = () => mounted.current;
+  const save = async () => {
+    clearMessage('page');
+    try {
+      const all = await readAll(reader, 'activity', isMounted);
+      if (!isMounted()) return;
+      const rows = await rowsOf(words, all, filter);
+      if (!isMounted()) return;
+      const failed = await files.saveActivity(rows);
+      if (failed !== null) setNotice('page', { text: formatExportError(words, failed), doubt: null });
+    } catch {
+      setNotice('page', { text: formatExportError(words, { code: 'unreached' }), doubt: null });
+    }
+  };
+  return (
+    <ActionMenu
+      label={words.t('activity.files')}
+      actions={[
+        {
+          label: words.t('activity.exportCsv'),
+          icon: <Download aria-hidden size={15} />,
+          run: () => void trackSlowTask('files', save()),
+        },
+      ]}
+    />
+  );
+}

@@ -1,0 +1,224 @@
+import { describe, expect, it } from 'vitest';
+import { apply } from '../../../shared/domain/apply.ts';
+import { CommandSchema, Commands } from '../../../shared/domain/commands.ts';
+import type { CommandInput } from '../../../shared/domain/commands.ts';
+import type { Activity } from '../../../shared/domain/model.ts';
+import { Tables } from '../../../shared/domain/state/tables.ts';
+import { RULES_VERSION } from '../../../shared/domain/versions.ts';
+import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
+import {
+  formatActivity,
+  formatActionParts,
+  formatAction,
+  formatOwnAction,
+  formatOwnUndo,
+  formatActor,
+} from './format-activity.ts';
+
+/** Returns the activities that the state machine records for these commands. */
+function activitiesFor(commands: readonly CommandInput[]): readonly Activity[] {
+  const tables = new Tables();
+  commands.forEach((command, at) => {
+    const actor = { operator: 'Ada', workstation: 'Office' };
+    const meta = { at: at * 60_000, index: at + 1, version: RULES_VERSION, actor };
+    const { answer, changes, filings } = apply(tables, CommandSchema.parse(command), meta);
+    expect(answer).toMatchObject({ ok: true });
+    tables.commit(changes, filings);
+  });
+  const { activity } = tables.archive;
+  return Array.from({ length: activity.length }, (_, at) => activity.at(at)!);
+}
+
+const product = { maker: 'Prusament', material: 'PLA', colour: 'Red', reorderBelowMg: 500_000 };
+const shop: readonly CommandInput[] = [
+  { type: 'filament.create', id: 'F-1', ...product },
+  { type: 'spool.create', id: 'S-1', filament: { id: 'F-1' }, totalMg: 1_000_000, remainingMg: 412_000 },
+  { type: 'printer.create', id: 'P-1', maker: 'Prusa', model: 'XL', slots: 2 },
+];
+
+const CASES: readonly (readonly [CommandInput, string])[] = [
+  ...shop.map((command, at): [CommandInput, string] => [
+    command,
+    ['added filament F-1: Prusament PLA Red', 'added spool S-1', 'added printer P-1'][at]!,
+  ]),
+  [
+    { type: 'spool.create', filament: { id: 'F-1' }, totalMg: 1_000_000, remainingMg: 1_000_000, count: 3 },
+    'added 3 spools, S-0001 to S-0003',
+  ],
+  [
+    { type: 'filament.edit', id: 'F-1', priceCents: 2_490, nozzleC: 215 },
+    'edited filament F-1: price none → 24.90, nozzle temperature none → 215 °C',
+  ],
+  [{ type: 'spool.edit', id: 'S-1', note: 'dry' }, 'edited spool S-1: note none → dry'],
+  [{ type: 'spool.weigh', id: 'S-1', remainingMg: 398_000 }, 'weighed spool S-1: 412 g → 398 g'],
+  [
+    { type: 'spool.weigh', id: 'S-1', remainingMg: 397_500, note: 'dried' },
+    'weighed spool S-1: 398 g → 397.5 g (dried)',
+  ],
+  [{ type: 'spool.move', id: 'S-1', printer: 'P-1', slot: 1 }, 'loaded spool S-1 into P-1, slot 1'],
+  [{ type: 'spool.move', id: 'S-1', printer: 'P-1', slot: 2 }, 'moved spool S-1 to slot 2'],
+  [{ type: 'spool.move', id: 'S-1', location: 'Shelf B' }, 'unloaded spool S-1 from P-1 to Shelf B'],
+  [{ type: 'spool.move', id: 'S-1', location: 'Shelf C' }, 'moved spool S-1 to Shelf C'],
+  [
+    { type: 'printer.edit', id: 'P-1', nozzlesUm: [400, 600], tags: ['a'] },
+    'edited printer P-1: nozzles none → 0.4, 0.6 mm, tags none → a',
+  ],
+  [{ type: 'printer.maintain', id: 'P-1', on: true }, 'started maintenance on P-1'],
+  [{ type: 'printer.maintain', id: 'P-1', on: false }, 'ended maintenance on P-1'],
+  [
+    { type: 'job.create', id: 'J-1', file: 'a.gcode', weightMg: 10_000, material: 'PLA', copies: 2 },
+    'added job J-1: a.gcode',
+  ],
+  [
+    { type: 'job.create', id: 'J-2', file: 'b.gcode', weightMg: 10_000, material: 'PLA' },
+    'added job J-2: b.gcode',
+  ],
+  [{ type: 'job.edit', id: 'J-1', estimateSeconds: 7_500 }, 'edited job J-1: print time none → 2 h 05 min'],
+  [{ type: 'job.move', id: 'J-2', before: 'J-1' }, 'moved job J-2'],
+  [{ type: 'job.hold', id: 'J-2', held: true }, 'put job J-2 on hold'],
+  [{ type: 'job.hold', id: 'J-2', held: false }, 'resumed job J-2'],
+  [{ type: 'job.start', id: 'J-1', printer: 'P-1', spool: 'S-1' }, 'started job J-1 on P-1 with S-1'],
+  [
+    { type: 'job.changeSpool', id: 'J-1', spool: 'S-0001', usedMg: 3_000 },
+    'swapped spool S-1 for S-0001 on P-1 mid-print',
+  ],
+  [{ type: 'job.fail', id: 'J-1', usedMg: 2_000 }, 'recorded a failed print of job J-1 on P-1: 5 g used'],
+  [{ type: 'printer.clear', id: 'P-1' }, 'cleared the plate on P-1'],
+  [{ type: 'job.start', id: 'J-1', printer: 'P-1', spool: 'S-1' }, 'started job J-1 on P-1 with S-1'],
+  [{ type: 'job.finish', id: 'J-1' }, 'finished job J-1 on P-1: 10 g used'],
+  [{ type: 'activity.undo', id: '27' }, 'undid entry 27: job J-1: status Queued → Printing'],
+  [{ type: 'activity.undo', id: '28' }, 'undid entry 28: job J-1: status Printing → Queued'],
+  [{ type: 'job.cancel', id: 'J-1' }, 'cancelled job J-1'],
+  [{ type: 'job.repeat', job: 'J-1' }, 'queued a.gcode again as job J-0001'],
+  [{ type: 'activity.undo', id: '6' }, 'undid entry 6: spool S-1: note dry → none'],
+  [{ type: 'spool.retire', id: 'S-0003' }, 'retired spool S-0003'],
+  [{ type: 'spool.restore', id: 'S-0003' }, 'restored spool S-0003'],
+];
+
+const ALL = activitiesFor(CASES.map(([command]) => command));
+const german = createTranslator({ language: 'de', locale: 'de' });
+
+describe('formatActivity', () => {
+  it('describes every command type', () => {
+    const words = ALL.map((activity) => formatActivity(ENGLISH, activity));
+    expect(words).toEqual(CASES.map(([, text]) => `Ada ${text}`));
+    const types = new Set(CASES.map(([{ type }]) => type as string));
+    const rest = Object.keys(Commands).filter((type) => !types.has(type));
+    expect(rest).toEqual(['filament.retire', 'filament.restore', 'printer.retire', 'printer.restore']);
+  });
+
+  it('falls back to Someone if no operator was selected', () => {
+    expect(formatActor(ENGLISH, { operator: '', workstation: 'Office' })).toBe('Someone at Office');
+    expect(formatActor(ENGLISH, { operator: '', workstation: '' })).toBe('Someone');
+  });
+
+  it('describes unknown actions from a newer version', () => {
+    const change = {
+      table: 'jobs',
+      id: 'J-1',
+      before: { glow: 1 },
+      after: { glow: { bright: true } },
+    } as const;
+    const entry: Activity = {
+      ...{ id: '1', at: 0, operator: 'Ada', workstation: '', action: 'job.glow', note: '', undoes: null },
+      changes: [change],
+    };
+    expect(formatActivity(ENGLISH, entry)).toBe('Ada changed job J-1: glow 1 → {"bright":true}');
+  });
+
+  it.each([
+    ['member.admit', 'CNC', 'Ada approved workstation CNC', 'Ada hat Arbeitsplatz CNC aufgenommen'],
+    ['member.invite', '', 'Ada created an invitation', 'Ada hat Einladung erstellt'],
+    ['member.invite', 'Ben', 'Ada created an invitation for Ben', 'Ada hat Einladung für Ben erstellt'],
+    ['member.glow', 'CNC', 'Ada changed  (CNC)', 'Ada hat Daten geändert:  (CNC)'],
+  ])('describes the membership action %s with note "%s"', (action, note, english, expectedGerman) => {
+    const entry: Activity = {
+      ...{ id: '1', at: 0, operator: 'Ada', workstation: 'Office', action, note, undoes: null, changes: [] },
+    };
+    expect(formatActivity(ENGLISH, entry)).toBe(english);
+    expect(formatActivity(german, entry)).toBe(expectedGerman);
+  });
+
+  it('addresses the actor in the second person', () => {
+    const weighed = ALL.find(({ action }) => action === 'spool.weigh')!;
+    expect(formatOwnAction(ENGLISH, weighed)).toBe('You weighed spool S-1: 412 g → 398 g');
+    expect(formatOwnAction(german, weighed)).toBe('Spule S-1 gewogen: 412 g → 398 g');
+    expect(formatOwnUndo(ENGLISH, weighed)).toBe('You undid “weighed spool S-1: 412 g → 398 g”');
+    expect(formatOwnUndo(german, weighed)).toBe('Rückgängig gemacht: „Spule S-1 gewogen: 412 g → 398 g“');
+  });
+
+  it('quotes the undone activity if it is loaded', () => {
+    const undone = ALL.find(({ undoes }) => undoes === '27')!;
+    const original = (id: string) => ALL[Number(id) - 1];
+    expect(formatActivity(ENGLISH, undone, original)).toBe('Ada undid “finished job J-1 on P-1: 10 g used”');
+  });
+
+  it('uses the entry number deep in a chain of undos', () => {
+    const undone = ALL.find(({ undoes }) => undoes === '27')!;
+    const link = (id: string) => ({ ...undone, id, undoes: String(Number(id) - 1) });
+    expect(formatActivity(ENGLISH, link('100000'), link)).toMatch(
+      /^Ada undid “undid “undid entry 99997: [^“”]+””$/,
+    );
+  });
+
+  it('names the job of a further copy and uses UI labels for priorities and states', () => {
+    const more = activitiesFor([
+      ...shop,
+      { type: 'printer.create', id: 'P-2', maker: 'Prusa', model: 'XL' },
+      { type: 'job.create', id: 'J-1', file: 'a', weightMg: 1, material: 'PLA', copies: 2, priority: 1 },
+      { type: 'job.start', id: 'J-1', printer: 'P-1', spool: 'S-1' },
+      { type: 'job.start', id: 'J-1', printer: 'P-2', spool: 'S-1', anyway: true },
+      { type: 'job.edit', id: 'J-1', priority: 2 },
+      { type: 'job.finish', id: 'J-1', print: 'P-0001' },
+      { type: 'printer.clear', id: 'P-1' },
+      { type: 'activity.undo', id: '10' },
+    ]).slice(-5);
+    const text = more.map((activity) => formatAction(ENGLISH, activity));
+    expect(text[0]).toBe('started job J-1 on P-2 with S-1');
+    expect(text[1]).toBe('edited job J-1: priority High → Urgent');
+    expect(text[4]).toBe('undid entry 10: printer P-1: state idle → plate to clear');
+  });
+
+  it('splits out printers without changing the sentence', () => {
+    for (const activity of ALL)
+      for (const words of [ENGLISH, german]) {
+        const parts = formatActionParts(words, activity);
+        const joined = parts.map((part) => (typeof part === 'string' ? part : part.printer)).join('');
+        expect(joined).toBe(formatAction(words, activity));
+      }
+    const put = ALL.find(({ action }) => action === 'spool.move')!;
+    expect(formatActionParts(ENGLISH, put)).toEqual([
+      'loaded spool S-1 into ',
+      { printer: 'P-1' },
+      ', slot 1',
+    ]);
+  });
+});
+
+describe('in German', () => {
+  const text = ALL.map((activity) => formatActivity(german, activity));
+
+  it('translates every command type', () => {
+    for (const [n, words] of text.entries()) {
+      expect(words).toMatch(/^Ada hat \p{Lu}|^Ada hat \d+ Spulen|^Ada hat a\.gcode/u);
+      expect(words).not.toMatch(/undefined|\{\{|activity\.|fields\.|nothing/);
+      expect(words).not.toBe(formatActivity(ENGLISH, ALL[n]!));
+    }
+  });
+
+  it('reads naturally after a name', () => {
+    expect(text).toEqual(
+      expect.arrayContaining([
+        'Ada hat Filament F-1 hinzugefügt: Prusament PLA Red',
+        'Ada hat 3 Spulen hinzugefügt, S-0001 bis S-0003',
+        'Ada hat Filament F-1 bearbeitet: Preis nichts → 24,90, Düsentemperatur nichts → 215 °C',
+        'Ada hat Spule S-1 gewogen: 398 g → 397,5 g (dried)',
+        'Ada hat Spule S-1 in P-1 eingelegt, Platz 1',
+        'Ada hat P-1 wieder in Betrieb genommen',
+        'Ada hat Auftrag J-2 fortgesetzt',
+        'Ada hat Fehldruck von Auftrag J-1 auf P-1 verbucht: 5 g verbraucht',
+        'Ada hat Eintrag 6 rückgängig gemacht: Spule S-1: Notiz dry → nichts',
+      ]),
+    );
+  });
+});

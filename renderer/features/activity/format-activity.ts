@@ -1,0 +1,272 @@
+/** Formats an activity as a sentence: `Ada weighed spool S-0007: 412 g → 398 g`. */
+import type { LoggedTable } from '../../../shared/domain/activity/activity.ts';
+import type { Activity } from '../../../shared/domain/model.ts';
+import { activity as catalogue } from '../../../shared/i18n/en/activity.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import { formatChanges, withDetail, formatFieldChanges, primaryChanges } from './format-changes.ts';
+import { formatFieldValue } from '../../lib/format-field.ts';
+
+/** Looks up an undone activity, if it is loaded. */
+export type ActivityLookup = (id: string) => Activity | undefined;
+const NO_LOOKUP: ActivityLookup = () => undefined;
+
+/** Returns the full sentence, including the actor. */
+export function formatActivity(translator: Translator, activity: Activity, original = NO_LOOKUP): string {
+  const [who, phrase] = [formatActor(translator, activity), formatAction(translator, activity, original)];
+  return translator.t('activity.sentence', { who, deed: phrase });
+}
+
+/** Returns the operator, or names the workstation if none was selected. */
+export function formatActor({ t }: Translator, who: Pick<Activity, 'operator' | 'workstation'>): string {
+  const { operator, workstation } = who;
+  if (operator !== '') return operator;
+  return workstation === '' ? t('activity.who.somebody') : t('activity.who.at', { workstation });
+}
+
+/** Addresses the actor, in languages that do so: `You weighed spool S-0007: …`. */
+export function formatOwnAction(translator: Translator, activity: Activity): string {
+  return translator.t('activity.own', { deed: formatAction(translator, activity) });
+}
+
+/** Describes the user's undo of an activity: `You undid “weighed spool S-0007: …”`. */
+export function formatOwnUndo(translator: Translator, original: Activity): string {
+  return translator.t('activity.ownUndo', { deed: formatAction(translator, original) });
+}
+
+/** Returns the verb phrase for `activity.sentence`. */
+export function formatAction(translator: Translator, activity: Activity, original = NO_LOOKUP): string {
+  return phrase({ translator, printer: (id) => id, original }, activity);
+}
+
+/** Plain text or a printer reference. */
+export type ActionPart = string | Readonly<{ printer: string }>;
+
+// Unicode noncharacters, reserved for internal use, so they do not occur in text.
+const [BEGIN, END] = ['\uFDD0', '\uFDD1'];
+
+/** Like `formatAction`, but splits out printers so that they can be rendered as links. */
+export function formatActionParts(
+  translator: Translator,
+  activity: Activity,
+  original = NO_LOOKUP,
+): readonly ActionPart[] {
+  const marked = phrase({ translator, printer: (id) => `${BEGIN}${id}${END}`, original }, activity);
+  return marked
+    .split(new RegExp(`(${BEGIN}[^${END}]*${END})`))
+    .filter((part) => part !== '')
+    .map((part) => (part.startsWith(BEGIN) ? { printer: part.slice(1, -1) } : part));
+}
+
+type FormatContext = Readonly<{
+  translator: Translator;
+  printer: (id: string) => string;
+  original: ActivityLookup;
+  /** Quotation depth. */
+  depth?: number;
+}>;
+/** An undo of an undo quotes both. Deeper nesting would be unreadable. */
+const MAX_DEPTH = 2;
+type ActionFormatter = (context: FormatContext, activity: Activity) => string;
+
+function phrase(context: FormatContext, activity: Activity): string {
+  const { t } = context.translator;
+  const member = formatMemberAction(context.translator, activity);
+  if (member !== null) return member;
+  const formatter = Object.hasOwn(FORMATTERS, activity.action) ? FORMATTERS[activity.action] : undefined;
+  const message = (formatter ?? changed)(context, activity);
+  return activity.note === '' ? message : t('activity.noted', { deed: message, note: activity.note });
+}
+
+const find = ({ changes }: Activity, table: LoggedTable) => changes.find((change) => change.table === table);
+const idOf = (activity: Activity, table: LoggedTable) => find(activity, table)?.id ?? '';
+const after = (activity: Activity, table: LoggedTable, field: string) =>
+  find(activity, table)?.after?.[field];
+const text = (value: unknown) => (typeof value === 'string' ? value : '');
+
+/** Returns the record's id, passed through the printer formatter for a printer. */
+const named = ({ printer }: FormatContext, activity: Activity, table: LoggedTable) =>
+  table === 'printers' ? printer(idOf(activity, table)) : idOf(activity, table);
+
+const changes = ({ translator, printer }: FormatContext, activity: Activity) =>
+  formatChanges(translator, activity.changes, ({ table, id }) => (table === 'printers' ? printer(id) : id));
+
+/** Fallback for actions from a newer version. */
+const changed: ActionFormatter = (context, activity) =>
+  context.translator.t('activity.deeds.changed', { changes: changes(context, activity) });
+
+const edited =
+  (table: 'filaments' | 'spools' | 'printers' | 'jobs'): ActionFormatter =>
+  (context, activity) => {
+    const { translator } = context;
+    const change = find(activity, table);
+    const message = translator.t(`activity.deeds.edited.${table}`, { id: named(context, activity, table) });
+    return withDetail(translator, message, change ? formatFieldChanges(translator, change) : '');
+  };
+
+const lifecycleChange =
+  (verb: 'retired' | 'broughtBack', table: 'filaments' | 'spools' | 'printers'): ActionFormatter =>
+  (context, activity) =>
+    context.translator.t(`activity.deeds.${verb}.${table}`, { id: named(context, activity, table) });
+
+const added =
+  (
+    table: 'filaments' | 'printers' | 'jobs',
+    detail: (activity: Activity) => string = () => '',
+  ): ActionFormatter =>
+  (context, activity) => {
+    const id = named(context, activity, table);
+    return withDetail(
+      context.translator,
+      context.translator.t(`activity.deeds.added.${table}`, { id }),
+      detail(activity),
+    );
+  };
+
+const productOf = (activity: Activity) =>
+  ['maker', 'material', 'colour']
+    .map((field) => text(after(activity, 'filaments', field)))
+    .filter((part) => part !== '')
+    .join(' ');
+
+const addedSpools: ActionFormatter = ({ translator: { t, number } }, activity) => {
+  const ids = activity.changes.flatMap(({ table, id, before }) =>
+    table === 'spools' && before === null ? [id] : [],
+  );
+  const [first = '', last = ''] = [ids[0], ids.at(-1)];
+  return ids.length > 1
+    ? t('activity.deeds.addedSpools', { number: number(ids.length), first, last })
+    : t('activity.deeds.added.spools', { id: first });
+};
+
+const weighed: ActionFormatter = ({ translator }, activity) => {
+  const change = find(activity, 'spools');
+  const [was = '', is = ''] = [change?.before, change?.after].map((side) =>
+    formatFieldValue(translator, 'remainingMg', side?.remainingMg),
+  );
+  return translator.t('activity.deeds.weighed', { id: change?.id ?? '', was, is });
+};
+
+const moved: ActionFormatter = ({ translator, printer }, activity) => {
+  const { t } = translator;
+  const change = find(activity, 'spools');
+  const [was, is] = [change?.before ?? {}, change?.after ?? {}];
+  const id = change?.id ?? '';
+  const slot = formatFieldValue(translator, 'slot', is.slot ?? was.slot);
+  if (text(is.printer) !== '')
+    return t('activity.deeds.put', { id, printer: printer(text(is.printer)), slot });
+  if (is.printer === undefined && 'slot' in is) return t('activity.deeds.toSlot', { id, slot });
+  const [from, place] = [text(was.printer), text(is.location)];
+  if (from === '')
+    return place === '' ? t('activity.deeds.toNoPlace', { id }) : t('activity.deeds.toPlace', { id, place });
+  return place === ''
+    ? t('activity.deeds.out', { id, printer: printer(from) })
+    : t('activity.deeds.outTo', { id, printer: printer(from), place });
+};
+
+const maintained: ActionFormatter = (context, activity) => {
+  const into = after(activity, 'printers', 'state') === 'maintenance';
+  const printer = named(context, activity, 'printers');
+  return context.translator.t(`activity.deeds.${into ? 'intoMaintenance' : 'backToWork'}`, { printer });
+};
+
+const started: ActionFormatter = ({ translator, printer }, activity) =>
+  translator.t('activity.deeds.started', {
+    // Starting another copy of a running job changes no job field.
+    id: idOf(activity, 'jobs') || text(after(activity, 'prints', 'job')),
+    printer: printer(text(after(activity, 'prints', 'printer'))),
+    spool: text(after(activity, 'prints', 'spool')),
+  });
+
+const changedSpool: ActionFormatter = ({ translator: { t }, printer }, activity) => {
+  const change = find(activity, 'prints');
+  const [was, is] = [text(change?.before?.spool), text(change?.after?.spool)];
+  // The new spool takes the old one's slot unless it was already loaded.
+  const into = activity.changes.find(({ table, id }) => table === 'spools' && id === is)?.after?.printer;
+  return text(into) === ''
+    ? t('activity.deeds.changedSpool', { was, is })
+    : t('activity.deeds.changedSpoolOn', { was, is, printer: printer(text(into)) });
+};
+
+/** Includes the total filament used by the prints that ended. */
+const ended =
+  (outcome: 'finished' | 'failed' | 'cancelled'): ActionFormatter =>
+  ({ translator, printer }, activity) => {
+    const { t } = translator;
+    const used = activity.changes
+      .filter(({ table }) => table === 'prints')
+      .reduce((sum, change) => sum + Number(change.after?.usedMg ?? 0), 0);
+    const id = idOf(activity, 'jobs');
+    const printerNames = activity.changes.flatMap((change) =>
+      change.table === 'printers' ? [printer(change.id)] : [],
+    );
+    const message =
+      outcome === 'cancelled' || printerNames.length === 0
+        ? t(`activity.deeds.${outcome}`, { id })
+        : t(`activity.deeds.${outcome}On`, { id, printers: printerNames.join(', ') });
+    return withDetail(
+      translator,
+      message,
+      used > 0 ? t('activity.used', { grams: translator.grams(used) }) : '',
+    );
+  };
+
+const job =
+  (phrase: (activity: Activity) => 'moved' | 'held' | 'goesOn'): ActionFormatter =>
+  ({ translator: { t } }, activity) =>
+    t(`activity.deeds.${phrase(activity)}`, { id: idOf(activity, 'jobs') });
+
+type MemberActionKey = keyof typeof catalogue.deeds.member;
+const isMemberActionKey = (name: string): name is MemberActionKey =>
+  Object.hasOwn(catalogue.deeds.member, name);
+
+/** Formats a membership activity, whose note names its target. Returns null for other activities. */
+function formatMemberAction({ t }: Translator, { action, note: name }: Activity): string | null {
+  const [kind, phrase = ''] = action.split('.');
+  if (kind !== 'member') return null;
+  const named = name !== '' && isMemberActionKey(`${phrase}For`) ? `${phrase}For` : phrase;
+  return isMemberActionKey(named) ? t(`activity.deeds.member.${named}`, { name }) : null;
+}
+
+const fileOf = (activity: Activity) => text(after(activity, 'jobs', 'file'));
+
+const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
+  'filament.create': added('filaments', productOf),
+  'filament.edit': edited('filaments'),
+  'filament.retire': lifecycleChange('retired', 'filaments'),
+  'filament.restore': lifecycleChange('broughtBack', 'filaments'),
+  'spool.create': addedSpools,
+  'spool.edit': edited('spools'),
+  'spool.weigh': weighed,
+  'spool.move': moved,
+  'spool.retire': lifecycleChange('retired', 'spools'),
+  'spool.restore': lifecycleChange('broughtBack', 'spools'),
+  'printer.create': added('printers'),
+  'printer.edit': edited('printers'),
+  'printer.clear': (context, activity) =>
+    context.translator.t('activity.deeds.cleared', { printer: named(context, activity, 'printers') }),
+  'printer.maintain': maintained,
+  'printer.retire': lifecycleChange('retired', 'printers'),
+  'printer.restore': lifecycleChange('broughtBack', 'printers'),
+  'job.create': added('jobs', fileOf),
+  'job.repeat': ({ translator: { t } }, activity) =>
+    t('activity.deeds.repeated', { file: fileOf(activity), id: idOf(activity, 'jobs') }),
+  'job.edit': edited('jobs'),
+  'job.move': job(() => 'moved'),
+  'job.hold': job((activity) => (after(activity, 'jobs', 'held') === true ? 'held' : 'goesOn')),
+  'job.start': started,
+  'job.changeSpool': changedSpool,
+  'job.finish': ended('finished'),
+  'job.fail': ended('failed'),
+  'job.cancel': ended('cancelled'),
+  'activity.undo': (context, activity) => {
+    const { t } = context.translator;
+    const { depth = 0 } = context;
+    const original = depth < MAX_DEPTH ? context.original(activity.undoes ?? '') : undefined;
+    return original === undefined
+      ? t('activity.deeds.undone', {
+          id: activity.undoes ?? '',
+          changes: changes(context, { ...activity, changes: primaryChanges(activity.changes) }),
+        })
+      : t('activity.deeds.tookBack', { deed: phrase({ ...context, depth: depth + 1 }, original) });
+  },
+};

@@ -1,0 +1,66 @@
+/** Formats changes to records. */
+import type { ActivityChange } from '../../../shared/domain/activity/activity.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import { fieldName, isVisibleField, formatFieldValue } from '../../lib/format-field.ts';
+
+/** Formats the user-visible fields of a change: `note none → for Ada`. */
+export function formatFieldChanges(
+  translator: Translator,
+  { table, before, after: now }: ActivityChange,
+): string {
+  return Object.keys(now ?? {})
+    .filter((field) => isVisibleField(table, field))
+    .map((field) =>
+      translator.t('activity.change', {
+        field: fieldName(translator, field),
+        was: formatFieldValue(translator, field, before?.[field]),
+        is: formatFieldValue(translator, field, now?.[field]),
+      }),
+    )
+    .join(', ');
+}
+
+/**
+ * Formats each changed record with its fields.
+ * @param id formats a record's id
+ */
+export function formatChanges(
+  translator: Translator,
+  changes: readonly ActivityChange[],
+  id: (change: ActivityChange) => string = (change) => change.id,
+): string {
+  return changes
+    .map((change) =>
+      withDetail(
+        translator,
+        translator.t(`activity.records.${change.table}`, { id: id(change) }),
+        change.before === null ? '' : formatFieldChanges(translator, change),
+      ),
+    )
+    .join('; ');
+}
+
+/** The fields that sum up a reverted job or print. Weights, times and counts follow from them. */
+const PRIMARY_FIELDS = { jobs: ['status'], prints: ['outcome', 'spool'] } as const;
+
+/** Drops the changes that follow from others. */
+export function primaryChanges(changes: readonly ActivityChange[]): readonly ActivityChange[] {
+  for (const table of ['jobs', 'prints'] as const) {
+    const primary = changes.flatMap((change) => {
+      const fields = PRIMARY_FIELDS[table].filter(
+        (field) => change.table === table && field in (change.after ?? {}),
+      );
+      const only = (side: ActivityChange['after']) =>
+        side && Object.fromEntries(fields.map((field) => [field, side[field]]));
+      return fields.length === 0
+        ? []
+        : [{ ...change, before: only(change.before), after: only(change.after) }];
+    });
+    if (primary.length > 0) return primary;
+  }
+  return changes;
+}
+
+/** Appends `detail` unless it is empty. */
+export const withDetail = ({ t }: Translator, phrase: string, detail: string): string =>
+  detail === '' ? phrase : t('activity.detailed', { deed: phrase, detail });

@@ -1,0 +1,107 @@
+import { Plus } from 'lucide-react';
+import { memo } from 'react';
+import type { Filament, Spool } from '../../../shared/domain/model.ts';
+import { ActionMenu } from '../../components/action-menu.tsx';
+import { idOf, VirtualList } from '../../components/virtual-list.tsx';
+import { InlineNotice } from '../../components/inline-notice.tsx';
+import { useRecordActions } from '../../components/record-actions.tsx';
+import { SavingIndicator } from '../../components/saving-indicator.tsx';
+import { StatusBadge } from '../../components/status-badge.tsx';
+import { Swatch } from '../../components/swatch.tsx';
+import { openDialog } from '../../store/ui-store.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { SpoolRow } from './spool-row.tsx';
+
+type FilamentCardProps = Readonly<{ filament: Filament; spools: readonly Spool[] }>;
+
+/** A filament and its spools. Each row re-renders only when its own spool changes. */
+export function FilamentCard({ filament, spools }: FilamentCardProps) {
+  const { t } = useTranslator();
+  const left = spools.reduce((sum, spool) => sum + (spool.retired ? 0 : spool.remainingMg), 0);
+  return (
+    <article
+      className="card filament"
+      aria-label={t('filament.card.name', { id: filament.id })}
+      data-state={filament.retired ? 'retired' : 'offered'}
+    >
+      <FilamentHeader filament={filament} left={spools.length === 0 ? null : left} />
+      <InlineNotice scope={`filament:${filament.id}`} />
+      {spools.length === 0 ? (
+        <p className="muted card-none">{t('filament.card.noSpools')}</p>
+      ) : (
+        <Spools filament={filament.id} spools={spools} />
+      )}
+    </article>
+  );
+}
+
+const ROW_HEIGHT = 36;
+
+function Spools({ filament, spools }: Readonly<{ filament: string; spools: readonly Spool[] }>) {
+  const { t } = useTranslator();
+  return (
+    <table
+      role="table"
+      className="spools"
+      aria-label={t('filament.card.spools', { id: filament })}
+      aria-rowcount={spools.length + 1}
+    >
+      <thead role="rowgroup" className="sr-only">
+        <tr role="row">
+          <th role="columnheader">{t('filament.spool.spool')}</th>
+          <th role="columnheader">{t('filament.spool.left')}</th>
+          <th role="columnheader">{t('filament.spool.note')}</th>
+          <th role="columnheader">{t('filament.spool.actions')}</th>
+        </tr>
+      </thead>
+      <VirtualList as="tbody" items={spools} getKey={idOf} rowHeight={ROW_HEIGHT}>
+        {(spool, position) => <SpoolRow spool={spool} {...position} />}
+      </VirtualList>
+    </table>
+  );
+}
+
+const FilamentHeader = memo(function FilamentHeader({
+  filament,
+  left,
+}: Readonly<{ filament: Filament; left: number | null }>) {
+  const { t } = useTranslator();
+  const { id, maker, material, colour, hex, moreHexes, retired } = filament;
+  const actions = useRecordActions('filament', filament);
+  return (
+    <header className="card-head">
+      <Swatch hex={hex} more={moreHexes} large />
+      <div className="card-title">
+        <h2 className="truncate">{colour}</h2>
+        <p className="muted truncate">
+          {maker !== '' && `${maker} `}
+          <span className="material">{material}</span> <span className="id">{id}</span>
+        </p>
+      </div>
+      <SavingIndicator subject="filament" id={id} />
+      {retired ? <StatusBadge state="retired" /> : left !== null && <RemainingWeight mg={left} />}
+      {!retired && (
+        <button
+          type="button"
+          className="button icon quiet"
+          aria-label={t('filament.addSpool')}
+          title={t('filament.addSpoolOf', { colour })}
+          onClick={() => openDialog({ form: 'spool.create', filament: id })}
+        >
+          <Plus aria-hidden size={16} />
+        </button>
+      )}
+      <ActionMenu label={t('filament.card.more', { id })} actions={actions} />
+    </header>
+  );
+});
+
+function RemainingWeight({ mg }: Readonly<{ mg: number }>) {
+  const { t, roughly } = useTranslator();
+  return (
+    <p className="filament-left">
+      <span aria-hidden>{roughly(mg)}</span>
+      <span className="sr-only">{t('filament.card.left', { left: roughly(mg) })}</span>
+    </p>
+  );
+}

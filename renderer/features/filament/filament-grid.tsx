@@ -1,0 +1,54 @@
+import { SearchX } from 'lucide-react';
+import { memo, useMemo } from 'react';
+import { EmptyState } from '../../components/empty-state.tsx';
+import { useIncrementalRender } from '../../components/use-incremental-render.tsx';
+import { setFilter } from '../filters-store.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { type FilamentFilter, filamentGroups } from './selectors.ts';
+import { FilamentCard } from './filament-card.tsx';
+
+/** Cards rendered per batch. */
+const BATCH_SIZE = 12;
+
+/** One card per filament, with its spools. */
+export const FilamentGrid = memo(function FilamentGrid({ filter }: Readonly<{ filter: FilamentFilter }>) {
+  const filaments = useReplica(({ tables }) => tables.filaments);
+  const spools = useReplica(({ tables }) => tables.spools);
+  const groups = useMemo(() => filamentGroups({ filaments, spools }, filter), [filaments, spools, filter]);
+  const [renderedCount, sentinel] = useIncrementalRender(groups.length, BATCH_SIZE);
+  if (groups.length === 0) return <NoResults search={filter.search.trim()} />;
+  return (
+    <>
+      <div className="shelf">
+        {groups.slice(0, renderedCount).map(({ filament, spools }) => (
+          <FilamentCard key={filament.id} filament={filament} spools={spools} />
+        ))}
+      </div>
+      {sentinel}
+    </>
+  );
+});
+
+function NoResults({ search }: Readonly<{ search: string }>) {
+  const { t } = useTranslator();
+  if (search === '')
+    return (
+      <EmptyState icon={<SearchX aria-hidden size={32} />} title={t('filament.nothing.title')}>
+        {t('filament.nothing.allRetired')}
+      </EmptyState>
+    );
+  return (
+    <EmptyState
+      icon={<SearchX aria-hidden size={32} />}
+      title={t('filament.nothing.title')}
+      action={
+        <button type="button" className="button" onClick={() => setFilter('filament', { search: '' })}>
+          {t('filament.nothing.clear')}
+        </button>
+      }
+    >
+      {t('filament.nothing.called', { search })}
+    </EmptyState>
+  );
+}

@@ -1,0 +1,131 @@
+import { Layers, Plus } from 'lucide-react';
+import { useDeferredValue } from 'react';
+import { CheckBox } from '../../components/check-box.tsx';
+import { EmptyState } from '../../components/empty-state.tsx';
+import { ImportExportMenu, ImportButton } from '../imports/import-export-menu.tsx';
+import { PendingRecords } from '../../components/saving-indicator.tsx';
+import { ScreenHeader } from '../../components/screen-header.tsx';
+import { SearchBox } from '../../components/search-box.tsx';
+import { openDialog } from '../../store/ui-store.ts';
+import { setFilter, useFilters } from '../filters-store.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { useSpoolList } from './spool-list-store.ts';
+import { anyRetired, stock } from './selectors.ts';
+import { formatStock } from './format-stock.ts';
+import { SpoolList } from './list/spool-list.tsx';
+import { FilamentGrid } from './filament-grid.tsx';
+import { ReorderList } from './reorder-list.tsx';
+import { ViewSwitch } from './view-switch.tsx';
+
+/** The inventory, grouped by filament or as a flat spool list. */
+export function FilamentScreen() {
+  const { t } = useTranslator();
+  const hasFilaments = useReplica(({ tables }) => tables.filaments.size > 0);
+  const saving = (
+    <>
+      <PendingRecords subject="filament" />
+      <PendingRecords subject="spool" />
+    </>
+  );
+  if (!hasFilaments) {
+    return (
+      <>
+        <ScreenHeader title={t('filament.title')} summary={t('filament.noneYet')} />
+        {saving}
+        <EmptyState
+          icon={<Layers aria-hidden size={32} />}
+          title={t('filament.empty.title')}
+          action={
+            <div className="empty-actions">
+              <AddSpool />
+              <AddFilament />
+              <ImportButton />
+            </div>
+          }
+        >
+          {t('filament.empty.text')}
+        </EmptyState>
+      </>
+    );
+  }
+  return (
+    <>
+      <Header />
+      {saving}
+      <ReorderList />
+      <Spools />
+    </>
+  );
+}
+
+/** Defers the filter so that typing re-renders only the list, once per keystroke. */
+function Spools() {
+  const view = useSpoolList((list) => list.view);
+  const filter = useDeferredValue(useFilters((filters) => filters.filament));
+  return (
+    <>
+      <div className="filament-views">
+        <ViewSwitch view={view} />
+        <ShowRetired />
+      </div>
+      {view === 'products' ? <FilamentGrid filter={filter} /> : <SpoolList filter={filter} />}
+    </>
+  );
+}
+
+function ShowRetired() {
+  const { t } = useTranslator();
+  const hasRetired = useReplica(({ tables }) => anyRetired(tables.filaments) || anyRetired(tables.spools));
+  const checked = useFilters((filters) => filters.filament.retired);
+  if (!hasRetired) return null;
+  return (
+    <CheckBox
+      label={t('filament.showRetired')}
+      checked={checked}
+      onChange={(retired) => setFilter('filament', { retired })}
+    />
+  );
+}
+
+/** Subscribes separately so the search box updates before the list re-renders. */
+function Header() {
+  const words = useTranslator();
+  const { t } = words;
+  const spools = useReplica(({ tables }) => tables.spools);
+  const filter = useFilters((filters) => filters.filament);
+  return (
+    <ScreenHeader title={t('filament.title')} summary={formatStock(words, stock(spools))}>
+      <SearchBox
+        label={t('filament.search')}
+        value={filter.search}
+        onChange={(search) => setFilter('filament', { search })}
+      />
+      <AddFilament />
+      <AddSpool />
+      <ImportExportMenu
+        exports={{ filament: t('filament.exportFilament'), spools: t('filament.exportSpools') }}
+      />
+    </ScreenHeader>
+  );
+}
+
+function AddFilament() {
+  const { t } = useTranslator();
+  return (
+    <button type="button" className="button" onClick={() => openDialog({ form: 'filament.create' })}>
+      <Plus aria-hidden size={16} />
+      {t('filament.addFilament')}
+    </button>
+  );
+}
+
+function AddSpool() {
+  const { t } = useTranslator();
+  return (
+    <button type="button" className="button primary" onClick={() => openDialog({ form: 'spool.create' })}>
+      <Plus aria-hidden size={16} />
+      {t('filament.addSpool')}
+    </button>
+  );
+}

@@ -1,0 +1,14 @@
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { Stock } from './selectors.ts';
+
+/** Returns, for example, `40 spools, 21.40 kg left, 6 running low`. */
+export function formatStock(
+  { t, number, roughly }: Translator,
+  { spools, remainingMg, little }: Stock,
+): string {
+  if (spools === 0) return t('filament.stock.none');
+  const params = { count: spools, spools: number(spools), left: roughly(remainingMg) };
+  return little === 0
+    ? t('filament.stock.all', params)
+    : t('filament.stock.little', { ...params, little: number(little) });
+}

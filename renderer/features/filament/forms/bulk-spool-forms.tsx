@@ -1,0 +1,108 @@
+/** Bulk spool dialogs. Each sends a single command for all selected spools. */
+import { useState } from 'react';
+import { z } from 'zod';
+import { Commands } from '../../../../shared/domain/commands.ts';
+import type { Spool } from '../../../../shared/domain/model.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+import { commonText, batchFor, formatSpoolIds } from '../spool-batch.ts';
+import { pickChanged } from '../../../components/forms/pick-changed.ts';
+import { CommandForm } from '../../../components/forms/command-form.tsx';
+import { ConfirmForm } from '../../../components/forms/confirm-form.tsx';
+import { CheckboxField, TextField } from '../../../components/forms/fields.tsx';
+
+type BulkProps = Readonly<{ ids: readonly string[] }>;
+
+const spool = Commands['spool.create'].shape;
+const moveSchema = z.object({ location: spool.location.unwrap() });
+const checkbox = z.string();
+const editSchema = z.object({
+  note: spool.note.unwrap(),
+  lot: spool.lot.unwrap(),
+  openedNow: checkbox,
+  driedNow: checkbox,
+});
+
+/** The value of a field that all the spools shared when the dialog opened. */
+function useCommonValue(ids: readonly string[], field: (spool: Spool) => string): string {
+  const spools = useReplica(({ tables }) => tables.spools);
+  const [common] = useState(() =>
+    commonText(
+      ids.flatMap((id) => {
+        const record = spools.get(id);
+        return record === undefined ? [] : [field(record)];
+      }),
+    ),
+  );
+  return common;
+}
+
+/** Moves the spools to one shelf location, unloading any that are in printers. */
+export function MoveSpools({ ids }: BulkProps) {
+  const words = useTranslator();
+  const { t, number } = words;
+  const location = useCommonValue(ids, (record) => record.location);
+  return (
+    <CommandForm
+      title={t('filament.many.moveTitle', { count: ids.length, spools: number(ids.length) })}
+      description={t('filament.many.together', { which: formatSpoolIds(words, ids) })}
+      submit={t('filament.many.moveSubmit')}
+      schema={moveSchema}
+      defaults={{ location }}
+      command={(body) =>
+        batchFor(ids, (id) => ({ type: 'spool.move', id, printer: null, slot: null, ...body }))
+      }
+    >
+      <TextField name="location" label={t('filament.many.shelf')} hint={t('filament.many.shelfHint')} />
+    </CommandForm>
+  );
+}
+
+export function EditSpools({ ids }: BulkProps) {
+  const words = useTranslator();
+  const { t, number } = words;
+  const note = useCommonValue(ids, (record) => record.note);
+  const lot = useCommonValue(ids, (record) => record.lot);
+  const hint = t('filament.many.keeps');
+  return (
+    <CommandForm
+      title={t('filament.many.editTitle', { count: ids.length, spools: number(ids.length) })}
+      description={t('filament.many.together', { which: formatSpoolIds(words, ids) })}
+      submit={t('filament.many.save')}
+      schema={editSchema}
+      defaults={{ note, lot, openedNow: '', driedNow: '' }}
+      command={({ openedNow, driedNow, ...texts }, changed) => {
+        const now = Date.now();
+        const timestamps = {
+          ...(openedNow !== '' && { openedAt: now }),
+          ...(driedNow !== '' && { driedAt: now }),
+        };
+        return batchFor(ids, (id) => ({
+          type: 'spool.edit',
+          id,
+          ...pickChanged(texts, changed),
+          ...timestamps,
+        }));
+      }}
+    >
+      <TextField name="note" label={t('filament.many.note')} hint={hint} />
+      <TextField name="lot" label={t('filament.many.lot')} hint={hint} />
+      <CheckboxField name="openedNow" label={t('filament.many.opened')} />
+      <CheckboxField name="driedNow" label={t('filament.many.dried')} />
+    </CommandForm>
+  );
+}
+
+export function RetireSpools({ ids }: BulkProps) {
+  const words = useTranslator();
+  const { t, number } = words;
+  const countParams = { count: ids.length, spools: number(ids.length) };
+  return (
+    <ConfirmForm
+      title={t('filament.many.retireTitle', countParams)}
+      description={t('filament.many.retireText', { which: formatSpoolIds(words, ids) })}
+      submit={t('filament.many.retireSubmit', countParams)}
+      command={batchFor(ids, (id) => ({ type: 'spool.retire', id }))}
+    />
+  );
+}

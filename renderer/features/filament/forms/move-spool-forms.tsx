@@ -1,0 +1,64 @@
+import { useWatch } from 'react-hook-form';
+import type { Printer, Spool } from '../../../../shared/domain/model.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { CommandForm } from '../../../components/forms/command-form.tsx';
+import { SelectField, TextField } from '../../../components/forms/fields.tsx';
+import { SlotOptions, SpoolOptions } from '../../jobs/forms/record-options.tsx';
+import { spoolLoad, spoolMove } from '../../../components/forms/schemas/entity-schemas.ts';
+
+/** Puts a spool into an empty slot. */
+export function LoadSlot({ printer, slot }: Readonly<{ printer: Printer; slot: number }>) {
+  const { t } = useTranslator();
+  const { id } = printer;
+  return (
+    <CommandForm
+      title={
+        printer.slots === 1
+          ? t('forms.printer.load', { id })
+          : t('forms.printer.loadSlot', { id, slot: String(slot) })
+      }
+      submit={t('forms.printer.loadSubmit')}
+      schema={spoolLoad}
+      defaults={{ spool: '' }}
+      command={({ spool }) => ({ type: 'spool.move', id: spool, printer: id, slot })}
+    >
+      <SelectField name="spool" label={t('forms.fields.spool')}>
+        <SpoolOptions none={t('forms.choose.spool')} />
+      </SelectField>
+    </CommandForm>
+  );
+}
+
+/** Moves a spool to a shelf or a printer slot. */
+export function MoveSpool({ spool }: Readonly<{ spool: Spool }>) {
+  const { t } = useTranslator();
+  const { id, printer, slot, location } = spool;
+  return (
+    <CommandForm
+      title={t('forms.spool.move', { id })}
+      submit={t('forms.spool.moveSubmit')}
+      schema={spoolMove}
+      defaults={{ to: printer === null ? '' : `${printer}/${slot ?? 1}`, location }}
+      command={(body) => ({ type: 'spool.move', id, ...body })}
+    >
+      <SelectField name="to" label={t('forms.fields.whereTo')}>
+        <SlotOptions spool={id} />
+      </SelectField>
+      <ShelfField />
+    </CommandForm>
+  );
+}
+
+function ShelfField() {
+  const { t } = useTranslator();
+  const to = useWatch<Record<string, string>>({ name: 'to' });
+  if (to !== '') return null;
+  return (
+    <TextField
+      name="location"
+      label={t('forms.fields.shelf')}
+      placeholder={t('forms.spool.shelfExample')}
+      hint={t('forms.mayBeEmpty')}
+    />
+  );
+}

@@ -1,0 +1,95 @@
+import { MATERIALS } from '../../../../shared/domain/model.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+import { materialsOf } from '../selectors.ts';
+import { ColourValueField, SuggestField, TextField } from '../../../components/forms/fields.tsx';
+import { MoreFields } from '../../../components/forms/more-fields.tsx';
+
+export const emptyProduct = { maker: '', material: 'PLA', colour: '', hex: '' };
+
+/** Fields that identify a filament. The material cannot change after creation. */
+export function ProductFields({ material = true }: Readonly<{ material?: boolean }>) {
+  const { t } = useTranslator();
+  return (
+    <>
+      <TextField
+        name="maker"
+        label={t('forms.fields.maker')}
+        width={material ? 4 : 6}
+        placeholder="Prusament"
+      />
+      {material && <MaterialField />}
+      <TextField
+        name="colour"
+        label={t('forms.fields.colour')}
+        width={3}
+        placeholder={t('forms.filament.colourExample')}
+      />
+      <ColourValueField name="hex" label={t('forms.fields.hex')} width={3} />
+    </>
+  );
+}
+
+/** Free-text material. Suggests common materials and those already in the shop. */
+function MaterialField() {
+  const { t } = useTranslator();
+  const known = useReplica(({ tables }) => materialsOf(tables.filaments));
+  const suggestions = [...new Set<string>([...MATERIALS, ...known])];
+  return (
+    <SuggestField name="material" label={t('forms.fields.material')} width={2} suggestions={suggestions} />
+  );
+}
+
+const DETAILS = [
+  ...['netMg', 'emptyReelMg', 'priceCents', 'nozzleC', 'bedC', 'reorderBelowMg', 'diameterUm'],
+  ...['densityMgPerCm3', 'article', 'moreHexes', 'note'],
+];
+
+/** Optional filament properties. */
+export function ProductDetails() {
+  const { t, number, money } = useTranslator();
+  return (
+    <MoreFields names={DETAILS}>
+      <TextField name="netMg" label={t('forms.fields.netMg')} width={3} numeric placeholder="1000" />
+      <TextField
+        name="emptyReelMg"
+        label={t('forms.fields.emptyReelMg')}
+        width={3}
+        numeric
+        placeholder={t('forms.unknown')}
+      />
+      <TextField
+        name="priceCents"
+        label={t('forms.fields.price')}
+        width={3}
+        numeric
+        placeholder={money(2_490)}
+      />
+      <TextField
+        name="reorderBelowMg"
+        label={t('forms.fields.reorderBelow')}
+        width={3}
+        numeric
+        placeholder={t('forms.never')}
+      />
+      <TextField name="nozzleC" label={t('forms.fields.nozzleC')} width={2} numeric placeholder="215" />
+      <TextField name="bedC" label={t('forms.fields.bedC')} width={2} numeric placeholder="60" />
+      <TextField name="diameterUm" label={t('forms.fields.diameter')} width={2} numeric />
+      <TextField
+        name="densityMgPerCm3"
+        label={t('forms.fields.density')}
+        width={3}
+        numeric
+        placeholder={number(1.24)}
+      />
+      <TextField name="article" label={t('forms.fields.article')} width={3} />
+      <TextField
+        name="moreHexes"
+        label={t('forms.fields.moreHexes')}
+        placeholder="#ffffff, #1a2b3c"
+        hint={t('forms.filament.hexesHint')}
+      />
+      <TextField name="note" label={t('forms.fields.note')} />
+    </MoreFields>
+  );
+}

@@ -1,0 +1,120 @@
+import { useState } from 'react';
+import { newKey } from '../../../store/commands/command-client.ts';
+import { useCommandClient } from '../../../store/commands/command-context.ts';
+import { saveDraft, createShopNotifier, useUiStore } from '../../../store/ui-store.ts';
+import type { UnconfirmedCommand } from '../../../store/ui-store.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+import { formatOutcome } from '../../../store/commands/format-outcome.ts';
+import { toDraftValues, fromDraftValues, goToSpool } from '../weighing-state.ts';
+import type { Weighing } from '../weighing-state.ts';
+import { formatIssue } from '../../../components/forms/format-issue.ts';
+import { formatDraftWarning } from '../../../components/forms/draft-warning.ts';
+import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
+
+export type WeighingController = Readonly<{
+  weighing: Weighing;
+  busy: boolean;
+  /** A command with an unknown outcome, to be retried with the same key. */
+  unconfirmed: UnconfirmedCommand | null;
+  /** Validation or command error. */
+  errorMessage: string | null;
+  /** Confirmation of the last saved weight. */
+  saved: string;
+  setWeight: (weight: string) => void;
+  setWithReel: (withReel: boolean) => void;
+  save: () => void;
+  skip: () => void;
+  back: () => void;
+}>;
+
+/**
+ * State for weighing spools one by one. Input is kept until the shop accepts it, across refusals, read-only
+ * periods and reloads.
+ */
+export function useWeighing(ids: readonly string[]): WeighingController {
+  const commander = useCommandClient();
+  const words = useTranslator();
+  const { t } = words;
+  const { spoolWeight } = useSchemas();
+  const [{ dialog, draft }] = useState(() => useUiStore.getState());
+  const [weighing, setWeighing] = useState(() => fromDraftValues(draft?.values ?? {}));
+  const [unconfirmed, setUnconfirmed] = useState<UnconfirmedCommand | null>(draft?.doubt ?? null);
+  const [busy, setBusy] = useState(false);
+  const [errorMessage, setErrorMessage] = useState<string | null>(() => formatDraftWarning(words, draft));
+  const [saved, setSaved] = useState('');
+
+  const update = (next: Weighing, nextUnconfirmed: UnconfirmedCommand | null = null) => {
+    setWeighing(next);
+    setUnconfirmed(nextUnconfirmed);
+    saveDraft({ values: toDraftValues(next), doubt: nextUnconfirmed });
+  };
+
+  /** Ignores input while saving, since it would be lost on advancing to the next spool. */
+  const change = (typed: Partial<Pick<Weighing, 'weight' | 'withReel'>>) => {
+    if (!busy) update({ ...weighing, ...typed });
+  };
+
+  const send = async (id: string, attempt: UnconfirmedCommand) => {
+    setBusy(true);
+    setErrorMessage(null);
+    saveDraft({ values: toDraftValues(weighing), doubt: attempt });
+    const notify = createShopNotifier();
+    const outcome = await commander.send(attempt.command, attempt.key);
+    setBusy(false);
+    const isOpen = useUiStore.getState().dialog === dialog;
+    if (outcome.kind === 'accepted') {
+      if (!isOpen) return;
+      const left = useReplica.getState().tables.spools.get(id)?.remainingMg ?? 0;
+      setSaved(t('filament.weighing.saved', { id, left: words.grams(left) }));
+      update(goToSpool(weighing, weighing.at + 1, weighing.weighed + 1));
+      return;
+    }
+    const text = formatOutcome(words, outcome);
+    const nextUnconfirmed = outcome.kind === 'unknown' ? attempt : null;
+    if (!isOpen) {
+      notify('page', { text: `${t('filament.spool.weighIt', { id })}: ${text}`, doubt: nextUnconfirmed });
+      return;
+    }
+    setErrorMessage(text);
+    update(weighing, nextUnconfirmed);
+  };
+
+  const save = () => {
+    const id = ids[weighing.at];
+    if (busy || id === undefined) return;
+    if (unconfirmed !== null) {
+      void send(id, unconfirmed);
+      return;
+    }
+    const { data: mg, error } = spoolWeight.safeParse(weighing.weight);
+    if (mg === undefined) {
+      const label = t(weighing.withReel ? 'filament.weighing.gross' : 'filament.weighing.net');
+      const [issue] = error.issues;
+      setErrorMessage(issue ? formatIssue(words, issue, label, 'remainingMg') : null);
+      return;
+    }
+    const weight = weighing.withReel ? { grossMg: mg } : { remainingMg: mg };
+    void send(id, { key: newKey(), command: { type: 'spool.weigh', id, ...weight } });
+  };
+
+  /** Moves to another spool without saving this one. */
+  const jumpTo = (at: number) => {
+    if (busy) return;
+    setErrorMessage(null);
+    update(goToSpool(weighing, at));
+  };
+
+  return {
+    weighing,
+    busy,
+    unconfirmed,
+    errorMessage,
+    saved,
+    setWeight: (weight) => change({ weight }),
+    setWithReel: (withReel) => change({ withReel }),
+    save,
+    skip: () => jumpTo(weighing.at + 1),
+    back: () => jumpTo(weighing.at - 1),
+  };
+}

@@ -1,0 +1,106 @@
+import { Archive, ArchiveRestore, ArrowRightLeft, Pencil, Scale, X } from 'lucide-react';
+import { useMemo } from 'react';
+import { MAX_BATCH } from '../../../../shared/domain/commands.ts';
+import { BusyButton } from '../../../components/busy-button.tsx';
+import { InlineNotice } from '../../../components/inline-notice.tsx';
+import { openDialog } from '../../../store/ui-store.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+import { updateSelection, useSpoolList } from '../spool-list-store.ts';
+import { EMPTY_SELECTION, withAll } from '../../../lib/selection.ts';
+import { selectedIds } from '../spool-list-selectors.ts';
+import { RESTORE_SCOPE, useRestore } from './use-restore.ts';
+
+/**
+ * Bulk actions for the selected spools, including any hidden by filters. `shown` lists the visible ids in
+ * order.
+ */
+export function SelectionBar({ shown }: Readonly<{ shown: readonly string[] }>) {
+  const { t, number } = useTranslator();
+  const ids = useSpoolList(({ selection }) => selection.ids);
+  const spools = useReplica(({ tables }) => tables.spools);
+  const { all, usable, retired, hidden } = useMemo(
+    () => selectedIds(ids, spools, shown),
+    [ids, spools, shown],
+  );
+  const [restoring, restore] = useRestore();
+  const countParams = (count: number) => ({ count, spools: number(count) });
+  const open = (
+    form: 'spools.move' | 'spools.edit' | 'spools.retire' | 'spools.weigh',
+    targetIds: typeof all,
+  ) => openDialog({ form, ids: targetIds });
+  const tooMany = all.length > MAX_BATCH;
+  return (
+    <>
+      <p role="status" className="sr-only">
+        {all.length > 0 && t('filament.many.chosen', countParams(all.length))}
+      </p>
+      {all.length > 0 && (
+        <div role="region" className="selected-bar" aria-label={t('filament.many.bar')}>
+          <p className="selected-count">
+            <strong>{t('filament.many.chosen', countParams(all.length))}</strong>
+            {hidden > 0 && (
+              <span className="muted">{t('filament.many.hidden', { spools: number(hidden) })}</span>
+            )}
+          </p>
+          <button
+            type="button"
+            className="button icon quiet"
+            aria-label={t('filament.many.clear')}
+            title={t('filament.many.clear')}
+            onClick={() => updateSelection(() => EMPTY_SELECTION)}
+          >
+            <X aria-hidden size={16} />
+          </button>
+          {all.length - hidden < shown.length && (
+            <button
+              type="button"
+              className="button small quiet"
+              onClick={() => updateSelection((selection) => withAll(selection, shown))}
+            >
+              {t('filament.many.all', { spools: number(shown.length) })}
+            </button>
+          )}
+          {tooMany ? (
+            <p className="selected-most">{t('filament.many.tooMany', { most: number(MAX_BATCH) })}</p>
+          ) : (
+            <div className="selected-actions">
+              {usable.length > 0 && (
+                <button type="button" className="button" onClick={() => open('spools.move', usable)}>
+                  <ArrowRightLeft aria-hidden size={15} />
+                  {t('filament.many.move')}
+                </button>
+              )}
+              <button type="button" className="button" onClick={() => open('spools.edit', all)}>
+                <Pencil aria-hidden size={15} />
+                {t('filament.many.edit')}
+              </button>
+              {usable.length > 0 && (
+                <>
+                  <button type="button" className="button" onClick={() => open('spools.weigh', usable)}>
+                    <Scale aria-hidden size={15} />
+                    {t('filament.many.weigh')}
+                  </button>
+                  <button type="button" className="button" onClick={() => open('spools.retire', usable)}>
+                    <Archive aria-hidden size={15} />
+                    {t('filament.many.retire')}
+                  </button>
+                </>
+              )}
+              {retired.length > 0 && (
+                <BusyButton
+                  busy={restoring}
+                  icon={<ArchiveRestore aria-hidden size={15} />}
+                  onClick={() => restore(retired)}
+                >
+                  {t('filament.many.restore')}
+                </BusyButton>
+              )}
+            </div>
+          )}
+          <InlineNotice scope={RESTORE_SCOPE} />
+        </div>
+      )}
+    </>
+  );
+}

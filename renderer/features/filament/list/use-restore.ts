@@ -1,0 +1,39 @@
+import { useState } from 'react';
+import { formatRefusal } from '../../../../shared/contract/refusal-messages.ts';
+import { newKey } from '../../../store/commands/command-client.ts';
+import { useCommandClient } from '../../../store/commands/command-context.ts';
+import { createShopNotifier } from '../../../store/ui-store.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { dismissNotice } from '../../../store/commands/dismiss-notice.ts';
+import { batchFor } from '../spool-batch.ts';
+import { formatOutcome } from '../../../store/commands/format-outcome.ts';
+
+/** Notice scope for restore errors. */
+export const RESTORE_SCOPE = 'spools';
+
+/** Restores retired spools atomically. Returns `[busy, restore]`. */
+export function useRestore(): readonly [boolean, (ids: readonly string[]) => void] {
+  const commander = useCommandClient();
+  const words = useTranslator();
+  const [busy, setBusy] = useState(false);
+  const restore = async (ids: readonly string[]) => {
+    const attempt = { key: newKey(), command: batchFor(ids, (id) => ({ type: 'spool.restore', id })) };
+    setBusy(true);
+    dismissNotice(RESTORE_SCOPE);
+    const notify = createShopNotifier();
+    const outcome = await commander.send(attempt.command, attempt.key);
+    setBusy(false);
+    if (outcome.kind === 'accepted') return;
+    const { refusal } = outcome.kind === 'refused' ? outcome : { refusal: null };
+    const text =
+      // The refusal may only name a retired filament, so add the spool's id.
+      refusal?.code === 'inBatch'
+        ? words.t('filament.many.refusedFor', {
+            id: ids[refusal.params.at] ?? '',
+            why: formatRefusal(words, refusal.params.refusal),
+          })
+        : formatOutcome(words, outcome);
+    notify(RESTORE_SCOPE, { text, doubt: outcome.kind === 'unknown' ? attempt : null });
+  };
+  return [busy, (ids) => void restore(ids)];
+}

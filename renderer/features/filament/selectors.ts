@@ -1,0 +1,123 @@
+/** Selectors for filament and spools. */
+import { productName } from '../../../shared/contract/refusal-messages.ts';
+import type { Filament, Shop, Spool } from '../../../shared/domain/model.ts';
+import { type FilamentStock, isLow, needsReorder, stockOf } from '../../../shared/domain/filaments/stock.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import { byId, groupBy, weakMemo } from '../../lib/collections.ts';
+
+/** `short`: less remains than jobs have reserved. */
+export type SpoolWarning = 'short' | 'empty' | 'low' | null;
+
+/** Returns the unreserved milligrams; negative if the spool is over-reserved. */
+export function freeMg(spool: Spool): number {
+  return spool.remainingMg - spool.reservedMg;
+}
+
+/** Returns `In XL-1, slot 3` or the storage location, which may be empty. */
+export function formatSpoolLocation(
+  { t, number }: Translator,
+  { printer, slot, location }: Pick<Spool, 'printer' | 'slot' | 'location'>,
+): string {
+  if (printer === null) return location;
+  return slot === null || slot === 1
+    ? t('filament.place.inPrinter', { printer })
+    : t('filament.place.inSlot', { printer, slot: number(slot) });
+}
+
+export function getSpoolWarning(spool: Spool): SpoolWarning {
+  if (freeMg(spool) < 0) return 'short';
+  if (spool.remainingMg === 0) return 'empty';
+  return isLow(spool) ? 'low' : null;
+}
+
+export const filamentsInOrder = weakMemo((filaments: Shop['filaments']): readonly Filament[] =>
+  [...filaments.values()].sort(
+    (a, b) =>
+      Number(a.retired) - Number(b.retired) ||
+      a.material.localeCompare(b.material) ||
+      productName(a).localeCompare(productName(b)) ||
+      byId(a, b),
+  ),
+);
+
+const none: readonly Spool[] = [];
+
+const spoolsByFilament = weakMemo((spools: Shop['spools']): ReadonlyMap<string, readonly Spool[]> => {
+  const sorted = [...spools.values()].sort((a, b) => Number(a.retired) - Number(b.retired) || byId(a, b));
+  return groupBy(sorted, (spool) => spool.filament);
+});
+
+/** The spools of a filament; retired ones last. */
+export function spoolsOf(spools: Shop['spools'], filament: string): readonly Spool[] {
+  return spoolsByFilament(spools).get(filament) ?? none;
+}
+
+/** The distinct materials of active filament. */
+export const materialsOf = weakMemo((filaments: Shop['filaments']): readonly string[] => [
+  ...new Set(
+    filamentsInOrder(filaments)
+      .filter(({ retired }) => !retired)
+      .map(({ material }) => material),
+  ),
+]);
+
+/** Returns the distinct colours of a material, ignoring case. */
+export function coloursOf(filaments: Shop['filaments'], material: string): readonly string[] {
+  const colours = new Map<string, string>();
+  for (const filament of filamentsInOrder(filaments)) {
+    if (filament.retired || filament.material !== material) continue;
+    const key = filament.colour.toLowerCase();
+    if (!colours.has(key)) colours.set(key, filament.colour);
+  }
+  return [...colours.values()].sort((a, b) => a.localeCompare(b));
+}
+
+/** Returns the filament to reorder, scarcest first. */
+export function shortages(tables: Pick<Shop, 'filaments' | 'spools' | 'demands'>): readonly FilamentStock[] {
+  const ratio = ({ freeMg, filament: { reorderBelowMg } }: FilamentStock) => freeMg / (reorderBelowMg ?? 1);
+  return stockOf(tables)
+    .filter(needsReorder)
+    .sort((a, b) => ratio(a) - ratio(b) || byId(a.filament, b.filament));
+}
+
+export type FilamentFilter = Readonly<{ search: string; retired: boolean }>;
+export type FilamentGroup = Readonly<{ filament: Filament; spools: readonly Spool[] }>;
+
+/**
+ * Groups spools by filament. A search keeps all spools of a matching filament, and otherwise only the
+ * matching spools.
+ */
+export function filamentGroups(
+  tables: Pick<Shop, 'filaments' | 'spools'>,
+  { search, retired }: FilamentFilter,
+): readonly FilamentGroup[] {
+  const query = search.trim().toLowerCase();
+  const matches = (text: string) => text.toLowerCase().includes(query);
+  return filamentsInOrder(tables.filaments).flatMap((filament) => {
+    if (filament.retired && !retired) return [];
+    const spools = spoolsOf(tables.spools, filament.id).filter((spool) => retired || !spool.retired);
+    if (query === '' || matches(`${productName(filament)} ${filament.id}`)) return [{ filament, spools }];
+    const matching = spools.filter((spool) =>
+      matches(`${spool.id} ${spool.note} ${spool.location} ${spool.lot} ${spool.printer ?? ''}`),
+    );
+    return matching.length > 0 ? [{ filament, spools: matching }] : [];
+  });
+}
+
+export type Stock = Readonly<{ spools: number; remainingMg: number; reservedMg: number; little: number }>;
+
+/** Totals of the active spools. `little` counts those with a warning. */
+export const stock = weakMemo((spools: Shop['spools'] | readonly Spool[]): Stock => {
+  const active = [...spools.values()].filter((spool) => !spool.retired);
+  const sum = (pick: (spool: Spool) => number) => active.reduce((total, spool) => total + pick(spool), 0);
+  return {
+    spools: active.length,
+    remainingMg: sum((spool) => spool.remainingMg),
+    reservedMg: sum((spool) => spool.reservedMg),
+    little: active.filter((spool) => getSpoolWarning(spool) !== null).length,
+  };
+});
+
+export const anyRetired = weakMemo((table: Shop['filaments'] | Shop['spools']): boolean =>
+  [...table.values()].some(({ retired }) => retired),
+);

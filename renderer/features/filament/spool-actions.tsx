@@ -1,0 +1,39 @@
+import { ArrowRightLeft, Scale } from 'lucide-react';
+import type { Spool } from '../../../shared/domain/model.ts';
+import { ActionMenu } from '../../components/action-menu.tsx';
+import { useRecordActions } from '../../components/record-actions.tsx';
+import { openDialog } from '../../store/ui-store.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+
+/** A spool's Weigh button and action menu. */
+export function SpoolActions({ spool }: Readonly<{ spool: Spool }>) {
+  const { t } = useTranslator();
+  const { id, retired } = spool;
+  const getRecordActions = useRecordActions('spool', spool);
+  const actions = () => {
+    const common = getRecordActions();
+    if (retired) return common;
+    const move = {
+      label: t('filament.spool.move'),
+      icon: <ArrowRightLeft aria-hidden size={15} />,
+      run: () => openDialog({ form: 'spool.move', id }),
+    };
+    return [...common.slice(0, -1), move, ...common.slice(-1)];
+  };
+  return (
+    <>
+      {!retired && (
+        <button
+          type="button"
+          className="button icon quiet"
+          aria-label={t('filament.spool.weigh')}
+          title={t('filament.spool.weighIt', { id })}
+          onClick={() => openDialog({ form: 'spool.weigh', id })}
+        >
+          <Scale aria-hidden size={15} />
+        </button>
+      )}
+      <ActionMenu label={t('filament.card.more', { id })} actions={actions} />
+    </>
+  );
+}

@@ -1,0 +1,38 @@
+import { CircleAlert, TriangleAlert } from 'lucide-react';
+import type { Spool } from '../../../shared/domain/model.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { freeMg, getSpoolWarning } from './selectors.ts';
+
+/** A spool's remaining weight as a bar and as text. The reserved part is hatched and low stock is flagged. */
+export function SpoolBar({ spool }: Readonly<{ spool: Spool }>) {
+  const { t, roughly } = useTranslator();
+  const mark = getSpoolWarning(spool);
+  const share = (mg: number) => `${(100 * Math.min(1, Math.max(0, mg / spool.totalMg))).toFixed(1)}%`;
+  const Icon = mark === 'low' ? TriangleAlert : CircleAlert;
+  return (
+    <div className="spool-bar" data-mark={mark ?? 'fine'}>
+      <div className="bar" aria-hidden>
+        <span className="bar-left" style={{ inlineSize: share(spool.remainingMg) }}>
+          <span
+            className="bar-reserved"
+            style={{
+              inlineSize: `${(100 * Math.min(1, spool.remainingMg === 0 ? 0 : spool.reservedMg / spool.remainingMg)).toFixed(1)}%`,
+            }}
+          />
+        </span>
+      </div>
+      <span className="spool-amount">
+        {t('filament.spool.of', {
+          remaining: roughly(spool.remainingMg),
+          total: roughly(spool.totalMg),
+        })}
+      </span>
+      {mark !== null && (
+        <span className="mark" data-mark={mark}>
+          <Icon aria-hidden size={13} />
+          {t(`filament.spool.${mark}`, { amount: roughly(-freeMg(spool)) })}
+        </span>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,172 @@
+/** Filters and sorts the spool list. Fast enough to run on every keystroke with thousands of spools. */
+import { productName } from '../../../shared/contract/refusal-messages.ts';
+import type { Filament, Shop, Spool } from '../../../shared/domain/model.ts';
+import { freeMg, getSpoolWarning } from './selectors.ts';
+import { weakMemo } from '../../lib/collections.ts';
+
+/** `filament` is undefined only while the two tables are inconsistent. */
+export type SpoolEntry = Readonly<{ spool: Spool; filament: Filament | undefined }>;
+
+export const COLUMNS = [
+  'product',
+  'id',
+  'remaining',
+  'free',
+  'place',
+  'lot',
+  'opened',
+  'dried',
+  'note',
+] as const;
+export type Column = (typeof COLUMNS)[number];
+/** Columns that many shops never fill in. */
+const OPTIONAL_COLUMNS = ['lot', 'opened', 'dried'] as const satisfies readonly Column[];
+
+/** The optional columns that are empty for every spool. */
+export const unusedColumns = weakMemo((spools: Shop['spools']): readonly Column[] => {
+  const all = [...spools.values()];
+  const hasValue = {
+    lot: ({ lot }: Spool) => lot !== '',
+    opened: ({ openedAt }: Spool) => openedAt !== null,
+    dried: ({ driedAt }: Spool) => driedAt !== null,
+  };
+  return OPTIONAL_COLUMNS.filter((column) => !all.some(hasValue[column]));
+});
+
+export type SpoolOrder = Readonly<{ column: Column; descending: boolean }>;
+
+export const PLACES = ['shelf', 'printer'] as const;
+export type SpoolFilter = Readonly<{
+  /** Terms that must all match, in any order and ignoring case. */
+  search: string;
+  /** Empty for any. */
+  material: string;
+  place: '' | (typeof PLACES)[number];
+  /** Only spools with a warning: short, empty or low. */
+  little: boolean;
+  retired: boolean;
+}>;
+
+/** Search text and sort keys, cached per spool and filament. */
+type IndexedSpool = SpoolEntry &
+  Readonly<{ text: string; keys: Readonly<Record<Column, string | number | null>> }>;
+
+/** Returns a key whose code unit order is natural order: `S-9` before `S-10`, `Ä` with `A`. */
+export function sortKey(text: string): string {
+  return text
+    .normalize('NFKD')
+    .replace(/\p{M}/gu, '')
+    .toLowerCase()
+    .replace(/\d+/g, (digits) => digits.padStart(12, '0'));
+}
+
+const known = new WeakMap<Spool, IndexedSpool>();
+
+function indexSpool(spool: Spool, filament: Filament | undefined): IndexedSpool {
+  const cached = known.get(spool);
+  if (cached !== undefined && cached.filament === filament) return cached;
+  const product = filament === undefined ? '' : productName(filament);
+  const texts = [product, spool.filament, filament?.hex, ...(filament?.moreHexes ?? [])];
+  const own = [spool.id, spool.note, spool.location, spool.lot, spool.printer];
+  const entry: IndexedSpool = {
+    spool,
+    filament,
+    text: [...texts, ...own].join('\n').toLowerCase(),
+    keys: {
+      product: sortKey(`${filament?.material ?? ''} ${product}`),
+      id: sortKey(spool.id),
+      remaining: spool.remainingMg,
+      free: freeMg(spool),
+      place: placeKey(spool),
+      lot: textKey(spool.lot),
+      opened: spool.openedAt,
+      dried: spool.driedAt,
+      note: textKey(spool.note),
+    },
+  };
+  known.set(spool, entry);
+  return entry;
+}
+
+const textKey = (text: string) => (text === '' ? null : sortKey(text));
+
+/** Shelves first, then printers slot by slot. */
+function placeKey({ printer, slot, location }: Spool): string | null {
+  if (printer !== null) return `1${sortKey(`${printer} ${slot ?? 1}`)}`;
+  return location === '' ? null : `0${sortKey(location)}`;
+}
+
+/** Sorted by product and id, which breaks ties in every column. */
+const inOrder = weakMemo((spools: Shop['spools']) =>
+  weakMemo((filaments: Shop['filaments']): readonly IndexedSpool[] =>
+    [...spools.values()]
+      .map((spool) => indexSpool(spool, filaments.get(spool.filament)))
+      .sort((a, b) => compare(a.keys.product, b.keys.product) || compare(a.keys.id, b.keys.id)),
+  ),
+);
+
+function compare(a: string | number, b: string | number): number;
+function compare(a: string | number | null, b: string | number | null): number;
+function compare(a: string | number | null, b: string | number | null): number {
+  if (a === b || a === null || b === null) return 0;
+  return a < b ? -1 : 1;
+}
+
+/** Returns the matching spools in the given order. Empty values always sort last. */
+export function spoolList(
+  { spools, filaments }: Pick<Shop, 'spools' | 'filaments'>,
+  filter: SpoolFilter,
+  { column, descending }: SpoolOrder,
+): readonly SpoolEntry[] {
+  const found = inOrder(spools)(filaments).filter(matchesFilter(filter));
+  const sign = descending ? -1 : 1;
+  return found.sort((left, right) => {
+    const [a, b] = [left.keys[column], right.keys[column]];
+    if (a === null || b === null) return Number(a === null) - Number(b === null);
+    return sign * compare(a, b);
+  });
+}
+
+function matchesFilter({ search, material, place, little, retired }: SpoolFilter) {
+  const terms = search.toLowerCase().split(/\s+/).filter(Boolean);
+  return ({ spool, filament, text }: IndexedSpool) =>
+    (retired || !spool.retired) &&
+    (material === '' || filament?.material === material) &&
+    (place === '' || (place === 'printer') === (spool.printer !== null)) &&
+    (!little || (!spool.retired && getSpoolWarning(spool) !== null)) &&
+    terms.every((word) => text.includes(word));
+}
+
+/** Returns the order after a click on a column. Clicking the current column reverses it. */
+export function toggleSort(order: SpoolOrder, column: Column): SpoolOrder {
+  return order.column === column ? { column, descending: !order.descending } : { column, descending: false };
+}
+
+export type Selected = Readonly<{
+  /** Ids in list order, followed by the hidden ones. */
+  all: readonly string[];
+  usable: readonly string[];
+  retired: readonly string[];
+  /** The number of selected spools hidden by the filter. */
+  hidden: number;
+}>;
+
+/** Returns the selected spools that still exist. `shown` holds the visible ids in order. */
+export function selectedIds(
+  ids: ReadonlySet<string>,
+  spools: Shop['spools'],
+  shown: readonly string[],
+): Selected {
+  if (ids.size === 0) return { all: [], usable: [], retired: [], hidden: 0 };
+  const visible = shown.filter((id) => ids.has(id));
+  const known = new Set(visible);
+  const rest = [...ids].filter((id) => !known.has(id) && spools.has(id));
+  const all = [...visible, ...rest];
+  const isRetired = (id: string) => spools.get(id)?.retired === true;
+  return {
+    all,
+    usable: all.filter((id) => !isRetired(id)),
+    retired: all.filter(isRetired),
+    hidden: rest.length,
+  };
+}

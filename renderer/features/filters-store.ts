@@ -1,0 +1,24 @@
+/** Each screen's filters, preserved across navigation. */
+import { create } from 'zustand';
+import type { ActivityFilter } from './activity/selectors.ts';
+import type { FilamentFilter } from './filament/selectors.ts';
+import type { JobFilter } from './jobs/selectors.ts';
+import type { PrinterFilter } from './printers/group-selectors.ts';
+
+export type Filters = Readonly<{
+  printers: PrinterFilter;
+  filament: FilamentFilter;
+  activity: ActivityFilter;
+  jobs: Readonly<{ status: JobFilter; search: string }>;
+}>;
+
+export const useFilters = create<Filters>()(() => ({
+  printers: { retired: false, group: null, state: null },
+  filament: { search: '', retired: false },
+  activity: { search: '', person: '', kind: '', time: '' },
+  jobs: { status: 'All', search: '' },
+}));
+
+export function setFilter<S extends keyof Filters>(screen: S, changed: Partial<Filters[S]>): void {
+  useFilters.setState((filters) => ({ [screen]: { ...filters[screen], ...changed } }));
+}

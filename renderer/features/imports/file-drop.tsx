@@ -1,0 +1,97 @@
+import { FileUp } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { Trans } from 'react-i18next';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import type { SelectedFile } from './import-steps.ts';
+
+type FileDropProps = Readonly<{
+  chosen: SelectedFile | null;
+  /** Whether another file may be chosen now. */
+  enabled: boolean;
+  onFile: (file: File) => void;
+}>;
+
+/** Drop zone and file picker. Shows the selected file's name. */
+export function FileDrop({ chosen, enabled, onFile }: FileDropProps) {
+  const input = useRef<HTMLInputElement>(null);
+  const { t, dateAndTime } = useTranslator();
+  const isDragOver = useWindowDrop(enabled, onFile);
+  return (
+    <div className="file-drop" data-over={isDragOver} data-chosen={chosen !== null}>
+      <FileUp aria-hidden size={chosen === null ? 26 : 18} />
+      {chosen === null ? (
+        <p>
+          <Trans t={t} i18nKey="imports.drop" components={{ name: <span className="nowrap" /> }} />
+        </p>
+      ) : (
+        <div className="file-drop-name">
+          <p>{chosen.name}</p>
+          {chosen.kept && chosen.file !== null && (
+            <small className="muted">
+              {t('imports.asOf', { when: dateAndTime(chosen.file.lastModified) })}
+            </small>
+          )}
+        </div>
+      )}
+      <button
+        type="button"
+        className="button"
+        data-first
+        aria-disabled={!enabled}
+        onClick={() => enabled && input.current?.click()}
+      >
+        {t(chosen === null ? 'imports.choose' : 'imports.another')}
+      </button>
+      <input
+        ref={input}
+        type="file"
+        className="sr-only"
+        tabIndex={-1}
+        aria-label={t('imports.file')}
+        accept=".csv,.tsv,.txt,.json,text/csv,application/json"
+        onChange={(event) => {
+          const [file] = event.target.files ?? [];
+          // Reset so the same file can be selected again after it is fixed.
+          event.target.value = '';
+          if (file !== undefined && enabled) onFile(file);
+        }}
+      />
+    </div>
+  );
+}
+
+/**
+ * Accepts drops anywhere in the window; the browser would otherwise navigate to a file dropped outside the
+ * dialog.
+ */
+function useWindowDrop(enabled: boolean, onFile: (file: File) => void): boolean {
+  const [isDragOver, setDragOver] = useState(false);
+  const latest = useRef({ enabled, onFile });
+  useEffect(() => {
+    latest.current = { enabled, onFile };
+  });
+  useEffect(() => {
+    const drag = (event: DragEvent) => {
+      event.preventDefault();
+      setDragOver(latest.current.enabled);
+    };
+    const leave = (event: DragEvent) => {
+      if (event.relatedTarget === null) setDragOver(false);
+    };
+    const drop = (event: DragEvent) => {
+      event.preventDefault();
+      setDragOver(false);
+      const [file] = event.dataTransfer?.files ?? [];
+      if (file !== undefined && latest.current.enabled) latest.current.onFile(file);
+    };
+    addEventListener('dragover', drag);
+    addEventListener('dragleave', leave);
+    addEventListener('drop', drop);
+    return () => {
+      removeEventListener('dragover', drag);
+      removeEventListener('dragleave', leave);
+      removeEventListener('drop', drop);
+    };
+  }, []);
+  return isDragOver;
+}

@@ -1,0 +1,191 @@
+/** Formats import plans and results. */
+import { formatFileIssue } from '../../../shared/contract/file-issues.ts';
+import {
+  type FileNote,
+  type FilePosition,
+  isSheet,
+  type ImportPreview,
+} from '../../../shared/contract/files.ts';
+import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
+import type { SingleInput } from '../../../shared/domain/commands.ts';
+import type { Outcome } from '../../store/commands/command-client.ts';
+import { fieldName } from '../../lib/format-field.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+
+/** `Line 3, Hex`; `spools[2].price`; empty for the file as a whole. */
+export function formatFilePosition({ t }: Translator, { line, column, path }: FilePosition): string {
+  if (line === undefined) return path ?? '';
+  if (column === undefined || column === null) return t('imports.place.line', { line });
+  return /^\d+$/.test(String(column))
+    ? t('imports.place.character', { line, character: column })
+    : t('imports.place.column', { line, column });
+}
+
+/** Translates an issue, falling back to the workstation's English message if it has no code. */
+export const formatImportIssue = (translator: Translator, { message, why }: FileNote): string =>
+  why === undefined ? message : formatFileIssue(translator, why);
+
+/** Returns the file-level error if it is the only error. */
+export function formatFileError(translator: Translator, { errors }: ImportPreview): string | null {
+  const [only, ...others] = errors;
+  if (only === undefined || others.length > 0 || formatFilePosition(translator, only) !== '') return null;
+  return formatImportIssue(translator, only);
+}
+
+export function formatImportFailure(
+  translator: Translator,
+  outcome: Exclude<Outcome, { kind: 'accepted' | 'unknown' }>,
+): string {
+  const { t } = translator;
+  switch (outcome.kind) {
+    case 'refused':
+      return t('imports.shopChanged', { why: formatRefusal(translator, outcome.refusal) });
+    case 'unavailable':
+      return t('imports.unavailable');
+    case 'failed':
+      return t('imports.failed', {
+        message: outcome.internal === true ? t('imports.whyNot.internal') : outcome.message,
+      });
+  }
+}
+
+/** `3 printers`: records of the kind that the file holds. */
+function counted({ t }: Translator, { kind }: ImportPreview, count: number): string {
+  const key = kind !== null && isSheet(kind) ? kind : 'records';
+  return t(`imports.counted.${key}`, { count });
+}
+
+/** Summarises the plan, or why nothing would be imported. */
+export function formatImportPlan(translator: Translator, planned: ImportPreview): string {
+  const { t } = translator;
+  const { counts, commands } = planned;
+  const { creates, changes, same, errors } = counts;
+  const fileError = formatFileError(translator, planned);
+  if (fileError !== null) return fileError;
+  if (errors > 0) return t('imports.errors', { count: errors });
+  if (commands.length === 0 && planned.leftOut !== undefined) return withRemainder(translator, planned, '');
+  if (commands.length === 0)
+    return same === 0
+      ? t('imports.nothing')
+      : t('imports.allHere', { counted: counted(translator, planned, same) });
+  const part = (key: 'add' | 'change' | 'stay', count: number) =>
+    count > 0 ? [t(`imports.would.${key}`, { count, counted: counted(translator, planned, count) })] : [];
+  const parts = [...part('add', creates), ...part('change', changes), ...part('stay', same)];
+  return withRemainder(translator, planned, t('imports.would.sentence', { parts: parts.join(', ') }));
+}
+
+/** Appends the numbers of deferred and skipped records. */
+function withRemainder({ t }: Translator, { left, leftOut }: ImportPreview, summary: string): string {
+  const later = left === undefined ? '' : t('imports.left', { count: left });
+  return joined(summary, later, leftOut === undefined ? '' : t('imports.leftOut', { count: leftOut }));
+}
+
+/** Summarises a completed import. */
+export function formatImportResult(translator: Translator, planned: ImportPreview): string {
+  const { t } = translator;
+  const part = (key: 'added' | 'changed', count: number) =>
+    count > 0 ? [t(`imports.did.${key}`, { counted: counted(translator, planned, count) })] : [];
+  const parts = [...part('added', planned.counts.creates), ...part('changed', planned.counts.changes)];
+  return withRemainder(translator, planned, t('imports.did.sentence', { parts: parts.join(', ') }));
+}
+
+export type PreviewRow = Readonly<{ where: string; id: string; isNew: boolean; words: string }>;
+
+/** Returns a row for each record to be created or updated, in file order. */
+export function toPreviewRows(
+  translator: Translator,
+  { creates, changes, commands }: ImportPreview,
+): readonly PreviewRow[] {
+  const commandsById = new Map<string, SingleInput[]>();
+  /** Create commands without an explicit id, in row order. */
+  const unnamed: SingleInput[] = [];
+  for (const command of commands) {
+    const id = 'id' in command ? command.id : undefined;
+    if (typeof id === 'string') commandsById.set(id, [...(commandsById.get(id) ?? []), command]);
+    else if (command.type.endsWith('.create'))
+      unnamed.push(...Array<SingleInput>(countOf(command)).fill(command));
+  }
+  const rows = [
+    ...creates.map((row) => ({ row, isNew: true })),
+    ...changes.map((row) => ({ row, isNew: false })),
+  ].map(({ row, isNew }) => {
+    const rowCommands = commandsById.get(row.id) ?? (isNew ? unnamed.splice(0, 1) : []);
+    return {
+      line: row.line ?? 0,
+      where: formatFilePosition(translator, row),
+      id: row.id,
+      isNew,
+      words: describeRow(translator, rowCommands, isNew),
+    };
+  });
+  return rows.sort((a, b) => a.line - b.line);
+}
+
+/** The number of rows a command covers. Identical spools share one command. */
+const countOf = (command: SingleInput) => (command.type === 'spool.create' ? (command.count ?? 1) : 1);
+
+/** Message keys for changes other than edits. */
+const CHANGE_KEYS = {
+  'spool.weigh': 'left',
+  'spool.move': 'place',
+  'spool.retire': 'retired',
+  'spool.restore': 'backInUse',
+  'filament.retire': 'retired',
+  'filament.restore': 'backInUse',
+  'printer.retire': 'retired',
+  'printer.restore': 'backInUse',
+  'printer.maintain': 'maintenance',
+  'job.hold': 'onHold',
+} as const;
+
+const hasChangeKey = (type: string): type is keyof typeof CHANGE_KEYS => Object.hasOwn(CHANGE_KEYS, type);
+
+function describeRow(translator: Translator, commands: readonly SingleInput[], isNew: boolean): string {
+  if (isNew)
+    return (
+      commands.map((command) => describeNewRecord(translator, command)).find((name) => name !== '') ?? ''
+    );
+  const labels = commands.flatMap(({ type, ...fields }) => {
+    if (hasChangeKey(type)) return [translator.t(`imports.deeds.${CHANGE_KEYS[type]}`)];
+    if (!type.endsWith('.edit')) return [];
+    return Object.keys(fields)
+      .filter((field) => field !== 'id')
+      .map((field) => fieldName(translator, field));
+  });
+  return [...new Set(labels)].join(', ');
+}
+
+const joined = (...parts: readonly (string | null | undefined)[]) =>
+  parts.filter((part) => part !== undefined && part !== null && part !== '').join(' ');
+
+/** Describes a new record in enough detail to spot a mistake. */
+function describeNewRecord({ t, number, grams }: Translator, command: SingleInput): string {
+  switch (command.type) {
+    case 'printer.create': {
+      const { maker, model, nozzlesUm = [], materials = [] } = command;
+      const nozzles = nozzlesUm.map((um) => number(um / 1_000)).join(', ');
+      return joinDetails(
+        joined(maker, model),
+        nozzles === '' ? '' : t('fields.mm', { numbers: nozzles }),
+        materials.join(', '),
+      );
+    }
+    case 'filament.create':
+      return joined(command.maker, command.material, command.colour);
+    case 'spool.create': {
+      const { filament, totalMg, remainingMg, location } = command;
+      const amount = t('imports.amount', { left: grams(remainingMg), total: grams(totalMg) });
+      if ('id' in filament)
+        return joinDetails(t('imports.ofFilament', { filament: filament.id }), amount, location);
+      const { maker, material, colour } = filament.product;
+      return joinDetails(joined(maker, material, colour), amount, location);
+    }
+    case 'job.create':
+      return joinDetails(command.file, `${number(command.copies ?? 1)} × ${grams(command.weightMg)}`);
+    default:
+      return '';
+  }
+}
+
+const joinDetails = (...parts: readonly (string | undefined)[]) =>
+  parts.filter((part) => part !== undefined && part !== '').join(' · ');

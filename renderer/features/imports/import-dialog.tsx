@@ -1,0 +1,87 @@
+import { CircleCheck, LoaderCircle } from 'lucide-react';
+import { BusyButton } from '../../components/busy-button.tsx';
+import { FormHealth } from '../../components/forms/form-health.tsx';
+import { FormError } from '../../components/forms/form-error.tsx';
+import { Modal } from '../../components/modal.tsx';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { FileDrop } from './file-drop.tsx';
+import { isReady } from './import-steps.ts';
+import { PlanView } from './plan-view.tsx';
+import { type ImportController, useImport } from './use-import.ts';
+
+/** Lets the user select a file, preview its changes and import it atomically. */
+export function ImportDialog() {
+  const importer = useImport();
+  const { step, choose, close } = importer;
+  const { t } = useTranslator();
+  const { chosen } = step;
+  const canChooseFile = step.step === 'choose' || step.step === 'looked' || step.step === 'done';
+  return (
+    <Modal
+      title={t('imports.title')}
+      description={t(
+        step.step !== 'done' ? 'imports.before' : step.partly ? 'imports.afterPartly' : 'imports.after',
+      )}
+      wide
+      onClose={close}
+    >
+      <FileDrop chosen={chosen} enabled={canChooseFile} onFile={choose} />
+      <ImportStatus importer={importer} />
+      {(step.step === 'looked' || (step.step === 'sending' && step.planned !== null)) &&
+        step.planned !== null && (
+          <PlanView planned={step.planned} enabled={step.step === 'looked'} onKind={importer.setKind} />
+        )}
+      <FormHealth fields={false} />
+      <ImportFooter importer={importer} />
+    </Modal>
+  );
+}
+
+/** Progress or result. The live regions are always mounted so screen readers announce them. */
+function ImportStatus({ importer: { step } }: Readonly<{ importer: ImportController }>) {
+  const { t } = useTranslator();
+  const error = step.step === 'choose' || step.step === 'looked' ? step.said : null;
+  return (
+    <>
+      <div role="status" className="import-status">
+        {step.step === 'looking' && (
+          <p>
+            <LoaderCircle aria-hidden size={15} className="spin" />
+            {t('imports.looking')}
+          </p>
+        )}
+        {step.step === 'done' && (
+          <p className="import-done">
+            <CircleCheck aria-hidden size={18} />
+            {step.words}
+          </p>
+        )}
+      </div>
+      <FormError message={step.step === 'doubt' ? step.words : error} />
+    </>
+  );
+}
+
+function ImportFooter({ importer: { step, send, close } }: Readonly<{ importer: ImportController }>) {
+  const { t } = useTranslator();
+  const isDone = step.step === 'done';
+  const hasNothingToImport = step.step === 'looked' && !isReady(step);
+  const { left, leftOut } = ('planned' in step ? step.planned : null) ?? {};
+  const finalKey = leftOut === undefined ? 'imports.importAll' : 'imports.importRest';
+  const submitKey = left === undefined ? finalKey : 'imports.importPart';
+  return (
+    <footer className="modal-foot">
+      {!isDone && (
+        <button type="button" className="button" onClick={close}>
+          {t(hasNothingToImport || step.step === 'doubt' ? 'imports.close' : 'imports.cancel')}
+        </button>
+      )}
+      {/* The same button serves every step, so it keeps the focus. */}
+      {(isReady(step) || step.step === 'sending' || step.step === 'doubt' || isDone) && (
+        <BusyButton kind="primary" busy={step.step === 'sending'} onClick={isDone ? close : send}>
+          {t(isDone ? 'imports.done' : step.step === 'doubt' ? 'imports.checkAgain' : submitKey)}
+        </BusyButton>
+      )}
+    </footer>
+  );
+}

@@ -1,0 +1,54 @@
+import { Download, Upload } from 'lucide-react';
+import type { ExportName } from '../../../shared/contract/files.ts';
+import { clearMessage, openDialog, setNotice } from '../../store/ui-store.ts';
+import { useFiles } from '../../store/files/file-client.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { trackSlowTask } from '../../store/slow-tasks-store.ts';
+import { formatExportError } from '../../store/files/format-file-error.ts';
+import { ActionMenu } from '../../components/action-menu.tsx';
+
+/** Returns a function that exports records to a file. Failures appear as a page notice. */
+export function useExport(): (name: ExportName) => void {
+  const files = useFiles();
+  const words = useTranslator();
+  return (name) => {
+    clearMessage('page');
+    void trackSlowTask('files', files.save(name)).then((failed) => {
+      if (failed !== null) setNotice('page', { text: formatExportError(words, failed), doubt: null });
+    });
+  };
+}
+
+type ImportExportMenuProps = Readonly<{
+  /** Menu label for each export. */
+  exports: Readonly<Partial<Record<ExportName, string>>>;
+}>;
+
+/** A screen's import and export menu. */
+export function ImportExportMenu({ exports }: ImportExportMenuProps) {
+  const save = useExport();
+  const { t } = useTranslator();
+  const exportActions = Object.entries(exports).map(([name, label]) => ({
+    label,
+    icon: <Download aria-hidden size={15} />,
+    // `Object.entries` widens the key type.
+    run: () => save(name as ExportName),
+  }));
+  const importAction = {
+    label: t('components.import'),
+    icon: <Upload aria-hidden size={15} />,
+    run: () => openDialog({ form: 'import' }),
+  };
+  return <ActionMenu label={t('components.files')} actions={[...exportActions, importAction]} />;
+}
+
+/** Import button for empty states. */
+export function ImportButton() {
+  const { t } = useTranslator();
+  return (
+    <button type="button" className="button" onClick={() => openDialog({ form: 'import' })}>
+      <Upload aria-hidden size={16} />
+      {t('components.import')}
+    </button>
+  );
+}

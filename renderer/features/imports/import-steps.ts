@@ -1,0 +1,110 @@
+/** The import dialog's state machine, as pure functions. */
+import { FILE_KINDS, type FileKind, type ImportPreview } from '../../../shared/contract/files.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { CommandInput } from '../../../shared/domain/commands.ts';
+import type { Outcome } from '../../store/commands/command-client.ts';
+import type { Draft } from '../../store/ui-store.ts';
+import type { DraftValues } from '../../store/drafts/draft-storage.ts';
+import type { PreviewResult } from '../../store/files/file-client.ts';
+import { formatPreviewError } from '../../store/files/format-file-error.ts';
+import { formatImportResult, formatImportFailure } from './format-import.ts';
+
+export type SelectedFile = Readonly<{
+  name: string;
+  /** Null if it was selected in an earlier window and has not been restored from storage. */
+  file: File | null;
+  /** The kind to import it as. Null means auto-detect. */
+  kind: FileKind | null;
+  /** Restored from an earlier window, so the content may be out of date. */
+  kept?: true;
+}>;
+
+export type ImportStep =
+  | Readonly<{ step: 'choose'; said: string | null; chosen: SelectedFile | null }>
+  | Readonly<{ step: 'looking'; chosen: SelectedFile }>
+  | Readonly<{ step: 'looked'; chosen: SelectedFile; planned: ImportPreview; said: string | null }>
+  | Readonly<{ step: 'sending'; chosen: SelectedFile; planned: ImportPreview | null }>
+  /** The outcome is unknown. Retrying with the same key resolves it. */
+  | Readonly<{ step: 'doubt'; chosen: SelectedFile; words: string }>
+  /** `partly`: some records were skipped. */
+  | Readonly<{ step: 'done'; chosen: SelectedFile; words: string; partly?: true }>;
+
+export const INITIAL_STEP: ImportStep = { step: 'choose', said: null, chosen: null };
+
+/** The draft values for a selected file. Its content is stored separately. */
+export const draftOf = ({ name, kind }: SelectedFile): DraftValues => ({
+  name,
+  ...(kind !== null && { kind }),
+});
+
+/** Returns the step to resume at after a reload. */
+export function afterLoad(words: Translator, draft: Draft | null): ImportStep {
+  const name = draft?.values['name'];
+  if (name === undefined) return INITIAL_STEP;
+  const kind = FILE_KINDS.find((candidate) => candidate === draft?.values['kind']) ?? null;
+  const chosen = { name, file: null, kind };
+  return draft?.doubt ? afterSend(words, chosen, null, { kind: 'unknown' }) : { step: 'looking', chosen };
+}
+
+/**
+ * Returns the step for a file that could not be restored.
+ * @param message warning to show if an earlier import is unconfirmed
+ */
+export function afterFileLost(words: Translator, { name }: SelectedFile, message: string | null): ImportStep {
+  return { step: 'choose', said: message ?? words.t('imports.chooseAgain', { file: name }), chosen: null };
+}
+
+/** Wraps the plan in one atomic batch. */
+export function commandOf({ commands }: ImportPreview): CommandInput {
+  return { type: 'batch', commands };
+}
+
+/** @param message the reason for previewing the file again, if any */
+export function afterPreview(
+  words: Translator,
+  chosen: SelectedFile,
+  preview: PreviewResult,
+  message: string | null = null,
+): ImportStep {
+  return preview.ok
+    ? { step: 'looked', chosen, planned: preview.planned, said: message }
+    : { step: 'choose', said: formatPreviewError(words, preview.why), chosen };
+}
+
+/** @param planned the submitted plan, or null after a reload */
+export function afterSend(
+  words: Translator,
+  chosen: SelectedFile,
+  planned: ImportPreview | null,
+  outcome: Outcome,
+): ImportStep {
+  switch (outcome.kind) {
+    case 'accepted':
+      return {
+        step: 'done',
+        chosen,
+        words: planned === null ? words.t('imports.did.all') : formatImportResult(words, planned),
+        ...(planned?.leftOut !== undefined && { partly: true as const }),
+      };
+    case 'unknown':
+      return { step: 'doubt', chosen, words: words.t('imports.unknown') };
+    default: {
+      const message = formatImportFailure(words, outcome);
+      return planned === null
+        ? { step: 'choose', said: message, chosen }
+        : { step: 'looked', chosen, planned, said: message };
+    }
+  }
+}
+
+/**
+ * Whether more of the file may remain to be imported.
+ * @param planned the submitted plan, if known
+ */
+export const hasMoreParts = ({ kind }: SelectedFile, planned: ImportPreview | null): boolean =>
+  planned === null ? kind === 'everything' : planned.left !== undefined;
+
+/** Whether the step has a plan that can be submitted. */
+export function isReady(step: ImportStep): step is Extract<ImportStep, { step: 'looked' }> {
+  return step.step === 'looked' && step.planned.commands.length > 0;
+}

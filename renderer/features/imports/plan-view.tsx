@@ -1,0 +1,147 @@
+import { CircleAlert, TriangleAlert } from 'lucide-react';
+import { useId } from 'react';
+import { FILE_KINDS } from '../../../shared/contract/files.ts';
+import type { FileKind, FileNote, ImportPreview } from '../../../shared/contract/files.ts';
+import { TextWithIds } from '../../components/text-with-ids.tsx';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import {
+  formatImportIssue,
+  formatFilePosition,
+  formatImportPlan,
+  toPreviewRows,
+  formatFileError,
+} from './format-import.ts';
+
+type PlanViewProps = Readonly<{
+  planned: ImportPreview;
+  enabled: boolean;
+  /** Called when the user overrides the detected file kind. */
+  onKind: (kind: FileKind) => void;
+}>;
+
+/** Import preview: a summary followed by the changes per record, or by the errors. */
+export function PlanView({ planned, enabled, onKind }: PlanViewProps) {
+  const words = useTranslator();
+  const { t } = words;
+  const { errors, warnings, ignored, counts } = planned;
+  return (
+    <div className="plan">
+      <KindField planned={planned} enabled={enabled} onKind={onKind} />
+      <p className="plan-summary" role="status" data-wrong={counts.errors > 0}>
+        {counts.errors > 0 && <CircleAlert aria-hidden size={16} />}
+        {formatImportPlan(words, planned)}
+      </p>
+      {ignored.length > 0 && (
+        <p className="muted plan-ignored">{t('imports.ignored', { columns: ignored.join(', ') })}</p>
+      )}
+      {counts.errors > 0 ? (
+        formatFileError(words, planned) === null && (
+          <Notes title={t('imports.whatIsWrong')} notes={errors} more={counts.errors - errors.length} wrong />
+        )
+      ) : (
+        <Rows planned={planned} />
+      )}
+      {warnings.length > 0 && (
+        <Notes title={t('imports.otherwise')} notes={warnings} more={counts.warnings - warnings.length} />
+      )}
+    </div>
+  );
+}
+
+function KindField({ planned: { kind, sure }, enabled, onKind }: PlanViewProps) {
+  const id = useId();
+  const { t } = useTranslator();
+  return (
+    <div className="field plan-kind">
+      <label htmlFor={id}>{t('imports.what')}</label>
+      <select
+        id={id}
+        value={kind ?? ''}
+        disabled={!enabled}
+        aria-describedby={sure ? undefined : `${id}-below`}
+        onChange={(event) => {
+          const chosen = FILE_KINDS.find((option) => option === event.target.value);
+          if (chosen !== undefined) onKind(chosen);
+        }}
+      >
+        {kind === null && <option value="">{t('imports.notRecognised')}</option>}
+        {FILE_KINDS.map((option) => (
+          <option key={option} value={option}>
+            {t(`imports.kinds.${option}`)}
+          </option>
+        ))}
+      </select>
+      {!sure && (
+        <p id={`${id}-below`} className="hint">
+          {t(kind === null ? 'imports.chooseWhat' : 'imports.guess')}
+        </p>
+      )}
+    </div>
+  );
+}
+
+type NotesProps = Readonly<{ title: string; notes: readonly FileNote[]; more: number; wrong?: boolean }>;
+
+function Notes({ title, notes, more, wrong = false }: NotesProps) {
+  const id = useId();
+  const words = useTranslator();
+  const { t, number } = words;
+  return (
+    <section aria-labelledby={id}>
+      <h3 id={id} className="plan-title">
+        {!wrong && <TriangleAlert aria-hidden size={14} />}
+        {title}
+      </h3>
+      <ul className="plan-list" tabIndex={0} aria-labelledby={id}>
+        {notes.map((note, n) => (
+          // Messages are not unique.
+          <li key={`${n} ${note.message}`}>
+            {formatFilePosition(words, note) !== '' && (
+              <span className="plan-place">{formatFilePosition(words, note)}</span>
+            )}
+            <span>{formatImportIssue(words, note)}</span>
+          </li>
+        ))}
+        {more > 0 && <li className="muted">{t('imports.more', { number: number(more) })}</li>}
+      </ul>
+    </section>
+  );
+}
+
+function Rows({ planned }: Readonly<{ planned: ImportPreview }>) {
+  const words = useTranslator();
+  const { t, number } = words;
+  const { creates, changes, counts } = planned;
+  const more = counts.creates + counts.changes - creates.length - changes.length;
+  if (counts.creates + counts.changes === 0) return null;
+  return (
+    <div className="plan-list" tabIndex={0} role="region" aria-label={t('imports.rows')}>
+      <table className="plan-rows">
+        <thead>
+          <tr>
+            <th scope="col">{t('imports.record')}</th>
+            <th scope="col">{t('imports.happens')}</th>
+            <th scope="col">{t('imports.from')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {toPreviewRows(words, planned).map(({ where, id, isNew, words: description }, n) => (
+            <tr key={`${n} ${id}`}>
+              <th scope="row">
+                <TextWithIds>{id}</TextWithIds>
+              </th>
+              <td>
+                <span className="plan-mark" data-new={isNew}>
+                  {t(isNew ? 'imports.isNew' : 'imports.changes')}
+                </span>{' '}
+                {description}
+              </td>
+              <td className="muted">{where}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {more > 0 && <p className="muted">{t('imports.more', { number: number(more) })}</p>}
+    </div>
+  );
+}

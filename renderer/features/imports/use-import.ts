@@ -1,0 +1,147 @@
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import type { FileKind, ImportPreview } from '../../../shared/contract/files.ts';
+import { newKey } from '../../store/commands/command-client.ts';
+import { useCommandClient } from '../../store/commands/command-context.ts';
+import { closeDialog, saveDraft, createShopNotifier, useUiStore } from '../../store/ui-store.ts';
+import { formatDraftWarning } from '../../components/forms/draft-warning.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import type { UnconfirmedCommand } from '../../store/ui-store.ts';
+import { useFiles } from '../../store/files/file-client.ts';
+import { saveDraftFile, loadDraftFile } from '../../store/drafts/draft-files.ts';
+import { closeForm } from '../../store/drafts/close-form.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { formatOutcome } from '../../store/commands/format-outcome.ts';
+import {
+  afterLoad,
+  afterPreview,
+  afterFileLost,
+  type SelectedFile,
+  afterSend,
+  commandOf,
+  draftOf,
+  hasMoreParts,
+  isReady,
+  type ImportStep,
+} from './import-steps.ts';
+
+export type ImportController = Readonly<{
+  step: ImportStep;
+  /** Previews a file. */
+  choose: (file: File) => void;
+  /** Previews the file again as another kind. */
+  setKind: (kind: FileKind) => void;
+  /** Submits the import, or retries an unconfirmed one. */
+  send: () => void;
+  close: () => void;
+}>;
+
+/**
+ * Drives an import from file selection to outcome. The file, command and idempotency key are persisted until
+ * the dialog closes, so an import resumes after a crash and is applied at most once.
+ */
+export function useImport(): ImportController {
+  const files = useFiles();
+  const commander = useCommandClient();
+  const [{ dialog, draft, draftId }] = useState(() => useUiStore.getState());
+  const unconfirmed = useRef<UnconfirmedCommand | null>(draft?.doubt ?? null);
+  /** The import may have been applied, and it is too late to check. */
+  const lost = useRef(draft?.lost === true);
+  const words = useTranslator();
+  const [step, setStep] = useState<ImportStep>(() => afterLoad(words, draft));
+  const connected = useReplica(({ connection }) => connection === 'connected');
+  /** Used to discard the results of superseded previews. */
+  const latestPreviewId = useRef(0);
+
+  const preview = async (chosen: SelectedFile, reason: string | null = null) => {
+    if (chosen.file === null) return;
+    const nextDraft = { values: draftOf(chosen), doubt: null, ...(lost.current && { lost: true as const }) };
+    const message = reason ?? formatDraftWarning(words, nextDraft);
+    saveDraft(nextDraft);
+    const previewId = ++latestPreviewId.current;
+    setStep({ step: 'looking', chosen });
+    const result = await files.preview(chosen.file, chosen.kind);
+    if (previewId === latestPreviewId.current) setStep(afterPreview(words, chosen, result, message));
+  };
+
+  const resume = useEffectEvent((file: File | null) => {
+    // Another file has been selected in the meantime.
+    if (latestPreviewId.current > 0 || step.chosen === null || step.chosen.file !== null) return;
+    const chosen = { ...step.chosen, file, kept: true } as const;
+    if (step.step !== 'looking') setStep({ ...step, chosen });
+    else if (file?.name !== chosen.name)
+      setStep(afterFileLost(words, chosen, formatDraftWarning(words, draft)));
+    else void preview(chosen);
+  });
+  useEffect(() => {
+    let cancelled = false;
+    // The preview needs a connection to the workstation.
+    if (draftId !== null && connected)
+      void loadDraftFile(draftId).then((file) => {
+        if (!cancelled) resume(file);
+      });
+    return () => {
+      cancelled = true;
+    };
+  }, [draftId, connected]);
+
+  const formatNotice = ({ name }: SelectedFile, outcome: Parameters<typeof formatOutcome>[1]) =>
+    words.t('imports.notice', { file: name, what: formatOutcome(words, outcome) });
+
+  const send = async (chosen: SelectedFile, planned: ImportPreview | null, attempt: UnconfirmedCommand) => {
+    unconfirmed.current = attempt;
+    saveDraft({ values: draftOf(chosen), doubt: attempt });
+    setStep({ step: 'sending', chosen, planned });
+    const notify = createShopNotifier();
+    const outcome = await commander.send(attempt.command, attempt.key);
+    if (useUiStore.getState().dialog !== dialog) {
+      if (outcome.kind !== 'accepted')
+        notify('page', {
+          text: formatNotice(chosen, outcome),
+          doubt: outcome.kind === 'unknown' ? attempt : null,
+        });
+      return;
+    }
+    if (outcome.kind !== 'unknown') {
+      unconfirmed.current = null;
+      lost.current = false;
+      saveDraft({ values: outcome.kind === 'accepted' ? {} : draftOf(chosen), doubt: null });
+    }
+    if (outcome.kind === 'accepted' && hasMoreParts(chosen, planned)) {
+      if (chosen.file === null) setStep(afterFileLost(words, chosen, null));
+      else await preview(chosen);
+      return;
+    }
+    const next = afterSend(words, chosen, planned, outcome);
+    setStep(next);
+    // The plan is stale (a concurrent change) or was lost in a reload, so compute a new one.
+    if ((next.step === 'looked' && outcome.kind === 'refused') || next.step === 'choose')
+      await preview({ ...chosen, kind: planned?.kind ?? chosen.kind }, next.said);
+  };
+
+  return {
+    step,
+    choose(file) {
+      lost.current = false;
+      void preview({ name: file.name, file, kind: null });
+      void saveDraftFile(useUiStore.getState().draftId, file);
+    },
+    setKind: (kind) => {
+      if (step.step === 'looked') void preview({ ...step.chosen, kind });
+    },
+    send: () => {
+      if (step.step === 'doubt' && unconfirmed.current !== null)
+        void send(step.chosen, null, unconfirmed.current);
+      else if (isReady(step)) {
+        const { chosen, planned } = step;
+        // Saved in the draft so that, after a crash, we know that more parts remain.
+        const kind = planned.left === undefined ? chosen.kind : planned.kind;
+        void send({ ...chosen, kind }, planned, { key: newKey(), command: commandOf(planned) });
+      }
+    },
+    close() {
+      if (step.step === 'doubt')
+        closeForm(unconfirmed.current, formatNotice(step.chosen, { kind: 'unknown' }));
+      else closeDialog();
+    },
+  };
+}

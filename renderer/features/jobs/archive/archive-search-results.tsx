@@ -1,0 +1,70 @@
+import { ArrowDown, RefreshCw } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import type { Translator } from '../../../../shared/i18n/translator.ts';
+import type { HistorySearchState } from '../history-search-store.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import type { HistoryQuery } from '../../../store/archive/archive-reader.ts';
+import { useHistorySearch } from '../use-history-search.ts';
+import { ArchiveSection } from './archive-section.tsx';
+
+/** Faster searches show no progress. */
+const PROGRESS_DELAY_MS = 1_000;
+
+/** Archived jobs that match the query, newest first, shown as they are found. */
+export function ArchiveSearchResults({ query }: Readonly<{ query: HistoryQuery }>) {
+  const words = useTranslator();
+  const { t } = words;
+  const { more, ...view } = useHistorySearch(query);
+  const { found, looking, failed, looked } = view;
+  const isSlow = useIsSlow(looking);
+  const isComplete = looked !== null && looked.through === looked.of;
+  return (
+    <ArchiveSection
+      jobs={found}
+      summary={formatSummary(words, view)}
+      progress={looking && isSlow ? formatProgress(words, view) : ''}
+    >
+      {!looking && !isComplete && (
+        <div className="read-on">
+          <button type="button" className="button" onClick={more}>
+            {failed ? <RefreshCw aria-hidden size={15} /> : <ArrowDown aria-hidden size={15} />}
+            {failed ? t('jobs.history.tryAgain') : t('jobs.history.more')}
+          </button>
+        </div>
+      )}
+    </ArchiveSection>
+  );
+}
+
+/** Summarises the result. Empty while searching. */
+function formatSummary(
+  { t, number }: Translator,
+  { found, looking, failed, looked }: HistorySearchState,
+): string {
+  if (failed) return t('jobs.unreachable');
+  if (looking || looked === null) return '';
+  const count = found.length;
+  const isComplete = looked.through === looked.of;
+  if (count === 0) return isComplete ? t('jobs.history.nothing', { jobs: number(looked.of) }) : '';
+  return isComplete ? t('jobs.history.found', { count }) : t('jobs.history.foundSoFar', { count });
+}
+
+function formatProgress({ t, number }: Translator, { looked }: HistorySearchState): string {
+  if (looked === null || looked.of === 0) return t('jobs.history.looking');
+  const percent = number(Math.floor((100 * looked.through) / looked.of));
+  return t('jobs.history.progress', { percent, jobs: number(looked.of) });
+}
+
+/** Whether `active` has been true for `PROGRESS_DELAY_MS`. */
+function useIsSlow(active: boolean): boolean {
+  const [slow, setSlow] = useState(false);
+  useEffect(() => {
+    if (!active) return;
+    const timer = setTimeout(() => setSlow(true), PROGRESS_DELAY_MS);
+    return () => {
+      clearTimeout(timer);
+      setSlow(false);
+    };
+  }, [active]);
+  return slow;
+}

@@ -1,0 +1,70 @@
+import { CopyPlus } from 'lucide-react';
+import type { ReactNode } from 'react';
+import type { Job } from '../../../../shared/domain/model.ts';
+import { BusyButton } from '../../../components/busy-button.tsx';
+import { idOf, VirtualList } from '../../../components/virtual-list.tsx';
+import { useRunCommand } from '../../../store/commands/command-context.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { usePendingCommands } from '../../../store/commands/pending-store.ts';
+import { JobRowView } from '../job-row.tsx';
+import { JobTableHeader } from '../job-table.tsx';
+
+type ArchiveSectionProps = Readonly<{
+  jobs: readonly Job[];
+  /** Status text. May be empty. */
+  summary: string;
+  /** Search progress, hidden from screen readers. */
+  progress?: string;
+  /** The load-more control. */
+  children: ReactNode;
+}>;
+
+const ROW_HEIGHT = 56;
+
+/** A table of archived jobs. */
+export function ArchiveSection({ jobs, summary: said, progress = '', children }: ArchiveSectionProps) {
+  const { t } = useTranslator();
+  return (
+    <section className="section older" aria-label={t('jobs.olderJobs')}>
+      <h2 className="section-title">{t('jobs.older')}</h2>
+      {/* Screen readers only announce a live region that existed before its content. */}
+      <p className="muted older-said" role="status">
+        {said}
+      </p>
+      {progress !== '' && (
+        <p className="muted older-said" aria-hidden>
+          {progress}
+        </p>
+      )}
+      {jobs.length > 0 && (
+        <table role="table" className="jobs" aria-label={t('jobs.olderJobs')} aria-rowcount={jobs.length + 1}>
+          <JobTableHeader status="Done" />
+          <VirtualList as="tbody" items={jobs} getKey={idOf} rowHeight={ROW_HEIGHT}>
+            {(job, position) => <JobRowView job={job} actions={PrintAgainButton} {...position} />}
+          </VirtualList>
+        </table>
+      )}
+      {children}
+    </section>
+  );
+}
+
+function PrintAgainButton({ job }: Readonly<{ job: Job }>) {
+  const { t } = useTranslator();
+  const act = useRunCommand();
+  const busy = usePendingCommands(({ byKey }) =>
+    [...byKey.values()].some((command) => command.type === 'job.repeat' && command.job === job.id),
+  );
+  return (
+    <div className="actions">
+      <BusyButton
+        busy={busy}
+        kind="quiet"
+        icon={<CopyPlus aria-hidden size={14} />}
+        onClick={() => act({ type: 'job.repeat', job: job.id }, `job:${job.id}`)}
+      >
+        {t('jobs.again')}
+      </BusyButton>
+    </div>
+  );
+}

@@ -1,0 +1,208 @@
+/**
+ * Select options built from live records. The selected option stays listed when it becomes unavailable, so
+ * the shop can refuse it; otherwise the select would silently submit its first option.
+ */
+import { memo, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useWatch } from 'react-hook-form';
+import { productName } from '../../../../shared/contract/refusal-messages.ts';
+import type { Filament, Shop, Spool } from '../../../../shared/domain/model.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+import { coloursOf, filamentsInOrder, freeMg, materialsOf, spoolsOf } from '../../filament/selectors.ts';
+import { waitingJobCounts } from '../selectors.ts';
+import { printersInOrder, slotsOf, getPrinterState } from '../../../store/replica/printer-selectors.ts';
+
+/**
+ * Options for the `printer` field.
+ * @param none label of the empty option
+ */
+export function PrinterOptions({ none }: Readonly<{ none: string }>) {
+  const { t } = useTranslator();
+  const printers = useReplica(({ tables }) => tables.printers);
+  const chosen = useWatch<Record<string, string>>({ name: 'printer' });
+  const queuedCounts = useReplica(({ tables }) => waitingJobCounts(tables.jobs));
+  return (
+    <>
+      <option value="">{none}</option>
+      {printersInOrder(printers)
+        .filter((printer) => !printer.retired || printer.id === chosen)
+        .map((printer) => {
+          const waiting = queuedCounts.get(printer.id) ?? 0;
+          const params = {
+            printer: printer.id,
+            name: `${printer.maker} ${printer.model}`,
+            state: t(`forms.choose.state.${getPrinterState(printer)}`),
+          };
+          return (
+            <option key={printer.id} value={printer.id}>
+              {waiting > 0
+                ? t('forms.choose.printerWaiting', { ...params, waiting: String(waiting) })
+                : t('forms.choose.printerState', params)}
+            </option>
+          );
+        })}
+    </>
+  );
+}
+
+type SpoolOptionsProps = Readonly<{
+  none: string;
+  /** For a spool change: excludes the current spool and spools printing on other printers. */
+  instead?: Readonly<{ spool: string; printer: string }>;
+}>;
+
+/** Spools rendered per batch. */
+const BATCH_SIZE = 250;
+
+/**
+ * Options for the `spool` field: active spools grouped by filament, with free weight and location. Renders in
+ * batches, the selected spool first, so the form opens quickly with thousands of spools.
+ */
+export function SpoolOptions({ none, instead }: SpoolOptionsProps) {
+  const filaments = useReplica(({ tables }) => tables.filaments);
+  const spools = useReplica(({ tables }) => tables.spools);
+  const chosen = useWatch<Record<string, string>>({ name: 'spool' });
+  const [renderedCount, setRenderedCount] = useState(BATCH_SIZE);
+  useEffect(() => {
+    if (renderedCount >= spools.size) return;
+    const next = setTimeout(() => setRenderedCount(renderedCount + BATCH_SIZE));
+    return () => clearTimeout(next);
+  }, [renderedCount, spools.size]);
+  const first = useRef<HTMLOptionElement>(null);
+  // A select ignores a value set before its option exists.
+  useLayoutEffect(() => {
+    const field = first.current?.closest('select');
+    if (field) field.value = chosen;
+  });
+  return (
+    <>
+      <option ref={first} value="">
+        {none}
+      </option>
+      {groupsOf(filamentsInOrder(filaments), spools, renderedCount, chosen).map((group) => (
+        <SpoolGroup key={group.filament.id} {...group} except={instead?.spool} printer={instead?.printer} />
+      ))}
+    </>
+  );
+}
+
+/** Returns the groups of the first `renderedCount` spools, plus the group of the selected spool. */
+function groupsOf(
+  filaments: readonly Filament[],
+  spools: Shop['spools'],
+  renderedCount: number,
+  chosen: string,
+): readonly Omit<SpoolGroupProps, 'except' | 'printer'>[] {
+  const groups = [];
+  let before = 0;
+  for (const filament of filaments) {
+    const all = spoolsOf(spools, filament.id);
+    const selectedInGroup = all.some(({ id }) => id === chosen) ? chosen : '';
+    if (before < renderedCount || selectedInGroup !== '')
+      groups.push({ filament, all, chosen: selectedInGroup, isDrawn: before < renderedCount });
+    before += all.length;
+  }
+  return groups;
+}
+
+type SpoolGroupProps = Readonly<{
+  filament: Filament;
+  all: readonly Spool[];
+  /** Empty if the selected spool is in another group. */
+  chosen: string;
+  /** If false, only the selected spool is rendered. */
+  isDrawn: boolean;
+  except: string | undefined;
+  /** Excludes spools that are printing on any other printer. */
+  printer: string | undefined;
+}>;
+
+/** Memoised so later batches do not re-render it. */
+const SpoolGroup = memo(function SpoolGroup(props: SpoolGroupProps) {
+  const { filament, all, chosen, isDrawn, except, printer } = props;
+  const { t, roughly } = useTranslator();
+  const name = productName(filament);
+  const isElsewhere = (spool: Spool) =>
+    printer !== undefined && spool.printingMg > 0 && spool.printer !== null && spool.printer !== printer;
+  const shown = all.filter(
+    (spool) =>
+      spool.id === chosen || (isDrawn && !spool.retired && spool.id !== except && !isElsewhere(spool)),
+  );
+  if (shown.length === 0) return null;
+  return (
+    <optgroup label={name}>
+      {shown.map((spool) => {
+        const params = { spool: spool.id, name, free: roughly(Math.max(0, freeMg(spool))) };
+        return (
+          <option key={spool.id} value={spool.id}>
+            {spool.printer === null
+              ? t('forms.choose.spoolFree', params)
+              : t('forms.choose.spoolFreeIn', { ...params, printer: spool.printer })}
+          </option>
+        );
+      })}
+    </optgroup>
+  );
+});
+
+/** The shop's materials, plus the selected one. */
+export function MaterialOptions({ chosen }: Readonly<{ chosen: string }>) {
+  const { t } = useTranslator();
+  const filaments = useReplica(({ tables }) => tables.filaments);
+  const materials = materialsOf(filaments);
+  const options = chosen === '' || materials.includes(chosen) ? materials : [...materials, chosen];
+  return (
+    <>
+      <option value="">{t('forms.choose.material')}</option>
+      {options.map((material) => (
+        <option key={material}>{material}</option>
+      ))}
+    </>
+  );
+}
+
+/** The shop's colours of a material, plus the selected one. */
+export function ColourOptions({ material, chosen }: Readonly<{ material: string; chosen: string }>) {
+  const { t } = useTranslator();
+  const filaments = useReplica(({ tables }) => tables.filaments);
+  const colours = coloursOf(filaments, material);
+  const options = chosen === '' || colours.includes(chosen) ? colours : [...colours, chosen];
+  return (
+    <>
+      <option value="">{t('forms.choose.anyColour')}</option>
+      {options.map((colour) => (
+        <option key={colour}>{colour}</option>
+      ))}
+    </>
+  );
+}
+
+/** Options for the `to` field: the shelf or an empty slot. A slot's value is `PRINTER/SLOT`. */
+export function SlotOptions({ spool }: Readonly<{ spool: string }>) {
+  const { t } = useTranslator();
+  const printers = useReplica(({ tables }) => tables.printers);
+  const chosen = useWatch<Record<string, string>>({ name: 'to' });
+  return (
+    <>
+      <option value="">{t('forms.choose.onShelf')}</option>
+      {printersInOrder(printers)
+        .filter((printer) => !printer.retired || chosen.startsWith(`${printer.id}/`))
+        .map((printer) => (
+          <optgroup key={printer.id} label={printer.id}>
+            {slotsOf(printer)
+              .filter(
+                (entry) =>
+                  entry.spool === null || entry.spool === spool || `${printer.id}/${entry.slot}` === chosen,
+              )
+              .map(({ slot }) => (
+                <option key={slot} value={`${printer.id}/${slot}`}>
+                  {printer.slots === 1
+                    ? t('forms.choose.inPrinter', { printer: printer.id })
+                    : t('forms.choose.inSlot', { printer: printer.id, slot: String(slot) })}
+                </option>
+              ))}
+          </optgroup>
+        ))}
+    </>
+  );
+}

@@ -1,0 +1,139 @@
+/**
+ * Incremental search of archived jobs, newest first, with progress. One request is in flight at a time, so a
+ * new query waits for at most one response. Stale results are never shown.
+ */
+import { createStore } from 'zustand';
+import type { StoreApi } from 'zustand';
+import { matchesTerms, normaliseQuery, splitTerms } from '../../../shared/domain/jobs/search.ts';
+import type { Job } from '../../../shared/domain/model.ts';
+import type { HistoryQuery, ArchiveSearcher } from '../../store/archive/archive-reader.ts';
+import type { Replica } from '../../store/replica/replica-store.ts';
+
+export type HistorySearchState = Readonly<{
+  found: readonly Job[];
+  looking: boolean;
+  /** Whether the last request failed. */
+  failed: boolean;
+  /** Jobs scanned so far and in total; null until the first response. */
+  looked: Readonly<{ through: number; of: number }> | null;
+}>;
+
+export type HistorySearch = Readonly<{
+  store: StoreApi<HistorySearchState>;
+  /** Starts a new search; null clears it. */
+  setQuery: (query: HistoryQuery | null) => void;
+  /** Loads more results, or retries after a failure. */
+  more: () => void;
+  /** Adds newly archived jobs and retries after a reconnect, until the returned function is called. */
+  follow: () => () => void;
+}>;
+
+const PAGE_SIZE = 50;
+/** Minimum interval between checks for newly archived jobs. */
+const REFRESH_INTERVAL_MS = 2_000;
+
+const EMPTY: HistorySearchState = { found: [], looking: false, failed: false, looked: null };
+
+export function createHistorySearch(
+  { search }: ArchiveSearcher,
+  replica: Pick<StoreApi<Replica>, 'getState' | 'subscribe'>,
+  pauseMs = REFRESH_INTERVAL_MS,
+): HistorySearch {
+  const store = createStore<HistorySearchState>(() => EMPTY);
+  let query: HistoryQuery | null = null;
+  /** The cursor; null starts at the newest job. */
+  let next: number | null = null;
+  let targetCount = PAGE_SIZE;
+  let fetching = false;
+
+  const fetchResults = async () => {
+    if (fetching) return;
+    fetching = true;
+    while (query !== null && store.getState().looking) {
+      const sentQuery = query;
+      const isFirst = store.getState().looked === null;
+      const limit = isFirst ? PAGE_SIZE : Math.max(1, targetCount - store.getState().found.length);
+      try {
+        const response = await search(sentQuery, next, limit);
+        if (query !== sentQuery) continue;
+        // A refresh may already have added some of these jobs.
+        const found = distinct([...(isFirst ? [] : store.getState().found), ...response.records]);
+        next = response.next;
+        const looked = { through: response.length - (next ?? 0), of: response.length };
+        store.setState({
+          found,
+          looked,
+          looking: next !== null && found.length < targetCount,
+          failed: false,
+        });
+      } catch {
+        if (query === sentQuery) store.setState({ looking: false, failed: true });
+      }
+    }
+    fetching = false;
+  };
+
+  const more = () => {
+    const { looking, found, looked } = store.getState();
+    if (query === null || looking || (looked !== null && next === null)) return;
+    if (looked !== null && found.length >= targetCount) targetCount = found.length + PAGE_SIZE;
+    store.setState({ looking: true, failed: false });
+    void fetchResults();
+  };
+
+  return {
+    store,
+    setQuery(newQuery) {
+      if (isSame(query, newQuery)) return;
+      query = newQuery;
+      next = null;
+      targetCount = PAGE_SIZE;
+      if (newQuery === null) store.setState(EMPTY);
+      else {
+        // Keep the results that still match until the response arrives.
+        const terms = splitTerms(normaliseQuery(newQuery.text));
+        const { tables } = replica.getState();
+        store.setState(({ found }) => ({
+          ...{ ...EMPTY, looking: true, found: found.filter((job) => matchesTerms(job, terms, tables)) },
+        }));
+      }
+      void fetchResults();
+    },
+    more,
+    follow() {
+      let timer: ReturnType<typeof setTimeout> | undefined;
+      const refresh = async () => {
+        timer = undefined;
+        const sentQuery = query;
+        if (sentQuery === null || store.getState().looked === null) return;
+        try {
+          const { records } = await search(sentQuery, null, PAGE_SIZE);
+          if (query === sentQuery)
+            store.setState(({ found }) => ({ found: distinct([...records, ...found]) }));
+        } catch {
+          // Retried on the next change.
+        }
+      };
+      const unsubscribe = replica.subscribe((now, before) => {
+        if (now.live && !before.live && store.getState().failed) more();
+        if (now.index !== before.index && query !== null) timer ??= setTimeout(() => void refresh(), pauseMs);
+      });
+      return () => {
+        clearTimeout(timer);
+        unsubscribe();
+        query = null;
+      };
+    },
+  };
+}
+
+/** Removes duplicates, keeping the first (newer) version of each job. */
+function distinct(jobs: readonly Job[]): readonly Job[] {
+  const byId = new Map<string, Job>();
+  for (const job of jobs) if (!byId.has(job.id)) byId.set(job.id, job);
+  return [...byId.values()];
+}
+
+function isSame(a: HistoryQuery | null, b: HistoryQuery | null): boolean {
+  return JSON.stringify(a) === JSON.stringify(b);
+}

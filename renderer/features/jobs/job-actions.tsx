@@ -1,0 +1,52 @@
+import { X } from 'lucide-react';
+import { useShallow } from 'zustand/react/shallow';
+import type { Job, Shop } from '../../../shared/domain/model.ts';
+import { ActionMenu } from '../../components/action-menu.tsx';
+import { BusyButton } from '../../components/busy-button.tsx';
+import { useRunCommand } from '../../store/commands/command-context.ts';
+import { openDialog } from '../../store/ui-store.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { pendingFor, usePendingCommands } from '../../store/commands/pending-store.ts';
+import { useQueue } from './queue-store.ts';
+import { isOpen } from './selectors.ts';
+import { bestStart } from './queue-selectors.ts';
+import { FinishJob } from './finish-job.tsx';
+import { useJobMenu } from './job-menu.tsx';
+import { StartJob } from './start-job.tsx';
+
+/** The actions available in a job's current state. Errors appear in its row. */
+export function JobActions({ job }: Readonly<{ job: Job }>) {
+  const { id, held, status, running } = job;
+  const words = useTranslator();
+  const { t } = words;
+  const start = useQueue(useShallow((tables: Shop) => bestStart(words, tables, id)));
+  const pending = usePendingCommands((pendings) => pendingFor(pendings, 'job', id)?.type);
+  const act = useRunCommand();
+  const menu = useJobMenu(job);
+  return (
+    <div className="actions">
+      {held && (
+        <BusyButton
+          busy={pending === 'job.hold'}
+          onClick={() => act({ type: 'job.hold', id, held: false }, `job:${id}`)}
+        >
+          {t('jobs.goOn')}
+        </BusyButton>
+      )}
+      {start && <StartJob start={start} busy={pending === 'job.start'} another={running > 0} />}
+      {status === 'Running' && <FinishJob job={job} busy={pending === 'job.finish'} />}
+      {isOpen(status) && (
+        <button
+          type="button"
+          className="button icon quiet"
+          aria-label={t('jobs.cancel')}
+          title={t('jobs.cancel')}
+          onClick={() => openDialog({ form: 'job.cancel', id })}
+        >
+          <X aria-hidden size={15} />
+        </button>
+      )}
+      <ActionMenu label={t('jobs.more', { job: id })} actions={menu} />
+    </div>
+  );
+}

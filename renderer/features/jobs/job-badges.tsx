@@ -1,0 +1,74 @@
+import { CalendarClock, ChevronsUp, Pause, UserRound } from 'lucide-react';
+import { Trans } from 'react-i18next';
+import type { Job } from '../../../shared/domain/model.ts';
+import { Timestamp, useNow } from '../../components/time.tsx';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useQueue } from './queue-store.ts';
+import { formatCopies, formatPriority } from '../../lib/format-job.ts';
+import { isOpen } from './selectors.ts';
+import { bestStart, formatSuggestedPlacement, formatWaitReason } from './queue-selectors.ts';
+
+/** A job's hold status, copies, priority, customer and reason for waiting. */
+export function JobBadges({ job }: Readonly<{ job: Job }>) {
+  const words = useTranslator();
+  const waitReason = useQueue((tables) => {
+    const start = bestStart(words, tables, job.id);
+    return start === null ? '' : formatWaitReason(words, start);
+  });
+  const fits = useQueue((tables) => {
+    const start = bestStart(words, tables, job.id);
+    return start === null ? '' : formatSuggestedPlacement(start, job);
+  });
+  const { t } = words;
+  const copies = formatCopies(words, job);
+  const open = isOpen(job.status);
+  const hasNoBadges = copies === '' && !job.held && job.priority === 0 && job.customer === '';
+  if (hasNoBadges && waitReason === '' && fits === '') return null;
+  return (
+    <div className="job-marks">
+      {job.held && (
+        <span className="job-mark" data-tone="held">
+          <Pause aria-hidden size={13} />
+          {t('jobs.onHold')}
+        </span>
+      )}
+      {copies !== '' && <span className="job-mark">{copies}</span>}
+      {job.priority !== 0 && open && (
+        <span className="job-mark" data-tone={job.priority > 0 ? 'high' : undefined}>
+          {job.priority > 0 && <ChevronsUp aria-hidden size={13} />}
+          {formatPriority(words, job.priority)}
+        </span>
+      )}
+      {job.customer !== '' && (
+        <span className="job-mark">
+          <UserRound aria-hidden size={13} />
+          <span className="truncate" title={job.customer}>
+            {job.customer}
+          </span>
+        </span>
+      )}
+      {waitReason !== '' && <span className="job-why">{waitReason}</span>}
+      {fits !== '' && <span className="job-why">{t('jobs.fits', { where: fits })}</span>}
+    </div>
+  );
+}
+
+/** The due date of an open job. */
+export function DueDate({ job: { dueAt, status } }: Readonly<{ job: Job }>) {
+  const { t } = useTranslator();
+  const now = useNow();
+  if (dueAt === null || !isOpen(status)) return null;
+  const late = now > dueAt;
+  return (
+    <span className="job-mark job-due" data-tone={late ? 'late' : undefined}>
+      <CalendarClock aria-hidden size={13} />
+      <span>
+        <Trans
+          t={t}
+          i18nKey={late ? 'jobs.wasDue' : 'jobs.due'}
+          components={{ moment: <Timestamp at={dueAt} /> }}
+        />
+      </span>
+    </span>
+  );
+}

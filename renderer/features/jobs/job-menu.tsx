@@ -1,0 +1,146 @@
+import {
+  ArrowDown,
+  ArrowDownToLine,
+  ArrowUp,
+  ArrowUpToLine,
+  CopyPlus,
+  FastForward,
+  Pause,
+  Pencil,
+  Play,
+  RefreshCcw,
+  TriangleAlert,
+} from 'lucide-react';
+import type { Job } from '../../../shared/domain/model.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { MenuAction, MenuEntry } from '../../components/action-menu.tsx';
+import { useRunCommand } from '../../store/commands/command-context.ts';
+import { openDialog } from '../../store/ui-store.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { usePendingCommands } from '../../store/commands/pending-store.ts';
+import { selectAvailableMoves } from './optimistic-queue.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { isOpen } from './selectors.ts';
+import type { StartOption } from './queue-selectors.ts';
+import { bestStart, obstacles, runningPrints, startCommand, startOptions } from './queue-selectors.ts';
+
+const ICON_SIZE = 15;
+type Act = ReturnType<typeof useRunCommand>;
+
+/** A job's menu entries, computed when the menu opens. */
+export function useJobMenu(job: Job): () => readonly MenuEntry[] {
+  const act = useRunCommand();
+  const words = useTranslator();
+  const { t } = words;
+  return () => {
+    const { id, held, status } = job;
+    const scope = `job:${id}`;
+    const edit: MenuAction = {
+      label: t('jobs.edit'),
+      icon: <Pencil aria-hidden size={ICON_SIZE} />,
+      run: () => openDialog({ form: 'job.edit', id }),
+    };
+    const repeat: MenuAction = {
+      label: t('jobs.again'),
+      icon: <CopyPlus aria-hidden size={ICON_SIZE} />,
+      run: () => act({ type: 'job.repeat', job: id }, scope),
+    };
+    if (!isOpen(status)) return [edit, repeat];
+    const hold: MenuAction = {
+      label: held ? t('jobs.goOn') : t('jobs.hold'),
+      icon: held ? <Play aria-hidden size={ICON_SIZE} /> : <Pause aria-hidden size={ICON_SIZE} />,
+      run: () => act({ type: 'job.hold', id, held: !held }, scope),
+    };
+    return [
+      edit,
+      ...startActions(words, job, act),
+      hold,
+      ...moveActions(words, job, act),
+      ...printActions(words, job),
+      repeat,
+    ];
+  };
+}
+
+/** One start action per compatible printer, with any blockers, plus "Start anyway". */
+function startActions(words: Translator, { id }: Job, act: Act): readonly MenuEntry[] {
+  const { tables } = useReplica.getState();
+  const { t } = words;
+  const best = bestStart(words, tables, id);
+  if (best === null) return [];
+  const openOverride = ({ printer, spool }: StartOption) =>
+    openDialog({ form: 'job.start', id, printer: printer ?? '', spool: spool ?? '' });
+  const actions = startOptions(words, tables, id).map((start): MenuAction => {
+    const { spool, load, blocked } = start;
+    const isFree = tables.printers.get(start.printer ?? '')?.print === null;
+    return {
+      label: formatPrinterLabel(words, start, isFree),
+      icon: <Play aria-hidden size={ICON_SIZE} />,
+      hint: blocked === '' ? spoolHint(words, spool, load) : obstacles(words, start),
+      // A busy printer cannot be overridden; other blockers can, after confirmation.
+      disabled: blocked !== '' && !isFree,
+      run: () => (blocked === '' ? act(startCommand(start), `job:${id}`) : openOverride(start)),
+    };
+  });
+  const anyway: MenuAction = {
+    label: t('jobs.startAnyway'),
+    icon: <FastForward aria-hidden size={ICON_SIZE} />,
+    run: () => openOverride(best),
+  };
+  if (actions.length === 0) return [anyway];
+  return [{ label: t('jobs.startPlaces'), icon: <Play aria-hidden size={ICON_SIZE} />, actions }, anyway];
+}
+
+/** The printer's name, noting a plate to clear or a required override. */
+function formatPrinterLabel(
+  { t }: Translator,
+  { printer, clear, blocked }: StartOption,
+  isFree: boolean,
+): string {
+  const name = printer ?? '';
+  if (blocked === '') return clear ? t('jobs.placeClear', { printer: name }) : name;
+  return isFree ? t('jobs.placeBlocked', { printer: name }) : name;
+}
+
+function spoolHint({ t }: Translator, spool: string | null, load: boolean): string {
+  if (spool === null) return '';
+  return load ? t('jobs.toBePutIn', { spool }) : spool;
+}
+
+function moveActions({ t }: Translator, { id }: Job, act: Act): readonly MenuAction[] {
+  const { top, up, down, bottom } = selectAvailableMoves(
+    useReplica.getState().tables,
+    usePendingCommands.getState(),
+    id,
+  );
+  const move = (label: string, icon: React.ReactNode, before: string | null | undefined) =>
+    before === undefined
+      ? []
+      : [{ label, icon, run: () => act({ type: 'job.move', id, before }, `job:${id}`) }];
+  return [
+    ...move(t('jobs.moveTop'), <ArrowUpToLine aria-hidden size={ICON_SIZE} />, top),
+    ...move(t('jobs.moveUp'), <ArrowUp aria-hidden size={ICON_SIZE} />, up),
+    ...move(t('jobs.moveDown'), <ArrowDown aria-hidden size={ICON_SIZE} />, down),
+    ...move(t('jobs.moveBottom'), <ArrowDownToLine aria-hidden size={ICON_SIZE} />, bottom),
+  ];
+}
+
+/** Actions for each running print, naming the printer if there are several. */
+function printActions({ t }: Translator, job: Job): readonly MenuAction[] {
+  const running = runningPrints(useReplica.getState().tables, job);
+  return running.flatMap(({ id: print, printer }): MenuAction[] => {
+    const several = running.length > 1;
+    return [
+      {
+        label: several ? t('jobs.failOn', { printer }) : t('jobs.fail'),
+        icon: <TriangleAlert aria-hidden size={ICON_SIZE} />,
+        run: () => openDialog({ form: 'job.fail', id: job.id, print }),
+      },
+      {
+        label: several ? t('jobs.changeSpoolOn', { printer }) : t('jobs.changeSpool'),
+        icon: <RefreshCcw aria-hidden size={ICON_SIZE} />,
+        run: () => openDialog({ form: 'job.changeSpool', id: job.id, print }),
+      },
+    ];
+  });
+}

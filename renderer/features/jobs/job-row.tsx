@@ -1,0 +1,153 @@
+import { type ComponentType, memo, type Ref } from 'react';
+import { Trans } from 'react-i18next';
+import { useShallow } from 'zustand/react/shallow';
+import { formatRequiredFilament } from '../../../shared/contract/refusal-messages.ts';
+import type { Job } from '../../../shared/domain/model.ts';
+import { FileName } from '../../components/file-name.tsx';
+import { InlineNotice } from '../../components/inline-notice.tsx';
+import { SavingIndicator } from '../../components/saving-indicator.tsx';
+import { SpoolLabel } from '../filament/spool-label.tsx';
+import { StatusBadge } from '../../components/status-badge.tsx';
+import { Timestamp, Elapsed } from '../../components/time.tsx';
+import type { RowPosition } from '../../components/virtual-list.tsx';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { formatJobWeight } from '../../lib/format-job.ts';
+import { isOpen, formatJobPrinters, spoolsPrinting } from './selectors.ts';
+import { JobActions } from './job-actions.tsx';
+import { DueDate, JobBadges } from './job-badges.tsx';
+import { type SortableJob, useSortableJob } from './queue/use-sortable-job.tsx';
+
+/** A job in the table. Subscribes only to its own record. */
+export const JobRow = memo(function JobRow({ id, ...position }: Readonly<{ id: string }> & RowPosition) {
+  const job = useReplica(({ tables }) => tables.jobs.get(id));
+  return job ? <JobRowView job={job} actions={JobActions} {...position} /> : null;
+});
+
+type QueuedRowProps = Readonly<{ id: string; filtered: boolean }>;
+
+/** A draggable row for the queue. */
+export const QueuedRow = memo(function QueuedRow({
+  id,
+  filtered: parted,
+  ...position
+}: QueuedRowProps & RowPosition) {
+  const job = useReplica(({ tables }) => tables.jobs.get(id));
+  const sortable = useSortableJob(id, parted);
+  return job ? <JobRowView job={job} actions={JobActions} sortable={sortable} {...position} /> : null;
+});
+
+type Actions = ComponentType<Readonly<{ job: Job }>>;
+type JobRowViewProps = Readonly<{ job: Job; actions: Actions; sortable?: SortableJob }>;
+
+/** Row markup shared by current and archived jobs. */
+export function JobRowView({ job, actions, sortable, ...position }: JobRowViewProps & RowPosition) {
+  const { t } = useTranslator();
+  return (
+    <tr
+      {...position}
+      // The hook's ref is typed for any element.
+      ref={sortable?.ref as Ref<HTMLTableRowElement> | undefined}
+      style={sortable?.style}
+      role="row"
+      aria-label={t('jobs.row', { job: job.id })}
+      data-state={job.held ? 'held' : job.status.toLowerCase()}
+      data-dragged={sortable?.isDragged}
+    >
+      {sortable && (
+        <td role="cell" className="job-place">
+          {sortable.handle}
+        </td>
+      )}
+      <Cells job={job} actions={actions} />
+    </tr>
+  );
+}
+
+/** Memoised so that dragging does not re-render it. */
+const Cells = memo(function Cells({ job, actions: Actions }: Readonly<{ job: Job; actions: Actions }>) {
+  const words = useTranslator();
+  const { id, file, note } = job;
+  return (
+    <>
+      <th role="rowheader" scope="row" className="job-id">
+        <span className="id" title={id}>
+          {id}
+        </span>
+      </th>
+      <td role="cell" className="job-file">
+        <div className="job-name">
+          <span className="file" title={file}>
+            <FileName file={file} />
+          </span>
+          {note !== '' && (
+            <span className="muted job-note" title={note}>
+              {note}
+            </span>
+          )}
+          <SavingIndicator subject="job" id={id} />
+        </div>
+        <JobBadges job={job} />
+      </td>
+      <td role="cell" className="job-state">
+        <span className="job-when">
+          <StatusBadge state={job.status} /> <JobTime job={job} />
+        </span>
+        <DueDate job={job} />
+      </td>
+      <td role="cell" className="job-printer">
+        <JobPrinters job={job} />
+      </td>
+      <td role="cell" className="job-spool">
+        <JobSpool job={job} />
+      </td>
+      <td role="cell" className="job-weight end">
+        {formatJobWeight(words, job)}
+      </td>
+      <td role="cell" className="row-actions">
+        <Actions job={job} />
+      </td>
+      <td role="cell" className="row-notice">
+        <InlineNotice scope={`job:${id}`} />
+      </td>
+    </>
+  );
+});
+
+/** The spools used, else the assigned spool, else the required material. */
+export function JobSpool({ job }: Readonly<{ job: Job }>) {
+  const printed = useReplica(useShallow(({ tables }) => spoolsPrinting(tables, job)));
+  const spools = printed.length === 0 && job.spool !== null ? [job.spool] : printed;
+  if (spools.length === 0) return <span className="truncate">{formatRequiredFilament(job)}</span>;
+  return (
+    <span className="job-spools">
+      {spools.map((id) => (
+        <SpoolLabel key={id} id={id} />
+      ))}
+    </span>
+  );
+}
+
+/** The assigned printer, or the printers used. */
+export function JobPrinters({ job }: Readonly<{ job: Job }>) {
+  const { t } = useTranslator();
+  const printers = useReplica(({ tables }) => formatJobPrinters(tables, job));
+  return printers === '' ? (
+    <span className="muted">{isOpen(job.status) || job.print === null ? t('jobs.anyPrinter') : '–'}</span>
+  ) : (
+    <span title={printers}>{printers}</span>
+  );
+}
+
+/** Elapsed time for a running job; otherwise its completion or creation time. */
+export function JobTime({ job }: Readonly<{ job: Job }>) {
+  const { t } = useTranslator();
+  const startedAt = useReplica(({ tables }) => tables.prints.get(job.print ?? '')?.startedAt);
+  if (job.status === 'Running' && startedAt !== undefined)
+    return (
+      <span className="muted">
+        <Trans t={t} i18nKey="printers.elapsed" components={{ since: <Elapsed at={startedAt} /> }} />
+      </span>
+    );
+  return <Timestamp at={job.completedAt ?? job.createdAt} />;
+}

@@ -1,0 +1,116 @@
+import { describe, expect, it } from 'vitest';
+import type { Job, Printer, Shop, Spool } from '../../../shared/domain/model.ts';
+import { ShopTables } from '../../../shared/domain/state/tables.ts';
+import { aFilament, aJob, aPrint, aPrinter, aSpool, table } from '../../test/support/records.ts';
+import * as queue from './queue-selectors.ts';
+import { ENGLISH } from '../../../shared/i18n/translator.ts';
+
+/** Builds a shop from these records, with defaults for the rest. */
+function shopOf(
+  jobs: readonly Job[],
+  printers: readonly Printer[],
+  spools: readonly Spool[] = [aSpool()],
+): Shop {
+  return Object.assign(new ShopTables(), {
+    jobs: table(...jobs),
+    printers: table(...printers),
+    spools: table(...spools),
+    filaments: table(aFilament()),
+  });
+}
+const loaded = { loaded: ['S-0001'] };
+const any = { printer: null, spool: null, material: 'PLA' };
+
+describe('nextOn', () => {
+  it('returns the first job that could start on the printer, named or not', () => {
+    const jobs = [aJob({ id: 'J-1', ...any, rank: 1 }), aJob({ id: 'J-2', rank: 2 })];
+    const shop = shopOf(jobs, [aPrinter(loaded), aPrinter({ id: 'XL-1' })]);
+    expect(queue.nextOn(ENGLISH, shop, 'MK4S-1')).toEqual({
+      job: 'J-1',
+      printer: 'MK4S-1',
+      spool: 'S-0001',
+      load: false,
+      clear: false,
+      blocked: '',
+    });
+    expect(queue.nextOn(ENGLISH, shop, 'XL-1')).toMatchObject({ job: 'J-1', load: true });
+    expect([queue.countFor(shop, 'MK4S-1'), queue.countFor(shop, 'XL-1')]).toEqual([2, 1]);
+    expect(queue.nextOn(ENGLISH, shop, 'other')).toBeNull();
+  });
+
+  it('falls back to the first job if there are more printers than jobs', () => {
+    const printers = [aPrinter(loaded), aPrinter({ id: 'XL-1', loaded: ['S-0002'] })];
+    const spools = [aSpool(), aSpool({ id: 'S-0002' })];
+    const shop = shopOf([aJob({ id: 'J-1', ...any })], printers, spools);
+    expect(printers.map(({ id }) => queue.nextOn(ENGLISH, shop, id)?.job)).toEqual(['J-1', 'J-1']);
+  });
+
+  it('falls back to a blocked job that names the printer, with the reason', () => {
+    const heavy = aJob({ id: 'J-1', weightMg: 900_000, rank: 1 });
+    const light = aJob({ id: 'J-2', weightMg: 1_000, rank: 2 });
+    const printers = [aPrinter(loaded)];
+    expect(queue.nextOn(ENGLISH, shopOf([heavy], printers), 'MK4S-1')).toMatchObject({
+      job: 'J-1',
+      blocked: 'needs 900 g, 800 g left after reservations',
+    });
+    expect(queue.nextOn(ENGLISH, shopOf([heavy, light], printers), 'MK4S-1')).toMatchObject({ job: 'J-2' });
+    const wideNozzleJob = aJob({ nozzleUm: 600 });
+    const narrow = aPrinter({ ...loaded, nozzlesUm: [400] });
+    expect(queue.nextOn(ENGLISH, shopOf([wideNozzleJob], [narrow]), 'MK4S-1')?.blocked).toContain(
+      'needs a 0.6 mm nozzle',
+    );
+  });
+
+  it('skips held jobs', () => {
+    const shop = shopOf([aJob({ held: true })], [aPrinter(loaded)]);
+    expect(queue.nextOn(ENGLISH, shop, 'MK4S-1')).toBeNull();
+    expect(queue.bestStart(ENGLISH, shop, 'J-0001')).toBeNull();
+  });
+});
+
+describe('start options', () => {
+  it('confirm the plate is clear if that is the only obstacle', () => {
+    const start = queue.bestStart(
+      ENGLISH,
+      shopOf([aJob()], [aPrinter({ ...loaded, state: 'plate' })]),
+      'J-0001',
+    )!;
+    expect(queue.startLabel(ENGLISH, start)).toBe('Plate is clear, start');
+    expect(queue.startCommand(start)).toEqual({
+      type: 'job.start',
+      id: 'J-0001',
+      printer: 'MK4S-1',
+      spool: 'S-0001',
+      cleared: true,
+    });
+    expect(queue.formatWaitReason(ENGLISH, start)).toBe('MK4S-1: plate not cleared');
+  });
+
+  it('list every suitable printer, best first', () => {
+    const printers = [aPrinter(loaded), aPrinter({ id: 'A-1', print: 'P-1' }), aPrinter({ id: 'B-1' })];
+    const shop = shopOf([aJob(any)], printers);
+    expect(
+      queue.startOptions(ENGLISH, shop, 'J-0001').map(({ printer, blocked }) => [printer, blocked]),
+    ).toEqual([
+      ['MK4S-1', ''],
+      ['B-1', ''],
+      ['A-1', 'printing'],
+    ]);
+    expect(queue.formatWaitReason(ENGLISH, queue.bestStart(ENGLISH, shop, 'J-0001')!)).toBe('');
+  });
+
+  it('are blocked if there is no printer', () => {
+    const start = queue.bestStart(ENGLISH, shopOf([aJob(any)], []), 'J-0001')!;
+    expect(start).toMatchObject({ printer: null, blocked: 'no printer available' });
+    expect(queue.startCommand(start)).toEqual({ type: 'job.start', id: 'J-0001' });
+    expect(queue.formatWaitReason(ENGLISH, start)).toBe('no printer available');
+  });
+});
+
+it('finds the running prints of a job through the printers', () => {
+  const job = aJob({ status: 'Running', running: 1 });
+  const prints = table(aPrint(), aPrint({ id: 'P-0002', outcome: 'failed', endedAt: 5 }));
+  const printers = table(aPrinter({ print: 'P-0001' }), aPrinter({ id: 'XL-1' }));
+  expect(queue.runningPrints({ prints, printers }, job).map(({ id }) => id)).toEqual(['P-0001']);
+  expect(queue.runningPrints({ prints, printers }, aJob())).toEqual([]);
+});

@@ -1,0 +1,193 @@
+/** Queue selectors: where each job can start, what each printer could print next, and what blocks them. */
+import { formatMismatch } from '../../../shared/contract/refusal-messages.ts';
+import type { Mismatch } from '../../../shared/domain/jobs/fit.ts';
+import type { Job, Printer, Shop } from '../../../shared/domain/model.ts';
+import { type Placement, type JobSuggestions, waitingJobs } from '../../../shared/domain/jobs/suggest.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import { assignNextJobs } from './assign-next-jobs.ts';
+import { weakMemo } from '../../lib/collections.ts';
+
+/** One way to start a job. Flat, so that it can be compared shallowly. */
+export type StartOption = Readonly<{
+  job: string;
+  printer: string | null;
+  spool: string | null;
+  /** Whether the spool must be loaded first. */
+  load: boolean;
+  /** Whether the plate must be cleared first. */
+  clear: boolean;
+  /** The other obstacles as text; empty if there are none. */
+  blocked: string;
+}>;
+
+type Queue = Readonly<{
+  /** Jobs with waiting copies, in queue order. */
+  waiting: ReadonlyMap<string, JobSuggestions>;
+  order: readonly string[];
+  next: ReadonlyMap<string, Next>;
+}>;
+type Next = Readonly<{ offer: Candidate; count: number }>;
+
+/** Temporary obstacles. A job blocked only by these can still be next. */
+const TRANSIENT_OBSTACLES: ReadonlySet<Mismatch['code']> = new Set(['busy', 'plate', 'maintenance']);
+
+const queueOf = weakMemo((shop: Shop): Queue => {
+  const queue = new Map([...waitingJobs(shop)].map((item) => [item.job, item] as const));
+  return { waiting: queue, order: [...queue.keys()], next: nextJobs(shop, queue) };
+});
+
+type Candidate = Readonly<{
+  job: string;
+  place: Placement | null;
+  printer: string;
+  reasons: readonly Mismatch[];
+}>;
+
+/**
+ * Returns each printer's next job and waiting count. The next job is the one assigned to it, else the first
+ * that could start there, else the first that names it.
+ */
+function nextJobs({ jobs }: Shop, queue: ReadonlyMap<string, JobSuggestions>): ReadonlyMap<string, Next> {
+  const found = new Map<string, { offer: Candidate; sure: boolean; count: number }>();
+  for (const { job, held, places, reasons } of queue.values()) {
+    if (held) continue;
+    const named = jobs.get(job)?.printer ?? null;
+    const offer = (printer: string, place: Placement | null, startable: boolean) => {
+      const known = found.get(printer);
+      if (known === undefined)
+        found.set(printer, { offer: { job, place, printer, reasons }, sure: startable, count: 1 });
+      else {
+        known.count += 1;
+        if (known.sure || !startable) return;
+        known.offer = { job, place, printer, reasons };
+        known.sure = true;
+      }
+    };
+    for (const place of places) {
+      const startable = place.obstacles.every(({ code }) => TRANSIENT_OBSTACLES.has(code));
+      if (startable || named !== null) offer(place.printer, place, startable);
+    }
+    if (named !== null && places.length === 0) offer(named, null, false);
+  }
+  for (const [printer, { to, place }] of assignNextJobs(jobs, queue.values())) {
+    const next = found.get(printer);
+    if (next !== undefined) next.offer = { job: to.job, place, printer, reasons: to.reasons };
+  }
+  return found;
+}
+
+// Format on demand: a thousand jobs can have two hundred thousand placements.
+function startOf(translator: Translator, { job, place, printer, reasons }: Candidate): StartOption {
+  return place === null ? unplacedStart(translator, job, printer, reasons) : startAt(translator, job, place);
+}
+
+const formatMismatches = (translator: Translator, reasons: readonly Mismatch[]) =>
+  reasons.map((reason) => formatMismatch(translator, reason)).join(' · ');
+
+function startAt(
+  translator: Translator,
+  job: string,
+  { printer, spool, changes, obstacles }: Placement,
+): StartOption {
+  const others = obstacles.filter(({ code }) => code !== 'plate');
+  const clear = others.length < obstacles.length;
+  return { job, printer, spool, load: changes > 0, clear, blocked: formatMismatches(translator, others) };
+}
+
+function unplacedStart(
+  translator: Translator,
+  job: string,
+  printer: string | null,
+  reasons: readonly Mismatch[],
+): StartOption {
+  return {
+    job,
+    printer,
+    spool: null,
+    load: false,
+    clear: false,
+    blocked: formatMismatches(translator, reasons),
+  };
+}
+
+/** Returns the printer's next job, or null if none is waiting. */
+export function nextOn(translator: Translator, shop: Shop, printer: string): StartOption | null {
+  const next = queueOf(shop).next.get(printer);
+  return next === undefined ? null : startOf(translator, next.offer);
+}
+
+/** Counts the waiting jobs that name or fit the printer. */
+export function countFor(shop: Shop, printer: string): number {
+  return queueOf(shop).next.get(printer)?.count ?? 0;
+}
+
+/** Returns the jobs that name or fit the printer, in queue order. */
+export function jobsFor(shop: Shop, printer: string): readonly string[] {
+  const { waiting, order } = queueOf(shop);
+  return order.filter((id) => {
+    if (shop.jobs.get(id)?.printer === printer) return true;
+    const { held = true, places = [] } = waiting.get(id) ?? {};
+    const place = held ? undefined : places.find((item) => item.printer === printer);
+    return place?.obstacles.every(({ code }) => TRANSIENT_OBSTACLES.has(code)) === true;
+  });
+}
+
+/** Returns the best start option, or null if the job is held or has no waiting copies. */
+export function bestStart(translator: Translator, shop: Shop, job: string): StartOption | null {
+  const found = queueOf(shop).waiting.get(job);
+  if (found === undefined || found.held) return null;
+  const [best] = found.places;
+  return best === undefined
+    ? unplacedStart(translator, job, shop.jobs.get(job)?.printer ?? null, found.reasons)
+    : startAt(translator, job, best);
+}
+
+/** Returns all start options, best first. */
+export function startOptions(translator: Translator, shop: Shop, job: string): readonly StartOption[] {
+  const found = queueOf(shop).waiting.get(job);
+  if (found === undefined || found.held) return [];
+  return found.places.map((place) => startAt(translator, job, place));
+}
+
+export function startCommand({ job, printer, spool, clear, blocked }: StartOption) {
+  return {
+    type: 'job.start',
+    id: job,
+    ...(printer !== null && { printer }),
+    ...(spool !== null && { spool }),
+    // The button's label makes the operator confirm that the plate is clear.
+    ...(clear && blocked === '' && { cleared: true }),
+  } as const;
+}
+
+export function startLabel({ t }: Translator, { clear, blocked }: StartOption): string {
+  return clear && blocked === '' ? t('jobs.startClear') : t('jobs.start');
+}
+
+/** Formats all obstacles; empty if there are none. */
+export function obstacles(translator: Translator, { clear, blocked }: StartOption): string {
+  const plate = clear ? formatMismatch(translator, { code: 'plate' }) : '';
+  return [plate, blocked].filter((item) => item !== '').join(' · ');
+}
+
+/** Formats the obstacles with their printer: `MK4S-1: printing`. */
+export function formatWaitReason(translator: Translator, start: StartOption): string {
+  const why = obstacles(translator, start);
+  if (why === '' || start.printer === null) return why;
+  return translator.t('jobs.waitsFor', { printer: start.printer, why });
+}
+
+/** Returns the suggested printer and spool, omitting those the job names. Empty if it cannot start now. */
+export function formatSuggestedPlacement({ printer, spool, clear, blocked }: StartOption, job: Job): string {
+  if (clear || blocked !== '' || printer === null) return '';
+  const open = [job.printer === null ? printer : '', job.spool === null ? (spool ?? '') : ''];
+  return open.filter((id) => id !== '').join(' · ');
+}
+
+export function runningPrints({ prints, printers }: Pick<Shop, 'prints' | 'printers'>, job: Job) {
+  if (job.running === 0) return [];
+  return [...printers.values()].flatMap(({ print }: Printer) => {
+    const running = prints.get(print ?? '');
+    return running?.job === job.id ? [running] : [];
+  });
+}

@@ -1,0 +1,84 @@
+/**
+ * Throttles the tables from which the queue is computed. Where a job can start depends on every printer and
+ * spool, so any change other than a note recomputes everything. In a large shop that is slow, so the display
+ * updates only a few times a second. The lag is safe because the rules validate every start.
+ */
+import { create, type StoreApi, useStore } from 'zustand';
+import { type Shop, TABLES } from '../../../shared/domain/model.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+
+/** Below this cost, updates are not throttled. */
+const CHEAP_MS = 8;
+/** Maximum fraction of main-thread time spent on the queue. */
+const TIME_BUDGET = 0.2;
+
+type TablesState = Readonly<{ tables: Shop }>;
+
+/**
+ * Mirrors the tables, throttled in proportion to the cost of computing the queue.
+ * @param costMs returns the duration of the last computation
+ */
+export function throttleTables(
+  source: Pick<StoreApi<TablesState>, 'getState' | 'subscribe'>,
+  costMs: () => number,
+): StoreApi<TablesState> {
+  const throttled = create<TablesState>()(() => ({ tables: source.getState().tables }));
+  let scheduled = false;
+  const sync = () => throttled.setState({ tables: source.getState().tables });
+  source.subscribe(({ tables }) => {
+    if (scheduled || !mayAffectQueue(throttled.getState().tables, tables)) return;
+    const cost = costMs();
+    if (cost < CHEAP_MS) return sync();
+    scheduled = true;
+    setTimeout(() => {
+      scheduled = false;
+      sync();
+    }, cost / TIME_BUDGET);
+  });
+  return throttled;
+}
+
+/** Whether the queue may have changed. No rule reads `note`. */
+export function mayAffectQueue(before: Shop, after: Shop): boolean {
+  return TABLES.some((table) => before[table] !== after[table] && differ(before[table], after[table]));
+}
+
+function differ(before: ReadonlyMap<string, object>, after: ReadonlyMap<string, object>): boolean {
+  if (before.size !== after.size) return true;
+  for (const [id, entity] of after) {
+    const previous = before.get(id);
+    if (previous !== entity && (previous === undefined || differInMoreThanNotes(previous, entity)))
+      return true;
+  }
+  return false;
+}
+
+/** Structural sharing makes equal arrays identical, so a shallow comparison is enough. */
+function differInMoreThanNotes(before: object, after: object): boolean {
+  const previous = new Map<string, unknown>(Object.entries(before));
+  const fields = Object.entries(after) as [string, unknown][];
+  return (
+    fields.length !== previous.size ||
+    fields.some(([key, value]) => key !== 'note' && previous.get(key) !== value)
+  );
+}
+
+/** Duration of the first selection on the latest tables, which is the one that computes the queue. */
+let costMs = 0;
+let lastTables: Shop | null = null;
+
+function timed<T>(tables: Shop, select: (tables: Shop) => T): T {
+  if (tables === lastTables) return select(tables);
+  lastTables = tables;
+  const start = performance.now();
+  const selected = select(tables);
+  costMs = performance.now() - start;
+  return selected;
+}
+
+const current = throttleTables(useReplica, () => costMs);
+
+/** Runs a queue selector on the throttled tables. */
+export function useQueue<T>(select: (tables: Shop) => T): T {
+  return useStore(current, ({ tables }) => timed(tables, select));
+}

@@ -1,0 +1,102 @@
+import {
+  closestCenter,
+  DndContext,
+  type DragEndEvent,
+  type DragOverEvent,
+  type DragStartEvent,
+  type Modifier,
+  PointerSensor,
+  useSensor,
+  useSensors,
+} from '@dnd-kit/core';
+import { SortableContext, sortableKeyboardCoordinates, verticalListSortingStrategy } from '@dnd-kit/sortable';
+import { type ReactNode, useMemo, useRef, useState } from 'react';
+import type { Job } from '../../../../shared/domain/model.ts';
+import { useRunCommand } from '../../../store/commands/command-context.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { dropOn } from '../queue-moves.ts';
+import { formatDragCancel, formatDragOver, formatDragStart, formatDragEnd } from '../format-reorder.ts';
+import { BufferedKeyboardSensor } from './buffered-keyboard-sensor.ts';
+
+type SortableQueueProps = Readonly<{
+  /** The whole queue in display order. */
+  queue: readonly Job[];
+  children: ReactNode;
+}>;
+
+const verticalOnly: Modifier = ({ transform }) => ({ ...transform, x: 0 });
+
+/** Auto-scroll vertically only. */
+const AUTO_SCROLL = { threshold: { x: 0, y: 0.2 } };
+
+/** Pixels the pointer must move before a click becomes a drag. */
+const DRAG_THRESHOLD = 4;
+
+/** Returns the drop target. dnd-kit's `over` lags one render behind fast input. */
+function targetOf({ collisions, over }: DragEndEvent): string | null {
+  const target = collisions?.[0] ?? over;
+  return target && String(target.id);
+}
+
+/** Drag-and-drop context for reordering the queue by pointer or keyboard, with position announcements. */
+export function SortableQueue({ queue, children }: SortableQueueProps) {
+  const words = useTranslator();
+  const act = useRunCommand();
+  const [hint, setHint] = useState('');
+  const sensors = useSensors(
+    useSensor(PointerSensor, { activationConstraint: { distance: DRAG_THRESHOLD } }),
+    useSensor(BufferedKeyboardSensor, { coordinateGetter: sortableKeyboardCoordinates }),
+  );
+  const ids = useMemo(() => queue.map(({ id }) => id), [queue]);
+  const hasMoved = useRef(false);
+  const dropAnnouncement = useRef('');
+  const pickUp = ({ active }: Pick<DragStartEvent, 'active'>) => {
+    hasMoved.current = false;
+    return formatDragStart(words, queue, String(active.id));
+  };
+  /** Silent until the job first moves, so the pick-up announcement is not interrupted. */
+  const over = (event: Pick<DragOverEvent, 'active' | 'over'>): string | undefined => {
+    const id = String(event.active.id);
+    const target = String(event.over?.id ?? id);
+    if (target !== id) hasMoved.current = true;
+    return hasMoved.current ? formatDragOver(words, queue, id, target) : undefined;
+  };
+  const drop = (event: DragEndEvent) => {
+    setHint('');
+    const [id, target] = [String(event.active.id), targetOf(event)];
+    dropAnnouncement.current = formatDragEnd(words, queue, id, target);
+    const move = target === null ? null : dropOn(queue, id, target);
+    if (move !== null) act({ type: 'job.move', ...move }, `job:${move.id}`);
+  };
+  return (
+    <DndContext
+      sensors={sensors}
+      collisionDetection={closestCenter}
+      modifiers={[verticalOnly]}
+      autoScroll={AUTO_SCROLL}
+      accessibility={{
+        screenReaderInstructions: { draggable: words.t('jobs.sort.how') },
+        announcements: {
+          onDragStart: pickUp,
+          onDragOver: over,
+          onDragEnd: () => dropAnnouncement.current,
+          onDragCancel: ({ active }) => formatDragCancel(words, queue, String(active.id)),
+        },
+      }}
+      onDragStart={(event) => setHint(pickUp(event))}
+      onDragOver={(event) => setHint((before) => over(event) ?? before)}
+      onDragEnd={drop}
+      onDragCancel={() => setHint('')}
+    >
+      <SortableContext items={ids} strategy={verticalListSortingStrategy}>
+        {children}
+      </SortableContext>
+      {/* Visual only; `DndContext` announces the same text. */}
+      {hint !== '' && (
+        <p aria-hidden className="sort-hint">
+          {hint}
+        </p>
+      )}
+    </DndContext>
+  );
+}

@@ -1,0 +1,45 @@
+import { useSortable } from '@dnd-kit/sortable';
+import { CSS } from '@dnd-kit/utilities';
+import { GripVertical } from 'lucide-react';
+import type { CSSProperties, ReactNode, Ref } from 'react';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+
+/** Props that make a row or card draggable. */
+export type SortableJob = Readonly<{
+  ref: Ref<HTMLElement>;
+  style: CSSProperties;
+  isDragged: boolean;
+  handle: ReactNode;
+}>;
+
+/** @param filtered disables dragging, since positions in a filtered queue are ambiguous */
+export function useSortableJob(id: string, filtered: boolean): SortableJob {
+  const { t } = useTranslator();
+  const sortable = useSortable({
+    id,
+    disabled: filtered,
+    attributes: { roleDescription: t('jobs.sort.kind') },
+  });
+  const { attributes, listeners, setNodeRef, setActivatorNodeRef, transform, transition } = sortable;
+  return {
+    ref: setNodeRef,
+    // Translate without scaling, because rows differ in height.
+    style: { transform: CSS.Translate.toString(transform), transition },
+    isDragged: sortable.isDragging,
+    handle: (
+      <button
+        ref={setActivatorNodeRef}
+        type="button"
+        {...attributes}
+        {...listeners}
+        // When disabled, the title explains why and the drag instructions are omitted.
+        aria-describedby={filtered ? undefined : attributes['aria-describedby']}
+        className="button icon quiet sort-handle"
+        aria-label={t('jobs.sort.handle', { job: id })}
+        title={filtered ? t('jobs.sort.parted') : t('jobs.sort.hint')}
+      >
+        <GripVertical aria-hidden size={15} />
+      </button>
+    ),
+  };
+}

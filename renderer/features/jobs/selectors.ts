@@ -1,0 +1,118 @@
+/** Selectors for the jobs screen. */
+import { JOB_STATUSES } from '../../../shared/domain/model.ts';
+import type { Job, JobStatus, Print, Shop } from '../../../shared/domain/model.ts';
+import {
+  type SearchContext,
+  type TimeRange,
+  isCompletedWithin,
+  matchesTerms,
+  ANY_TIME,
+  normaliseQuery,
+  splitTerms,
+} from '../../../shared/domain/jobs/search.ts';
+import { waitingCopies } from '../../../shared/domain/jobs/reservations.ts';
+import { inQueueOrder } from '../../../shared/domain/jobs/queue.ts';
+import { byId, weakMemo } from '../../lib/collections.ts';
+import { runningPrints } from './queue-selectors.ts';
+
+export const JOB_FILTERS = ['All', ...JOB_STATUSES] as const;
+export type JobFilter = (typeof JOB_FILTERS)[number];
+
+const newestFirst = weakMemo((jobs: Shop['jobs']): readonly Job[] =>
+  [...jobs.values()].sort((a, b) => b.createdAt - a.createdAt || byId(b, a)),
+);
+
+/** For each printer, the number of jobs that name it and have waiting copies. */
+export const waitingJobCounts = weakMemo((jobs: Shop['jobs']): ReadonlyMap<string, number> => {
+  const counts = new Map<string, number>();
+  for (const job of jobs.values()) {
+    const { printer, completedAt } = job;
+    if (printer !== null && completedAt === null && waitingCopies(job) > 0)
+      counts.set(printer, (counts.get(printer) ?? 0) + 1);
+  }
+  return counts;
+});
+
+/** The number of jobs in the replica that match each filter. */
+export const jobCounts = weakMemo((jobs: Shop['jobs']): Readonly<Record<JobFilter, number>> => {
+  const counts: Record<JobFilter, number> = { All: jobs.size, Queued: 0, Running: 0, Done: 0, Cancelled: 0 };
+  for (const { status } of jobs.values()) counts[status] += 1;
+  return counts;
+});
+
+const NO_RELATED_RECORDS: SearchContext = { prints: new Map(), spools: new Map(), filaments: new Map() };
+
+/**
+ * Returns the jobs that match the filter and search text, newest first.
+ * @param during the range of completion times
+ * @param related records whose text is also searched
+ */
+export function findJobs(
+  jobs: Shop['jobs'],
+  filter: JobFilter,
+  search: string,
+  during: TimeRange = ANY_TIME,
+  related: SearchContext = NO_RELATED_RECORDS,
+): readonly Job[] {
+  return filterJobs(newestFirst(jobs), filter, search, during, related);
+}
+
+/** Filters jobs in order, keeping only the first matching version of each. */
+export function filterJobs(
+  jobs: readonly Job[],
+  filter: JobFilter,
+  search: string,
+  during: TimeRange = ANY_TIME,
+  related: SearchContext = NO_RELATED_RECORDS,
+): readonly Job[] {
+  const terms = splitTerms(normaliseQuery(search));
+  const seen = new Set<string>();
+  return jobs.filter((job) => {
+    const passes =
+      (filter === 'All' || job.status === filter) &&
+      isCompletedWithin(job, during) &&
+      matchesTerms(job, terms, related);
+    if (!passes || seen.has(job.id)) return false;
+    seen.add(job.id);
+    return true;
+  });
+}
+
+/** Returns an open job's running prints, or a closed job's last print if the replica still has it. */
+export function relevantPrints(shop: Pick<Shop, 'printers' | 'prints'>, job: Job): readonly Print[] {
+  if (isOpen(job.status)) return runningPrints(shop, job);
+  const last = shop.prints.get(job.print ?? '');
+  return last === undefined ? [] : [last];
+}
+
+/** Returns the spools in use or last used, which may differ from the one the job names. */
+export const spoolsPrinting = (shop: Pick<Shop, 'printers' | 'prints'>, job: Job): readonly string[] => [
+  ...new Set(relevantPrints(shop, job).map(({ spool }) => spool)),
+];
+
+/** Returns the job's named, current or last printers; empty if unknown. */
+export function formatJobPrinters(shop: Pick<Shop, 'printers' | 'prints'>, job: Job): string {
+  if (job.printer !== null) return job.printer;
+  return relevantPrints(shop, job)
+    .map(({ printer }) => printer)
+    .join(', ');
+}
+
+/** Whether the job can still be cancelled. */
+export function isOpen(status: JobStatus): boolean {
+  return status === 'Queued' || status === 'Running';
+}
+
+export type JobSection = Readonly<{ status: JobStatus; jobs: readonly Job[] }>;
+
+/** Jobs that need attention come first. */
+const SECTIONS = ['Running', 'Queued', 'Done', 'Cancelled'] as const satisfies readonly JobStatus[];
+
+/** Groups jobs by status, omitting empty groups. Queued jobs are in queue order. */
+export function jobSections(newestFirst: readonly Job[]): readonly JobSection[] {
+  return SECTIONS.flatMap((status) => {
+    const jobs = newestFirst.filter((job) => job.status === status);
+    if (jobs.length === 0) return [];
+    return [{ status, jobs: status === 'Queued' ? jobs.sort(inQueueOrder) : jobs }];
+  });
+}

@@ -1,0 +1,53 @@
+import { LogIn, Radar, Store } from 'lucide-react';
+import type { DiscoveredShop } from '../../../shared/contract/membership.ts';
+import { BusyButton } from '../../components/busy-button.tsx';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { formatDiscoverySource, formatWorkstationNames } from './format-onboarding.ts';
+
+type DiscoveredShopsProps = Readonly<{
+  shops: readonly DiscoveredShop[];
+  busy: boolean;
+  join: (shop: DiscoveredShop) => void;
+}>;
+
+/** Shops discovered on the local network. */
+export function DiscoveredShops({ shops, busy, join }: DiscoveredShopsProps) {
+  const words = useTranslator();
+  const { t } = words;
+  return (
+    <section aria-label={t('onboarding.seen.title')}>
+      <h2 className="section-title">{t('onboarding.seen.title')}</h2>
+      <div aria-live="polite">
+        {shops.length === 0 && (
+          <p className="lobby-looking">
+            <Radar aria-hidden size={18} />
+            <span>{t('onboarding.seen.looking')}</span>
+          </p>
+        )}
+        <ul className="lobby-shops">
+          {shops.map((shop) => (
+            <li key={shop.clusterId} className="card lobby-shop">
+              <Store aria-hidden size={22} />
+              <div className="card-title">
+                <h3 className="truncate" title={shop.shop}>
+                  {shop.shop}
+                </h3>
+                <p className="muted truncate">{formatWorkstationNames(words, shop)}</p>
+                <p className="muted">{formatDiscoverySource(words, shop)}</p>
+              </div>
+              <BusyButton
+                kind="primary"
+                busy={busy}
+                icon={<LogIn aria-hidden size={15} />}
+                aria-label={t('onboarding.seen.joinShop', { shop: shop.shop })}
+                onClick={() => join(shop)}
+              >
+                {t('onboarding.seen.join')}
+              </BusyButton>
+            </li>
+          ))}
+        </ul>
+      </div>
+    </section>
+  );
+}

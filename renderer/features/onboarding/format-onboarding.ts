@@ -1,0 +1,57 @@
+/** Formatters and input validation for onboarding. */
+import { line } from '../../../shared/domain/text.ts';
+import { type Address, parsePeerAddress } from '../../../shared/contract/address.ts';
+import type { DiscoveredShop } from '../../../shared/contract/membership.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+
+/** Formats six digits as `123 456`, so that they are easy to compare or read aloud. */
+export function groupDigits(digits: string): string {
+  return digits.replace(/^(\d{3})(\d{3})$/, '$1 $2');
+}
+
+/** `Office, CNC-PC and 3 more`. */
+export function formatWorkstationNames(
+  { t, all }: Pick<Translator, 't' | 'all'>,
+  { workstations }: Pick<DiscoveredShop, 'workstations'>,
+): string {
+  const names = workstations.map(({ name }) => name);
+  if (names.length < 4) return all(names);
+  const [first = '', second = ''] = names;
+  return t('onboarding.seen.more', { names: `${first}, ${second}`, count: names.length - 2 });
+}
+
+/** Returns, for example, `3 workstations found, one at 192.168.1.7`. */
+export function formatDiscoverySource(
+  { t }: Pick<Translator, 't'>,
+  { workstations }: Pick<DiscoveredShop, 'workstations'>,
+): string {
+  return t('onboarding.seen.from', { count: workstations.length, host: workstations[0]?.address.host ?? '' });
+}
+
+/** A parsed value or an error message. */
+export type ValidationResult<T> =
+  Readonly<{ ok: true; value: T }> | Readonly<{ ok: false; sentence: string }>;
+
+const MAX_NAME_LENGTH = 80;
+
+/** Validates the name of a workstation or a new shop. */
+export function checkName(
+  { t }: Pick<Translator, 't'>,
+  field: 'name' | 'found',
+  text: string,
+): ValidationResult<string> {
+  const name = text.trim();
+  if (name === '') return { ok: false, sentence: t(`onboarding.${field}.empty`) };
+  if (name.length > MAX_NAME_LENGTH) return { ok: false, sentence: t(`onboarding.${field}.long`) };
+  const checked = line(MAX_NAME_LENGTH).safeParse(name);
+  return checked.success
+    ? { ok: true, value: checked.data }
+    : { ok: false, sentence: t(`onboarding.${field}.strange`) };
+}
+
+/** Parses a host with an optional port: `192.168.1.7`, `cnc-pc.local:7101`, `[fe80::1]:7100`. */
+export function checkAddress({ t }: Pick<Translator, 't'>, text: string): ValidationResult<Address> {
+  const value = parsePeerAddress(text);
+  if (value !== null) return { ok: true, value };
+  return { ok: false, sentence: t('onboarding.address.wrong') };
+}

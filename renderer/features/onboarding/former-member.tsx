@@ -1,0 +1,57 @@
+import { MonitorOff } from 'lucide-react';
+import { useState } from 'react';
+import type { UnjoinedState } from '../../../shared/contract/membership.ts';
+import { formatMembershipMessage } from '../../../shared/contract/membership-messages.ts';
+import { BusyButton } from '../../components/busy-button.tsx';
+import { Modal } from '../../components/modal.tsx';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import type { MembershipActionState } from '../../store/membership/membership-context.ts';
+
+type FormerMemberProps = Readonly<{
+  former: NonNullable<UnjoinedState['former']>;
+  managing: MembershipActionState;
+}>;
+
+/** Shown when this workstation has left or been removed from its shop. */
+export function FormerMember({ former, managing }: FormerMemberProps) {
+  const words = useTranslator();
+  const { t } = words;
+  const [isConfirming, setConfirming] = useState(false);
+  const { busy, sentence, manage } = managing;
+  return (
+    <section className="card lobby-attempt" aria-label={t('onboarding.former.title')}>
+      <div className="lobby-told">
+        <MonitorOff aria-hidden size={22} />
+        <h2 className="truncate">{former.shop}</h2>
+        <p>{formatMembershipMessage(words, former)}</p>
+        <p className="muted">{t('onboarding.former.goesOn')}</p>
+      </div>
+      {sentence !== null && <p role="alert">{sentence}</p>}
+      <div className="lobby-actions">
+        <BusyButton kind="primary" busy={busy} onClick={() => setConfirming(true)}>
+          {t('onboarding.former.ask')}
+        </BusyButton>
+      </div>
+      {isConfirming && (
+        <Modal
+          title={t('onboarding.former.over')}
+          description={t('onboarding.former.description')}
+          onClose={() => setConfirming(false)}
+        >
+          <footer className="modal-foot">
+            <BusyButton busy={false} onClick={() => setConfirming(false)}>
+              {t('onboarding.former.cancel')}
+            </BusyButton>
+            <BusyButton
+              kind="primary"
+              busy={busy}
+              onClick={() => void manage({ action: 'startOver' }).then(() => setConfirming(false))}
+            >
+              {t('onboarding.former.submit')}
+            </BusyButton>
+          </footer>
+        </Modal>
+      )}
+    </section>
+  );
+}

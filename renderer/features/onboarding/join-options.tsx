@@ -1,0 +1,141 @@
+import { CircleAlert, KeyRound, LogIn, Plus } from 'lucide-react';
+import { useCallback, useRef, useState } from 'react';
+import type { MembershipAction, UnjoinedState } from '../../../shared/contract/membership.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import type { MembershipActionState } from '../../store/membership/membership-context.ts';
+import { checkAddress, checkName } from './format-onboarding.ts';
+import type { ValidationResult } from './format-onboarding.ts';
+import { useJoinLink } from './use-join-link.ts';
+import { extractInvitation } from './extract-invitation.ts';
+import { DiscoveredShops } from './discovered-shops.tsx';
+import { InlineForm } from './inline-form.tsx';
+import type { OnboardingValues } from './use-onboarding-draft.ts';
+
+type JoinOptionsProps = Readonly<{
+  lobby: UnjoinedState;
+  managing: MembershipActionState;
+  values: OnboardingValues;
+  onTyped: (typed: Partial<OnboardingValues>) => void;
+}>;
+
+/** The options for joining or creating a shop. Each requires an explicit user action. */
+export function JoinOptions({ lobby, managing, values: typed, onTyped }: JoinOptionsProps) {
+  const words = useTranslator();
+  const { t } = words;
+  const { busy, sentence, manage } = managing;
+  const others = useRef<HTMLElement>(null);
+  const nameField = useRef<HTMLInputElement>(null);
+  const [linkResult, setLinkResult] = useState<'invitation' | 'nothing' | null>(null);
+  const name = typed.name ?? lobby.name;
+  const checked = checkName(words, 'name', name);
+  const act = (action: (name: string) => MembershipAction) => {
+    if (checked.ok) void manage(action(checked.value));
+    else nameField.current?.focus();
+  };
+  const handleJoinLink = useCallback(
+    (text: string) => {
+      const invitation = extractInvitation(text);
+      setLinkResult(invitation === null ? 'nothing' : 'invitation');
+      if (invitation !== null) onTyped({ invitation });
+      others.current?.querySelector('textarea')?.focus();
+    },
+    [onTyped],
+  );
+  useJoinLink(handleJoinLink);
+  const checkInvitation = (text: string): ValidationResult<string> => {
+    const found = extractInvitation(text);
+    if (found !== null) return { ok: true, value: found };
+    return {
+      ok: false,
+      sentence: t(text.trim() === '' ? 'onboarding.invitation.empty' : 'onboarding.invitation.none'),
+    };
+  };
+  return (
+    <>
+      <div className="field lobby-name">
+        <label htmlFor="lobby-name">{t('onboarding.name.label')}</label>
+        <input
+          ref={nameField}
+          id="lobby-name"
+          type="text"
+          autoComplete="off"
+          spellCheck={false}
+          value={name}
+          aria-invalid={!checked.ok}
+          aria-describedby="lobby-name-below"
+          onChange={(event) => onTyped({ name: event.target.value })}
+        />
+        <p id="lobby-name-below" className={checked.ok ? 'hint' : 'field-error'}>
+          {checked.ok ? t('onboarding.name.hint') : checked.sentence}
+        </p>
+      </div>
+      {sentence !== null && (
+        <p className="lobby-said" role="alert">
+          <CircleAlert aria-hidden size={16} />
+          {sentence}
+        </p>
+      )}
+      <DiscoveredShops
+        shops={lobby.shops}
+        busy={busy}
+        join={({ clusterId }) => act((chosen) => ({ action: 'join', name: chosen, clusterId }))}
+      />
+      <section aria-label={t('onboarding.found.title')} className="lobby-others">
+        <h2 className="section-title">{t('onboarding.found.title')}</h2>
+        <InlineForm
+          label={t('onboarding.found.label')}
+          hint={t('onboarding.found.hint')}
+          placeholder={t('onboarding.found.placeholder')}
+          submit={t('onboarding.found.submit')}
+          icon={<Plus aria-hidden size={15} />}
+          kind={lobby.shops.length === 0 ? 'primary' : 'plain'}
+          busy={busy}
+          text={typed.shop}
+          onText={(shop) => onTyped({ shop })}
+          check={(text) => checkName(words, 'found', text)}
+          send={(shop) => act((chosen) => ({ action: 'found', name: chosen, shop }))}
+        />
+      </section>
+      <section ref={others} aria-label={t('onboarding.others')} className="lobby-others">
+        <h2 className="section-title">{t('onboarding.others')}</h2>
+        <div role="status">
+          {linkResult !== null && (
+            <p className="lobby-handed">
+              <KeyRound aria-hidden size={16} />
+              {t(
+                linkResult === 'invitation'
+                  ? 'onboarding.invitation.handed'
+                  : 'onboarding.invitation.handedNone',
+              )}
+            </p>
+          )}
+        </div>
+        <InlineForm
+          label={t('onboarding.invitation.label')}
+          hint={t('onboarding.invitation.hint')}
+          placeholder="PR1-…"
+          multiline
+          submit={t('onboarding.invitation.submit')}
+          icon={<KeyRound aria-hidden size={15} />}
+          busy={busy}
+          text={typed.invitation}
+          onText={(invitation) => onTyped({ invitation })}
+          check={checkInvitation}
+          send={(invitation) => act((chosen) => ({ action: 'joinWith', name: chosen, invitation }))}
+        />
+        <InlineForm
+          label={t('onboarding.address.label')}
+          hint={t('onboarding.address.hint')}
+          placeholder="192.168.1.7"
+          submit={t('onboarding.address.submit')}
+          icon={<LogIn aria-hidden size={15} />}
+          busy={busy}
+          text={typed.address}
+          onText={(address) => onTyped({ address })}
+          check={(text) => checkAddress(words, text)}
+          send={(address) => act((chosen) => ({ action: 'joinAt', name: chosen, address }))}
+        />
+      </section>
+    </>
+  );
+}

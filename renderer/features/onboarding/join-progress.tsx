@@ -1,0 +1,87 @@
+import { Check, CircleAlert, LoaderCircle } from 'lucide-react';
+import type { JoinProgress as Joining } from '../../../shared/contract/membership.ts';
+import { formatMembershipMessage } from '../../../shared/contract/membership-messages.ts';
+import { BusyButton } from '../../components/busy-button.tsx';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import type { MembershipActionState } from '../../store/membership/membership-context.ts';
+import { groupDigits } from './format-onboarding.ts';
+
+type JoinProgressProps = Readonly<{
+  joining: Exclude<Joining, { phase: 'idle' }>;
+  managing: MembershipActionState;
+}>;
+
+/** Shows the state of the current join attempt. */
+export function JoinProgress({ joining, managing }: JoinProgressProps) {
+  const { t } = useTranslator();
+  const { busy, sentence, manage } = managing;
+  const cancel = () => void manage({ action: 'cancel' });
+  return (
+    <section className="card lobby-attempt" aria-label={t('onboarding.underWay.title')}>
+      <div role="status" className="lobby-told">
+        <JoinStatus joining={joining} />
+      </div>
+      {sentence !== null && <p role="alert">{sentence}</p>}
+      <div className="lobby-actions">
+        {joining.phase === 'compare' && !joining.confirmed && (
+          <BusyButton
+            kind="primary"
+            busy={busy}
+            icon={<Check aria-hidden size={15} />}
+            onClick={() => void manage({ action: 'confirm' })}
+          >
+            {t('onboarding.underWay.same')}
+          </BusyButton>
+        )}
+        <BusyButton busy={busy} onClick={cancel}>
+          {t(joining.phase === 'failed' ? 'onboarding.underWay.back' : 'onboarding.underWay.cancel')}
+        </BusyButton>
+      </div>
+    </section>
+  );
+}
+
+function JoinStatus({ joining }: Pick<JoinProgressProps, 'joining'>) {
+  const words = useTranslator();
+  switch (joining.phase) {
+    case 'connecting':
+      return (
+        <>
+          <LoaderCircle aria-hidden size={22} className="spin" />
+          <p>{formatMembershipMessage(words, joining)}</p>
+        </>
+      );
+    case 'failed':
+      return (
+        <>
+          <CircleAlert aria-hidden size={22} className="tone" data-tone="bad" />
+          <p>{formatMembershipMessage(words, joining)}</p>
+        </>
+      );
+    case 'compare':
+      return <CompareCodes {...joining} />;
+  }
+}
+
+function CompareCodes({ shop, member, digits, confirmed }: Extract<Joining, { phase: 'compare' }>) {
+  const { t } = useTranslator();
+  return (
+    <>
+      <h2 className="truncate">{shop}</h2>
+      <p
+        className="lobby-digits"
+        aria-label={t('onboarding.underWay.digits', { digits: digits.split('').join(' ') })}
+      >
+        {groupDigits(digits)}
+      </p>
+      {confirmed ? (
+        <p>
+          <LoaderCircle aria-hidden size={16} className="spin" />{' '}
+          {t('onboarding.underWay.waiting', { member })}
+        </p>
+      ) : (
+        <p>{t('onboarding.underWay.compare', { member })}</p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,62 @@
+import { Info } from 'lucide-react';
+import { useState } from 'react';
+import { isShopless } from '../../../shared/contract/actions.ts';
+import type { ShoplessActionId } from '../../../shared/contract/actions.ts';
+import { ErrorAlert } from '../../components/error-alert.tsx';
+import { LanguageMenu } from '../../shell/language-menu.tsx';
+import { THEME_ACTIONS } from '../../shell/page-actions.ts';
+import { ThemeMenu } from '../../shell/theme-menu.tsx';
+import { useMenuActionHandler } from '../../shell/use-menu-action-handler.ts';
+import { useDesktopRequest } from '../../store/desktop/use-desktop-request.ts';
+import { useDesktopStore } from '../../store/desktop/desktop-store.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { AboutDialog } from './about-dialog.tsx';
+
+type OnboardingHeaderProps = Readonly<{
+  title: string;
+  /** Whether this workstation has never been in a shop. */
+  isNew: boolean;
+}>;
+
+/** Page title and the settings available before joining a shop. Also handles their app menu items. */
+export function OnboardingHeader({ title, isNew }: OnboardingHeaderProps) {
+  const { t } = useTranslator();
+  const { ask, problem } = useDesktopRequest();
+  const about = useDesktopStore(({ state: told }) => told?.about ?? null);
+  const [isAboutOpen, setAboutOpen] = useState(false);
+  const actions: Readonly<Record<ShoplessActionId, () => void>> = {
+    ...THEME_ACTIONS,
+    about: () => setAboutOpen(true),
+  };
+  useMenuActionHandler((id) => {
+    if (isShopless(id)) actions[id]();
+  });
+  return (
+    <>
+      <header className="lobby-head">
+        <img src="./icon.svg" alt="" width={36} height={36} />
+        <div>
+          <h1>{title}</h1>
+          {isNew && <p className="muted">{t('onboarding.noShop')}</p>}
+        </div>
+        <div className="lobby-look">
+          <LanguageMenu ask={ask} />
+          <ThemeMenu />
+          {about !== null && (
+            <button
+              type="button"
+              className="button icon quiet"
+              aria-label={t('settings.about.title')}
+              title={t('settings.about.title')}
+              onClick={actions.about}
+            >
+              <Info aria-hidden size={16} />
+            </button>
+          )}
+        </div>
+      </header>
+      <ErrorAlert message={problem} />
+      {isAboutOpen && about !== null && <AboutDialog about={about} onClose={() => setAboutOpen(false)} />}
+    </>
+  );
+}

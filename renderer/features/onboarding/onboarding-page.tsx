@@ -1,0 +1,66 @@
+import { CircleAlert, TriangleAlert } from 'lucide-react';
+import { useEffect } from 'react';
+import type { UnjoinedState } from '../../../shared/contract/membership.ts';
+import { formatHealthWarning } from '../../../shared/contract/health-messages.ts';
+import { useHealthSummary } from '../../components/use-health-summary.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { useMembershipAction } from '../../store/membership/membership-context.ts';
+import { FormerMember } from './former-member.tsx';
+import { OnboardingHeader } from './onboarding-header.tsx';
+import { useOnboardingDraft } from './use-onboarding-draft.ts';
+import { JoinProgress } from './join-progress.tsx';
+import { JoinOptions } from './join-options.tsx';
+
+type OnboardingPageProps = Readonly<{ lobby: UnjoinedState }>;
+
+/** Replaces the whole UI while this workstation is not in a shop. */
+export function OnboardingPage({ lobby }: OnboardingPageProps) {
+  const words = useTranslator();
+  const { t } = words;
+  const warnings = useReplica(({ health }) => health?.findings) ?? [];
+  const connected = useReplica(({ connection }) => connection === 'connected');
+  const { sentence } = useHealthSummary();
+  // The first-run wording would be wrong for a former member.
+  const isNew = lobby.former === null;
+  const title = t(isNew ? 'onboarding.title' : 'onboarding.former.title');
+  useEffect(() => {
+    document.title = `${title} · PrintRaft`;
+  }, [title]);
+  return (
+    <main className="lobby" tabIndex={-1}>
+      <OnboardingHeader title={title} isNew={isNew} />
+      {!connected && (
+        <p className="lobby-said" role="alert">
+          <CircleAlert aria-hidden size={16} />
+          {sentence}
+        </p>
+      )}
+      {warnings
+        .map((warning) => formatHealthWarning(words, warning))
+        .map(({ sentence, help }) => (
+          <p key={sentence} className="lobby-finding">
+            <TriangleAlert aria-hidden size={15} className="tone" data-tone="warn" />
+            {`${sentence} ${help}`}
+          </p>
+        ))}
+      <Content lobby={lobby} />
+    </main>
+  );
+}
+
+function Content({ lobby }: Readonly<{ lobby: UnjoinedState }>) {
+  const { t } = useTranslator();
+  const managing = useMembershipAction();
+  // Held here so the input survives a failed attempt, which unmounts the fields.
+  const [values, onTyped] = useOnboardingDraft();
+  const { former, joining } = lobby;
+  if (former !== null) return <FormerMember former={former} managing={managing} />;
+  if (joining.phase !== 'idle') return <JoinProgress joining={joining} managing={managing} />;
+  return (
+    <>
+      <p className="lobby-explained">{t('onboarding.explained')}</p>
+      <JoinOptions lobby={lobby} managing={managing} values={values} onTyped={onTyped} />
+    </>
+  );
+}

@@ -1,0 +1,23 @@
+import { SquareCheck } from 'lucide-react';
+import { BusyButton } from '../../components/busy-button.tsx';
+import { useRunCommand } from '../../store/commands/command-context.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { pendingFor, usePendingCommands } from '../../store/commands/pending-store.ts';
+
+/** Marks the build plate as clear so the printer can start again. */
+export function ClearPlate({ printer }: Readonly<{ printer: string }>) {
+  const { t } = useTranslator();
+  const act = useRunCommand();
+  const busy = usePendingCommands(
+    (pendings) => pendingFor(pendings, 'printer', printer)?.type === 'printer.clear',
+  );
+  return (
+    <BusyButton
+      busy={busy}
+      icon={<SquareCheck aria-hidden size={15} />}
+      onClick={() => act({ type: 'printer.clear', id: printer }, `printer:${printer}`)}
+    >
+      {t('printers.actions.clear')}
+    </BusyButton>
+  );
+}

@@ -1,0 +1,123 @@
+import { CircleAlert, Play, Plus } from 'lucide-react';
+import { useShallow } from 'zustand/react/shallow';
+import type { Job, Shop } from '../../../shared/domain/model.ts';
+import { BusyButton } from '../../components/busy-button.tsx';
+import { JobSummary, JobLabel } from '../jobs/job-summary.tsx';
+import { SavingIndicator } from '../../components/saving-indicator.tsx';
+import { useRunCommand } from '../../store/commands/command-context.ts';
+import { openDialog } from '../../store/ui-store.ts';
+import { pendingFor, usePendingCommands } from '../../store/commands/pending-store.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useQueue } from '../jobs/queue-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import type { PrinterStatus, PrinterState } from '../../store/replica/printer-selectors.ts';
+import { countFor, nextOn, startCommand, startLabel } from '../jobs/queue-selectors.ts';
+import type { StartOption } from '../jobs/queue-selectors.ts';
+import { ClearPlate } from './clear-plate.tsx';
+
+type NextJobProps = Readonly<{ printer: PrinterStatus; state: PrinterState }>;
+
+/** A printer's next job: in full if the printer can start it, otherwise on one line. */
+export function NextJob({ printer: { id: printer, state: storedState }, state }: NextJobProps) {
+  const words = useTranslator();
+  const { t } = words;
+  const start = useQueue(useShallow((tables: Shop) => nextOn(words, tables, printer)));
+  const job = useReplica(({ tables }) => tables.jobs.get(start?.job ?? ''));
+  const others = useQueue((tables) => countFor(tables, printer) - 1);
+  const ready = state === 'free' || state === 'plate';
+  if (!ready) {
+    return (
+      <p className="card-next">
+        <span className="card-label">{t('printers.next.label')}</span>
+        {storedState === 'maintenance' ? (
+          <span className="muted">
+            {t(state === 'printing' ? 'printers.next.maintenance' : 'printers.next.untilBack')}
+          </span>
+        ) : (
+          <span className={job ? 'truncate' : 'muted'} title={job?.file}>
+            {job ? job.file : t('printers.next.nothing')}
+          </span>
+        )}
+        {job && storedState !== 'maintenance' && <More count={others} />}
+      </p>
+    );
+  }
+  if (!start || !job) return <NoNextJob printer={printer} state={state} />;
+  return (
+    <div role="group" className="card-part" aria-label={t('printers.next.ofJob', { job: job.id })}>
+      <p className="card-label">
+        <span>{t('printers.next.label')}</span>
+        <JobLabel job={job} />
+        <SavingIndicator subject="job" id={job.id} />
+        <More count={others} />
+      </p>
+      <JobSummary job={job} spool={start.spool} />
+      {start.blocked !== '' && (
+        <p className="mark card-why" data-mark="short">
+          <CircleAlert aria-hidden size={13} />
+          {start.blocked}
+        </p>
+      )}
+      {start.load && start.spool !== null && (
+        <p className="muted">{t('printers.next.putIn', { spool: start.spool })}</p>
+      )}
+      <Actions printer={printer} start={start} job={job} />
+    </div>
+  );
+}
+
+function Actions({ printer, start, job }: Readonly<{ printer: string; start: StartOption; job: Job }>) {
+  const { t } = useTranslator();
+  const act = useRunCommand();
+  const starting = usePendingCommands(
+    (pendings) => pendingFor(pendings, 'job', job.id)?.type === 'job.start',
+  );
+  return (
+    <div className="card-actions">
+      <BusyButton
+        busy={starting}
+        kind={start.blocked === '' ? 'primary' : 'plain'}
+        icon={<Play aria-hidden size={15} />}
+        title={
+          start.spool === null
+            ? undefined
+            : t('printers.actions.startFrom', { job: job.id, spool: start.spool })
+        }
+        onClick={() => act(startCommand(start), `printer:${printer}`)}
+      >
+        {startLabel(useTranslator(), start)}
+      </BusyButton>
+      {start.clear && <ClearPlate printer={printer} />}
+      {!start.clear && <NewJob printer={printer} />}
+    </div>
+  );
+}
+
+function NewJob({ printer }: Readonly<{ printer: string }>) {
+  const { t } = useTranslator();
+  return (
+    <button type="button" className="button" onClick={() => openDialog({ form: 'job.create', printer })}>
+      <Plus aria-hidden size={15} />
+      {t('printers.actions.newJob')}
+    </button>
+  );
+}
+
+function More({ count }: Readonly<{ count: number }>) {
+  const { t, number } = useTranslator();
+  if (count <= 0) return null;
+  return <span className="card-more">{t('printers.next.more', { number: number(count) })}</span>;
+}
+
+function NoNextJob({ printer, state }: Readonly<{ printer: string; state: PrinterState }>) {
+  const { t } = useTranslator();
+  return (
+    <div role="group" className="card-part" aria-label={t('printers.next.label')}>
+      <p className="muted">{t('printers.next.nothingHere')}</p>
+      <div className="card-actions">
+        {state === 'plate' && <ClearPlate printer={printer} />}
+        <NewJob printer={printer} />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,56 @@
+import type { ReactNode } from 'react';
+import type { Printer } from '../../../../shared/domain/model.ts';
+import type { Translator } from '../../../../shared/i18n/translator.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+
+/** A printer's specifications. */
+export function PrinterDetails({ printer }: Readonly<{ printer: Printer }>) {
+  const words = useTranslator();
+  const { t, number } = words;
+  const { maker, model, group, plate, slots, tags, note, materials } = printer;
+  return (
+    <section className="card page-part page-facts" aria-labelledby="printer-facts">
+      <h2 id="printer-facts">{t('printers.page.facts')}</h2>
+      <dl className="printer-facts">
+        <Detail name={t('printers.page.maker')}>{maker}</Detail>
+        <Detail name={t('printers.page.model')}>{model}</Detail>
+        <Detail name={t('printers.page.group')}>{group === '' ? t('printers.filter.noGroup') : group}</Detail>
+        <Detail name={t('printers.page.nozzles')}>{formatNozzles(words, printer)}</Detail>
+        <Detail name={t('printers.page.plate')}>{plate}</Detail>
+        <Detail name={t('printers.page.volume')}>{formatBuildVolume(words, printer)}</Detail>
+        <Detail name={t('printers.page.slots')}>{number(slots)}</Detail>
+        <Detail name={t('printers.page.materials')}>
+          {materials.length === 0 ? t('printers.page.anyMaterial') : materials.join(', ')}
+        </Detail>
+        {tags.length > 0 && <Detail name={t('printers.page.tags')}>{tags.join(', ')}</Detail>}
+        {note !== '' && <Detail name={t('printers.page.note')}>{note}</Detail>}
+      </dl>
+    </section>
+  );
+}
+
+function Detail({ name, children }: Readonly<{ name: string; children: ReactNode }>) {
+  const { t } = useTranslator();
+  return (
+    <div>
+      <dt>{name}</dt>
+      <dd>{children === '' ? <span className="muted">{t('printers.page.unknown')}</span> : children}</dd>
+    </div>
+  );
+}
+
+/** `0.4 mm, 0.6 mm`, or empty if unknown. */
+function formatNozzles({ millimetres }: Translator, { nozzlesUm }: Printer): string {
+  return nozzlesUm.map(millimetres).join(', ');
+}
+
+/** `250 × 210 × 220 mm`, or empty if unknown. */
+function formatBuildVolume({ t, number }: Translator, { widthMm, depthMm, heightMm }: Printer): string {
+  if (widthMm === null && depthMm === null && heightMm === null) return '';
+  const formatSize = (mm: number | null) => (mm === null ? '?' : number(mm));
+  return t('printers.page.volumeIs', {
+    width: formatSize(widthMm),
+    depth: formatSize(depthMm),
+    height: formatSize(heightMm),
+  });
+}

@@ -1,0 +1,73 @@
+import { FileName } from '../../../components/file-name.tsx';
+import { idOf, type RowPosition, VirtualList } from '../../../components/virtual-list.tsx';
+import { LoadMore } from '../../../components/load-more.tsx';
+import { SpoolLabel } from '../../filament/spool-label.tsx';
+import { StatusBadge } from '../../../components/status-badge.tsx';
+import { Timestamp } from '../../../components/time.tsx';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import type { Job } from '../../../../shared/domain/model.ts';
+import { weighedMg } from '../../../../shared/domain/spools/weighing.ts';
+import { type FinishedPrint, printDurationMs } from '../history-selectors.ts';
+import { usePrinterHistory } from './use-printer-history.ts';
+
+const ROW_HEIGHT = 34;
+
+/** A printer's past prints, newest first. */
+export function PrinterHistory({ printer }: Readonly<{ printer: string }>) {
+  const { t } = useTranslator();
+  const {
+    prints,
+    job,
+    hasMore: more,
+    loading: reading,
+    failed,
+    loadMore: older,
+  } = usePrinterHistory(printer);
+  return (
+    <section className="card page-part page-history" aria-labelledby="printer-history">
+      <h2 id="printer-history">{t('printers.page.history')}</h2>
+      {prints.length === 0 && (
+        <p className="muted">{t(more ? 'printers.page.historyNone' : 'printers.page.historyEmpty')}</p>
+      )}
+      {prints.length > 0 && (
+        <VirtualList as="ul" className="page-prints" items={prints} getKey={idOf} rowHeight={ROW_HEIGHT}>
+          {(print, position) => <PastPrint print={print} job={job(print.job)} {...position} />}
+        </VirtualList>
+      )}
+      <LoadMore hasMore={more} loading={reading} failed={failed} onLoad={older} />
+    </section>
+  );
+}
+
+const STATES = { done: 'Done', failed: 'failed', cancelled: 'Cancelled', running: 'Running' } as const;
+
+function PastPrint({
+  print,
+  job,
+  ...position
+}: Readonly<{ print: FinishedPrint; job: Job | undefined }> & RowPosition) {
+  const { t, grams, span } = useTranslator();
+  return (
+    <li {...position} data-outcome={print.outcome}>
+      <span className="past-state">
+        <StatusBadge state={STATES[print.outcome]}>{t(`printers.page.outcome.${print.outcome}`)}</StatusBadge>
+      </span>
+      <span className="past-file">
+        <span className="id muted">{print.job}</span> {job && <FileName file={job.file} />}
+      </span>
+      <span>
+        {[...print.earlier, { spool: print.spool, usedMg: weighedMg(print) }].map(({ spool, usedMg }, n) => (
+          <span key={n} className="past-spool">
+            <SpoolLabel id={spool} />
+            <span className="amount">{grams(usedMg)}</span>
+          </span>
+        ))}
+      </span>
+      <span className="past-when muted">
+        <Timestamp at={print.endedAt} />
+        <span>{t('printers.page.took', { time: span(printDurationMs(print)) })}</span>
+        {print.operator !== '' && <span>{t('printers.page.by', { operator: print.operator })}</span>}
+      </span>
+    </li>
+  );
+}

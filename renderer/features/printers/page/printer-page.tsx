@@ -1,0 +1,97 @@
+import { ArrowLeft, SearchX } from 'lucide-react';
+import { useEffect, useRef } from 'react';
+import type { Printer } from '../../../../shared/domain/model.ts';
+import { EmptyState } from '../../../components/empty-state.tsx';
+import { InlineNotice } from '../../../components/inline-notice.tsx';
+import { SavingIndicator } from '../../../components/saving-indicator.tsx';
+import { routeHref } from '../../../shell/route.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+import { getPrinterState } from '../../../store/replica/printer-selectors.ts';
+import { NextJob } from '../next-job.tsx';
+import { PrinterActions } from '../printer-actions.tsx';
+import { formatPrinterSubtitle } from '../printer-card.tsx';
+import { PrinterDetails } from './printer-details.tsx';
+import { PrinterHistory } from './printer-history.tsx';
+import { PrinterQueue } from './printer-queue.tsx';
+import { PrinterStatus } from '../printer-status.tsx';
+import { RunningJob } from '../running-job.tsx';
+import { SlotList } from '../slot-list.tsx';
+
+/** A printer's status, queue, specifications and history. */
+export function PrinterPage({ id }: Readonly<{ id: string }>) {
+  const printer = useReplica(({ tables }) => tables.printers.get(id));
+  return (
+    <div className="printer-page">
+      {printer === undefined ? <PrinterNotFound id={id} /> : <PrinterPageContent printer={printer} />}
+    </div>
+  );
+}
+
+function BackLink() {
+  const { t } = useTranslator();
+  return (
+    <a className="back" href={routeHref('printers')}>
+      <ArrowLeft aria-hidden size={15} />
+      {t('printers.page.back')}
+    </a>
+  );
+}
+
+function PrinterPageContent({ printer }: Readonly<{ printer: Printer }>) {
+  const { t } = useTranslator();
+  const { id } = printer;
+  const state = getPrinterState(printer);
+  return (
+    <>
+      <BackLink />
+      <header className="screen-head">
+        <div className="screen-title">
+          <h1 tabIndex={-1}>{id}</h1>
+          <p className="muted">{formatPrinterSubtitle(printer)}</p>
+        </div>
+        <div className="screen-actions">
+          <SavingIndicator subject="printer" id={id} />
+          <PrinterActions printer={printer} />
+        </div>
+      </header>
+      <div className="page-columns">
+        <section className="card page-now" data-state={state} aria-label={t('printers.page.state', { id })}>
+          <PrinterStatus printer={printer} />
+          {!printer.retired && <SlotList printer={printer} />}
+          {printer.print !== null && <RunningJob print={printer.print} />}
+          {!printer.retired && <NextJob printer={printer} state={state} />}
+          <InlineNotice scope={`printer:${id}`} />
+        </section>
+        <PrinterQueue printer={id} />
+        <PrinterDetails printer={printer} />
+        <PrinterHistory printer={id} />
+      </div>
+    </>
+  );
+}
+
+function PrinterNotFound({ id }: Readonly<{ id: string }>) {
+  const { t } = useTranslator();
+  const text = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    // Focus the message in place of the heading so screen readers announce it.
+    text.current?.focus();
+  }, []);
+  return (
+    <div ref={text} tabIndex={-1} className="page-missing">
+      <EmptyState
+        level={1}
+        icon={<SearchX aria-hidden size={32} />}
+        title={t('printers.page.missingTitle', { id })}
+        action={
+          <a className="button" href={routeHref('printers')}>
+            {t('printers.page.back')}
+          </a>
+        }
+      >
+        {t('printers.page.missing')}
+      </EmptyState>
+    </div>
+  );
+}

@@ -1,0 +1,57 @@
+import { Pause, Pin } from 'lucide-react';
+import { useShallow } from 'zustand/react/shallow';
+import { JobSummary, JobLabel } from '../../jobs/job-summary.tsx';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useQueue } from '../../jobs/queue-store.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+import { jobsFor } from '../../jobs/queue-selectors.ts';
+
+const MAX_VISIBLE_JOBS = 10;
+
+/** Jobs waiting for a printer, in queue order. */
+export function PrinterQueue({ printer }: Readonly<{ printer: string }>) {
+  const { t } = useTranslator();
+  const jobs = useQueue(useShallow((tables) => jobsFor(tables, printer)));
+  return (
+    <section className="card page-part page-jobs" aria-labelledby="printer-queue">
+      <h2 id="printer-queue">{t('printers.page.queue')}</h2>
+      <p className="muted">{t(jobs.length === 0 ? 'printers.page.queueEmpty' : 'printers.page.queueNote')}</p>
+      {jobs.length > 0 && (
+        <ol className="page-queue">
+          {jobs.slice(0, MAX_VISIBLE_JOBS).map((id) => (
+            <QueuedJob key={id} id={id} printer={printer} />
+          ))}
+        </ol>
+      )}
+      {jobs.length > MAX_VISIBLE_JOBS && (
+        <p className="muted">{t('printers.page.queueMore', { count: jobs.length - MAX_VISIBLE_JOBS })}</p>
+      )}
+    </section>
+  );
+}
+
+function QueuedJob({ id, printer }: Readonly<{ id: string; printer: string }>) {
+  const { t } = useTranslator();
+  const job = useReplica(({ tables }) => tables.jobs.get(id));
+  if (!job) return null;
+  return (
+    <li>
+      <p className="card-label">
+        <JobLabel job={job} />
+        {job.held && (
+          <span className="page-mark">
+            <Pause aria-hidden size={13} />
+            {t('printers.page.onHold')}
+          </span>
+        )}
+        {job.printer === printer && (
+          <span className="page-mark">
+            <Pin aria-hidden size={13} />
+            {t('printers.page.named')}
+          </span>
+        )}
+      </p>
+      <JobSummary job={job} />
+    </li>
+  );
+}

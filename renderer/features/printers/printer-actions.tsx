@@ -1,0 +1,40 @@
+import { RefreshCcw, Wrench } from 'lucide-react';
+import { ActionMenu } from '../../components/action-menu.tsx';
+import type { MenuAction } from '../../components/action-menu.tsx';
+import { useRecordActions } from '../../components/record-actions.tsx';
+import { useRunCommand } from '../../store/commands/command-context.ts';
+import { openDialog } from '../../store/ui-store.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import type { PrinterStatus } from '../../store/replica/printer-selectors.ts';
+
+/** A printer's action menu. */
+export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>) {
+  const { t } = useTranslator();
+  const { id, state, print, retired } = printer;
+  const job = useReplica(({ tables }) => tables.prints.get(print ?? '')?.job);
+  const act = useRunCommand();
+  const getRecordActions = useRecordActions('printer', printer);
+  const actions = () => {
+    const common = getRecordActions();
+    if (retired) return common;
+    const inMaintenance = state === 'maintenance';
+    const maintain: MenuAction = {
+      label: t(inMaintenance ? 'printers.actions.backToWork' : 'printers.actions.intoMaintenance'),
+      icon: <Wrench aria-hidden size={15} />,
+      run: () => act({ type: 'printer.maintain', id, on: !inMaintenance }, `printer:${id}`),
+    };
+    const changeSpool: readonly MenuAction[] =
+      print === null || job === undefined
+        ? []
+        : [
+            {
+              label: t('printers.actions.changeSpool'),
+              icon: <RefreshCcw aria-hidden size={15} />,
+              run: () => openDialog({ form: 'job.changeSpool', id: job, print }),
+            },
+          ];
+    return [...common.slice(0, -1), ...changeSpool, maintain, ...common.slice(-1)];
+  };
+  return <ActionMenu label={t('printers.menu', { id })} actions={actions} />;
+}

@@ -1,0 +1,82 @@
+import { memo } from 'react';
+import type { Printer } from '../../../shared/domain/model.ts';
+import { isolateRtl } from '../../../shared/i18n/bidi.ts';
+import { InlineNotice } from '../../components/inline-notice.tsx';
+import { SavingIndicator } from '../../components/saving-indicator.tsx';
+import { routeHref } from '../../shell/route.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { useDeepSelector } from '../../store/replica/use-deep-selector.ts';
+import { toPrinterStatus, getPrinterState } from '../../store/replica/printer-selectors.ts';
+import { NextJob } from './next-job.tsx';
+import { PrinterActions } from './printer-actions.tsx';
+import { PrinterStatus } from './printer-status.tsx';
+import { RunningJob } from './running-job.tsx';
+import { SlotList } from './slot-list.tsx';
+
+type PrinterCardProps = Readonly<{
+  id: string;
+  /** Heading level: 3 under a group heading. */
+  level: 2 | 3;
+}>;
+
+/**
+ * Subscribes only to its own printer, so a change re-renders one card. Edits to descriptive fields re-render
+ * only the subtitle.
+ */
+export const PrinterCard = memo(function PrinterCard({ id, level }: PrinterCardProps) {
+  const { t } = useTranslator();
+  const printer = useDeepSelector(({ tables }) => {
+    const found = tables.printers.get(id);
+    return found && toPrinterStatus(found);
+  });
+  if (!printer) return null;
+  const state = getPrinterState(printer);
+  const Heading = level === 2 ? 'h2' : 'h3';
+  return (
+    <article className="card printer" data-state={state} aria-label={t('printers.card', { id })}>
+      <header className="card-head">
+        <div className="card-title">
+          <Heading className="truncate">
+            <a href={routeHref('printers', id)}>{id}</a>
+          </Heading>
+          <Subtitle id={id} level={level} />
+        </div>
+        <SavingIndicator subject="printer" id={id} />
+        <PrinterActions printer={printer} />
+      </header>
+      <PrinterStatus printer={printer} />
+      {!printer.retired && <SlotList printer={printer} />}
+      {printer.print !== null && <RunningJob print={printer.print} />}
+      {!printer.retired && <NextJob printer={printer} state={state} />}
+      <InlineNotice scope={`printer:${id}`} />
+    </article>
+  );
+});
+
+function Subtitle({ id, level }: PrinterCardProps) {
+  const subtitle = useReplica(({ tables }) => {
+    const printer = tables.printers.get(id);
+    if (!printer) return '';
+    // The group heading already shows the group.
+    return formatPrinterSubtitle(level === 2 ? printer : { ...printer, group: '' });
+  });
+  return (
+    <p className="muted" title={subtitle}>
+      {subtitle}
+    </p>
+  );
+}
+
+/** `Prusa MK4S · Hall 2 · By the window`. */
+export function formatPrinterSubtitle({
+  maker,
+  model,
+  group,
+  note,
+}: Pick<Printer, 'maker' | 'model' | 'group' | 'note'>): string {
+  return [`${maker} ${model}`, group, note]
+    .filter((part) => part !== '')
+    .map(isolateRtl)
+    .join(' · ');
+}

@@ -1,0 +1,117 @@
+import type { Printer } from '../../../shared/domain/model.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { pickChanged } from '../../components/forms/pick-changed.ts';
+import { CommandForm } from '../../components/forms/command-form.tsx';
+import { printerDefaults } from '../../components/forms/schemas/defaults.ts';
+import { TextField } from '../../components/forms/fields.tsx';
+import { MoreFields } from '../../components/forms/more-fields.tsx';
+import { formatNumberListInput } from '../../components/forms/format-input.ts';
+import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
+
+export function AddPrinter() {
+  const { t } = useTranslator();
+  const { printerCreate, decimal } = useSchemas();
+  return (
+    <CommandForm
+      title={t('forms.printer.add')}
+      submit={t('forms.printer.add')}
+      schema={printerCreate}
+      defaults={{ ...printerDefaults(decimal, null), id: '' }}
+      command={(body) => ({ type: 'printer.create', ...body })}
+    >
+      <TextField name="maker" label={t('forms.fields.maker')} width={3} placeholder="Prusa" />
+      <TextField name="model" label={t('forms.fields.model')} width={3} placeholder="MK4S" />
+      <TextField name="id" label={t('forms.fields.id')} hint={t('forms.printer.idHint')} />
+      <TextField name="note" label={t('forms.fields.note')} />
+      <CapabilityFields />
+    </CommandForm>
+  );
+}
+
+export function EditPrinter({ printer }: Readonly<{ printer: Printer }>) {
+  const { t } = useTranslator();
+  const { printerEdit, decimal } = useSchemas();
+  const { id } = printer;
+  return (
+    <CommandForm
+      title={t('forms.printer.edit', { id })}
+      submit={t('forms.save')}
+      edits
+      schema={printerEdit}
+      defaults={printerDefaults(decimal, printer)}
+      command={(body, changed) => ({ type: 'printer.edit', id, ...pickChanged(body, changed) })}
+    >
+      <TextField name="maker" label={t('forms.fields.maker')} width={3} />
+      <TextField name="model" label={t('forms.fields.model')} width={3} />
+      <TextField name="note" label={t('forms.fields.note')} />
+      <CapabilityFields />
+    </CommandForm>
+  );
+}
+
+const CAPABILITY_FIELDS = [
+  ...['slots', 'nozzlesUm', 'plate', 'widthMm', 'depthMm', 'heightMm'],
+  ...['materials', 'tags', 'group'],
+];
+
+/** Printer capabilities, used to match jobs to printers. */
+function CapabilityFields() {
+  const { t } = useTranslator();
+  const { decimal } = useSchemas();
+  return (
+    <MoreFields names={CAPABILITY_FIELDS}>
+      <TextField name="slots" label={t('forms.fields.slots')} width={2} numeric />
+      <TextField
+        name="nozzlesUm"
+        label={t('forms.fields.nozzles')}
+        width={2}
+        placeholder={formatNumberListInput([400, 600], decimal, 1_000)}
+      />
+      <TextField
+        name="plate"
+        label={t('forms.fields.plate')}
+        width={2}
+        placeholder={t('forms.printer.plateExample')}
+      />
+      <TextField
+        name="widthMm"
+        label={t('forms.fields.width')}
+        width={2}
+        numeric
+        placeholder={t('forms.unknown')}
+      />
+      <TextField
+        name="depthMm"
+        label={t('forms.fields.depth')}
+        width={2}
+        numeric
+        placeholder={t('forms.unknown')}
+      />
+      <TextField
+        name="heightMm"
+        label={t('forms.fields.height')}
+        width={2}
+        numeric
+        placeholder={t('forms.unknown')}
+      />
+      <TextField
+        name="materials"
+        label={t('forms.fields.materials')}
+        placeholder={t('forms.any')}
+        hint={t('forms.printer.materialsHint')}
+      />
+      <TextField
+        name="tags"
+        label={t('forms.fields.tags')}
+        width={3}
+        placeholder={t('forms.printer.tagsExample')}
+      />
+      <TextField
+        name="group"
+        label={t('forms.fields.group')}
+        width={3}
+        placeholder={t('forms.printer.groupExample')}
+      />
+    </MoreFields>
+  );
+}

@@ -1,0 +1,42 @@
+import { ChevronDown, ChevronRight } from 'lucide-react';
+import { type ReactNode, useId } from 'react';
+import { setGroupCollapsed } from './collapsed-groups-store.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { formatPrinterCounts } from '../../store/replica/printer-selectors.ts';
+import type { PrinterGroup as Group } from './group-selectors.ts';
+
+type PrinterGroupProps = Readonly<{ group: Group; collapsed: boolean; children: ReactNode }>;
+
+/** A collapsible group of printers. Its status summary stays visible when collapsed. */
+export function PrinterGroup({ group: { group, ids }, collapsed: folded, children }: PrinterGroupProps) {
+  const words = useTranslator();
+  const name = group === '' ? words.t('printers.filter.noGroup') : group;
+  const summary = useReplica(({ tables: { printers } }) =>
+    formatPrinterCounts(
+      words,
+      ids.flatMap((id) => printers.get(id) ?? []),
+    ),
+  );
+  const cardsId = useId();
+  const Icon = folded ? ChevronRight : ChevronDown;
+  return (
+    <section className="printer-group" aria-label={name}>
+      <h2>
+        <button
+          type="button"
+          aria-expanded={!folded}
+          aria-controls={cardsId}
+          onClick={() => setGroupCollapsed(group, !folded)}
+        >
+          <Icon aria-hidden size={18} />
+          <span className="truncate">{name}</span>
+          <span className="muted group-says">{summary}</span>
+        </button>
+      </h2>
+      <div id={cardsId} hidden={folded}>
+        {!folded && children}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,51 @@
+import { TriangleAlert } from 'lucide-react';
+import { Trans } from 'react-i18next';
+import { StatusBadge } from '../../components/status-badge.tsx';
+import { Elapsed } from '../../components/time.tsx';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import {
+  type PrinterStatus as Doing,
+  freeSince,
+  hasFailedPrint,
+  getPrinterState,
+} from '../../store/replica/printer-selectors.ts';
+
+/** A printer's state and how long it has been in it. */
+export function PrinterStatus({ printer }: Readonly<{ printer: Doing }>) {
+  const { t } = useTranslator();
+  const failed = useReplica(({ tables }) => hasFailedPrint(tables.prints, printer));
+  return (
+    <div className="printer-state">
+      <p className="printer-does">
+        <StatusBadge state={getPrinterState(printer)} />
+        <StateDuration printer={printer} />
+      </p>
+      {failed && (
+        <p className="printer-failed">
+          <TriangleAlert aria-hidden size={14} />
+          {t('printers.lastFailed')}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function StateDuration({ printer }: Readonly<{ printer: Doing }>) {
+  const { t } = useTranslator();
+  const at = useReplica(({ tables }) =>
+    printer.print === null
+      ? freeSince(tables.prints, printer)
+      : (tables.prints.get(printer.print)?.startedAt ?? null),
+  );
+  if (at === null || printer.retired) return null;
+  return (
+    <span className="printer-since">
+      <Trans
+        t={t}
+        i18nKey={printer.print === null ? 'printers.lasting' : 'printers.elapsed'}
+        components={{ since: <Elapsed at={at} /> }}
+      />
+    </span>
+  );
+}

@@ -1,0 +1,137 @@
+import { Plus, Printer, SearchX, Tv } from 'lucide-react';
+import { CheckBox } from '../../components/check-box.tsx';
+import { EmptyState } from '../../components/empty-state.tsx';
+import { ImportExportMenu } from '../imports/import-export-menu.tsx';
+import { PendingRecords } from '../../components/saving-indicator.tsx';
+import { ScreenHeader } from '../../components/screen-header.tsx';
+import { useRoute, wallHref } from '../../shell/route.ts';
+import { openDialog } from '../../store/ui-store.ts';
+import { setFilter, useFilters } from '../filters-store.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { useDeepSelector } from '../../store/replica/use-deep-selector.ts';
+import { activePrinters, formatPrinterCounts } from '../../store/replica/printer-selectors.ts';
+import { findPrinters, groupNames, groupPrinters } from './group-selectors.ts';
+import { GettingStarted } from './getting-started.tsx';
+import { PrinterCards } from './printer-cards.tsx';
+import { PrinterFilters } from './printer-filters.tsx';
+import { PrinterPage } from './page/printer-page.tsx';
+
+/** The printer overview, or a single printer's page. */
+export function PrintersScreen() {
+  const { item } = useRoute();
+  const isEmpty = useReplica(({ tables }) => tables.printers.size === 0);
+  if (item !== null) return <PrinterPage key={item} id={item} />;
+  return isEmpty ? <EmptyScreen /> : <AllPrinters />;
+}
+
+/**
+ * This component and the header use narrow selectors, so a change to one printer re-renders only its card.
+ */
+function AllPrinters() {
+  const filter = useFilters((filters) => filters.printers);
+  const groups = useDeepSelector(({ tables: { printers } }) =>
+    groupPrinters(groupNames(printers), findPrinters(printers, filter)),
+  );
+  const noneInUse = useReplica(({ tables }) => activePrinters(tables.printers).length === 0);
+  const showHeadings = useReplica(({ tables }) => groupNames(tables.printers).length > 1);
+  return (
+    <>
+      <Header />
+      <PendingRecords subject="printer" />
+      {groups.length > 0 ? (
+        <PrinterCards groups={groups} showHeadings={showHeadings} />
+      ) : noneInUse ? (
+        <NoPrinters />
+      ) : (
+        <NoResults />
+      )}
+    </>
+  );
+}
+
+function Header() {
+  const words = useTranslator();
+  const { t } = words;
+  const filter = useFilters((filters) => filters.printers);
+  const summary = useReplica(({ tables }) => formatPrinterCounts(words, activePrinters(tables.printers)));
+  const anyRetired = useReplica(
+    ({ tables: { printers } }) => printers.size > activePrinters(printers).length,
+  );
+  const wall = useReplica(({ tables: { printers } }) =>
+    filter.group !== null && groupNames(printers).includes(filter.group) ? filter.group : null,
+  );
+  return (
+    <ScreenHeader title={t('printers.title')} summary={summary}>
+      {anyRetired && (
+        <CheckBox
+          label={t('printers.showRetired')}
+          checked={filter.retired}
+          onChange={(checked) => setFilter('printers', { retired: checked })}
+        />
+      )}
+      <PrinterFilters />
+      <a className="button" href={wallHref(wall)} title={t('printers.wall.openTitle')}>
+        <Tv aria-hidden size={16} />
+        {t('printers.wall.open')}
+      </a>
+      <AddPrinter />
+      <ImportExportMenu exports={{ printers: t('printers.exportCsv') }} />
+    </ScreenHeader>
+  );
+}
+
+function NoResults() {
+  const { t } = useTranslator();
+  return (
+    <EmptyState
+      icon={<SearchX aria-hidden size={32} />}
+      title={t('printers.filter.nothing')}
+      action={
+        <button
+          type="button"
+          className="button"
+          onClick={() => setFilter('printers', { group: null, state: null })}
+        >
+          {t('printers.filter.showAll')}
+        </button>
+      }
+    >
+      {t('printers.filter.nothingText')}
+    </EmptyState>
+  );
+}
+
+function EmptyScreen() {
+  const { t } = useTranslator();
+  return (
+    <>
+      <ScreenHeader title={t('printers.title')} summary={t('printers.none')} />
+      <PendingRecords subject="printer" />
+      <NoPrinters />
+    </>
+  );
+}
+
+function NoPrinters() {
+  const { t } = useTranslator();
+  return (
+    <EmptyState
+      icon={<Printer aria-hidden size={32} />}
+      title={t('printers.firstTitle')}
+      action={<GettingStarted />}
+    >
+      {t('printers.first')}
+    </EmptyState>
+  );
+}
+
+function AddPrinter() {
+  const { t } = useTranslator();
+  return (
+    <button type="button" className="button plain" onClick={() => openDialog({ form: 'printer.create' })}>
+      <Plus aria-hidden size={16} />
+      {t('printers.add')}
+    </button>
+  );
+}

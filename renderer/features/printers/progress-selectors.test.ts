@@ -1,0 +1,69 @@
+import { describe, expect, it } from 'vitest';
+import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
+import { aJob, aPrint } from '../../test/support/records.ts';
+import { doneAt, progressOf, formatProgress, estimateUsedMg } from './progress-selectors.ts';
+
+const job = aJob({ weightMg: 120_000, estimateSeconds: 3_600 });
+const print = aPrint({ startedAt: 0, plannedMg: 120_000 });
+const MINUTE = 60_000;
+
+it.each([
+  [0, 0],
+  [15 * MINUTE, 30_000],
+  [20 * MINUTE + 100, 40_000],
+  [90 * MINUTE, 120_000],
+  [-MINUTE, 0],
+])('estimates usage proportionally after %d ms, capped at the planned weight', (now, mg) => {
+  expect(estimateUsedMg(print, job, now)).toBe(mg);
+});
+
+it('excludes usage already charged to an earlier spool', () => {
+  const earlier = [{ spool: 'S-1', usedMg: 40_000 }];
+  const changed = aPrint({ startedAt: 0, plannedMg: 80_000, usedMg: 40_000, earlier });
+  expect(estimateUsedMg(changed, job, 30 * MINUTE)).toBe(20_000);
+  expect(estimateUsedMg(changed, job, 10 * MINUTE)).toBe(0);
+  expect(estimateUsedMg(changed, job, 600 * MINUTE)).toBe(80_000);
+});
+
+it('never estimates less than a mid-print weighing showed', () => {
+  const weighed = aPrint({ startedAt: 0, plannedMg: 90_000, usedMg: 30_000 });
+  expect(estimateUsedMg(weighed, job, 10 * MINUTE)).toBe(30_000);
+  expect(estimateUsedMg(weighed, job, 30 * MINUTE)).toBe(60_000);
+  expect(estimateUsedMg(weighed, aJob(), 30 * MINUTE)).toBe(30_000);
+});
+
+it('gives no usage or end time without a time estimate', () => {
+  expect(estimateUsedMg(print, aJob(), 30 * MINUTE)).toBe(0);
+  expect(doneAt(print, aJob())).toBeNull();
+  expect(doneAt(print, job)).toBe(3_600_000);
+});
+
+describe('progressOf', () => {
+  it.each([
+    [0, 0, 60 * MINUTE, null],
+    [-5 * MINUTE, 0, 60 * MINUTE, null],
+    [37.5 * MINUTE, 62, 22.5 * MINUTE, null],
+    [60 * MINUTE - 1, 99, 1, null],
+    [60 * MINUTE, 99, 0, 0],
+    [72 * MINUTE, 99, 0, 12 * MINUTE],
+  ])('reports the elapsed share after %d ms, capped at 99 per cent', (now, percent, leftMs, overMs) => {
+    expect(progressOf(print, job, now)).toEqual({ percent, leftMs, overMs, doneAt: 60 * MINUTE });
+  });
+
+  it('returns null without an estimate', () => {
+    expect(progressOf(print, aJob(), 30 * MINUTE)).toBeNull();
+  });
+
+  it.each([
+    [ENGLISH, '12 min over estimate', /^25% \(estimated\) · ETA \d\d:\d\d/],
+    [
+      createTranslator({ language: 'de', locale: 'de' }),
+      '12 min über der Schätzung',
+      /^25 % \(geschätzt\) · fertig \d\d:\d\d/,
+    ],
+  ])('labels progress as estimated and reports an overrun', (translator, over, part) => {
+    const format = (now: number) => formatProgress(translator, progressOf(print, job, now)!, now);
+    expect(format(72 * MINUTE)).toBe(over);
+    expect(format(15 * MINUTE)).toMatch(part);
+  });
+});

@@ -1,0 +1,66 @@
+/** Estimates a print's progress, filament use and end time from its job's time estimate. */
+import type { Job, Print } from '../../../shared/domain/model.ts';
+import { expectedUsageMg } from '../../../shared/domain/prints/handlers.ts';
+import { estimatedProgress, weighedMg } from '../../../shared/domain/spools/weighing.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+
+type Running = Pick<Print, 'startedAt' | 'plannedMg' | 'usedMg' | 'earlier'>;
+type Estimated = Pick<Job, 'weightMg' | 'estimateSeconds'>;
+
+/** 0.1 g, the resolution of a typical scale. */
+const ROUNDING_MG = 100;
+
+/**
+ * Estimates usage from the current spool: elapsed ÷ estimate × weight, minus usage charged to earlier spools.
+ * Without a time estimate, returns the usage measured by weighing.
+ */
+export function estimateUsedMg(print: Running, job: Estimated, now: number): number {
+  const { weightMg, estimateSeconds } = job;
+  const measuredMg = weighedMg(print);
+  if (estimateSeconds === null) return measuredMg;
+  const part = estimatedProgress(now, print.startedAt, estimateSeconds);
+  const currentSpoolMg = Math.min(expectedUsageMg(print, job), part * weightMg - (print.usedMg - measuredMg));
+  return Math.round(Math.max(measuredMg, currentSpoolMg) / ROUNDING_MG) * ROUNDING_MG;
+}
+
+/** Returns the expected end time, or null without an estimate. */
+export function doneAt({ startedAt }: Running, { estimateSeconds }: Estimated): number | null {
+  return estimateSeconds === null ? null : startedAt + estimateSeconds * 1_000;
+}
+
+/** Based only on the estimate; the printer is not queried. */
+export type Progress = Readonly<{
+  /** An integer below 100, because only the operator can confirm completion. */
+  percent: number;
+  doneAt: number;
+  /** Estimated time remaining; 0 once the estimate has passed. */
+  leftMs: number;
+  /** Time past the estimate; null until then. */
+  overMs: number | null;
+}>;
+
+/** Returns null without an estimate. */
+export function progressOf(print: Running, job: Estimated, now: number): Progress | null {
+  const at = doneAt(print, job);
+  if (at === null) return null;
+  const elapsed = Math.max(0, now - print.startedAt);
+  const percent = at === print.startedAt ? 99 : Math.floor((100 * elapsed) / (at - print.startedAt));
+  return {
+    percent: Math.min(99, percent),
+    doneAt: at,
+    leftMs: Math.max(0, at - print.startedAt - elapsed),
+    overMs: now >= at ? now - at : null,
+  };
+}
+
+/** Returns `62% (estimated) · ETA 16:40` or `12 min over estimate`. */
+export function formatProgress(
+  { t, number, moment, span }: Translator,
+  progress: Progress,
+  now: number,
+): string {
+  const { percent, overMs } = progress;
+  if (overMs !== null) return t('printers.progress.over', { time: span(overMs) });
+  const part = t('printers.progress.part', { percent: number(percent) });
+  return `${part} · ${t('printers.progress.done', { moment: moment(progress.doneAt, now) })}`;
+}

@@ -1,0 +1,81 @@
+import { ArrowUpFromLine, Plus } from 'lucide-react';
+import { Swatch } from '../../components/swatch.tsx';
+import { useRunCommand } from '../../store/commands/command-context.ts';
+import { openDialog } from '../../store/ui-store.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { type PrinterStatus, slotsOf } from '../../store/replica/printer-selectors.ts';
+
+/** A printer's spool slots with load and unload buttons. */
+export function SlotList({ printer }: Readonly<{ printer: PrinterStatus }>) {
+  const { t } = useTranslator();
+  const slots = slotsOf(printer);
+  return (
+    <ul className="slots" aria-label={t('printers.slots.label', { id: printer.id })}>
+      {slots.map(({ slot, spool }) => (
+        <li key={slot} className="slot">
+          {slots.length > 1 && (
+            <span className="slot-number">
+              <span className="sr-only">{t('printers.slots.slot')} </span>
+              {slot}
+            </span>
+          )}
+          {spool === null ? (
+            <EmptySlot printer={printer.id} slot={slot} />
+          ) : (
+            <LoadedSpool printer={printer} spool={spool} />
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function EmptySlot({ printer, slot }: Readonly<{ printer: string; slot: number }>) {
+  const { t } = useTranslator();
+  return (
+    <>
+      <span className="muted slot-what">{t('printers.slots.empty')}</span>
+      <button
+        type="button"
+        className="button quiet small"
+        aria-label={t('printers.slots.loadSlot', { slot })}
+        title={t('printers.slots.putInto', { slot })}
+        onClick={() => openDialog({ form: 'spool.load', printer, slot })}
+      >
+        <Plus aria-hidden size={13} />
+        {t('printers.slots.load')}
+      </button>
+    </>
+  );
+}
+
+function LoadedSpool({ printer, spool: id }: Readonly<{ printer: PrinterStatus; spool: string }>) {
+  const { t, roughly } = useTranslator();
+  const spool = useReplica(({ tables }) => tables.spools.get(id));
+  const filament = useReplica(({ tables }) => tables.filaments.get(spool?.filament ?? ''));
+  const act = useRunCommand();
+  const isPrinting = useReplica(({ tables }) => tables.prints.get(printer.print ?? '')?.spool === id);
+  return (
+    <>
+      <Swatch hex={filament?.hex ?? null} more={filament?.moreHexes} />
+      <span className="truncate slot-what" title={`${id}: ${filament?.maker ?? ''}`}>
+        {filament?.material ?? id} <span className="muted">{filament?.colour}</span>
+      </span>
+      <span className="amount">{spool && roughly(spool.remainingMg)}</span>
+      {isPrinting ? (
+        <span className="slot-busy" title={t('printers.slots.printing', { spool: id })} />
+      ) : (
+        <button
+          type="button"
+          className="button icon quiet small"
+          aria-label={t('printers.slots.takeOut', { spool: id })}
+          title={t('printers.slots.takeOut', { spool: id })}
+          onClick={() => act({ type: 'spool.move', id, printer: null }, `printer:${printer.id}`)}
+        >
+          <ArrowUpFromLine aria-hidden size={13} />
+        </button>
+      )}
+    </>
+  );
+}

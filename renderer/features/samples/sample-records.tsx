@@ -1,0 +1,101 @@
+import { FlaskConical, Trash2 } from 'lucide-react';
+import { useRef, useState } from 'react';
+import type { CommandInput } from '../../../shared/domain/commands.ts';
+import { BusyButton } from '../../components/busy-button.tsx';
+import { FormError } from '../../components/forms/form-error.tsx';
+import { Modal } from '../../components/modal.tsx';
+import { newKey } from '../../store/commands/command-client.ts';
+import { useCommandClient } from '../../store/commands/command-context.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { formatOutcome } from '../../store/commands/format-outcome.ts';
+import { addSamplesCommand, getSampleState, removeSamplesCommand } from './sample-data.ts';
+
+/** Offers to add sample records to an empty shop, or to remove them. */
+export function SampleRecords() {
+  const { t } = useTranslator();
+  const state = useReplica(({ tables }) => getSampleState(tables));
+  if (state === 'none') return null;
+  return (
+    <section className="samples" aria-label={t('shop.samples.label')}>
+      {state === 'offer' && <AddSamples />}
+      {state === 'there' && <RemoveSamples />}
+      {state === 'inUse' && <p className="muted">{t('shop.samples.inUse')}</p>}
+    </section>
+  );
+}
+
+function AddSamples() {
+  const translator = useTranslator();
+  const { t } = translator;
+  const { busy, sentence, send } = useSendCommand();
+  return (
+    <>
+      <BusyButton
+        busy={busy}
+        icon={<FlaskConical aria-hidden size={16} />}
+        onClick={() => void send(addSamplesCommand(translator, Date.now()))}
+      >
+        {t('shop.samples.add')}
+      </BusyButton>
+      <p className="muted">{t('shop.samples.explained')}</p>
+      <FormError message={sentence} />
+    </>
+  );
+}
+
+function RemoveSamples() {
+  const { t } = useTranslator();
+  const [confirming, setConfirming] = useState(false);
+  return (
+    <>
+      <button type="button" className="button" onClick={() => setConfirming(true)}>
+        <Trash2 aria-hidden size={16} />
+        {t('shop.samples.remove')}
+      </button>
+      <p className="muted">{t('shop.samples.removeWhy')}</p>
+      {confirming && <RemoveSamplesDialog onClose={() => setConfirming(false)} />}
+    </>
+  );
+}
+
+function RemoveSamplesDialog({ onClose }: Readonly<{ onClose: () => void }>) {
+  const { t } = useTranslator();
+  const { busy, sentence, send } = useSendCommand();
+  const remove = async () => {
+    if (await send(removeSamplesCommand(useReplica.getState().tables))) onClose();
+  };
+  return (
+    <Modal title={t('shop.samples.remove')} description={t('shop.samples.removeWhy')} onClose={onClose}>
+      <FormError message={sentence} />
+      <footer className="modal-foot">
+        <BusyButton busy={false} onClick={onClose}>
+          {t('shop.cancel')}
+        </BusyButton>
+        <BusyButton kind="danger" busy={busy} onClick={() => void remove()}>
+          {t('shop.samples.remove')}
+        </BusyButton>
+      </footer>
+    </Modal>
+  );
+}
+
+/** Sends one command at a time. After an unknown outcome, the next call retries that command with its key. */
+function useSendCommand() {
+  const translator = useTranslator();
+  const commandClient = useCommandClient();
+  const [busy, setBusy] = useState(false);
+  const [sentence, setSentence] = useState<string | null>(null);
+  const unconfirmed = useRef<Readonly<{ key: string; command: CommandInput }> | null>(null);
+  const send = async (requested: CommandInput): Promise<boolean> => {
+    const { key, command } = unconfirmed.current ?? { key: newKey(), command: requested };
+    setBusy(true);
+    setSentence(null);
+    const outcome = await commandClient.send(command, key);
+    setBusy(false);
+    unconfirmed.current = outcome.kind === 'unknown' ? { key, command } : null;
+    if (outcome.kind !== 'accepted') setSentence(formatOutcome(translator, outcome));
+    return outcome.kind === 'accepted';
+  };
+  return { busy, sentence, send } as const;
+}

@@ -1,0 +1,79 @@
+import { Check, ClipboardCopy, FolderOpen } from 'lucide-react';
+import { useState } from 'react';
+import type { DesktopStatus } from '../../../shared/contract/desktop.ts';
+import type { DesktopRequestFn } from '../../store/desktop/use-desktop-request.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useSectionFocus } from '../../store/section-focus-store.ts';
+import { SettingsGroup, SettingsRow } from './settings-controls.tsx';
+
+type AboutProps = Readonly<{ about: DesktopStatus['about']; ask: DesktopRequestFn }>;
+
+/** The About section of the desktop app. */
+export function About(props: AboutProps) {
+  const { t } = useTranslator();
+  const group = useSectionFocus<HTMLElement>('about');
+  return (
+    <SettingsGroup title={t('settings.about.title')} ref={group}>
+      <AboutRows {...props} />
+    </SettingsGroup>
+  );
+}
+
+/** The About section in a browser, which shows only the build. */
+export function BrowserAbout() {
+  const { t } = useTranslator();
+  const group = useSectionFocus<HTMLElement>('about');
+  return (
+    <SettingsGroup title={t('settings.about.title')} ref={group}>
+      <dl className="settings-facts">
+        <dt>{t('settings.about.version')}</dt>
+        <dd>{t('settings.about.buildIs', { build: __BUILD__ })}</dd>
+      </dl>
+    </SettingsGroup>
+  );
+}
+
+/** Version, data directory, diagnostics and logs. */
+export function AboutRows({ about, ask }: AboutProps) {
+  const { t } = useTranslator();
+  const [copied, setCopied] = useState(false);
+  const copy = async () => {
+    setCopied(false);
+    setCopied(await ask({ ask: 'copyDiagnosis' }));
+  };
+  const { version, build, records } = about;
+  return (
+    <>
+      <dl className="settings-facts">
+        <dt>{t('settings.about.version')}</dt>
+        <dd>{t('settings.about.versionIs', { version, build })}</dd>
+        <dt>{t('settings.about.records')}</dt>
+        <dd className="settings-path">{records}</dd>
+      </dl>
+      <SettingsRow name={t('settings.about.diagnosis')} description={t('settings.about.diagnosisSays')}>
+        <div className="settings-act">
+          <button type="button" className="button" onClick={() => void copy()}>
+            <ClipboardCopy aria-hidden size={15} />
+            {t('settings.about.copy')}
+          </button>
+          <p role="status" className="muted">
+            {copied && (
+              <>
+                <Check aria-hidden size={14} />
+                {t('settings.about.copied')}
+              </>
+            )}
+          </p>
+        </div>
+      </SettingsRow>
+      <SettingsRow name={t('settings.about.logs')} description={t('settings.about.logsSays')}>
+        <div className="settings-act">
+          <button type="button" className="button" onClick={() => void ask({ ask: 'openLogs' })}>
+            <FolderOpen aria-hidden size={15} />
+            {t('settings.about.open')}
+          </button>
+        </div>
+      </SettingsRow>
+    </>
+  );
+}

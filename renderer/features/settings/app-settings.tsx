@@ -1,0 +1,45 @@
+import { NOTICE_KINDS } from '../../../shared/contract/desktop.ts';
+import type { DesktopSettings, StartAtLogin } from '../../../shared/contract/desktop.ts';
+import type { DesktopRequestFn } from '../../store/desktop/use-desktop-request.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { SettingsGroup, Toggle } from './settings-controls.tsx';
+
+type NotificationSettingsProps = Readonly<{ notices: DesktopSettings['notices']; ask: DesktopRequestFn }>;
+
+/** Toggles for desktop notifications. */
+export function NotificationSettings({ notices, ask }: NotificationSettingsProps) {
+  const { t } = useTranslator();
+  return (
+    <SettingsGroup title={t('settings.notices.title')} description={t('settings.notices.says')}>
+      {NOTICE_KINDS.map((notice) => (
+        <Toggle
+          key={notice}
+          name={t(`settings.notices.${notice}`)}
+          description={t(`settings.notices.${notice}Says`)}
+          on={notices[notice]}
+          onChange={(enabled) => ask({ ask: 'change', change: { notice, told: enabled } })}
+        />
+      ))}
+    </SettingsGroup>
+  );
+}
+
+/** The start-at-login toggle, as reported by the OS. */
+export function StartAtLoginSetting({
+  start,
+  ask,
+}: Readonly<{ start: StartAtLogin; ask: DesktopRequestFn }>) {
+  const { t } = useTranslator();
+  const { on, fixed, sentence } = start;
+  return (
+    <SettingsGroup title={t('settings.login.title')}>
+      <Toggle
+        name={t('settings.login.name')}
+        description={fixed || sentence === null ? t('settings.login.says') : sentence}
+        disabledReason={fixed ? (sentence ?? '') : null}
+        on={on}
+        onChange={(enabled) => ask({ ask: 'startAtLogin', on: enabled })}
+      />
+    </SettingsGroup>
+  );
+}

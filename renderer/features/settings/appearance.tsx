@@ -1,0 +1,32 @@
+import { changeLanguage } from '../../store/desktop/use-desktop-request.ts';
+import type { DesktopRequestFn } from '../../store/desktop/use-desktop-request.ts';
+import { useLanguage, useTranslator } from '../../store/preferences/language-store.ts';
+import { setTheme, THEMES, useTheme } from '../../store/preferences/theme-store.ts';
+import { languageOptions } from '../../lib/language-options.ts';
+import { RadioSetting, SettingsGroup } from './settings-controls.tsx';
+
+/** Theme and language. Both apply immediately. */
+export function Appearance({ inApp, ask }: Readonly<{ inApp: boolean; ask: DesktopRequestFn }>) {
+  const words = useTranslator();
+  const { t } = words;
+  const theme = useTheme((state) => state.theme);
+  const choice = useLanguage((state) => state.choice);
+  return (
+    <SettingsGroup title={t('settings.look.title')}>
+      <RadioSetting
+        name={t('settings.look.theme')}
+        description={t('settings.look.themeSays')}
+        options={THEMES.map((value) => ({ value, label: t(`settings.look.${value}`) }))}
+        value={theme}
+        choose={setTheme}
+      />
+      <RadioSetting
+        name={t('settings.look.language')}
+        description={t(inApp ? 'settings.look.languageSaysApp' : 'settings.look.languageSays')}
+        options={languageOptions(words)}
+        value={choice}
+        choose={(language) => changeLanguage(ask, language)}
+      />
+    </SettingsGroup>
+  );
+}

@@ -1,0 +1,145 @@
+import { useId, useState } from 'react';
+import type { ReactNode, Ref } from 'react';
+
+type SettingsGroupProps = Readonly<{
+  title: string;
+  description?: string;
+  /** Makes the group focusable as a navigation target. */
+  ref?: Ref<HTMLElement>;
+  children: ReactNode;
+}>;
+
+/** A titled group of settings. */
+export function SettingsGroup({ title, description: says, ref, children }: SettingsGroupProps) {
+  const id = useId();
+  return (
+    <section
+      ref={ref}
+      className="settings-group"
+      aria-labelledby={id}
+      tabIndex={ref === undefined ? undefined : -1}
+    >
+      <h2 className="section-title" id={id}>
+        {title}
+      </h2>
+      {says !== undefined && <p className="muted settings-says">{says}</p>}
+      <div className="card settings-rows">{children}</div>
+    </section>
+  );
+}
+
+type SettingsRowProps = Readonly<{ name: string; description: ReactNode; children: ReactNode }>;
+
+/** A setting's name, description and control. */
+export function SettingsRow({ name, description: says, children }: SettingsRowProps) {
+  return (
+    <div className="settings-row">
+      <div className="settings-words">
+        <p className="settings-name">{name}</p>
+        <p className="muted">{says}</p>
+      </div>
+      {children}
+    </div>
+  );
+}
+
+type RadioSettingProps<T extends string> = Readonly<{
+  name: string;
+  description: string;
+  options: readonly Readonly<{ value: T; label: string; lang?: string }>[];
+  value: T;
+  choose: (value: T) => void;
+}>;
+
+/** A setting shown as a radio group. */
+export function RadioSetting<T extends string>({
+  name,
+  description: says,
+  options,
+  value,
+  choose,
+}: RadioSettingProps<T>) {
+  const id = useId();
+  return (
+    <div
+      role="radiogroup"
+      className="settings-row"
+      aria-labelledby={`${id}-name`}
+      aria-describedby={`${id}-says`}
+    >
+      <div className="settings-words">
+        <p className="settings-name" id={`${id}-name`}>
+          {name}
+        </p>
+        <p className="muted" id={`${id}-says`}>
+          {says}
+        </p>
+      </div>
+      <div className="settings-choice">
+        {options.map((option) => (
+          <label key={option.value} lang={option.lang}>
+            <input
+              type="radio"
+              name={id}
+              value={option.value}
+              checked={option.value === value}
+              onChange={() => choose(option.value)}
+            />
+            {option.label}
+          </label>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+type ToggleProps = Readonly<{
+  name: string;
+  description: string;
+  /** Why the setting cannot be changed here, or null if it can. */
+  disabledReason?: string | null;
+  on: boolean;
+  /** Resolves once `on` reflects the result. */
+  onChange: (on: boolean) => Promise<unknown>;
+}>;
+
+/** A switch that updates optimistically while the change is pending. */
+export function Toggle({
+  name,
+  description: says,
+  disabledReason: fixed = null,
+  on,
+  onChange: turn,
+}: ToggleProps) {
+  const id = useId();
+  const [optimistic, setOptimistic] = useState<boolean | null>(null);
+  const change = (next: boolean) => {
+    setOptimistic(next);
+    void turn(next).finally(() => setOptimistic(null));
+  };
+  return (
+    <div className="settings-row">
+      <label className="settings-words" htmlFor={id}>
+        <span className="settings-name">{name}</span>
+        <span className="muted" id={`${id}-says`}>
+          {says}
+          {fixed !== null && <> {fixed}</>}
+        </span>
+      </label>
+      <input
+        id={id}
+        type="checkbox"
+        role="switch"
+        className="switch"
+        aria-label={name}
+        aria-describedby={`${id}-says`}
+        // Not `disabled`, so keyboard users can still reach it and hear the reason.
+        aria-disabled={fixed !== null}
+        checked={optimistic ?? on}
+        onChange={(event) => {
+          if (fixed === null) change(event.target.checked);
+        }}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,47 @@
+import type { DesktopStatus } from '../../../shared/contract/desktop.ts';
+import { ErrorAlert } from '../../components/error-alert.tsx';
+import { ScreenHeader } from '../../components/screen-header.tsx';
+import { useDesktopRequest } from '../../store/desktop/use-desktop-request.ts';
+import type { DesktopRequestFn } from '../../store/desktop/use-desktop-request.ts';
+import { useDesktopClient, useDesktopStore } from '../../store/desktop/desktop-store.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { About, BrowserAbout } from './about.tsx';
+import { Appearance } from './appearance.tsx';
+import { NotificationSettings, StartAtLoginSetting } from './app-settings.tsx';
+import { OperatorSettings } from './operator-settings.tsx';
+
+/** Settings local to this browser or desktop app. */
+export function SettingsScreen() {
+  const { t } = useTranslator();
+  const app = useDesktopClient();
+  const desktopState = useDesktopStore((desktop) => desktop.state);
+  const { ask, problem } = useDesktopRequest();
+  return (
+    <>
+      <ScreenHeader title={t('settings.title')} summary={t('settings.summary')} />
+      <ErrorAlert message={problem} />
+      <div className="settings">
+        <Appearance inApp={app !== null} ask={ask} />
+        <OperatorSettings />
+        {desktopState !== null ? (
+          <DesktopSections desktopState={desktopState} ask={ask} />
+        ) : (
+          app === null && <BrowserAbout />
+        )}
+      </div>
+    </>
+  );
+}
+
+function DesktopSections({
+  desktopState,
+  ask,
+}: Readonly<{ desktopState: DesktopStatus; ask: DesktopRequestFn }>) {
+  return (
+    <>
+      <NotificationSettings notices={desktopState.settings.notices} ask={ask} />
+      <StartAtLoginSetting start={desktopState.startAtLogin} ask={ask} />
+      <About about={desktopState.about} ask={ask} />
+    </>
+  );
+}

@@ -1,0 +1,57 @@
+import { KeyRound, Ticket } from 'lucide-react';
+import { useState } from 'react';
+import type { OpenInvitation } from '../../../../shared/contract/membership.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { formatInvitation } from '../format-membership.ts';
+import { ActionDialog } from './action-dialog.tsx';
+
+/** Invitations and key files that are still valid. */
+export function Invitations({ invitations }: Readonly<{ invitations: readonly OpenInvitation[] }>) {
+  const { t } = useTranslator();
+  if (invitations.length === 0) return null;
+  return (
+    <section aria-label={t('shop.invitations.title')} className="open-invitations">
+      <h2 className="section-title">{t('shop.invitations.title')}</h2>
+      <ul>
+        {invitations.map((invitation) => (
+          <InvitationRow key={invitation.id} invitation={invitation} />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function InvitationRow({ invitation }: Readonly<{ invitation: OpenInvitation }>) {
+  const words = useTranslator();
+  const { t } = words;
+  const [isConfirming, setConfirming] = useState(false);
+  const { id, label, kind } = invitation;
+  const name = label === '' ? t(`shop.invitations.${kind}`) : label;
+  const Icon = kind === 'keyFile' ? KeyRound : Ticket;
+  return (
+    <li className="open-invitation">
+      <Icon aria-hidden size={16} />
+      <p className="truncate">
+        {name} <span className="muted">{formatInvitation(words, invitation)}</span>
+      </p>
+      <button
+        type="button"
+        className="button"
+        aria-label={t('shop.invitations.withdrawNamed', { name })}
+        onClick={() => setConfirming(true)}
+      >
+        {t('shop.invitations.withdraw')}
+      </button>
+      {isConfirming && (
+        <ActionDialog
+          title={t('shop.invitations.ask', { name })}
+          description={t('shop.invitations.askWhy')}
+          submit={t('shop.invitations.withdraw')}
+          danger
+          action={{ action: 'revoke', id }}
+          onClose={() => setConfirming(false)}
+        />
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,170 @@
+import { formatAddress } from '../../../../shared/contract/address.ts';
+import type { Member } from '../../../../shared/contract/health.ts';
+import { closeDialog, type OpenDialog } from '../../../store/ui-store.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useDraftFields } from '../../../store/drafts/draft-fields.ts';
+import { checkAddress, checkName } from '../../onboarding/format-onboarding.ts';
+import { selectedOrFirst } from '../format-membership.ts';
+import { ActionDialog } from './action-dialog.tsx';
+
+export type MemberForms = Extract<OpenDialog['form'], `member.${string}`>;
+type MemberProps = Readonly<{ member: Member }>;
+type MemberDialogProps = MemberProps & Readonly<{ form: MemberForms; members: readonly Member[] }>;
+
+/** Renders the dialog for an action on a member workstation. */
+export function MemberDialog({ form, member, members }: MemberDialogProps) {
+  switch (form) {
+    case 'member.rename':
+      return <Rename member={member} />;
+    case 'member.find':
+      return <Find member={member} />;
+    case 'member.replace':
+      return <Replace member={member} others={replacementCandidates(member, members)} />;
+    case 'member.remove':
+      return <Remove member={member} />;
+  }
+}
+
+/** Members that could replace the given one. */
+export const replacementCandidates = ({ id }: Member, members: readonly Member[]): readonly Member[] =>
+  members.filter((other) => other.id !== id && !other.leaving);
+
+function Rename({ member }: MemberProps) {
+  const words = useTranslator();
+  const { t } = words;
+  const [{ name }, update] = useDraftFields({ name: member.name });
+  const checked = checkName(words, 'name', name);
+  return (
+    <ActionDialog
+      title={t('shop.rename.title', { name: member.name })}
+      description={t('shop.rename.description')}
+      submit={t('shop.rename.submit')}
+      action={checked.ok ? { action: 'rename', id: member.id, name: checked.value } : null}
+      onClose={closeDialog}
+    >
+      <TextInput
+        name="name"
+        label={t('shop.rename.name')}
+        text={name}
+        error={checked.ok ? null : checked.sentence}
+        onText={(text) => update({ name: text })}
+      />
+    </ActionDialog>
+  );
+}
+
+function Find({ member }: MemberProps) {
+  const words = useTranslator();
+  const { t } = words;
+  // The new address is usually similar to the old one.
+  const [{ address }, update] = useDraftFields({
+    address: member.link === null ? '' : formatAddress(member.link),
+  });
+  const checked = checkAddress(words, address);
+  return (
+    <ActionDialog
+      title={t('shop.find.title', { name: member.name })}
+      description={t('shop.find.description')}
+      submit={t('shop.find.submit')}
+      action={checked.ok ? { action: 'find', id: member.id, address: checked.value } : null}
+      onClose={closeDialog}
+    >
+      <TextInput
+        name="address"
+        label={t('shop.find.address')}
+        text={address}
+        error={checked.ok ? null : checked.sentence}
+        onText={(text) => update({ address: text })}
+      />
+    </ActionDialog>
+  );
+}
+
+type TextInputProps = Readonly<{
+  name: string;
+  label: string;
+  text: string;
+  /** Validation error, or null. */
+  error: string | null;
+  onText: (text: string) => void;
+}>;
+
+function TextInput({ name, label, text, error: wrong, onText }: TextInputProps) {
+  const id = `member-${name}`;
+  return (
+    <div className="field">
+      <label htmlFor={id}>{label}</label>
+      <input
+        id={id}
+        name={name}
+        type="text"
+        autoComplete="off"
+        spellCheck={false}
+        value={text}
+        aria-invalid={wrong !== null}
+        aria-describedby={wrong === null ? undefined : `${id}-below`}
+        onChange={(event) => onText(event.target.value)}
+      />
+      {wrong !== null && (
+        <p id={`${id}-below`} className="field-error">
+          {wrong}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function Remove({ member }: MemberProps) {
+  const { t } = useTranslator();
+  return (
+    <ActionDialog
+      title={t('shop.remove.title', { name: member.name })}
+      description={t('shop.remove.description')}
+      submit={t('shop.remove.submit')}
+      danger
+      action={{ action: 'remove', id: member.id }}
+      onClose={closeDialog}
+    />
+  );
+}
+
+export function LeaveShopDialog() {
+  const { t } = useTranslator();
+  return (
+    <ActionDialog
+      title={t('shop.leave.title')}
+      description={t('shop.leave.description')}
+      submit={t('shop.leave.submit')}
+      danger
+      action={{ action: 'leave' }}
+      onClose={closeDialog}
+    />
+  );
+}
+
+function Replace({ member, others }: MemberProps & Readonly<{ others: readonly Member[] }>) {
+  const { t } = useTranslator();
+  const [values, update] = useDraftFields({ by: others[0]?.id ?? '' });
+  const by = selectedOrFirst(others, values.by);
+  return (
+    <ActionDialog
+      title={t('shop.replace.title', { name: member.name })}
+      description={t('shop.replace.description')}
+      submit={t('shop.replace.submit')}
+      danger
+      action={by === '' ? null : { action: 'replace', id: member.id, by }}
+      onClose={closeDialog}
+    >
+      <div className="field">
+        <label htmlFor="member-by">{t('shop.replace.by')}</label>
+        <select id="member-by" name="by" value={by} onChange={(event) => update({ by: event.target.value })}>
+          {others.map(({ id, name }) => (
+            <option key={id} value={id}>
+              {name}
+            </option>
+          ))}
+        </select>
+      </div>
+    </ActionDialog>
+  );
+}

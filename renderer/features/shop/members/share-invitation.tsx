@@ -1,0 +1,83 @@
+import { Copy, Link } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import type { ReactNode } from 'react';
+import type { NewInvitation } from '../../../../shared/contract/membership.ts';
+import { invitationLink } from '../../onboarding/invitation-link.ts';
+import { BusyButton } from '../../../components/busy-button.tsx';
+import { closeDialog } from '../../../store/ui-store.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+
+/** Shows a new invitation as a QR code, as text and as a link. */
+export function ShareInvitation({ invitation }: Readonly<{ invitation: NewInvitation }>) {
+  const { t } = useTranslator();
+  const [copied, setCopied] = useState('');
+  const { text, qr } = invitation;
+  // The submit button that had the focus has been unmounted.
+  const first = useRef<HTMLButtonElement>(null);
+  useEffect(() => first.current?.focus(), []);
+  const copy = async (value: string) => {
+    setCopied('');
+    try {
+      await navigator.clipboard.writeText(value);
+      setCopied(t('shop.add.copied'));
+    } catch {
+      // The clipboard needs a secure context, and the browser may deny access.
+      setCopied(t('shop.add.notCopied'));
+    }
+  };
+  return (
+    <div className="invitation">
+      {qr !== null && (
+        <img
+          className="invitation-qr"
+          alt={t('shop.add.qr')}
+          src={`data:image/svg+xml,${encodeURIComponent(qr)}`}
+        />
+      )}
+      <ShareOption name={t('shop.add.text')} text={text}>
+        <BusyButton
+          ref={first}
+          busy={false}
+          icon={<Copy aria-hidden size={15} />}
+          onClick={() => void copy(text)}
+        >
+          {t('shop.add.copy')}
+        </BusyButton>
+      </ShareOption>
+      <ShareOption name={t('shop.add.link')} hint={t('shop.add.linkHint')} text={invitationLink(text)}>
+        <BusyButton
+          busy={false}
+          icon={<Link aria-hidden size={15} />}
+          onClick={() => void copy(invitationLink(text))}
+        >
+          {t('shop.add.copyLink')}
+        </BusyButton>
+      </ShareOption>
+      <footer className="modal-foot">
+        <span role="status" className="muted invitation-copied">
+          {copied}
+        </span>
+        <BusyButton kind="primary" busy={false} onClick={closeDialog}>
+          {t('shop.add.done')}
+        </BusyButton>
+      </footer>
+    </div>
+  );
+}
+
+type ShareOptionProps = Readonly<{ name: string; hint?: string; text: string; children: ReactNode }>;
+
+function ShareOption({ name, hint: says, text, children }: ShareOptionProps) {
+  return (
+    <section className="invitation-way">
+      <div className="invitation-way-head">
+        <h3>{name}</h3>
+        {children}
+      </div>
+      {says !== undefined && <p className="muted">{says}</p>}
+      <p className="invitation-text" aria-label={name} tabIndex={0}>
+        {text}
+      </p>
+    </section>
+  );
+}

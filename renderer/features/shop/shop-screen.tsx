@@ -1,0 +1,133 @@
+import { MonitorUp, TriangleAlert } from 'lucide-react';
+import { formatMembershipMessage } from '../../../shared/contract/membership-messages.ts';
+import { formatHealthWarning, hasWarning } from '../../../shared/contract/health-messages.ts';
+import { Trans } from 'react-i18next';
+import { ScreenHeader } from '../../components/screen-header.tsx';
+import { Timestamp, Elapsed } from '../../components/time.tsx';
+import { ToneIcon } from '../../components/tone-icon.tsx';
+import { useHealthSummary } from '../../components/use-health-summary.ts';
+import { openDialog } from '../../store/ui-store.ts';
+import { useFreshness } from '../../store/replica/freshness-store.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { SampleRecords } from '../samples/sample-records.tsx';
+import { formatHealthDetail } from '../../store/replica/format-health.ts';
+import { Details } from './details.tsx';
+import { Invitations } from './members/invitations.tsx';
+import { DataSection } from './data-section.tsx';
+import { useLagHistory } from './metrics/use-lag-history.ts';
+import { WorkstationCard } from './workstation-card.tsx';
+
+/** Number of recent membership changes shown. */
+const MAX_REASONS = 5;
+
+/** Shop health, workstations and replication status. */
+export function ShopScreen() {
+  const health = useReplica((replica) => replica.health);
+  const connected = useReplica(({ connection }) => connection === 'connected');
+  const words = useTranslator();
+  const { t, number } = words;
+  const lags = useLagHistory();
+  if (!health) return null;
+  const { members, findings, membership } = health;
+  const reachable = members.filter((member) => member.reachable).length;
+  const summary =
+    members.length === 1
+      ? t('shop.one')
+      : t('shop.reachable', { reachable: number(reachable), number: number(members.length) });
+  return (
+    <>
+      <ScreenHeader title={t('shop.title')} summary={connected ? summary : t('shop.lastHeard')}>
+        {membership !== null && (
+          <button
+            type="button"
+            className="button primary"
+            onClick={() => openDialog({ form: 'shop.invite' })}
+          >
+            <MonitorUp aria-hidden size={15} />
+            {t('shop.add.open')}
+          </button>
+        )}
+      </ScreenHeader>
+      <HealthPanel />
+      <SampleRecords />
+      {findings.length > 0 && (
+        <section className="findings" aria-label={t('shop.findings')}>
+          <h2 className="section-title">{t('shop.findings')}</h2>
+          <ul>
+            {findings.map((warning) => {
+              const { sentence, help } = formatHealthWarning(words, warning);
+              return (
+                <li key={sentence}>
+                  <TriangleAlert aria-hidden size={15} className="tone" data-tone="warn" />
+                  {sentence} {help}
+                </li>
+              );
+            })}
+          </ul>
+        </section>
+      )}
+      <section aria-label={t('shop.workstations')}>
+        <h2 className="section-title">{t('shop.workstations')}</h2>
+        <div className="workstations">
+          {members.map((member) => (
+            <WorkstationCard
+              key={member.id}
+              member={member}
+              members={membership === null ? null : members}
+              connected={connected}
+              cutOff={health.mode === 'readingOnly' && !hasWarning(health, 'behind')}
+              lags={members.length === 1 ? [] : (lags.get(member.id) ?? [])}
+            />
+          ))}
+        </div>
+        {membership !== null && members.length < 3 && (
+          <p className="shop-explained">
+            {t(members.length === 1 ? 'shop.more.one' : 'shop.more.two')}{' '}
+            {t('shop.more.how', { shop: health.shop })}
+          </p>
+        )}
+        <p className="muted shop-explained">{t('shop.explained')}</p>
+      </section>
+      {membership !== null && <Invitations invitations={membership.invitations} />}
+      {membership !== null && membership.reasons.length > 0 && (
+        <section className="reasons" aria-label={t('shop.safe')}>
+          <h2 className="section-title">{t('shop.safe')}</h2>
+          <ul>
+            {membership.reasons.slice(0, MAX_REASONS).map((reason, n) => (
+              // Messages are not unique.
+              <li key={`${n} ${reason.sentence}`}>{formatMembershipMessage(words, reason)}</li>
+            ))}
+          </ul>
+        </section>
+      )}
+      <DataSection />
+      <Details health={health} />
+    </>
+  );
+}
+
+function HealthPanel() {
+  const { t } = useTranslator();
+  const healthSummary = useHealthSummary();
+  const { tone, short } = healthSummary;
+  const until = useFreshness((freshness) => freshness.until);
+  return (
+    <section className="health" data-tone={tone} aria-label={t('shop.health')}>
+      <ToneIcon tone={tone} size={28} />
+      <div>
+        <p className="health-short">{short}</p>
+        <p>{formatHealthDetail(healthSummary)}</p>
+        {until !== null && (
+          <p className="muted">
+            <Trans
+              t={t}
+              i18nKey="shop.shownFrom"
+              components={{ moment: <Timestamp at={until} />, since: <Elapsed at={until} /> }}
+            />
+          </p>
+        )}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,62 @@
+import { ExternalLink, MonitorCheck, MonitorX } from 'lucide-react';
+import type { Member } from '../../../shared/contract/health.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { getMemberAddress } from '../../store/replica/format-health.ts';
+import { formatMemberStatus } from './format-membership.ts';
+import type { Lags } from './lag-history.ts';
+import { LagSparkline } from './metrics/lag-sparkline.tsx';
+import { MemberMenu } from './members/member-menu.tsx';
+
+type WorkstationCardProps = Readonly<{
+  member: Member;
+  /** All members, or null if this client may not change membership. */
+  members: readonly Member[] | null;
+  /** Whether this page is connected to its workstation. */
+  connected: boolean;
+  /** Whether quorum is lost, so the lag is unknown. */
+  cutOff: boolean;
+  lags: Lags;
+}>;
+
+/** A workstation's reachability and replication status. */
+export function WorkstationCard({ member, members, connected, cutOff, lags }: WorkstationCardProps) {
+  const words = useTranslator();
+  const { t } = words;
+  const { name, self, reachable, pinned, diskHangs } = member;
+  const address = getMemberAddress(member);
+  const state = !connected ? 'unknown' : reachable && !diskHangs ? 'reachable' : 'silent';
+  const Icon = state === 'reachable' ? MonitorCheck : MonitorX;
+  return (
+    <article
+      className="card workstation"
+      data-state={state}
+      aria-label={t('shop.workstation.label', { name })}
+    >
+      <Icon aria-hidden size={22} />
+      <div className="card-title">
+        <h3>
+          <span className="truncate">{name}</span>
+          {self && <span className="tag">{t('shop.workstation.self')}</span>}
+          {pinned && <span className="tag">{t('shop.workstation.pinned')}</span>}
+        </h3>
+        <p className="workstation-state">
+          {connected ? formatMemberStatus(words, member, cutOff) : t('shop.workstation.unknown')}
+        </p>
+        {address !== null && (
+          <p className="muted">
+            {address.href === null ? (
+              address.text
+            ) : (
+              <a href={address.href} target="_blank" rel="noreferrer">
+                {address.text}
+                <ExternalLink aria-hidden size={12} />
+              </a>
+            )}
+          </p>
+        )}
+        {lags.length > 1 && <LagSparkline lags={lags} />}
+      </div>
+      {members !== null && <MemberMenu member={member} members={members} />}
+    </article>
+  );
+}

@@ -1,9 +1,0 @@
-import type { Translator } from '../../shared/words/words.ts';
-import type { Draft } from '../store/desk.ts';
-import { formatOutcome } from '../view/outcome.ts';
-
-/** Returns a warning if the restored draft was submitted and its outcome is unknown. */
-export function formatDraftWarning(words: Translator, draft: Draft | null): string | null {
-  if (draft?.doubt) return formatOutcome(words, { kind: 'unknown' });
-  return draft?.lost ? words.t('forms.unfinished.lost') : null;
-}

@@ -1,0 +1,65 @@
+/** Formats field names and values for the activity log. */
+import type { LoggedTable } from '../../shared/domain/activity/activity.ts';
+import { fields as catalogue } from '../../shared/i18n/en/fields.ts';
+import { forms } from '../../shared/i18n/en/forms.ts';
+import type { Translator } from '../../shared/i18n/translator.ts';
+import { formatPriority } from './format-job.ts';
+
+/** Ordering and derived fields, which are of no interest to users. */
+const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
+  filaments: new Set(['id', 'createdAt']),
+  spools: new Set(['id', 'createdAt']),
+  printers: new Set(['id', 'createdAt']),
+  jobs: new Set(['id', 'createdAt', 'rank', 'orderDueAt']),
+  prints: new Set(['id', 'earlier']),
+};
+
+export const isVisibleField = (table: LoggedTable, field: string) => !HIDDEN_FIELDS[table].has(field);
+
+const isNamed = (field: string): field is keyof typeof catalogue.names =>
+  Object.hasOwn(catalogue.names, field);
+const isState = (value: string): value is keyof typeof catalogue.states =>
+  Object.hasOwn(catalogue.states, value);
+
+const hasLabel = (field: string): field is keyof typeof forms.fields => Object.hasOwn(forms.fields, field);
+
+/** A field's name within a sentence. Falls back to its form label, then to its key (a field from a newer version). */
+export function fieldName({ t }: Translator, field: string): string {
+  if (isNamed(field)) return t(`fields.names.${field}`);
+  return hasLabel(field) ? t(`forms.fields.${field}`) : field;
+}
+
+/** Formats a value, such as `402 g`, `0.4, 0.6 mm` or `yes`. An empty value is `none`. */
+export function formatFieldValue(translator: Translator, field: string, value: unknown): string {
+  const { t } = translator;
+  if (value === null || value === undefined || value === '') return t('fields.nothing');
+  if (Array.isArray(value)) return formatList(translator, field, value);
+  if (typeof value === 'boolean') return t(value ? 'fields.yes' : 'fields.no');
+  if (field === 'priority') return formatPriority(translator, Number(value));
+  if (typeof value === 'number') return formatNumber(translator, field, value);
+  if (typeof value !== 'string') return JSON.stringify(value);
+  return STATE_FIELDS.has(field) && isState(value) ? t(`fields.states.${value}`) : value;
+}
+
+/** These fields hold enum values rather than user text. */
+const STATE_FIELDS: ReadonlySet<string> = new Set(['state', 'status', 'outcome']);
+
+function formatList({ t, number }: Translator, field: string, values: readonly unknown[]): string {
+  if (values.length === 0) return t('fields.nothing');
+  if (field === 'nozzlesUm')
+    return t('fields.mm', { numbers: values.map((um) => number(Number(um) / 1_000)).join(', ') });
+  return values.map(String).join(', ');
+}
+
+function formatNumber({ t, ...translator }: Translator, field: string, value: number): string {
+  if (field === 'densityMgPerCm3') return t('fields.density', { number: translator.number(value / 1_000) });
+  if (field.endsWith('Mg')) return translator.grams(value);
+  if (field.endsWith('Um')) return translator.millimetres(value);
+  if (field.endsWith('Mm')) return t('fields.mm', { numbers: translator.number(value) });
+  if (field.endsWith('Cents')) return translator.money(value);
+  if (field.endsWith('Seconds')) return translator.span(value * 1_000);
+  if (field.endsWith('At')) return translator.dateAndTime(value);
+  return field.endsWith('C')
+    ? t('fields.celsius', { number: translator.number(value) })
+    : translator.number(value);
+}

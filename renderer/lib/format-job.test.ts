@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { formatCopies, priorityOptions, formatPriority, formatJobWeight } from './format-job.ts';
+import { createTranslator, ENGLISH } from '../../shared/i18n/translator.ts';
+
+it('shows copies only if there are several, and failures only if there are any', () => {
+  expect(formatCopies(ENGLISH, { copies: 1, done: 0, failed: 0 })).toBe('');
+  expect(formatCopies(ENGLISH, { copies: 5, done: 2, failed: 0 })).toBe('2 of 5');
+  expect(formatCopies(ENGLISH, { copies: 5, done: 2, failed: 1 })).toBe('2 of 5, 1 failed');
+  expect(formatCopies(ENGLISH, { copies: 1, done: 0, failed: 2 })).toBe('2 failed');
+});
+
+it('shows the weight per copy', () => {
+  expect(formatJobWeight(ENGLISH, { copies: 1, weightMg: 12_500 })).toBe('12.5 g');
+  expect(formatJobWeight(ENGLISH, { copies: 3, weightMg: 12_500 })).toBe('3 × 12.5 g');
+});
+
+it('names the standard priorities and numbers the others', () => {
+  expect([2, 1, 0, -1, 7].map((priority) => formatPriority(ENGLISH, priority))).toEqual([
+    'Urgent',
+    'High',
+    'Normal',
+    'Low',
+    'Priority 7',
+  ]);
+  expect(priorityOptions(0)).toEqual([2, 1, 0, -1]);
+  expect(priorityOptions(-4)).toEqual([2, 1, 0, -1, -4]);
+});
+
+it('formats in the current language', () => {
+  const german = createTranslator({ language: 'de', locale: 'de' });
+  expect(formatCopies(german, { copies: 5, done: 2, failed: 1 })).toBe('2 von 5, 1 fehlgeschlagen');
+  expect(formatJobWeight(german, { copies: 3, weightMg: 12_500 })).toBe('3 × 12,5 g');
+  expect([1, 7].map((priority) => formatPriority(german, priority))).toEqual(['Hoch', 'Priorität 7']);
+});

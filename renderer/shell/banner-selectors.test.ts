@@ -1,0 +1,128 @@
+import { describe, expect, it } from 'vitest';
+import type { HealthWarning } from '../../shared/contract/health.ts';
+import { createTranslator, ENGLISH } from '../../shared/i18n/translator.ts';
+import { aHealth } from '../test/support/records.ts';
+import { selectAlerts } from './banner-selectors.ts';
+
+const waitingFor = { count: 1, names: ['Workshop', 'Laser-PC'] };
+const readOnly = aHealth({ mode: 'readingOnly', waitingFor });
+const WARNINGS: readonly HealthWarning[] = [
+  { code: 'restOff', why: 'The port is taken.' },
+  { code: 'clock', name: 'Laser-PC', ms: 720_000 },
+  { code: 'unreachable', port: 7100 },
+  { code: 'older', names: ['Laser-PC'] },
+  { code: 'diskLow', freeBytes: 50 * 1024 * 1024 },
+];
+
+describe('selectAlerts', () => {
+  it.each(['well', 'degraded', 'alone', 'starting'] as const)(
+    'returns nothing while the shop is %s',
+    (mode) => {
+      expect(selectAlerts(ENGLISH, aHealth({ mode }), 'connected')).toEqual([]);
+    },
+  );
+
+  it('names the missing workstations and what to do', () => {
+    expect(selectAlerts(ENGLISH, readOnly, 'connected')).toEqual([
+      {
+        key: 'shop',
+        tone: 'bad',
+        sentence: 'Read-only: waiting for Workshop or Laser-PC.',
+        help: 'Turn on Workshop or Laser-PC or check the network.',
+        way: 'shop',
+      },
+    ]);
+  });
+
+  it('asks the user to wait if no action is needed', () => {
+    expect(selectAlerts(ENGLISH, aHealth({ mode: 'readingOnly' }), 'connected')).toMatchObject(
+      [{ sentence: /reconnecting/, help: 'This should resolve itself shortly.' }].map((alert) => ({
+        ...alert,
+        sentence: expect.stringMatching(alert.sentence) as unknown,
+      })),
+    );
+  });
+
+  it('offers a reload when outdated, but not when disconnected', () => {
+    expect(selectAlerts(ENGLISH, readOnly, 'outdated')).toMatchObject([{ way: 'reload' }]);
+    expect(selectAlerts(ENGLISH, readOnly, 'lost')).toMatchObject([{ way: null }]);
+  });
+
+  it('includes health warnings, worst first and at most three', () => {
+    const keys = (...args: Parameters<typeof selectAlerts>) => selectAlerts(...args).map(({ key }) => key);
+    const well = aHealth({ findings: [...WARNINGS] });
+    expect(keys(ENGLISH, well, 'connected')).toEqual(['diskLow', 'unreachable', 'clock']);
+    expect(keys(ENGLISH, { ...readOnly, findings: [...WARNINGS] }, 'connected')).toEqual([
+      'shop',
+      'diskLow',
+      'unreachable',
+    ]);
+    expect(keys(ENGLISH, well, 'lost')).toEqual(['shop']);
+  });
+
+  it('puts a missing data folder first', () => {
+    const health = aHealth({ findings: [...WARNINGS, { code: 'folderGone' }] });
+    const [first] = selectAlerts(ENGLISH, health, 'connected');
+    expect(first).toMatchObject({ key: 'folderGone', tone: 'bad' });
+    expect(first?.help).toContain('export everything');
+  });
+
+  it('reports once, with advice, that the other workstations lost changes', () => {
+    const health = aHealth({ mode: 'readingOnly', findings: [{ code: 'forked' }] });
+    const messages = selectAlerts(ENGLISH, health, 'connected').map(
+      ({ sentence, help }) => `${sentence} ${help}`,
+    );
+    expect(messages).toEqual([
+      expect.stringMatching(/the others have lost\. Export everything from this workstation/),
+    ]);
+  });
+
+  it.each([
+    [
+      { code: 'diskHangs' as const },
+      [/^Read-only: this computer’s disk.* PrintRaft will resume when the disk responds/],
+    ],
+    [
+      { code: 'disksHang' as const, names: ['Laser-PC'] },
+      [/too few workstations can save changes\. $/, /is not responding on Laser-PC\. If this continues/],
+    ],
+  ])('reports a stalled disk once: %j', (warning, expected) => {
+    const health = aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: [] }, findings: [warning] });
+    const messages = selectAlerts(ENGLISH, health, 'connected').map(
+      ({ sentence, help }) => `${sentence} ${help}`,
+    );
+    expect(messages).toEqual(expected.map((pattern) => expect.stringMatching(pattern) as unknown));
+  });
+
+  it('reports catching up once and suggests another workstation', () => {
+    const health = aHealth({ mode: 'readingOnly', findings: [{ code: 'behind' }] });
+    const messages = selectAlerts(ENGLISH, health, 'connected').map(
+      ({ sentence, help }) => `${sentence} ${help}`,
+    );
+    expect(messages).toEqual([
+      expect.stringMatching(/is catching up with the others\..* Use another workstation/),
+    ]);
+  });
+
+  it('says where lost changes still exist without promising recovery', () => {
+    const findings = [{ code: 'lostChanges' as const, names: ['Laser-PC'] }];
+    const health = aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: [] }, findings });
+    expect(selectAlerts(ENGLISH, health, 'connected')).toMatchObject([
+      { sentence: 'Read-only: too few workstations have matching data.', help: '' },
+      {
+        tone: 'bad',
+        sentence: expect.stringMatching(
+          /missing from this workstation\. They are still on Laser-PC/,
+        ) as unknown,
+      },
+    ]);
+  });
+
+  it('formats in German', () => {
+    const german = createTranslator({ language: 'de', locale: 'de' });
+    expect(selectAlerts(german, aHealth({ findings: [...WARNINGS] }), 'connected')[2]).toMatchObject({
+      sentence: 'Die Uhr dieses Computers und die von Laser-PC gehen um 12 min auseinander.',
+      help: 'Die Uhr richtig stellen: Zeiten von Einträgen und Fälligkeiten hängen daran.',
+    });
+  });
+});

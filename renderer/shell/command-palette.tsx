@@ -1,0 +1,128 @@
+import { Command } from 'cmdk';
+import { CornerDownLeft, Layers, ListChecks, Printer, Search, Weight } from 'lucide-react';
+import { Dialog } from 'radix-ui';
+import { useRef, useState } from 'react';
+import type { PageActionId } from '../../shared/contract/actions.ts';
+import { openDialog } from '../store/ui-store.ts';
+import { useTranslator } from '../store/preferences/language-store.ts';
+import { useReplica } from '../store/replica/replica-store.ts';
+import { showRecord } from './show-record.ts';
+import { searchPalette, searchSpools } from './palette-selectors.ts';
+import type { PaletteSection } from './palette-selectors.ts';
+import type { RecordMatch } from './record-search.ts';
+import { KeyCaps } from './key-caps.tsx';
+
+type CommandPaletteProps = Readonly<{
+  /** Restricts the palette to picking a spool to weigh. */
+  weigh: boolean;
+  actions: Readonly<Record<PageActionId, () => void>>;
+  onClose: () => void;
+}>;
+
+const ICONS = { printer: Printer, job: ListChecks, spool: Layers, filament: Layers } as const;
+
+/** Searches all actions and records by name. */
+export function CommandPalette({ weigh, actions, onClose }: CommandPaletteProps) {
+  const words = useTranslator();
+  const { t } = words;
+  const tables = useReplica((replica) => replica.tables);
+  const [text, setText] = useState('');
+  const opener = useRef<Element | null>(null);
+  const pendingAction = useRef<(() => void) | null>(null);
+  const sections = weigh ? searchSpools(tables, text) : searchPalette(words, tables, text);
+  /**
+   * Defers the action until the palette has closed, so a dialog it opens restores the focus to the right
+   * element.
+   */
+  const choose = (run: () => void) => {
+    pendingAction.current = run;
+    onClose();
+  };
+  const open = (found: RecordMatch) =>
+    choose(weigh ? () => openDialog({ form: 'spool.weigh', id: found.id }) : () => showRecord(found));
+  return (
+    <Dialog.Root open onOpenChange={(next) => !next && onClose()}>
+      <Dialog.Portal>
+        <Dialog.Overlay className="overlay" />
+        <Dialog.Content
+          className="palette"
+          aria-describedby={undefined}
+          onOpenAutoFocus={() => {
+            opener.current = document.activeElement;
+          }}
+          onCloseAutoFocus={(event) => {
+            event.preventDefault();
+            const back = opener.current;
+            if (back instanceof HTMLElement && back.isConnected && back !== document.body) back.focus();
+            else document.querySelector('main')?.focus({ preventScroll: true });
+            pendingAction.current?.();
+          }}
+        >
+          <Dialog.Title className="sr-only">
+            {weigh ? t('actions.search.weigh') : t('actions.palette')}
+          </Dialog.Title>
+          <Command shouldFilter={false} loop label={t('actions.search.label')}>
+            <div className="palette-search">
+              {weigh ? <Weight aria-hidden size={16} /> : <Search aria-hidden size={16} />}
+              <Command.Input
+                value={text}
+                onValueChange={setText}
+                placeholder={weigh ? t('actions.search.weigh') : t('actions.search.placeholder')}
+              />
+            </div>
+            <Command.List label={t('actions.palette')}>
+              <Command.Empty>{t('actions.search.none')}</Command.Empty>
+              {sections.map((section) => (
+                <ResultGroup
+                  key={section.kind === 'actions' ? (section.group ?? 'actions') : section.of}
+                  section={section}
+                  onAction={(id) => choose(actions[id])}
+                  onRecord={open}
+                />
+              ))}
+            </Command.List>
+          </Command>
+          <p className="palette-foot" aria-hidden>
+            <CornerDownLeft size={12} />
+            {t('actions.search.choose')}
+          </p>
+        </Dialog.Content>
+      </Dialog.Portal>
+    </Dialog.Root>
+  );
+}
+
+type ResultGroupProps = Readonly<{
+  section: PaletteSection;
+  onAction: (id: PageActionId) => void;
+  onRecord: (found: RecordMatch) => void;
+}>;
+
+function ResultGroup({ section, onAction, onRecord }: ResultGroupProps) {
+  const { t } = useTranslator();
+  if (section.kind === 'actions') {
+    const heading = section.group === null ? t('actions.palette') : t(`actions.groups.${section.group}`);
+    return (
+      <Command.Group heading={heading}>
+        {section.actions.map((action) => (
+          <Command.Item key={action.id} value={`action:${action.id}`} onSelect={() => onAction(action.id)}>
+            <span className="truncate">{t(`actions.names.${action.id}`)}</span>
+            <KeyCaps action={action} />
+          </Command.Item>
+        ))}
+      </Command.Group>
+    );
+  }
+  const Icon = ICONS[section.of];
+  return (
+    <Command.Group heading={t(`actions.search.found.${section.of}`)}>
+      {section.records.map((found) => (
+        <Command.Item key={found.id} value={`${found.kind}:${found.id}`} onSelect={() => onRecord(found)}>
+          <Icon aria-hidden size={14} />
+          <span className="id">{found.id}</span>
+          <span className="truncate muted">{found.about}</span>
+        </Command.Item>
+      ))}
+    </Command.Group>
+  );
+}

@@ -1,0 +1,71 @@
+import { describe, expect, it } from 'vitest';
+import { aFilament, aJob, aPrinter, aSpool } from '../test/support/records.ts';
+import { findRecords, WEAK_MATCH_RANK } from './record-search.ts';
+
+const tableOf = <E extends Readonly<{ id: string }>>(...all: readonly E[]) =>
+  new Map(all.map((record) => [record.id, record]));
+
+const tables = {
+  printers: tableOf(
+    aPrinter({ id: 'MK4S-10', maker: 'Prusa', model: 'MK4S', note: 'by the door' }),
+    aPrinter({ id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' }),
+    aPrinter({ id: 'XL-1', maker: 'Prusa', model: 'XL', note: 'beside MK4S-1' }),
+    aPrinter({ id: 'OLD-1', maker: 'Prusa', model: 'MK2', retired: true }),
+  ),
+  filaments: tableOf(aFilament({ id: 'F-1', maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black' })),
+  spools: tableOf(
+    aSpool({ id: 'S-1', filament: 'F-1', note: 'damp' }),
+    aSpool({ id: 'S-2', filament: 'F-9' }),
+  ),
+  jobs: tableOf(
+    aJob({ id: 'J-1', file: 'bracket.gcode', note: 'for Ada' }),
+    aJob({ id: 'J-2', file: 'bracket.gcode', status: 'Done' }),
+  ),
+};
+
+const ids = (...[kind, text, limit = 9]: [Parameters<typeof findRecords>[1], string, number?]) =>
+  findRecords(tables, kind, text, limit).found.map(({ id }) => id);
+
+describe('findRecords', () => {
+  it('ranks an exact id above a prefix, and a prefix above a mention', () => {
+    expect(ids('printer', 'mk4s-1')).toEqual(['MK4S-1', 'MK4S-10', 'XL-1']);
+    expect(findRecords(tables, 'printer', 'mk4s-1', 9).rank).toBe(0);
+  });
+
+  it('requires every term, in any field', () => {
+    expect(ids('printer', 'door prusa')).toEqual(['MK4S-10']);
+    expect(ids('spool', 'galaxy')).toEqual(['S-1']);
+    expect(ids('spool', 'damp black')).toEqual(['S-1']);
+    expect(ids('filament', 'pla black')).toEqual(['F-1']);
+    expect(findRecords(tables, 'spool', 'galaxy', 9).rank).toBeGreaterThanOrEqual(WEAK_MATCH_RANK);
+  });
+
+  it('excludes retired records and closed jobs', () => {
+    expect(ids('printer', 'mk2')).toEqual([]);
+    expect(ids('job', 'bracket')).toEqual(['J-1']);
+    expect(ids('job', 'ada')).toEqual(['J-1']);
+  });
+
+  it('respects the limit', () => {
+    expect(ids('printer', 'prusa', 2)).toEqual(['MK4S-1', 'MK4S-10']);
+    expect(ids('printer', '', 2)).toEqual(['MK4S-1', 'MK4S-10']);
+  });
+});
+
+it('searches a large shop within a frame per keystroke', () => {
+  const many = <E>(count: number, make: (id: string) => E) =>
+    new Map(Array.from({ length: count }, (_, n) => [`R-${n}`, make(`R-${n}`)]));
+  const large = {
+    printers: many(200, (id) => aPrinter({ id })),
+    filaments: many(300, (id) => aFilament({ id })),
+    spools: many(5_000, (id) => aSpool({ id, filament: 'R-7' })),
+    jobs: many(1_000, (id) => aJob({ id })),
+  };
+  const kinds = ['printer', 'job', 'spool', 'filament'] as const;
+  const search = (text: string) => kinds.map((kind) => findRecords(large, kind, text, 5));
+  search('warm');
+  const start = performance.now();
+  for (const text of ['r', 'r-', 'r-4', 'r-49', 'r-499', 'nothing at all']) search(text);
+  // Six keystrokes at 16 ms each, which leaves room for a busy machine.
+  expect(performance.now() - start).toBeLessThan(6 * 16);
+});

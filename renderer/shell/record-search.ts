@@ -1,0 +1,115 @@
+/** Searches records by id, name or note. The command palette runs this on every keystroke. */
+import type { Filament, Job, Printer, Shop, Spool } from '../../shared/domain/model.ts';
+import { productName } from '../../shared/contract/refusal-messages.ts';
+import { byId, weakMemo } from '../lib/collections.ts';
+
+export type RecordKind = 'printer' | 'job' | 'spool' | 'filament';
+export type RecordMatch = Readonly<{
+  kind: RecordKind;
+  id: string;
+  /** The description shown next to the id. */
+  about: string;
+}>;
+
+type SearchEntry = RecordMatch & Readonly<{ lowerId: string; text: string }>;
+
+/** Best first: exact id, id prefix, id substring, any other field. */
+const RANKS = 4;
+/** Matches of this rank or worse are often accidental. */
+export const WEAK_MATCH_RANK = 2;
+
+const toSearchEntry = (
+  kind: RecordKind,
+  id: string,
+  about: string,
+  keywords: readonly string[],
+): SearchEntry => ({
+  kind,
+  id,
+  about,
+  lowerId: id.toLowerCase(),
+  text: [id, about, ...keywords].join('\n').toLowerCase(),
+});
+
+const printerName = (printer: Printer) => `${printer.maker} ${printer.model}`.trim();
+
+const printers = weakMemo((table: Shop['printers']) =>
+  activeRecords(table).map((record) =>
+    toSearchEntry('printer', record.id, printerName(record), [record.note, record.group]),
+  ),
+);
+const filaments = weakMemo((table: Shop['filaments']) =>
+  activeRecords(table).map((record) =>
+    toSearchEntry('filament', record.id, productName(record), [record.note, record.article]),
+  ),
+);
+const jobs = weakMemo((table: Shop['jobs']) =>
+  [...table.values()]
+    .filter(({ status }) => status === 'Queued' || status === 'Running')
+    .map((job: Job) => toSearchEntry('job', job.id, job.file, [job.note, job.customer])),
+);
+const spoolsOf = weakMemo((products: Shop['filaments']) =>
+  weakMemo((table: Shop['spools']) =>
+    activeRecords(table).map((spool: Spool) => {
+      const product: Filament | undefined = products.get(spool.filament);
+      const about = product === undefined ? spool.filament : productName(product);
+      return toSearchEntry('spool', spool.id, about, [spool.note, spool.location, spool.lot]);
+    }),
+  ),
+);
+
+type Retirable = Readonly<{ id: string; retired: boolean }>;
+
+function activeRecords<E extends Retirable>(table: ReadonlyMap<string, E>): readonly E[] {
+  return [...table.values()].filter(({ retired }) => !retired);
+}
+
+type Tables = Pick<Shop, 'printers' | 'filaments' | 'spools' | 'jobs'>;
+
+function entriesOf(tables: Tables, kind: RecordKind): readonly SearchEntry[] {
+  switch (kind) {
+    case 'printer':
+      return printers(tables.printers);
+    case 'job':
+      return jobs(tables.jobs);
+    case 'spool':
+      return spoolsOf(tables.filaments)(tables.spools);
+    case 'filament':
+      return filaments(tables.filaments);
+  }
+}
+
+/**
+ * Returns up to `limit` records of one kind that contain every term, best first, or the oldest for an empty
+ * query. `rank` is that of the best match, or `RANKS` if there is none.
+ */
+export function findRecords(
+  tables: Tables,
+  kind: RecordKind,
+  text: string,
+  limit: number,
+): Readonly<{ found: readonly RecordMatch[]; rank: number }> {
+  const all = entriesOf(tables, kind);
+  const query = text.trim().toLowerCase();
+  if (query === '') return { found: sortById(all.slice(0, limit)), rank: RANKS };
+  const terms = query.split(/\s+/);
+  const ranks: RecordMatch[][] = Array.from({ length: RANKS }, () => []);
+  for (const record of all) {
+    const rank = rankOf(record, query, terms);
+    const bucket = rank === null ? undefined : ranks[rank];
+    // Keep no more per rank than can be shown.
+    if (bucket !== undefined && bucket.length < limit) bucket.push(record);
+  }
+  const best = ranks.findIndex((matches) => matches.length > 0);
+  return { found: ranks.flatMap(sortById).slice(0, limit), rank: best === -1 ? RANKS : best };
+}
+
+/** Sorts only the results: re-sorting a large table after every change would take more than a frame. */
+const sortById = (matches: readonly RecordMatch[]) => [...matches].sort(byId);
+
+function rankOf({ lowerId, text }: SearchEntry, query: string, terms: readonly string[]): number | null {
+  if (lowerId === query) return 0;
+  if (lowerId.startsWith(query)) return 1;
+  if (!terms.every((word) => text.includes(word))) return null;
+  return lowerId.includes(query) ? 2 : 3;
+}

@@ -1,0 +1,104 @@
+/** A paged view of an archive: keeps the newest records up to date and loads older ones on demand. */
+import { createStore } from 'zustand';
+import type { StoreApi } from 'zustand';
+import type { Page } from '../../../shared/contract/protocol.ts';
+import type { ArchiveName } from '../../../shared/domain/model.ts';
+import { withNewest, withOlder } from './merge-pages.ts';
+import type { ArchiveReader } from './archive-reader.ts';
+import type { Replica } from '../replica/replica-store.ts';
+
+export type ArchiveView<A extends ArchiveName> = Readonly<{
+  /** Null until the first page has loaded. */
+  shown: Page<A> | null;
+  /** Whether older records are loading. */
+  reading: boolean;
+  /** Whether the last read failed. */
+  failed: boolean;
+}>;
+
+export type ArchiveHandle<A extends ArchiveName> = Readonly<{
+  store: StoreApi<ArchiveView<A>>;
+  /** Loads older pages until `isEnough` returns true; one page by default. */
+  older: (isEnough?: (shown: Page<A>) => boolean) => Promise<void>;
+  /** Loads the newest page and refreshes it on every change, until the returned function is called. */
+  follow: () => () => void;
+}>;
+
+/** Minimum interval between refreshes. */
+const REFRESH_INTERVAL_MS = 400;
+/** Maximum pages per load, however few records match. */
+const MAX_PAGES_PER_LOAD = 50;
+
+export function openArchive<A extends ArchiveName>(
+  reader: Pick<ArchiveReader, 'page'>,
+  replica: Pick<StoreApi<Replica>, 'subscribe'>,
+  archive: A,
+  pauseMs = REFRESH_INTERVAL_MS,
+): ArchiveHandle<A> {
+  const store = createStore<ArchiveView<A>>(() => ({ shown: null, reading: false, failed: false }));
+
+  const follow = () => {
+    let stopped = false;
+    let busy = false;
+    let refreshQueued = false;
+    const refresh = async () => {
+      if (busy) {
+        refreshQueued = true;
+        return;
+      }
+      busy = true;
+      refreshQueued = false;
+      try {
+        const newest = await reader.page(archive, null);
+        if (!stopped) store.setState(({ shown }) => ({ shown: withNewest(shown, newest), failed: false }));
+      } catch {
+        // Retried on the next change or reconnect.
+        if (!stopped) store.setState({ failed: true });
+      }
+      setTimeout(() => {
+        busy = false;
+        if (refreshQueued && !stopped) void refresh();
+      }, pauseMs);
+    };
+    const unsubscribe = replica.subscribe((next, before) => {
+      if (next.index !== before.index || next.live !== before.live) void refresh();
+    });
+    void refresh();
+    return () => {
+      stopped = true;
+      unsubscribe();
+    };
+  };
+
+  /** Loads one older page. Returns whether loading can continue. */
+  const readPage = async (): Promise<boolean> => {
+    const { shown } = store.getState();
+    if (shown === null || shown.next === null) return false;
+    try {
+      const older = await reader.page(archive, shown.next);
+      const current = store.getState().shown;
+      // Discard the page if the list was reset in the meantime.
+      const isSame = current?.next === shown.next;
+      store.setState({ ...(isSame && { shown: withOlder(current, older) }), failed: false });
+      return isSame;
+    } catch {
+      store.setState({ failed: true });
+      return false;
+    }
+  };
+
+  return {
+    store,
+    follow,
+    async older(isEnough = () => true) {
+      const { shown, reading } = store.getState();
+      if (reading || shown === null || shown.next === null) return;
+      store.setState({ reading: true });
+      for (let pages = 0; pages < MAX_PAGES_PER_LOAD && (await readPage()); pages += 1) {
+        const current = store.getState().shown;
+        if (current === null || isEnough(current)) break;
+      }
+      store.setState({ reading: false });
+    },
+  };
+}

@@ -1,0 +1,79 @@
+import { createContext, useContext } from 'react';
+import { formatMembershipMessage } from '../../../shared/contract/membership-messages.ts';
+import type { CommandInput } from '../../../shared/domain/commands.ts';
+import { newKey } from './command-client.ts';
+import { runCommand } from './run-command.ts';
+import { clearMessage, createShopNotifier, openDialog, setNotice, useUiStore } from '../ui-store.ts';
+import { removeUndoable, type MemberChange, undoKey, useUndoStore } from '../undo/undo-store.ts';
+import { useTranslator } from '../preferences/language-store.ts';
+import { useMembershipClient } from '../membership/membership-context.ts';
+import { formatUndoFailure } from '../undo/format-undo.ts';
+import type { UndoableCommandClient } from './command-feedback.ts';
+import { trackSlowTask } from '../slow-tasks-store.ts';
+import { unconfirmedCommands } from './unconfirmed-commands.ts';
+
+export const CommandClientContext = createContext<UndoableCommandClient | null>(null);
+
+/** Returns the client that components use to send commands. */
+export function useCommandClient(): UndoableCommandClient {
+  const commandClient = useContext(CommandClientContext);
+  if (!commandClient) throw new Error('Missing CommandClientContext provider.');
+  return commandClient;
+}
+
+/** Returns a function that runs a command and shows any failure at `scope`. Pass `key` to retry. */
+export function useRunCommand(): (command: CommandInput, scope: string, key?: string) => void {
+  const commandClient = useCommandClient();
+  const translator = useTranslator();
+  return (command, scope, key = newKey()) => {
+    void runCommand(
+      { commander: commandClient, words: translator, unanswered: unconfirmedCommands },
+      command,
+      scope,
+      key,
+    );
+  };
+}
+
+/** Returns a function that undoes a membership change. Errors are shown at page scope. */
+function useUndoMemberChange(): (change: MemberChange) => void {
+  const manager = useMembershipClient();
+  const translator = useTranslator();
+  return (change) => {
+    const { filed, back } = change;
+    if (back?.action === 'remove') {
+      // Removal is irreversible, so it needs a confirmation, which must not replace an open dialog.
+      if (useUiStore.getState().dialog !== null) return;
+      // If the user cancels, the next Ctrl+Z should undo the action before this one.
+      removeUndoable(filed.id);
+      openDialog({ form: 'member.remove', id: back.id });
+      return;
+    }
+    clearMessage('page');
+    void trackSlowTask('members', manager.undo(change)).then((answer) => {
+      if (!answer.ok) setNotice('page', { text: formatMembershipMessage(translator, answer), doubt: null });
+    });
+  };
+}
+
+/** Undoes activities, given newest first. Conflicts and errors are shown at `scope`. */
+export function useUndo(): (activities: readonly string[], scope?: string) => void {
+  const commandClient = useCommandClient();
+  const translator = useTranslator();
+  const run = useRunCommand();
+  const undoMemberChange = useUndoMemberChange();
+  const undoAll = async (activities: readonly string[], scope: string) => {
+    clearMessage(scope);
+    const notify = createShopNotifier();
+    const result = await commandClient.undo(activities);
+    const text = formatUndoFailure(translator, result, activities.length);
+    if (text !== null) notify(scope, { text, doubt: null, undo: result.unknown });
+  };
+  return (activities, scope = 'page') => {
+    const [first = ''] = activities;
+    const member = useUndoStore.getState().members.get(first);
+    if (member !== undefined) undoMemberChange(member);
+    else if (activities.length === 1) run({ type: 'activity.undo', id: first }, scope, undoKey(first));
+    else void undoAll(activities, scope);
+  };
+}

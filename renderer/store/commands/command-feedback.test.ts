@@ -1,0 +1,331 @@
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { type CommandInput, type SingleInput } from '../../../shared/domain/commands.ts';
+import type { Activity } from '../../../shared/domain/model.ts';
+import type { Outcome } from './command-client.ts';
+import { fakeActivityReader } from '../../test/support/fake-activity-reader.ts';
+import {
+  dismissToast,
+  type CompletedAction,
+  removeUndoable,
+  isUndoInFlight,
+  reportCompleted,
+  undoKey,
+  useUndoStore,
+} from '../undo/undo-store.ts';
+import { createActivityTracker } from '../undo/activity-tracker.ts';
+import type { ArchiveReader } from '../archive/archive-reader.ts';
+import { withCommandFeedback } from './command-feedback.ts';
+
+const weigh = { type: 'spool.weigh', id: 'S-1', remainingMg: 5 } as const;
+
+const ACTOR = { operator: 'Ada', workstation: 'Bench' } as const;
+
+function anActivity(
+  id: number,
+  action: string = weigh.type,
+  recordId = 'S-1',
+  undoes: string | null = null,
+): Activity {
+  const change = { table: 'spools', id: recordId, before: {}, after: {} } as const;
+  return {
+    id: String(id),
+    at: 0,
+    ...ACTOR,
+    action,
+    note: '',
+    undoes,
+    changes: [change],
+  };
+}
+
+/**
+ * @param recorded the activities that the command appends
+ * @param until delays the response
+ */
+function setup(
+  archive: Activity[],
+  recorded: readonly Activity[],
+  outcome: Outcome = { kind: 'accepted', id: 'S-1' },
+  until: Promise<void> = Promise.resolve(),
+) {
+  const reported: CompletedAction[] = [];
+  const removed: string[] = [];
+  let healthy = true;
+  const { page } = fakeActivityReader(archive);
+  const reader: ArchiveReader = {
+    page: (...args) => (healthy ? page(...args) : Promise.reject(new Error('gone'))),
+  };
+  const commandClient = withCommandFeedback(
+    {
+      send: async () => {
+        await until;
+        archive.push(...recorded);
+        return outcome;
+      },
+    },
+    reader,
+    createActivityTracker(reader, () => ACTOR),
+    {
+      report: (done) => reported.push(done),
+      forget: (id) => removed.push(id),
+    },
+  );
+  return { commander: commandClient, told: reported, forgotten: removed, breaks: () => (healthy = false) };
+}
+
+const settle = () => new Promise((resolve) => setTimeout(resolve, 5));
+
+describe('feedback for a single command', () => {
+  it('reports its own activity, not earlier or unrelated ones', async () => {
+    const { commander: commandClient, told: reported } = setup(
+      [anActivity(1)],
+      [anActivity(2, 'spool.weigh', 'S-2'), anActivity(3)],
+    );
+    expect(await commandClient.send(weigh, 'key')).toEqual({ kind: 'accepted', id: 'S-1' });
+    await vi.waitFor(() => expect(reported).toEqual([{ id: '3', did: anActivity(3), undo: ['3'] }]));
+    const same = setup([anActivity(1)], []);
+    await same.commander.send(weigh, 'key');
+    await settle();
+    expect(same.told).toEqual([]);
+  });
+
+  it('reports a new record by its assigned id and makes it undoable', async () => {
+    const create: CommandInput = {
+      type: 'spool.create',
+      filament: { id: 'F-1' },
+      totalMg: 1,
+      remainingMg: 1,
+    };
+    const created = anActivity(1, 'spool.create', 'S-0009');
+    const { commander: commandClient, told: reported } = setup([], [created], {
+      kind: 'accepted',
+      id: 'S-0009',
+    });
+    await commandClient.send(create, 'key');
+    await vi.waitFor(() => expect(reported).toEqual([{ id: '1', did: created, undo: ['1'] }]));
+  });
+
+  it('reports starting another copy of a running job, which changes only a print', async () => {
+    const change = { table: 'prints', id: 'P-2', before: null, after: { job: 'J-1' } } as const;
+    const started = { ...anActivity(1, 'job.start'), changes: [change] };
+    const { commander: commandClient, told: reported } = setup([], [started], {
+      kind: 'accepted',
+      id: 'J-1',
+    });
+    await commandClient.send({ type: 'job.start', id: 'J-1' }, 'key');
+    await vi.waitFor(() => expect(reported).toMatchObject([{ did: started, undo: ['1'] }]));
+  });
+
+  it('reports nothing for a failed command', async () => {
+    const { commander: commandClient, told: reported } = setup([], [], { kind: 'unavailable' });
+    await commandClient.send(weigh, 'key');
+    await settle();
+    expect(reported).toEqual([]);
+  });
+
+  it('finds its activity among many, including identical ones by other actors', async () => {
+    const others = [
+      { ...anActivity(1), operator: 'Bo' },
+      { ...anActivity(2), workstation: 'Office' },
+      ...Array.from({ length: 50 }, (_, n) => anActivity(3 + n, 'spool.weigh', 'S-2')),
+    ];
+    const { commander: commandClient, told: reported } = setup(
+      [],
+      [...others, anActivity(53), anActivity(54)],
+    );
+    await commandClient.send(weigh, 'key');
+    await vi.waitFor(() => expect(reported).toMatchObject([{ id: '53', undo: ['53'] }]));
+  });
+
+  it('reports a repeated command twice', async () => {
+    const { commander: commandClient, told: reported } = setup([], [anActivity(1), anActivity(2)]);
+    await Promise.all([commandClient.send(weigh, 'one'), commandClient.send(weigh, 'two')]);
+    await vi.waitFor(() => expect(reported.map(({ id }) => id)).toEqual(['1', '2']));
+  });
+
+  it('removes an activity from the undo stack only once its undo settles', async () => {
+    const undo: CommandInput = { type: 'activity.undo', id: '1' };
+    const undone = anActivity(2, 'activity.undo', 'S-1', '1');
+    const back = setup([anActivity(1)], [undone]);
+    await back.commander.send(undo, 'key');
+    expect(back.forgotten).toEqual(['1']);
+    await vi.waitFor(() =>
+      expect(back.told).toEqual([{ id: 'undo 1', did: { original: anActivity(1) }, undo: [] }]),
+    );
+    const open = setup([anActivity(1)], [], { kind: 'unavailable' });
+    await open.commander.send(undo, 'key');
+    expect(open.forgotten).toEqual([]);
+  });
+
+  it('returns the outcome even if the archive cannot be read', async () => {
+    const { commander: commandClient, told: reported, breaks } = setup([], [anActivity(1)]);
+    breaks();
+    expect(await commandClient.send(weigh, 'key')).toEqual({ kind: 'accepted', id: 'S-1' });
+    await settle();
+    expect(reported).toEqual([]);
+  });
+});
+
+describe('settled', () => {
+  const setupDeferred = (outcome?: Outcome) => {
+    let answer = () => {};
+    const answered = new Promise<void>((resolve) => (answer = resolve));
+    return { ...setup([], [anActivity(1)], outcome, answered), answer };
+  };
+
+  it('waits until the last command is reported', async () => {
+    const { commander: commandClient, told: reported, answer } = setupDeferred();
+    expect(await commandClient.settled()).toBe(true);
+    void commandClient.send(weigh, 'key');
+    const settled = commandClient.settled().then((isDone) => [isDone, reported.length]);
+    await settle();
+    expect(reported).toEqual([]);
+    answer();
+    expect(await settled).toEqual([true, 1]);
+  });
+
+  it('resolves with false if the last outcome is unknown or unreadable', async () => {
+    const refused = setupDeferred({ kind: 'unknown' });
+    void refused.commander.send(weigh, 'key');
+    refused.answer();
+    expect(await refused.commander.settled()).toBe(false);
+    expect(await refused.commander.settled()).toBe(true);
+    const unread = setupDeferred();
+    unread.breaks();
+    void unread.commander.send(weigh, 'key');
+    unread.answer();
+    expect(await unread.commander.settled()).toBe(false);
+  });
+
+  it('does not wait for an undo', async () => {
+    const { commander: commandClient } = setupDeferred();
+    void commandClient.send({ type: 'activity.undo', id: '1' }, 'key');
+    expect(await commandClient.settled()).toBe(true);
+  });
+});
+
+describe('feedback for a batch', () => {
+  const edit = (id: string): SingleInput => ({ type: 'spool.edit', id, note: 'dry' });
+  const batch = (...commands: SingleInput[]): CommandInput => ({ type: 'batch', commands });
+  const accepted = (begin: number, end: number): Outcome => ({
+    kind: 'accepted',
+    id: 'S-1',
+    filed: [begin, end],
+  });
+
+  it('reports one action that is undone as a group, newest first', async () => {
+    const { commander: commandClient, told: reported } = setup([], [], accepted(4, 6));
+    await commandClient.send(batch(edit('S-1'), edit('S-2'), edit('S-3')), 'key');
+    await vi.waitFor(() =>
+      expect(reported).toEqual([{ id: '4–6', did: { action: 'spool.edit', count: 2 }, undo: ['6', '5'] }]),
+    );
+  });
+
+  it('counts the spools created, not the commands', async () => {
+    const create = { type: 'spool.create', filament: { id: 'F-1' }, totalMg: 1, remainingMg: 1 } as const;
+    const { commander: commandClient, told: reported } = setup([], [], accepted(0, 2));
+    await commandClient.send(batch(create, edit('S-1'), { ...create, count: 5 }), 'key');
+    await vi.waitFor(() => expect(reported).toMatchObject([{ did: { action: 'spool.create', count: 6 } }]));
+  });
+
+  it('reports a single-record batch as its last activity and undoes all of it', async () => {
+    const done = anActivity(2);
+    const { commander: commandClient, told: reported } = setup(
+      [anActivity(1, 'spool.edit')],
+      [done],
+      accepted(0, 2),
+    );
+    await commandClient.send(batch({ type: 'spool.edit', id: 'S-1', emptyReelMg: 1 }, weigh), 'key');
+    await vi.waitFor(() => expect(reported).toEqual([{ id: '2', did: done, undo: ['2', '1'] }]));
+  });
+
+  it('reports an import as one undoable action', async () => {
+    const make = { type: 'printer.create', maker: 'Prusa', model: 'XL' } as const;
+    const created = [anActivity(1, make.type, 'PR-1'), anActivity(2, make.type, 'PR-2')].map((one) => ({
+      ...one,
+      changes: one.changes.map((change) => ({ ...change, table: 'printers', before: null }) as const),
+    }));
+    const { commander: commandClient, told: reported } = setup([], created, accepted(0, 2));
+    await commandClient.send(batch(make, { ...make }), 'key');
+    await vi.waitFor(() =>
+      expect(reported).toEqual([{ id: '0–2', did: { action: make.type, count: 2 }, undo: ['2', '1'] }]),
+    );
+  });
+
+  it('reports nothing if the batch changed nothing', async () => {
+    const { commander: commandClient, told: reported } = setup([], [], accepted(3, 3));
+    await commandClient.send(batch(edit('S-1'), edit('S-2')), 'key');
+    await settle();
+    expect(reported).toEqual([]);
+  });
+
+  it('reports its undo once', async () => {
+    const { commander: commandClient, told: reported, forgotten: removed } = setup([], []);
+    expect(await commandClient.undo(['6', '5'])).toEqual({
+      back: ['6', '5'],
+      refused: [],
+      unknown: [],
+      stopped: null,
+    });
+    expect(removed).toEqual(['6', '5']);
+    expect(reported).toMatchObject([{ did: { action: 'activity.undo', count: 2 }, undo: [] }]);
+  });
+});
+
+describe('undo store', () => {
+  beforeEach(() => useUndoStore.setState({ toasts: [], undoable: [] }));
+  const one = (id: number, undoable = true): CompletedAction => ({
+    id: String(id),
+    did: anActivity(id),
+    undo: undoable ? [String(id)] : [],
+  });
+  const ids = () => {
+    const { toasts: reported, undoable } = useUndoStore.getState();
+    return [reported.map(({ id }) => id), undoable.map((group) => group.join(' '))];
+  };
+
+  it('shows at most three toasts but keeps more actions undoable', () => {
+    for (const id of [1, 2, 3, 4]) reportCompleted(one(id, id !== 2));
+    expect(ids()).toEqual([
+      ['2', '3', '4'],
+      ['1', '3', '4'],
+    ]);
+  });
+
+  it('orders the stack by activity, not by reporting order', () => {
+    reportCompleted(one(7));
+    reportCompleted({ id: '0–3', did: { action: 'spool.create', count: 3 }, undo: ['3', '2', '1'] });
+    expect(ids()[1]).toEqual(['3 2 1', '7']);
+  });
+
+  it('keeps a dismissed action undoable until it is undone', () => {
+    reportCompleted(one(1));
+    dismissToast('1');
+    expect(ids()).toEqual([[], ['1']]);
+    removeUndoable('1');
+    expect(ids()).toEqual([[], []]);
+  });
+
+  it('keeps the rest of a partly undone group', () => {
+    reportCompleted({ id: '1–3', did: { action: 'spool.move', count: 3 }, undo: ['3', '2', '1'] });
+    removeUndoable('3');
+    expect(ids()).toEqual([['1–3'], ['2 1']]);
+    expect(useUndoStore.getState().toasts[0]?.undo).toEqual(['2', '1']);
+    removeUndoable('1');
+    removeUndoable('2');
+    expect(ids()).toEqual([[], []]);
+  });
+});
+
+describe('undoKey', () => {
+  it('is stable until the undo settles and differs for a subset', () => {
+    const key = undoKey('8', '7');
+    expect(undoKey('8', '7')).toBe(key);
+    expect(undoKey('7')).not.toBe(key);
+    expect(isUndoInFlight(['7'], new Map([[key, null]]))).toBe(true);
+    expect(isUndoInFlight(['6'], new Map([[key, null]]))).toBe(false);
+    removeUndoable('8');
+    expect(isUndoInFlight(['7'], new Map([[key, null]]))).toBe(false);
+    expect(undoKey('8', '7')).not.toBe(key);
+  });
+});

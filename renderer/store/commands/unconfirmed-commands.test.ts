@@ -1,0 +1,149 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import type { CommandInput } from '../../../shared/domain/commands.ts';
+import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { sharedLocks } from '../../test/support/fake-locks.ts';
+import { memoryStorage } from '../../test/support/memory-storage.ts';
+import { createWindowLocks } from '../../lib/window-locks.ts';
+import { setNotice, useUiStore } from '../ui-store.ts';
+import { reportOrphanedCommands } from './report-orphaned.ts';
+import { createUnconfirmedStorage } from './unconfirmed-commands.ts';
+
+const HOUR_MS = 3_600_000;
+const finish: CommandInput = { type: 'job.finish', id: 'J-1' };
+
+/** Simulates a browser whose windows share storage and locks. */
+function fakeBrowser() {
+  const storage = memoryStorage();
+  const locks = sharedLocks();
+  let time = 1_000_000_000_000;
+  let shop = 'shop-a';
+  const open = () => {
+    const pageLocks = locks();
+    const unanswered = createUnconfirmedStorage(
+      storage,
+      createWindowLocks(pageLocks),
+      () => shop,
+      () => time,
+    );
+    return { ...unanswered, end: () => pageLocks.end() };
+  };
+  return {
+    open,
+    storage,
+    pass: (ms: number) => (time += ms),
+    join: (other: string) => (shop = other),
+  };
+}
+const settle = () => new Promise((resolve) => setTimeout(resolve, 0));
+
+describe('an unconfirmed command', () => {
+  it('is removed once answered', async () => {
+    const { open, storage } = fakeBrowser();
+    const first = open();
+    first.put('key', finish);
+    first.remove('key');
+    await settle();
+    expect(storage.length).toBe(0);
+    first.end();
+    expect(await open().left()).toEqual([]);
+  });
+
+  it('passes to the next window with its key', async () => {
+    const { open } = fakeBrowser();
+    const first = open();
+    first.put('key', finish);
+    await settle();
+    first.end();
+    const next = open();
+    expect(await next.left()).toEqual([{ command: finish, doubt: { key: 'key', command: finish } }]);
+    next.remove('key');
+    next.end();
+    expect(await open().left()).toEqual([]);
+  });
+
+  it('is not adopted while its window is open', async () => {
+    const { open } = fakeBrowser();
+    open().put('key', finish);
+    await settle();
+    expect(await open().left()).toEqual([]);
+  });
+
+  it('keeps its original timestamp across retries', async () => {
+    const { open, pass } = fakeBrowser();
+    const first = open();
+    first.put('key', finish);
+    pass(11 * HOUR_MS);
+    first.put('key', finish);
+    await settle();
+    first.end();
+    pass(2 * HOUR_MS);
+    expect(await open().left()).toEqual([{ command: finish, doubt: null }]);
+  });
+
+  it.each([
+    ['1 hour', -1, true],
+    ['a month', -720, false],
+  ])('is retryable after the clock is set back by %s (%i h): %s', async (_, hours, canRetry) => {
+    const { open, pass } = fakeBrowser();
+    const first = open();
+    first.put('key', finish);
+    await settle();
+    first.end();
+    pass(hours * HOUR_MS);
+    const [left] = await open().left();
+    expect(left?.doubt !== null).toBe(canRetry);
+  });
+
+  it('is discarded if its stored data is corrupt', async () => {
+    const { open, storage } = fakeBrowser();
+    storage.setItem('printraft.act.a', '{');
+    storage.setItem('printraft.act.b', JSON.stringify({ at: 1, command: { type: 'rm' } }));
+    expect(await open().left()).toEqual([]);
+    expect(storage.length).toBe(0);
+  });
+
+  it('is neither reported nor retried in another shop', async () => {
+    const { open, storage, join, pass } = fakeBrowser();
+    const first = open();
+    first.put('key', finish);
+    await settle();
+    first.end();
+    join('shop-b');
+    const otherShopWindow = open();
+    expect(await otherShopWindow.left()).toEqual([]);
+    otherShopWindow.end();
+    join('shop-a');
+    const back = open();
+    expect(await back.left()).toMatchObject([{ doubt: { key: 'key' } }]);
+    back.end();
+    join('shop-b');
+    pass(12 * HOUR_MS);
+    expect(await open().left()).toEqual([]);
+    expect(storage.length).toBe(0);
+  });
+});
+
+describe('reportOrphanedCommands', () => {
+  beforeEach(() => useUiStore.setState({ notices: {}, waiting: {} }));
+
+  it('queues one page-level notice per command', async () => {
+    const start: CommandInput = { type: 'job.start', id: 'J-2' };
+    const left = () =>
+      Promise.resolve([
+        { command: finish, doubt: null },
+        { command: finish, doubt: { key: 'one', command: finish } },
+        { command: start, doubt: { key: 'other', command: start } },
+      ]);
+    await reportOrphanedCommands({ left }, () => ENGLISH);
+    const pageNotice = () => useUiStore.getState().notices.page;
+    expect(pageNotice()).toMatchObject({ doubt: null });
+    expect(pageNotice()?.text).toContain('before this change was confirmed: job J-1.');
+    setNotice('page', null);
+    expect(pageNotice()?.doubt?.key).toBe('one');
+    setNotice('page', null);
+    expect(pageNotice()?.doubt?.key).toBe('other');
+    expect(pageNotice()?.text).toContain('job J-2.');
+    setNotice('page', null);
+    expect(pageNotice()).toBeUndefined();
+  });
+});

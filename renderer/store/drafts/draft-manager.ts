@@ -1,0 +1,201 @@
+/**
+ * Restores form input after a crash, a closed window or a restart. Each open form has its own draft, locked
+ * by its page, so two windows never share one. An orphaned draft is opened by the next window or offered in
+ * the same form. Cancelling discards a draft; closing the window does not.
+ */
+import { useEffect, useState } from 'react';
+import { z } from 'zod';
+import { windowLocks, browserStorage } from '../../lib/browser.ts';
+import { LOCK_RELEASE_GRACE_MS } from '../../lib/window-locks.ts';
+import type { WindowLocks } from '../../lib/window-locks.ts';
+import { newKey } from '../commands/command-client.ts';
+import { useUiStore } from '../ui-store.ts';
+import type { Draft, OpenDialog } from '../ui-store.ts';
+import { createDraftStorage } from './draft-storage.ts';
+import type { DraftStorage, StoredDraft } from './draft-storage.ts';
+import { deleteDraftFiles } from './draft-files.ts';
+import { getCurrentShopId } from '../current-shop.ts';
+
+const text = z.string();
+/** The parameters of each dialog. The mapped type keeps this exhaustive. */
+const DIALOG_PARAMS: { [F in OpenDialog['form']]: z.ZodRawShape } = {
+  'printer.create': {},
+  'filament.create': {},
+  import: {},
+  'spool.create': { filament: text.optional() },
+  'job.create': { printer: text.optional(), spool: text.optional() },
+  'spool.load': { printer: text, slot: z.int() },
+  'job.start': { id: text, printer: text, spool: text },
+  'job.fail': { id: text, print: text },
+  'job.changeSpool': { id: text, print: text },
+  'printer.edit': { id: text },
+  'printer.retire': { id: text },
+  'filament.edit': { id: text },
+  'filament.retire': { id: text },
+  'spool.weigh': { id: text },
+  'spool.edit': { id: text },
+  'spool.move': { id: text },
+  'spool.retire': { id: text },
+  'spools.move': { ids: z.array(text) },
+  'spools.edit': { ids: z.array(text) },
+  'spools.retire': { ids: z.array(text) },
+  'spools.weigh': { ids: z.array(text) },
+  'job.edit': { id: text },
+  'job.cancel': { id: text },
+  'operator.add': {},
+  'shop.invite': {},
+  'shop.leave': {},
+  'shop.enter': {},
+  'member.rename': { id: text },
+  'member.find': { id: text },
+  'member.replace': { id: text },
+  'member.remove': { id: text },
+};
+const Form = z.object({ form: z.enum(Object.keys(DIALOG_PARAMS) as OpenDialog['form'][]) });
+
+const DIALOG_PREFIX = 'dialog:';
+const toDialogKey = (dialog: OpenDialog) => DIALOG_PREFIX + JSON.stringify(dialog);
+
+/** Parses a draft's `of` key. Returns null if it is not a valid dialog. */
+export function parseDialogKey(of: string): OpenDialog | null {
+  if (!of.startsWith(DIALOG_PREFIX)) return null;
+  try {
+    const found: unknown = JSON.parse(of.slice(DIALOG_PREFIX.length));
+    const { form } = Form.parse(found);
+    // The table pairs each form with its parameters, which TypeScript cannot correlate across the union.
+    return z.object({ form: z.literal(form), ...DIALOG_PARAMS[form] }).parse(found) as unknown as OpenDialog;
+  } catch {
+    return null;
+  }
+}
+
+export type DraftDeps = Readonly<{ draftStorage: DraftStorage; locks: WindowLocks }>;
+
+/** Locks and returns the newest orphaned draft that matches. */
+async function adopt(
+  { draftStorage, locks: claims }: DraftDeps,
+  matches: (draft: StoredDraft) => boolean,
+): Promise<readonly [id: string, draft: StoredDraft] | null> {
+  for (const [id, draft] of draftStorage.all()) {
+    if (claims.has(id) || !matches(draft) || !(await claims.acquire(id))) continue;
+    // The previous owner may have submitted it in the meantime.
+    const current = draftStorage.all().find(([storedId]) => storedId === id);
+    if (current) return current;
+    claims.release(id);
+  }
+  return null;
+}
+
+const draftOf = ({ of: _, at: __, ...draft }: StoredDraft): Draft => draft;
+const isSame = (stored: StoredDraft | undefined, { values, doubt, lost }: Draft) =>
+  stored !== undefined &&
+  JSON.stringify([stored.values, stored.doubt, stored.lost]) === JSON.stringify([values, doubt, lost]);
+
+type UiStore = Pick<typeof useUiStore, 'getState' | 'setState' | 'subscribe'>;
+
+/** Starts persisting the open dialog's draft, and restores one left by a closed window. */
+export async function persistDrafts(
+  drafts: DraftDeps,
+  ui: UiStore,
+  now: () => number = Date.now,
+): Promise<void> {
+  const { draftStorage, locks: claims } = drafts;
+  const put = () => {
+    const { dialog, draft, draftId } = ui.getState();
+    if (dialog === null || draftId === null || !claims.has(draftId)) return;
+    const isEmpty = draft === null || (draft.doubt === null && Object.keys(draft.values).length === 0);
+    if (isEmpty) draftStorage.remove(draftId);
+    // Restoring a draft must not update its timestamp.
+    else if (!isSame(draftStorage.all().find(([id]) => id === draftId)?.[1], draft))
+      draftStorage.put(draftId, { of: toDialogKey(dialog), at: now(), ...draft });
+  };
+  const claim = async (id: string, timeoutMs = 0) => {
+    const acquired = await claims.acquire(id, timeoutMs);
+    if (!acquired || ui.getState().draftId === id) put();
+    else {
+      // The dialog was closed while waiting for the lock.
+      draftStorage.remove(id);
+      claims.release(id);
+    }
+    return acquired;
+  };
+  ui.subscribe((ui, before) => {
+    if (before.draftId !== null && before.draftId !== ui.draftId && claims.has(before.draftId)) {
+      draftStorage.remove(before.draftId);
+      claims.release(before.draftId);
+    }
+    if (ui.draftId !== null && ui.draftId !== before.draftId) void claim(ui.draftId);
+    else if (ui.draft !== before.draft) put();
+  });
+
+  const { dialog, draftId: ownId } = ui.getState();
+  if (dialog !== null && ownId === null) {
+    // The dialog was opened by an older build without draft ids.
+    ui.setState({ draftId: newKey() });
+    return;
+  }
+  if (ownId !== null) {
+    // A duplicated tab leaves the draft to the original and takes a new id.
+    if (!(await claim(ownId, LOCK_RELEASE_GRACE_MS)) && ui.getState().draftId === ownId)
+      ui.setState({ draftId: newKey() });
+    return;
+  }
+  const orphan = await adopt(drafts, ({ of }) => parseDialogKey(of) !== null);
+  if (orphan === null) return;
+  const [id, stored] = orphan;
+  if (ui.getState().dialog === null)
+    ui.setState({ dialog: parseDialogKey(stored.of), draft: draftOf(stored), draftId: id });
+  else claims.release(id);
+}
+
+const draftStorage = createDraftStorage(browserStorage(), getCurrentShopId);
+const windowDrafts: DraftDeps = {
+  draftStorage: {
+    ...draftStorage,
+    remove(id) {
+      draftStorage.remove(id);
+      const orphan = new Set(draftStorage.ids());
+      void deleteDraftFiles((draft) => !orphan.has(draft));
+    },
+  },
+  locks: windowLocks,
+};
+
+/** Runs `persistDrafts` for this window. Call once the shop is known. */
+export const startDrafts = (): Promise<void> => persistDrafts(windowDrafts, useUiStore);
+
+export type RecoverableDraft = Readonly<{ at: number; restore: () => void; discard: () => void }>;
+
+/** Returns an orphaned draft of the open form and record, if the form was opened empty. */
+export function useRecoverableDraft(): RecoverableDraft | null {
+  const [orphan, setOrphan] = useState<readonly [string, StoredDraft] | null>(null);
+  useEffect(() => {
+    const { dialog, draft } = useUiStore.getState();
+    if (dialog === null || draft !== null) return undefined;
+    let cancelled = false;
+    let claimed: string | null = null;
+    void adopt(windowDrafts, ({ of }) => of === toDialogKey(dialog)).then((found) => {
+      if (found === null) return;
+      if (cancelled) windowDrafts.locks.release(found[0]);
+      else {
+        [claimed] = found;
+        setOrphan(found);
+      }
+    });
+    return () => {
+      cancelled = true;
+      if (claimed !== null && claimed !== useUiStore.getState().draftId) windowDrafts.locks.release(claimed);
+    };
+  }, []);
+  if (orphan === null) return null;
+  const [id, stored] = orphan;
+  return {
+    at: stored.at,
+    restore: () => useUiStore.setState({ draft: draftOf(stored), draftId: id }),
+    discard() {
+      windowDrafts.draftStorage.remove(id);
+      windowDrafts.locks.release(id);
+      setOrphan(null);
+    },
+  };
+}

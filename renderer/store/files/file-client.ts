@@ -1,0 +1,147 @@
+/** Previews file imports and exports records to files. */
+import { createContext, useContext } from 'react';
+import { EXPORT_START, isExport, withoutHistory } from '../../../shared/contract/full-export.ts';
+import {
+  type ExportName,
+  exportFileName,
+  type FileKind,
+  type ImportPreview,
+} from '../../../shared/contract/files.ts';
+import { MAX_FILE_BYTES, MAX_CHUNKED_LENGTH } from '../../../shared/contract/limits.ts';
+import { chunkedLength } from '../../../shared/contract/chunking.ts';
+import { drain } from '../../../shared/domain/steps.ts';
+import { BYTE_ORDER_MARK, writeCsv } from '../../../shared/transfer/csv.ts';
+import { RequestFailure } from '../../net/transport.ts';
+import type { Transport } from '../../net/transport.ts';
+import type { SaveFile } from '../../lib/save-file.ts';
+
+/** Why a file could not be previewed. `failed` carries the workstation's message. */
+export type PreviewError = Readonly<
+  | { code: 'tooLarge'; bytes: number }
+  | { code: 'unreadable' | 'unavailable' | 'internal' | 'unknown' }
+  | { code: 'failed'; message: string }
+>;
+export type PreviewResult =
+  Readonly<{ ok: true; planned: ImportPreview }> | Readonly<{ ok: false; why: PreviewError }>;
+
+/** Why an export failed. `said` carries the desktop app's message. */
+export type ExportError = Readonly<
+  | { code: 'unreached' | 'unknown' | 'tooMany' }
+  | { code: 'answered'; status: number }
+  | { code: 'said'; sentence: string }
+>;
+
+export type FileClient = Readonly<{
+  /**
+   * Returns the file's import plan. Never rejects.
+   * @param kind null to detect it
+   */
+  preview: (file: Blob, kind: FileKind | null) => Promise<PreviewResult>;
+  /** Exports records. Resolves with the error, or null on success. */
+  save: (what: ExportName) => Promise<ExportError | null>;
+  /**
+   * Like `save`, for a table built by this page.
+   * @param rows the header row comes first
+   */
+  saveActivity: (rows: readonly (readonly string[])[]) => Promise<ExportError | null>;
+}>;
+
+/** Allowance for the request envelope. */
+const OVERHEAD = 1_024;
+const UNREACHABLE: ExportError = { code: 'unreached' };
+
+/** @param browser download functions; null in the desktop app, which shows its own save dialog */
+export function createFileClient(
+  transport: Pick<Transport, 'request'>,
+  browser: Readonly<{ fetch: typeof fetch; save: SaveFile }> | null,
+): FileClient {
+  const saveByApp = async (
+    params: Parameters<typeof transport.request<'save'>>[1],
+  ): Promise<ExportError | null> => {
+    try {
+      const saved = await transport.request('save', params);
+      return saved.outcome === 'failed' ? { code: 'said', sentence: saved.sentence } : null;
+    } catch (error) {
+      return error instanceof RequestFailure && error.code === 'unavailable'
+        ? UNREACHABLE
+        : { code: 'unknown' };
+    }
+  };
+  return {
+    async preview(chosen, kind) {
+      const file = await prepareUpload(chosen).catch(() => null);
+      if (file === null) return previewFailure({ code: 'unreadable' });
+      if (file.size > MAX_FILE_BYTES) return previewFailure({ code: 'tooLarge', bytes: file.size });
+      const encoded = await toBase64(file);
+      if (encoded === null) return previewFailure({ code: 'unreadable' });
+      try {
+        return { ok: true, planned: await transport.request('plan', { kind, file: encoded }) };
+      } catch (error) {
+        return previewFailure(toPreviewError(error));
+      }
+    },
+    async save(what) {
+      if (browser === null) return saveByApp({ what });
+      const path = what === 'everything' ? '' : `/${what}`;
+      try {
+        // A local read matches the screens and also works while the shop is read-only.
+        const response = await browser.fetch(`/api/v2/export${path}?consistency=local`);
+        if (!response.ok) return { code: 'answered', status: response.status };
+        browser.save(exportFileName(what), await response.blob());
+        return null;
+      } catch {
+        return UNREACHABLE;
+      }
+    },
+    async saveActivity(rows) {
+      if (browser !== null) {
+        browser.save(
+          'activity.csv',
+          new Blob([BYTE_ORDER_MARK, ...writeCsv(rows)], { type: 'text/csv;charset=utf-8' }),
+        );
+        return null;
+      }
+      const params = { what: 'activity', rows: rows.map((row) => [...row]) } as const;
+      if (chunkedLength(JSON.stringify(params)) > MAX_CHUNKED_LENGTH - OVERHEAD) return { code: 'tooMany' };
+      return saveByApp(params);
+    },
+  };
+}
+
+const previewFailure = (why: PreviewError): PreviewResult => ({ ok: false, why });
+
+function toPreviewError(error: unknown): PreviewError {
+  if (!(error instanceof RequestFailure)) return { code: 'unknown' };
+  const { code, message } = error;
+  return code === 'unavailable' || code === 'internal' ? { code } : { code: 'failed', message };
+}
+
+/** Strips the history from a full export. Other files are returned unchanged. */
+async function prepareUpload(file: Blob): Promise<Blob> {
+  const start = new Uint8Array(await file.slice(0, EXPORT_START.length).arrayBuffer());
+  return isExport(start) ? new Blob([drain(withoutHistory(await file.text()))]) : file;
+}
+
+/** Limits the number of arguments passed to `String.fromCharCode`. */
+const CHUNK_BYTES = 32_768;
+
+/** Returns null if the file cannot be read. */
+async function toBase64(file: Blob): Promise<string | null> {
+  try {
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    let binary = '';
+    for (let at = 0; at < bytes.length; at += CHUNK_BYTES)
+      binary += String.fromCharCode(...bytes.subarray(at, at + CHUNK_BYTES));
+    return btoa(binary);
+  } catch {
+    return null;
+  }
+}
+
+export const FilesContext = createContext<FileClient | null>(null);
+
+export function useFiles(): FileClient {
+  const files = useContext(FilesContext);
+  if (!files) throw new Error('Missing FilesContext provider.');
+  return files;
+}

@@ -1,0 +1,30 @@
+/** Formats import preview and export errors. */
+import { MAX_FILE_BYTES } from '../../../shared/contract/limits.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { PreviewError, ExportError } from './file-client.ts';
+
+export function formatPreviewError({ t, megabytes }: Translator, error: PreviewError): string {
+  switch (error.code) {
+    case 'tooLarge':
+      return t('imports.tooLarge', { size: megabytes(error.bytes), most: megabytes(MAX_FILE_BYTES) });
+    case 'unreadable':
+      return t('imports.unreadable');
+    case 'unavailable':
+    case 'internal':
+    case 'unknown':
+      return t('imports.notLooked', { why: t(`imports.whyNot.${error.code}`) });
+    case 'failed':
+      return t('imports.notLooked', { why: error.message });
+  }
+}
+
+export function formatExportError({ t }: Translator, error: ExportError): string {
+  switch (error.code) {
+    case 'answered':
+      return t('imports.notExported.answered', { status: error.status });
+    case 'said':
+      return error.sentence;
+    default:
+      return t(`imports.notExported.${error.code}`);
+  }
+}

@@ -1,0 +1,35 @@
+/** Sends membership changes to the workstation. */
+import type { MembershipAction, MembershipResult } from '../../../shared/contract/membership.ts';
+import { membershipMessage } from '../../../shared/contract/membership-messages.ts';
+import type { MembershipMessage } from '../../../shared/contract/membership-messages.ts';
+import { RequestFailure } from '../../net/transport.ts';
+import type { Transport } from '../../net/transport.ts';
+
+export type MembershipClient = Readonly<{
+  /**
+   * Never rejects. Failures resolve with a code and message, in the same shape as the workstation's refusals.
+   */
+  manage: (action: MembershipAction) => Promise<MembershipResult>;
+}>;
+
+/** @param operator returns the current operator, or an empty string */
+export function createMembershipClient(
+  transport: Pick<Transport, 'request'>,
+  operator: () => string = () => '',
+): MembershipClient {
+  return {
+    manage: (action) =>
+      transport
+        .request('manage', { action, ...(operator() !== '' && { operator: operator() }) })
+        .catch((error: unknown): MembershipResult => ({ ok: false, ...describeFailure(error) })),
+  };
+}
+
+function describeFailure(error: unknown): MembershipMessage & Readonly<{ code: string }> {
+  if (!(error instanceof RequestFailure)) return { code: 'internal', sentence: String(error) };
+  const { code, message } = error;
+  if (code === 'unavailable') return { code, ...membershipMessage('notDone') };
+  if (code === 'internal') return { code, ...membershipMessage('internal') };
+  if (code === 'unknownOutcome') return { code, ...membershipMessage('perhapsDone') };
+  return { code, sentence: message };
+}

@@ -1,0 +1,143 @@
+/** Adds toasts and undo to this window's membership changes. */
+import type { MembershipAction, MembershipResult } from '../../../shared/contract/membership.ts';
+import type { Activity } from '../../../shared/domain/model.ts';
+import { removeUndoable, type MemberChange, reportCompleted, useUndoStore } from '../undo/undo-store.ts';
+import type { MembershipClient } from './membership-client.ts';
+import { activityMatcherFor, type Members, inverseAction, resolveUndoAction } from './inverse-actions.ts';
+import type { ActivityCheckpoint, ActivityTracker } from '../undo/activity-tracker.ts';
+import type { useReplica } from '../replica/replica-store.ts';
+
+export type UndoableMembershipClient = MembershipClient &
+  Readonly<{
+    /** Undoes the change. Concurrent calls share one request. Never rejects. */
+    undo: (change: MemberChange) => Promise<MembershipResult>;
+  }>;
+
+type Replica = Pick<typeof useReplica, 'getState' | 'subscribe'>;
+
+const RETRYABLE_CODES = ['unavailable', 'unknownOutcome', 'internal'];
+/** A joiner has three minutes to compare the digits and is admitted soon after. */
+const JOIN_TIMEOUT_MS = 4 * 60_000;
+/** The member list updates shortly after a change, unless the connection is lost. */
+const MEMBER_UPDATE_TIMEOUT_MS = 1_000;
+
+export function withMembershipFeedback(
+  client: MembershipClient,
+  { fromNow, filed, follow }: Pick<ActivityTracker, 'fromNow' | 'filed' | 'follow'>,
+  replica: Replica,
+): UndoableMembershipClient {
+  const members = (): Members => replica.getState().health?.members ?? [];
+  const undosInFlight = new Map<MemberChange, Promise<MembershipResult>>();
+
+  const report = (did: Activity, sent: MembershipAction, back: MembershipAction | null) => {
+    if (back === null && 'id' in sent) dropUndoEntriesFor(sent.id);
+    reportCompleted({ id: did.id, did, undo: [did.id], member: { filed: did, sent, back } });
+  };
+
+  /**
+   * Reports an approved joiner once it has also confirmed and become a member.
+   * @param known ids of the earlier members
+   */
+  const reportJoined = async (
+    sent: MembershipAction,
+    checkpoint: ActivityCheckpoint,
+    known: readonly string[],
+    end: number,
+  ): Promise<void> => {
+    const joined = await waitFor(
+      replica,
+      () => members().find(({ id }) => !known.includes(id)),
+      end - Date.now(),
+    );
+    if (joined === null) return;
+    const { id, name } = joined;
+    const found = await filed(checkpoint, ({ action, note }) => action === 'member.admit' && note === name);
+    if (found === null || found === 'unread') await reportJoined(sent, checkpoint, [...known, id], end);
+    else report(found, sent, { action: 'remove', id });
+  };
+
+  /** Waits for a rename to reach the member list, which the next undo checks. */
+  const waitForRename = async (done: MembershipAction): Promise<void> => {
+    if (done.action !== 'rename') return;
+    await waitFor(
+      replica,
+      () => members().find(({ id, name }) => id === done.id && name === done.name),
+      MEMBER_UPDATE_TIMEOUT_MS,
+    );
+  };
+
+  const approve = async (action: MembershipAction): Promise<MembershipResult> => {
+    const checkpoint = fromNow();
+    const known = members().map(({ id }) => id);
+    const answer = await client.manage(action);
+    if (answer.ok) void reportJoined(action, checkpoint, known, Date.now() + JOIN_TIMEOUT_MS);
+    return answer;
+  };
+
+  const undo = async (change: MemberChange): Promise<MembershipResult> => {
+    const { filed: original } = change;
+    const inverse = resolveUndoAction(change, members());
+    const answer = 'ok' in inverse ? inverse : await client.manage(inverse);
+    if (answer.ok || !RETRYABLE_CODES.includes(answer.code)) removeUndoable(original.id);
+    if (!answer.ok) return answer;
+    reportCompleted({ id: `undo ${original.id}`, did: { original }, undo: [] });
+    if (!('ok' in inverse)) await waitForRename(inverse);
+    return answer;
+  };
+
+  return {
+    async manage(action) {
+      const before = members();
+      const matches = activityMatcherFor(action, before);
+      if (matches === null) return action.action === 'approve' ? approve(action) : client.manage(action);
+      const checkpoint = fromNow();
+      const sent = client.manage(action);
+      const reportResult = async (answer: MembershipResult) => {
+        const found = answer.ok ? await filed(checkpoint, matches) : 'unread';
+        if (found === 'unread') return false;
+        await waitForRename(action);
+        if (found !== null) report(found, action, inverseAction(action, answer, before));
+        return true;
+      };
+      follow(sent.then(reportResult));
+      return sent;
+    },
+    undo(change) {
+      const result = undosInFlight.get(change) ?? undo(change).finally(() => undosInFlight.delete(change));
+      undosInFlight.set(change, result);
+      // Another Ctrl+Z in the meantime should undo the previous action.
+      follow(result.then(() => true));
+      return result;
+    },
+  };
+}
+
+/** Drops the undo entries of a removed workstation or revoked invitation. */
+function dropUndoEntriesFor(removedId: string): void {
+  for (const [id, { back }] of useUndoStore.getState().members)
+    if (back !== null && 'id' in back && back.id === removedId) removeUndoable(id);
+}
+
+/** Resolves with the first defined result of `find`, or null on timeout or if the shop changes. */
+function waitFor<T>(
+  { getState, subscribe }: Replica,
+  find: () => T | undefined,
+  ms: number,
+): Promise<T | null> {
+  const shop = () => getState().health?.details.clusterId;
+  const before = shop();
+  return new Promise((resolve) => {
+    const end = (found: T | null) => {
+      stop();
+      clearTimeout(timer);
+      resolve(found);
+    };
+    const check = () => {
+      const found = shop() === before ? find() : null;
+      if (found !== undefined) end(found);
+    };
+    const stop = subscribe(check);
+    const timer = setTimeout(() => end(null), ms);
+    check();
+  });
+}

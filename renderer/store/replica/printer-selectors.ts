@@ -1,0 +1,105 @@
+/** Selectors for printers. */
+import type { Print, Printer, Shop } from '../../../shared/domain/model.ts';
+import { isUndoneStart } from '../../../shared/domain/prints/handlers.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import { byId, weakMemo } from '../../lib/collections.ts';
+
+/** `plate`: the plate must be cleared before the next print. */
+export const STATES = ['printing', 'free', 'plate', 'maintenance', 'retired'] as const;
+export type PrinterState = (typeof STATES)[number];
+
+/** A printer's operational fields, without descriptive ones such as its note. */
+export type PrinterStatus = Pick<
+  Printer,
+  'id' | 'state' | 'print' | 'slots' | 'loaded' | 'retired' | 'createdAt'
+>;
+
+export function toPrinterStatus({
+  id,
+  state,
+  print,
+  slots,
+  loaded,
+  retired,
+  createdAt,
+}: Printer): PrinterStatus {
+  return { id, state, print, slots, loaded, retired, createdAt };
+}
+
+export function getPrinterState(printer: Pick<PrinterStatus, 'state' | 'print' | 'retired'>): PrinterState {
+  if (printer.retired) return 'retired';
+  if (printer.print !== null) return 'printing';
+  return printer.state === 'ready' ? 'free' : printer.state;
+}
+
+/** Printers by name, with retired ones last. */
+export const printersInOrder = weakMemo((printers: Shop['printers']): readonly Printer[] =>
+  [...printers.values()].sort((a, b) => Number(a.retired) - Number(b.retired) || byId(a, b)),
+);
+
+/** Active printers by name. */
+export const activePrinters = weakMemo((printers: Shop['printers']): readonly Printer[] =>
+  printersInOrder(printers).filter(({ retired }) => !retired),
+);
+
+/**
+ * Each printer's last finished print in the replica. Compares ids, which follow start order, because the
+ * clock may have been set back.
+ */
+const lastPrints = weakMemo((prints: Shop['prints']): ReadonlyMap<string, Print> => {
+  const last = new Map<string, Print>();
+  for (const print of prints.values()) {
+    if (print.endedAt === null || isUndoneStart(print)) continue;
+    const known = last.get(print.printer);
+    if (known === undefined || byId(known, print) < 0) last.set(print.printer, print);
+  }
+  return last;
+});
+
+/** Returns the last finished print with any outcome; undefined if there is none or it is archived. */
+export function lastPrintOn(prints: Shop['prints'], printer: string): Print | undefined {
+  return lastPrints(prints).get(printer);
+}
+
+/** Returns when an idle printer's last print ended, or else when the printer was added. */
+export function freeSince(
+  prints: Shop['prints'],
+  { id, createdAt }: Pick<PrinterStatus, 'id' | 'createdAt'>,
+): number {
+  return lastPrintOn(prints, id)?.endedAt ?? createdAt;
+}
+
+/** Whether a failed print is still on the plate. */
+export function hasFailedPrint(prints: Shop['prints'], printer: PrinterStatus): boolean {
+  return getPrinterState(printer) === 'plate' && lastPrintOn(prints, printer.id)?.outcome === 'failed';
+}
+
+/** How many printers could start a job now. */
+export const freePrinters = weakMemo((printers: Shop['printers']): number => {
+  let free = 0;
+  for (const printer of printers.values()) if (getPrinterState(printer) === 'free') free += 1;
+  return free;
+});
+
+/** Returns, for example, `3 printing, 2 idle, 1 to clear`. */
+export function formatPrinterCounts({ t, number }: Translator, printers: readonly Printer[]): string {
+  const count = (state: PrinterState) =>
+    printers.filter((printer) => getPrinterState(printer) === state).length;
+  // Printing and idle counts always appear; the others only if non-zero.
+  return (['printing', 'free', 'plate', 'maintenance'] as const)
+    .map((state) => ({ state, many: count(state) }))
+    .filter(({ state, many }) => many > 0 || state === 'printing' || state === 'free')
+    .map(({ state, many }) => t(`printers.counts.${state}`, { number: number(many) }))
+    .join(', ');
+}
+
+/** Returns each slot with its spool, including loaded slots beyond the current slot count. */
+export function slotsOf({
+  slots,
+  loaded,
+}: Pick<PrinterStatus, 'slots' | 'loaded'>): readonly Readonly<{ slot: number; spool: string | null }>[] {
+  return Array.from({ length: Math.max(slots, loaded.length) }, (_, index) => ({
+    slot: index + 1,
+    spool: loaded[index] ?? null,
+  }));
+}

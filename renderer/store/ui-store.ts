@@ -1,0 +1,155 @@
+/**
+ * Per-window UI state: the open dialog, its draft, and notices. The dialog and draft survive a reload in
+ * session storage; the draft manager also keeps them after the window closes.
+ */
+import { create } from 'zustand';
+import { persist, createJSONStorage } from 'zustand/middleware';
+import type { CommandInput } from '../../shared/domain/commands.ts';
+import { newKey } from './commands/command-client.ts';
+
+/** Identifies a form. Input in any of these is saved as a draft. */
+export type OpenDialog =
+  | Readonly<{ form: 'printer.create' | 'filament.create' | 'import' }>
+  /** Forms that edit no record: operators, membership and onboarding (a page rather than a dialog). */
+  | Readonly<{ form: 'operator.add' | 'shop.invite' | 'shop.leave' | 'shop.enter' }>
+  | Readonly<{ form: 'spool.create'; filament?: string }>
+  | Readonly<{ form: 'job.create'; printer?: string; spool?: string }>
+  | Readonly<{
+      form: 'spools.move' | 'spools.edit' | 'spools.retire' | 'spools.weigh';
+      ids: readonly string[];
+    }>
+  | Readonly<{ form: 'spool.load'; printer: string; slot: number }>
+  | Readonly<{ form: 'job.start'; id: string; printer: string; spool: string }>
+  | Readonly<{ form: 'job.fail' | 'job.changeSpool'; id: string; print: string }>
+  | Readonly<{
+      form:
+        | 'printer.edit'
+        | 'printer.retire'
+        | 'filament.edit'
+        | 'filament.retire'
+        | 'spool.weigh'
+        | 'spool.edit'
+        | 'spool.move'
+        | 'spool.retire'
+        | 'job.edit'
+        | 'job.cancel'
+        | 'member.rename'
+        | 'member.find'
+        | 'member.replace'
+        | 'member.remove';
+      id: string;
+    }>;
+
+/** A command with an unknown outcome. Resending it with its key reveals the outcome. */
+export type UnconfirmedCommand = Readonly<{ key: string; command: CommandInput }>;
+
+/** `values` holds only the fields that differ from the form's initial values. */
+export type Draft = Readonly<{
+  values: Readonly<Record<string, string>>;
+  doubt: UnconfirmedCommand | null;
+  /** The draft was submitted too long ago to look up the outcome. */
+  lost?: true;
+}>;
+
+/** The outcome of an action, shown next to the record it concerns. */
+export type Notice = Readonly<{
+  text: string;
+  doubt: UnconfirmedCommand | null;
+  /** Activities whose undo has an unknown outcome and can be retried. */
+  undo?: readonly string[];
+}>;
+
+/** Whether the notice offers a retry. Other notices never permanently replace such a notice. */
+const isUnconfirmed = ({ doubt, undo = [] }: Notice): boolean => doubt !== null || undo.length > 0;
+/** Whether both notices concern the same unconfirmed command. */
+const isSameCommand = (current: Notice, { doubt, undo = [] }: Notice): boolean =>
+  current.doubt !== null
+    ? current.doubt.key === doubt?.key
+    : current.undo?.some((id) => undo.includes(id)) === true;
+
+export type UiState = Readonly<{
+  dialog: OpenDialog | null;
+  /** The open dialog's input and submission state. */
+  draft: Draft | null;
+  /** The id under which the draft is persisted. */
+  draftId: string | null;
+  /** Id of the shop this state belongs to: empty if there is none, null if not yet known. */
+  shop: string | null;
+  /** By scope: `printer:MK4S-1`, `job:J-0042`, or `page`. */
+  notices: Readonly<Partial<Record<string, Notice>>>;
+  /** Queued notices by scope, in display order. */
+  waiting: Readonly<Partial<Record<string, readonly Notice[]>>>;
+}>;
+
+export const useUiStore = create<UiState>()(
+  persist<UiState, [], [], Pick<UiState, 'dialog' | 'draft' | 'draftId' | 'shop'>>(
+    () => ({ dialog: null, draft: null, draftId: null, shop: null, notices: {}, waiting: {} }),
+    {
+      name: 'printraft.desk',
+      version: 1,
+      storage: createJSONStorage(() => sessionStorage),
+      partialize: ({ dialog, draft, draftId, shop }) => ({ dialog, draft, draftId, shop }),
+    },
+  ),
+);
+
+export function openDialog(dialog: OpenDialog): void {
+  useUiStore.setState({ dialog, draft: null, draftId: newKey() });
+}
+
+/** Closes the dialog and discards its draft. */
+export function closeDialog(): void {
+  useUiStore.setState({ dialog: null, draft: null, draftId: null });
+}
+
+export function saveDraft(draft: Draft): void {
+  try {
+    useUiStore.setState({ draft });
+  } catch (cause) {
+    if (!(cause instanceof DOMException)) throw cause;
+    // Storage quota exceeded. The draft is still in memory.
+  }
+}
+
+/**
+ * Shows a notice at `scope`, or the next queued one if `notice` is null. A displaced unconfirmed notice is
+ * queued again so that it is not lost.
+ */
+export function setNotice(scope: string, notice: Notice | null): void {
+  useUiStore.setState(({ notices, waiting }) => {
+    const [current, queued] = [notices[scope], waiting[scope] ?? []];
+    if (notice === null) {
+      const [next, ...rest] = queued;
+      return { notices: { ...notices, [scope]: next }, waiting: { ...waiting, [scope]: rest } };
+    }
+    const requeue = current !== undefined && isUnconfirmed(current) && !isSameCommand(current, notice);
+    return {
+      notices: { ...notices, [scope]: notice },
+      waiting: { ...waiting, [scope]: requeue ? [current, ...queued] : queued },
+    };
+  });
+}
+
+/**
+ * Returns a `setNotice` that does nothing once the shop has changed. In another shop the ids would refer to
+ * different records, and a retry would apply the command there.
+ */
+export function createShopNotifier(): typeof setNotice {
+  const { shop } = useUiStore.getState();
+  return (scope, notice) => {
+    if (useUiStore.getState().shop === shop) setNotice(scope, notice);
+  };
+}
+
+/** Shows the notice once the earlier ones at `scope` have been dismissed. */
+export function queueNotice(scope: string, notice: Notice): void {
+  const { notices, waiting } = useUiStore.getState();
+  if (notices[scope] === undefined) setNotice(scope, notice);
+  else useUiStore.setState({ waiting: { ...waiting, [scope]: [...(waiting[scope] ?? []), notice] } });
+}
+
+/** Clears the notice at `scope` unless it is unconfirmed. */
+export function clearMessage(scope: string): void {
+  const current = useUiStore.getState().notices[scope];
+  if (current !== undefined && !isUnconfirmed(current)) setNotice(scope, null);
+}

@@ -1,0 +1,48 @@
+/** Formats undo hints and failures. */
+import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { UndoSummary } from './undo-activities.ts';
+import { formatOutcome } from '../commands/format-outcome.ts';
+
+/**
+ * Describes the activities that were not undone or are unconfirmed. Returns null if all `total` were undone.
+ */
+export function formatUndoFailure(
+  translator: Translator,
+  summary: UndoSummary,
+  total: number,
+): string | null {
+  const { back, refused, unknown, stopped } = summary;
+  const { t, number } = translator;
+  const left = total - back.length - unknown.length;
+  const [first] = refused;
+  const why =
+    stopped !== null
+      ? formatOutcome(translator, stopped)
+      : first === undefined
+        ? ''
+        : formatRefusal(translator, first);
+  const messages = [
+    ...(left > 0 ? [t('shell.toasts.left', { left: number(left), all: number(total), why }).trim()] : []),
+    ...(unknown.length > 0
+      ? [
+          t('shell.toasts.unsure', {
+            count: unknown.length,
+            unsure: number(unknown.length),
+            all: number(total),
+          }),
+        ]
+      : []),
+  ];
+  return messages.length === 0 ? null : messages.join(' ');
+}
+
+/**
+ * Explains what undo does to a new record, since records are never deleted. Returns null if the action
+ * created nothing.
+ */
+export function formatUndoHint({ t }: Translator, action: string): string | null {
+  if (action === 'member.admit') return t('shell.toasts.removes');
+  if (action === 'job.create' || action === 'job.repeat') return t('shell.toasts.cancels');
+  return action.endsWith('.create') ? t('shell.toasts.retires') : null;
+}

@@ -1,0 +1,51 @@
+/** Scans the source to ensure that every form persists its draft. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+
+const RENDERER = new URL('../', import.meta.url);
+const sources = readdirSync(RENDERER, { recursive: true, encoding: 'utf8' })
+  .map((path) => path.replaceAll('\\', '/'))
+  .filter((path) => /\.tsx?$/.test(path) && !/\.test\.tsx?$|^test\//.test(path))
+  .map((path) => ({ path, text: readFileSync(new URL(path, RENDERER), 'utf8') }));
+
+/** Search boxes, filters and controls that apply immediately have nothing to submit. */
+const EXEMPT = [
+  'features/imports/file-drop.tsx',
+  'features/imports/plan-view.tsx',
+  'components/check-box.tsx',
+  'components/search-box.tsx',
+  'features/activity/activity-filters.tsx',
+  'features/filament/list/list-filters.tsx',
+  'features/filament/list/list-row.tsx',
+  'features/filament/list/spool-table.tsx',
+  'features/jobs/job-toolbar.tsx',
+  'features/printers/printer-filters.tsx',
+  'features/settings/settings-controls.tsx',
+];
+/** Files with form fields, and the call that persists their input. */
+const PERSISTED = {
+  // Relies on react-hook-form, which only `useDraftForm` sets up.
+  'components/forms/fields.tsx': /useFormContext/,
+  'features/filament/forms/weigh-spools.tsx': /useWeighing/,
+  'features/shop/members/add-workstation.tsx': /useDraftFields\(/,
+  'features/shop/members/member-dialogs.tsx': /useDraftFields\(/,
+  'features/onboarding/join-options.tsx': /onTyped\(/,
+  // A controlled component: its parent persists the text.
+  'features/onboarding/inline-form.tsx': /onText/,
+};
+
+it('every input is in a form that persists its draft, or is exempt', () => {
+  const withFields = sources.filter(({ text }) =>
+    /<(?:input|select|textarea)\b|'textarea'|createElement\(\s*'(?:input|select)'/.test(text),
+  );
+  expect(withFields.map(({ path }) => path).sort()).toEqual([...EXEMPT, ...Object.keys(PERSISTED)].sort());
+  for (const { path, text } of withFields)
+    if (path in PERSISTED) expect(text, path).toMatch(PERSISTED[path as keyof typeof PERSISTED]);
+});
+
+it('only useDraftForm calls useForm', () => {
+  const filesMatching = (pattern: RegExp) =>
+    sources.filter(({ text }) => pattern.test(text)).map(({ path }) => path);
+  expect(filesMatching(/\buseForm\b/)).toEqual(['components/forms/use-draft-form.ts']);
+  expect(readFileSync(new URL('components/forms/use-draft-form.ts', RENDERER), 'utf8')).toMatch(/useForm</);
+});

@@ -1,0 +1,53 @@
+/** The metrics charts on the Shop screen. */
+import { expect, it } from 'vitest';
+import { seedShop } from '../../../electron/demo/demo-fill.ts';
+import { setupBrowserE2e } from '../support/e2e-fixture.ts';
+import { goTo } from '../support/pages.ts';
+
+const journey = setupBrowserE2e([]);
+
+/** Opens a workstation's details and returns a function that locates a metric by name. */
+async function metricsOf(workstation: number) {
+  const page = await journey().ui.open(workstation);
+  await goTo(page, 'Shop');
+  await page.getByText('Details', { exact: true }).click();
+  const charts = page.getByRole('region', { name: 'This workstation in the last five minutes' });
+  return (name: string) => charts.locator('dl > div').filter({ hasText: name });
+}
+
+it('charts recent throughput, latency and memory', async () => {
+  const { shop } = journey();
+  const metric = await metricsOf(1);
+  const chartOf = (name: string) => metric(name).getByRole('img');
+  const peakOf = (name: string) => chartOf(name).getAttribute('aria-label');
+  const soon = { timeout: 20_000 };
+
+  let created = 0;
+  const afterAChange = async () => {
+    const id = `P-${++created}`;
+    await seedShop(shop.url(1), [{ type: 'printer.create', id, maker: 'Prusa', model: 'MK4S', note: '' }]);
+    return peakOf('Changes applied');
+  };
+  await expect.poll(afterAChange, soon).toMatch(/[1-9][\d.]* per second/);
+  expect(await peakOf('Write latency')).toMatch(/\d ms/);
+  expect(await peakOf('Memory')).toMatch(/[1-9][\d.]* MB/);
+  expect(await chartOf('Memory').locator('path').last().getAttribute('d')).toMatch(/^M.*L/);
+});
+
+it('labels the axes and the series', async () => {
+  const metric = await metricsOf(1);
+  expect(await metric('Pending').locator('.chart span').allTextContents()).toEqual([
+    '10',
+    '0',
+    '5 min ago',
+    'longest queue',
+    'now',
+  ]);
+});
+
+it('clears the values within seconds after the workstation stops responding', async () => {
+  const figure = (await metricsOf(3))('Memory').getByRole('definition').first();
+  await expect.poll(() => figure.textContent()).toMatch(/\d MB/);
+  await journey().shop.kill(3);
+  await expect.poll(() => figure.textContent(), { timeout: 10_000 }).toBe('–');
+});

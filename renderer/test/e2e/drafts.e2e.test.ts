@@ -1,0 +1,421 @@
+/** Form input must survive any failure before it is submitted. */
+import type { Locator, Page } from 'playwright-core';
+import { afterEach, beforeEach, describe, expect, inject, it } from 'vitest';
+import type { OpenDialog } from '../../store/ui-store.ts';
+import { UI_TIMEOUT_MS } from '../support/ui-driver.ts';
+import { closeAndReopen, setupE2e } from '../support/e2e-fixture.ts';
+import { isInLocalStorageOnDisk } from '../support/local-storage-on-disk.ts';
+import {
+  button,
+  dialogOf,
+  fieldOf,
+  filamentOf,
+  waitForDetached,
+  goTo,
+  jobOf,
+  openByButton,
+  openByMenu,
+  printerOf,
+  expectText,
+  submitButton,
+  spoolOf,
+} from '../support/pages.ts';
+import type { ScreenName } from '../support/pages.ts';
+
+const spool = (id: string, remainingMg: number) =>
+  ({ type: 'spool.create', id, filament: { id: 'F-1' }, totalMg: 1_000_000, remainingMg, note: '' }) as const;
+
+const journey = setupE2e([
+  { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
+  { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL', note: '', slots: 2 },
+  { type: 'filament.create', id: 'F-1', maker: 'eSun', material: 'PLA', colour: 'Red', hex: null },
+  spool('S-1', 500_000),
+  spool('S-2', 400_000),
+  spool('S-EMPTY', 0),
+  {
+    ...{ type: 'job.create', id: 'J-1', printer: 'XL-1', spool: 'S-1', file: 'a.gcode', weightMg: 50_000 },
+    ...{ note: '', copies: 2 },
+  },
+  { type: 'job.create', id: 'J-2', printer: null, spool: 'S-2', file: 'b.gcode', weightMg: 5_000, note: '' },
+  { type: 'job.start', id: 'J-1', cleared: true },
+]);
+
+type Fields = Readonly<Record<string, string>>;
+
+/** Distinctive values, by field name. */
+const INPUTS: Fields = {
+  ...{
+    maker: 'Creality',
+    model: 'K1 <b>Max</b>',
+    note: 'half a thought 🧵 שלום',
+    plate: 'Smooth',
+    tags: 'a, b',
+  },
+  ...{ group: 'Cellar', materials: 'PLA, PETG', nozzlesUm: '0.25, 0.8', slots: '3', widthMm: '251' },
+  ...{ depthMm: '252', heightMm: '253', colour: 'Teal', hex: '#123456', moreHexes: '#654321', netMg: '750' },
+  ...{ emptyReelMg: '187.5', priceCents: '19.95', reorderBelowMg: '333', nozzleC: '231', bedC: '71' },
+  ...{ diameterUm: '2.85', densityMgPerCm3: '1.27', article: 'A-17', material: 'PETG', totalMg: '800' },
+  ...{ remainingMg: '412,5', grossMg: '612.5', location: 'Shelf Z9', lot: 'L-5', count: '2' },
+  ...{ openedAt: '2026-03-01T08:30', driedAt: '2026-03-02T09:45', dueAt: '2027-03-01T08:30' },
+  ...{ file: 'x'.repeat(300), customer: 'Ada', weightMg: '12.5', copies: '4', priority: '1', usedMg: '3,5' },
+  ...{ estimateSeconds: '2:45', nozzleUm: '0.6', filament: 'F-1', of: 'listed', printer: 'XL-1' },
+  ...{ spool: 'S-2', to: '', id: '', used0: '7.5', weight: '88', label: 'For the cellar' },
+  ...{ uses: '5', hours: '168', name: 'Cellar-PC' },
+};
+
+type Form = Readonly<{
+  open: (page: Page) => Promise<Locator>;
+  title: string;
+  /** The workstation to open the form on, if it matters. */
+  at?: number;
+  /** Values that make the submission fail, by a shop refusal if possible. */
+  refused: Fields;
+  /** The expected error, or null if no input is refused. */
+  expectedError: RegExp | null;
+}>;
+
+const screen = async (page: Page, name: ScreenName) => {
+  await goTo(page, name);
+  // The browser remembers the last view.
+  if (name === 'Filament') await button(page, 'By filament').click();
+  return page;
+};
+const head = async (page: Page) => (await screen(page, 'Filament')).locator('header.screen-head');
+const jobs = async (page: Page) => (await screen(page, 'Jobs')).getByRole('main');
+const duplicateId = /There is already a \w+ with the ID \S+/;
+
+const job = async (page: Page, id: string) => jobOf(await screen(page, 'Jobs'), id);
+const spoolRow = async (page: Page, id: string) => spoolOf(await screen(page, 'Filament'), id);
+
+const workstation = async (page: Page, name: string) =>
+  (await screen(page, 'Shop')).getByRole('article', { name: `Workstation ${name}`, exact: true });
+
+/** Selects two spools in the list and opens a bulk action. */
+async function withTwoSpools(page: Page, action: string, title: string): Promise<Locator> {
+  await screen(page, 'Filament');
+  await button(page, 'All spools').click();
+  for (const id of ['S-1', 'S-2'])
+    await page.getByRole('checkbox', { name: `Select ${id}`, exact: true }).check();
+  return openByButton(page.getByRole('region', { name: 'Selected spools', exact: true }), action, title);
+}
+
+/** Confirmations and the import dialog have no text input. */
+type FormsWithoutInput = 'import' | `${string}.retire` | 'member.remove' | 'shop.leave';
+/** The onboarding page, which the first-run tests cover. */
+type OnboardingForm = 'shop.enter';
+
+/** The type requires an entry for every form with fields. */
+const FORMS: {
+  [F in Exclude<OpenDialog['form'], FormsWithoutInput | OnboardingForm>]: Form;
+} & Readonly<Record<string, Form>> = {
+  'printer.create': {
+    title: 'Add printer',
+    open: (page) => openByButton(page, 'Add printer', 'Add printer'),
+    ...{ refused: { id: 'MK4S-1' }, expectedError: duplicateId },
+  },
+  'printer.edit': {
+    title: 'Edit printer MK4S-1',
+    open: (page) => openByMenu(printerOf(page, 'MK4S-1'), 'MK4S-1', 'Edit', 'Edit printer MK4S-1'),
+    ...{ refused: { maker: '' }, expectedError: /must not be empty/ },
+  },
+  'filament.create': {
+    title: 'Add filament',
+    open: async (page) => openByButton(await head(page), 'Add filament', 'Add filament'),
+    ...{ refused: { maker: 'eSun', material: 'PLA', colour: 'RED' }, expectedError: /already exists as F-1/ },
+  },
+  'filament.edit': {
+    title: 'Edit filament F-1',
+    open: async (page) =>
+      openByMenu(filamentOf(await screen(page, 'Filament'), 'F-1'), 'F-1', 'Edit', 'Edit filament F-1'),
+    ...{ refused: { hex: 'teal' }, expectedError: /must be a colour/ },
+  },
+  'spool.create': {
+    title: 'Add spool',
+    open: async (page) => openByButton(await head(page), 'Add spool', 'Add spool'),
+    ...{ refused: { id: 'S-1', count: '1' }, expectedError: duplicateId },
+  },
+  'spool.create, New filament': {
+    title: 'Add spool',
+    open: async (page) => openByButton(await head(page), 'Add spool', 'Add spool'),
+    ...{ refused: { of: 'new', id: 'S-1', count: '1' }, expectedError: duplicateId },
+  },
+  'spool.edit': {
+    title: 'Edit spool S-2',
+    open: async (page) => openByMenu(await spoolRow(page, 'S-2'), 'S-2', 'Edit', 'Edit spool S-2'),
+    ...{ refused: { emptyReelMg: '1,000' }, expectedError: /is ambiguous: enter 1000 or 1\.0/ },
+  },
+  'spool.weigh': {
+    title: 'Weigh spool S-2',
+    open: async (page) => openByButton(await spoolRow(page, 'S-2'), 'Weigh', 'Weigh spool S-2'),
+    ...{
+      refused: { grossMg: '100' },
+      expectedError: /S-2 weighs 187\.5 g when empty/,
+    },
+  },
+  'spool.move': {
+    title: 'Move spool S-2',
+    open: async (page) => openByMenu(await spoolRow(page, 'S-2'), 'S-2', 'Move…', 'Move spool S-2'),
+    ...{ refused: { location: 'x'.repeat(81) }, expectedError: /at most 80 characters/ },
+  },
+  'spool.load': {
+    title: 'Load MK4S-1',
+    open: (page) => openByButton(printerOf(page, 'MK4S-1'), 'Load slot 1', 'Load MK4S-1'),
+    ...{ refused: { spool: 'S-1' }, expectedError: /Spool S-1 is printing now/ },
+  },
+  'job.create': {
+    title: 'New job',
+    open: async (page) => openByButton(await jobs(page), 'New job', 'New job'),
+    ...{ refused: { id: 'J-1' }, expectedError: duplicateId },
+  },
+  'job.create, of any spool': {
+    title: 'New job',
+    open: async (page) => openByButton(await jobs(page), 'New job', 'New job'),
+    ...{ refused: { spool: '', material: 'PLA', colour: 'Red', id: 'J-1' }, expectedError: duplicateId },
+  },
+  'job.edit': {
+    title: 'Edit job J-2',
+    open: async (page) => openByMenu(await job(page, 'J-2'), 'J-2', 'Edit', 'Edit job J-2'),
+    ...{ refused: { weightMg: '5000' }, expectedError: /g needed/ },
+  },
+  'job.start': {
+    title: 'Start J-2 anyway',
+    open: async (page) => openByMenu(await job(page, 'J-2'), 'J-2', 'Start anyway…', 'Start J-2 anyway'),
+    ...{ refused: { printer: 'XL-1' }, expectedError: /XL-1 is still printing J-1/ },
+  },
+  'job.fail': {
+    title: 'J-1 failed on XL-1?',
+    open: (page) => openByButton(printerOf(page, 'XL-1'), 'Failed…', 'J-1 failed on XL-1?'),
+    ...{ refused: { usedMg: '-1' }, expectedError: /must be a number like 120/ },
+  },
+  'job.changeSpool': {
+    title: 'Change spool for J-1',
+    open: (page) => openByMenu(printerOf(page, 'XL-1'), 'XL-1', 'Change spool…', 'Change spool for J-1'),
+    ...{ refused: { spool: 'S-EMPTY' }, expectedError: /Spool S-EMPTY has only/ },
+  },
+  'job.cancel': {
+    title: 'Cancel job J-1?',
+    open: async (page) => openByButton(await job(page, 'J-1'), 'Cancel job', 'Cancel job J-1?'),
+    ...{ refused: { used0: 'much' }, expectedError: /must be a number like 120/ },
+  },
+  'spools.move': {
+    title: 'Move 2 spools',
+    open: (page) => withTwoSpools(page, 'Move to…', 'Move 2 spools'),
+    ...{ refused: { location: 'x'.repeat(81) }, expectedError: /at most 80 characters/ },
+  },
+  'spools.edit': {
+    title: 'Edit 2 spools',
+    open: (page) => withTwoSpools(page, 'Edit…', 'Edit 2 spools'),
+    ...{ refused: { lot: 'x'.repeat(81) }, expectedError: /at most 80 characters/ },
+  },
+  'spools.weigh': {
+    title: 'Weigh spools',
+    open: (page) => withTwoSpools(page, 'Weigh one by one…', 'Weigh spools'),
+    ...{ refused: { weight: 'abc' }, expectedError: /must be a number like 120/ },
+  },
+  'operator.add': {
+    title: 'Select operator',
+    async open(page) {
+      await page.getByRole('button', { name: /^(Select operator|Operator: )/ }).click();
+      await page.getByRole('menuitem', { name: 'Add a name' }).click();
+      const dialog = dialogOf(page, 'Select operator');
+      await dialog.waitFor();
+      return dialog;
+    },
+    ...{ refused: { name: 'x'.repeat(81) }, expectedError: /at most 80 characters/ },
+  },
+  'shop.invite': {
+    title: 'Add a workstation',
+    open: async (page) => openByButton(await screen(page, 'Shop'), 'Add a workstation', 'Add a workstation'),
+    ...{ refused: {}, expectedError: null },
+  },
+  'member.rename': {
+    title: 'Rename Workstation 2',
+    open: async (page) =>
+      openByMenu(
+        await workstation(page, 'Workstation 2'),
+        'Workstation 2',
+        'Rename…',
+        'Rename Workstation 2',
+      ),
+    ...{
+      refused: { name: 'Workstation 3' },
+      expectedError: /Another workstation is already named "Workstation 3"/,
+    },
+  },
+  'member.find': {
+    title: 'Find Workstation 1',
+    at: 2,
+    async open(page) {
+      await journey().shop.kill(1);
+      const card = await workstation(page, 'Workstation 1');
+      await expectText(card, /Offline/);
+      return openByMenu(card, 'Workstation 1', 'Find by address…', 'Find Workstation 1');
+    },
+    ...{
+      refused: { address: '127.0.0.1:9' },
+      expectedError: /Workstation 1 is not responding at 127\.0\.0\.1:9\./,
+    },
+  },
+  'member.replace': {
+    title: 'Replace Workstation 1',
+    at: 3,
+    open: async (page) =>
+      openByMenu(
+        await workstation(page, 'Workstation 1'),
+        'Workstation 1',
+        'Replace…',
+        'Replace Workstation 1',
+      ),
+    // Any selection would be accepted.
+    ...{ refused: {}, expectedError: null },
+  },
+};
+
+/** Returns all field values by name; checkboxes by label. */
+const readFields = (dialog: Locator): Promise<Readonly<Record<string, string>>> =>
+  dialog.evaluate((element) => {
+    const fields = [...element.querySelectorAll<HTMLInputElement | HTMLSelectElement>('input, select')];
+    return Object.fromEntries(
+      fields.map((field) => {
+        const label = field.labels?.[0]?.textContent ?? field.ariaLabel ?? '';
+        if (field.type === 'checkbox') return [label, String('checked' in field && field.checked)];
+        return [field.name === '' ? label : field.name, field.value];
+      }),
+    );
+  });
+
+/** Fills every field, including those revealed by other fields. */
+async function fillAll(dialog: Locator, refused: Fields): Promise<void> {
+  const closed = dialog.locator('details:not([open]) > summary');
+  if ((await closed.count()) > 0) await closed.click();
+  for (const box of await dialog.getByRole('checkbox').all()) await box.click();
+  const done = new Set<string>();
+  const names = () =>
+    dialog.locator('[name]').evaluateAll((all) => all.map((item) => item.getAttribute('name') ?? ''));
+  for (;;) {
+    const name = (await names()).find((item) => !done.has(item));
+    if (name === undefined) return;
+    done.add(name);
+    const value = refused[name] ?? INPUTS[name];
+    const field = dialog.locator(`[name=${name}]`);
+    const isSelect = (await field.evaluate((element) => element.tagName)) === 'SELECT';
+    // Workstation ids are random.
+    if (isSelect && name === 'by')
+      await field.selectOption((await field.locator('option').nth(1).getAttribute('value')) ?? '');
+    else if (value === undefined) throw new Error(`nothing to type into ${name}`);
+    else if (isSelect) await field.selectOption(value);
+    else await field.fill(value);
+  }
+}
+
+/** Waits for the dialog to show the given values, and returns it. */
+async function expectRestored(
+  page: Page,
+  title: string,
+  values: Readonly<Record<string, string>>,
+): Promise<Locator> {
+  const dialog = dialogOf(page, title);
+  await dialog.waitFor();
+  await expect.poll(() => readFields(dialog), { timeout: UI_TIMEOUT_MS }).toEqual(values);
+  return dialog;
+}
+
+const isApp = inject('world') === 'desktop';
+
+beforeEach(async () => {
+  await journey().shop.startAll();
+  await journey().shop.waitForLeader();
+});
+afterEach(async () => {
+  await journey().shop.startAll();
+});
+
+describe('every form', () => {
+  it.each(Object.entries(FORMS).map(([kind, form], at) => [kind, form, form.at ?? (at % 3) + 1] as const))(
+    '%s keeps its input through a refusal, a crash and a closed window',
+    async (_kind, { open, title, refused, expectedError: why }, number) => {
+      const first = await journey().ui.open(number);
+      const filled = await open(first);
+      await fillAll(filled, refused);
+      const values = await readFields(filled);
+      if (why !== null) {
+        await submitButton(filled).click();
+        await expectText(filled, why);
+        expect(await readFields(filled)).toEqual(values);
+      }
+
+      const crashed = await journey().ui.crash(number, first);
+      await expectRestored(crashed, title, values);
+      const opened = await closeAndReopen(journey(), number, crashed);
+      const dialog = await expectRestored(opened, title, values);
+
+      // Closing the dialog discards the draft, like Cancel.
+      await button(dialog, 'Close').first().click();
+      await waitForDetached(dialog);
+      await opened.reload();
+      await opened.getByRole('navigation', { name: 'Screens' }).waitFor();
+      expect(await opened.getByRole('dialog').count()).toBe(0);
+    },
+  );
+});
+
+describe('leader failure', () => {
+  // All forms behave alike here, so one per screen is enough.
+  it.each(['printer.create', 'filament.edit', 'job.create'] as const)('%s keeps its input', async (kind) => {
+    const { shop, ui: consoles } = journey();
+    const leader = await shop.waitForLeader();
+    const page = await consoles.open(shop.numbers.find((number) => number !== leader) ?? 1);
+    const dialog = await FORMS[kind].open(page);
+    await fillAll(dialog, {});
+    const values = await readFields(dialog);
+    await shop.kill(leader);
+    await shop.waitForLeader();
+    await expectRestored(page, FORMS[kind].title, values);
+  });
+});
+
+describe.runIf(isApp)('killing the app', () => {
+  it('keeps input typed just before', async () => {
+    const { shop, ui: consoles } = journey();
+    const page = await consoles.open(1);
+    const dialog = await FORMS['job.create'].open(page);
+    const file = fieldOf(dialog, 'File');
+    const isPersisted = (text: string) => isInLocalStorageOnDisk(shop.directory(1), text);
+    await file.pressSequentially('half-');
+    await expect.poll(() => isPersisted('half-')).toBe(true);
+    await file.pressSequentially('typed.gcode');
+    const values = await readFields(dialog);
+    // Chromium would take five seconds to flush on its own.
+    await expect.poll(() => isPersisted('half-typed.gcode'), { timeout: 3_000 }).toBe(true);
+    await shop.restart(1, 'SIGKILL');
+    await expectRestored(await consoles.reopen(1, page), 'New job', values);
+  });
+});
+
+describe.skipIf(isApp)('two tabs', () => {
+  it("keep separate drafts, and a closed tab's draft is offered in the same form", async () => {
+    const { ui: consoles } = journey();
+    const one = await consoles.open(1);
+    const other = await consoles.open(1);
+    const abandoned = await FORMS['spool.edit'].open(one);
+    await fillAll(abandoned, { note: 'typed in one' });
+    const values = await readFields(abandoned);
+    const active = await FORMS['printer.create'].open(other);
+    await fillAll(active, { note: 'typed in the other' });
+    await one.close();
+
+    const otherValues = await readFields(active);
+    expect(otherValues.note).toBe('typed in the other');
+    await button(active, 'Cancel').click();
+    const reopened = await FORMS['spool.edit'].open(other);
+    await expectText(reopened.locator('.unfinished'), /You have an unsaved draft/);
+    expect((await readFields(reopened)).note).toBe('');
+    await button(reopened, 'Restore draft').click();
+    const dialog = await expectRestored(other, 'Edit spool S-2', values);
+
+    await button(dialog, 'Cancel').click();
+    await waitForDetached(dialog);
+    const fresh = await FORMS['spool.edit'].open(other);
+    await expect.poll(() => fresh.locator('.unfinished').innerText()).toBe('');
+  });
+});

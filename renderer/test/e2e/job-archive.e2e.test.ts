@@ -1,0 +1,119 @@
+/** Searching archived jobs. */
+import type { Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { RECENT_JOBS } from '../../../shared/domain/state/archive-append.ts';
+import { setupE2e } from '../support/e2e-fixture.ts';
+import { button, goTo, jobOf, expectText } from '../support/pages.ts';
+
+/** Number of archived jobs. */
+const OLDER = 30;
+
+const journey = setupE2e(
+  [
+    {
+      type: 'spool.create',
+      id: 'S-1',
+      filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e' } },
+      totalMg: 1_000_000,
+      remainingMg: 1_000_000,
+    },
+    { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
+    { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL' },
+    // J-1 has no assigned printer but was printed on XL-1.
+    {
+      type: 'job.create',
+      id: 'J-1',
+      file: 'gear-1.gcode',
+      material: 'PLA',
+      weightMg: 1,
+      customer: 'Ada & Co',
+    },
+    { type: 'job.start', id: 'J-1', printer: 'XL-1', spool: 'S-1', anyway: true },
+    { type: 'job.finish', id: 'J-1' },
+    ...Array.from({ length: RECENT_JOBS + OLDER - 1 }, (_, n) => `J-${n + 2}`).flatMap((id) => [
+      {
+        ...({ type: 'job.create', id, file: `part-${id.slice(2)}.gcode`, weightMg: 1 } as const),
+        ...{ printer: 'MK4S-1', spool: 'S-1', note: id === 'J-5' ? 'urgent for Grace' : '' },
+      },
+      { type: 'job.cancel', id } as const,
+    ]),
+  ],
+  { workstations: 1 },
+);
+
+const older = (page: Page) => page.getByRole('region', { name: 'Older jobs' });
+const search = (page: Page) => page.getByRole('searchbox', { name: 'Search jobs' });
+
+async function jobs(): Promise<Page> {
+  const page = await journey().ui.open(1);
+  await goTo(page, 'Jobs');
+  return page;
+}
+
+it('finds an archived job by customer, file, printer or note', async () => {
+  const page = await jobs();
+  await button(page, 'Show older').waitFor();
+  expect(await jobOf(page, 'J-1').count()).toBe(0);
+  for (const [typed, found] of [
+    ['ada & co', 'J-1'],
+    ['GEAR', 'J-1'],
+    ['xl-1', 'J-1'],
+    ['for grace', 'J-5'],
+    ['part-9.', 'J-9'],
+  ] as const) {
+    await search(page).pressSequentially(typed);
+    await jobOf(page, found).waitFor();
+    await expectText(older(page), 'One older job found.');
+    await search(page).fill('');
+    await button(page, 'Show older').waitFor();
+  }
+  await search(page).fill('nothing like it');
+  await expectText(older(page), `No matches in ${OLDER} older jobs.`);
+});
+
+it('finds archived and cancelled jobs from the board', async () => {
+  const page = await jobs();
+  await button(page, 'Board').click();
+  await page.getByRole('region', { name: 'Done today' }).waitFor();
+  expect(await older(page).count()).toBe(0);
+  await search(page).fill('ada & co');
+  await jobOf(page, 'J-1').waitFor();
+  await expectText(older(page), 'One older job found.');
+  await search(page).fill(`part-${RECENT_JOBS + OLDER - 1}.`);
+  await page
+    .getByRole('table', { name: 'Cancelled jobs' })
+    .getByRole('row', { name: `Job J-${RECENT_JOBS + OLDER - 1}`, exact: true })
+    .waitFor();
+  await expectText(page.getByRole('region', { name: 'Queued' }), /No matches/);
+  await search(page).fill('');
+  await button(page, 'Table').click();
+  await button(page, 'Show older').waitFor();
+});
+
+it('prints an archived job again', async () => {
+  const page = await jobs();
+  await search(page).fill('for grace');
+  await button(jobOf(page, 'J-5'), 'Print again').click();
+  await page.getByRole('table', { name: 'Queued jobs' }).waitFor();
+});
+
+it('filters jobs by status and date', async () => {
+  const page = await jobs();
+  const day = async (which: 'from' | 'to', at: Date) => {
+    const pad = (n: number) => String(n).padStart(2, '0');
+    const date = `${at.getFullYear()}-${pad(at.getMonth() + 1)}-${pad(at.getDate())}`;
+    await page.getByRole('group', { name: 'Finished or cancelled' }).getByLabel(which).fill(date);
+  };
+  const today = new Date();
+  const tomorrow = new Date(today.getFullYear(), today.getMonth(), today.getDate() + 1);
+  await day('from', tomorrow);
+  await page.getByText('No matches in recent jobs.').waitFor();
+  await expectText(older(page), `No matches in ${OLDER} older jobs.`);
+  await button(page, 'Any time').click();
+  const yesterday = new Date(today.getFullYear(), today.getMonth(), today.getDate() - 1);
+  await day('from', yesterday);
+  await expectText(older(page), `${OLDER} older jobs found.`);
+  await page.getByRole('group', { name: 'Show' }).getByRole('button', { name: 'Done' }).click();
+  await expectText(older(page), 'One older job found.');
+  await jobOf(page, 'J-1').waitFor();
+});

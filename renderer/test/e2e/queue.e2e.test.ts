@@ -1,0 +1,209 @@
+/** Manual queue ordering and the board view. */
+import type { Locator, Page } from 'playwright-core';
+import { describe, expect, inject, it } from 'vitest';
+import { setupE2e } from '../support/e2e-fixture.ts';
+import { button, goTo, jobOf, expectText } from '../support/pages.ts';
+
+const job = (id: string, more: object = {}) => ({
+  ...({ type: 'job.create', id, file: `${id}.gcode`, material: 'PLA', weightMg: 1_000 } as const),
+  ...more,
+});
+
+const journey = setupE2e([
+  {
+    type: 'spool.create',
+    id: 'S-1',
+    filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e' } },
+    totalMg: 1_000_000,
+    remainingMg: 1_000_000,
+  },
+  { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
+  { type: 'spool.move', id: 'S-1', printer: 'MK4S-1', slot: 1 },
+  job('J-HIGH', { priority: 1 }),
+  ...['J-A', 'J-B', 'J-C', 'J-D'].map((id) => job(id)),
+  job('J-HELD', { priority: -1 }),
+  { type: 'job.hold', id: 'J-HELD', held: true },
+]);
+
+async function jobs(number: 1 | 2 | 3): Promise<Page> {
+  const page = await journey().ui.open(number);
+  await goTo(page, 'Jobs');
+  await button(page, 'Table').click();
+  return page;
+}
+
+const handleOf = (page: Page, id: string) => button(page.getByRole('main'), `Move ${id}`);
+
+/** Waits until the jobs are in that order, in the table or on the board. */
+async function expectOrder(page: Page, expected: string): Promise<void> {
+  const order = async () => {
+    const names = await handlesIn(page).evaluateAll((all) =>
+      all.map((element) => element.getAttribute('aria-label')),
+    );
+    return names.map((name) => (name ?? '').replace(/^Move J-/, '')).join(' ');
+  };
+  await expect.poll(order).toBe(expected);
+}
+const handlesIn = (page: Page) => page.getByRole('main').getByRole('button', { name: /^Move J-/ });
+
+/** Waits for a screen reader announcement about the move. */
+const expectAnnouncement = (page: Page, what: string | RegExp) =>
+  expectText(
+    page
+      .getByRole('status')
+      .filter({ hasText: /position|Position/ })
+      .last(),
+    what,
+  );
+
+/** Dispatches keys to a job's handle in a single tick, faster than any user could. */
+const pressKeys = (page: Page, id: string, codes: readonly string[]) =>
+  handleOf(page, id).evaluate((handle, all) => {
+    for (const code of all)
+      handle.dispatchEvent(new KeyboardEvent('keydown', { code, bubbles: true, cancelable: true }));
+  }, codes);
+
+async function drag(page: Page, from: Locator, to: Locator): Promise<void> {
+  const [start, end] = [await from.boundingBox(), await to.boundingBox()];
+  if (start === null || end === null) throw new Error('The drag source or target is not visible.');
+  const middle = (box: typeof start) => ({ x: box.x + box.width / 2, y: box.y + box.height / 2 });
+  await page.mouse.move(middle(start).x, middle(start).y);
+  await page.mouse.down();
+  await page.mouse.move(middle(end).x, middle(end).y, { steps: 8 });
+}
+
+async function choose(page: Page, id: string, item: string): Promise<void> {
+  await button(jobOf(page, id), `More actions for ${id}`).click();
+  await page.getByRole('menuitem', { name: item, exact: true }).click();
+}
+
+/** Keyboard-only runs use menus instead of dragging. */
+const isKeyboardOnly = inject('hand') === 'keyboard';
+
+describe('queue', () => {
+  it('reorders by keyboard and announces each step', async () => {
+    const page = await jobs(1);
+    await expectOrder(page, 'HIGH A B C D HELD');
+    await handleOf(page, 'J-C').focus();
+    await page.keyboard.press('Space');
+    await expectAnnouncement(page, 'Job J-C picked up, position 4 of 6.');
+    await page.keyboard.press('ArrowUp');
+    await expectAnnouncement(page, 'Position 3 of 6, before J-B.');
+    await page.keyboard.press('Space');
+    await expectOrder(page, 'HIGH A C B D HELD');
+    // The handle keeps the focus.
+    await expect
+      .poll(() => handleOf(page, 'J-C').evaluate((element) => element === document.activeElement))
+      .toBe(true);
+
+    // A job moved ahead of one with another priority takes that priority.
+    await page.keyboard.press('Space');
+    await expectAnnouncement(page, 'Job J-C picked up, position 3 of 6.');
+    await page.keyboard.press('ArrowUp');
+    await expectAnnouncement(page, 'Position 2 of 6, before J-A.');
+    await page.keyboard.press('ArrowUp');
+    await expectAnnouncement(page, 'Position 1 of 6, before J-HIGH. Priority changes to High.');
+    await page.keyboard.press('Escape');
+    await expectOrder(page, 'HIGH A C B D HELD');
+  });
+
+  it('handles rapid key presses', async () => {
+    const page = await jobs(1);
+    await expectOrder(page, 'HIGH A C B D HELD');
+    await pressKeys(page, 'J-D', ['Space', 'ArrowUp', 'ArrowUp', 'Escape']);
+    await expectAnnouncement(page, 'Move cancelled: job J-D stays at position 5 of 6.');
+    await expectOrder(page, 'HIGH A C B D HELD');
+    await pressKeys(page, 'J-D', ['Space', 'ArrowUp', 'Space']);
+    await expectAnnouncement(page, 'Job J-D dropped at position 4 of 6.');
+    await expectOrder(page, 'HIGH A C D B HELD');
+  });
+
+  it.skipIf(isKeyboardOnly)('reorders by mouse and replicates the order', async () => {
+    const [page, otherPage] = [await jobs(1), await jobs(2)];
+    await drag(page, handleOf(page, 'J-D'), handleOf(page, 'J-A'));
+    await expectText(page.locator('.sort-hint'), 'Position 2 of 6, before J-A.');
+    await page.mouse.up();
+    await expectOrder(page, 'HIGH D A C B HELD');
+    await expectOrder(otherPage, 'HIGH D A C B HELD');
+    await drag(page, handleOf(page, 'J-A'), handleOf(page, 'J-HIGH'));
+    await expectText(page.locator('.sort-hint'), 'Position 1 of 6, before J-HIGH.');
+    await page.mouse.up();
+    await expectOrder(page, 'A HIGH D C B HELD');
+    await expectText(jobOf(page, 'J-A'), 'High');
+  });
+
+  it.runIf(isKeyboardOnly)('reorders by menu and replicates the order', async () => {
+    const [page, otherPage] = [await jobs(1), await jobs(2)];
+    await choose(page, 'J-D', 'Move up');
+    await expectOrder(page, 'HIGH A D C B HELD');
+    await choose(page, 'J-D', 'Move up');
+    await expectOrder(otherPage, 'HIGH D A C B HELD');
+    await choose(page, 'J-A', 'Move to top');
+    await expectOrder(page, 'A HIGH D C B HELD');
+    await expectText(jobOf(page, 'J-A'), 'High');
+  });
+
+  it('moves a job to the bottom from its menu', async () => {
+    const page = await jobs(3);
+    await choose(page, 'J-D', 'Move to bottom');
+    await expectOrder(page, 'A HIGH C B D HELD');
+  });
+
+  it('disables reordering while filtered and explains why', async () => {
+    const page = await jobs(1);
+    await page.getByRole('searchbox', { name: 'Search jobs' }).fill('J-C');
+    await expect.poll(() => handlesIn(page).count()).toBe(1);
+    const handle = handleOf(page, 'J-C');
+    expect(await handle.getAttribute('aria-disabled')).toBe('true');
+    expect(await handle.getAttribute('title')).toBe('Clear the search to reorder the queue');
+  });
+});
+
+describe('board', () => {
+  it('shows queued, printing and done columns and persists across reloads', async () => {
+    const page = await jobs(1);
+    await button(page, 'Board').click();
+    const column = (name: string) => page.getByRole('region', { name, exact: true });
+    const card = (name: string, id: string) =>
+      column(name).getByRole('article', { name: `Job ${id}`, exact: true });
+    await expectText(card('Queued', 'J-HELD'), 'J-HELD.gcode', 'On hold');
+    await expectText(card('Queued', 'J-C'), 'Can print on MK4S-1');
+    await button(card('Queued', 'J-C'), 'Start').click();
+    await card('Printing', 'J-C').waitFor();
+    await expectText(card('Printing', 'J-C'), 'MK4S-1', 'S-1');
+    await expectText(card('Queued', 'J-B'), 'MK4S-1: printing');
+    await button(card('Printing', 'J-C'), 'Finish').click();
+    await card('Done today', 'J-C').waitFor();
+    await expectText(column('Printing'), 'Nothing is printing.');
+
+    await handleOf(page, 'J-D').focus();
+    await page.keyboard.press('Space');
+    await expectAnnouncement(page, 'Job J-D picked up');
+    await page.keyboard.press('ArrowUp');
+    await expectAnnouncement(page, 'before J-B');
+    await page.keyboard.press('Space');
+    await expectOrder(page, 'A HIGH D B HELD');
+
+    await page.reload();
+    await column('Queued').waitFor();
+  });
+});
+
+describe('a move that cannot be saved', () => {
+  it('is reverted with an error message', async () => {
+    const page = await jobs(1);
+    await expectOrder(page, 'A HIGH D B HELD');
+    const { shop } = journey();
+    await Promise.all([shop.kill(2), shop.kill(3)]);
+    await handleOf(page, 'J-B').focus();
+    await page.keyboard.press('Space');
+    await expectAnnouncement(page, 'Job J-B picked up');
+    await page.keyboard.press('ArrowUp');
+    await expectAnnouncement(page, 'before J-D');
+    await page.keyboard.press('Space');
+    await expectAnnouncement(page, 'Job J-B dropped at position 3 of 5.');
+    await expectText(jobOf(page, 'J-B'), /change could not be confirmed|Not saved: /);
+    await expectOrder(page, 'A HIGH D B HELD');
+    await shop.startAll();
+  });
+});

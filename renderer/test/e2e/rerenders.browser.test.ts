@@ -1,0 +1,49 @@
+/** Counts re-renders. Browser only, because the counter must be installed before React loads. */
+import type { Page } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
+import { seedShop } from '../../../electron/demo/demo-fill.ts';
+import type { CommandInput } from '../../../shared/domain/commands.ts';
+import { setupBrowserE2e } from '../support/e2e-fixture.ts';
+import { expectText } from '../support/pages.ts';
+import { RENDER_TRACKER_SCRIPT, takeRenders } from '../support/render-tracker.ts';
+
+const PRINTERS = 30;
+const numbers = Array.from({ length: PRINTERS }, (_, n) => n + 1);
+const CHANGED = 'Printer P-7';
+
+const journey = setupBrowserE2e(
+  numbers.map((n) => ({
+    ...({ type: 'printer.create', id: `P-${n}`, maker: 'Prusa', model: 'MK4S', note: '' } as const),
+    group: n % 2 === 0 ? 'Hall 1' : 'Hall 2',
+  })),
+);
+
+/** Opens the Printers screen and resets the render counter. */
+async function openCounted(): Promise<Page> {
+  const page = await journey().ui.open(1);
+  await page.addInitScript(RENDER_TRACKER_SCRIPT);
+  await page.reload();
+  await expect.poll(() => page.getByRole('article').count()).toBe(PRINTERS);
+  // The initial render proves that the counter works.
+  expect(new Set(await takeRenders(page)).size).toBe(PRINTERS + 1);
+  return page;
+}
+
+const execute = (command: CommandInput) => seedShop(journey().shop.url(2), [command]);
+
+describe('changing one of many printers', () => {
+  it('re-renders only that printer for a note edit', async () => {
+    const page = await openCounted();
+    await execute({ type: 'printer.edit', id: 'P-7', note: 'nozzle 215 °C' });
+    await expectText(page.getByRole('article', { name: CHANGED, exact: true }), 'nozzle 215 °C');
+    expect(await takeRenders(page)).toEqual([CHANGED]);
+  });
+
+  it('re-renders its card and the summary for a state change', async () => {
+    const page = await openCounted();
+    await execute({ type: 'printer.maintain', id: 'P-7', on: true });
+    await expectText(page.getByRole('article', { name: CHANGED, exact: true }), 'Maintenance');
+    const redraws = await takeRenders(page);
+    expect(new Set(redraws)).toEqual(new Set(['screen', CHANGED]));
+  });
+});

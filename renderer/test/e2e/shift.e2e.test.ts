@@ -1,0 +1,228 @@
+import { readFile } from 'node:fs/promises';
+import type { Page } from 'playwright-core';
+import { expect, inject, it } from 'vitest';
+import { setupE2e } from '../support/e2e-fixture.ts';
+import {
+  button,
+  dialogOf,
+  fieldOf,
+  fill,
+  goTo,
+  waitForDetached,
+  jobOf,
+  openByButton,
+  openByMenu,
+  printerOf,
+  expectText,
+  spoolOf,
+  submit,
+  toastOf,
+} from '../support/pages.ts';
+
+const journey = setupE2e([
+  {
+    type: 'spool.create',
+    id: 'S-TEAL',
+    filament: { product: { maker: 'Polymaker', material: 'PETG', colour: 'Teal', hex: '#118c8c' } },
+    totalMg: 1_000_000,
+    remainingMg: 1_000_000,
+  },
+]);
+
+async function choose(page: Page, of: string, item: string): Promise<void> {
+  await button(page.getByRole('main'), `More actions for ${of}`).click();
+  await page.getByRole('menuitem', { name: item, exact: true }).click();
+}
+
+it('runs a full shift, from selecting an operator to reviewing and undoing activity', async () => {
+  const { ui: consoles } = journey();
+  const page = await consoles.open(1);
+
+  // Select an operator.
+  await button(page, 'Select operator').click();
+  await page.getByRole('menuitem', { name: 'Add a name…' }).click();
+  const operatorDialog = dialogOf(page, 'Select operator');
+  await fill(operatorDialog, { Name: 'Ada' });
+  await submit(operatorDialog, 'Use this name');
+  await button(page, 'Operator: Ada').waitFor();
+
+  // Add a two-slot printer and load slot 2.
+  const printer = await openByButton(page, 'Add printer', 'Add printer');
+  await fill(printer, {
+    Manufacturer: 'Prusa',
+    Model: 'XL',
+    ID: 'XL-1',
+    'Spool slots': '2',
+    'Nozzles (mm)': '0.4, 0.6',
+  });
+  await submit(printer, 'Add printer');
+  const card = printerOf(page, 'XL-1');
+  const slot = await openByButton(card, 'Load slot 2', 'Load slot 2 of XL-1');
+  await fill(slot, { Spool: 'S-TEAL' });
+  await submit(slot, 'Load');
+  await expectText(card, /PETG Teal/, /1000 g/);
+
+  // Queue two copies for any compatible printer and spool.
+  await goTo(page, 'Jobs');
+  const job = await openByButton(page.getByRole('main'), 'New job', 'New job');
+  await fill(job, {
+    File: 'clip.gcode',
+    Material: 'PETG',
+    Colour: 'Teal',
+    'Filament needed (g)': '100',
+    Copies: '2',
+    ID: 'J-CLIP',
+    'Print time': '2:00',
+  });
+  await submit(job, 'Create job');
+  const row = jobOf(page, 'J-CLIP');
+  await expectText(row, /Queued/, /0 of 2/, /PETG Teal/, /2 × 100 g/);
+  expect(await button(row, 'Start').getAttribute('title')).toBe('Start on XL-1 with S-TEAL');
+
+  // Start and fail a print. It has just begun, so the suggested usage is low; correct it.
+  await button(row, 'Start').click();
+  await expectText(row, /Printing/, /XL-1/);
+  await goTo(page, 'Printers');
+  await button(card, 'Failed…').click();
+  const failed = dialogOf(page, 'J-CLIP failed on XL-1?');
+  expect(Number(await fieldOf(failed, 'Filament used (g)').inputValue())).toBeLessThan(5);
+  expect(await fieldOf(failed, 'Queue this copy again').isChecked()).toBe(true);
+  await fill(failed, { 'Filament used (g)': '12.5' });
+  await submit(failed, 'Mark as failed');
+  await expectText(card, /Plate to clear/, /Next\s+J-CLIP/);
+
+  // Clear the plate on its own first, and later as part of a start.
+  await button(card, 'Plate is clear').click();
+  await expectText(card, /Idle/);
+  await button(card, 'Start').click();
+  await expectText(card, /Printing/);
+  await button(card, 'Finish').click();
+  await expectText(card, /Plate to clear/);
+  // Undo a premature finish, then finish again.
+  await button(toastOf(page, 'You finished job'), 'Undo').click();
+  await expectText(card, /Printing/);
+  await button(card, 'Finish').click();
+  await expectText(card, /Plate to clear/);
+  await button(card, 'Plate is clear, start').click();
+  await expectText(card, /Printing/, /1 of 2, 1 failed/);
+  await button(card, 'Finish').click();
+  await goTo(page, 'Jobs');
+  await expectText(row, /Done/, /2 of 2, 1 failed/);
+  await goTo(page, 'Filament');
+  await expectText(spoolOf(page, 'S-TEAL'), /788 g of 1000 g/, /In XL-1, slot 2/);
+
+  // Undo a weighing from its toast, and an edit from the Activity screen.
+  const weigh = await openByButton(spoolOf(page, 'S-TEAL'), 'Weigh', 'Weigh spool S-TEAL');
+  await fill(weigh, { 'Remaining (g)': '78', Note: 'misread' });
+  await submit(weigh, 'Save weight');
+  await expectText(spoolOf(page, 'S-TEAL'), /78 g of 1000 g/);
+  await button(toastOf(page, 'You weighed spool'), 'Undo').click();
+  await expectText(spoolOf(page, 'S-TEAL'), /788 g of 1000 g/);
+  await goTo(page, 'Printers');
+  const edit = await openByMenu(card, 'XL-1', 'Edit', 'Edit printer XL-1');
+  await fill(edit, { Note: 'By the door' });
+  await submit(edit, 'Save');
+  await expectText(card, /By the door/);
+
+  await goTo(page, 'Activity');
+  const main = page.getByRole('main');
+  await expectText(
+    main,
+    /Ada added printer XL-1/,
+    /Ada loaded spool S-TEAL into XL-1, slot 2/,
+    /Ada added job J-CLIP: clip\.gcode/,
+    /Ada started job J-CLIP on XL-1 with S-TEAL/,
+    /Ada recorded a failed print of job J-CLIP on XL-1: 12\.5 g used/,
+    /Ada cleared the plate on XL-1/,
+    /Ada finished job J-CLIP on XL-1: 100 g used/,
+    /Ada undid “finished job J-CLIP on XL-1/,
+    /Ada weighed spool S-TEAL: 787\.5 g → 78 g \(misread\)/,
+    /Ada undid “weighed spool S-TEAL: 787\.5 g → 78 g/,
+    /Ada edited printer XL-1: note none → By the door/,
+  );
+  const entry = main.getByRole('listitem').filter({ hasText: 'Ada edited printer XL-1' });
+  await button(entry, 'Undo').click();
+  await expectText(main, /Ada undid “edited printer XL-1: note none → By the door”/);
+  await expectText(entry.first(), /undone/);
+  await goTo(page, 'Printers');
+  await expect.poll(() => card.innerText()).not.toContain('By the door');
+
+  // The desktop app shows a save dialog, which has its own test.
+  if (inject('world') === 'browser') {
+    await goTo(page, 'Activity');
+    await button(main, 'Import and export').click();
+    const item = page.getByRole('menuitem', { name: 'Export as CSV' });
+    const [file] = await Promise.all([page.waitForEvent('download'), item.click()]);
+    expect(file.suggestedFilename()).toBe('activity.csv');
+    const csv = await readFile(await file.path(), 'utf8');
+    expect(csv.split('\r\n')[0]).toBe('\ufeffnumber,time,operator,workstation,action,what');
+    expect(csv).toContain(',cleared the plate on XL-1\r\n');
+  }
+
+  // Search the same activity on another workstation.
+  const otherPage = await consoles.open(2);
+  await goTo(otherPage, 'Activity');
+  await otherPage.getByRole('searchbox', { name: 'Search activity' }).fill('weighed');
+  await expectText(otherPage.getByRole('main'), /Ada weighed spool S-TEAL/);
+  await expect.poll(() => otherPage.getByRole('main').innerText()).not.toContain('cleared the plate');
+});
+
+it('starts and ends printer maintenance', async () => {
+  const page = await journey().ui.open(2);
+  const card = printerOf(page, 'XL-1');
+  await choose(page, 'XL-1', 'Start maintenance');
+  await expectText(card, /Maintenance/);
+  await choose(page, 'XL-1', 'End maintenance');
+  await expectText(card, /Idle/);
+  await button(card, 'Unload S-TEAL').click();
+  await waitForDetached(button(card, 'Unload S-TEAL'));
+});
+
+it('starts a job on an incompatible printer by overriding the warnings', async () => {
+  const page = await journey().ui.open(2);
+  await goTo(page, 'Jobs');
+  const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');
+  await fill(dialog, { File: 'w.gcode', Material: 'PETG', 'Filament needed (g)': '1', ID: 'J-WIDE' });
+  await fill(dialog, { 'Nozzle (mm)': '0.8' });
+  await submit(dialog, 'Create job');
+  await choose(page, 'J-WIDE', 'Start anyway…');
+  const start = dialogOf(page, 'Start J-WIDE anyway');
+  await fill(start, { Printer: 'XL-1', Spool: 'S-TEAL' });
+  await expectText(start, /Warnings to ignore:/, /needs a 0\.8 mm nozzle, has 0\.4, 0\.6 mm/);
+  await submit(start, 'Start anyway');
+  await expectText(jobOf(page, 'J-WIDE'), /Printing/, /XL-1/);
+  await button(jobOf(page, 'J-WIDE'), 'Finish').click();
+  await expectText(jobOf(page, 'J-WIDE'), /Done/);
+  await goTo(page, 'Printers');
+  await button(printerOf(page, 'XL-1'), 'Plate is clear').click();
+  await expectText(printerOf(page, 'XL-1'), /Idle/);
+});
+
+it('reorders, holds and resumes queued jobs', async () => {
+  const page = await journey().ui.open(3);
+  await goTo(page, 'Jobs');
+  for (const id of ['J-A', 'J-B', 'J-C']) {
+    const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');
+    await fill(dialog, { File: `${id}.gcode`, Spool: 'S-TEAL', 'Filament needed (g)': '5', ID: id });
+    await submit(dialog, 'Create job');
+    await jobOf(page, id).waitFor();
+  }
+  const queue = page.getByRole('table', { name: 'Queued jobs' });
+  const order = async () =>
+    (await queue.getByRole('rowheader').allInnerTexts()).map((text) => text.trim()).join(' ');
+  const expectOrder = (expected: string) => expect.poll(order).toBe(expected);
+  await expectOrder('J-A J-B J-C');
+  await choose(page, 'J-C', 'Move to top');
+  await expectOrder('J-C J-A J-B');
+  await choose(page, 'J-C', 'Move down');
+  await expectOrder('J-A J-C J-B');
+  await choose(page, 'J-B', 'Move up');
+  await expectOrder('J-A J-B J-C');
+  await choose(page, 'J-B', 'Hold');
+  await expectText(jobOf(page, 'J-B'), /On hold/);
+  await waitForDetached(button(jobOf(page, 'J-B'), 'Start'));
+  await button(jobOf(page, 'J-B'), 'Resume').click();
+  await button(jobOf(page, 'J-B'), 'Start').waitFor();
+  await choose(page, 'J-A', 'Print again');
+  await expect.poll(async () => await queue.getByRole('rowheader').count()).toBe(4);
+});

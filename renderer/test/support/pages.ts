@@ -1,0 +1,147 @@
+/** Locators and actions for the UI, by accessible name. */
+import type { Locator, Page } from 'playwright-core';
+import { expect } from 'vitest';
+import { UI_TIMEOUT_MS } from './ui-driver.ts';
+
+export type ScreenName = 'Printers' | 'Filament' | 'Jobs' | 'Activity' | 'Shop' | 'Settings';
+
+export async function goTo(page: Page, screen: ScreenName): Promise<void> {
+  const link = page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: screen });
+  await link.click();
+  await page.getByRole('heading', { level: 1, name: screen }).waitFor();
+}
+
+const LANGUAGE_NAMES = { en: 'English', de: 'Deutsch' } as const;
+export type UiLanguage = keyof typeof LANGUAGE_NAMES;
+
+/** Selects the language in Settings and stays on that screen. */
+export async function switchLanguage(page: Page, language: UiLanguage): Promise<void> {
+  await page.evaluate(() => (location.hash = '#/settings'));
+  await page.getByRole('radio', { name: LANGUAGE_NAMES[language], exact: true }).check();
+  await expect
+    .poll(() => page.evaluate(() => document.documentElement.lang))
+    .toMatch(new RegExp(`^${language}\\b`));
+}
+
+export const printerOf = (page: Page, id: string) =>
+  page.getByRole('article', { name: `Printer ${id}`, exact: true });
+export const filamentOf = (page: Page, id: string) =>
+  page.getByRole('article', { name: `Filament ${id}`, exact: true });
+export const spoolOf = (page: Page, id: string) =>
+  page.getByRole('row', { name: `Spool ${id}`, exact: true });
+export const jobOf = (page: Page, id: string) => page.getByRole('row', { name: `Job ${id}`, exact: true });
+/** Also matches while an open dialog hides it from screen readers. */
+export const noticeOf = (page: Page) =>
+  page.getByRole('region', { name: 'Notice', exact: true, includeHidden: true });
+
+export const toastsOf = (page: Page) => page.getByRole('region', { name: /^Recent changes/ });
+/** The toast that contains `text`. */
+export const toastOf = (page: Page, text: string) =>
+  toastsOf(page).getByRole('listitem').filter({ hasText: text });
+
+export const button = (within: Page | Locator, name: string) =>
+  within.getByRole('button', { name, exact: true });
+
+export const dialogOf = (page: Page, title: string) => page.getByRole('dialog', { name: title, exact: true });
+
+/** Clicks a button and waits for its dialog. */
+export async function openByButton(within: Page | Locator, name: string, title: string): Promise<Locator> {
+  await button(within, name).click();
+  const dialog = dialogOf('goto' in within ? within : within.page(), title);
+  await dialog.waitFor();
+  return dialog;
+}
+
+/** Opens a dialog from a record's menu. */
+export async function openByMenu(card: Locator, id: string, item: string, title: string): Promise<Locator> {
+  await button(card, `More actions for ${id}`).click();
+  await card.page().getByRole('menuitem', { name: item, exact: true }).click();
+  const dialog = dialogOf(card.page(), title);
+  await dialog.waitFor();
+  return dialog;
+}
+
+export const fieldOf = (dialog: Locator, label: string) => dialog.getByLabel(label, { exact: true });
+
+/** Fills fields by label. For a select, pass the option's value. */
+export async function fill(dialog: Locator, values: Readonly<Record<string, string>>): Promise<void> {
+  for (const [label, value] of Object.entries(values)) {
+    const field = fieldOf(dialog, label);
+    // In a dialog that is still opening, the field would appear to be collapsed.
+    await field.waitFor({ state: 'attached' });
+    if (!(await field.isVisible())) await openMore(dialog);
+    const isSelect = await field.evaluate((element) => element.tagName === 'SELECT');
+    if (isSelect) await field.selectOption(value);
+    else await field.fill(value);
+  }
+}
+
+/** Expands the optional fields if they are collapsed. */
+async function openMore(dialog: Locator): Promise<void> {
+  const closed = dialog.locator('details:not([open]) > summary');
+  if ((await closed.count()) > 0) await closed.click();
+}
+
+/** Returns field values by label. */
+export async function valuesOf(dialog: Locator, labels: readonly string[]): Promise<Record<string, string>> {
+  const values: Record<string, string> = {};
+  for (const label of labels) values[label] = await fieldOf(dialog, label).inputValue();
+  return values;
+}
+
+export const submitButton = (dialog: Locator) => dialog.locator('button[type=submit]');
+
+/** Counts submissions by watching the button's busy state. Returns a function that reads the count. */
+export async function countSubmissions(dialog: Locator): Promise<() => Promise<number>> {
+  const handle = await submitButton(dialog).evaluateHandle((element) => {
+    const count = { sent: 0 };
+    const onMutation = () => {
+      if (element.getAttribute('aria-busy') === 'true') count.sent += 1;
+    };
+    new MutationObserver(onMutation).observe(element, { attributeFilter: ['aria-busy'] });
+    return count;
+  });
+  return async () => (await handle.jsonValue()).sent;
+}
+
+/** Submits the form and waits for it to close. */
+export async function submit(dialog: Locator, name: string): Promise<void> {
+  await button(dialog, name).click();
+  await waitForDetached(dialog);
+}
+
+export async function waitForDetached(locator: Locator): Promise<void> {
+  await locator.waitFor({ state: 'detached' });
+}
+
+/** Waits until the element contains all the texts, in any order. */
+export async function expectText(within: Locator, ...expected: readonly (string | RegExp)[]): Promise<void> {
+  let text = '';
+  const missing = async () => {
+    text = await within.innerText();
+    return expected.filter((pattern) =>
+      typeof pattern === 'string' ? !text.includes(pattern) : !pattern.test(text),
+    );
+  };
+  try {
+    await expect.poll(missing, { timeout: UI_TIMEOUT_MS }).toEqual([]);
+  } catch (cause) {
+    throw new Error(`Expected text not found in: ${text}`, { cause });
+  }
+}
+
+/** Waits until the field is marked invalid and its description matches. */
+export async function expectFieldError(
+  dialog: Locator,
+  label: string,
+  message: string | RegExp,
+): Promise<void> {
+  const field = fieldOf(dialog, label);
+  const description = () =>
+    field.evaluate((element) => {
+      if (element.getAttribute('aria-invalid') !== 'true') return 'not marked invalid';
+      const ids = (element.getAttribute('aria-describedby') ?? '').split(' ');
+      return ids.map((id) => document.getElementById(id)?.textContent ?? '').join(' ');
+    });
+  await expect.poll(description, { timeout: UI_TIMEOUT_MS }).toMatch(message);
+}

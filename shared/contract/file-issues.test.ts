@@ -1,0 +1,101 @@
+import { describe, expect, it } from 'vitest';
+import { LANGUAGES } from '../i18n/language.ts';
+import { createTranslator, ENGLISH } from '../i18n/translator.ts';
+import {
+  type FileIssue,
+  type FileIssueCode,
+  type FileIssueParams,
+  formatFileIssue,
+  fileMessage,
+} from './file-issues.ts';
+
+/** One example per code. Adding a code without one is a type error. */
+const EXAMPLES: FileIssueParams = {
+  ...{ empty: {}, workbook: {}, notText: {}, damagedJson: {}, notJson: {}, unknownJson: {} },
+  ...{ notExport: {}, newerExport: {}, noHistory: {}, anotherHere: {} },
+  equalHere: { id: 'F-1' },
+  leftOut: { flaw: { code: 'missing', params: {} } },
+  ...{
+    unknownTable: {},
+    notSpoolman: {},
+    notState: {},
+    tooLong: { megabytes: 6 },
+    tooManyValues: {},
+    tooManyRows: { most: 200 },
+  },
+  ...{ halfCharacter: {}, cutCharacter: {}, mixedEncodings: {}, noLetter: { byte: 129 }, nul: {} },
+  ...{
+    behindQuote: {},
+    openQuote: {},
+    strayQuote: {},
+    longRow: { most: 65_536 },
+    tooManyColumns: { has: 201, most: 200 },
+    noHeader: {},
+  },
+  columnTwice: { one: 'Colour', other: 'Color' },
+  tooManyCells: { has: 9, header: 3 },
+  longCell: { has: 20_000, most: 16_384 },
+  idTwice: { id: 'P-1', line: 4 },
+  sameFilament: { line: 4 },
+  ...{ enough: {}, missing: {}, notYesNo: {}, notDate: {}, notList: {}, notListOrObject: {} },
+  noNumber: { cell: '5 g' },
+  tooLarge: { cell: '99999' },
+  thousands: { cell: '1,234,567' },
+  twoWays: { cell: '1.234', one: '1,234', other: '1234' },
+  notWhole: { cell: '1.5' },
+  tooManyDecimals: { cell: '1.23456', places: 3 },
+  shortened: { most: 80 },
+  otherProduct: { filament: 'F-1', product: 'Prusament PLA Red' },
+  materialStays: { material: 'PLA' },
+  filamentStays: { filament: 'F-1' },
+  ...{ totalStays: {}, moreThanTotal: {}, slotAlone: {}, notByFile: {}, fullUnknown: {} },
+  inPrinter: { printer: 'P-1' },
+  jobOver: { status: 'Done' },
+  spoolGone: { spool: 'S-1', wanted: 'PLA Red' },
+  noneLeft: { done: 3, copies: 3 },
+  knownFilament: { product: 'Prusament PLA Red', id: 'F-1' },
+  noFilament: { number: '17' },
+  refusal: { refusal: { code: 'printing', params: { kind: 'spool', id: 'S-1' } } },
+  at: { line: 2, character: 7, flaw: { code: 'noLetter', params: { byte: 129 } } },
+  inList: { flaw: { code: 'noNumber', params: { cell: 'x' } } },
+  shape: { shape: { kind: 'most', bound: 64, unit: 'slots' } },
+  oneOf: { words: ['Queued', 'Running'] },
+  columnsMissing: { ways: [['ID'], ['Filament'], ['Material', 'Colour']] },
+  tooMuch: { what: 'rows', parts: 950, most: 1_000, of: 'changes' },
+};
+
+const ISSUES = Object.entries(EXAMPLES).map(
+  // `EXAMPLES` pairs each code with its parameters.
+  ([code, params]) => ({ code: code as FileIssueCode, params }) as FileIssue,
+);
+
+/** Returns the parameter values that appear verbatim in the message. */
+const verbatimValues = (params: object) =>
+  Object.entries(params).flatMap(([name, value]) =>
+    ['what', 'of'].includes(name) || typeof value === 'object' ? [] : [String(value)],
+  );
+
+describe.each(LANGUAGES)('formatFileIssue in %s', (language) => {
+  const translator = createTranslator({ language, locale: language });
+  it.each(ISSUES)('includes the parameters of $code', (issue) => {
+    const text = formatFileIssue(translator, issue);
+    expect(text).not.toMatch(
+      /undefined|\bNaN\b|\{\{|\}\}|imports\.\w|\[object|\braft\b|cluster|replica|\bnode\b/iu,
+    );
+    for (const value of verbatimValues(issue.params)) expect(text).toContain(value);
+  });
+});
+
+it('translates every file issue into German', () => {
+  const german = createTranslator({ language: 'de', locale: 'de' });
+  for (const issue of ISSUES)
+    expect(formatFileIssue(german, issue)).not.toBe(formatFileIssue(ENGLISH, issue));
+});
+
+it('fileMessage returns English text with a translatable code', () => {
+  expect(fileMessage('columnsMissing', EXAMPLES.columnsMissing)).toEqual({
+    message: 'missing columns: ID, or Filament, or Material and Colour',
+    why: { code: 'columnsMissing', params: EXAMPLES.columnsMissing },
+  });
+  expect(fileMessage('empty')).toEqual({ message: 'The file is empty.', why: { code: 'empty', params: {} } });
+});

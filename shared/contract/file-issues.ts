@@ -1,0 +1,154 @@
+/**
+ * Errors and warnings about an imported file. Each is a code with parameters, so that the UI can translate
+ * it. REST and the CLI use the English `FileMessage.message`.
+ */
+import type { z } from 'zod';
+import type { Refusal } from '../domain/results.ts';
+import { ENGLISH } from '../i18n/translator.ts';
+import type { Translator } from '../i18n/translator.ts';
+import { type SchemaIssue, toSchemaIssue, formatSchemaIssue } from './schema-issues.ts';
+import { formatRefusal } from './refusal-messages.ts';
+
+type NoParams = Readonly<Record<string, never>>;
+type CellParams = Readonly<{ cell: string }>;
+
+/** Issues whose parameters are interpolated directly. */
+type SimpleIssues = Readonly<{
+  /* The whole file. */
+  empty: NoParams;
+  workbook: NoParams;
+  notText: NoParams;
+  damagedJson: NoParams;
+  notJson: NoParams;
+  notExport: NoParams;
+  newerExport: NoParams;
+  noHistory: NoParams;
+  unknownJson: NoParams;
+  unknownTable: NoParams;
+  notSpoolman: NoParams;
+  notState: NoParams;
+  tooLong: Readonly<{ megabytes: number }>;
+  tooManyValues: NoParams;
+  tooManyRows: Readonly<{ most: number }>;
+  /* Encoding and CSV syntax. */
+  halfCharacter: NoParams;
+  cutCharacter: NoParams;
+  mixedEncodings: NoParams;
+  noLetter: Readonly<{ byte: number }>;
+  nul: NoParams;
+  behindQuote: NoParams;
+  openQuote: NoParams;
+  strayQuote: NoParams;
+  longRow: Readonly<{ most: number }>;
+  /* Columns and rows. */
+  tooManyColumns: Readonly<{ has: number; most: number }>;
+  noHeader: NoParams;
+  columnTwice: Readonly<{ one: string; other: string }>;
+  tooManyCells: Readonly<{ has: number; header: number }>;
+  longCell: Readonly<{ has: number; most: number }>;
+  idTwice: Readonly<{ id: string; line: number }>;
+  sameFilament: Readonly<{ line: number }>;
+  enough: NoParams;
+  /* A cell, or a field of a third-party record. */
+  missing: NoParams;
+  notYesNo: NoParams;
+  notDate: NoParams;
+  noNumber: CellParams;
+  tooLarge: CellParams;
+  thousands: CellParams;
+  twoWays: Readonly<{ cell: string; one: string; other: string }>;
+  notWhole: CellParams;
+  tooManyDecimals: Readonly<{ cell: string; places: number }>;
+  notList: NoParams;
+  notListOrObject: NoParams;
+  shortened: Readonly<{ most: number }>;
+  /* Invalid records. */
+  otherProduct: Readonly<{ filament: string; product: string }>;
+  materialStays: Readonly<{ material: string }>;
+  filamentStays: Readonly<{ filament: string }>;
+  totalStays: NoParams;
+  moreThanTotal: NoParams;
+  slotAlone: NoParams;
+  inPrinter: Readonly<{ printer: string }>;
+  jobOver: Readonly<{ status: string }>;
+  noneLeft: Readonly<{ done: number; copies: number }>;
+  spoolGone: Readonly<{ spool: string; wanted: string }>;
+  notByFile: NoParams;
+  knownFilament: Readonly<{ product: string; id: string }>;
+  noFilament: Readonly<{ number: string }>;
+  fullUnknown: NoParams;
+  anotherHere: NoParams;
+  equalHere: Readonly<{ id: string }>;
+}>;
+
+/** Issues that nest other messages or need their own formatter. */
+type CompositeIssues = Readonly<{
+  refusal: Readonly<{ refusal: Refusal }>;
+  /** A file-level issue with its position. */
+  at: Readonly<{ line: number; character: number; flaw: FileIssue }>;
+  inList: Readonly<{ flaw: FileIssue }>;
+  leftOut: Readonly<{ flaw: FileIssue }>;
+  shape: Readonly<{ shape: SchemaIssue }>;
+  oneOf: Readonly<{ words: readonly string[] }>;
+  /** Each entry of `ways` is a sufficient set of columns. */
+  columnsMissing: Readonly<{ ways: readonly (readonly string[])[] }>;
+  /** `most` is the limit per import; `parts` is a number of rows or records that stays within it. */
+  tooMuch: Readonly<{
+    what: 'rows' | 'records';
+    parts: number;
+    most: number;
+    of: 'changes' | 'spools' | 'kilobytes';
+  }>;
+}>;
+
+export type FileIssueParams = SimpleIssues & CompositeIssues;
+export type FileIssueCode = keyof FileIssueParams;
+export type FileIssue = {
+  [C in FileIssueCode]: Readonly<{ code: C; params: FileIssueParams[C] }>;
+}[FileIssueCode];
+
+/** An English message about a file. `why`, if present, allows it to be translated. */
+export type FileMessage = Readonly<{ message: string; why?: FileIssue }>;
+
+type Formatter<C extends keyof CompositeIssues> = (words: Translator, params: CompositeIssues[C]) => string;
+
+const FORMATTERS: { readonly [C in keyof CompositeIssues]: Formatter<C> } = {
+  refusal: (words, { refusal }) => formatRefusal(words, refusal),
+  at: (words, { line, character, flaw }) =>
+    words.t('imports.wrong.at', { line, character, why: formatFileIssue(words, flaw) }),
+  inList: (words, { flaw }) => words.t('imports.wrong.inList', { why: formatFileIssue(words, flaw) }),
+  leftOut: (words, { flaw }) => words.t('imports.wrong.leftOut', { why: formatFileIssue(words, flaw) }),
+  shape: (words, { shape }) => formatSchemaIssue(words, shape),
+  oneOf: ({ t }, { words }) => t('imports.wrong.oneOf', { words: words.join(', ') }),
+  columnsMissing: ({ t, all }, { ways }) =>
+    t('imports.wrong.columnsMissing', {
+      ways: ways.map(all).reduce((one, other) => t('imports.orElse', { one, other })),
+    }),
+  tooMuch: ({ t }, { what, parts, most, of }) =>
+    t(`imports.wrong.tooMuch.${what}`, { parts, most: t(`imports.most.${of}`, { number: most }) }),
+};
+
+const isComposite = (code: FileIssueCode): code is keyof CompositeIssues => code in FORMATTERS;
+
+/** Formats an issue: a sentence for the whole file, a fragment for a cell. */
+export function formatFileIssue(words: Translator, { code, params }: FileIssue): string {
+  // Each code is paired with its parameters, but TypeScript cannot correlate them across a union.
+  if (isComposite(code))
+    return (FORMATTERS[code] as (words: Translator, params: FileIssue['params']) => string)(words, params);
+  const translate = words.t as (key: string, params: FileIssue['params']) => string;
+  return translate(`imports.wrong.${code satisfies keyof SimpleIssues}`, params);
+}
+
+/** Builds the English message and translatable code for an issue. */
+export function fileMessage<C extends FileIssueCode>(
+  ...[code, params]: FileIssueParams[C] extends NoParams ? [code: C] : [code: C, params: FileIssueParams[C]]
+): Required<FileMessage> {
+  const why = { code, params: params ?? {} } as FileIssue;
+  return { message: formatFileIssue(ENGLISH, why), why };
+}
+
+/** Converts a zod issue, falling back to zod's own message if it has no code. */
+export function zodIssueMessage(issue: z.core.$ZodIssue): FileMessage {
+  const shape = toSchemaIssue(issue);
+  return shape === null ? { message: issue.message } : fileMessage('shape', { shape });
+}

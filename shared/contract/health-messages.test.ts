@@ -1,0 +1,77 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { LANGUAGES } from '../i18n/language.ts';
+import { createTranslator, ENGLISH } from '../i18n/translator.ts';
+import { type Health, type Member, Mode, NO_SHOP } from './health.ts';
+import { formatAwaited, unreachableVoters, formatShopHealth } from './health-messages.ts';
+
+/** Names that occur in no catalogue text. */
+const NAMES = ['Ωffice', 'Ωorkshop', 'Ωaser', 'Ωuest', 'Ωoft', 'Ωellar', 'Ωard'] as const;
+
+const members = fc
+  .array(fc.record({ voter: fc.boolean(), reachable: fc.boolean() }), { maxLength: NAMES.length })
+  .map((list) =>
+    list.map(({ voter, reachable }, index): Member => ({
+      ...{ id: String(index), name: NAMES[index] ?? '', self: index === 0, voter, leader: false, reachable },
+      ...{ http: null, link: null, lag: null, pinned: false, leaving: false, diskHangs: false },
+    })),
+  );
+const waitingFor = fc.option(
+  fc.record({ count: fc.integer({ min: 1, max: 7 }), names: fc.subarray([...NAMES]) }),
+);
+const healths: fc.Arbitrary<Health> = fc
+  .record({
+    mode: fc.constantFrom(...Mode.options),
+    members,
+    mayFail: fc.integer({ min: 1, max: 8 }),
+    waitingFor,
+    contradicted: fc.boolean(),
+  })
+  .map((fields) => ({ ...NO_SHOP, ...fields }));
+
+const TRANSLATORS = LANGUAGES.map((language) => createTranslator({ language, locale: language }));
+
+describe.each(TRANSLATORS)('formatShopHealth in $language', (translator) => {
+  it('returns a sentence without Raft jargon for any health state', () => {
+    fc.assert(
+      fc.property(healths, (health) => {
+        const { short, sentence } = formatShopHealth(translator, health);
+        expect(short).toMatch(/^\p{Lu}\P{Cc}{2,30}$/u);
+        expect(sentence).toMatch(/^\p{Lu}.*\.$/u);
+        expect(`${short} ${sentence}`).not.toMatch(
+          /undefined|\bNaN\b|\{\{|health\.\w|\braft\b|leader|quorum|\bterm\b|cluster|replica|\bnode\b|voter/iu,
+        );
+      }),
+    );
+  });
+
+  it('names exactly the workstations that the shop is waiting for', () => {
+    fc.assert(
+      fc.property(healths, (health) => {
+        const { sentence } = formatShopHealth(translator, health);
+        const named = NAMES.filter((name) => sentence.includes(name));
+        const { mode, contradicted } = health;
+        if (mode === 'readingOnly' && !contradicted)
+          expect(named).toEqual(health.waitingFor?.names ?? unreachableVoters(health));
+        else if (mode === 'readingOnly') expect(named).toEqual(unreachableVoters(health));
+        else if (mode !== 'degraded') expect(named).toEqual([]);
+      }),
+    );
+  });
+});
+
+it('translates every mode into each language', () => {
+  for (const mode of Mode.options) {
+    const health: Health = { ...NO_SHOP, mode, mayFail: 1 };
+    const summaries = TRANSLATORS.map((translator) => formatShopHealth(translator, health));
+    expect(new Set(summaries.map(({ short }) => short)).size).toBe(TRANSLATORS.length);
+    expect(new Set(summaries.map(({ sentence }) => sentence)).size).toBe(TRANSLATORS.length);
+  }
+});
+
+it('formatAwaited says whether all or only some workstations are needed', () => {
+  expect(formatAwaited(ENGLISH, { count: 2, names: ['A', 'B'] })).toBe('A and B');
+  expect(formatAwaited(ENGLISH, { count: 1, names: ['A', 'B'] })).toBe('A or B');
+  expect(formatAwaited(ENGLISH, { count: 2, names: ['A', 'B', 'C'] })).toBe('two of A, B and C');
+  expect(formatAwaited(ENGLISH, { count: 6, names: ['A', 'B', 'C', 'D', 'E', 'F', 'G'] })).toMatch(/^6 of /);
+});

@@ -1,0 +1,181 @@
+/** Formats shop health for every screen and the tray, without Raft jargon. */
+import type { Translator } from '../i18n/translator.ts';
+import type { HealthWarning, Health } from './health.ts';
+import { spellNumber } from './spell-number.ts';
+import { formatErrorReport } from './system-errors.ts';
+
+export type Tone = 'good' | 'warn' | 'bad' | 'idle';
+
+export type HealthSummary = Readonly<{
+  tone: Tone;
+  /** Two or three words for the header. */
+  short: string;
+  /** How many workstations may fail, or which ones the shop is waiting for. */
+  sentence: string;
+  /** Whether to show it on every screen. */
+  urgent: boolean;
+}>;
+
+export function formatShopHealth(translator: Translator, health: Health): HealthSummary {
+  const { t } = translator;
+  switch (health.mode) {
+    case 'well':
+      return {
+        tone: 'good',
+        short: t('health.well'),
+        sentence: t('health.mayFail', {
+          count: health.mayFail,
+          number: spellNumber(translator, health.mayFail),
+        }),
+        urgent: false,
+      };
+    case 'degraded':
+      return {
+        tone: 'warn',
+        short: t('health.degraded'),
+        sentence: formatDegraded(translator, health),
+        urgent: false,
+      };
+    case 'alone':
+      return { tone: 'good', short: t('health.alone'), sentence: t('health.aloneSentence'), urgent: false };
+    case 'readingOnly':
+      return {
+        tone: 'bad',
+        short: t('health.readingOnly'),
+        sentence: formatReadOnly(translator, health),
+        urgent: true,
+      };
+    case 'starting':
+      return {
+        tone: 'idle',
+        short: t('health.starting'),
+        sentence: t('health.startingSentence'),
+        urgent: false,
+      };
+    case 'noShop':
+      return { tone: 'idle', short: t('health.noShop'), sentence: t('health.noShopSentence'), urgent: true };
+  }
+}
+
+export type HealthWarningText = Readonly<{
+  sentence: string;
+  /** What the user can do about it. */
+  help: string;
+}>;
+
+/** Formats a health warning about this workstation. */
+export function formatHealthWarning(translator: Translator, warning: HealthWarning): HealthWarningText {
+  const { t, all, span, megabytes } = translator;
+  const { code } = warning;
+  const help = t(`health.findings.${code}Help`);
+  switch (code) {
+    case 'records':
+      return {
+        sentence: t('health.findings.records', {
+          what: formatErrorReport(translator, { message: warning.what, why: warning.trouble }),
+        }),
+        help,
+      };
+    case 'restOff':
+    case 'lanOff':
+      return {
+        sentence: t(`health.findings.${code}`, {
+          why: formatErrorReport(translator, { message: warning.why, why: warning.trouble }),
+        }),
+        help,
+      };
+    case 'unreachable':
+      return { sentence: t('health.findings.unreachable', { port: String(warning.port) }), help };
+    case 'clock':
+      return { sentence: t('health.findings.clock', { name: warning.name, span: span(warning.ms) }), help };
+    case 'older':
+    case 'ownOlder':
+    case 'lostChanges':
+    case 'disksHang':
+      return { sentence: t(`health.findings.${code}`, { names: all(warning.names) }), help };
+    case 'diskLow':
+      return { sentence: t('health.findings.diskLow', { free: megabytes(warning.freeBytes) }), help };
+    case 'diskHangs':
+    case 'behind':
+    case 'folderGone':
+    case 'forked':
+      return { sentence: t(`health.findings.${code}`), help };
+  }
+}
+
+/**
+ * Names the workstations that must come back online to restore the shop. Returns null if that would not help.
+ */
+export function formatNeededWorkstations(translator: Translator, health: Health): string | null {
+  const { mode, waitingFor } = health;
+  if (mode === 'readingOnly' && waitingFor !== null && waitingFor.names.length > 0)
+    return formatAwaited(translator, waitingFor);
+  const unreachable = unreachableVoters(health);
+  const helps = mode === 'degraded' || health.contradicted;
+  return helps && unreachable.length > 0 ? translator.all(unreachable) : null;
+}
+
+export const hasWarning = ({ findings }: Health, code: HealthWarning['code']): boolean =>
+  findings.some((warning) => warning.code === code);
+
+/** Names of members that are reachable but cannot help commit writes. */
+export const impairedMembers = ({ findings }: Health): readonly string[] =>
+  findings.flatMap((warning) =>
+    warning.code === 'lostChanges' || warning.code === 'disksHang' ? warning.names : [],
+  );
+
+/** Names of the voters that this workstation cannot reach. */
+export function unreachableVoters({ members }: Health): readonly string[] {
+  return members.filter((member) => member.voter && !member.reachable).map((member) => member.name);
+}
+
+/** Formats the workstations needed before writes can resume: `Laser-PC`, `two of A, B and C`. */
+export function formatAwaited(
+  translator: Translator,
+  { count, names }: NonNullable<Health['waitingFor']>,
+): string {
+  if (count >= names.length) return translator.all(names);
+  if (count === 1) return translator.either(names);
+  return translator.t('health.someOf', {
+    number: spellNumber(translator, count),
+    names: translator.all(names),
+  });
+}
+
+function formatDegraded({ t, all }: Translator, health: Health): string {
+  const unreachable = unreachableVoters(health);
+  const voters = health.members.filter(({ voter }) => voter);
+  const [only] = voters;
+  if (only !== undefined && voters.length === 1 && health.members.length > 1)
+    return t('health.changesNeed', { name: only.name });
+  const reached = voters.filter(({ reachable }) => reachable).map(({ name }) => name);
+  const running = all(reached.filter((name) => !impairedMembers(health).includes(name)));
+  return unreachable.length === 0
+    ? t('health.everyOne', { running })
+    : t('health.untilBack', { running, names: all(unreachable) });
+}
+
+/** When states diverge, the one held by the majority wins. */
+function formatTieBreakers({ t, all }: Translator, health: Health): string {
+  const unreachable = unreachableVoters(health);
+  return unreachable.length === 0
+    ? t('health.nobodyTells')
+    : t('health.switchOnToTell', { names: all(unreachable) });
+}
+
+/** Omits staleness, which is shown separately because it grows between updates. */
+function formatReadOnly(translator: Translator, health: Health): string {
+  const { waitingFor } = health;
+  if (hasWarning(health, 'forked')) return translator.t('health.forked');
+  if (hasWarning(health, 'diskHangs')) return translator.t('health.diskHangs');
+  if (hasWarning(health, 'behind')) return translator.t('health.behind');
+  if (health.contradicted)
+    return translator.t('health.contradicted', { decides: formatTieBreakers(translator, health) });
+  if (waitingFor !== null && waitingFor.names.length > 0)
+    return translator.t('health.waitingFor', { names: formatAwaited(translator, waitingFor) });
+  // A majority is reachable, but may be following a leader that this workstation cannot reach.
+  if (waitingFor === null && unreachableVoters(health).length > 0)
+    return translator.t('health.outOfReach', { names: translator.all(unreachableVoters(health)) });
+  if (waitingFor === null || impairedMembers(health).length === 0) return translator.t('health.finding');
+  return translator.t(hasWarning(health, 'lostChanges') ? 'health.tooFew' : 'health.tooFewDisks');
+}

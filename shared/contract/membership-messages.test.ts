@@ -1,0 +1,160 @@
+import { describe, expect, it } from 'vitest';
+import { CATALOGUE } from '../i18n/catalogue.ts';
+import { createTranslator, ENGLISH } from '../i18n/translator.ts';
+import type { Reason } from './membership-reasons.ts';
+import {
+  type MembershipDetail,
+  type MembershipDetailCode,
+  formatMembershipMessage,
+  membershipMessage,
+  toMembershipMessage,
+} from './membership-messages.ts';
+import { errorDetail } from './system-errors.ts';
+
+const GERMAN = createTranslator({ language: 'de', locale: 'de' });
+const NAMES = ['Office', 'CNC-PC', 'Laser'];
+const id = { id: 'node-7' };
+const name = { name: 'Büro (alt)' };
+const shop = { shop: 'Nordseite' };
+
+/** One example per code. Adding a code without one is a type error. */
+const EXAMPLES: { readonly [C in MembershipDetailCode]: Extract<MembershipDetail, { code: C }> } = {
+  noRequest: { code: 'noRequest', params: {} },
+  inShop: { code: 'inShop', params: {} },
+  itself: { code: 'itself', params: {} },
+  nobodyOn: { code: 'nobodyOn', params: {} },
+  notThere: { code: 'notThere', params: { name: 'Laser-PC', address: '192.168.1.7:7100' } },
+  former: { code: 'former', params: {} },
+  notSeen: { code: 'notSeen', params: {} },
+  noShop: { code: 'noShop', params: {} },
+  fromDevice: { code: 'fromDevice', params: {} },
+  notDone: { code: 'notDone', params: {} },
+  internal: { code: 'internal', params: {} },
+  perhapsDone: { code: 'perhapsDone', params: {} },
+  removedId: { code: 'removedId', params: id },
+  idTaken: { code: 'idTaken', params: id },
+  keyTaken: { code: 'keyTaken', params: name },
+  notAMember: { code: 'notAMember', params: id },
+  copy: { code: 'copy', params: name },
+  nameTaken: { code: 'nameTaken', params: name },
+  renamedSince: { code: 'renamedSince', params: name },
+  notUndoable: { code: 'notUndoable', params: {} },
+  lastMember: { code: 'lastMember', params: {} },
+  shopFull: { code: 'shopFull', params: { max: 100 } },
+  tooManyInvitations: { code: 'tooManyInvitations', params: { max: 100 } },
+  unknownInvitation: { code: 'unknownInvitation', params: {} },
+  invitationExpired: { code: 'invitationExpired', params: {} },
+  invitationUsedUp: { code: 'invitationUsedUp', params: {} },
+  staleAuthority: { code: 'staleAuthority', params: {} },
+  cut: { code: 'cut', params: {} },
+  mistyped: { code: 'mistyped', params: {} },
+  newer: { code: 'newer', params: {} },
+  notAnInvitation: { code: 'notAnInvitation', params: {} },
+  asking: { code: 'asking', params: { addresses: '192.168.1.7:7100' } },
+  outOfSight: { code: 'outOfSight', params: {} },
+  notLetIn: { code: 'notLetIn', params: { refusal: { code: 'expired' } } },
+  nobody: { code: 'nobody', params: { address: '192.168.1.7:7100', why: 'late' } },
+  answers: { code: 'answers', params: shop },
+  gettingIn: { code: 'gettingIn', params: { ...shop, why: { code: 'cut', params: {} } } },
+  trouble: { code: 'trouble', params: { trouble: errorDetail('notAKeyFile', { path: 'shop.key' }) } },
+  ended: { code: 'ended', params: { why: 'copy' } },
+  reason: { code: 'reason', params: { reason: { kind: 'dismissed', who: ['CNC-PC'] } } },
+};
+
+const REASONS: { readonly [K in Reason['kind']]: Extract<Reason, { kind: K }> } = {
+  swapped: { kind: 'swapped', in: 'Laser', out: 'Office', why: { kind: 'silent', forMs: 260_000_000 } },
+  promoted: { kind: 'promoted', who: ['CNC-PC', 'Laser'], all: NAMES },
+  lowered: { kind: 'lowered', out: ['CNC-PC', 'Laser'], all: ['Office'] },
+  admitted: { kind: 'admitted', who: ['Laser'] },
+  dismissed: { kind: 'dismissed', who: ['Laser'] },
+  alone: { kind: 'alone', who: 'Office' },
+  noSubstitute: { kind: 'noSubstitute', who: 'Office', why: { kind: 'leaving' } },
+  readingOnly: { kind: 'readingOnly', who: 'Office', needed: 2, of: NAMES },
+  removalWaits: { kind: 'removalWaits', who: ['Laser'], needed: 1, of: ['Office'] },
+  upgrade: { kind: 'upgrade', who: ['Laser'] },
+};
+const JOINING = Object.keys(
+  CATALOGUE.en.membership.joining,
+) as (keyof typeof CATALOGUE.en.membership.joining)[];
+
+const ALL: readonly MembershipDetail[] = [
+  ...Object.values(EXAMPLES),
+  ...Object.values(REASONS).map((reason) => ({ code: 'reason', params: { reason } }) as const),
+  ...JOINING.flatMap((code) =>
+    [30_000, 3_600_000].map(
+      (waitMs) => ({ code: 'notLetIn', params: { refusal: { code, waitMs } } }) as const,
+    ),
+  ),
+  { code: 'answers', params: { shop: null } },
+];
+
+describe('formatMembershipMessage', () => {
+  it.each(ALL)('renders completely in English and German: $code $params', (why) => {
+    const message = toMembershipMessage(why);
+    const german = formatMembershipMessage(GERMAN, message);
+    expect(formatMembershipMessage(ENGLISH, message)).toBe(message.sentence);
+    expect(german).not.toBe(message.sentence);
+    for (const text of [message.sentence, german])
+      expect(text).not.toMatch(/\{\{|membership\.|undefined|null/);
+    expect(german).not.toMatch(/\b(the|of|is|and|until|workstation)\b/);
+  });
+
+  it('interpolates parameters', () => {
+    expect(formatMembershipMessage(GERMAN, membershipMessage('nameTaken', name))).toBe(
+      'Ein anderer Arbeitsplatz heißt schon „Büro (alt)“.',
+    );
+    expect(formatMembershipMessage(GERMAN, membershipMessage('reason', { reason: REASONS.promoted }))).toBe(
+      'Office, CNC-PC und Laser bestätigen Änderungen: CNC-PC und Laser sind auf dem neuesten Stand und stabil',
+    );
+    expect(
+      formatMembershipMessage(GERMAN, membershipMessage('gettingIn', { shop: null, why: EXAMPLES.cut })),
+    ).toBe(
+      'Warten auf den Beitritt zu der Werkstatt. Das Ende oder ein Teil der Einladung fehlt: ganz kopieren.',
+    );
+  });
+
+  it('gives the same message after a JSON round trip', () => {
+    for (const why of ALL) {
+      const message = toMembershipMessage(JSON.parse(JSON.stringify(why)) as MembershipDetail);
+      expect(message).toEqual(toMembershipMessage(why));
+    }
+  });
+
+  it('falls back to the sentence if the code is missing or unknown', () => {
+    expect(formatMembershipMessage(GERMAN, { sentence: 'Something else.' })).toBe('Something else.');
+    const why = JSON.parse('{"code":"else","params":{}}') as MembershipDetail;
+    expect(formatMembershipMessage(GERMAN, { sentence: 'Something else.', why })).toBe('Something else.');
+  });
+
+  it.each([
+    [
+      'an unknown nested code',
+      '{"code":"gettingIn","params":{"shop":"S","why":{"code":"else","params":{}}}}',
+    ],
+    [
+      'a nested code without parameters',
+      '{"code":"gettingIn","params":{"shop":"S","why":{"code":"nameTaken"}}}',
+    ],
+    ['an unknown system error', '{"code":"trouble","params":{"trouble":{"code":"hums","params":{}}}}'],
+    [
+      'an unknown nested system error',
+      '{"code":"gettingIn","params":{"shop":null,"why":{"code":"trouble","params":{"trouble":{"code":"hums","params":{}}}}}}',
+    ],
+    ['an unknown reason kind', '{"code":"reason","params":{"reason":{"kind":"else","who":["A"]}}}'],
+    [
+      'an unknown absence kind',
+      '{"code":"reason","params":{"reason":{"kind":"noSubstitute","who":"A","why":{"kind":"else"}}}}',
+    ],
+    ['a reason without its names', '{"code":"reason","params":{"reason":{"kind":"promoted","who":["A"]}}}'],
+    ['an unknown refusal', '{"code":"notLetIn","params":{"refusal":{"code":"else"}}}'],
+    ['an unknown connection failure', '{"code":"nobody","params":{"address":"a:1","why":"asleep"}}'],
+    ['an unknown cause of ended membership', '{"code":"ended","params":{"why":"else"}}'],
+    ['a known code with a missing parameter', '{"code":"nameTaken","params":{}}'],
+    ['a known code without any parameters', '{"code":"nameTaken"}'],
+    ['a composite code without any parameters', '{"code":"answers"}'],
+    ['a code that names a catalogue group', '{"code":"joining","params":{}}'],
+  ])('falls back to the sentence given %s', (_, sent) => {
+    const why = JSON.parse(sent) as MembershipDetail;
+    expect(formatMembershipMessage(GERMAN, { sentence: 'Something else.', why })).toBe('Something else.');
+  });
+});

@@ -1,0 +1,193 @@
+/**
+ * Messages about membership. Each is a code with parameters, so that the UI can translate it. REST and the
+ * CLI use the English `MembershipMessage.sentence`.
+ */
+import { z } from 'zod';
+import { en } from '../i18n/en/index.ts';
+import { ENGLISH } from '../i18n/translator.ts';
+import type { Translator } from '../i18n/translator.ts';
+import { placeholderNames, MessageCode } from './message-code.ts';
+import { Reason, formatReason } from './membership-reasons.ts';
+import { KnownErrorDetail, type ErrorDetail, formatErrorDetail } from './system-errors.ts';
+
+type Catalogue = typeof en.membership;
+type NoParams = Readonly<Record<string, never>>;
+type NameParams = Readonly<{ name: string }>;
+type IdParams = Readonly<{ id: string }>;
+type LimitParams = Readonly<{ max: number }>;
+
+/** Why a join was refused. `waitMs` is how long to wait before retrying. */
+export type JoinRefusalCode = keyof Catalogue['joining'];
+export type JoinRefusal = Readonly<{ code: JoinRefusalCode; waitMs?: number | undefined }>;
+
+/** Why joining through an address failed. */
+export type ConnectFailureCode = keyof Catalogue['nobodyWhy'];
+
+/** Messages whose parameters are interpolated directly. */
+type SimpleMessages = Readonly<{
+  /* Failed requests. */
+  noRequest: NoParams;
+  inShop: NoParams;
+  itself: NoParams;
+  nobodyOn: NoParams;
+  notThere: NameParams & Readonly<{ address: string }>;
+  former: NoParams;
+  notSeen: NoParams;
+  noShop: NoParams;
+  fromDevice: NoParams;
+  notDone: NoParams;
+  internal: NoParams;
+  perhapsDone: NoParams;
+  removedId: IdParams;
+  idTaken: IdParams;
+  keyTaken: NameParams;
+  notAMember: IdParams;
+  copy: NameParams;
+  nameTaken: NameParams;
+  renamedSince: NameParams;
+  notUndoable: NoParams;
+  lastMember: NoParams;
+  shopFull: LimitParams;
+  tooManyInvitations: LimitParams;
+  unknownInvitation: NoParams;
+  invitationExpired: NoParams;
+  invitationUsedUp: NoParams;
+  staleAuthority: NoParams;
+  /* Invalid invitation text. */
+  cut: NoParams;
+  mistyped: NoParams;
+  newer: NoParams;
+  notAnInvitation: NoParams;
+  /* Join progress. */
+  asking: Readonly<{ addresses: string }>;
+  outOfSight: NoParams;
+}>;
+
+/** Messages that nest other messages. `shop` is null if its name is unknown. */
+type CompositeMessages = Readonly<{
+  notLetIn: Readonly<{ refusal: JoinRefusal }>;
+  nobody: Readonly<{ address: string; why: ConnectFailureCode }>;
+  answers: Readonly<{ shop: string | null }>;
+  gettingIn: Readonly<{ shop: string | null; why: MembershipDetail }>;
+  /** A local system error. */
+  trouble: Readonly<{ trouble: ErrorDetail }>;
+  ended: Readonly<{ why: keyof Catalogue['ended'] }>;
+  reason: Readonly<{ reason: Reason }>;
+}>;
+
+export type MembershipDetailParams = SimpleMessages & CompositeMessages;
+export type MembershipDetailCode = keyof MembershipDetailParams;
+export type MembershipDetail = {
+  [C in MembershipDetailCode]: Readonly<{ code: C; params: MembershipDetailParams[C] }>;
+}[MembershipDetailCode];
+
+/**
+ * An English sentence with its translatable code. The sentence is the fallback if `why` is missing or comes
+ * from a newer version.
+ */
+export type MembershipMessage = Readonly<{ sentence: string; why?: MessageCode | undefined }>;
+
+/** A message created by this process, so its code is known. */
+export type LocalMembershipMessage = Readonly<{ sentence: string; why: MembershipDetail }>;
+
+type Formatter<C extends keyof CompositeMessages> = (
+  translator: Translator,
+  params: CompositeMessages[C],
+) => string;
+
+const FORMATTERS: { readonly [C in keyof CompositeMessages]: Formatter<C> } = {
+  notLetIn: (translator, { refusal: { code, waitMs } }) =>
+    translator.t(`membership.joining.${code}`, { wait: formatWait(translator, waitMs ?? 60_000) }),
+  nobody: ({ t }, { address, why }) =>
+    t('membership.nobody', { address, why: t(`membership.nobodyWhy.${why}`) }),
+  answers: (translator, { shop }) =>
+    translator.t('membership.answers', { shop: formatShopName(translator, shop) }),
+  gettingIn: (translator, { shop, why }) =>
+    translator.t('membership.gettingIn', {
+      shop: formatShopName(translator, shop),
+      why: formatDetail(translator, why),
+    }),
+  trouble: (translator, { trouble }) => formatErrorDetail(translator, trouble),
+  ended: ({ t }, { why }) => t(`membership.ended.${why}`),
+  reason: (translator, { reason }) => formatReason(translator, reason),
+};
+
+const isComposite = (code: MembershipDetailCode): code is keyof CompositeMessages =>
+  Object.hasOwn(FORMATTERS, code);
+
+function formatDetail(translator: Translator, { code, params }: MembershipDetail): string {
+  // Each code is paired with its parameters, but TypeScript cannot correlate them across a union.
+  if (isComposite(code))
+    return (FORMATTERS[code] as (translator: Translator, params: MembershipDetail['params']) => string)(
+      translator,
+      params,
+    );
+  const translate = translator.t as (key: string, params: MembershipDetail['params']) => string;
+  return translate(`membership.${code satisfies keyof SimpleMessages}`, params);
+}
+
+const keysOf = <T extends object>(texts: T) => z.enum(Object.keys(texts) as (keyof T & string)[]);
+const PlaceholderValue = z.union([z.string(), z.number()]);
+const Shop = z.string().nullable();
+const Refusal = z.object({ code: keysOf(en.membership.joining), waitMs: z.number().optional() });
+
+/** Validates the parameters of composite messages recursively. */
+const PARAM_SCHEMAS: { readonly [C in keyof CompositeMessages]: z.ZodType<CompositeMessages[C]> } = {
+  notLetIn: z.object({ refusal: Refusal }),
+  nobody: z.object({ address: z.string(), why: keysOf(en.membership.nobodyWhy) }),
+  answers: z.object({ shop: Shop }),
+  gettingIn: z.object({ shop: Shop, why: z.custom<MembershipDetail>((why) => isKnown(why)) }),
+  trouble: z.object({ trouble: KnownErrorDetail }),
+  ended: z.object({ why: keysOf(en.membership.ended) }),
+  reason: z.object({ reason: Reason }),
+};
+
+/**
+ * Whether this version can format the code and all its parameters. The sender may run a different version.
+ */
+function isKnown(why: unknown): why is MembershipDetail {
+  const coded = MessageCode.safeParse(why);
+  if (!coded.success) return false;
+  const { code, params } = coded.data;
+  if (Object.hasOwn(PARAM_SCHEMAS, code))
+    return PARAM_SCHEMAS[code as keyof CompositeMessages].safeParse(params).success;
+  if (!Object.hasOwn(en.membership, code)) return false;
+  const text: unknown = en.membership[code as keyof Catalogue];
+  return (
+    typeof text === 'string' &&
+    placeholderNames(text).every((name) => PlaceholderValue.safeParse(params[name]).success)
+  );
+}
+
+/** Translates a message, falling back to its English sentence. */
+export function formatMembershipMessage(
+  translator: Translator,
+  { sentence, why }: MembershipMessage,
+): string {
+  return isKnown(why) ? formatDetail(translator, why) : sentence;
+}
+
+/** Pairs a code with its English sentence. */
+export function toMembershipMessage(why: MembershipDetail): LocalMembershipMessage {
+  return { sentence: formatDetail(ENGLISH, why), why };
+}
+
+/** Builds a message from a code and its parameters. */
+export function membershipMessage<C extends MembershipDetailCode>(
+  ...[code, params]: MembershipDetailParams[C] extends NoParams
+    ? [code: C]
+    : [code: C, params: MembershipDetailParams[C]]
+): LocalMembershipMessage {
+  return toMembershipMessage({ code, params: params ?? {} } as MembershipDetail);
+}
+
+function formatShopName({ t }: Translator, shop: string | null): string {
+  return shop === null ? t('membership.theShop') : t('membership.namedShop', { shop });
+}
+
+function formatWait({ t }: Translator, ms: number): string {
+  const seconds = Math.max(1, Math.ceil(ms / 1_000));
+  return seconds < 120
+    ? t('membership.wait.seconds', { count: seconds })
+    : t('membership.wait.minutes', { count: Math.ceil(seconds / 60) });
+}

@@ -1,0 +1,134 @@
+import { describe, expect, it } from 'vitest';
+import type { Refusal, RefusalCode } from '../domain/results.ts';
+import type { Mismatch, MismatchCode } from '../domain/jobs/fit.ts';
+import { LANGUAGES } from '../i18n/language.ts';
+import { createTranslator, ENGLISH } from '../i18n/translator.ts';
+import { formatMismatch, productName, formatRefusal } from './refusal-messages.ts';
+
+/** One example per code. Adding a code without one is a type error. */
+const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
+  duplicateId: { code: 'duplicateId', params: { kind: 'printer', id: 'MK4-1' } },
+  notFound: { code: 'notFound', params: { kind: 'spool', id: 'S-0007' } },
+  retired: { code: 'retired', params: { kind: 'printer', id: 'MK4-1' } },
+  duplicateProduct: { code: 'duplicateProduct', params: { id: 'F-0002' } },
+  inUse: { code: 'inUse', params: { kind: 'spool', id: 'S-0007', by: 'jobs' } },
+  insufficientFilament: {
+    code: 'insufficientFilament',
+    params: { spool: 'S-0007', availableMg: 12_500, requiredMg: 40_000 },
+  },
+  printerBusy: { code: 'printerBusy', params: { printer: 'MK4-1', job: 'J-0003' } },
+  invalidTransition: { code: 'invalidTransition', params: { job: 'J-0003', from: 'Done', to: 'Running' } },
+  notRetired: { code: 'notRetired', params: { kind: 'spool', id: 'S-1' } },
+  insufficientStock: {
+    code: 'insufficientStock',
+    params: { material: 'PETG', colour: 'Orange', availableMg: 1, requiredMg: 2 },
+  },
+  unchosen: { code: 'unchosen', params: { job: 'J-1', what: 'printer' } },
+  notOfJob: { code: 'notOfJob', params: { job: 'J-1', kind: 'spool', id: 'S-1' } },
+  doesNotFit: {
+    code: 'doesNotFit',
+    params: {
+      job: 'J-1',
+      printer: 'P-1',
+      reasons: [{ code: 'plate' }, { code: 'nozzle', wantsUm: 600, hasUm: [400] }],
+    },
+  },
+  held: { code: 'held', params: { job: 'J-1' } },
+  over: { code: 'over', params: { job: 'J-1' } },
+  running: { code: 'running', params: { job: 'J-1', field: 'weightMg' } },
+  tooFewCopies: { code: 'tooFewCopies', params: { job: 'J-1', copies: 3 } },
+  tooManySpoolChanges: { code: 'tooManySpoolChanges', params: { job: 'J-1', changes: 32 } },
+  noMaterial: { code: 'noMaterial', params: {} },
+  slotTaken: { code: 'slotTaken', params: { printer: 'P-1', slot: 2, spool: 'S-1' } },
+  noSuchSlot: { code: 'noSuchSlot', params: { printer: 'P-1', slots: 4 } },
+  printing: { code: 'printing', params: { kind: 'spool', id: 'S-1' } },
+  plateClear: { code: 'plateClear', params: { printer: 'P-1' } },
+  reelUnknown: { code: 'reelUnknown', params: { spool: 'S-1' } },
+  underReel: { code: 'underReel', params: { spool: 'S-1', emptyReelMg: 250_000 } },
+  oneWeight: { code: 'oneWeight', params: { spool: 'S-1' } },
+  oneId: { code: 'oneId', params: { count: 10 } },
+  notInQueue: { code: 'notInQueue', params: { job: 'J-1' } },
+  notUndoable: { code: 'notUndoable', params: { activity: '7' } },
+  changedSince: { code: 'changedSince', params: { kind: 'spool', id: 'S-1' } },
+  inBatch: {
+    code: 'inBatch',
+    params: { at: 3, refusal: { code: 'notFound', params: { kind: 'spool', id: 'S-0007' } } },
+  },
+  tooNew: { code: 'tooNew', params: {} },
+  unreadable: { code: 'unreadable', params: {} },
+};
+
+/** One example per mismatch code. */
+const MISMATCHES: { [C in MismatchCode]: Extract<Mismatch, { code: C }> } = {
+  otherPrinter: { code: 'otherPrinter', printer: 'P-1' },
+  busy: { code: 'busy' },
+  plate: { code: 'plate' },
+  maintenance: { code: 'maintenance' },
+  retired: { code: 'retired' },
+  nozzle: { code: 'nozzle', wantsUm: 600, hasUm: [400, 250] },
+  plateType: { code: 'plateType', wants: 'PEI', has: 'Glass' },
+  volume: { code: 'volume', axis: 'width', wantsMm: 300, hasMm: 250 },
+  tag: { code: 'tag', wants: 'hardened' },
+  notAllowed: { code: 'notAllowed', material: 'TPU' },
+  noPrinter: { code: 'noPrinter' },
+  noSpool: { code: 'noSpool' },
+  otherSpool: { code: 'otherSpool', spool: 'S-1' },
+  material: { code: 'material', wants: 'PETG', has: 'PLA' },
+  colour: { code: 'colour', wants: 'Red', has: 'Blue' },
+  grams: { code: 'grams', wantsMg: 12_500, freeMg: 1_000 },
+  spoolElsewhere: { code: 'spoolElsewhere', printer: 'P-2' },
+};
+
+/** Matches Raft jargon, unfilled placeholders and missing translations. */
+const FORBIDDEN =
+  /undefined|\bNaN\b|\{\{|\}\}|\braft\b|leader|quorum|commit|\bterm\b|\blog\b|replica|cluster|\bnode\b|\bMg\b|(?:refusals|misfits|kinds)\.\w/iu;
+
+const TRANSLATORS = LANGUAGES.map((language) => createTranslator({ language, locale: language }));
+const [, german] = TRANSLATORS;
+
+describe.each(TRANSLATORS)('refusal messages in $language', (translator) => {
+  it.each(Object.values(EXAMPLES))('formats refusal $code as a sentence that includes its ids', (refusal) => {
+    const text = formatRefusal(translator, refusal);
+    expect(text).toMatch(/^\p{Lu}.*\.$/u);
+    for (const [name, value] of Object.entries(refusal.params))
+      if (['id', 'spool', 'printer', 'job'].includes(name)) expect(text).toContain(String(value));
+    expect(text).not.toMatch(FORBIDDEN);
+  });
+
+  it.each(Object.values(MISMATCHES))(
+    'formats mismatch $code as a fragment that includes its parameters',
+    (mismatch) => {
+      const text = formatMismatch(translator, mismatch);
+      expect(text).toMatch(/^\S.*[^.]$/u);
+      for (const value of Object.values({ ...mismatch, code: '', axis: '' }))
+        if (typeof value === 'string') expect(text).toContain(value);
+      expect(text).not.toMatch(FORBIDDEN);
+    },
+  );
+});
+
+it('translates every refusal and mismatch into German', () => {
+  for (const refusal of Object.values(EXAMPLES))
+    expect(formatRefusal(german!, refusal)).not.toBe(formatRefusal(ENGLISH, refusal));
+  for (const mismatch of Object.values(MISMATCHES))
+    expect(formatMismatch(german!, mismatch)).not.toBe(formatMismatch(ENGLISH, mismatch));
+  expect(formatRefusal(german!, EXAMPLES.doesNotFit)).toBe(
+    'J-1 passt nicht auf P-1: Platte nicht geräumt · Düse 0,6 mm verlangt, hat 0,4 mm.',
+  );
+});
+
+it('formats weights as exact grams', () => {
+  expect(formatRefusal(ENGLISH, EXAMPLES.insufficientFilament)).toContain('12.5 g');
+  expect(formatRefusal(ENGLISH, EXAMPLES.insufficientFilament)).toContain('40 g');
+});
+
+it('never reports a negative available weight', () => {
+  const params = { spool: 'S-0007', availableMg: -5_000, requiredMg: 1_000 };
+  expect(formatRefusal(ENGLISH, { code: 'insufficientFilament', params })).not.toContain('-5');
+});
+
+it('productName omits an unknown maker', () => {
+  const black = { material: 'PLA', colour: 'Galaxy Black' } as const;
+  expect(productName({ maker: 'Prusament', ...black })).toBe('Prusament PLA Galaxy Black');
+  expect(productName({ maker: '', ...black })).toBe('PLA Galaxy Black');
+});

@@ -1,0 +1,146 @@
+/** Formats refusals, mismatches and product names using the catalogue in `shared/i18n/`. */
+import type { Refusal, RefusalCode } from '../domain/results.ts';
+import type { Mismatch, MismatchCode } from '../domain/jobs/fit.ts';
+import type { Filament, Job } from '../domain/model.ts';
+import type { Translator } from '../i18n/translator.ts';
+
+type Params<C extends RefusalCode> = Extract<Refusal, { code: C }>['params'];
+
+/** Clamps to zero, because a weighing can make the free amount negative. */
+const formatAvailable = ({ grams }: Translator, mg: number) => grams(Math.max(0, mg));
+
+const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params: Params<C>) => string } = {
+  duplicateId: ({ t }, { kind, id }) => t('refusals.duplicateId', { a: t(`kinds.a.${kind}`), id }),
+  notFound: ({ t }, { kind, id }) => t('refusals.notFound', { no: t(`kinds.no.${kind}`), id }),
+  retired: ({ t }, { kind, id }) => t('refusals.retired', { the: t(`kinds.the.${kind}`), id }),
+  notRetired: ({ t }, { kind, id }) => t('refusals.notRetired', { the: t(`kinds.the.${kind}`), id }),
+  duplicateProduct: ({ t }, { id }) => t('refusals.duplicateProduct', { id }),
+  inUse: ({ t }, { kind, id, by }) => t(`refusals.inUse.${by}`, { the: t(`kinds.the.${kind}`), id }),
+  insufficientFilament: (translator, { spool, availableMg, requiredMg }) =>
+    translator.t('refusals.insufficientFilament', {
+      spool,
+      available: formatAvailable(translator, availableMg),
+      required: translator.grams(requiredMg),
+    }),
+  insufficientStock: (translator, { material, colour, availableMg, requiredMg }) =>
+    translator.t('refusals.insufficientStock', {
+      product: [material, colour].filter((word) => word !== '').join(' '),
+      available: formatAvailable(translator, availableMg),
+      required: translator.grams(requiredMg),
+    }),
+  printerBusy: ({ t }, { printer, job }) => t('refusals.printerBusy', { printer, job }),
+  invalidTransition: ({ t }, { job, from, to }) =>
+    from === to
+      ? from === 'Queued'
+        ? t('refusals.notPrinting', { job })
+        : t('refusals.already', { job, from: t(`kinds.status.${from}`) })
+      : t('refusals.invalidTransition', {
+          job,
+          from: t(`kinds.status.${from}`),
+          to: t(`kinds.status.${to}`),
+        }),
+  unchosen: ({ t }, { job, what }) => t('refusals.unchosen', { job, which: t(`kinds.which.${what}`) }),
+  notOfJob: ({ t }, { job, kind, id }) =>
+    kind === 'print'
+      ? t('refusals.noPrintOfJob', { id, job })
+      : t('refusals.notOfJob', { job, another: t(`kinds.another.${kind}`), id }),
+  doesNotFit: (translator, { job, printer, reasons }) =>
+    translator.t('refusals.doesNotFit', {
+      job,
+      printer,
+      reasons: reasons.map((reason) => formatMismatch(translator, reason)).join(' · '),
+    }),
+  held: ({ t }, { job }) => t('refusals.held', { job }),
+  over: ({ t }, { job }) => t('refusals.over', { job }),
+  running: ({ t }, { job }) => t('refusals.running', { job }),
+  tooFewCopies: ({ t, number }, { job, copies }) =>
+    t('refusals.tooFewCopies', { job, copies: number(copies) }),
+  tooManySpoolChanges: ({ t, number }, { job, changes }) =>
+    t('refusals.tooManySpoolChanges', { job, changes: number(changes) }),
+  noMaterial: ({ t }) => t('refusals.noMaterial'),
+  slotTaken: ({ t }, { printer, slot, spool }) => t('refusals.slotTaken', { printer, slot, spool }),
+  noSuchSlot: ({ t }, { printer, slots }) => t('refusals.noSuchSlot', { printer, count: slots }),
+  printing: ({ t }, { kind, id }) => t('refusals.printing', { the: t(`kinds.the.${kind}`), id }),
+  plateClear: ({ t }, { printer }) => t('refusals.plateClear', { printer }),
+  reelUnknown: ({ t }, { spool }) => t('refusals.reelUnknown', { spool }),
+  underReel: ({ t, grams }, { spool, emptyReelMg }) =>
+    t('refusals.underReel', { spool, reel: grams(emptyReelMg) }),
+  oneWeight: ({ t }, { spool }) => t('refusals.oneWeight', { spool }),
+  oneId: ({ t, number }, { count }) => t('refusals.oneId', { spools: number(count) }),
+  notInQueue: ({ t }, { job }) => t('refusals.notInQueue', { job }),
+  notUndoable: ({ t }) => t('refusals.notUndoable'),
+  changedSince: ({ t }, { kind, id }) => t('refusals.changedSince', { the: t(`kinds.the.${kind}`), id }),
+  inBatch: (translator, { at, refusal }) =>
+    translator.t('refusals.inBatch', {
+      number: translator.number(at + 1),
+      why: formatRefusal(translator, refusal),
+    }),
+  tooNew: ({ t }) => t('refusals.tooNew'),
+  unreadable: ({ t }) => t('refusals.unreadable'),
+};
+
+const MISMATCH_FORMATTERS: {
+  [C in MismatchCode]: (translator: Translator, mismatch: Extract<Mismatch, { code: C }>) => string;
+} = {
+  otherPrinter: ({ t }, { printer }) => t('mismatches.otherPrinter', { printer }),
+  busy: ({ t }) => t('mismatches.busy'),
+  plate: ({ t }) => t('mismatches.plate'),
+  maintenance: ({ t }) => t('mismatches.maintenance'),
+  retired: ({ t }) => t('mismatches.retired'),
+  nozzle: ({ t, number, millimetres }, { wantsUm, hasUm }) =>
+    t('mismatches.nozzle', {
+      wants: millimetres(wantsUm),
+      has: `${hasUm.map((um) => number(um / 1_000)).join(', ')} mm`,
+    }),
+  plateType: ({ t }, { wants, has }) => t('mismatches.plateType', { wants, has }),
+  volume: ({ t }, { axis, wantsMm, hasMm }) =>
+    t(`mismatches.volume.${axis}`, { wants: String(wantsMm), has: String(hasMm) }),
+  tag: ({ t }, { wants }) => t('mismatches.tag', { wants }),
+  notAllowed: ({ t }, { material }) => t('mismatches.notAllowed', { material }),
+  noPrinter: ({ t }) => t('mismatches.noPrinter'),
+  noSpool: ({ t }) => t('mismatches.noSpool'),
+  otherSpool: ({ t }, { spool }) => t('mismatches.otherSpool', { spool }),
+  material: ({ t }, { wants, has }) => t('mismatches.material', { wants, has }),
+  colour: ({ t }, { wants, has }) => t('mismatches.colour', { wants, has }),
+  grams: ({ t, grams }, { wantsMg, freeMg }) =>
+    t('mismatches.grams', { wants: grams(wantsMg), free: grams(freeMg) }),
+  spoolElsewhere: ({ t }, { printer }) => t('mismatches.spoolElsewhere', { printer }),
+};
+
+/** Formats a reason why a job does not fit, as a sentence fragment. */
+export function formatMismatch(translator: Translator, mismatch: Mismatch): string {
+  // See the cast in `formatRefusal`.
+  return (MISMATCH_FORMATTERS[mismatch.code] as (translator: Translator, mismatch: Mismatch) => string)(
+    translator,
+    mismatch,
+  );
+}
+
+/** Returns a sentence explaining why a command was refused. */
+export function formatRefusal(translator: Translator, refusal: Refusal): string {
+  // Each code is paired with its parameters, but TypeScript cannot correlate them across a union.
+  const format = REFUSAL_FORMATTERS[refusal.code] as (
+    translator: Translator,
+    params: Refusal['params'],
+  ) => string;
+  return format(translator, refusal.params);
+}
+
+/** Returns the job's spool id if it has one, otherwise its material and colour: `PETG Orange`. */
+export function formatRequiredFilament({
+  spool,
+  material,
+  colour,
+}: Pick<Job, 'spool' | 'material' | 'colour'>): string {
+  if (spool !== null) return spool;
+  return [material, colour].filter((word) => word !== null).join(' ');
+}
+
+/** For example `Prusament PLA Galaxy Black`. */
+export function productName({
+  maker,
+  material,
+  colour,
+}: Pick<Filament, 'maker' | 'material' | 'colour'>): string {
+  return [maker, material, colour].filter((part) => part !== '').join(' ');
+}

@@ -1,0 +1,67 @@
+/** Computes the before and after values that the activity log records for display and undo. */
+import type { Draft } from '../state/draft.ts';
+import { ENTITIES, type EntityTable } from '../entities.ts';
+import type { FieldMap } from '../fields.ts';
+import type { ActivityChange } from '../model.ts';
+import type { Id } from '../text.ts';
+
+export type { ActivityChange };
+export type LoggedTable = EntityTable;
+type Fields = Readonly<Record<string, unknown>>;
+
+/** Whether a field follows from other records. Logging it would report the same change twice. */
+function isDerived(table: LoggedTable, name: string): boolean {
+  const fields: FieldMap = ENTITIES[table].fields;
+  return fields[name]?.derived === true;
+}
+
+/** Returns the changes made by the current command. */
+export function collectChanges(draft: Draft): readonly ActivityChange[] {
+  const changes: ActivityChange[] = [];
+  for (const { table, id, before } of draft.touched()) {
+    if (table === 'counters' || table === 'demands') continue;
+    const after = draft.get(table, id) ?? (table === 'jobs' ? draft.getArchived(table, id) : undefined);
+    if (after === undefined) continue;
+    if (before === undefined) changes.push({ after: withoutDerived(table, after), before: null, id, table });
+    else changes.push(...diffRecord(table, id, before, after));
+  }
+  return changes;
+}
+
+const withoutDerived = (table: LoggedTable, entity: object): Fields =>
+  Object.fromEntries(Object.entries(entity).filter(([name]) => !isDerived(table, name)));
+
+/** The values that a change left behind: the changed fields, or all fields of a new record. */
+export function valuesAfter({ after }: ActivityChange): readonly (readonly [string, unknown])[] {
+  return Object.entries(after ?? {});
+}
+
+/** Diffs two versions of a record. Returns an empty list if no logged field differs. */
+export function diffRecord(
+  table: LoggedTable,
+  id: Id,
+  before: object,
+  after: object,
+): readonly ActivityChange[] {
+  const oldValues: Record<string, unknown> = {};
+  const newValues: Record<string, unknown> = {};
+  let differs = false;
+  for (const name in after) {
+    const oldValue = getField(before, name);
+    const newValue = (after as Fields)[name];
+    if (oldValue === newValue || isDerived(table, name) || isSameValue(oldValue, newValue)) continue;
+    oldValues[name] = oldValue;
+    newValues[name] = newValue;
+    differs = true;
+  }
+  // The keys are already in canonical order.
+  return differs ? [{ after: newValues, before: oldValues, id, table }] : [];
+}
+
+/** Compares two field values, which may be scalars or lists. */
+export function isSameValue(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  return Array.isArray(a) && Array.isArray(b) && JSON.stringify(a) === JSON.stringify(b);
+}
+
+export const getField = (entity: object, name: string): unknown => (entity as Fields)[name];

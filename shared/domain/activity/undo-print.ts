@@ -1,0 +1,191 @@
+/**
+ * Undoes print activities: a start, an end, a spool change or a cleared plate. Undo corrects a mistaken
+ * entry; it does not change what the printer did. The job and its prints are removed from the derived totals,
+ * restored, and added back (`../prints/accounting.ts`). Later changes to the job's other copies are kept.
+ */
+import { type ActivityChange, getField, valuesAfter, isSameValue, type LoggedTable } from './activity.ts';
+import type { CommandResult, Meta } from '../results.ts';
+import { findUsageConflict } from './usage-conflict.ts';
+import type { Draft } from '../state/draft.ts';
+import { ENTITIES } from '../entities.ts';
+import type { Activity, Job, Print } from '../model.ts';
+import { lastPrintOn, runningPrints } from '../prints/handlers.ts';
+import { Copies } from '../quantities.ts';
+import { detachJob, reattachJob } from '../prints/accounting.ts';
+import { edit, refuse } from '../handler.ts';
+import { moveSpool } from '../spools/handlers.ts';
+import type { Id } from '../text.ts';
+import { weighedMg } from '../spools/weighing.ts';
+
+type RecordReader = (table: LoggedTable, id: Id) => object | undefined;
+
+const PRINT_ACTIONS: ReadonlySet<string> = new Set([
+  'printer.clear',
+  'job.start',
+  'job.changeSpool',
+  'job.finish',
+  'job.fail',
+  'job.cancel',
+]);
+
+export const isPrintAction = (action: string) => PRINT_ACTIONS.has(action);
+
+/** Whether the activity completed or reopened a job. */
+export const changesCompletion = ({ changes }: Activity) =>
+  changes.some(({ table, before }) => table === 'jobs' && before !== null && 'completedAt' in before);
+
+/** Returns null on success, otherwise a refusal. */
+export function undoPrintActivity(draft: Draft, activity: Activity, meta: Meta): CommandResult | null {
+  const { id, changes } = activity;
+  const read: RecordReader = (table, recordId) => draft.get(table, recordId);
+  const jobId = jobOf(draft, changes);
+  const job = jobId === null ? null : draft.get('jobs', jobId);
+  // The job has been archived.
+  if (job === undefined) return refuse({ code: 'notUndoable', params: { activity: id } });
+  const changed = changes.find((change) => !isUnchangedSince(change, read));
+  if (changed !== undefined)
+    return refuse({ code: 'changedSince', params: { kind: ENTITIES[changed.table].kind, id: changed.id } });
+  const conflict = findUsageConflict(changes, (recordId) => draft.get('prints', recordId));
+  if (conflict !== undefined)
+    return refuse({ code: 'changedSince', params: { kind: 'print', id: conflict } });
+  return job === null ? restorePlate(draft, activity) : restoreJob(draft, job, changes, meta);
+}
+
+/** Returns the affected job's id, or null if only a plate was cleared. */
+function jobOf(draft: Draft, changes: readonly ActivityChange[]): Id | null {
+  const job = changes.find(({ table }) => table === 'jobs');
+  if (job !== undefined) return job.id;
+  const print = changes.find(({ table }) => table === 'prints');
+  return print === undefined ? null : (draft.get('prints', print.id)?.job ?? '');
+}
+
+/** Job progress fields, which other copies may have changed since. */
+const COUNTS = ['copies', 'done', 'failed'] as const;
+const PROGRESS_FIELDS: ReadonlySet<string> = new Set([...COUNTS, 'status', 'completedAt']);
+/** Spool location fields. The spool may have been moved since. */
+const LOCATION = ['printer', 'slot', 'location'] as const;
+const LOCATION_FIELDS: ReadonlySet<string> = new Set(LOCATION);
+
+/** Fields of a new print that a weighing may have changed since. */
+const WEIGHING_FIELDS: ReadonlySet<string> = new Set(['usedMg']);
+
+function ignoredFields({ table, before }: ActivityChange): ReadonlySet<string> | null {
+  if (table === 'jobs') return PROGRESS_FIELDS;
+  if (table === 'spools') return LOCATION_FIELDS;
+  return table === 'prints' && before === null ? WEIGHING_FIELDS : null;
+}
+
+/**
+ * Whether a record is still as the change left it, ignoring fields that change independently of the print.
+ * Undo requires this.
+ */
+export function isUnchangedSince(change: ActivityChange, read: RecordReader): boolean {
+  const current = read(change.table, change.id);
+  const ignored = ignoredFields(change);
+  return (
+    current !== undefined &&
+    valuesAfter(change).every(
+      ([name, value]) => ignored?.has(name) === true || isSameValue(getField(current, name), value),
+    )
+  );
+}
+
+/** Undoes or redoes `printer.clear`. */
+function restorePlate(draft: Draft, { at, changes }: Activity): CommandResult | null {
+  for (const { id, before } of changes) {
+    const last = lastPrintOn(draft, id);
+    if (last?.endedAt === null) return refuse({ code: 'printing', params: { kind: 'printer', id } });
+    // A later print has used the plate.
+    if (last !== undefined && last.endedAt > at)
+      return refuse({ code: 'changedSince', params: { kind: 'printer', id } });
+    edit(draft, 'printers', id, before ?? {});
+  }
+  return null;
+}
+
+function restoreJob(
+  draft: Draft,
+  job: Job,
+  changes: readonly ActivityChange[],
+  meta: Meta,
+): CommandResult | null {
+  const change = changes.find(({ table }) => table === 'jobs');
+  const restored = change === undefined ? job : jobBefore(job, change, meta.at);
+  if (restored === null) return refuse({ code: 'over', params: { job: job.id } });
+  // The copy count may have been edited since.
+  if (restored.copies !== job.copies && !Copies.safeParse(restored.copies).success)
+    return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });
+  const before = { job, prints: runningPrints(draft, job) };
+  detachJob(draft, before);
+  for (const entry of changes) restoreRecord(draft, entry, job);
+  const overdrawn = changes.find((entry) => isOverdrawn(draft, entry));
+  if (overdrawn !== undefined)
+    return refuse({ code: 'changedSince', params: { kind: 'print', id: overdrawn.id } });
+  restoreSpoolLocations(draft, changes, meta);
+  return reattachJob(draft, restored, before);
+}
+
+/** Whether the change is to a print whose total usage is now less than its usage from earlier spools. */
+function isOverdrawn(draft: Draft, { table, id }: ActivityChange): boolean {
+  const print = table === 'prints' ? draft.get('prints', id) : undefined;
+  return print !== undefined && weighedMg(print) < 0;
+}
+
+/** Returns the job with the change reverted, or null if a later cancellation or completion prevents that. */
+function jobBefore(job: Job, change: ActivityChange, at: number): Job | null {
+  const before: Partial<Job> = change.before ?? {};
+  const after: Partial<Job> = change.after ?? {};
+  const isSameCancellation = after.status === 'Cancelled' && after.completedAt === job.completedAt;
+  if (job.status === 'Cancelled' && !isSameCancellation) return null;
+  if (before.status === 'Cancelled' && job.completedAt !== null) return null;
+  const [copies, done, failed] = COUNTS.map((name) => job[name] + (before[name] ?? 0) - (after[name] ?? 0));
+  const restored = { ...job, ...before, copies: copies ?? 0, done: done ?? 0, failed: failed ?? 0 };
+  if (before.status === 'Cancelled') return restored;
+  if (restored.done < restored.copies) return { ...restored, status: 'Queued', completedAt: null };
+  return { ...restored, status: 'Done', completedAt: before.completedAt ?? job.completedAt ?? at };
+}
+
+/**
+ * Restores a printer, a print or a spool's weight. A print whose start is undone is cancelled with zero
+ * duration.
+ */
+function restoreRecord(draft: Draft, { table, id, before }: ActivityChange, job: Job): void {
+  if (table === 'printers') edit(draft, 'printers', id, before ?? {});
+  if (table === 'spools' && before !== null && 'remainingMg' in before)
+    edit(draft, 'spools', id, { remainingMg: Number(before.remainingMg) });
+  const print = table === 'prints' ? draft.get('prints', id) : undefined;
+  if (print === undefined) return;
+  const restored: Print = {
+    ...print,
+    ...(before ?? { outcome: 'cancelled', endedAt: print.startedAt, usedMg: 0 }),
+  };
+  draft.put('prints', { ...restored, plannedMg: restoredPlannedMg(print, restored, job) });
+}
+
+/** The amount to reserve for the restored print. */
+function restoredPlannedMg(print: Print, restored: Print, { weightMg }: Job): number | null {
+  if (print.plannedMg === null || restored.outcome !== 'running') return print.plannedMg;
+  if (print.outcome === 'running') {
+    // Zero means that usage may have exceeded the plan, so fall back to the job's weight.
+    const totalMg = print.plannedMg === 0 ? weightMg : print.plannedMg + print.usedMg;
+    return Math.max(0, totalMg - restored.usedMg);
+  }
+  return print.plannedMg === 0 && restored.usedMg === 0 ? weightMg : print.plannedMg;
+}
+
+/**
+ * Returns spools that have not moved since to their previous location. Best effort: a failed move does not
+ * block the undo.
+ */
+function restoreSpoolLocations(draft: Draft, changes: readonly ActivityChange[], meta: Meta): void {
+  const moves = changes.flatMap(({ table, id, before, after }) => {
+    const spool = table === 'spools' ? draft.get('spools', id) : undefined;
+    if (spool === undefined || before === null || after === null) return [];
+    const isUnmoved = LOCATION.every((name) => !(name in after) || isSameValue(spool[name], after[name]));
+    if (!isUnmoved || !LOCATION.some((name) => name in before)) return [];
+    const { printer, slot, location } = { ...spool, ...before };
+    return [{ id, printer, slot, location }];
+  });
+  // Two passes, because one spool may occupy another's old slot.
+  for (const move of [...moves, ...moves]) moveSpool.handle(draft, move, meta);
+}

@@ -1,0 +1,224 @@
+/**
+ * Undoes an activity, provided that every record it changed is still as it left it. Changes are reverted
+ * through the ordinary command handlers, so an undo passes the same checks as a manual change. Print events
+ * are in `undo-print.ts`.
+ */
+import { z } from 'zod';
+import { type ActivityChange, getField, valuesAfter, isSameValue } from './activity.ts';
+import type { CommandResult, Meta } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import { ENTITIES } from '../entities.ts';
+import { editFilament, restoreFilament, retireFilament } from '../filaments/handlers.ts';
+import { editJob } from '../jobs/handlers.ts';
+import type { Activity, Job, Print, Printer } from '../model.ts';
+import { currentPlannedMg, setUsage, weighedMg } from '../spools/weighing.ts';
+import { editPrinter, restorePrinter, retirePrinter } from '../printers/handlers.ts';
+import { cancelJob } from '../prints/handlers.ts';
+import { changesCompletion, isPrintAction, undoPrintActivity } from './undo-print.ts';
+import { accept, command, type CommandDefinition, edit, refuse } from '../handler.ts';
+import {
+  editSpool,
+  moveSpool,
+  restoreSpool,
+  retireSpool,
+  setWeight,
+  weighSpool,
+} from '../spools/handlers.ts';
+import { Id } from '../text.ts';
+
+/** Maximum number of activities in one undo list. */
+export const MAX_UNDO = 200;
+/** An undo list stops after activities with this many records in total, so that it cannot stall the event loop. */
+export const MAX_UNDO_RECORDS = 1_000;
+
+const Undo = z.object({
+  id: z
+    .union([
+      Id,
+      z.array(Id).min(1, 'must not be empty').max(MAX_UNDO, `must be at most ${MAX_UNDO} activities`),
+    ])
+    .meta({
+      description:
+        'An activity, or a list to undo in order (newest first). For a list, the response has the undone activities in ' +
+        `"ids" and the refused ones in "conflicts". It stops after ${MAX_UNDO_RECORDS} records; send the rest again.`,
+    }),
+});
+
+/** False for membership events, which change no records. */
+export const isUndoable = ({ changes }: Activity) => changes.length > 0;
+
+/** Whether `record` exists and still has the values that `change` gave it. */
+export const isUnchanged = (change: ActivityChange, record: object | undefined) =>
+  record !== undefined &&
+  valuesAfter(change).every(([name, value]) => isSameValue(getField(record, name), value));
+
+type ActivityLookup = (activity: Id) => Activity | undefined;
+
+/** Follows a chain of undos back to the original command's type. */
+function originalAction(activity: Activity, getActivity: ActivityLookup): string {
+  let first = activity;
+  while (first.undoes !== null) {
+    const undone = getActivity(first.undoes);
+    if (undone === undefined) break;
+    first = undone;
+  }
+  return first.action;
+}
+
+export const undoActivity = command(Undo, (draft, { id }, meta) => {
+  if (Array.isArray(id)) throw new TypeError('`apply` splits an undo list into single commands');
+  const getActivity: ActivityLookup = (activityId) => draft.getArchived('activity', activityId);
+  const activity = getActivity(id);
+  if (activity === undefined) return refuse({ code: 'notFound', params: { kind: 'activity', id } });
+  const action = originalAction(activity, getActivity);
+  if (!isUndoable(activity)) return refuse({ code: 'notUndoable', params: { activity: id } });
+  if (isPrintAction(action)) return undoPrintActivity(draft, activity, meta) ?? accept(id);
+  // A job also ends when its copies are reduced or its creation is undone.
+  if (changesCompletion(activity)) return undoCompletingEdit(draft, activity, meta) ?? accept(id);
+  return revertAll(draft, activity, action, meta) ?? accept(id);
+});
+
+/** `undoPrintActivity` adjusts copies by a delta, so the same edit must not be undone twice. */
+function undoCompletingEdit(draft: Draft, activity: Activity, meta: Meta): CommandResult | null {
+  const edited = activity.changes.find(({ table, after }) => table === 'jobs' && after?.copies !== undefined);
+  const job = edited && draft.get('jobs', edited.id);
+  if (job !== undefined && job.copies !== edited?.after?.copies)
+    return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });
+  return undoPrintActivity(draft, activity, meta);
+}
+
+/**
+ * Returns the refusal, or null if every change was reverted.
+ * @param action the command at the start of the undo chain
+ */
+function revertAll(draft: Draft, activity: Activity, action: string, meta: Meta): CommandResult | null {
+  const changes =
+    action === 'spool.create' ? withoutSharedFilament(draft, activity.changes) : activity.changes;
+  // Since the weighing, the print may have changed spool or had its usage reduced.
+  const [spool, print] = (['spools', 'prints'] as const).map((name) =>
+    changes.find(({ table }) => table === name),
+  );
+  const running = print && draft.get('prints', print.id);
+  if (spool && running && (running.spool !== spool.id || weighedMg(running) < usageDelta(print)))
+    return refuse({ code: 'changedSince', params: { kind: 'print', id: running.id } });
+  for (const change of changes) {
+    const { table, id } = change;
+    const record = draft.get(table, id) ?? (table === 'jobs' ? draft.getArchived(table, id) : undefined);
+    if (!isUnchanged(change, record))
+      return refuse({ code: 'changedSince', params: { kind: ENTITIES[table].kind, id } });
+  }
+  for (const change of changes.toSorted((a, b) => phaseOf(a) - phaseOf(b))) {
+    const answer = revert(draft, activity.id, change, meta);
+    if (!answer.ok) return answer;
+  }
+  return null;
+}
+
+/** Whether reverting the change takes its record out of use. Records are never deleted. */
+const removesRecord = ({ before }: ActivityChange) => before === null || before.retired === true;
+
+/** Keeps a filament that was created together with spools if other spools now use it. */
+function withoutSharedFilament(draft: Draft, changes: readonly ActivityChange[]): readonly ActivityChange[] {
+  const spools = changes.filter(({ table }) => table === 'spools');
+  const isShared = changes.some(
+    (change) =>
+      change.table === 'filaments' &&
+      removesRecord(change) &&
+      (draft.get('filaments', change.id)?.spools ?? 0) > spools.length,
+  );
+  return isShared ? spools : changes;
+}
+
+/** Spools refer to filaments and printers, so those are restored first and retired last. */
+function phaseOf(change: ActivityChange): number {
+  if (change.table !== 'filaments' && change.table !== 'printers') return 0;
+  return removesRecord(change) ? 1 : -1;
+}
+
+/** The usage that a weighing attributed to a print. */
+const usageDelta = ({ before, after }: ActivityChange) =>
+  Number(after?.usedMg ?? 0) - Number(before?.usedMg ?? 0);
+
+const LIFECYCLE = {
+  filaments: { retire: retireFilament, restore: restoreFilament },
+  spools: { retire: retireSpool, restore: restoreSpool },
+  printers: { retire: retirePrinter, restore: restorePrinter },
+} as const;
+
+function revert(draft: Draft, activity: Id, change: ActivityChange, meta: Meta): CommandResult {
+  const { table, id, before } = change;
+  if (table === 'jobs' && before === null) return cancelJob.handle(draft, { id, used: [] }, meta);
+  if (table !== 'jobs' && table !== 'prints') {
+    const { retire, restore } = LIFECYCLE[table];
+    if (removesRecord(change)) return retire.handle(draft, { id }, meta);
+    if (before?.retired === false) {
+      const restored = restore.handle(draft, { id }, meta);
+      if (!restored.ok) return restored;
+    }
+  }
+  return revertFields(draft, activity, change, before ?? {}, meta);
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+function revertFields(
+  draft: Draft,
+  activity: Id,
+  { table, id }: ActivityChange,
+  before: Fields,
+  meta: Meta,
+): CommandResult {
+  /** Runs a command's handler with the fields of `before` that its schema accepts. */
+  const runHandler = <S extends z.ZodObject>({ schema, handle }: CommandDefinition<S>): CommandResult => {
+    const body = schema.safeParse({ ...before, id }).data;
+    return body === undefined
+      ? refuse({ code: 'notUndoable', params: { activity } })
+      : handle(draft, body, meta);
+  };
+  switch (table) {
+    case 'filaments':
+      return runHandler(editFilament);
+    case 'printers': {
+      const { state } = before as Partial<Printer>;
+      // A later start has cleared the plate.
+      if (state === 'plate' && draft.get('printers', id)?.print !== null)
+        return refuse({ code: 'printing', params: { kind: 'printer', id } });
+      if (state !== undefined) return edit(draft, 'printers', id, { state });
+      return runHandler(editPrinter);
+    }
+    case 'spools':
+      if ('remainingMg' in before) return runHandler(command(weighSpool.schema, setWeight));
+      if ('slot' in before || 'location' in before || 'printer' in before) {
+        const spool = draft.get('spools', id);
+        const { printer = null, slot = null, location = '' } = { ...spool, ...before };
+        return moveSpool.handle(draft, { id, printer, slot, location }, meta);
+      }
+      return runHandler(editSpool);
+    case 'jobs': {
+      const { held, rank, orderDueAt, priority } = before as Partial<Job>;
+      // Editing the due date resets the sort date, which a move may have set independently.
+      const sortDate = draft.get('jobs', id)?.orderDueAt;
+      const answer = runHandler(editJob);
+      const current = draft.get('jobs', id);
+      if (!answer.ok || current === undefined) return answer;
+      const affectsQueue = held !== undefined || rank !== undefined || orderDueAt !== undefined;
+      if (current.completedAt !== null && affectsQueue) return refuse({ code: 'over', params: { job: id } });
+      return edit(draft, 'jobs', id, {
+        ...{ held, rank, priority },
+        orderDueAt: orderDueAt === undefined ? sortDate : orderDueAt,
+      });
+    }
+    case 'prints': {
+      // Reverts a mid-print weighing. Once the print has ended, its final usage supersedes that.
+      const print = draft.get('prints', id);
+      if (print?.outcome !== 'running')
+        return refuse({ code: 'changedSince', params: { kind: 'print', id } });
+      const { usedMg = print.usedMg } = before as Partial<Print>;
+      // The print's planned amount may have shrunk since.
+      if (usedMg - print.usedMg > currentPlannedMg(draft, print))
+        return refuse({ code: 'changedSince', params: { kind: 'print', id } });
+      setUsage(draft, print, usedMg);
+      return accept(id);
+    }
+  }
+}

@@ -1,0 +1,63 @@
+import { z } from 'zod';
+import { isSameValue } from './activity/activity.ts';
+import type { CommandResult, Meta, Refusal } from './results.ts';
+import type { Draft } from './state/draft.ts';
+import { ENTITIES, type EntityTable } from './entities.ts';
+import type { Entities } from './model.ts';
+import { Id } from './text.ts';
+
+/**
+ * A command's body schema and its handler. The schema rejects malformed input before it reaches the log. The handler
+ * runs on every workstation and must be deterministic; if it refuses, the draft is discarded.
+ */
+export type CommandDefinition<S extends z.ZodObject = z.ZodObject> = Readonly<{
+  schema: S;
+  handle: (draft: Draft, body: z.output<S>, meta: Meta) => CommandResult;
+}>;
+
+export function command<S extends z.ZodObject>(
+  schema: S,
+  handle: CommandDefinition<S>['handle'],
+): CommandDefinition<S> {
+  return { schema, handle };
+}
+
+/** The body of a command that acts on one record. */
+export const ById = z.object({ id: Id });
+
+export const accept = (id: Id): CommandResult => ({ ok: true, id });
+/** Distinguishes a command result from a record, for helpers that return either. */
+export const isResult = (value: object): value is CommandResult => 'ok' in value;
+export const NO_PARAMS = Object.freeze({});
+export const refuse = (refusal: Refusal): CommandResult => ({ ok: false, refusal });
+
+export const duplicateId = (table: EntityTable, id: Id) =>
+  refuse({ code: 'duplicateId', params: { kind: ENTITIES[table].kind, id } });
+export const notFound = (table: EntityTable, id: Id) =>
+  refuse({ code: 'notFound', params: { kind: ENTITIES[table].kind, id } });
+export const retired = (table: EntityTable, id: Id) =>
+  refuse({ code: 'retired', params: { kind: ENTITIES[table].kind, id } });
+export const notRetired = (table: EntityTable, id: Id) =>
+  refuse({ code: 'notRetired', params: { kind: ENTITIES[table].kind, id } });
+export const inUse = (table: EntityTable, id: Id, by: 'jobs' | 'spools') =>
+  refuse({ code: 'inUse', params: { kind: ENTITIES[table].kind, id, by } });
+
+/** Updates the given fields of an entity. Writes nothing if no value changes. */
+export function edit<T extends EntityTable>(
+  draft: Draft,
+  table: T,
+  id: Id,
+  fields: Partial<Entities[T]>,
+): CommandResult {
+  const entity = draft.get(table, id);
+  if (entity === undefined) return notFound(table, id);
+  let edited: Entities[T] | null = null;
+  for (const name of Object.keys(fields) as (keyof Entities[T] & string)[]) {
+    const value = fields[name];
+    if (value === undefined || isSameValue(entity[name], value)) continue;
+    edited ??= { ...entity };
+    edited[name] = value;
+  }
+  if (edited !== null) draft.put(table, edited);
+  return accept(id);
+}

@@ -1,0 +1,192 @@
+/**
+ * Command handlers for jobs. A job goes from Queued to Running while a copy prints, then back to Queued, or
+ * to Done after the last copy. It can be Cancelled while queued or running. Waiting copies reserve filament
+ * (`reservations.ts`); `../prints/` handles the printing.
+ */
+import { z } from 'zod';
+import type { CommandResult, Meta } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import { createSchema, editSchema, fieldNames, type InputsOf, inputsOf, newRecord } from '../fields.ts';
+import { jobFields } from './schema.ts';
+import type { Job, JobStatus } from '../model.ts';
+import { isSameSource, adjustReservation, reservationMg, tryReserve, waitingCopies } from './reservations.ts';
+import { Copies } from '../quantities.ts';
+import { accept, ById, command, duplicateId, edit, notFound, refuse, retired } from '../handler.ts';
+import { isSameValue } from '../activity/activity.ts';
+import { Id } from '../text.ts';
+
+/** Base of the ranks given to new jobs, which follow the order of the log. */
+const FIRST_RANK = 2 ** 42;
+/** Gives each job in a batch its own rank. Must exceed `MAX_BATCH`. */
+const RANKS_PER_ENTRY = 1_024;
+
+type JobInputs = InputsOf<typeof jobFields>;
+
+export const createJob = command(createSchema(jobFields), (draft, { id, ...inputs }, meta) => {
+  if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
+  return addJob(draft, id, inputs, meta);
+});
+
+function addJob(
+  draft: Draft,
+  requestedId: Id | undefined,
+  inputs: JobInputs,
+  { at, index, position = 0 }: Meta,
+): CommandResult {
+  const invalid = checkAssignment(draft, inputs);
+  if (invalid !== null) return invalid;
+  const job = newRecord(jobFields, {
+    ...inputs,
+    id: '',
+    createdAt: at,
+    orderDueAt: inputs.dueAt,
+    rank: FIRST_RANK + index + position / RANKS_PER_ENTRY,
+  });
+  const refusal = tryReserve(draft, job, reservationMg(job));
+  if (refusal !== null) return refusal;
+  const id = requestedId ?? draft.newId('jobs');
+  draft.put('jobs', { ...job, id });
+  adjustOpenJobs(draft, job.printer, 1);
+  return accept(id);
+}
+
+/** Returns a refusal if the printer or spool is missing or retired, otherwise null. */
+function checkAssignment(
+  draft: Draft,
+  { printer, spool }: Pick<Job, 'printer' | 'spool'>,
+): CommandResult | null {
+  const [onPrinter, fromSpool] = [
+    printer && draft.get('printers', printer),
+    spool && draft.get('spools', spool),
+  ];
+  if (onPrinter === undefined) return notFound('printers', printer ?? '');
+  if (fromSpool === undefined) return notFound('spools', spool ?? '');
+  if (onPrinter && onPrinter.retired) return retired('printers', onPrinter.id);
+  if (fromSpool && fromSpool.retired) return retired('spools', fromSpool.id);
+  return null;
+}
+
+export function adjustOpenJobs(draft: Draft, printer: Id | null, by: 1 | -1): void {
+  const record = printer === null ? undefined : draft.get('printers', printer);
+  if (record !== undefined) draft.put('printers', { ...record, openJobs: record.openJobs + by });
+}
+
+/**
+ * If the original spool is retired or has too little left, the new job requires its material and colour
+ * instead.
+ */
+export const repeatJob = command(
+  z.object({ id: Id.optional(), job: Id, copies: Copies.optional() }),
+  (draft, { id, job: old, copies }, meta) => {
+    if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
+    const job = draft.get('jobs', old) ?? draft.getArchived('jobs', old);
+    if (job === undefined) return notFound('jobs', old);
+    const inputs = { ...job, copies: copies ?? job.copies, dueAt: null };
+    const spool = job.spool === null ? undefined : draft.get('spools', job.spool);
+    const filament = spool && draft.get('filaments', spool.filament);
+    const hasEnough =
+      spool && !spool.retired && spool.remainingMg - spool.reservedMg >= inputs.copies * job.weightMg;
+    const fromSpool =
+      filament === undefined || hasEnough
+        ? {}
+        : { spool: null, material: filament.material, colour: filament.colour };
+    const printer = job.printer === null ? undefined : draft.get('printers', job.printer);
+    return addJob(
+      draft,
+      id,
+      {
+        ...inputsOf(jobFields, { ...inputs, ...fromSpool }),
+        printer: printer && !printer.retired ? printer.id : null,
+      },
+      meta,
+    );
+  },
+);
+
+/** The fields that an edit would change. */
+const changedFields = (fields: Partial<Job>, job: Job) =>
+  fieldNames(jobFields).filter((name) => fields[name] !== undefined && !isSameValue(fields[name], job[name]));
+
+export const editJob = command(editSchema(jobFields), (draft, { id, ...fields }, meta) => {
+  const job = draft.get('jobs', id);
+  if (job === undefined) return editArchivedJob(draft, id, fields);
+  const changed = changedFields(fields, job);
+  const requirement = changed.find((name) => jobFields[name].lockedWhen === 'printing');
+  const needsOpenJob =
+    requirement !== undefined || changed.some((name) => jobFields[name].lockedWhen === 'finished');
+  if (!needsOpenJob) return edit(draft, 'jobs', id, withQueueDate(job, fields));
+  if (job.completedAt !== null) return refuse({ code: 'over', params: { job: id } });
+  if (requirement !== undefined && job.running > 0)
+    return refuse({ code: 'running', params: { job: id, field: requirement } });
+  return replaceJob(draft, job, { ...job, ...omitUndefined(withQueueDate(job, fields)) }, meta);
+});
+
+/** A new due date also resets the date that the queue sorts by. */
+function withQueueDate(job: Job, fields: Partial<Job>): Partial<Job> {
+  const { dueAt } = fields;
+  return dueAt === undefined || dueAt === job.dueAt ? fields : { ...fields, orderDueAt: dueAt };
+}
+
+const omitUndefined = (fields: Partial<Job>): Partial<Job> =>
+  Object.fromEntries(Object.entries(fields).filter(([, value]: [string, unknown]) => value !== undefined));
+
+/** Replaces a job with its edited version and updates its reservation. */
+function replaceJob(draft: Draft, job: Job, edited: Job, { at }: Meta): CommandResult {
+  if (edited.copies < Math.max(1, edited.done + edited.running))
+    return refuse({ code: 'tooFewCopies', params: { job: job.id, copies: edited.done + edited.running } });
+  const reassigned = edited.printer !== job.printer || edited.spool !== job.spool;
+  // Its spool may have been retired while the last copy was printing from another.
+  const needsMore = reservationMg(edited) > reservationMg(job);
+  const invalid = reassigned || needsMore ? checkAssignment(draft, edited) : null;
+  if (invalid !== null) return invalid;
+  adjustReservation(draft, job, -reservationMg(job));
+  // Shrinking a reservation is always allowed, even if the source is overbooked.
+  if (isSameSource(job, edited) && reservationMg(edited) <= reservationMg(job))
+    adjustReservation(draft, edited, reservationMg(edited));
+  else {
+    const refusal = tryReserve(draft, edited, reservationMg(edited));
+    if (refusal !== null) return refusal;
+  }
+  adjustOpenJobs(draft, job.printer, -1);
+  adjustOpenJobs(draft, edited.printer, 1);
+  draft.put('jobs', edited);
+  if (waitingCopies(edited) === 0 && edited.running === 0) closeJob(draft, edited, 'Done', at);
+  return accept(job.id);
+}
+
+/** Only descriptive fields of an archived job can be edited. */
+function editArchivedJob(draft: Draft, id: Id, fields: Partial<Job>): CommandResult {
+  const job = draft.getArchived('jobs', id);
+  if (job === undefined) return notFound('jobs', id);
+  const changed = changedFields(fields, job);
+  if (changed.some((name) => jobFields[name].lockedWhen !== undefined))
+    return refuse({ code: 'over', params: { job: id } });
+  if (changed.length > 0) draft.updateArchived(job, { ...job, ...omitUndefined(fields) });
+  return accept(id);
+}
+
+export const holdJob = command(ById.extend({ held: z.boolean() }), (draft, { id, held }) => {
+  const job = draft.get('jobs', id) ?? draft.getArchived('jobs', id);
+  if (job === undefined) return notFound('jobs', id);
+  if (job.completedAt !== null) return refuse({ code: 'over', params: { job: id } });
+  return edit(draft, 'jobs', id, { held });
+});
+
+/** Returns the job if its status is in `from`, otherwise a refusal of the transition to `to`. */
+export function jobForTransition(
+  draft: Draft,
+  id: Id,
+  from: readonly JobStatus[],
+  to: JobStatus,
+): Job | CommandResult {
+  const job = draft.get('jobs', id) ?? draft.getArchived('jobs', id);
+  if (job === undefined) return notFound('jobs', id);
+  if (from.includes(job.status)) return job;
+  return refuse({ code: 'invalidTransition', params: { job: id, from: job.status, to } });
+}
+
+/** Completes a job that has no running or waiting copies. */
+export function closeJob(draft: Draft, job: Job, status: 'Done' | 'Cancelled', at: number): void {
+  draft.put('jobs', { ...job, status, held: false, completedAt: at });
+  adjustOpenJobs(draft, job.printer, -1);
+}

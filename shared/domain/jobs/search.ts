@@ -1,0 +1,63 @@
+/** Job search, shared by the UI and the workstation's archive. */
+import type { Filament, Job, Print, Spool } from '../model.ts';
+
+export const normaliseQuery = (search: string): string => search.trim().toLowerCase();
+
+type SearchableJob = Pick<
+  Job,
+  'id' | 'file' | 'printer' | 'spool' | 'note' | 'customer' | 'material' | 'colour' | 'print'
+>;
+
+/** Related records that a search also looks at. */
+export type SearchContext = Readonly<{
+  prints: Readonly<{ get: (id: string) => Pick<Print, 'printer'> | undefined }>;
+  spools: ReadonlyMap<string, Pick<Spool, 'filament'>>;
+  filaments: ReadonlyMap<string, Pick<Filament, 'maker' | 'material' | 'colour'>>;
+}>;
+
+/** A filament's searchable text, in lower case. */
+export const filamentText = ({
+  maker,
+  material,
+  colour,
+}: Pick<Filament, 'maker' | 'material' | 'colour'>): string => `${maker} ${material} ${colour}`.toLowerCase();
+
+/** Splits a query into terms, each of which may match a different field. */
+export const splitTerms = (query: string): readonly string[] =>
+  query.split(/\s+/).filter((term) => term !== '');
+
+/**
+ * Whether every lower-case term occurs in one of the job's searchable fields. An empty list matches all jobs.
+ * @param context resolves the printer that ran the job and the filament on its spool
+ */
+export function matchesTerms(job: SearchableJob, terms: readonly string[], context: SearchContext): boolean {
+  if (terms.length === 0) return true;
+  const { id, file, printer, spool, note, customer, material, colour } = job;
+  const own = [id, file, printer, spool, note, customer, material, colour].map((text) =>
+    (text ?? '').toLowerCase(),
+  );
+  const isIn = (texts: readonly string[], term: string) => texts.some((text) => text.includes(term));
+  const unmatched = terms.filter((term) => !isIn(own, term));
+  if (unmatched.length === 0) return true;
+  const filament = context.filaments.get(context.spools.get(spool ?? '')?.filament ?? '');
+  const related = [
+    (context.prints.get(job.print ?? '')?.printer ?? '').toLowerCase(),
+    filament === undefined ? '' : filamentText(filament),
+  ];
+  return unmatched.every((term) => isIn(related, term));
+}
+
+/** A completion time range: `from` inclusive, `to` exclusive, null for unbounded. */
+export type TimeRange = Readonly<{ from: number | null; to: number | null }>;
+
+export const ANY_TIME: TimeRange = { from: null, to: null };
+
+/** An unfinished job matches only the unbounded range. */
+export function isCompletedWithin(
+  { completedAt }: Pick<Job, 'completedAt'>,
+  { from, to }: TimeRange,
+): boolean {
+  if (from === null && to === null) return true;
+  if (completedAt === null) return false;
+  return (from === null || completedAt >= from) && (to === null || completedAt < to);
+}

@@ -1,0 +1,142 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { apply } from '../apply.ts';
+import { CommandSchema } from '../commands.ts';
+import { type JobSuggestions, waitingJob, waitingJobs } from './suggest.ts';
+import { commandLogs } from '../testing/commands.ts';
+import { metaOf } from '../testing/meta.ts';
+import { job, ShopFixture, printer, spool } from '../testing/shop-fixture.ts';
+
+const G = 1_000;
+const suggest = (fixture: ShopFixture, id: string) => waitingJob(fixture, fixture.job(id));
+const printers = ({ places }: JobSuggestions) => places.map((place) => place.printer);
+const codes = ({ reasons }: JobSuggestions) => reasons.map(({ code }) => code);
+
+describe('suggestions for a job', () => {
+  it('prefer printers with the filament loaded, then the longest idle', () => {
+    const fixture = new ShopFixture().do(
+      printer('P1'),
+      printer('P2'),
+      printer('P3'),
+      spool('S1'),
+      spool('S2'),
+      spool('S3'),
+    );
+    fixture.do({ type: 'spool.move', id: 'S2', printer: 'P3', slot: 1 });
+    fixture.do(
+      job('X'),
+      { type: 'job.start', id: 'X', printer: 'P1', spool: 'S1' },
+      { type: 'job.finish', id: 'X' },
+    );
+    fixture.do({ type: 'printer.clear', id: 'P1' }, { type: 'spool.move', id: 'S1', location: 'Shelf' });
+    fixture.do(job('A'));
+    expect(suggest(fixture, 'A')).toEqual({
+      job: 'A',
+      held: false,
+      reasons: [],
+      places: [
+        { printer: 'P3', spool: 'S2', changes: 0, obstacles: [] },
+        { printer: 'P2', spool: 'S1', changes: 1, obstacles: [] },
+        { printer: 'P1', spool: 'S1', changes: 1, obstacles: [] },
+      ],
+    });
+  });
+
+  it('prefer the emptiest spool that has enough', () => {
+    const fixture = new ShopFixture().do(
+      printer('P1'),
+      spool('S1'),
+      spool('S2', { remainingMg: 99 * G }),
+      spool('S3', { remainingMg: 150 * G }),
+    );
+    expect(suggest(fixture.do(job('A')), 'A').places[0]).toMatchObject({ spool: 'S3', changes: 1 });
+  });
+
+  it('report an uncleared plate, a busy printer or maintenance', () => {
+    const fixture = new ShopFixture().do(
+      printer('P1'),
+      printer('P2'),
+      printer('P3'),
+      spool('S1'),
+      job('X', { copies: 2 }),
+      job('A'),
+    );
+    fixture.do(
+      { type: 'job.start', id: 'X', printer: 'P1', spool: 'S1' },
+      { type: 'printer.maintain', id: 'P2', on: true },
+    );
+    fixture.do(
+      spool('S2'),
+      { type: 'job.start', id: 'X', printer: 'P3', spool: 'S2' },
+      { type: 'job.finish', id: 'X', print: 'P-0002' },
+    );
+    const waiting = suggest(fixture, 'A');
+    expect(printers(waiting)[0]).toBe('P3');
+    expect(codes(waiting)).toEqual(['plate']);
+    expect(
+      new Map(waiting.places.map((place) => [place.printer, place.obstacles.map(({ code }) => code)])),
+    ).toEqual(
+      new Map([
+        ['P3', ['plate']],
+        ['P1', ['busy']],
+        ['P2', ['maintenance']],
+      ]),
+    );
+  });
+
+  it('report the mismatches of the closest printer if none fits', () => {
+    const fixture = new ShopFixture().do(
+      printer('P1', { nozzlesUm: [400], tags: [] }),
+      printer('P2', { nozzlesUm: [400], tags: ['dry'] }),
+      spool('S1'),
+      job('A', { nozzleUm: 600, tags: ['dry'] }),
+    );
+    expect(suggest(fixture, 'A')).toMatchObject({ places: [], reasons: [{ code: 'nozzle', wantsUm: 600 }] });
+    expect(codes(suggest(new ShopFixture().do(spool('S1'), job('A')), 'A'))).toEqual(['noPrinter']);
+  });
+
+  it('report what is left on the assigned or fullest matching spool', () => {
+    const fixture = new ShopFixture().do(
+      printer('P1'),
+      spool('S1'),
+      job('A', { weightMg: 230 * G, copies: 2 }),
+      job('B', { spool: 'S1' }),
+    );
+    fixture.do({ type: 'spool.weigh', id: 'S1', remainingMg: 90 * G });
+    expect(suggest(fixture, 'A').reasons).toEqual([{ code: 'grams', wantsMg: 230 * G, freeMg: 0 }]);
+    expect(suggest(fixture, 'B').reasons).toEqual([{ code: 'grams', wantsMg: 100 * G, freeMg: 90 * G }]);
+  });
+
+  it('give no other reason if the job is on hold', () => {
+    const fixture = new ShopFixture().do(printer('P1'), spool('S1'), job('A'), {
+      type: 'job.hold',
+      id: 'A',
+      held: true,
+    });
+    expect(suggest(fixture, 'A')).toMatchObject({ held: true, reasons: [] });
+  });
+});
+
+it('a suggested placement can start only if it has no obstacles', () => {
+  let started = 0;
+  fc.assert(
+    fc.property(commandLogs, (log) => {
+      const fixture = new ShopFixture();
+      for (const command of log) fixture.try(command);
+      for (const { job: id, held, places } of waitingJobs(fixture)) {
+        if (held) continue;
+        for (const { printer: on, spool: from, obstacles } of places) {
+          const start = CommandSchema.parse({ type: 'job.start', id, printer: on, spool: from ?? undefined });
+          const { answer } = apply(fixture, start, metaOf(9_999));
+          if (obstacles.length > 0) expect([answer.ok, obstacles]).toEqual([false, obstacles]);
+          // The spool's filament may be fully reserved by material or colour for other jobs.
+          else if (!answer.ok) expect(answer.refusal.code).toBe('insufficientFilament');
+          else started += 1;
+        }
+      }
+    }),
+    { numRuns: 600 },
+  );
+  // Typically 260 ± 20. The bound guards against a vacuous test and is loose enough not to flake.
+  expect(started).toBeGreaterThan(100);
+});

@@ -1,0 +1,77 @@
+/** Command handlers for printers. */
+import { z } from 'zod';
+import { createSchema, editSchema, newRecord } from '../fields.ts';
+import { printerFields } from './schema.ts';
+import {
+  accept,
+  ById,
+  command,
+  duplicateId,
+  edit,
+  inUse,
+  notFound,
+  notRetired,
+  refuse,
+  retired,
+} from '../handler.ts';
+import { unload } from './slots.ts';
+
+export const createPrinter = command(
+  createSchema(printerFields),
+  (draft, { id: requestedId, ...fields }, { at }) => {
+    if (requestedId !== undefined && draft.get('printers', requestedId))
+      return duplicateId('printers', requestedId);
+    const id = requestedId ?? draft.newId('printers');
+    draft.put('printers', newRecord(printerFields, { ...fields, id, createdAt: at }));
+    return accept(id);
+  },
+);
+
+export const editPrinter = command(editSchema(printerFields), (draft, { id, ...fields }) => {
+  const printer = draft.get('printers', id);
+  if (printer === undefined) return notFound('printers', id);
+  const displaced =
+    fields.slots === undefined
+      ? undefined
+      : printer.loaded.slice(fields.slots).find((spool) => spool !== null);
+  if (displaced !== undefined) {
+    const slot = printer.loaded.indexOf(displaced) + 1;
+    return refuse({ code: 'slotTaken', params: { printer: id, slot, spool: displaced } });
+  }
+  return edit(draft, 'printers', id, fields);
+});
+
+export const clearPrinter = command(ById, (draft, { id }) => {
+  const printer = draft.get('printers', id);
+  if (printer === undefined) return notFound('printers', id);
+  if (printer.state !== 'plate') return refuse({ code: 'plateClear', params: { printer: id } });
+  draft.put('printers', { ...printer, state: 'ready' });
+  return accept(id);
+});
+
+/** Ending maintenance implies that the plate is clear. A running print is not affected. */
+export const maintainPrinter = command(ById.extend({ on: z.boolean() }), (draft, { id, on }) => {
+  const printer = draft.get('printers', id);
+  if (printer === undefined) return notFound('printers', id);
+  if (printer.retired) return retired('printers', id);
+  if (on) return edit(draft, 'printers', id, { state: 'maintenance' });
+  return printer.state === 'maintenance' ? edit(draft, 'printers', id, { state: 'ready' }) : accept(id);
+});
+
+export const retirePrinter = command(ById, (draft, { id }) => {
+  const printer = draft.get('printers', id);
+  if (printer === undefined) return notFound('printers', id);
+  if (printer.retired) return retired('printers', id);
+  if (printer.openJobs > 0 || printer.print !== null) return inUse('printers', id, 'jobs');
+  for (const spool of printer.loaded) if (spool !== null) unload(draft, spool, '');
+  draft.put('printers', { ...(draft.get('printers', id) ?? printer), retired: true });
+  return accept(id);
+});
+
+export const restorePrinter = command(ById, (draft, { id }) => {
+  const printer = draft.get('printers', id);
+  if (printer === undefined) return notFound('printers', id);
+  if (!printer.retired) return notRetired('printers', id);
+  draft.put('printers', { ...printer, retired: false });
+  return accept(id);
+});

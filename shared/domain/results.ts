@@ -1,0 +1,91 @@
+/**
+ * The results of `apply`. Refusals are codes with parameters, formatted by
+ * `shared/contract/refusal-messages.ts`.
+ */
+import type { Mismatch } from './jobs/fit.ts';
+import type { JobStatus } from './model.ts';
+import type { Id } from './text.ts';
+
+export type Kind = 'filament' | 'spool' | 'printer' | 'job' | 'print' | 'activity';
+
+type RefusalOf<Code extends string, Params extends Readonly<Record<string, unknown>>> = Readonly<{
+  code: Code;
+  params: Readonly<Params>;
+}>;
+
+/** Every reason for refusing a command, with its message parameters. */
+export type Refusal =
+  | RefusalOf<'duplicateId', { kind: Kind; id: Id }>
+  | RefusalOf<'notFound', { kind: Kind; id: Id }>
+  | RefusalOf<'retired', { kind: Kind; id: Id }>
+  | RefusalOf<'notRetired', { kind: Kind; id: Id }>
+  | RefusalOf<'duplicateProduct', { id: Id }>
+  | RefusalOf<'inUse', { kind: Kind; id: Id; by: 'jobs' | 'spools' }>
+  | RefusalOf<'insufficientFilament', { spool: Id; availableMg: number; requiredMg: number }>
+  /** An empty `colour` means any colour. */
+  | RefusalOf<
+      'insufficientStock',
+      { material: string; colour: string; availableMg: number; requiredMg: number }
+    >
+  | RefusalOf<'printerBusy', { printer: Id; job: Id }>
+  | RefusalOf<'invalidTransition', { job: Id; from: JobStatus; to: JobStatus }>
+  /** Neither the job nor the command specifies it. */
+  | RefusalOf<'unchosen', { job: Id; what: 'printer' | 'spool' | 'print' }>
+  /** The job specifies a different one. */
+  | RefusalOf<'notOfJob', { job: Id; kind: 'printer' | 'spool' | 'print'; id: Id }>
+  | RefusalOf<'doesNotFit', { job: Id; printer: Id; reasons: readonly Mismatch[] }>
+  /** The job is on hold. */
+  | RefusalOf<'held', { job: Id }>
+  /** The job is done or cancelled, so only its descriptive fields can change. */
+  | RefusalOf<'over', { job: Id }>
+  /** The field is locked while the job is printing. */
+  | RefusalOf<'running', { job: Id; field: string }>
+  | RefusalOf<'tooFewCopies', { job: Id; copies: number }>
+  /** The print already has this many spool changes. */
+  | RefusalOf<'tooManySpoolChanges', { job: Id; changes: number }>
+  /** A job must specify a spool or a material. */
+  | RefusalOf<'noMaterial', Readonly<Record<string, never>>>
+  | RefusalOf<'slotTaken', { printer: Id; slot: number; spool: Id }>
+  | RefusalOf<'noSuchSlot', { printer: Id; slots: number }>
+  | RefusalOf<'printing', { kind: 'printer' | 'spool'; id: Id }>
+  | RefusalOf<'plateClear', { printer: Id }>
+  | RefusalOf<'reelUnknown', { spool: Id }>
+  | RefusalOf<'underReel', { spool: Id; emptyReelMg: number }>
+  | RefusalOf<'oneWeight', { spool: Id }>
+  | RefusalOf<'oneId', { count: number }>
+  | RefusalOf<'notInQueue', { job: Id }>
+  | RefusalOf<'notUndoable', { activity: Id }>
+  | RefusalOf<'changedSince', { kind: Kind; id: Id }>
+  /** Command `at` (0-based) was refused, so the whole batch had no effect. */
+  | Readonly<{ code: 'inBatch'; params: Readonly<{ at: number; refusal: Refusal }> }>
+  /** Some workstations in the shop do not support this command yet. */
+  | RefusalOf<'tooNew', Readonly<Record<string, never>>>
+  /** The leader accepted a command that this version cannot parse. Should never happen. */
+  | RefusalOf<'unreadable', Readonly<Record<string, never>>>;
+
+export type RefusalCode = Refusal['code'];
+
+/** An activity in an undo list that was left in place, and why. */
+export type UndoConflict = Readonly<{ activity: Id; refusal: Refusal }>;
+
+/** The result of an accepted command. */
+export type Accepted = Readonly<{
+  id: Id;
+  /** All ids, if the command concerned several records. For an undo list: the activities undone. */
+  ids?: readonly Id[];
+  /** For a batch: the positions of its activities in the archive, end exclusive. */
+  filed?: readonly [begin: number, end: number];
+  /** For an undo list. */
+  conflicts?: readonly UndoConflict[];
+}>;
+
+export type CommandResult = (Readonly<{ ok: true }> & Accepted) | Readonly<{ ok: false; refusal: Refusal }>;
+
+/** The origin of a command: the workstation's name, and the operator's if one was selected. */
+export type Actor = Readonly<{ operator: string; workstation: string }>;
+
+/**
+ * Log metadata for a command: the leader's wall time (epoch ms), log index, rules version and actor.
+ * `position` is its 0-based index in a batch.
+ */
+export type Meta = Readonly<{ at: number; index: number; version: number; actor: Actor; position?: number }>;

@@ -1,0 +1,159 @@
+/** Command handlers for spools. */
+import { z } from 'zod';
+import type { CommandResult } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import { createSchema, editSchema, newRecord } from '../fields.ts';
+import { findOrCreate } from '../filaments/handlers.ts';
+import { Product } from '../filaments/schema.ts';
+import type { Filament } from '../model.ts';
+import { Mg, Spools } from '../quantities.ts';
+import { editableSpoolFields, spoolFields } from './schema.ts';
+import { Id, Note } from '../text.ts';
+import { recordWeighedUsage } from './weighing.ts';
+import {
+  accept,
+  ById,
+  command,
+  duplicateId,
+  edit,
+  inUse,
+  notFound,
+  notRetired,
+  refuse,
+  retired,
+} from '../handler.ts';
+import { load, unload } from '../printers/slots.ts';
+
+const NewSpools = createSchema(spoolFields).extend({
+  /** An existing filament, or a product that is created unless an equal one exists. */
+  filament: z.union([ById, z.object({ product: Product })]),
+  /** Number of identical spools. With more than one, ids must be generated. */
+  count: Spools.default(1),
+});
+
+export const createSpool = command(NewSpools, (draft, body, { at }) => {
+  const { count } = body;
+  if (body.id !== undefined && draft.get('spools', body.id)) return duplicateId('spools', body.id);
+  if (body.id !== undefined && count > 1) return refuse({ code: 'oneId', params: { count } });
+  if ('id' in body.filament) {
+    const existing = draft.get('filaments', body.filament.id);
+    if (existing === undefined) return notFound('filaments', body.filament.id);
+    if (existing.retired) return retired('filaments', existing.id);
+  }
+  const filament =
+    'product' in body.filament
+      ? findOrCreate(draft, body.filament.product, at)
+      : draft.get('filaments', body.filament.id);
+  if (filament === undefined) throw new TypeError('the product was looked up above');
+  const ids = Array.from({ length: count }, () => createOne(draft, filament, body, at));
+  draft.put('filaments', { ...filament, spools: filament.spools + count });
+  const [first = ''] = ids;
+  return count === 1 ? accept(first) : { ok: true, id: first, ids };
+});
+
+function createOne(draft: Draft, filament: Filament, body: z.output<typeof NewSpools>, at: number): Id {
+  const id = body.id ?? draft.newId('spools');
+  const remainingMg = Math.min(body.remainingMg, body.totalMg);
+  draft.put(
+    'spools',
+    newRecord(spoolFields, { ...body, id, filament: filament.id, remainingMg, createdAt: at }),
+  );
+  return id;
+}
+
+export const editSpool = command(editSchema(editableSpoolFields), (draft, { id, ...fields }) =>
+  edit(draft, 'spools', id, fields),
+);
+
+/** Takes exactly one of the two weights. `grossMg` includes the reel, whose weight must be known. */
+const Weighing = ById.extend({ remainingMg: Mg.optional(), grossMg: Mg.optional(), note: Note.default('') });
+
+/**
+ * The measured weight wins even if it is less than is reserved; affected jobs then wait. Usage so far is
+ * attributed to the running print.
+ */
+export const weighSpool = command(Weighing, (draft, body, meta) => {
+  const before = draft.get('spools', body.id);
+  const answer = setWeight(draft, body);
+  const lostMg = (before?.remainingMg ?? 0) - (draft.get('spools', body.id)?.remainingMg ?? 0);
+  if (lostMg !== 0) recordWeighedUsage(draft, body.id, lostMg, meta.at);
+  return answer;
+});
+
+type Weight = Pick<z.output<typeof Weighing>, 'id' | 'remainingMg' | 'grossMg'>;
+
+export function setWeight(draft: Draft, { id, remainingMg, grossMg }: Weight): CommandResult {
+  const spool = draft.get('spools', id);
+  if (spool === undefined) return notFound('spools', id);
+  if (spool.retired) return retired('spools', id);
+  if ((remainingMg === undefined) === (grossMg === undefined))
+    return refuse({ code: 'oneWeight', params: { spool: id } });
+  let netMg = remainingMg;
+  if (grossMg !== undefined) {
+    const emptyReelMg = spool.emptyReelMg ?? draft.get('filaments', spool.filament)?.emptyReelMg ?? null;
+    if (emptyReelMg === null) return refuse({ code: 'reelUnknown', params: { spool: id } });
+    if (grossMg < emptyReelMg) return refuse({ code: 'underReel', params: { spool: id, emptyReelMg } });
+    netMg = grossMg - emptyReelMg;
+  }
+  return edit(draft, 'spools', id, { remainingMg: Math.min(netMg ?? 0, spool.totalMg) });
+}
+
+export const moveSpool = command(
+  ById.extend({
+    /** Null unloads the spool and puts it at `location`. */
+    printer: Id.nullable().default(null),
+    slot: z
+      .int('must be a whole number')
+      .min(1, 'must be at least 1')
+      .max(64, 'must be at most 64')
+      .nullable()
+      .default(null),
+    location: spoolFields.location.schema,
+  }),
+  (draft, { id, printer, slot, location }) => {
+    const spool = draft.get('spools', id);
+    if (spool === undefined) return notFound('spools', id);
+    if (spool.retired) return retired('spools', id);
+    const isSamePrinter = spool.printer !== null && spool.printer === printer;
+    if (spool.printingMg > 0 && spool.printer !== null && !isSamePrinter)
+      return refuse({ code: 'printing', params: { kind: 'spool', id } });
+    if (printer === null) {
+      unload(draft, id, location);
+      return accept(id);
+    }
+    const to = draft.get('printers', printer);
+    if (to === undefined) return notFound('printers', printer);
+    if (to.retired) return retired('printers', printer);
+    const targetSlot = slot ?? 1;
+    if (targetSlot > to.slots) return refuse({ code: 'noSuchSlot', params: { printer, slots: to.slots } });
+    const occupant = to.loaded[targetSlot - 1] ?? null;
+    if (occupant === id) return accept(id);
+    if (occupant !== null)
+      return refuse({ code: 'slotTaken', params: { printer, slot: targetSlot, spool: occupant } });
+    load(draft, id, printer, targetSlot);
+    return accept(id);
+  },
+);
+
+export const retireSpool = command(ById, (draft, { id }) => {
+  const spool = draft.get('spools', id);
+  if (spool === undefined) return notFound('spools', id);
+  if (spool.retired) return retired('spools', id);
+  if (spool.reservedMg > 0) return inUse('spools', id, 'jobs');
+  unload(draft, id, spool.location);
+  draft.put('spools', { ...(draft.get('spools', id) ?? spool), retired: true });
+  const filament = draft.get('filaments', spool.filament);
+  if (filament) draft.put('filaments', { ...filament, spools: filament.spools - 1 });
+  return accept(id);
+});
+
+export const restoreSpool = command(ById, (draft, { id }) => {
+  const spool = draft.get('spools', id);
+  if (spool === undefined) return notFound('spools', id);
+  if (!spool.retired) return notRetired('spools', id);
+  const filament = draft.get('filaments', spool.filament);
+  if (filament === undefined || filament.retired) return retired('filaments', spool.filament);
+  draft.put('spools', { ...spool, retired: false });
+  draft.put('filaments', { ...filament, spools: filament.spools + 1 });
+  return accept(id);
+});

@@ -1,0 +1,53 @@
+/** The archive appends that accompany a command: its activity, and old finished jobs. */
+import { collectChanges } from '../activity/activity.ts';
+import type { Meta } from '../results.ts';
+import type { SingleCommand } from '../commands.ts';
+import type { Draft } from './draft.ts';
+import { isFinished } from './indexes.ts';
+
+/** Number of finished jobs kept in the live tables, which every client holds. */
+export const RECENT_JOBS = 200;
+/** Bounds the work per command. A large backlog is archived gradually. */
+const MAX_ARCHIVED_PER_COMMAND = 4;
+
+/** Logs an accepted command, unless it changed nothing. */
+export function logActivity(draft: Draft, command: SingleCommand, { at, actor }: Meta): void {
+  const changes = collectChanges(draft);
+  if (changes.length === 0) return;
+  draft.appendToArchive({
+    archive: 'activity',
+    // The keys are already in canonical order.
+    entity: {
+      action: command.type,
+      at,
+      changes,
+      id: String(draft.archiveLength('activity') + 1),
+      note: command.type === 'spool.weigh' ? command.note : '',
+      operator: actor.operator,
+      undoes: command.type === 'activity.undo' && typeof command.id === 'string' ? command.id : null,
+      workstation: actor.workstation,
+    },
+  });
+}
+
+/** Archives the oldest finished jobs along with their prints. */
+export function archiveFinishedJobs(draft: Draft): void {
+  let excess = draft.finished() - RECENT_JOBS;
+  let reopened = 0;
+  for (const job of draft.jobs()) {
+    const before = draft.original('jobs', job.id);
+    const wasFinished = before !== undefined && isFinished(before);
+    if (isFinished(job) && !wasFinished) excess += 1;
+    if (!isFinished(job) && wasFinished) reopened += 1;
+  }
+  const count = Math.min(excess - reopened, MAX_ARCHIVED_PER_COMMAND);
+  if (count <= 0) return;
+  const oldest = draft.oldestFinished(count + reopened).filter((id) => {
+    const job = draft.get('jobs', id);
+    return job !== undefined && isFinished(job);
+  });
+  for (const id of oldest.slice(0, count)) {
+    for (const print of [...draft.printsOf(id)]) draft.archive('prints', print.id);
+    draft.archive('jobs', id);
+  }
+}

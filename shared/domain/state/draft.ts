@@ -1,0 +1,260 @@
+/** The uncommitted changes of one command or batch. Reads see earlier writes to the draft. */
+import { ENTITIES, type EntityTable } from '../entities.ts';
+import { FreeGrams } from '../spools/free-grams.ts';
+import type {
+  Archived,
+  ArchiveName,
+  Change,
+  Entities,
+  ArchiveAppend,
+  Job,
+  State,
+  TableName,
+} from '../model.ts';
+import { TABLES } from '../model.ts';
+import { productKey, ProductIndex } from '../filaments/products.ts';
+import type { Id } from '../text.ts';
+
+/** A record that a command changed, with its previous value if it existed. */
+export type Touched = {
+  [T in TableName]: Readonly<{ table: T; id: Id; before: Entities[T] | undefined }>;
+}[TableName];
+
+type TableChanges = Readonly<{ table: TableName; changes: Map<Id, Change> }>;
+
+const NONE: readonly never[] = [];
+
+export class Draft {
+  readonly #state: State;
+  /** In `TABLES` order. Filled lazily, since every command needs a draft and most touch one table. */
+  #pending: readonly TableChanges[] = NONE;
+  readonly #appends: ArchiveAppend[] = [];
+  /** Indexes the first `count` appends by archive and id. Built lazily, since most commands never need it. */
+  #appendIndex: { count: number; readonly byId: Map<string, ArchiveAppend['entity']> } | null = null;
+  readonly #counts = { jobs: 0, prints: 0, activity: 0 };
+  /** The previous value for each write by the current command. Reset between the commands of a batch. */
+  #touched: Touched[] = [];
+
+  /** Indexes the filaments written to this draft. */
+  #products: ProductIndex | null = null;
+  #free: FreeGrams | null = null;
+
+  constructor(state: State) {
+    this.#state = state;
+  }
+
+  /** The amounts available to reserve, by material and colour. */
+  get free(): FreeGrams {
+    if (this.#free === null) {
+      this.#free = new FreeGrams(this.#state.index.free);
+      for (const change of this.changes()) this.#free.update(change, this.original(change.table, change.id));
+    }
+    return this.#free;
+  }
+
+  /** Starts tracking the next command of a batch. */
+  beginCommand(): void {
+    if (this.#touched.length > 0) this.#touched = [];
+  }
+
+  /** The records changed by the current command, in order of first write. */
+  touched(): readonly Touched[] {
+    if (this.#touched.length < 2) return this.#touched;
+    const first = new Map<string, Touched>();
+    for (const one of this.#touched) {
+      const key = `${one.table}/${one.id}`;
+      if (!first.has(key)) first.set(key, one);
+    }
+    return [...first.values()];
+  }
+
+  get<T extends TableName>(table: T, id: Id): Entities[T] | undefined {
+    const changed = this.#changesFor(table)?.get(id);
+    return changed === undefined
+      ? this.original(table, id)
+      : ((changed.entity as Entities[T] | null) ?? undefined);
+  }
+
+  /** Returns the record without this draft's changes. */
+  original<T extends TableName>(table: T, id: Id): Entities[T] | undefined {
+    return (this.#state[table] as ReadonlyMap<Id, Entities[T]>).get(id);
+  }
+
+  /** Looks up an archived record, including pending appends. */
+  getArchived<A extends ArchiveName>(archive: A, id: Id): Archived[A] | undefined {
+    const index = (this.#appendIndex ??= { count: 0, byId: new Map() });
+    for (const append of this.#appends.slice(index.count))
+      index.byId.set(`${append.archive}/${append.entity.id}`, append.entity);
+    index.count = this.#appends.length;
+    return (
+      (index.byId.get(`${archive}/${id}`) as Archived[A] | undefined) ?? this.#state.archive[archive].get(id)
+    );
+  }
+
+  /** The archive's length, including pending appends. */
+  archiveLength(archive: ArchiveName): number {
+    return this.#state.archive[archive].length + this.#counts[archive];
+  }
+
+  /** Whether the id has ever been used. Ids are never reused. */
+  isTaken(table: EntityTable, id: Id): boolean {
+    if (this.get(table, id) !== undefined) return true;
+    return (table === 'jobs' || table === 'prints') && this.#state.archive[table].has(id);
+  }
+
+  /** Iterates a table, including pending changes. Use only for small tables. */
+  *all<T extends TableName>(table: T): Generator<Entities[T]> {
+    yield* this.#resolve(table, this.#state[table].keys());
+    yield* this.#added(table);
+  }
+
+  /** Filaments with this `productKey`, including retired ones. */
+  *filamentsLike(product: string): Generator<Entities['filaments']> {
+    const ids = new Set([
+      ...this.#state.index.filamentsLike(product),
+      ...(this.#products?.of(product) ?? NONE),
+    ]);
+    // This draft may have renamed an indexed filament.
+    for (const filament of this.#resolve('filaments', ids))
+      if (productKey(filament) === product) yield filament;
+  }
+
+  /** The queued and running jobs, unordered. */
+  *openJobs(): Generator<Entities['jobs']> {
+    const changed = this.#changesFor('jobs');
+    for (const id of this.#state.index.openJobs()) {
+      const job = changed?.has(id) === true ? undefined : this.original('jobs', id);
+      if (job !== undefined) yield job;
+    }
+    // This draft may have reopened a finished job.
+    for (const job of this.jobs()) if (job.completedAt === null) yield job;
+  }
+
+  *printsOf(job: Id): Generator<Entities['prints']> {
+    yield* this.#resolve('prints', this.#state.index.printsOf(job));
+    for (const print of this.#added('prints')) if (print.job === job) yield print;
+  }
+
+  /** The running prints that use a spool. */
+  runningFrom(spool: Id): readonly Entities['prints'][] {
+    const ids = [...this.#state.index.runningFrom(spool)];
+    for (const id of this.#changesFor('prints')?.keys() ?? NONE) if (!ids.includes(id)) ids.push(id);
+    return ids
+      .map((id) => this.get('prints', id))
+      .filter((print) => print?.outcome === 'running' && print.spool === spool)
+      .filter((print) => print !== undefined);
+  }
+
+  /** The number of finished, unarchived jobs. Like `oldestFinished`, it ignores this draft's changes. */
+  finished(): number {
+    return this.#state.index.finished();
+  }
+  oldestFinished(count: number): readonly Id[] {
+    return this.#state.index.oldestFinished(count);
+  }
+
+  *#resolve<T extends TableName>(table: T, ids: Iterable<Id>): Generator<Entities[T]> {
+    for (const id of ids) {
+      const entity = this.get(table, id);
+      if (entity !== undefined) yield entity;
+    }
+  }
+
+  *#added<T extends TableName>(table: T): Generator<Entities[T]> {
+    for (const { id, entity } of this.#changesFor(table)?.values() ?? NONE)
+      if (entity !== null && !this.#state[table].has(id)) yield entity as Entities[T];
+  }
+
+  #changesFor(table: TableName): Map<Id, Change> | undefined {
+    for (const pending of this.#pending) if (pending.table === table) return pending.changes;
+    return undefined;
+  }
+
+  #set(change: Change): void {
+    (this.#changesFor(change.table) ?? this.#addTable(change.table)).set(change.id, change);
+  }
+
+  #addTable(table: TableName): Map<Id, Change> {
+    const pending: TableChanges = { table, changes: new Map() };
+    this.#pending = this.#pending.length === 0 ? [pending] : [...this.#pending, pending].sort(compareTables);
+    return pending.changes;
+  }
+
+  put<T extends TableName>(table: T, entity: Entities[T]): void {
+    const record: Entities[TableName] = entity;
+    this.#change({ table, id: record.id, entity: record } as Change);
+  }
+
+  remove(table: TableName, id: Id): void {
+    this.#change({ table, id, entity: null });
+  }
+
+  #change(change: Change): void {
+    const { table, id, entity } = change;
+    const before = this.get(table, id);
+    this.#touch(table, id, before);
+    this.#free?.update(change, before);
+    if (table === 'filaments')
+      (this.#products ??= new ProductIndex()).update(id, before as Entities['filaments'] | undefined, entity);
+    this.#set(change);
+  }
+
+  /** Writes a job that was re-ranked to make room for another. The change is left out of the activity log. */
+  shift(job: Job): void {
+    this.#set({ table: 'jobs', id: job.id, entity: job });
+  }
+
+  #touch<T extends TableName>(table: T, id: Id, before: Entities[T] | undefined): void {
+    this.#touched.push({ table, id, before } as Touched);
+  }
+
+  /** Moves a record from its table to the matching archive. */
+  archive(table: 'jobs' | 'prints', id: Id): void {
+    const entity = this.get(table, id);
+    if (entity === undefined) return;
+    this.remove(table, id);
+    this.appendToArchive({ archive: table, entity } as ArchiveAppend);
+  }
+
+  appendToArchive(append: ArchiveAppend): void {
+    this.#appends.push(append);
+    this.#counts[append.archive] += 1;
+  }
+
+  /** Appends a new version of an archived job. */
+  updateArchived(before: Job, after: Job): void {
+    this.#touch('jobs', before.id, before);
+    this.appendToArchive({ archive: 'jobs', entity: after });
+  }
+
+  /** Generates the table's next unused id, such as `J-0042`. */
+  newId(table: EntityTable): Id {
+    let next = this.get('counters', table)?.next ?? 1;
+    let id = formatId(table, next);
+    while (this.isTaken(table, id)) id = formatId(table, ++next);
+    this.put('counters', { id: table, next: next + 1 });
+    return id;
+  }
+
+  changes(): Change[] {
+    const changes: Change[] = [];
+    for (const pending of this.#pending) for (const change of pending.changes.values()) changes.push(change);
+    return changes;
+  }
+  /** The latest versions of the jobs written to this draft. */
+  jobs(): readonly Job[] {
+    const changes = this.#changesFor('jobs');
+    if (changes === undefined) return NONE;
+    return Array.from(changes.values(), ({ entity }) => entity as Job | null).filter((job) => job !== null);
+  }
+  archiveAppends(): readonly ArchiveAppend[] {
+    return this.#appends;
+  }
+}
+
+const compareTables = (one: TableChanges, other: TableChanges) =>
+  TABLES.indexOf(one.table) - TABLES.indexOf(other.table);
+
+function formatId(table: EntityTable, number: number): Id {
+  return `${ENTITIES[table].idPrefix}-${String(number).padStart(4, '0')}`;
+}

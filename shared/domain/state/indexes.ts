@@ -1,0 +1,138 @@
+/**
+ * Secondary indexes over the shop's tables. They are maintained from changes and are not part of the
+ * replicated state.
+ */
+import { FreeGrams } from '../spools/free-grams.ts';
+import { Groups } from './groups.ts';
+import { ProductIndex } from '../filaments/products.ts';
+import type { Change, Entities, Filament, Indexes, Job, Print, TableName } from '../model.ts';
+import type { Id } from '../text.ts';
+
+export const isFinished = ({ status }: Pick<Job, 'status'>) => status === 'Done' || status === 'Cancelled';
+
+type Completion = Readonly<{ id: Id; at: number }>;
+const compareCompletions = (entry: Completion, other: Completion) =>
+  entry.at - other.at || (entry.id < other.id ? -1 : entry.id === other.id ? 0 : 1);
+/** Sorts finished jobs by completion time, oldest first. */
+export const compareByCompletion = (entry: Job, other: Job) =>
+  compareCompletions(completionOf(entry), completionOf(other));
+const completionOf = ({ id, completedAt }: Job): Completion => ({ id, at: completedAt ?? 0 });
+
+/** Finished jobs, oldest first. */
+class FinishedJobs {
+  #sorted: Completion[] = [];
+  /** Entries before this index have been removed. */
+  #first = 0;
+
+  get size(): number {
+    return this.#sorted.length - this.#first;
+  }
+  oldest(count: number): readonly Id[] {
+    return this.#sorted.slice(this.#first, this.#first + count).map(({ id }) => id);
+  }
+
+  add(entry: Completion): void {
+    this.#sorted.splice(this.#lowerBound(entry), 0, entry);
+  }
+
+  remove(entry: Completion): void {
+    const at = this.#lowerBound(entry);
+    if (this.#sorted[at]?.id !== entry.id) return;
+    if (at !== this.#first) {
+      this.#sorted.splice(at, 1);
+      return;
+    }
+    this.#first += 1;
+    if (this.#first < 1_000 || this.#first * 2 < this.#sorted.length) return;
+    this.#sorted = this.#sorted.slice(this.#first);
+    this.#first = 0;
+  }
+
+  /** Binary search for the entry's index or insertion point. */
+  #lowerBound(entry: Completion): number {
+    let [low, high] = [this.#first, this.#sorted.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      const candidate = this.#sorted[middle];
+      if (candidate !== undefined && compareCompletions(candidate, entry) < 0) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+}
+
+/** The indexes that map to record ids. */
+export class IdIndexes implements Omit<Indexes, 'free'> {
+  readonly #products = new ProductIndex();
+  readonly #prints = new Groups();
+  /** Running prints by spool. */
+  readonly #running = new Groups();
+  readonly #open = new Set<Id>();
+  readonly #finished = new FinishedJobs();
+
+  filamentsLike(product: string): Iterable<Id> {
+    return this.#products.of(product);
+  }
+  printsOf(job: Id): Iterable<Id> {
+    return this.#prints.of(job);
+  }
+  runningFrom(spool: Id): Iterable<Id> {
+    return this.#running.of(spool);
+  }
+  openJobs(): Iterable<Id> {
+    return this.#open;
+  }
+  finished(): number {
+    return this.#finished.size;
+  }
+  oldestFinished(count: number): readonly Id[] {
+    return this.#finished.oldest(count);
+  }
+
+  /** @param before the record's previous value */
+  update({ table, id, entity }: Change, before: Entities[TableName] | undefined): void {
+    switch (table) {
+      case 'filaments':
+        this.#products.update(id, before as Filament | undefined, entity);
+        return;
+      case 'prints':
+        this.#prints.move(id, (before as Print | undefined)?.job, entity?.job);
+        this.#running.move(id, runningSpool(before as Print | undefined), runningSpool(entity));
+        return;
+      case 'jobs':
+        this.#updateJob(id, before as Job | undefined, entity);
+        return;
+      default:
+    }
+  }
+
+  #updateJob(id: Id, before: Job | undefined, after: Job | null): void {
+    const [previous, current] = [
+      before && completionIfFinished(before),
+      after && completionIfFinished(after),
+    ];
+    if (previous && previous.at !== current?.at) this.#finished.remove(previous);
+    if (current && previous?.at !== current.at) this.#finished.add(current);
+    if (after !== null && current === null) this.#open.add(id);
+    else this.#open.delete(id);
+  }
+}
+
+export class ShopIndexes extends IdIndexes implements Indexes {
+  readonly free: FreeGrams;
+
+  /** @param filaments the shop's table; `update` must be called before it changes */
+  constructor(filaments: ReadonlyMap<Id, Filament>) {
+    super();
+    this.free = new FreeGrams(filaments);
+  }
+
+  override update(change: Change, before: Entities[TableName] | undefined): void {
+    this.free.update(change, before);
+    super.update(change, before);
+  }
+}
+
+const completionIfFinished = (job: Job): Completion | null => (isFinished(job) ? completionOf(job) : null);
+const runningSpool = (print: Print | null | undefined) =>
+  print?.outcome === 'running' ? print.spool : undefined;

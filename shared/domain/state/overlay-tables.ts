@@ -1,0 +1,28 @@
+import { OverlayMap } from './overlay-map.ts';
+import type { Entities, Shop, TableName } from '../model.ts';
+
+/** Copy-on-write views of all of a shop's tables. */
+export class OverlayTables implements Shop {
+  readonly filaments;
+  readonly spools;
+  readonly printers;
+  readonly jobs;
+  readonly prints;
+  readonly counters;
+  readonly demands;
+
+  constructor(base: Shop) {
+    this.filaments = new OverlayMap(base.filaments);
+    this.spools = new OverlayMap(base.spools);
+    this.printers = new OverlayMap(base.printers);
+    this.jobs = new OverlayMap(base.jobs);
+    this.prints = new OverlayMap(base.prints);
+    this.counters = new OverlayMap(base.counters);
+    this.demands = new OverlayMap(base.demands);
+  }
+
+  /** Returns a table with a widened type. The caller must write only records that belong in it. */
+  protected rows(table: TableName): OverlayMap<Entities[TableName]> {
+    return this[table];
+  }
+}

@@ -1,0 +1,97 @@
+import { MemoryArchive } from './archive.ts';
+import { ShopIndexes } from './indexes.ts';
+import type {
+  Activity,
+  Archive,
+  ArchiveName,
+  Archived,
+  Change,
+  Counter,
+  Demand,
+  Filament,
+  ArchiveAppend,
+  Indexes,
+  Job,
+  Print,
+  Printer,
+  Shop,
+  Spool,
+  State,
+} from '../model.ts';
+import { ReadSnapshot } from './read-snapshot.ts';
+import type { Id } from '../text.ts';
+
+export type AppendableArchive<T> = Archive<T> & Readonly<{ add: (record: T) => void }>;
+export type AppendableArchives = Readonly<{ [A in ArchiveName]: AppendableArchive<Archived[A]> }>;
+
+/** One Map per table. The entities are never mutated. */
+export class ShopTables implements Shop {
+  readonly filaments = new Map<Id, Filament>();
+  readonly spools = new Map<Id, Spool>();
+  readonly printers = new Map<Id, Printer>();
+  readonly jobs = new Map<Id, Job>();
+  readonly prints = new Map<Id, Print>();
+  readonly counters = new Map<Id, Counter>();
+  readonly demands = new Map<Id, Demand>();
+
+  put({ table, id, entity }: Change): void {
+    if (entity === null) this[table].delete(id);
+    // `Change` pairs each table with its entity type, but TypeScript cannot correlate them across a union.
+    else (this[table] as Map<Id, typeof entity>).set(id, entity);
+  }
+}
+
+/** A shop's complete mutable state: tables, archives and indexes. */
+export class Tables extends ShopTables implements State {
+  readonly archive: AppendableArchives;
+  readonly #index = new ShopIndexes(this.filaments);
+  /** Held weakly, so that a snapshot that is never ended can still be garbage collected. */
+  readonly #snapshots = new Set<WeakRef<ReadSnapshot>>();
+
+  constructor(archive: AppendableArchives = memoryArchives()) {
+    super();
+    this.archive = archive;
+  }
+
+  get index(): Indexes {
+    return this.#index;
+  }
+
+  still(): ReadSnapshot {
+    const snapshot = new ReadSnapshot(this, () => void this.#snapshots.delete(reference));
+    const reference = new WeakRef(snapshot);
+    this.#snapshots.add(reference);
+    return snapshot;
+  }
+
+  /** Writes the output of `apply`. */
+  commit(changes: readonly Change[], appends: readonly ArchiveAppend[] = []): void {
+    const snapshots = this.#snapshots.size === 0 ? [] : this.#liveSnapshots();
+    for (const change of changes) {
+      const before = this[change.table].get(change.id);
+      for (const snapshot of snapshots) snapshot.beforeChange(change, before);
+      this.#index.update(change, before);
+      this.put(change);
+    }
+    for (const { archive, entity } of appends)
+      (this.archive[archive] as AppendableArchive<typeof entity>).add(entity);
+  }
+
+  #liveSnapshots(): readonly ReadSnapshot[] {
+    const live: ReadSnapshot[] = [];
+    for (const reference of this.#snapshots) {
+      const snapshot = reference.deref();
+      if (snapshot === undefined) this.#snapshots.delete(reference);
+      else live.push(snapshot);
+    }
+    return live;
+  }
+}
+
+function memoryArchives(): AppendableArchives {
+  return {
+    jobs: new MemoryArchive<Job>(),
+    prints: new MemoryArchive<Print>(),
+    activity: new MemoryArchive<Activity>(),
+  };
+}

@@ -1,0 +1,87 @@
+import type { CommandResult } from '../results.ts';
+import { apply } from '../apply.ts';
+import { type CommandInput, CommandSchema } from '../commands.ts';
+import { Tables } from '../state/tables.ts';
+import { metaOf } from './meta.ts';
+
+/** An in-memory shop with helpers for running commands and inspecting records in tests. */
+export class ShopFixture extends Tables {
+  #index = 0;
+  #elapsedMs = 0;
+
+  /** Advances the clock. */
+  advance(ms: number): this {
+    this.#elapsedMs += ms;
+    return this;
+  }
+
+  /** Runs a command and returns its result. */
+  try(input: CommandInput): CommandResult {
+    const command = CommandSchema.parse(input);
+    const meta = metaOf(++this.#index);
+    const { answer, changes, filings } = apply(this, command, { ...meta, at: meta.at + this.#elapsedMs });
+    this.commit(changes, filings);
+    return answer;
+  }
+
+  /** Runs commands, throwing if one is refused. */
+  do(...inputs: readonly CommandInput[]): this {
+    for (const input of inputs) {
+      const answer = this.try(input);
+      if (!answer.ok) throw new Error(`${input.type} was refused: ${JSON.stringify(answer.refusal)}`);
+    }
+    return this;
+  }
+
+  /** Runs a command and returns its refusal, or `'accepted'`. */
+  refusal(input: CommandInput): unknown {
+    const answer = this.try(input);
+    return answer.ok ? 'accepted' : answer.refusal;
+  }
+
+  spool(id: string) {
+    return required(this.spools.get(id));
+  }
+  printer(id: string) {
+    return required(this.printers.get(id));
+  }
+  job(id: string) {
+    return required(this.jobs.get(id) ?? this.archive.jobs.get(id));
+  }
+  print(id: string) {
+    return required(this.prints.get(id) ?? this.archive.prints.get(id));
+  }
+}
+
+function required<T>(entity: T | undefined): T {
+  if (entity === undefined) throw new Error('record not found');
+  return entity;
+}
+
+export const printer = (id: string, overrides: object = {}): CommandInput => ({
+  type: 'printer.create',
+  id,
+  maker: 'Prusa',
+  model: 'MK4S',
+  ...overrides,
+});
+
+/** A full 1 kg spool of black PLA. */
+export const spool = (id: string, overrides: object = {}, product: object = {}): CommandInput => ({
+  type: 'spool.create',
+  id,
+  filament: { product: { material: 'PLA', colour: 'Black', ...product } },
+  totalMg: 1_000_000,
+  remainingMg: 1_000_000,
+  ...overrides,
+});
+
+/** A 100 g PLA job for any printer. */
+export const job = (id: string, overrides: object = {}): CommandInput => ({
+  type: 'job.create',
+  id,
+  file: `${id}.gcode`,
+  weightMg: 100_000,
+  material: 'PLA',
+  ...overrides,
+});

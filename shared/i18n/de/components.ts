@@ -1,0 +1,35 @@
+import type { Translation } from '../language.ts';
+import type { components as english } from '../en/components.ts';
+
+export const components: Translation<typeof english> = {
+  more: 'Mehr',
+  close: 'Schließen',
+  dismiss: 'Verwerfen',
+  checkAgain: 'Erneut prüfen',
+  older: 'Ältere zeigen',
+  unreachable: 'Der Arbeitsplatz ist gerade nicht erreichbar.',
+  files: 'Importieren und exportieren',
+  import: 'Importieren …',
+  typedIsKept: '{{sentence}} Was hier eingegeben ist, bleibt erhalten.',
+  edit: 'Bearbeiten',
+  retire: 'Ausmustern',
+  bringBack: 'Zurückholen',
+  newJob: 'Neuer Auftrag',
+  saving: 'Wird gespeichert …',
+  savingNew: 'Neu, noch nicht gespeichert',
+  aSpool: 'eine Spule',
+  underMinute: '< 1 min',
+  since: 'Seit {{moment}}',
+  states: {
+    Queued: 'Wartend',
+    Running: 'Im Druck',
+    Done: 'Fertig',
+    Cancelled: 'Abgebrochen',
+    printing: 'Im Druck',
+    free: 'Frei',
+    plate: 'Platte räumen',
+    maintenance: 'Wartung',
+    retired: 'Ausgemustert',
+    failed: 'Fehldruck',
+  },
+};

@@ -1,0 +1,100 @@
+export const errors = {
+  full: 'Die Festplatte, auf der der Datenordner {{directory}} liegt, ist voll.',
+  notWritable: 'In den Datenordner {{directory}} lässt sich nicht schreiben.',
+  fileInPlace: 'Der Datenordner {{directory}} ist nicht zu gebrauchen: an seiner Stelle liegt eine Datei.',
+  failed:
+    'Der Zugriff auf den Datenordner {{directory}} ist fehlgeschlagen (Meldung des Systems: {{detail}}).',
+  locked: 'Der Datenordner {{directory}} ist in Gebrauch durch den Prozess {{pid}}.',
+  unrepaired: 'Der Datenordner {{directory}} ist beschädigt und ließ sich nicht reparieren.',
+  closed: 'Der Datenordner {{directory}} ist geschlossen.',
+  unused: 'Der Datenordner {{directory}} wird nicht mehr benutzt: ein früheres Schreiben schlug fehl.',
+  voteLost:
+    'Der Synchronisationsstand in {{directory}} ist beschädigt: dieser Arbeitsplatz muss mit neuer Kennung wieder beitreten.',
+  logNotKept:
+    'Die Log-Datei {{path}} ließ sich nicht öffnen: die Festplatte behält nicht, was geschrieben wird.',
+  noStartTime: 'Die Startzeit dieses Prozesses ließ sich nicht ermitteln.',
+  logDamaged: 'Die Log-Datei {{path}} {{what}} (Byte {{offset}}).',
+  snapshotDamaged: 'Die Datendatei {{path}} {{what}}.',
+  entriesMissing: 'In {{directory}} fehlen Einträge hinter der neuesten Datendatei.',
+  foundLies: '{{what}}. Die beschädigten Dateien liegen in {{directory}}.',
+  hereLies: '{{what}}. Die bisherigen Daten liegen in {{directory}}.',
+  empty: 'ist leer',
+  badLine: 'hat eine Zeile, die nicht zu ihrer Prüfsumme passt',
+  doesNotFollow: 'folgt nicht auf das, was davor liegt',
+  leavesOut: 'lässt Einträge aus',
+  endsInLine: 'endet mitten in einer Zeile',
+  badEnd: 'hat ein beschädigtes Ende der letzten Zeile',
+  incomplete: 'ist unvollständig',
+  badChecksum: 'passt nicht zur eigenen Prüfsumme',
+  badFirstLine: 'hat eine beschädigte erste Zeile',
+  otherName: 'passt nicht zu ihrem Dateinamen',
+  endlessLine: 'hat eine Zeile ohne Ende',
+  differed: 'Die Daten hier wichen von denen der anderen Arbeitsplätze ab und werden von ihnen neu geholt.',
+  diverged: 'Die Daten auf diesem Arbeitsplatz wichen von denen der anderen ab.',
+  divergedAgain:
+    'Die Daten in {{records}} wichen innerhalb eines Tages wieder von denen der anderen ab: der Speicher dieses Computers ist schuld oder PrintRaft. Was zuerst hier war, liegt in {{diverged}}.',
+  newerEntry:
+    'Die Werkstatt hat Änderungen eines neueren PrintRaft: bitte PrintRaft auf diesem Arbeitsplatz aktualisieren.',
+  newerRecords:
+    'Die Daten der Werkstatt stammen von einem neueren PrintRaft: bitte PrintRaft auf diesem Arbeitsplatz aktualisieren.',
+  newerFile: '{{path}} stammt von einem neueren PrintRaft: bitte diesen Arbeitsplatz aktualisieren.',
+  newerOwnFile: '{{path}} stammt von einem neueren PrintRaft: dieses hier aktualisieren.',
+  unreadable: '{{path}} lässt sich nicht lesen.',
+  notJson: '{{path}} ist beschädigt: das ist kein JSON.',
+  damaged: '{{path}} ist beschädigt.',
+  damagedAt: '{{path}} ist bei {{where}} beschädigt.',
+  misshapen: '{{path}} ist beschädigt: {{what}}.',
+  misshapenAt: '{{path}} ist bei {{where}} beschädigt: {{what}}.',
+  earlierShop:
+    '{{path}} stammt von einer früheren PrintRaft-Version, die nicht mehr unterstützt wird: die Werkstatt in einem anderen Ordner neu gründen (die Demo mit --fresh).',
+  recordsWithoutShop:
+    '{{directory}} enthält Werkstattdaten, aber shop.json fehlt: die Datei wiederherstellen oder ein anderes --data wählen.',
+  recordsGone:
+    'Die Daten in {{directory}} sind weg: dieser Arbeitsplatz muss der Werkstatt neu beitreten, als neuer.',
+  recordsOfAnother:
+    'Die Daten in {{directory}} sind die eines anderen Arbeitsplatzes („{{theirs}}“) und nicht die von „{{own}}“: zurücklegen, was zusammengehört.',
+  recordsOfAnotherShop:
+    'Die Daten in {{directory}} sind die einer anderen Werkstatt („{{theirs}}“), als die shop.json dort sagt („{{own}}“): zurücklegen, was zusammengehört.',
+  identityGone:
+    'Die Kennung in {{path}} ist weg: die richtige zurücklegen oder der Werkstatt als neuer Arbeitsplatz beitreten.',
+  identityOfAnother:
+    'Die Kennung in {{path}} ist die von „{{theirs}}“ und nicht die von „{{own}}“: die richtige zurücklegen oder der Werkstatt als neuer Arbeitsplatz beitreten.',
+  noIdentity: 'Dieser Arbeitsplatz hat noch keine Kennung.',
+  identityNotOwn: '{{path}} gehört nicht zu diesem Arbeitsplatz oder ist beschädigt.',
+  secretUnreadable: '{{path}} lässt sich nicht lesen oder nicht vor anderen verbergen.',
+  secretUnwritable: '{{path}} lässt sich nicht schreiben oder nicht vor anderen verbergen.',
+  devicesUnreadable: 'Die Geräteliste {{path}} lässt sich nicht lesen.',
+  devicesDamaged:
+    'Die Geräteliste {{path}} ist beschädigt: aus einer Sicherung wiederherstellen, oder löschen und die Geräte neu hinzufügen.',
+  devicesUnwritable: '{{path}} lässt sich nicht schreiben, deshalb wurde nichts geändert.',
+  certificateNotKept: 'Das Zertifikat für HTTPS lässt sich nicht in {{path}} ablegen.',
+  keyFileMissing: 'Es gibt keine Schlüsseldatei {{path}}.',
+  notAKeyFile: '{{path}} ist keine Schlüsseldatei von PrintRaft.',
+  keyFileTooLarge: '{{path}} ist keine Schlüsseldatei von PrintRaft: dafür ist sie zu groß.',
+  keyFileNewer:
+    'Die Schlüsseldatei {{path}} stammt von einem neueren PrintRaft: erst dieses hier aktualisieren.',
+  keyFileDamaged: 'Die Schlüsseldatei {{path}} ist beschädigt: neu kopieren oder eine neue machen lassen.',
+  keyFileUnreadable: 'Die Schlüsseldatei {{path}} lässt sich nicht lesen: {{why}}.',
+  forbidden: 'Zugriff verweigert',
+  isFolder: 'es ist ein Ordner',
+  holdsShop:
+    '{{directory}} enthält schon die Werkstatt „{{shop}}“: --found weglassen, um mit ihr fortzufahren, oder für eine neue Werkstatt ein anderes --data wählen.',
+  holdsMember:
+    '{{directory}} gehört schon zu „{{member}}“ der Werkstatt „{{shop}}“; {{path}} und --node {{asked}} sagen etwas anderes.',
+  noMember: '{{path}} hat kein Mitglied „{{member}}“; die Mitglieder sind {{ids}}.',
+  stopping: 'PrintRaft wird gerade beendet.',
+  starting: 'PrintRaft startet noch.',
+  notFounded: 'Eine Werkstatt ließ sich nicht gründen.',
+  portTaken: 'Port {{port}} auf {{host}} ist von einem anderen Programm belegt.',
+  cannotAnswer: 'Weboberfläche und REST-API können auf {{host}}, Port {{port}}, nicht antworten: {{why}}.',
+  notLoopback:
+    'Weboberfläche und REST-API antworten nur auf 127.0.0.1, localhost oder ::1, nicht auf {{host}}; --lan-http HOST:PORT öffnet sie für andere Geräte, mit HTTPS und einem Token für jedes Gerät.',
+  samePort:
+    'Die Weboberfläche und die Verbindungen zu anderen Arbeitsplätzen können nicht beide Port {{port}} benutzen.',
+  noPort: 'Ab {{port}} ist kein Port frei.',
+  chooseAnother: '{{what}}; mit {{flag}} HOST:PORT etwas anderes wählen.',
+  cannotListen: 'Auf {{address}} lassen sich keine anderen Arbeitsplätze annehmen: {{why}}.',
+  otherProgram: 'der Port ist von einem anderen Programm belegt',
+  notThisPort: 'dieser Benutzer darf diesen Port nicht benutzen',
+  notThisAddress: 'dieser Computer hat diese Adresse nicht',
+};

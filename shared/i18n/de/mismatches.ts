@@ -1,0 +1,26 @@
+import type { Translation } from '../language.ts';
+import type { mismatches as english } from '../en/mismatches.ts';
+
+export const mismatches: Translation<typeof english> = {
+  otherPrinter: 'nur für {{printer}}',
+  busy: 'im Druck',
+  plate: 'Platte nicht geräumt',
+  maintenance: 'Wartung',
+  retired: 'ausgemustert',
+  nozzle: 'Düse {{wants}} verlangt, hat {{has}}',
+  plateType: 'Platte {{wants}} verlangt, hat {{has}}',
+  volume: {
+    width: 'Breite {{wants}} mm verlangt, hat {{has}} mm',
+    depth: 'Tiefe {{wants}} mm verlangt, hat {{has}} mm',
+    height: 'Höhe {{wants}} mm verlangt, hat {{has}} mm',
+  },
+  tag: '„{{wants}}“ verlangt',
+  notAllowed: 'druckt kein {{material}}',
+  noPrinter: 'es gibt keinen Drucker',
+  noSpool: 'keine passende Spule eingelegt',
+  otherSpool: 'nur für Spule {{spool}}',
+  material: 'braucht {{wants}}, hat {{has}}',
+  colour: 'braucht {{wants}}, hat {{has}}',
+  grams: 'braucht {{wants}}, {{free}} sind nach Reservierungen übrig',
+  spoolElsewhere: 'seine Spule druckt auf {{printer}}',
+};

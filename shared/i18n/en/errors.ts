@@ -1,0 +1,101 @@
+/** Startup, storage and fatal errors. A message nested in another loses its full stop. */
+export const errors = {
+  /* The data folder. */
+  full: 'The disk that holds the data folder {{directory}} is full.',
+  notWritable: 'The data folder {{directory}} is not writable.',
+  fileInPlace: 'The data folder {{directory}} cannot be used: a file with that name exists.',
+  failed: 'Could not access the data folder {{directory}}: {{detail}}.',
+  locked: 'The data folder {{directory}} is in use by process {{pid}}.',
+  unrepaired: 'The data folder {{directory}} is damaged and could not be repaired.',
+  closed: 'The data folder {{directory}} has been closed.',
+  unused: 'The data folder {{directory}} is no longer in use: an earlier write failed.',
+  voteLost:
+    'The sync state in {{directory}} is damaged: this workstation must rejoin the shop with a new identity.',
+  logNotKept: 'The log file {{path}} could not be opened: the disk is losing written data.',
+  noStartTime: 'Could not determine when this process started.',
+  /* Data corruption. */
+  logDamaged: 'The log file {{path}} {{what}} (byte {{offset}}).',
+  snapshotDamaged: 'The data file {{path}} {{what}}.',
+  entriesMissing: 'Entries are missing after the newest data file in {{directory}}.',
+  foundLies: '{{what}}. The damaged files are in {{directory}}.',
+  hereLies: '{{what}}. The previous data is in {{directory}}.',
+  empty: 'is empty',
+  badLine: 'has a line that does not match its checksum',
+  doesNotFollow: 'is out of sequence',
+  leavesOut: 'has missing entries',
+  endsInLine: 'ends in the middle of a line',
+  badEnd: 'has a damaged final line ending',
+  incomplete: 'is incomplete',
+  badChecksum: 'does not match its checksum',
+  badFirstLine: 'has a damaged first line',
+  otherName: 'does not match its file name',
+  endlessLine: 'has an unterminated line',
+  /* Divergence from other workstations. */
+  differed: 'This workstation’s data no longer matched the other workstations and is being synced again.',
+  diverged: 'This workstation’s data no longer matched the other workstations.',
+  divergedAgain:
+    'The data in {{records}} went out of sync twice within a day. This points to faulty memory or a bug in PrintRaft. The earlier data is in {{diverged}}.',
+  newerEntry:
+    'The shop has changes from a newer version of PrintRaft: please update PrintRaft on this workstation.',
+  newerRecords:
+    'The shop’s data was saved by a newer version of PrintRaft: please update PrintRaft on this workstation.',
+  /* Identity files. */
+  newerFile: '{{path}} was written by a newer version of PrintRaft: please update this workstation.',
+  newerOwnFile: '{{path}} was written by a newer version of PrintRaft: please update this workstation.',
+  unreadable: '{{path}} cannot be read.',
+  notJson: '{{path}} is damaged: it is not JSON.',
+  damaged: '{{path}} is damaged.',
+  damagedAt: '{{path}} is damaged at {{where}}.',
+  misshapen: '{{path}} is damaged: {{what}}.',
+  misshapenAt: '{{path}} is damaged at {{where}}: {{what}}.',
+  earlierShop:
+    '{{path}} is from an earlier version of PrintRaft that is no longer supported: create a new shop in another folder (for the demo, use --fresh).',
+  recordsWithoutShop:
+    '{{directory}} contains shop data, but shop.json is missing: restore it, or choose another --data.',
+  recordsGone: 'The data in {{directory}} is missing: this workstation must rejoin the shop as a new one.',
+  recordsOfAnother:
+    'The data in {{directory}} belongs to another workstation ("{{theirs}}"), not "{{own}}": restore the matching files.',
+  recordsOfAnotherShop:
+    'The data in {{directory}} belongs to another shop ("{{theirs}}"), not the one in shop.json ("{{own}}"): restore the matching files.',
+  identityGone: 'The identity in {{path}} is missing: restore it, or rejoin the shop as a new workstation.',
+  identityOfAnother:
+    'The identity in {{path}} belongs to "{{theirs}}", not "{{own}}": restore the correct one, or rejoin the shop as a new workstation.',
+  noIdentity: 'This workstation has no identity yet.',
+  identityNotOwn: '{{path}} does not belong to this workstation, or is damaged.',
+  secretUnreadable: '{{path}} cannot be read or made private.',
+  secretUnwritable: '{{path}} cannot be written or made private.',
+  devicesUnreadable: 'The device list {{path}} cannot be read.',
+  devicesDamaged:
+    'The device list {{path}} is damaged: restore it from a backup, or delete it and add the devices again.',
+  devicesUnwritable: '{{path}} cannot be written, so nothing was changed.',
+  certificateNotKept: 'The HTTPS certificate cannot be saved to {{path}}.',
+  keyFileMissing: 'The key file {{path}} does not exist.',
+  notAKeyFile: '{{path}} is not a PrintRaft key file.',
+  keyFileTooLarge: '{{path}} is not a PrintRaft key file: it is too large.',
+  keyFileNewer: 'The key file {{path}} is from a newer version of PrintRaft: update this workstation first.',
+  keyFileDamaged: 'The key file {{path}} is damaged: copy it again, or create a new one.',
+  keyFileUnreadable: 'The key file {{path}} cannot be read: {{why}}.',
+  forbidden: 'permission denied',
+  isFolder: 'it is a folder',
+  /* Startup options that conflict with the existing data. */
+  holdsShop:
+    '{{directory}} already holds the shop "{{shop}}": omit --found to use it, or choose another --data for a new shop.',
+  holdsMember:
+    '{{directory}} already belongs to "{{member}}" of the shop "{{shop}}", which does not match {{path}} and --node {{asked}}.',
+  noMember: '{{path}} has no member "{{member}}"; its members are {{ids}}.',
+  stopping: 'PrintRaft is stopping.',
+  starting: 'PrintRaft is still starting.',
+  notFounded: 'The shop could not be created.',
+  /* Listen addresses. */
+  portTaken: 'Port {{port}} on {{host}} is in use by another program.',
+  cannotAnswer: 'The web interface and REST API cannot listen on {{host}}, port {{port}}: {{why}}.',
+  notLoopback:
+    'The web interface and REST API listen on 127.0.0.1, localhost or ::1 only, not on {{host}}; --lan-http HOST:PORT opens them to other machines, with HTTPS and a token for each device.',
+  samePort: 'The web interface and workstation connections cannot both use port {{port}}.',
+  noPort: 'No free port found at or above {{port}}.',
+  chooseAnother: '{{what}}; choose another with {{flag}} HOST:PORT.',
+  cannotListen: 'Cannot listen for other workstations on {{address}}: {{why}}.',
+  otherProgram: 'the port is in use by another program',
+  notThisPort: 'this user is not allowed to use that port',
+  notThisAddress: 'this computer does not have that address',
+} as const;

@@ -1,0 +1,48 @@
+/** The English catalogue. */
+import { actions } from './actions.ts';
+import { activity } from './activity.ts';
+import { desktop } from './desktop.ts';
+import { device } from './device.ts';
+import { fields } from './fields.ts';
+import { filament } from './filament.ts';
+import { forms } from './forms.ts';
+import { health } from './health.ts';
+import { imports } from './imports.ts';
+import { jobs } from './jobs.ts';
+import { kinds } from './kinds.ts';
+import { onboarding } from './onboarding.ts';
+import { membership } from './membership.ts';
+import { mismatches } from './mismatches.ts';
+import { components } from './components.ts';
+import { printers } from './printers.ts';
+import { refusals } from './refusals.ts';
+import { settings } from './settings.ts';
+import { shell } from './shell.ts';
+import { shop } from './shop.ts';
+import { errors } from './errors.ts';
+import { units } from './units.ts';
+
+export const en = {
+  actions,
+  activity,
+  desktop,
+  device,
+  fields,
+  filament,
+  forms,
+  health,
+  imports,
+  jobs,
+  kinds,
+  onboarding,
+  membership,
+  mismatches,
+  components,
+  printers,
+  refusals,
+  settings,
+  shell,
+  shop,
+  errors,
+  units,
+} as const;

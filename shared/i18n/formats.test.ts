@@ -1,0 +1,95 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { createTranslator, ENGLISH } from './translator.ts';
+
+const { exactMoment, grams, megabytes, moment, roughly, span } = ENGLISH;
+const german = createTranslator({ language: 'de', locale: 'de' });
+
+describe('amounts', () => {
+  it('formats grams exactly', () => {
+    expect(grams(12_500)).toBe('12.5 g');
+    expect(grams(1)).toBe('0.001 g');
+  });
+
+  it('follows the locale', () => {
+    expect(german.grams(12_500)).toBe('12,5 g');
+    expect(german.roughly(21_404_000)).toBe('21,40 kg');
+    expect([german, ENGLISH].map(({ money }) => money(1_234_567))).toEqual(['12.345,67', '12,345.67']);
+  });
+
+  it('does not group four digits, since 1.000 g could be read as one gram', () => {
+    expect(german.grams(1_000_000)).toBe('1000 g');
+  });
+
+  it('formats file sizes in megabytes', () => {
+    expect([4, 1.5].map((size) => megabytes(size * 1024 * 1024))).toEqual(['4 MB', '1.5 MB']);
+  });
+
+  it('rounds list weights and switches to kilograms from 10 kg', () => {
+    expect(roughly(412_500)).toBe('413 g');
+    expect(roughly(9_999_400)).toBe('9999 g');
+    expect(roughly(9_999_500)).toBe('10.00 kg');
+    expect(roughly(21_404_000)).toBe('21.40 kg');
+  });
+});
+
+describe('durations', () => {
+  const [second, minute, hour, day] = [1_000, 60_000, 3_600_000, 86_400_000];
+
+  it.each([
+    [0, '0 s'],
+    [59 * second + 999, '59 s'],
+    [minute, '1 min'],
+    [hour - 1, '59 min'],
+    [3 * hour + 5 * minute, '3 h 05 min'],
+    [day - 1, '23 h 59 min'],
+    [day, '1 day'],
+    [2 * day, '2 days'],
+    // Happens if another workstation's clock is ahead.
+    [-5 * second, '0 s'],
+  ])('formats %i ms as %s', (ms, expected) => {
+    expect(span(ms)).toBe(expected);
+  });
+
+  it('formats any number of milliseconds', () => {
+    fc.assert(
+      fc.property(fc.integer(), (ms) => {
+        expect(span(ms)).toMatch(/^\d+ (s|min|h \d\d min|days?)$/);
+      }),
+    );
+  });
+});
+
+describe('timestamps', () => {
+  const noon = new Date(2026, 2, 14, 12, 0).getTime();
+
+  it('shows only the time for today and adds the date otherwise', () => {
+    const morning = new Date(2026, 2, 14, 8, 30).getTime();
+    const yesterday = new Date(2026, 2, 13, 8, 30).getTime();
+    expect(moment(morning, noon)).toMatch(/30/);
+    expect(moment(morning, noon)).not.toMatch(/14/);
+    expect(moment(yesterday, noon)).toMatch(/13/);
+  });
+
+  it('adds the year to distant dates, so that typos stand out', () => {
+    expect(moment(new Date(2062, 2, 15).getTime(), noon)).toMatch(/2062/);
+    expect(moment(new Date(2025, 2, 15).getTime(), noon)).toMatch(/2025/);
+    expect(moment(new Date(2025, 11, 30).getTime(), noon)).not.toMatch(/2025/);
+  });
+
+  it('includes the year in the full format', () => {
+    expect(exactMoment(noon)).toMatch(/2026/);
+  });
+});
+
+describe('lists', () => {
+  it('joins names with a conjunction', () => {
+    expect([[], ['A'], ['A', 'B'], ['A', 'B', 'C']].map(ENGLISH.all)).toEqual([
+      '',
+      'A',
+      'A and B',
+      'A, B and C',
+    ]);
+    expect(german.either(['A', 'B', 'C'])).toBe('A, B oder C');
+  });
+});

@@ -1,0 +1,158 @@
+/**
+ * Plans the import of a file in any supported format. All its changes become one log entry, so the import is
+ * atomic. Files that would not fit are rejected early. Unchanged rows do not count as changes.
+ */
+import { isExport, withoutHistory } from '../contract/full-export.ts';
+import { type FileIssueParams, type FileMessage, fileMessage } from '../contract/file-issues.ts';
+import {
+  type FileKind,
+  type FileNote,
+  type FileRow,
+  isSheet,
+  type Remainder,
+  type SheetName,
+} from '../contract/files.ts';
+import { hasTooManyValues } from '../contract/json-bounds.ts';
+import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
+import { countCreatedSpools, MAX_BATCH, MAX_BATCH_SPOOLS, type SingleCommand } from '../domain/commands.ts';
+import { omitDefaults } from '../domain/omit-defaults.ts';
+import type { State } from '../domain/model.ts';
+import { parseCsv } from './csv.ts';
+import { decodeSteps } from './decode.ts';
+import { planSteps } from './plan.ts';
+import { checkIsText, type DetectedFormat, detectFormat } from './detect-format.ts';
+import { restoreSteps } from './restore.ts';
+import { legacySteps } from './legacy.ts';
+import { SHEETS } from './sheets/index.ts';
+import { spoolmanSteps } from './spoolman.ts';
+
+/** Maximum number of rows read, including unchanged ones. */
+export const MAX_ROWS = 20_000;
+/** `JSON.parse` cannot yield, so its input is limited. */
+export const MAX_JSON_BYTES = 6 * 1024 * 1024;
+const LIMITS = { commands: MAX_BATCH, rows: MAX_ROWS } as const;
+
+export type FilePlan = Readonly<{
+  /** `generated`: the id is assigned automatically and may differ from the dry run's. */
+  creates: readonly (FileRow & Readonly<{ generated?: boolean }>)[];
+  changes: readonly FileRow[];
+  same: readonly FileRow[];
+  errors: readonly FileNote[];
+  /** Data that is altered or skipped on import. */
+  warnings: readonly FileNote[];
+  /** Unrecognised column headers. */
+  ignored: readonly string[];
+  /** Empty if there are errors. */
+  commands: readonly SingleCommand[];
+}> &
+  Remainder;
+
+/** A plan that contains only errors. */
+export const failedFilePlan = (errors: readonly FileNote[]): FilePlan => ({
+  ...{ creates: [], changes: [], same: [], warnings: [], ignored: [], commands: [] },
+  errors,
+});
+
+/**
+ * Plans an import incrementally, yielding so that other work can run.
+ * @param state must not change until the generator finishes
+ */
+export function* planFileSteps(
+  kind: FileKind,
+  bytes: Uint8Array,
+  state: State,
+): Generator<undefined, FilePlan> {
+  const stripsHistory = kind === 'everything' && isExport(bytes);
+  if (!isSheet(kind) && !stripsHistory && bytes.length > MAX_JSON_BYTES) return failedFilePlan([TOO_LONG]);
+  const decoded = yield* decodeSteps(bytes);
+  if (!decoded.ok) {
+    const { line, column, message, why } = decoded;
+    return failedFilePlan([{ line, column: String(column), character: column, message, why }]);
+  }
+  yield;
+  const { overflow, ...planned } = isSheet(kind)
+    ? yield* planSteps(SHEETS[kind], parseCsv(decoded.text), state, { most: LIMITS })
+    : yield* jsonSteps(kind, stripsHistory ? yield* withoutHistory(decoded.text) : decoded.text, state);
+  const what = isSheet(kind) ? 'rows' : 'records';
+  if (overflow !== null)
+    return failedFilePlan([tooLargeMessage(what, overflow, { most: MAX_BATCH, of: 'changes' })]);
+  const plan: FilePlan = { ...failedFilePlan([]), ...planned };
+  if (countCreatedSpools(plan.commands) > MAX_BATCH_SPOOLS)
+    return failedFilePlan([
+      tooLargeMessage(what, MAX_BATCH_SPOOLS, { most: MAX_BATCH_SPOOLS, of: 'spools' }),
+    ]);
+  const size = yield* batchBytesSteps(plan.commands);
+  if (size <= MAX_CHANGE_BYTES) return plan;
+  const rows = plan.creates.length + plan.same.length + plan.changes.length;
+  const fitting = Math.floor((rows * MAX_CHANGE_BYTES) / size);
+  return failedFilePlan([tooLargeMessage(what, fitting, { most: MAX_CHANGE_BYTES / 1024, of: 'kilobytes' })]);
+}
+
+const SOURCES = { everything: restoreSteps, spoolman: spoolmanSteps, original: legacySteps } as const;
+
+function* jsonSteps(kind: Exclude<FileKind, SheetName>, text: string, state: State) {
+  if (text.length > MAX_JSON_BYTES) return { ...failedFilePlan([TOO_LONG]), overflow: null };
+  if (hasTooManyValues(text)) return { ...failedFilePlan([fileMessage('tooManyValues')]), overflow: null };
+  yield;
+  let json: unknown;
+  try {
+    json = JSON.parse(text);
+  } catch {
+    return { ...failedFilePlan([{ path: '', ...fileMessage('notJson') }]), overflow: null };
+  }
+  yield;
+  return yield* SOURCES[kind](json, state, { most: LIMITS });
+}
+
+/** Detects a file's format, or explains why it cannot be imported. */
+export function* detectKindSteps(bytes: Uint8Array): Generator<undefined, DetectedFormat> {
+  if (isExport(bytes)) return { kind: 'everything', sure: true };
+  const why = checkIsText(bytes);
+  if (why !== null) return { kind: null, ...why };
+  const decoded = yield* decodeSteps(bytes);
+  if (!decoded.ok) {
+    const { line, column: character, why: flaw } = decoded;
+    return { kind: null, ...fileMessage('at', { line, character, flaw }) };
+  }
+  yield;
+  const isJson = /^\s*[[{]/.test(decoded.text);
+  if (isJson && bytes.length > MAX_JSON_BYTES) return { kind: null, ...TOO_LONG };
+  if (isJson && hasTooManyValues(decoded.text)) return { kind: null, ...fileMessage('tooManyValues') };
+  yield;
+  return detectFormat(decoded.text);
+}
+
+const TOO_LONG = fileMessage('tooLong', { megabytes: MAX_JSON_BYTES / 1024 / 1024 });
+
+/**
+ * Suggests splitting the file into a round number of rows that fits.
+ * @param limit the limit that was exceeded
+ */
+function tooLargeMessage(
+  what: 'rows' | 'records',
+  fitting: number,
+  limit: Pick<FileIssueParams['tooMuch'], 'most' | 'of'>,
+): FileMessage {
+  if (fitting >= MAX_ROWS) return fileMessage('tooManyRows', { most: MAX_ROWS });
+  const step = fitting > 100 ? 50 : fitting > 10 ? 5 : 1;
+  const parts = Math.max(1, Math.floor(fitting / step) * step);
+  return fileMessage('tooMuch', { what, parts, ...limit });
+}
+
+const encoder = new TextEncoder();
+const COMMANDS_PER_STEP = 50;
+
+/** The serialised size of the commands as one batch. */
+export const batchBytes = (commands: readonly SingleCommand[]): number =>
+  encoder.encode(JSON.stringify(omitDefaults({ type: 'batch', commands }))).length;
+
+/** An incremental `batchBytes`. */
+export function* batchBytesSteps(commands: readonly SingleCommand[]): Generator<undefined, number> {
+  const envelopeBytes = batchBytes([]);
+  let bytes = batchBytes(commands.slice(0, COMMANDS_PER_STEP));
+  for (let from = COMMANDS_PER_STEP; from < commands.length; from += COMMANDS_PER_STEP) {
+    yield;
+    bytes += ','.length + batchBytes(commands.slice(from, from + COMMANDS_PER_STEP)) - envelopeBytes;
+  }
+  return bytes;
+}

@@ -1,0 +1,137 @@
+/** Builds an import plan by dry-running one row at a time and collecting errors by line. */
+import { type FileMessage, fileMessage } from '../contract/file-issues.ts';
+import type { SingleCommand } from '../domain/commands.ts';
+import type { Id } from '../domain/text.ts';
+import type { DryRun, DryRunResult, DryRunError } from './dry-run.ts';
+import type { LineError, Row } from './sheets/read.ts';
+import { refusedField } from './sheets/refusal-field.ts';
+import type { UnvalidatedCommand, RowPlan, Sheet } from './sheets/sheet.ts';
+
+export type PlannedRow = Readonly<{ line: number; id: Id }>;
+/** `generated`: the id is assigned automatically, and `id` is the one from the dry run. */
+export type CreatedRow = PlannedRow & Readonly<{ generated: boolean }>;
+export type ImportPlan = Readonly<{
+  creates: readonly CreatedRow[];
+  changes: readonly PlannedRow[];
+  /** Rows that change nothing. */
+  same: readonly PlannedRow[];
+  /** In execution order. Empty if there are errors. */
+  commands: readonly SingleCommand[];
+  errors: readonly LineError[];
+  /** Skipped or adjusted rows, with the reason. */
+  warnings: readonly LineError[];
+  /** Unrecognised column headers. */
+  ignored: readonly string[];
+  /** If the file exceeds the limits, the number of rows that fitted. The other fields are then empty. */
+  overflow: number | null;
+}>;
+
+export class ImportPlanner {
+  readonly errors: LineError[];
+  readonly #warnings: LineError[] = [];
+  /** The line on which each new record is defined. */
+  readonly #lines = new Map<Id, number>();
+  readonly #sheet: Sheet;
+  readonly #dryRun: DryRun;
+  readonly #rows = { creates: [] as CreatedRow[], changes: [] as PlannedRow[], same: [] as PlannedRow[] };
+  readonly #deferred: Readonly<{ row: Row; ask: UnvalidatedCommand }>[] = [];
+
+  /** @param errors errors found while reading the rows */
+  constructor(sheet: Sheet, dryRun: DryRun, errors: readonly LineError[]) {
+    this.#sheet = sheet;
+    this.#dryRun = dryRun;
+    this.errors = [...errors];
+  }
+
+  /** Number of commands so far, including deferred ones. */
+  get size(): number {
+    return this.#dryRun.commands.length + this.#deferred.length;
+  }
+
+  plan(row: Row): void {
+    const { line, given } = row;
+    const plan = this.#sheet.plan(given, this.#dryRun.shop);
+    for (const { field, ...message } of plan.flaws) this.#addError(row, field, message);
+    if (plan.flaws.length > 0) return;
+    const notice = plan.leave ?? plan.warning;
+    if (notice !== undefined) {
+      const { field, ...message } = notice;
+      this.#warnings.push(rowError(this.#sheet, row, field, message));
+    }
+    if (plan.leave !== undefined) return;
+    const before = this.#dryRun.commands.length;
+    const id = this.#ensureRecord(row, plan);
+    if (id === null || !this.#tryAll(row, plan.after(id))) return;
+    const last = plan.last?.(id) ?? [];
+    for (const ask of last) this.#deferred.push({ row, ask });
+    if (plan.create !== null) {
+      this.#lines.set(id, line);
+      this.#rows.creates.push({ line, id, generated: given['id'] === undefined });
+      return;
+    }
+    const isUnchanged = this.#dryRun.commands.length === before && last.length === 0;
+    this.#rows[isUnchanged ? 'same' : 'changes'].push({ line, id });
+  }
+
+  /** Returns the id of the row's record, creating it if needed. Returns null if that is refused. */
+  #ensureRecord(row: Row, { create, before = [], after, last }: RowPlan): Id | null {
+    if (create === null) return String(row.given['id']);
+    if (!this.#tryAll(row, before)) return null;
+    const named = after('').length > 0 || (last?.('').length ?? 0) > 0;
+    const result = this.#dryRun.try(create, named);
+    if (result.ok) return result.id;
+    this.#reportFailure(row, result);
+    return null;
+  }
+
+  #tryAll(row: Row, commands: readonly UnvalidatedCommand[]): boolean {
+    return commands.every((ask) => {
+      const result = this.#dryRun.try(ask);
+      if (!result.ok) this.#reportFailure(row, result);
+      return result.ok;
+    });
+  }
+
+  *finish(): Generator<undefined, undefined> {
+    for (const { row, ask } of this.#deferred) {
+      this.#tryAll(row, [ask]);
+      yield;
+    }
+  }
+
+  #reportFailure(row: Row, { troubles }: Extract<DryRunResult, { ok: false }>): void {
+    for (const error of troubles)
+      this.#addError(row, this.#fieldOf(error), this.#duplicateInFile(error) ?? error.said);
+  }
+
+  /** Reports a duplicate within the file by line, since the user has never seen its generated id. */
+  #duplicateInFile({ refusal }: DryRunError): FileMessage | null {
+    const line = refusal?.code === 'duplicateProduct' ? this.#lines.get(refusal.params.id) : undefined;
+    return line === undefined ? null : fileMessage('sameFilament', { line });
+  }
+
+  /** The field to blame for an error: the innermost one that has a column in the sheet. */
+  #fieldOf({ path, refusal }: DryRunError): string | null {
+    const has = (name: string | null) => this.#sheet.columns.some(({ field }) => field === name);
+    const named = refusal === null ? path.findLast(has) : refusedField(refusal);
+    return named !== undefined && has(named) ? named : null;
+  }
+
+  #addError(row: Row, field: string | null, message: FileMessage): void {
+    this.errors.push(rowError(this.#sheet, row, field, message));
+  }
+
+  result(ignored: readonly string[]): ImportPlan {
+    const errors = this.errors.sort((item, other) => item.line - other.line);
+    const commands = errors.length > 0 ? [] : this.#dryRun.commands;
+    const warnings = this.#warnings;
+    return { ...this.#rows, commands, errors, warnings, ignored, overflow: null };
+  }
+}
+
+/** Builds an error located at the field's cell, or at the row if it has none. */
+export function rowError(sheet: Sheet, row: Row, field: string | null, message: FileMessage): LineError {
+  const header = sheet.columns.find((item) => item.field === field)?.header ?? null;
+  const { line, column } = row.place(header === null ? null : field);
+  return { line, column: header, character: column, ...message };
+}
