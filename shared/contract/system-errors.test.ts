@@ -14,11 +14,11 @@ import {
 } from './system-errors.ts';
 
 const GERMAN = createTranslator({ language: 'de', locale: 'de' });
-const CODES = Object.keys(CATALOGUE.en.troubles) as SystemErrorCode[];
+const CODES = Object.keys(CATALOGUE.en.errors) as SystemErrorCode[];
 
 /** Builds an error with a value for each placeholder. */
 function exampleOf(code: SystemErrorCode): ErrorDetail {
-  const names = [...CATALOGUE.en.troubles[code].matchAll(/\{\{(\w+)\}\}/g)].map(([, name = '']) => name);
+  const names = [...CATALOGUE.en.errors[code].matchAll(/\{\{(\w+)\}\}/g)].map(([, name = '']) => name);
   return { code, params: Object.fromEntries(names.map((name) => [name, `/${name}/`])) };
 }
 
@@ -27,7 +27,7 @@ describe('system error messages', () => {
     const english = formatErrorDetail(ENGLISH, exampleOf(code));
     const german = formatErrorDetail(GERMAN, exampleOf(code));
     expect(german).not.toBe(english);
-    expect(german).not.toMatch(/\{\{|troubles\.|\b(the|of|is|cannot|this)\b/);
+    expect(german).not.toMatch(/\{\{|errors\.|\b(the|of|is|cannot|this)\b/);
     for (const name of Object.keys(exampleOf(code).params)) expect(german).toContain(`/${name}/`);
   });
 

@@ -9,7 +9,7 @@ import type { Translator } from '../i18n/translator.ts';
 import { placeholderNames, type MessageCode } from './message-code.ts';
 import { errorMessage } from './error-message.ts';
 
-type Texts = typeof en.troubles;
+type Texts = typeof en.errors;
 export type SystemErrorCode = keyof Texts;
 /** The `{{placeholder}}` names in a catalogue text. */
 type Placeholders<T extends string> = T extends `${string}{{${infer Name}}}${infer Rest}`
@@ -36,11 +36,11 @@ export type LocalErrorReport = Readonly<{ message: string; why?: ErrorDetail | u
 /** Accepts an error that this version can format, checking nested errors and required parameters. */
 export const KnownErrorDetail: z.ZodType<ErrorDetail> = z
   .object({
-    code: z.enum(Object.keys(en.troubles) as SystemErrorCode[]),
+    code: z.enum(Object.keys(en.errors) as SystemErrorCode[]),
     params: z.record(z.string(), z.union([z.string(), z.number(), z.lazy(() => KnownErrorDetail)])),
   })
   .refine(({ code, params }) =>
-    placeholderNames(en.troubles[code]).every((name) => Object.hasOwn(params, name)),
+    placeholderNames(en.errors[code]).every((name) => Object.hasOwn(params, name)),
   );
 
 /** Builds an error detail, type-checking `params` against the code's placeholders. */

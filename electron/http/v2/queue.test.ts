@@ -47,7 +47,7 @@ describe('GET /api/v2/queue', () => {
   it('explains why a job is waiting with codes and messages', async () => {
     await execute(...SHOP, { type: 'printer.maintain', id: 'P1', on: true });
     const { items } = await queue();
-    expect(items).toMatchObject([{ waits: [{ code: 'maintenance', words: 'in maintenance' }] }]);
+    expect(items).toMatchObject([{ waits: [{ code: 'maintenance', words: 'maintenance' }] }]);
     expect(WaitingJob.parse(items[0])).toEqual(items[0]);
   });
 

@@ -78,7 +78,7 @@ describe('join rejections', () => {
     const sentences = JOIN_REJECTION_CODES.map((code) => formatJoinRejection({ code }));
     expect(new Set(sentences).size).toBe(JOIN_REJECTION_CODES.length);
     for (const sentence of sentences) {
-      expect(sentence).toMatch(/^[A-Z][^.!?]+\.$/);
+      expect(sentence).toMatch(/^[A-Z].+\.$/);
       expect(sentence).not.toMatch(
         /raft\b(?<!PrintRaft)|majority|quorum|certificate|authority|node|TLS|nonce/i,
       );

@@ -41,7 +41,7 @@ export const TRANSIENT_STATES: readonly Scene[] = [
     act: ({ see }) => see('.banner[data-shown=true]'),
   },
   {
-    name: 'own-troubles',
+    name: 'local-warnings',
     stage: 'busy',
     screen: 'printers',
     before: overrideHealth((health) => ({
