@@ -89,7 +89,7 @@ const rules = [
   ]),
   misplaced('renderer-file-outside-a-layer', '^renderer/', [
     '^renderer/(main\\.tsx|css\\.d\\.ts)$',
-    '^renderer/(shell|features/[^/]+|components|store|net|lib|styles|test)/',
+    '^renderer/(shell|features|components|store|net|lib|styles|test)/',
   ]),
   misplaced('system-test-outside-test-folder', '\\.(system|desktop|browser|e2e)\\.test\\.ts$', [
     '^(electron/test|renderer/test|build)/',

@@ -11,7 +11,9 @@ const MUTANTS = 'build/tools/mutants/*.test.ts';
 const NOT_UNIT = ['**/*.{system,browser,desktop,e2e}.test.ts', MUTANTS];
 /** Unit tests that mock modules or use module-level stores. The others share a process, which saves imports. */
 const ISOLATED = [
-  'renderer/**/*.test.ts',
+  'renderer/store/**/*.test.ts',
+  'renderer/lib/*.test.ts',
+  'renderer/**/*-store.test.ts',
   'electron/replica/snapshots/snapshots.test.ts',
   'electron/replica/next-version.test.ts',
   // Some of these patch node:fs, which must happen before NeDB is first imported.

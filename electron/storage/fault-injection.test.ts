@@ -6,6 +6,7 @@ import {
   type RecordedWorkload,
 } from './testing/crash/enumerate.ts';
 import { describe, expect, it } from 'vitest';
+import { isFullDepth } from '../../shared/testing/depth.ts';
 import { Random } from '../raft/testing/random.ts';
 import { afterCrash, KEEP_ALL, type Files } from './testing/crash/disk.ts';
 import { expectationAt, possibleStates, toOpenedState } from './testing/crash/model.ts';
@@ -18,8 +19,10 @@ import type { Opened, Storage } from './types.ts';
 
 const SEED = 3;
 const STEPS = 14;
+/** File operations between injected faults. */
+const FAULT_STRIDE = isFullDepth ? 1 : 3;
 /** Bytes between flips. */
-const FLIP_STRIDE = 7;
+const FLIP_STRIDE = isFullDepth ? 7 : 61;
 
 /** `written` has the JSON of every entry ever appended, since damage can revive an overwritten one. */
 type Expected = Readonly<{ opened: Omit<Opened, 'findings'>; written: ReadonlySet<string> }>;
@@ -48,7 +51,7 @@ describe('a failing file operation', () => {
     { code: 'ENOSPC', half: true },
   ])('with $code (partial write: $half) is reported and loses no acknowledged data', async (fault) => {
     let [failed, states] = [0, 0];
-    for (let nth = 1; ; nth++) {
+    for (let nth = 1; ; nth += FAULT_STRIDE) {
       const run = await recordWithFault(nth, fault);
       if (run.attempt === '') break;
       failed += 1;
@@ -63,7 +66,7 @@ describe('a failing file operation', () => {
       states += (await checkAllCrashPoints(run, nth, run.trace.ops.length)).states;
     }
     console.info(`${fault.code}${fault.half ? ', half done' : ''}: ${failed} calls, ${states} states after`);
-    expect(failed).toBeGreaterThan(10);
+    expect(failed).toBeGreaterThan(10 / FAULT_STRIDE);
   });
 });
 
@@ -80,7 +83,7 @@ describe('a flipped bit', () => {
         outcomes[await openCorrupted({ ...whole, files }, truth, `${path} at ${at}`)] += 1;
       }
     console.info(`flipped bits: ${JSON.stringify(outcomes)}`);
-    expect(outcomes.damaged).toBeGreaterThan(100);
+    expect(outcomes.damaged).toBeGreaterThan(isFullDepth ? 100 : 10);
     expect(outcomes.voteLost).toBeGreaterThan(0);
     expect(outcomes.unharmed).toBe(0);
   });

@@ -56,7 +56,7 @@ function applyLog(
 const assertInvariant = (check: () => (step: Step) => void) =>
   fc.assert(
     fc.property(fc.oneof(commandLogs, undoHeavyLogs, singleJobLogs), (log) => void applyLog(log, check())),
-    { numRuns: 150 },
+    { numRuns: fuzzRuns(150) },
   );
 
 describe('invariants after every command', () => {

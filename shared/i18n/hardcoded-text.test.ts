@@ -11,7 +11,7 @@ const ENGLISH_ONLY = new Set(['electron/desktop/diagnostics.ts', 'shared/contrac
 /** A CSV header alias. */
 const HEADER_ALIASES = new Set(['price per spool']);
 /** Log lines, internal errors and API descriptions never reach the UI. */
-const LOGGED = /(^|[.#])(log|breach|fault|meta)$/;
+const LOGGED = /(^|[.#])(log(ger)?\.\w+|reportViolation|fault|meta)$/;
 const ERROR_CLASSES = /(Error|Failure)$/;
 /** Schema messages, which `schema-issues.ts` and the forms translate for the UI. */
 const SCHEMA_MESSAGE = /^must /;
@@ -65,9 +65,9 @@ it.each(DIRECTORIES)('has no hard-coded sentences in %s', (directory) => {
 
 /** Internal errors and log-only messages, which need no translation. */
 const INVARIANTS = [
-  'A snapshot record holds a line break.',
-  'The log ends at …: nothing can follow at ….',
-  'The entries to append from … on are not in sequence.',
+  'A snapshot record contains a line break.',
+  'The log ends at …: cannot append at ….',
+  'The entries to append from … are not contiguous.',
   'The transport has already been stopped.',
   // Logged by both ends of a peer connection.
   'its records are a copy, and the original has run since',

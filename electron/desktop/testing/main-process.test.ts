@@ -1,4 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
+import { fuzzRuns } from '../../../shared/testing/depth.ts';
 import { RunningProcess } from '../../test/support/running-process.ts';
 import { evalInMain, INSPECT_FLAG } from './main-process.ts';
 
@@ -6,7 +7,7 @@ let busy: RunningProcess | undefined;
 afterEach(() => busy?.kill());
 
 /** Without deferred evaluation, the process stalls within about 200 iterations. */
-const ITERATIONS = 2_000;
+const ITERATIONS = fuzzRuns(2_000);
 
 it('does not stall the nextTick queue of the inspected process', async () => {
   const ticking = 'const go = () => { process.nextTick(() => {}); setImmediate(go); }; go();';
