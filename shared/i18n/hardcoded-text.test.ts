@@ -11,7 +11,7 @@ const ENGLISH_ONLY = new Set(['electron/desktop/diagnostics.ts', 'shared/contrac
 /** A CSV header alias. */
 const HEADER_ALIASES = new Set(['price per spool']);
 /** Log lines, internal errors and API descriptions never reach the UI. */
-const LOGGED = /(^|[.#])(log(ger)?\.\w+|reportViolation|fault|meta)$/;
+const LOGGED = /(^|[.#])(log(ger)?\.\w+|\w*[vV]iolation|breach|fault|meta)$/;
 const ERROR_CLASSES = /(Error|Failure)$/;
 /** Schema messages, which `schema-issues.ts` and the forms translate for the UI. */
 const SCHEMA_MESSAGE = /^must /;
