@@ -24,7 +24,16 @@ export const TIERS = {
         'electron/test/system/demo.system.test.ts',
       ],
     },
-    { suite: 'keyboard' },
+    {
+      suite: 'keyboard',
+      files: [
+        'renderer/test/e2e/first-run.e2e.test.ts',
+        'renderer/test/e2e/shift.e2e.test.ts',
+        'renderer/test/e2e/activity.e2e.test.ts',
+        'renderer/test/e2e/outages.e2e.test.ts',
+        'renderer/test/e2e/joining.e2e.test.ts',
+      ],
+    },
     { suite: 'browser', files: ['build/tools/screenshots/accessibility.browser.test.ts'] },
     {
       suite: 'desktop',

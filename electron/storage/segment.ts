@@ -66,7 +66,7 @@ function createDatastore(path: string): Datastore<LogDocument> {
     corruptAlertThreshold: 0,
     afterSerialization: escapeLineEnds,
     beforeDeserialization: (line) => line,
-  }) as Datastore<LogDocument>;
+  });
 }
 
 async function loadForAppending(path: string): Promise<Datastore<LogDocument>> {

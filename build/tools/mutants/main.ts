@@ -5,17 +5,20 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
+import { Argument, Command } from 'commander';
 import { type MutantResult, runMutant } from './run-mutant.ts';
 import { LEVELS } from '../sim/levels.ts';
 import { MUTANTS } from './mutants.ts';
 import type { Mutant } from './types.ts';
 
-const { values, positionals } = parseArgs({
-  options: { seeds: { type: 'string', default: '3000' } },
-  allowPositionals: true,
-});
-const selected = MUTANTS.filter(({ name }) => positionals.length === 0 || positionals.includes(name));
+const program = new Command('npm run sim:mutants --')
+  .addArgument(
+    new Argument('[names...]', 'mutants to run (default: all)').choices(MUTANTS.map(({ name }) => name)),
+  )
+  .option('--seeds <count>', 'maximum number of seeds per mutant', '3000')
+  .parse();
+const options = program.opts<{ seeds: string }>();
+const selected = MUTANTS.filter(({ name }) => program.args.length === 0 || program.args.includes(name));
 const directory = await mkdtemp(join(tmpdir(), 'printraft-mutants-'));
 const results = new Map<Mutant, MutantResult>();
 
@@ -24,7 +27,7 @@ async function drainQueue(queue: Mutant[]): Promise<void> {
     const outcome = await runMutant(mutant, directory, {
       level: mutant.level,
       from: 1,
-      seeds: Number(values.seeds),
+      seeds: Number(options.seeds),
       steps: LEVELS[mutant.level].steps,
     });
     results.set(mutant, outcome);

@@ -9,6 +9,7 @@ import type { RunOptions } from 'axe-core';
 import { chromium } from 'playwright-core';
 import type { Page } from 'playwright-core';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { isFullDepth } from '../../../shared/testing/depth.ts';
 import { z } from 'zod';
 import { findBrowser, launchOptions } from '../test/browser.ts';
 import { findOverlaps } from './overlaps.ts';
@@ -17,6 +18,7 @@ import { sceneFixture } from './scene-fixture.ts';
 import { STAGES } from './play.ts';
 import { SCENES } from './scenes.ts';
 import { FORMS } from './scenes/forms.ts';
+import { SCREENS } from './scenes/screens.ts';
 import { waitForAnimations } from './page-driver.ts';
 
 /** Injected into every page; half the size of `axe.source`. */
@@ -74,10 +76,14 @@ const overflow = (page: Page) =>
     ),
   );
 
-describe.each(STAGES)('stage %s', (stage) => {
+/** CI checks the main screens. Menus, dialogs and unusual states are checked at full depth. */
+const scenes = isFullDepth ? SCENES : SCREENS;
+const stages = STAGES.filter((stage) => scenes.some((scene) => scene.stage === stage));
+
+describe.each(stages)('stage %s', (stage) => {
   const play = sceneFixture(stage, 'en');
 
-  it.each(SCENES.filter((scene) => scene.stage === stage))(
+  it.each(scenes.filter((scene) => scene.stage === stage))(
     '$name is accessible in both themes',
     async (scene) => {
       const page = await play(scene);
