@@ -9,8 +9,8 @@ async function main(): Promise<void> {
   const options = parseOptions(process.argv.slice(2));
   const { http, link } = options;
   const lanHttp = resolveLanAddress(options.lanHttp);
-  const intent = await resolveStartupMode(options);
-  const running = await runProcess({ directory: resolveDataDir(options), http, link, lanHttp, intent });
+  const startupMode = await resolveStartupMode(options);
+  const running = await runProcess({ directory: resolveDataDir(options), http, link, lanHttp, startupMode });
   process.stdout.write(`${running.shop ?? 'no shop yet'} · http://${formatAddress(running.http)}\n`);
 }
 

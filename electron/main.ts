@@ -35,24 +35,24 @@ function main(): void {
       exit(1);
     });
   }
-  const console = webUiDirectory();
-  if (console === null) throw new Error('The web UI is not built. Run npm run build.');
+  const uiDirectory = webUiDirectory();
+  if (uiDirectory === null) throw new Error('The web UI is not built. Run npm run build.');
   exit = runDesktop({
     directory,
     profileRoot,
     build: __BUILD__,
-    uiDir: console,
+    uiDir: uiDirectory,
     preload: siblingPath('preload.cjs'),
     early: siblingPath('scheme.cjs'),
     icons: siblingPath('../desktop/icons'),
     hidden: options.hidden,
-    start: async (fatal, startsOver) => {
+    start: async (onFatal, startOver) => {
       const { http, link, name } = options;
       const lanHttp = resolveLanAddress(options.lanHttp);
       // Ignore the flags after starting over: `--found` would create a second shop with the same name.
-      const intent: StartupMode = startsOver ? { kind: 'goOn', name } : await resolveStartupMode(options);
-      const nodeOptions = { directory, http, link, lanHttp, intent, startsOver, httpMayBeOff: true };
-      const running = await runNode({ ...nodeOptions, console, build: __BUILD__, log, fatal });
+      const startupMode: StartupMode = startOver ? { kind: 'goOn', name } : await resolveStartupMode(options);
+      const nodeOptions = { directory, http, link, lanHttp, startupMode, startOver, httpOptional: true };
+      const running = await runNode({ ...nodeOptions, uiDirectory, build: __BUILD__, log, onFatal });
       notifyLauncher({ rest: running.http === null ? null : formatAddress(running.http) });
       return running;
     },

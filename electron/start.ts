@@ -17,8 +17,8 @@ import { die, runProcess, printError } from './node/process.ts';
 const print = (line: string) => process.stdout.write(`${line}\n`);
 
 async function main(): Promise<void> {
-  const own = process.argv.slice(2);
-  const options = parseStartOptions(own);
+  const userArgs = process.argv.slice(2);
+  const options = parseStartOptions(userArgs);
   // A closed terminal must not stop the launcher.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
   // Exit with the parent if it has an IPC channel (npm run dev).
@@ -29,7 +29,7 @@ async function main(): Promise<void> {
     root: fileURLToPath(new URL('../../', import.meta.url)),
     scheme: fileURLToPath(new URL('scheme.cjs', import.meta.url)),
     isRoot: process.getuid?.() === 0,
-    own,
+    userArgs,
     platform: process.platform,
     env: process.env,
     directory: resolveDataDir(options),
@@ -40,7 +40,7 @@ async function main(): Promise<void> {
   });
   if (launched.kind === 'ended') process.exit(launched.code);
   signals.close();
-  printError(formatFallback(launched.why));
+  printError(formatFallback(launched.reason));
   await runHeadless(options);
 }
 
@@ -61,7 +61,7 @@ async function runHeadless(options: Options): Promise<void> {
     http,
     link,
     lanHttp,
-    intent: await resolveStartupMode(options),
+    startupMode: await resolveStartupMode(options),
   });
   print(`PrintRaft is running. Open http://${formatAddress(running.http)} in a browser.`);
   print(`Data is stored in ${directory}.`);

@@ -65,7 +65,7 @@ const session = startSession(transport, useReplica, {
   runAction: requestAction,
 });
 const reader = createArchiveReader(transport);
-const baseCommander = createCommandClient(
+const baseCommandClient = createCommandClient(
   transport,
   usePendingCommands,
   session.settled,
@@ -75,9 +75,9 @@ const ownActivity = createActivityTracker(reader, () => ({
   operator: useOperators.getState().picked,
   workstation: useReplica.getState().health?.members.find(({ self }) => self)?.name ?? null,
 }));
-const commander = withCommandFeedback(baseCommander, reader, ownActivity);
-const baseManager = createMembershipClient(transport, () => useOperators.getState().picked);
-const manager = withMembershipFeedback(baseManager, ownActivity, useReplica);
+const commandClient = withCommandFeedback(baseCommandClient, reader, ownActivity);
+const baseMembershipClient = createMembershipClient(transport, () => useOperators.getState().picked);
+const membershipClient = withMembershipFeedback(baseMembershipClient, ownActivity, useReplica);
 // The desktop app blocks downloads and saves files itself.
 const browserDownloads = bridge === null ? { fetch: fetch.bind(window), save: saveFile } : null;
 const files = createFileClient(transport, browserDownloads);
@@ -85,5 +85,11 @@ const files = createFileClient(transport, browserDownloads);
 const root = document.getElementById('root');
 if (!root) throw new Error('The page has no #root.');
 createRoot(root).render(
-  <App commander={commander} manager={manager} reader={reader} files={files} desktop={desktop} />,
+  <App
+    commandClient={commandClient}
+    membershipClient={membershipClient}
+    reader={reader}
+    files={files}
+    desktop={desktop}
+  />,
 );

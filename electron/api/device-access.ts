@@ -11,7 +11,7 @@ const REFUSED = membershipRefusal('notFromDevices', membershipMessage('fromDevic
 export function restrictForDevices(workstation: Workstation): Workstation {
   return {
     execute: (command, options) => workstation.execute(command, options),
-    answers: (prefix) => workstation.answers(prefix),
+    resultsByKeyPrefix: (prefix) => workstation.resultsByKeyPrefix(prefix),
     barrier: () => workstation.barrier(),
     manage: () => Promise.resolve(REFUSED),
     get shop() {

@@ -46,7 +46,7 @@ export interface Workstation {
    */
   execute(command: CommandInput, options?: { key?: string; operator?: string }): Promise<CommandResult>;
   /** Returns locally applied results whose idempotency key starts with `prefix`, keyed by the remainder. */
-  answers(prefix: string): ReadonlyMap<string, CommandResult>;
+  resultsByKeyPrefix(prefix: string): ReadonlyMap<string, CommandResult>;
   /** Resolves once `shop` holds every write acknowledged before the call (ReadIndex). Rejects with Unavailable after 2 s. */
   barrier(): Promise<void>;
   /** The live local state. Read it synchronously and do not retain it. */

@@ -38,11 +38,11 @@ beforeAll(async () => {
     directory,
     http: { host: '127.0.0.1', port: http },
     link: { host: '127.0.0.1', port: link },
-    intent: { kind: 'found', shop: 'Northside', name: 'Office' },
-    console: null,
+    startupMode: { kind: 'found', shop: 'Northside', name: 'Office' },
+    uiDirectory: null,
     build: 'test',
     log: testLogger(),
-    fatal: (cause) => {
+    onFatal: (cause) => {
       throw cause;
     },
   });

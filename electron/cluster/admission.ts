@@ -27,12 +27,12 @@ export type AdmissionPorts = Readonly<{
 
 export async function admit(
   ports: AdmissionPorts,
-  applicant: Applicant,
+  joiner: Applicant,
   consent: Consent,
   publicKey: Uint8Array,
   operator?: string,
 ): Promise<Admission> {
-  const { node, name, key, addresses } = applicant;
+  const { node, name, key, addresses } = joiner;
   let result: RosterAnswer;
   try {
     // Load the signing library first, because a committed member must get a certificate.
@@ -47,14 +47,14 @@ export async function admit(
 }
 
 async function grant(ports: AdmissionPorts, node: string, spki: Uint8Array): Promise<Admission> {
-  const { founding, roster, authority } = ports;
+  const { founding: bootstrap, roster, authority } = ports;
   const signer = authority();
   const row = findMember(roster(), node);
   if (signer === null || row === null) return { ok: false, code: 'failed' };
-  const { clusterId, epoch } = founding;
+  const { clusterId, epoch } = bootstrap;
   const publicKey = Buffer.from(spki).toString('base64');
   const leaf = await issueLeaf(signer, { clusterId, epoch, node, publicKey });
-  const welcome: Welcome = { founding, roster: roster() };
+  const welcome: Welcome = { founding: bootstrap, roster: roster() };
   return {
     ok: true,
     grant: {

@@ -21,7 +21,7 @@ export type InvitingShop = Readonly<{
 export function createInvitation(
   kind: 'invitation' | 'keyFile',
   from: InvitingShop,
-  forMs: number,
+  ttlMs: number,
 ): CreatedInvitation {
   const { shop, clusterId, addresses } = from;
   const secret = randomBytes(SECRET_BYTES);
@@ -29,10 +29,10 @@ export function createInvitation(
   const id = deriveInvitationId(secret);
   const verifier = deriveVerifier(secret);
   if (kind === 'keyFile') {
-    const until = new Date(Date.now() + forMs).toISOString();
+    const until = new Date(Date.now() + ttlMs).toISOString();
     const text = formatKeyFile({ shop, clusterId, authority, secret: secret.toString('base64url'), until });
-    return { verifier, shown: { id, text, qr: null } };
+    return { verifier, invitation: { id, text, qr: null } };
   }
   const text = formatInvitation({ shop, authority, secret, addresses });
-  return { verifier, shown: { id, text, qr: renderSVG(text) } };
+  return { verifier, invitation: { id, text, qr: renderSVG(text) } };
 }

@@ -15,7 +15,11 @@ import { JoinDialError } from '../transport/join-socket.ts';
 import type { Address } from '../transport/types.ts';
 import type { JoinCredential } from '../membership/joining/joiner.ts';
 import { parseInvitation } from '../membership/joining/invitation.ts';
-import { type JoinAttempt as Join, startJoin, type JoinOptions } from '../membership/joining/join-attempt.ts';
+import {
+  type JoinAttempt as RunningJoin,
+  startJoin,
+  type JoinOptions,
+} from '../membership/joining/join-attempt.ts';
 import { readKeyFile } from '../membership/joining/key-file.ts';
 import type { Rejection, RejectionReason } from '../membership/joining/rejection.ts';
 import type { PendingIdentity } from './pending-identity.ts';
@@ -48,25 +52,25 @@ export type JoinAttempt = Readonly<{
 }>;
 
 export type JoinAttemptEvents = Readonly<{
-  joining: (state: JoinProgress) => void;
+  onProgress: (state: JoinProgress) => void;
 }>;
 
 export type JoinClientPorts = Readonly<{
   identity: PendingIdentity;
   /** The addresses at which this node will accept peers. */
   addresses: () => readonly Address[];
-  seen: () => readonly DiscoveredPeer[];
+  discoveredPeers: () => readonly DiscoveredPeer[];
   /** Subscribes to changes of `seen`. Returns an unsubscribe function. */
-  watchSeen: (listener: () => void) => () => void;
+  watchDiscovery: (listener: () => void) => () => void;
   save: JoinOptions['save'];
   /** Called once the membership has been saved. */
-  joined: () => void;
+  onJoined: () => void;
   dial?: typeof startJoin;
 }>;
 
 /** The shop to look for and the secret to present. */
 type Search = Readonly<{
-  claim: Extract<JoinCredential, { way: 'secret' }>;
+  credential: Extract<JoinCredential, { way: 'secret' }>;
   hints: readonly Address[];
   shop: string | null;
 }>;
@@ -74,7 +78,7 @@ type Search = Readonly<{
 type DialResult =
   | Readonly<{ kind: 'in' }>
   | Readonly<{ kind: 'no'; refusal: Rejection }>
-  | Readonly<{ kind: 'nobody'; said: MembershipMessage }>;
+  | Readonly<{ kind: 'nobody'; detail: MembershipMessage }>;
 
 /** Starts a join attempt. Progress and failures are reported through `events`. */
 export function startJoining(
@@ -92,7 +96,7 @@ class JoinClient implements JoinAttempt {
   readonly #ports: JoinClientPorts;
   readonly #name: string;
   readonly #events: JoinAttemptEvents;
-  #join: Join | null = null;
+  #handshake: RunningJoin | null = null;
   #cancelled = false;
   #wakeUp: () => void = () => undefined;
 
@@ -102,11 +106,11 @@ class JoinClient implements JoinAttempt {
     this.#events = events;
   }
 
-  readonly confirm = (): void => this.#join?.confirm();
+  readonly confirm = (): void => this.#handshake?.confirm();
 
   readonly cancel = (): void => {
     this.#cancelled = true;
-    this.#join?.cancel();
+    this.#handshake?.cancel();
     this.#wakeUp();
   };
 
@@ -122,13 +126,14 @@ class JoinClient implements JoinAttempt {
   }
 
   async #joinByCode(addresses: readonly Address[], clusterId: string | null): Promise<void> {
-    const asking = membershipMessage('asking', { addresses: addresses.map(formatAddress).join(', ') });
-    this.#emit({ phase: 'connecting', ...asking });
+    const progress = membershipMessage('asking', { addresses: addresses.map(formatAddress).join(', ') });
+    this.#emit({ phase: 'connecting', ...progress });
     let last: MembershipMessage = membershipMessage('outOfSight');
     for (const address of addresses) {
       const result = await this.#tryAddress(address, { way: 'digits', clusterId });
       if (this.#isCancelled() || result.kind === 'in') return;
-      last = result.kind === 'no' ? membershipMessage('notLetIn', { refusal: result.refusal }) : result.said;
+      last =
+        result.kind === 'no' ? membershipMessage('notLetIn', { refusal: result.refusal }) : result.detail;
       // A member responded. Trying another would give an attacker a second guess.
       if (result.kind === 'no') break;
     }
@@ -140,63 +145,63 @@ class JoinClient implements JoinAttempt {
     while (!this.#isCancelled()) {
       const addresses = this.#addressesFor(search);
       let waitMs = ROUND_MS;
-      let why: LocalMembershipMessage | null = null;
+      let reason: LocalMembershipMessage | null = null;
       this.#emit({ phase: 'connecting', ...waitingMessage(search, null) });
       for (const address of addresses) {
-        const result = await this.#tryAddress(address, search.claim);
+        const result = await this.#tryAddress(address, search.credential);
         if (this.#isCancelled() || result.kind === 'in') return;
         if (result.kind === 'nobody') continue;
         const { refusal } = result;
         if (refusal.code === 'otherShop') continue;
-        why = membershipMessage('notLetIn', { refusal });
+        reason = membershipMessage('notLetIn', { refusal });
         if (refusal.code === 'unknownInvitation') unknown += 1;
         if (!RETRYABLE_CODES.includes(refusal.code) || unknown >= MAX_UNKNOWN_INVITATION_REFUSALS) {
-          this.#fail(why);
+          this.#fail(reason);
           return;
         }
         waitMs = Math.max(waitMs, refusal.waitMs ?? 0);
       }
-      this.#emit({ phase: 'connecting', ...waitingMessage(search, why) });
-      await this.#pause(waitMs, why === null);
+      this.#emit({ phase: 'connecting', ...waitingMessage(search, reason) });
+      await this.#pause(waitMs, reason === null);
     }
   }
 
   /** Discovered peers plus the invitation's addresses. Each must still authenticate. */
-  #addressesFor({ claim, hints }: Search): readonly Address[] {
-    const members = this.#ports.seen().filter(({ clusterId }) => {
-      return clusterId !== null && (claim.clusterId === null || clusterId === claim.clusterId);
+  #addressesFor({ credential, hints }: Search): readonly Address[] {
+    const members = this.#ports.discoveredPeers().filter(({ clusterId }) => {
+      return clusterId !== null && (credential.clusterId === null || clusterId === credential.clusterId);
     });
-    const seen = members.flatMap(({ hosts, port }) => hosts.map((host) => ({ host, port })));
-    const all = new Map([...seen, ...hints].map((address) => [formatAddress(address), address]));
+    const discovered = members.flatMap(({ hosts, port }) => hosts.map((host) => ({ host, port })));
+    const all = new Map([...discovered, ...hints].map((address) => [formatAddress(address), address]));
     return [...all.values()];
   }
 
-  async #tryAddress(address: Address, claim: JoinCredential): Promise<DialResult> {
+  async #tryAddress(address: Address, credential: JoinCredential): Promise<DialResult> {
     const { identity, addresses, save, dial = startJoin } = this.#ports;
     try {
-      this.#join = await dial(address, identity, {
+      this.#handshake = await dial(address, identity, {
         node: identity.node,
         name: this.#name,
         addresses: addresses(),
-        claim,
+        credential,
         save,
-        compare: (shown) => this.#emit({ phase: 'compare', ...shown }),
+        showDigits: (comparison) => this.#emit({ phase: 'compare', ...comparison }),
       });
     } catch (cause) {
-      return { kind: 'nobody', said: describeFailure(cause) };
+      return { kind: 'nobody', detail: describeFailure(cause) };
     }
-    if (this.#cancelled) this.#join.cancel();
-    const outcome = await this.#join.outcome;
-    this.#join = null;
+    if (this.#cancelled) this.#handshake.cancel();
+    const outcome = await this.#handshake.outcome;
+    this.#handshake = null;
     if (!outcome.ok) return { kind: 'no', refusal: outcome.refusal };
-    this.#ports.joined();
+    this.#ports.onJoined();
     return { kind: 'in' };
   }
 
   /** @param wakeOnDiscovery whether discovering a peer ends the pause */
   #pause(ms: number, wakeOnDiscovery: boolean): Promise<void> {
     return new Promise((resolve) => {
-      const unwatch = wakeOnDiscovery ? this.#ports.watchSeen(() => this.#wakeUp()) : () => undefined;
+      const unwatch = wakeOnDiscovery ? this.#ports.watchDiscovery(() => this.#wakeUp()) : () => undefined;
       const timer = setTimeout(() => this.#wakeUp(), ms);
       this.#wakeUp = () => {
         clearTimeout(timer);
@@ -211,12 +216,12 @@ class JoinClient implements JoinAttempt {
     return this.#cancelled;
   }
 
-  #fail(said: MembershipMessage): void {
-    if (!this.#cancelled) this.#emit({ phase: 'failed', ...said });
+  #fail(detail: MembershipMessage): void {
+    if (!this.#cancelled) this.#emit({ phase: 'failed', ...detail });
   }
 
   #emit(state: JoinProgress): void {
-    if (!this.#cancelled) this.#events.joining(state);
+    if (!this.#cancelled) this.#events.onProgress(state);
   }
 }
 
@@ -225,33 +230,33 @@ async function searchFor(method: Exclude<JoinMethod, { kind: 'digits' }>): Promi
   if (method.kind === 'keyFile') {
     const { clusterId, authority, id, secret, shop } = await readKeyFile(method.path);
     const bytes = Buffer.from(secret, 'base64url');
-    return { claim: { way: 'secret', clusterId, authority, id, secret: bytes }, hints: [], shop };
+    return { credential: { way: 'secret', clusterId, authority, id, secret: bytes }, hints: [], shop };
   }
   const parsed = parseInvitation(method.text);
   if (!parsed.ok) throw new InvitationError(parsed);
   const { authority, id, secret, addresses, shop } = parsed.invitation;
-  return { claim: { way: 'secret', clusterId: null, authority, id, secret }, hints: addresses, shop };
+  return { credential: { way: 'secret', clusterId: null, authority, id, secret }, hints: addresses, shop };
 }
 
 /** Invalid invitation text. Carries a translatable form of its message. */
 class InvitationError extends Error {
   override readonly name = 'InvitationError';
-  readonly said: MembershipMessage;
+  readonly detail: MembershipMessage;
 
-  constructor({ sentence, why }: MembershipMessage) {
-    super(sentence);
-    this.said = { sentence, why };
+  constructor({ sentence: message, why: reason }: MembershipMessage) {
+    super(message);
+    this.detail = { sentence: message, why: reason };
   }
 }
 
 function describeFailure(cause: unknown): MembershipMessage {
-  if (cause instanceof InvitationError || cause instanceof JoinDialError) return cause.said;
-  const { message, why } = thrownToReport(cause);
-  return why === undefined ? { sentence: message } : membershipMessage('trouble', { trouble: why });
+  if (cause instanceof InvitationError || cause instanceof JoinDialError) return cause.detail;
+  const { message, why: reason } = thrownToReport(cause);
+  return reason === undefined ? { sentence: message } : membershipMessage('trouble', { trouble: reason });
 }
 
-function waitingMessage({ shop }: Search, why: LocalMembershipMessage | null): MembershipMessage {
-  return why === null
+function waitingMessage({ shop }: Search, reason: LocalMembershipMessage | null): MembershipMessage {
+  return reason === null
     ? membershipMessage('answers', { shop })
-    : membershipMessage('gettingIn', { shop, why: why.why });
+    : membershipMessage('gettingIn', { shop, why: reason.why });
 }

@@ -34,7 +34,7 @@ function setup(requests: readonly string[] = [], other: 'on' | 'off' | 'leaving'
     },
     createInvitation: () => ({
       verifier: 'what proves it',
-      shown: { id: 'i-1', text: 'PR1-SECRET', qr: null },
+      invitation: { id: 'i-1', text: 'PR1-SECRET', qr: null },
     }),
   };
   return { submitted, decided, manage: (action: MembershipAction) => manageMember(ports, action) };

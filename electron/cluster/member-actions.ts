@@ -15,7 +15,7 @@ import { findMember } from '../membership/roster/roster.ts';
 type ActionOf<A extends MembershipAction['action']> = Extract<MembershipAction, { action: A }>;
 
 /** A new invitation and the verifier that the shop stores for it. */
-export type CreatedInvitation = Readonly<{ verifier: string; shown: NewInvitation }>;
+export type CreatedInvitation = Readonly<{ verifier: string; invitation: NewInvitation }>;
 
 export type MemberActionPorts = Readonly<{
   self: string;
@@ -29,7 +29,7 @@ export type MemberActionPorts = Readonly<{
   /** Returns false if the request no longer exists. */
   decide: (request: string, approved: boolean) => boolean;
   /** @param forMs the invitation's lifetime */
-  createInvitation: (kind: ActionOf<'invite'>['kind'], forMs: number) => CreatedInvitation;
+  createInvitation: (kind: ActionOf<'invite'>['kind'], ttlMs: number) => CreatedInvitation;
 }>;
 
 /** Performs one action. Rejects if `submit` does. */
@@ -75,11 +75,11 @@ async function invite(
   action: ActionOf<'invite'>,
 ): Promise<MembershipResult> {
   const { label, kind, uses, hours } = action;
-  const forMs = Math.max(1_000, Math.round(hours * 3_600_000));
-  const { verifier, shown } = createInvitation(kind, forMs);
-  const { id } = shown;
-  const result = await submit({ type: 'roster.invite', id, label, kind, verifier, uses, forMs });
-  return result.ok ? { ok: true, invitation: shown } : toActionResult(result);
+  const ttlMs = Math.max(1_000, Math.round(hours * 3_600_000));
+  const { verifier, invitation } = createInvitation(kind, ttlMs);
+  const { id } = invitation;
+  const result = await submit({ type: 'roster.invite', id, label, kind, verifier, uses, forMs: ttlMs });
+  return result.ok ? { ok: true, invitation } : toActionResult(result);
 }
 
 async function find(ports: MemberActionPorts, { id, address }: ActionOf<'find'>): Promise<MembershipResult> {

@@ -45,21 +45,21 @@ export type MembershipServiceOptions = PeerLocatorOptions &
       | 'core'
       | 'appliedTerm'
       | 'peers'
-      | 'helpers'
+      | 'healthyPeers'
       | 'rules'
       | 'knownRules'
-      | 'raise'
+      | 'upgradeRules'
       | 'reconfigure'
-      | 'handOver'
+      | 'transferLeadership'
       | 'stepDown'
-      | 'listen'
-      | 'tell'
+      | 'deferElection'
+      | 'sendControlMessage'
       | 'submit'
       | 'age'
     >;
-    links: Pick<Transport<WireMessage>, 'disconnect'>;
+    transport: Pick<Transport<WireMessage>, 'disconnect'>;
     /** Called when health changes. */
-    changed: () => void;
+    onChange: () => void;
     log: Logger;
   }>;
 
@@ -81,20 +81,20 @@ export class MembershipService {
     this.#options = options;
     this.#node = options.identity.node;
     for (const { generation, privateKey } of options.authorities) this.#keys.set(generation, privateKey);
-    const { roster, replica, links } = options;
+    const { roster, replica, transport } = options;
     this.#locator = new PeerLocator(options);
     this.#voterManager = new VoterManager({
       self: this.#node,
       view: () => replica.core,
       appliedTerm: () => replica.appliedTerm,
       roster,
-      connected: () => links.connected(),
+      connected: () => transport.connected(),
       stalled: (peer) => replica.peers.get(peer)?.stalled ?? false,
       damaged: (peer) => replica.peers.get(peer)?.damaged ?? false,
       reconfigure: (change) => replica.reconfigure(change),
-      transferLeadership: (to) => replica.handOver(to),
-      versions: () => ({ inForce: replica.rules, known: replica.knownRules, age: replica.age }),
-      upgrade: (to) => replica.raise(to),
+      transferLeadership: (to) => replica.transferLeadership(to),
+      versions: () => ({ activeVersion: replica.rules, known: replica.knownRules, age: replica.age }),
+      upgrade: (to) => replica.upgradeRules(to),
       // Best effort: the leader samples again in an hour, and hours without a majority go unrecorded.
       sample: (online) => void options.submit({ type: 'roster.sample', online }).catch(() => undefined),
       now: () => performance.now(),
@@ -114,8 +114,8 @@ export class MembershipService {
     return this.#locator.peers();
   }
 
-  isMembersHost(host: string): boolean {
-    return this.#locator.isMembersHost(host);
+  isMemberHost(host: string): boolean {
+    return this.#locator.isMemberHost(host);
   }
 
   /** This workstation's addresses, best first. May be newer than the log. */
@@ -135,8 +135,8 @@ export class MembershipService {
 
   /** Disconnects removed members immediately and updates peer addresses. */
   rosterChanged(): void {
-    const { roster, ended } = this.#options;
-    if (isRevoked(roster(), this.#node)) return ended('removed');
+    const { roster, onEnded } = this.#options;
+    if (isRevoked(roster(), this.#node)) return onEnded('removed');
     this.#disconnectUntrusted();
     this.#locator.rosterChanged();
     this.#caRotation.tick();
@@ -154,8 +154,8 @@ export class MembershipService {
       case 'quitting':
         return this.#voterManager.setQuitting(from, message.quitting);
       case 'dialBack':
-        this.#locator.dialledBack(from, message.reached);
-        return this.#options.changed();
+        this.#locator.onDialBackResult(from, message.reached);
+        return this.#options.onChange();
       case 'introduction':
         return this.#locator.preferAddress(message.member, message.address);
       case 'authorityKey':
@@ -167,29 +167,29 @@ export class MembershipService {
   /** Handles a peer's refusal of this node. */
   onRefused(peer: string | null, code: RejectionCode): void {
     // Ignore unauthenticated peers.
-    if (peer !== null && (code === 'removed' || code === 'copy')) this.#options.ended(code);
+    if (peer !== null && (code === 'removed' || code === 'copy')) this.#options.onEnded(code);
   }
 
   /** @param operator the selected operator's name, if any */
   manage(action: MembershipAction, operator?: string): Promise<MembershipResult> {
-    const { roster, replica, submit, founding } = this.#options;
+    const { roster, replica, submit, founding: bootstrap } = this.#options;
     const { requests } = this.joinServer;
     return manageMember(
       {
         self: this.#node,
         roster,
-        isConnected: (id) => replica.helpers.has(id),
+        isConnected: (id) => replica.healthyPeers.has(id),
         find: (id, address) => this.#locator.find(id, address),
         submit: (command) => submit(command, operator),
         decide: (id, approved) =>
           approved ? requests.approve(id, this.#node, operator) : requests.decline(id),
-        createInvitation: (kind, forMs) => {
-          const { shop, clusterId } = founding;
+        createInvitation: (kind, ttlMs) => {
+          const { shop, clusterId } = bootstrap;
           const newest = roster().authorities.at(-1)?.certificate ?? '';
           const authority = certificateKeyFingerprint(Buffer.from(newest, 'base64')) ?? '';
           const others = this.peers().flatMap(({ addresses }) => addresses.slice(0, 1));
-          const addresses = [...this.#locator.own(), ...others];
-          return createInvitation(kind, { shop, clusterId, authority, addresses }, forMs);
+          const addresses = [...this.#locator.ownAddresses(), ...others];
+          return createInvitation(kind, { shop, clusterId, authority, addresses }, ttlMs);
         },
       },
       action,
@@ -223,7 +223,7 @@ export class MembershipService {
 
   /** Call after the system resumes. */
   wake(): void {
-    this.#options.replica.listen();
+    this.#options.replica.deferElection();
     this.#options.discovery?.refresh();
     this.#announceQuitting(false);
   }
@@ -232,8 +232,8 @@ export class MembershipService {
    * Transfers this node's vote and leadership. Resolves when there is nothing more to transfer, or after
    * `withinMs`.
    */
-  async drain(withinMs: number): Promise<void> {
-    const until = performance.now() + withinMs;
+  async drain(timeoutMs: number): Promise<void> {
+    const until = performance.now() + timeoutMs;
     this.joinServer.stop();
     this.#announceQuitting(true);
     while (performance.now() < until && this.#voterManager.hasReplacement) {
@@ -255,22 +255,22 @@ export class MembershipService {
    * verified again. Connections from a superseded boot of a cloned disk are closed too.
    */
   #disconnectUntrusted(): void {
-    const { links } = this.#options;
+    const { transport } = this.#options;
     const trusted = this.#options.trusted();
     const authority = trusted.authorities.at(-1)?.certificate;
     const caChanged = authority !== this.#authority;
     this.#authority = authority;
-    for (const peer of links.connected()) {
+    for (const peer of transport.connected()) {
       const [member, boot] = [findMember(trusted, peer), this.#boots.get(peer)];
-      if (isRevoked(trusted, peer)) links.disconnect(peer, 'removed');
-      else if (caChanged && member === null) links.disconnect(peer, 'refused');
+      if (isRevoked(trusted, peer)) transport.disconnect(peer, 'removed');
+      else if (caChanged && member === null) transport.disconnect(peer, 'refused');
       else if (member !== null && boot !== undefined && isClone(member.boot, boot))
-        links.disconnect(peer, 'copy');
+        transport.disconnect(peer, 'copy');
     }
   }
 
   #tick(): void {
-    if (this.#voterManager.tick()) this.#options.changed();
+    if (this.#voterManager.tick()) this.#options.onChange();
     this.#caRotation.tick();
     if (this.#quitting) this.#announceQuitting(true);
     else void this.#locator.register();
@@ -279,18 +279,18 @@ export class MembershipService {
   #announceQuitting(quitting: boolean): void {
     this.#quitting = quitting;
     this.#voterManager.setQuitting(this.#node, quitting);
-    for (const peer of this.#options.links.connected())
-      this.#options.replica.tell(peer, { type: 'quitting', quitting });
+    for (const peer of this.#options.transport.connected())
+      this.#options.replica.sendControlMessage(peer, { type: 'quitting', quitting });
   }
 
   #createCaRotation(): CaRotation {
-    const { roster, replica, links, store, founding, submit, log } = this.#options;
+    const { roster, replica, transport, store, founding: bootstrap, submit, log } = this.#options;
     return new CaRotation({
       roster,
       isLeader: () => replica.core.role === 'leader',
       appliedOwnTerm: () => replica.appliedTerm === replica.core.term,
-      connected: () => links.connected(),
-      send: (to, message) => replica.tell(to, message),
+      connected: () => transport.connected(),
+      send: (to, message) => replica.sendControlMessage(to, message),
       submit,
       keyOf: (generation) => this.#keys.get(generation) ?? null,
       storeKey: async (generation, privateKey) => {
@@ -301,15 +301,15 @@ export class MembershipService {
       create: ({ authorities }) => {
         const generation = authorities.at(-1)?.generation ?? 0;
         const parent = { generation, privateKey: this.#keys.get(generation) ?? '' };
-        return createAuthority({ clusterId: founding.clusterId, generation: generation + 1, parent });
+        return createAuthority({ clusterId: bootstrap.clusterId, generation: generation + 1, parent });
       },
       onError: (cause) => log.warn({ err: cause }, 'Could not rotate the cluster CA.'),
     });
   }
 
   #createJoinServer(): JoinServer {
-    const { founding, roster, submit, changed, log } = this.#options;
-    const { clusterId, shop } = founding;
+    const { founding: bootstrap, roster, submit, onChange, log } = this.#options;
+    const { clusterId, shop } = bootstrap;
     const authority = () => this.#caRotation.signer();
     // Rate-limit the log, since anyone can send join requests.
     const logLimiter = new TokenBuckets({ burst: 20, perSecond: 1 / 60 });
@@ -325,9 +325,9 @@ export class MembershipService {
         return key === null ? null : signAsAuthority(key.privateKey, transcript);
       },
       verifierOf: (id) => roster().invitations.find((invitation) => invitation.id === id)?.verifier ?? null,
-      admit: (applicant, consent, publicKey, operator) =>
-        admit({ founding, roster, authority, submit }, applicant, consent, publicKey, operator),
-      changed,
+      admit: (joiner, consent, publicKey, operator) =>
+        admit({ founding: bootstrap, roster, authority, submit }, joiner, consent, publicKey, operator),
+      changed: onChange,
       ended: (host, outcome) => {
         if (outcome.ok || !logLimiter.tryTake(host, performance.now())) return;
         log.warn(`Rejected a join request from ${host}: ${formatJoinRejection(outcome.refusal)}`);

@@ -30,18 +30,18 @@ export type PeerLocatorOptions = Readonly<{
   http: Address | null;
   /** The current roster: from the log, or from the join response until then. */
   roster: () => Roster;
-  replica: Pick<Replica, 'tell' | 'peers'>;
-  links: Pick<TlsTransport<WireMessage>, 'connected' | 'prefer' | 'addressLost'>;
+  replica: Pick<Replica, 'sendControlMessage' | 'peers'>;
+  transport: Pick<TlsTransport<WireMessage>, 'connected' | 'prefer' | 'addressLost'>;
   /** Commits a roster command. Rejects with Unavailable or UnknownOutcome. */
   submit: (command: RosterCommand, operator?: string) => Promise<RosterAnswer>;
   /** Called if this node was removed or is a clone. It must stop. */
-  ended: (why: 'removed' | 'copy') => void;
+  onEnded: (reason: 'removed' | 'copy') => void;
 }>;
 
 export class PeerLocator {
   readonly #options: PeerLocatorOptions;
   readonly #node: string;
-  readonly #book = new AddressBook();
+  readonly #addressBook = new AddressBook();
   readonly #lostAddresses = new LostAddressTracker();
   /** Whether each peer could dial this node back. */
   readonly #dialBackResults = new Map<string, boolean>();
@@ -50,7 +50,7 @@ export class PeerLocator {
   /** Emits an event named after a peer's ID when it connects. */
   readonly #connections = new EventTarget();
   /** Set once a user supplies an address, which suggests that peers cannot discover each other either. */
-  #introduces = false;
+  #shouldIntroduce = false;
   #bound: Address | null = null;
   #cachedAddresses: readonly Address[] = [];
   #unwatchDiscovery: (() => void) | null = null;
@@ -69,16 +69,16 @@ export class PeerLocator {
   /** The other members and where to dial them. */
   peers(): readonly Peer[] {
     const { members } = this.#options.roster();
-    return this.#book.peers(members.filter(({ id }) => id !== this.#node).map(({ id }) => id));
+    return this.#addressBook.peers(members.filter(({ id }) => id !== this.#node).map(({ id }) => id));
   }
 
   /** Whether `host` is a known address of a member. */
-  isMembersHost(host: string): boolean {
-    return this.#book.isMembersHost(host);
+  isMemberHost(host: string): boolean {
+    return this.#addressBook.isMembersHost(host);
   }
 
   /** Addresses at which peers can dial this node. Empty before `start`. */
-  own(): readonly Address[] {
+  ownAddresses(): readonly Address[] {
     return this.#bound === null ? [] : ownAddresses(this.#bound, networkInterfaces());
   }
 
@@ -106,7 +106,7 @@ export class PeerLocator {
 
   /** Refreshes peer addresses and this node's announced name. */
   rosterChanged(): void {
-    this.#book.replace(
+    this.#addressBook.replace(
       'roster',
       this.#options.roster().members.map(({ id, addresses }) => [id, addresses] as const),
     );
@@ -115,8 +115,8 @@ export class PeerLocator {
 
   /** Records a connected peer's listen address and reports back whether it can be dialled. */
   connected(peer: string, address: Address): void {
-    this.#book.set('connected', peer, address);
-    if (this.#introduces) this.#introduce(peer);
+    this.#addressBook.set('connected', peer, address);
+    if (this.#shouldIntroduce) this.#introduce(peer);
     this.#connections.dispatchEvent(new Event(peer));
     if (!isLoopback(address.host)) void this.#dialBack(peer);
   }
@@ -127,25 +127,25 @@ export class PeerLocator {
    * @returns whether the peer connected within a few seconds
    */
   async find(peer: string, address: Address): Promise<boolean> {
-    const { links } = this.#options;
-    this.#introduces = true;
+    const { transport } = this.#options;
+    this.#shouldIntroduce = true;
     // Even if connected: a connection to a stale address takes seconds to time out.
     this.preferAddress(peer, address);
-    if (links.connected().has(peer)) return true;
+    if (transport.connected().has(peer)) return true;
     // Rejects only on timeout.
     await once(this.#connections, peer, { signal: AbortSignal.timeout(FIND_MS) }).catch(() => undefined);
-    return links.connected().has(peer);
+    return transport.connected().has(peer);
   }
 
   /** Makes `address` the next one dialled for this member. */
   preferAddress(peer: string, address: Address): void {
     if (findMember(this.#options.roster(), peer) === null) return;
-    this.#book.set('told', peer, address);
-    this.#options.links.prefer(peer, address);
+    this.#addressBook.set('told', peer, address);
+    this.#options.transport.prefer(peer, address);
   }
 
   /** Records the result of a peer's dial-back. */
-  dialledBack(peer: string, reached: boolean): void {
+  onDialBackResult(peer: string, reached: boolean): void {
     this.#dialBackResults.set(peer, reached);
   }
 
@@ -159,7 +159,7 @@ export class PeerLocator {
   /** Commits this node's boot and addresses to the roster if they have changed. Call often; never rejects. */
   async register(): Promise<void> {
     if (performance.now() - this.#checkedAt < REGISTER_INTERVAL_MS) return;
-    const { roster, identity, http, submit, ended } = this.#options;
+    const { roster, identity, http, submit, onEnded } = this.#options;
     const known = findMember(roster(), this.#node);
     if (known === null) return;
     this.#checkedAt = performance.now();
@@ -174,7 +174,7 @@ export class PeerLocator {
     this.#registering = true;
     try {
       const result = await submit({ type: 'roster.arrive', id: this.#node, boot, addresses, http });
-      if (!result.ok && result.refusal.code === 'copy') ended('copy');
+      if (!result.ok && result.refusal.code === 'copy') onEnded('copy');
     } catch {
       // No majority. The next call retries.
     } finally {
@@ -187,27 +187,27 @@ export class PeerLocator {
    * leader.
    */
   #introduce(peer: string): void {
-    const { links, replica } = this.#options;
-    for (const member of links.connected()) {
-      const [address] = member === peer ? [] : this.#book.get('connected', member);
-      if (address !== undefined) replica.tell(peer, { type: 'introduction', member, address });
+    const { transport, replica } = this.#options;
+    for (const member of transport.connected()) {
+      const [address] = member === peer ? [] : this.#addressBook.get('connected', member);
+      if (address !== undefined) replica.sendControlMessage(peer, { type: 'introduction', member, address });
     }
   }
 
   #refreshOwnAddresses(): readonly Address[] {
-    this.#cachedAddresses = this.own();
-    this.#book.setOwnAddresses(this.#cachedAddresses);
+    this.#cachedAddresses = this.ownAddresses();
+    this.#addressBook.setOwnAddresses(this.#cachedAddresses);
     for (const host of this.#lostAddresses.update(this.#cachedAddresses))
-      this.#options.links.addressLost(host);
+      this.#options.transport.addressLost(host);
     return this.#cachedAddresses;
   }
 
   async #dialBack(peer: string): Promise<void> {
     this.#dialBackFailedAt.delete(peer);
-    const known = this.#book.peers([peer]).flatMap(({ addresses }) => addresses);
+    const known = this.#addressBook.peers([peer]).flatMap(({ addresses }) => addresses);
     const reached = await isReachable(known, this.#bound?.port ?? 0);
     if (!reached) this.#dialBackFailedAt.set(peer, performance.now());
-    this.#options.replica.tell(peer, { type: 'dialBack', reached });
+    this.#options.replica.sendControlMessage(peer, { type: 'dialBack', reached });
   }
 
   #retryDialBacks(): void {
@@ -219,18 +219,18 @@ export class PeerLocator {
   }
 
   #announce(): void {
-    const { discovery, founding, roster } = this.#options;
-    const { clusterId, shop } = founding;
+    const { discovery, founding: bootstrap, roster } = this.#options;
+    const { clusterId, shop } = bootstrap;
     const name = findMember(roster(), this.#node)?.name ?? this.#node;
     discovery?.announce({ clusterId, shop, node: this.#node, name, port: this.#bound?.port ?? 0 });
   }
 
   #onDiscovery(): void {
-    const { discovery, founding } = this.#options;
-    const ours = (discovery?.seen() ?? []).filter(({ clusterId }) => clusterId === founding.clusterId);
-    this.#book.replace(
+    const { discovery, founding: bootstrap } = this.#options;
+    const shopPeers = (discovery?.peers() ?? []).filter(({ clusterId }) => clusterId === bootstrap.clusterId);
+    this.#addressBook.replace(
       'seen',
-      ours.map(({ node, hosts, port }) => [node, hosts.map((host) => ({ host, port }))] as const),
+      shopPeers.map(({ node, hosts, port }) => [node, hosts.map((host) => ({ host, port }))] as const),
     );
   }
 }

@@ -38,7 +38,7 @@ it.each([
   [
     'with a duplicate id',
     { ...valid, members: [member('a'), member('a')] },
-    / at members: ids must differ\.$/,
+    / at members: IDs must be unique\.$/,
   ],
   ['with an overlong id', { ...valid, members: [member('😀'.repeat(33))] }, / at members\.0\.id: /],
   ['with a control character in an id', { ...valid, members: [member('a\n')] }, / at members\.0\.id: /],
@@ -49,7 +49,7 @@ it.each([
   ],
   ['with an unknown field', { ...valid, leader: 'a' }, /does not describe a shop: .*leader/],
   ['with a short cluster id', { ...valid, clusterId: 'x' }, / at clusterId: /],
-])('rejects a file that is invalid (%s) and names it', async (_what, content, pattern) => {
+])('rejects a file that is invalid (%s) and names it', async (_label, content, pattern) => {
   const failure = await read(content).catch((error: unknown) => error);
   expect(failure).toBeInstanceOf(ClusterFileError);
   expect((failure as ClusterFileError).message).toMatch(pattern);

@@ -36,7 +36,7 @@ export const ClusterFile = z.strictObject({
     .array(Member)
     .min(1)
     .max(100)
-    .refine((members) => new Set(members.map(({ id }) => id)).size === members.length, 'ids must differ'),
+    .refine((members) => new Set(members.map(({ id }) => id)).size === members.length, 'IDs must be unique'),
   /** The shop's CA certificate, as base64 DER. */
   authority: z.base64().min(1).max(4_096),
 });

@@ -15,11 +15,11 @@ import type { Address } from '../transport/types.ts';
 import type { MembershipRecord } from '../data-dir/shop-file.ts';
 
 export const DEFAULT_HTTP: Address = { host: '127.0.0.1', port: 5100 };
-export const DEFAULT_LINK: Address = { host: '0.0.0.0', port: 7100 };
+export const DEFAULT_PEER_ADDRESS: Address = { host: '0.0.0.0', port: 7100 };
 
 export type RequestedAddresses = Readonly<{ http: Address | undefined; link: Address | undefined }>;
 /** `linkMayMove`: no peer expects this port, so the next free one may be used. */
-export type ListenAddresses = Readonly<{ http: Address; link: Address; linkMayMove: boolean }>;
+export type ListenAddresses = Readonly<{ http: Address; link: Address; allowPeerPortFallback: boolean }>;
 
 /** In a multi-node shop, peers dial the addresses in the first log entry. Pure. */
 export function resolveListenAddresses(
@@ -30,8 +30,8 @@ export function resolveListenAddresses(
   const self = members.length > 1 ? members.find(({ id }) => id === membership?.node) : undefined;
   return {
     http: requested.http ?? self?.http ?? DEFAULT_HTTP,
-    link: requested.link ?? self?.link ?? DEFAULT_LINK,
-    linkMayMove: requested.link === undefined && self === undefined,
+    link: requested.link ?? self?.link ?? DEFAULT_PEER_ADDRESS,
+    allowPeerPortFallback: requested.link === undefined && self === undefined,
   };
 }
 
@@ -67,18 +67,18 @@ export async function probeLanAddress(address: LanAddress): Promise<LanAddress> 
 }
 
 /** Number of further ports to try if `linkMayMove` is set. */
-const LINK_TRIES = 100;
+const MAX_PEER_PORT_ATTEMPTS = 100;
 
 /**
  * Returns the peer address, or the next free port if `linkMayMove` is set. Rejects if the address is invalid,
  * or with ListenAddressError if it is unavailable.
  */
 export async function findPeerAddress(
-  { link, linkMayMove }: ListenAddresses,
+  { link, allowPeerPortFallback }: ListenAddresses,
   taken: Address,
 ): Promise<Address> {
   assertTransportAddress(link, 'listen');
-  const last = linkMayMove ? Math.min(link.port + LINK_TRIES, 65_535) : link.port;
+  const last = allowPeerPortFallback ? Math.min(link.port + MAX_PEER_PORT_ATTEMPTS, 65_535) : link.port;
   let failure: ListenAddressError | null = null;
   for (let port = link.port; port <= last; port += 1) {
     const address = { ...link, port };
@@ -116,6 +116,6 @@ async function tryListen(address: Readonly<{ host?: string; port: number }>): Pr
 
 /** Adds a hint about which flag to change. */
 function withFlagHint(cause: Error, flag: string): ErrorDetail {
-  const { message, why } = thrownToReport(cause);
-  return errorDetail('chooseAnother', { what: why ?? message.replace(/\.$/, ''), flag });
+  const { message, why: reason } = thrownToReport(cause);
+  return errorDetail('chooseAnother', { what: reason ?? message.replace(/\.$/, ''), flag });
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createSingleNodeShop } from '../data-dir/shop-file.ts';
 import { resolveMembership } from './startup-mode.ts';
-import { DEFAULT_HTTP, DEFAULT_LINK, resolveListenAddresses } from './listen-addresses.ts';
+import { DEFAULT_HTTP, DEFAULT_PEER_ADDRESS, resolveListenAddresses } from './listen-addresses.ts';
 
 const http = { host: '127.0.0.1', port: 5200 };
 const link = { host: '127.0.0.1', port: 7200 };
@@ -15,9 +15,9 @@ describe('resolveMembership', () => {
   });
 
   it('accepts --found only with the same shop name', () => {
-    const intent = { kind: 'found', shop: 'Northside', name: 'X' } as const;
-    expect(resolveMembership('d', membership, intent)).toBe(membership);
-    expect(() => resolveMembership('d', membership, { ...intent, shop: 'Southside' })).toThrow(
+    const startupMode = { kind: 'found', shop: 'Northside', name: 'X' } as const;
+    expect(resolveMembership('d', membership, startupMode)).toBe(membership);
+    expect(() => resolveMembership('d', membership, { ...startupMode, shop: 'Southside' })).toThrow(
       /already holds the shop/,
     );
   });
@@ -26,7 +26,11 @@ describe('resolveMembership', () => {
 describe('resolveListenAddresses', () => {
   it('uses the defaults, with a movable peer port, in a single-node shop', () => {
     const addresses = resolveListenAddresses({ http: undefined, link: undefined }, membership);
-    expect(addresses).toEqual({ http: DEFAULT_HTTP, link: DEFAULT_LINK, linkMayMove: true });
+    expect(addresses).toEqual({
+      http: DEFAULT_HTTP,
+      link: DEFAULT_PEER_ADDRESS,
+      allowPeerPortFallback: true,
+    });
   });
 
   it('uses the recorded addresses in a multi-node shop', () => {
@@ -34,6 +38,6 @@ describe('resolveListenAddresses', () => {
     const members = [first!, { ...first!, id: 'other' }];
     const several = { ...membership, founding: { ...membership.founding, members } };
     const addresses = resolveListenAddresses({ http: undefined, link: undefined }, several);
-    expect(addresses).toEqual({ http, link, linkMayMove: false });
+    expect(addresses).toEqual({ http, link, allowPeerPortFallback: false });
   });
 });

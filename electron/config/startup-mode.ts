@@ -59,12 +59,12 @@ function membershipFromClusterFile({
   node,
 }: StartupMode & { kind: 'member' }): MembershipRecord {
   const { v, clusterId, shop, members, authority } = cluster;
-  const founding = { v, clusterId, epoch: 0, shop, members, authority };
+  const bootstrap = { v, clusterId, epoch: 0, shop, members, authority };
   if (!members.some(({ id }) => id === node)) {
     const ids = members.map(({ id }) => id).join(', ');
     throw new ShopFileError(errorDetail('noMember', { path, member: node, ids }));
   }
-  return { node, started: false, joined: null, founding };
+  return { node, started: false, joined: null, founding: bootstrap };
 }
 
 /** Every member must have written the identical first log entry. */

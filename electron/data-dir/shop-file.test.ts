@@ -50,7 +50,7 @@ describe('readShopFile', () => {
       '{"format":1,"whatever":true}',
       /is from an earlier version of PrintRaft that is no longer supported: create a new shop /,
     ],
-  ])('rejects a file that contains %s with a one-line error that names it', async (_what, text, pattern) => {
+  ])('rejects a file that contains %s with a one-line error that names it', async (_label, text, pattern) => {
     await writeFile(join(directory, 'shop.json'), text);
     const failure = await readShopFile(directory).catch((error: unknown) => error);
     expect(failure).toBeInstanceOf(ShopFileError);
@@ -62,8 +62,8 @@ describe('readShopFile', () => {
 });
 
 it('createSingleNodeShop creates a unique shop with this workstation as its only member', async () => {
-  const [{ membership: one, founded }, { membership: other }] = [await shop(), await shop()];
-  const key = fingerprintOf(Buffer.from(publicKeyOf(founded.identities[0]!.key), 'base64'));
+  const [{ membership: one, founded: bootstrapped }, { membership: other }] = [await shop(), await shop()];
+  const key = fingerprintOf(Buffer.from(publicKeyOf(bootstrapped.identities[0]!.key), 'base64'));
   expect(one.founding.members).toEqual([
     { id: one.node, name: 'Office', http: address(5100), link: address(7100), key },
   ]);
@@ -74,23 +74,23 @@ it('createSingleNodeShop creates a unique shop with this workstation as its only
 });
 
 it('the founder certificate verifies against the first log entry', async () => {
-  const { membership: belonging, founded } = await shop();
-  const { founding } = belonging;
-  const [identity] = founded.identities;
-  await saveIdentity(directory, identity!, founded.authority);
+  const { membership, founded: bootstrapped } = await shop();
+  const { founding: bootstrap } = membership;
+  const [identity] = bootstrapped.identities;
+  await saveIdentity(directory, identity!, bootstrapped.authority);
   const stored = await createKeyStore(directory).readNode();
   const verdict = verifyPeer(
-    initialRoster(founding),
-    founding,
+    initialRoster(bootstrap),
+    bootstrap,
     Buffer.from(stored!.leaf, 'base64'),
     [],
     null,
   );
-  expect(verdict).toEqual({ ok: true, node: belonging.node });
+  expect(verdict).toEqual({ ok: true, node: membership.node });
   expect(await createKeyStore(directory).readAuthorities()).toEqual([
     {
       generation: 0,
-      privateKey: founded.authority.privateKey,
+      privateKey: bootstrapped.authority.privateKey,
     },
   ]);
 });

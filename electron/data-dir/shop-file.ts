@@ -112,6 +112,9 @@ export async function createSingleNodeShop(
   member: Omit<InitialMember, 'id'>,
 ): Promise<Readonly<{ membership: MembershipRecord; founded: BootstrapResult }>> {
   const node = newNodeId();
-  const founded = await bootstrapCluster(shop, [{ id: node, ...member }]);
-  return { membership: { node, started: false, joined: null, founding: founded.founding }, founded };
+  const bootstrapped = await bootstrapCluster(shop, [{ id: node, ...member }]);
+  return {
+    membership: { node, started: false, joined: null, founding: bootstrapped.founding },
+    founded: bootstrapped,
+  };
 }

@@ -14,7 +14,7 @@ const Reply = z.union([
 const Result = z.object({ ok: z.boolean() });
 const RETRYABLE_CODES: ReadonlySet<string> = new Set(['unavailable', 'unknownOutcome']);
 
-export class FillError extends Error {
+export class SeedError extends Error {
   override readonly name = 'FillError';
 }
 
@@ -70,7 +70,7 @@ async function connect(url: string): Promise<WebSocket> {
       socket.once('error', resolve);
     });
     if (failure === null) return socket;
-    if (performance.now() > deadline) throw new FillError(`cannot connect to ${url}`, { cause: failure });
+    if (performance.now() > deadline) throw new SeedError(`cannot connect to ${url}`, { cause: failure });
     await delay(100);
   }
 }
@@ -90,7 +90,7 @@ async function execute(
     if ('result' in reply) return Result.parse(reply.result).ok;
     // There may be no leader yet. Retrying with the same key is safe.
     if (!RETRYABLE_CODES.has(reply.error.code) || performance.now() > deadline) {
-      throw new FillError(`a record was rejected: ${reply.error.message}`);
+      throw new SeedError(`a record was rejected: ${reply.error.message}`);
     }
     await delay(100);
   }
@@ -103,7 +103,7 @@ function call(
   params: object,
 ): Promise<z.output<typeof Reply>> {
   return new Promise((resolve, reject) => {
-    const closed = () => reject(new FillError('the workstation closed the connection'));
+    const closed = () => reject(new SeedError('the workstation closed the connection'));
     const message = (data: Buffer) => {
       const reply = Reply.safeParse(JSON.parse(data.toString('utf8')));
       if (!reply.success || reply.data.id !== id) return;

@@ -47,8 +47,8 @@ export function parseDemoOptions(
 function parsePorts(given: string | undefined): DemoOptions['ports'] {
   const match = /^(\d{1,5}),(\d{1,5})$/.exec(given === undefined || given === '' ? DEFAULT_PORTS : given);
   const [http, link] = [Number(match?.[1]), Number(match?.[2])];
-  const isGood = (port: number) => port >= 1 && port + WORKSTATIONS - 1 <= 65_535;
-  if (!isGood(http) || !isGood(link) || Math.abs(http - link) < WORKSTATIONS) {
+  const isValid = (port: number) => port >= 1 && port + WORKSTATIONS - 1 <= 65_535;
+  if (!isValid(http) || !isValid(link) || Math.abs(http - link) < WORKSTATIONS) {
     throw new UsageError('PRINTRAFT_DEMO_PORTS must be two ports at least 3 apart, such as 25100,27100.');
   }
   return { http, link };

@@ -63,9 +63,9 @@ export class DemoShop {
       members,
       directoryOf: (id) => this.directory(members.findIndex((member) => member.id === id) + 1),
       clusterFile: this.clusterFile,
-      before: async (founding) => {
+      before: async (bootstrap) => {
         for (const number of NUMBERS) {
-          const membership = { node: this.idOf(number), founding, joined: null, started: false };
+          const membership = { node: this.idOf(number), founding: bootstrap, joined: null, started: false };
           await writeShopFile(this.directory(number), membership);
         }
         if (filled) await this.saveSeedProgress(0);

@@ -13,13 +13,17 @@ export type ProvisionOptions = Readonly<{
   /** Path of the cluster file to write. */
   clusterFile: string;
   /** Runs before the cluster file is written. That file comes last and marks the shop as complete. */
-  before?: (founding: BootstrapRecord) => Promise<void>;
+  before?: (bootstrap: BootstrapRecord) => Promise<void>;
 }>;
 
 export async function provisionShop(options: ProvisionOptions): Promise<void> {
   const { shop, members, directoryOf, clusterFile, before } = options;
-  const { founding, identities, authority } = await bootstrapCluster(shop, members, options.clusterId);
+  const {
+    founding: bootstrap,
+    identities,
+    authority,
+  } = await bootstrapCluster(shop, members, options.clusterId);
   for (const identity of identities) await saveIdentity(directoryOf(identity.node), identity, authority);
-  await before?.(founding);
-  await writeAtomically(clusterFile, formatClusterFile(founding));
+  await before?.(bootstrap);
+  await writeAtomically(clusterFile, formatClusterFile(bootstrap));
 }

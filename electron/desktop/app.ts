@@ -57,7 +57,7 @@ export type DesktopOptions = Readonly<{
    * Starts the workstation. May be called again after a rejection or a call to `fatal`.
    * @param startsOver archive the existing data first and start without a shop
    */
-  start: (fatal: (cause: unknown) => void, startsOver: boolean) => Promise<DesktopNode>;
+  start: (onFatal: (cause: unknown) => void, startOver: boolean) => Promise<DesktopNode>;
   log: Logger;
   /** The file that `log` writes to. */
   logs: LogFile;
@@ -72,7 +72,7 @@ export type DesktopOptions = Readonly<{
 /** Describes a startup error in the given language. */
 type ErrorFormatter = (translator: Translator) => ErrorDescription;
 
-const NO_ERROR: ErrorDescription = { sentence: '', help: '' };
+const NO_ERROR: ErrorDescription = { message: '', help: '' };
 
 /** Deep links from macOS, which can arrive before the window exists. */
 type LinkInbox = { readonly early: string[]; open: (link: string) => void };
@@ -140,7 +140,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
     workstation: () => workstation,
   });
 
-  const act = (id: PageActionId) => {
+  const dispatch = (id: PageActionId) => {
     appWindow.show();
     page?.dispatch(id);
   };
@@ -150,7 +150,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
   const menuBar = createMenuBar({
     translatorStore,
     setMenu: (shown) => {
-      const menu = buildAppMenu({ platform: process.platform, ...shown, act, openLogs });
+      const menu = buildAppMenu({ platform: process.platform, ...shown, dispatch, openLogs });
       Menu.setApplicationMenu(Menu.buildFromTemplate(menu));
     },
   });
@@ -159,7 +159,11 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
     SCHEME,
     createProtocolHandler(
       () => assets,
-      () => renderErrorPage(translatorStore.words(), startupError?.(translatorStore.words()) ?? NO_ERROR),
+      () =>
+        renderErrorPage(
+          translatorStore.translator(),
+          startupError?.(translatorStore.translator()) ?? NO_ERROR,
+        ),
     ),
   );
 
@@ -171,15 +175,15 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
       preload: options.preload,
       stateFile: join(app.getPath('userData'), 'window.json'),
       hidden,
-      translator: translatorStore.words,
+      translator: translatorStore.translator,
       reportViolation,
       log,
       onRecoveryAction: (action) => {
         if (action === 'quit') app.quit();
         // A compromised page could request an action that was not offered.
-        else start(action === 'startOver' && startupError?.(ENGLISH).mayStartOver === true);
+        else start(action === 'startOver' && startupError?.(ENGLISH).canStartOver === true);
       },
-      onGiveUp: () => fail(({ t }) => ({ sentence: t('desktop.trouble.window'), help: '' })),
+      onGiveUp: () => fail(({ t }) => ({ message: t('desktop.trouble.window'), help: '' })),
       isQuitting: () => quitState.quitting,
       onUnexpectedClose: () => {
         reportViolation('closed its window');
@@ -190,7 +194,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
     });
   let appWindow = openAppWindow(options.hidden);
   const save = createSaveAs({
-    translator: translatorStore.words,
+    translator: translatorStore.translator,
     promptForPath: (defaultName) => appWindow.promptForSavePath(defaultName),
     isVisible: () => !appWindow.window.isDestroyed() && appWindow.window.isVisible(),
     reportViolation,
@@ -229,10 +233,10 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
   };
   const indicators = createStatusIndicators({
     icons: options.icons,
-    act,
+    dispatch,
     show: () => appWindow.show(),
     quit: () => app.quit(),
-    isWatched: () => !appWindow.window.isDestroyed() && appWindow.window.isFocused(),
+    isFocused: () => !appWindow.window.isDestroyed() && appWindow.window.isFocused(),
     settings,
     translatorStore,
     log,
@@ -240,17 +244,17 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
 
   const fail = (formatError: ErrorFormatter) => {
     startupError = formatError;
-    log.fatal(formatError(ENGLISH).sentence);
+    log.fatal(formatError(ENGLISH).message);
     if (quitState.quitting) return;
-    indicators.failed((translator) => formatError(translator).sentence);
+    indicators.failed((translator) => formatError(translator).message);
     menuBar.setWorkstation(null);
     show();
     appWindow.show();
   };
   const failWith = (cause: unknown) => fail((translator) => describeStartupError(translator, cause));
-  const start = (startsOver = false) => {
+  const start = (startOver = false) => {
     startupError = null;
-    const starting = stopNode().then(() => options.start(failWith, startsOver));
+    const starting = stopNode().then(() => options.start(failWith, startOver));
     running = starting;
     indicators.starting();
     menuBar.setWorkstation(null);

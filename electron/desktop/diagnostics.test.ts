@@ -34,7 +34,7 @@ it('includes versions, health, record counts and recent log lines', () => {
     'PrintRaft 0.1.0, build 0.1.0-abc\n',
     'up for 61 s',
     'electron 45.4.1, chrome 152.0.7444.52, node 24.20.0',
-    'Memory: 200 MB, of which heap 50 MB',
+    'Memory: 200 MB, heap 50 MB',
     'Health: degraded; 2 of 3 workstations reachable',
     'Records: printers 8, jobs 120',
     'Warning: A problem was found in this workstation’s data: The disk is nearly full.',
@@ -47,8 +47,8 @@ it('includes versions, health, record counts and recent log lines', () => {
 
 it('includes why joining failed but never the verification code', () => {
   const reportFor = (joining: JoinProgress) => {
-    const lobby = { name: 'Laser-PC', shops: [], joining, former: null };
-    return formatDiagnostics({ ...INPUT, shop: { health: { ...NO_SHOP, lobby }, records: {} } });
+    const unjoined = { name: 'Laser-PC', shops: [], joining, former: null };
+    return formatDiagnostics({ ...INPUT, shop: { health: { ...NO_SHOP, lobby: unjoined }, records: {} } });
   };
   expect(reportFor({ phase: 'failed', sentence: 'Nobody answers there.' })).toContain(
     'Shops seen: 0; joining: failed, Nobody answers there.\n',
@@ -83,7 +83,7 @@ it('never leaks secrets, addresses or the home directory', () => {
     home: '/home/ada/secret-project',
   };
   const words = fc.constantFrom('refused', 'at', 'with:', '(', ')', 'key=', '"', ...Object.values(secrets));
-  const sentence = fc.array(words, { maxLength: 12 }).map((all) => all.join(' '));
+  const message = fc.array(words, { maxLength: 12 }).map((all) => all.join(' '));
   const sensitive = [
     secrets.token,
     secrets.hex,
@@ -95,9 +95,9 @@ it('never leaks secrets, addresses or the home directory', () => {
     '/home/ada',
   ];
   fc.assert(
-    fc.property(fc.array(sentence), sentence, fc.array(sentence), (log, crash, findings) => {
+    fc.property(fc.array(message), message, fc.array(message), (log, crash, warnings) => {
       const shop = {
-        health: aHealth({ findings: findings.map((what) => ({ code: 'records', what })) }),
+        health: aHealth({ findings: warnings.map((what) => ({ code: 'records', what })) }),
         records: {},
       };
       const text = formatDiagnostics({ ...INPUT, log, crash, shop });

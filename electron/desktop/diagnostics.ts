@@ -40,7 +40,7 @@ export function formatDiagnostics(input: DiagnosticsInput): string {
     REPORTED_VERSIONS.flatMap((name) =>
       versions[name] === undefined ? [] : `${name} ${versions[name]}`,
     ).join(', '),
-    `Memory: ${megabytes(memory.rss)}, of which heap ${megabytes(memory.heapUsed)}`,
+    `Memory: ${megabytes(memory.rss)}, heap ${megabytes(memory.heapUsed)}`,
     '',
     ...(shop === null
       ? ['No workstation is running.']
@@ -48,7 +48,7 @@ export function formatDiagnostics(input: DiagnosticsInput): string {
     '',
     `Last crash: ${crash === null ? 'none' : redactText(crash)}`,
     '',
-    `Last lines of the log:`,
+    `Recent log lines:`,
     ...input.log.map((line) => {
       const [stamp = ''] = TIMESTAMP.exec(line) ?? [];
       return `${stamp}${redactText(line.slice(stamp.length))}`;
@@ -58,7 +58,7 @@ export function formatDiagnostics(input: DiagnosticsInput): string {
 }
 
 function formatShopLines(health: Health, records: Readonly<Record<string, number>>): readonly string[] {
-  const { mode, members, findings, mayFail, staleMs, contradicted, details } = health;
+  const { mode, members, findings: warnings, mayFail, staleMs, contradicted, details } = health;
   const reachable = members.filter((member) => member.reachable).length;
   return [
     `Health: ${mode}${contradicted ? ', contradicted' : ''}; ${reachable} of ${members.length} workstations reachable, ${mayFail} may fail, up to date ${staleMs} ms ago`,
@@ -67,7 +67,7 @@ function formatShopLines(health: Health, records: Readonly<Record<string, number
       .map(([name, count]) => `${name} ${count}`)
       .join(', ')}`,
     ...(health.lobby === null ? [] : [formatJoinStatus(health.lobby)]),
-    ...findings.map((warning) => `Warning: ${formatHealthWarning(ENGLISH, warning).sentence}`),
+    ...warnings.map((warning) => `Warning: ${formatHealthWarning(ENGLISH, warning).sentence}`),
   ];
 }
 

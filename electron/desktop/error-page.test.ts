@@ -3,21 +3,21 @@ import { describe, expect, it } from 'vitest';
 import { createTranslator, ENGLISH } from '../../shared/i18n/translator.ts';
 import { ERROR_PAGE_URL, renderErrorPage, parseRecoveryAction } from './error-page.ts';
 
-const ERROR = { sentence: 'x', help: '' };
+const ERROR = { message: 'x', help: '' };
 
 describe('error page', () => {
   it('escapes the error message', () => {
     fc.assert(
-      fc.property(fc.string({ unit: 'binary', maxLength: 60 }), (sentence) => {
+      fc.property(fc.string({ unit: 'binary', maxLength: 60 }), (message) => {
         const [, shown = ''] =
-          /<p role="alert">([^]*?)<\/p>/.exec(renderErrorPage(ENGLISH, { sentence, help: '' })) ?? [];
+          /<p role="alert">([^]*?)<\/p>/.exec(renderErrorPage(ENGLISH, { message, help: '' })) ?? [];
         expect(shown).not.toMatch(/[<>"]/);
         const unescaped = shown
           .replaceAll('&lt;', '<')
           .replaceAll('&gt;', '>')
           .replaceAll('&quot;', '"')
           .replaceAll('&amp;', '&');
-        expect(unescaped).toBe(sentence);
+        expect(unescaped).toBe(message);
       }),
     );
   });
@@ -30,7 +30,7 @@ describe('error page', () => {
   });
 
   it('adds Start over if allowed, without claiming that the data is safe', () => {
-    const page = renderErrorPage(ENGLISH, { ...ERROR, mayStartOver: true });
+    const page = renderErrorPage(ENGLISH, { ...ERROR, canStartOver: true });
     expect(actionsOf(page)).toEqual(['again', 'startOver', 'quit']);
     expect(page).not.toContain('is safe');
   });

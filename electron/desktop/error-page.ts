@@ -20,9 +20,9 @@ function escapeHtml(text: string): string {
 
 export function renderErrorPage(
   { t, locale }: Pick<Translator, 't' | 'locale'>,
-  { sentence, help, mayStartOver }: ErrorDescription,
+  { message, help, canStartOver }: ErrorDescription,
 ): string {
-  const links = RECOVERY_ACTIONS.filter((action) => action !== 'startOver' || mayStartOver).map(
+  const links = RECOVERY_ACTIONS.filter((action) => action !== 'startOver' || canStartOver).map(
     (action) => `<a href="${ERROR_PAGE_URL}${action}">${escapeHtml(t(`desktop.trouble.${action}`))}</a>`,
   );
   const title = escapeHtml(t('desktop.trouble.title'));
@@ -34,8 +34,8 @@ export function renderErrorPage(
 <style>${STYLE}</style>
 <main>
 <h1>${title}</h1>
-<p role="alert">${escapeHtml(sentence)}</p>${help === '' ? '' : `\n<p class="help">${escapeHtml(help)}</p>`}
-<p>${escapeHtml(t(mayStartOver ? 'desktop.trouble.onlyOne' : 'desktop.trouble.safe'))}</p>
+<p role="alert">${escapeHtml(message)}</p>${help === '' ? '' : `\n<p class="help">${escapeHtml(help)}</p>`}
+<p>${escapeHtml(t(canStartOver ? 'desktop.trouble.onlyOne' : 'desktop.trouble.safe'))}</p>
 <nav>${links.join(' ')}</nav>
 </main>
 </html>

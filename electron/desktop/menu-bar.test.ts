@@ -15,21 +15,21 @@ function setup() {
   let translator: Translator = ENGLISH;
   let listener: (translator: Translator) => void = () => undefined;
   const translatorStore = {
-    words: () => translator,
-    follow: (next: typeof listener) => {
+    translator: () => translator,
+    subscribe: (next: typeof listener) => {
       listener = next;
       return () => undefined;
     },
   };
   const menuBar = createMenuBar({
     translatorStore,
-    setMenu: ({ words: { language }, place }) => shown.push(`${language} ${place}`),
+    setMenu: ({ translator: { language }, context }) => shown.push(`${language} ${context}`),
   });
-  const speak = (next: Translator) => {
+  const setLanguage = (next: Translator) => {
     translator = next;
     listener(next);
   };
-  return { menuBar, shown, speak };
+  return { menuBar, shown, speak: setLanguage };
 }
 
 describe('MenuBar', () => {
@@ -56,9 +56,9 @@ describe('MenuBar', () => {
   });
 
   it('is rebuilt when the language changes', () => {
-    const { menuBar, shown, speak } = setup();
+    const { menuBar, shown, speak: setLanguage } = setup();
     menuBar.setWorkstation(new FakeWorkstation(UNJOINED));
-    speak(GERMAN);
+    setLanguage(GERMAN);
     expect(shown.at(-1)).toBe('de lobby');
   });
 });

@@ -7,7 +7,7 @@ import type { TranslatorStore } from './settings/translator-store.ts';
 export type MenuBarOptions = Readonly<{
   translatorStore: TranslatorStore;
   /** Replaces the application menu. */
-  setMenu: (menu: Pick<MenuOptions, 'words' | 'place'>) => void;
+  setMenu: (menu: Pick<MenuOptions, 'translator' | 'context'>) => void;
 }>;
 
 export type MenuBar = Readonly<{
@@ -16,16 +16,16 @@ export type MenuBar = Readonly<{
 }>;
 
 /** Sets the menu immediately, then rebuilds it only when needed, because rebuilding closes an open menu. */
-export function createMenuBar({ translatorStore: speaker, setMenu: put }: MenuBarOptions): MenuBar {
+export function createMenuBar({ translatorStore, setMenu }: MenuBarOptions): MenuBar {
   let context: MenuContext = 'nowhere';
   let unsubscribe: (() => void) | null = null;
-  const rebuild = () => put({ words: speaker.words(), place: context });
+  const rebuild = () => setMenu({ translator: translatorStore.translator(), context });
   const setContext = (next: MenuContext) => {
     if (next === context) return;
     context = next;
     rebuild();
   };
-  speaker.follow(rebuild);
+  translatorStore.subscribe(rebuild);
   rebuild();
   return {
     setWorkstation(workstation) {
@@ -35,7 +35,8 @@ export function createMenuBar({ translatorStore: speaker, setMenu: put }: MenuBa
         setContext('nowhere');
         return;
       }
-      const onHealth = ({ lobby }: Pick<Health, 'lobby'>) => setContext(lobby === null ? 'shop' : 'lobby');
+      const onHealth = ({ lobby: unjoined }: Pick<Health, 'lobby'>) =>
+        setContext(unjoined === null ? 'shop' : 'lobby');
       unsubscribe = workstation.watchHealth(onHealth);
       onHealth(workstation.health());
     },

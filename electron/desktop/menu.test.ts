@@ -12,9 +12,9 @@ function buildMenu(platform: NodeJS.Platform, translator = ENGLISH, context: Men
   const dispatched: string[] = [];
   const menu = buildAppMenu({
     platform,
-    words: translator,
-    place: context,
-    act: (id) => dispatched.push(id),
+    translator,
+    context,
+    dispatch: (id) => dispatched.push(id),
     openLogs: () => dispatched.push('logs'),
   });
   const items = menu.flatMap((item): readonly MenuItemConstructorOptions[] => [

@@ -9,11 +9,11 @@ export type MenuContext = 'shop' | 'lobby' | 'nowhere';
 
 export type MenuOptions = Readonly<{
   platform: NodeJS.Platform;
-  words: Translator;
+  translator: Translator;
   /** Determines which actions are enabled. */
-  place: MenuContext;
+  context: MenuContext;
   /** Shows the window and dispatches the action to the page. */
-  act: (id: PageActionId) => void;
+  dispatch: (id: PageActionId) => void;
   /** Works even when the UI is not loaded. */
   openLogs: () => void;
 }>;
@@ -25,17 +25,17 @@ const SEPARATOR = { type: 'separator' } as const;
 /** The menu provides the standard shortcuts even while the bar is hidden. Alt reveals the bar. */
 export function buildAppMenu({
   platform,
-  words: { t },
-  place,
-  act,
+  translator: { t },
+  context,
+  dispatch,
   openLogs,
 }: MenuOptions): MenuItemConstructorOptions[] {
   const isMac = platform === 'darwin';
   const item = ({ id, chord }: PageAction): MenuItemConstructorOptions => ({
     id,
     label: t(`actions.names.${id}`),
-    click: () => act(id),
-    enabled: place === 'shop' || (place === 'lobby' && isShopless(id)),
+    click: () => dispatch(id),
+    enabled: context === 'shop' || (context === 'lobby' && isShopless(id)),
     // Display only. The page handles the shortcut, because it knows when to ignore it.
     ...(chord !== undefined &&
       !RESERVED_SHORTCUTS.has(chord) && { accelerator: chord, registerAccelerator: false }),

@@ -32,15 +32,15 @@ export type SaveAsOptions = Readonly<{
 const MAX_DIALOGS_PER_MINUTE = 10;
 const MINUTE_MS = 60_000;
 
-const failed = (sentence: string): SaveResult => ({ outcome: 'failed', sentence });
+const failed = (message: string): SaveResult => ({ outcome: 'failed', sentence: message });
 
 /** Dialogs are rate-limited and open one at a time, only while the window is visible. */
 export function createSaveAs(options: SaveAsOptions): Saver {
   const {
-    translator: words,
-    promptForPath: ask,
-    isVisible: isShown,
-    reportViolation: breach,
+    translator,
+    promptForPath,
+    isVisible,
+    reportViolation,
     log,
     now = () => performance.now(),
   } = options;
@@ -48,17 +48,17 @@ export function createSaveAs(options: SaveAsOptions): Saver {
   let busy = false;
   return async (file) => {
     promptTimes = promptTimes.filter((at) => now() - at < MINUTE_MS);
-    const { t } = words();
+    const { t } = translator();
     if (busy) return failed(t('desktop.notSaved.busy'));
-    if (!isShown() || promptTimes.length >= MAX_DIALOGS_PER_MINUTE) {
-      breach('requested unsolicited file saves');
+    if (!isVisible() || promptTimes.length >= MAX_DIALOGS_PER_MINUTE) {
+      reportViolation('requested unsolicited file saves');
       return failed(t('desktop.notSaved.tooOften'));
     }
     promptTimes.push(now());
     busy = true;
     try {
-      const path = await ask(file.name);
-      return path === null ? { outcome: 'dismissed' } : await write(words(), file, path);
+      const path = await promptForPath(file.name);
+      return path === null ? { outcome: 'dismissed' } : await write(translator(), file, path);
     } catch (cause) {
       log.warn({ err: cause }, 'Could not save a file.');
       return failed(

@@ -45,7 +45,7 @@ const LOG_TAIL_LINES = 50;
 
 /** Call once Electron is ready. */
 export function createDesktopServices(options: DesktopServicesOptions): DesktopServices {
-  const { directory, build, logs, settings, translatorStore: speaker, log } = options;
+  const { directory, build, logs, settings, translatorStore, log } = options;
   const version = app.getVersion();
   const languages = () => app.getPreferredSystemLanguages();
   app.setAboutPanelOptions({ applicationName: 'PrintRaft', applicationVersion: version, version: build });
@@ -57,11 +57,11 @@ export function createDesktopServices(options: DesktopServicesOptions): DesktopS
     const errorMessage = await shell.openPath(logs.folder);
     if (errorMessage !== '') throw new OsError(errorMessage);
   };
-  const copyDiagnosis = async () => {
+  const copyDiagnostics = async () => {
     const text = formatDiagnostics({
       ...{ at: new Date(), version, build, versions: process.versions, home: homedir() },
       system: `${process.platform} ${release()} ${arch()}`,
-      language: speaker.words().locale,
+      language: translatorStore.translator().locale,
       uptimeS: process.uptime(),
       memory: process.memoryUsage(),
       shop: summariseShop(options.workstation()),
@@ -71,14 +71,14 @@ export function createDesktopServices(options: DesktopServicesOptions): DesktopS
     // Returns a promise in newer Electron versions.
     await clipboard.writeText(text);
   };
-  const answer = createDesktopHandler({
-    ...{ settings, words: speaker.words, languages, log },
+  const handleRequest = createDesktopHandler({
+    ...{ settings, translator: translatorStore.translator, languages, log },
     login: createLoginItem(options.loginArgs),
     about: { version, build, records: directory },
-    copyDiagnosis,
+    copyDiagnostics,
     openLogs,
   });
-  return { handleRequest: answer, openLogs };
+  return { handleRequest, openLogs };
 }
 
 function createLoginItem(args: readonly string[]): LoginItem {

@@ -23,14 +23,14 @@ const CAUSES: readonly (readonly [what: string, cause: Error, names: string])[] 
   ],
 ];
 
-describe.each(CAUSES)('%s', (_what, cause, fragment) => {
+describe.each(CAUSES)('%s', (_label, cause, fragment) => {
   it.each([ENGLISH, german])('is translated and suggests a fix', (translator) => {
-    const { sentence, help } = describeStartupError(translator, cause);
-    expect(sentence).toContain(fragment);
+    const { message, help } = describeStartupError(translator, cause);
+    expect(message).toContain(fragment);
     expect(help).not.toBe('');
-    expect(`${sentence} ${help}`).not.toMatch(/\{\{|undefined/);
-    expect(describeStartupError(translator, cause).mayStartOver).toBeUndefined();
-    if (translator === german) expect(sentence).not.toBe(describeStartupError(ENGLISH, cause).sentence);
+    expect(`${message} ${help}`).not.toMatch(/\{\{|undefined/);
+    expect(describeStartupError(translator, cause).canStartOver).toBeUndefined();
+    if (translator === german) expect(message).not.toBe(describeStartupError(ENGLISH, cause).message);
   });
 });
 
@@ -40,12 +40,12 @@ it.each([
   errorDetail('identityGone', { path: DIRECTORY }),
   errorDetail('identityOfAnother', { path: DIRECTORY, theirs: 'a', own: 'b' }),
 ])('offers Start over for $code', (reason) => {
-  expect(describeStartupError(ENGLISH, new ShopFileError(reason)).mayStartOver).toBe(true);
+  expect(describeStartupError(ENGLISH, new ShopFileError(reason)).canStartOver).toBe(true);
 });
 
 it('shows an unknown error verbatim, without help', () => {
   expect(describeStartupError(ENGLISH, new Error('The moon is full.'))).toEqual({
-    sentence: 'The moon is full.',
+    message: 'The moon is full.',
     help: '',
   });
 });

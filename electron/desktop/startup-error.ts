@@ -3,11 +3,11 @@ import { thrownToReport, formatThrown, type SystemErrorCode } from '../../shared
 import type { Translator } from '../../shared/i18n/translator.ts';
 
 export type ErrorDescription = Readonly<{
-  sentence: string;
+  message: string;
   /** What to do before retrying; empty if unknown. */
   help: string;
   /** The workstation cannot keep its identity but can start over as a new one. */
-  mayStartOver?: true;
+  canStartOver?: true;
 }>;
 
 type HelpKey = 'fullHelp' | 'notWritableHelp' | 'lockedHelp' | 'newerHelp' | 'startOverHelp';
@@ -31,8 +31,8 @@ export function describeStartupError(translator: Translator, cause: unknown): Er
   const code = thrownToReport(cause).why?.code;
   const help = code && HELP_KEYS[code];
   const description = {
-    sentence: formatThrown(translator, cause),
+    message: formatThrown(translator, cause),
     help: help ? translator.t(`desktop.trouble.${help}`) : '',
   };
-  return help === 'startOverHelp' ? { ...description, mayStartOver: true } : description;
+  return help === 'startOverHelp' ? { ...description, canStartOver: true } : description;
 }

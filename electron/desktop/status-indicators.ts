@@ -19,10 +19,10 @@ export type StatusIndicatorOptions = Readonly<{
   show: () => void;
   quit: () => void;
   /** Shows the window and dispatches the action to the page. */
-  act: (id: PageActionId) => void;
+  dispatch: (id: PageActionId) => void;
   /** Whether the window has focus. */
-  isWatched: () => boolean;
-  settings: Pick<Settings, 'now'>;
+  isFocused: () => boolean;
+  settings: Pick<Settings, 'get'>;
   translatorStore: TranslatorStore;
   log: Logger;
 }>;
@@ -39,13 +39,13 @@ export type StatusIndicators = Readonly<{
 
 /** Creates the tray icon in the starting state. Call once Electron is ready. Never throws. */
 export function createStatusIndicators(options: StatusIndicatorOptions): StatusIndicators {
-  const { icons, show, quit, act, isWatched, settings, translatorStore: speaker, log } = options;
+  const { icons, show, quit, dispatch, isFocused, settings, translatorStore, log } = options;
   const tray = openTray({
     adapter: trayAdapter,
-    translator: speaker.words(),
+    translator: translatorStore.translator(),
     platform: process.platform,
     icons,
-    act: { show, quit, newJob: () => act('newJob'), wall: () => act('wall') },
+    dispatch: { show, quit, newJob: () => dispatch('newJob'), wall: () => dispatch('wall') },
     log,
   });
   // macOS and Windows add the app icon to notifications themselves.
@@ -69,18 +69,18 @@ export function createStatusIndicators(options: StatusIndicatorOptions): StatusI
     rebindTray();
   };
   const staticSource = (view: (translator: Translator) => TrayView) => () => {
-    tray.show(view(speaker.words()));
+    tray.show(view(translatorStore.translator()));
     return () => undefined;
   };
-  const unsubscribe = speaker.follow(rebindTray);
+  const unsubscribe = translatorStore.subscribe(rebindTray);
   return {
     starting: () => setTraySource(staticSource(startingView)),
     setWorkstation: (workstation) => {
-      setTraySource(() => syncTray(speaker.words(), workstation, tray));
+      setTraySource(() => syncTray(translatorStore.translator(), workstation, tray));
       stops = [
         watchNotifications(workstation, {
-          ...{ notify, isWatched, words: speaker.words },
-          isEnabled: (kind) => settings.now().notices[kind],
+          ...{ notify, isFocused, translator: translatorStore.translator },
+          isEnabled: (kind) => settings.get().notices[kind],
         }),
       ];
     },

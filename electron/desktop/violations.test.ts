@@ -5,22 +5,22 @@ import { createViolationReporter } from './violations.ts';
 function setup() {
   const messages: string[] = [];
   let now = 0;
-  const breach = createViolationReporter(testLogger(messages), () => now);
-  return { sentences: messages, breach, pass: (ms: number) => (now += ms) };
+  const reportViolation = createViolationReporter(testLogger(messages), () => now);
+  return { sentences: messages, breach: reportViolation, pass: (ms: number) => (now += ms) };
 }
 
 it('logs a violation', () => {
-  const { sentences: messages, breach } = setup();
-  breach('asked for the camera');
+  const { sentences: messages, breach: reportViolation } = setup();
+  reportViolation('asked for the camera');
   expect(messages).toEqual(['Policy violation: the renderer asked for the camera.']);
 });
 
 it('logs 20 violations a minute and only counts the rest', () => {
-  const { sentences: messages, breach, pass } = setup();
-  for (let n = 0; n < 1_000; n += 1) breach('asked for the camera');
+  const { sentences: messages, breach: reportViolation, pass } = setup();
+  for (let n = 0; n < 1_000; n += 1) reportViolation('asked for the camera');
   expect(messages).toHaveLength(20);
   pass(60_000);
-  breach('went elsewhere');
+  reportViolation('went elsewhere');
   expect(messages.slice(20)).toEqual([
     'Suppressed 980 more policy violations.',
     'Policy violation: the renderer went elsewhere.',
@@ -28,9 +28,9 @@ it('logs 20 violations a minute and only counts the rest', () => {
 });
 
 it('omits the summary if nothing was suppressed', () => {
-  const { sentences: messages, breach, pass } = setup();
-  breach('a');
+  const { sentences: messages, breach: reportViolation, pass } = setup();
+  reportViolation('a');
   pass(60_000);
-  breach('b');
+  reportViolation('b');
   expect(messages).toHaveLength(2);
 });

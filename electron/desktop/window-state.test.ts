@@ -31,7 +31,7 @@ describe('initialBounds', () => {
     ['right of it', at(1900, 50)],
     ['below it', at(60, 1030)],
     ['with its upper edge above it', at(60, -30)],
-  ])('discards an unreachable position: %s', (_where, saved) => {
+  ])('discards an unreachable position: %s', (_label, saved) => {
     expect(initialBounds(saved, [SCREEN])).not.toHaveProperty('x');
   });
 

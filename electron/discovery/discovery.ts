@@ -107,7 +107,7 @@ class MulticastDiscovery implements Discovery {
     this.#announceLoop.restart();
   }
 
-  seen(): readonly DiscoveredPeer[] {
+  peers(): readonly DiscoveredPeer[] {
     this.#expire();
     return this.#peers.list();
   }

@@ -35,8 +35,8 @@ export interface Discovery {
    */
   announce(announcement: Announcement | null): void;
   /** Returns the peers whose announcements have not expired or been withdrawn, excluding this node. */
-  seen(): readonly DiscoveredPeer[];
-  /** Calls `listener` when `seen` changes, at most four times a second. Returns an unsubscribe function. */
+  peers(): readonly DiscoveredPeer[];
+  /** Calls `listener` when `peers` changes, at most four times a second. Returns an unsubscribe function. */
   watch(listener: () => void): () => void;
   /** Queries the LAN again now, for example after waking from sleep. */
   refresh(): void;

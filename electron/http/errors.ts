@@ -11,20 +11,20 @@ export class HttpError extends Error {
   /** Machine-readable error code. Sent only under `/api/v2`. */
   readonly code: string | undefined;
   /** Extension members for the problem details. */
-  readonly more: ProblemExtensions;
+  readonly extensions: ProblemExtensions;
 
   constructor(
     status: number,
     message: string,
     headers: Readonly<Record<string, string>> = {},
     code?: string,
-    more: ProblemExtensions = {},
+    extensions: ProblemExtensions = {},
   ) {
     super(message);
     this.status = status;
     this.headers = headers;
     this.code = code;
-    this.more = more;
+    this.extensions = extensions;
   }
 }
 
@@ -41,7 +41,7 @@ export function unknownRoute(method: string, path: string): string {
 }
 
 /** Formats an error as problem details (RFC 9457), for `/api/v2`. */
-export function problemBody({ status, message, code, more }: HttpError): Problem {
+export function problemBody({ status, message, code, extensions }: HttpError): Problem {
   const title = STATUS_CODES[status] ?? 'Refused';
   return {
     type: 'about:blank',
@@ -49,7 +49,7 @@ export function problemBody({ status, message, code, more }: HttpError): Problem
     status,
     detail: message,
     ...(code === undefined ? {} : { code }),
-    ...more,
+    ...extensions,
   };
 }
 

@@ -23,7 +23,7 @@ const start = (host: string, port: number) =>
     workstation: createSolo(),
     host,
     port,
-    consoleDirectory: null,
+    uiDirectory: null,
     build: 'test',
     imports: createConcurrencyLimit(),
     log: testLogger(),
@@ -93,7 +93,7 @@ describe('listening', () => {
       417,
       /Expect/,
     ],
-  ])('rejects %s with a message and keeps serving', async (_what, request, status, message) => {
+  ])('rejects %s with a message and keeps serving', async (_label, request, status, message) => {
     const served = await serve(null);
     const text = await sendRaw(served.port, request.replace('HERE', `127.0.0.1:${served.port}`));
     const [head = '', body = ''] = text.split('\r\n\r\n');

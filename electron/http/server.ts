@@ -33,7 +33,7 @@ export type HttpOptions = Readonly<{
   /** 0 picks a free port. */
   port: number;
   /** Directory of the built web UI, if any. */
-  consoleDirectory: string | null;
+  uiDirectory: string | null;
   /** Build ID. A UI from a different build reloads. */
   build: string;
   /** Enables the routes for managing LAN devices, which only this server has. */
@@ -81,7 +81,7 @@ export async function startHttp(options: HttpOptions): Promise<HttpServer> {
   registerMembership(app, workstation);
   if (options.devices !== undefined) registerDevices(app, options.devices);
   if (options.metrics !== undefined) registerMetrics(app, options.metrics);
-  await registerWebUi(app, options.consoleDirectory);
+  await registerWebUi(app, options.uiDirectory);
   const closeSockets = serveWebSockets(app.server, authorise, workstation, build, log);
   const closeApp = createCloser(app);
   const close = () => {
@@ -111,6 +111,6 @@ export function httpListenError(error: unknown, host: string, port: number): Lis
     return new PortTakenError(errorDetail('portTaken', { port, host }), { cause: error });
   }
   const message = errorMessage(error);
-  const why = code === 'EACCES' ? errorDetail('notThisPort') : message;
-  return new ListenError(errorDetail('cannotAnswer', { host, port, why }), { cause: error });
+  const reason = code === 'EACCES' ? errorDetail('notThisPort') : message;
+  return new ListenError(errorDetail('cannotAnswer', { host, port, why: reason }), { cause: error });
 }

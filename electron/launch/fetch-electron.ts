@@ -12,19 +12,24 @@ export type FetchOptions = Readonly<{
   installer: string;
   env: Readonly<Record<string, string | undefined>>;
   /** The installer and its children are killed after this time. */
-  limitMs: number;
+  timeoutMs: number;
   /** Cancels the download. */
   stop: AbortSignal;
 }>;
 
 /** Resolves with null on success, or with the reason for failure. Never rejects. */
-export async function fetchElectron({ installer, env, limitMs, stop }: FetchOptions): Promise<string | null> {
+export async function fetchElectron({
+  installer,
+  env,
+  timeoutMs,
+  stop,
+}: FetchOptions): Promise<string | null> {
   const folder = await mkdtemp(join(tmpdir(), 'printraft-electron-')).catch(() => null);
   // A private temporary directory lets us delete a partial download if the installer is killed.
   const temporary = folder === null ? {} : { TMPDIR: folder, TEMP: folder, TMP: folder };
   try {
-    const { timedOut, code, stderr } = await run(installer, { ...env, ...temporary }, { limitMs, stop });
-    if (timedOut) return outputText.late(limitMs);
+    const { timedOut, code, stderr } = await run(installer, { ...env, ...temporary }, { timeoutMs, stop });
+    if (timedOut) return outputText.late(timeoutMs);
     return code === 0 ? null : describeDownloadFailure(stderr);
   } catch (cause) {
     return outputText.unfetched(errorMessage(cause));
@@ -41,7 +46,7 @@ type InstallerResult = Readonly<{ timedOut: boolean; code: number | null; stderr
 function run(
   installer: string,
   env: Readonly<Record<string, string | undefined>>,
-  { limitMs, stop }: Pick<FetchOptions, 'limitMs' | 'stop'>,
+  { timeoutMs, stop }: Pick<FetchOptions, 'timeoutMs' | 'stop'>,
 ): Promise<InstallerResult> {
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, [installer], {
@@ -57,7 +62,7 @@ function run(
     const timer = setTimeout(() => {
       timedOut = true;
       kill();
-    }, limitMs);
+    }, timeoutMs);
     if (stop.aborted) kill();
     stop.addEventListener('abort', kill);
     child.stderr.setEncoding('utf8').on('data', (text: string) => {

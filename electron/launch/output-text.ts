@@ -11,10 +11,10 @@ export const outputText = {
   misnamed: (directory: string, program: string) =>
     `ELECTRON_OVERRIDE_DIST_PATH is set to ${directory}, which does not contain ${program}`,
 
-  fetching: (limitMs: number) =>
-    `Downloading Electron (about 120 MB, first start only, timeout ${seconds(limitMs)})…`,
-  late: (limitMs: number) =>
-    `The Electron download timed out after ${seconds(limitMs)} (npx install-electron retries without a timeout)`,
+  fetching: (timeoutMs: number) =>
+    `Downloading Electron (about 120 MB, first start only, timeout ${seconds(timeoutMs)})…`,
+  late: (timeoutMs: number) =>
+    `The Electron download timed out after ${seconds(timeoutMs)} (npx install-electron retries without a timeout)`,
   unfetched: (reason: string) => `Could not download Electron (${reason})`,
   nodeTooOld: (version: string) =>
     `Node.js ${version} cannot run the Electron installer (use 20.19, or 22.12 or later)`,
@@ -29,8 +29,9 @@ export const outputText = {
     `The app exited before its window opened (${status}: most likely the display or graphics driver)`,
   ended: (status: string) => `The app exited before its window opened (${status})`,
 
-  slow: (limitMs: number) => `Still waiting for the window after ${seconds(limitMs)}. Press Ctrl-C to quit.`,
-  forced: (limitMs: number) => `The app did not stop within ${seconds(limitMs)} and was killed.`,
+  slow: (timeoutMs: number) =>
+    `Still waiting for the window after ${seconds(timeoutMs)}. Press Ctrl-C to quit.`,
+  forced: (timeoutMs: number) => `The app did not stop within ${seconds(timeoutMs)} and was killed.`,
   died: (status: string) => `The app exited (${status}).`,
 
   open: 'The PrintRaft window is open.',

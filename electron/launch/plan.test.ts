@@ -15,7 +15,7 @@ const plan = (
 ) => planLaunch({ platform, env, electron });
 const fallbackReason = (...args: Parameters<typeof plan>) => {
   const planned = plan(...args);
-  return planned.kind === 'windowless' ? formatFallback(planned.why) : planned.kind;
+  return planned.kind === 'windowless' ? formatFallback(planned.reason) : planned.kind;
 };
 
 const open = { kind: 'open', program: '/e/electron' };
@@ -64,7 +64,7 @@ describe('without a display', () => {
 });
 
 describe('appArguments', () => {
-  const base = { root: '/p', scheme: '/p/dist/node/scheme.cjs', own: ['--data', 'd'] };
+  const base = { root: '/p', scheme: '/p/dist/node/scheme.cjs', userArgs: ['--data', 'd'] };
 
   it('passes the scheme script, the project and the user flags in that order', () => {
     expect(appArguments({ ...base, isRoot: false })).toEqual(['-r', base.scheme, '/p', '--data', 'd']);

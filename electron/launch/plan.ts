@@ -21,7 +21,7 @@ export type LaunchPlan =
   | Readonly<{ kind: 'open'; program: string }>
   | Readonly<{ kind: 'fetch'; installer: string }>
   /** `why` has no final full stop. */
-  | Readonly<{ kind: 'windowless'; why: string }>;
+  | Readonly<{ kind: 'windowless'; reason: string }>;
 
 /** Never downloads Electron if there is no display. */
 export function planLaunch({ platform, env, electron }: LaunchEnvironment): LaunchPlan {
@@ -29,7 +29,7 @@ export function planLaunch({ platform, env, electron }: LaunchEnvironment): Laun
   // macOS and Windows do not use these variables; a login session there has a display.
   const mayHaveDisplay = platform === 'darwin' || platform === 'win32';
   if (!mayHaveDisplay && !isSet('DISPLAY') && !isSet('WAYLAND_DISPLAY')) {
-    return { kind: 'windowless', why: outputText.noDisplay };
+    return { kind: 'windowless', reason: outputText.noDisplay };
   }
   switch (electron.kind) {
     case 'there':
@@ -37,9 +37,9 @@ export function planLaunch({ platform, env, electron }: LaunchEnvironment): Laun
     case 'fetchable':
       return { kind: 'fetch', installer: electron.installer };
     case 'misnamed':
-      return { kind: 'windowless', why: outputText.misnamed(electron.directory, electron.program) };
+      return { kind: 'windowless', reason: outputText.misnamed(electron.directory, electron.program) };
     case 'uninstalled':
-      return { kind: 'windowless', why: outputText.uninstalled };
+      return { kind: 'windowless', reason: outputText.uninstalled };
   }
 }
 
@@ -49,11 +49,11 @@ export type AppArguments = Readonly<{
   scheme: string;
   isRoot: boolean;
   /** The flags that the user passed. */
-  own: readonly string[];
+  userArgs: readonly string[];
 }>;
 
 /** Builds Electron's arguments. `-r` only works in first position. */
-export function appArguments({ root, scheme, isRoot, own }: AppArguments): readonly string[] {
+export function appArguments({ root, scheme, isRoot, userArgs }: AppArguments): readonly string[] {
   // Chromium's sandbox does not work as root.
-  return ['-r', scheme, ...(isRoot ? ['--no-sandbox'] : []), root, ...own];
+  return ['-r', scheme, ...(isRoot ? ['--no-sandbox'] : []), root, ...userArgs];
 }

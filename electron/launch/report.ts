@@ -27,14 +27,14 @@ export type AppReport = Readonly<{
 const LAST_LINES = 40;
 
 export function createReport({ print, warn, directory, verbose }: ReportOptions): AppReport {
-  let recent: readonly Readonly<{ text: string; held: boolean }>[] = [];
+  let recent: readonly Readonly<{ text: string; suppressed: boolean }>[] = [];
   let isOpen = false;
   let rest: string | null | undefined;
   return {
     onLine(text) {
-      const held = !verbose && isNoise(text);
-      recent = [...recent.slice(1 - LAST_LINES), { text, held }];
-      if (!held) warn(text);
+      const suppressed = !verbose && isNoise(text);
+      recent = [...recent.slice(1 - LAST_LINES), { text, suppressed }];
+      if (!suppressed) warn(text);
     },
     onMessage(message) {
       if (message !== 'ready') {
@@ -52,7 +52,7 @@ export function createReport({ print, warn, directory, verbose }: ReportOptions)
     isOpen: () => isOpen,
     explainEarlyExit: (exit) => describeEarlyExit({ ...exit, lines: recent.map(({ text }) => text) }),
     reportExit(exit) {
-      if (isCrash(exit)) for (const { text, held } of recent) if (held) warn(text);
+      if (isCrash(exit)) for (const { text, suppressed } of recent) if (suppressed) warn(text);
       warn(outputText.died(formatExit(exit)));
       return exitCodeOf(exit);
     },

@@ -8,7 +8,7 @@ import { CaRotation } from './ca-rotation.ts';
 class Shop {
   roster: Roster;
   leader = 'a';
-  readonly nodes = new Map<string, { succession: CaRotation; keys: Map<number, string> }>();
+  readonly nodes = new Map<string, { rotation: CaRotation; keys: Map<number, string> }>();
   readonly offline = new Set<string>();
   /** In order of occurrence. */
   readonly events: string[] = [];
@@ -35,14 +35,14 @@ class Shop {
     const keys = new Map([[0, 'secret 0']]);
     const connected = () =>
       [...this.nodes.keys()].filter((other) => other !== id && !this.offline.has(other));
-    const succession = new CaRotation({
+    const rotation = new CaRotation({
       roster: () => this.replaying.get(id) ?? this.roster,
       appliedOwnTerm: () => !this.replaying.has(id),
       isLeader: () => this.leader === id,
       connected,
       send: (to, message: ControlMessage) => {
         this.events.push(`${id} tells ${to} ${message.type}`);
-        if (!this.offline.has(to)) this.nodes.get(to)!.succession.receive(id, message);
+        if (!this.offline.has(to)) this.nodes.get(to)!.rotation.receive(id, message);
       },
       submit: (command) => {
         this.events.push(`${id} submits`);
@@ -67,7 +67,7 @@ class Shop {
       },
       onError: (cause) => this.failures.push(cause),
     });
-    return { succession, keys };
+    return { rotation, keys };
   }
 
   /** Commits the held commands in order. */
@@ -85,7 +85,7 @@ class Shop {
   }
 
   async tick(...ids: string[]): Promise<void> {
-    for (const id of ids) this.nodes.get(id)!.succession.tick();
+    for (const id of ids) this.nodes.get(id)!.rotation.tick();
     await new Promise((resolve) => setImmediate(resolve));
   }
 
@@ -111,7 +111,7 @@ describe('CaRotation', () => {
   it('does nothing if stopped before the key is generated', async () => {
     const shop = new Shop('a', 'b', 'c');
     shop.remove('c');
-    await Promise.all([shop.tick('a'), shop.nodes.get('a')!.succession.stop()]);
+    await Promise.all([shop.tick('a'), shop.nodes.get('a')!.rotation.stop()]);
     expect(shop.events).toEqual([]);
   });
 
@@ -121,7 +121,7 @@ describe('CaRotation', () => {
     shop.disk = new Promise((resolve) => (write = resolve));
     shop.remove('c');
     await shop.tick('a');
-    const stopping = shop.nodes.get('a')!.succession.stop();
+    const stopping = shop.nodes.get('a')!.rotation.stop();
     expect(await Promise.race([stopping, shop.tick().then(() => 'waits')])).toBe('waits');
     write();
     await stopping;
@@ -173,7 +173,7 @@ describe('a key that does not match the newest CA', () => {
     shop.offline.add('b');
     await shop.tick('a');
     shop.offline.delete('b');
-    shop.nodes.get('b')!.succession.receive('a', { type: 'authorityKey', generation: 1, key: 'forged' });
+    shop.nodes.get('b')!.rotation.receive('a', { type: 'authorityKey', generation: 1, key: 'forged' });
     await shop.tick('b');
     await shop.tick('b');
     expect(shop.newestKeyOf('b')).toBe('secret 1');
@@ -250,10 +250,10 @@ describe('a rotation that does not commit in time', () => {
 
   it('is not used for signing once the rotation of another leader commits', async () => {
     const shop = await withPendingRotation();
-    const { succession } = shop.nodes.get('a')!;
-    expect(succession.signer()).toEqual({ generation: 0, privateKey: 'secret 0' });
+    const { rotation } = shop.nodes.get('a')!;
+    expect(rotation.signer()).toEqual({ generation: 0, privateKey: 'secret 0' });
     shop.apply({ type: 'roster.succeed', generation: 1, certificate: 'another secret', tombstones: 1 });
-    expect(succession.signer()).toBeNull();
+    expect(rotation.signer()).toBeNull();
   });
 
   it('is superseded by the rotation of the next leader, even on the node that proposed it', async () => {

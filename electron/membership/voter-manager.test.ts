@@ -22,7 +22,7 @@ class Shop {
   readonly changes: MembershipChange[] = [];
   readonly samples: string[] = [];
   readonly transfers: string[] = [];
-  inForce = RULES_VERSION;
+  activeVersion = RULES_VERSION;
   readonly known = new Map<string, number>();
   readonly upgrades: number[] = [];
   presence = EMPTY_PRESENCE;
@@ -53,7 +53,7 @@ class Shop {
       transferLeadership: (to) => void this.transfers.push(to),
       versions: () => {
         this.evaluations += 1;
-        return { inForce: this.inForce, known: this.known, age: 0 };
+        return { activeVersion: this.activeVersion, known: this.known, age: 0 };
       },
       upgrade: (to) => void this.upgrades.push(to),
       sample: (online) => void this.samples.push([...online].sort().join('')),
@@ -217,7 +217,7 @@ describe('VoterManager', () => {
 
   it('upgrades the rules version once all members support it, and names those that do not', () => {
     const shop = new Shop('ABC', 'D');
-    shop.inForce = RULES_VERSION - 1;
+    shop.activeVersion = RULES_VERSION - 1;
     for (const id of 'BCD') shop.known.set(id, RULES_VERSION);
     shop.known.set('C', RULES_VERSION - 1);
     shop.advance(1_000);
@@ -228,7 +228,7 @@ describe('VoterManager', () => {
     shop.known.set('C', RULES_VERSION);
     shop.advance(250);
     expect(shop.upgrades).toEqual([RULES_VERSION]);
-    shop.inForce = RULES_VERSION;
+    shop.activeVersion = RULES_VERSION;
     shop.advance(1_000);
     expect(shop.upgrades).toEqual([RULES_VERSION]);
   });
@@ -263,7 +263,7 @@ describe('a leader that has not applied its whole log', () => {
 
   it('does not upgrade to a version that a later member lacks', () => {
     const shop = new Shop('A', 'B');
-    shop.inForce = RULES_VERSION - 1;
+    shop.activeVersion = RULES_VERSION - 1;
     shop.known.set('B', RULES_VERSION - 1);
     shop.setApplied(TERM - 1, 'A');
     shop.advance(1_000);

@@ -43,7 +43,7 @@ export type VoterManagerPorts = Readonly<{
   reconfigure: (change: MembershipChange) => void;
   transferLeadership: (to: NodeId) => void;
   /** The cluster's rules version, the newest version that each peer supports, and the log age in ms. */
-  versions: () => Readonly<{ inForce: number; known: ReadonlyMap<NodeId, number>; age: number }>;
+  versions: () => Readonly<{ activeVersion: number; known: ReadonlyMap<NodeId, number>; age: number }>;
   /** Upgrades the cluster's rules version. */
   upgrade: (to: number) => void;
   /** Submits a presence sample, best effort. */
@@ -114,7 +114,7 @@ export class VoterManager {
     this.#sample(this.#leading, now());
     if (core.transferringTo !== null) return false;
     const input = this.#buildPolicyInput(core, this.#leading.since);
-    const { change, reasons, handOverTo } = nextChange(input, this.#rules);
+    const { change, reasons, transferTarget } = nextChange(input, this.#rules);
     const allReasons = [...reasons, ...this.#upgrade(core)];
     if (change !== null) {
       reconfigure(change);
@@ -122,7 +122,7 @@ export class VoterManager {
       this.#waiting = [];
     } else {
       this.#waiting = allReasons;
-      if (handOverTo !== null && this.#mayAttemptTransfer(now())) transferLeadership(handOverTo);
+      if (transferTarget !== null && this.#mayAttemptTransfer(now())) transferLeadership(transferTarget);
     }
     return !sameReasons(before, this.#currentReasons());
   }
@@ -161,8 +161,8 @@ export class VoterManager {
    */
   #upgrade({ role, term, configuration }: CoreView): readonly Reason[] {
     const { self, roster, appliedTerm, versions, upgrade } = this.#ports;
-    const { inForce, known, age } = versions();
-    if (inForce >= RULES_VERSION) return [];
+    const { activeVersion, known, age } = versions();
+    if (activeVersion >= RULES_VERSION) return [];
     const { to, missing } = planUpgrade({
       self,
       own: RULES_VERSION,
@@ -171,7 +171,7 @@ export class VoterManager {
       known,
       age,
     });
-    if (to > inForce && role === 'leader' && appliedTerm() === term) upgrade(to);
+    if (to > activeVersion && role === 'leader' && appliedTerm() === term) upgrade(to);
     return missing.length === 0 ? [] : [{ kind: 'upgrade', who: missing }];
   }
 
@@ -232,7 +232,7 @@ export class VoterManager {
 
   #buildPolicyInput(core: CoreView, leadingSince: number): PolicyInput {
     const { roster, appliedTerm, self, now, damaged, versions } = this.#ports;
-    const { inForce, known } = versions();
+    const { activeVersion, known } = versions();
     const time = now();
     const { members: rows, presence } = roster();
     const members = rows.map(({ id, name, pinned, leaving }) => {
@@ -249,10 +249,10 @@ export class VoterManager {
         flaps: countFlaps(stability, time),
         match: id === self ? core.stable : (core.progress.get(id)?.match ?? 0),
         caughtUpSince: this.#caughtUp.get(id) ?? null,
-        readsVersion: (known.get(id) ?? inForce) >= inForce,
+        readsVersion: (known.get(id) ?? activeVersion) >= activeVersion,
         damaged: id === self ? core.damaged : damaged(id),
         failureDomain: null,
-        mains: null,
+        onMainsPower: null,
         presence: presenceOf(presence, id),
       };
     });

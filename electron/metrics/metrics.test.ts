@@ -70,16 +70,16 @@ describe('Metrics', () => {
 
   it('records latencies and leader changes', async () => {
     const metrics = new Metrics();
-    for (const ms of [0.7, 3, 300]) metrics.answered(ms);
-    metrics.written(1.5);
-    metrics.led();
+    for (const ms of [0.7, 3, 300]) metrics.recordWrite(ms);
+    metrics.recordFsync(1.5);
+    metrics.recordLeaderChange();
     const text = await metrics.text(NO_SHOP);
     expect(valueOf(text, 'printraft_write_seconds_bucket{le="0.001"}')).toBe(1);
     expect(valueOf(text, 'printraft_write_seconds_bucket{le="0.5"}')).toBe(3);
     expect(valueOf(text, 'printraft_write_seconds_sum')).toBeCloseTo(0.3037);
     expect(valueOf(text, 'printraft_fsync_seconds_bucket{le="0.002"}')).toBe(1);
     expect(valueOf(text, 'printraft_leader_changes_total')).toBe(1);
-    expect(metrics.lately()).toMatchObject({
+    expect(metrics.recentLatencies()).toMatchObject({
       write: { medianMs: 3, worstMs: 300 },
       disk: { medianMs: 1.5, worstMs: 1.5 },
     });
@@ -87,7 +87,7 @@ describe('Metrics', () => {
 
   it('counts failed writes, starting at zero', async () => {
     const metrics = new Metrics();
-    metrics.failed('unavailable');
+    metrics.recordWriteFailure('unavailable');
     expect((await metrics.text(NO_SHOP)).match(/^printraft_write_failures_total.*/gm)).toEqual([
       'printraft_write_failures_total{outcome="unavailable"} 1',
       'printraft_write_failures_total{outcome="unknown"} 0',
@@ -96,8 +96,8 @@ describe('Metrics', () => {
 
   it('reports event loop delay without resetting it on scrape', async () => {
     const metrics = new Metrics();
-    for (const ms of [0, 0.2, 300]) metrics.late(ms);
-    expect(metrics.lately().delayMs).toBeCloseTo(300, -1);
+    for (const ms of [0, 0.2, 300]) metrics.recordEventLoopDelay(ms);
+    expect(metrics.recentLatencies().delayMs).toBeCloseTo(300, -1);
     for (const text of [await metrics.text(NO_SHOP), await metrics.text(NO_SHOP)]) {
       const within = (seconds: number) =>
         valueOf(text, `printraft_event_loop_delay_seconds_bucket{le="${seconds}"}`);

@@ -4,11 +4,7 @@
  */
 import { Counter, Histogram, Registry } from 'prom-client';
 import type { Health } from '../../shared/contract/health.ts';
-import {
-  type ReplicaMetrics as ReplicaMeters,
-  WRITE_FAILURES,
-  type WriteFailure,
-} from '../replica/metrics.ts';
+import { type ReplicaMetrics, WRITE_FAILURES, type WriteFailure } from '../replica/metrics.ts';
 import { registerHealthGauges } from './health-gauges.ts';
 import { registerProcessGauges } from './process-gauges.ts';
 import { LatencyWindow } from './latency-window.ts';
@@ -20,7 +16,7 @@ const MS_PER_SECOND = 1_000;
 /** Latencies over the last minute. */
 export type RecentLatencies = Health['details']['quickness'];
 
-export class Metrics implements ReplicaMeters {
+export class Metrics implements ReplicaMetrics {
   readonly #registry = new Registry();
   readonly #writes = new LatencyWindow();
   readonly #disk = new LatencyWindow();
@@ -67,31 +63,31 @@ export class Metrics implements ReplicaMeters {
     this.#gauges = [registerHealthGauges(this.#registry), registerProcessGauges(this.#registry)];
   }
 
-  answered(ms: number): void {
+  recordWrite(ms: number): void {
     this.#writes.add(ms);
     this.#write.observe(ms / MS_PER_SECOND);
   }
 
-  failed(outcome: WriteFailure): void {
+  recordWriteFailure(outcome: WriteFailure): void {
     this.#failures.inc({ outcome });
   }
 
-  written(ms: number): void {
+  recordFsync(ms: number): void {
     this.#disk.add(ms);
     this.#fsync.observe(ms / MS_PER_SECOND);
   }
 
-  led(): void {
+  recordLeaderChange(): void {
     this.#leaderChanges.inc();
   }
 
   /** Called from the Raft tick timer. A dedicated timer would add a sixth to idle CPU usage. */
-  late(ms: number): void {
+  recordEventLoopDelay(ms: number): void {
     this.#delays.add(ms);
     this.#delay.observe(ms / MS_PER_SECOND);
   }
 
-  lately(): RecentLatencies {
+  recentLatencies(): RecentLatencies {
     return {
       write: this.#writes.summary(),
       disk: this.#disk.summary(),

@@ -9,7 +9,7 @@ import type { Storage } from '../storage/types.ts';
  */
 export async function restoreOrBootstrap(
   storage: Storage,
-  founding: BootstrapRecord,
+  bootstrap: BootstrapRecord,
   hasJoined: boolean,
 ): Promise<RestoredState> {
   const { hardState, snapshot, entries, damaged } = storage.opened;
@@ -19,8 +19,8 @@ export async function restoreOrBootstrap(
   if (hasJoined) return { hardState, snapshot: null, entries: [], damaged: false };
   const payload = {
     kind: 'configuration' as const,
-    configuration: initialConfiguration(founding),
-    data: JSON.stringify(founding),
+    configuration: initialConfiguration(bootstrap),
+    data: JSON.stringify(bootstrap),
   };
   const first = {
     hardState: { term: 1, vote: null, commit: 1 },
@@ -32,6 +32,6 @@ export async function restoreOrBootstrap(
 }
 
 /** The initial members as voters. A joiner learns the current voters from the log. */
-export function initialConfiguration(founding: BootstrapRecord): Configuration {
-  return { voters: founding.members.map(({ id }) => id), outgoing: [], learners: [] };
+export function initialConfiguration(bootstrap: BootstrapRecord): Configuration {
+  return { voters: bootstrap.members.map(({ id }) => id), outgoing: [], learners: [] };
 }

@@ -21,5 +21,5 @@ export function writeCrashReport(directory: string, cause: unknown): string {
     // The disk may be the cause of the crash. Return the message anyway.
   }
   const [reason = ''] = errorMessage(cause).split('\n');
-  return `ended by a fault in the program (${reason}).${hint}`;
+  return `stopped after an internal error (${reason}).${hint}`;
 }

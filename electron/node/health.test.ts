@@ -36,10 +36,10 @@ function inputs(
     })),
     membership: { requests: [], invitations: [], reasons: [] },
     addresses: [],
-    learned: new Map(),
+    handshakes: new Map(),
     digest: 'd',
-    findings: [],
-    quickness: { write: null, disk: null, delayMs: 0 },
+    warnings: [],
+    latencies: { write: null, disk: null, delayMs: 0 },
     residentBytes: 0,
     status: {
       core,
@@ -47,14 +47,14 @@ function inputs(
       lag: 0,
       behindMs: 0,
       digest: '',
-      founding: null,
+      bootstrap: null,
       connected: new Set(ids.slice(1, reached + 1)),
       reachableVoters: reached + 1,
       majority: Math.floor(size / 2) + 1,
       peers: new Map(),
       snapshotIndex: 0,
       leaderlessMs,
-      settled,
+      hasSeenLeader: settled,
       split,
       forked,
       stalled: false,
@@ -129,11 +129,11 @@ describe('warnings from peer reports', () => {
       rules: RULES_VERSION,
       clockAheadMs: 0,
     };
-    const { findings } = computeHealth({
+    const { findings: warnings } = computeHealth({
       ...base,
       status: { ...base.status, peers: new Map([['n-3', reported]]) },
     });
-    expect(findings).toEqual([{ code: 'lostChanges', names: ['N-3'] }]);
+    expect(warnings).toEqual([{ code: 'lostChanges', names: ['N-3'] }]);
   });
 
   it('ignores disconnected peers', () => {

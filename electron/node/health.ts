@@ -23,18 +23,18 @@ export type HealthInputs = Readonly<{
   members: readonly KnownMember[];
   membership: Membership;
   /** From peer handshakes; more recent than the log. */
-  learned: ReadonlyMap<string, Readonly<{ http: { host: string; port: number } | null }>>;
+  handshakes: ReadonlyMap<string, Readonly<{ http: { host: string; port: number } | null }>>;
   /** This node's listen addresses; more recent than the log, which needs a majority to change. */
   addresses: KnownMember['addresses'];
   /** A recent digest of all records. */
   digest: string;
-  findings: readonly HealthWarning[];
-  quickness: RecentLatencies;
+  warnings: readonly HealthWarning[];
+  latencies: RecentLatencies;
   residentBytes: number;
 }>;
 
 export function computeHealth(inputs: HealthInputs): Health {
-  const { self, status, shop, clusterId, findings } = inputs;
+  const { self, status, shop, clusterId, warnings } = inputs;
   const { core, reachableVoters, majority } = status;
   const members = inputs.members.map((member) => memberHealth(inputs, member));
   const mode = computeMode(status, members.length);
@@ -50,7 +50,7 @@ export function computeHealth(inputs: HealthInputs): Health {
         : null,
     contradicted: status.split,
     staleMs: Math.round(Math.max(status.leaderlessMs, status.behindMs)),
-    findings: [...findings, ...replicaWarnings(inputs)],
+    findings: [...warnings, ...replicaWarnings(inputs)],
     membership: inputs.membership,
     lobby: null,
     details: {
@@ -66,7 +66,7 @@ export function computeHealth(inputs: HealthInputs): Health {
       digest: inputs.digest,
       damaged: core.damaged,
       drops: { ...status.drops },
-      quickness: inputs.quickness,
+      quickness: inputs.latencies,
       residentBytes: inputs.residentBytes,
       waiting: { ...status.waiting, apply: core.commit - status.applied },
       backlogs: Object.fromEntries(status.backlogs),
@@ -75,7 +75,17 @@ export function computeHealth(inputs: HealthInputs): Health {
 }
 
 function computeMode(status: ReplicaStatus, members: number): Mode {
-  const { core, reachableVoters, majority, leaderlessMs, settled, split, forked, stalled, behindMs } = status;
+  const {
+    core,
+    reachableVoters,
+    majority,
+    leaderlessMs,
+    hasSeenLeader: settled,
+    split,
+    forked,
+    stalled,
+    behindMs,
+  } = status;
   if (stalled) return 'readingOnly';
   if (reachableVoters < majority) return settled || leaderlessMs > LEADERLESS_MS ? 'readingOnly' : 'starting';
   if (core.leader === null && leaderlessMs > LEADERLESS_MS) return settled ? 'readingOnly' : 'starting';
@@ -120,14 +130,14 @@ function replicaWarnings({ status, members }: HealthInputs): readonly HealthWarn
 }
 
 function memberHealth(
-  { self, status, learned, addresses: ownAddresses }: HealthInputs,
+  { self, status, handshakes, addresses: ownAddresses }: HealthInputs,
   member: KnownMember,
 ): Member {
   const { id, name, http, addresses, pinned, leaving } = member;
   const isSelf = id === self;
   const peer = status.peers.get(id);
   const reachable = isSelf || status.connected.has(id);
-  const handshake = learned.get(id);
+  const handshake = handshakes.get(id);
   const lag = isSelf ? status.lag : (peer?.lag ?? null);
   return {
     id,

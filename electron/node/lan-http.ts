@@ -20,7 +20,7 @@ export type PreparedLan = Readonly<{
   /** Null if the server is off. */
   address: LanAddress | null;
   /** Why the server is off despite being requested. */
-  findings: readonly HealthWarning[];
+  warnings: readonly HealthWarning[];
 }>;
 
 /**
@@ -37,29 +37,33 @@ export async function prepareLan(
     if (cause instanceof DevicesError) return cause;
     throw cause;
   });
-  if (requested === null) return { devices, address: null, findings: [] };
+  if (requested === null) return { devices, address: null, warnings: [] };
   try {
     if (devices instanceof DevicesError) throw devices;
-    return { devices, address: await probeLanAddress(requested), findings: [] };
+    return { devices, address: await probeLanAddress(requested), warnings: [] };
   } catch (cause) {
     if (!optional || !(cause instanceof DevicesError || cause instanceof ListenAddressError)) throw cause;
-    return { devices, address: null, findings: [serverOffWarning('lanOff', cause)] };
+    return { devices, address: null, warnings: [serverOffWarning('lanOff', cause)] };
   }
 }
 
 export function serverOffWarning(code: 'restOff' | 'lanOff', cause: unknown): HealthWarning {
-  const { message, why } = thrownToReport(cause);
-  return { code, why: message, trouble: why };
+  const { message, why: reason } = thrownToReport(cause);
+  return { code, why: message, trouble: reason };
 }
 
-export type RunningLan = Readonly<{ desk: DeviceContext; lan: LanServer | null; stop: () => Promise<void> }>;
+export type RunningLan = Readonly<{
+  deviceContext: DeviceContext;
+  lan: LanServer | null;
+  stop: () => Promise<void>;
+}>;
 
 /** Starts the server if it is enabled. Rejects if it cannot listen or load a certificate. */
 export async function openLan(
   { devices, address }: PreparedLan,
   options: Readonly<{
     workstation: Workstation;
-    console: string | null;
+    uiDirectory: string | null;
     build: string;
     certificate: CertificateSource;
     imports: ConcurrencyLimit;
@@ -67,7 +71,7 @@ export async function openLan(
     log: Logger;
   }>,
 ): Promise<RunningLan> {
-  const { workstation, console, build, certificate, imports, metrics, log } = options;
+  const { workstation, uiDirectory, build, certificate, imports, metrics, log } = options;
   const list = () => {
     if (devices instanceof DevicesError) throw devices;
     return devices;
@@ -78,7 +82,7 @@ export async function openLan(
       : await startLanServer({
           ...address,
           workstation: restrictForDevices(workstation),
-          consoleDirectory: console,
+          uiDirectory,
           build,
           certificate,
           devices: list(),
@@ -93,7 +97,7 @@ export async function openLan(
     );
   }
   return {
-    desk: { devices: list, lan: () => lan?.endpoint() ?? null },
+    deviceContext: { devices: list, lan: () => lan?.endpoint() ?? null },
     lan,
     stop: async () => {
       await lan?.close();

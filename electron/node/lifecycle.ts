@@ -5,7 +5,7 @@
 import { errorDetail } from '../../shared/contract/system-errors.ts';
 import { computerName } from '../platform/computer-name.ts';
 import type { HealthWarning } from '../../shared/contract/health.ts';
-import type { UnjoinedState as Lobby, DiscoveredShop } from '../../shared/contract/membership.ts';
+import type { UnjoinedState as UnjoinedStatus, DiscoveredShop } from '../../shared/contract/membership.ts';
 import { membershipMessage } from '../../shared/contract/membership-messages.ts';
 import type { Discovery, DiscoveredPeer } from '../discovery/types.ts';
 import { type MembershipRecord, ShopFileError } from '../data-dir/shop-file.ts';
@@ -23,7 +23,7 @@ import type { JoinOptions } from '../membership/joining/join-attempt.ts';
 export type LifecyclePorts = Readonly<{
   /** The default workstation name. */
   name: string;
-  findings: readonly HealthWarning[];
+  warnings: readonly HealthWarning[];
   /** Null if the node is restricted to this machine. */
   discovery: Discovery | null;
   /** The peer listen address, resolved on first use and then cached. */
@@ -47,7 +47,7 @@ export type LifecyclePorts = Readonly<{
   archive: () => Promise<void>;
   log: Logger;
   /** Called if an irreversible transition fails midway. The process must exit. */
-  fatal: (cause: unknown) => void;
+  onFatal: (cause: unknown) => void;
 }>;
 
 type MemberState = Readonly<{
@@ -80,7 +80,7 @@ export class NodeLifecycle {
     lifecycle.#current = await lifecycle.#enqueue<MemberState | UnjoinedState>(() => {
       if (membership === null) return lifecycle.#startUnjoined(null);
       return membership.copy
-        ? lifecycle.#startUnjoined(formerOf(membership, 'copy'))
+        ? lifecycle.#startUnjoined(toFormerShop(membership, 'copy'))
         : lifecycle.#startMember(membership);
     });
     lifecycle.#proxy = createWorkstationProxy(lifecycle.#current.workstation);
@@ -97,8 +97,8 @@ export class NodeLifecycle {
   }
 
   /** Starts an unattended join if unjoined. */
-  joinBy(method: JoinMethod): void {
-    if (this.#current.kind === 'lobby') this.#current.workstation.joinBy(method, this.#ports.name);
+  startJoin(method: JoinMethod): void {
+    if (this.#current.kind === 'lobby') this.#current.workstation.startJoin(method, this.#ports.name);
   }
 
   sleep(): void {
@@ -150,13 +150,13 @@ export class NodeLifecycle {
     return this.#fatalOnError(this.#replace(() => this.#startMember(membership)));
   }
 
-  #endMembership(membership: MembershipRecord, why: EndReason): Promise<void> {
+  #endMembership(membership: MembershipRecord, reason: EndReason): Promise<void> {
     // A sole member displaces no other node and has no shop to rejoin; its identity was just restored from a
     // backup.
-    const staysCopy = why === 'copy' && this.#current.workstation.health().members.length > 1;
+    const remainsClone = reason === 'copy' && this.#current.workstation.health().members.length > 1;
     return this.#replace(async () => {
-      if (staysCopy) await this.#ports.markClone(membership).catch(this.#ports.fatal);
-      return this.#startUnjoined(formerOf(membership, why));
+      if (remainsClone) await this.#ports.markClone(membership).catch(this.#ports.onFatal);
+      return this.#startUnjoined(toFormerShop(membership, reason));
     });
   }
 
@@ -170,36 +170,36 @@ export class NodeLifecycle {
 
   #fatalOnError(change: Promise<void>): Promise<void> {
     return change.catch((cause: unknown) => {
-      this.#ports.fatal(cause);
+      this.#ports.onFatal(cause);
       throw cause;
     });
   }
 
   async #startMember(membership: MembershipRecord): Promise<MemberState> {
     let handled = false;
-    const ended = (why: EndReason) => {
+    const onEnded = (reason: EndReason) => {
       if (handled) return;
       handled = true;
-      this.#enqueue(() => this.#endMembership(membership, why)).catch(() => undefined);
+      this.#enqueue(() => this.#endMembership(membership, reason)).catch(() => undefined);
     };
-    const diverged = (roster: Roster) => {
+    const onDiverged = (roster: Roster) => {
       if (handled) return;
       handled = true;
       // Keep the roster, since the node needs it to authenticate peers once its log is gone.
       const updated = { ...membership, joined: roster, started: true };
       this.#enqueue(() => this.#resync(updated)).catch(() => undefined);
     };
-    const on = { ended, diverged };
+    const on = { onEnded, onDiverged };
     const workstation = await this.#ports.startMember(membership, await this.#ports.link(), on);
     return { kind: 'member', membership, workstation };
   }
 
-  async #startUnjoined(former: Lobby['former']): Promise<UnjoinedState> {
+  async #startUnjoined(former: UnjoinedStatus['former']): Promise<UnjoinedState> {
     const ports = this.#ports;
-    const { discovery, name, findings } = ports;
+    const { discovery, name, warnings } = ports;
     // Created up front, so that a retry does not create a second member.
     const identity = await createPendingIdentity();
-    const seen = () => discovery?.seen() ?? [];
+    const seen = () => discovery?.peers() ?? [];
     const watchShops = (listener: () => void) => discovery?.watch(listener) ?? (() => undefined);
     let link: Address | null = null;
     let saved: MembershipRecord | null = null;
@@ -208,10 +208,10 @@ export class NodeLifecycle {
     const workstation: UnjoinedWorkstation = createUnjoinedWorkstation({
       name,
       former,
-      findings,
+      warnings,
       shops: () => groupByShop(seen()),
       watchShops,
-      found: (shop, chosenName) =>
+      createShop: (shop, chosenName) =>
         this.#enqueue(async () => {
           if (isSuperseded()) return false;
           saved = await ports.createShop(shop, chosenName, await ports.link());
@@ -223,14 +223,14 @@ export class NodeLifecycle {
           {
             identity,
             addresses: () => (link === null ? [] : ports.addressesOf(link)),
-            seen,
-            watchSeen: watchShops,
+            discoveredPeers: seen,
+            watchDiscovery: watchShops,
             save: (...grant) =>
               this.#enqueue(async () => {
                 if (isSuperseded()) throw new ShopFileError(membershipMessage('inShop').sentence);
                 saved = await ports.saveGrant(identity, ...grant);
               }),
-            joined: () => {
+            onJoined: () => {
               const membership = saved;
               if (membership === null) return;
               this.#enqueue(() => this.#becomeMember(membership)).catch(() => undefined);
@@ -252,34 +252,37 @@ export class NodeLifecycle {
   }
 }
 
-const formerOf = ({ founding }: MembershipRecord, why: EndReason): Lobby['former'] => ({
-  shop: founding.shop,
-  ...membershipMessage('ended', { why }),
+const toFormerShop = (
+  { founding: bootstrap }: MembershipRecord,
+  reason: EndReason,
+): UnjoinedStatus['former'] => ({
+  shop: bootstrap.shop,
+  ...membershipMessage('ended', { why: reason }),
 });
 
 /** Also logs the attempt's status messages, skipping consecutive duplicates. */
-function withLogging({ joining }: JoinAttemptEvents, log: Logger): JoinAttemptEvents {
+function withLogging({ onProgress: joining }: JoinAttemptEvents, log: Logger): JoinAttemptEvents {
   let last = '';
   return {
-    joining: (state) => {
-      const sentence = 'sentence' in state ? state.sentence : '';
-      if (sentence !== '' && sentence !== last) log.info(sentence);
-      last = sentence;
+    onProgress: (state) => {
+      const message = 'sentence' in state ? state.sentence : '';
+      if (message !== '' && message !== last) log.info(message);
+      last = message;
       joining(state);
     },
   };
 }
 
 /** Inert ports for use until startup has finished. */
-function placeholderPorts({ findings }: LifecyclePorts): Parameters<typeof createUnjoinedWorkstation>[0] {
+function placeholderPorts({ warnings }: LifecyclePorts): Parameters<typeof createUnjoinedWorkstation>[0] {
   const reject = () => Promise.reject(new ShopFileError(errorDetail('starting')));
   return {
     name: computerName(),
     former: null,
-    findings,
+    warnings,
     shops: () => [],
     watchShops: () => () => undefined,
-    found: reject,
+    createShop: reject,
     join: () => ({ confirm: () => undefined, cancel: () => undefined }),
     startOver: reject,
   };

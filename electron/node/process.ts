@@ -24,7 +24,7 @@ export function die(cause: unknown): never {
 
 /** Runs a node until a signal or failure ends the process. Resolves once HTTP is listening. */
 export async function runProcess(
-  options: Omit<NodeOptions, 'console' | 'build' | 'log' | 'fatal' | 'httpMayBeOff'>,
+  options: Omit<NodeOptions, 'uiDirectory' | 'build' | 'log' | 'onFatal' | 'httpOptional'>,
 ): Promise<RunningNode & { http: Address }> {
   // A closed terminal must not stop the workstation.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
@@ -55,10 +55,10 @@ export async function runProcess(
   process.on('SIGCONT', () => onPowerEvent('wake'));
   const starting = runNode({
     ...options,
-    console: webUiDirectory(),
+    uiDirectory: webUiDirectory(),
     build: __BUILD__,
     log,
-    fatal: (cause) => {
+    onFatal: (cause) => {
       log.fatal(errorMessage(cause));
       shutDown(1);
     },

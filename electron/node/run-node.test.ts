@@ -16,13 +16,13 @@ it('refuses a data directory in a pre-release format without writing to it', asy
 
   const starting = runNode({
     directory,
-    intent: { kind: 'found', shop: 'Northside', name: 'Office' },
+    startupMode: { kind: 'found', shop: 'Northside', name: 'Office' },
     http: undefined,
     link: undefined,
-    console: null,
+    uiDirectory: null,
     build: 'test',
     log: testLogger(),
-    fatal: () => undefined,
+    onFatal: () => undefined,
   });
 
   await expect(starting).rejects.toThrow('an earlier version of PrintRaft');

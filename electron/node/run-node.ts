@@ -52,19 +52,19 @@ import type { Workstation } from '../api/workstation-interface.ts';
 export type NodeOptions = RequestedAddresses &
   Readonly<{
     directory: string;
-    intent: StartupMode;
+    startupMode: StartupMode;
     /** Archive the directory's existing member data first. */
-    startsOver?: boolean;
+    startOver?: boolean;
     /** LAN HTTPS address. Off if null or undefined. */
     lanHttp?: LanAddress | null;
     /** Continue if HTTP or HTTPS cannot start. Set by the desktop app, which has a window. */
-    httpMayBeOff?: boolean;
+    httpOptional?: boolean;
     /** Directory of the built web UI, or null to serve REST only. */
-    console: string | null;
+    uiDirectory: string | null;
     build: string;
     log: Logger;
     /** Called after an unrecoverable error has stopped the node. The process should exit. */
-    fatal: (cause: unknown) => void;
+    onFatal: (cause: unknown) => void;
   }>;
 
 export type RunningNode = Readonly<{
@@ -93,20 +93,20 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
   const cleanups: Cleanups = [];
   try {
     await acquireDirectory(directory, cleanups);
-    const move = options.startsOver === true ? archiveMemberData : resumeArchive;
+    const move = options.startOver === true ? archiveMemberData : resumeArchive;
     const archive = await withStorageErrors<string | null>(directory, () => move(directory));
     if (archive !== null) log.info(movedMessage(archive));
     const stored = await readShopFile(directory);
     if (stored === null) await assertNoOrphanedRecords(directory);
-    const requested = resolveMembership(directory, stored, options.intent);
+    const requested = resolveMembership(directory, stored, options.startupMode);
     const addresses = resolveListenAddresses(options, requested);
-    const optional = options.httpMayBeOff ?? false;
-    const { http, findings } = await resolveHttp(addresses.http, optional);
+    const optional = options.httpOptional ?? false;
+    const { http, warnings } = await resolveHttp(addresses.http, optional);
     const prepared = await prepareLan(directory, options.lanHttp ?? null, optional, log);
     const link = once(() => findPeerAddress(addresses, http ?? addresses.http));
-    if (requested !== null || options.intent.kind === 'found') await link();
+    if (requested !== null || options.startupMode.kind === 'found') await link();
     const membership =
-      requested ?? (await bootstrapIfRequested(directory, options.intent, http ?? addresses.http, link));
+      requested ?? (await bootstrapIfRequested(directory, options.startupMode, http ?? addresses.http, link));
     if (membership !== null) await assertIdentity(directory, membership);
     if (membership !== null && stored === null)
       await withStorageErrors(directory, () => writeShopFile(directory, membership));
@@ -114,7 +114,7 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     const meters = new Metrics();
     const lifecycle = await NodeLifecycle.open(
       lifecyclePorts(
-        { ...options, http, findings: [...findings, ...prepared.findings], meters },
+        { ...options, http, warnings: [...warnings, ...prepared.warnings], metrics: meters },
         addresses,
         link,
       ),
@@ -122,10 +122,10 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     );
     cleanups.push(() => lifecycle.stop());
     const { workstation } = lifecycle;
-    if (membership === null) await joinUnattended(lifecycle, directory, options.intent);
+    if (membership === null) await joinUnattended(lifecycle, directory, options.startupMode);
     const imports = createConcurrencyLimit();
     const metrics = () => meters.text(workstation.health());
-    const { desk, stop: stopLan } = await openLan(prepared, {
+    const { deviceContext, stop: stopLan } = await openLan(prepared, {
       ...options,
       workstation,
       certificate: createSelfSignedSource(directory),
@@ -144,9 +144,9 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     const server = await startHttp({
       workstation,
       ...http,
-      consoleDirectory: options.console,
+      uiDirectory: options.uiDirectory,
       build: options.build,
-      devices: desk,
+      devices: deviceContext,
       imports,
       metrics,
       log,
@@ -164,12 +164,12 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
 async function resolveHttp(
   requested: Address,
   optional: boolean,
-): Promise<{ http: Address | null; findings: readonly HealthWarning[] }> {
+): Promise<{ http: Address | null; warnings: readonly HealthWarning[] }> {
   try {
-    return { http: await probeHttpAddress(requested), findings: [] };
+    return { http: await probeHttpAddress(requested), warnings: [] };
   } catch (cause) {
     if (!optional || !(cause instanceof ListenAddressError)) throw cause;
-    return { http: null, findings: [serverOffWarning('restOff', cause)] };
+    return { http: null, warnings: [serverOffWarning('restOff', cause)] };
   }
 }
 
@@ -205,15 +205,19 @@ async function assertNoOrphanedRecords(directory: string): Promise<void> {
 /** Bootstraps a shop and saves this node's secrets. The shop exists once `shop.json` is written. */
 async function bootstrapIfRequested(
   directory: string,
-  intent: StartupMode,
+  startupMode: StartupMode,
   http: Address,
   link: () => Promise<Address>,
 ): Promise<MembershipRecord | null> {
-  if (intent.kind !== 'found') return null;
-  const { shop, name } = intent;
-  const { membership, founded } = await createSingleNodeShop(shop, { name, http, link: await link() });
-  for (const identity of founded.identities)
-    await withStorageErrors(directory, () => saveIdentity(directory, identity, founded.authority));
+  if (startupMode.kind !== 'found') return null;
+  const { shop, name } = startupMode;
+  const { membership, founded: bootstrapped } = await createSingleNodeShop(shop, {
+    name,
+    http,
+    link: await link(),
+  });
+  for (const identity of bootstrapped.identities)
+    await withStorageErrors(directory, () => saveIdentity(directory, identity, bootstrapped.authority));
   return membership;
 }
 
@@ -231,8 +235,8 @@ async function assertIdentity(directory: string, { node }: MembershipRecord): Pr
 
 type MemberContext = Omit<NodeOptions, keyof RequestedAddresses> & {
   http: Address | null;
-  findings: readonly HealthWarning[];
-  meters: Metrics;
+  warnings: readonly HealthWarning[];
+  metrics: Metrics;
 };
 
 /** @param addresses discovery is disabled if the peer address is loopback */
@@ -241,11 +245,11 @@ function lifecyclePorts(
   addresses: ListenAddresses,
   link: () => Promise<Address>,
 ): LifecyclePorts {
-  const { directory, intent, findings, log, fatal } = options;
+  const { directory, startupMode, warnings, log, onFatal } = options;
   const discovery = isLoopback(addresses.link.host) ? null : createDiscovery();
   return {
-    name: (intent.kind === 'member' ? undefined : intent.name) ?? computerName(),
-    findings,
+    name: (startupMode.kind === 'member' ? undefined : startupMode.name) ?? computerName(),
+    warnings,
     discovery,
     link,
     addressesOf: (bound) => ownAddresses(bound, networkInterfaces()),
@@ -255,16 +259,16 @@ function lifecyclePorts(
     markClone: (membership) =>
       withStorageErrors(directory, () => writeShopFile(directory, { ...membership, copy: true })),
     createShop: async (shop, name, bound) => {
-      const founding = { kind: 'found', shop, name } as const;
+      const bootstrap = { kind: 'found', shop, name } as const;
       const http = options.http ?? DEFAULT_HTTP;
-      const membership = await bootstrapIfRequested(directory, founding, http, () => Promise.resolve(bound));
+      const membership = await bootstrapIfRequested(directory, bootstrap, http, () => Promise.resolve(bound));
       if (membership === null) throw new ShopFileError(errorDetail('notFounded'));
       await withStorageErrors(directory, () => writeShopFile(directory, membership));
       return membership;
     },
     saveGrant: async (identity, grant) => {
-      const { founding, roster } = Welcome.parse(grant.founding);
-      const membership = { node: identity.node, founding, joined: roster, started: false };
+      const { founding: bootstrap, roster } = Welcome.parse(grant.founding);
+      const membership = { node: identity.node, founding: bootstrap, joined: roster, started: false };
       await withStorageErrors(directory, () => saveGrant(createKeyStore(directory), identity, grant));
       await withStorageErrors(directory, () => writeShopFile(directory, membership));
       return membership;
@@ -273,7 +277,7 @@ function lifecyclePorts(
       log.info(movedMessage(await withStorageErrors(directory, () => archiveMemberData(directory))));
     },
     log,
-    fatal,
+    onFatal,
   };
 }
 
@@ -281,12 +285,12 @@ function lifecyclePorts(
 async function joinUnattended(
   lifecycle: NodeLifecycle,
   directory: string,
-  intent: StartupMode,
+  startupMode: StartupMode,
 ): Promise<void> {
   const defaultKeyFile = join(directory, 'shop.key');
-  if (intent.kind === 'join') lifecycle.joinBy({ kind: 'invitation', text: intent.invitation });
-  else if (intent.kind === 'key') lifecycle.joinBy({ kind: 'keyFile', path: intent.path });
-  else if (await exists(defaultKeyFile)) lifecycle.joinBy({ kind: 'keyFile', path: defaultKeyFile });
+  if (startupMode.kind === 'join') lifecycle.startJoin({ kind: 'invitation', text: startupMode.invitation });
+  else if (startupMode.kind === 'key') lifecycle.startJoin({ kind: 'keyFile', path: startupMode.path });
+  else if (await exists(defaultKeyFile)) lifecycle.startJoin({ kind: 'keyFile', path: defaultKeyFile });
 }
 
 const movedMessage = (archive: string) => `Moved the previous shop's data to ${archive}.`;

@@ -26,10 +26,10 @@ export type MemberOptions = Readonly<{
   link: Address;
   /** Null if the node is restricted to this machine. */
   discovery: Discovery | null;
-  findings: readonly HealthWarning[];
-  meters: Metrics;
+  warnings: readonly HealthWarning[];
+  metrics: Metrics;
   log: Logger;
-  fatal: (cause: unknown) => void;
+  onFatal: (cause: unknown) => void;
 }> &
   MemberEvents;
 
@@ -38,7 +38,7 @@ export async function startMember(
   options: MemberOptions,
   membership: MembershipRecord,
 ): Promise<RunningWorkstation> {
-  const { directory, log, fatal } = options;
+  const { directory, log, onFatal } = options;
   const { clusterId, shop } = membership.founding;
   // Check before modifying anything, since misplaced records may need to be moved back.
   const owner = await withStorageErrors(directory, () => readOwner(recordsDir(directory)));
@@ -53,10 +53,10 @@ export async function startMember(
     const claim = () => writeOwner(recordsDir(directory), { node: membership.node, clusterId, shop });
     if (owner === null) await retryWithReserve(directory, () => withStorageErrors(directory, claim));
     const storageWarnings = storage.opened.findings.map(
-      ({ message, why }) => ({ code: 'records', what: message, trouble: why }) as const,
+      ({ message, why: reason }) => ({ code: 'records', what: message, trouble: reason }) as const,
     );
     const spaceWarnings = watchFreeSpace(storagePaths(recordsDir(directory)).log);
-    const findings = () => [...spaceWarnings(), ...storageWarnings, ...options.findings];
+    const warnings = () => [...spaceWarnings(), ...storageWarnings, ...options.warnings];
     const store = createKeyStore(directory);
     const identity = await retryWithReserve(directory, () =>
       withStorageErrors(directory, () => startBoot(store)),
@@ -65,15 +65,15 @@ export async function startMember(
     const removals = await RevocationCache.open(store, (cause) =>
       log.error({ err: cause }, 'Could not access the list of removed members.'),
     );
-    const member = { ...options, ...membership, identity, authorities, removals, store, storage, findings };
-    workstation = await startWorkstation({ ...member, written: () => pendingWrite });
+    const member = { ...options, ...membership, identity, authorities, removals, store, storage, warnings };
+    workstation = await startWorkstation({ ...member, flushWrites: () => pendingWrite });
   } catch (cause) {
     await storage.close();
     throw cause;
   }
   // From here on, the workstation owns the storage.
   try {
-    await markStarted(directory, membership, workstation, (write) => (pendingWrite = write.catch(fatal)));
+    await markStarted(directory, membership, workstation, (write) => (pendingWrite = write.catch(onFatal)));
   } catch (cause) {
     await workstation.stop();
     throw cause;
@@ -110,9 +110,13 @@ async function markStarted(
 }
 
 /** Another member's records contain that member's votes. */
-function assertOwner(owner: Owner | null, { node, founding }: MembershipRecord, directory: string): void {
+function assertOwner(
+  owner: Owner | null,
+  { node, founding: bootstrap }: MembershipRecord,
+  directory: string,
+): void {
   if (owner === null) return;
-  if (owner.clusterId !== founding.clusterId) throw foreignShopError(directory, owner.shop, founding.shop);
+  if (owner.clusterId !== bootstrap.clusterId) throw foreignShopError(directory, owner.shop, bootstrap.shop);
   if (owner.node === node) return;
   throw new ShopFileError(
     errorDetail('recordsOfAnother', { directory: recordsDir(directory), theirs: owner.node, own: node }),
@@ -122,15 +126,15 @@ function assertOwner(owner: Owner | null, { node, founding }: MembershipRecord, 
 /** Rejects if the log was bootstrapped by a different shop. */
 async function assertOwnRecords(
   storage: Storage,
-  { founding, node, joined }: MembershipRecord,
+  { founding: bootstrap, node, joined }: MembershipRecord,
   directory: string,
 ) {
   const stored = await readBootstrapRecord(storage);
   if (stored === null) return;
   const { clusterId, epoch, shop, members } = stored;
-  const isOwn = clusterId === founding.clusterId && epoch === founding.epoch;
+  const isOwn = clusterId === bootstrap.clusterId && epoch === bootstrap.epoch;
   if (isOwn && (joined !== null || members.some(({ id }) => id === node))) return;
-  throw foreignShopError(directory, shop, founding.shop);
+  throw foreignShopError(directory, shop, bootstrap.shop);
 }
 
 function foreignShopError(directory: string, theirs: string, own: string): ShopFileError {

@@ -11,27 +11,27 @@ const NORTHSIDE: DiscoveredShop = {
 
 /** An unjoined workstation whose join attempts the test controls. */
 function setup(fields: Partial<UnjoinedPorts> = {}) {
-  const attempts: { way: JoinMethod; name: string; events: JoinAttemptEvents; said: string[] }[] = [];
+  const attempts: { method: JoinMethod; name: string; events: JoinAttemptEvents; calls: string[] }[] = [];
   const done: string[] = [];
   let seen: readonly DiscoveredShop[] = [];
   let changed: () => void = () => undefined;
-  const lobby = createUnjoinedWorkstation({
+  const unjoined = createUnjoinedWorkstation({
     name: 'CNC-PC',
     former: null,
-    findings: [{ code: 'restOff', why: 'The port is taken.' }],
+    warnings: [{ code: 'restOff', why: 'The port is taken.' }],
     shops: () => seen,
     watchShops: (listener) => {
       changed = listener;
       return () => undefined;
     },
-    found: (shop, name) => {
+    createShop: (shop, name) => {
       done.push(`found ${shop} as ${name}`);
       return Promise.resolve(true);
     },
-    join: (way, name, events) => {
-      const said: string[] = [];
-      attempts.push({ way, name, events, said });
-      return { confirm: () => said.push('confirm'), cancel: () => said.push('cancel') };
+    join: (method, name, events) => {
+      const calls: string[] = [];
+      attempts.push({ method, name, events, calls });
+      return { confirm: () => calls.push('confirm'), cancel: () => calls.push('cancel') };
     },
     startOver: () => {
       done.push('start over');
@@ -39,12 +39,12 @@ function setup(fields: Partial<UnjoinedPorts> = {}) {
     },
     ...fields,
   });
-  const see = (...shops: readonly DiscoveredShop[]) => {
+  const discover = (...shops: readonly DiscoveredShop[]) => {
     seen = shops;
     changed();
   };
-  const joining = () => lobby.health().lobby?.joining;
-  return { lobby, attempts, done, see, joining };
+  const joining = () => unjoined.health().lobby?.joining;
+  return { lobby: unjoined, attempts, done, see: discover, joining };
 }
 
 const COMPARE: JoinProgress = {
@@ -57,29 +57,31 @@ const COMPARE: JoinProgress = {
 
 describe('unjoined workstation', () => {
   it('cancels a join when asked to create a shop, and reports if it has already joined', async () => {
-    const { lobby, attempts } = setup({ found: () => Promise.resolve(false) });
-    await lobby.manage({ action: 'joinWith', invitation: 'PR1', name: 'A' });
-    expect(await lobby.manage({ action: 'found', shop: 'Own', name: 'A' })).toMatchObject({ code: 'inShop' });
-    expect(attempts[0]?.said).toEqual(['cancel']);
+    const { lobby: unjoined, attempts } = setup({ createShop: () => Promise.resolve(false) });
+    await unjoined.manage({ action: 'joinWith', invitation: 'PR1', name: 'A' });
+    expect(await unjoined.manage({ action: 'found', shop: 'Own', name: 'A' })).toMatchObject({
+      code: 'inShop',
+    });
+    expect(attempts[0]?.calls).toEqual(['cancel']);
   });
 
   it('lists discovered shops, takes no action on its own and serves no records', async () => {
-    const { lobby, attempts, done, see } = setup();
+    const { lobby: unjoined, attempts, done, see: discover } = setup();
     const updates: unknown[] = [];
-    lobby.watchHealth(({ lobby: now }) => updates.push(now?.shops));
-    see(NORTHSIDE);
+    unjoined.watchHealth(({ lobby: now }) => updates.push(now?.shops));
+    discover(NORTHSIDE);
     expect(updates).toEqual([[NORTHSIDE]]);
-    expect(lobby.health()).toMatchObject({
+    expect(unjoined.health()).toMatchObject({
       mode: 'noShop',
       findings: [{ code: 'restOff', why: 'The port is taken.' }],
     });
-    await expect(lobby.barrier()).rejects.toThrow(/no shop yet/);
+    await expect(unjoined.barrier()).rejects.toThrow(/no shop yet/);
     expect([attempts, done]).toEqual([[], []]);
   });
 
   it('creates a shop on request', async () => {
-    const { lobby, done } = setup();
-    await lobby.manage({ action: 'found', shop: 'Northside', name: 'Office' });
+    const { lobby: unjoined, done } = setup();
+    await unjoined.manage({ action: 'found', shop: 'Northside', name: 'Office' });
     expect(done).toEqual(['found Northside as Office']);
   });
 
@@ -99,38 +101,38 @@ describe('unjoined workstation', () => {
       { action: 'joinWith', name: 'X', invitation: 'PR1-ABC' },
       { kind: 'invitation', text: 'PR1-ABC' },
     ],
-  ])('joins %s', async (_, action, way) => {
-    const { lobby, attempts, see } = setup();
-    see(NORTHSIDE);
-    expect(await lobby.manage(action)).toMatchObject({ ok: true });
-    expect(attempts).toMatchObject([{ way, name: 'X' }]);
+  ])('joins %s', async (_, action, method) => {
+    const { lobby: unjoined, attempts, see: discover } = setup();
+    discover(NORTHSIDE);
+    expect(await unjoined.manage(action)).toMatchObject({ ok: true });
+    expect(attempts).toMatchObject([{ method, name: 'X' }]);
   });
 
   it('refuses to join a shop that has not been discovered', async () => {
-    const { lobby } = setup();
-    const result = await lobby.manage({ action: 'join', name: 'X', clusterId: 'c-1' });
+    const { lobby: unjoined } = setup();
+    const result = await unjoined.manage({ action: 'join', name: 'X', clusterId: 'c-1' });
     expect(result).toMatchObject({ ok: false, code: 'notSeen' });
   });
 
   it('shows the code and forwards confirm and cancel', async () => {
-    const { lobby, attempts, joining } = setup();
-    await lobby.manage({ action: 'joinWith', name: 'X', invitation: 'PR1-ABC' });
+    const { lobby: unjoined, attempts, joining } = setup();
+    await unjoined.manage({ action: 'joinWith', name: 'X', invitation: 'PR1-ABC' });
     const [attempt] = attempts;
-    attempt!.events.joining(COMPARE);
+    attempt!.events.onProgress(COMPARE);
     expect(joining()).toEqual(COMPARE);
-    await lobby.manage({ action: 'confirm' });
-    await lobby.manage({ action: 'cancel' });
-    expect(attempt!.said).toEqual(['confirm', 'cancel']);
+    await unjoined.manage({ action: 'confirm' });
+    await unjoined.manage({ action: 'cancel' });
+    expect(attempt!.calls).toEqual(['confirm', 'cancel']);
     expect(joining()).toEqual({ phase: 'idle' });
   });
 
   it('ignores events from a superseded attempt', async () => {
-    const { lobby, attempts, joining } = setup();
-    await lobby.manage({ action: 'joinWith', name: 'X', invitation: 'one' });
-    await lobby.manage({ action: 'joinWith', name: 'X', invitation: 'two' });
-    expect(attempts[0]!.said).toEqual(['cancel']);
-    attempts[1]!.events.joining(COMPARE);
-    attempts[0]!.events.joining({ phase: 'failed', sentence: 'given up' });
+    const { lobby: unjoined, attempts, joining } = setup();
+    await unjoined.manage({ action: 'joinWith', name: 'X', invitation: 'one' });
+    await unjoined.manage({ action: 'joinWith', name: 'X', invitation: 'two' });
+    expect(attempts[0]!.calls).toEqual(['cancel']);
+    attempts[1]!.events.onProgress(COMPARE);
+    attempts[0]!.events.onProgress({ phase: 'failed', sentence: 'given up' });
     expect(joining()).toEqual(COMPARE);
   });
 
@@ -146,11 +148,11 @@ describe('unjoined workstation', () => {
 describe('a former member', () => {
   it('reports its former shop and must start over first', async () => {
     const former = { shop: 'Northside', sentence: 'This workstation was removed from Northside.' };
-    const { lobby, done } = setup({ former });
-    expect(lobby.health().lobby?.former).toEqual(former);
+    const { lobby: unjoined, done } = setup({ former });
+    expect(unjoined.health().lobby?.former).toEqual(former);
     const found = { action: 'found', shop: 'Northside', name: 'Office' } as const;
-    expect(await lobby.manage(found)).toMatchObject({ ok: false, code: 'former' });
-    await lobby.manage({ action: 'startOver' });
+    expect(await unjoined.manage(found)).toMatchObject({ ok: false, code: 'former' });
+    await unjoined.manage({ action: 'startOver' });
     expect(done).toEqual(['start over']);
   });
 });

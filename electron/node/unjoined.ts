@@ -17,17 +17,17 @@ import { membershipMessage } from '../../shared/contract/membership-messages.ts'
 import { Unavailable, type Workstation } from '../api/workstation-interface.ts';
 import type { JoinMethod, JoinAttempt, JoinAttemptEvents } from '../cluster/join-client.ts';
 
-const NO_SHOP_MESSAGE = 'no shop yet: join one or found one on this workstation';
+const NO_SHOP_MESSAGE = 'no shop yet: join or create one on this workstation';
 
 export type UnjoinedPorts = Readonly<{
   name: string;
   former: UnjoinedState['former'];
-  findings: readonly HealthWarning[];
+  warnings: readonly HealthWarning[];
   shops: () => readonly DiscoveredShop[];
   /** Subscribes to possible changes of `shops`. Returns an unsubscribe function. */
   watchShops: (listener: () => void) => () => void;
   /** Creates a shop. Resolves false if the workstation joined one in the meantime. */
-  found: (shop: string, name: string) => Promise<boolean>;
+  createShop: (shop: string, name: string) => Promise<boolean>;
   /** Starts a join attempt. On success the implementation starts the member. */
   join: (method: JoinMethod, name: string, events: JoinAttemptEvents) => JoinAttempt;
   /** Archives a former member's data. */
@@ -37,7 +37,7 @@ export type UnjoinedPorts = Readonly<{
 export type UnjoinedWorkstation = Workstation &
   Readonly<{
     /** Starts an unattended join. */
-    joinBy: (method: JoinMethod, name: string) => void;
+    startJoin: (method: JoinMethod, name: string) => void;
     /** Cancels any join in progress. */
     close: () => void;
   }>;
@@ -50,7 +50,7 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
 
   const health = (): Health => ({
     ...NO_SHOP,
-    findings: [...ports.findings],
+    findings: [...ports.warnings],
     lobby: { name: ports.name, shops: [...ports.shops()], joining, former: ports.former },
   });
   const notify = () => {
@@ -66,7 +66,7 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
     attempt?.cancel();
     let current: JoinAttempt | null = null;
     current = ports.join(method, name, {
-      joining: (state) => {
+      onProgress: (state) => {
         // Ignore events from a cancelled attempt.
         if (current === null || current === attempt) set(state);
       },
@@ -87,7 +87,7 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
     switch (action.action) {
       case 'found':
         cancelJoin();
-        return (await ports.found(action.shop, action.name))
+        return (await ports.createShop(action.shop, action.name))
           ? DONE
           : membershipRefusal('inShop', membershipMessage('inShop'));
       case 'join': {
@@ -116,7 +116,7 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
 
   return {
     execute: refuse,
-    answers: () => new Map(),
+    resultsByKeyPrefix: () => new Map(),
     barrier: refuse,
     manage,
     shop,
@@ -127,7 +127,7 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    joinBy: join,
+    startJoin: join,
     close() {
       unwatch();
       attempt?.cancel();

@@ -42,7 +42,7 @@ export function createWorkstationProxy(first: Workstation): WorkstationProxy {
       emitHealth(inner.health());
     },
     execute: (command, options) => inner.execute(command, options),
-    answers: (prefix) => inner.answers(prefix),
+    resultsByKeyPrefix: (prefix) => inner.resultsByKeyPrefix(prefix),
     barrier: () => inner.barrier(),
     manage: (action, operator) => inner.manage(action, operator),
     get shop() {

@@ -17,7 +17,7 @@ import type { Roster, RosterAnswer, RosterCommand } from '../membership/roster/t
 import type { Metrics } from '../metrics/metrics.ts';
 import { residentBytes } from '../metrics/process-gauges.ts';
 import type { BootstrapRecord } from '../replica/state-machine/envelope.ts';
-import { DivergedError, KeyUsedOtherwise, NotApplied, OutcomeUnknown } from '../replica/errors.ts';
+import { DivergedError, KeyReusedError, NotApplied, OutcomeUnknown } from '../replica/errors.ts';
 import { initialRoster } from '../replica/state-machine/initial-roster.ts';
 import { waitForApplied } from './wait-applied.ts';
 import { initialConfiguration, restoreOrBootstrap } from './bootstrap-log.ts';
@@ -38,12 +38,12 @@ export type EndReason = 'removed' | 'copy';
 /** Events after which a member cannot keep running. */
 export type MemberEvents = Readonly<{
   /** The node was removed or is a clone, and must be stopped. */
-  ended: (why: EndReason) => void;
+  onEnded: (reason: EndReason) => void;
   /**
    * The node's state has diverged from its peers'.
    * @param roster the last known roster
    */
-  diverged: (roster: Roster) => void;
+  onDiverged: (roster: Roster) => void;
 }>;
 
 export type WorkstationOptions = Readonly<{
@@ -60,7 +60,7 @@ export type WorkstationOptions = Readonly<{
   removals: RevocationCache;
   storage: Storage;
   /** Resolves once the caller's pending writes for this member are durable. `stop` waits for it. */
-  written: () => Promise<void>;
+  flushWrites: () => Promise<void>;
   /** Null if the node is restricted to this machine. */
   discovery: Discovery | null;
   /** This node's HTTP address, advertised to peers. */
@@ -68,11 +68,11 @@ export type WorkstationOptions = Readonly<{
   /** The peer listen address. */
   link: Address;
   /** Additional health warnings. */
-  findings: () => readonly HealthWarning[];
-  meters: Metrics;
+  warnings: () => readonly HealthWarning[];
+  metrics: Metrics;
   log: Logger;
   /** Called after an unrecoverable error has stopped the node. The process should exit. */
-  fatal: (cause: unknown) => void;
+  onFatal: (cause: unknown) => void;
 }> &
   MemberEvents;
 
@@ -97,11 +97,11 @@ const DRAIN_TIMEOUT_MS = 1_500;
  * never go back in time. Does not wait for a leader.
  */
 export async function startWorkstation(options: WorkstationOptions): Promise<RunningWorkstation> {
-  const { node, founding, storage, identity, joined, removals } = options;
-  const restored = await restoreOrBootstrap(storage, founding, joined !== null);
+  const { node, founding: bootstrap, storage, identity, joined, removals } = options;
+  const restored = await restoreOrBootstrap(storage, bootstrap, joined !== null);
   const watchers = new Set<Watcher>();
   const healthListeners = new Set<(health: Health) => void>();
-  const learned = new Map<string, { http: Address | null }>();
+  const handshakes = new Map<string, { http: Address | null }>();
   // A fatal error stops replay, so startup must stop waiting for it.
   let abortStartup: () => void = () => undefined;
   const failed = new Promise<void>((resolve) => {
@@ -125,9 +125,9 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     timer = setTimeout(emitHealth, Math.max(0, healthEmittedAt + HEALTH_MS - performance.now()));
   };
 
-  const { clusterId, epoch } = founding;
+  const { clusterId, epoch } = bootstrap;
   // Until the log provides a roster, use the one from the join response or the bootstrap entry.
-  let roster: Roster = joined ?? initialRoster(founding);
+  let roster: Roster = joined ?? initialRoster(bootstrap);
   removals.update(roster);
   const trusted = () => removals.trustState(roster);
   const tlsIdentity = ({ authorities }: Roster) => ({
@@ -137,7 +137,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   });
   // The transport calls this before the membership service exists.
   let isQuitting = () => false;
-  const links = createTlsTransport({
+  const transport = createTlsTransport({
     self: () => {
       const { boot } = identity;
       const name = findMember(roster, node)?.name ?? node;
@@ -147,7 +147,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     verify: (leaf, chain, hello) => verifyPeer(trusted(), { clusterId, epoch }, leaf, chain, hello),
     listen: options.link,
     peers: () => membershipService.peers(),
-    isMembersHost: (host) => membershipService.isMembersHost(host),
+    isMembersHost: (host) => membershipService.isMemberHost(host),
     onJoin: (socket) => membershipService.joinServer.accept(socket),
     decode: parseWire,
     log: options.log,
@@ -157,9 +157,9 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     boot: randomBytes(8).toString('hex'),
     storage,
     restored,
-    fallbackConfiguration: initialConfiguration(founding),
-    links,
-    meters: options.meters,
+    fallbackConfiguration: initialConfiguration(bootstrap),
+    transport,
+    metrics: options.metrics,
     on: {
       changes: (batch) => {
         for (const watcher of [...watchers]) watcher.changes(batch);
@@ -169,19 +169,19 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
         for (const watcher of [...watchers]) watcher.reset();
       },
       status: healthChanged,
-      beat: () => membershipService.tick(),
+      periodicTick: () => membershipService.tick(),
       roster: (now) => {
         // Skip rosters from before this node joined; they may contain members removed since.
         if (joined !== null && !wasAdmitted(now, node)) return;
-        if (now.authorities.length !== roster.authorities.length) links.setIdentity(tlsIdentity(now));
+        if (now.authorities.length !== roster.authorities.length) transport.setIdentity(tlsIdentity(now));
         roster = now;
         removals.update(now);
         membershipService.rosterChanged();
         healthChanged();
       },
-      aside: (from, message) => membershipService.onControlMessage(from, message),
+      controlMessage: (from, message) => membershipService.onControlMessage(from, message),
       up: (peer, hello, remoteAddress) => {
-        learned.set(peer, { http: hello.http });
+        handshakes.set(peer, { http: hello.http });
         membershipService.onPeerConnected(peer, hello, remoteAddress);
       },
       refused: (peer, code) => membershipService.onRefused(peer, code),
@@ -189,8 +189,8 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       stalled: (ms) => options.log.warn(`A disk write took ${(ms / 1_000).toFixed(1)} s.`),
       fatal: (cause) => {
         abortStartup();
-        if (cause instanceof DivergedError) options.diverged(roster);
-        else options.fatal(cause);
+        if (cause instanceof DivergedError) options.onDiverged(roster);
+        else options.onFatal(cause);
       },
     },
   });
@@ -207,9 +207,9 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     roster: () => roster,
     trusted,
     replica,
-    links,
+    transport,
     submit,
-    changed: healthChanged,
+    onChange: healthChanged,
   });
   isQuitting = () => membershipService.quitting;
 
@@ -218,7 +218,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     const status = replica.status();
     const now = performance.now();
     if (now - cached.at >= DIGEST_MS) cached = { digest: status.digest, at: now };
-    const { shop, clusterId } = status.founding ?? founding;
+    const { shop, clusterId } = status.bootstrap ?? bootstrap;
     return computeHealth({
       self: node,
       status,
@@ -227,10 +227,10 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       clusterId,
       members: roster.members,
       membership: membershipService.membership(),
-      learned,
+      handshakes,
       addresses: membershipService.addresses,
-      findings: [...options.findings(), ...membershipService.warnings()],
-      quickness: options.meters.lately(),
+      warnings: [...options.warnings(), ...membershipService.warnings()],
+      latencies: options.metrics.recentLatencies(),
       residentBytes: residentBytes(),
     });
   }
@@ -252,7 +252,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
         throw toApiError(cause);
       }
     },
-    answers: (prefix) => replica.answers(prefix),
+    resultsByKeyPrefix: (prefix) => replica.resultsByKeyPrefix(prefix),
     manage: (action, operator) => membershipService.manage(action, operator),
     sleep: () => membershipService.sleep(),
     wake: () => membershipService.wake(),
@@ -280,7 +280,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       healthListeners.clear();
       await membershipService.drain(DRAIN_TIMEOUT_MS);
       await Promise.all([membershipService.stop(), replica.stop()]);
-      await Promise.all([removals.flush(), options.written()]);
+      await Promise.all([removals.flush(), options.flushWrites()]);
     },
   };
 }
@@ -288,6 +288,6 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
 function toApiError(cause: unknown): unknown {
   if (cause instanceof NotApplied) return new Unavailable(cause.message, { cause });
   if (cause instanceof OutcomeUnknown) return new UnknownOutcome(cause.message, { cause });
-  if (cause instanceof KeyUsedOtherwise) return new KeyReused(cause.message, { cause });
+  if (cause instanceof KeyReusedError) return new KeyReused(cause.message, { cause });
   return cause;
 }

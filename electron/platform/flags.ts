@@ -43,8 +43,8 @@ export function createProgram(name: string): Command {
 export function toUsageError(cause: CommanderError): UsageError {
   if (cause.code === 'commander.help') return new UsageError('Missing command. See --help.', { cause });
   const text = cause.message.replace(/^error: /, '').replace(/\n\((.*)\)$/, '. $1');
-  const sentence = text.charAt(0).toUpperCase() + text.slice(1) + (/[.?]$/.test(text) ? '' : '.');
-  return new UsageError(`${sentence} See --help.`, { cause });
+  const message = text.charAt(0).toUpperCase() + text.slice(1) + (/[.?]$/.test(text) ? '' : '.');
+  return new UsageError(`${message} See --help.`, { cause });
 }
 
 /** The arguments before `--`. Only these can be options. */

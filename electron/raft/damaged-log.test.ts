@@ -75,7 +75,7 @@ describe('a node with a damaged log', () => {
     cluster.restart('n1');
     expect(cluster.node('n1').view.configuration.voters).toEqual(['n1']);
     cluster.run(10 * cluster.electionTicks);
-    expect(cluster.node('n1').leads).toBe(false);
+    expect(cluster.node('n1').isLeader).toBe(false);
     cluster.write(cluster.leader!.id);
     cluster.network.heal();
     cluster.run(4 * cluster.electionTicks);

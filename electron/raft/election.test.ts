@@ -146,7 +146,7 @@ describe('with an active leader', () => {
 
 describe('simultaneous pre-candidates', () => {
   it('elect a leader without waiting for another timeout', () => {
-    const cluster = new Cluster({ size: 3, draw: () => 0 });
+    const cluster = new Cluster({ size: 3, timeoutRandom: () => 0 });
     cluster.electNode('n3');
     cluster.write('n3');
     cluster.settle();
@@ -159,7 +159,7 @@ describe('simultaneous pre-candidates', () => {
   });
 
   it('elect the one with the up-to-date log', () => {
-    const cluster = new Cluster({ size: 3, draw: () => 0 });
+    const cluster = new Cluster({ size: 3, timeoutRandom: () => 0 });
     cluster.electNode('n3');
     cluster.network.partition(['n1', 'n3'], ['n2']);
     cluster.write('n3');
@@ -219,7 +219,7 @@ describe('check-quorum', () => {
     const leader = cluster.electNode('n1');
     cluster.network.partition(['n1', 'n2'], ['n3']);
     cluster.run(100, ['n1', 'n2']);
-    expect(leader.leads).toBe(true);
+    expect(leader.isLeader).toBe(true);
   });
 
   it('a leader that stepped down waits a full timeout before campaigning', () => {
@@ -309,7 +309,7 @@ describe('timing', () => {
     // Time passes for the others, but the sleeping node gets no ticks.
     cluster.isolate('n1');
     cluster.run(100, ['n2', 'n3']);
-    const awake = cluster.nodes.find((node) => node.leads && node !== sleeper)!;
+    const awake = cluster.nodes.find((node) => node.isLeader && node !== sleeper)!;
     const { term } = awake.view;
     cluster.network.heal();
     cluster.read('n1');

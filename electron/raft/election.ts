@@ -52,7 +52,7 @@ function hasTimedOut(server: Server): boolean {
  * immediately.
  */
 function isWithinLearnerTimeout(server: Server): boolean {
-  const timeoutTicks = LEARNER_TIMEOUT_HEARTBEATS * server.options.restHeartbeatTicks;
+  const timeoutTicks = LEARNER_TIMEOUT_HEARTBEATS * server.options.idleHeartbeatTicks;
   return server.leader !== null && server.elapsed < timeoutTicks && !mayVote(server);
 }
 

@@ -3,7 +3,7 @@ import { Cluster } from './testing/cluster.ts';
 import { CoreHarness } from './testing/core-harness.ts';
 import type { NodeId } from './types.ts';
 
-const TIMING = { electionTicks: 10, heartbeatTicks: 1, learnerHeartbeatTicks: 3, restHeartbeatTicks: 15 };
+const TIMING = { electionTicks: 10, heartbeatTicks: 1, learnerHeartbeatTicks: 3, idleHeartbeatTicks: 15 };
 
 const fallbackConfiguration = { voters: ['a', 'b'], outgoing: [], learners: ['c'] };
 
@@ -47,7 +47,7 @@ describe('heartbeats', () => {
       electionTicks: 25,
       heartbeatTicks: 5,
       learnerHeartbeatTicks: 15,
-      restHeartbeatTicks: 50,
+      idleHeartbeatTicks: 50,
     };
     const cluster = new Cluster({ size: 3, learners: 1, ...timing });
     cluster.electNode('n1');
@@ -121,7 +121,7 @@ describe('heartbeats', () => {
     const raft = new CoreHarness({
       fallbackConfiguration,
       learnerHeartbeatTicks: 4,
-      restHeartbeatTicks: 20,
+      idleHeartbeatTicks: 20,
     }).becomeLeader();
     const { term, lastIndex } = raft.view;
     raft.sync();

@@ -9,13 +9,13 @@ export type LearnerScope = 'none' | 'busy' | 'all';
 
 /** Sends the heartbeats that are due on this tick. */
 export function tickHeartbeats(server: Server, leading: LeaderState): void {
-  const { learnerHeartbeatTicks, restHeartbeatTicks } = server.options;
+  const { learnerHeartbeatTicks, idleHeartbeatTicks } = server.options;
   leading.heartbeatElapsed += 1;
   leading.learnerHeartbeatElapsed += 1;
   leading.idleHeartbeatElapsed += 1;
   const isBusyDue =
     leading.learnerHeartbeatElapsed >= learnerHeartbeatTicks && hasBusyLearner(server, leading);
-  const isAllDue = leading.idleHeartbeatElapsed >= restHeartbeatTicks;
+  const isAllDue = leading.idleHeartbeatElapsed >= idleHeartbeatTicks;
   // Reads keep resetting the voters' timer, so the learners' timers are checked separately.
   if (leading.heartbeatElapsed < heartbeatInterval(server, leading) && !isBusyDue && !isAllDue) return;
   sendHeartbeats(server, leading, isAllDue ? 'all' : isBusyDue ? 'busy' : 'none');
@@ -56,11 +56,11 @@ export function batchableTicks(server: Server): number {
 
 /** Ticks until the next heartbeat to any peer. */
 function ticksToHeartbeat(server: Server, leading: LeaderState): number {
-  const { learnerHeartbeatTicks, restHeartbeatTicks } = server.options;
+  const { learnerHeartbeatTicks, idleHeartbeatTicks } = server.options;
   const toLearners = hasBusyLearner(server, leading)
     ? learnerHeartbeatTicks - leading.learnerHeartbeatElapsed
     : Infinity;
-  const toAll = restHeartbeatTicks - leading.idleHeartbeatElapsed;
+  const toAll = idleHeartbeatTicks - leading.idleHeartbeatElapsed;
   return Math.min(heartbeatInterval(server, leading) - leading.heartbeatElapsed, toLearners, toAll);
 }
 

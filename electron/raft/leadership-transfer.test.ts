@@ -53,7 +53,7 @@ describe('leadership transfer', () => {
     while (cluster.network.inFlight.length > 0) cluster.deliver();
     expect(cluster.node('n2').view).toMatchObject({ role: 'follower', lastIndex: 2 });
     cluster.settle();
-    expect(cluster.node('n2').leads).toBe(true);
+    expect(cluster.node('n2').isLeader).toBe(true);
   });
 
   it('rejects proposals and both local and forwarded reads while in progress', () => {

@@ -58,7 +58,7 @@ export function tickLeader(server: Server): void {
  * Appends the payloads and emits `proposed`, or emits `notProposed`.
  * @throws InvariantError for a configuration payload; use `reconfigure` instead
  */
-export function propose(server: Server, { ref, payloads, askers = [] }: Propose): void {
+export function propose(server: Server, { ref, payloads, submitters = [] }: Propose): void {
   const { leading, leader } = server;
   invariant(
     payloads.every(({ kind }) => kind !== 'configuration'),
@@ -69,7 +69,7 @@ export function propose(server: Server, { ref, payloads, askers = [] }: Propose)
     return emit(server, { type: 'notProposed', ref, reason: 'transferring', leader });
   if (leading.uncommittedBytes > server.options.maxUncommittedBytes || isOverloaded(server, leading))
     return emit(server, { type: 'notProposed', ref, reason: 'busy', leader });
-  for (const id of askers) markAwaited(leading, id, server.log.lastIndex + payloads.length);
+  for (const id of submitters) markAwaited(leading, id, server.log.lastIndex + payloads.length);
   const firstIndex = server.log.lastIndex + 1;
   const lastIndex = append(server, payloads);
   emit(server, { type: 'proposed', ref, term: server.term, firstIndex, lastIndex });

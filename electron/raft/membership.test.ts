@@ -307,12 +307,12 @@ describe('a membership change is rejected', () => {
     cluster.crash('n1');
     const second = cluster.node('n2');
     cluster.network.drop(() => true);
-    for (let left = 200; left > 0 && !second.leads; left--) {
+    for (let left = 200; left > 0 && !second.isLeader; left--) {
       cluster.tick('n2');
       for (const node of cluster.nodes) node.sync();
       cluster.deliver();
     }
-    expect(second.leads).toBe(true);
+    expect(second.isLeader).toBe(true);
     const early = cluster.reconfigure('n2', { voters: ['n2', 'n3', 'n4'] });
     expect(cluster.clients.reasons.get(early)).toBe('tooEarly');
     cluster.settle();
@@ -470,7 +470,7 @@ describe('a joint configuration', () => {
     cluster.network.drop(() => true);
     cluster.crash('n1');
     cluster.restart('n1');
-    cluster.runUntil(() => cluster.node('n2').leads, 'n2 leads');
+    cluster.runUntil(() => cluster.node('n2').isLeader, 'n2 leads');
     expect(cluster.node('n2').view).toMatchObject({ configurationCommitted: true });
   });
 });

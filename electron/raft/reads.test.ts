@@ -154,7 +154,7 @@ describe('a leader unaware that it was deposed', () => {
     cluster.isolate('n1');
     const others = ['n2', 'n3'];
     for (let i = 0; i < 50 && cluster.leader?.id === 'n1'; i++) cluster.run(1, others);
-    expect(cluster.node('n1').leads).toBe(true);
+    expect(cluster.node('n1').isLeader).toBe(true);
     const successor = cluster.leader!;
     cluster.write(successor.id, 3);
     cluster.run(3, others);
@@ -176,7 +176,7 @@ describe('a leader unaware that it was deposed', () => {
     const { cluster } = deposed();
     cluster.read('n1');
     cluster.run(cluster.electionTicks, ['n1']);
-    expect(cluster.node('n1').leads).toBe(false);
+    expect(cluster.node('n1').isLeader).toBe(false);
     expect(cluster.clients.waiting).toEqual([]);
     expect(cluster.clients.counts.notReadable).toBe(1);
   });

@@ -23,7 +23,7 @@ import type { MessageOf, NodeId } from './types.ts';
 type AppendCache = Map<string, MessageOf<'append'>>;
 
 /** Whether an event or a tick triggered replication. */
-type Trigger = 'at once' | 'with a tick';
+type Trigger = 'immediate' | 'tick';
 
 /** Maximum sends to a learner between batches: one for an entry and one for its commit. */
 const MAX_LEARNER_SENDS = 2;
@@ -35,7 +35,7 @@ const LEARNERS_PER_TICK = 5;
 const MAX_BATCH_TICKS = 10;
 
 /** Sends each peer its missing entries, as far as its window allows. */
-export function replicate(server: Server, leading: LeaderState, trigger: Trigger = 'at once'): void {
+export function replicate(server: Server, leading: LeaderState, trigger: Trigger = 'immediate'): void {
   const cache: AppendCache = new Map();
   for (const [to, peer] of leading.peers) replicateTo(server, to, peer, cache, trigger);
 }
@@ -45,7 +45,7 @@ export function replicateTo(
   to: NodeId,
   peer: PeerProgress,
   cache: AppendCache = new Map(),
-  trigger: Trigger = 'at once',
+  trigger: Trigger = 'immediate',
 ): void {
   switch (peer.state) {
     case 'snapshot':
@@ -67,7 +67,7 @@ export function replicateTo(
         peer.inflight.push(sent);
       }
       // No entries to send, but the commit index has advanced.
-      if (needsCommitNotice(server, peer) && (trigger === 'with a tick' || shouldNotifyNow(server, to, peer)))
+      if (needsCommitNotice(server, peer) && (trigger === 'tick' || shouldNotifyNow(server, to, peer)))
         sendAppend(server, to, peer, 'notice', cache);
       if (peer.next !== next || peer.sentCommit !== sentCommit) peer.sendsSinceBatch += 1;
     }
@@ -124,7 +124,7 @@ export function tickReplication(server: Server, leading: LeaderState): void {
     }
   }
   for (const peer of leading.peers.values())
-    if (needsUpdate(server, peer)) return replicate(server, leading, 'with a tick');
+    if (needsUpdate(server, peer)) return replicate(server, leading, 'tick');
 }
 
 /**

@@ -10,7 +10,7 @@ function stalled(): Cluster {
   const cluster = new Cluster({ size: 3, stalledDiskTicks });
   cluster.electNode('n1');
   cluster.run(5);
-  cluster.node('n1').disk.hangs = true;
+  cluster.node('n1').disk.isStalled = true;
   return cluster;
 }
 
@@ -39,12 +39,12 @@ describe('a leader with a stalled disk', () => {
     const cluster = stalled();
     cluster.write('n1');
     cluster.run(stalledDiskTicks - 2);
-    for (let i = 0; i < 2 + cluster.electionTicks && cluster.node('n1').leads; i++) {
+    for (let i = 0; i < 2 + cluster.electionTicks && cluster.node('n1').isLeader; i++) {
       cluster.tick('n1');
       cluster.network.drop(({ message }) => message.type === 'timeoutNow');
       cluster.settle();
     }
-    expect(cluster.node('n1').leads).toBe(false);
+    expect(cluster.node('n1').isLeader).toBe(false);
   });
 
   it('keeps leading while no write is pending', () => {
@@ -63,7 +63,7 @@ describe('a leader with a stalled disk', () => {
 
   it('keeps leading if the other disks are stalled too', () => {
     const cluster = stalled();
-    for (const { disk } of cluster.nodes) disk.hangs = true;
+    for (const { disk } of cluster.nodes) disk.isStalled = true;
     cluster.write('n1');
     cluster.run(5 * stalledDiskTicks);
     expect(cluster.leader?.id).toBe('n1');
@@ -74,9 +74,9 @@ describe('a leader with a stalled disk', () => {
     const { disk } = cluster.node('n1');
     for (let i = 0; i < 10; i++) {
       cluster.write('n1');
-      disk.hangs = true;
+      disk.isStalled = true;
       cluster.run(stalledDiskTicks - 5);
-      disk.hangs = false;
+      disk.isStalled = false;
       cluster.settle();
     }
     expect(cluster.leader?.id).toBe('n1');

@@ -129,10 +129,10 @@ export type Input =
    */
   | Readonly<{ type: 'disconnected'; peer: NodeId }>
   /**
-   * Appends entries (leader only). `ref` is echoed in `proposed` or `notProposed`. `askers` are the peers
+   * Appends entries (leader only). `ref` is echoed in `proposed` or `notProposed`. `submitters` are the peers
    * with a client waiting for them.
    */
-  | Readonly<{ type: 'propose'; ref: number; payloads: readonly Payload[]; askers?: readonly NodeId[] }>
+  | Readonly<{ type: 'propose'; ref: number; payloads: readonly Payload[]; submitters?: readonly NodeId[] }>
   /**
    * Changes the membership (leader only), provided that `configurationIndex` still equals `basedOn`. `ref` is
    * echoed in `proposed` or `notProposed`. A joint configuration is left automatically once it commits, even
@@ -247,7 +247,7 @@ export type CoreOptions = Readonly<{
   /** Heartbeat interval for learners. Must be below `electionTicks`. */
   learnerHeartbeatTicks: number;
   /** Heartbeat interval for idle learners that have confirmed the longer timeout. */
-  restHeartbeatTicks: number;
+  idleHeartbeatTicks: number;
   /** Upper bound of the random election timeout after the leader disconnects. */
   disconnectTicks: number;
   /** Limits on one append, and on the messages and entry bytes in flight to one peer. */

@@ -24,10 +24,10 @@ import { LearnerAckGate } from './requests/learner-ack-gate.ts';
 
 export type ReplicaComponents = Readonly<{
   ackGate: LearnerAckGate;
-  links: Transport<WireMessage>;
+  transport: Transport<WireMessage>;
   storage: Storage;
   driver: Driver;
-  ticks: Ticker;
+  ticker: Ticker;
   disk: DiskQueue;
   commitWriter: CommitIndexWriter;
   state: LocalState;
@@ -56,15 +56,15 @@ export type ReplicaHooks = Pick<ReplicaComponents, 'leadership' | 'dropped' | 'f
     /** Timestamps the bodies and proposes them to the core under `ref`. */
     propose: (ref: number, bodies: readonly Proposal[], submitters: readonly NodeId[]) => void;
     /** The node that can currently accept a write or serve a read index, or null. */
-    leaderInReach: () => NodeId | null;
+    reachableLeader: () => NodeId | null;
     /** Whether the reachable quorum depends on voters with stalled disks. */
     isQuorumStalled: () => boolean;
   }>;
 
 /** Creates and connects the components. They are inactive until the first input. */
 export function createComponents(options: ReplicaOptions, hooks: ReplicaHooks): ReplicaComponents {
-  const { id, boot, storage, restored, links, on } = options;
-  const { timing = defaultTiming, clock = systemClock, meters = NO_METRICS } = options;
+  const { id, boot, storage, restored, transport, on } = options;
+  const { timing = defaultTiming, clock = systemClock, metrics = NO_METRICS } = options;
   const { leadership, dropped, failed } = hooks;
   const now = () => clock.monotonic();
   const core = createCore(coreOptions(options, timing));
@@ -81,16 +81,17 @@ export function createComponents(options: ReplicaOptions, hooks: ReplicaHooks): 
   );
   const ticks = new Ticker({
     clock,
-    ...{ tick: timing.tick, silence: timing.election - timing.heartbeat },
+    ...{ tick: timing.tick, maxSilenceMs: timing.election - timing.heartbeat },
     // Tick at full rate while busy, so that request timeouts and disk stalls are detected on time.
-    calm: () => (outbox.waiting === 0 && proposals.waiting === 0 && !disk.isBusy ? core.batchableTicks() : 1),
-    work: hooks.tick,
+    batchableTicks: () =>
+      outbox.waiting === 0 && proposals.waiting === 0 && !disk.isBusy ? core.batchableTicks() : 1,
+    onTicks: hooks.tick,
     onIdle: () => state.onIdle(),
-    late: (ms) => meters.late(ms),
+    onDelay: (ms) => metrics.recordEventLoopDelay(ms),
   });
   const disk = new DiskQueue(storage, now, {
     written: (ms, waitedMs) => {
-      meters.written(ms);
+      metrics.recordFsync(ms);
       if (waitedMs >= timing.stalledDisk) on.stalled(ms);
     },
     durable: (write) => driver.input({ type: 'persisted', write }),
@@ -104,7 +105,7 @@ export function createComponents(options: ReplicaOptions, hooks: ReplicaHooks): 
   const proposals = new ProposalBatcher(hooks.propose);
   const divergence = new DivergenceMonitor({
     id,
-    links,
+    transport,
     configuration: () => driver.view().configuration,
     onDiverged: () => failed(new DivergedError()),
     changed: () => {
@@ -113,7 +114,7 @@ export function createComponents(options: ReplicaOptions, hooks: ReplicaHooks): 
     },
   });
   const exchange = new StatusExchange({
-    links,
+    transport,
     clock,
     commit,
     own: () => {
@@ -125,10 +126,10 @@ export function createComponents(options: ReplicaOptions, hooks: ReplicaHooks): 
   const outbox = new Outbox({
     id,
     boot,
-    links,
+    transport,
     proposals,
     now,
-    leaderInReach: hooks.leaderInReach,
+    reachableLeader: hooks.reachableLeader,
     mayWrite: () =>
       !divergence.split && !divergence.forked && !isStalled() && !hooks.isQuorumStalled() && !lag.isFarBehind,
     hasSession: (session) => state.machine.hasSession(session),
@@ -140,7 +141,7 @@ export function createComponents(options: ReplicaOptions, hooks: ReplicaHooks): 
     },
     requestReadIndex: (ref) => driver.input({ type: 'read', ref }),
     openRetryMs: timing.election,
-    meters,
+    metrics,
   });
   const ackGate = new LearnerAckGate(() => driver.view(), now);
   const state = new LocalState(storage, timing, restored.snapshot, {
@@ -164,10 +165,10 @@ export function createComponents(options: ReplicaOptions, hooks: ReplicaHooks): 
   });
   const components: ReplicaComponents = {
     ackGate,
-    links,
+    transport,
     storage,
     driver,
-    ticks,
+    ticker: ticks,
     disk,
     commitWriter,
     state,
@@ -188,13 +189,13 @@ export function createComponents(options: ReplicaOptions, hooks: ReplicaHooks): 
 
 /** Routes an effect of the Raft core to the component that handles it. */
 function handleEffect(components: ReplicaComponents, effect: Effect): void {
-  const { links, storage, driver, state, outbox, proposals } = components;
+  const { transport, storage, driver, state, outbox, proposals } = components;
   switch (effect.type) {
     case 'persist':
       components.commitWriter.markWritten(effect.hardState.commit);
       return components.disk.push(effect);
     case 'send':
-      return links.send(effect.to, toWireMessage(effect.message));
+      return transport.send(effect.to, toWireMessage(effect.message));
     case 'apply':
       state.apply(effect.entries);
       return proposals.committed(effect.entries.at(-1)?.index ?? 0);
@@ -206,9 +207,9 @@ function handleEffect(components: ReplicaComponents, effect: Effect): void {
     case 'notProposed':
       return proposals.notProposed(effect.ref);
     case 'readable':
-      return outbox.reads.readable(effect.ref, effect.index, state.machine.index);
+      return outbox.reads.onReadIndex(effect.ref, effect.index, state.machine.index);
     case 'notReadable':
-      return outbox.reads.notReadable(effect.ref, components.now());
+      return outbox.reads.onReadIndexFailed(effect.ref, components.now());
     case 'leadership':
       proposals.leaderChanged();
       if (effect.leader !== null) components.divergence.setForked(false);
@@ -216,7 +217,7 @@ function handleEffect(components: ReplicaComponents, effect: Effect): void {
     case 'sendSnapshotChunk':
       return whenDone(components, readChunk(storage, effect), (message) => {
         if (message === 'damaged') state.renewSnapshot();
-        else if (message !== null) links.send(effect.to, { type: 'raft', message }, 'bulk');
+        else if (message !== null) transport.send(effect.to, { type: 'raft', message }, 'bulk');
       });
     case 'storeSnapshotChunk':
       return whenDone(components, storeChunk(storage, effect), (input) => {
@@ -224,7 +225,7 @@ function handleEffect(components: ReplicaComponents, effect: Effect): void {
         driver.input(input);
       });
     case 'healed':
-      return whenDone(components, storage.healed(), components.status);
+      return whenDone(components, storage.clearDamageMarker(), components.status);
     case 'contradicted':
       return components.divergence.setForked(true);
     case 'dropped':

@@ -12,8 +12,8 @@ export class OutcomeUnknown extends Error {
 }
 
 /** The idempotency key was first used with another command. */
-export class KeyUsedOtherwise extends Error {
-  override readonly name = 'KeyUsedOtherwise';
+export class KeyReusedError extends Error {
+  override readonly name = 'KeyReusedError';
 }
 
 /** The next log entry is from a newer version. Applying it under older rules would make replicas diverge. */

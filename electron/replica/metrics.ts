@@ -4,22 +4,22 @@ export type WriteFailure = (typeof WRITE_FAILURES)[number];
 /** Metric callbacks of a replica. They must be fast and must not throw. Times are in ms. */
 export type ReplicaMetrics = Readonly<{
   /** Latency of a locally submitted command. */
-  answered: (ms: number) => void;
+  recordWrite: (ms: number) => void;
   /** A command was not applied, or its outcome is unknown. */
-  failed: (outcome: WriteFailure) => void;
+  recordWriteFailure: (outcome: WriteFailure) => void;
   /** Duration of a disk write, including fdatasync. */
-  written: (ms: number) => void;
+  recordFsync: (ms: number) => void;
   /** The leader changed or was re-elected. */
-  led: () => void;
+  recordLeaderChange: () => void;
   /** Event loop delay, reported each time the tick timer fires (ten times a second when idle). */
-  late: (ms: number) => void;
+  recordEventLoopDelay: (ms: number) => void;
 }>;
 
 /** Discards all metrics. */
 export const NO_METRICS: ReplicaMetrics = {
-  answered: () => undefined,
-  failed: () => undefined,
-  written: () => undefined,
-  led: () => undefined,
-  late: () => undefined,
+  recordWrite: () => undefined,
+  recordWriteFailure: () => undefined,
+  recordFsync: () => undefined,
+  recordLeaderChange: () => undefined,
+  recordEventLoopDelay: () => undefined,
 };

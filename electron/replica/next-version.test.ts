@@ -23,7 +23,7 @@ async function updatedCluster() {
   const leader = shop.node(await shop.ready());
   await shop.settled(leader.running.submit(addPrinter('before')));
   const upgrade = async () => {
-    leader.running.raise(NEXT);
+    leader.running.upgradeRules(NEXT);
     await shop.until('the upgrade', () =>
       shop.followers().every((id) => shop.node(id).running.rules === NEXT),
     );

@@ -15,7 +15,7 @@ export type Timing = Readonly<{
   /** Heartbeat interval for learners. */
   learnerHeartbeat: number;
   /** Heartbeat interval for learners that are up to date. */
-  restHeartbeat: number;
+  idleHeartbeat: number;
   /** Election timeouts are drawn from [election, 2 × election). */
   election: number;
   /** After the leader's connection closed, a campaign starts within this time. */
@@ -44,7 +44,7 @@ export const defaultTiming: Timing = {
   tick: 20,
   heartbeat: 100,
   learnerHeartbeat: 300,
-  restHeartbeat: 2_000,
+  idleHeartbeat: 2_000,
   election: 500,
   disconnect: 100,
   stalledDisk: 3_000,
@@ -64,12 +64,12 @@ export type ReplicaOptions = Readonly<{
   storage: Storage;
   restored: RestoredState;
   fallbackConfiguration: Configuration;
-  links: Transport<WireMessage>;
+  transport: Transport<WireMessage>;
   timing?: Timing;
   clock?: Clock;
   random?: () => number;
   /** Defaults to no metrics. */
-  meters?: ReplicaMetrics;
+  metrics?: ReplicaMetrics;
   on: Readonly<{
     /** Committed changes were applied locally. */
     changes: (
@@ -85,14 +85,14 @@ export type ReplicaOptions = Readonly<{
     /** Leadership, connections or progress changed. */
     status: () => void;
     /** Called every `timing.status` ms, so that periodic work needs no timer of its own. */
-    beat: () => void;
+    periodicTick: () => void;
     up: (peer: NodeId, hello: Hello, remoteAddress: string) => void;
     /** A peer rejected this node's connection. */
     refused: (peer: NodeId | null, code: RejectionCode) => void;
     /** The roster changed. Also called once after startup. */
     roster: (roster: Roster) => void;
     /** A peer sent a control message. */
-    aside: (from: NodeId, message: ControlMessage) => void;
+    controlMessage: (from: NodeId, message: ControlMessage) => void;
     /** A stalled write (`timing.stalledDisk`) has finished after `ms`. */
     stalled: (ms: number) => void;
     /** The replica has stopped because its disk or state machine failed, or it diverged (`DivergedError`). */
@@ -110,7 +110,7 @@ export function coreOptions(options: ReplicaOptions, timing: Timing): CoreOption
     electionTicks: ticks(timing.election),
     heartbeatTicks: ticks(timing.heartbeat),
     learnerHeartbeatTicks: ticks(timing.learnerHeartbeat),
-    restHeartbeatTicks: ticks(timing.restHeartbeat),
+    idleHeartbeatTicks: ticks(timing.idleHeartbeat),
     disconnectTicks: ticks(timing.disconnect),
     maxAppendBytes: 256 * 1024,
     maxInflightAppends: 64,

@@ -1,7 +1,7 @@
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import { describe, expect, it } from 'vitest';
 import { encodeEnvelope } from './state-machine/envelope.ts';
-import { KeyUsedOtherwise, NewerEntryError, NotApplied, OutcomeUnknown } from './errors.ts';
+import { KeyReusedError, NewerEntryError, NotApplied, OutcomeUnknown } from './errors.ts';
 import { WINDOW } from './state-machine/sessions.ts';
 import { openShop } from './testing/cluster.ts';
 import { addPrinter } from './testing/node.ts';
@@ -81,7 +81,7 @@ describe('a write', () => {
     const first = await shop.settled(shop.node('a').running.submit(addPrinter('MK4'), KEY));
     expect(await shop.settled(shop.node('b').running.submit(addPrinter('MK4'), KEY))).toEqual(first);
     const other = await shop.settled(shop.node('c').running.submit(addPrinter('MINI'), KEY));
-    expect(other).toBeInstanceOf(KeyUsedOtherwise);
+    expect(other).toBeInstanceOf(KeyReusedError);
     expect(shop.node('c').running.shop.printers.size).toBe(1);
   });
 

@@ -69,13 +69,13 @@ export class Replica {
     this.#options = options;
     this.#timing = options.timing ?? defaultTiming;
     this.#clock = options.clock ?? systemClock;
-    this.#metrics = options.meters ?? NO_METRICS;
+    this.#metrics = options.metrics ?? NO_METRICS;
     this.#timestamper = new Timestamper(this.#clock);
     this.#leadership = new LeaderTracker(this.#clock.monotonic());
     this.#components = createComponents(options, {
       tick: (ticks) => this.#tick(ticks),
       propose: (ref, bodies, submitters) => this.#propose(ref, bodies, submitters),
-      leaderInReach: () => this.#reachableLeader(),
+      reachableLeader: () => this.#reachableLeader(),
       isQuorumStalled: () => this.#isQuorumStalled(),
       leadership: (leader, term) => this.#onLeadershipChange(leader, term),
       dropped: (reason) => this.#dropped.set(reason, (this.#dropped.get(reason) ?? 0) + 1),
@@ -85,9 +85,9 @@ export class Replica {
 
   /** Starts the replica. Resolves with the transport's address once it is listening. */
   async start(): Promise<Address> {
-    const { links, restored, on } = this.#options;
+    const { transport, restored, on } = this.#options;
     if (restored.snapshot !== null) this.#components.state.restore(restored.snapshot);
-    const address = await links.start({
+    const address = await transport.start({
       message: (from, message) => this.#receive(from, message),
       refused: on.refused,
       up: (peer, hello, remoteAddress) => {
@@ -105,7 +105,7 @@ export class Replica {
       },
     });
     if (this.#halted) return address;
-    this.#components.ticks.start();
+    this.#components.ticker.start();
     return address;
   }
 
@@ -139,7 +139,7 @@ export class Replica {
     return this.#components.exchange.peers;
   }
   /** Connected peers that are neither forked nor stalled. */
-  get helpers(): ReadonlySet<NodeId> {
+  get healthyPeers(): ReadonlySet<NodeId> {
     return this.#components.exchange.healthyPeers();
   }
   /** The Raft core's state. Cheaper than `status`. */
@@ -153,7 +153,7 @@ export class Replica {
     return this.#components.state.machine.term;
   }
 
-  /** Rejects with NotApplied, OutcomeUnknown or KeyUsedOtherwise. */
+  /** Rejects with NotApplied, OutcomeUnknown or KeyReusedError. */
   submit<C extends LogInput>(command: C, context: WriteContext = {}): Promise<ResultFor<C>> {
     if (this.#halted) return Promise.reject(shutdownError());
     return this.#components.outbox.submit(command, context);
@@ -162,9 +162,9 @@ export class Replica {
   /**
    * Locally applied results for idempotency keys that start with `prefix`, indexed by the rest of the key.
    */
-  answers(prefix: string): ReadonlyMap<string, CommandResult> {
+  resultsByKeyPrefix(prefix: string): ReadonlyMap<string, CommandResult> {
     // Roster commands have no idempotency keys.
-    return this.#components.state.machine.answers(prefix) as ReadonlyMap<string, CommandResult>;
+    return this.#components.state.machine.resultsByKeyPrefix(prefix) as ReadonlyMap<string, CommandResult>;
   }
 
   /** Resolves once every write acknowledged before the call is applied locally. Rejects with NotApplied. */
@@ -174,8 +174,8 @@ export class Replica {
   }
 
   /** Sends a control message. It is dropped if the peer is not connected. */
-  tell(to: NodeId, message: ControlMessage): void {
-    this.#options.links.send(to, { type: 'aside', aside: message });
+  sendControlMessage(to: NodeId, message: ControlMessage): void {
+    this.#options.transport.send(to, { type: 'aside', aside: message });
   }
 
   // ---- Cluster control: requests that cannot be met now are ignored
@@ -186,13 +186,13 @@ export class Replica {
   }
 
   /** Upgrades the shop's rules version. Ignored unless this node leads. */
-  raise(to: number): void {
+  upgradeRules(to: number): void {
     const { role } = this.#components.driver.view();
     if (role === 'leader' && to > this.rules) this.#components.proposals.add([{ type: 'raise', to }]);
   }
 
   /** Transfers leadership to a voter if this node leads (dissertation §3.10). */
-  handOver(to: NodeId): void {
+  transferLeadership(to: NodeId): void {
     this.#components.driver.input({ type: 'transfer', to });
   }
 
@@ -202,15 +202,15 @@ export class Replica {
   }
 
   /** Call after system sleep: waits a full election timeout before campaigning. */
-  listen(): void {
+  deferElection(): void {
     this.#components.driver.input({ type: 'listen' });
   }
 
   status(): ReplicaStatus {
-    const { links } = this.#options;
+    const { transport } = this.#options;
     const { machine, snapshotIndex } = this.#components.state;
     const core = this.#components.driver.view();
-    const connected = links.connected();
+    const connected = transport.connected();
     return {
       core,
       applied: machine.index,
@@ -220,23 +220,23 @@ export class Replica {
       get digest() {
         return machine.digest;
       },
-      founding: machine.founding,
+      bootstrap: machine.bootstrap,
       connected,
-      ...this.#quorum(this.helpers),
+      ...this.#quorum(this.healthyPeers),
       peers: this.peers,
       snapshotIndex,
       leaderlessMs: this.#leadership.leaderlessMs(this.#clock.monotonic()),
-      settled: this.#leadership.settled,
+      hasSeenLeader: this.#leadership.hasSeenLeader,
       split: this.#components.divergence.split,
       forked: this.#components.divergence.forked,
       stalled: this.#components.isStalled(),
-      drops: { ...links.drops(), ...Object.fromEntries(this.#dropped) },
+      drops: { ...transport.drops(), ...Object.fromEntries(this.#dropped) },
       waiting: {
         answer: this.#components.outbox.waiting,
         append: this.#components.proposals.waiting,
         disk: this.#components.disk.queuedEntries,
       },
-      backlogs: links.backlogs(),
+      backlogs: transport.backlogs(),
     };
   }
 
@@ -265,7 +265,7 @@ export class Replica {
   }
 
   #receive(from: NodeId, message: WireMessage): void {
-    const { links, on } = this.#options;
+    const { transport, on } = this.#options;
     switch (message.type) {
       case 'raft':
         this.#components.driver.input({ type: 'message', from, message: message.message });
@@ -278,16 +278,16 @@ export class Replica {
         );
       case 'forward':
         // The leader checks too, because the sender may not know of the split yet.
-        if (this.#components.divergence.split) return links.send(from, rejectionFor(message));
+        if (this.#components.divergence.split) return transport.send(from, rejectionFor(message));
         return this.#components.proposals.add(
           message.writes.map((write) => toProposal(message.session, write)),
-          () => links.send(from, rejectionFor(message)),
+          () => transport.send(from, rejectionFor(message)),
           from,
         );
       case 'refused':
-        return this.#components.outbox.refused(message.session, message.writes);
+        return this.#components.outbox.onRejected(message.session, message.writes);
       case 'aside':
-        return on.aside(from, message.aside);
+        return on.controlMessage(from, message.aside);
       case 'digest':
         return this.#components.divergence.receive(from, message.checkpoints, message.all);
       case 'status':
@@ -306,7 +306,7 @@ export class Replica {
       kind: 'command' as const,
       data: encodeEnvelope({ at, age, body }, machine.version),
     }));
-    this.#components.driver.input({ type: 'propose', ref, payloads, askers: submitters });
+    this.#components.driver.input({ type: 'propose', ref, payloads, submitters });
   }
 
   /** Runs every `timing.status` ms. */
@@ -317,7 +317,7 @@ export class Replica {
     this.#components.commitWriter.flushIfIdle();
     this.#components.exchange.sendDue();
     on.status();
-    on.beat();
+    on.periodicTick();
   }
 
   // ---- Leadership
@@ -328,7 +328,7 @@ export class Replica {
     if (changed)
       this.#components.lag.leaderChanged(leader === null ? undefined : this.peers.get(leader)?.applied);
     this.#components.outbox.leaderChanged(changed);
-    if (this.#leadership.elected !== elected) this.#metrics.led();
+    if (this.#leadership.elected !== elected) this.#metrics.recordLeaderChange();
     this.#options.on.status();
   }
 
@@ -337,16 +337,16 @@ export class Replica {
   }
 
   #isQuorumStalled(): boolean {
-    const [followers, healthy] = [this.#components.exchange.followers(), this.helpers];
+    const [followers, healthy] = [this.#components.exchange.followers(), this.healthyPeers];
     if (healthy.size === followers.size) return false;
     return hasQuorum(this.#quorum(followers)) && !hasQuorum(this.#quorum(healthy));
   }
 
   #reachableLeader(): NodeId | null {
-    const { id, links } = this.#options;
+    const { id, transport } = this.#options;
     const { leader } = this.#leadership;
     if (leader === null) return null;
-    if (leader !== id) return links.connected().has(leader) ? leader : null;
+    if (leader !== id) return transport.connected().has(leader) ? leader : null;
     return hasQuorum(this.#quorum()) ? leader : null;
   }
 
@@ -355,16 +355,16 @@ export class Replica {
   /** Stops all input and rejects pending requests. */
   #halt(): void {
     this.#halted = true;
-    this.#components.ticks.stop();
+    this.#components.ticker.stop();
     this.#components.driver.halt();
     this.#components.outbox.stop();
   }
 
   async #stop(): Promise<void> {
-    const { links, storage } = this.#options;
+    const { transport, storage } = this.#options;
     if (!this.#halted) this.#components.commitWriter.flush();
     this.#halt();
-    await links.stop();
+    await transport.stop();
     await this.#components.state.stop();
     await this.#components.disk.idle();
     await storage.close();
@@ -374,7 +374,7 @@ export class Replica {
   #fail(cause: unknown): void {
     if (this.#halted) return;
     this.#halt();
-    void this.#options.links.stop().catch(() => undefined);
+    void this.#options.transport.stop().catch(() => undefined);
     void this.#components.state.stop();
     this.#options.on.fatal(cause);
   }

@@ -44,9 +44,9 @@ function setup(maxBatch = () => 5) {
   const ticks = new Ticker({
     clock,
     tick: 20,
-    silence: 400,
-    calm: maxBatch,
-    work: (ticks) => (count += ticks),
+    maxSilenceMs: 400,
+    batchableTicks: maxBatch,
+    onTicks: (ticks) => (count += ticks),
   });
   ticks.start();
   return {
@@ -73,7 +73,7 @@ describe('Ticker', () => {
     const clock = new ManualClock();
     let idleCalls = 0;
     const ticks = new Ticker({
-      ...{ clock, tick: 20, silence: 400, calm: () => 5, work: () => undefined },
+      ...{ clock, tick: 20, maxSilenceMs: 400, batchableTicks: () => 5, onTicks: () => undefined },
       onIdle: () => (idleCalls += 1),
     });
     ticks.start();
@@ -174,8 +174,8 @@ describe('Ticker', () => {
       },
     };
     const ticks = new Ticker({
-      ...{ clock, tick: 20, silence: 400, calm: () => 1, work: () => undefined },
-      late: (ms) => late.push(ms),
+      ...{ clock, tick: 20, maxSilenceMs: 400, batchableTicks: () => 1, onTicks: () => undefined },
+      onDelay: (ms) => late.push(ms),
     });
     ticks.start();
     for (const now of [20, 75, 95, 115]) {
@@ -189,8 +189,8 @@ describe('Ticker', () => {
     const late: number[] = [];
     const clock = new ManualClock();
     const ticks = new Ticker({
-      ...{ clock, tick: 20, silence: 400, calm: () => 5, work: () => undefined },
-      late: (ms) => late.push(ms),
+      ...{ clock, tick: 20, maxSilenceMs: 400, batchableTicks: () => 5, onTicks: () => undefined },
+      onDelay: (ms) => late.push(ms),
     });
     ticks.start();
     clock.advance(2_050);
@@ -203,8 +203,8 @@ describe('Ticker', () => {
     const clock = new ManualClock();
     let count = 0;
     const ticks = new Ticker({
-      ...{ clock, tick: 20, silence: 400, calm: () => 5 },
-      work: () => {
+      ...{ clock, tick: 20, maxSilenceMs: 400, batchableTicks: () => 5 },
+      onTicks: () => {
         count += 1;
         if (count === 53) ticks.stop();
       },

@@ -24,15 +24,15 @@ export type TickerOptions = Readonly<{
   /** Tick length in ms. */
   tick: number;
   /** How long in ms a follower can safely go without a heartbeat. */
-  silence: number;
+  maxSilenceMs: number;
   /** How many ticks can be coalesced before anything is due. 1 disables coalescing. */
-  calm: () => number;
+  batchableTicks: () => number;
   /** Receives the number of elapsed ticks. */
-  work: (ticks: number) => void;
+  onTicks: (ticks: number) => void;
   /** Called repeatedly while the node is idle. */
   onIdle?: () => void;
   /** Receives how late each timer call was, in ms. */
-  late?: (ms: number) => void;
+  onDelay?: (ms: number) => void;
 }>;
 
 export class Ticker {
@@ -76,13 +76,13 @@ export class Ticker {
    */
   onHeartbeat(): void {
     if (this.#cancelTimer === null || this.#batchSize === 1) return;
-    const { clock, tick, silence, calm } = this.#options;
+    const { clock, tick, maxSilenceMs, batchableTicks } = this.#options;
     // A request has become pending.
-    if (calm() === 1) return this.onActivity();
+    if (batchableTicks() === 1) return this.onActivity();
     const since = clock.monotonic() - this.#last;
     const elapsedTicks = Math.min(Math.floor(since / tick), this.#nextBatch);
     if (elapsedTicks < this.#batchSize - 1) return;
-    const nextBatch = Math.max(this.#batchSize, Math.floor(silence / tick));
+    const nextBatch = Math.max(this.#batchSize, Math.floor(maxSilenceMs / tick));
     this.#schedule(this.#batchSize, nextBatch, since % tick);
     this.#deliver(elapsedTicks);
     this.#options.onIdle?.();
@@ -98,7 +98,7 @@ export class Ticker {
    * @param passed ms already elapsed of the first tick
    */
   #schedule(batchSize: number, nextBatch = batchSize, passed = 0): void {
-    const { clock, tick, silence } = this.#options;
+    const { clock, tick, maxSilenceMs } = this.#options;
     const first = nextBatch * tick - passed;
     const now = clock.monotonic();
     // Node may handle I/O before overdue timers, so a delay can first show here.
@@ -111,7 +111,7 @@ export class Ticker {
     this.#cancelTimer = clock.every(first, () => {
       const firedAt = clock.monotonic();
       // The system was asleep and could not receive heartbeats.
-      const wasAsleep = firedAt - this.#due > silence;
+      const wasAsleep = firedAt - this.#due > maxSilenceMs;
       this.#reportDelay(firedAt);
       if (first !== batchSize * tick) this.#schedule(batchSize);
       this.#onTimer(wasAsleep ? batchSize : nextBatch);
@@ -119,18 +119,18 @@ export class Ticker {
   }
 
   #reportDelay(now: number): void {
-    this.#options.late?.(Math.max(0, now - this.#due));
+    this.#options.onDelay?.(Math.max(0, now - this.#due));
     this.#due = Infinity;
   }
 
   /** Delivers only the scheduled ticks, however late: sleep must not count towards an election timeout. */
   #onTimer(ticks: number): void {
-    const { clock, tick, calm } = this.#options;
+    const { clock, tick, batchableTicks } = this.#options;
     this.#last = clock.monotonic();
     this.#due = this.#last + this.#batchSize * tick;
     this.#deliver(ticks);
     if (this.#cancelTimer === null) return;
-    const batchSize = this.#idleTicks * tick >= IDLE_AFTER_MS ? calm() : 1;
+    const batchSize = this.#idleTicks * tick >= IDLE_AFTER_MS ? batchableTicks() : 1;
     if (batchSize !== this.#batchSize) this.#schedule(batchSize);
     if (batchSize > 1) this.#options.onIdle?.();
   }
@@ -138,6 +138,6 @@ export class Ticker {
   #deliver(ticks: number): void {
     if (ticks === 0) return;
     this.#idleTicks += ticks;
-    this.#options.work(ticks);
+    this.#options.onTicks(ticks);
   }
 }

@@ -72,7 +72,7 @@ it('can be refilled from index 1 or from a snapshot, then healed', async () => {
     await takeSnapshot(storage, meta(50, 4), ['fetched']);
     await storage.append({ hardState: hardStateOf(4), firstIndex: 51, entries: entries(51, 52, 4) });
     expect(await recordsOf(storage)).toEqual(['fetched']);
-    await storage.healed();
+    await storage.clearDamageMarker();
   });
   const healed = await withStorage(directory);
   expect(healed).toMatchObject({

@@ -27,8 +27,8 @@ export async function quarantineData(directory: string, reason: ErrorDetail): Pr
 
 /** Time of the last quarantine in epoch ms, or null if there was none. */
 export async function quarantinedAt(directory: string): Promise<number | null> {
-  const aside = await stat(storagePaths(directory).diverged).catch(() => null);
-  return aside?.mtimeMs ?? null;
+  const stats = await stat(storagePaths(directory).diverged).catch(() => null);
+  return stats?.mtimeMs ?? null;
 }
 
 async function quarantine(directory: string, reason: ErrorDetail): Promise<void> {
@@ -54,13 +54,13 @@ async function quarantine(directory: string, reason: ErrorDetail): Promise<void>
   await fsyncDirectory(directory);
   // A deleted older snapshot must not reappear after the newest is moved.
   await fsyncDirectory(paths.snapshots);
-  const aside = async (from: string, name: string) => {
+  const moveToQuarantine = async (from: string, name: string) => {
     await rename(join(from, name), join(paths.diverged, name));
     // Move oldest first and sync each move, so that the remaining log stays contiguous.
     await fsyncDirectory(paths.diverged);
     await fsyncDirectory(from);
   };
-  for (const name of await listDirectory(paths.snapshots)) await aside(paths.snapshots, name);
+  for (const name of await listDirectory(paths.snapshots)) await moveToQuarantine(paths.snapshots, name);
   for (const name of [...(await listDirectory(paths.log))].sort())
-    if (name !== basename(newSegment)) await aside(paths.log, name);
+    if (name !== basename(newSegment)) await moveToQuarantine(paths.log, name);
 }

@@ -144,7 +144,7 @@ describe('damage', () => {
     const kept = await readdir(join(directory, 'damaged'));
     const copy = kept.find((name) => name.endsWith(second!.slice(-19)));
     expect(await readFile(join(directory, 'damaged', copy!))).toEqual(evidence);
-    await withStorage(directory, (storage) => storage.healed());
+    await withStorage(directory, (storage) => storage.clearDamageMarker());
     expect(await withStorage(directory)).toMatchObject({ damaged: false, findings: [] });
   });
 

@@ -68,7 +68,7 @@ export class Store implements Storage {
     return this.#write(() => this.#log.dropThrough(Math.min(index, this.#snapshots.newest?.index ?? 0)));
   }
 
-  healed(): Promise<void> {
+  clearDamageMarker(): Promise<void> {
     return this.#write(() => removeDamageMarker(this.#directory));
   }
 

@@ -53,7 +53,7 @@ export interface Storage {
   /** Drops sealed log segments, oldest first, that the newest snapshot covers up to this index. */
   dropThrough(index: Index): Promise<void>;
   /** Removes the damage marker. */
-  healed(): Promise<void>;
+  clearDamageMarker(): Promise<void>;
   close(): Promise<void>;
 }
 

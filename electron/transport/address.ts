@@ -19,7 +19,7 @@ export class TransportListenError extends SystemError {
  */
 export function assertTransportAddress(address: Address, purpose: 'listen' | 'dial'): void {
   const { host, port } = address;
-  if (host === '') throw new TransportAddressError(`Cannot ${purpose} on port ${port} of no address.`);
+  if (host === '') throw new TransportAddressError(`Cannot ${purpose} on port ${port} without a host.`);
   if (!Number.isInteger(port) || port < (purpose === 'listen' ? 0 : 1) || port > 65_535) {
     throw new TransportAddressError(`Cannot ${purpose} on ${formatAddress(address)}: ${port} is not a port.`);
   }

@@ -19,7 +19,7 @@ export type ConnectionHandlers = Readonly<{
   /** Called once when the connection becomes unusable, including synchronously from `close` and `end`. */
   closed: () => void;
   /** The socket has been released. */
-  gone: () => void;
+  released: () => void;
 }>;
 
 export type ConnectionLimits = Readonly<{
@@ -30,7 +30,7 @@ export type ConnectionLimits = Readonly<{
   /** The connection is closed after this many ticks without receiving a byte. */
   silentTicks: number;
   /** Time allowed for flushing the final frame. */
-  lastMs: number;
+  finalFrameMs: number;
 }>;
 
 /** A ping is sent after this many ticks without other output. */
@@ -85,7 +85,7 @@ export class Connection {
     socket.on('error', () => this.#onDisconnect());
     socket.on('close', () => {
       this.#onDisconnect();
-      handlers.gone();
+      handlers.released();
     });
   }
 
@@ -161,7 +161,7 @@ export class Connection {
     this.#pending.push(last);
     this.#flush();
     this.#deactivate('leaving');
-    this.#timer = setTimeout(() => this.close(), this.#limits.lastMs);
+    this.#timer = setTimeout(() => this.close(), this.#limits.finalFrameMs);
     this.#socket.end();
     this.#handlers.closed();
   }

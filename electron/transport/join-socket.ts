@@ -51,12 +51,12 @@ export type OnJoin = (socket: FramedSocket) => FramedHandlers;
 /** No PrintRaft node answered at the address. */
 export class JoinDialError extends Error {
   override readonly name = 'JoinDialError';
-  readonly said: MembershipMessage;
+  readonly detail: MembershipMessage;
 
   constructor(address: Address, why: ConnectFailureCode) {
     const localised = membershipMessage('nobody', { address: formatAddress(address), why });
     super(localised.sentence);
-    this.said = localised;
+    this.detail = localised;
   }
 }
 
@@ -123,12 +123,12 @@ const joinLimits = {
   maxFrameBytes: MAX_JOIN_FRAME,
   maxBacklogBytes: MAX_JOIN_BACKLOG,
   silentTicks: SILENT_TICKS,
-  lastMs: 1_000,
+  finalFrameMs: 1_000,
 };
 
-const unusedHandlers: Pick<ConnectionHandlers, 'hello' | 'gone'> = {
+const unusedHandlers: Pick<ConnectionHandlers, 'hello' | 'released'> = {
   hello: () => false,
-  gone: () => undefined,
+  released: () => undefined,
 };
 
 /** Wraps a connection in the interface that the join protocol uses. */

@@ -53,7 +53,7 @@ export type TlsTransportOptions<M> = Readonly<{
    */
   isMembersHost?: (host: string) => boolean;
   /** Budget of event loop time, in ms, for each unverified host. */
-  strangers?: RateLimit;
+  unauthenticatedBudget?: RateLimit;
   random?: () => number;
   log?: Logger;
 }>;

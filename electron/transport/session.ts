@@ -166,7 +166,7 @@ class Session implements ConnectionHandlers {
     this.#channel()?.onClose(this.#connection, this.#direction, this.#peer, this.#dialled?.peer ?? null);
   }
 
-  gone(): void {
+  released(): void {
     this.#context.tracker.remove(this.#connection);
   }
 

@@ -119,7 +119,9 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
     this.#bulk = new BulkPool(options.peers, (peer, address) => this.#dial(peer, address, BULK_PROTOCOL));
     this.#context = this.#createContext(options);
     this.#acceptLimiter = new TokenBuckets(options.accept ?? defaultAcceptLimit);
-    this.#unauthenticatedBudget = new TokenBuckets(options.strangers ?? UNAUTHENTICATED_TIME_BUDGET);
+    this.#unauthenticatedBudget = new TokenBuckets(
+      options.unauthenticatedBudget ?? UNAUTHENTICATED_TIME_BUDGET,
+    );
     this.#server = createServer((socket) => void this.#accept(socket));
   }
 
@@ -133,7 +135,7 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
         maxBacklogBytes: options.maxBacklogBytes ?? 8 * 1024 * 1024,
         helloMs: this.#timing.hello,
         silentTicks: SILENT_TICKS,
-        lastMs: FINAL_FRAME_MS,
+        finalFrameMs: FINAL_FRAME_MS,
       },
       channels: new Map([
         [PEER_PROTOCOL, createMainChannel(this.#peers, this.#dialer, up, (peer) => this.#onPeerDown(peer))],

@@ -19,7 +19,7 @@ let node: TestNode;
 let address: Address;
 /** Makes the join handler close the socket immediately. */
 let closeImmediately: boolean;
-let joined: { socket: FramedSocket; heard: unknown[]; closed: boolean }[];
+let joined: { socket: FramedSocket; received: unknown[]; closed: boolean }[];
 beforeEach(async () => {
   net = tlsNet();
   joined = [];
@@ -31,12 +31,12 @@ beforeEach(async () => {
       peers: () => [],
       timing: { hello: 1_500 },
       onJoin: (socket) => {
-        const session = { socket, heard: [] as unknown[], closed: false };
+        const session = { socket, received: [] as unknown[], closed: false };
         joined.push(session);
         if (closeImmediately) socket.end();
         return {
           message: (value) => {
-            session.heard.push(value);
+            session.received.push(value);
             socket.send({ echo: value });
           },
           closed: () => (session.closed = true),
@@ -181,20 +181,20 @@ it('uses a new identity for subsequent connections', async () => {
 
 describe('a join connection', () => {
   const open = async (identity: TlsIdentity) => {
-    const heard: unknown[] = [];
+    const received: unknown[] = [];
     let closed = false;
     const socket = await dialJoin(address, identity, () => ({
-      message: (value) => heard.push(value),
+      message: (value) => received.push(value),
       closed: () => (closed = true),
     }));
-    return { socket, heard, isClosed: () => closed };
+    return { socket, received, isClosed: () => closed };
   };
 
   it('carries frames and exposes both certificates to both sides', async () => {
     const identity = await selfSignedIdentity();
     const joiner = await open(identity);
     joiner.socket.send({ hello: 1 });
-    await expect.poll(() => joiner.heard).toEqual([{ echo: { hello: 1 } }]);
+    await expect.poll(() => joiner.received).toEqual([{ echo: { hello: 1 } }]);
     const [host] = joined;
     expect(host!.socket.peerCertificate).toEqual(joiner.socket.ownCertificate);
     expect(joiner.socket.peerCertificate).toEqual(host!.socket.ownCertificate);

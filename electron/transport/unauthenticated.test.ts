@@ -68,7 +68,11 @@ it('disconnects a joiner that floods pings', async () => {
 
 it('stalls a host that has used up its time budget, unless it is a known member host', async () => {
   let isKnown = false;
-  const options = { strangers: { burst: 0, perSecond: 0.001 }, timing: { hello: 500 }, peers: () => [] };
+  const options = {
+    unauthenticatedBudget: { burst: 0, perSecond: 0.001 },
+    timing: { hello: 500 },
+    peers: () => [],
+  };
   const a = await net.start('a', {}, { ...options, isMembersHost: () => isKnown });
   await net.start('b');
   await expect.poll(() => a.transport.drops()['no hello in time'], { timeout: 10_000 }).toBeGreaterThan(0);

@@ -1,14 +1,14 @@
 import { CircleAlert } from 'lucide-react';
 
 /** An error message that screen readers announce. Empty for null. */
-export function ErrorAlert({ message: sentence }: Readonly<{ message: string | null }>) {
+export function ErrorAlert({ message }: Readonly<{ message: string | null }>) {
   return (
     // Screen readers only announce a live region that existed before its content.
     <div role="alert">
-      {sentence !== null && (
+      {message !== null && (
         <p className="lobby-said">
           <CircleAlert aria-hidden size={16} />
-          {sentence}
+          {message}
         </p>
       )}
     </div>

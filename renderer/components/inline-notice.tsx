@@ -7,12 +7,12 @@ import { dismissNotice } from '../store/commands/dismiss-notice.ts';
 /** Shows a failed action's error next to its record until it is dismissed or retried. */
 export function InlineNotice({ scope }: Readonly<{ scope: string }>) {
   const notice = useUiStore(({ notices }) => notices[scope]);
-  const act = useRunCommand();
+  const runCommand = useRunCommand();
   const runUndo = useUndo();
   const { t } = useTranslator();
   const { doubt = null, undo = [] } = notice ?? {};
   const retry = () => {
-    if (doubt !== null) act(doubt.command, scope, doubt.key);
+    if (doubt !== null) runCommand(doubt.command, scope, doubt.key);
     else {
       dismissNotice(scope);
       runUndo(undo, scope);

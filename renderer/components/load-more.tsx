@@ -11,12 +11,12 @@ type LoadMoreProps = Readonly<{
 }>;
 
 /** Footer of a paginated list. */
-export function LoadMore({ hasMore: more, loading: reading, failed, onLoad: onRead }: LoadMoreProps) {
+export function LoadMore({ hasMore, loading, failed, onLoad }: LoadMoreProps) {
   const { t } = useTranslator();
   return (
     <div className="read-on">
-      {more && (
-        <BusyButton busy={reading} icon={<ArrowDown aria-hidden size={15} />} onClick={onRead}>
+      {hasMore && (
+        <BusyButton busy={loading} icon={<ArrowDown aria-hidden size={15} />} onClick={onLoad}>
           {t('components.older')}
         </BusyButton>
       )}

@@ -45,8 +45,13 @@ export function Modal({ title, description, wide = false, onClose, children }: M
           }}
           onCloseAutoFocus={(event) => {
             event.preventDefault();
-            const back = opener.current;
-            if (back instanceof HTMLElement && back.isConnected && back !== document.body) back.focus();
+            const returnTarget = opener.current;
+            if (
+              returnTarget instanceof HTMLElement &&
+              returnTarget.isConnected &&
+              returnTarget !== document.body
+            )
+              returnTarget.focus();
             else document.querySelector('main')?.focus();
           }}
           onInteractOutside={(event) => event.preventDefault()}

@@ -13,16 +13,16 @@ type RecordKind = 'printer' | 'spool' | 'filament';
  * are never opened.
  */
 export function useRecordActions(kind: RecordKind, record: RetirableRecord): () => readonly MenuAction[] {
-  const act = useRunCommand();
+  const runCommand = useRunCommand();
   const { t } = useTranslator();
-  return () => recordActions(kind, record, t, act);
+  return () => recordActions(kind, record, t, runCommand);
 }
 
 function recordActions(
   kind: RecordKind,
   { id, retired }: RetirableRecord,
   t: Translator['t'],
-  act: ReturnType<typeof useRunCommand>,
+  runCommand: ReturnType<typeof useRunCommand>,
 ): readonly MenuAction[] {
   const edit: MenuAction = {
     label: t('components.edit'),
@@ -33,7 +33,7 @@ function recordActions(
     const restore: MenuAction = {
       label: t('components.bringBack'),
       icon: <ArchiveRestore aria-hidden size={15} />,
-      run: () => act({ type: `${kind}.restore`, id }, `${kind}:${id}`),
+      run: () => runCommand({ type: `${kind}.restore`, id }, `${kind}:${id}`),
     };
     return [edit, restore];
   }

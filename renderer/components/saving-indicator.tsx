@@ -7,7 +7,9 @@ import type { RecordType } from '../store/commands/pending-store.ts';
 
 /** Shows an indicator while a command for this record is pending. */
 export function SavingIndicator({ subject, id }: Readonly<{ subject: RecordType; id: string }>) {
-  const pending = usePendingCommands((pendings) => pendingFor(pendings, subject, id) !== undefined);
+  const pending = usePendingCommands(
+    (pendingCommands) => pendingFor(pendingCommands, subject, id) !== undefined,
+  );
   return pending ? <SavingLabel /> : null;
 }
 
@@ -23,15 +25,15 @@ function SavingLabel() {
 
 /** Lists records of one kind whose creation is pending. */
 export function PendingRecords({ subject }: Readonly<{ subject: RecordType }>) {
-  const words = useTranslator();
-  const byKey = usePendingCommands((pendings) => pendings.byKey);
+  const translator = useTranslator();
+  const byKey = usePendingCommands((pendingCommands) => pendingCommands.byKey);
   const names = [...byKey].flatMap(([key, command]) => {
-    const name = command.type === `${subject}.create` ? nameOf(words, command) : null;
+    const name = command.type === `${subject}.create` ? nameOf(translator, command) : null;
     return name === null ? [] : [{ key, name }];
   });
   if (names.length === 0) return null;
   return (
-    <ul className="saving-new" aria-label={words.t('components.savingNew')}>
+    <ul className="saving-new" aria-label={translator.t('components.savingNew')}>
       {names.map(({ key, name }) => (
         <li key={key}>
           <SavingLabel /> {name}

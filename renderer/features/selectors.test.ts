@@ -86,5 +86,5 @@ it('totals the active spools and counts those running low', () => {
     { ...spool, id: 'T', remainingMg: 900_000 },
     { ...spool, id: 'U', retired: true },
   );
-  expect(stock(spools)).toEqual({ spools: 2, remainingMg: 960_000, reservedMg: 100_000, little: 1 });
+  expect(stock(spools)).toEqual({ spools: 2, remainingMg: 960_000, reservedMg: 100_000, lowStock: 1 });
 });

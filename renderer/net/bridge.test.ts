@@ -19,12 +19,12 @@ function open(bridge: Bridge) {
     text: (data) => events.push(data),
     closed: () => events.push('closed'),
   });
-  return { line: channel, told: events };
+  return { channel, events };
 }
 
 describe('openBridge', () => {
   it('reports the channel as open only after returning it', async () => {
-    const { told: events } = open(fakeBridge().bridge);
+    const { events } = open(fakeBridge().bridge);
     expect(events).toEqual([]);
     await Promise.resolve();
     expect(events).toEqual(['opened']);
@@ -32,7 +32,7 @@ describe('openBridge', () => {
 
   it('carries messages in both directions', async () => {
     const { bridge, sent, listeners } = fakeBridge();
-    const { line: channel, told: events } = open(bridge);
+    const { channel, events } = open(bridge);
     await Promise.resolve();
     channel.send('up');
     listeners[0]!('down');
@@ -42,7 +42,7 @@ describe('openBridge', () => {
 
   it('emits nothing after close, even messages in flight', async () => {
     const { bridge, listeners } = fakeBridge();
-    const { line: channel, told: events } = open(bridge);
+    const { channel, events } = open(bridge);
     channel.close();
     await Promise.resolve();
     listeners[0]!('late');

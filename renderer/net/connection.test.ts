@@ -69,14 +69,14 @@ function setup(reloads: (build: string) => boolean = () => false) {
     disconnected: (reason) => events.push(reason),
     push: (push) => events.push(`push ${push.push}`),
   });
-  return { lines: channels, told: events, transport, stop, line: () => channels.at(-1)! };
+  return { channels, events, transport, stop, channel: () => channels.at(-1)! };
 }
 
 const codeOf = (failure: unknown) => (failure instanceof RequestFailure ? failure.code : failure);
 
 describe('connection', () => {
   it('sends hello and is connected once it is answered', () => {
-    const { told: events, line: channel } = setup();
+    const { events, channel } = setup();
     expect(channel().received).toEqual([]);
     channel().emitOpen();
     expect(channel().received).toEqual([{ id: 0, request: 'hello', params: { protocol: PROTOCOL_VERSION } }]);
@@ -86,7 +86,7 @@ describe('connection', () => {
   });
 
   it('forwards pushes and drops unreadable messages', () => {
-    const { told: events, line: channel } = setup();
+    const { events, channel } = setup();
     channel().completeHandshake();
     channel().emitMessage({ push: 'health', body: aHealth() });
     channel().emitMessage({ push: 'gossip', body: {} });
@@ -95,7 +95,7 @@ describe('connection', () => {
   });
 
   it('reconnects with exponential backoff capped at two seconds', async () => {
-    const { told: events, lines: channels, line: channel } = setup();
+    const { events, channels, channel } = setup();
     channel().completeHandshake();
     const waits: number[] = [];
     for (let n = 0; n < 7; n += 1) {
@@ -117,7 +117,7 @@ describe('connection', () => {
   });
 
   it('emits nothing after it is stopped', () => {
-    const { told: events, line: channel, stop, lines: channels } = setup();
+    const { events, channel, stop, channels } = setup();
     channel().completeHandshake();
     stop();
     expect(channel().closed).toBe(true);
@@ -130,19 +130,19 @@ describe('connection', () => {
 describe('build mismatch', () => {
   it('reports the build and does not connect if the page reloads', () => {
     const builds: string[] = [];
-    const { told: events, line: channel } = setup((build) => builds.push(build) > 0);
+    const { events, channel } = setup((build) => builds.push(build) > 0);
     channel().completeHandshake('newer');
     expect([builds, events]).toEqual([['newer'], []]);
   });
 
   it('connects if reloading did not help but the protocol matches', () => {
-    const { told: events, line: channel } = setup(() => false);
+    const { events, channel } = setup(() => false);
     channel().completeHandshake('newer');
     expect(events).toEqual(['connected']);
   });
 
   it('disconnects and retries if the protocol differs', async () => {
-    const { told: events, lines: channels, line: channel, transport } = setup();
+    const { events, channels, channel, transport } = setup();
     channel().completeHandshake('newer', PROTOCOL_VERSION + 1);
     expect(events).toEqual(['outdated']);
     expect(channels[0]!.closed).toBe(true);
@@ -154,7 +154,7 @@ describe('build mismatch', () => {
 
   it('treats a malformed hello reply as a protocol mismatch', () => {
     for (const reply of [{ error: { code: 'badRequest', message: '' } }, { result: null }, { result: 7 }]) {
-      const { told: events, line: channel } = setup();
+      const { events, channel } = setup();
       channel().emitOpen();
       channel().emitMessage({ id: 0, ...reply });
       expect(events).toEqual(['outdated']);
@@ -164,7 +164,7 @@ describe('build mismatch', () => {
 
 describe('commands', () => {
   it('queues a command until the first connection', async () => {
-    const { line: channel, transport } = setup();
+    const { channel, transport } = setup();
     const request = transport.request('execute', execute);
     channel().completeHandshake();
     expect(channel().last).toMatchObject({ request: 'execute', params: execute });
@@ -173,7 +173,7 @@ describe('commands', () => {
   });
 
   it('resends a command with the same key after every reconnect', async () => {
-    const { line: channel, transport } = setup();
+    const { channel, transport } = setup();
     channel().completeHandshake();
     const request = transport.request('execute', execute);
     for (let n = 0; n < 3; n += 1) {
@@ -188,7 +188,7 @@ describe('commands', () => {
   });
 
   it('fails with unknownOutcome on timeout and replaces the connection', async () => {
-    const { told: events, lines: channels, line: channel, transport } = setup();
+    const { events, channels, channel, transport } = setup();
     channel().completeHandshake();
     const failed = transport.request('execute', execute).catch(codeOf);
     await vi.advanceTimersByTimeAsync(5_000);
@@ -199,7 +199,7 @@ describe('commands', () => {
   });
 
   it('passes on errors from the workstation', async () => {
-    const { line: channel, transport } = setup();
+    const { channel, transport } = setup();
     channel().completeHandshake();
     const failed = transport.request('execute', execute).catch(codeOf);
     channel().emitMessage({

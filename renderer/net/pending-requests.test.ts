@@ -18,7 +18,7 @@ function setup(connected = true) {
       channel.silences += 1;
     },
   );
-  return { line: channel, ledger: requests };
+  return { channel, requests };
 }
 
 /** Records how a request settles without awaiting it. */
@@ -35,7 +35,7 @@ const settle = () => vi.advanceTimersByTimeAsync(0);
 
 describe('replies', () => {
   it('matches replies by id in any order', async () => {
-    const { line: channel, ledger: requests } = setup();
+    const { channel, requests } = setup();
     const first = watch(requests.add('execute', 'a'));
     const second = watch(requests.add('subscribe', {}));
     const [one, two] = channel.sent.map(({ id }) => id);
@@ -47,7 +47,7 @@ describe('replies', () => {
   });
 
   it('rejects with the error code from the workstation', async () => {
-    const { line: channel, ledger: requests } = setup();
+    const { channel, requests } = setup();
     const request = watch(requests.add('execute', 'a'));
     requests.error(channel.sent[0]!.id, { code: 'badRequest', message: 'command.id: is wrong' });
     await settle();
@@ -55,7 +55,7 @@ describe('replies', () => {
   });
 
   it('ignores duplicate and unknown replies', async () => {
-    const { line: channel, ledger: requests } = setup();
+    const { channel, requests } = setup();
     const request = watch(requests.add('execute', 'a'));
     requests.result(channel.sent[0]!.id, 'first');
     requests.result(channel.sent[0]!.id, 'second');
@@ -67,7 +67,7 @@ describe('replies', () => {
 
 describe('while disconnected', () => {
   it('fails a subscription immediately and does not send it later', async () => {
-    const { line: channel, ledger: requests } = setup(false);
+    const { channel, requests } = setup(false);
     const request = watch(requests.add('subscribe', {}));
     await settle();
     expect(request.ended).toBe('unavailable');
@@ -77,7 +77,7 @@ describe('while disconnected', () => {
   });
 
   it('queues a command for the next connection', async () => {
-    const { line: channel, ledger: requests } = setup(false);
+    const { channel, requests } = setup(false);
     const request = watch(requests.add('execute', 'a'));
     await settle();
     expect(request.ended).toBeUndefined();
@@ -89,7 +89,7 @@ describe('while disconnected', () => {
   });
 
   it('fails a command that was never sent as unavailable', async () => {
-    const { line: channel, ledger: requests } = setup(false);
+    const { channel, requests } = setup(false);
     const request = watch(requests.add('execute', 'a'));
     await vi.advanceTimersByTimeAsync(EXECUTE_DEADLINE_MS);
     expect(request.ended).toBe('unavailable');
@@ -102,7 +102,7 @@ describe('while disconnected', () => {
 
 describe('on connection loss', () => {
   it('fails subscriptions and resends commands unchanged', async () => {
-    const { line: channel, ledger: requests } = setup();
+    const { channel, requests } = setup();
     const command = watch(requests.add('execute', { key: 'k' }));
     const subscription = watch(requests.add('subscribe', {}));
     channel.connected = false;
@@ -118,7 +118,7 @@ describe('on connection loss', () => {
   });
 
   it('fails a membership change with unknownOutcome and does not resend it', async () => {
-    const { line: channel, ledger: requests } = setup();
+    const { channel, requests } = setup();
     const change = watch(requests.add('manage', { action: 'leave' }));
     requests.interrupt();
     requests.resume();
@@ -127,7 +127,7 @@ describe('on connection loss', () => {
   });
 
   it('does not resend an answered command', () => {
-    const { line: channel, ledger: requests } = setup();
+    const { channel, requests } = setup();
     void requests.add('execute', 'a');
     requests.result(channel.sent[0]!.id, 'done');
     requests.interrupt();
@@ -138,7 +138,7 @@ describe('on connection loss', () => {
 
 describe('command timeout', () => {
   it('reports unknownOutcome and an unresponsive connection', async () => {
-    const { line: channel, ledger: requests } = setup();
+    const { channel, requests } = setup();
     const request = watch(requests.add('execute', 'a'));
     await vi.advanceTimersByTimeAsync(EXECUTE_DEADLINE_MS - 1);
     expect(request.ended).toBeUndefined();
@@ -147,7 +147,7 @@ describe('command timeout', () => {
   });
 
   it('does not report a connection opened after the command was sent', async () => {
-    const { line: channel, ledger: requests } = setup();
+    const { channel, requests } = setup();
     const request = watch(requests.add('execute', 'a'));
     await vi.advanceTimersByTimeAsync(EXECUTE_DEADLINE_MS - 100);
     requests.interrupt();
@@ -157,7 +157,7 @@ describe('command timeout', () => {
   });
 
   it('reports unknownOutcome for a sent command even while disconnected', async () => {
-    const { line: channel, ledger: requests } = setup();
+    const { channel, requests } = setup();
     const request = watch(requests.add('execute', 'a'));
     channel.connected = false;
     requests.interrupt();

@@ -10,7 +10,7 @@ const MAX_MESSAGES = 4;
 
 /** Announces membership changes, join requests and print starts and ends to screen readers. */
 export function Announcements() {
-  const words = useTranslator();
+  const translator = useTranslator();
   const [messages, setMessages] = useState<readonly Readonly<{ n: number; text: string }>[]>([]);
   const count = useRef(0);
   const announce = (texts: readonly string[]) => {
@@ -21,10 +21,10 @@ export function Announcements() {
   // A workstation that is catching up replays old membership changes; do not announce them.
   const health = useReplica((replica) => (isBehind(replica.health) ? null : replica.health));
   useChanges(health, (previous, next) =>
-    announce(formatMembershipChanges(words, toMembershipSnapshot(previous), toMembershipSnapshot(next))),
+    announce(formatMembershipChanges(translator, toMembershipSnapshot(previous), toMembershipSnapshot(next))),
   );
   const shop = useReplica(({ index, tables }) => (index === null ? null : tables));
-  useChanges(shop, (previous, next) => announce(formatPrintChanges(words, previous, next)));
+  useChanges(shop, (previous, next) => announce(formatPrintChanges(translator, previous, next)));
   return (
     // Announce only added messages.
     <div role="status" aria-atomic="false" className="sr-only">

@@ -47,26 +47,26 @@ const SCREENS: Readonly<Record<Screen, () => React.ReactNode>> = {
 };
 
 type AppProps = Readonly<{
-  commander: UndoableCommandClient;
-  manager: UndoableMembershipClient;
+  commandClient: UndoableCommandClient;
+  membershipClient: UndoableMembershipClient;
   reader: ArchiveReader & ArchiveSearcher;
   files: FileClient;
   desktop: DesktopClient | null;
 }>;
 
 /** The root component. */
-export function App({ commander, manager, reader, files, desktop }: AppProps) {
-  const lobby = useReplica(({ health }) => health?.lobby ?? null);
+export function App({ commandClient, membershipClient, reader, files, desktop }: AppProps) {
+  const unjoined = useReplica(({ health }) => health?.lobby ?? null);
   const address = useHash();
   useFocusRecovery();
   return (
-    <CommandClientContext value={commander}>
-      <MembershipClientContext value={manager}>
+    <CommandClientContext value={commandClient}>
+      <MembershipClientContext value={membershipClient}>
         <ArchiveReaderContext value={reader}>
           <FilesContext value={files}>
             <DesktopContext value={desktop}>
               <PageBoundary address={address}>
-                {lobby === null ? <ShopApp /> : <OnboardingPage lobby={lobby} />}
+                {unjoined === null ? <ShopApp /> : <OnboardingPage unjoined={unjoined} />}
               </PageBoundary>
             </DesktopContext>
           </FilesContext>

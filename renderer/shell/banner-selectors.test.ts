@@ -29,7 +29,7 @@ describe('selectAlerts', () => {
         tone: 'bad',
         sentence: 'Read-only: waiting for Workshop or Laser-PC.',
         help: 'Turn on Workshop or Laser-PC or check the network.',
-        way: 'shop',
+        action: 'shop',
       },
     ]);
   });
@@ -44,8 +44,8 @@ describe('selectAlerts', () => {
   });
 
   it('offers a reload when outdated, but not when disconnected', () => {
-    expect(selectAlerts(ENGLISH, readOnly, 'outdated')).toMatchObject([{ way: 'reload' }]);
-    expect(selectAlerts(ENGLISH, readOnly, 'lost')).toMatchObject([{ way: null }]);
+    expect(selectAlerts(ENGLISH, readOnly, 'outdated')).toMatchObject([{ action: 'reload' }]);
+    expect(selectAlerts(ENGLISH, readOnly, 'lost')).toMatchObject([{ action: null }]);
   });
 
   it('includes health warnings, worst first and at most three', () => {

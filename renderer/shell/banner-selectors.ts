@@ -17,7 +17,7 @@ export type BannerAlert = Readonly<{
   /** Advice, or empty if there is none beyond `sentence`. */
   help: string;
   /** The action offered: reload the page or open the shop screen. */
-  way: 'reload' | 'shop' | null;
+  action: 'reload' | 'shop' | null;
 }>;
 
 /** The shop screen lists the rest. */
@@ -41,7 +41,7 @@ export function selectAlerts(
       key: warning.code,
       tone: CRITICAL.includes(warning.code) ? 'bad' : 'warn',
       ...formatHealthWarning(translator, warning),
-      way: 'shop',
+      action: 'shop',
     }),
   );
   return [...shop, ...warningAlerts].slice(0, MAX_ALERTS);
@@ -55,9 +55,9 @@ function shopAlerts(
   const { urgent, sentence } = formatHealth(translator, health, connection);
   if (!urgent) return [];
   const alert = { key: 'shop', tone: 'bad', sentence } as const;
-  if (connection === 'outdated') return [{ ...alert, help: '', way: 'reload' }];
-  if (connection !== 'connected' || health === null) return [{ ...alert, help: '', way: null }];
-  return [{ ...alert, help: formatAdvice(translator, health), way: 'shop' }];
+  if (connection === 'outdated') return [{ ...alert, help: '', action: 'reload' }];
+  if (connection !== 'connected' || health === null) return [{ ...alert, help: '', action: null }];
+  return [{ ...alert, help: formatAdvice(translator, health), action: 'shop' }];
 }
 
 function formatAdvice(translator: Translator, health: Health): string {

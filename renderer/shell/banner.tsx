@@ -13,12 +13,12 @@ import { useScreen } from './route.ts';
 
 /** Shows ongoing shop-wide problems and the age of the displayed data on every screen. */
 export function Banner() {
-  const words = useTranslator();
+  const translator = useTranslator();
   const health = useReplica((replica) => replica.health);
   const connection = useReplica((replica) => replica.connection);
   const loaded = useReplica(({ index }) => index !== null);
   // Until the records load, the loading screen shows the problem instead.
-  const alerts = loaded ? selectAlerts(words, health, connection) : [];
+  const alerts = loaded ? selectAlerts(translator, health, connection) : [];
   const [worst] = alerts;
   return (
     <>
@@ -26,7 +26,7 @@ export function Banner() {
         className="banner"
         data-tone={worst?.tone}
         data-shown={worst !== undefined}
-        {...(worst === undefined ? {} : { role: 'region', 'aria-label': words.t('shell.banner.label') })}
+        {...(worst === undefined ? {} : { role: 'region', 'aria-label': translator.t('shell.banner.label') })}
       >
         {/* Screen readers only announce a live region that existed before its content. */}
         <div role="status" className="banner-lines">
@@ -67,7 +67,7 @@ function DataAge() {
 function BannerActions({ alerts }: Readonly<{ alerts: readonly BannerAlert[] }>) {
   const { t } = useTranslator();
   const screen = useScreen();
-  const hasAction = (action: BannerAlert['way']) => alerts.some((item) => item.way === action);
+  const hasAction = (action: BannerAlert['action']) => alerts.some((item) => item.action === action);
   return (
     <>
       {hasAction('reload') && <ReloadButton />}

@@ -23,13 +23,13 @@ const ICONS = { printer: Printer, job: ListChecks, spool: Layers, filament: Laye
 
 /** Searches all actions and records by name. */
 export function CommandPalette({ weigh, actions, onClose }: CommandPaletteProps) {
-  const words = useTranslator();
-  const { t } = words;
+  const translator = useTranslator();
+  const { t } = translator;
   const tables = useReplica((replica) => replica.tables);
   const [text, setText] = useState('');
   const opener = useRef<Element | null>(null);
   const pendingAction = useRef<(() => void) | null>(null);
-  const sections = weigh ? searchSpools(tables, text) : searchPalette(words, tables, text);
+  const sections = weigh ? searchSpools(tables, text) : searchPalette(translator, tables, text);
   /**
    * Defers the action until the palette has closed, so a dialog it opens restores the focus to the right
    * element.
@@ -120,7 +120,7 @@ function ResultGroup({ section, onAction, onRecord }: ResultGroupProps) {
         <Command.Item key={found.id} value={`${found.kind}:${found.id}`} onSelect={() => onRecord(found)}>
           <Icon aria-hidden size={14} />
           <span className="id">{found.id}</span>
-          <span className="truncate muted">{found.about}</span>
+          <span className="truncate muted">{found.description}</span>
         </Command.Item>
       ))}
     </Command.Group>

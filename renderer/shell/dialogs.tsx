@@ -24,8 +24,8 @@ const WITHOUT_RECORDS: ReadonlySet<OpenDialog['form']> = new Set(['operator.add'
 
 /** Renders the open dialog, if any. After a reload, record forms wait for the records to load. */
 export function Dialogs() {
-  const dialog = useUiStore((desk) => desk.dialog);
-  const draftId = useUiStore((desk) => desk.draftId);
+  const dialog = useUiStore((ui) => ui.dialog);
+  const draftId = useUiStore((ui) => ui.draftId);
   const loaded = useReplica(({ index }) => index !== null);
   if (!dialog || (!loaded && !WITHOUT_RECORDS.has(dialog.form))) return null;
   return <Form key={`${draftId} ${JSON.stringify(dialog)}`} dialog={dialog} />;
@@ -93,7 +93,7 @@ type RecordFormProps<F extends string> = Readonly<{ form: F; id: string }>;
 function PrinterForm({ form, id }: RecordFormProps<'printer.edit' | 'printer.retire'>) {
   const { t } = useTranslator();
   const printer = useReplica(({ tables }) => tables.printers.get(id));
-  if (!printer) return <NotFoundDialog what="printer" id={id} />;
+  if (!printer) return <NotFoundDialog kind="printer" id={id} />;
   if (form === 'printer.edit') return <EditPrinter printer={printer} />;
   return (
     <ConfirmForm
@@ -108,7 +108,7 @@ function PrinterForm({ form, id }: RecordFormProps<'printer.edit' | 'printer.ret
 function FilamentForm({ form, id }: RecordFormProps<'filament.edit' | 'filament.retire'>) {
   const { t } = useTranslator();
   const filament = useReplica(({ tables }) => tables.filaments.get(id));
-  if (!filament) return <NotFoundDialog what="filament" id={id} />;
+  if (!filament) return <NotFoundDialog kind="filament" id={id} />;
   if (form === 'filament.edit') return <EditFilament filament={filament} />;
   return (
     <ConfirmForm
@@ -126,7 +126,7 @@ function SpoolForm({
 }: RecordFormProps<'spool.weigh' | 'spool.edit' | 'spool.move' | 'spool.retire'>) {
   const { t } = useTranslator();
   const spool = useReplica(({ tables }) => tables.spools.get(id));
-  if (!spool) return <NotFoundDialog what="spool" id={id} />;
+  if (!spool) return <NotFoundDialog kind="spool" id={id} />;
   if (form === 'spool.weigh') return <WeighSpool spool={spool} />;
   if (form === 'spool.edit') return <EditSpool spool={spool} />;
   if (form === 'spool.move') return <MoveSpool spool={spool} />;
@@ -142,7 +142,7 @@ function SpoolForm({
 
 function JobForm({ form, id }: RecordFormProps<'job.edit' | 'job.cancel'>) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
-  if (!job) return <NotFoundDialog what="job" id={id} />;
+  if (!job) return <NotFoundDialog kind="job" id={id} />;
   return form === 'job.edit' ? <EditJob job={job} /> : <CancelJob job={job} />;
 }
 
@@ -151,7 +151,7 @@ function StartForm({ id, printer, spool }: Readonly<{ id: string; printer: strin
   return job ? (
     <StartAnyway job={job} printer={printer} spool={spool} />
   ) : (
-    <NotFoundDialog what="job" id={id} />
+    <NotFoundDialog kind="job" id={id} />
   );
 }
 
@@ -160,13 +160,13 @@ type PrintFormProps = Readonly<{ form: 'job.fail' | 'job.changeSpool'; id: strin
 function PrintForm({ form, id, print: printId }: PrintFormProps) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
   const print = useReplica(({ tables }) => tables.prints.get(printId));
-  if (!job || !print) return <NotFoundDialog what="print" id={id} />;
+  if (!job || !print) return <NotFoundDialog kind="print" id={id} />;
   return form === 'job.fail' ? <FailJob job={job} print={print} /> : <ChangeSpool job={job} print={print} />;
 }
 
 function SlotForm({ printer: id, slot }: Readonly<{ printer: string; slot: number }>) {
   const printer = useReplica(({ tables }) => tables.printers.get(id));
-  return printer ? <LoadSlot printer={printer} slot={slot} /> : <NotFoundDialog what="printer" id={id} />;
+  return printer ? <LoadSlot printer={printer} slot={slot} /> : <NotFoundDialog kind="printer" id={id} />;
 }
 
 function MemberForm({ form, id }: RecordFormProps<MemberForms>) {
@@ -176,7 +176,7 @@ function MemberForm({ form, id }: RecordFormProps<MemberForms>) {
   return member ? (
     <MemberDialog form={form} member={member} members={members} />
   ) : (
-    <NotFoundDialog what="member" id={id} />
+    <NotFoundDialog kind="member" id={id} />
   );
 }
 
@@ -190,14 +190,14 @@ function DiscardOnboardingDraft() {
 }
 
 type NotFoundDialogProps = Readonly<{
-  what: 'printer' | 'filament' | 'spool' | 'job' | 'print' | 'member';
+  kind: 'printer' | 'filament' | 'spool' | 'job' | 'print' | 'member';
   id: string;
 }>;
 
-function NotFoundDialog({ what, id }: NotFoundDialogProps) {
+function NotFoundDialog({ kind, id }: NotFoundDialogProps) {
   const { t } = useTranslator();
   return (
-    <Modal title={t('forms.gone.title')} description={t(`forms.gone.${what}`, { id })} onClose={closeDialog}>
+    <Modal title={t('forms.gone.title')} description={t(`forms.gone.${kind}`, { id })} onClose={closeDialog}>
       <footer className="modal-foot">
         <button type="button" className="button" onClick={closeDialog}>
           {t('forms.close')}

@@ -27,7 +27,7 @@ const Host = ({ text }: Readonly<{ text: string }>) => <span className="muted">{
 
 function Request({ request }: Readonly<{ request: JoinRequest }>) {
   const { t } = useTranslator();
-  const { busy, sentence, manage } = useMembershipAction();
+  const { busy, errorMessage, manage } = useMembershipAction();
   const { id, name, host, digits } = request;
   const [approved, setApproved] = useState(false);
   const approve = async () => setApproved((await manage({ action: 'approve', id })).ok);
@@ -46,7 +46,7 @@ function Request({ request }: Readonly<{ request: JoinRequest }>) {
           />
         </p>
         <p className="muted">{approved ? t('shell.join.approved', { name }) : t('shell.join.compare')}</p>
-        {sentence !== null && <p role="alert">{sentence}</p>}
+        {errorMessage !== null && <p role="alert">{errorMessage}</p>}
       </div>
       <p className="join-digits" aria-label={t('shell.join.digits', { digits: digits.split('').join(' ') })}>
         {groupDigits(digits)}

@@ -5,18 +5,18 @@ import type { DesktopRequestFn } from '../store/desktop/use-desktop-request.ts';
 import { useLanguage, useTranslator } from '../store/preferences/language-store.ts';
 import { languageOptions } from '../lib/language-options.ts';
 
-export function LanguageMenu({ ask }: Readonly<{ ask: DesktopRequestFn }>) {
-  const words = useTranslator();
-  const { t } = words;
+export function LanguageMenu({ request }: Readonly<{ request: DesktopRequestFn }>) {
+  const translator = useTranslator();
+  const { t } = translator;
   const choice = useLanguage((state) => state.choice);
   return (
     <ChoiceMenu
       label={t('settings.look.language')}
       title={t('settings.look.language')}
       icon={<Languages aria-hidden size={16} />}
-      options={languageOptions(words)}
+      options={languageOptions(translator)}
       value={choice}
-      choose={(language) => changeLanguage(ask, language)}
+      choose={(language) => changeLanguage(request, language)}
     />
   );
 }

@@ -13,7 +13,7 @@ const DEFAULT_CONTEXT: ShortcutContext = {
   inApp: false,
   singleKeys: true,
   typing: false,
-  over: 'nothing',
+  overlay: 'nothing',
 };
 const PLAIN = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false };
 
@@ -32,7 +32,7 @@ function press(
       ...(typeof stroke === 'string' ? { key: stroke } : stroke),
     };
     const result = matchShortcut(pressed, { ...DEFAULT_CONTEXT, ...context }, pending);
-    pending = result.begun;
+    pending = result.pending;
     return result.action;
   });
 }
@@ -55,8 +55,8 @@ describe('single-key shortcuts', () => {
 
   it('are ignored in fields and dialogs, with modifiers, or when disabled', () => {
     expect(press(['n'], { typing: true })).toEqual([null]);
-    expect(press(['n'], { over: 'dialog' })).toEqual([null]);
-    expect(press(['n'], { over: 'palette' })).toEqual([null]);
+    expect(press(['n'], { overlay: 'dialog' })).toEqual([null]);
+    expect(press(['n'], { overlay: 'palette' })).toEqual([null]);
     expect(press(['n'], { singleKeys: false })).toEqual([null]);
     expect(press([{ key: 'n', altKey: true }])).toEqual([null]);
   });
@@ -66,8 +66,8 @@ describe('Ctrl shortcuts', () => {
   it('toggle the palette, even from a field, but not over a dialog', () => {
     expect(press([ctrl('k')])).toEqual(['palette']);
     expect(press([ctrl('K')], { singleKeys: false, typing: true })).toEqual(['palette']);
-    expect(press([ctrl('k')], { over: 'palette' })).toEqual(['palette']);
-    expect(press([ctrl('k')], { over: 'dialog' })).toEqual([null]);
+    expect(press([ctrl('k')], { overlay: 'palette' })).toEqual(['palette']);
+    expect(press([ctrl('k')], { overlay: 'dialog' })).toEqual([null]);
   });
 
   it('undo the last change unless a field has the focus', () => {

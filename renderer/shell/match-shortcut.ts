@@ -21,7 +21,7 @@ export type ShortcutContext = Readonly<{
   /** The focus is in a field. */
   typing: boolean;
   /** The open overlay. `dialog` includes menus. */
-  over: 'nothing' | 'palette' | 'dialog';
+  overlay: 'nothing' | 'palette' | 'dialog';
 }>;
 
 /** The keys typed so far of a multi-key shortcut. */
@@ -30,7 +30,7 @@ export type PendingSequence = Readonly<{ keys: string; at: number }> | null;
 /** Maximum delay between the keys of a sequence. */
 const SEQUENCE_TIMEOUT_MS = 1_500;
 
-const NO_MATCH = { action: null, begun: null } as const;
+const NO_MATCH = { action: null, pending: null } as const;
 
 /**
  * @param pending the partial sequence returned for the previous key
@@ -40,24 +40,24 @@ export function matchShortcut(
   pressed: KeyPress,
   context: ShortcutContext,
   pending: PendingSequence,
-): Readonly<{ action: PageActionId | null; begun: PendingSequence }> {
-  const { isMac, inApp, singleKeys, typing, over } = context;
+): Readonly<{ action: PageActionId | null; pending: PendingSequence }> {
+  const { isMac, inApp, singleKeys, typing, overlay } = context;
   const { key, ctrlKey, metaKey, altKey, at } = pressed;
   if (isMac ? metaKey && !ctrlKey : ctrlKey && !metaKey) {
     const found = altKey ? undefined : PAGE_ACTIONS.find((action) => isChord(action, pressed, inApp));
     if (found === undefined) return NO_MATCH;
     // The palette works everywhere except over another dialog.
-    const allowed = found.id === 'palette' ? over !== 'dialog' : over === 'nothing' && !typing;
-    return { action: allowed ? found.id : null, begun: null };
+    const allowed = found.id === 'palette' ? overlay !== 'dialog' : overlay === 'nothing' && !typing;
+    return { action: allowed ? found.id : null, pending: null };
   }
-  if (ctrlKey || metaKey || altKey || !singleKeys || typing || over !== 'nothing') return NO_MATCH;
+  if (ctrlKey || metaKey || altKey || !singleKeys || typing || overlay !== 'nothing') return NO_MATCH;
   const sequence =
     pending !== null && at - pending.at <= SEQUENCE_TIMEOUT_MS ? `${pending.keys} ${key}` : key;
   for (const keys of new Set([sequence, key])) {
     const found = PAGE_ACTIONS.find((action) => action.keys === keys);
-    if (found !== undefined) return { action: found.id, begun: null };
+    if (found !== undefined) return { action: found.id, pending: null };
     if (PAGE_ACTIONS.some((action) => action.keys?.startsWith(`${keys} `)))
-      return { action: null, begun: { keys, at } };
+      return { action: null, pending: { keys, at } };
   }
   return NO_MATCH;
 }

@@ -46,11 +46,11 @@ describe('the palette', () => {
   });
 
   it('routes printers to their escaped URL and other records to their screen', () => {
-    expect(getRecordRoute({ kind: 'printer', id: 'A/B #1', about: '' })).toEqual({
+    expect(getRecordRoute({ kind: 'printer', id: 'A/B #1', description: '' })).toEqual({
       address: '#/printers/A%2FB%20%231',
       search: null,
     });
-    expect(getRecordRoute({ kind: 'spool', id: 'S-1', about: '' })).toEqual({
+    expect(getRecordRoute({ kind: 'spool', id: 'S-1', description: '' })).toEqual({
       address: '#/filament',
       search: 'filament',
     });

@@ -6,10 +6,10 @@ import { formatPending } from '../store/commands/format-pending.ts';
 
 /** Shows commands and exports that are taking noticeably long. */
 export function PendingIndicator() {
-  const words = useTranslator();
+  const translator = useTranslator();
   const commands = useSlowCommands((slow) => slow.commands);
   const { files, members } = useSlowTasks();
-  const { sentence, what } = formatPending(words, commands);
+  const { sentence, what } = formatPending(translator, commands);
   return (
     // Screen readers only announce a live region that existed before its content.
     <div role="status" className="pending-note">
@@ -24,13 +24,13 @@ export function PendingIndicator() {
       {members > 0 && (
         <p>
           <LoaderCircle aria-hidden size={14} className="spin" />
-          {words.t('shell.pending.saving', { count: members })}
+          {translator.t('shell.pending.saving', { count: members })}
         </p>
       )}
       {files > 0 && (
         <p>
           <LoaderCircle aria-hidden size={14} className="spin" />
-          {words.t('shell.pending.file')}
+          {translator.t('shell.pending.file')}
         </p>
       )}
     </div>

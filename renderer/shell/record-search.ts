@@ -8,7 +8,7 @@ export type RecordMatch = Readonly<{
   kind: RecordKind;
   id: string;
   /** The description shown next to the id. */
-  about: string;
+  description: string;
 }>;
 
 type SearchEntry = RecordMatch & Readonly<{ lowerId: string; text: string }>;
@@ -21,14 +21,14 @@ export const WEAK_MATCH_RANK = 2;
 const toSearchEntry = (
   kind: RecordKind,
   id: string,
-  about: string,
+  description: string,
   keywords: readonly string[],
 ): SearchEntry => ({
   kind,
   id,
-  about,
+  description,
   lowerId: id.toLowerCase(),
-  text: [id, about, ...keywords].join('\n').toLowerCase(),
+  text: [id, description, ...keywords].join('\n').toLowerCase(),
 });
 
 const printerName = (printer: Printer) => `${printer.maker} ${printer.model}`.trim();
@@ -52,8 +52,8 @@ const spoolsOf = weakMemo((products: Shop['filaments']) =>
   weakMemo((table: Shop['spools']) =>
     activeRecords(table).map((spool: Spool) => {
       const product: Filament | undefined = products.get(spool.filament);
-      const about = product === undefined ? spool.filament : productName(product);
-      return toSearchEntry('spool', spool.id, about, [spool.note, spool.location, spool.lot]);
+      const description = product === undefined ? spool.filament : productName(product);
+      return toSearchEntry('spool', spool.id, description, [spool.note, spool.location, spool.lot]);
     }),
   ),
 );

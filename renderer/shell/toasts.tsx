@@ -70,24 +70,24 @@ export function Toasts() {
   );
 }
 
-function formatToast(words: Translator, did: CompletedAction['did']): string {
-  if ('nothing' in did) return words.t('shell.toasts.nothing');
-  if ('original' in did) return formatOwnUndo(words, did.original);
-  if ('changes' in did) return formatOwnAction(words, did);
-  return words.t('activity.own', { deed: formatBatch(words, did) });
+function formatToast(translator: Translator, subject: CompletedAction['subject']): string {
+  if ('nothing' in subject) return translator.t('shell.toasts.nothing');
+  if ('original' in subject) return formatOwnUndo(translator, subject.original);
+  if ('changes' in subject) return formatOwnAction(translator, subject);
+  return translator.t('activity.own', { deed: formatBatch(translator, subject) });
 }
 
 function ChangeToast({ done }: Readonly<{ done: CompletedAction }>) {
-  const { id, did } = done;
-  const words = useTranslator();
-  const { t } = words;
+  const { id, subject } = done;
+  const translator = useTranslator();
+  const { t } = translator;
   const runUndo = useUndo();
   const paused = useContext(PausedContext);
   // Some of the changes may already have been undone.
   const undo = useUndoStore(({ toasts }) => toasts.find((item) => item.id === id)?.undo) ?? done.undo;
-  const undoable = undo.length > 0 && done.member?.back !== null;
-  const action = 'changes' in did ? did.action : null;
-  const removal = undoable && action !== null ? formatUndoHint(words, action) : null;
+  const undoable = undo.length > 0 && done.member?.inverse !== null;
+  const action = 'changes' in subject ? subject.action : null;
+  const removal = undoable && action !== null ? formatUndoHint(translator, action) : null;
   useCountdown(TOAST_DURATION_MS, paused, () => dismissToast(id));
   const close = () => {
     dismissToast(id);
@@ -96,14 +96,14 @@ function ChangeToast({ done }: Readonly<{ done: CompletedAction }>) {
   };
   return (
     <div className="toast">
-      {'nothing' in did ? (
+      {'nothing' in subject ? (
         <Undo2 aria-hidden size={15} className="muted" />
       ) : (
         <CircleCheck aria-hidden size={15} className="tone" data-tone="good" />
       )}
       <div>
         <p>
-          <TextWithIds>{formatToast(words, did)}</TextWithIds>
+          <TextWithIds>{formatToast(translator, subject)}</TextWithIds>
         </p>
         {removal !== null && <small className="muted">{removal}</small>}
       </div>

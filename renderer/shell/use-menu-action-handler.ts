@@ -14,9 +14,10 @@ export function useMenuActionHandler(handler: (id: PageActionId) => void): void 
   });
   useEffect(
     () =>
-      useRequestedAction.subscribe(({ requested: asked }) => {
+      useRequestedAction.subscribe(({ requested }) => {
         // Ignore menu actions while a dialog is open, to protect its input.
-        if (asked !== null && document.querySelector(OVERLAY_SELECTOR) === null) latest.current(asked.id);
+        if (requested !== null && document.querySelector(OVERLAY_SELECTOR) === null)
+          latest.current(requested.id);
       }),
     [],
   );

@@ -35,7 +35,7 @@ export function useShortcuts(actions: Readonly<Record<PageActionId, () => void>>
         getKeyContext(event),
         sequence,
       );
-      sequence = match.begun;
+      sequence = match.pending;
       if (match.action === null) return;
       event.preventDefault();
       if (match.action === 'palette' && isPaletteOpen()) closeOverlay();
@@ -50,8 +50,8 @@ export function useShortcuts(actions: Readonly<Record<PageActionId, () => void>>
 /** Whether the screen should handle the key: no overlay is open and no text field has the focus. */
 export function isForScreen(event: KeyboardEvent): boolean {
   if (event.defaultPrevented || event.isComposing) return false;
-  const { typing, over } = getKeyContext(event);
-  return !typing && over === 'nothing';
+  const { typing, overlay } = getKeyContext(event);
+  return !typing && overlay === 'nothing';
 }
 
 function isPaletteOpen(): boolean {
@@ -64,7 +64,7 @@ function getKeyContext({ target }: KeyboardEvent): ShortcutContext {
     ...KEYBOARD,
     singleKeys: useSingleKeys.getState().on,
     typing: target instanceof Element && target.closest(FIELDS) !== null,
-    over: isPaletteOpen()
+    overlay: isPaletteOpen()
       ? 'palette'
       : document.querySelector(OVERLAY_SELECTOR) === null
         ? 'nothing'

@@ -25,12 +25,12 @@ function populateStores() {
   openDialog({ form: 'spool.edit', id: 'S-1' });
   setNotice('page', { text: 'one', doubt: null });
   queueNotice('page', { text: 'other', doubt: null });
-  reportCompleted({ id: '12', did: { action: 'spool.edit', count: 2 }, undo: ['12'] });
+  reportCompleted({ id: '12', subject: { action: 'spool.edit', count: 2 }, undo: ['12'] });
 }
 const snapshot = () => {
   const { dialog, notices, waiting } = useUiStore.getState();
-  const { toasts: told, undoable } = useUndoStore.getState();
-  return [dialog?.form ?? null, Object.keys(notices), Object.keys(waiting), told.length, undoable.length];
+  const { toasts, undoable } = useUndoStore.getState();
+  return [dialog?.form ?? null, Object.keys(notices), Object.keys(waiting), toasts.length, undoable.length];
 };
 const EMPTY = [null, [], [], 0, 0];
 const POPULATED = ['spool.edit', ['page'], ['page'], 1, 1];

@@ -48,7 +48,7 @@ export type Archive<T> = Readonly<{
   /** @param position 0-based, less than `length` */
   at: (position: number) => T | undefined;
   /** Returns the raw block of records just before position `end` (> 0). Only for archives stored as text. */
-  stretch?: (end: number) => RawBlock;
+  rawBlockBefore?: (end: number) => RawBlock;
 }>;
 /** Consecutive serialised records, one per line, which can be searched without parsing. */
 export type RawBlock = Readonly<{
@@ -85,7 +85,7 @@ export type LiveState = State &
      * Takes a read snapshot that later changes do not affect. Each open snapshot slows writes slightly, so
      * callers that take many should `end` them; others are released by garbage collection.
      */
-    still: () => State & Readonly<{ end: () => void }>;
+    readSnapshot: () => State & Readonly<{ end: () => void }>;
   }>;
 
 /** A record to append to an archive. */

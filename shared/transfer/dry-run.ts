@@ -15,9 +15,9 @@ import { describeIssue } from './sheets/plan-edit.ts';
 import type { UnvalidatedCommand } from './sheets/sheet.ts';
 
 /** `path` names the field that failed validation. It is empty for a refusal. */
-export type DryRunError = Readonly<{ path: readonly string[]; said: FileMessage; refusal: Refusal | null }>;
+export type DryRunError = Readonly<{ path: readonly string[]; issue: FileMessage; refusal: Refusal | null }>;
 export type DryRunResult =
-  Readonly<{ ok: true; id: Id }> | Readonly<{ ok: false; troubles: readonly DryRunError[] }>;
+  Readonly<{ ok: true; id: Id }> | Readonly<{ ok: false; errors: readonly DryRunError[] }>;
 
 export class DryRun {
   /** The shop as it would be after the commands. */
@@ -45,12 +45,12 @@ export class DryRun {
     const given = Object.entries(input).filter(([, value]) => value !== undefined);
     const parsed = SingleSchema.safeParse(Object.fromEntries(given));
     if (!parsed.success) {
-      const troubles = parsed.error.issues.map((issue) => ({
+      const errors = parsed.error.issues.map((issue) => ({
         path: issue.path.map(String),
-        said: describeIssue(issue, valueAt(input, issue.path)),
+        issue: describeIssue(issue, valueAt(input, issue.path)),
         refusal: null,
       }));
-      return { ok: false, troubles };
+      return { ok: false, errors };
     }
     const index = this.#commands.length + 1;
     // Timestamps are assigned in the real run.
@@ -58,7 +58,7 @@ export class DryRun {
     const { answer, changes, filings } = apply(this.shop, parsed.data, meta);
     if (!answer.ok) {
       const { refusal } = answer;
-      return { ok: false, troubles: [{ path: [], said: fileMessage('refusal', { refusal }), refusal }] };
+      return { ok: false, errors: [{ path: [], issue: fileMessage('refusal', { refusal }), refusal }] };
     }
     // A dry run's activity is never read, and keeping it would add considerable GC pressure.
     const appends = filings.filter(({ archive }) => archive !== 'activity');

@@ -51,8 +51,8 @@ export class ImportPlanner {
   plan(row: Row): void {
     const { line, given } = row;
     const plan = this.#sheet.plan(given, this.#dryRun.shop);
-    for (const { field, ...message } of plan.flaws) this.#addError(row, field, message);
-    if (plan.flaws.length > 0) return;
+    for (const { field, ...message } of plan.issues) this.#addError(row, field, message);
+    if (plan.issues.length > 0) return;
     const notice = plan.leave ?? plan.warning;
     if (notice !== undefined) {
       const { field, ...message } = notice;
@@ -99,9 +99,9 @@ export class ImportPlanner {
     }
   }
 
-  #reportFailure(row: Row, { troubles }: Extract<DryRunResult, { ok: false }>): void {
-    for (const error of troubles)
-      this.#addError(row, this.#fieldOf(error), this.#duplicateInFile(error) ?? error.said);
+  #reportFailure(row: Row, { errors }: Extract<DryRunResult, { ok: false }>): void {
+    for (const error of errors)
+      this.#addError(row, this.#fieldOf(error), this.#duplicateInFile(error) ?? error.issue);
   }
 
   /** Reports a duplicate within the file by line, since the user has never seen its generated id. */

@@ -63,8 +63,8 @@ export class JsonPlanBuilder {
       if (result.ok) return true;
       for (const {
         path: [...fields],
-        said,
-      } of result.troubles) {
+        issue: said,
+      } of result.errors) {
         const fieldName = fields.map((field) => names[field]).findLast((name) => name !== undefined);
         this.errors.push({ path: fieldName === undefined ? path : `${path}.${fieldName}`, ...said });
       }

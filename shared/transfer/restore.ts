@@ -101,21 +101,21 @@ class RestorePlanner {
     const path = formatPath([table, id]);
     const given = columns.filter(({ computed }) => !computed).map(({ field }) => [field, row[field]]);
     const {
-      flaws,
+      issues,
       before = [],
       create,
       after,
       last,
       warning,
     } = plan(Object.fromEntries(given) as Fields, dryRun.shop);
-    if (flaws[0] !== undefined) return this.#skip(path, flaws[0]);
+    if (issues[0] !== undefined) return this.#skip(path, issues[0]);
     const refused = this.#try(create === null ? before : [...before, create]);
     if (table === 'filaments' && refused?.refusal?.code === 'duplicateProduct')
       return void errors.push({ path, ...fileMessage('equalHere', { id: refused.refusal.params.id }) });
-    if (refused !== undefined) return this.#skip(path, refused.said);
+    if (refused !== undefined) return this.#skip(path, refused.issue);
     creates.push({ path: table, id });
     const rest = [...after(id), ...(last?.(id) ?? []), ...(placing ? [placing(dryRun.shop)] : [])];
-    for (const notice of [warning, this.#try(rest)?.said])
+    for (const notice of [warning, this.#try(rest)?.issue])
       if (notice !== undefined) warnings.push({ path, message: notice.message, why: notice.why });
   }
 
@@ -123,7 +123,7 @@ class RestorePlanner {
   #try(commands: readonly UnvalidatedCommand[]): DryRunError | undefined {
     for (const command of commands) {
       const result = this.#builder.dryRun.try(command);
-      if (!result.ok) return result.troubles[0];
+      if (!result.ok) return result.errors[0];
     }
     return undefined;
   }

@@ -19,7 +19,7 @@ function open(solo: Solo) {
   let unsent = 0;
   let listeners: (() => void)[] = [];
   const draining: (() => void)[] = [];
-  const viewer = createClientConnection(
+  const client = createClientConnection(
     solo,
     'build-1',
     {
@@ -34,7 +34,7 @@ function open(solo: Solo) {
   );
   const pushes = () => messages.filter((message): message is Push => 'push' in message);
   return {
-    viewer,
+    viewer: client,
     messages,
     pushes,
     replies: () => messages.filter((message): message is Reply => 'id' in message),
@@ -50,8 +50,8 @@ function open(solo: Solo) {
         await new Promise<void>((resolve) => (listeners = [...listeners, resolve]));
       }
     },
-    hello: () => viewer.receive({ id: 0, request: 'hello', params: { protocol: PROTOCOL_VERSION } }),
-    subscribe: (id = 1) => viewer.receive({ id, request: 'subscribe', params: {} }),
+    hello: () => client.receive({ id: 0, request: 'hello', params: { protocol: PROTOCOL_VERSION } }),
+    subscribe: (id = 1) => client.receive({ id, request: 'subscribe', params: {} }),
   };
 }
 
@@ -93,9 +93,9 @@ const stateOf = (solo: Solo) =>
 
 describe('ClientConnection', () => {
   it('requires a hello with the right protocol first', () => {
-    const { viewer, messages, hello, subscribe } = open(createSolo());
+    const { viewer: client, messages, hello, subscribe } = open(createSolo());
     subscribe(7);
-    viewer.receive({ id: 8, request: 'hello', params: { protocol: PROTOCOL_VERSION + 1 } });
+    client.receive({ id: 8, request: 'hello', params: { protocol: PROTOCOL_VERSION + 1 } });
     subscribe(9);
     hello();
     expect(messages).toMatchObject([
@@ -206,13 +206,13 @@ describe('ClientConnection', () => {
 
   it('keeps one stream across repeated subscriptions', async () => {
     const solo = createSolo();
-    const { hello, subscribe, until, pushes, viewer } = open(solo);
+    const { hello, subscribe, until, pushes, viewer: client } = open(solo);
     hello();
     for (let n = 0; n < 500; n += 1) subscribe(n);
     await until(isDone);
     expect(solo.watchers).toBe(1);
     expect(pushes().filter(({ push }) => push === 'state')).toHaveLength(1);
-    viewer.close();
+    client.close();
     expect(solo.watchers).toBe(0);
   });
 
@@ -248,11 +248,11 @@ describe('ClientConnection', () => {
 
   it('returns command results, refusals and errors', async () => {
     const solo = createSolo();
-    const { hello, viewer, until } = open(solo);
+    const { hello, viewer: client, until } = open(solo);
     hello();
     const command = { type: 'printer.create', id: 'P1', maker: 'm', model: 'x' };
     const execute = (id: number, key: string, input: unknown = command) => {
-      viewer.receive({ id, request: 'execute', params: { key, command: input } });
+      client.receive({ id, request: 'execute', params: { key, command: input } });
       return until((message) => 'id' in message && message.id === id);
     };
     expect(await execute(1, 'key-00001')).toEqual({ id: 1, result: { ok: true, id: 'P1' } });
@@ -272,34 +272,34 @@ describe('ClientConnection', () => {
   });
 
   it('reports the first of very many validation issues', () => {
-    const { hello, viewer, replies } = open(createSolo());
+    const { hello, viewer: client, replies } = open(createSolo());
     hello();
     const cancel = { type: 'job.cancel', id: 'J', used: Array<object>(200).fill({}) };
     const command = { type: 'batch', commands: Array<object>(400).fill(cancel) };
-    viewer.receive({ id: 1, request: 'execute', params: { key: 'key-00001', command } });
+    client.receive({ id: 1, request: 'execute', params: { key: 'key-00001', command } });
     expect(replies().at(-1)).toMatchObject({ id: 1, error: { code: 'badRequest' } });
     expect(JSON.stringify(replies().at(-1))).toContain('command.commands.0.used.0.print: must be text');
   });
 
   it('returns an internal error if parsing a request throws', () => {
-    const { hello, viewer, replies } = open(createSolo());
+    const { hello, viewer: client, replies } = open(createSolo());
     hello();
     const params = {
       get key(): string {
         throw new RangeError('Maximum call stack size exceeded');
       },
     };
-    viewer.receive({ id: 1, request: 'execute', params });
+    client.receive({ id: 1, request: 'execute', params });
     expect(replies().at(-1)).toMatchObject({ id: 1, error: { code: 'internal' } });
   });
 
   it('allows at most 100 pending requests', () => {
     const solo = { ...createSolo(), execute: () => new Promise<never>(() => undefined) };
-    const { hello, viewer, replies } = open(solo);
+    const { hello, viewer: client, replies } = open(solo);
     hello();
     for (let id = 1; id <= 105; id += 1) {
       const params = { key: `key-${id}-00`, command: { type: 'printer.retire', id: 'P1' } };
-      viewer.receive({ id, request: 'execute', params });
+      client.receive({ id, request: 'execute', params });
     }
     expect(replies().slice(1)).toMatchObject(
       [101, 102, 103, 104, 105].map((id) => ({ id, error: { code: 'unavailable' } })),
@@ -309,15 +309,15 @@ describe('ClientConnection', () => {
   it.each([null, 3, 'x', [], {}, { id: -1, request: 'hello' }, { id: 1.5, request: 'hello', params: {} }])(
     'rejects the malformed message %j',
     (message) => {
-      const { viewer, messages } = open(createSolo());
-      viewer.receive(message);
+      const { viewer: client, messages } = open(createSolo());
+      client.receive(message);
       expect(messages).toMatchObject([{ id: NO_ID, error: { code: 'badRequest' } }]);
     },
   );
 
   it('rejects an unknown request with its id', () => {
-    const { viewer, messages } = open(createSolo());
-    viewer.receive({ id: 4, request: 'destroy', params: {} });
+    const { viewer: client, messages } = open(createSolo());
+    client.receive({ id: 4, request: 'destroy', params: {} });
     expect(messages).toMatchObject([
       {
         id: 4,
@@ -331,9 +331,9 @@ describe('ClientConnection', () => {
   });
 
   it('rejects desktop requests from outside the desktop app', () => {
-    const { hello, viewer, replies } = open(createSolo());
+    const { hello, viewer: client, replies } = open(createSolo());
     hello();
-    viewer.receive({ id: 2, request: 'desktop', params: { ask: 'openLogs' } });
+    client.receive({ id: 2, request: 'desktop', params: { ask: 'openLogs' } });
     expect(replies().at(-1)).toMatchObject({ id: 2, error: { code: 'badRequest' } });
   });
 
@@ -344,10 +344,10 @@ describe('ClientConnection', () => {
       actions.push(action);
       return Promise.resolve(managed);
     };
-    const { hello, viewer, messages } = open({ ...createSolo(), manage });
+    const { hello, viewer: client, messages } = open({ ...createSolo(), manage });
     hello();
-    viewer.receive({ id: 2, request: 'manage', params: { action: { action: 'leave' } } });
-    viewer.receive({ id: 3, request: 'manage', params: { action: { action: 'rename', id: 'a', name: '' } } });
+    client.receive({ id: 2, request: 'manage', params: { action: { action: 'leave' } } });
+    client.receive({ id: 3, request: 'manage', params: { action: { action: 'rename', id: 'a', name: '' } } });
     await expect.poll(() => messages.filter((message) => 'id' in message && message.id > 1)).toHaveLength(2);
     expect(messages).toContainEqual({ id: 2, result: managed });
     expect(messages).toContainEqual({
@@ -360,13 +360,13 @@ describe('ClientConnection', () => {
   it('records the operator and pages through activities, newest first', async () => {
     const solo = createSolo();
     for (let n = 0; n < 90; n += 1) await addPrinter(solo, `P${n}`);
-    const { hello, viewer, until } = open(solo);
+    const { hello, viewer: client, until } = open(solo);
     hello();
     const command = { type: 'printer.edit', id: 'P1', note: 'x' };
-    viewer.receive({ id: 1, request: 'execute', params: { key: 'key-00001', command, operator: ' Ada ' } });
+    client.receive({ id: 1, request: 'execute', params: { key: 'key-00001', command, operator: ' Ada ' } });
     await until((message) => 'id' in message && message.id === 1);
     const page = async (id: number, before: number | null, archive = 'activity') => {
-      viewer.receive({ id, request: 'page', params: { archive, before, limit: 50 } });
+      client.receive({ id, request: 'page', params: { archive, before, limit: 50 } });
       const reply = await until((message) => 'id' in message && message.id === id);
       return (reply as unknown as Readonly<{ result: { records: { id: string }[]; next: number | null } }>)
         .result;
@@ -380,7 +380,7 @@ describe('ClientConnection', () => {
     expect(ids).toEqual(Array.from({ length: 91 }, (_, n) => 91 - n));
     expect(await page(4, 5_000)).toEqual(newest);
     expect(await page(5, null, 'jobs')).toEqual({ records: [], next: null, length: 0 });
-    viewer.receive({ id: 6, request: 'page', params: { archive: 'jobs', before: null, limit: 201 } });
+    client.receive({ id: 6, request: 'page', params: { archive: 'jobs', before: null, limit: 201 } });
     expect(await until((message) => 'id' in message && message.id === 6)).toMatchObject({
       error: { code: 'badRequest' },
     });
@@ -391,11 +391,11 @@ describe('ClientConnection', () => {
     const spools = { filament: { product: { material: 'PLA', colour: 'Red' } }, totalMg: 1, remainingMg: 1 };
     for (let n = 0; n < 20; n += 1)
       await solo.execute({ type: 'spool.create', ...spools, count: 100, note: 'n'.repeat(500) });
-    const { hello, viewer, until } = open(solo);
+    const { hello, viewer: client, until } = open(solo);
     hello();
     const ids: number[] = [];
     for (let id = 1, before: number | null = 20; before !== null; id += 1) {
-      viewer.receive({ id, request: 'page', params: { archive: 'activity', before, limit: 20 } });
+      client.receive({ id, request: 'page', params: { archive: 'activity', before, limit: 20 } });
       const reply = await until((message) => 'id' in message && message.id === id);
       expect(JSON.stringify(reply).length).toBeLessThan(MAX_UNSENT_BYTES);
       const { records, next } = (reply as Readonly<{ result: Page }>).result;
@@ -407,11 +407,11 @@ describe('ClientConnection', () => {
 
   it('reads one record linearizably or locally', async () => {
     const solo = createSolo();
-    const { viewer, replies, until, hello } = open(solo);
+    const { viewer: client, replies, until, hello } = open(solo);
     hello();
     await addPrinter(solo, 'P-1');
     const read = async (id: number, params: object) => {
-      viewer.receive({ id, request: 'read', params });
+      client.receive({ id, request: 'read', params });
       await until((message) => 'id' in message && message.id === id);
       return replies().find((reply) => reply.id === id);
     };
@@ -427,11 +427,11 @@ describe('ClientConnection', () => {
 
   it('searches archived jobs', async () => {
     const solo = createSolo();
-    const { hello, viewer, until } = open(solo);
+    const { hello, viewer: client, until } = open(solo);
     hello();
     const search = async (id: number, text: string) => {
       const params = { text, status: null, from: null, to: null, before: null, limit: 50 };
-      viewer.receive({ id, request: 'search', params });
+      client.receive({ id, request: 'search', params });
       return until((message) => 'id' in message && message.id === id);
     };
     expect(await search(1, 'bracket')).toEqual({ id: 1, result: { records: [], next: null, length: 0 } });
@@ -440,12 +440,12 @@ describe('ClientConnection', () => {
 
   it('sends nothing after close', async () => {
     const solo = createSolo();
-    const { hello, subscribe, viewer, messages } = open(solo);
+    const { hello, subscribe, viewer: client, messages } = open(solo);
     hello();
     subscribe();
     const params = { key: 'key-00001', command: { type: 'printer.retire', id: 'P1' } };
-    viewer.receive({ id: 2, request: 'execute', params });
-    viewer.close();
+    client.receive({ id: 2, request: 'execute', params });
+    client.close();
     const count = messages.length;
     for (let turn = 0; turn < 5; turn += 1) await new Promise((resolve) => setImmediate(resolve));
     await addPrinter(solo, 'P1');

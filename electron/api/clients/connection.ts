@@ -183,7 +183,7 @@ export function createClientConnection(
       fail(id, 'badRequest', formatIssues(subscribe.error));
       return;
     }
-    subscription.renew();
+    subscription.restart();
     succeed(id, {});
   };
 

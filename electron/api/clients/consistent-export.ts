@@ -8,7 +8,7 @@ import { type ExportedFile, exportFile } from '../../../shared/transfer/export-f
  */
 export function exportConsistently(name: ExportName | 'activity', shop: LiveState): ExportedFile {
   function* parts(): Generator<string, void> {
-    const snapshot = shop.still();
+    const snapshot = shop.readSnapshot();
     try {
       yield* exportFile(name, snapshot).parts;
     } finally {

@@ -16,30 +16,31 @@ type TestReply<R> = Readonly<{ result: R; error?: Readonly<{ code: string; messa
 
 /** Opens the client side of a connection. */
 function open(solo: Solo, save?: Saver, log = testLogger()) {
-  const told: string[] = [];
-  const viewer = createTextConnection(
+  const output: string[] = [];
+  const client = createTextConnection(
     solo,
     'build',
     {
-      send: (text) => told.push(text),
+      send: (text) => output.push(text),
       unsent: () => 0,
       drained: () => Promise.resolve(),
       ...(save && { save }),
     },
     log,
   );
-  viewer.receive(JSON.stringify({ id: 0, request: 'hello', params: { protocol: PROTOCOL_VERSION } }));
+  client.receive(JSON.stringify({ id: 0, request: 'hello', params: { protocol: PROTOCOL_VERSION } }));
   let id = 0;
-  const ask = async <R extends RequestName>(request: R, params: unknown): Promise<TestReply<Results[R]>> => {
-    const asked = ++id;
-    for (const part of splitIntoChunks(JSON.stringify({ id: asked, request, params }))) viewer.receive(part);
+  const call = async <R extends RequestName>(request: R, params: unknown): Promise<TestReply<Results[R]>> => {
+    const pending = ++id;
+    for (const part of splitIntoChunks(JSON.stringify({ id: pending, request, params })))
+      client.receive(part);
     for (;;) {
-      const answer = told.find((text) => text.startsWith(`{"id":${asked},`));
-      if (answer !== undefined) return JSON.parse(answer) as TestReply<Results[R]>;
+      const reply = output.find((text) => text.startsWith(`{"id":${pending},`));
+      if (reply !== undefined) return JSON.parse(reply) as TestReply<Results[R]>;
       await new Promise(setImmediate);
     }
   };
-  return { viewer, told, ask };
+  return { viewer: client, told: output, ask: call };
 }
 
 let solo: Solo;
@@ -67,8 +68,8 @@ describe('an import preview', () => {
     });
     expect(solo.shop.printers.size).toBe(0);
     const command = { type: 'batch', commands: planned.commands };
-    const answer = (await client.ask('execute', { key: 'import-1', command, operator: 'Ada' })).result;
-    expect(answer.ok).toBe(true);
+    const reply = (await client.ask('execute', { key: 'import-1', command, operator: 'Ada' })).result;
+    expect(reply.ok).toBe(true);
     expect([...solo.shop.printers.keys()]).toEqual(['P1', 'P2']);
     // A retry, as after a lost connection, is not applied twice.
     await client.ask('execute', { key: 'import-1', command, operator: 'Ada' });
@@ -82,8 +83,8 @@ describe('an import preview', () => {
     expect(planned.errors[0]).toMatchObject({ line: 2 });
   });
 
-  type Wrong = Readonly<{ line?: number; column?: string; message?: RegExp }>;
-  it.each<[string, string | Uint8Array, Wrong]>([
+  type ExpectedError = Readonly<{ line?: number; column?: string; message?: RegExp }>;
+  it.each<[string, string | Uint8Array, ExpectedError]>([
     ['with a wrong cell', 'ID,Maker,Model,Slots\nP1,Prusa,MK4S,many\n', { line: 2, column: 'Slots' }],
     ['that is not valid CSV', 'ID,Maker\n"P1,Prusa\n', { line: 2, column: '1' }],
     ['that is empty', '', { message: /^The file is empty\.$/ }],
@@ -96,7 +97,7 @@ describe('an import preview', () => {
     ],
   ])(
     'of a file %s reports the error and its position, and returns no commands',
-    async (_what, file, error) => {
+    async (_label, file, error) => {
       const planned = await plan(file);
       const { message, ...position } = error;
       expect(planned.errors[0]).toMatchObject(position);
@@ -111,8 +112,8 @@ describe('an import preview', () => {
     const [whole] = (await plan('')).errors;
     expect(whole?.why).toEqual({ code: 'empty', params: {} });
     // API clients get only the English message.
-    const told = toApiSummary({ ...failedFilePlan([cell!]), warnings: [whole!] });
-    for (const note of [...told.errors, ...told.warnings]) expect(note).not.toHaveProperty('why');
+    const output = toApiSummary({ ...failedFilePlan([cell!]), warnings: [whole!] });
+    for (const note of [...output.errors, ...output.warnings]) expect(note).not.toHaveProperty('why');
   });
 
   it('rejects a file that exceeds one batch', async () => {
@@ -160,9 +161,9 @@ describe('request validation', () => {
   });
 
   it('limits concurrent previews and abandons them on close', async () => {
-    const asked = [1, 2, 3].map(() => client.ask('plan', { kind: null, file: base64(PRINTERS) }));
-    const answers = await Promise.all(asked);
-    expect(answers.map(({ error }) => error?.code)).toEqual([undefined, undefined, 'unavailable']);
+    const pending = [1, 2, 3].map(() => client.ask('plan', { kind: null, file: base64(PRINTERS) }));
+    const replies = await Promise.all(pending);
+    expect(replies.map(({ error }) => error?.code)).toEqual([undefined, undefined, 'unavailable']);
     expect(await plan(PRINTERS)).toMatchObject({ kind: 'printers' });
 
     const logged: string[] = [];
@@ -203,8 +204,8 @@ describe('saving an export', () => {
       saved.push(file.name, [...file.parts].join(''));
       return Promise.resolve({ outcome: 'saved', name: file.name });
     });
-    const answer = (await client.ask('save', { what })).result;
-    expect(answer).toEqual({ outcome: 'saved', name });
+    const reply = (await client.ask('save', { what })).result;
+    expect(reply).toEqual({ outcome: 'saved', name });
     expect(saved[0]).toBe(name);
     expect(saved[1]).toMatch(content);
   });

@@ -39,9 +39,9 @@ export async function previewImport(
       ? await runInSlices(detectKindSteps(bytes), signal)
       : { kind: params.kind, sure: true };
   if (detected.kind === null) {
-    const { message, why } = detected;
+    const { message, why: reason } = detected;
     return {
-      ...toUiSummary(failedFilePlan([{ message, why }])),
+      ...toUiSummary(failedFilePlan([{ message, why: reason }])),
       ...{ kind: null, sure: false, commands: [] },
     };
   }

@@ -16,7 +16,7 @@ const TYPE_NAMES: Readonly<Record<string, string>> = {
 export function formatIssue(issue: z.core.$ZodIssue): string {
   if (issue.code === 'invalid_type') return `must be ${TYPE_NAMES[issue.expected] ?? issue.expected}`;
   if (issue.code === 'invalid_value') return `must be one of ${issue.values.map(String).join(', ')}`;
-  if (issue.code === 'invalid_union') return 'is none of the forms that are known here';
+  if (issue.code === 'invalid_union') return 'does not match any accepted format';
   return issue.message;
 }
 

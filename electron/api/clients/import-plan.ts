@@ -19,7 +19,7 @@ export async function planFile(
   shop: LiveState,
   signal?: AbortSignal,
 ): Promise<FilePlan> {
-  const snapshot = shop.still();
+  const snapshot = shop.readSnapshot();
   try {
     return await runInSlices(planFileSteps(kind, bytes, snapshot), signal);
   } finally {

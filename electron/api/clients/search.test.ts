@@ -141,7 +141,7 @@ describe('searchJobs', () => {
       has: (id) => archive.has(id),
       get: (id) => ((now += 1), archive.get(id)),
       at: (position) => ((now += 1), archive.at(position)),
-      stretch: (end) => ((now += 1), archive.stretch!(end)),
+      rawBlockBefore: (end) => ((now += 1), archive.rawBlockBefore!(end)),
     });
     const { jobs, prints, activity } = shop!.archive;
     const archive = { jobs: costly<Job>(jobs), prints: costly(prints), activity };

@@ -138,7 +138,7 @@ function isNewest(jobs: Archive<Job>, job: Job): boolean {
 }
 
 function readChunk(jobs: Archive<Job>, end: number): RawBlock {
-  if (jobs.stretch !== undefined) return jobs.stretch(end);
+  if (jobs.rawBlockBefore !== undefined) return jobs.rawBlockBefore(end);
   const first = Math.max(0, end - CHUNK_RECORDS);
   const lines = Array.from({ length: end - first }, (_, n) => JSON.stringify(jobs.at(first + n)));
   return { first, text: lines.join('\n') };

@@ -30,7 +30,7 @@ const MAX_BUFFERED_CHANGES = 20_000;
 /** One client's subscription. */
 export type Subscription = Readonly<{
   /** Replaces the current stream with a new one. */
-  renew: () => void;
+  restart: () => void;
   end: () => void;
 }>;
 
@@ -48,7 +48,7 @@ export function createSubscription(workstation: Workstation, port: StreamPort, l
     next = 'none';
   };
   return {
-    renew() {
+    restart() {
       stream?.stop();
       if (next === 'none') void begin();
       next = 'wanted';

@@ -37,7 +37,7 @@ describe('truncateCommand', () => {
   it.each([
     ['list', MAX_LIST_LENGTH, (count: number) => cancel(many(count, USED))],
     ['batch', MAX_BATCH, (count: number) => batch(many(count, cancel([])))],
-  ])('keeps a maximum-length %s and leaves a longer one invalid', (_what, most, build) => {
+  ])('keeps a maximum-length %s and leaves a longer one invalid', (_label, most, build) => {
     expect(truncateCommand(build(most))).toEqual(build(most));
     expect(CommandSchema.safeParse(truncateCommand(build(most * 9))).error?.issues).toMatchObject([
       { code: 'too_big' },
@@ -49,7 +49,7 @@ describe('truncateCommand', () => {
     ['a deep list', { type: 'spool.create', filament: { product: { moreHexes: many(600_000, 0) } } }],
     ['a batch', batch(many(900_000, 0))],
     ['a batch of lists', batch(many(400, cancel(many(200, {}))))],
-  ])('limits the validation issues of %s with very many', (_what, command) => {
+  ])('limits the validation issues of %s with very many', (_label, command) => {
     expect(JSON.stringify(truncateCommand(command)).length).toBeLessThan(1_000);
     expect(CommandSchema.safeParse(truncateCommand(command)).success).toBe(false);
   });

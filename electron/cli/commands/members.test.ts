@@ -36,7 +36,7 @@ const joined = stateWith({
     reasons: [],
   },
 });
-const lobby: UnjoinedState = { name: 'PC', shops: [], joining: { phase: 'idle' }, former: null };
+const unjoined: UnjoinedState = { name: 'PC', shops: [], joining: { phase: 'idle' }, former: null };
 
 /** Runs a command against a server that returns `state` and records the actions it receives. */
 async function cli(line: string, state = joined) {
@@ -106,7 +106,7 @@ describe('not in a shop', () => {
   const comparing = (confirmed: boolean) =>
     stateWith({
       lobby: {
-        ...lobby,
+        ...unjoined,
         joining: { phase: 'compare', shop: 'Northside', member: 'Office', digits: '012345', confirmed },
       },
     });
@@ -130,7 +130,9 @@ describe('not in a shop', () => {
   );
 
   it('shows the next step of joining', async () => {
-    expect((await cli('shops', stateWith({ lobby }))).stdout).toBe('No shops found on this network.\n');
+    expect((await cli('shops', stateWith({ lobby: unjoined }))).stdout).toBe(
+      'No shops found on this network.\n',
+    );
     expect((await cli('shops', comparing(false))).stdout).toContain('printraft shops confirm 012345');
     expect((await cli('shops', comparing(true))).stdout).toContain('to approve code 012345');
   });

@@ -4,7 +4,7 @@ import { type Command, Option } from 'commander';
 import {
   type Address,
   formatAddress,
-  parsePeerAddress as readLinkAddress,
+  parsePeerAddress as tryParsePeerAddress,
 } from '../../../shared/contract/address.ts';
 import type { MembershipAction, UnjoinedState } from '../../../shared/contract/membership.ts';
 import { UsageError } from '../../platform/flags.ts';
@@ -105,15 +105,15 @@ export function addShopCommands(program: Command, context: CliContext): void {
 
 /** Parses the HOST[:PORT] on which another workstation listens. @throws UsageError */
 export function parsePeerAddress(text: string): Address {
-  const address = readLinkAddress(text);
+  const address = tryParsePeerAddress(text);
   if (address !== null) return address;
   throw new UsageError(`Expected an address such as 192.168.1.7, cnc-pc:7100 or [fd00::7], not "${text}".`);
 }
 
 /** Rejects with CliError if the workstation is already in a shop. */
 async function fetchJoinState(api: ShopApi): Promise<UnjoinedState> {
-  const { lobby, shop } = await api.membership();
-  if (lobby !== null) return lobby;
+  const { lobby: unjoined, shop } = await api.membership();
+  if (unjoined !== null) return unjoined;
   throw new CliError('refused', `This workstation is already in the shop "${shop}".`);
 }
 
@@ -126,12 +126,12 @@ async function sendAndWait(
   let joining: UnjoinedState['joining'] = { phase: 'idle' };
   const deadline = performance.now() + JOIN_TIMEOUT_MS;
   while (performance.now() < deadline) {
-    const { lobby, shop } = await api().membership();
-    if (lobby === null) {
+    const { lobby: unjoined, shop } = await api().membership();
+    if (unjoined === null) {
       printSuccess(`This workstation is now part of ${shop}.`, { shop });
       return;
     }
-    ({ joining } = lobby);
+    ({ joining } = unjoined);
     if (joining.phase === 'failed') throw new CliError('refused', joining.sentence);
     if (joining.phase === 'compare' && !joining.confirmed) {
       print(joining, formatProgress(joining));

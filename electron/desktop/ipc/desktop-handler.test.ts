@@ -14,14 +14,14 @@ function setup(translator = ENGLISH, now = () => 0) {
     copyDiagnosis: vi.fn(() => Promise.resolve()),
     openLogs: vi.fn(() => Promise.resolve()),
   };
-  const ask = createDesktopHandler({
-    settings: { now: () => DEFAULT_SETTINGS, change: mocks.change, follow: () => () => undefined },
+  const request = createDesktopHandler({
+    settings: { get: () => DEFAULT_SETTINGS, update: mocks.change, subscribe: () => () => undefined },
     login: { getStatus: () => Promise.resolve({ on: true, fixed: false, sentence: null }), set: mocks.set },
     languages: () => ['de-AT'],
-    words: () => translator,
-    ...{ about, copyDiagnosis: mocks.copyDiagnosis, openLogs: mocks.openLogs, log: testLogger(), now },
+    translator: () => translator,
+    ...{ about, copyDiagnostics: mocks.copyDiagnosis, openLogs: mocks.openLogs, log: testLogger(), now },
   });
-  return { ask, ...mocks };
+  return { ask: request, ...mocks };
 }
 
 it('returns the current state', async () => {
@@ -35,15 +35,15 @@ it('returns the current state', async () => {
 });
 
 it('routes each request to its service', async () => {
-  const { ask, change, set, copyDiagnosis, openLogs } = setup();
-  await ask({ ask: 'change', change: { language: 'de' } });
-  await ask({ ask: 'startAtLogin', on: false });
-  await ask({ ask: 'copyDiagnosis' });
+  const { ask: request, change, set, copyDiagnosis: copyDiagnostics, openLogs } = setup();
+  await request({ ask: 'change', change: { language: 'de' } });
+  await request({ ask: 'startAtLogin', on: false });
+  await request({ ask: 'copyDiagnosis' });
   expect(openLogs).not.toHaveBeenCalled();
-  await ask({ ask: 'openLogs' });
+  await request({ ask: 'openLogs' });
   expect(change).toHaveBeenCalledWith({ language: 'de' });
   expect(set).toHaveBeenCalledWith(false);
-  expect(copyDiagnosis).toHaveBeenCalledOnce();
+  expect(copyDiagnostics).toHaveBeenCalledOnce();
   expect(openLogs).toHaveBeenCalledOnce();
 });
 
@@ -62,10 +62,10 @@ it('reports errors in the current language', async () => {
 
 it('rate-limits actions', async () => {
   let time = 0;
-  const { ask, openLogs } = setup(ENGLISH, () => time);
-  for (let n = 0; n < 100; n += 1) await ask({ ask: 'openLogs' });
+  const { ask: request, openLogs } = setup(ENGLISH, () => time);
+  for (let n = 0; n < 100; n += 1) await request({ ask: 'openLogs' });
   expect(openLogs).toHaveBeenCalledTimes(30);
-  expect((await ask({ ask: 'openLogs' })).problem).toMatch(/Too many requests/);
+  expect((await request({ ask: 'openLogs' })).problem).toMatch(/Too many requests/);
   time += 60_000;
-  expect((await ask({ ask: 'openLogs' })).problem).toBeNull();
+  expect((await request({ ask: 'openLogs' })).problem).toBeNull();
 });

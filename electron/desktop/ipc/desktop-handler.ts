@@ -8,13 +8,13 @@ import { describeFsError } from '../../platform/fs-errors.ts';
 
 export type DesktopHandlerOptions = Readonly<{
   settings: Settings;
-  words: () => Translator;
+  translator: () => Translator;
   login: LoginItem;
   /** The system's BCP 47 tags, most preferred first. */
   languages: () => readonly string[];
   about: DesktopStatus['about'];
   /** Copies the diagnostics report to the clipboard. */
-  copyDiagnosis: () => Promise<void>;
+  copyDiagnostics: () => Promise<void>;
   /** Opens the log folder. */
   openLogs: () => Promise<void>;
   log: Logger;
@@ -37,18 +37,18 @@ export class OsError extends Error {
 export function createDesktopHandler(
   options: DesktopHandlerOptions,
 ): (params: DesktopParams) => Promise<DesktopStatus> {
-  const { settings, words, login, languages, about, log, now = () => performance.now() } = options;
+  const { settings, translator, login, languages, about, log, now = () => performance.now() } = options;
   let actionTimes: number[] = [];
   const actionFor = (params: DesktopParams): readonly [ActionKind, () => Promise<void>] | null => {
     switch (params.ask) {
       case 'look':
         return null;
       case 'change':
-        return ['kept', () => settings.change(params.change)];
+        return ['kept', () => settings.update(params.change)];
       case 'startAtLogin':
         return ['login', () => login.set(params.on)];
       case 'copyDiagnosis':
-        return ['copy', options.copyDiagnosis];
+        return ['copy', options.copyDiagnostics];
       case 'openLogs':
         return ['open', options.openLogs];
     }
@@ -59,25 +59,25 @@ export function createDesktopHandler(
     const [what, run] = action;
     // A compromised renderer could otherwise open any number of windows.
     actionTimes = actionTimes.filter((at) => now() - at < MINUTE_MS);
-    if (actionTimes.length >= MAX_ACTIONS_PER_MINUTE) return words().t('settings.problem.tooOften');
+    if (actionTimes.length >= MAX_ACTIONS_PER_MINUTE) return translator().t('settings.problem.tooOften');
     actionTimes.push(now());
     try {
       await run();
       return null;
     } catch (cause) {
       log.warn({ err: cause }, `Desktop request failed (${what}).`);
-      const why =
+      const reason =
         cause instanceof OsError
           ? cause.message
-          : (describeFsError(words(), cause) ?? words().t('desktop.why.fault'));
-      return words().t(`settings.problem.${what}`, { why });
+          : (describeFsError(translator(), cause) ?? translator().t('desktop.why.fault'));
+      return translator().t(`settings.problem.${what}`, { why: reason });
     }
   };
   return async (params) => {
     const problem = await attempt(params);
     const startAtLogin = await login
-      .getStatus(words())
+      .getStatus(translator())
       .catch(() => ({ on: false, fixed: true, sentence: null }));
-    return { settings: settings.now(), startAtLogin, languages: [...languages()], about, problem };
+    return { settings: settings.get(), startAtLogin, languages: [...languages()], about, problem };
   };
 }

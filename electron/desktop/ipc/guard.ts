@@ -30,7 +30,7 @@ export type IpcGuardCallbacks = Readonly<{
  */
 export function createIpcGuard(
   contents: WebContents,
-  { reportViolation: breach, onFlood: flood }: IpcGuardCallbacks,
+  { reportViolation, onFlood }: IpcGuardCallbacks,
 ): IpcGuard {
   let budget = new TokenBuckets(MESSAGE_RATE);
   let flooded = false;
@@ -45,14 +45,14 @@ export function createIpcGuard(
     if (flooded) return false;
     if (budget.tryTake('page', performance.now())) return true;
     flooded = true;
-    flood();
+    onFlood();
     return false;
   };
   const knownChannels = new Set<string>();
   // Messages on unknown channels cost the main process time too, so they count towards the limit.
   const checkChannel = (_event: unknown, channel: string) => {
     if (!knownChannels.has(channel) && tryConsume())
-      breach(`used the unknown channel ${JSON.stringify(channel.slice(0, 60))}`);
+      reportViolation(`used the unknown channel ${JSON.stringify(channel.slice(0, 60))}`);
   };
   contents.on('ipc-message', checkChannel);
   contents.on('ipc-message-sync', checkChannel);
@@ -66,12 +66,12 @@ export function createIpcGuard(
       const listener = (event: IpcMainEvent, ...rawArgs: unknown[]) => {
         if (!tryConsume()) return;
         if (!isTrusted(event, contents)) {
-          breach(`sent ${channel} from an untrusted frame`);
+          reportViolation(`sent ${channel} from an untrusted frame`);
           return;
         }
         const parsed = args.safeParse(rawArgs);
         if (parsed.success) handler(parsed.data);
-        else breach(`sent ${channel} with an invalid payload`);
+        else reportViolation(`sent ${channel} with an invalid payload`);
       };
       knownChannels.add(channel);
       contents.ipc.on(channel, listener);

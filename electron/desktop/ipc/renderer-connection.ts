@@ -118,7 +118,7 @@ const MAX_QUEUED = 16;
 const MAX_UNACKED_LENGTH = 8 * 1024 * 1024;
 
 function openSession(contents: WebContents, session: string, options: RendererConnectionOptions): IpcSession {
-  const { build, save, desktop, log, reportViolation: breach, onFlood: flood } = options;
+  const { build, save, desktop, log, reportViolation, onFlood } = options;
   const flow = createFlowControl();
   let client: TextConnection | null = null;
   let queued: string[] = [];
@@ -128,7 +128,7 @@ function openSession(contents: WebContents, session: string, options: RendererCo
     if (ended || contents.isDestroyed()) return;
     if (flow.unsent() > MAX_UNACKED_LENGTH) {
       end();
-      flood();
+      onFlood();
       return;
     }
     flow.sent(text.length);
@@ -164,7 +164,7 @@ function openSession(contents: WebContents, session: string, options: RendererCo
       else if (queued.length < MAX_QUEUED) queued.push(text);
     },
     acknowledge(total) {
-      if (!flow.acknowledge(total)) breach('acknowledged data that was never sent');
+      if (!flow.acknowledge(total)) reportViolation('acknowledged data that was never sent');
     },
     end,
   };

@@ -22,8 +22,8 @@ export function createNativeLoginItem(adapter: LoginItemAdapter, platform: NodeJ
     getStatus({ t }) {
       if (platform === 'darwin') {
         const { openAtLogin, status } = adapter.getLoginItemSettings();
-        const sentence = status === 'requires-approval' ? t('settings.login.approve') : null;
-        return Promise.resolve({ on: openAtLogin, fixed: false, sentence });
+        const message = status === 'requires-approval' ? t('settings.login.approve') : null;
+        return Promise.resolve({ on: openAtLogin, fixed: false, sentence: message });
       }
       const items = adapter.getLoginItemSettings({ args });
       // Users can disable the installer's machine-wide entry only in Windows itself.

@@ -38,10 +38,10 @@ export function dueAt(batch: Batch): number | null {
 }
 
 /** Returns the individual notifications, or one summary if there are too many. */
-export function summarise({ items: kept, finished, low }: Batch): readonly AppNotification[] {
-  return finished + low <= MAX_INDIVIDUAL ? kept : [{ kind: 'summary', finished, low }];
+export function summarise({ items, finished, low }: Batch): readonly AppNotification[] {
+  return finished + low <= MAX_INDIVIDUAL ? items : [{ kind: 'summary', finished, low }];
 }
 
-function isEmpty({ items: kept }: Batch): boolean {
-  return kept.length === 0;
+function isEmpty({ items }: Batch): boolean {
+  return items.length === 0;
 }

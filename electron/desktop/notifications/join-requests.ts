@@ -26,9 +26,9 @@ export function observeJoinRequests(
   const pending = membership?.requests ?? [];
   const known = new Set(pending.map(({ id }) => id));
   const added = pending.find(({ id }) => !requests.known.has(id));
-  const { notifiedAt: toldAt } = requests;
-  if (added === undefined || (toldAt !== null && now - toldAt < MIN_INTERVAL_MS)) {
-    return { requests: { known, notifiedAt: toldAt }, notification: null };
+  const { notifiedAt } = requests;
+  if (added === undefined || (notifiedAt !== null && now - notifiedAt < MIN_INTERVAL_MS)) {
+    return { requests: { known, notifiedAt }, notification: null };
   }
   return { requests: { known, notifiedAt: now }, notification: { kind: 'asks', name: added.name } };
 }

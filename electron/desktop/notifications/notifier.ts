@@ -28,7 +28,7 @@ export type NotifierOptions = Readonly<{
 const MAX_RETAINED = 20;
 
 export function createNotifier({
-  adapter: kit,
+  adapter,
   icon,
   show,
   log,
@@ -36,8 +36,8 @@ export function createNotifier({
   const retained = new Set<unknown>();
   return ({ title, body }) => {
     try {
-      if (!kit.isSupported()) return;
-      const notification = kit.create({ title, body, ...(icon === undefined ? {} : { icon }) });
+      if (!adapter.isSupported()) return;
+      const notification = adapter.create({ title, body, ...(icon === undefined ? {} : { icon }) });
       const release = () => retained.delete(notification);
       notification.on('click', () => {
         release();

@@ -35,18 +35,18 @@ export const INITIAL_QUORUM_STATE: QuorumState = { reported: null, pending: null
 export function observeHealth(quorum: QuorumState, health: Health, now: number): QuorumState {
   const writable = WRITABLE[health.mode];
   if (writable === null) return quorum;
-  const { reported: told, pending: other } = quorum;
-  if (told === null) return { ...quorum, reported: writable };
-  if (writable === told) return { ...quorum, pending: null };
+  const { reported, pending } = quorum;
+  if (reported === null) return { ...quorum, reported: writable };
+  if (writable === reported) return { ...quorum, pending: null };
   // Use the latest health to name the missing workstations, but keep the original start time.
-  return { ...quorum, pending: { health, since: other?.since ?? now } };
+  return { ...quorum, pending: { health, since: pending?.since ?? now } };
 }
 
 /** Returns when the pending change is due, or null if there is none. */
-export function dueAt({ pending: other, reportTimes: lately }: QuorumState): number | null {
-  if (other === null) return null;
-  const recent = lately.filter((at) => other.since - at < BACKOFF_WINDOW_MS).length;
-  return other.since + Math.min(BASE_DELAY_MS * BACKOFF_FACTOR ** recent, MAX_DELAY_MS);
+export function dueAt({ pending, reportTimes }: QuorumState): number | null {
+  if (pending === null) return null;
+  const recent = reportTimes.filter((at) => pending.since - at < BACKOFF_WINDOW_MS).length;
+  return pending.since + Math.min(BASE_DELAY_MS * BACKOFF_FACTOR ** recent, MAX_DELAY_MS);
 }
 
 /** Returns the notification due at `now`, if any, and the next state. */
@@ -56,13 +56,13 @@ export function takeDue(
 ): Readonly<{ quorum: QuorumState; notifications: readonly QuorumNotification[] }> {
   const due = dueAt(quorum);
   if (due === null || due > now || quorum.pending === null) return { quorum, notifications: [] };
-  const { pending: other, reported: told, reportTimes: lately } = quorum;
+  const { pending, reported, reportTimes } = quorum;
   return {
     quorum: {
-      reported: told !== true,
+      reported: reported !== true,
       pending: null,
-      reportTimes: [...lately.filter((at) => now - at < BACKOFF_WINDOW_MS), now],
+      reportTimes: [...reportTimes.filter((at) => now - at < BACKOFF_WINDOW_MS), now],
     },
-    notifications: [{ kind: told === true ? 'lost' : 'back', health: other.health }],
+    notifications: [{ kind: reported === true ? 'lost' : 'back', health: pending.health }],
   };
 }

@@ -13,8 +13,8 @@ function setup(workstation: FakeWorkstation) {
   const window = { isWatched: false, words: ENGLISH, unwanted: new Set<NoticeKind>() };
   const stop = watchNotifications(workstation, {
     notify: ({ title }) => titles.push(title),
-    isWatched: () => window.isWatched,
-    words: () => window.words,
+    isFocused: () => window.isWatched,
+    translator: () => window.words,
     isEnabled: (kind) => !window.unwanted.has(kind),
   });
   return { titles, window, stop };

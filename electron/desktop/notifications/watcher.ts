@@ -8,8 +8,8 @@ import { formatNotification, type NotificationText } from './format.ts';
 export type NotificationOptions = Readonly<{
   notify: (text: NotificationText) => void;
   /** Notifications are suppressed while the window has focus. */
-  isWatched: () => boolean;
-  words: () => Translator;
+  isFocused: () => boolean;
+  translator: () => Translator;
   /** Checked for each notification. */
   isEnabled: (kind: NoticeKind) => boolean;
 }>;
@@ -17,9 +17,9 @@ export type NotificationOptions = Readonly<{
 /** Notifies of future changes only, not of the current state. Returns a function that stops watching. */
 export function watchNotifications(
   workstation: Pick<Workstation, 'shop' | 'watch' | 'watchHealth' | 'health'>,
-  { notify, isWatched, words, isEnabled: wanted }: NotificationOptions,
+  { notify, isFocused, translator, isEnabled }: NotificationOptions,
 ): () => void {
-  const rules = new NotificationRules(wanted);
+  const rules = new NotificationRules(isEnabled);
   let timer: NodeJS.Timeout | undefined;
   let scheduledAt: number | null = null;
   const now = () => performance.now();
@@ -34,9 +34,9 @@ export function watchNotifications(
   const deliver = () => {
     scheduledAt = null;
     const notifications = rules.takeDue(now());
-    if (!isWatched())
+    if (!isFocused())
       for (const notification of notifications)
-        notify(formatNotification(words(), notification, workstation.shop));
+        notify(formatNotification(translator(), notification, workstation.shop));
     schedule();
   };
 

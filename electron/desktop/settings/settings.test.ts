@@ -14,7 +14,7 @@ beforeEach(async () => {
 afterEach(() => rm(folder, { recursive: true, force: true }));
 
 it('defaults to the system language with all notifications on', () => {
-  expect(openSettings(file()).now()).toEqual({
+  expect(openSettings(file()).get()).toEqual({
     language: 'system',
     notices: { finished: true, low: true, asks: true, majority: true, summary: true },
   });
@@ -23,22 +23,22 @@ it('defaults to the system language with all notifications on', () => {
 it('applies a change immediately, notifies listeners and persists it', async () => {
   const settings = openSettings(file());
   const languages: string[] = [];
-  const stop = settings.follow(({ language }) => languages.push(language));
-  const saved = settings.change({ language: 'de' });
-  expect(settings.now().language).toBe('de');
+  const stop = settings.subscribe(({ language }) => languages.push(language));
+  const saved = settings.update({ language: 'de' });
+  expect(settings.get().language).toBe('de');
   await saved;
   stop();
-  await settings.change({ notice: 'low', told: false });
+  await settings.update({ notice: 'low', told: false });
   expect(languages).toEqual(['de']);
-  const reloaded = openSettings(file()).now();
+  const reloaded = openSettings(file()).get();
   expect(reloaded).toEqual({ language: 'de', notices: { ...DEFAULT_SETTINGS.notices, low: false } });
   expect(await readdir(folder)).toEqual(['settings.json']);
 });
 
 it('persists the last of several concurrent changes', async () => {
   const settings = openSettings(file());
-  await Promise.all((['de', 'en', 'system', 'de'] as const).map((language) => settings.change({ language })));
-  expect(openSettings(file()).now().language).toBe('de');
+  await Promise.all((['de', 'en', 'system', 'de'] as const).map((language) => settings.update({ language })));
+  expect(openSettings(file()).get().language).toBe('de');
   expect(await readdir(folder)).toEqual(['settings.json']);
 });
 
@@ -54,16 +54,16 @@ it.each([
   ],
 ])('keeps only the valid parts of %s', async (text, expected) => {
   await writeFile(file(), text);
-  expect(openSettings(file()).now()).toEqual(expected);
+  expect(openSettings(file()).get()).toEqual(expected);
 });
 
 it('applies the change but rejects if it cannot be saved', async () => {
   const settings = openSettings(join(folder, 'nowhere', 'settings.json'));
-  await expect(settings.change({ language: 'de' })).rejects.toThrow(/ENOENT/);
-  expect(settings.now().language).toBe('de');
+  await expect(settings.update({ language: 'de' })).rejects.toThrow(/ENOENT/);
+  expect(settings.get().language).toBe('de');
 });
 
 it('writes human-readable JSON', async () => {
-  await openSettings(file()).change({ language: 'en' });
+  await openSettings(file()).update({ language: 'en' });
   expect(await readFile(file(), 'utf8')).toContain('\n  "language": "en"');
 });

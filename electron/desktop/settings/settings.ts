@@ -4,13 +4,13 @@ import { DesktopSettings, type SettingsChange, DEFAULT_SETTINGS } from '../../..
 import { writeFileAtomic } from '../../platform/atomic-write.ts';
 
 export type Settings = Readonly<{
-  now: () => DesktopSettings;
+  get: () => DesktopSettings;
   /**
    * Applies the change immediately and resolves once it is saved. Rejects with the OS error if saving fails.
    */
-  change: (change: SettingsChange) => Promise<void>;
+  update: (change: SettingsChange) => Promise<void>;
   /** Calls `listener` after each change. Returns an unsubscribe function. */
-  follow: (listener: (settings: DesktopSettings) => void) => () => void;
+  subscribe: (listener: (settings: DesktopSettings) => void) => () => void;
 }>;
 
 export function applyChange(settings: DesktopSettings, change: SettingsChange): DesktopSettings {
@@ -24,8 +24,8 @@ export function openSettings(file: string): Settings {
   let lastWrite: Promise<void> = Promise.resolve();
   const listeners = new Set<(settings: DesktopSettings) => void>();
   return {
-    now: () => settings,
-    change(change) {
+    get: () => settings,
+    update(change) {
       settings = applyChange(settings, change);
       for (const listener of listeners) listener(settings);
       // Serialise writes so that the latest wins.
@@ -33,7 +33,7 @@ export function openSettings(file: string): Settings {
       lastWrite = saved.catch(() => undefined);
       return saved;
     },
-    follow(listener) {
+    subscribe(listener) {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },

@@ -11,8 +11,8 @@ function createMemorySettings(initial: DesktopSettings) {
   let current = initial;
   const listeners: ((settings: DesktopSettings) => void)[] = [];
   return {
-    now: () => current,
-    follow: (listener: (settings: DesktopSettings) => void) => {
+    get: () => current,
+    subscribe: (listener: (settings: DesktopSettings) => void) => {
       listeners.push(listener);
       return () => undefined;
     },
@@ -25,7 +25,10 @@ function createMemorySettings(initial: DesktopSettings) {
 
 it('uses the chosen language with a matching system locale', () => {
   const translator = (language: DesktopSettings['language'], ...preferred: string[]) =>
-    createTranslatorStore(createMemorySettings({ ...DEFAULT_SETTINGS, language }), () => preferred).words();
+    createTranslatorStore(
+      createMemorySettings({ ...DEFAULT_SETTINGS, language }),
+      () => preferred,
+    ).translator();
   expect(translator('system', 'fr-FR', 'de-AT')).toMatchObject({ language: 'de', locale: 'de-AT' });
   expect(translator('en', 'de-AT', 'en-GB')).toMatchObject({ language: 'en', locale: 'en-GB' });
   expect(translator('system', 'C')).toMatchObject({ language: 'en', locale: 'en' });
@@ -35,7 +38,7 @@ it('notifies listeners only when the language changes', () => {
   const settings = createMemorySettings(DEFAULT_SETTINGS);
   const translator = createTranslatorStore(settings, () => ['en-GB']);
   const labels: string[] = [];
-  translator.follow(({ t }) => labels.push(t('desktop.trouble.quit')));
+  translator.subscribe(({ t }) => labels.push(t('desktop.trouble.quit')));
   settings.change({ notice: 'low', told: false });
   settings.change({ language: 'de' });
   settings.change({ language: 'de' });

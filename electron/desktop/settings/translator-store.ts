@@ -5,28 +5,28 @@ import type { Settings } from './settings.ts';
 
 export type TranslatorStore = Readonly<{
   /** Returns the current translator. */
-  words: () => Translator;
+  translator: () => Translator;
   /** Calls `listener` when the language changes. Returns an unsubscribe function. */
-  follow: (listener: (translator: Translator) => void) => () => void;
+  subscribe: (listener: (translator: Translator) => void) => () => void;
 }>;
 
 /** @param preferred the system's BCP 47 tags, most preferred first */
 export function createTranslatorStore(
-  settings: Pick<Settings, 'now' | 'follow'>,
+  settings: Pick<Settings, 'get' | 'subscribe'>,
   preferred: () => readonly string[],
 ): TranslatorStore {
   const listeners = new Set<(translator: Translator) => void>();
-  const currentLocale = () => resolveLocale(settings.now().language, preferred());
+  const currentLocale = () => resolveLocale(settings.get().language, preferred());
   let translator = createTranslator(currentLocale());
-  settings.follow(() => {
+  settings.subscribe(() => {
     const { language, locale } = currentLocale();
     if (language === translator.language && locale === translator.locale) return;
     translator = createTranslator({ language, locale });
     for (const listener of listeners) listener(translator);
   });
   return {
-    words: () => translator,
-    follow(listener) {
+    translator: () => translator,
+    subscribe(listener) {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },

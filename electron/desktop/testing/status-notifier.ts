@@ -147,7 +147,7 @@ export class PanelItem {
   /** Clicks the menu entry that starts with `label`. */
   async clickMenuItem(label: string): Promise<void> {
     const entry = (await this.#entries()).find((item) => item.label.startsWith(label));
-    if (entry?.isEnabled !== true) throw new Error(`the menu has no ${label} that can be pressed`);
+    if (entry?.isEnabled !== true) throw new Error(`the menu has no enabled item ${label}`);
     const path = await this.#menuPath();
     const body = [entry.id, 'clicked', new Variant('i', 0), 0];
     // Do not wait for a reply: a quitting app sends none.

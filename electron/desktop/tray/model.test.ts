@@ -97,11 +97,11 @@ describe('trayView', () => {
   });
 
   it('shows at most two health warnings', () => {
-    const findings = ['One record was damaged.', 'Two were.', 'Three were.'].map(
+    const warnings = ['One record was damaged.', 'Two were.', 'Three were.'].map(
       (what) => ({ code: 'records', what }) as const,
     );
-    expect(labels(viewOf({ findings })).slice(1, 4)).toEqual([
-      ...findings.slice(0, 2).map(({ what }) => `A problem was found in this workstation’s data: ${what}`),
+    expect(labels(viewOf({ findings: warnings })).slice(1, 4)).toEqual([
+      ...warnings.slice(0, 2).map(({ what }) => `A problem was found in this workstation’s data: ${what}`),
       'No jobs printing or queued',
     ]);
   });

@@ -38,11 +38,11 @@ const ICON: Readonly<Record<Mode, TrayState>> = {
 
 /** Shown until the first health report. */
 export function startingView(translator: Translator): TrayView {
-  const sentence = translator.t('actions.tray.starting');
+  const message = translator.t('actions.tray.starting');
   return {
     icon: 'starting',
-    tooltip: sentence,
-    menu: [textItem(sentence), SEPARATOR, ...actionItems(translator, null)],
+    tooltip: message,
+    menu: [textItem(message), SEPARATOR, ...actionItems(translator, null)],
   };
 }
 
@@ -59,7 +59,7 @@ export function failedView(translator: Translator, reason: string): TrayView {
 export function trayView(translator: Translator, rawHealth: Health, counts: JobCounts): TrayView {
   const { t } = translator;
   const health = sanitiseNames(rawHealth);
-  const { sentence } = formatShopHealth(translator, health);
+  const { sentence: message } = formatShopHealth(translator, health);
   const names = formatNeededWorkstations(translator, health);
   const warnings = health.findings
     .slice(0, MAX_WARNINGS)
@@ -67,11 +67,11 @@ export function trayView(translator: Translator, rawHealth: Health, counts: JobC
   return {
     icon: ICON[health.mode],
     tooltip: sanitiseLine(
-      health.shop === '' ? sentence : t('actions.tray.inShop', { shop: health.shop, sentence }),
+      health.shop === '' ? message : t('actions.tray.inShop', { shop: health.shop, sentence: message }),
       MAX_TOOLTIP_LENGTH,
     ),
     menu: [
-      textItem(sentence),
+      textItem(message),
       ...(names === null ? [] : [textItem(t('actions.tray.switchOn', { names }))]),
       ...(health.membership?.requests ?? []).map(({ name }) =>
         textItem(t('actions.tray.wantsToJoin', { name: sanitiseLine(name, MAX_NAME_LENGTH) })),

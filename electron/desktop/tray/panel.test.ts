@@ -13,7 +13,7 @@ function calls(count: number, command: [string, ...string[]], timeoutMs: number)
       stop();
       resolve(recorded);
     };
-    const stop = awaitPanel({ ready: call('ready'), late: call('late') }, command, timeoutMs);
+    const stop = awaitPanel({ onReady: call('ready'), onLateReady: call('late') }, command, timeoutMs);
   });
 }
 

@@ -7,9 +7,9 @@ import { spawn } from 'node:child_process';
 
 export type PanelCallbacks = Readonly<{
   /** Called once, when a panel is found or the wait times out. */
-  ready: () => void;
+  onReady: () => void;
   /** Called at most once, if a panel appears after `ready`. */
-  late: () => void;
+  onLateReady: () => void;
 }>;
 
 /** Gives up after 5 min: a panel rarely appears that long after login. */
@@ -26,7 +26,7 @@ const TIMEOUT_MS = 500;
 
 /** Always calls back asynchronously. Returns a function that cancels the wait. */
 export function awaitPanel(
-  { ready, late }: PanelCallbacks,
+  { onReady, onLateReady }: PanelCallbacks,
   command: readonly [string, ...string[]] = WAIT_COMMAND,
   timeoutMs = TIMEOUT_MS,
 ): () => void {
@@ -35,7 +35,7 @@ export function awaitPanel(
     if (isReady) return;
     isReady = true;
     clearTimeout(timer);
-    ready();
+    onReady();
   };
   const timer = setTimeout(markReady, timeoutMs);
   const [file, ...args] = command;
@@ -43,7 +43,7 @@ export function awaitPanel(
   child.unref();
   child.once('error', markReady);
   child.once('exit', (code) => {
-    if (isReady && code === 0) late();
+    if (isReady && code === 0) onLateReady();
     else markReady();
   });
   return () => {

@@ -41,7 +41,7 @@ function setup(platform: NodeJS.Platform = 'win32', { broken = false } = {}) {
     translator: ENGLISH,
     platform,
     icons: '/icons',
-    act: {
+    dispatch: {
       show: () => dispatched.push('show'),
       newJob: () => dispatched.push('newJob'),
       wall: () => dispatched.push('wall'),
@@ -132,16 +132,16 @@ describe('openTray on Linux', () => {
     const { tray, calls, panel } = setup('linux');
     tray.show(healthy);
     expect(calls()).toEqual([]);
-    panel().ready();
+    panel().onReady();
     expect(calls()).toEqual(['create /icons/tray-well.png', `tooltip ${healthy.tooltip}`, 'menu']);
   });
 
   it('recreates the icon for a late panel', () => {
     const { tray, calls, panel } = setup('linux');
-    panel().ready();
+    panel().onReady();
     tray.show(healthy);
     calls();
-    panel().late();
+    panel().onLateReady();
     expect(calls()).toEqual(['destroy', 'create /icons/tray-well.png', `tooltip ${healthy.tooltip}`, 'menu']);
     tray.close();
     expect(calls()).toEqual(['stop waiting', 'destroy']);

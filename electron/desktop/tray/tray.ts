@@ -22,7 +22,7 @@ export type TrayOptions = Readonly<{
   platform: NodeJS.Platform;
   /** Directory of the generated icons. */
   icons: string;
-  act: Readonly<Record<TrayAction, () => void>>;
+  dispatch: Readonly<Record<TrayAction, () => void>>;
   log: Logger;
   /** Overrides Linux panel detection. */
   panel?: (events: PanelCallbacks) => () => void;
@@ -38,15 +38,15 @@ export type TrayHandle = Readonly<{
  * Chromium looks for a panel once and only re-registers if it found one.
  */
 export function openTray(options: TrayOptions): TrayHandle {
-  const { adapter: kit, platform, icons, act: actions, log, translator: words } = options;
+  const { adapter, platform, icons, dispatch: actions, log, translator } = options;
   const isMac = platform === 'darwin';
-  let view = startingView(words);
+  let view = startingView(translator);
   let rendered: Partial<TrayView> = {};
   let tray: ReturnType<TrayAdapter['createTray']> | null = null;
 
   const image = ({ icon }: TrayView) =>
-    kit.loadImage(join(icons, isMac ? templateIcon(icon) : colourIcon(icon)));
-  const menu = ({ menu: items }: TrayView) => kit.buildMenu(items.map((item) => menuItem(item, actions)));
+    adapter.loadImage(join(icons, isMac ? templateIcon(icon) : colourIcon(icon)));
+  const menu = ({ menu: items }: TrayView) => adapter.buildMenu(items.map((item) => menuItem(item, actions)));
 
   const render = () => {
     if (tray === null) return;
@@ -67,7 +67,7 @@ export function openTray(options: TrayOptions): TrayHandle {
   const create = () => {
     try {
       remove();
-      tray = kit.createTray(image(view));
+      tray = adapter.createTray(image(view));
       rendered = { icon: view.icon };
       // On macOS a click already opens the menu.
       if (!isMac) tray.on('click', actions.show);
@@ -78,7 +78,7 @@ export function openTray(options: TrayOptions): TrayHandle {
   };
 
   const waitForPanel = options.panel ?? (platform === 'linux' ? awaitPanel : null);
-  const stopWaiting = waitForPanel?.({ ready: create, late: create });
+  const stopWaiting = waitForPanel?.({ onReady: create, onLateReady: create });
   if (waitForPanel === null) create();
   return {
     show: (next) => {
@@ -92,7 +92,7 @@ export function openTray(options: TrayOptions): TrayHandle {
   };
 }
 
-function menuItem(item: TrayItem, actions: TrayOptions['act']): MenuItemConstructorOptions {
+function menuItem(item: TrayItem, actions: TrayOptions['dispatch']): MenuItemConstructorOptions {
   switch (item.kind) {
     case 'separator':
       return { type: 'separator' };

@@ -49,7 +49,7 @@ export class LanNode {
   }
 
   /** The peers that the node last reported. */
-  seen(): readonly DiscoveredPeer[] {
+  peers(): readonly DiscoveredPeer[] {
     const [line] = /^seen .*\n(?![^]*^seen .*\n)/m.exec(this.#process.stdout) ?? [];
     return line === undefined ? [] : (JSON.parse(line.slice('seen '.length)) as DiscoveredPeer[]);
   }
@@ -62,13 +62,13 @@ export class LanNode {
   /** Waits until the node sees exactly these peers. Returns the elapsed ms. */
   async waitForPeers(nodes: readonly string[], timeoutMs = TIMEOUT_MS): Promise<number> {
     const wanted = [...nodes].sort().join();
-    const names = () => this.seen().map(({ node }) => node);
+    const names = () => this.peers().map(({ node }) => node);
     return this.#waitFor(`${wanted} seen`, () => names().sort().join() === wanted, names, timeoutMs);
   }
 
   /** Waits until the node sees the peer at these hosts, in this order. Returns the elapsed ms. */
   async waitForHosts(node: string, hosts: readonly string[]): Promise<number> {
-    const currentHosts = () => this.seen().find((peer) => peer.node === node)?.hosts ?? [];
+    const currentHosts = () => this.peers().find((peer) => peer.node === node)?.hosts ?? [];
     return this.#waitFor(
       `${node} at ${hosts.join()}`,
       () => currentHosts().join() === hosts.join(),

@@ -22,7 +22,7 @@ export type Stats = Readonly<{
 const print = (label: string, value: unknown) =>
   void process.stdout.write(`${label} ${JSON.stringify(value)}\n`);
 const discovery = createDiscovery(JSON.parse(process.argv[2] ?? '{}') as DiscoveryOptions);
-discovery.watch(() => print('seen', discovery.seen()));
+discovery.watch(() => print('seen', discovery.peers()));
 // Like discovery's own timers and sockets, this does not keep the process alive.
 const delay = monitorEventLoopDelay({ resolution: 1 });
 

@@ -76,7 +76,7 @@ describe('self-signed certificate', () => {
     ['the machine has another address', { ...NAMES, addresses: ['10.0.0.7'] }, 0],
     ['it expires within a month', NAMES, 370 * DAY],
     ['it is not yet valid', NAMES, -10 * DAY],
-  ])('is renewed with the same key when %s', async (_when, names, offsetMs) => {
+  ])('is renewed with the same key when %s', async (_label, names, offsetMs) => {
     const first = await createSelfSignedSource(directory)(NAMES);
     const second = await createSelfSignedSource(directory, () => Date.now() + offsetMs)(names);
     expect(second.cert).not.toBe(first.cert);
@@ -95,7 +95,7 @@ describe('self-signed certificate', () => {
         return JSON.stringify({ ...(JSON.parse(text) as object), key });
       },
     ],
-  ])('is regenerated if the file has %s', async (_what, corrupt) => {
+  ])('is regenerated if the file has %s', async (_label, corrupt) => {
     const first = await createSelfSignedSource(directory)(NAMES);
     const text = await readFile(file, 'utf8');
     await rm(file);

@@ -145,7 +145,7 @@ describe('devices.json', () => {
     ['the wrong shape', '{"format":1,"devices":[{"id":"x"}]}', /is damaged: restore it from a backup/],
     ['extended with unknown fields', '{"format":1,"devices":[],"more":1}', /is damaged/],
     ['from a newer version', '{"format":2,"devices":[]}', /newer version of PrintRaft: please update/],
-  ])('is rejected and left untouched if it is %s', async (_what, text, message) => {
+  ])('is rejected and left untouched if it is %s', async (_label, text, message) => {
     await writeFile(file, text);
     const opening = open();
     await expect(opening).rejects.toBeInstanceOf(DevicesError);

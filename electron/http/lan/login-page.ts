@@ -95,7 +95,7 @@ code { font-size: 0.95em; }
 <main>
 <h1>${t('device.heading')}</h1>
 <p>${t('device.explained', { command: '<code>printraft devices add NAME</code>' })}</p>
-<p role="status" id="said" data-moment="${t('device.moment')}" data-silent="${t('device.silent')}" data-401="${t('device.unknown')}" data-429="${t('device.tooMany')}"></p>
+<p role="status" id="status" data-moment="${t('device.moment')}" data-silent="${t('device.silent')}" data-401="${t('device.unknown')}" data-429="${t('device.tooMany')}"></p>
 <form method="post" action="${SESSION_PATH}">
 <label for="token">${t('device.token')}</label>
 <input id="token" name="token" type="password" autocomplete="off" required maxlength="256">
@@ -110,22 +110,22 @@ code { font-size: 0.95em; }
 
 const SCRIPT = `'use strict';
 (() => {
-  const said = document.getElementById('said');
-  const say = (text) => { said.textContent = text; };
+  const status = document.getElementById('status');
+  const showStatus = (text) => { status.textContent = text; };
   const enter = () => location.replace('/');
 
   async function exchange(token) {
-    say(said.dataset.moment);
+    showStatus(status.dataset.moment);
     try {
-      const answer = await fetch('${SESSION_PATH}', {
+      const response = await fetch('${SESSION_PATH}', {
         method: 'POST',
         headers: { 'content-type': 'application/json' },
         body: JSON.stringify({ token }),
       });
-      if (answer.ok) enter();
-      else say(said.dataset[answer.status] ?? (await answer.json()).error);
+      if (response.ok) enter();
+      else showStatus(status.dataset[response.status] ?? (await response.json()).error);
     } catch {
-      say(said.dataset.silent);
+      showStatus(status.dataset.silent);
     }
   }
 
@@ -136,8 +136,8 @@ const SCRIPT = `'use strict';
     exchange(match[1]);
   } else if (sessionStorage.getItem('printraft-entered') === null) {
     // Cross-site links omit the cookie, so retry from this origin, but only once.
-    fetch('${SESSION_PATH}').then((answer) => {
-      if (!answer.ok) return;
+    fetch('${SESSION_PATH}').then((response) => {
+      if (!response.ok) return;
       sessionStorage.setItem('printraft-entered', 'yes');
       enter();
     }, () => undefined);

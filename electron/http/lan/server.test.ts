@@ -60,7 +60,7 @@ describe('bearer token client', () => {
   });
 
   it('gets 405 with Allow only when authenticated and only for API routes', async () => {
-    const served = await serveTablet({ consoleDirectory: createUiDir() });
+    const served = await serveTablet({ uiDirectory: createUiDir() });
     const statusAndAllow = async (method: string, path: string, headers: object = served.bearer) => {
       const response = await callLan(served, method, path, { ...headers });
       return [response.status, response.headers.allow];
@@ -140,7 +140,7 @@ describe('browser', () => {
   });
 
   it('loads the UI, opens a WebSocket and writes with only the cookie', async () => {
-    const served = await serveTablet({ consoleDirectory: createUiDir() });
+    const served = await serveTablet({ uiDirectory: createUiDir() });
     const [cookie = ''] = (await logIn(served)).split(';');
     const page = await callLan(served, 'GET', '/', { ...navigation, cookie });
     expect(page.text).toContain('<title>Shop');

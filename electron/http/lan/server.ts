@@ -40,7 +40,7 @@ export type LanOptions = Readonly<{
   /** 0 picks a free port. */
   port: number;
   /** Directory of the built web UI, if any. */
-  consoleDirectory: string | null;
+  uiDirectory: string | null;
   build: string;
   devices: DeviceStore;
   certificate: CertificateSource;
@@ -99,7 +99,7 @@ export async function startLanServer(options: LanOptions): Promise<LanServer> {
   registerV1(app, workstation, build);
   registerV2(app, workstation, build, { log, imports: options.imports });
   if (options.metrics !== undefined) registerMetrics(app, options.metrics);
-  await registerWebUi(app, options.consoleDirectory);
+  await registerWebUi(app, options.uiDirectory);
   const closeSockets = serveWebSockets(app.server, authorise, workstation, build, log);
   const closeApp = createCloser(app, 'secureConnection');
 

@@ -54,7 +54,7 @@ describe('pipelining', () => {
   it.each([
     ['a malformed path', () => request('GET /%zz')],
     ['an unknown expectation', () => request('GET /peers', { expect: 'much' })],
-  ])('also counts and orders requests with %s', async (_what, badRequest) => {
+  ])('also counts and orders requests with %s', async (_label, badRequest) => {
     const few = await text(send(badRequest(), badRequest(), request('GET /peers', { connection: 'close' })));
     expect(few.match(/HTTP\/1.1 \d/g)).toEqual(['HTTP/1.1 4', 'HTTP/1.1 4', 'HTTP/1.1 2']);
     await ended(send(request('GET /api/v2/events'), ...ids(MAX_PIPELINED + 1).map(badRequest)));

@@ -9,7 +9,7 @@ import type {
 } from 'fastify';
 import { hasZodFastifySchemaValidationErrors, type ZodTypeProvider } from 'fastify-type-provider-zod';
 import type { z } from 'zod';
-import { formatIssue as wordIssue } from '../../api/clients/format-issues.ts';
+import { formatIssue as formatSchemaIssue } from '../../api/clients/format-issues.ts';
 import { HttpError } from '../errors.ts';
 
 /** A Fastify instance whose handlers are typed by their zod schemas. */
@@ -84,7 +84,7 @@ function formatIssue(issue: Issue, input: unknown): string {
   if (issue.code === 'invalid_union' && Array.isArray(options))
     return `must be one of ${options.map(String).join(', ')}`;
   if (issue.code === 'unrecognized_keys') return `does not accept ${issue.keys.slice(0, 3).join(', ')}`;
-  return wordIssue(issue);
+  return formatSchemaIssue(issue);
 }
 
 function valueAt(input: unknown, path: readonly PropertyKey[]): unknown {

@@ -35,11 +35,11 @@ const encodeEvent = (to: number, data: string) => Buffer.from(`id: ${to}\nevent:
  */
 function* serialiseBatch(
   { from, to }: BufferEntry,
-  { changes, filings }: ChangeBatch,
+  { changes, filings: appends }: ChangeBatch,
   maxLength: number,
 ): Generator<undefined, string> {
   let data = `{"from":${from},"to":${to}`;
-  for (const [name, list] of Object.entries({ changes, filings })) {
+  for (const [name, list] of Object.entries({ changes, filings: appends })) {
     data += `,"${name}":[`;
     for (const [i, record] of list.entries()) {
       data += (i === 0 ? '' : ',') + JSON.stringify(record);

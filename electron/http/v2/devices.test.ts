@@ -37,7 +37,7 @@ beforeEach(async () => {
     workstation: createSolo(),
     host: '127.0.0.1',
     port: 0,
-    consoleDirectory: null,
+    uiDirectory: null,
     build: 'test',
     devices: deviceContext,
     imports: createConcurrencyLimit(),
@@ -115,7 +115,7 @@ describe('errors', () => {
     ['a name with terminal escapes', { name: '\u001b[2J' }, /control characters/],
     ['an unknown field', { name: 'x', token: 'mine' }, /token/],
     ['a non-object body', [], /Body/],
-  ])('returns 400 for %s', async (_what, body, reason) => {
+  ])('returns 400 for %s', async (_label, body, reason) => {
     await expectProblem(request('POST', '', body), 400, reason);
     expect(devices.list()).toEqual([]);
   });

@@ -128,8 +128,8 @@ export function examples(): readonly Example[] {
     index += 1;
     const call = requestFor(step);
     const meta = { at: START + position * MINUTE, index, version: RULES_VERSION, actor: ACTOR };
-    const { answer, changes, filings } = apply(tables, call.command, meta);
-    tables.commit(changes, filings);
+    const { answer, changes, filings: appends } = apply(tables, call.command, meta);
+    tables.commit(changes, appends);
     const { method, path, params, body } = call;
     const request = { ...label, method, path, params, body };
     if (!answer.ok) {

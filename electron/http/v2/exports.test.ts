@@ -14,14 +14,14 @@ async function largeShop(stallTimeoutMs?: number) {
   const day = new JobFixture();
   for (let n = 0; n < 200; n++) day.put(job(`J-${n}`, { note: 'n'.repeat(100_000) }));
   const shop = day.tables;
-  const kept = { now: 0 };
-  const takeSnapshot = shop.still.bind(shop);
-  vi.spyOn(shop, 'still').mockImplementation(() => {
+  const openSnapshots = { now: 0 };
+  const takeSnapshot = shop.readSnapshot.bind(shop);
+  vi.spyOn(shop, 'readSnapshot').mockImplementation(() => {
     const snapshot = takeSnapshot();
     const end = snapshot.end.bind(snapshot);
-    kept.now += 1;
+    openSnapshots.now += 1;
     vi.spyOn(snapshot, 'end').mockImplementation(() => {
-      kept.now -= 1;
+      openSnapshots.now -= 1;
       end();
     });
     return snapshot;
@@ -35,57 +35,57 @@ async function largeShop(stallTimeoutMs?: number) {
     return app.close();
   });
   /** Resolves with the headers, leaving the body unread. */
-  const ask = async (path = 'export', method = 'GET') => {
+  const request = async (path = 'export', method = 'GET') => {
     const [response] = (await once(get(`${url}/api/v2/${path}`, { method }), 'response')) as [
       IncomingMessage,
     ];
     return response.on('error', () => undefined);
   };
-  return { ask, kept };
+  return { ask: request, kept: openSnapshots };
 }
 
 it('returns 503 over the concurrency limit until an export ends', async () => {
-  const { ask, kept } = await largeShop();
-  const [first] = await Promise.all(Array.from({ length: MAX_EXPORTS }, () => ask()));
+  const { ask: request, kept: openSnapshots } = await largeShop();
+  const [first] = await Promise.all(Array.from({ length: MAX_EXPORTS }, () => request()));
   for (const path of ['export', 'export/jobs'])
-    expect(await ask(path)).toMatchObject({ statusCode: 503, headers: { 'retry-after': '2' } });
-  expect(kept.now).toBe(MAX_EXPORTS);
+    expect(await request(path)).toMatchObject({ statusCode: 503, headers: { 'retry-after': '2' } });
+  expect(openSnapshots.now).toBe(MAX_EXPORTS);
   first?.destroy();
-  await eventually(() => kept.now).toBe(MAX_EXPORTS - 1);
-  expect((await ask()).statusCode).toBe(200);
+  await eventually(() => openSnapshots.now).toBe(MAX_EXPORTS - 1);
+  expect((await request()).statusCode).toBe(200);
 });
 
 it('frees the slot of a completed export', async () => {
-  const { ask } = await largeShop();
+  const { ask: request } = await largeShop();
   for (let n = 0; n <= MAX_EXPORTS; n++) {
-    const response = await ask('export/printers');
+    const response = await request('export/printers');
     expect(response.statusCode).toBe(200);
     await once(response.resume(), 'end');
   }
 });
 
 it('does not generate the body for HEAD', async () => {
-  const { ask, kept } = await largeShop();
+  const { ask: request, kept: openSnapshots } = await largeShop();
   for (let n = 0; n < 3 * MAX_EXPORTS; n++) {
-    (await ask('export', 'HEAD')).resume();
-    expect(kept.now).toBeLessThanOrEqual(1);
+    (await request('export', 'HEAD')).resume();
+    expect(openSnapshots.now).toBeLessThanOrEqual(1);
   }
-  await eventually(() => kept.now).toBe(0);
+  await eventually(() => openSnapshots.now).toBe(0);
 });
 
 it('aborts a stalled export in a way the client can detect', async () => {
-  const { ask, kept } = await largeShop(300);
-  const response = await ask();
-  await eventually(() => kept.now).toBe(0);
+  const { ask: request, kept: openSnapshots } = await largeShop(300);
+  const response = await request();
+  await eventually(() => openSnapshots.now).toBe(0);
   await expect(once(response.resume(), 'end')).rejects.toThrow('aborted');
 });
 
 it('never aborts a slow export that keeps making progress', async () => {
-  const { ask } = await largeShop(60_000);
+  const { ask: request } = await largeShop(60_000);
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   onTestFinished(() => void vi.useRealTimers());
   let bytes = 0;
-  for await (const chunk of await ask()) {
+  for await (const chunk of await request()) {
     const { length } = chunk as Buffer;
     bytes += length;
     // 200 kB/s.

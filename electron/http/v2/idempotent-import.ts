@@ -40,7 +40,7 @@ export async function importOnce(request: ImportRequest): Promise<FilePlan> {
     const earlier = key.previousResults(workstation);
     const last = earlier.at(-1);
     if (last?.ok === true) {
-      const snapshot = workstation.shop.still();
+      const snapshot = workstation.shop.readSnapshot();
       try {
         return await buildResult(
           last,
@@ -82,11 +82,11 @@ type Contents = Partial<FilePlan> & Readonly<{ tables: readonly string[]; rows: 
 
 /** Reconstructs the result of this or an earlier import from the activity log. */
 async function buildResult(
-  { filed = [0, 0] }: Extract<CommandResult, { ok: true }>,
+  { filed: activityRange = [0, 0] }: Extract<CommandResult, { ok: true }>,
   { shop }: Workstation,
   { tables, rows, ...metadata }: Contents,
 ): Promise<FilePlan> {
-  const steps = importResultSteps(tables, rows, filed, shop.archive.activity);
+  const steps = importResultSteps(tables, rows, activityRange, shop.archive.activity);
   // Yield, because the whole file was applied in this turn.
   await exclusiveTurn();
   return { ...failedFilePlan([]), ...metadata, ...(await runInSlices(steps)) };
@@ -98,8 +98,8 @@ const tablesOf = (kind: FileKind) => (isSheet(kind) ? [SHEETS[kind].table] : TAB
 /** Returns a plan's rows without the predicted IDs. */
 function plannedContents(kind: FileKind, { creates, changes, same }: FilePlan): Contents {
   const rows = [...creates, ...changes.map((row) => ({ ...row, generated: false })), ...same].map(
-    ({ id, generated = false, ...place }: FileRow & { generated?: boolean }): SourceRow =>
-      generated ? { place } : { place, id },
+    ({ id, generated = false, ...position }: FileRow & { generated?: boolean }): SourceRow =>
+      generated ? { position } : { position, id },
   );
   return { tables: tablesOf(kind), rows };
 }
@@ -113,7 +113,7 @@ function* readContents({ kind, bytes }: ImportRequest, state: State): Generator<
     const [rows, next] = kind === 'everything' ? [same, creates.length + left] : [[...same, ...creates], 0];
     return {
       tables,
-      rows: rows.map(({ id, path = '' }) => ({ place: { path }, id })),
+      rows: rows.map(({ id, path = '' }) => ({ position: { path }, id })),
       warnings,
       leftOut,
       ...(next > 0 && { left: next }),
@@ -127,7 +127,7 @@ function* readContents({ kind, bytes }: ImportRequest, state: State): Generator<
     tables,
     rows: rows.map(({ line, given }): SourceRow => {
       const { id } = given;
-      return { place: { line }, ...(typeof id === 'string' ? { id } : {}) };
+      return { position: { line }, ...(typeof id === 'string' ? { id } : {}) };
     }),
     ignored,
   };
@@ -159,8 +159,8 @@ class ImportKey {
   /**
    * Returns the results of earlier attempts, in order. Throws if the client's key was used for another file.
    */
-  previousResults(workstation: Pick<Workstation, 'answers'>): readonly CommandResult[] {
-    const results = workstation.answers(this.#prefix);
+  previousResults(workstation: Pick<Workstation, 'resultsByKeyPrefix'>): readonly CommandResult[] {
+    const results = workstation.resultsByKeyPrefix(this.#prefix);
     for (const name of results.keys())
       if (!name.startsWith(`${this.#fileHash} `))
         throw new KeyReused('this Idempotency-Key was used for another file');

@@ -30,14 +30,14 @@ describe('row without an ID', () => {
       ['spool.edit', noted('S-0001', 'x')],
       ['spool.weigh', change('S-0001', { remainingMg: 1 }, { remainingMg: 0 })],
     );
-    expect(resultOf(['spools'], [{ place: { line: 2 } }], [0, 1], activities)).toEqual({
+    expect(resultOf(['spools'], [{ position: { line: 2 } }], [0, 1], activities)).toEqual({
       ...{ creates: [{ line: 2, id: 'S-0001' }], changes: [], same: [] },
     });
   });
 
   it('gets IDs in row order, yielding for each row', () => {
     const ids = ['S-0001', 'S-0002', 'S-0003'];
-    const rows = ids.map((_, line) => ({ place: { line } }));
+    const rows = ids.map((_, line) => ({ position: { line } }));
     const steps = () =>
       importResultSteps(['spools'], rows, [0, 1], archive(['spool.create', ...ids.map(created)]));
     expect([...steps()]).toHaveLength(1 + rows.length);
@@ -53,20 +53,20 @@ describe('row without an ID', () => {
       ['filament.retire', { ...product, before: product.after, after: product.before }],
       ['spool.edit', noted('S-0001', 'x')],
     );
-    expect(resultOf(['spools'], [{ place: { line: 2 } }], [0, 4], activities).creates).toEqual([
+    expect(resultOf(['spools'], [{ position: { line: 2 } }], [0, 4], activities).creates).toEqual([
       { line: 2, id: 'S-0001' },
     ]);
   });
 
   it('is omitted if no record was created', () => {
-    const rows = [{ place: { line: 2 } }, { place: { line: 3 } }];
+    const rows = [{ position: { line: 2 } }, { position: { line: 3 } }];
     const activities = archive(['spool.create', created('S-0001')]);
     expect(resultOf(['spools'], rows, [0, 1], activities).creates).toEqual([{ line: 2, id: 'S-0001' }]);
   });
 });
 
 describe('row with an ID', () => {
-  const row = { place: { line: 2 }, id: 'X1' };
+  const row = { position: { line: 2 }, id: 'X1' };
 
   it('is reported as created despite later edits', () => {
     const activities = archive(['spool.create', created('X1')], ['spool.edit', noted('X1', 'by hand')]);

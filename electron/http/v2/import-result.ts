@@ -4,7 +4,7 @@ import type { Activity, Archive } from '../../../shared/domain/model.ts';
 import type { Id } from '../../../shared/domain/text.ts';
 
 /** A row of the file. `id` is absent if the row has none. */
-export type SourceRow = Readonly<{ place: FilePosition; id?: Id }>;
+export type SourceRow = Readonly<{ position: FilePosition; id?: Id }>;
 export type ImportResult = Readonly<{
   creates: readonly FileRow[];
   changes: readonly FileRow[];
@@ -35,12 +35,12 @@ export function* importResultSteps(
   const explicitIds = new Set(rows.map(({ id }) => id));
   const generated = [...created].filter((id) => !explicitIds.has(id)).values();
   const result = { creates: [] as FileRow[], changes: [] as FileRow[], same: [] as FileRow[] };
-  for (const { place, id: explicitId } of rows) {
+  for (const { position, id: explicitId } of rows) {
     yield;
     const id = explicitId ?? generated.next().value;
     // A skipped row created nothing.
     if (id === undefined) continue;
-    result[created.has(id) ? 'creates' : changed.has(id) ? 'changes' : 'same'].push({ ...place, id });
+    result[created.has(id) ? 'creates' : changed.has(id) ? 'changes' : 'same'].push({ ...position, id });
   }
   return result;
 }

@@ -122,7 +122,7 @@ describe('POST', () => {
       { action: 'joinAt', name: 'a', address: { host: 'h', port: 70_000 } },
       /address\.port/,
     ],
-  ])('returns 400 without running the action for %s', async (_what, body, detail) => {
+  ])('returns 400 without running the action for %s', async (_label, body, detail) => {
     await expectProblem(send('POST', body), 400, detail);
     expect(served.solo.managed).toEqual([]);
   });

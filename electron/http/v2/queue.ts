@@ -56,7 +56,7 @@ export const readQueue = (shop: Shop, index: number, query: PageQuery): Promise<
 function* queueSteps(shop: Shop, index: number, { limit, cursor }: PageQuery): Generator<undefined, string> {
   const place = cursor === undefined ? null : decodeCursor(LIST, cursor);
   if (place !== null && (place.in !== 'table' || place.stage !== order.name)) throw badCursor();
-  const follows = place === null ? () => true : order.follows(place.after);
+  const follows = place === null ? () => true : order.afterCursor(place.after);
   const jobs = new Map([...shop.jobs].filter(([, job]) => order.includes(job)));
   const page = new Page(limit ?? DEFAULT_PAGE_SIZE);
   let lastKey: unknown;

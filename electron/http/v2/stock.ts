@@ -78,5 +78,5 @@ function afterCursor(cursor: string | undefined): (filament: Filament) => boolea
   if (cursor === undefined) return () => true;
   const position = decodeCursor(LIST, cursor);
   if (position.in !== 'table' || position.stage !== order.name) throw badCursor();
-  return order.follows(position.after);
+  return order.afterCursor(position.after);
 }

@@ -272,7 +272,7 @@ describe('validation', () => {
       { path: 'filament.product.material', message: 'is missing' },
     ]);
     expect(await errorsOf('/spools', { ...spool, filament: {} })).toEqual([
-      { path: 'filament', message: text(/none of the forms/) },
+      { path: 'filament', message: text(/does not match any accepted format/) },
     ]);
     expect(await errorsOf('/spools', spool)).toEqual([{ path: 'filament', message: 'is missing' }]);
   });

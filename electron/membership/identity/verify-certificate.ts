@@ -46,22 +46,22 @@ export function verifyCertificate(presented: PresentedCertificates, trust: Trust
   const name = leaf === null ? null : parseLeafName(leaf.subjectAltName);
   const spki = leaf === null ? null : spkiOf(leaf);
   if (leaf === null || name === null || spki === null || leaf.ca)
-    return reject('malformed', 'its certificate is not one of a PrintRaft workstation');
+    return reject('malformed', 'its certificate is not a PrintRaft workstation certificate');
   const { node } = name;
   if (name.clusterId !== trust.clusterId) return reject('otherShop', 'it belongs to another shop');
   if (name.epoch !== trust.epoch)
-    return reject('otherEpoch', `it is at epoch ${name.epoch} of the shop, this one at ${trust.epoch}`);
+    return reject('otherEpoch', `its certificate is for epoch ${name.epoch}, expected ${trust.epoch}`);
 
   const signer = findSigner(leaf, presented.chain, trust);
   if (signer === null)
-    return reject('unknownAuthority', 'its certificate is signed by no authority of this shop');
+    return reject('unknownAuthority', 'its certificate is not signed by a CA of this shop');
   if (trust.tombstones.has(node)) return reject('removed', 'it was removed from the shop');
   const key = fingerprintOf(spki);
   const known = trust.memberKeys.get(node);
   if (known === undefined && signer === 'earlier')
-    return reject('oldAuthority', 'its certificate is from before a removal, and it is not a member');
+    return reject('oldAuthority', 'its certificate was issued by a superseded CA, and it is not a member');
   if (known !== undefined && known !== key)
-    return reject('otherKey', 'it has another key than the workstation of that id');
+    return reject('otherKey', 'its key does not match the key registered for its id');
   return { ok: true, node, key };
 }
 

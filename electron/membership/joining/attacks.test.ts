@@ -32,10 +32,10 @@ function last<T extends Frame['type']>(frames: readonly Frame[], type: T): Extra
 
 describe('a man in the middle', () => {
   it('that relays frames is detected by the joiner, which aborts', () => {
-    for (const claim of [digits, shop.invite()]) {
+    for (const credential of [digits, shop.invite()]) {
       const current = new Handshake(
         shop.hostContext({ keys: seenByMember }),
-        shop.joinerContext(claim, { keys: seenByJoiner }),
+        shop.joinerContext(credential, { keys: seenByJoiner }),
       ).start();
       expect([current.joiner.refusal, current.host.refusal]).toEqual(['otherShop', 'otherShop']);
       expect(current.sent.map(({ frame }) => frame.type)).toEqual(['hello', 'terms', 'refusal']);
@@ -201,17 +201,17 @@ describe('reordered, duplicated, foreign and malformed frames', () => {
   /** Runs a valid handshake and returns the frames that each side received. */
   function runHandshake(host: HostContext, joiner: JoinerContext) {
     const current = new Handshake(host, joiner).start();
-    const [toHost, toCandidate] = (['candidate', 'host'] as const).map((side) =>
+    const [toHost, toJoiner] = (['candidate', 'host'] as const).map((side) =>
       current.sent.flatMap(({ by, frame }) => (by === side ? [frame] : [])),
     );
-    return { toHost: toHost!, toCandidate: toCandidate! };
+    return { toHost: toHost!, toCandidate: toJoiner! };
   }
 
   it('never cause an admission without consent, or a second one', () => {
     const context = shop.hostContext();
     const invitation = shop.invite();
-    for (const claim of [digits, invitation]) {
-      const { toHost } = runHandshake(context, shop.joinerContext(claim));
+    for (const credential of [digits, invitation]) {
+      const { toHost } = runHandshake(context, shop.joinerContext(credential));
       const localInput = fc.constantFrom<HostInput>(
         { type: 'approve', by: 'n-0' },
         { type: 'decline' },
@@ -227,7 +227,7 @@ describe('reordered, duplicated, foreign and malformed frames', () => {
         fc.property(fc.nat(toHost.length), fc.array(input, { maxLength: 12 }), (prefix, inputs) => {
           const host = new HostSide(context);
           for (const frame of toHost.slice(0, prefix)) host.step(toInput(frame));
-          const wholeProof = prefix === toHost.length && claim.way === 'secret';
+          const wholeProof = prefix === toHost.length && credential.way === 'secret';
           for (const current of inputs) {
             const before = host.state;
             host.step(current);
@@ -236,7 +236,7 @@ describe('reordered, duplicated, foreign and malformed frames', () => {
           // Only a proof for this connection, sent in the right state, is accepted.
           const wasRequested = host.admissions.length > 0;
           expect(host.admissions.length).toBeLessThanOrEqual(1);
-          if (claim.way === 'digits' && wasRequested) {
+          if (credential.way === 'digits' && wasRequested) {
             expect(inputs.some(({ type }) => type === 'approve')).toBe(true);
             expect(
               inputs.some((current) => current.type === 'frame' && current.frame.type === 'confirmation'),
@@ -245,7 +245,7 @@ describe('reordered, duplicated, foreign and malformed frames', () => {
           if (wholeProof) expect(wasRequested).toBe(true);
           for (const current of host.admissions)
             expect(current.consent).toEqual(
-              claim.way === 'digits'
+              credential.way === 'digits'
                 ? { kind: 'approval', by: 'n-0' }
                 : { kind: 'invitation', id: invitation.id },
             );
@@ -257,9 +257,9 @@ describe('reordered, duplicated, foreign and malformed frames', () => {
 
   it('never make a joiner save an unconfirmed grant or leak its proof', () => {
     const invitation = shop.invite();
-    for (const claim of [digits, invitation]) {
-      const context = shop.joinerContext(claim);
-      const { toCandidate } = runHandshake(shop.hostContext(), context);
+    for (const credential of [digits, invitation]) {
+      const context = shop.joinerContext(credential);
+      const { toCandidate: toJoiner } = runHandshake(shop.hostContext(), context);
       const localInput = fc.constantFrom<JoinerInput>(
         { type: 'differ' },
         { type: 'cancel' },
@@ -269,21 +269,21 @@ describe('reordered, duplicated, foreign and malformed frames', () => {
         { type: 'notSaved' },
       );
       const input = fc.oneof(
-        { weight: 4, arbitrary: anyFrame(toCandidate).map((value): JoinerInput => toInput(value)) },
+        { weight: 4, arbitrary: anyFrame(toJoiner).map((value): JoinerInput => toInput(value)) },
         localInput,
       );
       fc.assert(
-        fc.property(fc.nat(toCandidate.length), fc.array(input, { maxLength: 12 }), (prefix, inputs) => {
+        fc.property(fc.nat(toJoiner.length), fc.array(input, { maxLength: 12 }), (prefix, inputs) => {
           const joiner = new JoinerSide(context);
           joiner.step({ type: 'start' });
-          for (const frame of toCandidate.slice(0, prefix)) joiner.step(toInput(frame));
+          for (const frame of toJoiner.slice(0, prefix)) joiner.step(toInput(frame));
           for (const current of inputs) {
             const before = joiner.state;
             joiner.step(current);
             if (before.at === 'ended') expect(joiner.state).toBe(before);
           }
           // The user never confirmed.
-          if (claim.way === 'digits') expect(joiner.saves).toEqual([]);
+          if (credential.way === 'digits') expect(joiner.saves).toEqual([]);
           expect(joiner.saves.length).toBeLessThanOrEqual(1);
           const proofs = joiner.effects.filter(
             (effect) => effect.type === 'send' && effect.frame.type === 'proof',
@@ -291,9 +291,9 @@ describe('reordered, duplicated, foreign and malformed frames', () => {
           const recorded = inputs.flatMap((current) =>
             current.type === 'frame' && current.frame.type === 'terms' ? [current.frame.nonce] : [],
           );
-          const genuine = last(toCandidate, 'terms').nonce;
+          const genuine = last(toJoiner, 'terms').nonce;
           const sawGenuineTerms = prefix > 0 || recorded.includes(genuine);
-          expect(proofs.length).toBeLessThanOrEqual(claim.way === 'secret' && sawGenuineTerms ? 1 : 0);
+          expect(proofs.length).toBeLessThanOrEqual(credential.way === 'secret' && sawGenuineTerms ? 1 : 0);
         }),
         { numRuns: fuzzRuns(400) },
       );
@@ -302,9 +302,9 @@ describe('reordered, duplicated, foreign and malformed frames', () => {
 
   it('reach the late protocol states', () => {
     // Otherwise the two properties above would be vacuous.
-    const { toHost, toCandidate } = runHandshake(shop.hostContext(), shop.joinerContext(digits));
+    const { toHost, toCandidate: toJoiner } = runHandshake(shop.hostContext(), shop.joinerContext(digits));
     expect(toHost.map(({ type }) => type)).toEqual(['hello', 'commitment', 'opening']);
-    expect(toCandidate.map(({ type }) => type)).toEqual(['terms', 'commitment', 'opening']);
+    expect(toJoiner.map(({ type }) => type)).toEqual(['terms', 'commitment', 'opening']);
     expect(pool.map(({ type }) => type)).toEqual(expect.arrayContaining(['proof', 'grant', 'confirmation']));
   });
 });

@@ -15,13 +15,13 @@ import {
 
 const afterAttempts = (
   count: number,
-  way: JoinMethod,
+  method: JoinMethod,
   source: (n: number) => string,
   from = NO_ATTEMPTS,
   now = 0,
 ): Attempts =>
   Array.from({ length: count }).reduce<Attempts>(
-    (before, _, n) => recordAttempt(before, way, source(n), now),
+    (before, _, n) => recordAttempt(before, method, source(n), now),
     from,
   );
 

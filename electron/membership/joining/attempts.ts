@@ -35,34 +35,34 @@ export const NO_ATTEMPTS: Attempts = { total: null, sources: new Map() };
  */
 export function retryDelay(
   { total, sources }: Attempts,
-  way: JoinMethod,
+  method: JoinMethod,
   source: string,
   now: number,
 ): number {
-  const bySource = remainingWait(sources.get(keyOf(way, source)) ?? null, now);
-  return way === 'digits' ? Math.max(bySource, remainingWait(total, now)) : bySource;
+  const bySource = remainingWait(sources.get(keyOf(method, source)) ?? null, now);
+  return method === 'digits' ? Math.max(bySource, remainingWait(total, now)) : bySource;
 }
 
 /** Records an attempt, which counts as failed until `recordSuccess`. */
 export function recordAttempt(
   { total, sources }: Attempts,
-  way: JoinMethod,
+  method: JoinMethod,
   source: string,
   now: number,
 ): Attempts {
-  const key = keyOf(way, source);
+  const key = keyOf(method, source);
   const others = [...sources].filter(([other]) => other !== key).slice(1 - MAX_SOURCES);
   return {
-    total: way === 'digits' ? addFailure(total, now) : total,
+    total: method === 'digits' ? addFailure(total, now) : total,
     sources: new Map([...others, [key, addFailure(sources.get(key) ?? null, now)]]),
   };
 }
 
 /** Resets the source's count and, for digits, the global one. Other sources keep theirs. */
-export function recordSuccess({ total, sources }: Attempts, way: JoinMethod, source: string): Attempts {
-  const key = keyOf(way, source);
+export function recordSuccess({ total, sources }: Attempts, method: JoinMethod, source: string): Attempts {
+  const key = keyOf(method, source);
   return {
-    total: way === 'digits' ? null : total,
+    total: method === 'digits' ? null : total,
     sources: new Map([...sources].filter(([other]) => other !== key)),
   };
 }
@@ -80,6 +80,6 @@ function addFailure(record: FailureRecord | null, now: number): FailureRecord {
 }
 
 /** Treats an IPv4-mapped IPv6 address as IPv4. */
-function keyOf(way: JoinMethod, source: string): string {
-  return `${way} ${source.replace(/^::ffff:/i, '')}`;
+function keyOf(method: JoinMethod, source: string): string {
+  return `${method} ${source.replace(/^::ffff:/i, '')}`;
 }

@@ -14,8 +14,8 @@ beforeAll(async () => {
   shop = await TestShop.create();
 });
 
-const startHandshake = (claim: JoinCredential) =>
-  new Handshake(shop.hostContext(), shop.joinerContext(claim)).start();
+const startHandshake = (credential: JoinCredential) =>
+  new Handshake(shop.hostContext(), shop.joinerContext(credential)).start();
 const applicantOf = ({ host }: Handshake): Applicant => {
   expect(host.admissions).toHaveLength(1);
   return host.admissions[0]!.applicant;
@@ -114,8 +114,8 @@ describe('joining with an invitation or key file', () => {
   it('sends no proof to another shop', async () => {
     const invitation = shop.invite();
     const other = await TestShop.create();
-    for (const claim of [invitation, { ...invitation, clusterId: shop.clusterId }]) {
-      const handshake = new Handshake(other.hostContext(), other.joinerContext(claim)).start();
+    for (const credential of [invitation, { ...invitation, clusterId: shop.clusterId }]) {
+      const handshake = new Handshake(other.hostContext(), other.joinerContext(credential)).start();
       expect([handshake.joiner.refusal, handshake.host.refusal]).toEqual(['otherShop', 'otherShop']);
       expect(handshake.sent.map(({ frame }) => frame.type)).not.toContain('proof');
     }

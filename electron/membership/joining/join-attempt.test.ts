@@ -18,10 +18,10 @@ beforeAll(async () => {
 /** Starts a member that accepts join connections. */
 async function startMember(
   admit: JoinServerPorts['admit'] = (applicant) => shop.admit(applicant, 100),
-): Promise<{ desk: JoinServer; address: Address; asked: Promise<void> }> {
+): Promise<{ server: JoinServer; address: Address; requested: Promise<void> }> {
   let onRequest: () => void = () => undefined;
-  const asked = new Promise<void>((resolve) => (onRequest = resolve));
-  const desk = new JoinServer({
+  const requested = new Promise<void>((resolve) => (onRequest = resolve));
+  const server = new JoinServer({
     shop: () => shop.terms(),
     sign: (transcript) => signAsAuthority(shop.newest.privateKey, transcript),
     verifierOf: (id) => shop.verifiers.get(id) ?? null,
@@ -46,18 +46,18 @@ async function startMember(
     peers: () => [],
     verify: () => ({ ok: false, code: 'otherShop', sentence: 'Nobody links here.' }),
     decode: () => null,
-    onJoin: (socket) => desk.accept(socket),
+    onJoin: (socket) => server.accept(socket),
   });
   onTestFinished(async () => {
-    desk.stop();
+    server.stop();
     await transport.stop();
   });
   const noop = () => undefined;
   const address = await transport.start({ message: noop, up: noop, down: noop, refused: noop });
-  return { desk, address, asked };
+  return { server, address, requested };
 }
 
-async function join(address: Address, claim: JoinCredential) {
+async function join(address: Address, credential: JoinCredential) {
   const recorded = {
     shown: [] as string[],
     saved: [] as unknown[],
@@ -66,12 +66,12 @@ async function join(address: Address, claim: JoinCredential) {
     node: 'n-1',
     name: 'Laser-PC',
     addresses: [],
-    claim,
+    credential,
     save: (grant) => {
       recorded.saved.push(grant.founding);
       return Promise.resolve();
     },
-    compare: ({ digits }) => recorded.shown.push(digits),
+    showDigits: ({ digits }) => recorded.shown.push(digits),
   });
   return { one, ...recorded };
 }
@@ -96,11 +96,11 @@ describe('joining over TLS', () => {
   });
 
   it('admits a joiner with digits', async () => {
-    const { desk, address, asked } = await startMember();
+    const { server, address, requested } = await startMember();
     const { one, shown } = await join(address, { way: 'digits', clusterId: shop.clusterId });
-    await asked;
-    const [request] = desk.requests.list();
-    desk.requests.approve(request!.id, 'n-0');
+    await requested;
+    const [request] = server.requests.list();
+    server.requests.approve(request!.id, 'n-0');
     // The member's opening is still in flight, so wait for the digits before confirming.
     await expect.poll(() => shown).toEqual([request!.digits]);
     one.confirm();
@@ -115,11 +115,11 @@ describe('joining over TLS', () => {
 
   it('still admits joiners after a burst over the connection limit', async () => {
     const { address } = await startMember();
-    const claim = shop.invite();
+    const credential = shop.invite();
     const outcomes = await Promise.all(
       Array.from({ length: 30 }, async () => {
         try {
-          const outcome = await (await join(address, claim)).one.outcome;
+          const outcome = await (await join(address, credential)).one.outcome;
           return outcome.ok ? 'ok' : outcome.refusal.code;
         } catch (error) {
           return error instanceof JoinDialError ? 'closed' : 'thrown';
@@ -128,7 +128,7 @@ describe('joining over TLS', () => {
     );
     expect(outcomes).toContain('ok');
     expect(outcomes.filter((one) => !['ok', 'busy', 'closed', 'connectionLost'].includes(one))).toEqual([]);
-    const { one } = await join(address, claim);
+    const { one } = await join(address, credential);
     expect(await one.outcome).toMatchObject({ ok: true });
   });
 

@@ -21,7 +21,7 @@ export type JoinOptions = Omit<JoinerContext, 'nonce' | 'opening' | 'keys'> &
     /** Persists the grant. Must be durable before it resolves. */
     save: (grant: Grant, terms: Terms) => Promise<void>;
     /** Displays the digits for comparison. Called again once they are confirmed. */
-    compare: (
+    showDigits: (
       comparison: Readonly<{ shop: string; member: string; digits: string; confirmed: boolean }>,
     ) => void;
   }>;
@@ -65,11 +65,11 @@ export class JoinAttempt {
   constructor(socket: FramedSocket, options: JoinOptions) {
     this.#socket = socket;
     this.#options = options;
-    const { node, name, addresses, claim } = options;
+    const { node, name, addresses, credential } = options;
     const joinerKey = certificateKeyFingerprint(socket.ownCertificate);
     const member = socket.peerCertificate === null ? null : certificateKeyFingerprint(socket.peerCertificate);
     const keys = { newcomer: joinerKey ?? '', member: member ?? '' };
-    this.#context = { node, name, addresses, keys, claim, nonce: randomNonce(), opening: randomNonce() };
+    this.#context = { node, name, addresses, keys, credential, nonce: randomNonce(), opening: randomNonce() };
     this.outcome = new Promise((resolve) => (this.#resolve = resolve));
     this.handlers = {
       message: (value) => {
@@ -94,7 +94,7 @@ export class JoinAttempt {
   }
 
   /** The user reported that the digits differ. */
-  differ(): void {
+  reportMismatch(): void {
     this.#dispatch({ type: 'differ' });
   }
 
@@ -118,7 +118,7 @@ export class JoinAttempt {
 
   #showDigits(state: Extract<JoinerState, { at: 'comparing' | 'waiting' }>): void {
     const { shop, member } = state.terms;
-    this.#options.compare({ shop, member, digits: state.digits ?? '', confirmed: state.at === 'waiting' });
+    this.#options.showDigits({ shop, member, digits: state.digits ?? '', confirmed: state.at === 'waiting' });
   }
 
   #runEffect(effect: JoinerEffect): void {

@@ -44,7 +44,7 @@ type Comparison = Readonly<{ digits: string; confirmed: boolean; shop: string; m
 /** Connects a joiner. `shown` collects what it would display. */
 function connectJoiner(
   server: JoinServer,
-  claim: JoinCredential,
+  credential: JoinCredential,
   { host = '10.0.0.7', save = async () => Promise.resolve() } = {},
 ) {
   const shown: Comparison[] = [];
@@ -53,9 +53,9 @@ function connectJoiner(
     node: 'n-1',
     name: 'Laser-PC',
     addresses: [],
-    claim,
+    credential,
     save,
-    compare: (s: Comparison) => shown.push(s),
+    showDigits: (s: Comparison) => shown.push(s),
   };
   const connected = connect(
     {
@@ -78,7 +78,7 @@ function connectRaw(
   host = '10.0.0.66',
   certificate: string | null = shop.joiner.certificate,
 ) {
-  const heard: unknown[] = [];
+  const received: unknown[] = [];
   let send: (value: unknown) => void = () => undefined;
   const connected = connect(
     {
@@ -86,12 +86,12 @@ function connectRaw(
       host,
       open: (socket) => {
         send = (value) => socket.send(value);
-        return { message: (value) => heard.push(value), closed: () => undefined };
+        return { message: (value) => received.push(value), closed: () => undefined };
       },
     },
     { certificate: shop.member.certificate, open: (socket) => server.accept(socket) },
   );
-  return { heard, connected, send: (value: unknown) => send(value) };
+  return { heard: received, connected, send: (value: unknown) => send(value) };
 }
 
 /** Waits until no frames are in flight. */
@@ -165,7 +165,7 @@ describe('JoinServer with digits', () => {
     for (let n = 0; n < 5; n++) {
       const { join } = connectJoiner(server, digits, { host: `10.0.0.${n}` });
       await settle();
-      join.differ();
+      join.reportMismatch();
       await settle();
     }
     const waiting = connectJoiner(server, digits, { host: '10.0.0.9' });
@@ -259,30 +259,30 @@ describe('JoinAttempt', () => {
 
 describe('JoinServer with misbehaving clients', () => {
   it('disconnects a silent client after ten seconds', async () => {
-    const { connected, heard } = connectRaw(createServer());
+    const { connected, heard: received } = connectRaw(createServer());
     vi.advanceTimersByTime(STEP_TIMEOUT_MS - 1);
     expect(connected.isOpen()).toBe(true);
     vi.advanceTimersByTime(1);
     await settle();
     expect(connected.isOpen()).toBe(false);
-    expect(heard).toEqual([{ type: 'refusal', code: 'timedOut' }]);
+    expect(received).toEqual([{ type: 'refusal', code: 'timedOut' }]);
   });
 
   it('rejects a malformed frame immediately', async () => {
     for (const value of [7, 'x', {}, { type: 'confirmation' }, { type: 'grant' }, ['hello']]) {
-      const { connected, heard, send } = connectRaw(createServer());
+      const { connected, heard: received, send } = connectRaw(createServer());
       send(value);
       await settle();
       expect(connected.isOpen()).toBe(false);
-      expect(heard).toEqual([{ type: 'refusal', code: 'malformed' }]);
+      expect(received).toEqual([{ type: 'refusal', code: 'malformed' }]);
     }
   });
 
   it('tells a client of another version which side to update', async () => {
-    const { heard, send } = connectRaw(createServer());
+    const { heard: received, send } = connectRaw(createServer());
     send({ type: 'hello', protocol: 'printraft-join', version: 9, more: true });
     await settle();
-    expect(heard).toEqual([{ type: 'refusal', code: 'updateMember' }]);
+    expect(received).toEqual([{ type: 'refusal', code: 'updateMember' }]);
   });
 
   it('limits connections per address', async () => {
@@ -305,9 +305,9 @@ describe('JoinServer with misbehaving clients', () => {
   });
 
   it('requires a client certificate', async () => {
-    const { connected, heard } = connectRaw(createServer(), '10.0.0.66', null);
+    const { connected, heard: received } = connectRaw(createServer(), '10.0.0.66', null);
     await settle();
     expect(connected.isOpen()).toBe(false);
-    expect(heard).toEqual([{ type: 'refusal', code: 'malformed' }]);
+    expect(received).toEqual([{ type: 'refusal', code: 'malformed' }]);
   });
 });

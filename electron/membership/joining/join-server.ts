@@ -105,22 +105,22 @@ export class JoinServer {
   }
 
   /** Implements `HostContext.attempt` for a source address. */
-  attempt(way: JoinMethod, host: string): Rejection | null {
-    const waitMs = retryDelay(this.#attempts, way, host, this.ports.now());
+  attempt(method: JoinMethod, host: string): Rejection | null {
+    const waitMs = retryDelay(this.#attempts, method, host, this.ports.now());
     if (waitMs > 0) return { code: 'tooManyAttempts', waitMs };
-    if (way === 'secret') return null;
+    if (method === 'secret') return null;
     const comparing = [...this.#sessions].filter(({ isComparing }) => isComparing).length;
     if (comparing >= MAX_REQUESTS) return { code: 'busy' };
-    this.recordFailure(way, host);
+    this.recordFailure(method, host);
     return null;
   }
 
-  recordFailure(way: JoinMethod, host: string): void {
-    this.#attempts = recordAttempt(this.#attempts, way, host, this.ports.now());
+  recordFailure(method: JoinMethod, host: string): void {
+    this.#attempts = recordAttempt(this.#attempts, method, host, this.ports.now());
   }
 
-  recordSuccess(way: JoinMethod, host: string): void {
-    this.#attempts = recordSuccess(this.#attempts, way, host);
+  recordSuccess(method: JoinMethod, host: string): void {
+    this.#attempts = recordSuccess(this.#attempts, method, host);
   }
 }
 
@@ -147,7 +147,7 @@ class JoinSession {
     this.#server = server;
     this.#socket = socket;
     const { sign, verifierOf } = server.ports;
-    const attempt = (way: JoinMethod) => server.attempt(way, this.host);
+    const attempt = (method: JoinMethod) => server.attempt(method, this.host);
     this.#context = {
       ...shop,
       keys,

@@ -37,7 +37,7 @@ export type JoinerContext = Readonly<{
   addresses: readonly Address[];
   /** Fingerprints of the keys at both ends of this connection. */
   keys: Readonly<{ newcomer: string; member: string }>;
-  claim: JoinCredential;
+  credential: JoinCredential;
   /** 256 random bits each, base64url, generated for this connection. */
   nonce: string;
   opening: string;
@@ -165,8 +165,9 @@ function onFrame(context: JoinerContext, state: JoinerState, frame: Frame): Join
 }
 
 function onTerms(context: JoinerContext, terms: Terms): JoinerStep {
-  const { claim, node, name, keys } = context;
-  if (claim.clusterId !== null && claim.clusterId !== terms.clusterId) return abort({ code: 'otherShop' });
+  const { credential, node, name, keys } = context;
+  if (credential.clusterId !== null && credential.clusterId !== terms.clusterId)
+    return abort({ code: 'otherShop' });
   const binding: Binding = {
     clusterId: terms.clusterId,
     newcomer: { node, name, key: keys.newcomer },
@@ -176,16 +177,16 @@ function onTerms(context: JoinerContext, terms: Terms): JoinerStep {
   };
   const { authorities, proof } = terms;
   const signed = encodeTranscript(binding, { purpose: 'authority' });
-  const anchor = claim.way === 'secret' ? claim.authority : null;
+  const anchor = credential.way === 'secret' ? credential.authority : null;
   const verdict = verifyAuthorityProof({ authorities, transcript: signed, proof }, anchor);
   if (verdict !== 'ok') return abort({ code: verdict });
 
-  if (claim.way === 'digits') {
+  if (credential.way === 'digits') {
     const hash = createCommitment(context.opening, 'newcomer', binding);
     const frame = { type: 'commitment', hash } as const;
     return { state: { at: 'committed', terms, binding }, effects: [{ type: 'send', frame }] };
   }
-  const { id, secret } = claim;
+  const { id, secret } = credential;
   const transcript = encodeTranscript(binding, { purpose: 'invitation', invitation: id });
   const frame = { type: 'proof', invitation: id, proof: createProof(secret, transcript) } as const;
   return { state: { at: 'waiting', terms, digits: null }, effects: [{ type: 'send', frame }] };

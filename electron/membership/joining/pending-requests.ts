@@ -25,7 +25,7 @@ export type RequestHandlers = Readonly<{
 }>;
 
 export class PendingJoinRequests {
-  readonly #pending = new Map<string, Readonly<{ request: JoinRequest; answers: RequestHandlers }>>();
+  readonly #pending = new Map<string, Readonly<{ request: JoinRequest; handlers: RequestHandlers }>>();
   readonly #onChange: () => void;
 
   /** @param onChange called after every change to the list */
@@ -39,8 +39,8 @@ export class PendingJoinRequests {
   }
 
   /** The request stays listed until `remove`. */
-  add(request: JoinRequest, answers: RequestHandlers): void {
-    this.#pending.set(request.id, { request, answers });
+  add(request: JoinRequest, handlers: RequestHandlers): void {
+    this.#pending.set(request.id, { request, handlers });
     this.#onChange();
   }
 
@@ -50,16 +50,16 @@ export class PendingJoinRequests {
 
   /** Returns false if the request is no longer pending. */
   approve(id: string, by: string, operator?: string): boolean {
-    return this.#answer(id, (answers) => answers.approve(by, operator));
+    return this.#answer(id, (handlers) => handlers.approve(by, operator));
   }
 
   decline(id: string): boolean {
-    return this.#answer(id, (answers) => answers.decline());
+    return this.#answer(id, (handlers) => handlers.decline());
   }
 
-  #answer(id: string, respond: (answers: RequestHandlers) => void): boolean {
+  #answer(id: string, respond: (handlers: RequestHandlers) => void): boolean {
     const pending = this.#pending.get(id);
-    if (pending !== undefined) respond(pending.answers);
+    if (pending !== undefined) respond(pending.handlers);
     return pending !== undefined;
   }
 }

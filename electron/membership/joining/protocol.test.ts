@@ -75,11 +75,11 @@ describe('parseFrame', () => {
 
 describe('join rejections', () => {
   it('have one distinct, jargon-free message per code', () => {
-    const sentences = JOIN_REJECTION_CODES.map((code) => formatJoinRejection({ code }));
-    expect(new Set(sentences).size).toBe(JOIN_REJECTION_CODES.length);
-    for (const sentence of sentences) {
-      expect(sentence).toMatch(/^[A-Z].+\.$/);
-      expect(sentence).not.toMatch(
+    const messages = JOIN_REJECTION_CODES.map((code) => formatJoinRejection({ code }));
+    expect(new Set(messages).size).toBe(JOIN_REJECTION_CODES.length);
+    for (const message of messages) {
+      expect(message).toMatch(/^[A-Z].+\.$/);
+      expect(message).not.toMatch(
         /raft\b(?<!PrintRaft)|majority|quorum|certificate|authority|node|TLS|nonce/i,
       );
     }

@@ -52,7 +52,7 @@ function compare(a: MemberState, b: MemberState, covered: ReadonlySet<string | n
     Number(covers(b)) - Number(covers(a)) ||
     Number(b.pinned) - Number(a.pinned) ||
     b.presence - a.presence ||
-    Number(b.mains === true) - Number(a.mains === true) ||
+    Number(b.onMainsPower === true) - Number(a.onMainsPower === true) ||
     b.match - a.match ||
     compareIds(a.id, b.id)
   );

@@ -27,9 +27,9 @@ function formatChange(given: PolicyInput): string {
 
 function check(cases: readonly Case[]): void {
   it.each(cases)('$rule', ({ given, then, transfersTo = null, messages }) => {
-    const { handOverTo, reasons } = nextChange(given);
+    const { transferTarget, reasons } = nextChange(given);
     expect(formatChange(given)).toBe(then);
-    expect(handOverTo).toBe(transfersTo);
+    expect(transferTarget).toBe(transfersTo);
     if (messages !== undefined)
       expect(reasons.map((reason) => formatReason(ENGLISH, reason))).toEqual(messages);
   });
@@ -204,7 +204,11 @@ describe('promotion ranking', () => {
     prefers(
       'prefers an uncovered failure domain',
       { ...room('attic'), presence: 0, match: LAST_INDEX - 9 },
-      { A: room('shop'), B: room('shop'), D: { ...room('shop'), pinned: true, presence: 1, mains: true } },
+      {
+        A: room('shop'),
+        B: room('shop'),
+        D: { ...room('shop'), pinned: true, presence: 1, onMainsPower: true },
+      },
     ),
     prefers('ignores the failure domain of a departing voter', room('attic'), {
       A: room('shop'),
@@ -221,9 +225,9 @@ describe('promotion ranking', () => {
     prefers(
       'then prefers a member pinned as always on',
       { pinned: true, presence: 0 },
-      { D: { presence: 1, mains: true } },
+      { D: { presence: 1, onMainsPower: true } },
     ),
-    prefers('then prefers higher presence', { presence: 0.31 }, { D: { mains: true } }),
+    prefers('then prefers higher presence', { presence: 0.31 }, { D: { onMainsPower: true } }),
     prefers('then prefers mains power', { mains: true, match: LAST_INDEX - 9 }),
     prefers('treats an unknown power source as battery', { mains: false }, {}, 'D'),
     prefers('then prefers the longer log', {}, { D: { match: LAST_INDEX - 1 } }),

@@ -14,7 +14,7 @@ import {
 } from './types.ts';
 import { canWrite, isPastGracePeriod, majorityOf, planVoters, type VoterPlan } from './voters.ts';
 
-const NO_CHANGE: Decision = { change: null, reasons: [], handOverTo: null };
+const NO_CHANGE: Decision = { change: null, reasons: [], transferTarget: null };
 
 /** Returns the change to propose now, or the reasons for waiting. Call only on the leader. */
 export function nextChange(input: PolicyInput, rules: PolicyRules = defaultRules): Decision {
@@ -24,18 +24,22 @@ export function nextChange(input: PolicyInput, rules: PolicyRules = defaultRules
   // A leader must commit an entry of its own term before changing the configuration (Raft §6, as corrected in
   // 2015). The entry must also be applied, because a stale roster would drop new members and restore removed
   // ones.
-  if (!appliedOwnTerm) return { change: null, reasons: [], handOverTo: pickTransferTarget(input, rules) };
+  if (!appliedOwnTerm) return { change: null, reasons: [], transferTarget: pickTransferTarget(input, rules) };
   const plan = planVoters(input, rules);
   const voters = plan.voters.map(({ id }) => id);
   const learners = input.members
     .filter(({ id, leaving }) => !leaving && !voters.includes(id))
     .map(({ id }) => id);
   if (sameIds(voters, configuration.voters) && sameIds(learners, configuration.learners))
-    return { change: null, reasons: waitReasons(plan, input), handOverTo: pickTransferTarget(input, rules) };
+    return {
+      change: null,
+      reasons: waitReasons(plan, input),
+      transferTarget: pickTransferTarget(input, rules),
+    };
   return {
     change: { basedOn: configurationIndex, voters, learners },
     reasons: changeReasons(plan, learners, input),
-    handOverTo: null,
+    transferTarget: null,
   };
 }
 

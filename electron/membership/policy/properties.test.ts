@@ -23,7 +23,7 @@ const memberArbitrary: fc.Arbitrary<Omit<MemberState, 'id' | 'name'>> = fc.recor
   readsVersion: rarely().map((not) => !not),
   damaged: rarely(),
   failureDomain: fc.constantFrom(null, 'attic', 'shop'),
-  mains: fc.constantFrom(null, true, false),
+  onMainsPower: fc.constantFrom(null, true, false),
   presence: fc.constantFrom(0, 0.5, 0.8, 1),
 });
 
@@ -103,9 +103,9 @@ describe('nextChange properties', () => {
       const { configuration } = input;
       const before = `${sorted(configuration.voters)} ${sorted(configuration.learners)}`;
       expect(`${sorted(voters)} ${sorted(learners)}`).not.toBe(before);
-      const sentences = nextChange(input).reasons.map((reason) => formatReason(ENGLISH, reason));
-      expect(sentences.length).toBeGreaterThan(0);
-      for (const sentence of sentences) expect(sentence).not.toMatch(/undefined|null|NaN| {2}|: *$/);
+      const messages = nextChange(input).reasons.map((reason) => formatReason(ENGLISH, reason));
+      expect(messages.length).toBeGreaterThan(0);
+      for (const message of messages) expect(message).not.toMatch(/undefined|null|NaN| {2}|: *$/);
     });
   });
 
@@ -188,16 +188,16 @@ describe('nextChange properties', () => {
   it('transfers leadership only when quitting or after a repair, to a healthy voter, and never with a change', () => {
     fc.assert(
       fc.property(inputArbitrary, (input) => {
-        const { change, handOverTo } = nextChange(input);
-        if (handOverTo === null) return;
+        const { change, transferTarget } = nextChange(input);
+        if (transferTarget === null) return;
         expect(change).toBeNull();
         expect(
           input.members[0]!.quitting || input.members.some(({ damaged, online }) => damaged && online),
         ).toBe(true);
-        expect(input.configuration.voters).toContain(handOverTo);
-        const to = input.members.find(({ id }) => id === handOverTo);
+        expect(input.configuration.voters).toContain(transferTarget);
+        const to = input.members.find(({ id }) => id === transferTarget);
         expect(to).toMatchObject({ online: true, quitting: false, leaving: false, damaged: false });
-        expect(handOverTo).not.toBe('A');
+        expect(transferTarget).not.toBe('A');
       }),
       { numRuns: fuzzRuns(3_000) },
     );

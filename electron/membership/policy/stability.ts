@@ -35,9 +35,9 @@ export function countFlaps({ losses }: Stability, now: number): number {
 /** Returns how long a peer with this many recent disconnects must be online to count as stable. */
 export function requiredUptime(
   losses: number,
-  { stable, stableAtMost }: Pick<PolicyRules, 'stable' | 'stableAtMost'>,
+  { stable, maxStable }: Pick<PolicyRules, 'stable' | 'maxStable'>,
 ): number {
-  return Math.min(stable * 2 ** losses, stableAtMost);
+  return Math.min(stable * 2 ** losses, maxStable);
 }
 
 /** Returns when the peer caught up with the log, or null if it is lagging. Call on every progress update. */

@@ -28,7 +28,7 @@ export type MemberState = Readonly<{
   /** A group that fails together, such as a room or power circuit. Null if unknown. */
   failureDomain: string | null;
   /** On mains power; null: unknown. */
-  mains: boolean | null;
+  onMainsPower: boolean | null;
   /** Fraction of the last 14 days spent online, 0 to 1 (see `roster/presence.ts`). */
   presence: number;
 }>;
@@ -56,9 +56,9 @@ export type MembershipChange = Readonly<{
 }>;
 
 export type Decision =
-  | Readonly<{ change: MembershipChange; reasons: readonly Reason[]; handOverTo: null }>
+  | Readonly<{ change: MembershipChange; reasons: readonly Reason[]; transferTarget: null }>
   /** `reasons`: what the policy is waiting for. `handOverTo`: the target of a leadership transfer, if any. */
-  | Readonly<{ change: null; reasons: readonly Reason[]; handOverTo: NodeId | null }>;
+  | Readonly<{ change: null; reasons: readonly Reason[]; transferTarget: NodeId | null }>;
 
 /** Policy thresholds. Times are in ms. */
 export type PolicyRules = Readonly<{
@@ -66,9 +66,9 @@ export type PolicyRules = Readonly<{
   grace: number;
   /** A voter offline for this long is swapped if there is a replacement. */
   silent: number;
-  /** Uptime needed to count as stable. Doubles with each recent disconnect, up to `stableAtMost`. */
+  /** Uptime needed to count as stable. Doubles with each recent disconnect, up to `maxStable`. */
   stable: number;
-  stableAtMost: number;
+  maxStable: number;
   /** Maximum number of entries that a caught-up member may be behind. */
   lag: number;
   /** How long a learner must stay caught up: one election timeout. */
@@ -83,7 +83,7 @@ export const defaultRules: PolicyRules = {
   grace: 10_000,
   silent: 60_000,
   stable: 10_000,
-  stableAtMost: 600_000,
+  maxStable: 600_000,
   lag: 64,
   caughtUp: 1_000,
   membersForFive: 7,

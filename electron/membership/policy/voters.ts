@@ -65,7 +65,7 @@ const REMOVED_MEMBER = {
   readsVersion: false,
   damaged: false,
   failureDomain: null,
-  mains: null,
+  onMainsPower: null,
   presence: 0,
 };
 

@@ -49,7 +49,7 @@ export class Checker {
     // A later leader may have replaced the target's entries, in which case it ignores this message.
     if ((successor?.disk.term ?? 0) > message.term) return;
     const { lastIndex } = node.mirror;
-    const hasWholeLog = successor?.disk.holds(lastIndex, node.mirror.termAt(lastIndex)) ?? false;
+    const hasWholeLog = successor?.disk.isDurable(lastIndex, node.mirror.termAt(lastIndex)) ?? false;
     ensure(
       hasWholeLog || successor?.disk.damaged === true,
       () => `${node.id} transfers leadership to ${to}, which lacks entries`,
@@ -75,7 +75,7 @@ export class Checker {
       () => `${node.id} applied ${index}, but no node applied its predecessor`,
     );
     const { voters, outgoing } = node.before.configuration;
-    const holders = this.#nodes.filter(({ disk }) => disk.damaged || disk.holds(index, term));
+    const holders = this.#nodes.filter(({ disk }) => disk.damaged || disk.isDurable(index, term));
     for (const half of [voters, outgoing])
       ensure(
         half.length === 0 || 2 * holders.filter(({ id }) => half.includes(id)).length > half.length,
@@ -87,7 +87,7 @@ export class Checker {
     if (entry.payload.kind === 'configuration')
       this.#checkReconfiguration(index, entry.payload.configuration);
     for (const leader of this.#nodes)
-      if (leader.leads && leader.view.term > node.view.term) this.#checkLeaderCompleteness(leader, index);
+      if (leader.isLeader && leader.view.term > node.view.term) this.#checkLeaderCompleteness(leader, index);
   }
 
   /**
@@ -96,7 +96,7 @@ export class Checker {
    */
   #checkCannotBeLost(node: ObservedNode, { index, term }: Entry): void {
     const { voters, outgoing } = node.before.configuration;
-    const lacking = this.#nodes.filter(({ disk }) => !disk.damaged && !disk.holds(index, term));
+    const lacking = this.#nodes.filter(({ disk }) => !disk.damaged && !disk.isDurable(index, term));
     for (const candidate of lacking) {
       const grants = this.#nodes.filter(
         ({ disk }) => !disk.damaged && !isMoreUpToDate(disk.last, candidate.disk.last),
@@ -158,7 +158,7 @@ export class Checker {
       () => `${id} has a log that differs from its persist effects`,
     );
     ensure(
-      disk.holds(view.stable, mirror.termAt(view.stable)),
+      disk.isDurable(view.stable, mirror.termAt(view.stable)),
       () => `${id} believes ${view.stable} durable`,
     );
     if (view.role !== 'leader') return;

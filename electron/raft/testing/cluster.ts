@@ -18,7 +18,7 @@ export type ClusterSettings = Partial<Omit<NodeSettings, 'random' | 'fallbackCon
     disks?: ReadonlyMap<NodeId, SimDisk>;
     observe?: World['observe'];
     /** Random source for timeouts. Derived from the seed by default. */
-    draw?: () => number;
+    timeoutRandom?: () => number;
   }>;
 
 /** Selects the messages and disks that `settle` leaves pending. */
@@ -30,7 +30,7 @@ const defaults = {
   electionTicks: 10,
   heartbeatTicks: 2,
   learnerHeartbeatTicks: 4,
-  restHeartbeatTicks: 20,
+  idleHeartbeatTicks: 20,
   disconnectTicks: 3,
   maxAppendBytes: 1_000,
   maxInflightAppends: 8,
@@ -57,7 +57,7 @@ export class Cluster {
   readonly #settings: NodeSettings;
   readonly #disks: ReadonlyMap<NodeId, SimDisk>;
 
-  constructor({ size, learners = 0, seed = 1, disks, observe, draw, ...settings }: ClusterSettings) {
+  constructor({ size, learners = 0, seed = 1, disks, observe, timeoutRandom, ...settings }: ClusterSettings) {
     this.observe = observe;
     this.#disks = disks ?? new Map();
     this.random = new Random(seed);
@@ -72,7 +72,7 @@ export class Cluster {
       ...defaults,
       ...settings,
       fallbackConfiguration: initial,
-      random: draw ?? this.random.next,
+      random: timeoutRandom ?? this.random.next,
     };
     this.electionTicks = this.#settings.electionTicks;
     this.checker.watch(this.#nodes, initial);
@@ -103,7 +103,9 @@ export class Cluster {
   }
   /** The running leader with the highest term. */
   get leader(): SimNode | null {
-    return this.nodes.filter(({ leads }) => leads).sort((a, b) => b.view.term - a.view.term)[0] ?? null;
+    return (
+      this.nodes.filter(({ isLeader: leads }) => leads).sort((a, b) => b.view.term - a.view.term)[0] ?? null
+    );
   }
 
   tick(...ids: readonly NodeId[]): void {
@@ -126,8 +128,8 @@ export class Cluster {
    * @param askers peers with a client waiting for these commands
    * @returns the commands, whose outcome `clients` tracks
    */
-  write(id: NodeId, count = 1, askers: readonly NodeId[] = []): readonly string[] {
-    return this.#propose(id, this.clients.write(id, count), askers);
+  write(id: NodeId, count = 1, submitters: readonly NodeId[] = []): readonly string[] {
+    return this.#propose(id, this.clients.write(id, count), submitters);
   }
 
   /** Like `write`, with the given commands, which must be unique. */
@@ -138,9 +140,9 @@ export class Cluster {
   #propose(
     id: NodeId,
     { ref, payloads, commands }: Submitted,
-    askers: readonly NodeId[] = [],
+    submitters: readonly NodeId[] = [],
   ): readonly string[] {
-    this.node(id).step({ type: 'propose', ref, payloads, askers });
+    this.node(id).step({ type: 'propose', ref, payloads, submitters });
     return commands;
   }
 
@@ -258,11 +260,11 @@ export class Cluster {
   /** Elects this node by ticking only its clock. */
   electNode(id: NodeId): SimNode {
     const node = this.node(id);
-    for (let i = 0; i < 4 * this.electionTicks && !node.leads; i++) {
+    for (let i = 0; i < 4 * this.electionTicks && !node.isLeader; i++) {
       // Assumes that the others no longer have an active leader.
       this.run(1, [id]);
     }
-    ensure(node.leads, () => `${id} was not elected`);
+    ensure(node.isLeader, () => `${id} was not elected`);
     return node;
   }
 }

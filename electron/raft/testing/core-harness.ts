@@ -47,7 +47,7 @@ export class CoreHarness {
       electionTicks: 10,
       heartbeatTicks: 2,
       learnerHeartbeatTicks: 4,
-      restHeartbeatTicks: 20,
+      idleHeartbeatTicks: 20,
       disconnectTicks: 3,
       maxAppendBytes: 10_000,
       maxInflightAppends: 4,

@@ -17,7 +17,7 @@ export class SimDisk {
   /** Durable marker that acknowledged data was lost. */
   damaged = false;
   /** While true, writes are accepted but never complete. */
-  hangs = false;
+  isStalled = false;
   /** Number of received snapshots that failed verification. */
   rejections = 0;
   #journal: DiskWrite[] = [];
@@ -34,7 +34,7 @@ export class SimDisk {
   }
   /** Whether a sync would finish something. */
   get busy(): boolean {
-    return !this.hangs && this.#buffer.length + this.#tasks.length > 0;
+    return !this.isStalled && this.#buffer.length + this.#tasks.length > 0;
   }
 
   /** The term after a crash now. A snapshot may reach the disk before the hard state with its term. */
@@ -43,7 +43,7 @@ export class SimDisk {
   }
 
   /** Whether the entry (or a snapshot that covers it) would be found after a crash now. */
-  holds(index: Index, term: Term | null): boolean {
+  isDurable(index: Index, term: Term | null): boolean {
     if (index <= (this.snapshot?.meta.index ?? 0)) return true;
     return term !== null && this.#image.termAt(index) === term;
   }
@@ -62,7 +62,7 @@ export class SimDisk {
 
   /** Syncs the oldest `count` writes. Returns the input for the core, or null if there were none. */
   sync(count: number): Input | null {
-    const done = this.hangs ? [] : this.#buffer.splice(0, count);
+    const done = this.isStalled ? [] : this.#buffer.splice(0, count);
     for (const write of done) this.#apply(write);
     const last = done.at(-1);
     return last === undefined ? null : { type: 'persisted', write: last.write };
@@ -74,7 +74,7 @@ export class SimDisk {
 
   /** Completes the oldest snapshot task and returns the input for the core. */
   syncSnapshot(): Input | null {
-    const task = this.hangs ? undefined : this.#tasks.shift();
+    const task = this.isStalled ? undefined : this.#tasks.shift();
     if (task === undefined) return null;
     const { meta, data } = task;
     if (task.kind === 'own') {
@@ -106,7 +106,7 @@ export class SimDisk {
    * @param kept how many of the oldest unsynced writes survive; random by default
    */
   crash(random: Random, kept?: number): void {
-    this.hangs = false;
+    this.isStalled = false;
     if (kept !== undefined) this.sync(kept);
     else if (this.#buffer.length > 0) this.sync(random.int(this.#buffer.length + 1));
     if (kept === undefined && this.#tasks.length > 0 && random.chance(0.5)) this.syncSnapshot();

@@ -11,7 +11,7 @@ export type ObservedNode = Readonly<{
   disk: SimDisk;
   machine: SimStateMachine;
   mirror: LogMirror;
-  leads: boolean;
+  isLeader: boolean;
   view: CoreView;
   /** The view at the start of the current step. */
   before: CoreView;
@@ -31,10 +31,10 @@ export function checkDurability({ id, disk, mirror }: ObservedNode, message: Mes
         ensureDurable(disk.term > term || (hardState.term === term && hardState.vote === to));
       return;
     case 'appendReply':
-      return ensureDurable(disk.term >= term && disk.holds(message.match, mirror.termAt(message.match)));
+      return ensureDurable(disk.term >= term && disk.isDurable(message.match, mirror.termAt(message.match)));
     case 'snapshotReply':
       if (message.installed)
-        ensureDurable(disk.term >= term && disk.holds(message.index, mirror.termAt(message.index)));
+        ensureDurable(disk.term >= term && disk.isDurable(message.index, mirror.termAt(message.index)));
       return;
     case 'append':
     case 'heartbeat':

@@ -57,7 +57,7 @@ export class SimNode {
   get batchableTicks(): number {
     return this.#core?.batchableTicks() ?? 1;
   }
-  get leads(): boolean {
+  get isLeader(): boolean {
     return this.up && this.#view.role === 'leader';
   }
 

@@ -46,7 +46,7 @@ export function randomCluster(random: Random, seed: number, nodes: number | unde
     electionTicks,
     heartbeatTicks: random.between(1, 2),
     learnerHeartbeatTicks: random.between(1, electionTicks - 2),
-    restHeartbeatTicks: 2 * electionTicks,
+    idleHeartbeatTicks: 2 * electionTicks,
     disconnectTicks: random.between(1, 3),
     maxAppendBytes: random.pick([1, 200, 2_000]),
     maxInflightAppends: random.between(1, 6),

@@ -32,8 +32,8 @@ export function runSeed(seed: number, { steps, nodes, without, trace }: RunOptio
     // Each step has its own generator, so that skipping one does not change the others.
     const stepRandom = new Random(Math.imul(seed, 1_000_003) + step);
     const action = stepRandom.weighted(plan.weights);
-    const note: Tracer = (details) => trace?.(`${step} ${action} ${details()}`);
-    performAction({ cluster, action, plan, random: stepRandom, note });
+    const traceAction: Tracer = (details) => trace?.(`${step} ${action} ${details()}`);
+    performAction({ cluster, action, plan, random: stepRandom, traceAction });
   }
   const fault = pickPermanentFault(cluster, random);
   heal(cluster, fault);
@@ -68,7 +68,7 @@ function heal(cluster: Cluster, fault: PermanentFault | null): void {
   network.heal();
   if (fault?.how === 'absent') cluster.crash(fault.node.id);
   for (const node of nodes) {
-    node.disk.hangs = node === fault?.node && fault.how === 'disk hangs' && node.up;
+    node.disk.isStalled = node === fault?.node && fault.how === 'disk hangs' && node.up;
     if (node !== fault?.node || fault.how !== 'absent') cluster.restart(node.id);
     // An apply backlog always clears eventually.
     node.step({ type: 'behind', behind: false });
@@ -78,10 +78,10 @@ function heal(cluster: Cluster, fault: PermanentFault | null): void {
 /** A leader with a stalled disk must be replaced soon after its next write. */
 function replaceStalledLeader(cluster: Cluster): void {
   const { leader } = cluster;
-  if (leader?.disk.hangs !== true) return;
+  if (leader?.disk.isStalled !== true) return;
   cluster.write(leader.id);
   cluster.runUntil(
-    () => cluster.leader?.disk.hangs === false,
+    () => cluster.leader?.disk.isStalled === false,
     `${leader.id}, whose disk is stalled, is replaced`,
   );
 }
@@ -102,7 +102,7 @@ function checkLiveness(cluster: Cluster): void {
   cluster.run(2 * cluster.electionTicks);
   replaceStalledLeader(cluster);
   const leader = cluster.elect();
-  const nodes = cluster.membersOf(leader).filter(({ disk }) => !disk.hangs);
+  const nodes = cluster.membersOf(leader).filter(({ disk }) => !disk.isStalled);
   const commands = cluster.write(leader.id, 3);
   const reads = nodes.map(({ id }) => cluster.read(id));
   const done = ({ view }: SimNode) =>

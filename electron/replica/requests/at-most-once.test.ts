@@ -47,7 +47,7 @@ class World {
       if (this.leader !== null) this.tail.push({ open: session });
       return;
     }
-    for (const write of this.submissions.due(this.now, () => ({ applied: 0, last: 0 })))
+    for (const write of this.submissions.takeDue(this.now, () => ({ applied: 0, last: 0 })))
       this.forwards.push({ session, write, to });
   }
 
@@ -61,7 +61,8 @@ class World {
 
   refuse(n: number): void {
     const [message] = this.refusals.splice(n % Math.max(1, this.refusals.length), 1);
-    if (message?.session === this.own.id) this.submissions.refused(message.write.seq, message.write.attempt);
+    if (message?.session === this.own.id)
+      this.submissions.onRejected(message.write.seq, message.write.attempt);
   }
 
   /** @param seen true if the client node applies the entries, false if it receives them in a snapshot */
@@ -73,7 +74,7 @@ class World {
   apply(item: Item, seen: boolean): void {
     if ('open' in item) return this.sessions.open(item.open, 'a', 0);
     const { session, write } = item;
-    const outcome = this.sessions.once(session, write.seq, write.low, 0, () => {
+    const outcome = this.sessions.applyOnce(session, write.seq, write.low, 0, () => {
       const name = write.command.type === 'printer.create' ? write.command.model : '';
       this.applied.set(name, (this.applied.get(name) ?? 0) + 1);
       return { kind: 'answered', answer: { ok: true, id: name } };

@@ -15,12 +15,12 @@ import { type ForwardedWrite, splitIntoMessages, toProposal, type WireMessage } 
 export type OutboxOptions = Readonly<{
   id: NodeId;
   boot: string;
-  links: Pick<Transport<WireMessage>, 'send'>;
+  transport: Pick<Transport<WireMessage>, 'send'>;
   proposals: ProposalBatcher;
   /** Monotonic ms. */
   now: () => number;
   /** Returns the leader if it is reachable. If this node leads, it must also reach a quorum. */
-  leaderInReach: () => NodeId | null;
+  reachableLeader: () => NodeId | null;
   /** Whether writes are currently allowed. */
   mayWrite: () => boolean;
   /** Whether a session is open in the locally applied state. */
@@ -30,7 +30,7 @@ export type OutboxOptions = Readonly<{
   requestReadIndex: (ref: number) => void;
   /** Interval in ms between requests to open the session. */
   openRetryMs: number;
-  meters: WriteMetrics;
+  metrics: WriteMetrics;
 }>;
 
 export class Outbox {
@@ -43,7 +43,7 @@ export class Outbox {
 
   constructor(options: OutboxOptions) {
     this.#options = options;
-    this.#writes = new PendingWrites(options.meters);
+    this.#writes = new PendingWrites(options.metrics);
     this.#session = new LocalSession(`${options.id}:${options.boot}`);
   }
 
@@ -76,9 +76,9 @@ export class Outbox {
   }
 
   /** Handles attempts that the recipient did not append. */
-  refused(session: string, writes: readonly Readonly<{ seq: number; attempt: number }>[]): void {
+  onRejected(session: string, writes: readonly Readonly<{ seq: number; attempt: number }>[]): void {
     if (session !== this.#session.id) return;
-    for (const { seq, attempt } of writes) this.#writes.refused(seq, attempt);
+    for (const { seq, attempt } of writes) this.#writes.onRejected(seq, attempt);
   }
 
   /** Called when entries up to `index` have been applied locally. */
@@ -133,10 +133,10 @@ export class Outbox {
     if (session === 'ended') this.#writes.sessionEnded();
     // Fast path for idle ticks.
     if (session === 'open' && this.#writes.size === 0 && !this.reads.hasUnsent) return;
-    const leader = this.#options.leaderInReach();
+    const leader = this.#options.reachableLeader();
     if (leader === null) return;
     const now = this.#options.now();
-    const ref = this.reads.due(now);
+    const ref = this.reads.takeDue(now);
     if (ref !== null) this.#options.requestReadIndex(ref);
     if (!this.#options.mayWrite()) return;
     if (session === 'open') this.#sendWrites(leader, now);
@@ -144,21 +144,22 @@ export class Outbox {
   }
 
   #openSession(leader: NodeId): void {
-    const { id, links, proposals } = this.#options;
+    const { id, transport, proposals } = this.#options;
     const session = this.#session.id;
     if (leader === id) proposals.add([{ type: 'open', node: id, session }]);
-    else links.send(leader, { type: 'open', session });
+    else transport.send(leader, { type: 'open', session });
   }
 
   #sendWrites(leader: NodeId, now: number): void {
-    const { id, links, proposals, log } = this.#options;
+    const { id, transport, proposals, log } = this.#options;
     const session = this.#session.id;
-    for (const writes of splitIntoMessages(this.#writes.due(now, log))) {
-      if (leader !== id) links.send(leader, { type: 'forward', session, writes: writes.map(compactWrite) });
+    for (const writes of splitIntoMessages(this.#writes.takeDue(now, log))) {
+      if (leader !== id)
+        transport.send(leader, { type: 'forward', session, writes: writes.map(compactWrite) });
       else
         proposals.add(
           writes.map((write) => toProposal(session, write)),
-          () => this.refused(session, writes),
+          () => this.onRejected(session, writes),
         );
     }
   }

@@ -40,7 +40,7 @@ describe.each(['the leader', 'a follower'])('with a slow quorum, on %s', (role) 
       Promise.all(submitted.map((one) => one.catch((cause: unknown) => cause))),
     );
     const sent = MAX_SENT / MAX_BATCH;
-    const refusal = new NotApplied('too many changes are under way on this workstation; try again');
+    const refusal = new NotApplied('too many changes are pending on this workstation; try again');
     expect(errors).toEqual(
       submitted.map((_, n): unknown => (n < sent ? expect.any(OutcomeUnknown) : refusal)),
     );

@@ -38,7 +38,7 @@ export class PendingReads {
   }
 
   /** Returns the reference of a new request that covers all unsent reads, or null if none is due. */
-  due(now: number): number | null {
+  takeDue(now: number): number | null {
     if (this.#unsent.length === 0 || now < this.#notBefore) return null;
     const ref = this.#nextRef++;
     this.#awaitingIndex.set(ref, this.#unsent);
@@ -47,7 +47,7 @@ export class PendingReads {
   }
 
   /** Handles the read index from the leader. */
-  readable(ref: number, index: Index, applied: Index): void {
+  onReadIndex(ref: number, index: Index, applied: Index): void {
     const waiters = this.#awaitingIndex.get(ref);
     if (waiters === undefined) return;
     this.#awaitingIndex.delete(ref);
@@ -56,7 +56,7 @@ export class PendingReads {
   }
 
   /** Requeues the reads of a failed request. */
-  notReadable(ref: number, now: number): void {
+  onReadIndexFailed(ref: number, now: number): void {
     const waiters = this.#awaitingIndex.get(ref);
     if (waiters === undefined) return;
     this.#awaitingIndex.delete(ref);

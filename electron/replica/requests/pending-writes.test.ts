@@ -10,7 +10,7 @@ const reason = () => 'no majority';
 const idleLog = () => ({ applied: 1, last: 1 });
 const answer = { ok: true, id: 'PR-0001' } as const;
 const attempts = (writes: PendingWrites, now: number) =>
-  writes.due(now, idleLog).map(({ seq, attempt, low }) => [seq, attempt, low]);
+  writes.takeDue(now, idleLog).map(({ seq, attempt, low }) => [seq, attempt, low]);
 
 describe('PendingWrites', () => {
   it('resends after a second, or immediately to a new leader', () => {
@@ -26,7 +26,7 @@ describe('PendingWrites', () => {
   it('does not resend until the log as of the resend timeout has been applied', () => {
     const writes = new PendingWrites();
     const sent = (now: number, applied: number, last: number) =>
-      writes.due(now, () => ({ applied, last })).length;
+      writes.takeDue(now, () => ({ applied, last })).length;
     void writes.add(command, {}, 0);
     expect([sent(0, 0, 0), sent(1_000, 5, 20), sent(2_000, 19, 40), sent(2_100, 20, 50)]).toEqual([
       1, 0, 0, 1,
@@ -61,8 +61,8 @@ describe('PendingWrites', () => {
   it('fails as not applied after 2 s if no attempt is outstanding', async () => {
     const writes = new PendingWrites();
     const write = writes.add(command, {}, 0);
-    writes.due(0, idleLog);
-    writes.refused(1, 1);
+    writes.takeDue(0, idleLog);
+    writes.onRejected(1, 1);
     writes.expire(1_999, reason);
     expect(writes.size).toBe(1);
     writes.expire(2_000, reason);
@@ -72,11 +72,11 @@ describe('PendingWrites', () => {
   it('fails with an unknown outcome after 5 s if any attempt is outstanding', async () => {
     const writes = new PendingWrites();
     const write = writes.add(command, {}, 0);
-    writes.due(0, idleLog);
+    writes.takeDue(0, idleLog);
     writes.resendAll();
-    writes.due(1, idleLog);
+    writes.takeDue(1, idleLog);
     // Duplicate rejections of the second attempt do not settle the first.
-    for (const attempt of [2, 2, 2, 7]) writes.refused(1, attempt);
+    for (const attempt of [2, 2, 2, 7]) writes.onRejected(1, attempt);
     writes.expire(4_999, reason);
     expect(writes.size).toBe(1);
     writes.expire(5_000, reason);
@@ -109,10 +109,10 @@ describe('PendingWrites', () => {
   it('fails possibly appended writes as unknown when the session ends, and resends the rest', async () => {
     const writes = new PendingWrites();
     const sent = writes.add(command, {}, 0);
-    writes.due(0, idleLog);
+    writes.takeDue(0, idleLog);
     const refused = writes.add(command, {}, 0);
-    writes.due(0, idleLog);
-    writes.refused(2, 1);
+    writes.takeDue(0, idleLog);
+    writes.onRejected(2, 1);
     writes.sessionEnded();
     await expect(sent).rejects.toThrow(OutcomeUnknown);
     expect(attempts(writes, 0)).toEqual([[2, 2, 2]]);

@@ -4,7 +4,7 @@
  */
 import type { Index } from '../../raft/types.ts';
 import type { LogResult, LogInput } from '../state-machine/envelope.ts';
-import { KeyUsedOtherwise, NotApplied, OutcomeUnknown } from '../errors.ts';
+import { KeyReusedError, NotApplied, OutcomeUnknown } from '../errors.ts';
 import { type ReplicaMetrics, NO_METRICS } from '../metrics.ts';
 import { type Outcome, WINDOW } from '../state-machine/sessions.ts';
 import type { ForwardedWrite } from '../wire.ts';
@@ -29,12 +29,12 @@ export const MAX_COMMANDS = 16_000;
  */
 export const MAX_SENT = 2_000;
 
-const TOO_MANY = 'too many changes are under way on this workstation; try again';
+const OVERLOADED_MESSAGE = 'too many changes are pending on this workstation; try again';
 
 /** The locally applied index and the last known log index. */
 export type LogPosition = Readonly<{ applied: Index; last: Index }>;
 
-export type WriteMetrics = Pick<ReplicaMetrics, 'answered' | 'failed'>;
+export type WriteMetrics = Pick<ReplicaMetrics, 'recordWrite' | 'recordWriteFailure'>;
 
 /** The idempotency key and operator of a write. */
 export type WriteContext = Readonly<{ key?: string | undefined; operator?: string | undefined }>;
@@ -48,7 +48,7 @@ type Pending = {
   readonly commands: number;
   readonly before: number;
   readonly since: number;
-  readonly resolve: (answer: LogResult) => void;
+  readonly resolve: (result: LogResult) => void;
   readonly reject: (error: Error) => void;
   /** Number of times it was sent. */
   attempts: number;
@@ -88,8 +88,8 @@ export class PendingWrites {
     const after = before + commands;
     const inWindow = after - (this.#pending.get(low)?.before ?? before);
     if (this.#next - low >= WINDOW || (commands > 1 && inWindow > MAX_COMMANDS)) {
-      this.#metrics.failed('unavailable');
-      return Promise.reject(new NotApplied(TOO_MANY));
+      this.#metrics.recordWriteFailure('unavailable');
+      return Promise.reject(new NotApplied(OVERLOADED_MESSAGE));
     }
     this.#commands = after;
     return new Promise((resolve, reject) => {
@@ -122,7 +122,7 @@ export class PendingWrites {
    * Returns the writes to send now and marks them as sent.
    * @param log called only for overdue writes
    */
-  due(now: number, log: () => LogPosition): ForwardedWrite[] {
+  takeDue(now: number, log: () => LogPosition): ForwardedWrite[] {
     const low = this.#low();
     const writes: ForwardedWrite[] = [];
     let ahead = 0;
@@ -157,7 +157,7 @@ export class PendingWrites {
    * Records that an attempt was definitely not appended. No copy can still be in flight: attempts are
    * numbered and the transport delivers at most once.
    */
-  refused(seq: number, attempt: number): void {
+  onRejected(seq: number, attempt: number): void {
     const pending = this.#pending.get(seq);
     if (pending === undefined || !pending.open.delete(attempt)) return;
     // Sent again on the next tick at the earliest, or to the next leader.
@@ -171,7 +171,7 @@ export class PendingWrites {
   applied(seq: number, outcome: Outcome, now: number): void {
     const pending = this.#pending.get(seq);
     if (pending === undefined) return;
-    if (outcome.kind !== 'unknown') this.#metrics.answered(now - pending.since);
+    if (outcome.kind !== 'unknown') this.#metrics.recordWrite(now - pending.since);
     switch (outcome.kind) {
       case 'answered':
         this.#pending.delete(seq);
@@ -179,10 +179,10 @@ export class PendingWrites {
       case 'keyReused':
         return this.#reject(
           pending,
-          new KeyUsedOtherwise('this Idempotency-Key was used for another change'),
+          new KeyReusedError('this Idempotency-Key was already used for a different change'),
         );
       case 'unknown':
-        return this.#reject(pending, new OutcomeUnknown('it is not known whether the change was made'));
+        return this.#reject(pending, new OutcomeUnknown('the change may or may not have been applied'));
     }
   }
 
@@ -190,7 +190,7 @@ export class PendingWrites {
   sessionEnded(): void {
     for (const pending of this.#pending.values()) {
       if (pending.open.size === 0) continue;
-      this.#reject(pending, new OutcomeUnknown('it is not known whether the change was made'));
+      this.#reject(pending, new OutcomeUnknown('the change may or may not have been applied'));
     }
   }
 
@@ -204,13 +204,11 @@ export class PendingWrites {
       const waited = now - pending.since;
       if (pending.open.size > 0) sent += pending.commands;
       if (pending.open.size === 0 && waited >= ACCEPT_TIMEOUT_MS) {
-        this.#reject(pending, new NotApplied(sent >= MAX_SENT ? TOO_MANY : reason()));
+        this.#reject(pending, new NotApplied(sent >= MAX_SENT ? OVERLOADED_MESSAGE : reason()));
       } else if (waited >= OUTCOME_TIMEOUT_MS) {
         this.#reject(
           pending,
-          new OutcomeUnknown(
-            'this workstation saw no confirmation in time; the change may be made all the same',
-          ),
+          new OutcomeUnknown('timed out waiting for confirmation; the change may still be applied'),
         );
       } else if (waited < ACCEPT_TIMEOUT_MS) return;
     }
@@ -229,8 +227,8 @@ export class PendingWrites {
 
   #reject(pending: Pending, error: Error): void {
     this.#pending.delete(pending.seq);
-    if (error instanceof NotApplied) this.#metrics.failed('unavailable');
-    if (error instanceof OutcomeUnknown) this.#metrics.failed('unknown');
+    if (error instanceof NotApplied) this.#metrics.recordWriteFailure('unavailable');
+    if (error instanceof OutcomeUnknown) this.#metrics.recordWriteFailure('unknown');
     pending.reject(error);
   }
 }

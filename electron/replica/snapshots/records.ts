@@ -114,7 +114,7 @@ export function parseRecord(line: string): StateRecord {
     return { kind, archive, segment: { ...rest, bytes: Buffer.from(bytes, 'base64') } };
   }
   if (kind === 'archived') return { kind, ...validate(archived, kind, value) };
-  if (!isTable(kind)) throw new StateError(`a snapshot has a record of the unknown kind "${kind}"`);
+  if (!isTable(kind)) throw new StateError(`unknown snapshot record kind "${kind}"`);
   const entity = validate(rows[kind], kind, value);
   // The schema was picked by the table; the compiler cannot see that across a union.
   return { kind: 'row', change: { table: kind, id: entity.id, entity } as Change };
@@ -155,18 +155,18 @@ function parseLine(line: string): [string, unknown] {
   try {
     value = JSON.parse(line);
   } catch (cause) {
-    throw new StateError('a record of a snapshot is not JSON', { cause });
+    throw new StateError('snapshot record is not JSON', { cause });
   }
   const items: readonly unknown[] = Array.isArray(value) ? value : [];
   const [kind, inner] = items;
-  if (typeof kind !== 'string') throw new StateError('a record of a snapshot has no kind');
+  if (typeof kind !== 'string') throw new StateError('snapshot record has no kind');
   return [kind, inner];
 }
 
 function validate<T>(schema: z.ZodType<T>, kind: string, value: unknown): T {
   const parsed = schema.safeParse(value);
   if (parsed.success) return parsed.data;
-  throw new StateError(`a record of the kind "${kind}" is invalid`, { cause: parsed.error });
+  throw new StateError(`snapshot record of kind "${kind}" is invalid`, { cause: parsed.error });
 }
 
 function versionOf(value: unknown): number {

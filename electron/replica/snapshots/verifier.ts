@@ -55,7 +55,7 @@ export class SnapshotVerifier {
     if (this.#header !== null && this.#addKnownSegment(line)) return;
     const record = parseRecord(line);
     if ((record.kind === 'state') !== (this.#header === null))
-      throw new StateError('a snapshot begins with the header of its state and has no other');
+      throw new StateError('a snapshot must have exactly one header, as its first record');
     switch (record.kind) {
       case 'state':
         this.#header = record.value;
@@ -96,7 +96,7 @@ export class SnapshotVerifier {
 
   #addSegment({ archive, first, count, item }: VerifiedSegment): void {
     if (first !== this.#archiveLengths[archive] || this.#open.has(archive))
-      throw new StateError(`a segment of "${archive}" does not follow the one before`);
+      throw new StateError(`a segment of "${archive}" is out of sequence`);
     this.#archiveLengths[archive] += count;
     this.#sum.add(item);
   }
@@ -108,9 +108,7 @@ export class SnapshotVerifier {
   /** @throws StateError if the records do not match the header's digest */
   assertValid(): void {
     if (this.#header !== null && this.#header.digest === this.#sum.toString()) return;
-    throw new StateError(
-      `a snapshot of entry ${this.#header?.index ?? 0} does not hold the state that it says`,
-    );
+    throw new StateError(`the snapshot at index ${this.#header?.index ?? 0} does not match its digest`);
   }
 }
 

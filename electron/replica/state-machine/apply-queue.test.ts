@@ -22,34 +22,34 @@ type Hooks = {
   restore?: () => Promise<void>;
 };
 function setup(on: Hooks = {}) {
-  const told: (string | number)[] = [];
+  const events: (string | number)[] = [];
   const made = new ApplyQueue({
     prepare: ({ index }) => on.prepare?.(index) ?? [].values(),
     applyEntry: ({ index }) => {
       on.apply?.(index);
-      told.push(index);
+      events.push(index);
     },
     restore: async () => {
       await on.restore?.();
-      told.push('restored');
+      events.push('restored');
     },
-    afterSlice: () => told.push('slice'),
-    failed: (cause) => told.push(String(cause)),
+    afterSlice: () => events.push('slice'),
+    failed: (cause) => events.push(String(cause)),
   });
-  return { made, told };
+  return { made, events };
 }
-const idle = ({ told }: { told: unknown[] }, last: number) =>
-  expect.poll(() => told.includes(last) && told.at(-1) === 'slice').toBe(true);
+const idle = ({ events }: { events: unknown[] }, last: number) =>
+  expect.poll(() => events.includes(last) && events.at(-1) === 'slice').toBe(true);
 
 it('applies entries and snapshots in order, never synchronously', async () => {
   const harness = setup({ restore: () => new Promise((resolve) => setImmediate(resolve)) });
   harness.made.push({ entries: entries(1, 2) });
-  expect(harness.told).toEqual([]);
+  expect(harness.events).toEqual([]);
   await idle(harness, 2);
   harness.made.push({ snapshot });
   harness.made.push({ entries: entries(10, 10) });
   await idle(harness, 10);
-  expect(harness.told).toEqual([1, 2, 'slice', 'restored', 'slice', 10, 'slice']);
+  expect(harness.events).toEqual([1, 2, 'slice', 'restored', 'slice', 10, 'slice']);
 });
 
 it('skips queued entries that a snapshot supersedes', async () => {
@@ -63,10 +63,10 @@ it('skips queued entries that a snapshot supersedes', async () => {
   harness.made.push({ entries: entries(1, 6) });
   harness.made.push({ entries: entries(7, 8) });
   expect(harness.made.waitingBytes).toBeGreaterThan(0);
-  await expect.poll(() => harness.told.includes('restored')).toBe(true);
+  await expect.poll(() => harness.events.includes('restored')).toBe(true);
   harness.made.push({ entries: entries(10, 10) });
   await idle(harness, 10);
-  const applied = harness.told.filter((event) => typeof event === 'number');
+  const applied = harness.events.filter((event) => typeof event === 'number');
   expect(applied.at(-1)).toBe(10);
   expect(applied.length).toBeLessThan(6);
   expect(harness.made.waitingBytes).toBe(0);
@@ -100,8 +100,8 @@ it('yields to the event loop while preparing a large entry', async () => {
   harness.made.push({ entries: entries(1, 1) });
   await idle(harness, 1);
   expect(steps).toBe(30);
-  expect(harness.told.filter((event) => event === 'slice').length).toBeGreaterThanOrEqual(3);
-  expect(harness.told.filter((event) => event === 1)).toEqual([1]);
+  expect(harness.events.filter((event) => event === 'slice').length).toBeGreaterThanOrEqual(3);
+  expect(harness.events.filter((event) => event === 1)).toEqual([1]);
 });
 
 it('applies nothing after a failure', async () => {
@@ -111,10 +111,10 @@ it('applies nothing after a failure', async () => {
     },
   });
   harness.made.push({ entries: entries(1, 3) });
-  await expect.poll(() => harness.told.length).toBe(2);
+  await expect.poll(() => harness.events.length).toBe(2);
   harness.made.push({ entries: entries(4, 5) });
   await harness.made.stop();
-  expect(harness.told).toEqual([1, 'Error: cannot be applied']);
+  expect(harness.events).toEqual([1, 'Error: cannot be applied']);
 });
 
 it('drops queued entries when stopped', async () => {
@@ -124,5 +124,5 @@ it('drops queued entries when stopped', async () => {
   await harness.made.stop();
   harness.made.push({ entries: entries(3, 3) });
   await harness.made.stop();
-  expect(harness.told).toEqual([]);
+  expect(harness.events).toEqual([]);
 });

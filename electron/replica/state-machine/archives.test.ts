@@ -77,7 +77,7 @@ describe('SegmentedArchive', () => {
         const ids: string[] = [];
         const begin = Math.min(from, all.length);
         for (let end = begin; end > 0;) {
-          const { first, text } = filed.stretch(end);
+          const { first, text } = filed.rawBlockBefore(end);
           const lines = text.split('\n');
           expect(lines).toHaveLength(end - first);
           ids.unshift(...lines.map((line) => (JSON.parse(line) as Job).id));

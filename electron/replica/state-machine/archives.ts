@@ -20,7 +20,7 @@ export type FrozenArchive = Readonly<{ segments: readonly Segment[]; open: reado
 /** A record that is not yet in a sealed segment. */
 class UnsealedRecord implements DigestItem {
   hash: string | null = null;
-  place = 0;
+  slot = 0;
   readonly archive: ArchiveName;
   readonly position: number;
   readonly line: string;
@@ -90,7 +90,7 @@ export class SegmentedArchive<A extends ArchiveName> implements AppendableArchiv
   }
 
   /** Returns up to one segment of text before `end`. Not cached, because a search reads each segment once. */
-  stretch(end: number): RawBlock {
+  rawBlockBefore(end: number): RawBlock {
     const sealed = this.#sealed;
     if (end > sealed) return { first: sealed, text: linesOf(this.#open.slice(0, end - sealed)).join('\n') };
     const segment = this.#segmentOf(end - 1);
@@ -135,7 +135,7 @@ export class SegmentedArchive<A extends ArchiveName> implements AppendableArchiv
    */
   restoreSegment(segment: Segment): void {
     if (segment.first !== this.length || this.#open.length > 0)
-      throw new StateError(`a segment of "${this.#name}" does not follow the one before`);
+      throw new StateError(`a segment of "${this.#name}" is out of sequence`);
     if (!hasExpectedIds(this.#name, segment)) throw new StateError(`a segment of "${this.#name}" lacks ids`);
     this.#seal(segment);
     segment.ids.forEach((id, i) => this.#positions.set(id, segment.first + i));

@@ -45,12 +45,12 @@ export type DigestItem = {
   /** `hashOf(text())`, or null until the item is hashed. */
   hash: string | null;
   /** Position in the pending ring buffer. Set by the digest. */
-  place: number;
+  slot: number;
   /** Called at most once, and never for a short-lived item. */
   readonly text: () => string;
 };
 
-export const createDigestItem = (text: () => string): DigestItem => ({ hash: null, place: 0, text });
+export const createDigestItem = (text: () => string): DigestItem => ({ hash: null, slot: 0, text });
 
 /** Notified exactly once when a state item is added and once when it is removed. */
 export type DigestSink = Readonly<{
@@ -77,14 +77,14 @@ export class Digest implements DigestSink {
   }
 
   add(item: DigestItem): void {
-    item.place = (this.#oldest + this.#used++) % this.#pending.length;
-    this.#pending[item.place] = item;
+    item.slot = (this.#oldest + this.#used++) % this.#pending.length;
+    this.#pending[item.slot] = item;
     if (this.#used > this.#maxPending) this.#hashOldest();
   }
 
   remove(item: DigestItem): void {
     if (item.hash !== null) this.sum.remove(item.hash);
-    else this.#pending[item.place] = null;
+    else this.#pending[item.slot] = null;
   }
 
   /**

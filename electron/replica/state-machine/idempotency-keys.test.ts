@@ -8,7 +8,7 @@ const answer = (id: string) => ({ ok: true, id }) as const;
 
 it('expires keys after a day and evicts the oldest at capacity', () => {
   const keys = new IdempotencyKeys(new HashSum());
-  const use = (key: string, age: number) => keys.once(key, 'command', age, () => answer(key));
+  const use = (key: string, age: number) => keys.applyOnce(key, 'command', age, () => answer(key));
   for (let n = 0; n < MAX_KEYS + 5; n++) use(`key ${n}`, n);
   expect([...keys.records()]).toHaveLength(MAX_KEYS);
   expect([...keys.records()][0]?.key).toBe('key 5');
@@ -28,7 +28,7 @@ it('keeps the digest in step with the stored keys', () => {
       let age = 0;
       for (const { key, after } of uses) {
         age += after;
-        keys.once(key, 'command', age, () => answer(`${key} at ${age}`));
+        keys.applyOnce(key, 'command', age, () => answer(`${key} at ${age}`));
       }
       const sum = new HashSum();
       for (const record of keys.records()) sum.add(hashOf(keyItem(record)));
@@ -40,7 +40,8 @@ it('keeps the digest in step with the stored keys', () => {
 
 it('recognises a key until it is evicted', () => {
   const keys = new IdempotencyKeys(new HashSum());
-  const use = (n: number, resultId: string) => keys.once(`key ${n}`, 'command', 0, () => answer(resultId));
+  const use = (n: number, resultId: string) =>
+    keys.applyOnce(`key ${n}`, 'command', 0, () => answer(resultId));
   const answered = (resultId: string) => ({ kind: 'answered', answer: answer(resultId) });
   for (let n = 0; n < 3.5 * MAX_KEYS; n++) {
     use(n, `first ${n}`);
@@ -58,15 +59,15 @@ it('round-trips keys and results with arbitrary text', () => {
   fc.assert(
     fc.property(fc.uniqueArray(text), fc.constantFrom('', 'a', '"', 'ü\\', '😀'), (all, prefix) => {
       const keys = new IdempotencyKeys(new HashSum());
-      for (const key of all) keys.once(key, 'command', 0.1, () => answer(key));
+      for (const key of all) keys.applyOnce(key, 'command', 0.1, () => answer(key));
       expect([...keys.records()]).toEqual(
         all.map((key) => ({ key, command: 'command', age: 0.1, answer: answer(key) })),
       );
-      expect([...keys.answers(prefix)]).toEqual(
+      expect([...keys.resultsByKeyPrefix(prefix)]).toEqual(
         all.filter((key) => key.startsWith(prefix)).map((key) => [key.slice(prefix.length), answer(key)]),
       );
       for (const key of all)
-        expect(keys.once(key, 'another', 0.1, () => answer(''))).toEqual({ kind: 'keyReused' });
+        expect(keys.applyOnce(key, 'another', 0.1, () => answer(''))).toEqual({ kind: 'keyReused' });
     }),
   );
 });

@@ -27,7 +27,7 @@ export class IdempotencyKeys {
   }
 
   /** Runs `apply` unless the key has been used. Reusing a key for a different command returns `keyReused`. */
-  once(key: string, command: string, age: number, apply: () => LogResult): Outcome {
+  applyOnce(key: string, command: string, age: number, apply: () => LogResult): Outcome {
     this.#expire(age);
     const first = this.#records.get(key);
     if (first !== undefined) {
@@ -39,7 +39,7 @@ export class IdempotencyKeys {
   }
 
   /** Results for keys that start with `prefix`, indexed by the rest of the key. */
-  answers(prefix: string): ReadonlyMap<string, LogResult> {
+  resultsByKeyPrefix(prefix: string): ReadonlyMap<string, LogResult> {
     const found = new Map<string, LogResult>();
     for (const { key, answer } of this.#records.values())
       if (key.startsWith(prefix)) found.set(key.slice(prefix.length), answer);

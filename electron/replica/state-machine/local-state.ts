@@ -114,7 +114,7 @@ export class LocalState {
     this.#batch ??= { from: this.#machine.index, changes: [], filings: [] };
     const { changes, filings, answer } = this.#machine.apply(entry);
     for (const change of changes) this.#batch.changes.push(change);
-    for (const filing of filings) this.#batch.filings.push(filing);
+    for (const append of filings) this.#batch.filings.push(append);
     if (answer !== null) this.#on.outcome(answer.session, answer.seq, answer.outcome, entry.index);
     if (this.#isCheckpoint(entry)) this.#on.checkpoint({ index: entry.index, digest: this.#machine.digest });
   }

@@ -11,7 +11,7 @@ const CACHED_ROWS = 8 * MAX_PENDING_ITEMS;
 
 class Row implements DigestItem {
   hash: string | null = null;
-  place = 0;
+  slot = 0;
   readonly table: TableName;
   readonly entity: Entities[TableName];
 

@@ -53,6 +53,6 @@ export function inflate(bytes: Buffer): string {
   try {
     return inflateRawSync(bytes, { maxOutputLength: MAX_TEXT }).toString('utf8');
   } catch (cause) {
-    throw new StateError('a segment of an archive cannot be unpacked', { cause });
+    throw new StateError('could not decompress an archive segment', { cause });
   }
 }

@@ -10,35 +10,35 @@ describe('Sessions', () => {
     const sessions = new Sessions(new Digest());
     sessions.open('a:1', 'a', 0);
     let applied = 0;
-    const run = () => sessions.once('a:1', 1, 1, 0, () => done(`run ${++applied}`));
+    const run = () => sessions.applyOnce('a:1', 1, 1, 0, () => done(`run ${++applied}`));
     expect([run(), run(), run()]).toEqual([done('run 1'), done('run 1'), done('run 1')]);
   });
 
   it('applies out-of-order commands once each', () => {
     const sessions = new Sessions(new Digest());
     sessions.open('a:1', 'a', 0);
-    expect(sessions.once('a:1', 7, 5, 0, () => done('seven'))).toEqual(done('seven'));
-    expect(sessions.once('a:1', 5, 5, 0, () => done('five'))).toEqual(done('five'));
-    expect(sessions.once('a:1', 7, 5, 0, () => done('again'))).toEqual(done('seven'));
+    expect(sessions.applyOnce('a:1', 7, 5, 0, () => done('seven'))).toEqual(done('seven'));
+    expect(sessions.applyOnce('a:1', 5, 5, 0, () => done('five'))).toEqual(done('five'));
+    expect(sessions.applyOnce('a:1', 7, 5, 0, () => done('again'))).toEqual(done('seven'));
   });
 
   it('skips a command below the window or in an unknown session', () => {
     const sessions = new Sessions(new Digest());
     sessions.open('a:1', 'a', 0);
-    sessions.once('a:1', 9, 9, 0, () => done('nine'));
+    sessions.applyOnce('a:1', 9, 9, 0, () => done('nine'));
     const never = () => {
       throw new Error('applied');
     };
-    expect(sessions.once('a:1', 8, 1, 0, never)).toEqual({ kind: 'unknown' });
-    expect(sessions.once('b:1', 1, 1, 0, never)).toEqual({ kind: 'unknown' });
+    expect(sessions.applyOnce('a:1', 8, 1, 0, never)).toEqual({ kind: 'unknown' });
+    expect(sessions.applyOnce('b:1', 1, 1, 0, never)).toEqual({ kind: 'unknown' });
   });
 
   it('keeps at most one window of results', () => {
     const sessions = new Sessions(new Digest());
     sessions.open('a:1', 'a', 0);
-    for (let seq = 1; seq <= WINDOW + 10; seq++) sessions.once('a:1', seq, 1, 0, () => done('x'));
+    for (let seq = 1; seq <= WINDOW + 10; seq++) sessions.applyOnce('a:1', seq, 1, 0, () => done('x'));
     expect(sessions.records()[0]?.answers).toHaveLength(WINDOW);
-    expect(sessions.once('a:1', 10, 1, 0, () => done('late'))).toEqual({ kind: 'unknown' });
+    expect(sessions.applyOnce('a:1', 10, 1, 0, () => done('late'))).toEqual({ kind: 'unknown' });
   });
 
   it('ends the earlier sessions of a restarted node, and those unused for a day', () => {
@@ -76,7 +76,7 @@ describe('Sessions', () => {
         for (const { open, node, boot, seq, low, age: next } of steps) {
           age = Math.max(age, next);
           if (open) sessions.open(`${node}:${boot}`, node, age);
-          else sessions.once(`${node}:${boot}`, seq, low, age, () => done(`${seq}`));
+          else sessions.applyOnce(`${node}:${boot}`, seq, low, age, () => done(`${seq}`));
         }
         const present = new HashSum();
         for (const record of sessions.records())

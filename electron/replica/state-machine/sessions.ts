@@ -52,7 +52,7 @@ export function* sessionItems(record: SessionRecord): Generator<string> {
 
 class StoredOutcome implements DigestItem {
   hash: string | null = null;
-  place = 0;
+  slot = 0;
   readonly session: string;
   readonly seq: number;
   readonly outcome: Outcome;
@@ -99,7 +99,7 @@ export class Sessions {
    * Runs `apply` once per sequence number and returns the stored outcome for duplicates. Returns `unknown`
    * without applying if the session is unknown or `seq` is below its window.
    */
-  once(id: string, seq: number, low: number, age: number, apply: () => Outcome): Outcome {
+  applyOnce(id: string, seq: number, low: number, age: number, apply: () => Outcome): Outcome {
     const session = this.#sessions.get(id);
     if (session === undefined) return { kind: 'unknown' };
     this.#touch(id, session, Math.max(session.low, low), age);

@@ -76,7 +76,7 @@ function recomputeDigest(machine: StateMachine): string {
   const positions = new Map<string, number>();
   for (const table of TABLES) for (const row of machine.shop[table].values()) add(canonical([table, row]));
   add(canonical(['version', machine.version]));
-  if (machine.founding) add(canonical(['founding', machine.founding]));
+  if (machine.bootstrap) add(canonical(['founding', machine.bootstrap]));
   add(canonical(['roster', machine.roster]));
   for (const record of machine.freeze().records) {
     const [kind, value] = JSON.parse(record) as [string, never];
@@ -299,8 +299,8 @@ describe('StateMachine', () => {
     expect(other).toEqual({ kind: 'keyReused' });
     expect(machine.shop.printers.size).toBe(1);
     // Results can be looked up by key prefix.
-    expect([...machine.answers('key-')]).toEqual([['one1', { ok: true, id: 'PR-0001' }]]);
-    expect(machine.answers('key-two').size).toBe(0);
+    expect([...machine.resultsByKeyPrefix('key-')]).toEqual([['one1', { ok: true, id: 'PR-0001' }]]);
+    expect(machine.resultsByKeyPrefix('key-two').size).toBe(0);
   });
 
   it('skips a malformed entry', () => {
@@ -399,7 +399,7 @@ describe('StateMachine', () => {
     });
     const { answer } = machine.apply({ ...log[5]!, index: 8 });
     expect(answer?.outcome).toMatchObject({ kind: 'answered', answer: { refusal: { code: 'removedId' } } });
-    expect(machine.founding).toEqual(bootstrap);
+    expect(machine.bootstrap).toEqual(bootstrap);
     expect(throughSnapshot(machine).roster).toEqual(machine.roster);
   });
 });
@@ -414,5 +414,5 @@ it('keeps the conflicts of an undo list across a snapshot', () => {
   for (const entry of log) machine.apply(entry);
   for (const record of machine.freeze().records) restored.restore(record);
   restored.finishRestore();
-  expect(restored.answers('').get('undo')).toMatchObject({ conflicts: [{ activity: '7' }] });
+  expect(restored.resultsByKeyPrefix('').get('undo')).toMatchObject({ conflicts: [{ activity: '7' }] });
 });

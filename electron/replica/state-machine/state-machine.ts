@@ -125,7 +125,7 @@ export class StateMachine {
   get digest(): string {
     return this.#digest.toString();
   }
-  get founding(): BootstrapRecord | null {
+  get bootstrap(): BootstrapRecord | null {
     return this.#bootstrap;
   }
   /** Replaced on change, never mutated. */
@@ -133,8 +133,8 @@ export class StateMachine {
     return this.#roster;
   }
   /** Results for idempotency keys that start with `prefix`, indexed by the rest of the key. */
-  answers(prefix: string): ReadonlyMap<string, LogResult> {
-    return this.#keys.answers(prefix);
+  resultsByKeyPrefix(prefix: string): ReadonlyMap<string, LogResult> {
+    return this.#keys.resultsByKeyPrefix(prefix);
   }
   hasSession(id: string): boolean {
     return this.#sessions.has(id);
@@ -237,7 +237,7 @@ export class StateMachine {
       this.#commit(changes, filings);
       return answer;
     };
-    const outcome = this.#sessions.once(body.session, body.seq, body.low, this.#age, () =>
+    const outcome = this.#sessions.applyOnce(body.session, body.seq, body.low, this.#age, () =>
       this.#once(body, run, precomputed?.hash),
     );
     const { changes, filings } = done;
@@ -247,7 +247,7 @@ export class StateMachine {
   /** @param hash the command's hash, if precomputed */
   #once({ key, command }: Run, run: () => LogResult, hash?: string): Outcome {
     if (key === undefined) return { kind: 'answered', answer: run() };
-    return this.#keys.once(key, hash ?? commandHash(compactCommand(command)), this.#age, run);
+    return this.#keys.applyOnce(key, hash ?? commandHash(compactCommand(command)), this.#age, run);
   }
 
   #metaOf(index: Index, at: number, run: Run): Meta {
@@ -355,7 +355,7 @@ export class StateMachine {
   restore(line: string): void {
     const record = parseRecord(line);
     if ((record.kind === 'state') !== (this.#index === 0))
-      throw new StateError('a snapshot begins with the header of its state and has no other');
+      throw new StateError('a snapshot must have exactly one header, as its first record');
     switch (record.kind) {
       case 'state':
         this.#index = record.value.index;
@@ -386,6 +386,6 @@ export class StateMachine {
    */
   finishRestore(): void {
     if (this.digest !== this.#expectedDigest)
-      throw new StateError(`a snapshot of entry ${this.#index} does not hold the state that it says`);
+      throw new StateError(`the snapshot at index ${this.#index} does not match its digest`);
   }
 }

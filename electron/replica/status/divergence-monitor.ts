@@ -8,7 +8,7 @@ import { type WireMessageOf, MAX_CHECKPOINTS } from '../wire.ts';
 
 export type DivergenceMonitorOptions = Readonly<{
   id: NodeId;
-  links: Readonly<{
+  transport: Readonly<{
     send: (to: NodeId, message: WireMessageOf<'digest'>) => void;
     connected: () => ReadonlySet<NodeId>;
   }>;
@@ -53,7 +53,7 @@ export class DivergenceMonitor {
   /** Records and broadcasts a local checkpoint. */
   addCheckpoint(checkpoint: Checkpoint): void {
     this.#own = newest([...this.#own, checkpoint]);
-    for (const peer of this.#options.links.connected()) this.#send(peer, [checkpoint], false);
+    for (const peer of this.#options.transport.connected()) this.#send(peer, [checkpoint], false);
     this.#compare();
   }
 
@@ -61,7 +61,7 @@ export class DivergenceMonitor {
   reset(): void {
     this.#own = [];
     this.setForked(false);
-    for (const peer of this.#options.links.connected()) this.#send(peer, [], true);
+    for (const peer of this.#options.transport.connected()) this.#send(peer, [], true);
     this.#compare();
   }
 
@@ -82,9 +82,9 @@ export class DivergenceMonitor {
   }
 
   #compare(): void {
-    const { id, links, configuration, onDiverged: differs, changed } = this.#options;
+    const { id, transport, configuration, onDiverged: differs, changed } = this.#options;
     const reported = { own: this.#own, peers: this.#peers };
-    const verdict = checkDivergence(reported, id, configuration().voters, links.connected());
+    const verdict = checkDivergence(reported, id, configuration().voters, transport.connected());
     if (verdict === 'differs') return differs();
     // Keep the previous verdict while reports are outstanding.
     if (verdict === 'open' || this.#split === (verdict === 'split')) return;
@@ -93,7 +93,7 @@ export class DivergenceMonitor {
   }
 
   #send(peer: NodeId, checkpoints: readonly Checkpoint[], all: boolean): void {
-    this.#options.links.send(peer, { type: 'digest', checkpoints: [...checkpoints], all });
+    this.#options.transport.send(peer, { type: 'digest', checkpoints: [...checkpoints], all });
   }
 }
 

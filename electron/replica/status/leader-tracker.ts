@@ -5,7 +5,7 @@ export class LeaderTracker {
   #leader: NodeId | null = null;
   #term: Term = 0;
   #lostAt: number;
-  #settled = false;
+  #hasSeenLeader = false;
   #elected: string | null = null;
 
   /** @param now monotonic ms */
@@ -17,8 +17,8 @@ export class LeaderTracker {
     return this.#leader;
   }
   /** Whether a leader has ever been known. */
-  get settled(): boolean {
-    return this.#settled;
+  get hasSeenLeader(): boolean {
+    return this.#hasSeenLeader;
   }
 
   /** Identifies the last known term and leader, or null. Unchanged if contact is lost and regained. */
@@ -34,7 +34,7 @@ export class LeaderTracker {
     const changed = leader !== this.#leader || (leader !== null && term !== this.#term);
     if (leader === null && this.#leader !== null) this.#lostAt = now;
     if (leader !== null) {
-      this.#settled = true;
+      this.#hasSeenLeader = true;
       this.#elected = `${term} ${leader}`;
     }
     this.#leader = leader;

@@ -26,7 +26,7 @@ function setup() {
   const sent: NodeId[] = [];
   const lastTo = new Map<NodeId, WireMessageOf<'status'>>();
   const exchange = new StatusExchange({
-    links: {
+    transport: {
       send: (to, message) => {
         sent.push(to);
         lastTo.set(to, message);

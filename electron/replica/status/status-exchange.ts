@@ -13,7 +13,7 @@ const CONGESTED_BYTES = 64 * 1024;
 const OVERDUE_INTERVALS = 3;
 
 export type StatusExchangeOptions = Readonly<{
-  links: Readonly<{
+  transport: Readonly<{
     send: (to: NodeId, message: WireMessageOf<'status'>) => void;
     connected: () => ReadonlySet<NodeId>;
     backlogs: () => ReadonlyMap<NodeId, number>;
@@ -48,7 +48,7 @@ export class StatusExchange {
 
   /** Connected peers that are not forked. They can confirm a leader, which is enough for reads. */
   followers(): ReadonlySet<NodeId> {
-    return this.#without('forked', this.#options.links.connected());
+    return this.#without('forked', this.#options.transport.connected());
   }
 
   /** Followers whose disks are not stalled. They can acknowledge writes. */
@@ -70,7 +70,7 @@ export class StatusExchange {
     this.#updateOverdueLag();
     const message = this.#message();
     const isDue = this.#throttle.isDue({ ...message, wall: 0 });
-    const peers = isDue ? this.#options.links.connected() : this.#pendingPeers;
+    const peers = isDue ? this.#options.transport.connected() : this.#pendingPeers;
     if (peers.size === 0) return;
     const isKnown = (peer: NodeId) => typeof this.#peers.get(peer)?.clockAheadMs === 'number';
     this.#send([...peers], (peer) => (isKnown(peer) ? message : { ...message, asks: true }));
@@ -104,10 +104,10 @@ export class StatusExchange {
   }
 
   #send(peers: readonly NodeId[], messageFor: (peer: NodeId) => WireMessageOf<'status'>): void {
-    const { links } = this.#options;
-    const backlogs = links.backlogs();
+    const { transport } = this.#options;
+    const backlogs = transport.backlogs();
     for (const peer of peers) {
-      links.send(peer, messageFor(peer));
+      transport.send(peer, messageFor(peer));
       // Resend if congestion may have dropped the message or the peer has not replied yet.
       const isCongested = (backlogs.get(peer) ?? 0) > CONGESTED_BYTES;
       if (isCongested || !this.#peers.has(peer)) this.#pendingPeers.add(peer);

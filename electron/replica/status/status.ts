@@ -32,7 +32,7 @@ export type ReplicaStatus = Readonly<{
   /** Time since the replica last kept up, if it lags too far to accept writes. Otherwise 0. */
   behindMs: number;
   digest: string;
-  founding: BootstrapRecord | null;
+  bootstrap: BootstrapRecord | null;
   connected: ReadonlySet<NodeId>;
   /** Reachable, healthy voters, including this node. */
   reachableVoters: number;
@@ -42,7 +42,7 @@ export type ReplicaStatus = Readonly<{
   /** Monotonic ms since a leader was last known; 0 while one is. */
   leaderlessMs: number;
   /** Whether a leader has been known since startup. */
-  settled: boolean;
+  hasSeenLeader: boolean;
   /** State digests conflict and none has a majority. */
   split: boolean;
   /** The cluster has moved on without entries that are committed locally. */
@@ -80,19 +80,19 @@ export function quorumStatus(
 
 /** Shown while digests conflict without a majority. */
 export const SPLIT_MESSAGE =
-  'the workstations hold different records, and it takes most of them to tell whose are right: switch on those that are off';
+  'the workstations have conflicting data and need a majority to resolve it; switch on any that are off';
 
 /** Shown on a workstation whose log has forked. */
 export const FORKED_MESSAGE =
-  'this workstation holds changes that the others have lost, and cannot follow them: its Shop screen says what to do';
+  'this workstation cannot sync because it has changes that the others have lost; see its Shop screen for next steps';
 
 /** Shown on a workstation whose disk is stalled. */
 export const STALLED_MESSAGE =
-  'the disk of this workstation does not answer: work at another workstation, if there is one';
+  'the disk on this workstation is not responding; use another workstation if possible';
 
 /** Shown if the quorum depends on a peer whose disk is stalled. */
 export const PEER_STALLED_MESSAGE =
-  'no majority: the disk of another workstation does not answer; the Shop screen says where';
+  'no majority: the disk on another workstation is not responding; see the Shop screen for details';
 
 /**
  * Explains to the user, as a sentence fragment, why reads and writes are unavailable.
@@ -103,7 +103,7 @@ export function unavailableReason(
   leader: NodeId | null,
 ): string {
   if (reachableVoters < majority) {
-    return `no majority: only ${reachableVoters} of the workstations that decide can be reached, ${majority} are needed`;
+    return `no majority: only ${reachableVoters} of the voting workstations can be reached, but ${majority} are needed`;
   }
   if (leader === null) return 'no leader found yet; try again in a moment';
   return 'this workstation is still catching up with the others; try again in a moment';

@@ -40,7 +40,7 @@ export class TestCluster {
   readonly #timing: Timing;
   readonly #nodes: Map<NodeId, TestNode>;
   readonly #network = createMemoryNetwork<WireMessage>({ decode: parseWire });
-  readonly #links = new Map<NodeId, Transport<WireMessage>>();
+  readonly #transports = new Map<NodeId, Transport<WireMessage>>();
   readonly #interceptors = new Set<Interceptor>();
   #boots = 0;
   #seed = 1;
@@ -62,18 +62,18 @@ export class TestCluster {
     const node = this.node(id);
     const boot = { counter: this.#boots, nonce: String(this.#boots) };
     const hello = { clusterId: 'cluster-1', epoch: 0, node: id, name: id, http: null, boot };
-    const links = this.#withInterceptors(
+    const transport = this.#withInterceptors(
       id,
       this.#network.createTransport({ ...hello, link: { port: 7100 }, quitting: false }),
     );
-    this.#links.set(id, links);
+    this.#transports.set(id, transport);
     const options: ReplicaOptions = {
       id,
       boot: String(++this.#boots),
       storage: node.storage,
       restored: node.storage.restored(),
       fallbackConfiguration: { voters: this.#ids, outgoing: [], learners: [] },
-      links,
+      transport,
       timing: this.#timing,
       clock: {
         ...systemClock,
@@ -105,7 +105,7 @@ export class TestCluster {
 
   /** Sends a message as `from`, as another boot of that node might. */
   sendAs(from: NodeId, to: NodeId, message: WireMessage): void {
-    this.#links.get(from)?.send(to, message);
+    this.#transports.get(from)?.send(to, message);
   }
 
   /**
@@ -178,19 +178,19 @@ export class TestCluster {
     return this.#ids.filter((id) => id !== leader && this.node(id).replica !== null);
   }
 
-  #withInterceptors(id: NodeId, links: Transport<WireMessage>): Transport<WireMessage> {
+  #withInterceptors(id: NodeId, transport: Transport<WireMessage>): Transport<WireMessage> {
     return {
-      start: (events) => links.start(events),
-      stop: () => links.stop(),
-      connected: () => links.connected(),
-      disconnect: (peer, code) => links.disconnect(peer, code),
-      drops: () => links.drops(),
-      backlogs: () => links.backlogs(),
+      start: (events) => transport.start(events),
+      stop: () => transport.stop(),
+      connected: () => transport.connected(),
+      disconnect: (peer, code) => transport.disconnect(peer, code),
+      drops: () => transport.drops(),
+      backlogs: () => transport.backlogs(),
       send: (to, message) => {
         const deliveries = Array.from(this.#interceptors, (interceptor) => interceptor(id, to, message));
         const delivery = deliveries.find((one) => one !== 'pass') ?? 'pass';
-        if (delivery === 'pass') links.send(to, message);
-        else if (delivery !== 'lose') setTimeout(() => links.send(to, message), delivery.later);
+        if (delivery === 'pass') transport.send(to, message);
+        else if (delivery !== 'lose') setTimeout(() => transport.send(to, message), delivery.later);
       },
     };
   }

@@ -98,7 +98,7 @@ export class MemoryStorage implements Storage {
     this.entries = this.entries.filter((entry) => entry.index > this.dropped);
   }
 
-  healed(): Promise<void> {
+  clearDamageMarker(): Promise<void> {
     return Promise.resolve();
   }
 

@@ -23,12 +23,12 @@ export class TestNode {
       this.resets += 1;
     },
     status: () => undefined,
-    beat: () => undefined,
+    periodicTick: () => undefined,
     up: () => undefined,
     refused: () => undefined,
     stalled: () => undefined,
     roster: () => undefined,
-    aside: (from, message) => void this.controlMessages.push([from, message]),
+    controlMessage: (from, message) => void this.controlMessages.push([from, message]),
     fatal: (cause) => void (this.fatal = cause),
   };
 

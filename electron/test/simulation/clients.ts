@@ -4,7 +4,7 @@
  */
 import type { Random } from '../../raft/testing/random.ts';
 import { CommandSchema, type Command } from '../../../shared/domain/commands.ts';
-import { KeyUsedOtherwise, NotApplied } from '../../replica/errors.ts';
+import { KeyReusedError, NotApplied } from '../../replica/errors.ts';
 import { Recorder } from '../support/linearizability/history.ts';
 import type { RegisterInput, RegisterOutput } from '../support/linearizability/model.ts';
 import type { Timeline } from './timeline.ts';
@@ -160,7 +160,7 @@ export class SimClients {
         this.counts.writes += 1;
         return;
       } catch (cause) {
-        if (cause instanceof KeyUsedOtherwise) throw cause;
+        if (cause instanceof KeyReusedError) throw cause;
         this.counts.retried += 1;
         await this.#timeline.sleep(this.#random.between(20, 200));
       }

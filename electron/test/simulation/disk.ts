@@ -191,7 +191,7 @@ export class SimStorage implements Storage {
     });
   }
 
-  healed(): Promise<void> {
+  clearDamageMarker(): Promise<void> {
     return this.#write('snapshots', () => {
       this.#disk.damaged = false;
     });

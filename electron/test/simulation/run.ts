@@ -39,7 +39,7 @@ const RULES: PolicyRules = {
   grace: 1_000,
   silent: 6_000,
   stable: 1_000,
-  stableAtMost: 60_000,
+  maxStable: 60_000,
   lag: 16,
 };
 const CLIENTS = 2;

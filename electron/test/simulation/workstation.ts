@@ -102,7 +102,7 @@ export class SimWorkstation {
       storage,
       restored: storage.opened,
       fallbackConfiguration: this.#fallback,
-      links,
+      transport: links,
       timing: { ...defaultTiming, ...timing },
       clock: {
         wall: () => 1_700_000_000_000 + timeline.now + this.wallOffset,
@@ -114,9 +114,9 @@ export class SimWorkstation {
         changes: noop,
         reset: noop,
         status: noop,
-        beat: noop,
+        periodicTick: noop,
         roster: noop,
-        aside: noop,
+        controlMessage: noop,
         refused: noop,
         stalled: noop,
         up: (peer) => this.#voterManager?.markRestarted(peer),
@@ -136,9 +136,9 @@ export class SimWorkstation {
       stalled: (peer) => replica.peers.get(peer)?.stalled ?? false,
       damaged: (peer) => replica.peers.get(peer)?.damaged ?? false,
       reconfigure: (change) => replica.reconfigure(change),
-      transferLeadership: (to) => replica.handOver(to),
-      versions: () => ({ inForce: replica.rules, known: replica.knownRules, age: replica.age }),
-      upgrade: (to) => replica.raise(to),
+      transferLeadership: (to) => replica.transferLeadership(to),
+      versions: () => ({ activeVersion: replica.rules, known: replica.knownRules, age: replica.age }),
+      upgrade: (to) => replica.upgradeRules(to),
       sample: (online) => void replica.submit({ type: 'roster.sample', online }).catch(noop),
       now: () => this.#now(),
       rules,
@@ -191,7 +191,7 @@ export class SimWorkstation {
     this.#syncClock();
     this.#asleep = null;
     for (const work of this.#deferred.splice(0)) work();
-    if (how === 'sleeps') this.#replica?.listen();
+    if (how === 'sleeps') this.#replica?.deferElection();
   }
 
   setClockRate(rate: number): void {

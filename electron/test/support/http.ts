@@ -25,7 +25,7 @@ export async function serveSolo(
     workstation: solo,
     host: '127.0.0.1',
     port: 0,
-    consoleDirectory: uiDirectory,
+    uiDirectory,
     build: 'test',
     imports,
     log: testLogger(logged),

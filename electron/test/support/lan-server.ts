@@ -38,7 +38,7 @@ export async function serveLan(options: Partial<LanOptions> = {}): Promise<LanTe
     workstation: solo,
     host: '127.0.0.1',
     port: 0,
-    consoleDirectory: null,
+    uiDirectory: null,
     build: 'test',
     devices,
     imports: createConcurrencyLimit(),

@@ -21,7 +21,7 @@ const { address } = await startHttp({
   workstation: solo,
   host: '127.0.0.1',
   port: Number(process.argv[2] ?? 5100),
-  consoleDirectory: fileURLToPath(new URL('../../../dist/renderer', import.meta.url)),
+  uiDirectory: fileURLToPath(new URL('../../../dist/renderer', import.meta.url)),
   build: 'solo',
   imports: createConcurrencyLimit(),
   log: createLogger([writeToStderr]),

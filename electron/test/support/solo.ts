@@ -128,7 +128,7 @@ export function createSolo(): Solo {
       new Promise((resolve) => {
         resolve(run(command, options?.key, options?.operator));
       }),
-    answers: (prefix) =>
+    resultsByKeyPrefix: (prefix) =>
       new Map(
         [...answers].flatMap(([key, { answer }]) =>
           key.startsWith(prefix) ? [[key.slice(prefix.length), answer] as const] : [],

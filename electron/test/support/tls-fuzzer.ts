@@ -50,7 +50,7 @@ export async function fuzzConnection(
   socket: Socket,
   secure: (transport: Duplex) => TLSSocket,
   payloads: readonly (string | Buffer)[],
-  { harm, write, at, patienceMs, end }: TlsFault,
+  { harm, write, at, patienceMs: timeoutMs, end }: TlsFault,
 ): Promise<ReadonlySet<Milestone>> {
   const reached = new Set<Milestone>();
   let writes = 0;
@@ -78,11 +78,11 @@ export async function fuzzConnection(
   await Promise.race([
     closed,
     next(tls, 'secureConnect'),
-    next(transport, 'spoilt').then(() => pause(patienceMs)),
+    next(transport, 'spoilt').then(() => pause(timeoutMs)),
   ]);
   for (const payload of reached.has('secured') ? payloads : []) {
     tls.write(payload);
-    await Promise.race([closed, next(tls, 'data'), pause(patienceMs)]);
+    await Promise.race([closed, next(tls, 'data'), pause(timeoutMs)]);
   }
   const canNotify = reached.has('secured') && !reached.has('alerted') && tls.writable;
   if (socket.writable) DISCONNECTS[end === 'close_notify' && !canNotify ? 'half-close' : end](socket, tls);

@@ -5,10 +5,10 @@ export function createUnjoinedStub(): UnjoinedWorkstation {
   return createUnjoinedWorkstation({
     name: 'CNC-PC',
     former: null,
-    findings: [],
+    warnings: [],
     shops: () => [],
     watchShops: () => () => undefined,
-    found: () => Promise.resolve(true),
+    createShop: () => Promise.resolve(true),
     join: () => ({ confirm: () => undefined, cancel: () => undefined }),
     startOver: () => Promise.resolve(),
   });

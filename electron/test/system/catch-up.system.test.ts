@@ -34,13 +34,13 @@ async function freeAddress(): Promise<Address> {
 async function start(intent: StartupMode, directory: string, link?: Address) {
   const node = await runNode({
     directory,
-    intent,
+    startupMode: intent,
     http: await freeAddress(),
     link: link ?? (await freeAddress()),
-    console: null,
+    uiDirectory: null,
     build: 'test',
     log: testLogger(),
-    fatal: (cause) => expect.unreachable(String(cause)),
+    onFatal: (cause) => expect.unreachable(String(cause)),
   });
   onTestFinished(() => node.stop());
   return node;

@@ -91,7 +91,7 @@ describe.runIf(canCreateNetworks)('discovery stays responsive and finds peers de
   it('100,000 fuzzed packets from 64 addresses', async () => {
     const flooding = flood('fuzz', 100_000);
     const friend = await startNode(programs.node, createHost('10.77.0.2/16'), 'friend');
-    const seesFriend = () => victim.seen().some(({ node }) => node === 'friend');
+    const seesFriend = () => victim.peers().some(({ node }) => node === 'friend');
     await until('the friend', seesFriend);
     await flooding.waitForOutput(/^sent$/m, 60_000);
     const { drops } = await expectUnharmed();
@@ -101,7 +101,7 @@ describe.runIf(canCreateNetworks)('discovery stays responsive and finds peers de
     expect(drops['too many from all sources']).toBeGreaterThan(0);
     expect(victim.isRunning).toBe(true);
     // The peer receives the same flood, so its rate limit may drop the victim's response.
-    await until('the victim', () => friend.seen().some(({ node }) => node === 'victim'));
+    await until('the victim', () => friend.peers().some(({ node }) => node === 'victim'));
   });
 
   it('a flood of fake workstations, keeping known peers and a bounded cache', async () => {
@@ -110,12 +110,12 @@ describe.runIf(canCreateNetworks)('discovery stays responsive and finds peers de
     const flooding = flood('many', 20_000);
     await flooding.waitForOutput(/^sent$/m, 60_000);
     const { drops } = await expectUnharmed();
-    expect(victim.seen().length).toBeLessThanOrEqual(256);
-    expect(victim.seen().map(({ node }) => node)).toContain('friend');
+    expect(victim.peers().length).toBeLessThanOrEqual(256);
+    expect(victim.peers().map(({ node }) => node)).toContain('friend');
     expect(drops['too many workstations']).toBeGreaterThan(0);
     // A goodbye sent in the flood's last second could still be rate-limited.
     await new Promise((resolve) => setTimeout(resolve, 1_100));
     await friend.stop();
-    await until('the friend gone', () => !victim.seen().some(({ node }) => node === 'friend'));
+    await until('the friend gone', () => !victim.peers().some(({ node }) => node === 'friend'));
   });
 });

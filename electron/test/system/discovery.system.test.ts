@@ -76,8 +76,8 @@ describe.runIf(canCreateNetworks)('discovery', () => {
       console.info(`found in ${elapsed.join(' and ')} ms`);
       // The first query must have been enough: the second follows a second later.
       expect(Math.max(...elapsed)).toBeLessThan(900);
-      expect(second.seen()).toEqual([{ ...createAnnouncement('a'), hosts: ['10.77.0.1'] }]);
-      expect(first.seen()).toEqual([{ ...unjoined, hosts: ['10.77.0.2'] }]);
+      expect(second.peers()).toEqual([{ ...createAnnouncement('a'), hosts: ['10.77.0.1'] }]);
+      expect(first.peers()).toEqual([{ ...unjoined, hosts: ['10.77.0.2'] }]);
     });
 
     it('at all their addresses, over Ethernet and Wi-Fi', async () => {
@@ -89,7 +89,7 @@ describe.runIf(canCreateNetworks)('discovery', () => {
       await Promise.all(nodes.map((node, n) => node.waitForPeers(['a', 'b', 'c'].filter((_, m) => m !== n))));
       const [first, , third] = nodes;
       const hostsOf = (node: LanNode, name: string) =>
-        [...(node.seen().find((seen) => seen.node === name)?.hosts ?? [])].sort();
+        [...(node.peers().find((seen) => seen.node === name)?.hosts ?? [])].sort();
       await until('both addresses', () => hostsOf(first, 'b').join() === '10.77.0.2,10.78.0.2');
       expect(hostsOf(first, 'c')).toEqual(['10.78.0.3']);
       expect(hostsOf(third, 'a')).toEqual(['10.78.0.1']);
@@ -106,7 +106,7 @@ describe.runIf(canCreateNetworks)('discovery', () => {
         await start(alone, 'd', { loopback: true }),
       ];
       await Promise.all([c.waitForPeers(['d']), d.waitForPeers(['c'])]);
-      expect(c.seen()[0]?.hosts).toEqual(['127.0.0.1']);
+      expect(c.peers()[0]?.hosts).toEqual(['127.0.0.1']);
     });
 
     it('among thirty nodes, with one socket each and little traffic afterwards', async () => {
@@ -132,7 +132,7 @@ describe.runIf(canCreateNetworks)('discovery', () => {
       // Each node queries two or three times. Without known-answer suppression the rate would be about a
       // hundred.
       expect(perSecond).toBeLessThan(45);
-      expect(nodes.map((node) => node.seen().length)).toEqual(names.map(() => 29));
+      expect(nodes.map((node) => node.peers().length)).toEqual(names.map(() => 29));
     });
   });
 
@@ -219,7 +219,7 @@ describe.runIf(canCreateNetworks)('discovery', () => {
       expect(await other.waitForPeers([])).toBeLessThan(PROMPT_DEADLINE_MS);
       node.announce(createAnnouncement('a', { shop: 'Halle 2.1 – Süd', port: 7_200 }));
       expect(await other.waitForPeers(['a'])).toBeLessThan(PROMPT_DEADLINE_MS);
-      expect(other.seen()[0]).toMatchObject({ shop: 'Halle 2.1 – Süd', port: 7_200 });
+      expect(other.peers()[0]).toMatchObject({ shop: 'Halle 2.1 – Süd', port: 7_200 });
       node.announce(createAnnouncement('joined'));
       expect(await other.waitForPeers(['joined'])).toBeLessThan(PROMPT_DEADLINE_MS);
     });
@@ -249,7 +249,7 @@ describe.runIf(canCreateNetworks)('discovery', () => {
       node.send({ do: 'refresh' });
       node.announce(createAnnouncement('a', { name: `Name ${n}` }));
     }
-    await until('the last name', () => other.seen()[0]?.name === 'Name 20');
+    await until('the last name', () => other.peers()[0]?.name === 'Name 20');
     expect(node.files()).toBe(before);
     expect(node.sockets()).toBe(1);
     expect(node.stderr).toBe('');

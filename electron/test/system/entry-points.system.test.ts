@@ -568,7 +568,7 @@ describe('shutdown', () => {
     node.signal('SIGUSR2');
     expect((await node.ended).code).toBe(1);
     const file = join(data, 'crash.txt');
-    expect(node.stderr).toBe(`printraft: ended by a fault in the program (boom). Details are in ${file}.\n`);
+    expect(node.stderr).toBe(`printraft: stopped after an internal error (boom). Details are in ${file}.\n`);
     expect(await readFile(file, 'utf8')).toContain('TypeError: boom');
     expect(existsSync(join(data, 'printraft.pid'))).toBe(false);
   });

@@ -41,7 +41,7 @@ describe.runIf(canCreateNetworks)('a workstation whose disk hangs', () => {
     const caught = add(workstation, 'caught');
     await waitForMode(workstation, 'readingOnly');
     expect(await workstation.healthWarnings()).toContainEqual({ code: 'diskHangs' });
-    expect(await add(workstation, 'refused')).toContain('the disk of this workstation does not answer');
+    expect(await add(workstation, 'refused')).toContain('the disk on this workstation is not responding');
     await caught;
     await workstation.host.run(process.execPath, [CLI, 'status']).waitForOutput(/Read-only/);
 

@@ -41,7 +41,7 @@ it('kills a hanging download and its children at the timeout, and deletes partia
   const { place, file } = await installer(HANGS);
   const startedAt = performance.now();
   // Long enough for all processes to start.
-  expect(await fetchElectron({ installer: file, env: process.env, limitMs: 5_000, stop: NEVER })).toMatch(
+  expect(await fetchElectron({ installer: file, env: process.env, timeoutMs: 5_000, stop: NEVER })).toMatch(
     /^The Electron download timed out after 5 s \(npx install-electron /,
   );
   expect(performance.now() - startedAt).toBeLessThan(30_000);
@@ -56,7 +56,7 @@ it('cancels a download immediately, even if aborted before it starts', async () 
   const fetching = fetchElectron({
     installer: file,
     env: process.env,
-    limitMs: 60_000,
+    timeoutMs: 60_000,
     stop: controller.signal,
   });
   const child = await until('its child', () => readPid(join(place, 'child')));
@@ -65,12 +65,14 @@ it('cancels a download immediately, even if aborted before it starts', async () 
   await until('the end of its child', () => !isRunning(child));
 
   const stop = AbortSignal.abort();
-  await fetchElectron({ installer: file, env: process.env, limitMs: 60_000, stop });
+  await fetchElectron({ installer: file, env: process.env, timeoutMs: 60_000, stop });
 });
 
 it('leaves no processes or temporary files after a download', async () => {
   const { place, file } = await installer(`${HANGS} process.exit(0);`);
-  expect(await fetchElectron({ installer: file, env: process.env, limitMs: 60_000, stop: NEVER })).toBe(null);
+  expect(await fetchElectron({ installer: file, env: process.env, timeoutMs: 60_000, stop: NEVER })).toBe(
+    null,
+  );
   const child = await readPid(join(place, 'child'));
   await until('the end of its child', () => child !== null && !isRunning(child));
   expect(existsSync(await readFile(join(place, 'folder'), 'utf8'))).toBe(false);
@@ -89,7 +91,7 @@ async function launchFake(script: string, limits: Partial<Limits>) {
     root: place,
     scheme: join(place, 'scheme.cjs'),
     isRoot: false,
-    own: [],
+    userArgs: [],
     platform: 'linux',
     env: { ...process.env, DISPLAY: ':20999', ELECTRON_OVERRIDE_DIST_PATH: dist },
     directory: place,

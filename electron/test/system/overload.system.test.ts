@@ -132,7 +132,7 @@ describe('an overloaded workstation', () => {
   it('responds to every UI command', () => {
     expect(uiErrors.size).toBe(UI_CONNECTIONS * CHANGES);
     const errors = [...new Set(uiErrors.values())];
-    expect(errors).toContainEqual(expect.stringMatching(/^unavailable: too many changes are under way/));
+    expect(errors).toContainEqual(expect.stringMatching(/^unavailable: too many changes are pending/));
     expect(errors.filter((error) => !/^(unavailable|unknownOutcome): /.test(error))).toEqual([]);
   });
 

@@ -121,7 +121,7 @@ export function tlsNet(): TlsNet {
           maxFrameBytes: MAX_FRAME,
           maxBacklogBytes: MAX_BACKLOG,
           accept: UNLIMITED,
-          strangers: UNLIMITED,
+          unauthenticatedBudget: UNLIMITED,
           ...options,
         }),
       );

@@ -62,22 +62,22 @@ const BLOCK_INPUT: ComponentProps<'fieldset'> = {
  */
 export function CommandForm<Body>(props: CommandFormProps<Body>) {
   const { title, description, submit, danger = false, edits = false, schema, command, children } = props;
-  const commander = useCommandClient();
-  const words = useTranslator();
-  const { t } = words;
+  const commandClient = useCommandClient();
+  const translator = useTranslator();
+  const { t } = translator;
   const messageId = useId();
-  const { form, defaults, draft, getDirtyValues: typed } = useDraftForm(schema, props.defaults);
+  const { form, defaults, draft, getDirtyValues } = useDraftForm(schema, props.defaults);
   const [dialog] = useState(() => useUiStore.getState().dialog);
   const [unconfirmed, setUnconfirmed] = useState<UnconfirmedCommand | null>(draft?.doubt ?? null);
   const [busy, setBusy] = useState(false);
-  const [message, setMessage] = useState<string | null>(formatDraftWarning(words, draft));
+  const [message, setMessage] = useState<string | null>(formatDraftWarning(translator, draft));
   const { getValues, setError } = form;
 
   /** The user may have closed this dialog and opened another while the command was in flight. */
   const isOpen = () => useUiStore.getState().dialog === dialog;
 
   const formatNotice = (outcome: Exclude<Outcome, { kind: 'accepted' }>) =>
-    words.t('forms.outcome', { title, outcome: formatOutcome(words, outcome) });
+    translator.t('forms.outcome', { title, outcome: formatOutcome(translator, outcome) });
   // A command in flight reports its own outcome.
   const close = () => closeForm(busy ? null : unconfirmed, formatNotice({ kind: 'unknown' }));
 
@@ -92,24 +92,25 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
       return;
     }
     setUnconfirmed(next);
-    saveDraft({ values: typed(), doubt: next });
+    saveDraft({ values: getDirtyValues(), doubt: next });
     if (outcome.kind !== 'refused') {
-      setMessage(formatOutcome(words, outcome));
+      setMessage(formatOutcome(translator, outcome));
       return;
     }
     const refusal = unwrapBatchRefusal(outcome.refusal);
     const field = refusedField(refusal, new Set(Object.keys(defaults)));
-    if (field === null) setMessage(formatRefusal(words, refusal));
-    else setError(field, { type: REFUSED, message: formatRefusal(words, refusal) }, { shouldFocus: true });
+    if (field === null) setMessage(formatRefusal(translator, refusal));
+    else
+      setError(field, { type: REFUSED, message: formatRefusal(translator, refusal) }, { shouldFocus: true });
   };
 
   const send = async (attempt: UnconfirmedCommand) => {
     setBusy(true);
     setMessage(null);
     // After a reload the page must retry with this key instead of sending a new command.
-    saveDraft({ values: typed(), doubt: attempt });
+    saveDraft({ values: getDirtyValues(), doubt: attempt });
     const notify = createShopNotifier();
-    const outcome = await commander.send(attempt.command, attempt.key);
+    const outcome = await commandClient.send(attempt.command, attempt.key);
     setBusy(false);
     if (outcome.kind !== 'accepted') showFailure(outcome, attempt, notify);
     else if (isOpen()) closeDialog();

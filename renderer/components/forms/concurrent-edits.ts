@@ -20,18 +20,18 @@ export const findConcurrentEdits = (initial: Values, current: Values): Values =>
 export function useConcurrentEditHint(name: string): string | undefined {
   const current = useContext(ConcurrentEditsContext)[name];
   const { getValues } = useFormContext<Values>();
-  const words = useTranslator();
+  const translator = useTranslator();
   // No conflict if the user entered the same value.
   if (current === undefined || current === getValues(name)) return undefined;
   return current === ''
-    ? words.t('forms.emptiedMeanwhile')
-    : words.t('forms.meanwhile', { value: formatValue(words, name, current) });
+    ? translator.t('forms.emptiedMeanwhile')
+    : translator.t('forms.meanwhile', { value: formatValue(translator, name, current) });
 }
 
 /** Formats a raw form value for display. */
-function formatValue(words: Translator, name: string, value: string): string {
-  if (name === 'priority') return formatPriority(words, Number(value));
-  return DATE_TIME.test(value) ? words.dateAndTime(Date.parse(value)) : value;
+function formatValue(translator: Translator, name: string, value: string): string {
+  if (name === 'priority') return formatPriority(translator, Number(value));
+  return DATE_TIME.test(value) ? translator.dateAndTime(Date.parse(value)) : value;
 }
 
 /** Value format of a `datetime-local` input. */

@@ -3,7 +3,7 @@ import type { Draft } from '../../store/ui-store.ts';
 import { formatOutcome } from '../../store/commands/format-outcome.ts';
 
 /** Returns a warning if the restored draft was submitted and its outcome is unknown. */
-export function formatDraftWarning(words: Translator, draft: Draft | null): string | null {
-  if (draft?.doubt) return formatOutcome(words, { kind: 'unknown' });
-  return draft?.lost ? words.t('forms.unfinished.lost') : null;
+export function formatDraftWarning(translator: Translator, draft: Draft | null): string | null {
+  if (draft?.doubt) return formatOutcome(translator, { kind: 'unknown' });
+  return draft?.lost ? translator.t('forms.unfinished.lost') : null;
 }

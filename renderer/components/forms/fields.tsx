@@ -29,8 +29,8 @@ function Field({
 }: FieldProps & { children: (control: ControlProps) => ReactNode }) {
   const id = useId();
   const { formState } = useFormContext<Record<string, string>>();
-  const words = useTranslator();
-  const errorText = formatFieldError(words, formState.errors[name], label, name);
+  const translator = useTranslator();
+  const errorText = formatFieldError(translator, formState.errors[name], label, name);
   const concurrentEdit = useConcurrentEditHint(name);
   const helpText = concurrentEdit ?? hint;
   const hasDescription = errorText !== undefined || helpText !== undefined;
@@ -52,14 +52,14 @@ function Field({
 }
 
 function formatFieldError(
-  words: Translator,
+  translator: Translator,
   error: FormFieldError | undefined,
   label: string,
   name: string,
 ): string | undefined {
   if (!error) return undefined;
-  if (error.issue) return formatIssue(words, error.issue, label, name);
-  if (error.message === undefined) return words.t('forms.issues.wrong', { field: label });
+  if (error.issue) return formatIssue(translator, error.issue, label, name);
+  if (error.message === undefined) return translator.t('forms.issues.wrong', { field: label });
   return error.type === REFUSED ? error.message : `${label} ${error.message}.`;
 }
 

@@ -9,17 +9,17 @@ type FormErrorProps = Readonly<{
 }>;
 
 /** A form-level error that scrolls itself into view. */
-export function FormError({ id, message: sentence }: FormErrorProps) {
+export function FormError({ id, message }: FormErrorProps) {
   const container = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (sentence !== null) container.current?.scrollIntoView({ block: 'nearest' });
-  }, [sentence]);
+    if (message !== null) container.current?.scrollIntoView({ block: 'nearest' });
+  }, [message]);
   return (
     <div ref={container} id={id} role="alert" className="form-said">
-      {sentence !== null && (
+      {message !== null && (
         <p>
           <CircleAlert aria-hidden size={14} />
-          {sentence}
+          {message}
         </p>
       )}
     </div>

@@ -43,15 +43,15 @@ const isTimestamp = (name: string) => name.endsWith('At');
  * @param field the field's label, which starts the sentence
  * @param name the field's name in the form
  */
-export function formatIssue(words: Translator, issue: Issue, field: string, name: string): string {
-  const { t } = words;
+export function formatIssue(translator: Translator, issue: Issue, field: string, name: string): string {
+  const { t } = translator;
   switch (issue.code) {
     case 'custom':
-      return formatCustomIssue(words, issue.params, field);
+      return formatCustomIssue(translator, issue.params, field);
     case 'too_small':
-      return formatTooSmall(words, issue, field, name);
+      return formatTooSmall(translator, issue, field, name);
     case 'too_big':
-      return formatTooBig(words, issue, field, name);
+      return formatTooBig(translator, issue, field, name);
     case 'invalid_format':
       return t('forms.issues.colour', { field });
     case 'invalid_type': {

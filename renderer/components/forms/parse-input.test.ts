@@ -153,7 +153,7 @@ it('blankAsNull parses blank input as null', () => {
 });
 
 it('list round-trips items that contain commas', () => {
-  const words = list(z.array(z.string()));
+  const stringList = list(z.array(z.string()));
   for (const tags of [[], ['dry', 'fast'], ['PLA, dry'], ['PLA, dry', 'fast']])
-    expect(words.parse(formatListInput(tags))).toEqual(tags);
+    expect(stringList.parse(formatListInput(tags))).toEqual(tags);
 });

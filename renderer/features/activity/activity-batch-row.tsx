@@ -19,9 +19,9 @@ import { ActorName } from './actor-name.tsx';
 type ActivityBatchRowProps = Readonly<{ activities: readonly Activity[]; undoneIds: ReadonlySet<string> }>;
 
 /** A batch of activities as one expandable row. */
-export function ActivityBatchRow({ activities, undoneIds: gone }: ActivityBatchRowProps) {
-  const words = useTranslator();
-  const { t } = words;
+export function ActivityBatchRow({ activities, undoneIds }: ActivityBatchRowProps) {
+  const translator = useTranslator();
+  const { t } = translator;
   const [open, setOpen] = useState(false);
   const [newest, oldest] = [activities[0], activities.at(-1)];
   if (newest === undefined || oldest === undefined) return null;
@@ -41,7 +41,7 @@ export function ActivityBatchRow({ activities, undoneIds: gone }: ActivityBatchR
                 i18nKey="activity.row"
                 components={{
                   who: <ActorName activity={newest} />,
-                  deed: <span className="deed">{formatBatch(words, summariseBatch(activities))}</span>,
+                  deed: <span className="deed">{formatBatch(translator, summariseBatch(activities))}</span>,
                 }}
               />
               {operator !== '' && workstation !== '' && <span className="muted"> · {workstation}</span>}
@@ -49,23 +49,19 @@ export function ActivityBatchRow({ activities, undoneIds: gone }: ActivityBatchR
             <ChevronRight aria-hidden size={16} className="activity-open" />
           </summary>
         </details>
-        <UndoAll activities={activities} undoneIds={gone} scope={scope} />
+        <UndoAll activities={activities} undoneIds={undoneIds} scope={scope} />
       </div>
       <InlineNotice scope={scope} />
-      {open && <Entries activities={activities} undoneIds={gone} />}
+      {open && <Entries activities={activities} undoneIds={undoneIds} />}
     </li>
   );
 }
 
 /** Undoes the batch's remaining undoable entries. Hidden if there are none. */
-function UndoAll({
-  activities,
-  undoneIds: gone,
-  scope,
-}: ActivityBatchRowProps & Readonly<{ scope: string }>) {
+function UndoAll({ activities, undoneIds, scope }: ActivityBatchRowProps & Readonly<{ scope: string }>) {
   const { t } = useTranslator();
   const runUndo = useUndo();
-  const remaining = activities.filter((activity) => canUndo(activity, gone));
+  const remaining = activities.filter((activity) => canUndo(activity, undoneIds));
   const ids = remaining.map(({ id }) => id);
   const busy = usePendingCommands(({ byKey }) => isUndoInFlight(ids, byKey));
   const canUndoAny = useReplica(({ tables }) => remaining.some((activity) => isCurrent(activity, tables)));
@@ -85,14 +81,14 @@ function UndoAll({
 
 const ROW_HEIGHT = 36;
 
-function Entries({ activities, undoneIds: gone }: ActivityBatchRowProps) {
+function Entries({ activities, undoneIds }: ActivityBatchRowProps) {
   return (
     <VirtualList as="ul" items={activities} getKey={idOf} rowHeight={ROW_HEIGHT}>
       {(activity, position) => (
         <ActivityRow
           activity={activity}
-          undoable={canUndo(activity, gone)}
-          undone={gone.has(activity.id)}
+          undoable={canUndo(activity, undoneIds)}
+          undone={undoneIds.has(activity.id)}
           {...position}
         />
       )}

@@ -21,10 +21,10 @@ function UndoDescription({ activity }: DescriptionProps) {
 }
 
 function Parts({ activity, original }: DescriptionProps & Readonly<{ original?: ActivityLookup }>) {
-  const words = useTranslator();
+  const translator = useTranslator();
   return (
     <span className="deed">
-      {formatActionParts(words, activity, original).map((part, n) =>
+      {formatActionParts(translator, activity, original).map((part, n) =>
         typeof part === 'string' ? (
           <TextWithIds key={n}>{part}</TextWithIds>
         ) : (

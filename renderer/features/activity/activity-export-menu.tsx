@@ -15,13 +15,13 @@ import type { ActivityFilter } from './selectors.ts';
 /** Entries formatted before yielding to the event loop. */
 const BATCH_SIZE = 500;
 
-async function rowsOf(words: Translator, all: readonly Activity[], filter: ActivityFilter) {
+async function rowsOf(translator: Translator, all: readonly Activity[], filter: ActivityFilter) {
   const rows = [ACTIVITY_HEADER];
   const now = Date.now();
   const original = createActivityLookup(all);
   for (let from = 0; from < all.length; from += BATCH_SIZE) {
-    const found = findActivities(words, all.slice(from, from + BATCH_SIZE), filter, now, original);
-    rows.push(...found.map((activity) => toCsvRow(words, activity, original)));
+    const found = findActivities(translator, all.slice(from, from + BATCH_SIZE), filter, now, original);
+    rows.push(...found.map((activity) => toCsvRow(translator, activity, original)));
     await new Promise((resolve) => setTimeout(resolve));
   }
   return rows;
@@ -31,7 +31,7 @@ async function rowsOf(words: Translator, all: readonly Activity[], filter: Activ
 export function ActivityExportMenu({ filter }: Readonly<{ filter: ActivityFilter }>) {
   const reader = useArchiveReader();
   const files = useFiles();
-  const words = useTranslator();
+  const translator = useTranslator();
   const mounted = useRef(true);
   useEffect(() => {
     mounted.current = true;
@@ -45,20 +45,20 @@ export function ActivityExportMenu({ filter }: Readonly<{ filter: ActivityFilter
     try {
       const all = await readAll(reader, 'activity', isMounted);
       if (!isMounted()) return;
-      const rows = await rowsOf(words, all, filter);
+      const rows = await rowsOf(translator, all, filter);
       if (!isMounted()) return;
       const failed = await files.saveActivity(rows);
-      if (failed !== null) setNotice('page', { text: formatExportError(words, failed), doubt: null });
+      if (failed !== null) setNotice('page', { text: formatExportError(translator, failed), doubt: null });
     } catch {
-      setNotice('page', { text: formatExportError(words, { code: 'unreached' }), doubt: null });
+      setNotice('page', { text: formatExportError(translator, { code: 'unreached' }), doubt: null });
     }
   };
   return (
     <ActionMenu
-      label={words.t('activity.files')}
+      label={translator.t('activity.files')}
       actions={[
         {
-          label: words.t('activity.exportCsv'),
+          label: translator.t('activity.exportCsv'),
           icon: <Download aria-hidden size={15} />,
           run: () => void trackSlowTask('files', save()),
         },

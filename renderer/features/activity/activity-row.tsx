@@ -24,8 +24,8 @@ type ActivityRowProps = Readonly<{
 /** An activity entry with its Undo button. */
 export const ActivityRow = memo(function ActivityRow({
   activity,
-  undoable: undo,
-  undone: gone,
+  undoable,
+  undone,
   ...position
 }: ActivityRowProps & RowPosition) {
   const { id, at, workstation, operator } = activity;
@@ -35,7 +35,7 @@ export const ActivityRow = memo(function ActivityRow({
   const busy = usePendingCommands(({ byKey }) => isUndoInFlight([id], byKey));
   const scope = `activity:${id}`;
   return (
-    <li {...position} className="activity" aria-label={t('activity.entry', { id })} data-gone={gone}>
+    <li {...position} className="activity" aria-label={t('activity.entry', { id })} data-gone={undone}>
       <ActivityTime at={at} />
       <p className="activity-words">
         <Trans
@@ -47,9 +47,9 @@ export const ActivityRow = memo(function ActivityRow({
           }}
         />
         {operator !== '' && workstation !== '' && <span className="muted"> · {workstation}</span>}
-        {gone && <span className="muted"> · {t('activity.takenBack')}</span>}
+        {undone && <span className="muted"> · {t('activity.takenBack')}</span>}
       </p>
-      {undo && (isInEffect || busy) && (
+      {undoable && (isInEffect || busy) && (
         <BusyButton
           busy={busy}
           kind="quiet"

@@ -24,19 +24,19 @@ import { ActivityBatchRow } from './activity-batch-row.tsx';
 
 /** The activity log, newest first. */
 export function ActivityScreen() {
-  const { shown, reading, failed, older } = useArchive('activity');
+  const { loaded, loading, failed, loadOlder } = useArchive('activity');
   const filter = useDeferredValue(useFilters((filters) => filters.activity));
   const now = useNow();
-  const words = useTranslator();
-  const { t } = words;
+  const translator = useTranslator();
+  const { t } = translator;
   // A batch is undone as a whole, so keep loading until it is complete.
   const endsMidBatch =
-    shown !== null && shown.next !== null && !reading && !failed && mayEndMidBatch(shown.records);
-  const loadRestOfBatch = useEffectEvent(() => older(({ records }) => !mayEndMidBatch(records)));
+    loaded !== null && loaded.next !== null && !loading && !failed && mayEndMidBatch(loaded.records);
+  const loadRestOfBatch = useEffectEvent(() => loadOlder(({ records }) => !mayEndMidBatch(records)));
   useEffect(() => {
     if (endsMidBatch) loadRestOfBatch();
   }, [endsMidBatch]);
-  if (shown === null) {
+  if (loaded === null) {
     return (
       <>
         <ScreenHeader title={t('activity.title')} summary="" />
@@ -46,25 +46,25 @@ export function ActivityScreen() {
       </>
     );
   }
-  const undoneIds = findUndoneIds(shown.records);
-  const found = findActivities(words, shown.records, filter, now);
-  const hasMore = shown.next !== null && mayHaveOlder(shown.records, filter, now);
+  const undoneIds = findUndoneIds(loaded.records);
+  const found = findActivities(translator, loaded.records, filter, now);
+  const hasMore = loaded.next !== null && mayHaveOlder(loaded.records, filter, now);
   const loadMore = () =>
-    older(
+    loadOlder(
       ({ records }) =>
         !mayHaveOlder(records, filter, now) ||
-        findActivities(words, records, filter, now).length > found.length,
+        findActivities(translator, records, filter, now).length > found.length,
     );
   return (
-    <OriginalsContext value={createActivityLookup(shown.records)}>
-      <ScreenHeader title={t('activity.title')} summary={t('activity.entries', { count: shown.length })}>
-        <ActivityFilters people={listOperators(words, shown.records)} />
+    <OriginalsContext value={createActivityLookup(loaded.records)}>
+      <ScreenHeader title={t('activity.title')} summary={t('activity.entries', { count: loaded.length })}>
+        <ActivityFilters people={listOperators(translator, loaded.records)} />
       </ScreenHeader>
       {found.length === 0 ? (
-        <NoResults none={shown.length === 0} all={!hasMore} />
+        <NoResults none={loaded.length === 0} all={!hasMore} />
       ) : (
         <div className="days">
-          {groupByDay(words, found, now).map(({ key, day, activities }) => (
+          {groupByDay(translator, found, now).map(({ key, day, activities }) => (
             <section key={key} aria-label={day}>
               <h2 className="section-title">{day}</h2>
               <ul className="activities">
@@ -90,7 +90,7 @@ export function ActivityScreen() {
           ))}
         </div>
       )}
-      <LoadMore hasMore={hasMore} loading={reading} failed={failed} onLoad={loadMore} />
+      <LoadMore hasMore={hasMore} loading={loading} failed={failed} onLoad={loadMore} />
     </OriginalsContext>
   );
 }

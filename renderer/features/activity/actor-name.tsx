@@ -3,9 +3,11 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { formatActor } from './format-activity.ts';
 
 /** The operator's name, or a placeholder if none was selected. */
-export function ActorName({
-  activity: of,
-}: Readonly<{ activity: Pick<Activity, 'operator' | 'workstation'> }>) {
-  const words = useTranslator();
-  return <strong className={of.operator === '' ? 'nobody' : undefined}>{formatActor(words, of)}</strong>;
+export function ActorName({ activity }: Readonly<{ activity: Pick<Activity, 'operator' | 'workstation'> }>) {
+  const translator = useTranslator();
+  return (
+    <strong className={activity.operator === '' ? 'nobody' : undefined}>
+      {formatActor(translator, activity)}
+    </strong>
+  );
 }

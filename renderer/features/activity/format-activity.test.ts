@@ -100,8 +100,8 @@ const german = createTranslator({ language: 'de', locale: 'de' });
 
 describe('formatActivity', () => {
   it('describes every command type', () => {
-    const words = ALL.map((activity) => formatActivity(ENGLISH, activity));
-    expect(words).toEqual(CASES.map(([, text]) => `Ada ${text}`));
+    const translator = ALL.map((activity) => formatActivity(ENGLISH, activity));
+    expect(translator).toEqual(CASES.map(([, text]) => `Ada ${text}`));
     const types = new Set(CASES.map(([{ type }]) => type as string));
     const rest = Object.keys(Commands).filter((type) => !types.has(type));
     expect(rest).toEqual(['filament.retire', 'filament.restore', 'printer.retire', 'printer.restore']);
@@ -181,10 +181,10 @@ describe('formatActivity', () => {
 
   it('splits out printers without changing the sentence', () => {
     for (const activity of ALL)
-      for (const words of [ENGLISH, german]) {
-        const parts = formatActionParts(words, activity);
+      for (const translator of [ENGLISH, german]) {
+        const parts = formatActionParts(translator, activity);
         const joined = parts.map((part) => (typeof part === 'string' ? part : part.printer)).join('');
-        expect(joined).toBe(formatAction(words, activity));
+        expect(joined).toBe(formatAction(translator, activity));
       }
     const put = ALL.find(({ action }) => action === 'spool.move')!;
     expect(formatActionParts(ENGLISH, put)).toEqual([
@@ -199,10 +199,10 @@ describe('in German', () => {
   const text = ALL.map((activity) => formatActivity(german, activity));
 
   it('translates every command type', () => {
-    for (const [n, words] of text.entries()) {
-      expect(words).toMatch(/^Ada hat \p{Lu}|^Ada hat \d+ Spulen|^Ada hat a\.gcode/u);
-      expect(words).not.toMatch(/undefined|\{\{|activity\.|fields\.|nothing/);
-      expect(words).not.toBe(formatActivity(ENGLISH, ALL[n]!));
+    for (const [n, translator] of text.entries()) {
+      expect(translator).toMatch(/^Ada hat \p{Lu}|^Ada hat \d+ Spulen|^Ada hat a\.gcode/u);
+      expect(translator).not.toMatch(/undefined|\{\{|activity\.|fields\.|nothing/);
+      expect(translator).not.toBe(formatActivity(ENGLISH, ALL[n]!));
     }
   });
 

@@ -4,17 +4,14 @@ import type { Translator } from '../../../shared/i18n/translator.ts';
 import { fieldName, isVisibleField, formatFieldValue } from '../../lib/format-field.ts';
 
 /** Formats the user-visible fields of a change: `note none → for Ada`. */
-export function formatFieldChanges(
-  translator: Translator,
-  { table, before, after: now }: ActivityChange,
-): string {
-  return Object.keys(now ?? {})
+export function formatFieldChanges(translator: Translator, { table, before, after }: ActivityChange): string {
+  return Object.keys(after ?? {})
     .filter((field) => isVisibleField(table, field))
     .map((field) =>
       translator.t('activity.change', {
         field: fieldName(translator, field),
         was: formatFieldValue(translator, field, before?.[field]),
-        is: formatFieldValue(translator, field, now?.[field]),
+        is: formatFieldValue(translator, field, after?.[field]),
       }),
     )
     .join(', ');

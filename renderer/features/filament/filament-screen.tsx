@@ -90,12 +90,12 @@ function ShowRetired() {
 
 /** Subscribes separately so the search box updates before the list re-renders. */
 function Header() {
-  const words = useTranslator();
-  const { t } = words;
+  const translator = useTranslator();
+  const { t } = translator;
   const spools = useReplica(({ tables }) => tables.spools);
   const filter = useFilters((filters) => filters.filament);
   return (
-    <ScreenHeader title={t('filament.title')} summary={formatStock(words, stock(spools))}>
+    <ScreenHeader title={t('filament.title')} summary={formatStock(translator, stock(spools))}>
       <SearchBox
         label={t('filament.search')}
         value={filter.search}

@@ -4,11 +4,11 @@ import type { Stock } from './selectors.ts';
 /** Returns, for example, `40 spools, 21.40 kg left, 6 running low`. */
 export function formatStock(
   { t, number, roughly }: Translator,
-  { spools, remainingMg, little }: Stock,
+  { spools, remainingMg, lowStock }: Stock,
 ): string {
   if (spools === 0) return t('filament.stock.none');
   const params = { count: spools, spools: number(spools), left: roughly(remainingMg) };
-  return little === 0
+  return lowStock === 0
     ? t('filament.stock.all', params)
-    : t('filament.stock.little', { ...params, little: number(little) });
+    : t('filament.stock.little', { ...params, little: number(lowStock) });
 }

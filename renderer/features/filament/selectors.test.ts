@@ -91,7 +91,7 @@ describe('the filament list', () => {
       aSpool({ remainingMg: 50_000 }),
       aSpool({ remainingMg: 999_000, retired: true }),
     ]);
-    expect(counted).toEqual({ spools: 2, remainingMg: 450_000, reservedMg: 100_000, little: 1 });
+    expect(counted).toEqual({ spools: 2, remainingMg: 450_000, reservedMg: 100_000, lowStock: 1 });
     expect(formatStock(ENGLISH, counted)).toBe('2 spools, 450 g left, 1 running low');
     expect(formatStock(german, counted)).toBe('2 Spulen, Rest 450 g, 1 knapp');
     expect(formatStock(ENGLISH, stock([aSpool({ remainingMg: 12_345_000, totalMg: 12_345_000 })]))).toBe(

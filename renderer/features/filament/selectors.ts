@@ -104,7 +104,7 @@ export function filamentGroups(
   });
 }
 
-export type Stock = Readonly<{ spools: number; remainingMg: number; reservedMg: number; little: number }>;
+export type Stock = Readonly<{ spools: number; remainingMg: number; reservedMg: number; lowStock: number }>;
 
 /** Totals of the active spools. `little` counts those with a warning. */
 export const stock = weakMemo((spools: Shop['spools'] | readonly Spool[]): Stock => {
@@ -114,7 +114,7 @@ export const stock = weakMemo((spools: Shop['spools'] | readonly Spool[]): Stock
     spools: active.length,
     remainingMg: sum((spool) => spool.remainingMg),
     reservedMg: sum((spool) => spool.reservedMg),
-    little: active.filter((spool) => getSpoolWarning(spool) !== null).length,
+    lowStock: active.filter((spool) => getSpoolWarning(spool) !== null).length,
   };
 });
 

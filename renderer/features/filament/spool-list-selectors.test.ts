@@ -15,7 +15,7 @@ const spools = table(
   aSpool({ id: 'S-4', filament: 'F-2', remainingMg: 800_000, printer: 'XL-1', slot: 1, lot: 'L10' }),
 );
 
-const everything: SpoolFilter = { search: '', material: '', place: '', little: false, retired: false };
+const everything: SpoolFilter = { search: '', material: '', place: '', lowStock: false, retired: false };
 const list = (filter: Partial<SpoolFilter>, column: Column = 'product', descending = false) =>
   spoolList({ spools, filaments }, { ...everything, ...filter }, { column, descending }).map(
     ({ spool }) => spool.id,
@@ -39,7 +39,7 @@ describe('spoolList', () => {
     expect(list({ material: 'PETG' })).toEqual(['S-2', 'S-4']);
     expect(list({ place: 'printer' })).toEqual(['S-2', 'S-4']);
     expect(list({ place: 'shelf' })).toEqual(['S-9', 'S-10']);
-    expect(list({ little: true, retired: true })).toEqual(['S-9']);
+    expect(list({ lowStock: true, retired: true })).toEqual(['S-9']);
   });
 
   it.each([

@@ -43,7 +43,7 @@ export type SpoolFilter = Readonly<{
   material: string;
   place: '' | (typeof PLACES)[number];
   /** Only spools with a warning: short, empty or low. */
-  little: boolean;
+  lowStock: boolean;
   retired: boolean;
 }>;
 
@@ -127,13 +127,13 @@ export function spoolList(
   });
 }
 
-function matchesFilter({ search, material, place, little, retired }: SpoolFilter) {
+function matchesFilter({ search, material, place, lowStock, retired }: SpoolFilter) {
   const terms = search.toLowerCase().split(/\s+/).filter(Boolean);
   return ({ spool, filament, text }: IndexedSpool) =>
     (retired || !spool.retired) &&
     (material === '' || filament?.material === material) &&
     (place === '' || (place === 'printer') === (spool.printer !== null)) &&
-    (!little || (!spool.retired && getSpoolWarning(spool) !== null)) &&
+    (!lowStock || (!spool.retired && getSpoolWarning(spool) !== null)) &&
     terms.every((word) => text.includes(word));
 }
 

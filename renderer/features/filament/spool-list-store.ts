@@ -14,7 +14,7 @@ export type ListFilter = Omit<SpoolFilter, 'search' | 'retired'>;
 type SpoolListState = Readonly<{ view: View; filter: ListFilter; order: SpoolOrder; selection: Selection }>;
 
 const KEY = 'printraft.filament.view';
-export const NO_FILTER: ListFilter = { material: '', place: '', little: false };
+export const NO_FILTER: ListFilter = { material: '', place: '', lowStock: false };
 
 function loadView(): View {
   try {

@@ -15,9 +15,9 @@ export const SpoolRow = memo(function SpoolRow({
   ...position
 }: Readonly<{ spool: Spool }> & RowPosition) {
   const { id, note, reservedMg, retired, lot } = spool;
-  const words = useTranslator();
-  const { t, roughly } = words;
-  const place = formatSpoolLocation(words, spool);
+  const translator = useTranslator();
+  const { t, roughly } = translator;
+  const place = formatSpoolLocation(translator, spool);
   return (
     <tr
       {...position}

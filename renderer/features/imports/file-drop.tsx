@@ -26,7 +26,7 @@ export function FileDrop({ chosen, enabled, onFile }: FileDropProps) {
       ) : (
         <div className="file-drop-name">
           <p>{chosen.name}</p>
-          {chosen.kept && chosen.file !== null && (
+          {chosen.restored && chosen.file !== null && (
             <small className="muted">
               {t('imports.asOf', { when: dateAndTime(chosen.file.lastModified) })}
             </small>

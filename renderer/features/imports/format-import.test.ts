@@ -22,8 +22,8 @@ const planned = (
 
 describe('import summary', () => {
   it('describes the planned changes', () => {
-    const words = formatImportPlan(ENGLISH, planned({}, { creates: 2, changes: 1, same: 1 }));
-    expect(words).toBe('2 printers will be added, 1 printer will be updated, 1 printer is unchanged.');
+    const translator = formatImportPlan(ENGLISH, planned({}, { creates: 2, changes: 1, same: 1 }));
+    expect(translator).toBe('2 printers will be added, 1 printer will be updated, 1 printer is unchanged.');
   });
   it('says when there is nothing to import', () => {
     expect(formatImportPlan(ENGLISH, planned({ commands: [] }, { same: 3 }))).toMatch(
@@ -52,8 +52,8 @@ describe('import summary', () => {
     expect(formatImportPlan(ENGLISH, planned({}, { errors: 12 }))).toMatch(/^12 errors found/);
   });
   it('describes a completed import', () => {
-    const words = formatImportResult(ENGLISH, planned({ kind: 'spoolman' }, { creates: 1, changes: 2 }));
-    expect(words).toBe('Imported: 1 record added, 2 records updated.');
+    const translator = formatImportResult(ENGLISH, planned({ kind: 'spoolman' }, { creates: 1, changes: 2 }));
+    expect(translator).toBe('Imported: 1 record added, 2 records updated.');
   });
 });
 
@@ -82,7 +82,9 @@ it('lists each record with its name or changed fields, in file order', () => {
       ],
     }),
   );
-  expect(rows.map(({ where, id, isNew, words }) => [where, id, isNew, words])).toEqual([
+  expect(
+    rows.map(({ position, id, isNew, description: translator }) => [position, id, isNew, translator]),
+  ).toEqual([
     ['Line 2', 'PR-0001', true, 'Prusa MK4S'],
     ['Line 3', 'P1', false, 'note, nozzles, retired'],
     ['Line 4', 'P9', true, 'Voron 2.4'],

@@ -89,7 +89,7 @@ export function formatImportResult(translator: Translator, planned: ImportPrevie
   return withRemainder(translator, planned, t('imports.did.sentence', { parts: parts.join(', ') }));
 }
 
-export type PreviewRow = Readonly<{ where: string; id: string; isNew: boolean; words: string }>;
+export type PreviewRow = Readonly<{ position: string; id: string; isNew: boolean; description: string }>;
 
 /** Returns a row for each record to be created or updated, in file order. */
 export function toPreviewRows(
@@ -112,10 +112,10 @@ export function toPreviewRows(
     const rowCommands = commandsById.get(row.id) ?? (isNew ? unnamed.splice(0, 1) : []);
     return {
       line: row.line ?? 0,
-      where: formatFilePosition(translator, row),
+      position: formatFilePosition(translator, row),
       id: row.id,
       isNew,
-      words: describeRow(translator, rowCommands, isNew),
+      description: describeRow(translator, rowCommands, isNew),
     };
   });
   return rows.sort((a, b) => a.line - b.line);

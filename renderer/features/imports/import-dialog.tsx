@@ -20,7 +20,7 @@ export function ImportDialog() {
     <Modal
       title={t('imports.title')}
       description={t(
-        step.step !== 'done' ? 'imports.before' : step.partly ? 'imports.afterPartly' : 'imports.after',
+        step.step !== 'done' ? 'imports.before' : step.partial ? 'imports.afterPartly' : 'imports.after',
       )}
       wide
       onClose={close}
@@ -40,7 +40,7 @@ export function ImportDialog() {
 /** Progress or result. The live regions are always mounted so screen readers announce them. */
 function ImportStatus({ importer: { step } }: Readonly<{ importer: ImportController }>) {
   const { t } = useTranslator();
-  const error = step.step === 'choose' || step.step === 'looked' ? step.said : null;
+  const error = step.step === 'choose' || step.step === 'looked' ? step.notice : null;
   return (
     <>
       <div role="status" className="import-status">
@@ -53,11 +53,11 @@ function ImportStatus({ importer: { step } }: Readonly<{ importer: ImportControl
         {step.step === 'done' && (
           <p className="import-done">
             <CircleCheck aria-hidden size={18} />
-            {step.words}
+            {step.message}
           </p>
         )}
       </div>
-      <FormError message={step.step === 'doubt' ? step.words : error} />
+      <FormError message={step.step === 'doubt' ? step.message : error} />
     </>
   );
 }

@@ -10,11 +10,11 @@ import { ActionMenu } from '../../components/action-menu.tsx';
 /** Returns a function that exports records to a file. Failures appear as a page notice. */
 export function useExport(): (name: ExportName) => void {
   const files = useFiles();
-  const words = useTranslator();
+  const translator = useTranslator();
   return (name) => {
     clearMessage('page');
     void trackSlowTask('files', files.save(name)).then((failed) => {
-      if (failed !== null) setNotice('page', { text: formatExportError(words, failed), doubt: null });
+      if (failed !== null) setNotice('page', { text: formatExportError(translator, failed), doubt: null });
     });
   };
 }

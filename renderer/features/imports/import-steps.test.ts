@@ -36,7 +36,7 @@ describe('preview', () => {
   it('returns to file selection with the reason if it fails', () => {
     expect(afterPreview(ENGLISH, CHOSEN, { ok: false, why: { code: 'unreadable' } })).toMatchObject({
       step: 'choose',
-      said: expect.stringMatching(/cannot be read/) as string,
+      notice: expect.stringMatching(/cannot be read/) as string,
     });
   });
 });
@@ -54,10 +54,10 @@ describe('after a reload', () => {
   it('asks for the file again if it is missing', () => {
     expect(afterFileLost(ENGLISH, CHOSEN, null)).toMatchObject({
       step: 'choose',
-      said: expect.stringMatching(/Choose printers\.csv again/) as string,
+      notice: expect.stringMatching(/Choose printers\.csv again/) as string,
     });
     // Must not claim that nothing was imported if the outcome is unknown.
-    expect(afterFileLost(ENGLISH, CHOSEN, 'It was sent.')).toMatchObject({ said: 'It was sent.' });
+    expect(afterFileLost(ENGLISH, CHOSEN, 'It was sent.')).toMatchObject({ notice: 'It was sent.' });
   });
 
   it('offers to check on an unconfirmed import', () => {
@@ -71,29 +71,29 @@ describe('afterSend', () => {
     expect(
       afterSend(ENGLISH, CHOSEN, { ...planned, leftOut: 2 }, { kind: 'accepted', id: 'P1' }),
     ).toMatchObject({
-      words: 'Imported: 1 printer added. 2 records cannot be imported.',
-      partly: true,
+      message: 'Imported: 1 printer added. 2 records cannot be imported.',
+      partial: true,
     });
   });
 
   it('finishes if the command is accepted', () => {
-    const done = { step: 'done', words: 'Imported: 1 printer added.' };
+    const done = { step: 'done', message: 'Imported: 1 printer added.' };
     expect(afterSend(ENGLISH, CHOSEN, planned, { kind: 'accepted', id: 'P1' })).toMatchObject(done);
     // The counts are not available after a reload.
     expect(afterSend(ENGLISH, CHOSEN, null, { kind: 'accepted', id: 'P1' })).toMatchObject({
-      words: 'Everything was imported.',
+      message: 'Everything was imported.',
     });
   });
 
   it('offers a retry if the outcome is unknown', () => {
     expect(afterSend(ENGLISH, CHOSEN, planned, { kind: 'unknown' })).toMatchObject({
-      ...{ step: 'doubt', words: expect.stringMatching(/nothing will be imported twice/) as string },
+      ...{ step: 'doubt', message: expect.stringMatching(/nothing will be imported twice/) as string },
     });
   });
 
   it('returns to the preview with the reason if the command fails', () => {
     expect(afterSend(ENGLISH, CHOSEN, planned, { kind: 'unavailable' })).toMatchObject({
-      ...{ step: 'looked', planned, said: expect.stringMatching(/^Nothing was imported/) as string },
+      ...{ step: 'looked', planned, error: expect.stringMatching(/^Nothing was imported/) as string },
     });
     expect(afterSend(ENGLISH, CHOSEN, null, { kind: 'unavailable' })).toMatchObject({ step: 'choose' });
   });

@@ -16,20 +16,20 @@ export type SelectedFile = Readonly<{
   /** The kind to import it as. Null means auto-detect. */
   kind: FileKind | null;
   /** Restored from an earlier window, so the content may be out of date. */
-  kept?: true;
+  restored?: true;
 }>;
 
 export type ImportStep =
-  | Readonly<{ step: 'choose'; said: string | null; chosen: SelectedFile | null }>
+  | Readonly<{ step: 'choose'; notice: string | null; chosen: SelectedFile | null }>
   | Readonly<{ step: 'looking'; chosen: SelectedFile }>
-  | Readonly<{ step: 'looked'; chosen: SelectedFile; planned: ImportPreview; said: string | null }>
+  | Readonly<{ step: 'looked'; chosen: SelectedFile; planned: ImportPreview; notice: string | null }>
   | Readonly<{ step: 'sending'; chosen: SelectedFile; planned: ImportPreview | null }>
   /** The outcome is unknown. Retrying with the same key resolves it. */
-  | Readonly<{ step: 'doubt'; chosen: SelectedFile; words: string }>
+  | Readonly<{ step: 'doubt'; chosen: SelectedFile; message: string }>
   /** `partly`: some records were skipped. */
-  | Readonly<{ step: 'done'; chosen: SelectedFile; words: string; partly?: true }>;
+  | Readonly<{ step: 'done'; chosen: SelectedFile; message: string; partial?: true }>;
 
-export const INITIAL_STEP: ImportStep = { step: 'choose', said: null, chosen: null };
+export const INITIAL_STEP: ImportStep = { step: 'choose', notice: null, chosen: null };
 
 /** The draft values for a selected file. Its content is stored separately. */
 export const draftOf = ({ name, kind }: SelectedFile): DraftValues => ({
@@ -38,20 +38,30 @@ export const draftOf = ({ name, kind }: SelectedFile): DraftValues => ({
 });
 
 /** Returns the step to resume at after a reload. */
-export function afterLoad(words: Translator, draft: Draft | null): ImportStep {
+export function afterLoad(translator: Translator, draft: Draft | null): ImportStep {
   const name = draft?.values['name'];
   if (name === undefined) return INITIAL_STEP;
   const kind = FILE_KINDS.find((candidate) => candidate === draft?.values['kind']) ?? null;
   const chosen = { name, file: null, kind };
-  return draft?.doubt ? afterSend(words, chosen, null, { kind: 'unknown' }) : { step: 'looking', chosen };
+  return draft?.doubt
+    ? afterSend(translator, chosen, null, { kind: 'unknown' })
+    : { step: 'looking', chosen };
 }
 
 /**
  * Returns the step for a file that could not be restored.
  * @param message warning to show if an earlier import is unconfirmed
  */
-export function afterFileLost(words: Translator, { name }: SelectedFile, message: string | null): ImportStep {
-  return { step: 'choose', said: message ?? words.t('imports.chooseAgain', { file: name }), chosen: null };
+export function afterFileLost(
+  translator: Translator,
+  { name }: SelectedFile,
+  message: string | null,
+): ImportStep {
+  return {
+    step: 'choose',
+    notice: message ?? translator.t('imports.chooseAgain', { file: name }),
+    chosen: null,
+  };
 }
 
 /** Wraps the plan in one atomic batch. */
@@ -61,19 +71,19 @@ export function commandOf({ commands }: ImportPreview): CommandInput {
 
 /** @param message the reason for previewing the file again, if any */
 export function afterPreview(
-  words: Translator,
+  translator: Translator,
   chosen: SelectedFile,
   preview: PreviewResult,
   message: string | null = null,
 ): ImportStep {
   return preview.ok
-    ? { step: 'looked', chosen, planned: preview.planned, said: message }
-    : { step: 'choose', said: formatPreviewError(words, preview.why), chosen };
+    ? { step: 'looked', chosen, planned: preview.planned, notice: message }
+    : { step: 'choose', notice: formatPreviewError(translator, preview.why), chosen };
 }
 
 /** @param planned the submitted plan, or null after a reload */
 export function afterSend(
-  words: Translator,
+  translator: Translator,
   chosen: SelectedFile,
   planned: ImportPreview | null,
   outcome: Outcome,
@@ -83,16 +93,16 @@ export function afterSend(
       return {
         step: 'done',
         chosen,
-        words: planned === null ? words.t('imports.did.all') : formatImportResult(words, planned),
-        ...(planned?.leftOut !== undefined && { partly: true as const }),
+        message: planned === null ? translator.t('imports.did.all') : formatImportResult(translator, planned),
+        ...(planned?.leftOut !== undefined && { partial: true as const }),
       };
     case 'unknown':
-      return { step: 'doubt', chosen, words: words.t('imports.unknown') };
+      return { step: 'doubt', chosen, message: translator.t('imports.unknown') };
     default: {
-      const message = formatImportFailure(words, outcome);
+      const message = formatImportFailure(translator, outcome);
       return planned === null
-        ? { step: 'choose', said: message, chosen }
-        : { step: 'looked', chosen, planned, said: message };
+        ? { step: 'choose', notice: message, chosen }
+        : { step: 'looked', chosen, planned, notice: message };
     }
   }
 }

@@ -21,22 +21,27 @@ type PlanViewProps = Readonly<{
 
 /** Import preview: a summary followed by the changes per record, or by the errors. */
 export function PlanView({ planned, enabled, onKind }: PlanViewProps) {
-  const words = useTranslator();
-  const { t } = words;
+  const translator = useTranslator();
+  const { t } = translator;
   const { errors, warnings, ignored, counts } = planned;
   return (
     <div className="plan">
       <KindField planned={planned} enabled={enabled} onKind={onKind} />
       <p className="plan-summary" role="status" data-wrong={counts.errors > 0}>
         {counts.errors > 0 && <CircleAlert aria-hidden size={16} />}
-        {formatImportPlan(words, planned)}
+        {formatImportPlan(translator, planned)}
       </p>
       {ignored.length > 0 && (
         <p className="muted plan-ignored">{t('imports.ignored', { columns: ignored.join(', ') })}</p>
       )}
       {counts.errors > 0 ? (
-        formatFileError(words, planned) === null && (
-          <Notes title={t('imports.whatIsWrong')} notes={errors} more={counts.errors - errors.length} wrong />
+        formatFileError(translator, planned) === null && (
+          <Notes
+            title={t('imports.whatIsWrong')}
+            notes={errors}
+            more={counts.errors - errors.length}
+            isError
+          />
         )
       ) : (
         <Rows planned={planned} />
@@ -80,26 +85,26 @@ function KindField({ planned: { kind, sure }, enabled, onKind }: PlanViewProps) 
   );
 }
 
-type NotesProps = Readonly<{ title: string; notes: readonly FileNote[]; more: number; wrong?: boolean }>;
+type NotesProps = Readonly<{ title: string; notes: readonly FileNote[]; more: number; isError?: boolean }>;
 
-function Notes({ title, notes, more, wrong = false }: NotesProps) {
+function Notes({ title, notes, more, isError = false }: NotesProps) {
   const id = useId();
-  const words = useTranslator();
-  const { t, number } = words;
+  const translator = useTranslator();
+  const { t, number } = translator;
   return (
     <section aria-labelledby={id}>
       <h3 id={id} className="plan-title">
-        {!wrong && <TriangleAlert aria-hidden size={14} />}
+        {!isError && <TriangleAlert aria-hidden size={14} />}
         {title}
       </h3>
       <ul className="plan-list" tabIndex={0} aria-labelledby={id}>
         {notes.map((note, n) => (
           // Messages are not unique.
           <li key={`${n} ${note.message}`}>
-            {formatFilePosition(words, note) !== '' && (
-              <span className="plan-place">{formatFilePosition(words, note)}</span>
+            {formatFilePosition(translator, note) !== '' && (
+              <span className="plan-place">{formatFilePosition(translator, note)}</span>
             )}
-            <span>{formatImportIssue(words, note)}</span>
+            <span>{formatImportIssue(translator, note)}</span>
           </li>
         ))}
         {more > 0 && <li className="muted">{t('imports.more', { number: number(more) })}</li>}
@@ -109,8 +114,8 @@ function Notes({ title, notes, more, wrong = false }: NotesProps) {
 }
 
 function Rows({ planned }: Readonly<{ planned: ImportPreview }>) {
-  const words = useTranslator();
-  const { t, number } = words;
+  const translator = useTranslator();
+  const { t, number } = translator;
   const { creates, changes, counts } = planned;
   const more = counts.creates + counts.changes - creates.length - changes.length;
   if (counts.creates + counts.changes === 0) return null;
@@ -125,7 +130,7 @@ function Rows({ planned }: Readonly<{ planned: ImportPreview }>) {
           </tr>
         </thead>
         <tbody>
-          {toPreviewRows(words, planned).map(({ where, id, isNew, words: description }, n) => (
+          {toPreviewRows(translator, planned).map(({ position, id, isNew, description }, n) => (
             <tr key={`${n} ${id}`}>
               <th scope="row">
                 <TextWithIds>{id}</TextWithIds>
@@ -136,7 +141,7 @@ function Rows({ planned }: Readonly<{ planned: ImportPreview }>) {
                 </span>{' '}
                 {description}
               </td>
-              <td className="muted">{where}</td>
+              <td className="muted">{position}</td>
             </tr>
           ))}
         </tbody>

@@ -41,13 +41,13 @@ export type ImportController = Readonly<{
  */
 export function useImport(): ImportController {
   const files = useFiles();
-  const commander = useCommandClient();
+  const commandClient = useCommandClient();
   const [{ dialog, draft, draftId }] = useState(() => useUiStore.getState());
   const unconfirmed = useRef<UnconfirmedCommand | null>(draft?.doubt ?? null);
   /** The import may have been applied, and it is too late to check. */
   const lost = useRef(draft?.lost === true);
-  const words = useTranslator();
-  const [step, setStep] = useState<ImportStep>(() => afterLoad(words, draft));
+  const translator = useTranslator();
+  const [step, setStep] = useState<ImportStep>(() => afterLoad(translator, draft));
   const connected = useReplica(({ connection }) => connection === 'connected');
   /** Used to discard the results of superseded previews. */
   const latestPreviewId = useRef(0);
@@ -55,21 +55,21 @@ export function useImport(): ImportController {
   const preview = async (chosen: SelectedFile, reason: string | null = null) => {
     if (chosen.file === null) return;
     const nextDraft = { values: draftOf(chosen), doubt: null, ...(lost.current && { lost: true as const }) };
-    const message = reason ?? formatDraftWarning(words, nextDraft);
+    const message = reason ?? formatDraftWarning(translator, nextDraft);
     saveDraft(nextDraft);
     const previewId = ++latestPreviewId.current;
     setStep({ step: 'looking', chosen });
     const result = await files.preview(chosen.file, chosen.kind);
-    if (previewId === latestPreviewId.current) setStep(afterPreview(words, chosen, result, message));
+    if (previewId === latestPreviewId.current) setStep(afterPreview(translator, chosen, result, message));
   };
 
   const resume = useEffectEvent((file: File | null) => {
     // Another file has been selected in the meantime.
     if (latestPreviewId.current > 0 || step.chosen === null || step.chosen.file !== null) return;
-    const chosen = { ...step.chosen, file, kept: true } as const;
+    const chosen = { ...step.chosen, file, restored: true } as const;
     if (step.step !== 'looking') setStep({ ...step, chosen });
     else if (file?.name !== chosen.name)
-      setStep(afterFileLost(words, chosen, formatDraftWarning(words, draft)));
+      setStep(afterFileLost(translator, chosen, formatDraftWarning(translator, draft)));
     else void preview(chosen);
   });
   useEffect(() => {
@@ -85,14 +85,14 @@ export function useImport(): ImportController {
   }, [draftId, connected]);
 
   const formatNotice = ({ name }: SelectedFile, outcome: Parameters<typeof formatOutcome>[1]) =>
-    words.t('imports.notice', { file: name, what: formatOutcome(words, outcome) });
+    translator.t('imports.notice', { file: name, what: formatOutcome(translator, outcome) });
 
   const send = async (chosen: SelectedFile, planned: ImportPreview | null, attempt: UnconfirmedCommand) => {
     unconfirmed.current = attempt;
     saveDraft({ values: draftOf(chosen), doubt: attempt });
     setStep({ step: 'sending', chosen, planned });
     const notify = createShopNotifier();
-    const outcome = await commander.send(attempt.command, attempt.key);
+    const outcome = await commandClient.send(attempt.command, attempt.key);
     if (useUiStore.getState().dialog !== dialog) {
       if (outcome.kind !== 'accepted')
         notify('page', {
@@ -107,15 +107,15 @@ export function useImport(): ImportController {
       saveDraft({ values: outcome.kind === 'accepted' ? {} : draftOf(chosen), doubt: null });
     }
     if (outcome.kind === 'accepted' && hasMoreParts(chosen, planned)) {
-      if (chosen.file === null) setStep(afterFileLost(words, chosen, null));
+      if (chosen.file === null) setStep(afterFileLost(translator, chosen, null));
       else await preview(chosen);
       return;
     }
-    const next = afterSend(words, chosen, planned, outcome);
+    const next = afterSend(translator, chosen, planned, outcome);
     setStep(next);
     // The plan is stale (a concurrent change) or was lost in a reload, so compute a new one.
     if ((next.step === 'looked' && outcome.kind === 'refused') || next.step === 'choose')
-      await preview({ ...chosen, kind: planned?.kind ?? chosen.kind }, next.said);
+      await preview({ ...chosen, kind: planned?.kind ?? chosen.kind }, next.notice);
   };
 
   return {

@@ -11,9 +11,9 @@ import { runningPrints } from './queue-selectors.ts';
 export function FinishJob({ job, busy }: Readonly<{ job: Job; busy: boolean }>) {
   const { id } = job;
   const { t } = useTranslator();
-  const act = useRunCommand();
+  const runCommand = useRunCommand();
   const finish = (print?: string) =>
-    act({ type: 'job.finish', id, ...(print !== undefined && { print }) }, `job:${id}`);
+    runCommand({ type: 'job.finish', id, ...(print !== undefined && { print }) }, `job:${id}`);
   const icon = <Check aria-hidden size={14} />;
   if (job.running > 1) {
     return (

@@ -50,20 +50,20 @@ export function formatDragEnd(
 }
 
 /** Returns one sentence per side effect. */
-function formatMoveEffects(translator: Translator, { priority, asIfDue }: MoveEffects): readonly string[] {
+function formatMoveEffects(translator: Translator, { priority, sortDate }: MoveEffects): readonly string[] {
   const becomes =
     priority === null
       ? []
       : [translator.t('jobs.sort.becomes', { priority: formatPriority(translator, priority) })];
-  return asIfDue === null ? becomes : [...becomes, formatDueEffect(translator, asIfDue)];
+  return sortDate === null ? becomes : [...becomes, formatDueEffect(translator, sortDate)];
 }
 
 function formatDueEffect(
   { t, dateAndTime }: Translator,
-  { at, own }: NonNullable<MoveEffects['asIfDue']>,
+  { at, dueAt }: NonNullable<MoveEffects['sortDate']>,
 ): string {
-  if (at === null) return own === null ? t('jobs.sort.noDueAgain') : t('jobs.sort.asIfNeverDue');
-  if (at === own) return t('jobs.sort.ownDueAgain');
+  if (at === null) return dueAt === null ? t('jobs.sort.noDueAgain') : t('jobs.sort.asIfNeverDue');
+  if (at === dueAt) return t('jobs.sort.ownDueAgain');
   const date = dateAndTime(at);
-  return own === null ? t('jobs.sort.asIfDueWithout', { date }) : t('jobs.sort.asIfDue', { date });
+  return dueAt === null ? t('jobs.sort.asIfDueWithout', { date }) : t('jobs.sort.asIfDue', { date });
 }

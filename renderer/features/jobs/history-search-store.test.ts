@@ -13,7 +13,7 @@ type SearchRequest = Readonly<{
   text: string;
   before: number | null;
   limit: number;
-  answer: (page: Page<'jobs'>) => void;
+  respond: (page: Page<'jobs'>) => void;
   fail: () => void;
 }>;
 
@@ -25,8 +25,8 @@ function setup() {
   const history = createHistorySearch(
     {
       search: ({ text }, before, limit) =>
-        new Promise((answer, reject) =>
-          requests.push({ text, before, limit, answer, fail: () => reject(new Error('gone')) }),
+        new Promise((respond, reject) =>
+          requests.push({ text, before, limit, respond, fail: () => reject(new Error('gone')) }),
         ),
     },
     replica,
@@ -37,48 +37,48 @@ function setup() {
     return requests[n]!;
   };
   const ids = () => history.store.getState().found.map(({ id }) => id);
-  return { history, replica, asked: requests, question: nthRequest, ids };
+  return { history, replica, requests, nthRequest, ids };
 }
 
 const jobsWithIds = (...ids: readonly string[]): readonly Job[] => ids.map((id) => aJob({ id }));
 const page = (records: readonly Job[], next: number | null) => ({ records, next, length: 100 });
 
 it('reports results and progress incrementally', async () => {
-  const { history, question: nthRequest, ids } = setup();
+  const { history, nthRequest, ids } = setup();
   history.setQuery(forText('j-'));
   const first = await nthRequest(0);
   expect(first).toMatchObject({ text: 'j-', before: null, limit: 50 });
-  first.answer(page(jobsWithIds('J-9'), 60));
+  first.respond(page(jobsWithIds('J-9'), 60));
   const second = await nthRequest(1);
   expect(second).toMatchObject({ before: 60, limit: 49 });
   expect(ids()).toEqual(['J-9']);
-  expect(history.store.getState()).toMatchObject({ looking: true, looked: { through: 40, of: 100 } });
-  second.answer(page(jobsWithIds('J-9', 'J-2'), null));
-  await vi.waitFor(() => expect(history.store.getState().looking).toBe(false));
+  expect(history.store.getState()).toMatchObject({ searching: true, progress: { scanned: 40, total: 100 } });
+  second.respond(page(jobsWithIds('J-9', 'J-2'), null));
+  await vi.waitFor(() => expect(history.store.getState().searching).toBe(false));
   expect(ids()).toEqual(['J-9', 'J-2']);
-  expect(history.store.getState().looked).toEqual({ through: 100, of: 100 });
+  expect(history.store.getState().progress).toEqual({ scanned: 100, total: 100 });
 });
 
 it('sends only the latest query and discards stale results', async () => {
-  const { history, asked: requests, question: nthRequest, ids } = setup();
+  const { history, requests, nthRequest, ids } = setup();
   history.setQuery(forText('j'));
   const first = await nthRequest(0);
   for (const typed of ['j-', 'j-7', 'j-77']) history.setQuery(forText(typed));
   expect(requests).toHaveLength(1);
-  first.answer(page(jobsWithIds('J-1', 'J-77'), 60));
+  first.respond(page(jobsWithIds('J-1', 'J-77'), 60));
   const last = await nthRequest(1);
   expect(last).toMatchObject({ text: 'j-77', before: null });
   expect(ids()).toEqual([]);
-  last.answer(page(jobsWithIds('J-77'), null));
+  last.respond(page(jobsWithIds('J-77'), null));
   await vi.waitFor(() => expect(ids()).toEqual(['J-77']));
   history.setQuery(forText('j-77'));
   expect(requests).toHaveLength(2);
 });
 
 it('keeps results that still match until the response arrives', async () => {
-  const { history, question: nthRequest, ids } = setup();
+  const { history, nthRequest, ids } = setup();
   history.setQuery(forText('j'));
-  (await nthRequest(0)).answer(page(jobsWithIds('J-1', 'J-2'), null));
+  (await nthRequest(0)).respond(page(jobsWithIds('J-1', 'J-2'), null));
   await vi.waitFor(() => expect(ids()).toHaveLength(2));
   history.setQuery(forText('j-2'));
   expect(ids()).toEqual(['J-2']);
@@ -87,56 +87,56 @@ it('keeps results that still match until the response arrives', async () => {
 });
 
 it('stops after one page of results and loads more on demand', async () => {
-  const { history, asked: requests, question: nthRequest, ids } = setup();
+  const { history, requests, nthRequest, ids } = setup();
   history.setQuery(forText('j'));
   const many = jobsWithIds(...Array.from({ length: 50 }, (_, n) => `J-${n}`));
-  (await nthRequest(0)).answer(page(many, 30));
-  await vi.waitFor(() => expect(history.store.getState().looking).toBe(false));
+  (await nthRequest(0)).respond(page(many, 30));
+  await vi.waitFor(() => expect(history.store.getState().searching).toBe(false));
   expect(requests).toHaveLength(1);
-  history.more();
+  history.loadMore();
   const more = await nthRequest(1);
   expect(more).toMatchObject({ before: 30, limit: 50 });
-  more.answer(page(jobsWithIds('J-99'), null));
+  more.respond(page(jobsWithIds('J-99'), null));
   await vi.waitFor(() => expect(ids()).toHaveLength(51));
-  history.more();
+  history.loadMore();
   expect(requests).toHaveLength(2);
 });
 
 it('reports a failure and resumes from the same position', async () => {
-  const { history, question: nthRequest, ids } = setup();
+  const { history, nthRequest, ids } = setup();
   history.setQuery(forText('j'));
-  (await nthRequest(0)).answer(page(jobsWithIds('J-1'), 60));
+  (await nthRequest(0)).respond(page(jobsWithIds('J-1'), 60));
   (await nthRequest(1)).fail();
   await vi.waitFor(() => expect(history.store.getState().failed).toBe(true));
   expect(ids()).toEqual(['J-1']);
-  history.more();
+  history.loadMore();
   const again = await nthRequest(2);
   expect(again).toMatchObject({ before: 60 });
-  again.answer(page([], null));
-  await vi.waitFor(() => expect(history.store.getState()).toMatchObject({ failed: false, looking: false }));
+  again.respond(page([], null));
+  await vi.waitFor(() => expect(history.store.getState()).toMatchObject({ failed: false, searching: false }));
 });
 
 it('prepends newly archived jobs', async () => {
-  const { history, replica, question: nthRequest, ids } = setup();
-  const stop = history.follow();
+  const { history, replica, nthRequest, ids } = setup();
+  const stop = history.watch();
   history.setQuery(forText('j'));
-  (await nthRequest(0)).answer(page(jobsWithIds('J-1'), null));
+  (await nthRequest(0)).respond(page(jobsWithIds('J-1'), null));
   await vi.waitFor(() => expect(ids()).toEqual(['J-1']));
   replica.setState({ index: 2 });
-  (await nthRequest(1)).answer(page(jobsWithIds('J-2', 'J-1'), null));
+  (await nthRequest(1)).respond(page(jobsWithIds('J-2', 'J-1'), null));
   await vi.waitFor(() => expect(ids()).toEqual(['J-2', 'J-1']));
   stop();
 });
 
 it('resumes automatically after reconnecting', async () => {
-  const { history, replica, question: nthRequest, ids } = setup();
-  const stop = history.follow();
+  const { history, replica, nthRequest, ids } = setup();
+  const stop = history.watch();
   history.setQuery(forText('j'));
   (await nthRequest(0)).fail();
   await vi.waitFor(() => expect(history.store.getState().failed).toBe(true));
   replica.setState({ live: false });
   replica.setState({ live: true });
-  (await nthRequest(1)).answer(page(jobsWithIds('J-1'), null));
+  (await nthRequest(1)).respond(page(jobsWithIds('J-1'), null));
   await vi.waitFor(() => expect(ids()).toEqual(['J-1']));
   stop();
 });

@@ -11,11 +11,11 @@ import type { Replica } from '../../store/replica/replica-store.ts';
 
 export type HistorySearchState = Readonly<{
   found: readonly Job[];
-  looking: boolean;
+  searching: boolean;
   /** Whether the last request failed. */
   failed: boolean;
   /** Jobs scanned so far and in total; null until the first response. */
-  looked: Readonly<{ through: number; of: number }> | null;
+  progress: Readonly<{ scanned: number; total: number }> | null;
 }>;
 
 export type HistorySearch = Readonly<{
@@ -23,16 +23,16 @@ export type HistorySearch = Readonly<{
   /** Starts a new search; null clears it. */
   setQuery: (query: HistoryQuery | null) => void;
   /** Loads more results, or retries after a failure. */
-  more: () => void;
+  loadMore: () => void;
   /** Adds newly archived jobs and retries after a reconnect, until the returned function is called. */
-  follow: () => () => void;
+  watch: () => () => void;
 }>;
 
 const PAGE_SIZE = 50;
 /** Minimum interval between checks for newly archived jobs. */
 const REFRESH_INTERVAL_MS = 2_000;
 
-const EMPTY: HistorySearchState = { found: [], looking: false, failed: false, looked: null };
+const EMPTY: HistorySearchState = { found: [], searching: false, failed: false, progress: null };
 
 export function createHistorySearch(
   { search }: ArchiveSearcher,
@@ -49,9 +49,9 @@ export function createHistorySearch(
   const fetchResults = async () => {
     if (fetching) return;
     fetching = true;
-    while (query !== null && store.getState().looking) {
+    while (query !== null && store.getState().searching) {
       const sentQuery = query;
-      const isFirst = store.getState().looked === null;
+      const isFirst = store.getState().progress === null;
       const limit = isFirst ? PAGE_SIZE : Math.max(1, targetCount - store.getState().found.length);
       try {
         const response = await search(sentQuery, next, limit);
@@ -59,25 +59,25 @@ export function createHistorySearch(
         // A refresh may already have added some of these jobs.
         const found = distinct([...(isFirst ? [] : store.getState().found), ...response.records]);
         next = response.next;
-        const looked = { through: response.length - (next ?? 0), of: response.length };
+        const progress = { scanned: response.length - (next ?? 0), total: response.length };
         store.setState({
           found,
-          looked,
-          looking: next !== null && found.length < targetCount,
+          progress,
+          searching: next !== null && found.length < targetCount,
           failed: false,
         });
       } catch {
-        if (query === sentQuery) store.setState({ looking: false, failed: true });
+        if (query === sentQuery) store.setState({ searching: false, failed: true });
       }
     }
     fetching = false;
   };
 
-  const more = () => {
-    const { looking, found, looked } = store.getState();
-    if (query === null || looking || (looked !== null && next === null)) return;
-    if (looked !== null && found.length >= targetCount) targetCount = found.length + PAGE_SIZE;
-    store.setState({ looking: true, failed: false });
+  const loadMore = () => {
+    const { searching, found, progress } = store.getState();
+    if (query === null || searching || (progress !== null && next === null)) return;
+    if (progress !== null && found.length >= targetCount) targetCount = found.length + PAGE_SIZE;
+    store.setState({ searching: true, failed: false });
     void fetchResults();
   };
 
@@ -94,18 +94,18 @@ export function createHistorySearch(
         const terms = splitTerms(normaliseQuery(newQuery.text));
         const { tables } = replica.getState();
         store.setState(({ found }) => ({
-          ...{ ...EMPTY, looking: true, found: found.filter((job) => matchesTerms(job, terms, tables)) },
+          ...{ ...EMPTY, searching: true, found: found.filter((job) => matchesTerms(job, terms, tables)) },
         }));
       }
       void fetchResults();
     },
-    more,
-    follow() {
+    loadMore,
+    watch() {
       let timer: ReturnType<typeof setTimeout> | undefined;
       const refresh = async () => {
         timer = undefined;
         const sentQuery = query;
-        if (sentQuery === null || store.getState().looked === null) return;
+        if (sentQuery === null || store.getState().progress === null) return;
         try {
           const { records } = await search(sentQuery, null, PAGE_SIZE);
           if (query === sentQuery)
@@ -115,7 +115,7 @@ export function createHistorySearch(
         }
       };
       const unsubscribe = replica.subscribe((now, before) => {
-        if (now.live && !before.live && store.getState().failed) more();
+        if (now.live && !before.live && store.getState().failed) loadMore();
         if (now.index !== before.index && query !== null) timer ??= setTimeout(() => void refresh(), pauseMs);
       });
       return () => {

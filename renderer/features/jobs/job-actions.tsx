@@ -17,23 +17,23 @@ import { StartJob } from './start-job.tsx';
 /** The actions available in a job's current state. Errors appear in its row. */
 export function JobActions({ job }: Readonly<{ job: Job }>) {
   const { id, held, status, running } = job;
-  const words = useTranslator();
-  const { t } = words;
-  const start = useQueue(useShallow((tables: Shop) => bestStart(words, tables, id)));
-  const pending = usePendingCommands((pendings) => pendingFor(pendings, 'job', id)?.type);
-  const act = useRunCommand();
+  const translator = useTranslator();
+  const { t } = translator;
+  const start = useQueue(useShallow((tables: Shop) => bestStart(translator, tables, id)));
+  const pending = usePendingCommands((pendingCommands) => pendingFor(pendingCommands, 'job', id)?.type);
+  const runCommand = useRunCommand();
   const menu = useJobMenu(job);
   return (
     <div className="actions">
       {held && (
         <BusyButton
           busy={pending === 'job.hold'}
-          onClick={() => act({ type: 'job.hold', id, held: false }, `job:${id}`)}
+          onClick={() => runCommand({ type: 'job.hold', id, held: false }, `job:${id}`)}
         >
           {t('jobs.goOn')}
         </BusyButton>
       )}
-      {start && <StartJob start={start} busy={pending === 'job.start'} another={running > 0} />}
+      {start && <StartJob start={start} busy={pending === 'job.start'} isAdditionalCopy={running > 0} />}
       {status === 'Running' && <FinishJob job={job} busy={pending === 'job.finish'} />}
       {isOpen(status) && (
         <button

@@ -10,17 +10,17 @@ import { bestStart, formatSuggestedPlacement, formatWaitReason } from './queue-s
 
 /** A job's hold status, copies, priority, customer and reason for waiting. */
 export function JobBadges({ job }: Readonly<{ job: Job }>) {
-  const words = useTranslator();
+  const translator = useTranslator();
   const waitReason = useQueue((tables) => {
-    const start = bestStart(words, tables, job.id);
-    return start === null ? '' : formatWaitReason(words, start);
+    const start = bestStart(translator, tables, job.id);
+    return start === null ? '' : formatWaitReason(translator, start);
   });
   const fits = useQueue((tables) => {
-    const start = bestStart(words, tables, job.id);
+    const start = bestStart(translator, tables, job.id);
     return start === null ? '' : formatSuggestedPlacement(start, job);
   });
-  const { t } = words;
-  const copies = formatCopies(words, job);
+  const { t } = translator;
+  const copies = formatCopies(translator, job);
   const open = isOpen(job.status);
   const hasNoBadges = copies === '' && !job.held && job.priority === 0 && job.customer === '';
   if (hasNoBadges && waitReason === '' && fits === '') return null;
@@ -36,7 +36,7 @@ export function JobBadges({ job }: Readonly<{ job: Job }>) {
       {job.priority !== 0 && open && (
         <span className="job-mark" data-tone={job.priority > 0 ? 'high' : undefined}>
           {job.priority > 0 && <ChevronsUp aria-hidden size={13} />}
-          {formatPriority(words, job.priority)}
+          {formatPriority(translator, job.priority)}
         </span>
       )}
       {job.customer !== '' && (

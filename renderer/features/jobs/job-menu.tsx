@@ -29,9 +29,9 @@ type Act = ReturnType<typeof useRunCommand>;
 
 /** A job's menu entries, computed when the menu opens. */
 export function useJobMenu(job: Job): () => readonly MenuEntry[] {
-  const act = useRunCommand();
-  const words = useTranslator();
-  const { t } = words;
+  const runCommand = useRunCommand();
+  const translator = useTranslator();
+  const { t } = translator;
   return () => {
     const { id, held, status } = job;
     const scope = `job:${id}`;
@@ -43,43 +43,43 @@ export function useJobMenu(job: Job): () => readonly MenuEntry[] {
     const repeat: MenuAction = {
       label: t('jobs.again'),
       icon: <CopyPlus aria-hidden size={ICON_SIZE} />,
-      run: () => act({ type: 'job.repeat', job: id }, scope),
+      run: () => runCommand({ type: 'job.repeat', job: id }, scope),
     };
     if (!isOpen(status)) return [edit, repeat];
     const hold: MenuAction = {
       label: held ? t('jobs.goOn') : t('jobs.hold'),
       icon: held ? <Play aria-hidden size={ICON_SIZE} /> : <Pause aria-hidden size={ICON_SIZE} />,
-      run: () => act({ type: 'job.hold', id, held: !held }, scope),
+      run: () => runCommand({ type: 'job.hold', id, held: !held }, scope),
     };
     return [
       edit,
-      ...startActions(words, job, act),
+      ...startActions(translator, job, runCommand),
       hold,
-      ...moveActions(words, job, act),
-      ...printActions(words, job),
+      ...moveActions(translator, job, runCommand),
+      ...printActions(translator, job),
       repeat,
     ];
   };
 }
 
 /** One start action per compatible printer, with any blockers, plus "Start anyway". */
-function startActions(words: Translator, { id }: Job, act: Act): readonly MenuEntry[] {
+function startActions(translator: Translator, { id }: Job, runCommand: Act): readonly MenuEntry[] {
   const { tables } = useReplica.getState();
-  const { t } = words;
-  const best = bestStart(words, tables, id);
+  const { t } = translator;
+  const best = bestStart(translator, tables, id);
   if (best === null) return [];
   const openOverride = ({ printer, spool }: StartOption) =>
     openDialog({ form: 'job.start', id, printer: printer ?? '', spool: spool ?? '' });
-  const actions = startOptions(words, tables, id).map((start): MenuAction => {
+  const actions = startOptions(translator, tables, id).map((start): MenuAction => {
     const { spool, load, blocked } = start;
     const isFree = tables.printers.get(start.printer ?? '')?.print === null;
     return {
-      label: formatPrinterLabel(words, start, isFree),
+      label: formatPrinterLabel(translator, start, isFree),
       icon: <Play aria-hidden size={ICON_SIZE} />,
-      hint: blocked === '' ? spoolHint(words, spool, load) : obstacles(words, start),
+      hint: blocked === '' ? spoolHint(translator, spool, load) : obstacles(translator, start),
       // A busy printer cannot be overridden; other blockers can, after confirmation.
       disabled: blocked !== '' && !isFree,
-      run: () => (blocked === '' ? act(startCommand(start), `job:${id}`) : openOverride(start)),
+      run: () => (blocked === '' ? runCommand(startCommand(start), `job:${id}`) : openOverride(start)),
     };
   });
   const anyway: MenuAction = {
@@ -94,11 +94,11 @@ function startActions(words: Translator, { id }: Job, act: Act): readonly MenuEn
 /** The printer's name, noting a plate to clear or a required override. */
 function formatPrinterLabel(
   { t }: Translator,
-  { printer, clear, blocked }: StartOption,
+  { printer, clearPlate, blocked }: StartOption,
   isFree: boolean,
 ): string {
   const name = printer ?? '';
-  if (blocked === '') return clear ? t('jobs.placeClear', { printer: name }) : name;
+  if (blocked === '') return clearPlate ? t('jobs.placeClear', { printer: name }) : name;
   return isFree ? t('jobs.placeBlocked', { printer: name }) : name;
 }
 
@@ -107,7 +107,7 @@ function spoolHint({ t }: Translator, spool: string | null, load: boolean): stri
   return load ? t('jobs.toBePutIn', { spool }) : spool;
 }
 
-function moveActions({ t }: Translator, { id }: Job, act: Act): readonly MenuAction[] {
+function moveActions({ t }: Translator, { id }: Job, runCommand: Act): readonly MenuAction[] {
   const { top, up, down, bottom } = selectAvailableMoves(
     useReplica.getState().tables,
     usePendingCommands.getState(),
@@ -116,7 +116,7 @@ function moveActions({ t }: Translator, { id }: Job, act: Act): readonly MenuAct
   const move = (label: string, icon: React.ReactNode, before: string | null | undefined) =>
     before === undefined
       ? []
-      : [{ label, icon, run: () => act({ type: 'job.move', id, before }, `job:${id}`) }];
+      : [{ label, icon, run: () => runCommand({ type: 'job.move', id, before }, `job:${id}`) }];
   return [
     ...move(t('jobs.moveTop'), <ArrowUpToLine aria-hidden size={ICON_SIZE} />, top),
     ...move(t('jobs.moveUp'), <ArrowUp aria-hidden size={ICON_SIZE} />, up),

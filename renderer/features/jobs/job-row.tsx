@@ -29,11 +29,11 @@ type QueuedRowProps = Readonly<{ id: string; filtered: boolean }>;
 /** A draggable row for the queue. */
 export const QueuedRow = memo(function QueuedRow({
   id,
-  filtered: parted,
+  filtered,
   ...position
 }: QueuedRowProps & RowPosition) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
-  const sortable = useSortableJob(id, parted);
+  const sortable = useSortableJob(id, filtered);
   return job ? <JobRowView job={job} actions={JobActions} sortable={sortable} {...position} /> : null;
 });
 
@@ -66,7 +66,7 @@ export function JobRowView({ job, actions, sortable, ...position }: JobRowViewPr
 
 /** Memoised so that dragging does not re-render it. */
 const Cells = memo(function Cells({ job, actions: Actions }: Readonly<{ job: Job; actions: Actions }>) {
-  const words = useTranslator();
+  const translator = useTranslator();
   const { id, file, note } = job;
   return (
     <>
@@ -102,7 +102,7 @@ const Cells = memo(function Cells({ job, actions: Actions }: Readonly<{ job: Job
         <JobSpool job={job} />
       </td>
       <td role="cell" className="job-weight end">
-        {formatJobWeight(words, job)}
+        {formatJobWeight(translator, job)}
       </td>
       <td role="cell" className="row-actions">
         <Actions job={job} />

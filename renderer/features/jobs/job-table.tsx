@@ -17,12 +17,12 @@ type JobTableProps = Readonly<{
  * Jobs grouped by status. Column headers are for screen readers only. Roles are explicit because narrow
  * layouts restyle the rows as cards.
  */
-export const JobTable = memo(function JobTable({ sections, filtered: parted }: JobTableProps) {
+export const JobTable = memo(function JobTable({ sections, filtered }: JobTableProps) {
   return (
     <div className="sections">
       {sections.map((section) =>
         section.status === 'Queued' ? (
-          <Queue key={section.status} section={section} filtered={parted} />
+          <Queue key={section.status} section={section} filtered={filtered} />
         ) : (
           <Section key={section.status} section={section} />
         ),
@@ -46,16 +46,13 @@ function Section({ section: { status, jobs } }: SectionProps) {
 }
 
 /** The sortable section of queued jobs. */
-function Queue({
-  section: { status, jobs },
-  filtered: parted,
-}: SectionProps & Readonly<{ filtered: boolean }>) {
+function Queue({ section: { status, jobs }, filtered }: SectionProps & Readonly<{ filtered: boolean }>) {
   const queue = useQueueOrder(jobs);
   return (
     <SortableQueue queue={queue}>
       <Frame status={status} length={queue.length}>
         <VirtualList as="tbody" items={queue} getKey={idOf} rowHeight={ROW_HEIGHT}>
-          {({ id }, position) => <QueuedRow id={id} filtered={parted} {...position} />}
+          {({ id }, position) => <QueuedRow id={id} filtered={filtered} {...position} />}
         </VirtualList>
       </Frame>
     </SortableQueue>

@@ -97,15 +97,15 @@ function JobList({ jobs, filter, search, from, to }: JobListProps) {
   const { t } = useTranslator();
   // The date filter applies only while it is visible.
   const isOpenOnly = filter === 'Queued' || filter === 'Running';
-  const during = useMemo(() => (isOpenOnly ? ANY_TIME : toTimeRange(from, to)), [isOpenOnly, from, to]);
+  const dateRange = useMemo(() => (isOpenOnly ? ANY_TIME : toTimeRange(from, to)), [isOpenOnly, from, to]);
   const related = useRelatedTables();
   const sections = useMemo(
-    () => jobSections(findJobs(jobs, filter, search, during, related)),
-    [jobs, filter, search, during, related],
+    () => jobSections(findJobs(jobs, filter, search, dateRange, related)),
+    [jobs, filter, search, dateRange, related],
   );
   const counts = jobCounts(jobs);
   const endedCount = counts.Done + counts.Cancelled;
-  const searchesArchive = mayHaveArchivedJobs(endedCount, filter) && isSearch(search, during);
+  const searchesArchive = mayHaveArchivedJobs(endedCount, filter) && isSearch(search, dateRange);
   return (
     <>
       {sections.length > 0 && <JobTable sections={sections} filtered={search.trim() !== ''} />}
@@ -114,20 +114,25 @@ function JobList({ jobs, filter, search, from, to }: JobListProps) {
       )}
       {sections.length === 0 && !searchesArchive && (
         <EmptyState icon={<SearchX aria-hidden size={32} />} title={t('jobs.empty.found')}>
-          {formatNoResults(t, filter, search, during)}
+          {formatNoResults(t, filter, search, dateRange)}
         </EmptyState>
       )}
-      <ArchivedJobs endedCount={endedCount} filter={filter} search={search} during={during} />
+      <ArchivedJobs endedCount={endedCount} filter={filter} search={search} dateRange={dateRange} />
     </>
   );
 }
 
-function formatNoResults(t: Translator['t'], filter: JobFilter, search: string, during: TimeRange): string {
+function formatNoResults(
+  t: Translator['t'],
+  filter: JobFilter,
+  search: string,
+  dateRange: TimeRange,
+): string {
   if (search.trim() !== '')
     return filter === 'All'
       ? t('jobs.empty.mentions', { search })
       : t('jobs.empty.mentionsInState', { search });
-  return isSearch(search, during) ? t('jobs.empty.thatTime') : t('jobs.empty.inState');
+  return isSearch(search, dateRange) ? t('jobs.empty.thatTime') : t('jobs.empty.inState');
 }
 
 /** Related tables, so a search also matches a job's printers and filament. */

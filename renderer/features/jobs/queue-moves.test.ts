@@ -39,16 +39,16 @@ describe('a dragged job', () => {
   });
 
   it('inherits the priority and sort date of the next job', () => {
-    expect(getMoveEffects(QUEUE, { id: 'J-4', before: 'J-2' })).toEqual({ priority: 1, asIfDue: null });
+    expect(getMoveEffects(QUEUE, { id: 'J-4', before: 'J-2' })).toEqual({ priority: 1, sortDate: null });
     expect(getMoveEffects(QUEUE, { id: 'J-4', before: 'J-1' })).toEqual({
       priority: 1,
-      asIfDue: { at: DUE, own: null },
+      sortDate: { at: DUE, dueAt: null },
     });
     expect(getMoveEffects(QUEUE, { id: 'J-1', before: null })).toEqual({
       priority: null,
-      asIfDue: { at: null, own: DUE },
+      sortDate: { at: null, dueAt: DUE },
     });
-    expect(getMoveEffects(QUEUE, { id: 'J-2', before: null })).toEqual({ priority: null, asIfDue: null });
+    expect(getMoveEffects(QUEUE, { id: 'J-2', before: null })).toEqual({ priority: null, sortDate: null });
   });
 });
 

@@ -16,11 +16,11 @@ export function applyMove(queue: readonly Job[], move: Move): readonly Job[] {
   const others = queue.filter((item) => item.id !== id);
   const at = before === null ? endOfPriority(others, job) : others.findIndex((item) => item.id === before);
   if (at < 0) return queue;
-  const { priority, asIfDue } = getMoveEffects(queue, move);
+  const { priority, sortDate } = getMoveEffects(queue, move);
   const updated = {
     ...job,
     priority: priority ?? job.priority,
-    orderDueAt: asIfDue === null ? job.orderDueAt : asIfDue.at,
+    orderDueAt: sortDate === null ? job.orderDueAt : sortDate.at,
   };
   return [...others.slice(0, at), updated, ...others.slice(at)];
 }
@@ -52,7 +52,7 @@ export type MoveEffects = Readonly<{
   /** The priority inherited from the next job; null if unchanged. */
   priority: number | null;
   /** The new sort date (`at`) and the job's real due date (`own`); null if the sort date is unchanged. */
-  asIfDue: Readonly<{ at: number | null; own: number | null }> | null;
+  sortDate: Readonly<{ at: number | null; dueAt: number | null }> | null;
 }>;
 
 /** Returns a move's side effects on the job. */
@@ -63,13 +63,15 @@ export function getMoveEffects(queue: readonly Job[], { id, before }: Move): Mov
     before === null
       ? others.findLast(({ priority }) => priority === job?.priority)
       : others.find((item) => item.id === before);
-  if (job === undefined || neighbour === undefined) return { priority: null, asIfDue: null };
+  if (job === undefined || neighbour === undefined) return { priority: null, sortDate: null };
   // The job may already be last in its priority.
   const stays = before === null && inQueueOrder(neighbour, job) < 0;
   return {
     priority: neighbour.priority === job.priority ? null : neighbour.priority,
-    asIfDue:
-      stays || neighbour.orderDueAt === job.orderDueAt ? null : { at: neighbour.orderDueAt, own: job.dueAt },
+    sortDate:
+      stays || neighbour.orderDueAt === job.orderDueAt
+        ? null
+        : { at: neighbour.orderDueAt, dueAt: job.dueAt },
   };
 }
 

@@ -30,7 +30,7 @@ describe('nextOn', () => {
       printer: 'MK4S-1',
       spool: 'S-0001',
       load: false,
-      clear: false,
+      clearPlate: false,
       blocked: '',
     });
     expect(queue.nextOn(ENGLISH, shop, 'XL-1')).toMatchObject({ job: 'J-1', load: true });

@@ -15,7 +15,7 @@ export type StartOption = Readonly<{
   /** Whether the spool must be loaded first. */
   load: boolean;
   /** Whether the plate must be cleared first. */
-  clear: boolean;
+  clearPlate: boolean;
   /** The other obstacles as text; empty if there are none. */
   blocked: string;
 }>;
@@ -26,7 +26,7 @@ type Queue = Readonly<{
   order: readonly string[];
   next: ReadonlyMap<string, Next>;
 }>;
-type Next = Readonly<{ offer: Candidate; count: number }>;
+type Next = Readonly<{ candidate: Candidate; count: number }>;
 
 /** Temporary obstacles. A job blocked only by these can still be next. */
 const TRANSIENT_OBSTACLES: ReadonlySet<Mismatch['code']> = new Set(['busy', 'plate', 'maintenance']);
@@ -48,30 +48,30 @@ type Candidate = Readonly<{
  * that could start there, else the first that names it.
  */
 function nextJobs({ jobs }: Shop, queue: ReadonlyMap<string, JobSuggestions>): ReadonlyMap<string, Next> {
-  const found = new Map<string, { offer: Candidate; sure: boolean; count: number }>();
+  const found = new Map<string, { candidate: Candidate; sure: boolean; count: number }>();
   for (const { job, held, places, reasons } of queue.values()) {
     if (held) continue;
     const named = jobs.get(job)?.printer ?? null;
-    const offer = (printer: string, place: Placement | null, startable: boolean) => {
+    const candidate = (printer: string, place: Placement | null, startable: boolean) => {
       const known = found.get(printer);
       if (known === undefined)
-        found.set(printer, { offer: { job, place, printer, reasons }, sure: startable, count: 1 });
+        found.set(printer, { candidate: { job, place, printer, reasons }, sure: startable, count: 1 });
       else {
         known.count += 1;
         if (known.sure || !startable) return;
-        known.offer = { job, place, printer, reasons };
+        known.candidate = { job, place, printer, reasons };
         known.sure = true;
       }
     };
     for (const place of places) {
       const startable = place.obstacles.every(({ code }) => TRANSIENT_OBSTACLES.has(code));
-      if (startable || named !== null) offer(place.printer, place, startable);
+      if (startable || named !== null) candidate(place.printer, place, startable);
     }
-    if (named !== null && places.length === 0) offer(named, null, false);
+    if (named !== null && places.length === 0) candidate(named, null, false);
   }
   for (const [printer, { to, place }] of assignNextJobs(jobs, queue.values())) {
     const next = found.get(printer);
-    if (next !== undefined) next.offer = { job: to.job, place, printer, reasons: to.reasons };
+    if (next !== undefined) next.candidate = { job: to.job, place, printer, reasons: to.reasons };
   }
   return found;
 }
@@ -90,8 +90,15 @@ function startAt(
   { printer, spool, changes, obstacles }: Placement,
 ): StartOption {
   const others = obstacles.filter(({ code }) => code !== 'plate');
-  const clear = others.length < obstacles.length;
-  return { job, printer, spool, load: changes > 0, clear, blocked: formatMismatches(translator, others) };
+  const clearPlate = others.length < obstacles.length;
+  return {
+    job,
+    printer,
+    spool,
+    load: changes > 0,
+    clearPlate,
+    blocked: formatMismatches(translator, others),
+  };
 }
 
 function unplacedStart(
@@ -105,7 +112,7 @@ function unplacedStart(
     printer,
     spool: null,
     load: false,
-    clear: false,
+    clearPlate: false,
     blocked: formatMismatches(translator, reasons),
   };
 }
@@ -113,7 +120,7 @@ function unplacedStart(
 /** Returns the printer's next job, or null if none is waiting. */
 export function nextOn(translator: Translator, shop: Shop, printer: string): StartOption | null {
   const next = queueOf(shop).next.get(printer);
-  return next === undefined ? null : startOf(translator, next.offer);
+  return next === undefined ? null : startOf(translator, next.candidate);
 }
 
 /** Counts the waiting jobs that name or fit the printer. */
@@ -149,24 +156,24 @@ export function startOptions(translator: Translator, shop: Shop, job: string): r
   return found.places.map((place) => startAt(translator, job, place));
 }
 
-export function startCommand({ job, printer, spool, clear, blocked }: StartOption) {
+export function startCommand({ job, printer, spool, clearPlate, blocked }: StartOption) {
   return {
     type: 'job.start',
     id: job,
     ...(printer !== null && { printer }),
     ...(spool !== null && { spool }),
     // The button's label makes the operator confirm that the plate is clear.
-    ...(clear && blocked === '' && { cleared: true }),
+    ...(clearPlate && blocked === '' && { cleared: true }),
   } as const;
 }
 
-export function startLabel({ t }: Translator, { clear, blocked }: StartOption): string {
-  return clear && blocked === '' ? t('jobs.startClear') : t('jobs.start');
+export function startLabel({ t }: Translator, { clearPlate, blocked }: StartOption): string {
+  return clearPlate && blocked === '' ? t('jobs.startClear') : t('jobs.start');
 }
 
 /** Formats all obstacles; empty if there are none. */
-export function obstacles(translator: Translator, { clear, blocked }: StartOption): string {
-  const plate = clear ? formatMismatch(translator, { code: 'plate' }) : '';
+export function obstacles(translator: Translator, { clearPlate, blocked }: StartOption): string {
+  const plate = clearPlate ? formatMismatch(translator, { code: 'plate' }) : '';
   return [plate, blocked].filter((item) => item !== '').join(' · ');
 }
 
@@ -178,8 +185,11 @@ export function formatWaitReason(translator: Translator, start: StartOption): st
 }
 
 /** Returns the suggested printer and spool, omitting those the job names. Empty if it cannot start now. */
-export function formatSuggestedPlacement({ printer, spool, clear, blocked }: StartOption, job: Job): string {
-  if (clear || blocked !== '' || printer === null) return '';
+export function formatSuggestedPlacement(
+  { printer, spool, clearPlate, blocked }: StartOption,
+  job: Job,
+): string {
+  if (clearPlate || blocked !== '' || printer === null) return '';
   const open = [job.printer === null ? printer : '', job.spool === null ? (spool ?? '') : ''];
   return open.filter((id) => id !== '').join(' · ');
 }

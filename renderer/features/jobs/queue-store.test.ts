@@ -21,11 +21,11 @@ function setup(costMs: number) {
   throttled.subscribe(() => (updates += 1));
   let changes = 0;
   const change = () => source.setState({ tables: shopOf(aPrinter({ slots: 1 + (changes += 1) })) });
-  return { source, calm: throttled, change, told: () => updates };
+  return { source, throttled, change, updates: () => updates };
 }
 
 it('forwards every change while computing the queue is cheap', () => {
-  const { source, calm: throttled, change, told: updates } = setup(2);
+  const { source, throttled, change, updates } = setup(2);
   for (let n = 1; n <= 3; n++) {
     change();
     expect([updates(), throttled.getState().tables]).toEqual([n, source.getState().tables]);
@@ -33,7 +33,7 @@ it('forwards every change while computing the queue is cheap', () => {
 });
 
 it('batches changes when it is expensive, and ends on the latest', () => {
-  const { source, calm: throttled, change, told: updates } = setup(100);
+  const { source, throttled, change, updates } = setup(100);
   for (let n = 0; n < 20; n++) {
     change();
     vi.advanceTimersByTime(50);

@@ -51,10 +51,10 @@ export function findJobs(
   jobs: Shop['jobs'],
   filter: JobFilter,
   search: string,
-  during: TimeRange = ANY_TIME,
+  dateRange: TimeRange = ANY_TIME,
   related: SearchContext = NO_RELATED_RECORDS,
 ): readonly Job[] {
-  return filterJobs(newestFirst(jobs), filter, search, during, related);
+  return filterJobs(newestFirst(jobs), filter, search, dateRange, related);
 }
 
 /** Filters jobs in order, keeping only the first matching version of each. */
@@ -62,7 +62,7 @@ export function filterJobs(
   jobs: readonly Job[],
   filter: JobFilter,
   search: string,
-  during: TimeRange = ANY_TIME,
+  dateRange: TimeRange = ANY_TIME,
   related: SearchContext = NO_RELATED_RECORDS,
 ): readonly Job[] {
   const terms = splitTerms(normaliseQuery(search));
@@ -70,7 +70,7 @@ export function filterJobs(
   return jobs.filter((job) => {
     const passes =
       (filter === 'All' || job.status === filter) &&
-      isCompletedWithin(job, during) &&
+      isCompletedWithin(job, dateRange) &&
       matchesTerms(job, terms, related);
     if (!passes || seen.has(job.id)) return false;
     seen.add(job.id);

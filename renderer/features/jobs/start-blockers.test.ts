@@ -12,7 +12,7 @@ const shop = (job = {}, printer = {}, spool = {}) => ({
 });
 
 it('finds no blockers if everything matches', () => {
-  expect(getStartBlockers(ENGLISH, shop(), CHOSEN)).toEqual({ overruled: [], plate: false, final: [] });
+  expect(getStartBlockers(ENGLISH, shop(), CHOSEN)).toEqual({ overridable: [], plate: false, blocking: [] });
 });
 
 it('allows overriding nozzle, material and plate mismatches', () => {
@@ -22,9 +22,9 @@ it('allows overriding nozzle, material and plate mismatches', () => {
     CHOSEN,
   );
   expect(found).toEqual({
-    overruled: ['plate not cleared', 'needs a 0.6 mm nozzle, has 0.4 mm', 'needs PETG, has PLA'],
+    overridable: ['plate not cleared', 'needs a 0.6 mm nozzle, has 0.4 mm', 'needs PETG, has PLA'],
     plate: true,
-    final: [],
+    blocking: [],
   });
 });
 
@@ -34,8 +34,8 @@ it('does not allow overriding weight, a busy or retired printer, or a required s
     shop({ weightMg: 900_000, spool: 'S-0002' }, { print: 'P-1', retired: true }, { remainingMg: 1_000 }),
     CHOSEN,
   );
-  expect(found?.overruled).toEqual([]);
-  expect(found?.final).toEqual([
+  expect(found?.overridable).toEqual([]);
+  expect(found?.blocking).toEqual([
     'retired',
     'printing',
     'for spool S-0002 only',

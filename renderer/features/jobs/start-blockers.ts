@@ -6,11 +6,11 @@ import type { Shop } from '../../../shared/domain/model.ts';
 
 export type StartBlockers = Readonly<{
   /** Overridden by starting anyway. */
-  overruled: readonly string[];
+  overridable: readonly string[];
   /** Whether an uncleared plate is one of them. */
   plate: boolean;
   /** Cannot be overridden. */
-  final: readonly string[];
+  blocking: readonly string[];
 }>;
 
 /** Returns what blocks the job on this printer and spool, or null if a record is missing. */
@@ -27,8 +27,8 @@ export function getStartBlockers(
   const reasons = findMismatches(job, printer, { spool, filament });
   const format = (mismatch: Mismatch) => formatMismatch(translator, mismatch);
   return {
-    overruled: reasons.filter(({ code }) => OVERRIDABLE[code]).map(format),
+    overridable: reasons.filter(({ code }) => OVERRIDABLE[code]).map(format),
     plate: reasons.some(({ code }) => code === 'plate'),
-    final: reasons.filter(({ code }) => !OVERRIDABLE[code]).map(format),
+    blocking: reasons.filter(({ code }) => !OVERRIDABLE[code]).map(format),
   };
 }

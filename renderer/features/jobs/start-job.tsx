@@ -10,24 +10,24 @@ type StartJobProps = Readonly<{
   start: StartOption;
   busy: boolean;
   /** Whether other copies are already printing, which makes the button secondary. */
-  another: boolean;
+  isAdditionalCopy: boolean;
 }>;
 
 /** Starts a job on the best printer and spool. If none is available, the refusal explains why. */
-export function StartJob({ start, busy, another }: StartJobProps) {
-  const act = useRunCommand();
-  const words = useTranslator();
+export function StartJob({ start, busy, isAdditionalCopy }: StartJobProps) {
+  const runCommand = useRunCommand();
+  const translator = useTranslator();
   const { job, blocked } = start;
-  const title = blocked === '' ? formatStartTarget(words, start) : formatWaitReason(words, start);
+  const title = blocked === '' ? formatStartTarget(translator, start) : formatWaitReason(translator, start);
   return (
     <BusyButton
       busy={busy}
       icon={<Play aria-hidden size={14} />}
-      kind={blocked === '' && !another ? 'plain' : 'quiet'}
+      kind={blocked === '' && !isAdditionalCopy ? 'plain' : 'quiet'}
       title={title}
-      onClick={() => act(startCommand(start), `job:${job}`)}
+      onClick={() => runCommand(startCommand(start), `job:${job}`)}
     >
-      {startLabel(words, start)}
+      {startLabel(translator, start)}
     </BusyButton>
   );
 }

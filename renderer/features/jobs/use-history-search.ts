@@ -5,12 +5,14 @@ import { type HistoryQuery, useArchiveReader } from '../../store/archive/archive
 import { useReplica } from '../../store/replica/replica-store.ts';
 
 /** Searches archived jobs while the component is mounted. `more` loads further results. */
-export function useHistorySearch(query: HistoryQuery): HistorySearchState & Readonly<{ more: () => void }> {
+export function useHistorySearch(
+  query: HistoryQuery,
+): HistorySearchState & Readonly<{ loadMore: () => void }> {
   const reader = useArchiveReader();
   const [history] = useState(() => createHistorySearch(reader, useReplica));
-  useEffect(() => history.follow(), [history]);
+  useEffect(() => history.watch(), [history]);
   // Runs after every render, but does nothing unless the query changed.
   useEffect(() => history.setQuery(query));
   const view = useStore(history.store);
-  return { ...view, more: history.more };
+  return { ...view, loadMore: history.loadMore };
 }

@@ -10,11 +10,11 @@ type AboutDialogProps = Readonly<{ about: DesktopStatus['about']; onClose: () =>
 /** The About section as a dialog, so users who cannot join a shop can still get diagnostics. */
 export function AboutDialog({ about, onClose }: AboutDialogProps) {
   const { t } = useTranslator();
-  const { ask, problem } = useDesktopRequest();
+  const { request, problem } = useDesktopRequest();
   return (
     <Modal title={t('settings.about.title')} onClose={onClose}>
       <div className="settings-rows lobby-about">
-        <AboutRows about={about} ask={ask} />
+        <AboutRows about={about} request={request} />
       </div>
       <ErrorAlert message={problem} />
     </Modal>

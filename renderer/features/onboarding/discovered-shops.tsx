@@ -12,8 +12,8 @@ type DiscoveredShopsProps = Readonly<{
 
 /** Shops discovered on the local network. */
 export function DiscoveredShops({ shops, busy, join }: DiscoveredShopsProps) {
-  const words = useTranslator();
-  const { t } = words;
+  const translator = useTranslator();
+  const { t } = translator;
   return (
     <section aria-label={t('onboarding.seen.title')}>
       <h2 className="section-title">{t('onboarding.seen.title')}</h2>
@@ -32,8 +32,8 @@ export function DiscoveredShops({ shops, busy, join }: DiscoveredShopsProps) {
                 <h3 className="truncate" title={shop.shop}>
                   {shop.shop}
                 </h3>
-                <p className="muted truncate">{formatWorkstationNames(words, shop)}</p>
-                <p className="muted">{formatDiscoverySource(words, shop)}</p>
+                <p className="muted truncate">{formatWorkstationNames(translator, shop)}</p>
+                <p className="muted">{formatDiscoverySource(translator, shop)}</p>
               </div>
               <BusyButton
                 kind="primary"

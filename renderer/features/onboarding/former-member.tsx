@@ -9,24 +9,24 @@ import type { MembershipActionState } from '../../store/membership/membership-co
 
 type FormerMemberProps = Readonly<{
   former: NonNullable<UnjoinedState['former']>;
-  managing: MembershipActionState;
+  membershipAction: MembershipActionState;
 }>;
 
 /** Shown when this workstation has left or been removed from its shop. */
-export function FormerMember({ former, managing }: FormerMemberProps) {
-  const words = useTranslator();
-  const { t } = words;
+export function FormerMember({ former, membershipAction }: FormerMemberProps) {
+  const translator = useTranslator();
+  const { t } = translator;
   const [isConfirming, setConfirming] = useState(false);
-  const { busy, sentence, manage } = managing;
+  const { busy, errorMessage, manage } = membershipAction;
   return (
     <section className="card lobby-attempt" aria-label={t('onboarding.former.title')}>
       <div className="lobby-told">
         <MonitorOff aria-hidden size={22} />
         <h2 className="truncate">{former.shop}</h2>
-        <p>{formatMembershipMessage(words, former)}</p>
+        <p>{formatMembershipMessage(translator, former)}</p>
         <p className="muted">{t('onboarding.former.goesOn')}</p>
       </div>
-      {sentence !== null && <p role="alert">{sentence}</p>}
+      {errorMessage !== null && <p role="alert">{errorMessage}</p>}
       <div className="lobby-actions">
         <BusyButton kind="primary" busy={busy} onClick={() => setConfirming(true)}>
           {t('onboarding.former.ask')}

@@ -22,14 +22,23 @@ type InlineFormProps<T> = Readonly<{
 
 /** A single field with a submit button. Shows validation errors after submission. */
 export function InlineForm<T>(props: InlineFormProps<T>) {
-  const { label, hint, placeholder, multiline: several = false, submit, icon, kind = 'plain', busy } = props;
+  const {
+    label,
+    hint,
+    placeholder,
+    multiline: multiline = false,
+    submit,
+    icon,
+    kind = 'plain',
+    busy,
+  } = props;
   const { text, onText, check, send } = props;
   const id = useId();
   const field = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
   const [submitted, setSubmitted] = useState(false);
   const checked = check(text);
   const error = submitted && !checked.ok ? checked.sentence : null;
-  const Field = several ? 'textarea' : 'input';
+  const Field = multiline ? 'textarea' : 'input';
   return (
     <form
       noValidate
@@ -47,7 +56,7 @@ export function InlineForm<T>(props: InlineFormProps<T>) {
         <Field
           ref={field}
           id={id}
-          {...(several ? { rows: 1 } : { type: 'text' })}
+          {...(multiline ? { rows: 1 } : { type: 'text' })}
           autoComplete="off"
           spellCheck={false}
           placeholder={placeholder}

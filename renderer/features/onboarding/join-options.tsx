@@ -12,23 +12,23 @@ import { InlineForm } from './inline-form.tsx';
 import type { OnboardingValues } from './use-onboarding-draft.ts';
 
 type JoinOptionsProps = Readonly<{
-  lobby: UnjoinedState;
-  managing: MembershipActionState;
+  unjoined: UnjoinedState;
+  membershipAction: MembershipActionState;
   values: OnboardingValues;
-  onTyped: (typed: Partial<OnboardingValues>) => void;
+  onChange: (values: Partial<OnboardingValues>) => void;
 }>;
 
 /** The options for joining or creating a shop. Each requires an explicit user action. */
-export function JoinOptions({ lobby, managing, values: typed, onTyped }: JoinOptionsProps) {
-  const words = useTranslator();
-  const { t } = words;
-  const { busy, sentence, manage } = managing;
+export function JoinOptions({ unjoined, membershipAction, values, onChange }: JoinOptionsProps) {
+  const translator = useTranslator();
+  const { t } = translator;
+  const { busy, errorMessage, manage } = membershipAction;
   const others = useRef<HTMLElement>(null);
   const nameField = useRef<HTMLInputElement>(null);
   const [linkResult, setLinkResult] = useState<'invitation' | 'nothing' | null>(null);
-  const name = typed.name ?? lobby.name;
-  const checked = checkName(words, 'name', name);
-  const act = (action: (name: string) => MembershipAction) => {
+  const name = values.name ?? unjoined.name;
+  const checked = checkName(translator, 'name', name);
+  const runCommand = (action: (name: string) => MembershipAction) => {
     if (checked.ok) void manage(action(checked.value));
     else nameField.current?.focus();
   };
@@ -36,10 +36,10 @@ export function JoinOptions({ lobby, managing, values: typed, onTyped }: JoinOpt
     (text: string) => {
       const invitation = extractInvitation(text);
       setLinkResult(invitation === null ? 'nothing' : 'invitation');
-      if (invitation !== null) onTyped({ invitation });
+      if (invitation !== null) onChange({ invitation });
       others.current?.querySelector('textarea')?.focus();
     },
-    [onTyped],
+    [onChange],
   );
   useJoinLink(handleJoinLink);
   const checkInvitation = (text: string): ValidationResult<string> => {
@@ -63,22 +63,22 @@ export function JoinOptions({ lobby, managing, values: typed, onTyped }: JoinOpt
           value={name}
           aria-invalid={!checked.ok}
           aria-describedby="lobby-name-below"
-          onChange={(event) => onTyped({ name: event.target.value })}
+          onChange={(event) => onChange({ name: event.target.value })}
         />
         <p id="lobby-name-below" className={checked.ok ? 'hint' : 'field-error'}>
           {checked.ok ? t('onboarding.name.hint') : checked.sentence}
         </p>
       </div>
-      {sentence !== null && (
+      {errorMessage !== null && (
         <p className="lobby-said" role="alert">
           <CircleAlert aria-hidden size={16} />
-          {sentence}
+          {errorMessage}
         </p>
       )}
       <DiscoveredShops
-        shops={lobby.shops}
+        shops={unjoined.shops}
         busy={busy}
-        join={({ clusterId }) => act((chosen) => ({ action: 'join', name: chosen, clusterId }))}
+        join={({ clusterId }) => runCommand((chosen) => ({ action: 'join', name: chosen, clusterId }))}
       />
       <section aria-label={t('onboarding.found.title')} className="lobby-others">
         <h2 className="section-title">{t('onboarding.found.title')}</h2>
@@ -88,12 +88,12 @@ export function JoinOptions({ lobby, managing, values: typed, onTyped }: JoinOpt
           placeholder={t('onboarding.found.placeholder')}
           submit={t('onboarding.found.submit')}
           icon={<Plus aria-hidden size={15} />}
-          kind={lobby.shops.length === 0 ? 'primary' : 'plain'}
+          kind={unjoined.shops.length === 0 ? 'primary' : 'plain'}
           busy={busy}
-          text={typed.shop}
-          onText={(shop) => onTyped({ shop })}
-          check={(text) => checkName(words, 'found', text)}
-          send={(shop) => act((chosen) => ({ action: 'found', name: chosen, shop }))}
+          text={values.shop}
+          onText={(shop) => onChange({ shop })}
+          check={(text) => checkName(translator, 'found', text)}
+          send={(shop) => runCommand((chosen) => ({ action: 'found', name: chosen, shop }))}
         />
       </section>
       <section ref={others} aria-label={t('onboarding.others')} className="lobby-others">
@@ -118,10 +118,10 @@ export function JoinOptions({ lobby, managing, values: typed, onTyped }: JoinOpt
           submit={t('onboarding.invitation.submit')}
           icon={<KeyRound aria-hidden size={15} />}
           busy={busy}
-          text={typed.invitation}
-          onText={(invitation) => onTyped({ invitation })}
+          text={values.invitation}
+          onText={(invitation) => onChange({ invitation })}
           check={checkInvitation}
-          send={(invitation) => act((chosen) => ({ action: 'joinWith', name: chosen, invitation }))}
+          send={(invitation) => runCommand((chosen) => ({ action: 'joinWith', name: chosen, invitation }))}
         />
         <InlineForm
           label={t('onboarding.address.label')}
@@ -130,10 +130,10 @@ export function JoinOptions({ lobby, managing, values: typed, onTyped }: JoinOpt
           submit={t('onboarding.address.submit')}
           icon={<LogIn aria-hidden size={15} />}
           busy={busy}
-          text={typed.address}
-          onText={(address) => onTyped({ address })}
-          check={(text) => checkAddress(words, text)}
-          send={(address) => act((chosen) => ({ action: 'joinAt', name: chosen, address }))}
+          text={values.address}
+          onText={(address) => onChange({ address })}
+          check={(text) => checkAddress(translator, text)}
+          send={(address) => runCommand((chosen) => ({ action: 'joinAt', name: chosen, address }))}
         />
       </section>
     </>

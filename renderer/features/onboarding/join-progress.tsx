@@ -1,5 +1,5 @@
 import { Check, CircleAlert, LoaderCircle } from 'lucide-react';
-import type { JoinProgress as Joining } from '../../../shared/contract/membership.ts';
+import type { JoinProgress as JoinState } from '../../../shared/contract/membership.ts';
 import { formatMembershipMessage } from '../../../shared/contract/membership-messages.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -7,21 +7,21 @@ import type { MembershipActionState } from '../../store/membership/membership-co
 import { groupDigits } from './format-onboarding.ts';
 
 type JoinProgressProps = Readonly<{
-  joining: Exclude<Joining, { phase: 'idle' }>;
-  managing: MembershipActionState;
+  joining: Exclude<JoinState, { phase: 'idle' }>;
+  membershipAction: MembershipActionState;
 }>;
 
 /** Shows the state of the current join attempt. */
-export function JoinProgress({ joining, managing }: JoinProgressProps) {
+export function JoinProgress({ joining, membershipAction }: JoinProgressProps) {
   const { t } = useTranslator();
-  const { busy, sentence, manage } = managing;
+  const { busy, errorMessage, manage } = membershipAction;
   const cancel = () => void manage({ action: 'cancel' });
   return (
     <section className="card lobby-attempt" aria-label={t('onboarding.underWay.title')}>
       <div role="status" className="lobby-told">
         <JoinStatus joining={joining} />
       </div>
-      {sentence !== null && <p role="alert">{sentence}</p>}
+      {errorMessage !== null && <p role="alert">{errorMessage}</p>}
       <div className="lobby-actions">
         {joining.phase === 'compare' && !joining.confirmed && (
           <BusyButton
@@ -42,20 +42,20 @@ export function JoinProgress({ joining, managing }: JoinProgressProps) {
 }
 
 function JoinStatus({ joining }: Pick<JoinProgressProps, 'joining'>) {
-  const words = useTranslator();
+  const translator = useTranslator();
   switch (joining.phase) {
     case 'connecting':
       return (
         <>
           <LoaderCircle aria-hidden size={22} className="spin" />
-          <p>{formatMembershipMessage(words, joining)}</p>
+          <p>{formatMembershipMessage(translator, joining)}</p>
         </>
       );
     case 'failed':
       return (
         <>
           <CircleAlert aria-hidden size={22} className="tone" data-tone="bad" />
-          <p>{formatMembershipMessage(words, joining)}</p>
+          <p>{formatMembershipMessage(translator, joining)}</p>
         </>
       );
     case 'compare':
@@ -63,7 +63,7 @@ function JoinStatus({ joining }: Pick<JoinProgressProps, 'joining'>) {
   }
 }
 
-function CompareCodes({ shop, member, digits, confirmed }: Extract<Joining, { phase: 'compare' }>) {
+function CompareCodes({ shop, member, digits, confirmed }: Extract<JoinState, { phase: 'compare' }>) {
   const { t } = useTranslator();
   return (
     <>

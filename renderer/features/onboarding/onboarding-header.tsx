@@ -21,8 +21,8 @@ type OnboardingHeaderProps = Readonly<{
 /** Page title and the settings available before joining a shop. Also handles their app menu items. */
 export function OnboardingHeader({ title, isNew }: OnboardingHeaderProps) {
   const { t } = useTranslator();
-  const { ask, problem } = useDesktopRequest();
-  const about = useDesktopStore(({ state: told }) => told?.about ?? null);
+  const { request, problem } = useDesktopRequest();
+  const about = useDesktopStore(({ state: desktopState }) => desktopState?.about ?? null);
   const [isAboutOpen, setAboutOpen] = useState(false);
   const actions: Readonly<Record<ShoplessActionId, () => void>> = {
     ...THEME_ACTIONS,
@@ -40,7 +40,7 @@ export function OnboardingHeader({ title, isNew }: OnboardingHeaderProps) {
           {isNew && <p className="muted">{t('onboarding.noShop')}</p>}
         </div>
         <div className="lobby-look">
-          <LanguageMenu ask={ask} />
+          <LanguageMenu request={request} />
           <ThemeMenu />
           {about !== null && (
             <button

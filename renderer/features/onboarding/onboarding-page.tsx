@@ -12,17 +12,17 @@ import { useOnboardingDraft } from './use-onboarding-draft.ts';
 import { JoinProgress } from './join-progress.tsx';
 import { JoinOptions } from './join-options.tsx';
 
-type OnboardingPageProps = Readonly<{ lobby: UnjoinedState }>;
+type OnboardingPageProps = Readonly<{ unjoined: UnjoinedState }>;
 
 /** Replaces the whole UI while this workstation is not in a shop. */
-export function OnboardingPage({ lobby }: OnboardingPageProps) {
-  const words = useTranslator();
-  const { t } = words;
+export function OnboardingPage({ unjoined }: OnboardingPageProps) {
+  const translator = useTranslator();
+  const { t } = translator;
   const warnings = useReplica(({ health }) => health?.findings) ?? [];
   const connected = useReplica(({ connection }) => connection === 'connected');
   const { sentence } = useHealthSummary();
   // The first-run wording would be wrong for a former member.
-  const isNew = lobby.former === null;
+  const isNew = unjoined.former === null;
   const title = t(isNew ? 'onboarding.title' : 'onboarding.former.title');
   useEffect(() => {
     document.title = `${title} · PrintRaft`;
@@ -37,30 +37,35 @@ export function OnboardingPage({ lobby }: OnboardingPageProps) {
         </p>
       )}
       {warnings
-        .map((warning) => formatHealthWarning(words, warning))
+        .map((warning) => formatHealthWarning(translator, warning))
         .map(({ sentence, help }) => (
           <p key={sentence} className="lobby-finding">
             <TriangleAlert aria-hidden size={15} className="tone" data-tone="warn" />
             {`${sentence} ${help}`}
           </p>
         ))}
-      <Content lobby={lobby} />
+      <Content unjoined={unjoined} />
     </main>
   );
 }
 
-function Content({ lobby }: Readonly<{ lobby: UnjoinedState }>) {
+function Content({ unjoined }: Readonly<{ unjoined: UnjoinedState }>) {
   const { t } = useTranslator();
-  const managing = useMembershipAction();
+  const membershipAction = useMembershipAction();
   // Held here so the input survives a failed attempt, which unmounts the fields.
-  const [values, onTyped] = useOnboardingDraft();
-  const { former, joining } = lobby;
-  if (former !== null) return <FormerMember former={former} managing={managing} />;
-  if (joining.phase !== 'idle') return <JoinProgress joining={joining} managing={managing} />;
+  const [values, onChange] = useOnboardingDraft();
+  const { former, joining } = unjoined;
+  if (former !== null) return <FormerMember former={former} membershipAction={membershipAction} />;
+  if (joining.phase !== 'idle') return <JoinProgress joining={joining} membershipAction={membershipAction} />;
   return (
     <>
       <p className="lobby-explained">{t('onboarding.explained')}</p>
-      <JoinOptions lobby={lobby} managing={managing} values={values} onTyped={onTyped} />
+      <JoinOptions
+        unjoined={unjoined}
+        membershipAction={membershipAction}
+        values={values}
+        onChange={onChange}
+      />
     </>
   );
 }

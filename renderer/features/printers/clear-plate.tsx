@@ -7,15 +7,15 @@ import { pendingFor, usePendingCommands } from '../../store/commands/pending-sto
 /** Marks the build plate as clear so the printer can start again. */
 export function ClearPlate({ printer }: Readonly<{ printer: string }>) {
   const { t } = useTranslator();
-  const act = useRunCommand();
+  const runCommand = useRunCommand();
   const busy = usePendingCommands(
-    (pendings) => pendingFor(pendings, 'printer', printer)?.type === 'printer.clear',
+    (pendingCommands) => pendingFor(pendingCommands, 'printer', printer)?.type === 'printer.clear',
   );
   return (
     <BusyButton
       busy={busy}
       icon={<SquareCheck aria-hidden size={15} />}
-      onClick={() => act({ type: 'printer.clear', id: printer }, `printer:${printer}`)}
+      onClick={() => runCommand({ type: 'printer.clear', id: printer }, `printer:${printer}`)}
     >
       {t('printers.actions.clear')}
     </BusyButton>

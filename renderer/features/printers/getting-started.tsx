@@ -59,7 +59,7 @@ type StepProps = Readonly<{
   children: ReactNode;
 }>;
 
-function Step({ title, description: says, done = null, children }: StepProps) {
+function Step({ title, description, done = null, children }: StepProps) {
   return (
     <li className="first-step">
       <h3>
@@ -71,7 +71,7 @@ function Step({ title, description: says, done = null, children }: StepProps) {
           </span>
         )}
       </h3>
-      <p>{says}</p>
+      <p>{description}</p>
       <div className="first-step-actions">{children}</div>
     </li>
   );

@@ -19,9 +19,9 @@ type NextJobProps = Readonly<{ printer: PrinterStatus; state: PrinterState }>;
 
 /** A printer's next job: in full if the printer can start it, otherwise on one line. */
 export function NextJob({ printer: { id: printer, state: storedState }, state }: NextJobProps) {
-  const words = useTranslator();
-  const { t } = words;
-  const start = useQueue(useShallow((tables: Shop) => nextOn(words, tables, printer)));
+  const translator = useTranslator();
+  const { t } = translator;
+  const start = useQueue(useShallow((tables: Shop) => nextOn(translator, tables, printer)));
   const job = useReplica(({ tables }) => tables.jobs.get(start?.job ?? ''));
   const others = useQueue((tables) => countFor(tables, printer) - 1);
   const ready = state === 'free' || state === 'plate';
@@ -68,9 +68,9 @@ export function NextJob({ printer: { id: printer, state: storedState }, state }:
 
 function Actions({ printer, start, job }: Readonly<{ printer: string; start: StartOption; job: Job }>) {
   const { t } = useTranslator();
-  const act = useRunCommand();
+  const runCommand = useRunCommand();
   const starting = usePendingCommands(
-    (pendings) => pendingFor(pendings, 'job', job.id)?.type === 'job.start',
+    (pendingCommands) => pendingFor(pendingCommands, 'job', job.id)?.type === 'job.start',
   );
   return (
     <div className="card-actions">
@@ -83,12 +83,12 @@ function Actions({ printer, start, job }: Readonly<{ printer: string; start: Sta
             ? undefined
             : t('printers.actions.startFrom', { job: job.id, spool: start.spool })
         }
-        onClick={() => act(startCommand(start), `printer:${printer}`)}
+        onClick={() => runCommand(startCommand(start), `printer:${printer}`)}
       >
         {startLabel(useTranslator(), start)}
       </BusyButton>
-      {start.clear && <ClearPlate printer={printer} />}
-      {!start.clear && <NewJob printer={printer} />}
+      {start.clearPlate && <ClearPlate printer={printer} />}
+      {!start.clearPlate && <NewJob printer={printer} />}
     </div>
   );
 }

@@ -9,15 +9,15 @@ type PrintProgressProps = Readonly<{ print: Print; job: Job }>;
 
 /** Estimated print progress as a bar and as text. Hidden if the job has no estimate. */
 export function PrintProgress({ print, job }: PrintProgressProps) {
-  const words = useTranslator();
+  const translator = useTranslator();
   const now = useNow();
   const progress = progressOf(print, job, now);
   if (progress === null) return null;
-  const valueText = formatProgress(words, progress, now);
+  const valueText = formatProgress(translator, progress, now);
   return (
     <div className="progress" data-over={progress.overMs !== null}>
       <ProgressBar progress={progress} job={job.id} valueText={valueText} />
-      <p className="progress-words" title={words.exactMoment(progress.doneAt)}>
+      <p className="progress-words" title={translator.exactMoment(progress.doneAt)}>
         {progress.overMs !== null && <TriangleAlert aria-hidden size={13} />}
         {valueText}
       </p>

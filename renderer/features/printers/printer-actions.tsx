@@ -13,7 +13,7 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
   const { t } = useTranslator();
   const { id, state, print, retired } = printer;
   const job = useReplica(({ tables }) => tables.prints.get(print ?? '')?.job);
-  const act = useRunCommand();
+  const runCommand = useRunCommand();
   const getRecordActions = useRecordActions('printer', printer);
   const actions = () => {
     const common = getRecordActions();
@@ -22,7 +22,7 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
     const maintain: MenuAction = {
       label: t(inMaintenance ? 'printers.actions.backToWork' : 'printers.actions.intoMaintenance'),
       icon: <Wrench aria-hidden size={15} />,
-      run: () => act({ type: 'printer.maintain', id, on: !inMaintenance }, `printer:${id}`),
+      run: () => runCommand({ type: 'printer.maintain', id, on: !inMaintenance }, `printer:${id}`),
     };
     const changeSpool: readonly MenuAction[] =
       print === null || job === undefined

@@ -15,13 +15,13 @@ type PrinterCardsProps = Readonly<{
 }>;
 
 /** Printer cards, grouped if there are several groups. */
-export const PrinterCards = memo(function PrinterCards({ groups, showHeadings: headed }: PrinterCardsProps) {
+export const PrinterCards = memo(function PrinterCards({ groups, showHeadings }: PrinterCardsProps) {
   const collapsed = useCollapsedGroups(({ groups }) => groups);
   const [renderedCount, sentinel] = useIncrementalRender(
     groups.reduce((count, { ids }) => count + ids.length, 0),
     BATCH_SIZE,
   );
-  if (!headed)
+  if (!showHeadings)
     return (
       <>
         <Cards ids={groups.flatMap(({ ids }) => ids).slice(0, renderedCount)} level={2} />

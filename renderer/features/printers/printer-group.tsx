@@ -9,33 +9,33 @@ import type { PrinterGroup as Group } from './group-selectors.ts';
 type PrinterGroupProps = Readonly<{ group: Group; collapsed: boolean; children: ReactNode }>;
 
 /** A collapsible group of printers. Its status summary stays visible when collapsed. */
-export function PrinterGroup({ group: { group, ids }, collapsed: folded, children }: PrinterGroupProps) {
-  const words = useTranslator();
-  const name = group === '' ? words.t('printers.filter.noGroup') : group;
+export function PrinterGroup({ group: { group, ids }, collapsed, children }: PrinterGroupProps) {
+  const translator = useTranslator();
+  const name = group === '' ? translator.t('printers.filter.noGroup') : group;
   const summary = useReplica(({ tables: { printers } }) =>
     formatPrinterCounts(
-      words,
+      translator,
       ids.flatMap((id) => printers.get(id) ?? []),
     ),
   );
   const cardsId = useId();
-  const Icon = folded ? ChevronRight : ChevronDown;
+  const Icon = collapsed ? ChevronRight : ChevronDown;
   return (
     <section className="printer-group" aria-label={name}>
       <h2>
         <button
           type="button"
-          aria-expanded={!folded}
+          aria-expanded={!collapsed}
           aria-controls={cardsId}
-          onClick={() => setGroupCollapsed(group, !folded)}
+          onClick={() => setGroupCollapsed(group, !collapsed)}
         >
           <Icon aria-hidden size={18} />
           <span className="truncate">{name}</span>
           <span className="muted group-says">{summary}</span>
         </button>
       </h2>
-      <div id={cardsId} hidden={folded}>
-        {!folded && children}
+      <div id={cardsId} hidden={collapsed}>
+        {!collapsed && children}
       </div>
     </section>
   );

@@ -5,14 +5,14 @@ import { Elapsed } from '../../components/time.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import {
-  type PrinterStatus as Doing,
+  type PrinterStatus as PrinterStatusValue,
   freeSince,
   hasFailedPrint,
   getPrinterState,
 } from '../../store/replica/printer-selectors.ts';
 
 /** A printer's state and how long it has been in it. */
-export function PrinterStatus({ printer }: Readonly<{ printer: Doing }>) {
+export function PrinterStatus({ printer }: Readonly<{ printer: PrinterStatusValue }>) {
   const { t } = useTranslator();
   const failed = useReplica(({ tables }) => hasFailedPrint(tables.prints, printer));
   return (
@@ -31,7 +31,7 @@ export function PrinterStatus({ printer }: Readonly<{ printer: Doing }>) {
   );
 }
 
-function StateDuration({ printer }: Readonly<{ printer: Doing }>) {
+function StateDuration({ printer }: Readonly<{ printer: PrinterStatusValue }>) {
   const { t } = useTranslator();
   const at = useReplica(({ tables }) =>
     printer.print === null

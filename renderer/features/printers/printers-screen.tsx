@@ -51,10 +51,12 @@ function AllPrinters() {
 }
 
 function Header() {
-  const words = useTranslator();
-  const { t } = words;
+  const translator = useTranslator();
+  const { t } = translator;
   const filter = useFilters((filters) => filters.printers);
-  const summary = useReplica(({ tables }) => formatPrinterCounts(words, activePrinters(tables.printers)));
+  const summary = useReplica(({ tables }) =>
+    formatPrinterCounts(translator, activePrinters(tables.printers)),
+  );
   const anyRetired = useReplica(
     ({ tables: { printers } }) => printers.size > activePrinters(printers).length,
   );

@@ -15,8 +15,10 @@ export function RunningJob({ print: id }: Readonly<{ print: string }>) {
   const { t } = useTranslator();
   const print = useReplica(({ tables }) => tables.prints.get(id));
   const job = useReplica(({ tables }) => tables.jobs.get(print?.job ?? ''));
-  const pending = usePendingCommands((pendings) => job && pendingFor(pendings, 'job', job.id)?.type);
-  const act = useRunCommand();
+  const pending = usePendingCommands(
+    (pendingCommands) => job && pendingFor(pendingCommands, 'job', job.id)?.type,
+  );
+  const runCommand = useRunCommand();
   if (!print || !job) return <p className="muted">{t('printers.now.unknown')}</p>;
   return (
     <div role="group" className="card-part" aria-label={t('printers.now.printing', { job: job.id })}>
@@ -30,7 +32,9 @@ export function RunningJob({ print: id }: Readonly<{ print: string }>) {
         <BusyButton
           busy={pending === 'job.finish'}
           icon={<Check aria-hidden size={15} />}
-          onClick={() => act({ type: 'job.finish', id: job.id, print: id }, `printer:${print.printer}`)}
+          onClick={() =>
+            runCommand({ type: 'job.finish', id: job.id, print: id }, `printer:${print.printer}`)
+          }
         >
           {t('printers.actions.finish')}
         </BusyButton>

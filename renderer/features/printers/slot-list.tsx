@@ -54,7 +54,7 @@ function LoadedSpool({ printer, spool: id }: Readonly<{ printer: PrinterStatus; 
   const { t, roughly } = useTranslator();
   const spool = useReplica(({ tables }) => tables.spools.get(id));
   const filament = useReplica(({ tables }) => tables.filaments.get(spool?.filament ?? ''));
-  const act = useRunCommand();
+  const runCommand = useRunCommand();
   const isPrinting = useReplica(({ tables }) => tables.prints.get(printer.print ?? '')?.spool === id);
   return (
     <>
@@ -71,7 +71,7 @@ function LoadedSpool({ printer, spool: id }: Readonly<{ printer: PrinterStatus; 
           className="button icon quiet small"
           aria-label={t('printers.slots.takeOut', { spool: id })}
           title={t('printers.slots.takeOut', { spool: id })}
-          onClick={() => act({ type: 'spool.move', id, printer: null }, `printer:${printer.id}`)}
+          onClick={() => runCommand({ type: 'spool.move', id, printer: null }, `printer:${printer.id}`)}
         >
           <ArrowUpFromLine aria-hidden size={13} />
         </button>

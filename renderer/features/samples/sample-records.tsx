@@ -28,7 +28,7 @@ export function SampleRecords() {
 function AddSamples() {
   const translator = useTranslator();
   const { t } = translator;
-  const { busy, sentence, send } = useSendCommand();
+  const { busy, sentence: errorMessage, send } = useSendCommand();
   return (
     <>
       <BusyButton
@@ -39,7 +39,7 @@ function AddSamples() {
         {t('shop.samples.add')}
       </BusyButton>
       <p className="muted">{t('shop.samples.explained')}</p>
-      <FormError message={sentence} />
+      <FormError message={errorMessage} />
     </>
   );
 }
@@ -61,13 +61,13 @@ function RemoveSamples() {
 
 function RemoveSamplesDialog({ onClose }: Readonly<{ onClose: () => void }>) {
   const { t } = useTranslator();
-  const { busy, sentence, send } = useSendCommand();
+  const { busy, sentence: errorMessage, send } = useSendCommand();
   const remove = async () => {
     if (await send(removeSamplesCommand(useReplica.getState().tables))) onClose();
   };
   return (
     <Modal title={t('shop.samples.remove')} description={t('shop.samples.removeWhy')} onClose={onClose}>
-      <FormError message={sentence} />
+      <FormError message={errorMessage} />
       <footer className="modal-foot">
         <BusyButton busy={false} onClick={onClose}>
           {t('shop.cancel')}
@@ -85,17 +85,17 @@ function useSendCommand() {
   const translator = useTranslator();
   const commandClient = useCommandClient();
   const [busy, setBusy] = useState(false);
-  const [sentence, setSentence] = useState<string | null>(null);
+  const [errorMessage, setErrorMessage] = useState<string | null>(null);
   const unconfirmed = useRef<Readonly<{ key: string; command: CommandInput }> | null>(null);
   const send = async (requested: CommandInput): Promise<boolean> => {
     const { key, command } = unconfirmed.current ?? { key: newKey(), command: requested };
     setBusy(true);
-    setSentence(null);
+    setErrorMessage(null);
     const outcome = await commandClient.send(command, key);
     setBusy(false);
     unconfirmed.current = outcome.kind === 'unknown' ? { key, command } : null;
-    if (outcome.kind !== 'accepted') setSentence(formatOutcome(translator, outcome));
+    if (outcome.kind !== 'accepted') setErrorMessage(formatOutcome(translator, outcome));
     return outcome.kind === 'accepted';
   };
-  return { busy, sentence, send } as const;
+  return { busy, sentence: errorMessage, send } as const;
 }

@@ -6,7 +6,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useSectionFocus } from '../../store/section-focus-store.ts';
 import { SettingsGroup, SettingsRow } from './settings-controls.tsx';
 
-type AboutProps = Readonly<{ about: DesktopStatus['about']; ask: DesktopRequestFn }>;
+type AboutProps = Readonly<{ about: DesktopStatus['about']; request: DesktopRequestFn }>;
 
 /** The About section of the desktop app. */
 export function About(props: AboutProps) {
@@ -34,12 +34,12 @@ export function BrowserAbout() {
 }
 
 /** Version, data directory, diagnostics and logs. */
-export function AboutRows({ about, ask }: AboutProps) {
+export function AboutRows({ about, request }: AboutProps) {
   const { t } = useTranslator();
   const [copied, setCopied] = useState(false);
   const copy = async () => {
     setCopied(false);
-    setCopied(await ask({ ask: 'copyDiagnosis' }));
+    setCopied(await request({ ask: 'copyDiagnosis' }));
   };
   const { version, build, records } = about;
   return (
@@ -68,7 +68,7 @@ export function AboutRows({ about, ask }: AboutProps) {
       </SettingsRow>
       <SettingsRow name={t('settings.about.logs')} description={t('settings.about.logsSays')}>
         <div className="settings-act">
-          <button type="button" className="button" onClick={() => void ask({ ask: 'openLogs' })}>
+          <button type="button" className="button" onClick={() => void request({ ask: 'openLogs' })}>
             <FolderOpen aria-hidden size={15} />
             {t('settings.about.open')}
           </button>

@@ -4,10 +4,10 @@ import type { DesktopRequestFn } from '../../store/desktop/use-desktop-request.t
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { SettingsGroup, Toggle } from './settings-controls.tsx';
 
-type NotificationSettingsProps = Readonly<{ notices: DesktopSettings['notices']; ask: DesktopRequestFn }>;
+type NotificationSettingsProps = Readonly<{ notices: DesktopSettings['notices']; request: DesktopRequestFn }>;
 
 /** Toggles for desktop notifications. */
-export function NotificationSettings({ notices, ask }: NotificationSettingsProps) {
+export function NotificationSettings({ notices, request }: NotificationSettingsProps) {
   const { t } = useTranslator();
   return (
     <SettingsGroup title={t('settings.notices.title')} description={t('settings.notices.says')}>
@@ -17,7 +17,7 @@ export function NotificationSettings({ notices, ask }: NotificationSettingsProps
           name={t(`settings.notices.${notice}`)}
           description={t(`settings.notices.${notice}Says`)}
           on={notices[notice]}
-          onChange={(enabled) => ask({ ask: 'change', change: { notice, told: enabled } })}
+          onChange={(enabled) => request({ ask: 'change', change: { notice, told: enabled } })}
         />
       ))}
     </SettingsGroup>
@@ -27,8 +27,8 @@ export function NotificationSettings({ notices, ask }: NotificationSettingsProps
 /** The start-at-login toggle, as reported by the OS. */
 export function StartAtLoginSetting({
   start,
-  ask,
-}: Readonly<{ start: StartAtLogin; ask: DesktopRequestFn }>) {
+  request,
+}: Readonly<{ start: StartAtLogin; request: DesktopRequestFn }>) {
   const { t } = useTranslator();
   const { on, fixed, sentence } = start;
   return (
@@ -38,7 +38,7 @@ export function StartAtLoginSetting({
         description={fixed || sentence === null ? t('settings.login.says') : sentence}
         disabledReason={fixed ? (sentence ?? '') : null}
         on={on}
-        onChange={(enabled) => ask({ ask: 'startAtLogin', on: enabled })}
+        onChange={(enabled) => request({ ask: 'startAtLogin', on: enabled })}
       />
     </SettingsGroup>
   );

@@ -6,9 +6,9 @@ import { languageOptions } from '../../lib/language-options.ts';
 import { RadioSetting, SettingsGroup } from './settings-controls.tsx';
 
 /** Theme and language. Both apply immediately. */
-export function Appearance({ inApp, ask }: Readonly<{ inApp: boolean; ask: DesktopRequestFn }>) {
-  const words = useTranslator();
-  const { t } = words;
+export function Appearance({ inApp, request }: Readonly<{ inApp: boolean; request: DesktopRequestFn }>) {
+  const translator = useTranslator();
+  const { t } = translator;
   const theme = useTheme((state) => state.theme);
   const choice = useLanguage((state) => state.choice);
   return (
@@ -23,9 +23,9 @@ export function Appearance({ inApp, ask }: Readonly<{ inApp: boolean; ask: Deskt
       <RadioSetting
         name={t('settings.look.language')}
         description={t(inApp ? 'settings.look.languageSaysApp' : 'settings.look.languageSays')}
-        options={languageOptions(words)}
+        options={languageOptions(translator)}
         value={choice}
-        choose={(language) => changeLanguage(ask, language)}
+        choose={(language) => changeLanguage(request, language)}
       />
     </SettingsGroup>
   );

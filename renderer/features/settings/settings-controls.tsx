@@ -10,7 +10,7 @@ type SettingsGroupProps = Readonly<{
 }>;
 
 /** A titled group of settings. */
-export function SettingsGroup({ title, description: says, ref, children }: SettingsGroupProps) {
+export function SettingsGroup({ title, description, ref, children }: SettingsGroupProps) {
   const id = useId();
   return (
     <section
@@ -22,7 +22,7 @@ export function SettingsGroup({ title, description: says, ref, children }: Setti
       <h2 className="section-title" id={id}>
         {title}
       </h2>
-      {says !== undefined && <p className="muted settings-says">{says}</p>}
+      {description !== undefined && <p className="muted settings-says">{description}</p>}
       <div className="card settings-rows">{children}</div>
     </section>
   );
@@ -31,12 +31,12 @@ export function SettingsGroup({ title, description: says, ref, children }: Setti
 type SettingsRowProps = Readonly<{ name: string; description: ReactNode; children: ReactNode }>;
 
 /** A setting's name, description and control. */
-export function SettingsRow({ name, description: says, children }: SettingsRowProps) {
+export function SettingsRow({ name, description, children }: SettingsRowProps) {
   return (
     <div className="settings-row">
       <div className="settings-words">
         <p className="settings-name">{name}</p>
-        <p className="muted">{says}</p>
+        <p className="muted">{description}</p>
       </div>
       {children}
     </div>
@@ -54,7 +54,7 @@ type RadioSettingProps<T extends string> = Readonly<{
 /** A setting shown as a radio group. */
 export function RadioSetting<T extends string>({
   name,
-  description: says,
+  description,
   options,
   value,
   choose,
@@ -72,7 +72,7 @@ export function RadioSetting<T extends string>({
           {name}
         </p>
         <p className="muted" id={`${id}-says`}>
-          {says}
+          {description}
         </p>
       </div>
       <div className="settings-choice">
@@ -106,24 +106,24 @@ type ToggleProps = Readonly<{
 /** A switch that updates optimistically while the change is pending. */
 export function Toggle({
   name,
-  description: says,
-  disabledReason: fixed = null,
+  description,
+  disabledReason: disabledReason = null,
   on,
-  onChange: turn,
+  onChange,
 }: ToggleProps) {
   const id = useId();
   const [optimistic, setOptimistic] = useState<boolean | null>(null);
   const change = (next: boolean) => {
     setOptimistic(next);
-    void turn(next).finally(() => setOptimistic(null));
+    void onChange(next).finally(() => setOptimistic(null));
   };
   return (
     <div className="settings-row">
       <label className="settings-words" htmlFor={id}>
         <span className="settings-name">{name}</span>
         <span className="muted" id={`${id}-says`}>
-          {says}
-          {fixed !== null && <> {fixed}</>}
+          {description}
+          {disabledReason !== null && <> {disabledReason}</>}
         </span>
       </label>
       <input
@@ -134,10 +134,10 @@ export function Toggle({
         aria-label={name}
         aria-describedby={`${id}-says`}
         // Not `disabled`, so keyboard users can still reach it and hear the reason.
-        aria-disabled={fixed !== null}
+        aria-disabled={disabledReason !== null}
         checked={optimistic ?? on}
         onChange={(event) => {
-          if (fixed === null) change(event.target.checked);
+          if (disabledReason === null) change(event.target.checked);
         }}
       />
     </div>

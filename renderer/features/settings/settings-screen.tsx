@@ -15,16 +15,16 @@ export function SettingsScreen() {
   const { t } = useTranslator();
   const app = useDesktopClient();
   const desktopState = useDesktopStore((desktop) => desktop.state);
-  const { ask, problem } = useDesktopRequest();
+  const { request, problem } = useDesktopRequest();
   return (
     <>
       <ScreenHeader title={t('settings.title')} summary={t('settings.summary')} />
       <ErrorAlert message={problem} />
       <div className="settings">
-        <Appearance inApp={app !== null} ask={ask} />
+        <Appearance inApp={app !== null} request={request} />
         <OperatorSettings />
         {desktopState !== null ? (
-          <DesktopSections desktopState={desktopState} ask={ask} />
+          <DesktopSections desktopState={desktopState} request={request} />
         ) : (
           app === null && <BrowserAbout />
         )}
@@ -35,13 +35,13 @@ export function SettingsScreen() {
 
 function DesktopSections({
   desktopState,
-  ask,
-}: Readonly<{ desktopState: DesktopStatus; ask: DesktopRequestFn }>) {
+  request,
+}: Readonly<{ desktopState: DesktopStatus; request: DesktopRequestFn }>) {
   return (
     <>
-      <NotificationSettings notices={desktopState.settings.notices} ask={ask} />
-      <StartAtLoginSetting start={desktopState.startAtLogin} ask={ask} />
-      <About about={desktopState.about} ask={ask} />
+      <NotificationSettings notices={desktopState.settings.notices} request={request} />
+      <StartAtLoginSetting start={desktopState.startAtLogin} request={request} />
+      <About about={desktopState.about} request={request} />
     </>
   );
 }

@@ -17,7 +17,7 @@ const MIN_AXIS_MAX = 10;
 
 /** Returns SVG path data, with gaps for missing samples. */
 export function lagPath(lags: Lags, size: Readonly<{ width: number; height: number }>): string {
-  return seriesPath(lags, { ...size, points: POINTS, most: Math.max(MIN_AXIS_MAX, seriesMax(lags)) });
+  return seriesPath(lags, { ...size, points: POINTS, max: Math.max(MIN_AXIS_MAX, seriesMax(lags)) });
 }
 
 /** The sparkline's text alternative. */

@@ -25,8 +25,8 @@ const MAX_REASONS = 5;
 export function ShopScreen() {
   const health = useReplica((replica) => replica.health);
   const connected = useReplica(({ connection }) => connection === 'connected');
-  const words = useTranslator();
-  const { t, number } = words;
+  const translator = useTranslator();
+  const { t, number } = translator;
   const lags = useLagHistory();
   if (!health) return null;
   const { members, findings, membership } = health;
@@ -56,7 +56,7 @@ export function ShopScreen() {
           <h2 className="section-title">{t('shop.findings')}</h2>
           <ul>
             {findings.map((warning) => {
-              const { sentence, help } = formatHealthWarning(words, warning);
+              const { sentence, help } = formatHealthWarning(translator, warning);
               return (
                 <li key={sentence}>
                   <TriangleAlert aria-hidden size={15} className="tone" data-tone="warn" />
@@ -76,7 +76,7 @@ export function ShopScreen() {
               member={member}
               members={membership === null ? null : members}
               connected={connected}
-              cutOff={health.mode === 'readingOnly' && !hasWarning(health, 'behind')}
+              noQuorum={health.mode === 'readingOnly' && !hasWarning(health, 'behind')}
               lags={members.length === 1 ? [] : (lags.get(member.id) ?? [])}
             />
           ))}
@@ -96,7 +96,7 @@ export function ShopScreen() {
           <ul>
             {membership.reasons.slice(0, MAX_REASONS).map((reason, n) => (
               // Messages are not unique.
-              <li key={`${n} ${reason.sentence}`}>{formatMembershipMessage(words, reason)}</li>
+              <li key={`${n} ${reason.sentence}`}>{formatMembershipMessage(translator, reason)}</li>
             ))}
           </ul>
         </section>

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { axisTop, seriesPath } from './time-series.ts';
 
 describe('seriesPath', () => {
-  const plot = { width: 23, height: 13, points: 3, most: 50 };
+  const plot = { width: 23, height: 13, points: 3, max: 50 };
 
   it('spans the plot from corner to corner', () => {
     expect(seriesPath([0, 25, 50], plot)).toBe('M1.5 11.5h0L11.5 6.5L21.5 1.5');

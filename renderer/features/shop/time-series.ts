@@ -4,16 +4,16 @@
 export type Series = readonly (number | null)[];
 
 /** The size in pixels, the number of samples across (`points`) and the y-axis maximum (`most`). */
-export type Plot = Readonly<{ width: number; height: number; points: number; most: number }>;
+export type Plot = Readonly<{ width: number; height: number; points: number; max: number }>;
 
 /** Leaves room for the stroke width. */
 export const PLOT_PADDING = 1.5;
 
 /** Returns right-aligned path data, with zero at the bottom and gaps for missing samples. */
-export function seriesPath(series: Series, { width, height, points, most }: Plot): string {
+export function seriesPath(series: Series, { width, height, points, max }: Plot): string {
   const x = (n: number) =>
     round(PLOT_PADDING + ((n + points - series.length) * (width - 2 * PLOT_PADDING)) / (points - 1));
-  const y = (value: number) => round(height - PLOT_PADDING - (value * (height - 2 * PLOT_PADDING)) / most);
+  const y = (value: number) => round(height - PLOT_PADDING - (value * (height - 2 * PLOT_PADDING)) / max);
   return series
     .map((value, n) => {
       if (value === null) return '';

@@ -14,14 +14,14 @@ type WorkstationCardProps = Readonly<{
   /** Whether this page is connected to its workstation. */
   connected: boolean;
   /** Whether quorum is lost, so the lag is unknown. */
-  cutOff: boolean;
+  noQuorum: boolean;
   lags: Lags;
 }>;
 
 /** A workstation's reachability and replication status. */
-export function WorkstationCard({ member, members, connected, cutOff, lags }: WorkstationCardProps) {
-  const words = useTranslator();
-  const { t } = words;
+export function WorkstationCard({ member, members, connected, noQuorum, lags }: WorkstationCardProps) {
+  const translator = useTranslator();
+  const { t } = translator;
   const { name, self, reachable, pinned, diskHangs } = member;
   const address = getMemberAddress(member);
   const state = !connected ? 'unknown' : reachable && !diskHangs ? 'reachable' : 'silent';
@@ -40,7 +40,7 @@ export function WorkstationCard({ member, members, connected, cutOff, lags }: Wo
           {pinned && <span className="tag">{t('shop.workstation.pinned')}</span>}
         </h3>
         <p className="workstation-state">
-          {connected ? formatMemberStatus(words, member, cutOff) : t('shop.workstation.unknown')}
+          {connected ? formatMemberStatus(translator, member, noQuorum) : t('shop.workstation.unknown')}
         </p>
         {address !== null && (
           <p className="muted">

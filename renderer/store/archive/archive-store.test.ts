@@ -28,7 +28,7 @@ function setup(count: number) {
     ...{ tables: new ShopTables(), index: 1, live: true, connection: 'connected', health: null },
   }));
   const archive = openArchive(reader, replica, 'jobs', 0);
-  const ids = () => archive.store.getState().shown?.records.map(({ id }) => Number(id.slice(2)));
+  const ids = () => archive.store.getState().loaded?.records.map(({ id }) => Number(id.slice(2)));
   const appendJob = () => {
     jobs.push(aJob({ id: `J-${jobs.length + 1}` }));
     replica.setState(({ index }) => ({ index: (index ?? 0) + 1 }));
@@ -38,33 +38,33 @@ function setup(count: number) {
     replica,
     archive,
     ids,
-    file: appendJob,
-    asked: () => requestCount,
-    breaks: (now: boolean) => (healthy = !now),
+    appendJob,
+    requestCount: () => requestCount,
+    setFailing: (now: boolean) => (healthy = !now),
   };
 }
 
 it('loads older pages until the predicate is met or the archive ends', async () => {
   const { archive, ids } = setup(11);
-  const stop = archive.follow();
+  const stop = archive.watch();
   await vi.waitFor(() => expect(ids()).toEqual([11, 10, 9]));
-  await archive.older(({ records }) => records.some(({ id }) => id === 'J-5'));
+  await archive.loadOlder(({ records }) => records.some(({ id }) => id === 'J-5'));
   expect(ids()?.at(-1)).toBe(3);
-  await archive.older(() => false);
+  await archive.loadOlder(() => false);
   expect(ids()?.at(-1)).toBe(1);
   stop();
 });
 
 it('loads the newest page, older pages on demand, and new records while following', async () => {
-  const { archive, ids, file: appendJob, asked: requestCount } = setup(7);
-  const stop = archive.follow();
+  const { archive, ids, appendJob, requestCount } = setup(7);
+  const stop = archive.watch();
   await vi.waitFor(() => expect(ids()).toEqual([7, 6, 5]));
-  await archive.older();
+  await archive.loadOlder();
   expect(ids()).toEqual([7, 6, 5, 4, 3, 2]);
   appendJob();
   await vi.waitFor(() => expect(ids()).toEqual([8, 7, 6, 5, 4, 3, 2]));
-  await archive.older();
-  await archive.older();
+  await archive.loadOlder();
+  await archive.loadOlder();
   expect(ids()).toEqual([8, 7, 6, 5, 4, 3, 2, 1]);
   stop();
   const before = requestCount();
@@ -74,8 +74,8 @@ it('loads the newest page, older pages on demand, and new records while followin
 });
 
 it('coalesces a burst of changes into one refresh', async () => {
-  const { archive, ids, file: appendJob, asked: requestCount } = setup(2);
-  const stop = archive.follow();
+  const { archive, ids, appendJob, requestCount } = setup(2);
+  const stop = archive.watch();
   for (let n = 0; n < 20; n += 1) appendJob();
   await vi.waitFor(() => expect(ids()).toEqual([22, 21, 20]));
   expect(requestCount()).toBeLessThanOrEqual(3);
@@ -83,11 +83,11 @@ it('coalesces a burst of changes into one refresh', async () => {
 });
 
 it('reports a failed read and retries on the next change', async () => {
-  const { archive, ids, file: appendJob, breaks } = setup(1);
-  breaks(true);
-  const stop = archive.follow();
+  const { archive, ids, appendJob, setFailing } = setup(1);
+  setFailing(true);
+  const stop = archive.watch();
   await vi.waitFor(() => expect(archive.store.getState().failed).toBe(true));
-  breaks(false);
+  setFailing(false);
   appendJob();
   await vi.waitFor(() => expect(ids()).toEqual([2, 1]));
   expect(archive.store.getState().failed).toBe(false);

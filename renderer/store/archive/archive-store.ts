@@ -9,9 +9,9 @@ import type { Replica } from '../replica/replica-store.ts';
 
 export type ArchiveView<A extends ArchiveName> = Readonly<{
   /** Null until the first page has loaded. */
-  shown: Page<A> | null;
+  loaded: Page<A> | null;
   /** Whether older records are loading. */
-  reading: boolean;
+  loading: boolean;
   /** Whether the last read failed. */
   failed: boolean;
 }>;
@@ -19,9 +19,9 @@ export type ArchiveView<A extends ArchiveName> = Readonly<{
 export type ArchiveHandle<A extends ArchiveName> = Readonly<{
   store: StoreApi<ArchiveView<A>>;
   /** Loads older pages until `isEnough` returns true; one page by default. */
-  older: (isEnough?: (shown: Page<A>) => boolean) => Promise<void>;
+  loadOlder: (isEnough?: (loaded: Page<A>) => boolean) => Promise<void>;
   /** Loads the newest page and refreshes it on every change, until the returned function is called. */
-  follow: () => () => void;
+  watch: () => () => void;
 }>;
 
 /** Minimum interval between refreshes. */
@@ -35,9 +35,9 @@ export function openArchive<A extends ArchiveName>(
   archive: A,
   pauseMs = REFRESH_INTERVAL_MS,
 ): ArchiveHandle<A> {
-  const store = createStore<ArchiveView<A>>(() => ({ shown: null, reading: false, failed: false }));
+  const store = createStore<ArchiveView<A>>(() => ({ loaded: null, loading: false, failed: false }));
 
-  const follow = () => {
+  const watch = () => {
     let stopped = false;
     let busy = false;
     let refreshQueued = false;
@@ -50,7 +50,7 @@ export function openArchive<A extends ArchiveName>(
       refreshQueued = false;
       try {
         const newest = await reader.page(archive, null);
-        if (!stopped) store.setState(({ shown }) => ({ shown: withNewest(shown, newest), failed: false }));
+        if (!stopped) store.setState(({ loaded }) => ({ loaded: withNewest(loaded, newest), failed: false }));
       } catch {
         // Retried on the next change or reconnect.
         if (!stopped) store.setState({ failed: true });
@@ -72,14 +72,14 @@ export function openArchive<A extends ArchiveName>(
 
   /** Loads one older page. Returns whether loading can continue. */
   const readPage = async (): Promise<boolean> => {
-    const { shown } = store.getState();
-    if (shown === null || shown.next === null) return false;
+    const { loaded } = store.getState();
+    if (loaded === null || loaded.next === null) return false;
     try {
-      const older = await reader.page(archive, shown.next);
-      const current = store.getState().shown;
+      const loadOlder = await reader.page(archive, loaded.next);
+      const current = store.getState().loaded;
       // Discard the page if the list was reset in the meantime.
-      const isSame = current?.next === shown.next;
-      store.setState({ ...(isSame && { shown: withOlder(current, older) }), failed: false });
+      const isSame = current?.next === loaded.next;
+      store.setState({ ...(isSame && { loaded: withOlder(current, loadOlder) }), failed: false });
       return isSame;
     } catch {
       store.setState({ failed: true });
@@ -89,16 +89,16 @@ export function openArchive<A extends ArchiveName>(
 
   return {
     store,
-    follow,
-    async older(isEnough = () => true) {
-      const { shown, reading } = store.getState();
-      if (reading || shown === null || shown.next === null) return;
-      store.setState({ reading: true });
+    watch,
+    async loadOlder(isEnough = () => true) {
+      const { loaded, loading } = store.getState();
+      if (loading || loaded === null || loaded.next === null) return;
+      store.setState({ loading: true });
       for (let pages = 0; pages < MAX_PAGES_PER_LOAD && (await readPage()); pages += 1) {
-        const current = store.getState().shown;
+        const current = store.getState().loaded;
         if (current === null || isEnough(current)) break;
       }
-      store.setState({ reading: false });
+      store.setState({ loading: false });
     },
   };
 }

@@ -8,10 +8,11 @@ import { useReplica } from '../replica/replica-store.ts';
 /** Follows an archive while the component is mounted. `older` loads more. */
 export function useArchive<A extends ArchiveName>(
   archive: A,
-): ArchiveView<A> & Readonly<{ older: (isEnough?: Parameters<ArchiveHandle<A>['older']>[0]) => void }> {
+): ArchiveView<A> &
+  Readonly<{ loadOlder: (isEnough?: Parameters<ArchiveHandle<A>['loadOlder']>[0]) => void }> {
   const reader = useArchiveReader();
   const [handle] = useState(() => openArchive(reader, useReplica, archive));
-  useEffect(() => handle.follow(), [handle]);
+  useEffect(() => handle.watch(), [handle]);
   const view = useStore(handle.store);
-  return { ...view, older: (isEnough) => void handle.older(isEnough) };
+  return { ...view, loadOlder: (isEnough) => void handle.loadOlder(isEnough) };
 }

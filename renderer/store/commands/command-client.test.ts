@@ -13,20 +13,16 @@ const start: CommandInput = { type: 'job.start', id: 'J-1' };
 
 function setup(settled: () => Promise<void> = () => Promise.resolve()) {
   const transport = fakeTransport();
-  const pendings = createStore<PendingCommands>(() => ({ byKey: new Map() }));
-  const commandClient = createCommandClient(transport, pendings, settled);
-  const pendingKeys = () => [...pendings.getState().byKey.keys()];
-  return { transport, pendings, commander: commandClient, waiting: pendingKeys };
+  const pendingCommands = createStore<PendingCommands>(() => ({ byKey: new Map() }));
+  const commandClient = createCommandClient(transport, pendingCommands, settled);
+  const pendingKeys = () => [...pendingCommands.getState().byKey.keys()];
+  return { transport, pendings: pendingCommands, commandClient, pendingKeys };
 }
 
 describe('CommandClient', () => {
   it('keeps a command pending until its effect is rendered', async () => {
     let show = () => {};
-    const {
-      transport,
-      commander: commandClient,
-      waiting: pendingKeys,
-    } = setup(() => new Promise((resolve) => (show = resolve)));
+    const { transport, commandClient, pendingKeys } = setup(() => new Promise((resolve) => (show = resolve)));
     const outcome = commandClient.send(start, 'key-1');
     expect(pendingKeys()).toEqual(['key-1']);
     transport.requests[0]!.resolve({ ok: true, id: 'J-1' });
@@ -39,7 +35,7 @@ describe('CommandClient', () => {
   });
 
   it('sends a command with the given key', async () => {
-    const { transport, commander: commandClient } = setup();
+    const { transport, commandClient } = setup();
     const outcome = commandClient.send(start, 'key-1');
     expect(transport.requests[0]).toMatchObject({
       request: 'execute',
@@ -51,11 +47,11 @@ describe('CommandClient', () => {
 
   it('includes the operator if one is selected', () => {
     const transport = fakeTransport();
-    const pendings = createStore<PendingCommands>(() => ({ byKey: new Map() }));
+    const pendingCommands = createStore<PendingCommands>(() => ({ byKey: new Map() }));
     let operator = '';
     const commandClient = createCommandClient(
       transport,
-      pendings,
+      pendingCommands,
       () => Promise.resolve(),
       () => operator,
     );
@@ -69,7 +65,7 @@ describe('CommandClient', () => {
   });
 
   it('returns the refusal of a rejected command', async () => {
-    const { transport, commander: commandClient, waiting: pendingKeys } = setup();
+    const { transport, commandClient, pendingKeys } = setup();
     const refusal = { code: 'printerBusy', params: { printer: 'MK4S-1', job: 'J-2' } };
     const outcome = commandClient.send(start, 'key-1');
     transport.requests[0]!.resolve({ ok: false, refusal });
@@ -83,7 +79,7 @@ describe('CommandClient', () => {
     ['badRequest', 'failed'],
     ['internal', 'failed'],
   ])('maps %s to %s and clears the pending command', async (code, kind) => {
-    const { transport, commander: commandClient, waiting: pendingKeys } = setup();
+    const { transport, commandClient, pendingKeys } = setup();
     const outcome = commandClient.send(start, 'key-1');
     transport.requests[0]!.reject(new RequestFailure(code, 'command.id: is wrong'));
     expect(await outcome).toMatchObject({ kind });
@@ -91,7 +87,7 @@ describe('CommandClient', () => {
   });
 
   it('leaves other pending commands alone', async () => {
-    const { transport, commander: commandClient, waiting: pendingKeys } = setup();
+    const { transport, commandClient, pendingKeys } = setup();
     const first = commandClient.send(start, 'key-1');
     void commandClient.send({ type: 'job.start', id: 'J-2' }, 'key-2');
     transport.requests[0]!.resolve({ ok: true, id: 'J-1' });

@@ -27,7 +27,7 @@ export function useRunCommand(): (command: CommandInput, scope: string, key?: st
   const translator = useTranslator();
   return (command, scope, key = newKey()) => {
     void runCommand(
-      { commander: commandClient, words: translator, unanswered: unconfirmedCommands },
+      { commandClient, translator, unconfirmedStorage: unconfirmedCommands },
       command,
       scope,
       key,
@@ -37,20 +37,20 @@ export function useRunCommand(): (command: CommandInput, scope: string, key?: st
 
 /** Returns a function that undoes a membership change. Errors are shown at page scope. */
 function useUndoMemberChange(): (change: MemberChange) => void {
-  const manager = useMembershipClient();
+  const membershipClient = useMembershipClient();
   const translator = useTranslator();
   return (change) => {
-    const { filed, back } = change;
-    if (back?.action === 'remove') {
+    const { activity, inverse } = change;
+    if (inverse?.action === 'remove') {
       // Removal is irreversible, so it needs a confirmation, which must not replace an open dialog.
       if (useUiStore.getState().dialog !== null) return;
       // If the user cancels, the next Ctrl+Z should undo the action before this one.
-      removeUndoable(filed.id);
-      openDialog({ form: 'member.remove', id: back.id });
+      removeUndoable(activity.id);
+      openDialog({ form: 'member.remove', id: inverse.id });
       return;
     }
     clearMessage('page');
-    void trackSlowTask('members', manager.undo(change)).then((answer) => {
+    void trackSlowTask('members', membershipClient.undo(change)).then((answer) => {
       if (!answer.ok) setNotice('page', { text: formatMembershipMessage(translator, answer), doubt: null });
     });
   };

@@ -70,23 +70,23 @@ function setup(
       forget: (id) => removed.push(id),
     },
   );
-  return { commander: commandClient, told: reported, forgotten: removed, breaks: () => (healthy = false) };
+  return { commandClient, reported, removed, failReads: () => (healthy = false) };
 }
 
 const settle = () => new Promise((resolve) => setTimeout(resolve, 5));
 
 describe('feedback for a single command', () => {
   it('reports its own activity, not earlier or unrelated ones', async () => {
-    const { commander: commandClient, told: reported } = setup(
+    const { commandClient, reported } = setup(
       [anActivity(1)],
       [anActivity(2, 'spool.weigh', 'S-2'), anActivity(3)],
     );
     expect(await commandClient.send(weigh, 'key')).toEqual({ kind: 'accepted', id: 'S-1' });
-    await vi.waitFor(() => expect(reported).toEqual([{ id: '3', did: anActivity(3), undo: ['3'] }]));
+    await vi.waitFor(() => expect(reported).toEqual([{ id: '3', subject: anActivity(3), undo: ['3'] }]));
     const same = setup([anActivity(1)], []);
-    await same.commander.send(weigh, 'key');
+    await same.commandClient.send(weigh, 'key');
     await settle();
-    expect(same.told).toEqual([]);
+    expect(same.reported).toEqual([]);
   });
 
   it('reports a new record by its assigned id and makes it undoable', async () => {
@@ -97,27 +97,27 @@ describe('feedback for a single command', () => {
       remainingMg: 1,
     };
     const created = anActivity(1, 'spool.create', 'S-0009');
-    const { commander: commandClient, told: reported } = setup([], [created], {
+    const { commandClient, reported } = setup([], [created], {
       kind: 'accepted',
       id: 'S-0009',
     });
     await commandClient.send(create, 'key');
-    await vi.waitFor(() => expect(reported).toEqual([{ id: '1', did: created, undo: ['1'] }]));
+    await vi.waitFor(() => expect(reported).toEqual([{ id: '1', subject: created, undo: ['1'] }]));
   });
 
   it('reports starting another copy of a running job, which changes only a print', async () => {
     const change = { table: 'prints', id: 'P-2', before: null, after: { job: 'J-1' } } as const;
     const started = { ...anActivity(1, 'job.start'), changes: [change] };
-    const { commander: commandClient, told: reported } = setup([], [started], {
+    const { commandClient, reported } = setup([], [started], {
       kind: 'accepted',
       id: 'J-1',
     });
     await commandClient.send({ type: 'job.start', id: 'J-1' }, 'key');
-    await vi.waitFor(() => expect(reported).toMatchObject([{ did: started, undo: ['1'] }]));
+    await vi.waitFor(() => expect(reported).toMatchObject([{ subject: started, undo: ['1'] }]));
   });
 
   it('reports nothing for a failed command', async () => {
-    const { commander: commandClient, told: reported } = setup([], [], { kind: 'unavailable' });
+    const { commandClient, reported } = setup([], [], { kind: 'unavailable' });
     await commandClient.send(weigh, 'key');
     await settle();
     expect(reported).toEqual([]);
@@ -129,16 +129,13 @@ describe('feedback for a single command', () => {
       { ...anActivity(2), workstation: 'Office' },
       ...Array.from({ length: 50 }, (_, n) => anActivity(3 + n, 'spool.weigh', 'S-2')),
     ];
-    const { commander: commandClient, told: reported } = setup(
-      [],
-      [...others, anActivity(53), anActivity(54)],
-    );
+    const { commandClient, reported } = setup([], [...others, anActivity(53), anActivity(54)]);
     await commandClient.send(weigh, 'key');
     await vi.waitFor(() => expect(reported).toMatchObject([{ id: '53', undo: ['53'] }]));
   });
 
   it('reports a repeated command twice', async () => {
-    const { commander: commandClient, told: reported } = setup([], [anActivity(1), anActivity(2)]);
+    const { commandClient, reported } = setup([], [anActivity(1), anActivity(2)]);
     await Promise.all([commandClient.send(weigh, 'one'), commandClient.send(weigh, 'two')]);
     await vi.waitFor(() => expect(reported.map(({ id }) => id)).toEqual(['1', '2']));
   });
@@ -147,19 +144,19 @@ describe('feedback for a single command', () => {
     const undo: CommandInput = { type: 'activity.undo', id: '1' };
     const undone = anActivity(2, 'activity.undo', 'S-1', '1');
     const back = setup([anActivity(1)], [undone]);
-    await back.commander.send(undo, 'key');
-    expect(back.forgotten).toEqual(['1']);
+    await back.commandClient.send(undo, 'key');
+    expect(back.removed).toEqual(['1']);
     await vi.waitFor(() =>
-      expect(back.told).toEqual([{ id: 'undo 1', did: { original: anActivity(1) }, undo: [] }]),
+      expect(back.reported).toEqual([{ id: 'undo 1', subject: { original: anActivity(1) }, undo: [] }]),
     );
     const open = setup([anActivity(1)], [], { kind: 'unavailable' });
-    await open.commander.send(undo, 'key');
-    expect(open.forgotten).toEqual([]);
+    await open.commandClient.send(undo, 'key');
+    expect(open.removed).toEqual([]);
   });
 
   it('returns the outcome even if the archive cannot be read', async () => {
-    const { commander: commandClient, told: reported, breaks } = setup([], [anActivity(1)]);
-    breaks();
+    const { commandClient, reported, failReads } = setup([], [anActivity(1)]);
+    failReads();
     expect(await commandClient.send(weigh, 'key')).toEqual({ kind: 'accepted', id: 'S-1' });
     await settle();
     expect(reported).toEqual([]);
@@ -174,7 +171,7 @@ describe('settled', () => {
   };
 
   it('waits until the last command is reported', async () => {
-    const { commander: commandClient, told: reported, answer } = setupDeferred();
+    const { commandClient, reported, answer } = setupDeferred();
     expect(await commandClient.settled()).toBe(true);
     void commandClient.send(weigh, 'key');
     const settled = commandClient.settled().then((isDone) => [isDone, reported.length]);
@@ -186,19 +183,19 @@ describe('settled', () => {
 
   it('resolves with false if the last outcome is unknown or unreadable', async () => {
     const refused = setupDeferred({ kind: 'unknown' });
-    void refused.commander.send(weigh, 'key');
+    void refused.commandClient.send(weigh, 'key');
     refused.answer();
-    expect(await refused.commander.settled()).toBe(false);
-    expect(await refused.commander.settled()).toBe(true);
+    expect(await refused.commandClient.settled()).toBe(false);
+    expect(await refused.commandClient.settled()).toBe(true);
     const unread = setupDeferred();
-    unread.breaks();
-    void unread.commander.send(weigh, 'key');
+    unread.failReads();
+    void unread.commandClient.send(weigh, 'key');
     unread.answer();
-    expect(await unread.commander.settled()).toBe(false);
+    expect(await unread.commandClient.settled()).toBe(false);
   });
 
   it('does not wait for an undo', async () => {
-    const { commander: commandClient } = setupDeferred();
+    const { commandClient } = setupDeferred();
     void commandClient.send({ type: 'activity.undo', id: '1' }, 'key');
     expect(await commandClient.settled()).toBe(true);
   });
@@ -214,29 +211,29 @@ describe('feedback for a batch', () => {
   });
 
   it('reports one action that is undone as a group, newest first', async () => {
-    const { commander: commandClient, told: reported } = setup([], [], accepted(4, 6));
+    const { commandClient, reported } = setup([], [], accepted(4, 6));
     await commandClient.send(batch(edit('S-1'), edit('S-2'), edit('S-3')), 'key');
     await vi.waitFor(() =>
-      expect(reported).toEqual([{ id: '4–6', did: { action: 'spool.edit', count: 2 }, undo: ['6', '5'] }]),
+      expect(reported).toEqual([
+        { id: '4–6', subject: { action: 'spool.edit', count: 2 }, undo: ['6', '5'] },
+      ]),
     );
   });
 
   it('counts the spools created, not the commands', async () => {
     const create = { type: 'spool.create', filament: { id: 'F-1' }, totalMg: 1, remainingMg: 1 } as const;
-    const { commander: commandClient, told: reported } = setup([], [], accepted(0, 2));
+    const { commandClient, reported } = setup([], [], accepted(0, 2));
     await commandClient.send(batch(create, edit('S-1'), { ...create, count: 5 }), 'key');
-    await vi.waitFor(() => expect(reported).toMatchObject([{ did: { action: 'spool.create', count: 6 } }]));
+    await vi.waitFor(() =>
+      expect(reported).toMatchObject([{ subject: { action: 'spool.create', count: 6 } }]),
+    );
   });
 
   it('reports a single-record batch as its last activity and undoes all of it', async () => {
     const done = anActivity(2);
-    const { commander: commandClient, told: reported } = setup(
-      [anActivity(1, 'spool.edit')],
-      [done],
-      accepted(0, 2),
-    );
+    const { commandClient, reported } = setup([anActivity(1, 'spool.edit')], [done], accepted(0, 2));
     await commandClient.send(batch({ type: 'spool.edit', id: 'S-1', emptyReelMg: 1 }, weigh), 'key');
-    await vi.waitFor(() => expect(reported).toEqual([{ id: '2', did: done, undo: ['2', '1'] }]));
+    await vi.waitFor(() => expect(reported).toEqual([{ id: '2', subject: done, undo: ['2', '1'] }]));
   });
 
   it('reports an import as one undoable action', async () => {
@@ -245,30 +242,30 @@ describe('feedback for a batch', () => {
       ...one,
       changes: one.changes.map((change) => ({ ...change, table: 'printers', before: null }) as const),
     }));
-    const { commander: commandClient, told: reported } = setup([], created, accepted(0, 2));
+    const { commandClient, reported } = setup([], created, accepted(0, 2));
     await commandClient.send(batch(make, { ...make }), 'key');
     await vi.waitFor(() =>
-      expect(reported).toEqual([{ id: '0–2', did: { action: make.type, count: 2 }, undo: ['2', '1'] }]),
+      expect(reported).toEqual([{ id: '0–2', subject: { action: make.type, count: 2 }, undo: ['2', '1'] }]),
     );
   });
 
   it('reports nothing if the batch changed nothing', async () => {
-    const { commander: commandClient, told: reported } = setup([], [], accepted(3, 3));
+    const { commandClient, reported } = setup([], [], accepted(3, 3));
     await commandClient.send(batch(edit('S-1'), edit('S-2')), 'key');
     await settle();
     expect(reported).toEqual([]);
   });
 
   it('reports its undo once', async () => {
-    const { commander: commandClient, told: reported, forgotten: removed } = setup([], []);
+    const { commandClient, reported, removed } = setup([], []);
     expect(await commandClient.undo(['6', '5'])).toEqual({
-      back: ['6', '5'],
+      undone: ['6', '5'],
       refused: [],
       unknown: [],
       stopped: null,
     });
     expect(removed).toEqual(['6', '5']);
-    expect(reported).toMatchObject([{ did: { action: 'activity.undo', count: 2 }, undo: [] }]);
+    expect(reported).toMatchObject([{ subject: { action: 'activity.undo', count: 2 }, undo: [] }]);
   });
 });
 
@@ -276,7 +273,7 @@ describe('undo store', () => {
   beforeEach(() => useUndoStore.setState({ toasts: [], undoable: [] }));
   const one = (id: number, undoable = true): CompletedAction => ({
     id: String(id),
-    did: anActivity(id),
+    subject: anActivity(id),
     undo: undoable ? [String(id)] : [],
   });
   const ids = () => {
@@ -294,7 +291,7 @@ describe('undo store', () => {
 
   it('orders the stack by activity, not by reporting order', () => {
     reportCompleted(one(7));
-    reportCompleted({ id: '0–3', did: { action: 'spool.create', count: 3 }, undo: ['3', '2', '1'] });
+    reportCompleted({ id: '0–3', subject: { action: 'spool.create', count: 3 }, undo: ['3', '2', '1'] });
     expect(ids()[1]).toEqual(['3 2 1', '7']);
   });
 
@@ -307,7 +304,7 @@ describe('undo store', () => {
   });
 
   it('keeps the rest of a partly undone group', () => {
-    reportCompleted({ id: '1–3', did: { action: 'spool.move', count: 3 }, undo: ['3', '2', '1'] });
+    reportCompleted({ id: '1–3', subject: { action: 'spool.move', count: 3 }, undo: ['3', '2', '1'] });
     removeUndoable('3');
     expect(ids()).toEqual([['1–3'], ['2 1']]);
     expect(useUndoStore.getState().toasts[0]?.undo).toEqual(['2', '1']);

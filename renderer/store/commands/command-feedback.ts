@@ -27,7 +27,7 @@ export type UndoableCommandClient = CommandClient &
 export function withCommandFeedback(
   client: CommandClient,
   reader: ArchiveReader,
-  { fromNow, filed, follow, settled }: ActivityTracker,
+  { takeCheckpoint, findActivity, track, settled }: ActivityTracker,
   sink: FeedbackSink = { report: reportCompleted, forget: removeUndoable },
 ): UndoableCommandClient {
   /**
@@ -37,8 +37,8 @@ export function withCommandFeedback(
     command: CommandInput,
   ): ((outcome: Accepted) => Promise<CompletedAction | null | 'unread'>) => {
     if (command.type === 'batch') return (outcome) => describeBatch(reader, command, outcome);
-    const checkpoint = fromNow();
-    return ({ id }) => describeCommand(command, id, (matches) => filed(checkpoint, matches));
+    const checkpoint = takeCheckpoint();
+    return ({ id }) => describeCommand(command, id, (matches) => findActivity(checkpoint, matches));
   };
 
   /** Resolves with whether the command's effect is known. */
@@ -50,8 +50,8 @@ export function withCommandFeedback(
 
   /** An undo is not itself undoable: the next Ctrl+Z applies to the previous action. */
   const reportUndo = async (activities: readonly string[]): Promise<void> => {
-    const did = await describeUndo(reader, activities);
-    if (did !== null) sink.report({ id: `undo ${activities.join(' ')}`, did, undo: [] });
+    const subject = await describeUndo(reader, activities);
+    if (subject !== null) sink.report({ id: `undo ${activities.join(' ')}`, subject, undo: [] });
   };
 
   /** Persists each command until it is answered, so that the next window can retry it. */
@@ -68,17 +68,17 @@ export function withCommandFeedback(
         const outcome = await client.send(command, key);
         const result = undoResult([command.id].flat(), outcome);
         for (const id of result.settled) sink.forget(id);
-        void reportUndo(result.back);
+        void reportUndo(result.undone);
         return outcome;
       }
       const find = prepareLookup(command);
       const sent = client.send(command, key);
-      follow(sent.then((outcome) => outcome.kind === 'accepted' && reportAction(find(outcome))));
+      track(sent.then((outcome) => outcome.kind === 'accepted' && reportAction(find(outcome))));
       return sent;
     },
     async undo(activities) {
       const summary = await undoActivities({ send: sendTracked }, activities, undoKey, sink.forget);
-      void reportUndo(summary.back);
+      void reportUndo(summary.undone);
       return summary;
     },
     settled,
@@ -91,7 +91,7 @@ type Accepted = Extract<Outcome, { kind: 'accepted' }>;
 async function describeUndo(
   reader: ArchiveReader,
   activities: readonly string[],
-): Promise<CompletedAction['did'] | null> {
+): Promise<CompletedAction['subject'] | null> {
   const [only, ...others] = activities;
   if (only === undefined) return null;
   if (others.length > 0) return { action: 'activity.undo', count: activities.length };
@@ -118,7 +118,7 @@ async function describeCommand(
     (activity) => activity.action === command.type && affectsRecord(activity, recordId),
   );
   if (found === null || found === 'unread') return found;
-  return { id: found.id, did: found, undo: [found.id] };
+  return { id: found.id, subject: found, undo: [found.id] };
 }
 
 /** @param id the record id in the command's response */
@@ -141,11 +141,11 @@ async function describeBatch(
   const undo = Array.from({ length: end - begin }, (_, n) => String(end - n));
   // Each command without an id creates a distinct record.
   const records = new Set(commands.map((command) => ('id' in command && command.id) || command));
-  if (undo.length > 1 && records.size !== 1) return { id, did: summarise(commands, undo.length), undo };
+  if (undo.length > 1 && records.size !== 1) return { id, subject: summarise(commands, undo.length), undo };
   try {
     // The batch concerns one record, so its last activity describes it best.
     const [activity] = (await reader.page('activity', end, 1)).records;
-    return activity === undefined ? 'unread' : { id: activity.id, did: activity, undo };
+    return activity === undefined ? 'unread' : { id: activity.id, subject: activity, undo };
   } catch {
     return 'unread';
   }

@@ -6,10 +6,10 @@ import type { UnconfirmedStorage } from './unconfirmed-commands.ts';
 
 /** Queues the notices at page scope, because their records may not be on any screen. */
 export async function reportOrphanedCommands(
-  { left }: Pick<UnconfirmedStorage, 'left'>,
+  { claimOrphaned }: Pick<UnconfirmedStorage, 'claimOrphaned'>,
   translator: () => Translator,
 ): Promise<void> {
-  for (const { command, doubt } of await left()) {
+  for (const { command, doubt } of await claimOrphaned()) {
     const { what } = formatPending(translator(), [command]);
     queueNotice('page', { text: translator().t('shell.pending.left', { what }), doubt });
   }

@@ -15,16 +15,16 @@ const ACCEPTED: Outcome = { kind: 'accepted', id: 'J-1' };
 function setup() {
   const storedKeys = new Set<string>();
   let outcome: Outcome = UNKNOWN;
-  const unanswered = {
+  const unconfirmedStorage = {
     put: (key: string) => void storedKeys.add(key),
     remove: (key: string) => void storedKeys.delete(key),
   };
   const act = (command: CommandInput, scope: string, key: string, result: Outcome) => {
     outcome = result;
     const commandClient = { send: () => Promise.resolve(outcome) };
-    return runCommand({ commander: commandClient, words: ENGLISH, unanswered }, command, scope, key);
+    return runCommand({ commandClient, translator: ENGLISH, unconfirmedStorage }, command, scope, key);
   };
-  return { act, unanswered, kept: () => [...storedKeys] };
+  return { act, unanswered: unconfirmedStorage, storedKeys: () => [...storedKeys] };
 }
 const noticeAt = (scope: string) => useUiStore.getState().notices[scope];
 const message = (text: string) => ({ text, doubt: null });
@@ -34,7 +34,7 @@ beforeEach(() => useUiStore.setState({ shop: null, notices: {}, waiting: {} }));
 
 describe('a command with an unknown outcome', () => {
   it('is discarded when the user runs another command on the record', async () => {
-    const { act, kept: storedKeys } = setup();
+    const { act, storedKeys } = setup();
     await act(start, 'job:J-1', 'one', UNKNOWN);
     expect(storedKeys()).toEqual(['one']);
     await act(finish, 'job:J-1', 'other', ACCEPTED);
@@ -43,7 +43,7 @@ describe('a command with an unknown outcome', () => {
   });
 
   it('stays unconfirmed until a retry with its key is answered', async () => {
-    const { act, kept: storedKeys } = setup();
+    const { act, storedKeys } = setup();
     await act(start, 'job:J-1', 'one', UNKNOWN);
     await act(start, 'job:J-1', 'one', UNKNOWN);
     expect(storedKeys()).toEqual(['one']);
@@ -54,7 +54,7 @@ describe('a command with an unknown outcome', () => {
   });
 
   it('survives other commands at page scope', async () => {
-    const { act, kept: storedKeys } = setup();
+    const { act, storedKeys } = setup();
     await act(start, 'page', 'one', UNKNOWN);
     await act(finish, 'page', 'other', { kind: 'unavailable' });
     expect(noticeAt('page')?.doubt).toBeNull();
@@ -64,10 +64,10 @@ describe('a command with an unknown outcome', () => {
   });
 
   it('is discarded when its notice is dismissed', () => {
-    const { unanswered, kept: storedKeys } = setup();
-    unanswered.put('one');
+    const { unanswered: unconfirmedStorage, storedKeys } = setup();
+    unconfirmedStorage.put('one');
     setNotice('page', unconfirmedNotice('one'));
-    dismissNotice('page', null, unanswered);
+    dismissNotice('page', null, unconfirmedStorage);
     expect(noticeAt('page')).toBeUndefined();
     expect(storedKeys()).toEqual([]);
   });

@@ -8,9 +8,9 @@ import { dismissNotice } from './dismiss-notice.ts';
 import type { UnconfirmedStorage } from './unconfirmed-commands.ts';
 
 type RunCommandDeps = Readonly<{
-  commander: CommandClient;
-  words: Translator;
-  unanswered: Pick<UnconfirmedStorage, 'put' | 'remove'>;
+  commandClient: CommandClient;
+  translator: Translator;
+  unconfirmedStorage: Pick<UnconfirmedStorage, 'put' | 'remove'>;
 }>;
 
 /** The scope shown above every screen, shared by unrelated notices. */
@@ -18,7 +18,7 @@ const PAGE_SCOPE = 'page';
 
 /** Sends the command and shows any failure at `scope`. Resolves with the outcome; never rejects. */
 export async function runCommand(
-  { commander: commandClient, words: translator, unanswered }: RunCommandDeps,
+  { commandClient, translator, unconfirmedStorage }: RunCommandDeps,
   command: CommandInput,
   scope: string,
   key: string,
@@ -26,11 +26,11 @@ export async function runCommand(
   const current = useUiStore.getState().notices[scope];
   // A new command on a record supersedes its unconfirmed one.
   if (scope === PAGE_SCOPE && current?.doubt?.key !== key) clearMessage(scope);
-  else dismissNotice(scope, key, unanswered);
-  unanswered.put(key, command);
+  else dismissNotice(scope, key, unconfirmedStorage);
+  unconfirmedStorage.put(key, command);
   const notify = createShopNotifier();
   const outcome = await commandClient.send(command, key);
-  if (outcome.kind !== 'unknown') unanswered.remove(key);
+  if (outcome.kind !== 'unknown') unconfirmedStorage.remove(key);
   if (outcome.kind !== 'accepted')
     notify(scope, {
       text: formatOutcome(translator, outcome),

@@ -10,11 +10,11 @@ afterEach(() => void vi.useRealTimers());
 const weigh = (id: string): CommandInput => ({ type: 'spool.weigh', id, remainingMg: 1 });
 
 it('reports a command after one second, until it completes', () => {
-  const pendings = create<PendingCommands>()(() => ({ byKey: new Map() }));
+  const pendingCommands = create<PendingCommands>()(() => ({ byKey: new Map() }));
   const slow = create<{ commands: readonly CommandInput[] }>()(() => ({ commands: [] }));
-  const stop = trackSlowCommands(pendings, slow);
+  const stop = trackSlowCommands(pendingCommands, slow);
   const setPending = (...ids: string[]) =>
-    pendings.setState({ byKey: new Map(ids.map((id) => [id, weigh(id)])) });
+    pendingCommands.setState({ byKey: new Map(ids.map((id) => [id, weigh(id)])) });
   const slowCommands = () => slow.getState().commands;
 
   setPending('A');

@@ -19,18 +19,18 @@ function fakeBrowser() {
   let shop = 'shop-a';
   const open = () => {
     const pageLocks = locks();
-    const unanswered = createUnconfirmedStorage(
+    const unconfirmedStorage = createUnconfirmedStorage(
       storage,
       createWindowLocks(pageLocks),
       () => shop,
       () => time,
     );
-    return { ...unanswered, end: () => pageLocks.end() };
+    return { ...unconfirmedStorage, end: () => pageLocks.end() };
   };
   return {
     open,
     storage,
-    pass: (ms: number) => (time += ms),
+    advanceTime: (ms: number) => (time += ms),
     join: (other: string) => (shop = other),
   };
 }
@@ -45,7 +45,7 @@ describe('an unconfirmed command', () => {
     await settle();
     expect(storage.length).toBe(0);
     first.end();
-    expect(await open().left()).toEqual([]);
+    expect(await open().claimOrphaned()).toEqual([]);
   });
 
   it('passes to the next window with its key', async () => {
@@ -55,70 +55,70 @@ describe('an unconfirmed command', () => {
     await settle();
     first.end();
     const next = open();
-    expect(await next.left()).toEqual([{ command: finish, doubt: { key: 'key', command: finish } }]);
+    expect(await next.claimOrphaned()).toEqual([{ command: finish, doubt: { key: 'key', command: finish } }]);
     next.remove('key');
     next.end();
-    expect(await open().left()).toEqual([]);
+    expect(await open().claimOrphaned()).toEqual([]);
   });
 
   it('is not adopted while its window is open', async () => {
     const { open } = fakeBrowser();
     open().put('key', finish);
     await settle();
-    expect(await open().left()).toEqual([]);
+    expect(await open().claimOrphaned()).toEqual([]);
   });
 
   it('keeps its original timestamp across retries', async () => {
-    const { open, pass } = fakeBrowser();
+    const { open, advanceTime } = fakeBrowser();
     const first = open();
     first.put('key', finish);
-    pass(11 * HOUR_MS);
+    advanceTime(11 * HOUR_MS);
     first.put('key', finish);
     await settle();
     first.end();
-    pass(2 * HOUR_MS);
-    expect(await open().left()).toEqual([{ command: finish, doubt: null }]);
+    advanceTime(2 * HOUR_MS);
+    expect(await open().claimOrphaned()).toEqual([{ command: finish, doubt: null }]);
   });
 
   it.each([
     ['1 hour', -1, true],
     ['a month', -720, false],
   ])('is retryable after the clock is set back by %s (%i h): %s', async (_, hours, canRetry) => {
-    const { open, pass } = fakeBrowser();
+    const { open, advanceTime } = fakeBrowser();
     const first = open();
     first.put('key', finish);
     await settle();
     first.end();
-    pass(hours * HOUR_MS);
-    const [left] = await open().left();
-    expect(left?.doubt !== null).toBe(canRetry);
+    advanceTime(hours * HOUR_MS);
+    const [orphaned] = await open().claimOrphaned();
+    expect(orphaned?.doubt !== null).toBe(canRetry);
   });
 
   it('is discarded if its stored data is corrupt', async () => {
     const { open, storage } = fakeBrowser();
     storage.setItem('printraft.act.a', '{');
     storage.setItem('printraft.act.b', JSON.stringify({ at: 1, command: { type: 'rm' } }));
-    expect(await open().left()).toEqual([]);
+    expect(await open().claimOrphaned()).toEqual([]);
     expect(storage.length).toBe(0);
   });
 
   it('is neither reported nor retried in another shop', async () => {
-    const { open, storage, join, pass } = fakeBrowser();
+    const { open, storage, join, advanceTime } = fakeBrowser();
     const first = open();
     first.put('key', finish);
     await settle();
     first.end();
     join('shop-b');
     const otherShopWindow = open();
-    expect(await otherShopWindow.left()).toEqual([]);
+    expect(await otherShopWindow.claimOrphaned()).toEqual([]);
     otherShopWindow.end();
     join('shop-a');
     const back = open();
-    expect(await back.left()).toMatchObject([{ doubt: { key: 'key' } }]);
+    expect(await back.claimOrphaned()).toMatchObject([{ doubt: { key: 'key' } }]);
     back.end();
     join('shop-b');
-    pass(12 * HOUR_MS);
-    expect(await open().left()).toEqual([]);
+    advanceTime(12 * HOUR_MS);
+    expect(await open().claimOrphaned()).toEqual([]);
     expect(storage.length).toBe(0);
   });
 });
@@ -128,13 +128,13 @@ describe('reportOrphanedCommands', () => {
 
   it('queues one page-level notice per command', async () => {
     const start: CommandInput = { type: 'job.start', id: 'J-2' };
-    const left = () =>
+    const orphaned = () =>
       Promise.resolve([
         { command: finish, doubt: null },
         { command: finish, doubt: { key: 'one', command: finish } },
         { command: start, doubt: { key: 'other', command: start } },
       ]);
-    await reportOrphanedCommands({ left }, () => ENGLISH);
+    await reportOrphanedCommands({ claimOrphaned: orphaned }, () => ENGLISH);
     const pageNotice = () => useUiStore.getState().notices.page;
     expect(pageNotice()).toMatchObject({ doubt: null });
     expect(pageNotice()?.text).toContain('before this change was confirmed: job J-1.');

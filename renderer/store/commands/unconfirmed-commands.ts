@@ -31,7 +31,7 @@ export type UnconfirmedStorage = Readonly<{
   /** Call when the command is answered or its notice is dismissed. */
   remove: (key: string) => void;
   /** Takes ownership of the commands that closed windows left in this shop and returns them, oldest first. */
-  left: () => Promise<readonly OrphanedCommand[]>;
+  claimOrphaned: () => Promise<readonly OrphanedCommand[]>;
 }>;
 
 const PREFIX = 'printraft.act.';
@@ -74,7 +74,7 @@ export function createUnconfirmedStorage(
         if (storage?.getItem(PREFIX + key) === null) locks.release(key);
       });
     },
-    async left() {
+    async claimOrphaned() {
       if (storage === null) return [];
       const found: (OrphanedCommand & { at: number })[] = [];
       for (const key of listStoredIds(storage, PREFIX)) {
@@ -91,7 +91,7 @@ export function createUnconfirmedStorage(
         found.push({ at, command, doubt: canRetry ? { key, command } : null });
         if (!canRetry) remove(key);
       }
-      return found.sort((a, b) => a.at - b.at).map(({ at: _, ...left }) => left);
+      return found.sort((a, b) => a.at - b.at).map(({ at: _, ...orphan }) => orphan);
     },
   };
 }

@@ -16,7 +16,7 @@ const STATE: DesktopStatus = {
 it('stores the desktop state and applies its language', async () => {
   const transport = fakeTransport();
   const applied: unknown[] = [];
-  const response = createDesktopClient(transport, (...language) => applied.push(language)).ask({
+  const response = createDesktopClient(transport, (...language) => applied.push(language)).request({
     ask: 'look',
   });
   expect(transport.requests[0]).toMatchObject({ request: 'desktop', params: { ask: 'look' } });
@@ -39,7 +39,7 @@ it.each([
 ])('keeps the last state if %s', async (_what, respond) => {
   useDesktopStore.setState({ state: STATE });
   const transport = fakeTransport();
-  const response = createDesktopClient(transport, () => expect.unreachable()).ask({ ask: 'openLogs' });
+  const response = createDesktopClient(transport, () => expect.unreachable()).request({ ask: 'openLogs' });
   respond(transport);
   expect(await response).toBeNull();
   expect(useDesktopStore.getState().state).toEqual(STATE);
@@ -50,14 +50,14 @@ describe('language choice', () => {
     const transport = fakeTransport();
     const applied: string[] = [];
     const desktop = createDesktopClient(transport, (choice) => applied.push(choice));
-    const choose = (language: 'de' | 'en') => desktop.ask({ ask: 'change', change: { language } });
+    const choose = (language: 'de' | 'en') => desktop.request({ ask: 'change', change: { language } });
     const respond = (nth: number, language: 'de' | 'en') =>
       transport.requests[nth]?.resolve({ ...STATE, settings: { ...DEFAULT_SETTINGS, language } });
-    return { transport, heard: applied, desktop, choose, answer: respond };
+    return { transport, applied, desktop, choose, respond };
   };
 
   it('is sent on connect if it was made while the app was unreachable', async () => {
-    const { transport, heard: applied, desktop, choose, answer: respond } = setup();
+    const { transport, applied, desktop, choose, respond } = setup();
     const chosen = choose('de');
     transport.requests[0]?.reject(new RequestFailure('unavailable', 'not yet'));
     expect(await chosen).toBeNull();
@@ -73,7 +73,7 @@ describe('language choice', () => {
   });
 
   it('is not overwritten by responses to older requests', async () => {
-    const { heard: applied, desktop, choose, answer: respond } = setup();
+    const { applied, desktop, choose, respond } = setup();
     const all = [desktop.connected(), choose('de'), choose('en'), choose('de')];
     for (const [nth, language] of (['en', 'de', 'en', 'de'] as const).entries()) respond(nth, language);
     await Promise.all(all);

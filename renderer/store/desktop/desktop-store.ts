@@ -11,7 +11,7 @@ export const useDesktopStore = create<{ state: DesktopStatus | null }>()(() => (
 
 export type DesktopClient = Readonly<{
   /** Resolves with the resulting state, or null if the request fails. Never rejects. */
-  ask: (params: DesktopParams) => Promise<DesktopStatus | null>;
+  request: (params: DesktopParams) => Promise<DesktopStatus | null>;
   /** Call after every connect to synchronise the settings. Never rejects. */
   connected: () => Promise<unknown>;
 }>;
@@ -33,7 +33,7 @@ export function createDesktopClient(
 ): DesktopClient {
   /** The latest choice, until the app acknowledges it. */
   let pendingChoice: Readonly<{ language: LanguageChoice }> | null = null;
-  const ask = async (params: DesktopParams): Promise<DesktopStatus | null> => {
+  const request = async (params: DesktopParams): Promise<DesktopStatus | null> => {
     const language = requestedLanguage(params);
     const chosen = language === null ? null : { language };
     if (chosen !== null) pendingChoice = chosen;
@@ -48,9 +48,9 @@ export function createDesktopClient(
     }
   };
   return {
-    ask,
+    request,
     connected: () =>
-      ask(
+      request(
         pendingChoice === null
           ? { ask: 'look' }
           : { ask: 'change', change: { language: pendingChoice.language } },

@@ -9,24 +9,24 @@ import { setLanguage, useTranslator } from '../preferences/language-store.ts';
 export type DesktopRequestFn = (params: DesktopParams) => Promise<boolean>;
 
 /** `problem` is the last request's error, or null if it succeeded or is pending. */
-export function useDesktopRequest(): Readonly<{ ask: DesktopRequestFn; problem: string | null }> {
+export function useDesktopRequest(): Readonly<{ request: DesktopRequestFn; problem: string | null }> {
   const { t } = useTranslator();
   const app = useDesktopClient();
   const [problem, setProblem] = useState<string | null>(null);
-  const ask: DesktopRequestFn = async (params) => {
+  const request: DesktopRequestFn = async (params) => {
     if (app === null) return true;
     setProblem(null);
-    const response = await app.ask(params);
+    const response = await app.request(params);
     const unreachableError = requestedLanguage(params) === null ? t('settings.problem.unreached') : null;
     const error = response === null ? unreachableError : response.problem;
     setProblem(error);
     return error === null;
   };
-  return { ask, problem };
+  return { request, problem };
 }
 
 /** Sets the language of this window and of the desktop app's menus and notifications. */
-export function changeLanguage(ask: DesktopRequestFn, language: LanguageChoice): void {
+export function changeLanguage(request: DesktopRequestFn, language: LanguageChoice): void {
   setLanguage(language);
-  void ask({ ask: 'change', change: { language } });
+  void request({ ask: 'change', change: { language } });
 }

@@ -50,9 +50,9 @@ function fakeBrowser() {
       started,
     };
   };
-  const pass = (ms: number) => (time += ms);
+  const advanceTime = (ms: number) => (time += ms);
   const join = (other: string | null) => (shop = other);
-  return { open, shelf: draftStorage, storage, pass, join };
+  return { open, draftStorage, storage, advanceTime, join };
 }
 
 describe('a draft', () => {
@@ -67,7 +67,7 @@ describe('a draft', () => {
   });
 
   it('is deleted when the dialog is cancelled or submitted', async () => {
-    const { open, shelf: draftStorage } = fakeBrowser();
+    const { open, draftStorage } = fakeBrowser();
     const window = await open();
     await window.begin(edit, 'd-1');
     window.type({ note: 'never mind' });
@@ -78,7 +78,7 @@ describe('a draft', () => {
   });
 
   it('is not stored while the form is unchanged', async () => {
-    const { open, shelf: draftStorage } = fakeBrowser();
+    const { open, draftStorage } = fakeBrowser();
     const window = await open();
     await window.begin(edit, 'd-1');
     expect(draftStorage.all()).toEqual([]);
@@ -89,7 +89,7 @@ describe('a draft', () => {
   });
 
   it('is reclaimed after a crash, even if the old lock is released late', async () => {
-    const { open, shelf: draftStorage } = fakeBrowser();
+    const { open, draftStorage } = fakeBrowser();
     const window = await open();
     await window.begin(edit, 'd-1');
     window.type({ note: 'half' });
@@ -103,7 +103,7 @@ describe('a draft', () => {
 });
 
 it('deletes the draft if its dialog closes before the lock is acquired', async () => {
-  const { open, shelf: draftStorage } = fakeBrowser();
+  const { open, draftStorage } = fakeBrowser();
   const window = await open();
   await window.begin(edit, 'd-1');
   window.type({ note: 'half' });
@@ -116,7 +116,7 @@ it('deletes the draft if its dialog closes before the lock is acquired', async (
 
 describe('two concurrent windows', () => {
   it('keep separate drafts of the same form', async () => {
-    const { open, shelf: draftStorage } = fakeBrowser();
+    const { open, draftStorage } = fakeBrowser();
     const [one, other] = [await open(), await open()];
     await one.begin(edit, 'd-1');
     one.type({ note: 'one' });
@@ -144,7 +144,7 @@ describe('two concurrent windows', () => {
   });
 
   it('use different draft ids if one duplicates the other', async () => {
-    const { open, shelf: draftStorage } = fakeBrowser();
+    const { open, draftStorage } = fakeBrowser();
     const one = await open();
     await one.begin(edit, 'd-1');
     one.type({ note: 'mine' });
@@ -166,11 +166,11 @@ describe('draft storage', () => {
   };
 
   it('expires drafts after a week', async () => {
-    const { open, shelf: draftStorage, pass } = fakeBrowser();
+    const { open, draftStorage, advanceTime } = fakeBrowser();
     draftStorage.put('d-1', stored);
-    pass(7 * DAY_MS - 1);
+    advanceTime(7 * DAY_MS - 1);
     expect(draftStorage.all()).toHaveLength(1);
-    pass(1);
+    advanceTime(1);
     expect((await open()).shown().dialog).toBeNull();
     expect(draftStorage.all()).toEqual([]);
   });
@@ -178,7 +178,7 @@ describe('draft storage', () => {
   it.each(['', 'null', '{', '{"of":"x"}', '[]', JSON.stringify({ ...stored, values: { note: 1 } })])(
     'ignores an unreadable draft: %s',
     async (text) => {
-      const { open, storage, shelf: draftStorage } = fakeBrowser();
+      const { open, storage, draftStorage } = fakeBrowser();
       storage.setItem('printraft.draft.d-1', text);
       storage.setItem('printraft.theme', 'dark');
       expect((await open()).shown().dialog).toBeNull();
@@ -188,7 +188,7 @@ describe('draft storage', () => {
   );
 
   it('keeps a valid unconfirmed command unchanged and drops an invalid one', () => {
-    const { shelf: draftStorage } = fakeBrowser();
+    const { draftStorage } = fakeBrowser();
     const doubt = { key: 'key-1', command: { type: 'job.start', id: 'J-1' } } as const;
     draftStorage.put('d-1', { ...stored, doubt });
     draftStorage.put('d-2', {
@@ -199,9 +199,9 @@ describe('draft storage', () => {
   });
 
   it('does not update the timestamp when a draft is restored', async () => {
-    const { open, shelf: draftStorage, pass } = fakeBrowser();
+    const { open, draftStorage, advanceTime } = fakeBrowser();
     draftStorage.put('d-1', stored);
-    pass(DAY_MS);
+    advanceTime(DAY_MS);
     const window = await open();
     expect(window.shown().dialog).toEqual(edit);
     expect(draftStorage.all()[0]?.[1].at).toBe(stored.at);
@@ -210,14 +210,14 @@ describe('draft storage', () => {
   });
 
   it('stops offering a retry before the idempotency key can expire', async () => {
-    const { open, shelf: draftStorage, pass } = fakeBrowser();
+    const { open, draftStorage, advanceTime } = fakeBrowser();
     const doubt = { key: 'key-1', command: { type: 'spool.edit', id: 'S-1', note: 'n' } } as const;
     draftStorage.put('d-1', { ...stored, doubt });
-    pass(DAY_MS / 2 - 1);
+    advanceTime(DAY_MS / 2 - 1);
     const window = await open();
     expect(window.shown().draft).toMatchObject({ doubt });
     window.end();
-    pass(1);
+    advanceTime(1);
     expect((await open()).shown().draft).toEqual({ values: { note: 'n' }, doubt: null, lost: true });
   });
 
@@ -225,26 +225,26 @@ describe('draft storage', () => {
     ['1 hour', DAY_MS / 24],
     ['a month', 30 * DAY_MS],
   ])('keeps a draft for a week after the clock is set back by %s', async (_, back) => {
-    const { open, shelf: draftStorage, pass } = fakeBrowser();
+    const { open, draftStorage, advanceTime } = fakeBrowser();
     draftStorage.put('d-1', stored);
-    pass(-back);
+    advanceTime(-back);
     const window = await open();
     expect(window.shown().draft).toMatchObject({ values: stored.values });
     window.end();
-    pass(8 * DAY_MS);
+    advanceTime(8 * DAY_MS);
     expect((await open()).shown().dialog).toBeNull();
   });
 
   it('offers no retry after the clock is set back by days', () => {
-    const { shelf: draftStorage, pass } = fakeBrowser();
+    const { draftStorage, advanceTime } = fakeBrowser();
     const doubt = { key: 'key-1', command: { type: 'spool.edit', id: 'S-1', note: 'n' } } as const;
     draftStorage.put('d-1', { ...stored, doubt });
-    pass(-2 * DAY_MS);
+    advanceTime(-2 * DAY_MS);
     expect(draftStorage.all()[0]?.[1]).toMatchObject({ values: stored.values, doubt: null, lost: true });
   });
 
   it('evicts the oldest drafts and rejects oversized ones', () => {
-    const { shelf: draftStorage } = fakeBrowser();
+    const { draftStorage } = fakeBrowser();
     for (let n = 0; n < 40; n += 1) draftStorage.put(`d-${n}`, { ...stored, at: stored.at + n });
     expect(draftStorage.all().map(([id]) => id)).toEqual(Array.from({ length: 24 }, (_, n) => `d-${39 - n}`));
     draftStorage.put('large', { ...stored, values: { note: 'x'.repeat(40_000) } });
@@ -252,7 +252,7 @@ describe('draft storage', () => {
   });
 
   it('records a submission even if the command is too large to store', () => {
-    const { shelf: draftStorage } = fakeBrowser();
+    const { draftStorage } = fakeBrowser();
     const printer = { type: 'printer.create', maker: 'Bambu Lab', model: 'X1C' } as const;
     const command = { type: 'batch', commands: Array.from({ length: 600 }, () => printer) } as const;
     draftStorage.put('d-1', stored);
@@ -261,7 +261,7 @@ describe('draft storage', () => {
   });
 
   it('never stores credentials', () => {
-    const { shelf: draftStorage, storage } = fakeBrowser();
+    const { draftStorage, storage } = fakeBrowser();
     draftStorage.put('d-1', {
       ...stored,
       values: { name: 'Laser-PC', invitation: 'ABCD', deviceToken: 'xyz' },
@@ -284,7 +284,7 @@ describe('draft storage', () => {
 
 describe('drafts and shops', () => {
   it('restores a draft only in its own shop', async () => {
-    const { open, shelf: draftStorage, join } = fakeBrowser();
+    const { open, draftStorage, join } = fakeBrowser();
     const window = await open();
     await window.begin(edit, 'd-1');
     window.type({ note: 'of the other spool S-1' });
@@ -303,7 +303,7 @@ describe('drafts and shops', () => {
   });
 
   it('lists no drafts while the shop is unknown', async () => {
-    const { shelf: draftStorage, open, join } = fakeBrowser();
+    const { draftStorage, open, join } = fakeBrowser();
     const window = await open();
     await window.begin(edit, 'd-1');
     window.type({ note: 'n' });
@@ -312,14 +312,14 @@ describe('drafts and shops', () => {
   });
 
   it('assigns a legacy draft without a shop id to the current shop', () => {
-    const { shelf: draftStorage, storage } = fakeBrowser();
+    const { draftStorage, storage } = fakeBrowser();
     const stored = { of: `dialog:${JSON.stringify(edit)}`, at: 1_000_000_000_000, values: {}, doubt: null };
     storage.setItem('printraft.draft.d-1', JSON.stringify(stored));
     expect(draftStorage.all()).toEqual([['d-1', stored]]);
   });
 
   it('discards an onboarding draft after joining a shop', () => {
-    const { shelf: draftStorage, storage, join } = fakeBrowser();
+    const { draftStorage, storage, join } = fakeBrowser();
     join('');
     draftStorage.put('d-1', {
       of: 'dialog:{"form":"shop.enter"}',

@@ -73,15 +73,15 @@ export type DraftDeps = Readonly<{ draftStorage: DraftStorage; locks: WindowLock
 
 /** Locks and returns the newest orphaned draft that matches. */
 async function adopt(
-  { draftStorage, locks: claims }: DraftDeps,
+  { draftStorage, locks }: DraftDeps,
   matches: (draft: StoredDraft) => boolean,
 ): Promise<readonly [id: string, draft: StoredDraft] | null> {
   for (const [id, draft] of draftStorage.all()) {
-    if (claims.has(id) || !matches(draft) || !(await claims.acquire(id))) continue;
+    if (locks.has(id) || !matches(draft) || !(await locks.acquire(id))) continue;
     // The previous owner may have submitted it in the meantime.
     const current = draftStorage.all().find(([storedId]) => storedId === id);
     if (current) return current;
-    claims.release(id);
+    locks.release(id);
   }
   return null;
 }
@@ -99,10 +99,10 @@ export async function persistDrafts(
   ui: UiStore,
   now: () => number = Date.now,
 ): Promise<void> {
-  const { draftStorage, locks: claims } = drafts;
+  const { draftStorage, locks } = drafts;
   const put = () => {
     const { dialog, draft, draftId } = ui.getState();
-    if (dialog === null || draftId === null || !claims.has(draftId)) return;
+    if (dialog === null || draftId === null || !locks.has(draftId)) return;
     const isEmpty = draft === null || (draft.doubt === null && Object.keys(draft.values).length === 0);
     if (isEmpty) draftStorage.remove(draftId);
     // Restoring a draft must not update its timestamp.
@@ -110,19 +110,19 @@ export async function persistDrafts(
       draftStorage.put(draftId, { of: toDialogKey(dialog), at: now(), ...draft });
   };
   const claim = async (id: string, timeoutMs = 0) => {
-    const acquired = await claims.acquire(id, timeoutMs);
+    const acquired = await locks.acquire(id, timeoutMs);
     if (!acquired || ui.getState().draftId === id) put();
     else {
       // The dialog was closed while waiting for the lock.
       draftStorage.remove(id);
-      claims.release(id);
+      locks.release(id);
     }
     return acquired;
   };
   ui.subscribe((ui, before) => {
-    if (before.draftId !== null && before.draftId !== ui.draftId && claims.has(before.draftId)) {
+    if (before.draftId !== null && before.draftId !== ui.draftId && locks.has(before.draftId)) {
       draftStorage.remove(before.draftId);
-      claims.release(before.draftId);
+      locks.release(before.draftId);
     }
     if (ui.draftId !== null && ui.draftId !== before.draftId) void claim(ui.draftId);
     else if (ui.draft !== before.draft) put();
@@ -145,7 +145,7 @@ export async function persistDrafts(
   const [id, stored] = orphan;
   if (ui.getState().dialog === null)
     ui.setState({ dialog: parseDialogKey(stored.of), draft: draftOf(stored), draftId: id });
-  else claims.release(id);
+  else locks.release(id);
 }
 
 const draftStorage = createDraftStorage(browserStorage(), getCurrentShopId);

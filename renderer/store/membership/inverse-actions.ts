@@ -65,16 +65,16 @@ export function inverseAction(
 
 /** Returns the action that undoes the change now, or a refusal. A later rename is never overwritten. */
 export function resolveUndoAction(
-  { filed, sent, back }: MemberChange,
+  { activity, sent, inverse }: MemberChange,
   members: Members,
 ): MembershipAction | MembershipRefusal {
-  if (back === null) return membershipRefusal('notUndoable', membershipMessage('notUndoable'));
-  if (sent.action !== 'rename' && sent.action !== 'pin') return back;
+  if (inverse === null) return membershipRefusal('notUndoable', membershipMessage('notUndoable'));
+  if (sent.action !== 'rename' && sent.action !== 'pin') return inverse;
   const currentName = nameOf(sent.id, members);
   if (currentName === undefined) {
-    const name = sent.action === 'rename' ? sent.name : filed.note;
+    const name = sent.action === 'rename' ? sent.name : activity.note;
     return membershipRefusal('notAMember', membershipMessage('notAMember', { id: name }));
   }
-  if (sent.action === 'pin' || currentName === sent.name) return back;
+  if (sent.action === 'pin' || currentName === sent.name) return inverse;
   return membershipRefusal('renamedSince', membershipMessage('renamedSince', { name: currentName }));
 }

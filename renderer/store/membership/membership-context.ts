@@ -10,7 +10,7 @@ export type MembershipActionState = Readonly<{
   /** Whether a request is in flight. */
   busy: boolean;
   /** The last request's error, or null. */
-  sentence: string | null;
+  errorMessage: string | null;
   /** Sends the action and resolves with the localised result. */
   manage: (action: MembershipAction) => Promise<MembershipResult>;
 }>;
@@ -27,19 +27,19 @@ export function useMembershipAction(): MembershipActionState {
   const client = useMembershipClient();
   const translator = useTranslator();
   const [busy, setBusy] = useState(false);
-  const [sentence, setSentence] = useState<string | null>(null);
+  const [errorMessage, setErrorMessage] = useState<string | null>(null);
   return {
     busy,
-    sentence,
+    errorMessage,
     manage: async (action) => {
       setBusy(true);
-      setSentence(null);
+      setErrorMessage(null);
       const response = await client.manage(action);
       const result = response.ok
         ? response
         : { ...response, sentence: formatMembershipMessage(translator, response) };
       setBusy(false);
-      if (!result.ok) setSentence(result.sentence);
+      if (!result.ok) setErrorMessage(result.sentence);
       return result;
     },
   };

@@ -44,7 +44,7 @@ function workstation() {
       changes: [],
     });
   const tracker = createActivityTracker(fakeActivityReader(archive), () => ACTOR);
-  const manager = withMembershipFeedback(
+  const membershipClient = withMembershipFeedback(
     {
       manage: async (action) => {
         await Promise.resolve();
@@ -59,9 +59,9 @@ function workstation() {
     useReplica,
   );
   return {
-    manager,
-    asked: requests,
-    file: record,
+    membershipClient,
+    requests,
+    record,
     settled: tracker.settled,
     answers: (next: MembershipResult) => (answer = next),
   };
@@ -88,22 +88,22 @@ describe('withMembershipFeedback', () => {
       { action: 'pin', id: 'n-2', pinned: false },
     ],
   ])('reports %j and undoes it with its inverse', async (action, inverse) => {
-    const { manager, asked: requests, settled } = workstation();
-    await manager.manage(action);
+    const { membershipClient, requests, settled } = workstation();
+    await membershipClient.manage(action);
     expect(await settled()).toBe(true);
     expect(toasts()).toMatchObject([{ id: '1', undo: ['1'] }]);
-    expect(await manager.undo(lastChange()!)).toEqual(DONE);
+    expect(await membershipClient.undo(lastChange()!)).toEqual(DONE);
     expect(requests).toEqual([action, inverse]);
-    expect(toasts()).toMatchObject([{ undo: [], did: { original: { id: '1' } } }]);
+    expect(toasts()).toMatchObject([{ undo: [], subject: { original: { id: '1' } } }]);
     expect(useUndoStore.getState().undoable).toEqual([]);
   });
 
   it('undoes an invitation by revoking it', async () => {
-    const { manager, asked: requests, settled, answers } = workstation();
+    const { membershipClient, requests, settled, answers } = workstation();
     answers({ ok: true, invitation: { id: 'i-7', text: 'PR1-', qr: null } });
-    await manager.manage({ action: 'invite', kind: 'invitation', label: '', uses: 1, hours: 1 });
+    await membershipClient.manage({ action: 'invite', kind: 'invitation', label: '', uses: 1, hours: 1 });
     await settled();
-    await manager.undo(lastChange()!);
+    await membershipClient.undo(lastChange()!);
     expect(requests[1]).toEqual({ action: 'revoke', id: 'i-7' });
   });
 
@@ -112,67 +112,72 @@ describe('withMembershipFeedback', () => {
     { action: 'replace', id: 'n-2', by: 'n-3' },
     { action: 'revoke', id: 'i-1' },
   ])('reports %j and refuses to undo it or skip over it', async (action) => {
-    const { manager, asked: requests, settled } = workstation();
-    await manager.manage(action);
+    const { membershipClient, requests, settled } = workstation();
+    await membershipClient.manage(action);
     await settled();
-    expect(toasts()).toMatchObject([{ did: { action: `member.${action.action}` }, member: { back: null } }]);
+    expect(toasts()).toMatchObject([
+      { subject: { action: `member.${action.action}` }, member: { inverse: null } },
+    ]);
     expect(useUndoStore.getState().undoable).toEqual([['1']]);
-    expect(await manager.undo(lastChange()!)).toMatchObject({ ok: false, code: 'notUndoable' });
+    expect(await membershipClient.undo(lastChange()!)).toMatchObject({ ok: false, code: 'notUndoable' });
     expect([requests.length, useUndoStore.getState().undoable]).toEqual([1, []]);
   });
 
   it('deduplicates concurrent undo requests', async () => {
-    const { manager, asked: requests, settled } = workstation();
-    await manager.manage({ action: 'pin', id: 'n-2', pinned: true });
+    const { membershipClient, requests, settled } = workstation();
+    await membershipClient.manage({ action: 'pin', id: 'n-2', pinned: true });
     await settled();
     const change = lastChange()!;
-    expect(await Promise.all([manager.undo(change), manager.undo(change)])).toEqual([DONE, DONE]);
+    expect(await Promise.all([membershipClient.undo(change), membershipClient.undo(change)])).toEqual([
+      DONE,
+      DONE,
+    ]);
     expect(requests).toHaveLength(2);
   });
 
   it('waits for each name to update between consecutive undos', async () => {
-    const { manager, asked: requests, settled } = workstation();
+    const { membershipClient, requests, settled } = workstation();
     for (const name of ['Office', 'Front desk']) {
-      await manager.manage({ action: 'rename', id: 'n-2', name });
+      await membershipClient.manage({ action: 'rename', id: 'n-2', name });
       await settled();
     }
     const [first, second] = [...useUndoStore.getState().members.values()];
-    void manager.undo(second!);
+    void membershipClient.undo(second!);
     await settled();
-    expect(await manager.undo(first!)).toEqual(DONE);
+    expect(await membershipClient.undo(first!)).toEqual(DONE);
     expect(requests.at(-1)).toEqual({ action: 'rename', id: 'n-2', name: 'Laser-PC' });
   });
 
   it('does not report a refused change or make it undoable', async () => {
-    const { manager, settled, answers } = workstation();
+    const { membershipClient, settled, answers } = workstation();
     answers({ ok: false, code: 'nameTaken', sentence: 'Taken.' });
-    await manager.manage({ action: 'rename', id: 'n-2', name: 'Office' });
+    await membershipClient.manage({ action: 'rename', id: 'n-2', name: 'Office' });
     expect(await settled()).toBe(false);
     expect(toasts()).toEqual([]);
   });
 
   it('does not undo a rename that has been superseded', async () => {
-    const { manager, asked: requests, settled } = workstation();
-    await manager.manage({ action: 'rename', id: 'n-2', name: 'Office' });
+    const { membershipClient, requests, settled } = workstation();
+    await membershipClient.manage({ action: 'rename', id: 'n-2', name: 'Office' });
     await settled();
     setMembers({ ...laser, name: 'Front desk' });
-    expect(await manager.undo(lastChange()!)).toMatchObject({ ok: false, code: 'renamedSince' });
+    expect(await membershipClient.undo(lastChange()!)).toMatchObject({ ok: false, code: 'renamedSince' });
     expect(requests).toHaveLength(1);
     expect(useUndoStore.getState().undoable).toEqual([]);
   });
 
   it('keeps a change undoable if the shop was unavailable', async () => {
-    const { manager, settled, answers } = workstation();
-    await manager.manage({ action: 'pin', id: 'n-2', pinned: true });
+    const { membershipClient, settled, answers } = workstation();
+    await membershipClient.manage({ action: 'pin', id: 'n-2', pinned: true });
     await settled();
     answers({ ok: false, code: 'unavailable', sentence: 'Not done.' });
-    await manager.undo(lastChange()!);
+    await membershipClient.undo(lastChange()!);
     expect(useUndoStore.getState().undoable).toEqual([['1']]);
   });
 
   it('reports an approved joiner once admitted, and ignores other joiners', async () => {
-    const { manager, file: record } = workstation();
-    await manager.manage({ action: 'approve', id: 'r-1' });
+    const { membershipClient, record } = workstation();
+    await membershipClient.manage({ action: 'approve', id: 'r-1' });
     record('member.join', 'Office');
     setMembers(laser, { id: 'n-3', name: 'Office', pinned: false });
     expect(toasts()).toEqual([]);
@@ -183,12 +188,12 @@ describe('withMembershipFeedback', () => {
       { id: 'n-4', name: 'CNC-PC', pinned: false },
     );
     await vi.waitFor(() => expect(toasts()).toMatchObject([{ id: '2' }]));
-    expect(lastChange()?.back).toEqual({ action: 'remove', id: 'n-4' });
+    expect(lastChange()?.inverse).toEqual({ action: 'remove', id: 'n-4' });
   });
 
   it('does not report a joiner in another shop', async () => {
-    const { manager, file: record } = workstation();
-    await manager.manage({ action: 'approve', id: 'r-1' });
+    const { membershipClient, record } = workstation();
+    await membershipClient.manage({ action: 'approve', id: 'r-1' });
     shop = 'theirs';
     record('member.admit', 'CNC-PC');
     setMembers({ id: 'n-4', name: 'CNC-PC', pinned: false });

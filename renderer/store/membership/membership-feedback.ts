@@ -23,15 +23,20 @@ const MEMBER_UPDATE_TIMEOUT_MS = 1_000;
 
 export function withMembershipFeedback(
   client: MembershipClient,
-  { fromNow, filed, follow }: Pick<ActivityTracker, 'fromNow' | 'filed' | 'follow'>,
+  { takeCheckpoint, findActivity, track }: Pick<ActivityTracker, 'takeCheckpoint' | 'findActivity' | 'track'>,
   replica: Replica,
 ): UndoableMembershipClient {
   const members = (): Members => replica.getState().health?.members ?? [];
   const undosInFlight = new Map<MemberChange, Promise<MembershipResult>>();
 
-  const report = (did: Activity, sent: MembershipAction, back: MembershipAction | null) => {
-    if (back === null && 'id' in sent) dropUndoEntriesFor(sent.id);
-    reportCompleted({ id: did.id, did, undo: [did.id], member: { filed: did, sent, back } });
+  const report = (subject: Activity, sent: MembershipAction, inverse: MembershipAction | null) => {
+    if (inverse === null && 'id' in sent) dropUndoEntriesFor(sent.id);
+    reportCompleted({
+      id: subject.id,
+      subject,
+      undo: [subject.id],
+      member: { activity: subject, sent, inverse },
+    });
   };
 
   /**
@@ -51,7 +56,10 @@ export function withMembershipFeedback(
     );
     if (joined === null) return;
     const { id, name } = joined;
-    const found = await filed(checkpoint, ({ action, note }) => action === 'member.admit' && note === name);
+    const found = await findActivity(
+      checkpoint,
+      ({ action, note }) => action === 'member.admit' && note === name,
+    );
     if (found === null || found === 'unread') await reportJoined(sent, checkpoint, [...known, id], end);
     else report(found, sent, { action: 'remove', id });
   };
@@ -67,7 +75,7 @@ export function withMembershipFeedback(
   };
 
   const approve = async (action: MembershipAction): Promise<MembershipResult> => {
-    const checkpoint = fromNow();
+    const checkpoint = takeCheckpoint();
     const known = members().map(({ id }) => id);
     const answer = await client.manage(action);
     if (answer.ok) void reportJoined(action, checkpoint, known, Date.now() + JOIN_TIMEOUT_MS);
@@ -75,12 +83,12 @@ export function withMembershipFeedback(
   };
 
   const undo = async (change: MemberChange): Promise<MembershipResult> => {
-    const { filed: original } = change;
+    const { activity: original } = change;
     const inverse = resolveUndoAction(change, members());
     const answer = 'ok' in inverse ? inverse : await client.manage(inverse);
     if (answer.ok || !RETRYABLE_CODES.includes(answer.code)) removeUndoable(original.id);
     if (!answer.ok) return answer;
-    reportCompleted({ id: `undo ${original.id}`, did: { original }, undo: [] });
+    reportCompleted({ id: `undo ${original.id}`, subject: { original }, undo: [] });
     if (!('ok' in inverse)) await waitForRename(inverse);
     return answer;
   };
@@ -90,23 +98,23 @@ export function withMembershipFeedback(
       const before = members();
       const matches = activityMatcherFor(action, before);
       if (matches === null) return action.action === 'approve' ? approve(action) : client.manage(action);
-      const checkpoint = fromNow();
+      const checkpoint = takeCheckpoint();
       const sent = client.manage(action);
       const reportResult = async (answer: MembershipResult) => {
-        const found = answer.ok ? await filed(checkpoint, matches) : 'unread';
+        const found = answer.ok ? await findActivity(checkpoint, matches) : 'unread';
         if (found === 'unread') return false;
         await waitForRename(action);
         if (found !== null) report(found, action, inverseAction(action, answer, before));
         return true;
       };
-      follow(sent.then(reportResult));
+      track(sent.then(reportResult));
       return sent;
     },
     undo(change) {
       const result = undosInFlight.get(change) ?? undo(change).finally(() => undosInFlight.delete(change));
       undosInFlight.set(change, result);
       // Another Ctrl+Z in the meantime should undo the previous action.
-      follow(result.then(() => true));
+      track(result.then(() => true));
       return result;
     },
   };
@@ -114,8 +122,8 @@ export function withMembershipFeedback(
 
 /** Drops the undo entries of a removed workstation or revoked invitation. */
 function dropUndoEntriesFor(removedId: string): void {
-  for (const [id, { back }] of useUndoStore.getState().members)
-    if (back !== null && 'id' in back && back.id === removedId) removeUndoable(id);
+  for (const [id, { inverse }] of useUndoStore.getState().members)
+    if (inverse !== null && 'id' in inverse && inverse.id === removedId) removeUndoable(id);
 }
 
 /** Resolves with the first defined result of `find`, or null on timeout or if the shop changes. */

@@ -39,7 +39,7 @@ function open() {
     runAction: (id) => actions.push(id),
   });
   const printerIds = () => [...store.getState().tables.printers.keys()];
-  return { transport, store, session, shown: printerIds, asked: actions };
+  return { transport, store, session, printerIds, actions };
 }
 
 /** Creates a live session with one printer at index 1. */
@@ -52,14 +52,14 @@ function liveSession() {
 
 describe('startSession', () => {
   it('forwards desktop actions without interrupting the stream', () => {
-    const { transport, asked: actions, store } = liveSession();
+    const { transport, actions, store } = liveSession();
     transport.emitPush({ push: 'action', body: { id: 'newJob' } });
     expect(actions).toEqual(['newJob']);
     expect(store.getState()).toMatchObject({ live: true, index: 1 });
   });
 
   it('subscribes once connected', () => {
-    const { transport, store, shown: printerIds } = open();
+    const { transport, store, printerIds } = open();
     expect(transport.subscriptions()).toBe(0);
     transport.emitConnected();
     expect(transport.subscriptions()).toBe(1);
@@ -70,7 +70,7 @@ describe('startSession', () => {
   });
 
   it('applies the first change immediately and batches a burst', async () => {
-    const { transport, store, shown: printerIds } = liveSession();
+    const { transport, store, printerIds } = liveSession();
     let renders = 0;
     store.subscribe((next, before) => {
       if (next.tables !== before.tables) renders += 1;
@@ -106,7 +106,7 @@ describe('startSession', () => {
 
 describe('on a gap', () => {
   it('resubscribes and keeps the old state until the new one is complete', () => {
-    const { transport, store, shown: printerIds } = liveSession();
+    const { transport, store, printerIds } = liveSession();
     transport.emitPush(changes(5, put('too early')));
     expect(transport.subscriptions()).toBe(2);
     expect(store.getState()).toMatchObject({ live: false, index: 1 });
@@ -117,7 +117,7 @@ describe('on a gap', () => {
   });
 
   it('keeps the changes received before the gap', () => {
-    const { transport, shown: printerIds } = liveSession();
+    const { transport, printerIds } = liveSession();
     transport.emitPush(changes(1, put('b')));
     transport.emitPush(changes(2, put('c')));
     transport.emitPush(reset);
@@ -125,7 +125,7 @@ describe('on a gap', () => {
   });
 
   it('never applies old changes to a newer state', async () => {
-    const { transport, shown: printerIds } = liveSession();
+    const { transport, printerIds } = liveSession();
     transport.emitPush(changes(1, put('b')));
     transport.emitPush(changes(2, { table: 'printers', id: 'a', entity: null }));
     transport.emitPush(state(9, put('new')));
@@ -136,7 +136,7 @@ describe('on a gap', () => {
 
 describe('on connection loss', () => {
   it('keeps the state, reports the loss and resubscribes on reconnect', () => {
-    const { transport, store, shown: printerIds } = liveSession();
+    const { transport, store, printerIds } = liveSession();
     transport.emitPush(changes(1, put('b')));
     transport.emitDisconnected();
     expect(store.getState()).toMatchObject({ connection: 'lost', live: false });
@@ -166,7 +166,7 @@ describe('on connection loss', () => {
 
 describe('settled', () => {
   it('flushes received changes', async () => {
-    const { transport, session, shown: printerIds } = liveSession();
+    const { transport, session, printerIds } = liveSession();
     transport.emitPush(changes(1, put('b')));
     transport.emitPush(changes(2, put('c')));
     await session.settled();
@@ -196,7 +196,7 @@ describe('settled', () => {
 });
 
 it('ignores pushes after stop', async () => {
-  const { transport, session, shown: printerIds } = liveSession();
+  const { transport, session, printerIds } = liveSession();
   session.stop();
   transport.emitPush(changes(1, put('b')));
   await vi.advanceTimersByTimeAsync(1_000);

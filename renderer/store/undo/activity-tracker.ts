@@ -10,12 +10,12 @@ export type ActivityCheckpoint = ReturnType<GetActor> & Readonly<{ after: Promis
 
 export type ActivityTracker = Readonly<{
   /** Call before sending: the action's activity will be recorded after this point. */
-  fromNow: () => ActivityCheckpoint;
+  takeCheckpoint: () => ActivityCheckpoint;
   /**
    * Returns the actor's first matching activity since the checkpoint that no other in-flight action has
    * claimed, or null if the action changed nothing.
    */
-  filed: (
+  findActivity: (
     since: ActivityCheckpoint,
     matches: (activity: Activity) => boolean,
   ) => Promise<Activity | null | 'unread'>;
@@ -23,7 +23,7 @@ export type ActivityTracker = Readonly<{
    * Makes `settled` wait for an action.
    * @param reported resolves with whether the action succeeded, once it is reported; never rejects
    */
-  follow: (reported: Promise<boolean>) => void;
+  track: (reported: Promise<boolean>) => void;
   /**
    * Resolves once all tracked actions are reported, with whether the last one succeeded (true if there are
    * none).
@@ -39,14 +39,14 @@ export function createActivityTracker(reader: ArchiveReader, getActor: GetActor)
   /** Activities already matched to an action. Repeating an action records two that look alike. */
   const claimed = new Set<string>();
   return {
-    fromNow() {
+    takeCheckpoint() {
       const after = reader.page('activity', null, 1).then(
         ({ length }) => length,
         () => Infinity,
       );
       return { ...getActor(), after };
     },
-    async filed({ operator, workstation, after }, matches) {
+    async findActivity({ operator, workstation, after }, matches) {
       const length = await after;
       if (length === Infinity) return 'unread';
       const isOwn = (activity: Activity) =>
@@ -69,7 +69,7 @@ export function createActivityTracker(reader: ArchiveReader, getActor: GetActor)
         return 'unread';
       }
     },
-    follow(reported) {
+    track(reported) {
       const all: Promise<boolean> = Promise.all([inFlight, reported]).then(([, done]) => {
         if (inFlight === all) {
           inFlight = null;

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
 import { formatUndoFailure, formatUndoHint } from './format-undo.ts';
 
-const all = { back: ['3', '2', '1'], refused: [], unknown: [], stopped: null };
-const lost = (...unknown: string[]) => ({ ...all, back: ['3'], unknown });
+const all = { undone: ['3', '2', '1'], refused: [], unknown: [], stopped: null };
+const lost = (...unknown: string[]) => ({ ...all, undone: ['3'], unknown });
 const changed = { code: 'changedSince', params: { kind: 'spool', id: 'S-2' } } as const;
 
 describe('formatUndoFailure', () => {

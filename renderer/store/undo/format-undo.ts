@@ -12,9 +12,9 @@ export function formatUndoFailure(
   summary: UndoSummary,
   total: number,
 ): string | null {
-  const { back, refused, unknown, stopped } = summary;
+  const { undone, refused, unknown, stopped } = summary;
   const { t, number } = translator;
-  const left = total - back.length - unknown.length;
+  const left = total - undone.length - unknown.length;
   const [first] = refused;
   const why =
     stopped !== null

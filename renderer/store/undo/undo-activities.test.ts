@@ -33,7 +33,7 @@ describe('undoing several activities', () => {
     const inFlight = undo(['4', '3']);
     shop.do({ type: 'spool.edit', id: 'S2', note: 'wet' });
     expect(await inFlight).toMatchObject({
-      back: ['3'],
+      undone: ['3'],
       refused: [{ code: 'changedSince', params: { id: 'S2' } }],
     });
     expect([shop.spool('S1').note, shop.spool('S2').note]).toEqual(['', 'wet']);
@@ -43,7 +43,7 @@ describe('undoing several activities', () => {
   it('splits a long list into several commands', async () => {
     const ids = newestFirst(MAX_UNDO + 1);
     const { undo, send } = connect(withPrinters(ids));
-    expect(await undo(ids)).toEqual({ back: ids, refused: [], unknown: [], stopped: null });
+    expect(await undo(ids)).toEqual({ undone: ids, refused: [], unknown: [], stopped: null });
     expect(send).toHaveBeenCalledTimes(2);
   });
 
@@ -52,7 +52,7 @@ describe('undoing several activities', () => {
     const filament = { product: { material: 'PLA', colour: 'Red' } };
     const create = { type: 'spool.create', filament, totalMg: 1, remainingMg: 1, count: 200 } as const;
     const { undo, send } = connect(new ShopFixture().do(...ids.map(() => create)));
-    expect(await undo(ids)).toMatchObject({ back: ids });
+    expect(await undo(ids)).toMatchObject({ undone: ids });
     expect(send).toHaveBeenLastCalledWith({ type: 'activity.undo', id: ['2', '1'] }, expect.any(String));
   });
 
@@ -60,7 +60,7 @@ describe('undoing several activities', () => {
     const { undo, send, onSettled } = connect(new ShopFixture());
     send.mockResolvedValue({ kind: 'unavailable' });
     expect(await undo(newestFirst(MAX_UNDO + 1))).toMatchObject({
-      back: [],
+      undone: [],
       stopped: { kind: 'unavailable' },
     });
     expect(send).toHaveBeenCalledOnce();
@@ -71,8 +71,8 @@ describe('undoing several activities', () => {
     const ids = newestFirst(2);
     const { undo, send } = connect(withPrinters(ids));
     send.mockResolvedValueOnce({ kind: 'unknown' });
-    expect(await undo(ids)).toMatchObject({ back: [], unknown: ids });
-    expect(await undo(ids)).toMatchObject({ back: ids, unknown: [] });
+    expect(await undo(ids)).toMatchObject({ undone: [], unknown: ids });
+    expect(await undo(ids)).toMatchObject({ undone: ids, unknown: [] });
     await undo(ids);
     const [lost, retried, later] = send.mock.calls.map(([, key]) => key);
     expect(retried).toBe(lost);

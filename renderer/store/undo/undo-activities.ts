@@ -5,7 +5,7 @@ import type { CommandClient, Outcome } from '../commands/command-client.ts';
 /** The result of undoing several activities. */
 export type UndoSummary = Readonly<{
   /** The activities that were undone. */
-  back: readonly string[];
+  undone: readonly string[];
   /** One refusal for each activity that cannot be undone. */
   refused: readonly Refusal[];
   /** Activities with an unknown outcome; retry with the same key. Nothing was sent after them. */
@@ -18,15 +18,15 @@ export type UndoSummary = Readonly<{
 export function undoResult(
   activities: readonly string[],
   outcome: Outcome,
-): Pick<UndoSummary, 'back' | 'refused'> & Readonly<{ settled: readonly string[] }> {
+): Pick<UndoSummary, 'undone' | 'refused'> & Readonly<{ settled: readonly string[] }> {
   if (outcome.kind === 'refused')
-    return { back: [], refused: activities.map(() => outcome.refusal), settled: activities };
-  if (outcome.kind !== 'accepted') return { back: [], refused: [], settled: [] };
-  const { ids: back = activities, conflicts = [] } = outcome;
+    return { undone: [], refused: activities.map(() => outcome.refusal), settled: activities };
+  if (outcome.kind !== 'accepted') return { undone: [], refused: [], settled: [] };
+  const { ids: undone = activities, conflicts = [] } = outcome;
   return {
-    back,
+    undone,
     refused: conflicts.map(({ refusal }) => refusal),
-    settled: [...back, ...conflicts.map(({ activity }) => activity)],
+    settled: [...undone, ...conflicts.map(({ activity }) => activity)],
   };
 }
 
@@ -41,7 +41,7 @@ export async function undoActivities(
   keyOf: (...activities: readonly string[]) => string,
   onSettled: (activity: string) => void,
 ): Promise<UndoSummary> {
-  const back: string[] = [];
+  const undone: string[] = [];
   const refused: Refusal[] = [];
   for (let offset = 0; offset < activities.length;) {
     const ids = activities.slice(offset, offset + MAX_UNDO);
@@ -51,14 +51,14 @@ export async function undoActivities(
       { type: 'activity.undo', id: ids.length === 1 ? first : ids },
       keyOf(...ids),
     );
-    if (outcome.kind === 'unknown') return { back, refused, unknown: ids, stopped: null };
+    if (outcome.kind === 'unknown') return { undone, refused, unknown: ids, stopped: null };
     if (outcome.kind !== 'accepted' && outcome.kind !== 'refused')
-      return { back, refused, unknown: [], stopped: outcome };
+      return { undone, refused, unknown: [], stopped: outcome };
     const result = undoResult(ids, outcome);
-    back.push(...result.back);
+    undone.push(...result.undone);
     refused.push(...result.refused);
     for (const id of result.settled) onSettled(id);
     offset += result.settled.length;
   }
-  return { back, refused, unknown: [], stopped: null };
+  return { undone, refused, unknown: [], stopped: null };
 }

@@ -16,15 +16,15 @@ export type UndoneActivity = Readonly<{ original: Activity }>;
  * inverse, Ctrl+Z reports that instead of undoing an earlier action.
  */
 export type MemberChange = Readonly<{
-  filed: Activity;
+  activity: Activity;
   sent: MembershipAction;
-  back: MembershipAction | null;
+  inverse: MembershipAction | null;
 }>;
 
 export type CompletedAction = Readonly<{
   /** Toast id. */
   id: string;
-  did: Activity | BatchSummary | UndoneActivity | NothingToUndo;
+  subject: Activity | BatchSummary | UndoneActivity | NothingToUndo;
   /** Ids of the activities to undo, newest first; empty if the action cannot be undone. */
   undo: readonly string[];
   /** Set for membership changes. */
@@ -81,15 +81,15 @@ export const useUndoStore = create<UndoState>()(() => ({
 const byActivityNumber = ([a = '']: readonly string[], [b = '']: readonly string[]) => Number(a) - Number(b);
 
 export function reportCompleted(done: CompletedAction): void {
-  useUndoStore.setState(({ toasts: told, undoable, members }) => {
+  useUndoStore.setState(({ toasts, undoable, members }) => {
     const stack =
       done.undo.length > 0
         ? [...undoable, done.undo].sort(byActivityNumber).slice(-MAX_UNDO_DEPTH)
         : undoable;
     const { member } = done;
-    const changes = member === undefined ? members : new Map([...members, [member.filed.id, member]]);
+    const changes = member === undefined ? members : new Map([...members, [member.activity.id, member]]);
     return {
-      toasts: [...told, done].slice(-MAX_TOASTS),
+      toasts: [...toasts, done].slice(-MAX_TOASTS),
       undoable: stack,
       members: retainUndoable(changes, stack),
     };
@@ -111,12 +111,12 @@ export function resetUndoStore(): void {
 }
 
 export function reportNothingToUndo(): void {
-  for (const { id, did } of useUndoStore.getState().toasts) if ('nothing' in did) dismissToast(id);
-  reportCompleted({ id: newKey(), did: { nothing: true }, undo: [] });
+  for (const { id, subject } of useUndoStore.getState().toasts) if ('nothing' in subject) dismissToast(id);
+  reportCompleted({ id: newKey(), subject: { nothing: true }, undo: [] });
 }
 
 export function dismissToast(id: string): void {
-  useUndoStore.setState(({ toasts: told }) => ({ toasts: told.filter((done) => done.id !== id) }));
+  useUndoStore.setState(({ toasts }) => ({ toasts: toasts.filter((done) => done.id !== id) }));
 }
 
 /** Removes an activity that was undone, or never can be, from the toasts and the undo stack. */
@@ -124,9 +124,9 @@ export function removeUndoable(activity: string): void {
   for (const [groupKey, { activities }] of attempts)
     if (activities.includes(activity)) attempts.delete(groupKey);
   const without = (ids: readonly string[]) => ids.filter((id) => id !== activity);
-  useUndoStore.setState(({ toasts: told, undoable, members }) => ({
+  useUndoStore.setState(({ toasts, undoable, members }) => ({
     members: new Map([...members].filter(([id]) => id !== activity)),
-    toasts: told.flatMap((done) => {
+    toasts: toasts.flatMap((done) => {
       if (!done.undo.includes(activity)) return [done];
       const undo = without(done.undo);
       return undo.length === 0 ? [] : [{ ...done, undo }];

@@ -13,7 +13,7 @@ import {
   toastsOf,
 } from '../support/pages.ts';
 
-const journey = setupE2e(
+const fixture = setupE2e(
   [
     { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
     { type: 'printer.edit', id: 'MK4S-1', note: 'By the door' },
@@ -26,7 +26,7 @@ const spools = (count: number) =>
 
 describe('Activity screen', () => {
   it('groups an import into one expandable row', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await goTo(page, 'Filament');
     // With no filament yet, the empty state has the Import button.
     await button(page.getByRole('main'), 'Import…').click();
@@ -46,7 +46,7 @@ describe('Activity screen', () => {
   });
 
   it('undoes the whole group with one click', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await goTo(page, 'Activity');
     const line = page.getByRole('listitem', { name: /^Entries / }).filter({ hasText: 'added 12 spools' });
     await button(line, 'Undo all').click();
@@ -57,7 +57,7 @@ describe('Activity screen', () => {
   });
 
   it('filters by type and time', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await goTo(page, 'Activity');
     await page.getByLabel('Type', { exact: true }).selectOption({ label: 'Printers' });
     await page.getByLabel('Time', { exact: true }).selectOption({ label: 'Today' });
@@ -67,7 +67,7 @@ describe('Activity screen', () => {
   });
 
   it('lists membership changes', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await goTo(page, 'Shop');
     const name = 'Workstation 3';
     const card = page.getByRole('article', { name: `Workstation ${name}`, exact: true });
@@ -83,7 +83,7 @@ describe('Activity screen', () => {
   });
 
   it('links to the affected printer', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await goTo(page, 'Activity');
     await page.getByRole('link', { name: 'MK4S-1', exact: true }).first().click();
     await expect.poll(() => page.url()).toMatch(/#\/printers\/MK4S-1$/);

@@ -25,7 +25,7 @@ const spool = (id: string, colour: string, grams: number, location = '') =>
     location,
   }) as const;
 
-const journey = setupE2e([
+const fixture = setupE2e([
   spool('S-1', 'Azure', 900, 'Shelf A1'),
   spool('S-2', 'Azure', 300),
   spool('S-3', 'Azure', 600),
@@ -49,7 +49,7 @@ const sortedBy = (page: Page, name: string, direction: 'ascending' | 'descending
   expect.poll(() => columnHeader(page, name).getAttribute('aria-sort')).toBe(direction);
 
 async function openList(number: number): Promise<Page> {
-  const page = await journey().ui.open(number);
+  const page = await fixture().ui.open(number);
   await goTo(page, 'Filament');
   await button(page, 'All spools').click();
   await list(page).waitFor();

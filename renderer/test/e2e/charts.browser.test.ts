@@ -4,11 +4,11 @@ import { seedShop } from '../../../electron/demo/demo-fill.ts';
 import { setupBrowserE2e } from '../support/e2e-fixture.ts';
 import { goTo } from '../support/pages.ts';
 
-const journey = setupBrowserE2e([]);
+const fixture = setupBrowserE2e([]);
 
 /** Opens a workstation's details and returns a function that locates a metric by name. */
 async function metricsOf(workstation: number) {
-  const page = await journey().ui.open(workstation);
+  const page = await fixture().ui.open(workstation);
   await goTo(page, 'Shop');
   await page.getByText('Details', { exact: true }).click();
   const charts = page.getByRole('region', { name: 'This workstation in the last five minutes' });
@@ -16,7 +16,7 @@ async function metricsOf(workstation: number) {
 }
 
 it('charts recent throughput, latency and memory', async () => {
-  const { shop } = journey();
+  const { shop } = fixture();
   const metric = await metricsOf(1);
   const chartOf = (name: string) => metric(name).getByRole('img');
   const peakOf = (name: string) => chartOf(name).getAttribute('aria-label');
@@ -48,6 +48,6 @@ it('labels the axes and the series', async () => {
 it('clears the values within seconds after the workstation stops responding', async () => {
   const figure = (await metricsOf(3))('Memory').getByRole('definition').first();
   await expect.poll(() => figure.textContent()).toMatch(/\d MB/);
-  await journey().shop.kill(3);
+  await fixture().shop.kill(3);
   await expect.poll(() => figure.textContent(), { timeout: 10_000 }).toBe('–');
 });

@@ -17,7 +17,7 @@ import {
 
 const HOUR_MS = 3_600_000;
 
-const journey = setupE2e(
+const fixture = setupE2e(
   [
     { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
     { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL', note: '' },
@@ -64,7 +64,7 @@ async function speedUpTicks(page: Page): Promise<void> {
 }
 
 it('keeps working when the clock is set back an hour', async () => {
-  const page = await journey().ui.open(1);
+  const page = await fixture().ui.open(1);
   await speedUpTicks(page);
   const card = printerOf(page, 'MK4S-1');
   await expectText(card, /% \(estimated\)/);
@@ -94,12 +94,12 @@ it('keeps working when the clock is set back an hour', async () => {
 });
 
 it('restores a draft saved before the clock was set back', async () => {
-  const page = await journey().ui.open(1);
+  const page = await fixture().ui.open(1);
   await setClock(page, HOUR_MS);
   const dialog = await openByButton(page, 'Add printer', 'Add printer');
   await fill(dialog, { Manufacturer: 'Creality', Model: 'K1', Note: 'from the future' });
   // The new page has the real clock, an hour behind the draft's timestamp.
-  const reopened = await journey().ui.reopen(1, page);
+  const reopened = await fixture().ui.reopen(1, page);
   const restored = reopened.getByRole('dialog', { name: 'Add printer', exact: true });
   await restored.waitFor();
   expect(await fieldOf(restored, 'Note').inputValue()).toBe('from the future');

@@ -5,15 +5,15 @@ import { UI_TIMEOUT_MS } from '../support/ui-driver.ts';
 import { closeAndReopen, setupE2e } from '../support/e2e-fixture.ts';
 import { button, waitForDetached, printerOf, expectText } from '../support/pages.ts';
 
-const journey = setupE2e([{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' }]);
+const fixture = setupE2e([{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' }]);
 const NUMBER = 1;
 const others = [2, 3];
 
 beforeEach(async () => {
-  await journey().shop.waitForLeader();
+  await fixture().shop.waitForLeader();
 });
 afterEach(async () => {
-  const { shop } = journey();
+  const { shop } = fixture();
   for (const number of others) if (shop.isRunning(number)) shop.signal(number, 'SIGCONT');
   await shop.startAll();
 });
@@ -29,14 +29,14 @@ const unconfirmedNotice = (page: Page) =>
   page.locator('.notice').filter({ hasText: 'before this change was confirmed' });
 
 it('reports an unconfirmed change on reopening and applies it once', async () => {
-  const { shop, ui: consoles } = journey();
-  const page = await consoles.open(NUMBER);
+  const { shop, ui } = fixture();
+  const page = await ui.open(NUMBER);
   // Pause the other nodes so the command cannot commit.
   for (const number of others) shop.signal(number, 'SIGSTOP');
   await chooseInMenu(page, 'Start maintenance');
   await expectText(printerOf(page, 'MK4S-1'), 'Saving…');
 
-  const reopened = await closeAndReopen(journey(), NUMBER, page);
+  const reopened = await closeAndReopen(fixture(), NUMBER, page);
   await expectText(unconfirmedNotice(reopened), 'printer MK4S-1', 'may not have been saved');
   for (const number of others) shop.signal(number, 'SIGCONT');
   await shop.waitForLeader();
@@ -46,18 +46,18 @@ it('reports an unconfirmed change on reopening and applies it once', async () =>
 
   // Once confirmed, it is not reported again.
   await vi.waitFor(async () => expect(await unconfirmedKeys(reopened)).toEqual([]), UI_TIMEOUT_MS);
-  const third = await closeAndReopen(journey(), NUMBER, reopened);
+  const third = await closeAndReopen(fixture(), NUMBER, reopened);
   await expectText(printerOf(third, 'MK4S-1'), /maintenance/i);
   expect(await unconfirmedKeys(third)).toEqual([]);
 });
 
 it('does not report a change confirmed before the window closed', async () => {
-  const { ui: consoles } = journey();
-  const page = await consoles.open(NUMBER);
+  const { ui } = fixture();
+  const page = await ui.open(NUMBER);
   await chooseInMenu(page, 'End maintenance');
   await expectText(printerOf(page, 'MK4S-1'), 'Idle');
   await vi.waitFor(async () => expect(await unconfirmedKeys(page)).toEqual([]), UI_TIMEOUT_MS);
-  const reopened = await closeAndReopen(journey(), NUMBER, page);
+  const reopened = await closeAndReopen(fixture(), NUMBER, page);
   await expectText(printerOf(reopened, 'MK4S-1'), 'Idle');
   expect(await unconfirmedKeys(reopened)).toEqual([]);
 });

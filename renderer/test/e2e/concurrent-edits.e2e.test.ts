@@ -40,7 +40,7 @@ const start = (name: string): CommandInput => ({
   anyway: true,
 });
 
-const journey = setupE2e([
+const fixture = setupE2e([
   { type: 'filament.create', id: 'F-1', maker: 'eSun', material: 'PLA', colour: 'Red', hex: null },
   ...['cancel', 'weigh', 'edit', 'wait'].flatMap((name) => job(name)),
   ...job('short', { estimateSeconds: 20 }),
@@ -49,10 +49,10 @@ const journey = setupE2e([
   ...['S-old', 'S-mine', 'S-theirs'].map(spool),
 ]);
 
-const runElsewhere = (...commands: readonly CommandInput[]) => seedShop(journey().shop.url(2), commands);
+const runElsewhere = (...commands: readonly CommandInput[]) => seedShop(fixture().shop.url(2), commands);
 
 async function screen(name: 'Jobs' | 'Filament') {
-  const page = await journey().ui.open(1);
+  const page = await fixture().ui.open(1);
   await goTo(page, name);
   if (name === 'Filament') await button(page, 'By filament').click();
   return page;
@@ -62,7 +62,7 @@ const editJob = async (id: string) =>
 const selectedOption = (dialog: Locator, label: string) => fieldOf(dialog, label).locator('option:checked');
 
 async function recordOf(path: string): Promise<unknown> {
-  return (await fetch(`${journey().shop.url(1)}/api/v2/${path}`)).json();
+  return (await fetch(`${fixture().shop.url(1)}/api/v2/${path}`)).json();
 }
 
 describe('concurrent changes', () => {
@@ -153,7 +153,7 @@ describe('form input', () => {
   });
 
   it('is locked while the command is in flight', async () => {
-    const { shop } = journey();
+    const { shop } = fixture();
     const dialog = await editJob('J-wait');
     await fill(dialog, { Note: 'sent' });
     const signal = (name: NodeJS.Signals) => [2, 3].forEach((number) => shop.signal(number, name));

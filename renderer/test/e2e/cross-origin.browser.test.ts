@@ -5,7 +5,7 @@ import { fetchRecords } from '../support/rest-records.ts';
 import { serveThirdPartySite } from '../support/third-party-site.ts';
 import type { ThirdPartySite } from '../support/third-party-site.ts';
 
-const journey = setupBrowserE2e([
+const fixture = setupBrowserE2e([
   { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: 'secret' },
 ]);
 
@@ -72,8 +72,8 @@ const WRITES: readonly Call[] = (
 ).map(([type, mode]) => ({ path: '/api/v1/printers', method: 'POST', type, mode, body }));
 
 it("allows the UI's own origin to connect and read", async () => {
-  const { shop, ui: consoles } = journey();
-  const page = await consoles.open(1);
+  const { shop, ui } = fixture();
+  const page = await ui.open(1);
   expect(await opensSocket(page, shop.url(1))).toBe(true);
   for (const call of READS.filter(({ mode }) => mode === 'cors')) {
     expect(await fetchText(page, shop.url(1), call)).not.toBeNull();
@@ -82,23 +82,23 @@ it("allows the UI's own origin to connect and read", async () => {
 });
 
 describe.each(['127.0.0.1', 'localhost'])('a cross-origin page on %s', (host) => {
-  const open = () => journey().ui.openExternal(`http://${host}:${site.port}/`);
+  const open = () => fixture().ui.openExternal(`http://${host}:${site.port}/`);
 
   it('cannot open the UI WebSocket', async () => {
     const page = await open();
-    for (const number of journey().shop.numbers) {
-      expect(await opensSocket(page, journey().shop.url(number))).toBe(false);
+    for (const number of fixture().shop.numbers) {
+      expect(await opensSocket(page, fixture().shop.url(number))).toBe(false);
     }
   });
 
   it('cannot read responses', async () => {
-    const { shop } = journey();
+    const { shop } = fixture();
     const page = await open();
     for (const call of READS) expect((await fetchText(page, shop.url(1), call)) ?? '').toBe('');
   });
 
   it('cannot write by script or form', async () => {
-    const { shop } = journey();
+    const { shop } = fixture();
     const before = await fetchRecords(shop, 2);
     const page = await open();
     for (const call of WRITES) expect((await fetchText(page, shop.url(1), call)) ?? '').toBe('');
@@ -117,7 +117,7 @@ describe.each(['127.0.0.1', 'localhost'])('a cross-origin page on %s', (host) =>
   });
 
   it('cannot frame the UI', async () => {
-    const { shop } = journey();
+    const { shop } = fixture();
     const page = await open();
     const pendingResponse = page.waitForResponse((response) => response.url().startsWith(shop.url(1)));
     await page.evaluate(
@@ -132,7 +132,7 @@ describe.each(['127.0.0.1', 'localhost'])('a cross-origin page on %s', (host) =>
   });
 
   it('can link to the UI', async () => {
-    const { shop } = journey();
+    const { shop } = fixture();
     const page = await open();
     await page.evaluate(
       (href) => {

@@ -25,7 +25,7 @@ import type { ScreenName } from '../support/pages.ts';
 const spool = (id: string, remainingMg: number) =>
   ({ type: 'spool.create', id, filament: { id: 'F-1' }, totalMg: 1_000_000, remainingMg, note: '' }) as const;
 
-const journey = setupE2e([
+const fixture = setupE2e([
   { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
   { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL', note: '', slots: 2 },
   { type: 'filament.create', id: 'F-1', maker: 'eSun', material: 'PLA', colour: 'Red', hex: null },
@@ -246,7 +246,7 @@ const FORMS: {
     title: 'Find Workstation 1',
     at: 2,
     async open(page) {
-      await journey().shop.kill(1);
+      await fixture().shop.kill(1);
       const card = await workstation(page, 'Workstation 1');
       await expectText(card, /Offline/);
       return openByMenu(card, 'Workstation 1', 'Find by address…', 'Find Workstation 1');
@@ -323,30 +323,30 @@ async function expectRestored(
 const isApp = inject('world') === 'desktop';
 
 beforeEach(async () => {
-  await journey().shop.startAll();
-  await journey().shop.waitForLeader();
+  await fixture().shop.startAll();
+  await fixture().shop.waitForLeader();
 });
 afterEach(async () => {
-  await journey().shop.startAll();
+  await fixture().shop.startAll();
 });
 
 describe('every form', () => {
   it.each(Object.entries(FORMS).map(([kind, form], at) => [kind, form, form.at ?? (at % 3) + 1] as const))(
     '%s keeps its input through a refusal, a crash and a closed window',
-    async (_kind, { open, title, refused, expectedError: why }, number) => {
-      const first = await journey().ui.open(number);
+    async (_kind, { open, title, refused, expectedError }, number) => {
+      const first = await fixture().ui.open(number);
       const filled = await open(first);
       await fillAll(filled, refused);
       const values = await readFields(filled);
-      if (why !== null) {
+      if (expectedError !== null) {
         await submitButton(filled).click();
-        await expectText(filled, why);
+        await expectText(filled, expectedError);
         expect(await readFields(filled)).toEqual(values);
       }
 
-      const crashed = await journey().ui.crash(number, first);
+      const crashed = await fixture().ui.crash(number, first);
       await expectRestored(crashed, title, values);
-      const opened = await closeAndReopen(journey(), number, crashed);
+      const opened = await closeAndReopen(fixture(), number, crashed);
       const dialog = await expectRestored(opened, title, values);
 
       // Closing the dialog discards the draft, like Cancel.
@@ -362,9 +362,9 @@ describe('every form', () => {
 describe('leader failure', () => {
   // All forms behave alike here, so one per screen is enough.
   it.each(['printer.create', 'filament.edit', 'job.create'] as const)('%s keeps its input', async (kind) => {
-    const { shop, ui: consoles } = journey();
+    const { shop, ui } = fixture();
     const leader = await shop.waitForLeader();
-    const page = await consoles.open(shop.numbers.find((number) => number !== leader) ?? 1);
+    const page = await ui.open(shop.numbers.find((number) => number !== leader) ?? 1);
     const dialog = await FORMS[kind].open(page);
     await fillAll(dialog, {});
     const values = await readFields(dialog);
@@ -376,8 +376,8 @@ describe('leader failure', () => {
 
 describe.runIf(isApp)('killing the app', () => {
   it('keeps input typed just before', async () => {
-    const { shop, ui: consoles } = journey();
-    const page = await consoles.open(1);
+    const { shop, ui } = fixture();
+    const page = await ui.open(1);
     const dialog = await FORMS['job.create'].open(page);
     const file = fieldOf(dialog, 'File');
     const isPersisted = (text: string) => isInLocalStorageOnDisk(shop.directory(1), text);
@@ -388,15 +388,15 @@ describe.runIf(isApp)('killing the app', () => {
     // Chromium would take five seconds to flush on its own.
     await expect.poll(() => isPersisted('half-typed.gcode'), { timeout: 3_000 }).toBe(true);
     await shop.restart(1, 'SIGKILL');
-    await expectRestored(await consoles.reopen(1, page), 'New job', values);
+    await expectRestored(await ui.reopen(1, page), 'New job', values);
   });
 });
 
 describe.skipIf(isApp)('two tabs', () => {
   it("keep separate drafts, and a closed tab's draft is offered in the same form", async () => {
-    const { ui: consoles } = journey();
-    const one = await consoles.open(1);
-    const other = await consoles.open(1);
+    const { ui } = fixture();
+    const one = await ui.open(1);
+    const other = await ui.open(1);
     const abandoned = await FORMS['spool.edit'].open(one);
     await fillAll(abandoned, { note: 'typed in one' });
     const values = await readFields(abandoned);

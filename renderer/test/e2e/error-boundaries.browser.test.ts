@@ -6,7 +6,7 @@ import { expectText } from '../support/pages.ts';
 
 const BROKEN = 'Something went wrong';
 
-const journey = setupBrowserE2e([
+const fixture = setupBrowserE2e([
   { type: 'printer.create', id: 'P-1', maker: 'Prusa', model: 'MK4S', note: '' },
 ]);
 
@@ -30,12 +30,12 @@ async function corruptPrinters(page: Page): Promise<() => void> {
 
 /** Asserts that the error was logged to the console. */
 function expectLogged(): void {
-  expect(journey().ui.takeFaults().join()).toContain('console error');
+  expect(fixture().ui.takeFaults().join()).toContain('console error');
 }
 
 describe('error boundaries', () => {
   it('replace only the failing screen', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     const repair = await corruptPrinters(page);
     await expectText(page.getByRole('main').getByRole('alert'), BROKEN);
     await goTo(page, 'Shop');
@@ -49,7 +49,7 @@ describe('error boundaries', () => {
   });
 
   it('replace the whole page for the wall display', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await page.getByRole('link', { name: 'Wall display' }).click();
     await corruptPrinters(page);
     await heading(page, BROKEN).waitFor();
@@ -59,7 +59,7 @@ describe('error boundaries', () => {
   });
 
   it('let the user close a failing dialog that a reload would reopen', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await page.getByRole('button', { name: 'Add printer' }).click();
     await page.evaluate(() => {
       const stored = sessionStorage.getItem('printraft.desk') ?? '';

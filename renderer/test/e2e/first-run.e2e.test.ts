@@ -13,7 +13,7 @@ import {
 import { setupOnboarding } from '../support/onboarding-fixture.ts';
 import { button, dialogOf, goTo, printerOf, expectText } from '../support/pages.ts';
 
-const { ui: consoles, joiner: newcomer, member, closeAndReopen: closeAndOpen } = setupOnboarding();
+const { ui, joiner: newcomer, member, closeAndReopen } = setupOnboarding();
 
 it('creates a shop with one field and one click, and adds a printer without an operator prompt', async () => {
   const page = await newcomer();
@@ -21,11 +21,11 @@ it('creates a shop with one field and one click, and adds a printer without an o
   await button(page, 'Create shop').click();
   await expectText(page.getByRole('main'), /Shop name must not be empty/);
 
-  const effort = await countInteractions(page);
+  const interactions = await countInteractions(page);
   await page.getByLabel('Shop name').fill('Southside');
   await button(page, 'Create shop').click();
   await waitUntilJoined(page);
-  expect(await effort()).toEqual({ clicks: 1, fields: 1 });
+  expect(await interactions()).toEqual({ clicks: 1, fields: 1 });
   await expect.poll(() => page.title()).toBe('Printers · Southside · PrintRaft');
   await addFirstPrinter(page);
 });
@@ -43,9 +43,9 @@ it('keeps onboarding input, except the invitation, across a crash and a new wind
     for (const [label, text] of Object.entries({ ...typed, Invitation: '' }))
       await expect.poll(() => window.getByLabel(label, { exact: true }).inputValue()).toBe(text);
   };
-  const crashed = await consoles().crash(page.number, page);
+  const crashed = await ui().crash(page.number, page);
   await expectRestored(crashed);
-  const opened = await closeAndOpen(page.number, crashed);
+  const opened = await closeAndReopen(page.number, crashed);
   await expectRestored(opened);
   await button(opened, 'Create shop').click();
   await waitUntilJoined(opened);

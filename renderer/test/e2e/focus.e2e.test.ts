@@ -26,7 +26,7 @@ const spool = (id: string) =>
 const job = (id: string) =>
   ({ type: 'job.create', id, file: `${id}.gcode`, material: 'PLA', weightMg: 1_000 }) as const;
 
-const journey = setupE2e([
+const fixture = setupE2e([
   { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
   ...['S-1', 'S-2', 'S-3'].map(spool),
   { type: 'spool.move', id: 'S-1', printer: 'MK4S-1', slot: 1 },
@@ -40,7 +40,7 @@ async function pressEnter(target: Locator): Promise<void> {
 
 describe('focus', () => {
   it('follows a job that leaves the queue', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await goTo(page, 'Jobs');
     const row = jobOf(page, 'J-1');
     await pressEnter(button(row, 'Start'));
@@ -54,7 +54,7 @@ describe('focus', () => {
   });
 
   it('stays on the printer card when its button disappears', async () => {
-    const page = await journey().ui.open(2);
+    const page = await fixture().ui.open(2);
     const card = printerOf(page, 'MK4S-1');
     await pressEnter(button(card, 'Finish'));
     await expectText(card, 'Plate to clear');
@@ -62,9 +62,9 @@ describe('focus', () => {
   });
 
   it('moves to the next row when another workstation removes the focused one', async () => {
-    const { ui: consoles } = journey();
-    const page = await consoles.open(1);
-    const otherPage = await consoles.open(2);
+    const { ui } = fixture();
+    const page = await ui.open(1);
+    const otherPage = await ui.open(2);
     await goTo(page, 'Filament');
     await goTo(otherPage, 'Filament');
     await button(spoolOf(page, 'S-2'), 'Weigh').focus();

@@ -19,7 +19,7 @@ import {
   type ScreenName,
 } from '../support/pages.ts';
 
-const journey = setupE2e([
+const fixture = setupE2e([
   { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: 'By the door' },
   {
     ...{ type: 'spool.create', id: 'S-1', totalMg: 1_000_000, remainingMg: 900_000 },
@@ -47,8 +47,8 @@ const selectFile = (dialog: Locator, name: string, content: string | Buffer) =>
 
 describe('CSV import', () => {
   it('detects, previews, imports and replicates a file', async () => {
-    const { ui: consoles } = journey();
-    const page = await consoles.open(1);
+    const { ui } = fixture();
+    const page = await ui.open(1);
     const dialog = await openImport(page);
     await selectFile(
       dialog,
@@ -64,11 +64,11 @@ describe('CSV import', () => {
     await button(dialog, 'Done').click();
     await waitForDetached(dialog);
     await expectText(printerOf(page, 'MK4S-1'), /In the corner/);
-    await printerOf(await consoles.open(2), 'V-24').waitFor();
+    await printerOf(await ui.open(2), 'V-24').waitFor();
   });
 
   it('imports nothing from an invalid file and locates the error', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     const dialog = await openImport(page, 'Filament');
     await selectFile(
       dialog,
@@ -95,7 +95,7 @@ describe('CSV import', () => {
   });
 
   it('lets the user choose the type of an ambiguous file', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     const dialog = await openImport(page);
     await selectFile(dialog, 'notes.csv', 'ID,Note\nMK4S-1,Said so\n');
     await expectText(dialog, /Detected automatically/);
@@ -116,7 +116,7 @@ describe('unsupported files', () => {
     ['too much', 'log.csv', 'x'.repeat(5 * 1024 * 1024), /the limit is 4 MB/],
     ['too many rows', 'rows.csv', `Maker,Model\n${'Prusa,MK4S\n'.repeat(1_001)}`, /parts of 1000 rows/],
   ])('shows an error for %s', async (_what, name, content, message) => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     const dialog = await openImport(page);
     await selectFile(dialog, name, content);
     await expectText(dialog, message);
@@ -126,7 +126,7 @@ describe('unsupported files', () => {
 
 describe('third-party formats', () => {
   it('imports a Spoolman export', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     const dialog = await openImport(page, 'Filament');
     const vendor = { id: 1, name: 'Prusament' };
     const filament = { id: 3, name: 'Orange', material: 'PETG', density: 1.27, diameter: 1.75, weight: 1000 };
@@ -140,7 +140,7 @@ describe('third-party formats', () => {
   });
 
   it('imports a legacy state file', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     const dialog = await openImport(page);
     const state = { printers: { OLD: { company: 'Anet', model: 'A8' } }, filaments: {}, print_jobs: {} };
     await selectFile(dialog, 'state_node_5001.json', JSON.stringify(state));
@@ -164,15 +164,15 @@ const storedFileNames = (page: Page) =>
   });
 
 it('keeps the selected file across a crash and a new window until the dialog is closed', async () => {
-  const { ui: consoles } = journey();
-  const page = await consoles.open(3);
+  const { ui } = fixture();
+  const page = await ui.open(3);
   const dialog = await openImport(page);
   await selectFile(dialog, 'left.csv', 'Maker,Model\nVoron,Trident\n');
   await expectText(dialog, /1 printer will be added\./);
   await expect.poll(() => storedFileNames(page)).toContain('left.csv');
-  const crashed = await consoles.crash(3, page);
+  const crashed = await ui.crash(3, page);
   await expectText(dialogOf(crashed, 'Import'), /left\.csv/, /1 printer will be added\./);
-  const next = await closeAndReopen(journey(), 3, crashed);
+  const next = await closeAndReopen(fixture(), 3, crashed);
   const again = dialogOf(next, 'Import');
   await expectText(again, /left\.csv/, /1 printer will be added\./);
   await button(again, 'Cancel').click();
@@ -183,8 +183,8 @@ it('keeps the selected file across a crash and a new window until the dialog is 
 });
 
 it('applies an interrupted import exactly once when retried', async () => {
-  const { shop, ui: consoles } = journey();
-  const page = await consoles.open(3);
+  const { shop, ui } = fixture();
+  const page = await ui.open(3);
   const dialog = await openImport(page);
   await selectFile(dialog, 'many.csv', `Maker,Model\n${'Bambu Lab,X1C\n'.repeat(300)}`);
   await expectText(dialog, /300 printers will be added\./);
@@ -215,7 +215,7 @@ it('applies an interrupted import exactly once when retried', async () => {
 
 // The desktop app shows a save dialog, which has its own test.
 it.runIf(inject('world') === 'browser')('exports records that re-import without changes', async () => {
-  const page = await journey().ui.open(3);
+  const page = await fixture().ui.open(3);
   const download = async (press: () => Promise<void>) => {
     const [file] = await Promise.all([page.waitForEvent('download'), press()]);
     return { name: file.suggestedFilename(), text: await readFile(await file.path(), 'utf8') };
@@ -248,7 +248,7 @@ it('imports a full export in parts, regardless of history size', async () => {
   const lost = shopOf([{ type: 'filament.create', id: 'Kept', material: 'ASA', colour: 'Teal' }, ...spools]);
   const past = JSON.stringify({ note: 'x'.repeat(MAX_FILE_BYTES) });
   const text = [...exportShop(lost)].join('').replace('"activity":[', `$&\n${past},`);
-  const dialog = await openImport(await journey().ui.open(1));
+  const dialog = await openImport(await fixture().ui.open(1));
   await selectFile(dialog, 'printraft.json', text);
   await expectText(dialog, /996 records will be added\. 105 more records/, /activity are not imported/);
   await button(dialog, 'Import this part').click();

@@ -8,7 +8,7 @@ import { button, goTo, jobOf, expectText } from '../support/pages.ts';
 /** Number of archived jobs. */
 const OLDER = 30;
 
-const journey = setupE2e(
+const fixture = setupE2e(
   [
     {
       type: 'spool.create',
@@ -45,7 +45,7 @@ const older = (page: Page) => page.getByRole('region', { name: 'Older jobs' });
 const search = (page: Page) => page.getByRole('searchbox', { name: 'Search jobs' });
 
 async function jobs(): Promise<Page> {
-  const page = await journey().ui.open(1);
+  const page = await fixture().ui.open(1);
   await goTo(page, 'Jobs');
   return page;
 }

@@ -13,10 +13,10 @@ import {
 import { type WorkstationPage, setupOnboarding } from '../support/onboarding-fixture.ts';
 import { button, dialogOf, waitForDetached, goTo, expectText, submit, toastOf } from '../support/pages.ts';
 
-const { joiner: newcomer, member } = setupOnboarding();
+const { joiner, member } = setupOnboarding();
 
 /** Starts both sides at once. */
-const startBoth = () => Promise.all([member(), newcomer()]);
+const startBoth = () => Promise.all([member(), joiner()]);
 
 async function requestToJoin(from: Page, to: WorkstationPage): Promise<void> {
   await from.getByLabel('Workstation address').fill(to.link);
@@ -33,7 +33,7 @@ async function choose(page: Page, name: string, action: string): Promise<void> {
 describe('joining', () => {
   it('pairs by six-digit code with one address, two clicks and one approval', async () => {
     const [office, joiner] = await startBoth();
-    const efforts = await Promise.all([joiner, office].map(countInteractions));
+    const interactionCounts = await Promise.all([joiner, office].map(countInteractions));
     await requestToJoin(joiner, office);
     const digits = await joiner.getByText(/^\d{3} \d{3}$/).innerText();
     await expectText(joinRequest(office), digits);
@@ -41,7 +41,7 @@ describe('joining', () => {
     await expectText(joiner.getByRole('main'), /Waiting for approval/);
     await button(joinRequest(office), 'Approve').click();
     await waitUntilJoined(joiner);
-    expect(await Promise.all(efforts.map((effort) => effort()))).toEqual([
+    expect(await Promise.all(interactionCounts.map((interactions) => interactions()))).toEqual([
       { clicks: 2, fields: 1 },
       { clicks: 1, fields: 0 },
     ]);

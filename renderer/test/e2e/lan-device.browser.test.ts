@@ -23,7 +23,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 beforeEach(async () => {
-  served = await serveLan({ consoleDirectory: `${DIST}/renderer`, build: 'another' });
+  served = await serveLan({ uiDirectory: `${DIST}/renderer`, build: 'another' });
   origin = `https://${served.own}`;
   // Assume that the user has verified the certificate fingerprint.
   tablet = await browser.newContext({ ignoreHTTPSErrors: true });

@@ -41,11 +41,11 @@ async function seedHistory(shop: ShopProcesses): Promise<void> {
   await writeDataDirectories(await buildMachine(toBootstrapRecord(cluster)), cluster, targets);
 }
 
-const journey = setupE2e([], { prepare: seedHistory });
+const fixture = setupE2e([], { prepare: seedHistory });
 
 /** Returns a workstation's CSV export as rows by id. */
 async function exportRows(number: number, sheet: string): Promise<ReadonlyMap<string, string>> {
-  const response = await fetch(`${journey().shop.url(number)}/api/v2/export/${sheet}`);
+  const response = await fetch(`${fixture().shop.url(number)}/api/v2/export/${sheet}`);
   expect(response.status).toBe(200);
   const rows = (await response.text()).trimEnd().split('\r\n').slice(1);
   const byId = new Map(rows.map((row) => [row.slice(0, row.indexOf(',')), row]));
@@ -61,10 +61,10 @@ async function throttle(page: Page): Promise<Page> {
 }
 
 it('saves an in-flight job exactly once after a kill and keeps all existing jobs', async () => {
-  const { shop, ui: consoles } = journey();
+  const { shop, ui } = fixture();
   const before = await exportRows(OTHERS[0], 'jobs');
   expect(before.size).toBeGreaterThan(100_000);
-  const page = await throttle(await consoles.open(SLOW));
+  const page = await throttle(await ui.open(SLOW));
   const stopStarving = starve(shop, SLOW, AWAKE_MS, ASLEEP_MS);
   await goTo(page, 'Jobs');
   const order = { File: 'urgent.gcode', Material: 'PLA', 'Filament needed (g)': '12.5', ID: 'URGENT' };
@@ -79,7 +79,7 @@ it('saves an in-flight job exactly once after a kill and keeps all existing jobs
   await shop.kill(SLOW);
   for (const number of OTHERS) shop.signal(number, 'SIGCONT');
   await shop.start(SLOW);
-  const restored = dialogOf(await throttle(await consoles.reopen(SLOW, page)), 'New job');
+  const restored = dialogOf(await throttle(await ui.reopen(SLOW, page)), 'New job');
   await expectText(restored, 'change could not be confirmed');
   expect(await valuesOf(restored, Object.keys(order))).toEqual(order);
   await button(restored, 'Check again').click();

@@ -7,7 +7,7 @@ import { button, goTo, expectText } from '../support/pages.ts';
 const JOBS = 160;
 const SPOOLS = 120;
 
-const journey = setupE2e(
+const fixture = setupE2e(
   [
     {
       type: 'spool.create',
@@ -35,7 +35,7 @@ describe('a long list', () => {
     ['Jobs', 'Queued jobs', JOBS, `J-${JOBS - 5}`],
     ['Filament', 'Spools of F-0001', SPOOLS, `S-0${SPOOLS - 5}`],
   ] as const)('on %s mounts only the rows near the viewport', async (screen, name, length, id) => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await goTo(page, screen);
     const table = page.getByRole('table', { name, exact: true });
     await rowAt(table, 5).waitFor();
@@ -48,7 +48,7 @@ describe('a long list', () => {
   });
 
   it('extends a selection by keyboard and keeps the focus when the row scrolls out of view', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await goTo(page, 'Filament');
     await button(page, 'All spools').click();
     const table = page.getByRole('table', { name: 'All spools', exact: true });
@@ -63,7 +63,7 @@ describe('a long list', () => {
   });
 
   it('moves a job past the rows that were mounted when it was picked up', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await goTo(page, 'Jobs');
     const table = page.getByRole('table', { name: 'Queued jobs', exact: true });
     const hint = page.locator('.sort-hint');

@@ -49,12 +49,12 @@ it('joins a discovered shop with two clicks and one approval', async () => {
   await fakeDiscoveredShop(joiner, office.link);
   const shops = joiner.getByRole('region', { name: 'Shops on this network' });
   await expectText(shops, 'Northside', '1 workstation found at 127.0.0.1');
-  const efforts = await Promise.all([joiner, office].map(countInteractions));
+  const interactionCounts = await Promise.all([joiner, office].map(countInteractions));
   await button(shops, 'Join Northside').click();
   await button(joiner, 'Codes match').click();
   await button(joinRequest(office), 'Approve').click();
   await waitUntilJoined(joiner);
-  expect(await Promise.all(efforts.map((effort) => effort()))).toEqual([
+  expect(await Promise.all(interactionCounts.map((interactions) => interactions()))).toEqual([
     { clicks: 2, fields: 0 },
     { clicks: 1, fields: 0 },
   ]);

@@ -24,27 +24,27 @@ import {
   submitUntilAccepted,
 } from '../support/printer-form.ts';
 
-const journey = setupE2e([{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' }]);
+const fixture = setupE2e([{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' }]);
 
 /** Too short to fit a form with an error message. */
 const SMALL = { width: 390, height: 480 };
-const others = (number: number) => journey().shop.numbers.filter((other) => other !== number);
+const others = (number: number) => fixture().shop.numbers.filter((other) => other !== number);
 
 beforeEach(async () => {
-  await journey().shop.waitForLeader();
+  await fixture().shop.waitForLeader();
 });
 afterEach(async () => {
-  for (const number of journey().shop.numbers) {
-    if (journey().shop.isRunning(number)) journey().shop.signal(number, 'SIGCONT');
+  for (const number of fixture().shop.numbers) {
+    if (fixture().shop.isRunning(number)) fixture().shop.signal(number, 'SIGCONT');
   }
-  await journey().shop.startAll();
+  await fixture().shop.startAll();
 });
 
 describe('leader failure', () => {
   it('keeps a filled form and submits it to the new leader', async () => {
-    const { shop } = journey();
+    const { shop } = fixture();
     const leader = await shop.waitForLeader();
-    const dialog = await fillPrinterForm(journey(), others(leader)[0]!, 'kept');
+    const dialog = await fillPrinterForm(fixture(), others(leader)[0]!, 'kept');
     await shop.kill(leader);
     await shop.waitForLeader();
     expect(await valuesOf(dialog, PRINTER_LABELS)).toEqual(printerFields('kept'));
@@ -55,9 +55,9 @@ describe('leader failure', () => {
   });
 
   it('applies an in-flight command exactly once', async () => {
-    const { shop } = journey();
+    const { shop } = fixture();
     const leader = await shop.waitForLeader();
-    const dialog = await fillPrinterForm(journey(), others(leader)[1]!, 'moment');
+    const dialog = await fillPrinterForm(fixture(), others(leader)[1]!, 'moment');
     const killed = shop.kill(leader);
     await submitUntilAccepted(dialog);
     await killed;
@@ -68,8 +68,8 @@ describe('leader failure', () => {
 
 describe('quorum loss', () => {
   it('shows records read-only, names the missing workstations, keeps form input and recovers', async () => {
-    const { shop, ui: consoles } = journey();
-    const page = await consoles.open(1);
+    const { shop, ui } = fixture();
+    const page = await ui.open(1);
     await Promise.all([shop.kill(2), shop.kill(3)]);
     await expectText(noticeOf(page), /^Read-only: waiting for Workstation 2 or Workstation 3\./);
     await page.getByRole('link', { name: 'Shop health: Read-only' }).waitFor();
@@ -77,7 +77,7 @@ describe('quorum loss', () => {
 
     // A leader takes a moment to notice that it has lost quorum.
     await until('there is no leader', async () => (await shop.leader()) === null);
-    await consoles.resize(page, SMALL);
+    await ui.resize(page, SMALL);
     const dialog = await openByButton(page, 'Add printer', 'Add printer');
     await fill(dialog, printerFields('majority'));
     await button(dialog, 'Add printer').click();
@@ -95,8 +95,8 @@ describe('quorum loss', () => {
 
 describe('page reload', () => {
   it('restores a filled form', async () => {
-    const { shop } = journey();
-    const dialog = await fillPrinterForm(journey(), 1, 'reloaded');
+    const { shop } = fixture();
+    const dialog = await fillPrinterForm(fixture(), 1, 'reloaded');
     const page = dialog.page();
     await page.reload();
     const restored = dialogOf(page, 'Add printer');
@@ -107,8 +107,8 @@ describe('page reload', () => {
   });
 
   it('retries an in-flight command without applying it twice', async () => {
-    const { shop } = journey();
-    const dialog = await fillPrinterForm(journey(), 1, 'under way');
+    const { shop } = fixture();
+    const dialog = await fillPrinterForm(fixture(), 1, 'under way');
     const page = dialog.page();
     // Pause the other nodes so the command stays in flight.
     for (const number of others(1)) shop.signal(number, 'SIGSTOP');

@@ -16,7 +16,7 @@ const job = (id: string, more: object) =>
     ...more,
   }) as const;
 
-const journey = setupE2e(
+const fixture = setupE2e(
   [
     printer('MK4S-1', 'Hall 1'),
     printer('MK4S-2', 'Hall 1'),
@@ -47,7 +47,7 @@ const goToAddress = (page: Page, hash: string) =>
 
 describe('printer page', () => {
   it('is fully usable by keyboard', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await tabTo(page, 'MK4S-1');
     await page.keyboard.press('Enter');
     await headingOf(page, 'MK4S-1').waitFor();
@@ -69,7 +69,7 @@ describe('printer page', () => {
   });
 
   it('shows a not-found message with a link back', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await goToAddress(page, '#/printers/NO-SUCH');
     await headingOf(page, 'Printer NO-SUCH not found').waitFor();
     await page.getByRole('link', { name: 'All printers' }).click();
@@ -78,7 +78,7 @@ describe('printer page', () => {
 });
 
 it('shows print progress, labelled as an estimate', async () => {
-  const page = await journey().ui.open(1);
+  const page = await fixture().ui.open(1);
   const card = printerOf(page, 'XL-1');
   await expectText(card, /^\d+% \(estimated\) · ETA /m);
   const bar = card.getByRole('progressbar', { name: 'Estimated progress of J-NOW' });
@@ -87,7 +87,7 @@ it('shows print progress, labelled as an estimate', async () => {
 
 describe('printer groups', () => {
   it('stay collapsed after a reload and filter by group and status', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     const toggle = page.getByRole('button', { name: /^Hall 1/ });
     await toggle.click();
     await waitForDetached(printerOf(page, 'MK4S-1'));
@@ -106,7 +106,7 @@ describe('printer groups', () => {
 });
 
 it('opens and closes the wall display by keyboard', async () => {
-  const page = await journey().ui.open(1);
+  const page = await fixture().ui.open(1);
   await tabTo(page, 'Wall display');
   await page.keyboard.press('Enter');
   await page.getByRole('link', { name: 'Close wall display' }).waitFor();

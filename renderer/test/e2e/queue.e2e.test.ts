@@ -9,7 +9,7 @@ const job = (id: string, more: object = {}) => ({
   ...more,
 });
 
-const journey = setupE2e([
+const fixture = setupE2e([
   {
     type: 'spool.create',
     id: 'S-1',
@@ -26,7 +26,7 @@ const journey = setupE2e([
 ]);
 
 async function jobs(number: 1 | 2 | 3): Promise<Page> {
-  const page = await journey().ui.open(number);
+  const page = await fixture().ui.open(number);
   await goTo(page, 'Jobs');
   await button(page, 'Table').click();
   return page;
@@ -193,7 +193,7 @@ describe('a move that cannot be saved', () => {
   it('is reverted with an error message', async () => {
     const page = await jobs(1);
     await expectOrder(page, 'A HIGH D B HELD');
-    const { shop } = journey();
+    const { shop } = fixture();
     await Promise.all([shop.kill(2), shop.kill(3)]);
     await handleOf(page, 'J-B').focus();
     await page.keyboard.press('Space');

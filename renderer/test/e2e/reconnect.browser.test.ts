@@ -10,21 +10,21 @@ import {
   retryUntilAccepted,
 } from '../support/printer-form.ts';
 
-const journey = setupBrowserE2e([
+const fixture = setupBrowserE2e([
   { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
 ]);
 
 beforeEach(async () => {
-  await journey().shop.waitForLeader();
+  await fixture().shop.waitForLeader();
 });
 afterEach(async () => {
-  await journey().shop.startAll();
+  await fixture().shop.startAll();
 });
 
 describe("when the page's own workstation is killed", () => {
   it('shows a banner, keeps the records and reconnects', async () => {
-    const { shop, ui: consoles } = journey();
-    const page = await consoles.open(2);
+    const { shop, ui } = fixture();
+    const page = await ui.open(2);
     await shop.kill(2);
     await expectText(noticeOf(page), /^Read-only: PrintRaft is not responding on this workstation/);
     await page.getByRole('link', { name: 'Shop health: Not connected' }).waitFor();
@@ -35,8 +35,8 @@ describe("when the page's own workstation is killed", () => {
   });
 
   it('holds a submitted form and applies it once after reconnecting', async () => {
-    const { shop } = journey();
-    const dialog = await fillPrinterForm(journey(), 3, 'own workstation');
+    const { shop } = fixture();
+    const dialog = await fillPrinterForm(fixture(), 3, 'own workstation');
     await shop.kill(3);
     await expectText(noticeOf(dialog.page()), /is not responding/);
     expect(await valuesOf(dialog, PRINTER_LABELS)).toEqual(printerFields('own workstation'));

@@ -19,7 +19,7 @@ import {
   toastsOf,
 } from '../support/pages.ts';
 
-const journey = setupE2e([
+const fixture = setupE2e([
   { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
   { type: 'printer.create', id: 'OLD-1', maker: 'Anet', model: 'A8', note: '' },
   { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL', note: '' },
@@ -43,8 +43,8 @@ const journey = setupE2e([
 
 describe('creating records', () => {
   it('shows a new printer on another workstation without a reload', async () => {
-    const { ui: consoles } = journey();
-    const [page, otherPage] = await Promise.all([consoles.open(1), consoles.open(2)]);
+    const { ui } = fixture();
+    const [page, otherPage] = await Promise.all([ui.open(1), ui.open(2)]);
     await printerOf(otherPage, 'MK4S-1').waitFor();
     const dialog = await openByButton(page, 'Add printer', 'Add printer');
     await fill(dialog, { Manufacturer: 'Voron', Model: '2.4 350', ID: 'Voron-24', Note: 'Enclosed' });
@@ -54,7 +54,7 @@ describe('creating records', () => {
   });
 
   it('generates an id if none is entered', async () => {
-    const page = await journey().ui.open(3);
+    const page = await fixture().ui.open(3);
     const dialog = await openByButton(page, 'Add printer', 'Add printer');
     await fill(dialog, { Manufacturer: 'Creality', Model: 'K1 Max' });
     await submit(dialog, 'Add printer');
@@ -63,7 +63,7 @@ describe('creating records', () => {
   });
 
   it('adds a filament and a spool of it', async () => {
-    const page = await journey().ui.open(2);
+    const page = await fixture().ui.open(2);
     await goTo(page, 'Filament');
     const filament = await openByButton(page, 'Add filament', 'Add filament');
     await fill(filament, {
@@ -90,7 +90,7 @@ describe('creating records', () => {
   });
 
   it('adds a spool together with a new filament', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await goTo(page, 'Filament');
     const dialog = await openByButton(page.locator('header.screen-head'), 'Add spool', 'Add spool');
     await fill(dialog, { 'Filament to use': 'new' });
@@ -103,8 +103,8 @@ describe('creating records', () => {
 
 describe('jobs', () => {
   it('creates, edits, starts and finishes a job and deducts its filament', async () => {
-    const { ui: consoles } = journey();
-    const [page, wall] = await Promise.all([consoles.open(1), consoles.open(3)]);
+    const { ui } = fixture();
+    const [page, wall] = await Promise.all([ui.open(1), ui.open(3)]);
     await goTo(page, 'Jobs');
     const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');
     await fill(dialog, {
@@ -136,7 +136,7 @@ describe('jobs', () => {
   });
 
   it('confirms cancellation and releases the reservation', async () => {
-    const page = await journey().ui.open(2);
+    const page = await fixture().ui.open(2);
     const card = printerOf(page, 'XL-1');
     const dialog = await openByButton(card, 'New job', 'New job');
     expect(await fieldOf(dialog, 'Printer').inputValue()).toBe('XL-1');
@@ -158,7 +158,7 @@ describe('jobs', () => {
   });
 
   it('explains in the row why a job cannot start', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await goTo(page, 'Jobs');
     for (const id of ['J-FIRST', 'J-SECOND']) {
       const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');
@@ -181,7 +181,7 @@ describe('jobs', () => {
 
 describe('retiring', () => {
   it('hides a retired spool and filament by default', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await goTo(page, 'Filament');
     const dialog = await openByButton(page.locator('header.screen-head'), 'Add spool', 'Add spool');
     await fill(dialog, { 'Filament to use': 'new', Colour: 'Old Grey', ID: 'S-OLD' });
@@ -200,7 +200,7 @@ describe('retiring', () => {
   });
 
   it('refuses to retire a printer with open jobs', async () => {
-    const page = await journey().ui.open(2);
+    const page = await fixture().ui.open(2);
     const confirmation = await openByMenu(printerOf(page, 'XL-1'), 'XL-1', 'Retire', 'Retire printer XL-1?');
     await button(confirmation, 'Retire printer').click();
     await expectText(confirmation.getByRole('alert'), /Printer XL-1 still has jobs\./);
@@ -210,7 +210,7 @@ describe('retiring', () => {
   });
 
   it('can be undone, and removes the printer from the job form', async () => {
-    const page = await journey().ui.open(3);
+    const page = await fixture().ui.open(3);
     const retire = async () => {
       const confirmation = await openByMenu(
         printerOf(page, 'OLD-1'),
@@ -237,7 +237,7 @@ describe('retiring', () => {
 
 describe('refusals', () => {
   it('shows a duplicate id on the ID field and keeps the input', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     const dialog = await openByButton(page, 'Add printer', 'Add printer');
     await fill(dialog, { Manufacturer: 'Prusa', Model: 'XL', ID: 'XL-1', Note: 'second' });
     await button(dialog, 'Add printer').click();
@@ -249,7 +249,7 @@ describe('refusals', () => {
   });
 
   it('shows insufficient filament on the weight field', async () => {
-    const page = await journey().ui.open(2);
+    const page = await fixture().ui.open(2);
     await goTo(page, 'Jobs');
     const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');
     await fill(dialog, {
@@ -264,7 +264,7 @@ describe('refusals', () => {
   });
 
   it('shows a duplicate filament on the colour field', async () => {
-    const page = await journey().ui.open(3);
+    const page = await fixture().ui.open(3);
     await goTo(page, 'Filament');
     const dialog = await openByButton(page, 'Add filament', 'Add filament');
     await fill(dialog, { Manufacturer: 'prusament', Material: 'PLA', Colour: 'GALAXY BLACK' });

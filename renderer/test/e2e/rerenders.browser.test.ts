@@ -11,7 +11,7 @@ const PRINTERS = 30;
 const numbers = Array.from({ length: PRINTERS }, (_, n) => n + 1);
 const CHANGED = 'Printer P-7';
 
-const journey = setupBrowserE2e(
+const fixture = setupBrowserE2e(
   numbers.map((n) => ({
     ...({ type: 'printer.create', id: `P-${n}`, maker: 'Prusa', model: 'MK4S', note: '' } as const),
     group: n % 2 === 0 ? 'Hall 1' : 'Hall 2',
@@ -20,7 +20,7 @@ const journey = setupBrowserE2e(
 
 /** Opens the Printers screen and resets the render counter. */
 async function openCounted(): Promise<Page> {
-  const page = await journey().ui.open(1);
+  const page = await fixture().ui.open(1);
   await page.addInitScript(RENDER_TRACKER_SCRIPT);
   await page.reload();
   await expect.poll(() => page.getByRole('article').count()).toBe(PRINTERS);
@@ -29,7 +29,7 @@ async function openCounted(): Promise<Page> {
   return page;
 }
 
-const execute = (command: CommandInput) => seedShop(journey().shop.url(2), [command]);
+const execute = (command: CommandInput) => seedShop(fixture().shop.url(2), [command]);
 
 describe('changing one of many printers', () => {
   it('re-renders only that printer for a note edit', async () => {
@@ -43,7 +43,7 @@ describe('changing one of many printers', () => {
     const page = await openCounted();
     await execute({ type: 'printer.maintain', id: 'P-7', on: true });
     await expectText(page.getByRole('article', { name: CHANGED, exact: true }), 'Maintenance');
-    const redraws = await takeRenders(page);
-    expect(new Set(redraws)).toEqual(new Set(['screen', CHANGED]));
+    const renders = await takeRenders(page);
+    expect(new Set(renders)).toEqual(new Set(['screen', CHANGED]));
   });
 });

@@ -2,12 +2,12 @@ import { describe, expect, inject, it } from 'vitest';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { button, dialogOf, fieldOf, waitForDetached, goTo, expectText } from '../support/pages.ts';
 
-const journey = setupE2e([], { workstations: 1 });
+const fixture = setupE2e([], { workstations: 1 });
 const isApp = inject('world') === 'desktop';
 
 describe('settings', () => {
   it('apply theme and language immediately and persist them', async () => {
-    const page = await journey().ui.open(1, { colorScheme: 'light' });
+    const page = await fixture().ui.open(1, { colorScheme: 'light' });
     await goTo(page, 'Settings');
     const theme = page.getByRole('radiogroup', { name: 'Theme' });
     await theme.getByRole('radio', { name: 'Dark' }).check();
@@ -31,7 +31,7 @@ describe('settings', () => {
   });
 
   it('remove and deselect an operator', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await button(page, 'Select operator').click();
     await page.getByRole('menuitem', { name: 'Add a name' }).click();
     const dialog = dialogOf(page, 'Select operator');
@@ -47,7 +47,7 @@ describe('settings', () => {
   });
 
   it(isApp ? 'show the desktop sections' : 'hide the desktop sections', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await goTo(page, 'Settings');
     await page.getByRole('region', { name: 'Appearance' }).waitFor();
     const desktopSections = page.getByRole('region', { name: /^(Notifications|Start|About PrintRaft)$/ });

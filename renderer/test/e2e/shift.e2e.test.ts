@@ -19,7 +19,7 @@ import {
   toastOf,
 } from '../support/pages.ts';
 
-const journey = setupE2e([
+const fixture = setupE2e([
   {
     type: 'spool.create',
     id: 'S-TEAL',
@@ -35,8 +35,8 @@ async function choose(page: Page, of: string, item: string): Promise<void> {
 }
 
 it('runs a full shift, from selecting an operator to reviewing and undoing activity', async () => {
-  const { ui: consoles } = journey();
-  const page = await consoles.open(1);
+  const { ui } = fixture();
+  const page = await ui.open(1);
 
   // Select an operator.
   await button(page, 'Select operator').click();
@@ -160,7 +160,7 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
   }
 
   // Search the same activity on another workstation.
-  const otherPage = await consoles.open(2);
+  const otherPage = await ui.open(2);
   await goTo(otherPage, 'Activity');
   await otherPage.getByRole('searchbox', { name: 'Search activity' }).fill('weighed');
   await expectText(otherPage.getByRole('main'), /Ada weighed spool S-TEAL/);
@@ -168,7 +168,7 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
 });
 
 it('starts and ends printer maintenance', async () => {
-  const page = await journey().ui.open(2);
+  const page = await fixture().ui.open(2);
   const card = printerOf(page, 'XL-1');
   await choose(page, 'XL-1', 'Start maintenance');
   await expectText(card, /Maintenance/);
@@ -179,7 +179,7 @@ it('starts and ends printer maintenance', async () => {
 });
 
 it('starts a job on an incompatible printer by overriding the warnings', async () => {
-  const page = await journey().ui.open(2);
+  const page = await fixture().ui.open(2);
   await goTo(page, 'Jobs');
   const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');
   await fill(dialog, { File: 'w.gcode', Material: 'PETG', 'Filament needed (g)': '1', ID: 'J-WIDE' });
@@ -199,7 +199,7 @@ it('starts a job on an incompatible printer by overriding the warnings', async (
 });
 
 it('reorders, holds and resumes queued jobs', async () => {
-  const page = await journey().ui.open(3);
+  const page = await fixture().ui.open(3);
   await goTo(page, 'Jobs');
   for (const id of ['J-A', 'J-B', 'J-C']) {
     const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');

@@ -15,7 +15,7 @@ import {
   toastsOf,
 } from '../support/pages.ts';
 
-const journey = setupE2e([
+const fixture = setupE2e([
   { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
   { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL', note: 'By the window' },
   {
@@ -42,7 +42,7 @@ async function openPalette(page: Page) {
 
 describe('command palette', () => {
   it("reveals a record hidden by the screen's filters", async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await goTo(page, 'Filament');
     await button(page, 'All spools').click();
     await page.getByRole('combobox', { name: 'Material' }).selectOption('PETG');
@@ -57,7 +57,7 @@ describe('command palette', () => {
   });
 
   it('finds a printer by its note and opens its page', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await printerOf(page, 'XL-1').waitFor();
     const palette = await openPalette(page);
     await page.keyboard.type('window');
@@ -70,7 +70,7 @@ describe('command palette', () => {
   });
 
   it('opens the new job form, and closes on Esc', async () => {
-    const page = await journey().ui.open(2);
+    const page = await fixture().ui.open(2);
     await printerOf(page, 'XL-1').waitFor();
     const palette = await openPalette(page);
     await page.keyboard.type('new j');
@@ -92,7 +92,7 @@ describe('command palette', () => {
 
 describe('single-key shortcuts', () => {
   it('navigate and open dialogs, except while typing or when disabled', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await printerOf(page, 'XL-1').waitFor();
     await page.keyboard.press('g');
     await page.keyboard.press('f');
@@ -140,7 +140,7 @@ describe('undo', () => {
   }
 
   it('shows a toast with a keyboard-accessible Undo button', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await goTo(page, 'Filament');
     await weigh(page, '78');
     const toasts = toastsOf(page);
@@ -161,7 +161,7 @@ describe('undo', () => {
   });
 
   it('Ctrl+Z undoes the latest change first, unless a field has the focus', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await goTo(page, 'Filament');
     await weigh(page, '700');
     await weigh(page, '600');
@@ -180,7 +180,7 @@ describe('undo', () => {
   });
 
   it('Ctrl+Z undoes the latest change even before its toast appears', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await goTo(page, 'Filament');
     await weigh(page, '500');
     await expectText(toastsOf(page), /500 g/);
@@ -199,11 +199,11 @@ describe('undo', () => {
 });
 
 describe('outage banner', () => {
-  afterEach(() => journey().shop.startAll());
+  afterEach(() => fixture().shop.startAll());
 
   it('names the missing workstations, gives advice and links to Shop', async () => {
-    const { shop, ui: consoles } = journey();
-    const page = await consoles.open(1);
+    const { shop, ui } = fixture();
+    const page = await ui.open(1);
     await printerOf(page, 'XL-1').waitFor();
     await Promise.all([shop.kill(2), shop.kill(3)]);
     const notice = noticeOf(page);

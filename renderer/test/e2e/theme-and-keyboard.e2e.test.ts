@@ -4,7 +4,7 @@ import { setupE2e } from '../support/e2e-fixture.ts';
 import { pressInMenu, tabTo, untilFocused } from '../support/keyboard.ts';
 import { button, dialogOf, fieldOf, waitForDetached, goTo, printerOf, expectText } from '../support/pages.ts';
 
-const journey = setupE2e(
+const fixture = setupE2e(
   [{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' }],
   { workstations: 1 },
 );
@@ -38,14 +38,14 @@ async function choose(page: Page, theme: string): Promise<void> {
 
 describe('theme', () => {
   it('follows the system by default', async () => {
-    const page = await journey().ui.open(1, { colorScheme: 'light' });
+    const page = await fixture().ui.open(1, { colorScheme: 'light' });
     expect(await isLight(page)).toBe(true);
     await page.emulateMedia({ colorScheme: 'dark' });
     expect(await isLight(page)).toBe(false);
   });
 
   it('keeps an explicit choice across system changes and reloads', async () => {
-    const page = await journey().ui.open(1, { colorScheme: 'light' });
+    const page = await fixture().ui.open(1, { colorScheme: 'light' });
     await choose(page, 'Dark');
     expect(await isLight(page)).toBe(false);
     await page.reload();
@@ -60,7 +60,7 @@ describe('theme', () => {
 
   it('renders every screen without errors in both themes', async () => {
     for (const colorScheme of ['light', 'dark'] as const) {
-      const page = await journey().ui.open(1, { colorScheme });
+      const page = await fixture().ui.open(1, { colorScheme });
       for (const screen of ['Filament', 'Jobs', 'Activity', 'Shop', 'Printers'] as const) {
         await goTo(page, screen);
         expect(await isLight(page)).toBe(colorScheme === 'light');
@@ -71,7 +71,7 @@ describe('theme', () => {
 
 describe('keyboard navigation', () => {
   it('adds a printer and restores the focus', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await tabTo(page, 'Add printer');
     await page.keyboard.press('Enter');
     const dialog = dialogOf(page, 'Add printer');
@@ -89,7 +89,7 @@ describe('keyboard navigation', () => {
   });
 
   it('opens a form from a menu and closes it with Esc', async () => {
-    const page = await journey().ui.open(1);
+    const page = await fixture().ui.open(1);
     await tabTo(page, 'More actions for MK4S-1');
     await page.keyboard.press('Enter');
     await untilFocused(page, 'New job');

@@ -126,13 +126,13 @@ describe.each(Object.entries(NAMINGS))('names: %s', (kind, name) => {
   ];
   const operators = JSON.stringify({ picked: name('operator', 80), known: [name('operator', 80)] });
 
-  const journey = setupE2e(records(name), {
+  const fixture = setupE2e(records(name), {
     names: { shop: name('shop', 60), workstation: (n) => name(`workstation${n}`, 60) },
   });
   let page: Page;
   const open = async (width: number, language: UiLanguage = 'en') => {
-    page = await journey().ui.open(1);
-    await journey().ui.resize(page, { width, height: 900 });
+    page = await fixture().ui.open(1);
+    await fixture().ui.resize(page, { width, height: 900 });
     if (language !== 'en') await switchLanguage(page, language);
   };
   afterEach(() => switchLanguage(page, 'en'));
@@ -213,7 +213,7 @@ describe.each(Object.entries(NAMINGS))('names: %s', (kind, name) => {
       .first()
       .waitFor();
     const done = await layoutIssues(page);
-    await Promise.all([2, 3].map((number) => journey().shop.kill(number)));
+    await Promise.all([2, 3].map((number) => fixture().shop.kill(number)));
     await noticeOf(page).waitFor({ timeout: 2 * UI_TIMEOUT_MS });
     const notice = await layoutIssues(page);
     await switchLanguage(page, 'de');

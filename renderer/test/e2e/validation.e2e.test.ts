@@ -18,7 +18,7 @@ import {
 } from '../support/pages.ts';
 import { fetchRecords } from '../support/rest-records.ts';
 
-const journey = setupE2e([
+const fixture = setupE2e([
   { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
   { type: 'filament.create', id: 'F-1', maker: 'eSun', material: 'PLA', colour: 'Red', hex: null },
   {
@@ -239,9 +239,9 @@ async function send(dialog: Locator, label: string, submit: string): Promise<voi
 
 describe.each(Object.entries(FORMS))('%s', (_title, form) => {
   it('shows errors on invalid fields, keeps the input and sends nothing', async () => {
-    const { shop, ui: consoles } = journey();
+    const { shop, ui } = fixture();
     const before = await fetchRecords(shop, 1);
-    const page = await consoles.open(1);
+    const page = await ui.open(1);
     const dialog = await form.open(page);
     const sent = await countSubmissions(dialog);
     await fill(dialog, form.good);
@@ -261,8 +261,8 @@ describe.each(Object.entries(FORMS))('%s', (_title, form) => {
 });
 
 it('renders markup in names as plain text', async () => {
-  const { ui: consoles } = journey();
-  const page = await consoles.open(2);
+  const { ui } = fixture();
+  const page = await ui.open(2);
   const dialog = await openByButton(page, 'Add printer', 'Add printer');
   const markup = '<img src=x onerror=alert(1)>';
   await fill(dialog, {

@@ -35,7 +35,7 @@ function activity(n: number): readonly CommandInput[] {
   ];
 }
 
-const journey = setupE2e([
+const fixture = setupE2e([
   ...numbers.map(
     (n) =>
       ({ type: 'printer.create', id: `Printer-${n + 1}`, maker: 'Prusa', model: 'MK4S', note: '' }) as const,
@@ -59,8 +59,8 @@ async function openWall(
   colorScheme: 'light' | 'dark',
   language: UiLanguage = 'en',
 ): Promise<void> {
-  page = await journey().ui.open(1, { colorScheme });
-  await journey().ui.resize(page, size);
+  page = await fixture().ui.open(1, { colorScheme });
+  await fixture().ui.resize(page, size);
   if (language !== 'en') await switchLanguage(page, language);
   await page.clock.install({ time: Date.now() + LATER_MS });
   await page.evaluate(() => (location.hash = '#/wall'));
@@ -178,7 +178,7 @@ describe('paginated wall', () => {
 });
 
 it('shows the read-only banner on the wall', async () => {
-  const { shop } = journey();
+  const { shop } = fixture();
   await openWall(TELEVISION, 'dark');
   await Promise.all([shop.kill(2), shop.kill(3)]);
   await page.getByRole('region', { name: 'Notice', exact: true }).waitFor();

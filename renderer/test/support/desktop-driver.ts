@@ -94,7 +94,7 @@ export function createDesktopDriver(appOf: (number: number) => RunningApp): UiDr
       await crashed;
       // The old connection cannot see the replacement page, and one made too early finds the crashed page.
       const reloaded = await until(
-        'the page is back',
+        'the page has reloaded',
         async () => {
           const before = await windows.get(appOf(number));
           windows.delete(appOf(number));

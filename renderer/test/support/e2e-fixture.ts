@@ -78,11 +78,7 @@ function registerFixture<C extends UiDriver>(
 /**
  * Closes the window and reopens it. The desktop app is restarted, because closing its window only hides it.
  */
-export async function closeAndReopen(
-  { shop, ui: consoles }: E2eContext,
-  number: number,
-  page: Page,
-): Promise<Page> {
+export async function closeAndReopen({ shop, ui }: E2eContext, number: number, page: Page): Promise<Page> {
   if (inject('world') === 'desktop') await shop.restart(number, 'SIGTERM');
-  return consoles.reopen(number, page);
+  return ui.reopen(number, page);
 }

@@ -35,7 +35,7 @@ export function sharedLocks(): () => PageLocks {
             name,
             (queues.get(name) ?? []).filter((other) => other !== waiter),
           );
-          reject(new DOMException('It took too long.', 'TimeoutError'));
+          reject(new DOMException('The lock request timed out.', 'TimeoutError'));
         });
       });
       return run(name, callback);

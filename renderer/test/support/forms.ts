@@ -100,7 +100,7 @@ export const formsOf = (decimal: DecimalSeparator): Readonly<Record<string, Form
       id: 'J-1',
       ...body,
     })),
-    'job.edit of what is over': form(endedJobEdit, ['file', 'note', 'customer'], (body) => ({
+    'job.edit of an ended job': form(endedJobEdit, ['file', 'note', 'customer'], (body) => ({
       type: 'job.edit',
       id: 'J-1',
       ...body,

@@ -15,16 +15,16 @@ export type PagePolicy = Readonly<{
 /** Reports the faults of all current and future pages. */
 export function watchPages(
   context: BrowserContext,
-  { allowsUrl: mayAsk, ignoredMessages: mayComplain, mayCrash }: PagePolicy,
+  { allowsUrl, ignoredMessages, mayCrash }: PagePolicy,
   report: FaultListener,
 ): void {
   /** Chromium reports CSP violations as console errors. */
   const isUnexpected = (message: ConsoleMessage) =>
-    ['error', 'warning'].includes(message.type()) && mayComplain?.test(message.text()) !== true;
+    ['error', 'warning'].includes(message.type()) && ignoredMessages?.test(message.text()) !== true;
 
   context.on('request', (request) => {
     const url = new URL(request.url());
-    if (url.protocol !== 'data:' && !mayAsk(url)) report(`requested ${request.url()}`);
+    if (url.protocol !== 'data:' && !allowsUrl(url)) report(`requested ${request.url()}`);
   });
   context.on('response', (response) => {
     if (response.status() >= 400) report(`${response.status()} for ${response.url()}`);
@@ -39,7 +39,7 @@ export function watchPages(
     pages.add(page);
     page.on('crash', () => mayCrash?.(page) !== true && report('the page crashed'));
     page.on('websocket', (socket) => {
-      if (!mayAsk(new URL(socket.url()))) report(`opened ${socket.url()}`);
+      if (!allowsUrl(new URL(socket.url()))) report(`opened ${socket.url()}`);
     });
   };
   for (const page of context.pages()) watchPage(page);

@@ -11,12 +11,8 @@ export const PRINTER_LABELS = ['Manufacturer', 'Model', 'Note'];
 export const printerFields = (model: string) => ({ Manufacturer: 'Prusa', Model: model, Note: 'New' });
 
 /** Opens and fills the form on the given workstation. */
-export async function fillPrinterForm(
-  { ui: consoles }: E2eContext,
-  number: number,
-  model: string,
-): Promise<Locator> {
-  const page = await consoles.open(number);
+export async function fillPrinterForm({ ui }: E2eContext, number: number, model: string): Promise<Locator> {
+  const page = await ui.open(number);
   const dialog = await openByButton(page, 'Add printer', 'Add printer');
   await fill(dialog, printerFields(model));
   return dialog;

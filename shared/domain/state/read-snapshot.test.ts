@@ -21,13 +21,13 @@ it('keeps each snapshot unchanged as the shop changes', () => {
   fc.assert(
     fc.property(commandLogs, (log) => {
       const shop = new Tables();
-      const snapshots: { still: State; was: string }[] = [];
+      const snapshots: { snapshot: State; was: string }[] = [];
       for (const [n, command] of log.entries()) {
-        if (n % 5 === 0) snapshots.push({ still: shop.still(), was: serialise(shop) });
+        if (n % 5 === 0) snapshots.push({ snapshot: shop.readSnapshot(), was: serialise(shop) });
         const { changes, filings } = apply(shop, command, metaOf(n + 1));
         shop.commit(changes, filings);
       }
-      for (const { still: snapshot, was } of snapshots) expect(serialise(snapshot)).toBe(was);
+      for (const { snapshot, was } of snapshots) expect(serialise(snapshot)).toBe(was);
     }),
     { numRuns: fuzzRuns(50) },
   );
@@ -35,7 +35,7 @@ it('keeps each snapshot unchanged as the shop changes', () => {
 
 it('visits each record once despite writes during iteration', () => {
   const fixture = new ShopFixture().do(spool('S1'), job('A'), job('B'), job('C'));
-  const snapshot = fixture.still();
+  const snapshot = fixture.readSnapshot();
   const visited: string[] = [];
   for (const { id, note } of snapshot.jobs.values()) {
     if (visited.length === 0)
@@ -47,7 +47,7 @@ it('visits each record once despite writes during iteration', () => {
 
 it('stops tracking changes after end()', () => {
   const fixture = new ShopFixture().do(spool('S1'), job('A'));
-  const snapshot = fixture.still();
+  const snapshot = fixture.readSnapshot();
   snapshot.end();
   fixture.do({ type: 'job.edit', id: 'A', note: 'new' });
   expect(snapshot.jobs.get('A')).toBe(fixture.jobs.get('A'));
@@ -55,7 +55,7 @@ it('stops tracking changes after end()', () => {
 
 it('preserves free totals when a reservation moves in the live shop', () => {
   const shop = new ShopFixture().do(printer('P1'), spool('S1'), job('BIG', { copies: 5 }));
-  const [snapshot, overlay] = [shop.still(), new ShopOverlay(shop.still())];
+  const [snapshot, overlay] = [shop.readSnapshot(), new ShopOverlay(shop.readSnapshot())];
   // A reservation of 500 g out of 1,000 g moves from the material to the spool.
   shop.do({ type: 'job.edit', id: 'BIG', spool: 'S1' });
   expect(snapshot.index.free.of('PLA', null)).toBe(1_000_000);

@@ -57,7 +57,7 @@ export class Tables extends ShopTables implements State {
     return this.#index;
   }
 
-  still(): ReadSnapshot {
+  readSnapshot(): ReadSnapshot {
     const snapshot = new ReadSnapshot(this, () => void this.#snapshots.delete(reference));
     const reference = new WeakRef(snapshot);
     this.#snapshots.add(reference);

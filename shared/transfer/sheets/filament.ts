@@ -18,22 +18,22 @@ export const filamentSheet: Sheet = {
     const filament = id === undefined ? undefined : filaments.get(id);
     if (filament === undefined) {
       const after = (id: string) => (retired === true ? [{ type: 'filament.retire', id } as const] : []);
-      return { flaws: [], create: { ...given, type: 'filament.create' }, after };
+      return { issues: [], create: { ...given, type: 'filament.create' }, after };
     }
     const edit = planEdit('filament.edit', given, filament);
-    const flaws: RowIssue[] = [...edit.flaws];
+    const issues: RowIssue[] = [...edit.issues];
     if (material !== undefined && MaterialName.safeParse(material).data !== filament.material)
-      flaws.push({
+      issues.push({
         field: 'material',
         ...fileMessage('materialStays', { material: filament.material }),
       });
     return {
-      flaws,
+      issues,
       create: null,
       // Edit while the filament is retired, when its name cannot conflict.
       after: (id) => [
         ...(retired === true && !filament.retired ? [{ type: 'filament.retire', id } as const] : []),
-        ...edit.asks,
+        ...edit.commands,
         ...(retired === false && filament.retired ? [{ type: 'filament.restore', id } as const] : []),
       ],
     };

@@ -39,16 +39,16 @@ function replaceRetiredSpool(row: Partial<Job>, { spools, filaments }: State) {
 
 function planNew(given: Partial<Job>): RowPlan {
   const { copies = 1, done = 0, status = 'Queued', held } = given;
-  const flaws: RowIssue[] = [];
+  const issues: RowIssue[] = [];
   if (isFinished({ status })) {
     const leave = { field: 'status', ...fileMessage('jobOver', { status }) };
-    return { flaws, leave, create: null, after: () => [] };
+    return { issues, leave, create: null, after: () => [] };
   }
   if (done < 0 || (done > 0 && done >= copies))
-    flaws.push({ field: 'done', ...fileMessage('noneLeft', { done, copies }) });
+    issues.push({ field: 'done', ...fileMessage('noneLeft', { done, copies }) });
   const after = (id: string): UnvalidatedCommand[] => (held === true ? [{ type: 'job.hold', id, held }] : []);
   const remaining = done === 0 ? given.copies : copies - done;
-  return { flaws, create: { ...given, type: 'job.create', copies: remaining }, after };
+  return { issues, create: { ...given, type: 'job.create', copies: remaining }, after };
 }
 
 /** The Copies printing, Failed prints, Created and Completed columns are export-only. */
@@ -68,12 +68,12 @@ export const jobSheet: Sheet = {
     // A repeated import: the job already has the replacement.
     const isReplaced = replacement !== null && isSameSource(job, { ...job, ...replacement.source });
     const edit = planEdit('job.edit', isReplaced ? { ...row, ...replacement.source } : row, job);
-    const flaws: RowIssue[] = [...edit.flaws];
+    const issues: RowIssue[] = [...edit.issues];
     if (row.status !== undefined && isFinished({ status: row.status }) && !isFinished(job))
-      flaws.push({ field: 'status', ...fileMessage('notByFile') });
+      issues.push({ field: 'status', ...fileMessage('notByFile') });
     const { held } = row;
     const hold = (id: string): UnvalidatedCommand[] =>
       held === undefined || held === job.held ? [] : [{ type: 'job.hold', id, held }];
-    return { flaws, create: null, after: (id) => [...edit.asks, ...hold(id)] };
+    return { issues, create: null, after: (id) => [...edit.commands, ...hold(id)] };
   },
 };

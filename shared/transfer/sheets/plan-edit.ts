@@ -18,22 +18,25 @@ export function planEdit(
   type: CommandType,
   given: Fields,
   record: Readonly<{ id: string }>,
-): Readonly<{ asks: readonly UnvalidatedCommand[]; flaws: readonly RowIssue[] }> {
+): Readonly<{ commands: readonly UnvalidatedCommand[]; issues: readonly RowIssue[] }> {
   const { id, ...current }: Fields & Readonly<{ id: string }> = record;
   const { shape } = Commands[type];
   const differs = ([name, value]: readonly [string, unknown]) =>
     name !== 'id' && value !== undefined && Object.hasOwn(shape, name) && !isSameValue(value, current[name]);
   const changed = Object.entries(given).filter(differs);
-  if (changed.length === 0) return { asks: [], flaws: [] };
+  if (changed.length === 0) return { commands: [], issues: [] };
   const parsed = Commands[type].safeParse({ id, ...Object.fromEntries(changed) });
   if (!parsed.success) {
-    const flaws = parsed.error.issues.map((issue) => ({
+    const issues = parsed.error.issues.map((issue) => ({
       field: String(issue.path[0] ?? ''),
       ...zodIssueMessage(issue),
     }));
-    return { asks: [], flaws };
+    return { commands: [], issues };
   }
   // Normalisation may have removed a difference, such as `pla` versus `PLA`.
   const remaining = Object.entries(parsed.data).filter(differs);
-  return { asks: remaining.length === 0 ? [] : [{ ...Object.fromEntries(remaining), type, id }], flaws: [] };
+  return {
+    commands: remaining.length === 0 ? [] : [{ ...Object.fromEntries(remaining), type, id }],
+    issues: [],
+  };
 }

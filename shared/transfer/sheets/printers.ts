@@ -57,15 +57,15 @@ export const printerSheet: Sheet = {
       return commands;
     };
     if (printer === undefined)
-      return { flaws: [], create: { ...given, type: 'printer.create' }, after: stateCommands };
+      return { issues: [], create: { ...given, type: 'printer.create' }, after: stateCommands };
     const edit = planEdit('printer.edit', given, printer);
     const shouldRestore = retired === false && printer.retired;
     return {
-      flaws: edit.flaws,
+      issues: edit.issues,
       create: null,
       after: (id) => [
         ...(shouldRestore ? [{ type: 'printer.restore', id } as const] : []),
-        ...edit.asks,
+        ...edit.commands,
         ...stateCommands(id),
       ],
     };

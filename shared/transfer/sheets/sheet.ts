@@ -15,7 +15,7 @@ export type RowIssue = Readonly<{ field: string | null }> & FileMessage;
 
 /** The commands that make a record match its row. */
 export type RowPlan = Readonly<{
-  flaws: readonly RowIssue[];
+  issues: readonly RowIssue[];
   /** If set, the row is skipped with this warning. */
   leave?: RowIssue;
   /** Describes how the imported record differs from the row. */

@@ -37,7 +37,7 @@ function productIssues({ maker, material, colour }: Given, filament: Filament): 
 type Position = Readonly<{ printer: string | null; slot: number | null; location: string }>;
 
 /** The spool's target position, or null if the row does not specify one. */
-function targetPosition(row: Given, spool: Spool | null, flaws: RowIssue[]): Position | null {
+function targetPosition(row: Given, spool: Spool | null, issues: RowIssue[]): Position | null {
   const { printer = spool?.printer ?? null, slot = null } = row;
   if (row.retired === true) {
     const location = row.location ?? '';
@@ -45,11 +45,11 @@ function targetPosition(row: Given, spool: Spool | null, flaws: RowIssue[]): Pos
   }
   if (row.printer === undefined && row.slot === undefined && row.location === undefined) return null;
   if (printer === null) {
-    if (slot !== null) flaws.push({ field: 'slot', ...fileMessage('slotAlone') });
+    if (slot !== null) issues.push({ field: 'slot', ...fileMessage('slotAlone') });
     return { printer, slot: null, location: row.location ?? spool?.location ?? '' };
   }
   if ((row.location ?? '') !== '')
-    flaws.push({ field: 'location', ...fileMessage('inPrinter', { printer }) });
+    issues.push({ field: 'location', ...fileMessage('inPrinter', { printer }) });
   const defaultSlot = printer === spool?.printer ? spool.slot : 1;
   return { printer, slot: slot ?? defaultSlot, location: '' };
 }
@@ -63,14 +63,14 @@ function planNew(row: Given, { filaments }: State): RowPlan {
   const { maker, material, colour, retired = false } = row;
   const existing = row.filament === undefined ? undefined : filaments.get(row.filament);
   const totalMg = row.totalMg ?? existing?.netMg ?? undefined;
-  const flaws: RowIssue[] = [
+  const issues: RowIssue[] = [
     ...(existing ? productIssues(row, existing) : []),
     ...weightIssues(row, totalMg),
   ];
   if (row.filament === undefined)
     for (const field of ['material', 'colour'] as const)
-      if (row[field] === undefined) flaws.push({ field, ...fileMessage('missing') });
-  const position = targetPosition(row, null, flaws);
+      if (row[field] === undefined) issues.push({ field, ...fileMessage('missing') });
+  const position = targetPosition(row, null, issues);
   // Creating a spool needs an active filament. For a retired spool, restore its retired filament temporarily.
   const restoreTemporarily = retired && existing?.retired === true;
   const create: UnvalidatedCommand = {
@@ -82,7 +82,7 @@ function planNew(row: Given, { filaments }: State): RowPlan {
     location: position?.location ?? row.location,
   };
   return {
-    flaws,
+    issues,
     before: restoreTemporarily ? [{ type: 'filament.restore', id: existing.id }] : [],
     create,
     after: (id) => [
@@ -97,14 +97,14 @@ function planNew(row: Given, { filaments }: State): RowPlan {
 function planExisting(row: Given, spool: Spool, { filaments }: State): RowPlan {
   const filament = filaments.get(spool.filament);
   const edit = planEdit('spool.edit', row, spool);
-  const flaws: RowIssue[] = [...edit.flaws, ...weightIssues(row, spool.totalMg)];
+  const issues: RowIssue[] = [...edit.issues, ...weightIssues(row, spool.totalMg)];
   if (row.filament !== undefined && row.filament !== spool.filament)
-    flaws.push({ field: 'filament', ...fileMessage('filamentStays', { filament: spool.filament }) });
-  else if (filament !== undefined) flaws.push(...productIssues(row, filament));
+    issues.push({ field: 'filament', ...fileMessage('filamentStays', { filament: spool.filament }) });
+  else if (filament !== undefined) issues.push(...productIssues(row, filament));
   if (row.totalMg !== undefined && row.totalMg !== spool.totalMg)
-    flaws.push({ field: 'totalMg', ...fileMessage('totalStays') });
+    issues.push({ field: 'totalMg', ...fileMessage('totalStays') });
   const { remainingMg, retired } = row;
-  const position = targetPosition(row, spool, flaws);
+  const position = targetPosition(row, spool, issues);
   const moves =
     position !== null &&
     (position.printer !== spool.printer ||
@@ -115,12 +115,12 @@ function planExisting(row: Given, spool: Spool, { filaments }: State): RowPlan {
   const unloadFirst =
     moves && (position.printer === null || (spool.printer !== null && spool.printingMg === 0));
   return {
-    flaws,
+    issues,
     create: null,
     after: (id) => {
       const commands: UnvalidatedCommand[] = [];
       if (retired === false && spool.retired) commands.push({ type: 'spool.restore', id });
-      commands.push(...edit.asks);
+      commands.push(...edit.commands);
       if (remainingMg !== undefined && remainingMg !== spool.remainingMg)
         commands.push({ type: 'spool.weigh', id, remainingMg });
       if (unloadFirst) commands.push({ type: 'spool.move', id, location: position.location });

@@ -16,13 +16,13 @@ const DESKTOP_INFO: DesktopStatus = {
 };
 
 export async function fakeDesktop(page: Page): Promise<void> {
-  await page.addInitScript(installFakeBridge, { name: BRIDGE, told: DESKTOP_INFO });
+  await page.addInitScript(installFakeBridge, { name: BRIDGE, status: DESKTOP_INFO });
 }
 
 /**
  * Forwards messages like the preload script. Must be self-contained because it is serialised into the page.
  */
-function installFakeBridge({ name, told }: Readonly<{ name: string; told: DesktopStatus }>): void {
+function installFakeBridge({ name, status }: Readonly<{ name: string; status: DesktopStatus }>): void {
   const socket = new WebSocket(`ws://${location.host}/console`);
   const opened = new Promise((resolve) => {
     socket.onopen = resolve;
@@ -36,7 +36,7 @@ function installFakeBridge({ name, told }: Readonly<{ name: string; told: Deskto
     send(text) {
       const [, id] = /^\{"id":(\d+),"request":"desktop"/.exec(text) ?? [];
       // Use the browser's languages as the system languages.
-      const result: DesktopStatus = { ...told, languages: [...navigator.languages] };
+      const result: DesktopStatus = { ...status, languages: [...navigator.languages] };
       if (id === undefined) void opened.then(() => socket.send(text));
       else queueMicrotask(() => listener(JSON.stringify({ id: Number(id), result })));
     },

@@ -155,11 +155,11 @@ describe('large archive', () => {
   const createLargeArchive = () => {
     const fixture = new JobFixture();
     const rare = (n: number) => (n === 50 ? 'rare' : '');
-    const filings = Array.from({ length: LENGTH }, (_, n) => ({
+    const appends = Array.from({ length: LENGTH }, (_, n) => ({
       archive: 'jobs' as const,
       entity: job(`J${n}`, { status: 'Done', completedAt: n, customer: rare(n) }),
     }));
-    fixture.tables.commit([], filings);
+    fixture.tables.commit([], appends);
     return fixture;
   };
 
@@ -188,7 +188,7 @@ describe('large archive', () => {
   it('returns smaller pages for large records', async () => {
     const fixture = new JobFixture();
     const file = 'x'.repeat(1_000);
-    const filings = Array.from({ length: 1_500 }, (_, n) => ({
+    const appends = Array.from({ length: 1_500 }, (_, n) => ({
       archive: 'activity' as const,
       entity: {
         ...{
@@ -206,7 +206,7 @@ describe('large archive', () => {
         })),
       },
     }));
-    fixture.tables.commit([], filings);
+    fixture.tables.commit([], appends);
     const text = await readPage(fixture.tables, 1, 'activity', { limit: 500 });
     expect(text.length).toBeLessThan(1_100_000);
     expect((JSON.parse(text) as Page).next).not.toBeNull();

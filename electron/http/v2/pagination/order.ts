@@ -14,7 +14,7 @@ export type Stage<E> = Readonly<{
   /** The sort key that a cursor stores for the last record returned. */
   cursorKey: (record: E) => unknown;
   /** Returns a predicate for the records after a cursor key. Throws `HttpError` if the key is invalid. */
-  follows: (cursorKey: unknown) => (record: E) => boolean;
+  afterCursor: (cursorKey: unknown) => (record: E) => boolean;
   /** The order can change between pages. The next stage returns any records that moved past the cursor. */
   reorderable?: true;
   /** Includes only the ID groups that changed during the previous stage. */
@@ -35,7 +35,7 @@ function stage<E, K>({ name, includes, key, schema, compare }: StageSpec<E, K>):
     includes,
     compare: (a, b) => compare(key(a), key(b)),
     cursorKey: key,
-    follows: (cursorKey) => {
+    afterCursor: (cursorKey) => {
       const parsed = schema.safeParse(cursorKey);
       if (!parsed.success) throw badCursor();
       return (record) => compare(key(record), parsed.data) > 0;

@@ -33,7 +33,7 @@ export async function scanTable<E extends Row>(
     if (stage.again && rescanGroups.length === 0) continue;
     const groups = new Set(rescanGroups);
     const includes = (row: E) => stage.includes(row) && (!stage.again || groups.has(groupOf(row.id)));
-    const follows = cursor?.after === undefined ? () => true : stage.follows(cursor.after);
+    const follows = cursor?.after === undefined ? () => true : stage.afterCursor(cursor.after);
     const isNext = (row: E) => includes(row) && follows(row) && matches(row);
     const found = await selectFirst(rows, isNext, stage.compare, page.remaining + 1);
     const added = await page.addAll(found.slice(0, page.remaining));
@@ -41,7 +41,7 @@ export async function scanTable<E extends Row>(
     const lastKey = last === undefined ? cursor?.after : stage.cursorKey(last);
     const passed = stage.reorderable ? new GroupChecksums(cursor?.passed) : null;
     if (found.length > added) {
-      const isAfterPage = lastKey === undefined ? () => true : stage.follows(lastKey);
+      const isAfterPage = lastKey === undefined ? () => true : stage.afterCursor(lastKey);
       if (passed !== null)
         await addTo(passed, rows, (row) => includes(row) && follows(row) && !isAfterPage(row));
       return {

@@ -86,13 +86,13 @@ export class TestShop {
     };
   }
 
-  joinerContext(claim: JoinCredential, overrides: Partial<JoinerContext> = {}): JoinerContext {
+  joinerContext(credential: JoinCredential, overrides: Partial<JoinerContext> = {}): JoinerContext {
     return {
       node: 'n-1',
       name: 'Laser-PC',
       addresses: [{ host: '192.168.1.7', port: 7100 }],
       keys: { newcomer: this.joiner.key, member: this.memberKey },
-      claim,
+      credential,
       nonce: nonce(),
       opening: nonce(),
       ...overrides,

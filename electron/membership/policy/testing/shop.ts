@@ -23,7 +23,7 @@ export function member(id: string, facts: MemberOverrides = {}): MemberState {
     readsVersion: true,
     damaged: false,
     failureDomain: null,
-    mains: null,
+    onMainsPower: null,
     presence: 0.3,
     ...facts,
   };

@@ -24,7 +24,7 @@ const TIMING = {
   electionTicks: 5,
   heartbeatTicks: 1,
   learnerHeartbeatTicks: 3,
-  restHeartbeatTicks: 10,
+  idleHeartbeatTicks: 10,
   disconnectTicks: 1,
 };
 const SIZES = {
@@ -73,7 +73,7 @@ export class Shop {
   /** The leader, if it can reach a quorum and has committed in its term. */
   get writer(): ShopMachine | null {
     const leader = this.machines.find((machine) => {
-      const { view, leads } = machine.node;
+      const { view, isLeader: leads } = machine.node;
       const reachable = new Set([machine.id, ...this.connected(machine)]);
       return (
         machine.isOn &&
@@ -175,7 +175,7 @@ export class Shop {
       stalled: () => false,
       reconfigure: (change) => void this.cluster.reconfigure(node.id, change),
       transferLeadership: (to) => this.cluster.transfer(node.id, to),
-      versions: () => ({ inForce: RULES_VERSION, known: new Map(), age: 0 }),
+      versions: () => ({ activeVersion: RULES_VERSION, known: new Map(), age: 0 }),
       upgrade: () => undefined,
       sample: (online) => this.#append(own(), { type: 'roster.sample', online }),
       now: () => this.now,

@@ -12,7 +12,7 @@ export function formatNode(node: SimNode): string {
   const { id, view, up, disk } = node;
   if (!up) return `${id} is off`;
   const roleText = view.leader === null || view.leader === id ? view.role : `${view.role} of ${view.leader}`;
-  const flags = [...(view.damaged ? ['damaged'] : []), ...(disk.hangs ? ['disk hangs'] : [])];
+  const flags = [...(view.damaged ? ['damaged'] : []), ...(disk.isStalled ? ['disk hangs'] : [])];
   return [
     `${id} ${roleText}`,
     `term ${view.term}`,

@@ -58,7 +58,7 @@ export class ScenarioWorld {
       ...this.#settings,
       disks: this.#disks,
       // Always use the shortest timeout, so that the scenario controls the timing.
-      draw: () => 0,
+      timeoutRandom: () => 0,
       observe: (node, effect) => {
         const line = formatEffect(node, effect, (ref) => this.#requestLabels.get(ref) ?? `question ${ref}`);
         if (line !== null) this.lines.push(line);

@@ -83,7 +83,7 @@ export class Workload {
         await storage.close();
         await this.#track({ kind: 'forget' }, () => quarantineData(this.#directory, errorDetail('diverged')));
         this.#storage = await openStorage(this.#directory, OPTIONS);
-        await this.#track({ kind: 'healed' }, () => this.#opened.healed());
+        await this.#track({ kind: 'healed' }, () => this.#opened.clearDamageMarker());
         return;
       }
     }

@@ -39,13 +39,13 @@ function useCommonValue(ids: readonly string[], field: (spool: Spool) => string)
 
 /** Moves the spools to one shelf location, unloading any that are in printers. */
 export function MoveSpools({ ids }: BulkProps) {
-  const words = useTranslator();
-  const { t, number } = words;
+  const translator = useTranslator();
+  const { t, number } = translator;
   const location = useCommonValue(ids, (record) => record.location);
   return (
     <CommandForm
       title={t('filament.many.moveTitle', { count: ids.length, spools: number(ids.length) })}
-      description={t('filament.many.together', { which: formatSpoolIds(words, ids) })}
+      description={t('filament.many.together', { which: formatSpoolIds(translator, ids) })}
       submit={t('filament.many.moveSubmit')}
       schema={moveSchema}
       defaults={{ location }}
@@ -59,15 +59,15 @@ export function MoveSpools({ ids }: BulkProps) {
 }
 
 export function EditSpools({ ids }: BulkProps) {
-  const words = useTranslator();
-  const { t, number } = words;
+  const translator = useTranslator();
+  const { t, number } = translator;
   const note = useCommonValue(ids, (record) => record.note);
   const lot = useCommonValue(ids, (record) => record.lot);
   const hint = t('filament.many.keeps');
   return (
     <CommandForm
       title={t('filament.many.editTitle', { count: ids.length, spools: number(ids.length) })}
-      description={t('filament.many.together', { which: formatSpoolIds(words, ids) })}
+      description={t('filament.many.together', { which: formatSpoolIds(translator, ids) })}
       submit={t('filament.many.save')}
       schema={editSchema}
       defaults={{ note, lot, openedNow: '', driedNow: '' }}
@@ -94,13 +94,13 @@ export function EditSpools({ ids }: BulkProps) {
 }
 
 export function RetireSpools({ ids }: BulkProps) {
-  const words = useTranslator();
-  const { t, number } = words;
+  const translator = useTranslator();
+  const { t, number } = translator;
   const countParams = { count: ids.length, spools: number(ids.length) };
   return (
     <ConfirmForm
       title={t('filament.many.retireTitle', countParams)}
-      description={t('filament.many.retireText', { which: formatSpoolIds(words, ids) })}
+      description={t('filament.many.retireText', { which: formatSpoolIds(translator, ids) })}
       submit={t('filament.many.retireSubmit', countParams)}
       command={batchFor(ids, (id) => ({ type: 'spool.retire', id }))}
     />

@@ -33,15 +33,17 @@ export type WeighingController = Readonly<{
  * periods and reloads.
  */
 export function useWeighing(ids: readonly string[]): WeighingController {
-  const commander = useCommandClient();
-  const words = useTranslator();
-  const { t } = words;
+  const commandClient = useCommandClient();
+  const translator = useTranslator();
+  const { t } = translator;
   const { spoolWeight } = useSchemas();
   const [{ dialog, draft }] = useState(() => useUiStore.getState());
   const [weighing, setWeighing] = useState(() => fromDraftValues(draft?.values ?? {}));
   const [unconfirmed, setUnconfirmed] = useState<UnconfirmedCommand | null>(draft?.doubt ?? null);
   const [busy, setBusy] = useState(false);
-  const [errorMessage, setErrorMessage] = useState<string | null>(() => formatDraftWarning(words, draft));
+  const [errorMessage, setErrorMessage] = useState<string | null>(() =>
+    formatDraftWarning(translator, draft),
+  );
   const [saved, setSaved] = useState('');
 
   const update = (next: Weighing, nextUnconfirmed: UnconfirmedCommand | null = null) => {
@@ -60,17 +62,17 @@ export function useWeighing(ids: readonly string[]): WeighingController {
     setErrorMessage(null);
     saveDraft({ values: toDraftValues(weighing), doubt: attempt });
     const notify = createShopNotifier();
-    const outcome = await commander.send(attempt.command, attempt.key);
+    const outcome = await commandClient.send(attempt.command, attempt.key);
     setBusy(false);
     const isOpen = useUiStore.getState().dialog === dialog;
     if (outcome.kind === 'accepted') {
       if (!isOpen) return;
       const left = useReplica.getState().tables.spools.get(id)?.remainingMg ?? 0;
-      setSaved(t('filament.weighing.saved', { id, left: words.grams(left) }));
+      setSaved(t('filament.weighing.saved', { id, left: translator.grams(left) }));
       update(goToSpool(weighing, weighing.at + 1, weighing.weighed + 1));
       return;
     }
-    const text = formatOutcome(words, outcome);
+    const text = formatOutcome(translator, outcome);
     const nextUnconfirmed = outcome.kind === 'unknown' ? attempt : null;
     if (!isOpen) {
       notify('page', { text: `${t('filament.spool.weighIt', { id })}: ${text}`, doubt: nextUnconfirmed });
@@ -91,7 +93,7 @@ export function useWeighing(ids: readonly string[]): WeighingController {
     if (mg === undefined) {
       const label = t(weighing.withReel ? 'filament.weighing.gross' : 'filament.weighing.net');
       const [issue] = error.issues;
-      setErrorMessage(issue ? formatIssue(words, issue, label, 'remainingMg') : null);
+      setErrorMessage(issue ? formatIssue(translator, issue, label, 'remainingMg') : null);
       return;
     }
     const weight = weighing.withReel ? { grossMg: mg } : { remainingMg: mg };

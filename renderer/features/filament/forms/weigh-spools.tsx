@@ -16,11 +16,11 @@ import type { WeighingController } from './use-weighing.ts';
 
 /** Weighs spools one by one; Enter saves and advances. Each weight is a separate command. */
 export function WeighSpools({ ids }: Readonly<{ ids: readonly string[] }>) {
-  const words = useTranslator();
-  const { t, number } = words;
+  const translator = useTranslator();
+  const { t, number } = translator;
   const controller = useWeighing(ids);
   const close = () => {
-    const outcome = formatOutcome(words, { kind: 'unknown' });
+    const outcome = formatOutcome(translator, { kind: 'unknown' });
     // A command in flight reports its own outcome.
     closeForm(
       controller.busy ? null : controller.unconfirmed,

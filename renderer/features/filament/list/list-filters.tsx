@@ -12,7 +12,7 @@ export function ListFilters({ shown }: Readonly<{ shown: number }>) {
   const { t, number } = useTranslator();
   const all = useReplica(({ tables }) => tables.spools.size);
   const filaments = useReplica(({ tables }) => tables.filaments);
-  const { material, place, little } = useSpoolList((list) => list.filter);
+  const { material, place, lowStock } = useSpoolList((list) => list.filter);
   const order = useSpoolList((list) => list.order);
   const materials = materialsOf(filaments);
   const count = { count: shown, shown: number(shown), all: number(all) };
@@ -64,8 +64,8 @@ export function ListFilters({ shown }: Readonly<{ shown: number }>) {
       </span>
       <CheckBox
         label={t('filament.list.little')}
-        checked={little}
-        onChange={(chosen) => setListFilter({ little: chosen })}
+        checked={lowStock}
+        onChange={(chosen) => setListFilter({ lowStock: chosen })}
       />
       <p role="status" className="muted list-count">
         {t(shown === all ? 'filament.list.shown' : 'filament.list.part', count)}

@@ -23,8 +23,8 @@ export const ListRow = memo(function ListRow({
   choose,
   ...position
 }: ListRowProps & RowPosition) {
-  const words = useTranslator();
-  const { t, roughly } = words;
+  const translator = useTranslator();
+  const { t, roughly } = translator;
   const { id, retired, lot, note, openedAt, driedAt } = spool;
   const selected = useSpoolList(({ selection }) => selection.ids.has(id));
   return (
@@ -59,11 +59,11 @@ export const ListRow = memo(function ListRow({
         {roughly(Math.max(0, freeMg(spool)))}
       </td>
       <td role="cell" className="list-place">
-        {retired ? <StatusBadge state="retired" /> : formatSpoolLocation(words, spool)}
+        {retired ? <StatusBadge state="retired" /> : formatSpoolLocation(translator, spool)}
       </td>
       <OptionalCell name="lot" text={lot} />
-      <OptionalCell name="opened" text={openedAt === null ? '' : words.day(openedAt)} />
-      <OptionalCell name="dried" text={driedAt === null ? '' : words.day(driedAt)} />
+      <OptionalCell name="opened" text={openedAt === null ? '' : translator.day(openedAt)} />
+      <OptionalCell name="dried" text={driedAt === null ? '' : translator.day(driedAt)} />
       <td role="cell" className="list-note">
         {note !== '' && (
           <p className="truncate" title={note}>

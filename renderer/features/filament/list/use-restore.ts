@@ -13,26 +13,26 @@ export const RESTORE_SCOPE = 'spools';
 
 /** Restores retired spools atomically. Returns `[busy, restore]`. */
 export function useRestore(): readonly [boolean, (ids: readonly string[]) => void] {
-  const commander = useCommandClient();
-  const words = useTranslator();
+  const commandClient = useCommandClient();
+  const translator = useTranslator();
   const [busy, setBusy] = useState(false);
   const restore = async (ids: readonly string[]) => {
     const attempt = { key: newKey(), command: batchFor(ids, (id) => ({ type: 'spool.restore', id })) };
     setBusy(true);
     dismissNotice(RESTORE_SCOPE);
     const notify = createShopNotifier();
-    const outcome = await commander.send(attempt.command, attempt.key);
+    const outcome = await commandClient.send(attempt.command, attempt.key);
     setBusy(false);
     if (outcome.kind === 'accepted') return;
     const { refusal } = outcome.kind === 'refused' ? outcome : { refusal: null };
     const text =
       // The refusal may only name a retired filament, so add the spool's id.
       refusal?.code === 'inBatch'
-        ? words.t('filament.many.refusedFor', {
+        ? translator.t('filament.many.refusedFor', {
             id: ids[refusal.params.at] ?? '',
-            why: formatRefusal(words, refusal.params.refusal),
+            why: formatRefusal(translator, refusal.params.refusal),
           })
-        : formatOutcome(words, outcome);
+        : formatOutcome(translator, outcome);
     notify(RESTORE_SCOPE, { text, doubt: outcome.kind === 'unknown' ? attempt : null });
   };
   return [busy, (ids) => void restore(ids)];

@@ -12,21 +12,21 @@ const PROGRESS_DELAY_MS = 1_000;
 
 /** Archived jobs that match the query, newest first, shown as they are found. */
 export function ArchiveSearchResults({ query }: Readonly<{ query: HistoryQuery }>) {
-  const words = useTranslator();
-  const { t } = words;
-  const { more, ...view } = useHistorySearch(query);
-  const { found, looking, failed, looked } = view;
-  const isSlow = useIsSlow(looking);
-  const isComplete = looked !== null && looked.through === looked.of;
+  const translator = useTranslator();
+  const { t } = translator;
+  const { loadMore, ...view } = useHistorySearch(query);
+  const { found, searching, failed, progress } = view;
+  const isSlow = useIsSlow(searching);
+  const isComplete = progress !== null && progress.scanned === progress.total;
   return (
     <ArchiveSection
       jobs={found}
-      summary={formatSummary(words, view)}
-      progress={looking && isSlow ? formatProgress(words, view) : ''}
+      summary={formatSummary(translator, view)}
+      progress={searching && isSlow ? formatProgress(translator, view) : ''}
     >
-      {!looking && !isComplete && (
+      {!searching && !isComplete && (
         <div className="read-on">
-          <button type="button" className="button" onClick={more}>
+          <button type="button" className="button" onClick={loadMore}>
             {failed ? <RefreshCw aria-hidden size={15} /> : <ArrowDown aria-hidden size={15} />}
             {failed ? t('jobs.history.tryAgain') : t('jobs.history.more')}
           </button>
@@ -39,20 +39,20 @@ export function ArchiveSearchResults({ query }: Readonly<{ query: HistoryQuery }
 /** Summarises the result. Empty while searching. */
 function formatSummary(
   { t, number }: Translator,
-  { found, looking, failed, looked }: HistorySearchState,
+  { found, searching, failed, progress }: HistorySearchState,
 ): string {
   if (failed) return t('jobs.unreachable');
-  if (looking || looked === null) return '';
+  if (searching || progress === null) return '';
   const count = found.length;
-  const isComplete = looked.through === looked.of;
-  if (count === 0) return isComplete ? t('jobs.history.nothing', { jobs: number(looked.of) }) : '';
+  const isComplete = progress.scanned === progress.total;
+  if (count === 0) return isComplete ? t('jobs.history.nothing', { jobs: number(progress.total) }) : '';
   return isComplete ? t('jobs.history.found', { count }) : t('jobs.history.foundSoFar', { count });
 }
 
-function formatProgress({ t, number }: Translator, { looked }: HistorySearchState): string {
-  if (looked === null || looked.of === 0) return t('jobs.history.looking');
-  const percent = number(Math.floor((100 * looked.through) / looked.of));
-  return t('jobs.history.progress', { percent, jobs: number(looked.of) });
+function formatProgress({ t, number }: Translator, { progress }: HistorySearchState): string {
+  if (progress === null || progress.total === 0) return t('jobs.history.looking');
+  const percent = number(Math.floor((100 * progress.scanned) / progress.total));
+  return t('jobs.history.progress', { percent, jobs: number(progress.total) });
 }
 
 /** Whether `active` has been true for `PROGRESS_DELAY_MS`. */

@@ -22,14 +22,14 @@ type ArchiveSectionProps = Readonly<{
 const ROW_HEIGHT = 56;
 
 /** A table of archived jobs. */
-export function ArchiveSection({ jobs, summary: said, progress = '', children }: ArchiveSectionProps) {
+export function ArchiveSection({ jobs, summary, progress = '', children }: ArchiveSectionProps) {
   const { t } = useTranslator();
   return (
     <section className="section older" aria-label={t('jobs.olderJobs')}>
       <h2 className="section-title">{t('jobs.older')}</h2>
       {/* Screen readers only announce a live region that existed before its content. */}
       <p className="muted older-said" role="status">
-        {said}
+        {summary}
       </p>
       {progress !== '' && (
         <p className="muted older-said" aria-hidden>
@@ -51,7 +51,7 @@ export function ArchiveSection({ jobs, summary: said, progress = '', children }:
 
 function PrintAgainButton({ job }: Readonly<{ job: Job }>) {
   const { t } = useTranslator();
-  const act = useRunCommand();
+  const runCommand = useRunCommand();
   const busy = usePendingCommands(({ byKey }) =>
     [...byKey.values()].some((command) => command.type === 'job.repeat' && command.job === job.id),
   );
@@ -61,7 +61,7 @@ function PrintAgainButton({ job }: Readonly<{ job: Job }>) {
         busy={busy}
         kind="quiet"
         icon={<CopyPlus aria-hidden size={14} />}
-        onClick={() => act({ type: 'job.repeat', job: job.id }, `job:${job.id}`)}
+        onClick={() => runCommand({ type: 'job.repeat', job: job.id }, `job:${job.id}`)}
       >
         {t('jobs.again')}
       </BusyButton>

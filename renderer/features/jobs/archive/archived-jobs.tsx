@@ -16,18 +16,18 @@ type ArchivedJobsProps = Readonly<{
   endedCount: number;
   filter: JobFilter;
   search: string;
-  during: TimeRange;
+  dateRange: TimeRange;
 }>;
 
 /** Archived jobs. Searched automatically; otherwise loaded on demand. */
-export function ArchivedJobs({ endedCount: over, filter, search, during }: ArchivedJobsProps) {
+export function ArchivedJobs({ endedCount, filter, search, dateRange }: ArchivedJobsProps) {
   const { t } = useTranslator();
   const [expanded, setExpanded] = useState(false);
-  if (!mayHaveArchivedJobs(over, filter)) return null;
-  if (isSearch(search, during))
+  if (!mayHaveArchivedJobs(endedCount, filter)) return null;
+  if (isSearch(search, dateRange))
     return (
       <ArchiveSearchResults
-        query={{ text: normaliseQuery(search).slice(0, MAX_SEARCH), status: asStatus(filter), ...during }}
+        query={{ text: normaliseQuery(search).slice(0, MAX_SEARCH), status: asStatus(filter), ...dateRange }}
       />
     );
   if (expanded) return <ArchivePages filter={filter} />;
@@ -46,16 +46,16 @@ const asStatus = (filter: JobFilter) => (filter === 'Done' || filter === 'Cancel
 
 function ArchivePages({ filter }: Readonly<{ filter: JobFilter }>) {
   const { t } = useTranslator();
-  const { shown, reading, failed, older } = useArchive('jobs');
-  const jobs = filterJobs(shown?.records ?? [], filter, '');
-  const emptyText = shown === null ? t('jobs.reading') : t('jobs.nothingOlder');
+  const { loaded, loading, failed, loadOlder } = useArchive('jobs');
+  const jobs = filterJobs(loaded?.records ?? [], filter, '');
+  const emptyText = loaded === null ? t('jobs.reading') : t('jobs.nothingOlder');
   return (
     <ArchiveSection jobs={jobs} summary={jobs.length === 0 && !failed ? emptyText : ''}>
       <LoadMore
-        hasMore={shown !== null && shown.next !== null}
-        loading={reading}
+        hasMore={loaded !== null && loaded.next !== null}
+        loading={loading}
         failed={failed}
-        onLoad={older}
+        onLoad={loadOlder}
       />
     </ArchiveSection>
   );

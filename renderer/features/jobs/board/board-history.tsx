@@ -17,13 +17,13 @@ type BoardHistoryProps = Readonly<{
 }>;
 
 /** Search results that have no board column: cancelled, done before today, or archived. */
-export function BoardHistory({ jobs, search, endedCount: over }: BoardHistoryProps) {
+export function BoardHistory({ jobs, search, endedCount }: BoardHistoryProps) {
   const midnight = startOfDay(useNow());
   const sections = useMemo(() => jobSections(jobsOffBoard(jobs, midnight)), [jobs, midnight]);
   return (
     <div className="board-history">
       {sections.length > 0 && <JobTable sections={sections} filtered />}
-      <ArchivedJobs endedCount={over} filter="All" search={search} during={ANY_TIME} />
+      <ArchivedJobs endedCount={endedCount} filter="All" search={search} dateRange={ANY_TIME} />
     </div>
   );
 }

@@ -23,11 +23,11 @@ type QueuedCardProps = Readonly<{ id: string; filtered: boolean }>;
 /** A draggable card for the queue. */
 export const QueuedCard = memo(function QueuedCard({
   id,
-  filtered: parted,
+  filtered,
   ...position
 }: QueuedCardProps & RowPosition) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
-  const sortable = useSortableJob(id, parted);
+  const sortable = useSortableJob(id, filtered);
   return job ? <Card job={job} sortable={sortable} {...position} /> : null;
 });
 
@@ -55,7 +55,7 @@ function Card({ job, sortable, ...position }: Readonly<{ job: Job; sortable?: So
 
 /** Memoised so that dragging does not re-render it. */
 const CardBody = memo(function CardBody({ job }: Readonly<{ job: Job }>) {
-  const words = useTranslator();
+  const translator = useTranslator();
   return (
     <div className="job-card-facts">
       <p className="job-card-head">
@@ -78,7 +78,7 @@ const CardBody = memo(function CardBody({ job }: Readonly<{ job: Job }>) {
         <JobSpool job={job} />
       </p>
       <div className="job-card-foot">
-        <span className="job-weight">{formatJobWeight(words, job)}</span>
+        <span className="job-weight">{formatJobWeight(translator, job)}</span>
         <JobActions job={job} />
       </div>
       <InlineNotice scope={`job:${job.id}`} />

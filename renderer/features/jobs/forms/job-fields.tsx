@@ -79,15 +79,15 @@ const ORDER_FIELDS = [
  * @param priority the job's current priority
  */
 export function OrderFields({ priority }: Readonly<{ priority: number }>) {
-  const words = useTranslator();
-  const { t } = words;
+  const translator = useTranslator();
+  const { t } = translator;
   return (
     <MoreFields names={ORDER_FIELDS}>
       <DateTimeField name="dueAt" label={t('forms.fields.due')} width={4} />
       <SelectField name="priority" label={t('forms.fields.priority')} width={2}>
         {priorityOptions(priority).map((option) => (
           <option key={option} value={String(option)}>
-            {formatPriority(words, option)}
+            {formatPriority(translator, option)}
           </option>
         ))}
       </SelectField>

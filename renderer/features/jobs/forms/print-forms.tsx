@@ -30,8 +30,8 @@ const useEstimatedUsage = (job: Job, print: Print) =>
 
 /** Marks a print as failed, records the filament used and optionally requeues the copy. */
 export function FailJob({ job, print }: PrintProps) {
-  const words = useTranslator();
-  const { t } = words;
+  const translator = useTranslator();
+  const { t } = translator;
   const { jobFail, decimal } = useSchemas();
   const estimate = useEstimatedUsage(job, print);
   return (
@@ -44,7 +44,12 @@ export function FailJob({ job, print }: PrintProps) {
       defaults={{ usedMg: formatNumberInput(estimate, decimal, 1_000), retry: 'yes' }}
       command={(body) => ({ type: 'job.fail', id: job.id, print: print.id, ...body })}
     >
-      <TextField name="usedMg" label={t('forms.fields.used')} numeric hint={formatEstimateHint(words, job)} />
+      <TextField
+        name="usedMg"
+        label={t('forms.fields.used')}
+        numeric
+        hint={formatEstimateHint(translator, job)}
+      />
       <CheckboxField name="retry" label={t('forms.fields.retry')} />
     </CommandForm>
   );
@@ -52,8 +57,8 @@ export function FailJob({ job, print }: PrintProps) {
 
 /** Continues a print from another spool. */
 export function ChangeSpool({ job, print }: PrintProps) {
-  const words = useTranslator();
-  const { t } = words;
+  const translator = useTranslator();
+  const { t } = translator;
   const { jobChangeSpool, decimal } = useSchemas();
   const estimate = useEstimatedUsage(job, print);
   const { spool, printer } = print;
@@ -72,13 +77,13 @@ export function ChangeSpool({ job, print }: PrintProps) {
       command={(body) => ({ type: 'job.changeSpool', id: job.id, print: print.id, ...body })}
     >
       <SelectField name="spool" label={t('forms.fields.newSpool')}>
-        <SpoolOptions none={t('forms.choose.spool')} instead={instead} />
+        <SpoolOptions none={t('forms.choose.spool')} replacing={instead} />
       </SelectField>
       <TextField
         name="usedMg"
         label={t('forms.fields.usedFrom', { spool: print.spool })}
         numeric
-        hint={formatEstimateHint(words, job)}
+        hint={formatEstimateHint(translator, job)}
       />
     </CommandForm>
   );
@@ -103,8 +108,8 @@ function usePrintsToCancel(job: Job): readonly Print[] {
 
 /** Confirms cancellation and asks how much filament each running print used. */
 export function CancelJob({ job }: Readonly<{ job: Job }>) {
-  const words = useTranslator();
-  const { t } = words;
+  const translator = useTranslator();
+  const { t } = translator;
   const { jobCancel, decimal } = useSchemas();
   const prints = usePrintsToCancel(job);
   const [openedAt] = useState(Date.now);
@@ -112,7 +117,7 @@ export function CancelJob({ job }: Readonly<{ job: Job }>) {
   return (
     <CommandForm
       title={t('forms.job.cancel.title', { id: job.id })}
-      description={formatCancelDescription(words, job, prints)}
+      description={formatCancelDescription(translator, job, prints)}
       submit={t('forms.job.cancel.submit')}
       danger
       schema={jobCancel(prints.map(({ id }) => id))}
@@ -130,7 +135,7 @@ export function CancelJob({ job }: Readonly<{ job: Job }>) {
               numeric
               hint={
                 index === prints.length - 1
-                  ? formatChargeHint(words, job, print.spool)
+                  ? formatChargeHint(translator, job, print.spool)
                   : t('forms.job.cancel.from', { spool: print.spool })
               }
             />

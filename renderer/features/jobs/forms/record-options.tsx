@@ -48,7 +48,7 @@ export function PrinterOptions({ none }: Readonly<{ none: string }>) {
 type SpoolOptionsProps = Readonly<{
   none: string;
   /** For a spool change: excludes the current spool and spools printing on other printers. */
-  instead?: Readonly<{ spool: string; printer: string }>;
+  replacing?: Readonly<{ spool: string; printer: string }>;
 }>;
 
 /** Spools rendered per batch. */
@@ -58,7 +58,7 @@ const BATCH_SIZE = 250;
  * Options for the `spool` field: active spools grouped by filament, with free weight and location. Renders in
  * batches, the selected spool first, so the form opens quickly with thousands of spools.
  */
-export function SpoolOptions({ none, instead }: SpoolOptionsProps) {
+export function SpoolOptions({ none, replacing }: SpoolOptionsProps) {
   const filaments = useReplica(({ tables }) => tables.filaments);
   const spools = useReplica(({ tables }) => tables.spools);
   const chosen = useWatch<Record<string, string>>({ name: 'spool' });
@@ -80,7 +80,12 @@ export function SpoolOptions({ none, instead }: SpoolOptionsProps) {
         {none}
       </option>
       {groupsOf(filamentsInOrder(filaments), spools, renderedCount, chosen).map((group) => (
-        <SpoolGroup key={group.filament.id} {...group} except={instead?.spool} printer={instead?.printer} />
+        <SpoolGroup
+          key={group.filament.id}
+          {...group}
+          except={replacing?.spool}
+          printer={replacing?.printer}
+        />
       ))}
     </>
   );
@@ -99,7 +104,7 @@ function groupsOf(
     const all = spoolsOf(spools, filament.id);
     const selectedInGroup = all.some(({ id }) => id === chosen) ? chosen : '';
     if (before < renderedCount || selectedInGroup !== '')
-      groups.push({ filament, all, chosen: selectedInGroup, isDrawn: before < renderedCount });
+      groups.push({ filament, all, chosen: selectedInGroup, isRendered: before < renderedCount });
     before += all.length;
   }
   return groups;
@@ -111,7 +116,7 @@ type SpoolGroupProps = Readonly<{
   /** Empty if the selected spool is in another group. */
   chosen: string;
   /** If false, only the selected spool is rendered. */
-  isDrawn: boolean;
+  isRendered: boolean;
   except: string | undefined;
   /** Excludes spools that are printing on any other printer. */
   printer: string | undefined;
@@ -119,14 +124,14 @@ type SpoolGroupProps = Readonly<{
 
 /** Memoised so later batches do not re-render it. */
 const SpoolGroup = memo(function SpoolGroup(props: SpoolGroupProps) {
-  const { filament, all, chosen, isDrawn, except, printer } = props;
+  const { filament, all, chosen, isRendered, except, printer } = props;
   const { t, roughly } = useTranslator();
   const name = productName(filament);
   const isElsewhere = (spool: Spool) =>
     printer !== undefined && spool.printingMg > 0 && spool.printer !== null && spool.printer !== printer;
   const shown = all.filter(
     (spool) =>
-      spool.id === chosen || (isDrawn && !spool.retired && spool.id !== except && !isElsewhere(spool)),
+      spool.id === chosen || (isRendered && !spool.retired && spool.id !== except && !isElsewhere(spool)),
   );
   if (shown.length === 0) return null;
   return (

@@ -17,8 +17,8 @@ type StartAnywayProps = Readonly<{ job: Job; printer: string; spool: string }>;
 /** Lets an operator override compatibility checks and start a job. */
 export function StartAnyway({ job, printer, spool }: StartAnywayProps) {
   const { id, file } = job;
-  const words = useTranslator();
-  const { t } = words;
+  const translator = useTranslator();
+  const { t } = translator;
   return (
     <CommandForm
       title={t('forms.job.start.title', { id })}
@@ -27,7 +27,7 @@ export function StartAnyway({ job, printer, spool }: StartAnywayProps) {
       schema={schema}
       defaults={{ printer: job.printer ?? printer, spool: job.spool ?? spool }}
       command={(chosen) => {
-        const blockers = getStartBlockers(words, useReplica.getState().tables, { job: id, ...chosen });
+        const blockers = getStartBlockers(translator, useReplica.getState().tables, { job: id, ...chosen });
         return { type: 'job.start', id, ...chosen, cleared: blockers?.plate === true, anyway: true };
       }}
     >
@@ -46,25 +46,25 @@ export function StartAnyway({ job, printer, spool }: StartAnywayProps) {
 function Reasons({ job }: Readonly<{ job: string }>) {
   const [printer = '', spool = ''] = useWatch<Record<string, string>>({ name: ['printer', 'spool'] });
   const tables = useReplica((replica) => replica.tables);
-  const words = useTranslator();
-  const { t } = words;
-  const blockers = getStartBlockers(words, tables, { job, printer, spool });
+  const translator = useTranslator();
+  const { t } = translator;
+  const blockers = getStartBlockers(translator, tables, { job, printer, spool });
   return (
     <div role="status" className="reasons-overruled">
-      {blockers !== null && blockers.overruled.length === 0 && blockers.final.length === 0 && (
+      {blockers !== null && blockers.overridable.length === 0 && blockers.blocking.length === 0 && (
         <p className="muted">{t('forms.job.start.nothing')}</p>
       )}
       <ReasonList
         title={t('forms.job.start.overruled')}
         icon={TriangleAlert}
-        reasons={blockers?.overruled ?? []}
-        final={false}
+        reasons={blockers?.overridable ?? []}
+        blocking={false}
       />
       <ReasonList
         title={t('forms.job.start.final')}
         icon={CircleAlert}
-        reasons={blockers?.final ?? []}
-        final
+        reasons={blockers?.blocking ?? []}
+        blocking
       />
     </div>
   );
@@ -74,14 +74,14 @@ type ReasonListProps = Readonly<{
   title: string;
   icon: LucideIcon;
   reasons: readonly string[];
-  final: boolean;
+  blocking: boolean;
 }>;
 
-function ReasonList({ title, icon: Icon, reasons, final }: ReasonListProps) {
+function ReasonList({ title, icon: Icon, reasons, blocking }: ReasonListProps) {
   const { t } = useTranslator();
   if (reasons.length === 0) return null;
   return (
-    <section className="overruled" data-final={final} aria-label={title}>
+    <section className="overruled" data-final={blocking} aria-label={title}>
       <p>
         <Icon aria-hidden size={15} />
         {t('forms.job.start.list', { title })}

@@ -40,8 +40,8 @@ function targetOf({ collisions, over }: DragEndEvent): string | null {
 
 /** Drag-and-drop context for reordering the queue by pointer or keyboard, with position announcements. */
 export function SortableQueue({ queue, children }: SortableQueueProps) {
-  const words = useTranslator();
-  const act = useRunCommand();
+  const translator = useTranslator();
+  const runCommand = useRunCommand();
   const [hint, setHint] = useState('');
   const sensors = useSensors(
     useSensor(PointerSensor, { activationConstraint: { distance: DRAG_THRESHOLD } }),
@@ -52,21 +52,21 @@ export function SortableQueue({ queue, children }: SortableQueueProps) {
   const dropAnnouncement = useRef('');
   const pickUp = ({ active }: Pick<DragStartEvent, 'active'>) => {
     hasMoved.current = false;
-    return formatDragStart(words, queue, String(active.id));
+    return formatDragStart(translator, queue, String(active.id));
   };
   /** Silent until the job first moves, so the pick-up announcement is not interrupted. */
   const over = (event: Pick<DragOverEvent, 'active' | 'over'>): string | undefined => {
     const id = String(event.active.id);
     const target = String(event.over?.id ?? id);
     if (target !== id) hasMoved.current = true;
-    return hasMoved.current ? formatDragOver(words, queue, id, target) : undefined;
+    return hasMoved.current ? formatDragOver(translator, queue, id, target) : undefined;
   };
   const drop = (event: DragEndEvent) => {
     setHint('');
     const [id, target] = [String(event.active.id), targetOf(event)];
-    dropAnnouncement.current = formatDragEnd(words, queue, id, target);
+    dropAnnouncement.current = formatDragEnd(translator, queue, id, target);
     const move = target === null ? null : dropOn(queue, id, target);
-    if (move !== null) act({ type: 'job.move', ...move }, `job:${move.id}`);
+    if (move !== null) runCommand({ type: 'job.move', ...move }, `job:${move.id}`);
   };
   return (
     <DndContext
@@ -75,12 +75,12 @@ export function SortableQueue({ queue, children }: SortableQueueProps) {
       modifiers={[verticalOnly]}
       autoScroll={AUTO_SCROLL}
       accessibility={{
-        screenReaderInstructions: { draggable: words.t('jobs.sort.how') },
+        screenReaderInstructions: { draggable: translator.t('jobs.sort.how') },
         announcements: {
           onDragStart: pickUp,
           onDragOver: over,
           onDragEnd: () => dropAnnouncement.current,
-          onDragCancel: ({ active }) => formatDragCancel(words, queue, String(active.id)),
+          onDragCancel: ({ active }) => formatDragCancel(translator, queue, String(active.id)),
         },
       }}
       onDragStart={(event) => setHint(pickUp(event))}

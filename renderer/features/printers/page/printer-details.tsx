@@ -5,8 +5,8 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 
 /** A printer's specifications. */
 export function PrinterDetails({ printer }: Readonly<{ printer: Printer }>) {
-  const words = useTranslator();
-  const { t, number } = words;
+  const translator = useTranslator();
+  const { t, number } = translator;
   const { maker, model, group, plate, slots, tags, note, materials } = printer;
   return (
     <section className="card page-part page-facts" aria-labelledby="printer-facts">
@@ -15,9 +15,9 @@ export function PrinterDetails({ printer }: Readonly<{ printer: Printer }>) {
         <Detail name={t('printers.page.maker')}>{maker}</Detail>
         <Detail name={t('printers.page.model')}>{model}</Detail>
         <Detail name={t('printers.page.group')}>{group === '' ? t('printers.filter.noGroup') : group}</Detail>
-        <Detail name={t('printers.page.nozzles')}>{formatNozzles(words, printer)}</Detail>
+        <Detail name={t('printers.page.nozzles')}>{formatNozzles(translator, printer)}</Detail>
         <Detail name={t('printers.page.plate')}>{plate}</Detail>
-        <Detail name={t('printers.page.volume')}>{formatBuildVolume(words, printer)}</Detail>
+        <Detail name={t('printers.page.volume')}>{formatBuildVolume(translator, printer)}</Detail>
         <Detail name={t('printers.page.slots')}>{number(slots)}</Detail>
         <Detail name={t('printers.page.materials')}>
           {materials.length === 0 ? t('printers.page.anyMaterial') : materials.join(', ')}

@@ -15,26 +15,19 @@ const ROW_HEIGHT = 34;
 /** A printer's past prints, newest first. */
 export function PrinterHistory({ printer }: Readonly<{ printer: string }>) {
   const { t } = useTranslator();
-  const {
-    prints,
-    job,
-    hasMore: more,
-    loading: reading,
-    failed,
-    loadMore: older,
-  } = usePrinterHistory(printer);
+  const { prints, job, hasMore, loading, failed, loadMore } = usePrinterHistory(printer);
   return (
     <section className="card page-part page-history" aria-labelledby="printer-history">
       <h2 id="printer-history">{t('printers.page.history')}</h2>
       {prints.length === 0 && (
-        <p className="muted">{t(more ? 'printers.page.historyNone' : 'printers.page.historyEmpty')}</p>
+        <p className="muted">{t(hasMore ? 'printers.page.historyNone' : 'printers.page.historyEmpty')}</p>
       )}
       {prints.length > 0 && (
         <VirtualList as="ul" className="page-prints" items={prints} getKey={idOf} rowHeight={ROW_HEIGHT}>
           {(print, position) => <PastPrint print={print} job={job(print.job)} {...position} />}
         </VirtualList>
       )}
-      <LoadMore hasMore={more} loading={reading} failed={failed} onLoad={older} />
+      <LoadMore hasMore={hasMore} loading={loading} failed={failed} onLoad={loadMore} />
     </section>
   );
 }

@@ -36,7 +36,7 @@ export function usePrinterHistory(printer: string): PrinterHistory {
   const [busy, setBusy] = useState(false);
   useEffect(() => {
     if (!archiveOpen) return;
-    const stops = [archives.prints.follow(), archives.jobs.follow()];
+    const stops = [archives.prints.watch(), archives.jobs.watch()];
     return () => stops.forEach((stop) => stop());
   }, [archives, archiveOpen]);
 
@@ -47,13 +47,13 @@ export function usePrinterHistory(printer: string): PrinterHistory {
   const counts = jobCounts(recentJobs);
   // Nothing is archived until this many jobs have ended.
   const hasArchive = counts.Done + counts.Cancelled >= RECENT_JOBS;
-  const archivedJobsById = jobsById(archivedJobs.shown?.records ?? []);
+  const archivedJobsById = jobsById(archivedJobs.loaded?.records ?? []);
 
   return {
-    prints: printsOn(printer, recent.values(), archived.shown?.records ?? []),
+    prints: printsOn(printer, recent.values(), archived.loaded?.records ?? []),
     job: (id) => recentJobs.get(id) ?? archivedJobsById.get(id),
-    hasMore: archiveOpen ? archived.shown !== null && archived.shown.next !== null : hasArchive,
-    loading: busy || (archiveOpen && archived.shown === null && !archived.failed),
+    hasMore: archiveOpen ? archived.loaded !== null && archived.loaded.next !== null : hasArchive,
+    loading: busy || (archiveOpen && archived.loaded === null && !archived.failed),
     failed: archived.failed,
     loadMore: () => {
       if (!archiveOpen) return setArchiveOpen(true);
@@ -66,12 +66,12 @@ export function usePrinterHistory(printer: string): PrinterHistory {
 type Archives = Readonly<{ prints: ArchiveHandle<'prints'>; jobs: ArchiveHandle<'jobs'> }>;
 
 async function loadPages({ prints, jobs }: Archives, printer: string): Promise<void> {
-  const countLoaded = () => printsOn(printer, prints.store.getState().shown?.records ?? []).length;
+  const countLoaded = () => printsOn(printer, prints.store.getState().loaded?.records ?? []).length;
   const before = countLoaded();
   for (let page = 0; page < MAX_PAGES_PER_LOAD && countLoaded() < before + MIN_NEW_PRINTS; page += 1) {
-    const { shown } = prints.store.getState();
-    if (shown === null || shown.next === null) return;
-    await Promise.all([prints.older(), jobs.older()]);
+    const { loaded } = prints.store.getState();
+    if (loaded === null || loaded.next === null) return;
+    await Promise.all([prints.loadOlder(), jobs.loadOlder()]);
     if (prints.store.getState().failed) return;
   }
 }

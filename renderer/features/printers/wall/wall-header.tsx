@@ -15,12 +15,12 @@ type WallHeaderProps = Readonly<{
 }>;
 
 /** The wall's title, summary, pagination and close button. */
-export function WallHeader({ group, pages, rotation: turning, fullScreen }: WallHeaderProps) {
-  const words = useTranslator();
-  const { t } = words;
+export function WallHeader({ group, pages, rotation, fullScreen }: WallHeaderProps) {
+  const translator = useTranslator();
+  const { t } = translator;
   const summary = useReplica(({ tables: { printers } }) =>
     formatPrinterCounts(
-      words,
+      translator,
       group === null
         ? activePrinters(printers)
         : findPrinters(printers, { retired: false, group, state: null }),
@@ -33,7 +33,7 @@ export function WallHeader({ group, pages, rotation: turning, fullScreen }: Wall
       <p>{summary}</p>
       <p className="wall-estimated">{t('printers.wall.estimated')}</p>
       <div className="wall-actions">
-        {pages > 1 && <Pagination pages={pages} rotation={turning} />}
+        {pages > 1 && <Pagination pages={pages} rotation={rotation} />}
         {fullScreen.supported ? (
           <button type="button" className="button" onClick={fullScreen.toggle}>
             {fullScreen.on ? <Minimize aria-hidden size={16} /> : <Maximize aria-hidden size={16} />}

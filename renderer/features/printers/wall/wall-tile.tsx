@@ -54,15 +54,15 @@ function Printing({ print: id }: Readonly<{ print: string }>) {
 }
 
 function Time({ print, job }: Readonly<{ print: Print; job: Job }>) {
-  const words = useTranslator();
-  const { t, span, number } = words;
+  const translator = useTranslator();
+  const { t, span, number } = translator;
   const now = useNow();
   const progress = progressOf(print, job, now);
   if (progress === null) return <SinceTime at={print.startedAt} />;
   const over = progress.overMs;
   return (
     <>
-      <ProgressBar progress={progress} job={job.id} valueText={formatProgress(words, progress, now)} />
+      <ProgressBar progress={progress} job={job.id} valueText={formatProgress(translator, progress, now)} />
       <p className="tile-time">
         {over === null ? (
           <>
@@ -82,14 +82,14 @@ function Time({ print, job }: Readonly<{ print: Print; job: Job }>) {
 
 /** The next job, or the print still on the plate, and how long the printer has been idle. */
 function Idle({ printer }: Readonly<{ printer: Printer }>) {
-  const words = useTranslator();
-  const { t } = words;
+  const translator = useTranslator();
+  const { t } = translator;
   const { id, state, note } = printer;
   const since = useReplica(({ tables }) => freeSince(tables.prints, printer));
   const fileOnPlate = useReplica(
     ({ tables }) => tables.jobs.get(lastPrintOn(tables.prints, id)?.job ?? '')?.file,
   );
-  const next = useQueue((tables) => tables.jobs.get(nextOn(words, tables, id)?.job ?? '')?.file);
+  const next = useQueue((tables) => tables.jobs.get(nextOn(translator, tables, id)?.job ?? '')?.file);
   if (state === 'maintenance') return <p className="tile-file">{note}</p>;
   return (
     <>

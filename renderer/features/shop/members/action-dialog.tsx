@@ -23,7 +23,7 @@ type ActionDialogProps = Readonly<{
 export function ActionDialog(props: ActionDialogProps) {
   const { title, description, submit, danger = false, action, onClose, children } = props;
   const { t } = useTranslator();
-  const { busy, sentence, manage } = useMembershipAction();
+  const { busy, errorMessage, manage } = useMembershipAction();
   const [dialog] = useState(() => useUiStore.getState().dialog);
   const send = async () => {
     if (action === null) return;
@@ -42,7 +42,7 @@ export function ActionDialog(props: ActionDialogProps) {
       >
         {children !== undefined && <DraftPrompt />}
         {children !== undefined && <fieldset className="fields">{children}</fieldset>}
-        <FormError message={sentence} />
+        <FormError message={errorMessage} />
         <footer className="modal-foot">
           <BusyButton busy={false} onClick={onClose}>
             {t('shop.cancel')}

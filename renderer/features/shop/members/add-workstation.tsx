@@ -41,9 +41,9 @@ export function AddWorkstation() {
   );
 }
 
-function InvitationForm({ onCreated: onMade }: Readonly<{ onCreated: (invitation: NewInvitation) => void }>) {
+function InvitationForm({ onCreated }: Readonly<{ onCreated: (invitation: NewInvitation) => void }>) {
   const { t } = useTranslator();
-  const { busy, sentence, manage } = useMembershipAction();
+  const { busy, errorMessage, manage } = useMembershipAction();
   const [{ label, uses, hours }, update] = useDraftFields({ label: '', uses: '1', hours: '24' });
   const [dialog] = useState(() => useUiStore.getState().dialog);
   const field = useRef<HTMLInputElement>(null);
@@ -63,7 +63,7 @@ function InvitationForm({ onCreated: onMade }: Readonly<{ onCreated: (invitation
     // The user may have closed this dialog and opened another in the meantime.
     if (!result.ok || result.invitation === null || useUiStore.getState().dialog !== dialog) return;
     clearDraftFields();
-    onMade(result.invitation);
+    onCreated(result.invitation);
   };
   return (
     <form
@@ -124,7 +124,7 @@ function InvitationForm({ onCreated: onMade }: Readonly<{ onCreated: (invitation
           </select>
         </div>
       </fieldset>
-      <FormError message={sentence} />
+      <FormError message={errorMessage} />
       <footer className="modal-foot">
         <BusyButton busy={false} onClick={closeDialog}>
           {t('shop.cancel')}

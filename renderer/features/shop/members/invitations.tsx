@@ -22,8 +22,8 @@ export function Invitations({ invitations }: Readonly<{ invitations: readonly Op
 }
 
 function InvitationRow({ invitation }: Readonly<{ invitation: OpenInvitation }>) {
-  const words = useTranslator();
-  const { t } = words;
+  const translator = useTranslator();
+  const { t } = translator;
   const [isConfirming, setConfirming] = useState(false);
   const { id, label, kind } = invitation;
   const name = label === '' ? t(`shop.invitations.${kind}`) : label;
@@ -32,7 +32,7 @@ function InvitationRow({ invitation }: Readonly<{ invitation: OpenInvitation }>)
     <li className="open-invitation">
       <Icon aria-hidden size={16} />
       <p className="truncate">
-        {name} <span className="muted">{formatInvitation(words, invitation)}</span>
+        {name} <span className="muted">{formatInvitation(translator, invitation)}</span>
       </p>
       <button
         type="button"

@@ -30,10 +30,10 @@ export const replacementCandidates = ({ id }: Member, members: readonly Member[]
   members.filter((other) => other.id !== id && !other.leaving);
 
 function Rename({ member }: MemberProps) {
-  const words = useTranslator();
-  const { t } = words;
+  const translator = useTranslator();
+  const { t } = translator;
   const [{ name }, update] = useDraftFields({ name: member.name });
-  const checked = checkName(words, 'name', name);
+  const checked = checkName(translator, 'name', name);
   return (
     <ActionDialog
       title={t('shop.rename.title', { name: member.name })}
@@ -54,13 +54,13 @@ function Rename({ member }: MemberProps) {
 }
 
 function Find({ member }: MemberProps) {
-  const words = useTranslator();
-  const { t } = words;
+  const translator = useTranslator();
+  const { t } = translator;
   // The new address is usually similar to the old one.
   const [{ address }, update] = useDraftFields({
     address: member.link === null ? '' : formatAddress(member.link),
   });
-  const checked = checkAddress(words, address);
+  const checked = checkAddress(translator, address);
   return (
     <ActionDialog
       title={t('shop.find.title', { name: member.name })}
@@ -89,7 +89,7 @@ type TextInputProps = Readonly<{
   onText: (text: string) => void;
 }>;
 
-function TextInput({ name, label, text, error: wrong, onText }: TextInputProps) {
+function TextInput({ name, label, text, error, onText }: TextInputProps) {
   const id = `member-${name}`;
   return (
     <div className="field">
@@ -101,13 +101,13 @@ function TextInput({ name, label, text, error: wrong, onText }: TextInputProps) 
         autoComplete="off"
         spellCheck={false}
         value={text}
-        aria-invalid={wrong !== null}
-        aria-describedby={wrong === null ? undefined : `${id}-below`}
+        aria-invalid={error !== null}
+        aria-describedby={error === null ? undefined : `${id}-below`}
         onChange={(event) => onText(event.target.value)}
       />
-      {wrong !== null && (
+      {error !== null && (
         <p id={`${id}-below`} className="field-error">
-          {wrong}
+          {error}
         </p>
       )}
     </div>

@@ -67,14 +67,14 @@ export function ShareInvitation({ invitation }: Readonly<{ invitation: NewInvita
 
 type ShareOptionProps = Readonly<{ name: string; hint?: string; text: string; children: ReactNode }>;
 
-function ShareOption({ name, hint: says, text, children }: ShareOptionProps) {
+function ShareOption({ name, hint: description, text, children }: ShareOptionProps) {
   return (
     <section className="invitation-way">
       <div className="invitation-way-head">
         <h3>{name}</h3>
         {children}
       </div>
-      {says !== undefined && <p className="muted">{says}</p>}
+      {description !== undefined && <p className="muted">{description}</p>}
       <p className="invitation-text" aria-label={name} tabIndex={0}>
         {text}
       </p>

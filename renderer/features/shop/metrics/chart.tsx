@@ -11,7 +11,7 @@ const horizontalLine = (y: number) => `M0 ${y}H${SIZE.width}`;
 type ChartProps = Readonly<{
   name: string;
   /** The formatted current value, or null if unknown. */
-  figure: string | null;
+  currentValue: string | null;
   series: Series;
   /** Formats a value with its unit. */
   format: (value: number) => string;
@@ -24,22 +24,22 @@ type ChartProps = Readonly<{
 /** A description list item with a metric's current value and a five-minute line chart. */
 export function Chart({
   name,
-  figure,
+  currentValue,
   series,
-  format: say,
-  formatAxis: sayShortly = say,
+  format,
+  formatAxis: formatAxis = format,
   legend,
 }: ChartProps) {
   const { t, number } = useTranslator();
   const peak = seriesMax(series);
   const top = axisTop(Math.max(MIN_AXIS_TOP, peak));
   const ariaLabel = series.some((value) => value !== null)
-    ? t('shop.details.peak', { name, value: say(peak) })
+    ? t('shop.details.peak', { name, value: format(peak) })
     : t('shop.details.noPeak', { name });
   return (
     <div>
       <dt>{name}</dt>
-      <dd>{figure ?? '–'}</dd>
+      <dd>{currentValue ?? '–'}</dd>
       <dd className="chart">
         <svg
           role="img"
@@ -51,10 +51,10 @@ export function Chart({
             className="chart-grid"
             d={horizontalLine(PLOT_PADDING) + horizontalLine(SIZE.height - PLOT_PADDING)}
           />
-          <path d={seriesPath(series, { ...SIZE, points: STEPS, most: top })} />
+          <path d={seriesPath(series, { ...SIZE, points: STEPS, max: top })} />
         </svg>
         <div className="chart-values" aria-hidden>
-          <span>{sayShortly(top)}</span>
+          <span>{formatAxis(top)}</span>
           <span>{number(0)}</span>
         </div>
         <div className="chart-times" aria-hidden>

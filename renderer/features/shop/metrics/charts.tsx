@@ -31,7 +31,7 @@ export function Charts({ details }: Readonly<{ details: Health['details'] }>) {
   });
   const of = (metric: Metric, figure: string | null) => ({
     name: t(`shop.details.${metric}`),
-    figure: silentSteps(trends, now) > 0 ? null : figure,
+    currentValue: silentSteps(trends, now) > 0 ? null : figure,
     series: seriesOf(trends, metric, now),
   });
   return (

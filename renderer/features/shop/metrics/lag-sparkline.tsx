@@ -6,8 +6,8 @@ const SIZE = { width: 88, height: 22 } as const;
 
 /** A workstation's replication lag over the last minute. */
 export function LagSparkline({ lags }: Readonly<{ lags: Lags }>) {
-  const words = useTranslator();
-  const label = formatLagHistory(words, lags);
+  const translator = useTranslator();
+  const label = formatLagHistory(translator, lags);
   return (
     <div className="lag muted">
       <svg
@@ -21,7 +21,7 @@ export function LagSparkline({ lags }: Readonly<{ lags: Lags }>) {
         <path className="lag-ground" d={`M1.5 ${SIZE.height - 1.5}H${SIZE.width - 1.5}`} />
         <path d={lagPath(lags, SIZE)} />
       </svg>
-      <span aria-hidden>{words.t('shop.workstation.lag.legend')}</span>
+      <span aria-hidden>{translator.t('shop.workstation.lag.legend')}</span>
     </div>
   );
 }
