@@ -6,12 +6,22 @@ const LINUX = { platform: 'linux', arch: 'x64' } as const;
 describe('planDist', () => {
   it('passes arguments through to electron-builder', () => {
     const args = ['--linux', 'dir', '-c.compression=store'];
-    expect(planDist(args, LINUX)).toEqual({ passed: args, deb: false, output: null, fitsHost: true });
+    expect(planDist(args, LINUX)).toEqual({
+      forwardedArgs: args,
+      deb: false,
+      output: null,
+      matchesHost: true,
+    });
   });
 
   it('builds a Debian package from the unpacked app with --deb', () => {
     const plan = planDist(['--deb', '--output', '/tmp/there'], LINUX);
-    expect(plan).toEqual({ passed: ['--linux', 'dir'], deb: true, output: '/tmp/there', fitsHost: true });
+    expect(plan).toEqual({
+      forwardedArgs: ['--linux', 'dir'],
+      deb: true,
+      output: '/tmp/there',
+      matchesHost: true,
+    });
   });
 
   it.each([
@@ -23,7 +33,7 @@ describe('planDist', () => {
     [['--linux', 'deb:arm64'], false],
     [['--linux', '--win'], false],
   ])('uses the local Electron for %j: %s', (args, fits) => {
-    expect(planDist(args, LINUX).fitsHost).toBe(fits);
+    expect(planDist(args, LINUX).matchesHost).toBe(fits);
   });
 
   it.each([[['--output']], [['--output', '--linux']], [['--deb', '--linux', 'rpm']]])(

@@ -2,13 +2,13 @@
 
 export type DistPlan = Readonly<{
   /** Arguments passed through to electron-builder. */
-  passed: readonly string[];
+  forwardedArgs: readonly string[];
   /** Whether to build a Debian package from the unpacked app. */
   deb: boolean;
   /** Overrides the output directory in electron-builder.yml. */
   output: string | null;
   /** True if every target matches the host's OS and architecture, so the local Electron can be packaged. */
-  fitsHost: boolean;
+  matchesHost: boolean;
 }>;
 
 /** Invalid command line. The message is shown to the user. */
@@ -40,7 +40,7 @@ export function planDist(
   args: readonly string[],
   host: Readonly<{ platform: NodeJS.Platform; arch: string }>,
 ): DistPlan {
-  const passed: string[] = [];
+  const forwardedArgs: string[] = [];
   let deb = false;
   let output: string | null = null;
   for (let n = 0; n < args.length; n += 1) {
@@ -54,16 +54,18 @@ export function planDist(
         throw new DistUsageError('--output needs a folder.');
       output = folder;
     } else {
-      passed.push(arg);
+      forwardedArgs.push(arg);
     }
   }
   // A target can also name an architecture, as in `nsis:arm64`.
-  const platforms = passed.flatMap((arg) => PLATFORM_FLAGS[arg] ?? []);
-  const archs = passed.flatMap((arg) => ARCH_FLAGS[arg] ?? ARCH_FLAGS[`--${arg.split(':')[1] ?? ''}`] ?? []);
-  const fitsHost =
+  const platforms = forwardedArgs.flatMap((arg) => PLATFORM_FLAGS[arg] ?? []);
+  const archs = forwardedArgs.flatMap(
+    (arg) => ARCH_FLAGS[arg] ?? ARCH_FLAGS[`--${arg.split(':')[1] ?? ''}`] ?? [],
+  );
+  const matchesHost =
     platforms.every((platform) => platform === host.platform) && archs.every((arch) => arch === host.arch);
-  if (deb && passed.length > 0)
+  if (deb && forwardedArgs.length > 0)
     throw new DistUsageError('--deb builds for this machine and cannot be combined with other targets.');
   if (deb && host.platform !== 'linux') throw new DistUsageError('--deb requires Linux and dpkg-deb.');
-  return { passed: deb ? ['--linux', 'dir'] : passed, deb, output, fitsHost };
+  return { forwardedArgs: deb ? ['--linux', 'dir'] : forwardedArgs, deb, output, matchesHost };
 }

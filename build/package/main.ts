@@ -18,7 +18,7 @@ const OUTPUT = join(ROOT, 'dist', 'packages');
 
 async function main(args: readonly string[]): Promise<number> {
   const plan = planDist(args, process);
-  const electron = plan.fitsHost ? await findLocalElectron(ROOT) : null;
+  const electron = plan.matchesHost ? await findLocalElectron(ROOT) : null;
   const output = plan.output === null ? OUTPUT : resolve(plan.output);
   if (electron !== null) await warnOnVersionMismatch(electron.version);
   const electronArgs = electron && [
@@ -27,7 +27,7 @@ async function main(args: readonly string[]): Promise<number> {
   ];
   const outputArgs = plan.output === null ? [] : [`-c.directories.output=${output}`];
   const cli = join(BUILDER, 'cli.js');
-  const builderArgs = [cli, ...plan.passed, ...(electronArgs ?? []), ...outputArgs];
+  const builderArgs = [cli, ...plan.forwardedArgs, ...(electronArgs ?? []), ...outputArgs];
   const code = spawnSync(process.execPath, builderArgs, { cwd: ROOT, stdio: 'inherit' }).status ?? 1;
   if (code !== 0 || !plan.deb) return code;
 

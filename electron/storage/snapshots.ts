@@ -51,7 +51,7 @@ export async function scanSnapshots(directory: string): Promise<SnapshotScan> {
       damaged.push({ path, why: errorDetail('snapshotDamaged', { path, what: errorDetail('otherName') }) });
     } catch (error) {
       if (!(error instanceof DamagedSnapshotError)) throw error;
-      damaged.push({ path, why: error.trouble ?? errorDetail('damaged', { path }) });
+      damaged.push({ path, why: error.detail ?? errorDetail('damaged', { path }) });
     }
   }
   return { newest: null, damaged };

@@ -11,7 +11,7 @@ export function useNow(): number {
 
 /** Shows a timestamp as a time of day or a date. */
 export function Timestamp({ at }: Readonly<{ at: number }>) {
-  const { exactMoment, moment } = useTranslator();
+  const { fullTimestamp: exactMoment, timestamp: moment } = useTranslator();
   return (
     <time dateTime={new Date(at).toISOString()} title={exactMoment(at)}>
       {moment(at, useNow())}
@@ -21,7 +21,7 @@ export function Timestamp({ at }: Readonly<{ at: number }>) {
 
 /** Shows the time elapsed since `at`. */
 export function Elapsed({ at }: Readonly<{ at: number }>) {
-  const { t, exactMoment, span } = useTranslator();
+  const { t, fullTimestamp: exactMoment, duration: span } = useTranslator();
   const ago = useNow() - at;
   return (
     <time dateTime={new Date(at).toISOString()} title={t('components.since', { moment: exactMoment(at) })}>

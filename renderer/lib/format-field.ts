@@ -57,7 +57,7 @@ function formatNumber({ t, ...translator }: Translator, field: string, value: nu
   if (field.endsWith('Um')) return translator.millimetres(value);
   if (field.endsWith('Mm')) return t('fields.mm', { numbers: translator.number(value) });
   if (field.endsWith('Cents')) return translator.money(value);
-  if (field.endsWith('Seconds')) return translator.span(value * 1_000);
+  if (field.endsWith('Seconds')) return translator.duration(value * 1_000);
   if (field.endsWith('At')) return translator.dateAndTime(value);
   return field.endsWith('C')
     ? t('fields.celsius', { number: translator.number(value) })

@@ -120,9 +120,9 @@ const FORMATTERS: { readonly [C in keyof CompositeIssues]: Formatter<C> } = {
   leftOut: (words, { flaw }) => words.t('imports.wrong.leftOut', { why: formatFileIssue(words, flaw) }),
   shape: (words, { shape }) => formatSchemaIssue(words, shape),
   oneOf: ({ t }, { words }) => t('imports.wrong.oneOf', { words: words.join(', ') }),
-  columnsMissing: ({ t, all }, { ways }) =>
+  columnsMissing: ({ t, andList }, { ways }) =>
     t('imports.wrong.columnsMissing', {
-      ways: ways.map(all).reduce((one, other) => t('imports.orElse', { one, other })),
+      ways: ways.map(andList).reduce((one, other) => t('imports.orElse', { one, other })),
     }),
   tooMuch: ({ t }, { what, parts, most, of }) =>
     t(`imports.wrong.tooMuch.${what}`, { parts, most: t(`imports.most.${of}`, { number: most }) }),

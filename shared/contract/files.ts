@@ -91,7 +91,7 @@ const isRow = (row: unknown) =>
  */
 const rows = z.custom<string[][]>(
   (table) => Array.isArray(table) && table.every(isRow),
-  `must be a list of rows of 1 to ${MAX_CELLS} texts`,
+  `must be a list of rows of 1 to ${MAX_CELLS} strings`,
 );
 export const SaveParams = z.discriminatedUnion('what', [
   z.object({ what: z.enum(EXPORTS) }),

@@ -65,7 +65,7 @@ export type HealthWarningText = Readonly<{
 
 /** Formats a health warning about this workstation. */
 export function formatHealthWarning(translator: Translator, warning: HealthWarning): HealthWarningText {
-  const { t, all, span, megabytes } = translator;
+  const { t, andList, duration, megabytes } = translator;
   const { code } = warning;
   const help = t(`health.findings.${code}Help`);
   switch (code) {
@@ -87,12 +87,15 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
     case 'unreachable':
       return { sentence: t('health.findings.unreachable', { port: String(warning.port) }), help };
     case 'clock':
-      return { sentence: t('health.findings.clock', { name: warning.name, span: span(warning.ms) }), help };
+      return {
+        sentence: t('health.findings.clock', { name: warning.name, span: duration(warning.ms) }),
+        help,
+      };
     case 'older':
     case 'ownOlder':
     case 'lostChanges':
     case 'disksHang':
-      return { sentence: t(`health.findings.${code}`, { names: all(warning.names) }), help };
+      return { sentence: t(`health.findings.${code}`, { names: andList(warning.names) }), help };
     case 'diskLow':
       return { sentence: t('health.findings.diskLow', { free: megabytes(warning.freeBytes) }), help };
     case 'diskHangs':
@@ -112,15 +115,15 @@ export function formatNeededWorkstations(translator: Translator, health: Health)
     return formatAwaited(translator, waitingFor);
   const unreachable = unreachableVoters(health);
   const helps = mode === 'degraded' || health.contradicted;
-  return helps && unreachable.length > 0 ? translator.all(unreachable) : null;
+  return helps && unreachable.length > 0 ? translator.andList(unreachable) : null;
 }
 
-export const hasWarning = ({ findings }: Health, code: HealthWarning['code']): boolean =>
-  findings.some((warning) => warning.code === code);
+export const hasWarning = ({ findings: warnings }: Health, code: HealthWarning['code']): boolean =>
+  warnings.some((warning) => warning.code === code);
 
 /** Names of members that are reachable but cannot help commit writes. */
-export const impairedMembers = ({ findings }: Health): readonly string[] =>
-  findings.flatMap((warning) =>
+export const impairedMembers = ({ findings: warnings }: Health): readonly string[] =>
+  warnings.flatMap((warning) =>
     warning.code === 'lostChanges' || warning.code === 'disksHang' ? warning.names : [],
   );
 
@@ -134,33 +137,33 @@ export function formatAwaited(
   translator: Translator,
   { count, names }: NonNullable<Health['waitingFor']>,
 ): string {
-  if (count >= names.length) return translator.all(names);
-  if (count === 1) return translator.either(names);
+  if (count >= names.length) return translator.andList(names);
+  if (count === 1) return translator.orList(names);
   return translator.t('health.someOf', {
     number: spellNumber(translator, count),
-    names: translator.all(names),
+    names: translator.andList(names),
   });
 }
 
-function formatDegraded({ t, all }: Translator, health: Health): string {
+function formatDegraded({ t, andList }: Translator, health: Health): string {
   const unreachable = unreachableVoters(health);
   const voters = health.members.filter(({ voter }) => voter);
   const [only] = voters;
   if (only !== undefined && voters.length === 1 && health.members.length > 1)
     return t('health.changesNeed', { name: only.name });
   const reached = voters.filter(({ reachable }) => reachable).map(({ name }) => name);
-  const running = all(reached.filter((name) => !impairedMembers(health).includes(name)));
+  const running = andList(reached.filter((name) => !impairedMembers(health).includes(name)));
   return unreachable.length === 0
     ? t('health.everyOne', { running })
-    : t('health.untilBack', { running, names: all(unreachable) });
+    : t('health.untilBack', { running, names: andList(unreachable) });
 }
 
 /** When states diverge, the one held by the majority wins. */
-function formatTieBreakers({ t, all }: Translator, health: Health): string {
+function formatTieBreakers({ t, andList }: Translator, health: Health): string {
   const unreachable = unreachableVoters(health);
   return unreachable.length === 0
     ? t('health.nobodyTells')
-    : t('health.switchOnToTell', { names: all(unreachable) });
+    : t('health.switchOnToTell', { names: andList(unreachable) });
 }
 
 /** Omits staleness, which is shown separately because it grows between updates. */
@@ -175,7 +178,7 @@ function formatReadOnly(translator: Translator, health: Health): string {
     return translator.t('health.waitingFor', { names: formatAwaited(translator, waitingFor) });
   // A majority is reachable, but may be following a leader that this workstation cannot reach.
   if (waitingFor === null && unreachableVoters(health).length > 0)
-    return translator.t('health.outOfReach', { names: translator.all(unreachableVoters(health)) });
+    return translator.t('health.outOfReach', { names: translator.andList(unreachableVoters(health)) });
   if (waitingFor === null || impairedMembers(health).length === 0) return translator.t('health.finding');
   return translator.t(hasWarning(health, 'lostChanges') ? 'health.tooFew' : 'health.tooFewDisks');
 }

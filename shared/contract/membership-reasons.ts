@@ -37,7 +37,7 @@ export type Reason = Readonly<z.infer<typeof Reason>>;
 
 /** Returns one sentence without a full stop. */
 export function formatReason(translator: Translator, reason: Reason): string {
-  const { t, all } = translator;
+  const { t, andList } = translator;
   switch (reason.kind) {
     case 'swapped':
       return t('membership.reasons.swapped', {
@@ -47,19 +47,19 @@ export function formatReason(translator: Translator, reason: Reason): string {
       });
     case 'promoted':
       return t('membership.reasons.promoted', {
-        all: all(reason.all),
-        who: all(reason.who),
+        all: andList(reason.all),
+        who: andList(reason.who),
         count: reason.who.length,
       });
     case 'lowered':
       return t('membership.reasons.lowered', {
-        decide: t('membership.reasons.decide', { all: all(reason.all), count: reason.all.length }),
-        out: all(reason.out),
+        decide: t('membership.reasons.decide', { all: andList(reason.all), count: reason.all.length }),
+        out: andList(reason.out),
         count: reason.out.length,
       });
     case 'admitted':
     case 'dismissed':
-      return t(`membership.reasons.${reason.kind}`, { who: all(reason.who), count: reason.who.length });
+      return t(`membership.reasons.${reason.kind}`, { who: andList(reason.who), count: reason.who.length });
     case 'alone':
       return t('membership.reasons.alone', { who: reason.who });
     case 'noSubstitute':
@@ -74,12 +74,12 @@ export function formatReason(translator: Translator, reason: Reason): string {
       });
     case 'removalWaits':
       return t('membership.reasons.removalWaits', {
-        who: all(reason.who),
+        who: andList(reason.who),
         on: formatQuorum(translator, reason.needed, reason.of),
         count: reason.who.length,
       });
     case 'upgrade':
-      return t('membership.reasons.upgrade', { who: all(reason.who) });
+      return t('membership.reasons.upgrade', { who: andList(reason.who) });
   }
 }
 
@@ -109,8 +109,9 @@ function formatDuration({ t }: Translator, ms: number): string {
 
 /** Returns "A and B are on" if all are needed, otherwise "two of A, B, C are on". */
 function formatQuorum(translator: Translator, needed: number, names: readonly string[]): string {
-  const { t, all } = translator;
-  if (needed >= names.length) return t('membership.reasons.on', { names: all(names), count: names.length });
+  const { t, andList } = translator;
+  if (needed >= names.length)
+    return t('membership.reasons.on', { names: andList(names), count: names.length });
   return t('membership.reasons.someOn', {
     number: spellNumber(translator, needed),
     names: names.join(', '),

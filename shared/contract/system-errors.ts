@@ -71,11 +71,11 @@ export function formatErrorReport(translator: Translator, { message, why }: Erro
 
 /** An error shown to the user. A plain string indicates a bug and is not translated. */
 export class SystemError extends Error {
-  readonly trouble: ErrorDetail | null;
+  readonly detail: ErrorDetail | null;
 
   constructor(detail: ErrorDetail | string, options?: ErrorOptions) {
     super(typeof detail === 'string' ? detail : formatErrorDetail(ENGLISH, detail), options);
-    this.trouble = typeof detail === 'string' ? null : detail;
+    this.detail = typeof detail === 'string' ? null : detail;
   }
 }
 
@@ -98,4 +98,4 @@ export function thrownToReport(cause: unknown): LocalErrorReport {
   return why === null ? { message: errorMessage(cause) } : toErrorReport(why);
 }
 
-const detailOf = (cause: unknown) => (cause instanceof SystemError ? cause.trouble : null);
+const detailOf = (cause: unknown) => (cause instanceof SystemError ? cause.detail : null);

@@ -135,7 +135,7 @@ describe('invariants after every command', () => {
           const ids = [...shop.filaments.values()]
             .filter((other) => productKey(other) === key)
             .map(({ id }) => id);
-          expect([key, [...shop.index.filamentsLike(key)].sort()]).toEqual([key, ids.sort()]);
+          expect([key, [...shop.index.filamentsByProduct(key)].sort()]).toEqual([key, ids.sort()]);
         }
     });
   });

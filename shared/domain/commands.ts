@@ -105,12 +105,12 @@ export const batchSchema = (single: typeof SingleSchema) =>
   z.object({
     type: z.literal('batch'),
     commands: z
-      .array(single.refine(({ type }) => !UNBATCHABLE.has(type), 'cannot be one of several'))
+      .array(single.refine(({ type }) => !UNBATCHABLE.has(type), 'cannot be part of a batch'))
       .min(1, 'must not be empty')
       .max(MAX_BATCH, `must be at most ${MAX_BATCH} commands`)
       .refine(
         (commands) => countCreatedSpools(commands) <= MAX_BATCH_SPOOLS,
-        `must make at most ${MAX_BATCH_SPOOLS} spools`,
+        `must create at most ${MAX_BATCH_SPOOLS} spools`,
       ),
   });
 

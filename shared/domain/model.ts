@@ -62,14 +62,14 @@ export type Indexes = Readonly<{
   /** The amounts available to reserve, by material and colour. */
   free: FreeGrams;
   /** @param product a `productKey` */
-  filamentsLike: (product: string) => Iterable<Id>;
+  filamentsByProduct: (product: string) => Iterable<Id>;
   openJobs: () => Iterable<Id>;
   /** The number of finished jobs that are not yet archived. */
-  finished: () => number;
+  finishedCount: () => number;
   oldestFinished: (count: number) => readonly Id[];
   printsOf: (job: Id) => Iterable<Id>;
   /** The running prints that use a spool. */
-  runningFrom: (spool: Id) => Iterable<Id>;
+  runningPrintsOf: (spool: Id) => Iterable<Id>;
 }>;
 
 /** The shop's live tables. Iteration order is not part of the state and must not affect any result. */

@@ -5,13 +5,13 @@ import { type CommandInput, Commands, type SingleInput } from './commands.ts';
 import { Product } from './filaments/schema.ts';
 
 /** A command's fields in canonical order, with their defaults. */
-type Defaults = readonly Readonly<{ name: string; meant: unknown }>[];
+type Defaults = readonly Readonly<{ name: string; defaultValue: unknown }>[];
 
 const defaultsOf = ({ shape }: Readonly<{ shape: z.ZodRawShape }>): Defaults =>
   Object.entries(shape)
     .map(([name, schema]) => ({
       name,
-      meant: schema instanceof z.ZodDefault ? schema.def.defaultValue : undefined,
+      defaultValue: schema instanceof z.ZodDefault ? schema.def.defaultValue : undefined,
     }))
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 
@@ -25,7 +25,7 @@ const PRODUCT_DEFAULTS = defaultsOf(Product);
 
 function stripDefaults(value: object, defaults: Defaults): Record<string, unknown> {
   const result: Record<string, unknown> = {};
-  for (const { name, meant: defaultValue } of defaults) {
+  for (const { name, defaultValue } of defaults) {
     const given = getField(value, name);
     if (given !== undefined && !isSameValue(given, defaultValue)) result[name] = given;
   }

@@ -15,14 +15,14 @@ describe('a right-to-left name', () => {
       expect(german.t('desktop.notices.finishedText', { file: name, job: 'J-1' })).toBe(
         `\u2068${name}\u2069 (J-1)`,
       );
-      expect(english.all([name, 'B'])).toBe(`\u2068${name}\u2069 and B`);
-      expect(german.either(['A', name])).toBe(`A oder \u2068${name}\u2069`);
+      expect(english.andList([name, 'B'])).toBe(`\u2068${name}\u2069 and B`);
+      expect(german.orList(['A', name])).toBe(`A oder \u2068${name}\u2069`);
     },
   );
 
   it('can be stripped of isolates, and has none in API text', () => {
-    expect(withoutIsolates(english.all(['שלום', 'B']))).toBe('שלום and B');
-    expect(ENGLISH.all(['שלום', 'B'])).toBe('שלום and B');
+    expect(withoutIsolates(english.andList(['שלום', 'B']))).toBe('שלום and B');
+    expect(ENGLISH.andList(['שלום', 'B'])).toBe('שלום and B');
     expect(ENGLISH.t('desktop.notices.finishedText', { file: 'שלום', job: 'J-1' })).toBe('שלום (J-1)');
   });
 });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createTranslator, ENGLISH } from './translator.ts';
 
-const { exactMoment, grams, megabytes, moment, roughly, span } = ENGLISH;
+const { fullTimestamp, grams, megabytes, timestamp, roundedWeight, duration } = ENGLISH;
 const german = createTranslator({ language: 'de', locale: 'de' });
 
 describe('amounts', () => {
@@ -13,7 +13,7 @@ describe('amounts', () => {
 
   it('follows the locale', () => {
     expect(german.grams(12_500)).toBe('12,5 g');
-    expect(german.roughly(21_404_000)).toBe('21,40 kg');
+    expect(german.roundedWeight(21_404_000)).toBe('21,40 kg');
     expect([german, ENGLISH].map(({ money }) => money(1_234_567))).toEqual(['12.345,67', '12,345.67']);
   });
 
@@ -26,10 +26,10 @@ describe('amounts', () => {
   });
 
   it('rounds list weights and switches to kilograms from 10 kg', () => {
-    expect(roughly(412_500)).toBe('413 g');
-    expect(roughly(9_999_400)).toBe('9999 g');
-    expect(roughly(9_999_500)).toBe('10.00 kg');
-    expect(roughly(21_404_000)).toBe('21.40 kg');
+    expect(roundedWeight(412_500)).toBe('413 g');
+    expect(roundedWeight(9_999_400)).toBe('9999 g');
+    expect(roundedWeight(9_999_500)).toBe('10.00 kg');
+    expect(roundedWeight(21_404_000)).toBe('21.40 kg');
   });
 });
 
@@ -48,13 +48,13 @@ describe('durations', () => {
     // Happens if another workstation's clock is ahead.
     [-5 * second, '0 s'],
   ])('formats %i ms as %s', (ms, expected) => {
-    expect(span(ms)).toBe(expected);
+    expect(duration(ms)).toBe(expected);
   });
 
   it('formats any number of milliseconds', () => {
     fc.assert(
       fc.property(fc.integer(), (ms) => {
-        expect(span(ms)).toMatch(/^\d+ (s|min|h \d\d min|days?)$/);
+        expect(duration(ms)).toMatch(/^\d+ (s|min|h \d\d min|days?)$/);
       }),
     );
   });
@@ -66,30 +66,30 @@ describe('timestamps', () => {
   it('shows only the time for today and adds the date otherwise', () => {
     const morning = new Date(2026, 2, 14, 8, 30).getTime();
     const yesterday = new Date(2026, 2, 13, 8, 30).getTime();
-    expect(moment(morning, noon)).toMatch(/30/);
-    expect(moment(morning, noon)).not.toMatch(/14/);
-    expect(moment(yesterday, noon)).toMatch(/13/);
+    expect(timestamp(morning, noon)).toMatch(/30/);
+    expect(timestamp(morning, noon)).not.toMatch(/14/);
+    expect(timestamp(yesterday, noon)).toMatch(/13/);
   });
 
   it('adds the year to distant dates, so that typos stand out', () => {
-    expect(moment(new Date(2062, 2, 15).getTime(), noon)).toMatch(/2062/);
-    expect(moment(new Date(2025, 2, 15).getTime(), noon)).toMatch(/2025/);
-    expect(moment(new Date(2025, 11, 30).getTime(), noon)).not.toMatch(/2025/);
+    expect(timestamp(new Date(2062, 2, 15).getTime(), noon)).toMatch(/2062/);
+    expect(timestamp(new Date(2025, 2, 15).getTime(), noon)).toMatch(/2025/);
+    expect(timestamp(new Date(2025, 11, 30).getTime(), noon)).not.toMatch(/2025/);
   });
 
   it('includes the year in the full format', () => {
-    expect(exactMoment(noon)).toMatch(/2026/);
+    expect(fullTimestamp(noon)).toMatch(/2026/);
   });
 });
 
 describe('lists', () => {
   it('joins names with a conjunction', () => {
-    expect([[], ['A'], ['A', 'B'], ['A', 'B', 'C']].map(ENGLISH.all)).toEqual([
+    expect([[], ['A'], ['A', 'B'], ['A', 'B', 'C']].map(ENGLISH.andList)).toEqual([
       '',
       'A',
       'A and B',
       'A, B and C',
     ]);
-    expect(german.either(['A', 'B', 'C'])).toBe('A, B oder C');
+    expect(german.orList(['A', 'B', 'C'])).toBe('A, B oder C');
   });
 });

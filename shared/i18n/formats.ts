@@ -7,7 +7,7 @@ export type Formats = Readonly<{
   /** Formats milligrams as exact grams: `12.5 g`. */
   grams: (mg: number) => string;
   /** Rounds milligrams for lists: whole grams, or kilograms with two decimals from 10 kg. */
-  roughly: (mg: number) => string;
+  roundedWeight: (mg: number) => string;
   /** Formats micrometres: `0.4 mm`. */
   millimetres: (um: number) => string;
   /** Formats hundredths of the shop's currency: `24.90`. */
@@ -15,12 +15,12 @@ export type Formats = Readonly<{
   /** Formats bytes: `3.4 MB`. */
   megabytes: (bytes: number) => string;
   /** A duration in its one or two largest units: `45 s`, `12 min`, `3 h 05 min`, `2 days`. */
-  span: (ms: number) => string;
+  duration: (ms: number) => string;
   /**
    * The time alone for today, otherwise with the date, and with the year if distant. All timestamps are epoch
    * milliseconds.
    */
-  moment: (at: number, now: number) => string;
+  timestamp: (at: number, now: number) => string;
   /** `16:27`. */
   timeOfDay: (at: number) => string;
   /** Date and time, to the minute: `28 Nov 2026, 16:27`. */
@@ -28,11 +28,11 @@ export type Formats = Readonly<{
   /** The date alone, for tables: `28 Nov 2026`. */
   day: (at: number) => string;
   /** Date and time in full, for tooltips. */
-  exactMoment: (at: number) => string;
+  fullTimestamp: (at: number) => string;
   /** `A, B and C`. */
-  all: (names: readonly string[]) => string;
+  andList: (names: readonly string[]) => string;
   /** `A, B or C`. */
-  either: (names: readonly string[]) => string;
+  orList: (names: readonly string[]) => string;
 }>;
 
 /** Dates this close to now are shown without a year. */
@@ -64,24 +64,24 @@ export function createFormats(locale: string, t: TFunction, isolate: (name: stri
   return {
     number: (value) => exact().format(value),
     grams: (mg) => `${exact().format(mg / 1_000)} g`,
-    roughly: (mg) => {
+    roundedWeight: (mg) => {
       const grams = Math.round(mg / 1_000);
       return grams >= 10_000 ? `${twoDecimals().format(grams / 1_000)} kg` : `${whole().format(grams)} g`;
     },
     millimetres: (um) => `${exact().format(um / 1_000)} mm`,
     money: (cents) => twoDecimals().format(cents / 100),
     megabytes: (bytes) => `${oneDecimal().format(bytes / (1024 * 1024))} MB`,
-    span: (ms) => formatDuration(ms, t),
-    moment(at, now) {
+    duration: (ms) => formatDuration(ms, t),
+    timestamp(at, now) {
       const sameDay = new Date(at).toDateString() === new Date(now).toDateString();
       return (sameDay ? time : Math.abs(at - now) < IMPLICIT_YEAR_MS ? date : full)().format(at);
     },
     timeOfDay: (at) => time().format(at),
     dateAndTime: (at) => full().format(at),
     day: (at) => day().format(at),
-    exactMoment: (at) => exactly().format(at),
-    all: (names) => and().format(names.map(isolate)),
-    either: (names) => or().format(names.map(isolate)),
+    fullTimestamp: (at) => exactly().format(at),
+    andList: (names) => and().format(names.map(isolate)),
+    orList: (names) => or().format(names.map(isolate)),
   };
 }
 

@@ -90,7 +90,7 @@ describe('parseCsv', () => {
     for (let padding = 1; padding <= row.length; padding++) {
       const [, ...rows] = parseCsv(`${'x'.repeat(3_000 + padding)}\n${row.repeat(200)}ä,"`);
       expect(rows.pop()).toMatchObject({ line: 402, column: 3, why: { code: 'openQuote' } });
-      expect(rows.map((parsed) => parsed.kind === 'row' && [parsed.cells, parsed.place(1)])).toEqual(
+      expect(rows.map((parsed) => parsed.kind === 'row' && [parsed.cells, parsed.positionOf(1)])).toEqual(
         Array.from({ length: 200 }, (_, n) => [['ä"\r\n😀', 'b'], { line: 2 * n + 3, column: 5 }]),
       );
     }

@@ -23,7 +23,7 @@ export type CsvRow = Readonly<{
    * Returns the position where a cell starts.
    * @param cell 0-based index
    */
-  place: (cell: number) => CsvPosition;
+  positionOf: (cell: number) => CsvPosition;
 }>;
 /** A syntax error. Parsing stops after it. */
 export type CsvSyntaxError = CsvPosition & Required<FileMessage> & Readonly<{ kind: 'fault' }>;
@@ -74,14 +74,14 @@ export function* parseCsv(
 ): Generator<CsvRow | CsvSyntaxError, undefined> {
   const source = stripBom(text);
   const separator = delimiter ?? detectDelimiter(source);
-  const fault = (offset: number, message: Required<FileMessage>): CsvSyntaxError => ({
+  const syntaxError = (offset: number, message: Required<FileMessage>): CsvSyntaxError => ({
     kind: 'fault',
     ...positionAt(source, offset),
     ...message,
   });
   const nul = source.indexOf('\0');
   if (nul >= 0) {
-    yield fault(nul, fileMessage('nul'));
+    yield syntaxError(nul, fileMessage('nul'));
     return;
   }
   let [start, line, size] = [0, 1, CHUNK_LENGTH];
@@ -95,7 +95,7 @@ export function* parseCsv(
       const { starts, end } = locateCells(source, start, cells);
       if (end - start > MAX_ROW) {
         const offset = starts.findLast((index) => index <= start + MAX_ROW) ?? start;
-        yield fault(offset, fileMessage('longRow', { most: MAX_ROW }));
+        yield syntaxError(offset, fileMessage('longRow', { most: MAX_ROW }));
         return;
       }
       // This row may be cut off, so the next chunk starts with it.
@@ -105,12 +105,12 @@ export function* parseCsv(
         const within = positionAt(source.slice(rowStart, offset), offset - rowStart);
         return { line: rowLine + within.line - 1, column: within.column };
       };
-      yield { kind: 'row', line, cells, delimiter: separator, place: (cell) => position(starts[cell]) };
+      yield { kind: 'row', line, cells, delimiter: separator, positionOf: (cell) => position(starts[cell]) };
       line = position(end).line + 1;
       start = end + (source.startsWith('\r\n', end) ? 2 : 1);
     }
     if (error !== null && size > MAX_ROW && start === chunkStart) {
-      yield fault(...locateError(source, start, error, separator));
+      yield syntaxError(...locateError(source, start, error, separator));
       return;
     }
     // If the chunk held no complete row, retry with one that fits the longest row.

@@ -55,9 +55,9 @@ function* utf16(bytes: Uint8Array, encoding: 'utf-16le' | 'utf-16be'): Generator
 }
 
 function* windows1252(bytes: Uint8Array): Generator<undefined, Decoded> {
-  const { invalid, beyond } = yield* scanUtf8(bytes);
+  const { invalidAt, hasMultiByte } = yield* scanUtf8(bytes);
   const before = (end: number) => new TextDecoder('utf-8').decode(bytes.subarray(0, end));
-  if (beyond) return failure(before(invalid), fileMessage('mixedEncodings'));
+  if (hasMultiByte) return failure(before(invalidAt), fileMessage('mixedEncodings'));
   const parts: string[] = [];
   let part = '';
   for (const byte of bytes) {
@@ -74,20 +74,22 @@ function* windows1252(bytes: Uint8Array): Generator<undefined, Decoded> {
   return { ok: true, text: parts.join('') + part, encoding: 'windows-1252' };
 }
 
-/** Finds the first invalid UTF-8 byte, and whether there is any valid multi-byte sequence (`beyond`). */
-function* scanUtf8(bytes: Uint8Array): Generator<undefined, Readonly<{ invalid: number; beyond: boolean }>> {
-  let [offset, invalid, beyond, nextYield] = [0, bytes.length, false, BYTES_PER_STEP];
+/** Finds the first invalid UTF-8 byte, and whether there is any valid multi-byte sequence. */
+function* scanUtf8(
+  bytes: Uint8Array,
+): Generator<undefined, Readonly<{ invalidAt: number; hasMultiByte: boolean }>> {
+  let [offset, invalidAt, hasMultiByte, nextYield] = [0, bytes.length, false, BYTES_PER_STEP];
   while (offset < bytes.length) {
     if (offset >= nextYield) {
       nextYield = offset + BYTES_PER_STEP;
       yield;
     }
     const length = lengthAt(bytes, offset);
-    if (length > 1) beyond = true;
-    if (length === 0) invalid = Math.min(invalid, offset);
+    if (length > 1) hasMultiByte = true;
+    if (length === 0) invalidAt = Math.min(invalidAt, offset);
     offset += Math.max(1, length);
   }
-  return { invalid, beyond };
+  return { invalidAt, hasMultiByte };
 }
 
 /** The length of the UTF-8 sequence at `offset`, or 0 if it is invalid. */

@@ -7,7 +7,7 @@ import { shop } from './testing/small-shop.ts';
 
 describe('CSV detection', () => {
   it.each(SHEET_NAMES)('recognises an exported %s sheet', (kind) => {
-    const csv = [...writeSheet(SHEETS[kind], shop(), { mark: true, past: true })].join('');
+    const csv = [...writeSheet(SHEETS[kind], shop(), { withBom: true, includeArchived: true })].join('');
     expect(detectFormat(csv)).toEqual({ kind, sure: true });
   });
 

@@ -56,11 +56,11 @@ function detectJson(text: string): DetectedFormat {
 function detectCsv(text: string): DetectedFormat {
   const header = [...firstRow(text)];
   const ranked = SHEET_NAMES.map((kind) => ({ kind, ...matchHeader(SHEETS[kind], header) })).sort(
-    (a, b) => Number(b.enough) - Number(a.enough) || b.count - a.count,
+    (a, b) => Number(b.hasRequired) - Number(a.hasRequired) || b.count - a.count,
   );
   const [best, second] = ranked;
   if (best === undefined || best.count === 0) return unrecognised(fileMessage('unknownTable'));
-  const sure = best.enough && !(second?.enough === true && second.count === best.count);
+  const sure = best.hasRequired && !(second?.hasRequired === true && second.count === best.count);
   return { kind: best.kind, sure };
 }
 

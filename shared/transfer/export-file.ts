@@ -18,6 +18,8 @@ export function exportFile(what: ExportName | 'activity', state: State): Exporte
   const name = exportFileName(what);
   if (what === 'everything') return { name, type: 'application/json', parts: exportShop(state) };
   const parts =
-    what === 'activity' ? writeActivity(state) : writeSheet(SHEETS[what], state, { past: true, mark: true });
+    what === 'activity'
+      ? writeActivity(state)
+      : writeSheet(SHEETS[what], state, { includeArchived: true, withBom: true });
   return { name, type: 'text/csv', parts };
 }

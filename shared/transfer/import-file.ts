@@ -71,7 +71,7 @@ export function* planFileSteps(
   }
   yield;
   const { overflow, ...planned } = isSheet(kind)
-    ? yield* planSteps(SHEETS[kind], parseCsv(decoded.text), state, { most: LIMITS })
+    ? yield* planSteps(SHEETS[kind], parseCsv(decoded.text), state, { limits: LIMITS })
     : yield* jsonSteps(kind, stripsHistory ? yield* withoutHistory(decoded.text) : decoded.text, state);
   const what = isSheet(kind) ? 'rows' : 'records';
   if (overflow !== null)
@@ -101,7 +101,7 @@ function* jsonSteps(kind: Exclude<FileKind, SheetName>, text: string, state: Sta
     return { ...failedFilePlan([{ path: '', ...fileMessage('notJson') }]), overflow: null };
   }
   yield;
-  return yield* SOURCES[kind](json, state, { most: LIMITS });
+  return yield* SOURCES[kind](json, state, { limits: LIMITS });
 }
 
 /** Detects a file's format, or explains why it cannot be imported. */

@@ -34,7 +34,7 @@ export class ImportPlanner {
   readonly #sheet: Sheet;
   readonly #dryRun: DryRun;
   readonly #rows = { creates: [] as CreatedRow[], changes: [] as PlannedRow[], same: [] as PlannedRow[] };
-  readonly #deferred: Readonly<{ row: Row; ask: UnvalidatedCommand }>[] = [];
+  readonly #deferred: Readonly<{ row: Row; command: UnvalidatedCommand }>[] = [];
 
   /** @param errors errors found while reading the rows */
   constructor(sheet: Sheet, dryRun: DryRun, errors: readonly LineError[]) {
@@ -53,17 +53,17 @@ export class ImportPlanner {
     const plan = this.#sheet.plan(given, this.#dryRun.shop);
     for (const { field, ...message } of plan.issues) this.#addError(row, field, message);
     if (plan.issues.length > 0) return;
-    const notice = plan.leave ?? plan.warning;
+    const notice = plan.skipReason ?? plan.warning;
     if (notice !== undefined) {
       const { field, ...message } = notice;
       this.#warnings.push(rowError(this.#sheet, row, field, message));
     }
-    if (plan.leave !== undefined) return;
+    if (plan.skipReason !== undefined) return;
     const before = this.#dryRun.commands.length;
     const id = this.#ensureRecord(row, plan);
     if (id === null || !this.#tryAll(row, plan.after(id))) return;
-    const last = plan.last?.(id) ?? [];
-    for (const ask of last) this.#deferred.push({ row, ask });
+    const last = plan.deferred?.(id) ?? [];
+    for (const command of last) this.#deferred.push({ row, command });
     if (plan.create !== null) {
       this.#lines.set(id, line);
       this.#rows.creates.push({ line, id, generated: given['id'] === undefined });
@@ -74,7 +74,7 @@ export class ImportPlanner {
   }
 
   /** Returns the id of the row's record, creating it if needed. Returns null if that is refused. */
-  #ensureRecord(row: Row, { create, before = [], after, last }: RowPlan): Id | null {
+  #ensureRecord(row: Row, { create, before = [], after, deferred: last }: RowPlan): Id | null {
     if (create === null) return String(row.given['id']);
     if (!this.#tryAll(row, before)) return null;
     const named = after('').length > 0 || (last?.('').length ?? 0) > 0;
@@ -85,16 +85,16 @@ export class ImportPlanner {
   }
 
   #tryAll(row: Row, commands: readonly UnvalidatedCommand[]): boolean {
-    return commands.every((ask) => {
-      const result = this.#dryRun.try(ask);
+    return commands.every((command) => {
+      const result = this.#dryRun.try(command);
       if (!result.ok) this.#reportFailure(row, result);
       return result.ok;
     });
   }
 
   *finish(): Generator<undefined, undefined> {
-    for (const { row, ask } of this.#deferred) {
-      this.#tryAll(row, [ask]);
+    for (const { row, command } of this.#deferred) {
+      this.#tryAll(row, [command]);
       yield;
     }
   }
@@ -132,6 +132,6 @@ export class ImportPlanner {
 /** Builds an error located at the field's cell, or at the row if it has none. */
 export function rowError(sheet: Sheet, row: Row, field: string | null, message: FileMessage): LineError {
   const header = sheet.columns.find((item) => item.field === field)?.header ?? null;
-  const { line, column } = row.place(header === null ? null : field);
+  const { line, column } = row.positionOf(header === null ? null : field);
   return { line, column: header, character: column, ...message };
 }

@@ -63,10 +63,10 @@ export class JsonPlanBuilder {
       if (result.ok) return true;
       for (const {
         path: [...fields],
-        issue: said,
+        issue,
       } of result.errors) {
         const fieldName = fields.map((field) => names[field]).findLast((name) => name !== undefined);
-        this.errors.push({ path: fieldName === undefined ? path : `${path}.${fieldName}`, ...said });
+        this.errors.push({ path: fieldName === undefined ? path : `${path}.${fieldName}`, ...issue });
       }
       return false;
     });
@@ -107,5 +107,5 @@ export const failedJsonPlan = (errors: readonly PathNote[]): JsonPlan => ({
   overflow: null,
 });
 
-/** `most` limits the commands of a file. Beyond it, the plan reports only the overflow. */
-export type JsonPlanOptions = Readonly<{ most?: Readonly<{ commands: number }> }>;
+/** `limits` caps the commands of a file. Beyond it, the plan reports only the overflow. */
+export type JsonPlanOptions = Readonly<{ limits?: Readonly<{ commands: number }> }>;

@@ -16,14 +16,14 @@ import { failedJsonPlan, JsonPlanBuilder, type JsonPlanOptions, type JsonPlan } 
 export function* legacySteps(
   json: unknown,
   shop: State,
-  { most = { commands: Infinity } }: JsonPlanOptions = {},
+  { limits = { commands: Infinity } }: JsonPlanOptions = {},
 ): Generator<undefined, JsonPlan> {
   const file = yield* readLegacyFile(json);
   if ('errors' in file) return failedJsonPlan(file.errors);
   const builder = new JsonPlanBuilder(new DryRun(shop));
   for (const step of importSteps(builder, file)) {
     step();
-    const overflow = builder.overflow(most.commands);
+    const overflow = builder.overflow(limits.commands);
     if (overflow !== null) return overflow;
     yield;
   }

@@ -15,8 +15,8 @@ import type { Sheet } from './sheets/sheet.ts';
 
 export type { CreatedRow, ImportPlan, PlannedRow } from './import-planner.ts';
 
-/** `most` limits the commands and rows of a file. Beyond it, the plan reports only the overflow. */
-export type PlanOptions = Readonly<{ most?: Readonly<{ commands: number; rows: number }> }>;
+/** `limits` caps the commands and rows of a file. Beyond it, the plan reports only the overflow. */
+export type PlanOptions = Readonly<{ limits?: Readonly<{ commands: number; rows: number }> }>;
 const UNLIMITED = { commands: Infinity, rows: Infinity } as const;
 
 /**
@@ -27,15 +27,15 @@ export function* planSteps(
   sheet: Sheet,
   rows: Iterable<CsvRow | CsvSyntaxError>,
   shop: State,
-  { most = UNLIMITED }: PlanOptions = {},
+  { limits = UNLIMITED }: PlanOptions = {},
 ): Generator<undefined, ImportPlan> {
-  const read = yield* readRows(sheet, rows, shop, most);
+  const read = yield* readRows(sheet, rows, shop, limits);
   if (read.overflow !== null) return overflowPlan(read.overflow);
   const planner = new ImportPlanner(sheet, new DryRun(shop), read.errors);
   let planned = 0;
   for (const row of read.rows) {
     planner.plan(row);
-    if (planner.size > most.commands) return overflowPlan(planned);
+    if (planner.size > limits.commands) return overflowPlan(planned);
     planned += 1;
     yield;
   }

@@ -2,8 +2,8 @@
 import type { Job, State } from '../domain/model.ts';
 import type { UnvalidatedCommand, Fields, Sheet } from './sheets/sheet.ts';
 
-/** `placing` builds the move that follows the record's creation, from the shop's state at that point. */
-export type RestoreItem = Readonly<{ row: Fields; placing?: (shop: State) => UnvalidatedCommand }>;
+/** `buildMove` gives the move that follows the record's creation, from the shop's state at that point. */
+export type RestoreItem = Readonly<{ row: Fields; buildMove?: (shop: State) => UnvalidatedCommand }>;
 
 /** @param file the result of `readExport` */
 export function restoreOrder(
@@ -23,11 +23,11 @@ export function restoreOrder(
 function jobOrder(queue: readonly Job[]): readonly RestoreItem[] {
   const wasMoved = ({ dueAt, orderDueAt }: Job) => orderDueAt !== dueAt;
   const moved = queue.flatMap((row, index) => {
-    const placing = ({ jobs }: State): UnvalidatedCommand => {
+    const buildMove = ({ jobs }: State): UnvalidatedCommand => {
       const next = queue.slice(index + 1).find(({ id }) => jobs.get(id)?.completedAt === null);
       return { type: 'job.move', id: row.id, before: next?.priority === row.priority ? next.id : null };
     };
-    return wasMoved(row) ? [{ row, placing }] : [];
+    return wasMoved(row) ? [{ row, placing: buildMove }] : [];
   });
   return [...queue.filter((row) => !wasMoved(row)).map((row) => ({ row })), ...moved.reverse()];
 }

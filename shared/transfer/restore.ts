@@ -96,7 +96,7 @@ class RestorePlanner {
       this.#bytes += encoder.encode(JSON.stringify(command)).length;
   }
 
-  #add({ table, columns, plan }: Sheet, id: string, { row, placing }: RestoreItem): void {
+  #add({ table, columns, plan }: Sheet, id: string, { row, buildMove }: RestoreItem): void {
     const { dryRun, creates, errors, warnings } = this.#builder;
     const path = formatPath([table, id]);
     const given = columns.filter(({ computed }) => !computed).map(({ field }) => [field, row[field]]);
@@ -105,7 +105,7 @@ class RestorePlanner {
       before = [],
       create,
       after,
-      last,
+      deferred,
       warning,
     } = plan(Object.fromEntries(given) as Fields, dryRun.shop);
     if (issues[0] !== undefined) return this.#skip(path, issues[0]);
@@ -114,7 +114,7 @@ class RestorePlanner {
       return void errors.push({ path, ...fileMessage('equalHere', { id: refused.refusal.params.id }) });
     if (refused !== undefined) return this.#skip(path, refused.issue);
     creates.push({ path: table, id });
-    const rest = [...after(id), ...(last?.(id) ?? []), ...(placing ? [placing(dryRun.shop)] : [])];
+    const rest = [...after(id), ...(deferred?.(id) ?? []), ...(buildMove ? [buildMove(dryRun.shop)] : [])];
     for (const notice of [warning, this.#try(rest)?.issue])
       if (notice !== undefined) warnings.push({ path, message: notice.message, why: notice.why });
   }

@@ -32,7 +32,9 @@ describe('re-importing an export into the same shop changes nothing', () => {
     const anyDelimiter = fc.constantFrom(...DELIMITERS.filter((delimiter) => delimiter !== ';'));
     fc.assert(
       fc.property(anyShop, anyDelimiter, (shop, delimiter) => {
-        const written = [...writeSheet(SHEETS[name], shop, { past: true, mark: true })].join('');
+        const written = [...writeSheet(SHEETS[name], shop, { includeArchived: true, withBom: true })].join(
+          '',
+        );
         const csv = [BYTE_ORDER_MARK, ...writeCsv(cellsOf(written), delimiter)].join('');
         const plan = drain(planSteps(SHEETS[name], parseCsv(csv), shop));
         expect(plan).toMatchObject({ creates: [], changes: [], commands: [], errors: [], ignored: [] });

@@ -114,7 +114,7 @@ export class SpoolmanProducts {
     colour,
   }: Pick<Filament, 'maker' | 'material' | 'colour'>): Filament | undefined {
     const { filaments, index } = this.#builder.dryRun.shop;
-    for (const id of index.filamentsLike(productKey({ maker, material: upperCase(material), colour }))) {
+    for (const id of index.filamentsByProduct(productKey({ maker, material: upperCase(material), colour }))) {
       const filament = filaments.get(id);
       if (filament?.retired === false) return filament;
     }

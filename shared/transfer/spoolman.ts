@@ -18,7 +18,7 @@ import { MAX_ERRORS } from './limits.ts';
 export function* spoolmanSteps(
   json: unknown,
   shop: State,
-  { most = { commands: Infinity } }: JsonPlanOptions = {},
+  { limits = { commands: Infinity } }: JsonPlanOptions = {},
 ): Generator<undefined, JsonPlan> {
   const file = yield* readSpoolman(json);
   if ('errors' in file) return failedJsonPlan(file.errors);
@@ -34,7 +34,7 @@ export function* spoolmanSteps(
   ];
   for (const step of steps) {
     step();
-    const overflow = builder.overflow(most.commands);
+    const overflow = builder.overflow(limits.commands);
     if (overflow !== null) return overflow;
     if (builder.errors.length >= MAX_ERRORS) break;
     yield;

@@ -32,16 +32,16 @@ async function main(): Promise<void> {
 
   let progress = NOTHING_BUILT;
   let debounceTimer: NodeJS.Timeout | undefined;
-  const act = () => {
+  const action = () => {
     const step = nextAction(progress);
     progress = step.after;
-    if (step.act === 'wait') return;
-    if (step.act === 'reload') {
+    if (step.action === 'wait') return;
+    if (step.action === 'reload') {
       log('Renderer changed; reloading.');
       void launcher.reload();
       return;
     }
-    if (step.act === 'restart') log('App changed; restarting.');
+    if (step.action === 'restart') log('App changed; restarting.');
     void launcher.restart();
   };
   log('Building …');
@@ -55,7 +55,7 @@ async function main(): Promise<void> {
       );
     }
     clearTimeout(debounceTimer);
-    debounceTimer = setTimeout(act, DEBOUNCE_MS);
+    debounceTimer = setTimeout(action, DEBOUNCE_MS);
   });
 }
 

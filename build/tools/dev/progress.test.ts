@@ -15,31 +15,31 @@ describe('nextAction', () => {
       fc.property(fc.shuffledSubarray([...ALL_BUILT], { minLength: PARTS.length }), (events) => {
         const last = events.length - 1;
         for (const [n] of events.entries()) {
-          const { act } = nextAction(after(NOTHING_BUILT, ...events.slice(0, n + 1)));
-          expect(act).toBe(n === last ? 'start' : 'wait');
+          const { action } = nextAction(after(NOTHING_BUILT, ...events.slice(0, n + 1)));
+          expect(action).toBe(n === last ? 'start' : 'wait');
         }
       }),
     );
   });
 
   it('waits if nothing changed', () => {
-    expect(nextAction(running)).toEqual({ act: 'wait', after: running });
+    expect(nextAction(running)).toEqual({ action: 'wait', after: running });
   });
 
   it('reloads for the renderer and restarts for any other part', () => {
     for (const part of PARTS) {
       const expected = part === 'renderer' ? 'reload' : 'restart';
-      expect(nextAction(after(running, [part, 'begun'], [part, 'built'])).act).toBe(expected);
+      expect(nextAction(after(running, [part, 'begun'], [part, 'built'])).action).toBe(expected);
     }
-    expect(nextAction(after(running, ['renderer', 'built'], ['main', 'built'])).act).toBe('restart');
+    expect(nextAction(after(running, ['renderer', 'built'], ['main', 'built'])).action).toBe('restart');
   });
 
   it('defers changes while a build is running or has failed', () => {
     const shared = after(running, ['renderer', 'begun'], ['main', 'begun'], ['main', 'built']);
-    expect(nextAction(shared).act).toBe('wait');
+    expect(nextAction(shared).action).toBe('wait');
     const broken = after(shared, ['renderer', 'failed']);
-    expect(nextAction(broken).act).toBe('wait');
-    expect(nextAction(after(broken, ['renderer', 'begun'], ['renderer', 'built'])).act).toBe('restart');
+    expect(nextAction(broken).action).toBe('wait');
+    expect(nextAction(after(broken, ['renderer', 'begun'], ['renderer', 'built'])).action).toBe('restart');
   });
 
   it('never runs inconsistent parts or misses a rebuild, in any event order', () => {
@@ -57,7 +57,7 @@ describe('nextAction', () => {
           if (outcome === 'built') missed.add(part);
           const step = nextAction(advance(progress, part, outcome));
           progress = step.after;
-          if (step.act === 'wait') continue;
+          if (step.action === 'wait') continue;
           expect(PARTS.every((name) => last.get(name) === 'built')).toBe(true);
           missed.clear();
         }

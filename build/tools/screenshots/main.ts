@@ -137,7 +137,7 @@ async function capture(
     problems.push(...(await findLayoutProblems(page)));
     await page.screenshot({
       path,
-      fullPage: (scene.whole ?? false) && (page.viewportSize()?.width ?? 0) > 1000,
+      fullPage: (scene.fullPage ?? false) && (page.viewportSize()?.width ?? 0) > 1000,
     });
   } catch (error) {
     problems.push(error instanceof Error ? error.message : String(error));

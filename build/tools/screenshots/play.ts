@@ -30,8 +30,8 @@ export async function play(page: Page, shop: RunningShop, scene: Scene, translat
   page.setDefaultTimeout(TIMEOUT_MS);
   // tsx inserts `__name` calls into functions that are serialised into the page.
   await page.addInitScript('globalThis.__name = (target) => target');
-  const ahead = shop.ahead();
-  await page.clock.setFixedTime(Date.now() + (ahead === 0 ? LATER_MS : ahead));
+  const clockOffsetMs = shop.clockOffsetMs();
+  await page.clock.setFixedTime(Date.now() + (clockOffsetMs === 0 ? LATER_MS : clockOffsetMs));
   await scene.before?.(page);
   await page.goto(`${shop.urls[0] ?? ''}/#/${scene.screen}`);
   if (!scene.before) await waitUntilReady(page, scene, translate);

@@ -22,7 +22,7 @@ export type RunningShop = Readonly<{
   /** Web UI URLs, in the order of the names. */
   urls: readonly string[];
   /** Offset of the workstations' clocks, in ms. */
-  ahead: () => number;
+  clockOffsetMs: () => number;
   /** Kills workstation `number` (zero-based). */
   kill: (number: number) => Promise<void>;
   /** Stops all workstations and deletes their data. */
@@ -74,9 +74,9 @@ export async function startShopWithHistory(
   );
   const urls = members.map(({ http }) => `http://${host}:${http.port}`);
   await Promise.all(urls.map(waitForHttp));
-  let ahead = 0;
+  let clockOffsetMs = 0;
   const setClocks = async (ms: number) => {
-    ahead = ms;
+    clockOffsetMs = ms;
     await Promise.all(children.map((child) => setClockOffset(child, ms)));
   };
   for (const [n, { ago, operator, command }] of events.entries()) {
@@ -87,7 +87,7 @@ export async function startShopWithHistory(
   return {
     urls,
     linkPort: members[0]?.link.port ?? 0,
-    ahead: () => ahead,
+    clockOffsetMs: () => clockOffsetMs,
     kill: (number) => killChild(children[number]),
     async stop() {
       await Promise.all(children.map(killChild));
@@ -105,7 +105,7 @@ export async function startUnjoined(): Promise<RunningShop> {
   await waitForHttp(url);
   return {
     urls: [url],
-    ahead: () => 0,
+    clockOffsetMs: () => 0,
     kill: () => killChild(child),
     async stop() {
       await killChild(child);

@@ -12,9 +12,9 @@ export type Translate = (english: string) => string | RegExp;
 
 function* pairs(english: Texts, other: Texts): Generator<readonly [english: string, other: string]> {
   for (const [key, text] of Object.entries(english)) {
-    const said = other[key];
-    if (typeof text === 'string') yield [text, typeof said === 'string' ? said : text];
-    else if (typeof said === 'object') yield* pairs(text, said);
+    const translation = other[key];
+    if (typeof text === 'string') yield [text, typeof translation === 'string' ? translation : text];
+    else if (typeof translation === 'object') yield* pairs(text, translation);
   }
 }
 
@@ -26,7 +26,10 @@ const asPattern = (text: string) =>
 /** Interpolated values are preserved: `More for MK4S-1` becomes `Mehr für MK4S-1`. */
 export function createTranslate(language: Language): Translate {
   if (language === 'en') return (english) => english;
-  const known = [...pairs(CATALOGUE.en, CATALOGUE[language])].map(([text, said]) => ({ text, said }));
+  const known = [...pairs(CATALOGUE.en, CATALOGUE[language])].map(([text, translation]) => ({
+    text,
+    translation,
+  }));
   return (english) => {
     const found = [...new Set(known.flatMap((pair) => translated(pair, english)))];
     if (found.length < 2) return found[0] ?? english;
@@ -34,14 +37,14 @@ export function createTranslate(language: Language): Translate {
   };
 }
 
-type Pair = Readonly<{ text: string; said: string }>;
+type Pair = Readonly<{ text: string; translation: string }>;
 
-function translated({ text, said }: Pair, english: string): readonly string[] {
-  if (!text.includes('{{')) return text === english ? [said] : [];
+function translated({ text, translation }: Pair, english: string): readonly string[] {
+  if (!text.includes('{{')) return text === english ? [translation] : [];
   // A text made only of placeholders would match anything.
   if (text.replace(PLACEHOLDER, '').trim().length < 3 || repeatsPlaceholder(text)) return [];
   const values = asPattern(text).exec(english)?.groups;
-  return values ? [said.replace(PLACEHOLDER, (_, name: string) => values[name] ?? '')] : [];
+  return values ? [translation.replace(PLACEHOLDER, (_, name: string) => values[name] ?? '')] : [];
 }
 
 const repeatsPlaceholder = (text: string) => {

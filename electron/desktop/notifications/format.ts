@@ -62,8 +62,8 @@ function formatRaw(
       const product = filaments.get(filament);
       const params = {
         spool: sanitiseName(id),
-        remaining: translator.roughly(remainingMg),
-        total: translator.roughly(totalMg),
+        remaining: translator.roundedWeight(remainingMg),
+        total: translator.roundedWeight(totalMg),
       };
       return {
         title: t('desktop.notices.low'),

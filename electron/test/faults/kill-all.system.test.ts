@@ -14,9 +14,9 @@ it(
   'loses no acknowledged write when all workstations are killed',
   { timeout: timeoutForRounds(ROUNDS) },
   async () => {
-    const { shop, load, injectFault: disturb, verify: conclude } = await startLoadedShop();
-    for (let round = 0; round < ROUNDS; round++) await disturb(() => shop.killAll());
-    expect(await conclude()).toEqual([]);
+    const { shop, load, injectFault, verify } = await startLoadedShop();
+    for (let round = 0; round < ROUNDS; round++) await injectFault(() => shop.killAll());
+    expect(await verify()).toEqual([]);
     console.info(
       `all killed ${ROUNDS} times: ${load.history.acknowledged} writes acknowledged, none missing`,
     );
@@ -30,12 +30,7 @@ it(
     const journals = await mkdtemp(join(tmpdir(), 'printraft-journals-'));
     onTestFinished(() => rm(journals, { recursive: true, force: true }));
     const journalOf = (number: number) => join(journals, String(number));
-    const {
-      shop,
-      load,
-      injectFault: disturb,
-      verify: conclude,
-    } = await startLoadedShop({
+    const { shop, load, injectFault, verify } = await startLoadedShop({
       env: (number) => ({
         NODE_OPTIONS: `--import ${RECORDER}`,
         PRINTRAFT_SYNC_JOURNAL: journalOf(number),
@@ -43,7 +38,7 @@ it(
     });
     let cuts = 0;
     for (let round = 0; round < ROUNDS; round++) {
-      await disturb(async () => {
+      await injectFault(async () => {
         await shop.killAll();
         for (const number of shop.numbers) {
           const { shortened, undone } = simulatePowerLoss(
@@ -55,7 +50,7 @@ it(
         }
       });
     }
-    expect(await conclude()).toEqual([]);
+    expect(await verify()).toEqual([]);
     // Proves that the simulated power loss did discard data.
     expect(cuts).toBeGreaterThan(0);
     console.info(

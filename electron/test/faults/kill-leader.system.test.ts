@@ -10,18 +10,18 @@ it(
   'resumes writes within two seconds of a leader kill, with no lost writes, duplicates or stale reads',
   { timeout: timeoutForRounds(ROUNDS) },
   async () => {
-    const { shop, load, injectFault: disturb, verify: conclude } = await startLoadedShop();
+    const { shop, load, injectFault, verify } = await startLoadedShop();
     const gaps: number[] = [];
     for (let round = 0; round < ROUNDS; round++) {
       const leader = await shop.waitForLeader();
-      await disturb(async () => {
+      await injectFault(async () => {
         const killed = performance.now();
         const next = load.acknowledgedAfter(killed);
         await Promise.all([shop.kill(leader), next]);
         gaps.push((await next) - killed);
       });
     }
-    expect(await conclude()).toEqual([]);
+    expect(await verify()).toEqual([]);
     const { acknowledged, reads, serverErrors } = load.history;
     console.info(
       `leader killed ${ROUNDS} times: next write after ${formatMs(median(gaps))} (median), ${formatMs(worst(gaps))} (worst); ` +

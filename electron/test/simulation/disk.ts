@@ -42,10 +42,10 @@ export class SimDisk {
   /** Recovers the contents as real storage would. */
   read(): RestoredState & Readonly<{ superseded: boolean }> {
     const log: ReplayedLog = { base: null, entries: [] };
-    for (const write of this.writes) if (!replay(log, write)) throw new Error('the disk holds a gap');
+    for (const write of this.writes) if (!replay(log, write)) throw new Error('the stored log has a gap');
     const snapshot = this.snapshot?.meta ?? null;
     const { entries, missing, superseded } = afterSnapshot(log, snapshot);
-    if (missing) throw new Error('the disk has dropped what no snapshot covers');
+    if (missing) throw new Error('the log was compacted beyond the snapshot');
     const persisted = this.writes.at(-1)?.hardState ?? EMPTY_HARD_STATE;
     const base = snapshot?.index ?? 0;
     const commit = Math.max(base, Math.min(persisted.commit, base + entries.length));
@@ -53,7 +53,7 @@ export class SimDisk {
   }
 
   /** Whether the entry, or a snapshot covering it, would survive a crash now. */
-  holds(index: Index, term: Term): boolean {
+  hasEntry(index: Index, term: Term): boolean {
     const { snapshot, entries } = this.read();
     if (index <= (snapshot?.index ?? 0)) return true;
     return entries[index - 1 - (snapshot?.index ?? 0)]?.term === term;

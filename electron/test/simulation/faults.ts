@@ -15,13 +15,13 @@ export type Fault =
   | 'one way'
   | 'partition'
   | 'disconnect'
-  | 'mend the network'
+  | 'heal the network'
   | 'disk hangs'
   | 'disk full'
   | 'write fails'
   | 'damage'
-  | 'mend the disks'
-  | 'clock slow or fast'
+  | 'heal the disks'
+  | 'clock drift'
   | 'clock steps'
   | 'shut down';
 
@@ -46,13 +46,13 @@ export function drawWeights(random: Random): Weights {
     'one way': maybe(2),
     partition: maybe(1),
     disconnect: maybe(2),
-    'mend the network': 3,
+    'heal the network': 3,
     'disk hangs': maybe(1),
     'disk full': maybe(0.5),
     'write fails': maybe(1),
     damage: maybe(2),
-    'mend the disks': 3,
-    'clock slow or fast': maybe(1),
+    'heal the disks': 3,
+    'clock drift': maybe(1),
     'clock steps': maybe(1),
     'shut down': maybe(1),
   };
@@ -112,7 +112,7 @@ export function injectFault({ shop, network, random }: World, fault: Fault): str
       if (other === victim) return null;
       network.disconnect(id, other.id);
       return `${id} ${other.id}`;
-    case 'mend the network':
+    case 'heal the network':
       network.heal();
       return 'all';
     case 'disk hangs':
@@ -134,10 +134,10 @@ export function injectFault({ shop, network, random }: World, fault: Fault): str
       victim.disk.damage(random.between(1, 20));
       return id;
     }
-    case 'mend the disks':
+    case 'heal the disks':
       for (const { disk } of shop) disk.heal();
       return 'all';
-    case 'clock slow or fast':
+    case 'clock drift':
       victim.setClockRate(random.pick([0.5, 0.9, 1, 1.1, 2]));
       return `${id} at ${victim.rate}`;
     case 'clock steps':

@@ -100,11 +100,7 @@ export class InvariantChecker {
     if (applied === 0) return;
     const known = this.#digests.get(applied);
     if (known === undefined) this.#digests.set(applied, { digest, id });
-    else
-      ensure(
-        known.digest === digest,
-        () => `after entry ${applied} ${id} holds something else than ${known.id}`,
-      );
+    else ensure(known.digest === digest, () => `after entry ${applied} ${id} has diverged from ${known.id}`);
   }
 
   /** Committed entries are on a majority of disks. Skipped while any disk is damaged. */
@@ -114,13 +110,13 @@ export class InvariantChecker {
   ): void {
     if (role !== 'leader' || !configurationCommitted || shop.some(({ disk }) => disk.damaged)) return;
     const terms = new Set(shop.map(({ disk }) => termAt(disk.read(), commit)));
-    const holds = (term: Term) =>
+    const isOnMajority = (term: Term) =>
       isQuorum(
         configuration,
-        (voter) => shop.find((one) => one.id === voter)?.disk.holds(commit, term) ?? false,
+        (voter) => shop.find((one) => one.id === voter)?.disk.hasEntry(commit, term) ?? false,
       );
     ensure(
-      [...terms].some((term) => term !== null && holds(term)),
+      [...terms].some((term) => term !== null && isOnMajority(term)),
       () => `${id} counts entry ${commit} as committed, which is not on the disks of a majority`,
     );
   }

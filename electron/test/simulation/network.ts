@@ -150,7 +150,7 @@ export class SimNetwork {
             if (this.#endpoints.get(to) !== endpoint || !endpoint.connected.has(id)) return;
             const decoded = decodeBody(frame.subarray(HEADER_BYTES));
             const received = decoded.ok ? parseWire(decoded.value) : null;
-            if (received === null) throw new Error(`a ${message.type} that cannot be read was sent`);
+            if (received === null) throw new Error(`sent an undecodable ${message.type} message`);
             this.delivered += 1;
             endpoint.events.message(id, received);
           });

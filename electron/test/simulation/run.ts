@@ -81,14 +81,14 @@ class Run {
       keepBehindSnapshot: random.pick([0, 0, 10]),
       catchUpBytes: random.pick([0, 10_000, 1_000_000]),
     };
-    const violated = (cause: unknown) => (this.#failure ??= cause);
+    const onViolation = (cause: unknown) => (this.#failure ??= cause);
     const environment = {
       timeline: this.timeline,
       network: this.#network,
       random,
       rules: RULES,
       timing,
-      violated,
+      onViolation,
     };
     this.#shop = bootstrapShop(configuration, environment);
     this.#clients = new SimClients(this.timeline, random, this.#shop);
@@ -152,7 +152,7 @@ class Run {
       );
     const end = this.timeline.now + limit;
     while (!(typeof done === 'function' ? done() : isDone)) {
-      ensure(this.timeline.now < end, () => `not within ${limit} ms of a healthy shop: ${description}`);
+      ensure(this.timeline.now < end, () => `timed out after ${limit} ms without faults: ${description}`);
       await this.#advance(50);
     }
   }
@@ -173,9 +173,9 @@ class Run {
     }
     await this.#until('all workstations are running', () => {
       for (const workstation of this.#shop) workstation.start();
-      return this.#shop.every(({ isUp: stays }) => stays);
+      return this.#shop.every(({ isUp }) => isUp);
     });
-    await this.#until('a leader', () => this.#shop.some(leads));
+    await this.#until('a leader', () => this.#shop.some(isLeader));
     this.#clients.stop();
     await this.#until('all requests have completed', () => this.#clients.waiting === 0);
     const wanted = Math.min(3, this.#shop.length < 3 ? 1 : 3);
@@ -197,17 +197,14 @@ class Run {
   /** Checks the final state against the results that clients received. */
   #verify(): void {
     const digests = this.#shop.map(({ replica }) => replica?.status().digest);
-    ensure(new Set(digests).size === 1, () => `in the end the workstations hold different records`);
+    ensure(new Set(digests).size === 1, () => `the final state differs between workstations`);
     for (const { id, replica } of this.#shop) {
       const models = [...(replica?.shop.printers.values() ?? [])].map(({ model }) => model);
       for (const [model, expected] of this.#clients.added) {
         const times = models.filter((one) => one === model).length;
         ensure(times <= 1, () => `${model} was added ${times} times on ${id}`);
-        ensure(
-          expected !== 'once' || times === 1,
-          () => `${model} was acknowledged and is not there on ${id}`,
-        );
-        ensure(expected !== 'never' || times === 0, () => `${model} was refused and is there on ${id}`);
+        ensure(expected !== 'once' || times === 1, () => `${model} was acknowledged but is missing on ${id}`);
+        ensure(expected !== 'never' || times === 0, () => `${model} was refused but exists on ${id}`);
       }
     }
     const verdict = checkLinearizability(MODEL, this.#clients.recorder.history);
@@ -231,14 +228,14 @@ class Run {
   }
 }
 
-const leads = ({ view }: SimWorkstation): boolean => view?.role === 'leader' && view.committedInTerm;
+const isLeader = ({ view }: SimWorkstation): boolean => view?.role === 'leader' && view.committedInTerm;
 
 /**
  * Whether all nodes follow a leader that is not transferring leadership and knows of no damage that would
  * make it.
  */
 function hasStableLeader(shop: readonly SimWorkstation[]): boolean {
-  const leader = shop.find(leads);
+  const leader = shop.find(isLeader);
   if (leader?.view?.transferringTo !== null) return false;
   return shop.every(
     ({ id, view }) => view?.leader === leader.id && leader.replica?.peers.get(id)?.damaged !== true,

@@ -19,7 +19,7 @@ const JITTER = 0.2;
 /** Allowance for the network, ticks and healthy disks. */
 const OVERHEAD_MS = 60;
 
-const leads = ({ view }: SimWorkstation) => view?.role === 'leader';
+const isLeader = ({ view }: SimWorkstation) => view?.role === 'leader';
 
 /**
  * Simulates a minute with one client on each of three workstations.
@@ -28,22 +28,29 @@ const leads = ({ view }: SimWorkstation) => view?.role === 'leader';
 async function simulateMinute(syncsMs: readonly number[]) {
   const [timeline, random] = [new Timeline(), new Random(1)];
   const failures: unknown[] = [];
-  const violated = (cause: unknown) => failures.push(cause);
+  const onViolation = (cause: unknown) => failures.push(cause);
   const network = new SimNetwork(timeline, random);
-  const shop = bootstrapShop(THREE, { timeline, network, random, rules: defaultRules, timing: {}, violated });
+  const shop = bootstrapShop(THREE, {
+    timeline,
+    network,
+    random,
+    rules: defaultRules,
+    timing: {},
+    onViolation,
+  });
   const advance = (ms: number) => timeline.withVirtualClock(() => timeline.run(ms, () => undefined));
   const term = () => Math.max(...shop.map(({ view }) => view?.term ?? 0));
   const runClient = async (at: SimWorkstation, waitsMs: number[]) => {
     for (;;) {
       await timeline.sleep(random.between(50, 500));
       const startedAt = timeline.now;
-      await at.submit(CHANGE).then(() => waitsMs.push(timeline.now - startedAt), violated);
+      await at.submit(CHANGE).then(() => waitsMs.push(timeline.now - startedAt), onViolation);
     }
   };
   for (const workstation of shop) workstation.start();
   await advance(3_000);
   const firstTerm = term();
-  shop.sort((one, other) => Number(leads(other)) - Number(leads(one)));
+  shop.sort((one, other) => Number(isLeader(other)) - Number(isLeader(one)));
   const waitsMs = shop.map((workstation, n) => {
     workstation.disk.syncMs = syncsMs[n] ?? 0;
     workstation.disk.latency += Math.round(JITTER * workstation.disk.syncMs);

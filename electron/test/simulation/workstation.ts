@@ -25,7 +25,7 @@ export type SimEnvironment = Readonly<{
   rules: PolicyRules;
   timing: Partial<Timing>;
   /** Reports a failure that no injected fault explains. */
-  violated: (cause: unknown) => void;
+  onViolation: (cause: unknown) => void;
 }>;
 
 const VOTER_MANAGER_TICK_MS = 250;
@@ -78,7 +78,7 @@ export class SimWorkstation {
 
   start(): void {
     if (this.isOn) return;
-    const { timeline, network, random, rules, timing, violated } = this.#environment;
+    const { timeline, network, random, rules, timing, onViolation } = this.#environment;
     const boot = ++this.boots;
     const storage = this.disk.open();
     const whenAwake = (work: () => void) => this.#whenAwake(boot, work);
@@ -122,7 +122,7 @@ export class SimWorkstation {
         up: (peer) => this.#voterManager?.markRestarted(peer),
         fatal: (cause) => {
           if (cause instanceof StorageError) this.crash();
-          else violated(cause);
+          else onViolation(cause);
         },
       },
     });

@@ -17,7 +17,8 @@ let next = Math.floor(Math.random() * BLOCK);
 export async function freePorts(count: number): Promise<number[]> {
   const ports: number[] = [];
   for (let tries = 0; ports.length < count; tries += 1) {
-    if (tries > BLOCK) throw new Error(`of ${BLOCK} ports from ${blockStart} on, ${count} are not free`);
+    if (tries > BLOCK)
+      throw new Error(`Cannot find ${count} free ports among the ${BLOCK} starting at ${blockStart}.`);
     const port = blockStart + (next++ % BLOCK);
     if (await isFree({ host: '127.0.0.1', port })) ports.push(port);
   }

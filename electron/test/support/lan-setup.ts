@@ -29,7 +29,7 @@ export async function bootstrapShop(lan: Switch, shop = 'Northside'): Promise<La
   const first = await createComputer(lan, 1);
   await first.start('--found', shop, '--name', 'Office').waitForOutput(new RegExp(shop));
   // It accepts no writes until it has elected itself.
-  await until('it works', () => isActiveMember(first, 1));
+  await until('the node to be ready', () => isActiveMember(first, 1));
   return first;
 }
 

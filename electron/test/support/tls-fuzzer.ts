@@ -16,8 +16,8 @@ const CORRUPTIONS = {
   truncated: (bytes, at) => [bytes.subarray(0, at)],
   mutated: (bytes, at) => [bytes.map((byte, n) => (n === at ? ~byte : byte))],
   doubled: (bytes) => [bytes, bytes],
-  'broken record behind': (bytes, at) => [Buffer.concat([bytes, record(20 + (at % 4), 30)])],
-  'long record behind': (bytes) => [bytes, record(23, 60_000)],
+  'trailing corrupt record': (bytes, at) => [Buffer.concat([bytes, record(20 + (at % 4), 30)])],
+  'trailing oversized record': (bytes) => [bytes, record(23, 60_000)],
 } satisfies Record<string, (bytes: Buffer, at: number) => Uint8Array[]>;
 
 const DISCONNECTS = {

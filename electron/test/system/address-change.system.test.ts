@@ -8,7 +8,7 @@ import { until } from '../support/until.ts';
 const TIMEOUT_MS = 60_000;
 
 const selfOf = (node: LanWorkstation) =>
-  until('its answer', async () => (await node.membership())?.members.find(({ self }) => self));
+  until('a response', async () => (await node.membership())?.members.find(({ self }) => self));
 
 /** Returns the ID and address that the workstation reports for itself. */
 async function reportedAddress(node: LanWorkstation) {
@@ -41,7 +41,11 @@ describe.runIf(canCreateNetworks)('a shop with a new router', () => {
       host.changeAddress(`10.88.0.${n + 1}/24`);
     }
     for (const node of all) node.start();
-    await until('reading only', async () => (await learner.membership())?.mode === 'readingOnly', TIMEOUT_MS);
+    await until(
+      'read-only mode',
+      async () => (await learner.membership())?.mode === 'readingOnly',
+      TIMEOUT_MS,
+    );
     const shown = await Promise.all(voters.map(reportedAddress));
     for (const { address } of shown) expect(address.host).toMatch(/^10\.88\./);
 
@@ -50,7 +54,7 @@ describe.runIf(canCreateNetworks)('a shop with a new router', () => {
     expect(await learner.manage({ action: 'find', id, address })).toMatchObject({ code: 'notThere' });
     for (const node of shown)
       expect(await learner.manage({ action: 'find', ...node })).toMatchObject({ ok: true });
-    await until('all reach all', allHealthy, TIMEOUT_MS);
+    await until('full connectivity', allHealthy, TIMEOUT_MS);
     expect(await learner.addPrinter('P-found')).toBe(true);
   });
 });

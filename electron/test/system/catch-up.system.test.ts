@@ -31,10 +31,10 @@ async function freeAddress(): Promise<Address> {
   return { host: '127.0.0.1', port };
 }
 
-async function start(intent: StartupMode, directory: string, link?: Address) {
+async function start(mode: StartupMode, directory: string, link?: Address) {
   const node = await runNode({
     directory,
-    startupMode: intent,
+    startupMode: mode,
     http: await freeAddress(),
     link: link ?? (await freeAddress()),
     uiDirectory: null,
@@ -52,7 +52,7 @@ async function shopWithHistory(changes: number) {
   const directory = await createTempDir();
   const node = await start({ kind: 'found', shop: 'Northside', name: 'Office' }, directory, link);
   const office = node.workstation;
-  await until('it works', () => office.health().mode === 'alone');
+  await until('the node to be ready', () => office.health().mode === 'alone');
   const addPrinter = () => office.execute({ type: 'printer.create', maker: 'Prusa', model: 'MK4S' });
   for (let n = 0; n < changes; n += BATCH_SIZE)
     await Promise.all(Array.from({ length: BATCH_SIZE }, addPrinter));
@@ -76,7 +76,7 @@ it('a joiner keeps the current roster while replaying history, then follows the 
   joiner.watch({ changes: record, reset: record });
 
   await joiner.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
-  await until('it has caught up', () => joiner.appliedIndex >= office.appliedIndex);
+  await until('the node to catch up', () => joiner.appliedIndex >= office.appliedIndex);
   expect([...seen]).toEqual(['Office, CNC-PC']);
 
   await office.manage({ action: 'rename', id: office.health().details.node, name: 'Front desk' });
@@ -104,14 +104,14 @@ it('a leader that is still replaying does not remove members that joined later',
   const { office, invitation, restart } = await shopWithHistory(MANY_CHANGES);
   const joiner = await start({ kind: 'goOn' }, await createTempDir());
   await joiner.workstation.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
-  await until('it gets changes', () => joiner.workstation.shop.printers.size > 0);
+  await until('replication to start', () => joiner.workstation.shop.printers.size > 0);
   await joiner.stop();
   const reconfigure = vi.spyOn(Replica.prototype, 'reconfigure');
   onTestFinished(() => reconfigure.mockRestore());
   const last = office.appliedIndex;
 
   const { workstation: restartedNode } = await restart();
-  await until('it has caught up', () => restartedNode.appliedIndex > last);
+  await until('the node to catch up', () => restartedNode.appliedIndex > last);
   expect(reconfigure).not.toHaveBeenCalled();
 });
 
@@ -141,7 +141,7 @@ async function impersonate(directory: string, to: string) {
   return async (at: Address, node = identity.node) => {
     const publicKey = publicKeyOf(identity.key);
     const certificate = await issueLeaf(authority, { clusterId, epoch, node, publicKey });
-    const attacker = await until('it listens', async () => {
+    const attacker = await until('the node to listen', async () => {
       const dialled = await RawClient.connect(at, {
         certificate,
         privateKey: identity.key,
@@ -162,7 +162,7 @@ async function shopWithStolenDisk() {
   const dataDir = await createTempDir();
   const joiner = await start({ kind: 'goOn' }, dataDir);
   await joiner.workstation.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
-  await until('it has caught up', () => joiner.workstation.appliedIndex >= office.appliedIndex);
+  await until('the node to catch up', () => joiner.workstation.appliedIndex >= office.appliedIndex);
   const [officeId, id] = [office.health().details.node, joiner.workstation.health().details.node];
   await joiner.stop();
   const submit = vi.spyOn(Replica.prototype, 'submit');

@@ -99,9 +99,9 @@ it('seeds a shop, survives a killed workstation and restarts it with --only', as
 
   const only = run('--only', '2');
   await only.waitForOutput(READY, READY_MS);
-  await until('number 2 has what it missed', async () => (await count(url(2), 'printers')) === 9);
+  await until('workstation 2 to catch up', async () => (await count(url(2), 'printers')) === 9);
   expect(await only.kill('SIGINT')).toEqual({ code: 0, signal: null });
-  expect(await until('the others go on', () => count(url(3), 'printers'))).toBe(9);
+  expect(await until('the other nodes to stay available', () => count(url(3), 'printers'))).toBe(9);
 
   expect(await first.kill('SIGINT')).toEqual({ code: 0, signal: null });
   for (const number of [1, 2, 3]) await expect(pid(number)).rejects.toThrow(/ENOENT/);

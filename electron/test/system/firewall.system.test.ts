@@ -27,9 +27,9 @@ it.runIf(canCreateNetworks)(
     firewalled.host.installDocker();
     firewalled.host.blockPort(LINK_PORT);
     firewalled.start('--join', text, '--name', 'Laser-PC');
-    await until('it belongs to the shop', () => isActiveMember(firewalled, 2), TIMEOUT_MS);
+    await until('the node to join', () => isActiveMember(firewalled, 2), TIMEOUT_MS);
     const unreachable = { code: 'unreachable', port: LINK_PORT };
-    await until('it says so', async () => (await firewalled.healthWarnings()).length > 0, TIMEOUT_MS);
+    await until('a health warning', async () => (await firewalled.healthWarnings()).length > 0, TIMEOUT_MS);
     expect(await firewalled.healthWarnings()).toEqual([unreachable]);
     expect(await firewalled.addPrinter('P-1')).toBe(true);
     expect(await first.healthWarnings()).toEqual([]);

@@ -57,7 +57,7 @@ describe.runIf(canCreateNetworks)('a workstation whose disk hangs', () => {
     first.disk.hang();
     await add(first.workstation, 'caught');
     running.signal('SIGTERM');
-    await until('its end', () => !running.isRunning);
+    await until('the process to exit', () => !running.isRunning);
     await running.waitForOutput(/The disk is not responding/);
   });
 

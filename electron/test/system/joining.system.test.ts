@@ -49,7 +49,7 @@ describe.runIf(canCreateNetworks)('a new workstation', () => {
     const [shop] = (await joiner.membership())?.lobby?.shops ?? [];
     const startedAt = performance.now();
     await joiner.manage({ action: 'join', name: 'CNC-PC', clusterId: shop?.clusterId ?? '' });
-    await until('digits here', async () => (await joinState(joiner))?.phase === 'compare');
+    await until('the confirmation code', async () => (await joinState(joiner))?.phase === 'compare');
     const shown = await joinState(joiner);
     const [request] = (await first.membership())?.membership?.requests ?? [];
     expect(request).toMatchObject({ name: 'CNC-PC', digits: shown?.phase === 'compare' ? shown.digits : '' });
@@ -121,7 +121,7 @@ describe.runIf(canCreateNetworks)('five workstations with a key file', () => {
     const joiner = await createComputers(lan, [2, 3]);
     for (const workstation of joiner) workstation.start('--key', key);
     for (const workstation of joiner) {
-      await until('it waits', async () => (await joinState(workstation))?.phase === 'connecting');
+      await until('the waiting state', async () => (await joinState(workstation))?.phase === 'connecting');
       expect(await joinState(workstation)).toEqual({
         phase: 'connecting',
         sentence: 'Waiting for a workstation in "Northside" to respond. At least one must be on.',
@@ -147,7 +147,7 @@ describe.runIf(canCreateNetworks)('two shops on one network', () => {
     const first = await bootstrapShop(lan);
     const other = await createComputer(lan, 2);
     await other.start('--found', 'Southside').waitForOutput(/Southside/);
-    await until('it works', () => isActiveMember(other, 1));
+    await until('the node to be ready', () => isActiveMember(other, 1));
     const key = join(await createTempDir(), 'shop.key');
     await writeFile(key, await createInvitation(first, 'keyFile'), { mode: 0o600 });
     await first.stop('SIGKILL');

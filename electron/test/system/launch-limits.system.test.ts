@@ -46,7 +46,7 @@ it('kills a hanging download and its children at the timeout, and deletes partia
   );
   expect(performance.now() - startedAt).toBeLessThan(30_000);
   const child = await readPid(join(place, 'child'));
-  await until('the end of its child', () => child !== null && !isRunning(child));
+  await until('the child process to exit', () => child !== null && !isRunning(child));
   expect(existsSync(await readFile(join(place, 'folder'), 'utf8'))).toBe(false);
 });
 
@@ -59,10 +59,10 @@ it('cancels a download immediately, even if aborted before it starts', async () 
     timeoutMs: 60_000,
     stop: controller.signal,
   });
-  const child = await until('its child', () => readPid(join(place, 'child')));
+  const child = await until('the child process', () => readPid(join(place, 'child')));
   controller.abort();
   await fetching;
-  await until('the end of its child', () => !isRunning(child));
+  await until('the child process to exit', () => !isRunning(child));
 
   const stop = AbortSignal.abort();
   await fetchElectron({ installer: file, env: process.env, timeoutMs: 60_000, stop });
@@ -74,7 +74,7 @@ it('leaves no processes or temporary files after a download', async () => {
     null,
   );
   const child = await readPid(join(place, 'child'));
-  await until('the end of its child', () => child !== null && !isRunning(child));
+  await until('the child process to exit', () => child !== null && !isRunning(child));
   expect(existsSync(await readFile(join(place, 'folder'), 'utf8'))).toBe(false);
 });
 
@@ -84,7 +84,7 @@ async function launchFake(script: string, limits: Partial<Limits>) {
   const dist = join(place, 'electron');
   await mkdir(dist);
   await writeFile(join(dist, 'electron'), nodeScript(script), { mode: 0o755 });
-  const said: string[] = [];
+  const output: string[] = [];
   const controller = new AbortController();
   const listeners: ((signal: NodeJS.Signals) => void)[] = [];
   const ended = launch({
@@ -101,23 +101,23 @@ async function launchFake(script: string, limits: Partial<Limits>) {
       subscribe: (listener) => void listeners.push(listener),
       close: () => undefined,
     },
-    print: (line) => said.push(line),
-    warn: (line) => said.push(line),
+    print: (line) => output.push(line),
+    warn: (line) => output.push(line),
   });
   const signal = (name: NodeJS.Signals) => {
     controller.abort();
     for (const listener of listeners) listener(name);
   };
-  return { place, said, ended, signal, dist };
+  return { place, said: output, ended, signal, dist };
 }
 
 it('warns about a slow start but keeps waiting', async () => {
-  const { said, ended } = await launchFake(
+  const { said: output, ended } = await launchFake(
     'setTimeout(() => process.send("ready", () => process.exit(0)), 1500)',
     { readyMs: 200 },
   );
   expect(await ended).toEqual({ kind: 'ended', code: 0 });
-  expect(said.slice(0, 2)).toEqual([
+  expect(output.slice(0, 2)).toEqual([
     'Still waiting for the window after 0 s. Press Ctrl-C to quit.',
     'The PrintRaft window is open, but the workstation could not start. See the window for details.',
   ]);
@@ -130,7 +130,7 @@ it('kills an app that does not stop and exits with 1', async () => {
      require('node:fs').writeFileSync(__dirname + '/pid', String(process.pid));`,
     { stopMs: 3_000 },
   );
-  const pid = await until('its start', () => readPid(join(app.dist, 'pid')));
+  const pid = await until('startup', () => readPid(join(app.dist, 'pid')));
   app.signal('SIGTERM');
   app.signal('SIGTERM');
   expect(await app.ended).toEqual({ kind: 'ended', code: 1 });

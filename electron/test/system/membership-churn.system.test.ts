@@ -98,7 +98,7 @@ describe.runIf(canCreateNetworks)('five workstations', () => {
     expect(slept.ms).toBeLessThan(LIMITS_MS.slept);
     expect(await write(awake[0] ?? sleeper, 'meanwhile')).toBe(true);
     sleeper.thaw();
-    await until('it has caught up', async () =>
+    await until('the node to catch up', async () =>
       (await sleeper.workstation.request('GET', '/api/v1/printers'))?.includes('meanwhile'),
     );
   });
@@ -109,12 +109,12 @@ describe.runIf(canCreateNetworks)('five workstations', () => {
     if (first === undefined || second === undefined) throw new Error('Expected five workstations.');
     await Promise.all(off.map((node) => node.kill('program', Math.random)));
     const waiting = async () => (await first.workstation.membership())?.waitingFor;
-    await until('it waits', async () => (await waiting())?.names.length === 3);
+    await until('the waiting state', async () => (await waiting())?.names.length === 3);
     expect(await waiting()).toEqual({ count: 1, names: ['W3', 'W4', 'W5'] });
     expect(await write(first, 'never')).toBe(false);
     expect(await first.workstation.request('GET', '/NodeStatus')).not.toBeNull();
     await off[0]?.start();
-    await until('it works again', () => write(first, 'again'));
+    await until('the node to recover', () => write(first, 'again'));
     expect(await waiting()).toBeNull();
   });
 });
@@ -145,15 +145,15 @@ describe.runIf(canCreateNetworks)('three workstations using discovery', () => {
     const startedAt = performance.now();
     moved.start();
     const printers = () => moved.request('GET', '/api/v1/printers');
-    await until('it has what it missed', async () => (await printers())?.includes('P-off'), TIMEOUT_MS);
+    await until('the node to catch up', async () => (await printers())?.includes('P-off'), TIMEOUT_MS);
     const back = Math.round(performance.now() - startedAt);
-    await until('all know', isKnownAt('10.77.0.77'), TIMEOUT_MS);
+    await until('all nodes to be updated', isKnownAt('10.77.0.77'), TIMEOUT_MS);
     const known = Math.round(performance.now() - startedAt);
     console.info(`with a new address up to date ${back} ms after the start, known to all after ${known} ms`);
 
     moved.host.changeAddress('10.77.0.78/24');
     const again = performance.now();
-    await until('all know', isKnownAt('10.77.0.78'), TIMEOUT_MS);
+    await until('all nodes to be updated', isKnownAt('10.77.0.78'), TIMEOUT_MS);
     console.info(
       `a new address while running is known to all after ${Math.round(performance.now() - again)} ms`,
     );

@@ -32,7 +32,7 @@ async function json(node: NodeAddresses, ...args: readonly string[]): Promise<un
 async function startOffice(): Promise<NodeAddresses> {
   const node = await startNode('--found', 'Northside', '--name', 'Office');
   // It accepts no requests until it has elected itself.
-  await until('it works', async () => (await fetch(`http://${node.address}/api/v1/printers`)).ok);
+  await until('the node to be ready', async () => (await fetch(`http://${node.address}/api/v1/printers`)).ok);
   return node;
 }
 const startJoiner = () => startNode('--name', 'CNC-PC');

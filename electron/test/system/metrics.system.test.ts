@@ -56,14 +56,14 @@ describe('/metrics', () => {
           .filter((number) => shop.isRunning(number))
           .map(async (number) => valueOf(await scrape(number), 'printraft_leader')),
       );
-    await until('one leads', async () => (await leaders()).filter((leads) => leads === 1).length === 1);
+    await until('a leader', async () => (await leaders()).filter((leads) => leads === 1).length === 1);
     const leader = await shop.waitForLeader();
     const [other = 1] = shop.numbers.filter((number) => number !== leader);
     const before = valueOf(await scrape(other), 'printraft_leader_changes_total');
     await shop.kill(leader);
     await shop.waitForLeader();
     const after = async () => valueOf(await scrape(other), 'printraft_leader_changes_total');
-    await until('it is counted', async () => (await after()) > before);
+    await until('the metric to update', async () => (await after()) > before);
     await until('the peer to be reported unreachable', async () =>
       (await scrape(other)).includes(String.raw`printraft_peer_reachable{peer="PC \"${leader}\""} 0`),
     );

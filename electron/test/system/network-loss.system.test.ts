@@ -29,12 +29,12 @@ describe.runIf(canCreateNetworks)('a workstation that loses Ethernet but still h
       (await Promise.all(all.map(reachableHosts))).every(
         (hosts) => hosts.length === 3 && hosts.includes(host),
       );
-    await until('all reach it by cable', () => allReachItAt('10.77.0.1'), TIMEOUT_MS);
+    await until('connectivity over Ethernet', () => allReachItAt('10.77.0.1'), TIMEOUT_MS);
     laptop.host.plug(lan, '10.77.0.21/24', 'wlan0');
 
     laptop.host.unplug('eth0');
 
-    await until('all reach it by Wi-Fi', () => allReachItAt('10.77.0.21'), TIMEOUT_MS);
+    await until('connectivity over Wi-Fi', () => allReachItAt('10.77.0.21'), TIMEOUT_MS);
     expect(await laptop.addPrinter('P-wifi')).toBe(true);
     for (const node of all) {
       const metrics = await node.request('GET', '/metrics');

@@ -58,7 +58,7 @@ it.each([
   const { child, pid, pidFile } = await npm(script, await createTempDir());
   const ended = once(child, 'exit');
   child.kill(signal);
-  await until('the end of the workstation', () => !isRunning(pid));
+  await until('the workstation to exit', () => !isRunning(pid));
   expect(existsSync(pidFile)).toBe(false);
   expect(await ended).toEqual([0, null]);
 });

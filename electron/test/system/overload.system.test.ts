@@ -99,7 +99,7 @@ beforeAll(async () => {
   for (const number of others) shop.signal(number, 'SIGSTOP');
   const early = models('early', EARLY).map(call);
   // The node is still leader and appends these, so their outcome is unknown.
-  await until('changes under way', async () => (await load()).changes > 0);
+  await until('writes in flight', async () => (await load()).changes > 0);
   let done = false;
   const all = Promise.all([
     ...early,

@@ -64,7 +64,7 @@ describe.runIf(canCreateNetworks)('an attacker on the LAN', () => {
       async () => (await isActiveMember(first, 2)) && isActiveMember(second, 2),
     );
     expect(await add(first, 'Zeppelin-9000')).toBe(true);
-    await until('it is there', () => hasPrinter(second, 'Zeppelin-9000'));
+    await until('the write to replicate', () => hasPrinter(second, 'Zeppelin-9000'));
     // Control: check that the capture does see plaintext.
     const plain = `const s = require('dgram').createSocket('udp4'); s.send('in plain sight', 9, '10.77.0.1', () => s.close())`;
     await bareHost(lan, 9).run(process.execPath, ['-e', plain]).ended;
@@ -97,7 +97,7 @@ describe.runIf(canCreateNetworks)('an attacker on the LAN', () => {
       expect(await add(n % 2 === 0 ? first : second, `P-${n}`)).toBe(true);
       slowest = Math.max(slowest, performance.now() - startedAt);
     }
-    await until('it is there', () => hasPrinter(second, 'P-18'));
+    await until('the write to replicate', () => hasPrinter(second, 'P-18'));
     console.info(
       `under the flood the slowest of 20 writes took ${Math.round(slowest)} ms, a process's start included`,
     );
@@ -139,14 +139,14 @@ describe.runIf(canCreateNetworks)('a member', () => {
     const first = await bootstrapShop(lan);
     const second = await addMember(lan, 2, first, 2);
     expect(await add(first, 'before')).toBe(true);
-    await until('it is there', () => hasPrinter(second, 'before'));
+    await until('the write to replicate', () => hasPrinter(second, 'before'));
     second.signal('SIGSTOP');
     const row = (await first.membership())?.members.find(({ name }) => name === 'PC-2');
     expect(await first.manage({ action: 'remove', id: row?.id ?? '' })).toMatchObject({ ok: true });
-    await until('it is out', async () => (await first.membership())?.members.length === 1);
+    await until('the removal', async () => (await first.membership())?.members.length === 1);
     expect(await add(first, 'behind-its-back')).toBe(true);
     second.signal('SIGCONT');
-    await until('it is told', async () => (await second.membership())?.lobby?.former);
+    await until('the removal notice', async () => (await second.membership())?.lobby?.former);
     const stored = await readAllFiles(second.data);
     expect(stored).toContain('before');
     expect(stored).not.toContain('behind-its-back');
@@ -160,7 +160,10 @@ describe.runIf(canCreateNetworks)('a member', () => {
     const copy = await createComputer(lan, 3);
     await cp(second.data, copy.data, { recursive: true });
     second.start();
-    await until('it is back', async () => (await isActiveMember(second, 2)) && add(second, 'by the first'));
+    await until(
+      'the node to return',
+      async () => (await isActiveMember(second, 2)) && add(second, 'by the first'),
+    );
     copy.start();
     await until('the clone to be refused', () => reportsClone(copy));
     expect((await copy.membership())?.lobby?.former?.sentence).toMatch(/Start over and rejoin the shop/);
@@ -183,7 +186,7 @@ describe.runIf(canCreateNetworks)('a member', () => {
       await cp(join(second.data, part), join(copy.data, part), { recursive: true });
     copy.start();
     await until('the original to be refused', () => reportsClone(second));
-    await until('the shop goes on', () => add(copy, 'after'));
+    await until('the shop to stay available', () => add(copy, 'after'));
     expect(await hasPrinter(first, 'after')).toBe(true);
   });
 
@@ -204,6 +207,9 @@ describe.runIf(canCreateNetworks)('a member', () => {
     expect(await add(second, 'off')).toBe(true);
     await second.stop();
     second.start();
-    await until('it is back', async () => (await isActiveMember(second, 2)) && hasPrinter(second, 'off'));
+    await until(
+      'the node to return',
+      async () => (await isActiveMember(second, 2)) && hasPrinter(second, 'off'),
+    );
   });
 });

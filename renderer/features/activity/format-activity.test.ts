@@ -100,8 +100,8 @@ const german = createTranslator({ language: 'de', locale: 'de' });
 
 describe('formatActivity', () => {
   it('describes every command type', () => {
-    const translator = ALL.map((activity) => formatActivity(ENGLISH, activity));
-    expect(translator).toEqual(CASES.map(([, text]) => `Ada ${text}`));
+    const descriptions = ALL.map((activity) => formatActivity(ENGLISH, activity));
+    expect(descriptions).toEqual(CASES.map(([, text]) => `Ada ${text}`));
     const types = new Set(CASES.map(([{ type }]) => type as string));
     const rest = Object.keys(Commands).filter((type) => !types.has(type));
     expect(rest).toEqual(['filament.retire', 'filament.restore', 'printer.retire', 'printer.restore']);

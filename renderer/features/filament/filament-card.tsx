@@ -97,7 +97,7 @@ const FilamentHeader = memo(function FilamentHeader({
 });
 
 function RemainingWeight({ mg }: Readonly<{ mg: number }>) {
-  const { t, roughly } = useTranslator();
+  const { t, roundedWeight: roughly } = useTranslator();
   return (
     <p className="filament-left">
       <span aria-hidden>{roughly(mg)}</span>

@@ -3,7 +3,7 @@ import type { Stock } from './selectors.ts';
 
 /** Returns, for example, `40 spools, 21.40 kg left, 6 running low`. */
 export function formatStock(
-  { t, number, roughly }: Translator,
+  { t, number, roundedWeight: roughly }: Translator,
   { spools, remainingMg, lowStock }: Stock,
 ): string {
   if (spools === 0) return t('filament.stock.none');

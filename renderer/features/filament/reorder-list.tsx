@@ -7,7 +7,7 @@ import { shortages } from './selectors.ts';
 
 /** Filaments below their reorder threshold. Hidden if there are none. */
 export function ReorderList() {
-  const { t, number, roughly } = useTranslator();
+  const { t, number, roundedWeight: roughly } = useTranslator();
   const filaments = useReplica(({ tables }) => tables.filaments);
   const spools = useReplica(({ tables }) => tables.spools);
   const demands = useReplica(({ tables }) => tables.demands);

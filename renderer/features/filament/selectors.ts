@@ -106,7 +106,7 @@ export function filamentGroups(
 
 export type Stock = Readonly<{ spools: number; remainingMg: number; reservedMg: number; lowStock: number }>;
 
-/** Totals of the active spools. `little` counts those with a warning. */
+/** Totals of the active spools. `lowStock` counts those with a warning. */
 export const stock = weakMemo((spools: Shop['spools'] | readonly Spool[]): Stock => {
   const active = [...spools.values()].filter((spool) => !spool.retired);
   const sum = (pick: (spool: Spool) => number) => active.reduce((total, spool) => total + pick(spool), 0);

@@ -5,7 +5,7 @@ import { freeMg, getSpoolWarning } from './selectors.ts';
 
 /** A spool's remaining weight as a bar and as text. The reserved part is hatched and low stock is flagged. */
 export function SpoolBar({ spool }: Readonly<{ spool: Spool }>) {
-  const { t, roughly } = useTranslator();
+  const { t, roundedWeight: roughly } = useTranslator();
   const mark = getSpoolWarning(spool);
   const share = (mg: number) => `${(100 * Math.min(1, Math.max(0, mg / spool.totalMg))).toFixed(1)}%`;
   const Icon = mark === 'low' ? TriangleAlert : CircleAlert;

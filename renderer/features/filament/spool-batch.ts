@@ -6,7 +6,7 @@ import type { Translator } from '../../../shared/i18n/translator.ts';
 const MAX_LISTED = 6;
 
 /** Returns `S-1, S-2 and S-3`, truncating a long list. */
-export function formatSpoolIds({ t, all, number }: Translator, ids: readonly string[]): string {
+export function formatSpoolIds({ t, andList: all, number }: Translator, ids: readonly string[]): string {
   if (ids.length <= MAX_LISTED + 1) return all(ids);
   return t('filament.many.which', {
     first: ids.slice(0, MAX_LISTED).join(', '),

@@ -16,7 +16,7 @@ export const SpoolRow = memo(function SpoolRow({
 }: Readonly<{ spool: Spool }> & RowPosition) {
   const { id, note, reservedMg, retired, lot } = spool;
   const translator = useTranslator();
-  const { t, roughly } = translator;
+  const { t, roundedWeight: roughly } = translator;
   const place = formatSpoolLocation(translator, spool);
   return (
     <tr

@@ -26,7 +26,7 @@ export type ImportStep =
   | Readonly<{ step: 'sending'; chosen: SelectedFile; planned: ImportPreview | null }>
   /** The outcome is unknown. Retrying with the same key resolves it. */
   | Readonly<{ step: 'doubt'; chosen: SelectedFile; message: string }>
-  /** `partly`: some records were skipped. */
+  /** `partial`: some records were skipped. */
   | Readonly<{ step: 'done'; chosen: SelectedFile; message: string; partial?: true }>;
 
 export const INITIAL_STEP: ImportStep = { step: 'choose', notice: null, chosen: null };

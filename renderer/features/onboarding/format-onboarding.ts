@@ -11,7 +11,7 @@ export function groupDigits(digits: string): string {
 
 /** `Office, CNC-PC and 3 more`. */
 export function formatWorkstationNames(
-  { t, all }: Pick<Translator, 't' | 'all'>,
+  { t, andList: all }: Pick<Translator, 't' | 'andList'>,
   { workstations }: Pick<DiscoveredShop, 'workstations'>,
 ): string {
   const names = workstations.map(({ name }) => name);

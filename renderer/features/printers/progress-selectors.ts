@@ -55,7 +55,7 @@ export function progressOf(print: Running, job: Estimated, now: number): Progres
 
 /** Returns `62% (estimated) · ETA 16:40` or `12 min over estimate`. */
 export function formatProgress(
-  { t, number, moment, span }: Translator,
+  { t, number, timestamp: moment, duration: span }: Translator,
   progress: Progress,
   now: number,
 ): string {

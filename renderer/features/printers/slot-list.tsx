@@ -51,7 +51,7 @@ function EmptySlot({ printer, slot }: Readonly<{ printer: string; slot: number }
 }
 
 function LoadedSpool({ printer, spool: id }: Readonly<{ printer: PrinterStatus; spool: string }>) {
-  const { t, roughly } = useTranslator();
+  const { t, roundedWeight: roughly } = useTranslator();
   const spool = useReplica(({ tables }) => tables.spools.get(id));
   const filament = useReplica(({ tables }) => tables.filaments.get(spool?.filament ?? ''));
   const runCommand = useRunCommand();

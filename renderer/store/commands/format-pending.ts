@@ -10,7 +10,7 @@ export function formatPending(
   translator: Translator,
   commands: readonly CommandInput[],
 ): Readonly<{ sentence: string; what: string }> {
-  const { t, all, number } = translator;
+  const { t, andList: all, number } = translator;
   const targets = [...new Set(commands.map((command) => formatTarget(translator, command)))];
   const more = targets.length - MAX_LISTED;
   return {

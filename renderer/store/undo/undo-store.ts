@@ -12,7 +12,7 @@ export type NothingToUndo = Readonly<{ nothing: true }>;
 export type UndoneActivity = Readonly<{ original: Activity }>;
 
 /**
- * A membership change: the recorded activity, the action sent and its inverse (`back`). If there is no
+ * A membership change: the recorded activity, the action sent and its inverse. If there is no
  * inverse, Ctrl+Z reports that instead of undoing an earlier action.
  */
 export type MemberChange = Readonly<{

@@ -23,7 +23,8 @@ function findActiveProduct(
   draft: Draft,
   product: Pick<Product, 'maker' | 'material' | 'colour'>,
 ): Filament | undefined {
-  for (const filament of draft.filamentsLike(productKey(product))) if (!filament.retired) return filament;
+  for (const filament of draft.filamentsByProduct(productKey(product)))
+    if (!filament.retired) return filament;
   return undefined;
 }
 

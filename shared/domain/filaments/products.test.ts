@@ -25,7 +25,7 @@ it('finds exactly the filaments of a product after any additions, renames and re
       }
       for (let colour = 0; colour < COLOURS; colour++) {
         const ids = [...colours.keys()].filter((id) => colours.get(id) === colour);
-        expect([...products.of(productKey(filament(colour)))].sort()).toEqual(ids.sort());
+        expect([...products.idsFor(productKey(filament(colour)))].sort()).toEqual(ids.sort());
       }
     }),
   );

@@ -22,8 +22,8 @@ export class ProductIndex {
   readonly #shards: (Groups | undefined)[] = [];
 
   /** @param key from `productKey` */
-  of(key: string): Iterable<Id> {
-    return this.#shards[shardOf(key)]?.of(key) ?? [];
+  idsFor(key: string): Iterable<Id> {
+    return this.#shards[shardOf(key)]?.membersOf(key) ?? [];
   }
 
   update(id: Id, before: Filament | undefined, after: Filament | null): void {

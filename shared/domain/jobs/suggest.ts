@@ -50,13 +50,13 @@ export function waitingJob(shop: Shop, job: Job): JobSuggestions {
 /** A compatible printer with its loaded spools of the right filament, whatever their weight. */
 type CompatiblePrinter = Readonly<{
   printer: Printer;
-  passing: readonly Mismatch[];
+  transient: readonly Mismatch[];
   weight: number;
   idleSince: number;
   loaded: readonly SpoolWithFilament[];
 }>;
-type Compatibility = Readonly<{ suited: readonly CompatiblePrinter[]; nearest: readonly Mismatch[] }>;
-type ScoredPlacement = Readonly<{ place: Placement; weight: number; idleSince: number }>;
+type Compatibility = Readonly<{ compatible: readonly CompatiblePrinter[]; nearest: readonly Mismatch[] }>;
+type ScoredPlacement = Readonly<{ placement: Placement; weight: number; idleSince: number }>;
 
 class Matcher {
   readonly #spools: SpoolFinder;
@@ -73,12 +73,12 @@ class Matcher {
   }
 
   suggest(job: Job): JobSuggestions {
-    const { suited, nearest } = this.#compatibilityFor(job);
-    const candidates = this.#spools.for(job);
-    const places = suited
+    const { compatible, nearest } = this.#compatibilityFor(job);
+    const candidates = this.#spools.candidatesFor(job);
+    const places = compatible
       .map((candidate) => this.#score(job, candidate, candidates))
       .sort(compareByScore)
-      .map(({ place }) => place);
+      .map(({ placement }) => placement);
     const [best] = places;
     const reasons = best === undefined ? (nearest.length > 0 ? nearest : [NO_PRINTER]) : best.obstacles;
     return { job: job.id, held: job.held, places, reasons: job.held ? [] : reasons };
@@ -106,40 +106,44 @@ class Matcher {
   }
 
   #computeCompatibility(job: Job): Compatibility {
-    const suited: CompatiblePrinter[] = [];
+    const compatible: CompatiblePrinter[] = [];
     let nearest: readonly Mismatch[] = [];
     for (const printer of this.#printers) {
-      const passing = printerMismatches(job, printer);
-      const permanent = passing.filter(({ code }) => !TRANSIENT.has(code));
+      const transient = printerMismatches(job, printer);
+      const permanent = transient.filter(({ code }) => !TRANSIENT.has(code));
       if (permanent.length > 0) {
         if (nearest.length === 0 || permanent.length < nearest.length) nearest = permanent;
         continue;
       }
       const loaded = this.#spools.loadedIn(printer).filter((entry) => matchesFilament(job, printer, entry));
       const idleSince = this.#idleSince.get(printer.id) ?? 0;
-      suited.push({ printer, passing, weight: weightOf(passing), idleSince, loaded });
+      compatible.push({ printer, transient, weight: weightOf(transient), idleSince, loaded });
     }
-    return { suited, nearest };
+    return { compatible, nearest };
   }
 
   #score(
     job: Job,
-    { printer, passing, weight, idleSince, loaded }: CompatiblePrinter,
+    { printer, transient, weight, idleSince, loaded }: CompatiblePrinter,
     candidates: Candidates,
   ): ScoredPlacement {
-    const place = (spool: Id | null, changes: 0 | 1, obstacles: readonly Mismatch[]): ScoredPlacement => ({
-      place: { printer: printer.id, spool, changes, obstacles },
-      weight: obstacles === passing ? weight : weightOf(obstacles),
+    const placement = (
+      spool: Id | null,
+      changes: 0 | 1,
+      obstacles: readonly Mismatch[],
+    ): ScoredPlacement => ({
+      placement: { printer: printer.id, spool, changes, obstacles },
+      weight: obstacles === transient ? weight : weightOf(obstacles),
       idleSince,
     });
     const ready = loaded.find(({ spool }) => job.weightMg <= freeFor(job, spool));
-    if (ready) return place(ready.spool.id, 0, passing);
+    if (ready) return placement(ready.spool.id, 0, transient);
     const other = candidates.bestFor(printer);
-    if (other !== null) return place(other.spool.id, 1, passing);
+    if (other !== null) return placement(other.spool.id, 1, transient);
     const near = candidates.nearest ?? this.#spools.loadedIn(printer)[0] ?? null;
     const mismatches: readonly Mismatch[] =
       near === null ? [{ code: 'noSpool' }] : spoolMismatches(job, printer, near, freeFor(job, near.spool));
-    return place(null, 1, [...passing, ...mismatches]);
+    return placement(null, 1, [...transient, ...mismatches]);
   }
 }
 
@@ -151,10 +155,10 @@ function matchesFilament(job: Job, printer: Printer, entry: SpoolWithFilament): 
 function compareByScore(candidate: ScoredPlacement, other: ScoredPlacement): number {
   return (
     candidate.weight - other.weight ||
-    candidate.place.changes - other.place.changes ||
+    candidate.placement.changes - other.placement.changes ||
     // Two busy printers are both Infinity, and their difference would be NaN.
     (candidate.idleSince === other.idleSince ? 0 : candidate.idleSince - other.idleSince) ||
-    (candidate.place.printer < other.place.printer ? -1 : 1)
+    (candidate.placement.printer < other.placement.printer ? -1 : 1)
   );
 }
 

@@ -49,7 +49,7 @@ export class SpoolFinder {
     return this.#loaded.get(id) ?? [];
   }
 
-  for(job: Job): Candidates {
+  candidatesFor(job: Job): Candidates {
     if (job.spool !== null) {
       const assigned = this.#spools.get(job.spool) ?? null;
       return {

@@ -14,7 +14,7 @@ export const weighedMg = ({ usedMg, earlier }: Pick<Print, 'usedMg' | 'earlier'>
  * loss reduces the recorded usage.
  */
 export function recordWeighedUsage(draft: Draft, spool: Id, lostMg: number, at: number): void {
-  const [print, other] = draft.runningFrom(spool);
+  const [print, other] = draft.runningPrintsOf(spool);
   // With two prints, the loss cannot be attributed.
   if (print === undefined || other !== undefined) return;
   const dueMg = Math.min(

@@ -32,7 +32,7 @@ export function logActivity(draft: Draft, command: SingleCommand, { at, actor }:
 
 /** Archives the oldest finished jobs along with their prints. */
 export function archiveFinishedJobs(draft: Draft): void {
-  let excess = draft.finished() - RECENT_JOBS;
+  let excess = draft.finishedCount() - RECENT_JOBS;
   let reopened = 0;
   for (const job of draft.jobs()) {
     const before = draft.original('jobs', job.id);

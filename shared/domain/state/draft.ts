@@ -109,10 +109,10 @@ export class Draft {
   }
 
   /** Filaments with this `productKey`, including retired ones. */
-  *filamentsLike(product: string): Generator<Entities['filaments']> {
+  *filamentsByProduct(product: string): Generator<Entities['filaments']> {
     const ids = new Set([
-      ...this.#state.index.filamentsLike(product),
-      ...(this.#products?.of(product) ?? NONE),
+      ...this.#state.index.filamentsByProduct(product),
+      ...(this.#products?.idsFor(product) ?? NONE),
     ]);
     // This draft may have renamed an indexed filament.
     for (const filament of this.#resolve('filaments', ids))
@@ -136,8 +136,8 @@ export class Draft {
   }
 
   /** The running prints that use a spool. */
-  runningFrom(spool: Id): readonly Entities['prints'][] {
-    const ids = [...this.#state.index.runningFrom(spool)];
+  runningPrintsOf(spool: Id): readonly Entities['prints'][] {
+    const ids = [...this.#state.index.runningPrintsOf(spool)];
     for (const id of this.#changesFor('prints')?.keys() ?? NONE) if (!ids.includes(id)) ids.push(id);
     return ids
       .map((id) => this.get('prints', id))
@@ -146,8 +146,8 @@ export class Draft {
   }
 
   /** The number of finished, unarchived jobs. Like `oldestFinished`, it ignores this draft's changes. */
-  finished(): number {
-    return this.#state.index.finished();
+  finishedCount(): number {
+    return this.#state.index.finishedCount();
   }
   oldestFinished(count: number): readonly Id[] {
     return this.#state.index.oldestFinished(count);

@@ -9,7 +9,7 @@ export class Groups {
    */
   readonly #members = new Map<Id, Id | Set<Id>>();
 
-  of(owner: Id): Iterable<Id> {
+  membersOf(owner: Id): Iterable<Id> {
     const members = this.#members.get(owner);
     return typeof members === 'string' ? [members] : (members ?? NONE);
   }

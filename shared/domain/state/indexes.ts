@@ -70,19 +70,19 @@ export class IdIndexes implements Omit<Indexes, 'free'> {
   readonly #open = new Set<Id>();
   readonly #finished = new FinishedJobs();
 
-  filamentsLike(product: string): Iterable<Id> {
-    return this.#products.of(product);
+  filamentsByProduct(product: string): Iterable<Id> {
+    return this.#products.idsFor(product);
   }
   printsOf(job: Id): Iterable<Id> {
-    return this.#prints.of(job);
+    return this.#prints.membersOf(job);
   }
-  runningFrom(spool: Id): Iterable<Id> {
-    return this.#running.of(spool);
+  runningPrintsOf(spool: Id): Iterable<Id> {
+    return this.#running.membersOf(spool);
   }
   openJobs(): Iterable<Id> {
     return this.#open;
   }
-  finished(): number {
+  finishedCount(): number {
     return this.#finished.size;
   }
   oldestFinished(count: number): readonly Id[] {

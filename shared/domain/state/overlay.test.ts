@@ -21,8 +21,8 @@ const serialise = (shop: State) =>
 /** Collects the results of the index queries for comparison. */
 const queryIndexes = ({ index, ...shop }: State) => ({
   open: [...index.openJobs()].sort(),
-  finished: [index.finished(), index.oldestFinished(index.finished())],
-  running: [...shop.spools.keys()].sort().map((id) => [...index.runningFrom(id)].sort()),
+  finished: [index.finishedCount(), index.oldestFinished(index.finishedCount())],
+  running: [...shop.spools.keys()].sort().map((id) => [...index.runningPrintsOf(id)].sort()),
   prints: [...shop.jobs.keys()].sort().map((id) => [...index.printsOf(id)].sort()),
   free: [...shop.filaments.values()]
     .sort((one, other) => (one.id < other.id ? -1 : 1))
@@ -69,6 +69,6 @@ it('tracks finished jobs when one is reopened in the overlay', () => {
   const { answer, changes, filings } = apply(overlay, undo, metaOf(100));
   expect(answer.ok).toBe(true);
   overlay.commit(changes, filings);
-  expect([overlay.index.finished(), overlay.index.oldestFinished(2)]).toEqual([1, ['A']]);
-  expect([base.index.finished(), base.index.oldestFinished(2)]).toEqual([2, ['A', 'B']]);
+  expect([overlay.index.finishedCount(), overlay.index.oldestFinished(2)]).toEqual([1, ['A']]);
+  expect([base.index.finishedCount(), base.index.oldestFinished(2)]).toEqual([2, ['A', 'B']]);
 });

@@ -27,12 +27,12 @@ export class ShopOverlay extends OverlayTables implements State {
   }
 
   /** Writes the output of `apply` to the overlay. */
-  commit(changes: readonly Change[], filings: readonly ArchiveAppend[]): void {
+  commit(changes: readonly Change[], appends: readonly ArchiveAppend[]): void {
     for (const change of changes) {
       this.#index.update(change);
       this.rows(change.table).put(change.id, change.entity);
     }
-    for (const { archive, entity } of filings)
+    for (const { archive, entity } of appends)
       (this.archive[archive] as AppendableArchive<typeof entity>).add(entity);
   }
 }
@@ -62,8 +62,8 @@ class OverlayIndexes implements Indexes {
     if (table === 'jobs' && override === undefined && isFinishedIn(this.#base, id)) this.#replaced += 1;
   }
 
-  filamentsLike(product: string): Iterable<Id> {
-    return this.#merge('filaments', (index) => index.filamentsLike(product));
+  filamentsByProduct(product: string): Iterable<Id> {
+    return this.#merge('filaments', (index) => index.filamentsByProduct(product));
   }
   openJobs(): Iterable<Id> {
     return this.#merge('jobs', (index) => index.openJobs());
@@ -71,11 +71,11 @@ class OverlayIndexes implements Indexes {
   printsOf(job: Id): Iterable<Id> {
     return this.#merge('prints', (index) => index.printsOf(job));
   }
-  runningFrom(spool: Id): Iterable<Id> {
-    return this.#merge('prints', (index) => index.runningFrom(spool));
+  runningPrintsOf(spool: Id): Iterable<Id> {
+    return this.#merge('prints', (index) => index.runningPrintsOf(spool));
   }
-  finished(): number {
-    return this.#base.index.finished() - this.#replaced + this.#own.finished();
+  finishedCount(): number {
+    return this.#base.index.finishedCount() - this.#replaced + this.#own.finishedCount();
   }
   oldestFinished(count: number): readonly Id[] {
     const ids = this.#merge('jobs', (index) => index.oldestFinished(count + this.#replaced));

@@ -21,13 +21,13 @@ it('keeps each snapshot unchanged as the shop changes', () => {
   fc.assert(
     fc.property(commandLogs, (log) => {
       const shop = new Tables();
-      const snapshots: { snapshot: State; was: string }[] = [];
+      const snapshots: { snapshot: State; expected: string }[] = [];
       for (const [n, command] of log.entries()) {
-        if (n % 5 === 0) snapshots.push({ snapshot: shop.readSnapshot(), was: serialise(shop) });
+        if (n % 5 === 0) snapshots.push({ snapshot: shop.readSnapshot(), expected: serialise(shop) });
         const { changes, filings } = apply(shop, command, metaOf(n + 1));
         shop.commit(changes, filings);
       }
-      for (const { snapshot, was } of snapshots) expect(serialise(snapshot)).toBe(was);
+      for (const { snapshot, expected } of snapshots) expect(serialise(snapshot)).toBe(expected);
     }),
     { numRuns: fuzzRuns(50) },
   );

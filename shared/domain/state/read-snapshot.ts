@@ -31,12 +31,12 @@ export class ReadSnapshot extends OverlayTables implements State {
     this.#free = new FreeGrams(index.free);
     this.index = {
       free: this.#free,
-      filamentsLike: (product) => index.filamentsLike(product),
+      filamentsByProduct: (product) => index.filamentsByProduct(product),
       openJobs: () => index.openJobs(),
-      finished: () => index.finished(),
+      finishedCount: () => index.finishedCount(),
       oldestFinished: (count) => index.oldestFinished(count),
       printsOf: (job) => index.printsOf(job),
-      runningFrom: (spool) => index.runningFrom(spool),
+      runningPrintsOf: (spool) => index.runningPrintsOf(spool),
     };
   }
 

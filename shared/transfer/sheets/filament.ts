@@ -9,7 +9,7 @@ import { columnsFor, type RowIssue, inIdOrder, type RowPlan, type Sheet } from '
 export const filamentSheet: Sheet = {
   table: 'filaments',
   columns: columnsFor(filamentFields),
-  needs: [['id'], ['material', 'colour']],
+  requiredColumns: [['id'], ['material', 'colour']],
   rows: ({ filaments }) => inIdOrder(filaments),
   // A retired filament may duplicate an active one, but it must be created and retired first.
   isFirst: ({ retired }) => retired === true,

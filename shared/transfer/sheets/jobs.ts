@@ -41,8 +41,8 @@ function planNew(given: Partial<Job>): RowPlan {
   const { copies = 1, done = 0, status = 'Queued', held } = given;
   const issues: RowIssue[] = [];
   if (isFinished({ status })) {
-    const leave = { field: 'status', ...fileMessage('jobOver', { status }) };
-    return { issues, leave, create: null, after: () => [] };
+    const skipReason = { field: 'status', ...fileMessage('jobOver', { status }) };
+    return { issues, skipReason, create: null, after: () => [] };
   }
   if (done < 0 || (done > 0 && done >= copies))
     issues.push({ field: 'done', ...fileMessage('noneLeft', { done, copies }) });
@@ -55,7 +55,7 @@ function planNew(given: Partial<Job>): RowPlan {
 export const jobSheet: Sheet = {
   table: 'jobs',
   columns: columnsFor(jobFields),
-  needs: [['id'], ['file', 'weightMg']],
+  requiredColumns: [['id'], ['file', 'weightMg']],
   rows,
   plan(given, shop): RowPlan {
     const row = given as Partial<Job>;

@@ -43,7 +43,7 @@ const rowOf = (printer: Printer): PrinterRow => ({
 export const printerSheet: Sheet = {
   table: 'printers',
   columns,
-  needs: [['id'], ['maker', 'model']],
+  requiredColumns: [['id'], ['maker', 'model']],
   rows: ({ printers }) => inIdOrder(printers).map(rowOf),
   plan(given, { printers }): RowPlan {
     const { id, maintenance, retired } = given as Partial<PrinterRow>;

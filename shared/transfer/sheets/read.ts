@@ -9,8 +9,12 @@ import type { Column, Fields, Sheet } from './sheet.ts';
  * `character` is the cell's 1-based offset, for text editors.
  */
 export type LineError = Readonly<{ line: number; column: string | null; character: number }> & FileMessage;
-/** A parsed row. `place` returns the start of a field's cell, or of the row if it has none. */
-export type Row = Readonly<{ line: number; given: Fields; place: (field: string | null) => CsvPosition }>;
+/** A parsed row. `positionOf` returns the start of a field's cell, or of the row if it has none. */
+export type Row = Readonly<{
+  line: number;
+  given: Fields;
+  positionOf: (field: string | null) => CsvPosition;
+}>;
 export type SheetItem =
   | Readonly<{ kind: 'ignored'; headers: readonly string[] }>
   | (Row & Readonly<{ kind: 'given' }>)
@@ -37,12 +41,12 @@ function columnFor({ columns }: Sheet, header: string): Column | undefined {
 export function matchHeader(
   sheet: Sheet,
   header: readonly string[],
-): Readonly<{ count: number; enough: boolean }> {
+): Readonly<{ count: number; hasRequired: boolean }> {
   const fields = new Set(header.map((name) => columnFor(sheet, name)?.field));
   fields.delete(undefined);
   return {
     count: fields.size,
-    enough: sheet.needs.some((needed) => needed.every((field) => fields.has(field))),
+    hasRequired: sheet.requiredColumns.some((needed) => needed.every((field) => fields.has(field))),
   };
 }
 
@@ -71,7 +75,7 @@ export function* readSheet(
     }
     if (row.cells.length > MAX_COLUMNS) {
       yield error(
-        row.place(0),
+        row.positionOf(0),
         null,
         fileMessage('tooManyColumns', { has: row.cells.length, most: MAX_COLUMNS }),
       );
@@ -101,7 +105,7 @@ const error = (
 function* headerErrors(
   sheet: Sheet,
   columns: readonly (Column | undefined)[],
-  { cells, place }: CsvRow,
+  { cells, positionOf: cellPosition }: CsvRow,
 ): Generator<SheetItem, undefined> {
   const keys = cells.map(key);
   for (const [i, column] of columns.entries()) {
@@ -111,23 +115,23 @@ function* headerErrors(
     );
     if (header === '' || earlier === i) continue;
     const both = { one: cleanHeader(cells[earlier] ?? ''), other: header };
-    yield error(place(i), header, fileMessage('columnTwice', both));
+    yield error(cellPosition(i), header, fileMessage('columnTwice', both));
   }
   const fields = new Set(columns.map((column) => column?.field));
-  const missing = sheet.needs.map((needed) => needed.filter((field) => !fields.has(field)));
+  const missing = sheet.requiredColumns.map((needed) => needed.filter((field) => !fields.has(field)));
   if (missing.some((needed) => needed.length === 0)) return;
   const headerOf = (field: string) => sheet.columns.find((column) => column.field === field)?.header ?? field;
   const ways = missing.map((needed) => needed.map(headerOf));
-  yield error(place(0), null, fileMessage('columnsMissing', { ways }));
+  yield error(cellPosition(0), null, fileMessage('columnsMissing', { ways }));
 }
 
 function* readRow(
   columns: readonly (Column | undefined)[],
-  { line, cells, delimiter, place }: CsvRow,
+  { line, cells, delimiter, positionOf: cellPosition }: CsvRow,
 ): Generator<SheetItem, undefined> {
   if (cells.length > columns.length) {
     yield error(
-      place(columns.length),
+      cellPosition(columns.length),
       null,
       fileMessage('tooManyCells', { has: cells.length, header: columns.length }),
     );
@@ -143,16 +147,16 @@ function* readRow(
         ? { ok: false, ...fileMessage('longCell', { has: cell.length, most: MAX_CELL }) }
         : column.read(unescapeFormula(cell).trim(), delimiter);
     if (read.ok) given[column.field] = read.value;
-    else yield error(place(i), column.header, { message: read.message, why: read.why });
+    else yield error(cellPosition(i), column.header, { message: read.message, why: read.why });
     hasErrors ||= !read.ok;
   }
   if (hasErrors) return;
   const positionOf = (field: string | null) =>
-    place(
+    cellPosition(
       Math.max(
         0,
         columns.findIndex((column) => column?.field === field),
       ),
     );
-  yield { kind: 'given', line, given, place: positionOf };
+  yield { kind: 'given', line, given, positionOf };
 }

@@ -17,7 +17,7 @@ export type RowIssue = Readonly<{ field: string | null }> & FileMessage;
 export type RowPlan = Readonly<{
   issues: readonly RowIssue[];
   /** If set, the row is skipped with this warning. */
-  leave?: RowIssue;
+  skipReason?: RowIssue;
   /** Describes how the imported record differs from the row. */
   warning?: RowIssue;
   /** Creates the record if it is new. `before` runs ahead of it, and `after` once the id is known. */
@@ -25,7 +25,7 @@ export type RowPlan = Readonly<{
   before?: readonly UnvalidatedCommand[];
   after: (id: Id) => readonly UnvalidatedCommand[];
   /** Commands deferred until all rows have been processed. */
-  last?: (id: Id) => readonly UnvalidatedCommand[];
+  deferred?: (id: Id) => readonly UnvalidatedCommand[];
 }>;
 
 export type Column = Readonly<{
@@ -43,7 +43,7 @@ export type Sheet = Readonly<{
   table: 'filaments' | 'spools' | 'printers' | 'jobs';
   columns: readonly Column[];
   /** A file must have all the columns of at least one of these sets. */
-  needs: readonly (readonly string[])[];
+  requiredColumns: readonly (readonly string[])[];
   /**
    * The rows to export, in order.
    * @param includeArchived adds the table's archive, if it has one

@@ -89,7 +89,7 @@ function planNew(row: Given, { filaments }: State): RowPlan {
       ...(retired ? [{ type: 'spool.retire', id } as const] : []),
       ...(restoreTemporarily ? [{ type: 'filament.retire', id: existing.id } as const] : []),
     ],
-    last: (id) =>
+    deferred: (id) =>
       position === null || position.printer === null ? [] : [{ ...position, type: 'spool.move', id }],
   };
 }
@@ -127,6 +127,6 @@ function planExisting(row: Given, spool: Spool, { filaments }: State): RowPlan {
       if (retired === true && !spool.retired) commands.push({ type: 'spool.retire', id });
       return commands;
     },
-    last: (id) => (moves && position.printer !== null ? [{ ...position, type: 'spool.move', id }] : []),
+    deferred: (id) => (moves && position.printer !== null ? [{ ...position, type: 'spool.move', id }] : []),
   };
 }

@@ -23,7 +23,7 @@ function rowOf(spool: Spool, { filaments }: Shop): SpoolRow {
 export const spoolSheet: Sheet = {
   table: 'spools',
   columns,
-  needs: [['id'], ['filament'], ['material', 'colour']],
+  requiredColumns: [['id'], ['filament'], ['material', 'colour']],
   rows: (shop) => inIdOrder(shop.spools).map((spool) => rowOf(spool, shop)),
   plan: planSpool,
 };

@@ -4,23 +4,26 @@ import type { Sheet } from './sheet.ts';
 
 /**
  * Yields the lines of a sheet's CSV export, starting with the header.
- * @param past includes archived jobs
- * @param mark starts with a byte order mark
+ * @param includeArchived includes archived jobs
+ * @param withBom starts with a byte order mark
  */
 export function* writeSheet(
   sheet: Sheet,
   shop: State,
-  { past = false, mark = false }: Readonly<{ past?: boolean; mark?: boolean }> = {},
+  {
+    includeArchived = false,
+    withBom = false,
+  }: Readonly<{ includeArchived?: boolean; withBom?: boolean }> = {},
 ): Generator<string, undefined> {
-  if (mark) yield BYTE_ORDER_MARK;
-  yield* writeCsv(rows(sheet, shop, past));
+  if (withBom) yield BYTE_ORDER_MARK;
+  yield* writeCsv(rows(sheet, shop, includeArchived));
 }
 
 function* rows(
   { columns, rows: recordsOf }: Sheet,
   shop: State,
-  past: boolean,
+  includeArchived: boolean,
 ): Generator<readonly string[]> {
   yield columns.map(({ header }) => header);
-  for (const row of recordsOf(shop, past)) yield columns.map(({ write }) => write(row));
+  for (const row of recordsOf(shop, includeArchived)) yield columns.map(({ write }) => write(row));
 }

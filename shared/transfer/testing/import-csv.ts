@@ -14,8 +14,8 @@ import { drain } from '../../domain/steps.ts';
 export const planCsv = (name: SheetName, csv: string, shop: State): ImportPlan =>
   drain(planSteps(SHEETS[name], parseCsv(csv), shop));
 
-export const csvOf = (name: SheetName, shop: State, past = false): string =>
-  [...writeSheet(SHEETS[name], shop, { past })].join('');
+export const csvOf = (name: SheetName, shop: State, includeArchived = false): string =>
+  [...writeSheet(SHEETS[name], shop, { includeArchived })].join('');
 
 /** Applies planned commands, throwing if one is refused. */
 export function applyCommands(commands: readonly Command[], shop: Tables): void {

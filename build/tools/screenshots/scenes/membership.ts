@@ -47,7 +47,7 @@ export const MEMBERSHIP: readonly Scene[] = [
       ],
     }),
     act: ({ see }) => see('.join-request'),
-    whole: true,
+    fullPage: true,
   },
   {
     name: 'shop-always-on',

@@ -15,7 +15,7 @@ export type Scene = Readonly<{
   /** Drives the page to the state to capture. */
   act?: (driver: PageDriver) => Promise<void>;
   /** Capture the full page height in wide windows. */
-  whole?: boolean;
+  fullPage?: boolean;
 }>;
 
 export const press = (name: string) => (driver: PageDriver) => driver.press(name);

@@ -4,23 +4,23 @@ import { press, type Scene } from './scene.ts';
 import { selectSpools } from './selected.ts';
 
 export const SCREENS: readonly Scene[] = [
-  { name: 'printers', stage: 'busy', screen: 'printers', whole: true },
-  { name: 'printer-page', stage: 'busy', screen: 'printers/MK4S-1', whole: true },
+  { name: 'printers', stage: 'busy', screen: 'printers', fullPage: true },
+  { name: 'printer-page', stage: 'busy', screen: 'printers/MK4S-1', fullPage: true },
   { name: 'wall', stage: 'busy', screen: 'wall' },
-  { name: 'settings', stage: 'busy', screen: 'settings', whole: true },
+  { name: 'settings', stage: 'busy', screen: 'settings', fullPage: true },
   {
     name: 'settings-app',
     stage: 'busy',
     screen: 'settings',
     before: fakeDesktop,
     act: ({ see }) => see('.settings-facts'),
-    whole: true,
+    fullPage: true,
   },
-  { name: 'filament', stage: 'busy', screen: 'filament', whole: true },
+  { name: 'filament', stage: 'busy', screen: 'filament', fullPage: true },
   { name: 'filament-list', stage: 'busy', screen: 'filament', act: press('All spools') },
   { name: 'filament-selected', stage: 'busy', screen: 'filament', act: selectSpools },
   { name: 'jobs-board', stage: 'busy', screen: 'jobs', act: press('Board') },
-  { name: 'jobs', stage: 'busy', screen: 'jobs', whole: true },
+  { name: 'jobs', stage: 'busy', screen: 'jobs', fullPage: true },
   { name: 'activity', stage: 'busy', screen: 'activity', act: ({ see }) => see('.activity') },
   { name: 'shop', stage: 'busy', screen: 'shop' },
   {
@@ -28,7 +28,7 @@ export const SCREENS: readonly Scene[] = [
     stage: 'busy',
     screen: 'shop',
     act: ({ page, translate }) => page.getByText(translate('Details'), { exact: true }).click(),
-    whole: true,
+    fullPage: true,
   },
   {
     name: 'jobs-search',

@@ -28,7 +28,7 @@ function fetchList(client: Client, list: ListName): Promise<unknown[]> {
       const reply = await client.call({ method: 'GET', path: `/api/v1/${list}` });
       if (reply.kind === 'answered' && reply.status === 503) return null;
       if (reply.kind === 'answered' && Array.isArray(reply.body)) return reply.body as unknown[];
-      throw new Error(`${client.url} does not show its ${list}: ${JSON.stringify(reply)}`);
+      throw new Error(`${client.url} failed to list ${list}: ${JSON.stringify(reply)}`);
     },
     TIMEOUT_MS,
   );

@@ -15,16 +15,22 @@ export type WriteRequest = Readonly<{
   expected: number;
 }>;
 
-export type Write = WriteRequest & Readonly<{ fate: WriteOutcome; status: number | null; attempts: number }>;
+export type Write = WriteRequest &
+  Readonly<{ outcome: WriteOutcome; status: number | null; attempts: number }>;
 
 /** A 5xx response. Times are from `performance.now()`. */
-export type ServerError = Readonly<{ status: number; begun: number; ended: number; what: string }>;
+export type ServerError = Readonly<{
+  status: number;
+  startedAt: number;
+  endedAt: number;
+  description: string;
+}>;
 
 export class History {
   readonly writes: Write[] = [];
   readonly serverErrors: ServerError[] = [];
   /** Reads that missed a known record or contained a duplicate. */
-  readonly contradictions: string[] = [];
+  readonly readViolations: string[] = [];
   acknowledged = 0;
   reads = 0;
   /** Ids in the order they were first acknowledged or read. */
@@ -37,7 +43,7 @@ export class History {
   /** Records a finished write. Call before any client acts on its response. */
   recordWrite(write: Write): void {
     this.writes.push(write);
-    if (write.fate !== 'acknowledged') return;
+    if (write.outcome !== 'acknowledged') return;
     this.acknowledged += 1;
     this.#markKnown(write.list, write.id);
   }
@@ -55,9 +61,9 @@ export class History {
   endRead(list: ListName, known: number, ids: readonly string[], source: string): void {
     this.reads += 1;
     const returned = new Set(ids);
-    if (returned.size < ids.length) this.contradictions.push(`${source} showed one of ${list} twice`);
+    if (returned.size < ids.length) this.readViolations.push(`${source} returned a duplicate in ${list}`);
     for (const id of this.#known[list].order.slice(0, known)) {
-      if (!returned.has(id)) this.contradictions.push(`${source} did not show ${id} of ${list}`);
+      if (!returned.has(id)) this.readViolations.push(`${source} omitted ${id} from ${list}`);
     }
     for (const id of ids) this.#markKnown(list, id);
   }

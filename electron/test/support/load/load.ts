@@ -44,8 +44,8 @@ export async function startLoad(options: LoadOptions): Promise<Load> {
   const clients = urls.map((url) => new Client(url));
   const history = new History();
   const listeners = new Set<AckListener>();
-  let isEnding = false;
-  const ending = () => isEnding;
+  let isStopping = false;
+  const shouldStop = () => isStopping;
 
   const acknowledged: AckListener = (startedAt, endedAt) => {
     for (const listener of [...listeners]) listener(startedAt, endedAt);
@@ -55,10 +55,10 @@ export async function startLoad(options: LoadOptions): Promise<Load> {
       clients,
       history,
       nextWrite: writeAt,
-      ending: until,
+      shouldStop: until,
       drainTimeoutMs: DRAIN_TIMEOUT_MS,
       random,
-      acknowledged,
+      onAcknowledged: acknowledged,
     });
 
   const [first] = BASE;
@@ -67,8 +67,8 @@ export async function startLoad(options: LoadOptions): Promise<Load> {
     await writer((n) => BASE[n] ?? first, base);
   }
   const running = Promise.all([
-    ...Array.from({ length: writers }, (_, number) => writer((n) => nextWrite(number, n), ending)),
-    ...Array.from({ length: readers }, () => runReader({ clients, history, ending, random })),
+    ...Array.from({ length: writers }, (_, number) => writer((n) => nextWrite(number, n), shouldStop)),
+    ...Array.from({ length: readers }, () => runReader({ clients, history, shouldStop, random })),
   ]);
 
   const when = (matches: (startedAt: number, endedAt: number) => boolean) =>
@@ -93,7 +93,7 @@ export async function startLoad(options: LoadOptions): Promise<Load> {
       return () => listeners.delete(listener);
     },
     async end() {
-      isEnding = true;
+      isStopping = true;
       await running;
       for (const client of clients) client.close();
       return history;

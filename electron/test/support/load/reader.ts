@@ -7,15 +7,15 @@ import { recordIfServerError, pick } from './writer.ts';
 export type ReaderOptions = Readonly<{
   clients: readonly Client[];
   history: History;
-  ending: () => boolean;
+  shouldStop: () => boolean;
   random: () => number;
 }>;
 
 /** Reads are paced because lists grow to megabytes under load. */
 const PAUSE_MS = 50;
 
-export async function runReader({ clients, history, ending, random }: ReaderOptions): Promise<void> {
-  while (!ending()) {
+export async function runReader({ clients, history, shouldStop, random }: ReaderOptions): Promise<void> {
+  while (!shouldStop()) {
     const client = pick(clients, random);
     const list = pick(LISTS, random);
     const known = history.beginRead(list);

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { History, type Write } from './history.ts';
 import { type NodeLists, findViolations } from './violations.ts';
 
-const written = (id: string, fate: Write['fate'], status: number | null): Write => ({
+const written = (id: string, outcome: Write['outcome'], status: number | null): Write => ({
   id,
   list: 'printers',
   body: { id, company: 'Prusa', model: 'XL' },
   expected: 201,
-  fate,
+  outcome,
   status,
   attempts: 1,
 });
@@ -45,8 +45,8 @@ describe('findViolations', () => {
     expect(findViolations(historyOf(written('a', 'acknowledged', 201)), shown, [])).not.toEqual([]);
   });
 
-  it.each(['refused', 'notApplied'] as const)('finds a %s write that was applied', (fate) => {
-    const history = historyOf({ ...written('a', fate, 400), expected: 400 });
+  it.each(['refused', 'notApplied'] as const)('finds a %s write that was applied', (outcome) => {
+    const history = historyOf({ ...written('a', outcome, 400), expected: 400 });
     expect(findViolations(history, [nodeLists('1')], [])).toEqual([]);
     expect(findViolations(history, [nodeLists('1', row('a'))], [])).toHaveLength(1);
   });
@@ -58,7 +58,7 @@ describe('findViolations', () => {
   it('allows only 503 and 504, and only during an injected fault', () => {
     const failing = (status: number) => {
       const history = historyOf();
-      history.recordServerError({ status, begun: 100, ended: 200, what: 'x' });
+      history.recordServerError({ status, startedAt: 100, endedAt: 200, description: 'x' });
       return history;
     };
     const faultWindows = [{ from: 150, to: 300 }];
@@ -74,21 +74,21 @@ describe('a read', () => {
     const known = history.beginRead('printers');
     history.recordWrite(written('b', 'acknowledged', 201));
     history.endRead('printers', known, ['a'], '1');
-    expect(history.contradictions).toEqual([]);
+    expect(history.readViolations).toEqual([]);
     history.endRead('printers', known, [], '1');
-    expect(history.contradictions).toHaveLength(1);
+    expect(history.readViolations).toHaveLength(1);
   });
 
   it('must include records returned by an earlier read', () => {
     const history = historyOf();
     history.endRead('printers', history.beginRead('printers'), ['a'], '1');
     history.endRead('printers', history.beginRead('printers'), [], '2');
-    expect(history.contradictions).toHaveLength(1);
+    expect(history.readViolations).toHaveLength(1);
   });
 
   it('must not contain duplicates', () => {
     const history = historyOf();
     history.endRead('printers', 0, ['a', 'a'], '1');
-    expect(history.contradictions).toHaveLength(1);
+    expect(history.readViolations).toHaveLength(1);
   });
 });

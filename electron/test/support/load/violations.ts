@@ -16,7 +16,7 @@ export function findViolations(
   faultWindows: readonly FaultWindow[],
 ): string[] {
   return [
-    ...history.contradictions,
+    ...history.readViolations,
     ...differences(nodes),
     ...nodes
       .slice(0, 1)
@@ -28,7 +28,7 @@ export function findViolations(
 
 function differences(nodes: readonly NodeLists[]): string[] {
   const [first, ...others] = nodes;
-  if (first === undefined) return ['no workstation was asked'];
+  if (first === undefined) return ['no workstation was queried'];
   return others.flatMap(({ node, lists }) =>
     LISTS.filter((list) => JSON.stringify(lists[list]) !== JSON.stringify(first.lists[list])).map(
       (list) => `${node} and ${first.node} show different ${list}`,
@@ -41,23 +41,24 @@ function wrongRows(history: History, list: ListName, rows: readonly unknown[]): 
   const byId = new Map<string, Row>();
   for (const row of rows as readonly Row[]) {
     const id = String(row.id);
-    if (byId.has(id)) wrong.push(`${id} is twice among ${list}`);
+    if (byId.has(id)) wrong.push(`${id} appears twice in ${list}`);
     byId.set(id, row);
   }
   for (const write of history.writes) {
     if (write.list !== list) continue;
     const row = byId.get(write.id);
     byId.delete(write.id);
-    const what = `${write.fate} ${write.id}`;
-    if (write.fate === 'acknowledged' && row === undefined) wrong.push(`${what} is missing among ${list}`);
-    if ((write.fate === 'refused' || write.fate === 'notApplied') && row !== undefined) {
-      wrong.push(`${what} (status ${String(write.status)}) is among ${list}`);
+    const description = `${write.outcome} ${write.id}`;
+    if (write.outcome === 'acknowledged' && row === undefined)
+      wrong.push(`${description} is missing from ${list}`);
+    if ((write.outcome === 'refused' || write.outcome === 'notApplied') && row !== undefined) {
+      wrong.push(`${description} (status ${String(write.status)}) appears in ${list}`);
     }
     if (row !== undefined && !isSame(write, row)) {
-      wrong.push(`${what} is shown as ${JSON.stringify(row)}, not as ${JSON.stringify(write.body)}`);
+      wrong.push(`${description} is shown as ${JSON.stringify(row)}, not as ${JSON.stringify(write.body)}`);
     }
   }
-  for (const id of byId.keys()) wrong.push(`${id} is among ${list}, but was never written`);
+  for (const id of byId.keys()) wrong.push(`${id} appears in ${list}, but was never written`);
   return wrong;
 }
 
@@ -71,15 +72,15 @@ function isSame({ body }: Write, row: Row): boolean {
   return Object.entries(body).every(([name, value]) => row[RESPONSE_FIELD_NAMES[name] ?? name] === value);
 }
 
-function wrongStatus({ id, fate, status, expected }: Write): string[] {
-  const isExpected = status === expected || (fate !== 'acknowledged' && fate !== 'refused');
-  return isExpected ? [] : [`${id} was answered ${String(status)} instead of ${expected}`];
+function wrongStatus({ id, outcome, status, expected }: Write): string[] {
+  const isExpected = status === expected || (outcome !== 'acknowledged' && outcome !== 'refused');
+  return isExpected ? [] : [`${id} returned ${String(status)} instead of ${expected}`];
 }
 
 function unexpectedErrors(history: History, faultWindows: readonly FaultWindow[]): string[] {
-  return history.serverErrors.flatMap(({ status, begun, ended, what }) => {
-    const isDuringFault = faultWindows.some(({ from, to }) => begun <= to && ended >= from);
+  return history.serverErrors.flatMap(({ status, startedAt, endedAt, description }) => {
+    const isDuringFault = faultWindows.some(({ from, to }) => startedAt <= to && endedAt >= from);
     if ((status === 503 || status === 504) && isDuringFault) return [];
-    return [`${what} with ${status} from ${Math.round(begun)} to ${Math.round(ended)} ms`];
+    return [`${description} with ${status} from ${Math.round(startedAt)} to ${Math.round(endedAt)} ms`];
   });
 }

@@ -10,29 +10,29 @@ export type WriterOptions = Readonly<{
   /** Returns the `n`-th write, counting from 0. */
   nextWrite: (n: number) => WriteRequest;
   /** Returns true once no new write should start. */
-  ending: () => boolean;
+  shouldStop: () => boolean;
   /** How long in ms to keep retrying the last write after stopping. */
   drainTimeoutMs: number;
   random: () => number;
   /** Called with the start and end time of each acknowledged attempt. */
-  acknowledged: (begun: number, ended: number) => void;
+  onAcknowledged: (startedAt: number, endedAt: number) => void;
 }>;
 
 const RETRY_DELAY_MS = 20;
 
 export async function runWriter(options: WriterOptions): Promise<void> {
-  for (let n = 0; !options.ending(); n++)
+  for (let n = 0; !options.shouldStop(); n++)
     options.history.recordWrite(await writeWithRetry(options, options.nextWrite(n)));
 }
 
 /** Retries a write with the same Idempotency-Key while its outcome is unknown. */
 async function writeWithRetry(options: WriterOptions, request: WriteRequest): Promise<Write> {
-  const { clients, ending, drainTimeoutMs } = options;
+  const { clients, shouldStop, drainTimeoutMs } = options;
   let inDoubt = false;
   let giveUpAt = Infinity;
   for (let attempts = 1; ; attempts++) {
     const client = pick(clients, options.random);
-    const begun = performance.now();
+    const startedAt = performance.now();
     const reply = await client.call({
       method: 'POST',
       path: `/api/v1/${request.list}`,
@@ -40,12 +40,12 @@ async function writeWithRetry(options: WriterOptions, request: WriteRequest): Pr
       key: request.id,
     });
     const status = reply.kind === 'answered' ? reply.status : null;
-    recordIfServerError(options.history, client, begun, reply);
-    const end = (fate: WriteOutcome): Write => ({ ...request, fate, status, attempts });
+    recordIfServerError(options.history, client, startedAt, reply);
+    const end = (outcome: WriteOutcome): Write => ({ ...request, outcome, status, attempts });
     const outcome = outcomeOf(reply);
     if (outcome === 'acknowledged') {
-      const ended = performance.now();
-      options.acknowledged(begun, ended);
+      const endedAt = performance.now();
+      options.onAcknowledged(startedAt, endedAt);
       return end(outcome);
     }
     if (outcome === 'refused') return end(outcome);
@@ -54,7 +54,7 @@ async function writeWithRetry(options: WriterOptions, request: WriteRequest): Pr
       await pause(RETRY_DELAY_MS);
       return end('notApplied');
     }
-    if (ending()) giveUpAt = Math.min(giveUpAt, performance.now() + drainTimeoutMs);
+    if (shouldStop()) giveUpAt = Math.min(giveUpAt, performance.now() + drainTimeoutMs);
     if (performance.now() >= giveUpAt) return end(inDoubt ? 'unknown' : 'notApplied');
     await pause(RETRY_DELAY_MS);
   }
@@ -74,12 +74,17 @@ export function pick<T>(items: readonly T[], random: () => number): T {
   return item;
 }
 
-export function recordIfServerError(history: History, client: Client, begun: number, reply: Reply): void {
-  const ended = performance.now();
+export function recordIfServerError(history: History, client: Client, startedAt: number, reply: Reply): void {
+  const endedAt = performance.now();
   if (reply.kind === 'answered' && reply.status >= 500) {
-    const what = `${client.url} answered ${JSON.stringify(reply.body)}`;
-    history.recordServerError({ status: reply.status, begun, ended, what });
+    const description = `${client.url} answered ${JSON.stringify(reply.body)}`;
+    history.recordServerError({ status: reply.status, startedAt, endedAt, description });
   } else if (reply.kind === 'broken' && reply.reason === 'silent') {
-    history.recordServerError({ status: 0, begun, ended, what: `${client.url} did not answer at all` });
+    history.recordServerError({
+      status: 0,
+      startedAt,
+      endedAt,
+      description: `${client.url} did not respond`,
+    });
   }
 }

@@ -24,7 +24,7 @@ export const ListRow = memo(function ListRow({
   ...position
 }: ListRowProps & RowPosition) {
   const translator = useTranslator();
-  const { t, roughly } = translator;
+  const { t, roundedWeight: roughly } = translator;
   const { id, retired, lot, note, openedAt, driedAt } = spool;
   const selected = useSpoolList(({ selection }) => selection.ids.has(id));
   return (

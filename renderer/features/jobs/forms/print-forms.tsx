@@ -146,7 +146,7 @@ export function CancelJob({ job }: Readonly<{ job: Job }>) {
 
 /** Describes the effect of cancelling, which depends on whether the job is printing. */
 function formatCancelDescription(
-  { t, grams, all }: Translator,
+  { t, grams, andList: all }: Translator,
   { file, printer, weightMg, copies }: Job,
   running: readonly Print[],
 ): string {

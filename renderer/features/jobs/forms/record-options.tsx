@@ -125,7 +125,7 @@ type SpoolGroupProps = Readonly<{
 /** Memoised so later batches do not re-render it. */
 const SpoolGroup = memo(function SpoolGroup(props: SpoolGroupProps) {
   const { filament, all, chosen, isRendered, except, printer } = props;
-  const { t, roughly } = useTranslator();
+  const { t, roundedWeight: roughly } = useTranslator();
   const name = productName(filament);
   const isElsewhere = (spool: Spool) =>
     printer !== undefined && spool.printingMg > 0 && spool.printer !== null && spool.printer !== printer;

@@ -39,7 +39,7 @@ function PastPrint({
   job,
   ...position
 }: Readonly<{ print: FinishedPrint; job: Job | undefined }> & RowPosition) {
-  const { t, grams, span } = useTranslator();
+  const { t, grams, duration: span } = useTranslator();
   return (
     <li {...position} data-outcome={print.outcome}>
       <span className="past-state">

@@ -55,7 +55,7 @@ function Printing({ print: id }: Readonly<{ print: string }>) {
 
 function Time({ print, job }: Readonly<{ print: Print; job: Job }>) {
   const translator = useTranslator();
-  const { t, span, number } = translator;
+  const { t, duration: span, number } = translator;
   const now = useNow();
   const progress = progressOf(print, job, now);
   if (progress === null) return <SinceTime at={print.startedAt} />;
