@@ -36,6 +36,11 @@ describe('undoing a retirement', () => {
 });
 
 describe('undoing a create', () => {
+  it('is refused for a printer that has had a spool loaded since', () => {
+    const shop = new ShopFixture().do(printer('P1'), spool('S1'), load('S1', 1));
+    expect(shop.refusal(undo('1'))).toEqual(changedSince('printer', 'P1'));
+  });
+
   it('retires the record, and the filament that was created with a spool', () => {
     const shop = new ShopFixture();
     runAndUndo(shop, printer('P1'), spool('S1'));

@@ -148,6 +148,9 @@ const LIFECYCLE = {
 function revert(draft: Draft, activity: Id, change: ActivityChange, meta: Meta): CommandResult {
   const { table, id, before } = change;
   if (table === 'jobs' && before === null) return cancelJob.handle(draft, { id, used: [] }, meta);
+  // Retiring the printer would unload the spools that were loaded since.
+  const hasSpools = table === 'printers' && draft.get(table, id)?.loaded.some((spool) => spool !== null);
+  if (hasSpools && before === null) return refuse({ code: 'changedSince', params: { kind: 'printer', id } });
   if (table !== 'jobs' && table !== 'prints') {
     const { retire, restore } = LIFECYCLE[table];
     if (removesRecord(change)) return retire.handle(draft, { id }, meta);
