@@ -33,7 +33,7 @@ const SCREENSHOTS: readonly Screenshot[] = [
   { scene: { name: 'phone', stage: 'day', screen: 'printers' }, size: PHONE },
 ];
 /** With two of three workstations off. */
-const READ_ONLY: Screenshot = { scene: { name: 'reading-only', stage: 'readingOnly', screen: 'shop' } };
+const READ_ONLY: Screenshot = { scene: { name: 'read-only', stage: 'readingOnly', screen: 'shop' } };
 const SMALL = { width: 900, height: 460 };
 
 /** Shifts the clock forward so that the simulated history never predates the shop's certificates. */

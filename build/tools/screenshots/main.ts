@@ -2,7 +2,7 @@
  * `npm run shots [-- FILTER…]`: saves screenshots of every screen to `.shots/` in each theme, width and
  * language. Filters are `dark`, `wide`, `de` and so on, or a scene name prefix. Exits non-zero on low
  * contrast, text overlapping a control, horizontal overflow or browser errors.
- * `npm run shots -- --docs` regenerates the images in docs/.
+ * `npm run shots -- --docs` regenerates the images in docs/images/.
  */
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -22,7 +22,7 @@ import type { RunningShop } from './shop.ts';
 import { SETTLE_MS, waitForAnimations } from './page-driver.ts';
 
 const OUT = fileURLToPath(new URL('../../../.shots/', import.meta.url));
-const DOCS = fileURLToPath(new URL('../../../docs/', import.meta.url));
+const DOCS = fileURLToPath(new URL('../../../docs/images/', import.meta.url));
 const THEMES = ['light', 'dark'] as const;
 const SIZES = [
   { name: 'wide', width: 1440, height: 900 },
