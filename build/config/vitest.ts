@@ -1,4 +1,4 @@
-/** The test suites. A file's suffix selects its suite; test.ts groups the suites into tiers. */
+/** The test suites. A file's suffix selects its suite; test-tiers.ts groups the suites into tiers. */
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';

@@ -33,7 +33,7 @@ async function main(): Promise<void> {
     .description('Run Raft scenarios and compare their output with the expected output in each file.')
     .argument('<files...>', 'scenario files; see electron/raft/scenarios/ for examples')
     .option('--write', 'update the expected output instead of comparing it', false)
-    .addHelpText('after', '\nThe scenario language is described in docs/scenarios.md.')
+    .addHelpText('after', '\nThe scenario language is described in docs/development/scenarios.md.')
     .parse();
   const { write } = program.opts<{ write: boolean }>();
   for (const file of program.args) if (!(await runFile(file, write))) process.exitCode = 1;

@@ -1,4 +1,4 @@
-/** Number of fault rounds: a few in `npm test`, twenty in `npm run chaos`. */
+/** Number of fault rounds. Set PRINTRAFT_CHAOS_ROUNDS for a longer run. */
 export function rounds(fallback: number): number {
   return Number(process.env.PRINTRAFT_CHAOS_ROUNDS ?? fallback);
 }
