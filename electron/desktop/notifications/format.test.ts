@@ -65,8 +65,8 @@ it.each<[AppNotification, string, string]>([
   ],
   [
     { kind: 'lost', health: aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: ['Büro'] } }) },
-    'Schreibgeschützt',
-    'Schreibgeschützt: wartet auf Büro. Änderungen können nicht gespeichert werden.',
+    'Nur Lesen',
+    'Nur Lesen: wartet auf Büro. Änderungen können nicht gespeichert werden.',
   ],
 ])('formats %o in German', (notification, title, body) => {
   expect(formatNotification(german, notification, { filaments })).toEqual({ title, body });

@@ -72,7 +72,7 @@ describe('watchNotifications', () => {
     workstation.setHealth(readOnly);
     window.words = createTranslator({ language: 'de', locale: 'de' });
     vi.advanceTimersByTime(HOUR);
-    expect(titles).toEqual(['Schreibgeschützt']);
+    expect(titles).toEqual(['Nur Lesen']);
   });
 
   it('applies notification settings as soon as they change', () => {

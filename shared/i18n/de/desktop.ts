@@ -3,7 +3,7 @@ import type { desktop as english } from '../en/desktop.ts';
 
 export const desktop: Translation<typeof english> = {
   notices: {
-    lost: 'Schreibgeschützt',
+    lost: 'Nur Lesen',
     lostText: '{{sentence}} Änderungen können nicht gespeichert werden.',
     back: 'Änderungen sind wieder möglich',
     asks: 'Beitrittsanfrage',
