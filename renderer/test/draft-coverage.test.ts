@@ -29,7 +29,7 @@ const PERSISTED = {
   'features/filament/forms/weigh-spools.tsx': /useWeighing/,
   'features/shop/members/add-workstation.tsx': /useDraftFields\(/,
   'features/shop/members/member-dialogs.tsx': /useDraftFields\(/,
-  'features/onboarding/join-options.tsx': /onTyped\(/,
+  'features/onboarding/join-options.tsx': /onChange\(/,
   // A controlled component: its parent persists the text.
   'features/onboarding/inline-form.tsx': /onText/,
 };

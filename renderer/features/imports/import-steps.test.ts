@@ -93,7 +93,7 @@ describe('afterSend', () => {
 
   it('returns to the preview with the reason if the command fails', () => {
     expect(afterSend(ENGLISH, CHOSEN, planned, { kind: 'unavailable' })).toMatchObject({
-      ...{ step: 'looked', planned, error: expect.stringMatching(/^Nothing was imported/) as string },
+      ...{ step: 'looked', planned, notice: expect.stringMatching(/^Nothing was imported/) as string },
     });
     expect(afterSend(ENGLISH, CHOSEN, null, { kind: 'unavailable' })).toMatchObject({ step: 'choose' });
   });
