@@ -1,3 +1,3 @@
 @rem npm scripts begin with "exec", so that a POSIX shell becomes the program and npm's signals reach it.
-@rem On Windows, which has no such word and no such signals, it runs the rest of its line.
+@rem Windows has no "exec", so this script runs the rest of the command line.
 @%*

@@ -13,7 +13,7 @@ const ALERT_DROP_REASONS = [
   'handshake failed',
   'no certificate',
   'too many from one address',
-  'too much from a stranger',
+  'unauthenticated limit',
   'malformed message',
   'undecodable frame',
   'silent',

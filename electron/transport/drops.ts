@@ -30,7 +30,7 @@ export type DropReason =
   | 'too many without hello'
   | 'too many from one address'
   | 'too many newcomers'
-  | 'too much from a stranger'
+  | 'unauthenticated limit'
   | `refused: ${RejectionCode}`
   | 'refused by a peer'
   | 'silent'

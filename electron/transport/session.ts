@@ -177,7 +177,7 @@ class Session implements ConnectionHandlers {
   #onLimitExceeded(): void {
     const source = this.#source;
     this.#context.drops.count(
-      'too much from a stranger',
+      'unauthenticated limit',
       source,
       `Closed ${source}: too much data before authentication.`,
     );

@@ -16,7 +16,7 @@ beforeEach(() => {
 });
 afterEach(() => net.stop());
 
-const LIMIT_EXCEEDED = { 'too much from a stranger': 1 };
+const LIMIT_EXCEEDED = { 'unauthenticated limit': 1 };
 const waitForClose = (socket: Socket) =>
   new Promise((resolve) =>
     socket

@@ -6,7 +6,7 @@ export function ErrorAlert({ message }: Readonly<{ message: string | null }>) {
     // Screen readers only announce a live region that existed before its content.
     <div role="alert">
       {message !== null && (
-        <p className="lobby-said">
+        <p className="onboarding-message">
           <CircleAlert aria-hidden size={16} />
           {message}
         </p>

@@ -34,7 +34,7 @@ function Request({ request }: Readonly<{ request: JoinRequest }>) {
   return (
     <section className="join-request" aria-label={t('shell.join.label', { name })}>
       <MonitorUp aria-hidden size={22} />
-      <div className="join-request-words">
+      <div className="join-request-text">
         <p>
           <Trans
             t={t}

@@ -82,7 +82,7 @@ async function captureJoin(page: Page, shop: ShopWithHistory, path: string): Pro
     await page.getByLabel('Workstation name').fill('Store');
     await page.getByLabel('Workstation address').fill(`127.0.0.1:${shop.linkPort}`);
     await page.getByRole('button', { name: 'Connect' }).click();
-    await page.locator('.lobby-digits').waitFor();
+    await page.locator('.onboarding-digits').waitFor();
     return await save(page, path);
   } finally {
     await joiner.stop();

@@ -15,7 +15,7 @@ export function FormError({ id, message }: FormErrorProps) {
     if (message !== null) container.current?.scrollIntoView({ block: 'nearest' });
   }, [message]);
   return (
-    <div ref={container} id={id} role="alert" className="form-said">
+    <div ref={container} id={id} role="alert" className="form-message">
       {message !== null && (
         <p>
           <CircleAlert aria-hidden size={14} />

@@ -35,13 +35,17 @@ export function ActivityBatchRow({ activities, undoneIds }: ActivityBatchRowProp
         <details onToggle={(event) => setOpen(event.currentTarget.open)}>
           <summary className="activity">
             <ActivityTime at={at} />
-            <span className="activity-words">
+            <span className="activity-text">
               <Trans
                 t={t}
                 i18nKey="activity.row"
                 components={{
                   who: <ActorName activity={newest} />,
-                  deed: <span className="deed">{formatBatch(translator, summariseBatch(activities))}</span>,
+                  deed: (
+                    <span className="activity-description">
+                      {formatBatch(translator, summariseBatch(activities))}
+                    </span>
+                  ),
                 }}
               />
               {operator !== '' && workstation !== '' && <span className="muted"> · {workstation}</span>}

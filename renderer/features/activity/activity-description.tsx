@@ -23,7 +23,7 @@ function UndoDescription({ activity }: DescriptionProps) {
 function Parts({ activity, original }: DescriptionProps & Readonly<{ original?: ActivityLookup }>) {
   const translator = useTranslator();
   return (
-    <span className="deed">
+    <span className="activity-description">
       {formatActionParts(translator, activity, original).map((part, n) =>
         typeof part === 'string' ? (
           <TextWithIds key={n}>{part}</TextWithIds>

@@ -37,7 +37,7 @@ export const ActivityRow = memo(function ActivityRow({
   return (
     <li {...position} className="activity" aria-label={t('activity.entry', { id })} data-gone={undone}>
       <ActivityTime at={at} />
-      <p className="activity-words">
+      <p className="activity-text">
         <Trans
           t={t}
           i18nKey="activity.row"

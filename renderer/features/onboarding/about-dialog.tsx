@@ -13,7 +13,7 @@ export function AboutDialog({ about, onClose }: AboutDialogProps) {
   const { request, problem } = useDesktopRequest();
   return (
     <Modal title={t('settings.about.title')} onClose={onClose}>
-      <div className="settings-rows lobby-about">
+      <div className="settings-rows onboarding-about">
         <AboutRows about={about} request={request} />
       </div>
       <ErrorAlert message={problem} />

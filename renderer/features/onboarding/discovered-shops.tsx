@@ -19,14 +19,14 @@ export function DiscoveredShops({ shops, busy, join }: DiscoveredShopsProps) {
       <h2 className="section-title">{t('onboarding.seen.title')}</h2>
       <div aria-live="polite">
         {shops.length === 0 && (
-          <p className="lobby-looking">
+          <p className="onboarding-searching">
             <Radar aria-hidden size={18} />
             <span>{t('onboarding.seen.looking')}</span>
           </p>
         )}
-        <ul className="lobby-shops">
+        <ul className="onboarding-shops">
           {shops.map((shop) => (
-            <li key={shop.clusterId} className="card lobby-shop">
+            <li key={shop.clusterId} className="card onboarding-shop">
               <Store aria-hidden size={22} />
               <div className="card-title">
                 <h3 className="truncate" title={shop.shop}>

@@ -19,15 +19,15 @@ export function FormerMember({ former, membershipAction }: FormerMemberProps) {
   const [isConfirming, setConfirming] = useState(false);
   const { busy, errorMessage, manage } = membershipAction;
   return (
-    <section className="card lobby-attempt" aria-label={t('onboarding.former.title')}>
-      <div className="lobby-told">
+    <section className="card onboarding-attempt" aria-label={t('onboarding.former.title')}>
+      <div className="onboarding-status">
         <MonitorOff aria-hidden size={22} />
         <h2 className="truncate">{former.shop}</h2>
         <p>{formatMembershipMessage(translator, former)}</p>
         <p className="muted">{t('onboarding.former.goesOn')}</p>
       </div>
       {errorMessage !== null && <p role="alert">{errorMessage}</p>}
-      <div className="lobby-actions">
+      <div className="onboarding-actions">
         <BusyButton kind="primary" busy={busy} onClick={() => setConfirming(true)}>
           {t('onboarding.former.ask')}
         </BusyButton>

@@ -42,7 +42,7 @@ export function InlineForm<T>(props: InlineFormProps<T>) {
   return (
     <form
       noValidate
-      className="lobby-form"
+      className="onboarding-form"
       onSubmit={(event) => {
         event.preventDefault();
         if (busy) return;

@@ -52,11 +52,11 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
   };
   return (
     <>
-      <div className="field lobby-name">
-        <label htmlFor="lobby-name">{t('onboarding.name.label')}</label>
+      <div className="field onboarding-name">
+        <label htmlFor="onboarding-name">{t('onboarding.name.label')}</label>
         <input
           ref={nameField}
-          id="lobby-name"
+          id="onboarding-name"
           type="text"
           autoComplete="off"
           spellCheck={false}
@@ -70,7 +70,7 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
         </p>
       </div>
       {errorMessage !== null && (
-        <p className="lobby-said" role="alert">
+        <p className="onboarding-message" role="alert">
           <CircleAlert aria-hidden size={16} />
           {errorMessage}
         </p>
@@ -80,7 +80,7 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
         busy={busy}
         join={({ clusterId }) => runCommand((chosen) => ({ action: 'join', name: chosen, clusterId }))}
       />
-      <section aria-label={t('onboarding.found.title')} className="lobby-others">
+      <section aria-label={t('onboarding.found.title')} className="onboarding-others">
         <h2 className="section-title">{t('onboarding.found.title')}</h2>
         <InlineForm
           label={t('onboarding.found.label')}
@@ -96,11 +96,11 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
           send={(shop) => runCommand((chosen) => ({ action: 'found', name: chosen, shop }))}
         />
       </section>
-      <section ref={others} aria-label={t('onboarding.others')} className="lobby-others">
+      <section ref={others} aria-label={t('onboarding.others')} className="onboarding-others">
         <h2 className="section-title">{t('onboarding.others')}</h2>
         <div role="status">
           {linkResult !== null && (
-            <p className="lobby-handed">
+            <p className="onboarding-link-notice">
               <KeyRound aria-hidden size={16} />
               {t(
                 linkResult === 'invitation'

@@ -17,12 +17,12 @@ export function JoinProgress({ joining, membershipAction }: JoinProgressProps) {
   const { busy, errorMessage, manage } = membershipAction;
   const cancel = () => void manage({ action: 'cancel' });
   return (
-    <section className="card lobby-attempt" aria-label={t('onboarding.underWay.title')}>
-      <div role="status" className="lobby-told">
+    <section className="card onboarding-attempt" aria-label={t('onboarding.underWay.title')}>
+      <div role="status" className="onboarding-status">
         <JoinStatus joining={joining} />
       </div>
       {errorMessage !== null && <p role="alert">{errorMessage}</p>}
-      <div className="lobby-actions">
+      <div className="onboarding-actions">
         {joining.phase === 'compare' && !joining.confirmed && (
           <BusyButton
             kind="primary"
@@ -69,7 +69,7 @@ function CompareCodes({ shop, member, digits, confirmed }: Extract<JoinState, { 
     <>
       <h2 className="truncate">{shop}</h2>
       <p
-        className="lobby-digits"
+        className="onboarding-digits"
         aria-label={t('onboarding.underWay.digits', { digits: digits.split('').join(' ') })}
       >
         {groupDigits(digits)}

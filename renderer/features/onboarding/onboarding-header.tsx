@@ -33,13 +33,13 @@ export function OnboardingHeader({ title, isNew }: OnboardingHeaderProps) {
   });
   return (
     <>
-      <header className="lobby-head">
+      <header className="onboarding-head">
         <img src="./icon.svg" alt="" width={36} height={36} />
         <div>
           <h1>{title}</h1>
           {isNew && <p className="muted">{t('onboarding.noShop')}</p>}
         </div>
-        <div className="lobby-look">
+        <div className="onboarding-preferences">
           <LanguageMenu request={request} />
           <ThemeMenu />
           {about !== null && (

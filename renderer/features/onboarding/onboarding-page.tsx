@@ -28,10 +28,10 @@ export function OnboardingPage({ unjoined }: OnboardingPageProps) {
     document.title = `${title} · PrintRaft`;
   }, [title]);
   return (
-    <main className="lobby" tabIndex={-1}>
+    <main className="onboarding" tabIndex={-1}>
       <OnboardingHeader title={title} isNew={isNew} />
       {!connected && (
-        <p className="lobby-said" role="alert">
+        <p className="onboarding-message" role="alert">
           <CircleAlert aria-hidden size={16} />
           {sentence}
         </p>
@@ -39,7 +39,7 @@ export function OnboardingPage({ unjoined }: OnboardingPageProps) {
       {warnings
         .map((warning) => formatHealthWarning(translator, warning))
         .map(({ sentence, help }) => (
-          <p key={sentence} className="lobby-finding">
+          <p key={sentence} className="onboarding-warning">
             <TriangleAlert aria-hidden size={15} className="tone" data-tone="warn" />
             {`${sentence} ${help}`}
           </p>
@@ -59,7 +59,7 @@ function Content({ unjoined }: Readonly<{ unjoined: UnjoinedState }>) {
   if (joining.phase !== 'idle') return <JoinProgress joining={joining} membershipAction={membershipAction} />;
   return (
     <>
-      <p className="lobby-explained">{t('onboarding.explained')}</p>
+      <p className="onboarding-explanation">{t('onboarding.explained')}</p>
       <JoinOptions
         unjoined={unjoined}
         membershipAction={membershipAction}

@@ -17,7 +17,7 @@ export function PrintProgress({ print, job }: PrintProgressProps) {
   return (
     <div className="progress" data-over={progress.overMs !== null}>
       <ProgressBar progress={progress} job={job.id} valueText={valueText} />
-      <p className="progress-words" title={translator.fullTimestamp(progress.doneAt)}>
+      <p className="progress-text" title={translator.fullTimestamp(progress.doneAt)}>
         {progress.overMs !== null && <TriangleAlert aria-hidden size={13} />}
         {valueText}
       </p>

@@ -31,7 +31,7 @@ export function PrinterGroup({ group: { group, ids }, collapsed, children }: Pri
         >
           <Icon aria-hidden size={18} />
           <span className="truncate">{name}</span>
-          <span className="muted group-says">{summary}</span>
+          <span className="muted group-summary">{summary}</span>
         </button>
       </h2>
       <div id={cardsId} hidden={collapsed}>

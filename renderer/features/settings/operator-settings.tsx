@@ -23,7 +23,7 @@ export function OperatorSettings() {
         {known.map((name) => (
           <li key={name} className="settings-row">
             <UserRound aria-hidden size={16} />
-            <p className="settings-words">
+            <p className="settings-text">
               <span className="settings-name">{name}</span>
               {name === picked && <span className="muted">{t('settings.people.picked')}</span>}
             </p>

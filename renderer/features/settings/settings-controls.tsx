@@ -22,7 +22,7 @@ export function SettingsGroup({ title, description, ref, children }: SettingsGro
       <h2 className="section-title" id={id}>
         {title}
       </h2>
-      {description !== undefined && <p className="muted settings-says">{description}</p>}
+      {description !== undefined && <p className="muted settings-description">{description}</p>}
       <div className="card settings-rows">{children}</div>
     </section>
   );
@@ -34,7 +34,7 @@ type SettingsRowProps = Readonly<{ name: string; description: ReactNode; childre
 export function SettingsRow({ name, description, children }: SettingsRowProps) {
   return (
     <div className="settings-row">
-      <div className="settings-words">
+      <div className="settings-text">
         <p className="settings-name">{name}</p>
         <p className="muted">{description}</p>
       </div>
@@ -67,7 +67,7 @@ export function RadioSetting<T extends string>({
       aria-labelledby={`${id}-name`}
       aria-describedby={`${id}-says`}
     >
-      <div className="settings-words">
+      <div className="settings-text">
         <p className="settings-name" id={`${id}-name`}>
           {name}
         </p>
@@ -119,7 +119,7 @@ export function Toggle({
   };
   return (
     <div className="settings-row">
-      <label className="settings-words" htmlFor={id}>
+      <label className="settings-text" htmlFor={id}>
         <span className="settings-name">{name}</span>
         <span className="muted" id={`${id}-says`}>
           {description}

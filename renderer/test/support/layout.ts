@@ -72,7 +72,7 @@ export function findBidiErrors(): readonly string[] {
 
 /** Finds form messages that are scrolled out of view or covered by the footer. */
 export function findHiddenFormMessages(): readonly string[] {
-  return [...document.querySelectorAll('.form-said p')].flatMap((message) => {
+  return [...document.querySelectorAll('.form-message p')].flatMap((message) => {
     const { left, bottom } = message.getBoundingClientRect();
     return message.contains(document.elementFromPoint(left + 20, bottom - 5)) ? [] : [message.textContent];
   });

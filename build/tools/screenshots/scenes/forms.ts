@@ -37,7 +37,7 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     async act({ menu, press, see }) {
       await menu('MK4S-1', 'Retire');
       await press('Retire printer');
-      await see('.form-said p');
+      await see('.form-message p');
     },
   },
   'filament.create': {

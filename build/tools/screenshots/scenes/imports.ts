@@ -93,7 +93,7 @@ export const IMPORTS: readonly Scene[] = [
     async act(driver) {
       await uploadFile(driver, 'printers.csv', PRINTERS.join('\n'));
       await driver.press('Import all');
-      await driver.see('.form-said p');
+      await driver.see('.form-message p');
     },
   },
   {

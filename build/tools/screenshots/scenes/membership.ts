@@ -66,7 +66,7 @@ export const MEMBERSHIP: readonly Scene[] = [
     act: ({ press }) => press('Revoke Ben'),
   },
   {
-    name: 'lobby-shops',
+    name: 'onboarding-shops',
     stage: 'shopless',
     screen: 'printers',
     before: withOnboarding({
@@ -81,16 +81,16 @@ export const MEMBERSHIP: readonly Scene[] = [
         },
       ],
     }),
-    act: ({ see }) => see('.lobby-shop'),
+    act: ({ see }) => see('.onboarding-shop'),
   },
   {
-    name: 'lobby-digits',
+    name: 'onboarding-digits',
     stage: 'shopless',
     screen: 'printers',
     before: withOnboarding({
       joining: { phase: 'compare', shop: SHOP, member: 'Office', digits: '418302', confirmed: false },
     }),
-    act: ({ see }) => see('.lobby-digits'),
+    act: ({ see }) => see('.onboarding-digits'),
   },
   {
     name: 'lobby-declined',
@@ -99,17 +99,17 @@ export const MEMBERSHIP: readonly Scene[] = [
     before: withOnboarding({
       joining: { phase: 'failed', ...membershipMessage('notLetIn', { refusal: { code: 'declined' } }) },
     }),
-    act: ({ see }) => see('.lobby-attempt'),
+    act: ({ see }) => see('.onboarding-attempt'),
   },
   {
     name: 'lobby-trouble',
     stage: 'shopless',
     screen: 'printers',
     before: unreachable,
-    act: ({ see }) => see('.lobby-finding'),
+    act: ({ see }) => see('.onboarding-warning'),
   },
   {
-    name: 'lobby-about',
+    name: 'onboarding-about',
     stage: 'shopless',
     screen: 'printers',
     before: fakeDesktop,
@@ -120,7 +120,7 @@ export const MEMBERSHIP: readonly Scene[] = [
     stage: 'shopless',
     screen: 'printers',
     before: removed,
-    act: ({ see }) => see('.lobby-attempt'),
+    act: ({ see }) => see('.onboarding-attempt'),
   },
   {
     name: 'lobby-start-over',

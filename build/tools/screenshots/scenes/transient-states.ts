@@ -98,7 +98,7 @@ export const TRANSIENT_STATES: readonly Scene[] = [
     screen: 'jobs',
     async act(driver) {
       await submitNewJob(driver, '25');
-      await driver.see('.form-said p');
+      await driver.see('.form-message p');
     },
   },
   {

@@ -87,7 +87,7 @@ function Product({ spool, filament }: Pick<ListRowProps, 'spool' | 'filament'>) 
   return (
     <span className="product">
       <Swatch hex={hex} more={moreHexes} />
-      <span className="product-words">
+      <span className="product-text">
         <span className="truncate" title={spool.filament}>
           {colour}
         </span>

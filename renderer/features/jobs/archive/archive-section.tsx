@@ -28,11 +28,11 @@ export function ArchiveSection({ jobs, summary, progress = '', children }: Archi
     <section className="section older" aria-label={t('jobs.olderJobs')}>
       <h2 className="section-title">{t('jobs.older')}</h2>
       {/* Screen readers only announce a live region that existed before its content. */}
-      <p className="muted older-said" role="status">
+      <p className="muted archive-summary" role="status">
         {summary}
       </p>
       {progress !== '' && (
-        <p className="muted older-said" aria-hidden>
+        <p className="muted archive-summary" aria-hidden>
           {progress}
         </p>
       )}

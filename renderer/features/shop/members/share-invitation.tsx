@@ -69,8 +69,8 @@ type ShareOptionProps = Readonly<{ name: string; hint?: string; text: string; ch
 
 function ShareOption({ name, hint: description, text, children }: ShareOptionProps) {
   return (
-    <section className="invitation-way">
-      <div className="invitation-way-head">
+    <section className="invitation-method">
+      <div className="invitation-method-head">
         <h3>{name}</h3>
         {children}
       </div>
