@@ -70,7 +70,7 @@ describe.runIf(canCreateNetworks)('a workstation whose disk hangs', () => {
     for (const node of all) if (node !== leader) node.disk.hang();
     await add(leader.workstation, 'caught');
     await waitForMode(leader.workstation, 'readingOnly');
-    expect(await add(leader.workstation, 'refused')).toContain('the disk of another workstation');
+    expect(await add(leader.workstation, 'refused')).toContain('the disk on another workstation');
     expect(await leader.workstation.request('GET', '/api/v1/printers')).toBe('[]\n');
   });
 

@@ -84,7 +84,9 @@ describe.runIf(canCreateNetworks)('a new workstation', () => {
       why: { code: 'notLetIn', params: { refusal: { code: 'usedUp' } } },
     });
     await third.manage({ action: 'joinWith', name: 'Third', invitation: text.slice(0, -7) });
-    await until('another refusal', async () => JSON.stringify(await joinState(third)).includes('missing'));
+    await until('another refusal', async () =>
+      JSON.stringify(await joinState(third)).includes('invitation is incomplete'),
+    );
   });
 });
 

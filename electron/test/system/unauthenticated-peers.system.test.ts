@@ -24,7 +24,7 @@ const hasPrinter = async (workstation: LanWorkstation, id: string) =>
   (await workstation.request('GET', '/api/v1/printers'))?.includes(id);
 
 const reportsClone = async (workstation: LanWorkstation) =>
-  /copy/.test((await workstation.membership())?.lobby?.former?.sentence ?? '');
+  /copied from another workstation/.test((await workstation.membership())?.lobby?.former?.sentence ?? '');
 
 /** Adds a workstation to the shop by invitation. */
 async function addMember(lan: Switch, number: number, first: LanWorkstation, members: number) {
