@@ -32,7 +32,7 @@ const waitForOpen = (npm: Npm, times: number) =>
   );
 
 const NAVIGATION = 'renderer/shell/navigation.tsx';
-const LABEL = '{t(`shell.screens.${each}`)}';
+const LABEL = '{t(`shell.screens.${target}`)}';
 const MACHINES = "{'Machines'}";
 const SENTENCES = 'electron/launch/output-text.ts';
 const OPEN = "open: 'The PrintRaft window is open.'";

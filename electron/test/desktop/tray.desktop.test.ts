@@ -106,7 +106,10 @@ describe('tray menu', () => {
     const app = await startSoloApp(data, { DBUS_SESSION_BUS_ADDRESS: bus.address });
     await until('its icon', () => Promise.resolve(panel.registrations() > before));
     const item = await panel.item();
-    recordIcon('alone', await item.waitFor('alone', ({ tooltip }) => tooltip.includes('Single workstation')));
+    recordIcon(
+      'alone',
+      await item.waitFor('alone', ({ tooltip }) => tooltip.includes('the only workstation')),
+    );
 
     await waitForVisibility(app, true);
     await closeWindow(app);

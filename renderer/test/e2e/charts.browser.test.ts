@@ -12,14 +12,14 @@ async function metricsOf(workstation: number) {
   await goTo(page, 'Shop');
   await page.getByText('Details', { exact: true }).click();
   const charts = page.getByRole('region', { name: 'This workstation in the last five minutes' });
-  return (name: string) => charts.locator('dl > div').filter({ hasText: name });
+  return (name: string | RegExp) => charts.locator('dl > div').filter({ hasText: name });
 }
 
 it('charts recent throughput, latency and memory', async () => {
   const { shop } = fixture();
   const metric = await metricsOf(1);
-  const chartOf = (name: string) => metric(name).getByRole('img');
-  const peakOf = (name: string) => chartOf(name).getAttribute('aria-label');
+  const chartOf = (name: string | RegExp) => metric(name).getByRole('img');
+  const peakOf = (name: string | RegExp) => chartOf(name).getAttribute('aria-label');
   const soon = { timeout: 20_000 };
 
   let created = 0;
@@ -29,7 +29,7 @@ it('charts recent throughput, latency and memory', async () => {
     return peakOf('Changes applied');
   };
   await expect.poll(afterAChange, soon).toMatch(/[1-9][\d.]* per second/);
-  expect(await peakOf('Write latency')).toMatch(/\d ms/);
+  expect(await peakOf(/^Write latency/)).toMatch(/\d ms/);
   expect(await peakOf('Memory')).toMatch(/[1-9][\d.]* MB/);
   expect(await chartOf('Memory').locator('path').last().getAttribute('d')).toMatch(/^M.*L/);
 });
