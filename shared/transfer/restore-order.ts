@@ -27,7 +27,7 @@ function jobOrder(queue: readonly Job[]): readonly RestoreItem[] {
       const next = queue.slice(index + 1).find(({ id }) => jobs.get(id)?.completedAt === null);
       return { type: 'job.move', id: row.id, before: next?.priority === row.priority ? next.id : null };
     };
-    return wasMoved(row) ? [{ row, placing: buildMove }] : [];
+    return wasMoved(row) ? [{ row, buildMove }] : [];
   });
   return [...queue.filter((row) => !wasMoved(row)).map((row) => ({ row })), ...moved.reverse()];
 }
