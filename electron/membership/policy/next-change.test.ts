@@ -228,8 +228,8 @@ describe('promotion ranking', () => {
       { D: { presence: 1, onMainsPower: true } },
     ),
     prefers('then prefers higher presence', { presence: 0.31 }, { D: { onMainsPower: true } }),
-    prefers('then prefers mains power', { mains: true, match: LAST_INDEX - 9 }),
-    prefers('treats an unknown power source as battery', { mains: false }, {}, 'D'),
+    prefers('then prefers mains power', { onMainsPower: true, match: LAST_INDEX - 9 }),
+    prefers('treats an unknown power source as battery', { onMainsPower: false }, {}, 'D'),
     prefers('then prefers the longer log', {}, { D: { match: LAST_INDEX - 1 } }),
     prefers('breaks ties by ID', {}, {}, 'D'),
     {

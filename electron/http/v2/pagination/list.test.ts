@@ -140,7 +140,10 @@ describe('cursor', () => {
   ])('rejects %j: %s', async (cursor) => {
     const reading = pageOf(createFixture(), { cursor });
     await expect(reading).rejects.toBeInstanceOf(HttpError);
-    await expect(reading).rejects.toMatchObject({ status: 400, more: { errors: [{ path: 'cursor' }] } });
+    await expect(reading).rejects.toMatchObject({
+      status: 400,
+      extensions: { errors: [{ path: 'cursor' }] },
+    });
   });
 
   it('clamps out-of-range archive positions', async () => {
