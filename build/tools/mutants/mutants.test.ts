@@ -29,7 +29,7 @@ describe('mutants', () => {
   });
 
   it('count as caught if a seed hangs', async () => {
-    const find = 'return run.timeline.asTheClock(';
+    const find = 'return run.timeline.withVirtualClock(';
     const mutant = { name: 'waits', rule: '', level: 'shop', file: 'test/simulation/run.ts' } as const;
     const options = { level: 'shop', from: 1, seeds: 1, steps: 1 } as const;
     const replace = `await new Promise(() => undefined); ${find}`;
