@@ -64,7 +64,7 @@ describe('Activity screen', () => {
   });
 
   it('lists membership changes', async () => {
-    const page = await fixture().ui.open(1);
+    const page = await fixture().ui.open(2);
     await goTo(page, 'Shop');
     const name = 'Workstation 3';
     const card = page.getByRole('article', { name: `Workstation ${name}`, exact: true });
