@@ -14,7 +14,7 @@ export type Material = string;
  */
 export const MaterialName = z.string().transform(upperCase).pipe(requiredLine(40));
 
-const Hex = z
+export const Hex = z
   .string()
   .regex(/^#[0-9a-fA-F]{6}$/, 'must be a colour like #1a2b3c')
   .transform(lowerCase);

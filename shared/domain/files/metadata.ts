@@ -1,0 +1,44 @@
+/** What a sliced file says about itself. Null means that the file does not say. */
+import { z } from 'zod';
+import { Hex, MaterialName } from '../filaments/schema.ts';
+import { Count, Nozzle, PositiveMg, Seconds } from '../quantities.ts';
+import { requiredLine } from '../text.ts';
+
+export const FILE_FORMATS = ['gcode', 'bgcode', '3mf', 'ufp'] as const;
+export const MAX_PLATES = 64;
+export const MAX_TOOLS = 32;
+
+/** A filament that a plate uses. */
+export const PlateFilament = z.strictObject({
+  /** The slicer's extruder or filament number, counted from 0 as in G-code's `T0`. */
+  tool: Count.max(MAX_TOOLS - 1),
+  material: MaterialName.nullable(),
+  colourHex: Hex.nullable(),
+  weightMg: PositiveMg.nullable(),
+  lengthMm: z.number().nonnegative().nullable(),
+});
+export type PlateFilament = z.output<typeof PlateFilament>;
+
+export const Plate = z.strictObject({
+  /** The plate's number in the slicer, counted from 1. Unsliced plates are left out, so there can be gaps. */
+  index: Count.min(1),
+  estimateSeconds: Seconds.nullable(),
+  /** In tool order. */
+  filaments: z.array(PlateFilament).max(MAX_TOOLS),
+  objectCount: Count.min(1).nullable(),
+  /** Whether the plate has a picture. */
+  thumbnail: z.boolean(),
+});
+export type Plate = z.output<typeof Plate>;
+
+export const FileMetadata = z.strictObject({
+  format: z.enum(FILE_FORMATS),
+  slicer: requiredLine(80).nullable(),
+  slicerVersion: requiredLine(80).nullable(),
+  /** As the slicer names it, such as `MK4IS` or `Bambu Lab P1S`. */
+  printerModel: requiredLine(80).nullable(),
+  nozzleUm: Nozzle.nullable(),
+  /** Empty for a project that has not been sliced. */
+  plates: z.array(Plate).max(MAX_PLATES),
+});
+export type FileMetadata = z.output<typeof FileMetadata>;
