@@ -1,11 +1,34 @@
 import { z } from 'zod';
 import { input, managed, type RecordOf } from '../fields.ts';
 import { MaterialName } from '../filaments/schema.ts';
-import { Copies, Count, Length, Timestamp, Nozzle, PositiveMg, Priority, Seconds } from '../quantities.ts';
+import { Plate } from '../files/metadata.ts';
+import {
+  Copies,
+  Parts,
+  Count,
+  Length,
+  Timestamp,
+  Nozzle,
+  PositiveMg,
+  Priority,
+  Seconds,
+} from '../quantities.ts';
 import { Id, line, Note, requiredLine, Tags } from '../text.ts';
 
 export const JOB_STATUSES = ['Queued', 'Running', 'Done', 'Cancelled'] as const;
 export type JobStatus = (typeof JOB_STATUSES)[number];
+
+/** The same part sliced for another printer. What the file says is copied here, so that fit checks need only the job. */
+const AlternateFile = z.strictObject({
+  fileId: z.string(),
+  plateIndex: Count,
+  printerModel: z.string().nullable(),
+  nozzleUm: Count.nullable(),
+  estimateSeconds: Count.nullable(),
+  objectCount: Count.nullable(),
+  filaments: Plate.shape.filaments,
+});
+export type AlternateFile = Readonly<z.output<typeof AlternateFile>>;
 
 export const jobFields = {
   id: managed(z.string(), { csv: ['ID', 'job', 'job id', 'job_id'] }),
@@ -68,6 +91,32 @@ export const jobFields = {
   customer: input(line(80).default(''), { csv: ['Customer'] }),
   note: input(Note.default(''), { csv: ['Note', 'comment', 'notes'] }),
 
+  parts: input(Parts.nullable().default(null), {
+    description: 'Good parts wanted. If set, `copies` (the number of plates) follows from it.',
+    lockedWhen: 'finished',
+    csv: ['Parts', 'parts wanted'],
+  }),
+  partsPerPlate: input(Parts.default(1), { lockedWhen: 'printing', csv: ['Parts per plate'] }),
+  fileId: input(Id.nullable().default(null), {
+    description: 'A file in the library. `file` is only the name shown.',
+    lockedWhen: 'printing',
+    csv: ['File ID'],
+  }),
+  plateIndex: input(Plate.shape.index.nullable().default(null), {
+    description: "The file's plate, counted from 1.",
+    lockedWhen: 'printing',
+    csv: ['File plate'],
+  }),
+  printerModel: input(requiredLine(80).nullable().default(null), {
+    description: 'The printer model that the file was sliced for. Null accepts any.',
+    lockedWhen: 'finished',
+    csv: ['Sliced for', 'printer model'],
+  }),
+  /** Commands set this through `resolveFiles`. */
+  alternateFiles: managed(z.array(AlternateFile).default([]), {
+    description: 'Files for other printer models or nozzles.',
+  }),
+
   held: managed(z.boolean().default(false), { csv: ['On hold', 'held', 'hold'] }),
   status: managed(z.enum(JOB_STATUSES).default('Queued'), { csv: ['Status'] }),
   /** Number of finished copies. */
@@ -76,6 +125,9 @@ export const jobFields = {
   running: managed(Count.default(0), { derived: true, csv: ['Copies printing'], exportOnly: true }),
   /** Number of failed prints. */
   failed: managed(Count.default(0), { csv: ['Failed prints'], exportOnly: true }),
+  /** Parts that were printed and not rejected. */
+  goodParts: managed(Count.default(0), { derived: true, csv: ['Good parts'] }),
+  rejectedParts: managed(Count.default(0), { derived: true, csv: ['Rejected parts'], exportOnly: true }),
   /** The most recently started print. */
   print: managed(z.string().nullable().default(null), { derived: true }),
   /** Jobs of equal priority are sorted by `orderDueAt`, then `rank`. It equals `dueAt` until the job is moved. */

@@ -20,6 +20,15 @@ export const printFields = {
   // The operator and workstation that started the print; empty if unknown.
   operator: managed(z.string().default('')),
   workstation: managed(z.string().default('')),
+  // The library file that was printed, which may since have been deleted, and its estimate.
+  fileId: managed(z.string().nullable().default(null)),
+  plateIndex: managed(Count.nullable().default(null)),
+  /** Null means the job's estimate. */
+  estimateSeconds: managed(Count.nullable().default(null)),
+  /** The number of parts on the plate, good or bad. */
+  parts: managed(Count.default(1)),
+  /** Parts found to be bad. Rejecting all of them turns a finished print into a failed one. */
+  rejects: managed(z.array(z.strictObject({ parts: Count, reason: z.string() }).readonly()).default([])),
 };
 
 /** One attempt to print one copy of a job. */
