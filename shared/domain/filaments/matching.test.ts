@@ -1,0 +1,87 @@
+import { describe, expect, it } from 'vitest';
+import { toOklab } from './colour-space.ts';
+import { colourDistance, colourHex, colourMatches, colourName, materialFamily } from './matching.ts';
+
+describe('materialFamily', () => {
+  it.each([
+    ['PLA', 'pla, PLA+, PLA Plus, PLAplus, PLA Pro, PLA Basic, Matte PLA, PLA-Silk, Hyper PLA, PLA+ 2.0'],
+    ['PLA', "PolyTerra™ PLA, ePLA, Tough PLA, Bob's PLA"],
+    ['PETG', 'PET-G, pet g, PETG HF, PETG+, rPETG'],
+    ['ABS', 'ABS+, ABS Pro'],
+    ['TPU', 'TPU 95A, TPU95A, TPU-95A HF, FLEX, Flexible TPU, TPU for AMS'],
+    ['PA', 'Nylon, PA6, PA12, Nylon (PA), CoPA'],
+    ['PC', 'Polycarbonate, PC Blend'],
+    ['PLA-CF', 'PLA CF, PLACF, CF-PLA, Carbon Fiber PLA, PLA+ CF10'],
+    ['PETG-CF', 'PET-G CF, PETGCF'],
+    ['PET-GF', 'PET GF15'],
+    ['PA-CF', 'PA6-CF, PAHT-CF, Nylon Carbon Fibre'],
+    ['ABS-GF', 'Glass Fiber ABS'],
+    ['PLA-WOOD', 'Wood PLA, PLA Holz'],
+    ['PLA-LW', 'LW-PLA, PLA Aero, Light-Weight PLA'],
+    ['PLA-FLEX', 'Soft PLA'],
+    ['PLA-SUPPORT', 'Support for PLA, PLA-S'],
+    ['PC-ABS', 'PC/ABS, ABS+PC, PCABS'],
+    ['PCTG', 'pctg'],
+    ['PPS', 'pps'],
+    ['RESIN-2', 'Resin 2, resin2'],
+    ['???', '???'],
+  ])('is %s for %s', (family, names) => {
+    for (const name of [family, ...names.split(', ')]) expect(materialFamily(name), name).toBe(family);
+  });
+});
+
+/** Reads `Name` or `Name=#rrggbb`. */
+function filament(text: string) {
+  const [colour = '', hex = null] = text.split('=');
+  return { colour, hex };
+}
+
+describe('colourMatches', () => {
+  it.each([
+    ['Grey', 'Gray, GRAU, Ash Gray, Concrete=#8e9089', 'Green, Green=#808080, Dark Grey, Silver, Concrete'],
+    ['Light Blue', 'light-blue, LightBlue, Hellblau, Blue (light)', 'Dark Blue, Blue, Light Green'],
+    ['Blue', 'Blau, Cobalt Blue', 'Light Blue, Navy Blue, Blue Grey, Transparent Blue'],
+    ['Navy', 'Navy Blue, Marineblau', 'Blue'],
+    ['Weiß', 'WEISS, White, Jade White', 'Natural=#ffffff, Clear=#ffffff, Black/White'],
+    ['Black', 'Galaxy Black, Tiefschwarz, Charcoal=#000000', 'White, Blackberry'],
+    ['Galaxy Black', 'galaxyblack', 'Black, Jet Black=#1a1a1a'],
+    ['Red', 'Rot, Feuerrot, Lava=#c12e1f, #ff0000', 'Carrot, Multicoloured, Lava=#ff8000'],
+    ['RAL 7016', 'ral7016', 'RAL 7035'],
+    ['红色', '红色', '蓝色'],
+    ['#FF0000', 'Red, A=#f50505, A=#c12e1f, A=#e53935', 'Orange, Pink, A=#ff8000, A=#800000, Lava'],
+    ['#000000', 'Jet Black, A=#1c1c1c', 'Grey, A=#555555, A=#000080'],
+    ['#ffffff', 'White, A=#f4f4f0', 'Yellow, Silver, A=#c0c0c0, A=#ffc0cb'],
+    ['#0000ff', 'Blue, A=#1030e0', 'Purple, A=#8000ff, A=#87ceeb'],
+    ['#00ae42', 'Grün, A=#2e9e44', 'Gray, A=#808080, A=#ffff00'],
+  ])('%s accepts %s but not %s', (wanted, accepted, refused) => {
+    const all = `${accepted}, ${refused}`.split(', ');
+    expect(all.filter((text) => colourMatches(wanted, filament(text)))).toEqual(accepted.split(', '));
+  });
+});
+
+it('ranks the same name first, then other matches, near colours and unknown ones', () => {
+  const ranked = ['Rot=#aa0000', 'Lipstick Red', 'Orange', 'Blue', 'Mystery'];
+  const distance = (text: string) => colourDistance('Red', filament(text));
+  expect(ranked.toReversed().sort((a, b) => distance(a) - distance(b))).toEqual(ranked);
+});
+
+it.each([
+  ['#161616', 'Black'],
+  ['#F72323', 'Red'],
+  ['#ff6a13', 'Orange'],
+  ['#f4ee2a', 'Yellow'],
+  ['#0c2340', 'Dark Blue'],
+  ['#8e9089', 'Grey'],
+])('calls %s %s', (hex, name) => {
+  expect(colourName(hex)).toBe(name);
+});
+
+it('finds a swatch for names that contain a colour', () => {
+  expect(['Red', 'Transparent Rot', 'Mystery'].map(colourHex)).toEqual(['#d32f2f', '#d32f2f', null]);
+});
+
+it('converts to the Oklab values of CSS Color 4', () => {
+  const { a, b } = toOklab('#008000');
+  expect(a).toBeCloseTo(-0.1403, 4);
+  expect(b).toBeCloseTo(0.10768, 4);
+});

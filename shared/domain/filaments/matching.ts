@@ -1,0 +1,173 @@
+/** Decides whether a filament has the material and colour that a job asks for. */
+import { lowerCase, upperCase } from '../letter-case.ts';
+import { unique } from '../text.ts';
+import { difference, toOklab, type Oklab } from './colour-space.ts';
+import type { Filament } from './schema.ts';
+import { BASIC_COLOURS, GRADES, OTHER_COLOURS, PALETTE, POLYMERS, SHADES, VARIANTS } from './vocabulary.ts';
+
+const CACHE_SIZE = 4_096;
+
+/** A shop has few distinct names, and the queue compares them for every job and spool. */
+function memoize<T>(compute: (text: string) => T): (text: string) => T {
+  const cache = new Map<string, T>();
+  return (text) => {
+    let value = cache.get(text);
+    if (value === undefined) {
+      if (cache.size >= CACHE_SIZE) cache.clear();
+      cache.set(text, (value = compute(text)));
+    }
+    return value;
+  };
+}
+
+/** Runs of letters or of digits. Explicit ranges, because `\p{L}` depends on the Unicode version. */
+const wordsOf = (text: string): string[] => text.match(/[0-9]+|[a-zA-Z\u00c0-\u1fff\u3001-\uffff]+/g) ?? [];
+
+/** Splits an unknown word in two, such as `PLACF` or `hellblau`, at the first place that `accepts` allows. */
+function splitCompound(word: string, accepts: (head: string, tail: string) => boolean): string[] {
+  for (let i = 2; i <= word.length - 2; i++)
+    if (accepts(word.slice(0, i), word.slice(i))) return [word.slice(0, i), word.slice(i)];
+  return [word];
+}
+
+const isMaterialWord = (word: string) => POLYMERS.has(word) || VARIANTS.has(word) || GRADES.has(word);
+
+/**
+ * Returns the name shared by materials that can replace each other: the polymers, then any fillers. Brands,
+ * grades and finishes are dropped, so `Silk PLA+` is `PLA` and `Carbon Fiber PLA` is `PLA-CF`. An unknown
+ * material is its own family, ignoring case and punctuation. A family is its own family.
+ */
+export const materialFamily = memoize((name): string => {
+  const text = upperCase(name);
+  const words = wordsOf(text.replace(/['’]S\b/g, ''))
+    .join(' ')
+    .replace(/PET G\b/g, 'PETG')
+    .replace('LIGHT WEIGHT', 'LW')
+    .split(' ')
+    .flatMap((word) =>
+      isMaterialWord(word) ? word : splitCompound(word, (a, b) => isMaterialWord(a) && isMaterialWord(b)),
+    );
+  // Descending, which gives the usual PC-ABS and PLA-PHA.
+  const polymers = unique(words.flatMap((word) => POLYMERS.get(word) ?? []))
+    .sort()
+    .reverse();
+  const variants = unique(words.flatMap((word) => VARIANTS.get(word) ?? [])).sort();
+  // PrusaSlicer calls TPU "FLEX".
+  if (polymers.length === 0 && variants.includes('FLEX')) polymers.push('TPU');
+  if (polymers.length === 0) return words.join('-') || text;
+  const isElastomer = polymers.includes('TPU') || polymers.includes('TPE');
+  return [...polymers, ...variants.filter((variant) => !(isElastomer && variant === 'FLEX'))].join('-');
+});
+
+/** Whether `colour` is `#rrggbb` rather than a name. */
+export const isHex = (colour: string): boolean => /^#[0-9a-fA-F]{6}$/.test(colour);
+
+const isColourWord = (word: string) => BASIC_COLOURS.has(word) || SHADES.has(word);
+const UMLAUTS: Readonly<Record<string, string>> = { ä: 'ae', ö: 'oe', ü: 'ue', ß: 'ss' };
+
+/** Short endings turn up in unrelated words ("carrot", "coloured"), so they need a known start. */
+const isCompoundColour = (head: string, tail: string) =>
+  BASIC_COLOURS.has(tail) &&
+  (tail.length > 3 || isColourWord(head) || /^(signal|feuer|verkehrs)$/.test(head));
+
+function colourWords(name: string): string[] {
+  return wordsOf(lowerCase(name).replace(/[äöüß]/g, (letter) => UMLAUTS[letter] ?? letter))
+    .flatMap((word) => (isColourWord(word) ? word : splitCompound(word, isCompoundColour)))
+    .map((word) => BASIC_COLOURS.get(word) ?? SHADES.get(word) ?? (word === 'matt' ? 'matte' : word));
+}
+
+/** "Navy Blue" says no more than "Navy". */
+const REDUNDANT = /\b(?:(navy|sky) blue|(olive|lime|mint) green|(anthracite|charcoal) grey)\b/;
+
+const keyOf = (words: readonly string[]) =>
+  unique(words.join(' ').replace(REDUNDANT, '$1$2$3').split(' ')).sort().join(' ');
+
+type NamedColour = Readonly<{ name: string; hex: string; samples: readonly Oklab[] }>;
+
+const namedColours = (table: typeof PALETTE): NamedColour[] =>
+  Object.entries(table).map(([name, hexes]) => ({
+    name,
+    hex: hexes.slice(0, 7),
+    samples: hexes.split(' ').map(toOklab),
+  }));
+
+const palette = namedColours(PALETTE);
+const byKey = new Map(
+  [...palette, ...namedColours(OTHER_COLOURS)].map((named) => [keyOf(colourWords(named.name)), named]),
+);
+
+const distanceTo = ({ samples }: NamedColour, value: Oklab) =>
+  Math.min(...samples.map((sample) => difference(sample, value)));
+
+const parseHex = memoize((hex) => {
+  const value = toOklab(hex);
+  const nearest = palette.reduce((a, b) => (distanceTo(b, value) < distanceTo(a, value) ? b : a));
+  return { value, nearest };
+});
+
+const parseName = memoize((name) => {
+  const words = isHex(name) ? [] : colourWords(name);
+  const known = words.filter(isColourWord);
+  const plainKey = keyOf(known);
+  return {
+    /** Equal for names that differ only in spelling or word order. */
+    key: keyOf(words) || lowerCase(name),
+    /** Equal for names that differ only in spacing. */
+    joined: words.join('') || lowerCase(name),
+    /** The key without a maker's words: `black` for Galaxy Black. */
+    plainKey,
+    isBasic: known.some((word) => BASIC_COLOURS.has(word)),
+    named: byKey.get(plainKey) ?? byKey.get(known.findLast((word) => byKey.has(word)) ?? ''),
+  };
+});
+
+/** Returns one lower-case spelling for equal colours, such as `grey light` for Light-Gray and Hellgrau. */
+export const normalizeColour = (colour: string): string => parseName(colour).key;
+
+/** Describes `#rrggbb` with the nearest everyday English name, such as `Dark Blue`. */
+export const colourName = (hex: string): string => parseHex(hex).nearest.name;
+
+/** Returns a typical `#rrggbb` for a name or hex value, or null if the name says nothing known. */
+export const colourHex = (colour: string): string | null =>
+  isHex(colour) ? lowerCase(colour) : (parseName(colour).named?.hex ?? null);
+
+type Coloured = Pick<Filament, 'colour' | 'hex'>;
+
+/** Two makers' reds are closer than this; red and orange are not. */
+const TOLERANCE = 10;
+/** Greater than any difference between known colours. */
+const UNKNOWN_DISTANCE = 200;
+
+function describes(named: NamedColour | undefined, hex: string): boolean {
+  const { value, nearest } = parseHex(hex);
+  return named !== undefined && (named === nearest || distanceTo(named, value) <= TOLERANCE / 2);
+}
+
+function sameName(a: string, b: string): boolean {
+  const [x, y] = [parseName(a), parseName(b)];
+  return x.key === y.key || x.joined === y.joined;
+}
+
+/**
+ * Whether a filament has the `wanted` colour, a name or `#rrggbb`. The relation is neither symmetric nor
+ * transitive: Black accepts Galaxy Black, but Galaxy Black accepts only itself.
+ */
+export function colourMatches(wanted: string, filament: Coloured): boolean {
+  if (sameName(wanted, filament.colour)) return true;
+  const actual = parseName(filament.colour);
+  const hex = filament.hex ?? (isHex(filament.colour) ? filament.colour : null);
+  if (isHex(wanted))
+    return hex === null
+      ? describes(actual.named, wanted)
+      : difference(parseHex(wanted).value, parseHex(hex).value) <= TOLERANCE;
+  const { key } = parseName(wanted);
+  return key === actual.plainKey || (!actual.isBasic && hex !== null && describes(byKey.get(key), hex));
+}
+
+/** Ranks filaments for `wanted`: 0 for the same name or value, then other matches, then the rest. Finite. */
+export function colourDistance(wanted: string, filament: Coloured): number {
+  if (sameName(wanted, filament.colour) || lowerCase(wanted) === filament.hex) return 0;
+  const [from, to] = [colourHex(wanted), filament.hex ?? colourHex(filament.colour)];
+  const distance = from && to ? difference(parseHex(from).value, parseHex(to).value) : UNKNOWN_DISTANCE;
+  return distance + (colourMatches(wanted, filament) ? 1 : 2 * UNKNOWN_DISTANCE);
+}

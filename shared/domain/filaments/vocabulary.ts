@@ -1,0 +1,129 @@
+/**
+ * The words that `matching.ts` understands. `apply` depends on them, so after a release a change needs a new
+ * rules version.
+ */
+
+/** Maps each key, and each of its space-separated other spellings, to the key. */
+const spellings = (table: Record<string, string>): ReadonlyMap<string, string> =>
+  new Map(
+    Object.entries(table).flatMap(([word, others]) =>
+      [word, ...others.split(' ').filter(Boolean)].map((spelling) => [spelling, word] as const),
+    ),
+  );
+
+export const POLYMERS = spellings({
+  PLA: 'EPLA RPLA HTPLA',
+  PETG: 'EPETG RPETG',
+  PET: 'RPET',
+  ABS: 'EABS',
+  ASA: 'EASA',
+  TPU: 'ETPU',
+  PA: 'NYLON POLYAMIDE POLYAMID COPA EPA PAHT',
+  PC: 'POLYCARBONATE POLYCARBONAT EPC',
+  PP: 'POLYPROPYLENE POLYPROPYLEN',
+  ...{ BVOH: '', CPE: '', HIPS: '', PBT: '', PCTG: '', PEBA: '', PEEK: '', PEI: '', PEKK: '', PHA: '' },
+  ...{ PMMA: '', POM: '', PPA: '', PPS: '', PTFE: '', PVA: '', PVB: '', TPE: '' },
+});
+
+/** Fillers and variants that need another nozzle or profile, or give the part other properties. */
+export const VARIANTS = spellings({
+  CF: 'CARBON CARBONFIBER CARBONFIBRE KOHLEFASER RCF',
+  GF: 'GLASS GLASSFIBER GLASSFIBRE FIBERGLASS FIBREGLASS GLASFASER',
+  AF: 'ARAMID KEVLAR',
+  WOOD: 'WOODFILL HOLZ BAMBOO CORK',
+  METAL: 'METALL METALFILL STEEL IRON TUNGSTEN MAGNETIC BRONZEFILL COPPERFILL STEELFILL',
+  STONE: 'STONEFILL CERAMIC',
+  GLOW: 'GITD LUMINOUS',
+  LW: 'AERO FOAM FOAMING LIGHTWEIGHT',
+  ESD: '',
+  CONDUCTIVE: '',
+  FR: 'FLAME',
+  FLEX: 'FLEXIBLE SOFT',
+  SUPPORT: 'S BREAKAWAY POLYSUPPORT',
+});
+
+/** Grades that are often written without a space, as in `PLAPLUS`. They do not change the family. */
+export const GRADES: ReadonlySet<string> = new Set(['PLUS', 'PRO', 'HF', 'HS', 'SILK', 'MATTE', 'HYPER']);
+
+/** Words that settle what colour a product is, whatever its hex value says. */
+export const BASIC_COLOURS = spellings({
+  black: 'schwarz noir negro nero zwart',
+  white: 'weiss blanc blanco bianco wit',
+  grey: 'gray grau gris grigio grijs',
+  red: 'rot rouge rojo rosso rood',
+  orange: 'naranja arancione oranje',
+  yellow: 'gelb jaune amarillo giallo geel',
+  green: 'gruen grun vert verde groen',
+  blue: 'blau bleu azul blu blauw',
+  purple: 'violet violett lila',
+  pink: 'rosa',
+  brown: 'braun marron bruin',
+  silver: 'silber',
+  gold: 'golden',
+  natural: 'natur nature',
+  clear: 'transparent translucent klar',
+});
+
+/** Words that make a basic colour a different one: Blue is neither Light Blue nor Navy Blue. */
+export const SHADES = spellings({
+  light: 'hell licht',
+  dark: 'dunkel',
+  pastel: 'pastell',
+  sky: 'himmel',
+  navy: 'marine',
+  olive: 'oliv',
+  turquoise: 'tuerkis',
+  anthracite: 'anthrazit',
+  ivory: 'elfenbein',
+  copper: 'kupfer',
+  magenta: 'fuchsia',
+  ...{ baby: '', beige: '', bronze: '', burgundy: '', charcoal: '', cream: '', cyan: '', ice: '' },
+  ...{ lavender: '', lime: '', mint: '', neon: '', pale: '', rose: '', teal: '' },
+});
+
+/** Typical values of the names that describe a hex value. The first one is the swatch. */
+export const PALETTE: Readonly<Record<string, string>> = {
+  Black: '#1a1a1a #000000 #2b2b2b',
+  White: '#ffffff #f2f0eb',
+  Grey: '#808080 #a0a3a5 #6b6f72',
+  'Light Grey': '#cccccc',
+  'Dark Grey': '#4a4a4a',
+  Red: '#d32f2f #ff0000 #b71c1c',
+  'Dark Red': '#7b1113',
+  Orange: '#ff8000 #ffa500 #f4621f',
+  Yellow: '#fdd835 #ffff00 #fff59d',
+  Green: '#2e9e44 #008000 #00ff00 #00c853 #1b8a5a',
+  'Light Green': '#90ee90 #a4d65e',
+  'Dark Green': '#14452f #004d00',
+  Olive: '#6b7033 #808000',
+  Teal: '#008080 #26a69a',
+  Cyan: '#00bcd4 #00ffff',
+  Blue: '#1e63d6 #0000ff #0080ff #1a3fa8 #2a7ab8',
+  'Light Blue': '#87ceeb #add8e6 #64b5f6',
+  'Dark Blue': '#14285a #000080',
+  Purple: '#7b3fb5 #800080 #8000ff #b08ad8',
+  Magenta: '#ec008c #ff00ff',
+  Pink: '#f48fb1 #ffc0cb #ff69b4 #f55a74',
+  Brown: '#7b4a26 #a0642d #4e342e',
+  Beige: '#e3d3b0 #d2b48c',
+};
+
+/** Names with a typical value that are never used to describe one: no hex value says that it is metallic. */
+export const OTHER_COLOURS: Readonly<Record<string, string>> = {
+  Silver: '#c0c0c0 #a6a9aa',
+  Gold: '#d4af37 #ffd700',
+  Bronze: '#a9743a',
+  Copper: '#b87333',
+  Natural: '#f1ead8',
+  Ivory: '#fffff0',
+  Cream: '#f8f0d0',
+  Anthracite: '#383e42',
+  Charcoal: '#333333',
+  Burgundy: '#800020',
+  Lime: '#a4e02c #00ff00',
+  Mint: '#98e4c0',
+  Turquoise: '#30d5c8',
+  Sky: '#87ceeb',
+  Navy: '#14285a #000080',
+  Lavender: '#b9a5e2',
+};
