@@ -12,7 +12,12 @@ import { startDrafts } from './store/drafts/draft-manager.ts';
 import { createDesktopClient } from './store/desktop/desktop-store.ts';
 import { createFileClient } from './store/files/file-client.ts';
 import { trackFreshness } from './store/replica/freshness-store.ts';
-import { applyLanguage, setLanguage, useLanguage } from './store/preferences/language-store.ts';
+import {
+  applyLanguage,
+  setLanguage,
+  setPrinterNames,
+  useLanguage,
+} from './store/preferences/language-store.ts';
 import { createMembershipClient } from './store/membership/membership-client.ts';
 import { withMembershipFeedback } from './store/membership/membership-feedback.ts';
 import { useOperators } from './store/preferences/operator-store.ts';
@@ -30,6 +35,7 @@ import { initTrans } from './lib/init-trans.ts';
 import { trackTrends } from './features/shop/trends-store.ts';
 import { trackSlowCommands } from './store/commands/slow-commands-store.ts';
 import { applyTheme, useTheme } from './store/preferences/theme-store.ts';
+import { trackPrinterNames } from './store/replica/printer-names.ts';
 import './styles/index.css';
 
 const link = getDeviceRedirect(location);
@@ -50,6 +56,7 @@ const transport = createTransport({
   },
 });
 trackFreshness(useReplica);
+trackPrinterNames(useReplica, setPrinterNames);
 trackTrends(useReplica);
 trackSlowCommands(usePendingCommands);
 void trackCurrentShop(useReplica).then(() => {

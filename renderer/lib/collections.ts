@@ -19,6 +19,11 @@ export function byId(a: Readonly<{ id: string }>, b: Readonly<{ id: string }>): 
   return collator.compare(a.id, b.id);
 }
 
+/** Compares names in natural order, then ids. */
+export function byName<E extends Readonly<{ id: string; name: string }>>(a: E, b: E): number {
+  return collator.compare(a.name, b.name) || byId(a, b);
+}
+
 /** `Map.groupBy`, which Node 20 does not have. */
 export function groupBy<K, V>(values: readonly V[], keyOf: (value: V) => K): ReadonlyMap<K, readonly V[]> {
   const groups = new Map<K, V[]>();

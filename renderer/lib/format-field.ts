@@ -38,6 +38,7 @@ export function formatFieldValue(translator: Translator, field: string, value: u
   if (field === 'priority') return formatPriority(translator, Number(value));
   if (typeof value === 'number') return formatNumber(translator, field, value);
   if (typeof value !== 'string') return JSON.stringify(value);
+  if (field === 'printer') return translator.printerName(value);
   return STATE_FIELDS.has(field) && isState(value) ? t(`fields.states.${value}`) : value;
 }
 

@@ -94,15 +94,16 @@ function ShopApp() {
 }
 
 function AppFrame() {
-  const { t } = useTranslator();
+  const { t, printerName } = useTranslator();
   const { screen, item } = useRoute();
   const main = useRef<HTMLElement>(null);
   const shop = useReplica(({ health }) => health?.shop ?? '');
 
   useEffect(() => {
-    const titleParts = [item ?? '', t(`shell.screens.${screen}`), shop, 'PrintRaft'];
+    const subject = screen === 'printers' ? printerName(item ?? '') : (item ?? '');
+    const titleParts = [subject, t(`shell.screens.${screen}`), shop, 'PrintRaft'];
     document.title = titleParts.filter((part) => part !== '').join(' · ');
-  }, [t, screen, item, shop]);
+  }, [t, printerName, screen, item, shop]);
 
   usePageFocus(main, routeHref(screen, item));
 

@@ -119,7 +119,7 @@ function ResultGroup({ section, onAction, onRecord }: ResultGroupProps) {
       {section.records.map((found) => (
         <Command.Item key={found.id} value={`${found.kind}:${found.id}`} onSelect={() => onRecord(found)}>
           <Icon aria-hidden size={14} />
-          <span className="id">{found.id}</span>
+          <span className="id">{found.name}</span>
           <span className="truncate muted">{found.description}</span>
         </Command.Item>
       ))}

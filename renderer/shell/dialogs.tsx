@@ -97,7 +97,7 @@ function PrinterForm({ form, id }: RecordFormProps<'printer.edit' | 'printer.ret
   if (form === 'printer.edit') return <EditPrinter printer={printer} />;
   return (
     <ConfirmForm
-      title={t('forms.printer.retire.title', { id })}
+      title={t('forms.printer.retire.title', { printer: id })}
       description={t('forms.printer.retire.description')}
       submit={t('forms.printer.retire.submit')}
       command={{ type: 'printer.retire', id }}

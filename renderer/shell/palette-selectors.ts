@@ -57,7 +57,7 @@ function actionsFor({ t, locale }: Translator, text: string): readonly PageActio
 }
 
 /** Returns a record's route, and the screen whose search should be set to its id. */
-export function getRecordRoute({ kind, id }: RecordMatch): Readonly<{
+export function getRecordRoute({ kind, id }: Omit<RecordMatch, 'name'>): Readonly<{
   address: string;
   search: 'filament' | 'jobs' | null;
 }> {

@@ -1,19 +1,21 @@
 /** Searches records by id, name or note. The command palette runs this on every keystroke. */
 import type { Filament, Job, Printer, Shop, Spool } from '../../shared/domain/model.ts';
 import { productName } from '../../shared/contract/refusal-messages.ts';
-import { byId, weakMemo } from '../lib/collections.ts';
+import { byName, weakMemo } from '../lib/collections.ts';
 
 export type RecordKind = 'printer' | 'job' | 'spool' | 'filament';
 export type RecordMatch = Readonly<{
   kind: RecordKind;
   id: string;
-  /** The description shown next to the id. */
+  /** A printer's name, or any other record's id. */
+  name: string;
+  /** The description shown next to the name. */
   description: string;
 }>;
 
-type SearchEntry = RecordMatch & Readonly<{ lowerId: string; text: string }>;
+type SearchEntry = RecordMatch & Readonly<{ lowerName: string; text: string }>;
 
-/** Best first: exact id, id prefix, id substring, any other field. */
+/** Best first: exact name, name prefix, name substring, any other field. */
 const RANKS = 4;
 /** Matches of this rank or worse are often accidental. */
 export const WEAK_MATCH_RANK = 2;
@@ -23,19 +25,21 @@ const toSearchEntry = (
   id: string,
   description: string,
   keywords: readonly string[],
+  name = id,
 ): SearchEntry => ({
   kind,
   id,
   description,
-  lowerId: id.toLowerCase(),
-  text: [id, description, ...keywords].join('\n').toLowerCase(),
+  name,
+  lowerName: name.toLowerCase(),
+  text: [id, name, description, ...keywords].join('\n').toLowerCase(),
 });
 
-const printerName = (printer: Printer) => `${printer.maker} ${printer.model}`.trim();
+const printerModel = (printer: Printer) => `${printer.maker} ${printer.model}`.trim();
 
 const printers = weakMemo((table: Shop['printers']) =>
   activeRecords(table).map((record) =>
-    toSearchEntry('printer', record.id, printerName(record), [record.note, record.group]),
+    toSearchEntry('printer', record.id, printerModel(record), [record.note, record.group], record.name),
   ),
 );
 const filaments = weakMemo((table: Shop['filaments']) =>
@@ -91,7 +95,7 @@ export function findRecords(
 ): Readonly<{ found: readonly RecordMatch[]; rank: number }> {
   const all = entriesOf(tables, kind);
   const query = text.trim().toLowerCase();
-  if (query === '') return { found: sortById(all.slice(0, limit)), rank: RANKS };
+  if (query === '') return { found: sortByName(all.slice(0, limit)), rank: RANKS };
   const terms = query.split(/\s+/);
   const ranks: RecordMatch[][] = Array.from({ length: RANKS }, () => []);
   for (const record of all) {
@@ -101,15 +105,15 @@ export function findRecords(
     if (bucket !== undefined && bucket.length < limit) bucket.push(record);
   }
   const best = ranks.findIndex((matches) => matches.length > 0);
-  return { found: ranks.flatMap(sortById).slice(0, limit), rank: best === -1 ? RANKS : best };
+  return { found: ranks.flatMap(sortByName).slice(0, limit), rank: best === -1 ? RANKS : best };
 }
 
 /** Sorts only the results: re-sorting a large table after every change would take more than a frame. */
-const sortById = (matches: readonly RecordMatch[]) => [...matches].sort(byId);
+const sortByName = (matches: readonly RecordMatch[]) => [...matches].sort(byName);
 
-function rankOf({ lowerId, text }: SearchEntry, query: string, terms: readonly string[]): number | null {
-  if (lowerId === query) return 0;
-  if (lowerId.startsWith(query)) return 1;
+function rankOf({ lowerName, text }: SearchEntry, query: string, terms: readonly string[]): number | null {
+  if (lowerName === query) return 0;
+  if (lowerName.startsWith(query)) return 1;
   if (!terms.every((word) => text.includes(word))) return null;
-  return lowerId.includes(query) ? 2 : 3;
+  return lowerName.includes(query) ? 2 : 3;
 }

@@ -123,7 +123,9 @@ export function formatRefusal(translator: Translator, refusal: Refusal): string 
     translator: Translator,
     params: Refusal['params'],
   ) => string;
-  return format(translator, refusal.params);
+  const { params } = refusal;
+  const namesPrinter = 'kind' in params && params.kind === 'printer' && refusal.code !== 'duplicateId';
+  return format(translator, namesPrinter ? { ...params, id: translator.printerName(params.id) } : params);
 }
 
 /** Returns the job's spool id if it has one, otherwise its material and colour: `PETG Orange`. */

@@ -6,6 +6,7 @@ import type { CsvSyntaxError, CsvRow } from './csv.ts';
 import { rowError } from './import-planner.ts';
 import { type LineError, readSheet, type Row } from './sheets/read.ts';
 import type { Fields, Sheet } from './sheets/sheet.ts';
+import { resolvePrinterName } from './sheets/printers.ts';
 
 export type RowsRead = Readonly<{
   rows: readonly Row[];
@@ -41,14 +42,15 @@ export function* readRows(
     if (item.kind === 'error') errors.push(item.error);
     else if (item.kind === 'ignored') ignored.push(...item.headers);
     else {
-      const { id } = item.given;
+      const given = resolvePrinterName(sheet.table, item.given, shop);
+      const { id } = given;
       const earlier = id === undefined ? undefined : lines.get(id);
       if (earlier !== undefined)
         errors.push(rowError(sheet, item, 'id', fileMessage('idTwice', { id: String(id), line: earlier })));
       else {
         if (id !== undefined) lines.set(id, item.line);
-        if (needsOwnCommand(sheet, item.given, shop)) newRecords += 1;
-        rows.push(item);
+        if (needsOwnCommand(sheet, given, shop)) newRecords += 1;
+        rows.push({ ...item, given });
       }
     }
     if (errors.length >= MAX_ERRORS) {

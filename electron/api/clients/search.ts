@@ -15,6 +15,7 @@ import type { Archive, Job, RawBlock } from '../../../shared/domain/model.ts';
 import type { Workstation } from '../workstation-interface.ts';
 import { runInSlices } from './time-slices.ts';
 import { exclusiveTurn } from './turn-queue.ts';
+import { printerNames } from '../../../shared/domain/printers/names.ts';
 
 /** Maximum time to block the event loop. */
 const SLICE_MS = 4;
@@ -38,10 +39,15 @@ export async function searchJobs(
   const words = [...new Set(splitTerms(normaliseQuery(params.text)))];
   const mayMatch = await runInSlices(buildPrefilter(workstation.shop, words, params.status));
   // Consult the prints archive only if a search word matches a printer.
-  const needsPrints = words.some((word) => matchesPrinter(workstation.shop, word));
+  const needsPrints = words.some((word) => matchingPrinters(workstation.shop, word).length > 0);
   const context = () => {
-    const { spools, filaments } = workstation.shop;
-    return { spools, filaments, prints: needsPrints ? archive().prints : NO_PRINTS };
+    const { spools, filaments, printers } = workstation.shop;
+    return {
+      spools,
+      filaments,
+      printerName: printerNames(printers),
+      prints: needsPrints ? archive().prints : NO_PRINTS,
+    };
   };
   const matches = (job: Job) =>
     (params.status === null || job.status === params.status) &&
@@ -81,9 +87,9 @@ export async function searchJobs(
 
 const NO_PRINTS = { get: () => undefined };
 
-/** Whether any printer's id contains the word. */
-const matchesPrinter = ({ printers }: Workstation['shop'], word: string) =>
-  [...printers.keys()].some((id) => id.toLowerCase().includes(word));
+/** The printers whose id or name contains the word. */
+const matchingPrinters = ({ printers }: Workstation['shop'], word: string) =>
+  [...printers.values()].filter(({ id, name }) => `${id} ${name}`.toLowerCase().includes(word));
 
 /**
  * Builds a test on raw JSON that rules out records which cannot match the words and status. Quotes in values
@@ -114,7 +120,8 @@ const MAX_SPOOLS = 20;
 /** Builds a test for records that may match the word through their spool or the printer that printed them. */
 function buildIndirectFilter(shop: Workstation['shop'], word: string) {
   const { spools, filaments } = shop;
-  const isPrinter = matchesPrinter(shop, word);
+  const printers = matchingPrinters(shop, word).map(({ id }) => `"printer":${JSON.stringify(id)}`);
+  if (printers.length > 0) printers.push('"printer":null');
   const filamentIds = new Set(
     [...filaments.values()].filter((candidate) => filamentText(candidate).includes(word)).map(({ id }) => id),
   );
@@ -122,7 +129,7 @@ function buildIndirectFilter(shop: Workstation['shop'], word: string) {
     filamentIds.size === 0 ? [] : [...spools.values()].filter(({ filament }) => filamentIds.has(filament));
   const ids = matchingSpools.map(({ id }) => `"spool":${JSON.stringify(id)}`);
   return (text: string) =>
-    (isPrinter && text.includes('"printer":null')) ||
+    printers.some((printer) => text.includes(printer)) ||
     (ids.length > MAX_SPOOLS ? text.includes('"spool":"') : ids.some((id) => text.includes(id)));
 }
 

@@ -50,7 +50,10 @@ it.each<[AppNotification, string, string]>([
   [{ kind: 'summary', finished: 12, low: 1 }, 'While you were away', '12 prints finished, 1 spool is low.'],
   [{ kind: 'summary', finished: 0, low: 4 }, 'While you were away', '4 spools are low.'],
 ])('formats %o', (notification, title, body) => {
-  expect(formatNotification(ENGLISH, notification, { filaments })).toEqual({ title, body });
+  expect(formatNotification(ENGLISH, notification, { printers: new Map(), filaments })).toEqual({
+    title,
+    body,
+  });
 });
 
 const german = createTranslator({ language: 'de', locale: 'de' });
@@ -69,7 +72,10 @@ it.each<[AppNotification, string, string]>([
     'Nur Lesen: wartet auf Büro. Änderungen können nicht gespeichert werden.',
   ],
 ])('formats %o in German', (notification, title, body) => {
-  expect(formatNotification(german, notification, { filaments })).toEqual({ title, body });
+  expect(formatNotification(german, notification, { printers: new Map(), filaments })).toEqual({
+    title,
+    body,
+  });
 });
 
 it('produces two short lines of plain text for any names', () => {
@@ -81,7 +87,10 @@ it('produces two short lines of plain text for any names', () => {
         { kind: 'finished', job: job({ file, printer }) },
         { kind: 'low', spool: spool() },
       ] as const) {
-        const { title, body } = formatNotification(ENGLISH, notification, { filaments: named });
+        const { title, body } = formatNotification(ENGLISH, notification, {
+          printers: new Map(),
+          filaments: named,
+        });
         expect(title.length).toBeLessThanOrEqual(60);
         expect(body.length).toBeLessThanOrEqual(200);
         expect(body).not.toMatch(/[\p{Cc}<>\u202e]/u);

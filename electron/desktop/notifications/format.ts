@@ -5,6 +5,7 @@ import type { Shop } from '../../../shared/domain/model.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { sanitiseLine } from '../native-text.ts';
 import type { AppNotification } from './types.ts';
+import { printerNames } from '../../../shared/domain/printers/names.ts';
 
 export type NotificationText = Readonly<{ title: string; body: string }>;
 
@@ -12,20 +13,20 @@ const MAX_TITLE_LENGTH = 60;
 const MAX_BODY_LENGTH = 200;
 const MAX_NAME_LENGTH = 48;
 
-/** `filaments` is used to name the filament on a spool. */
+/** `shop` is used to name printers and the filament on a spool. */
 export function formatNotification(
   translator: Translator,
   notification: AppNotification,
-  { filaments }: Pick<Shop, 'filaments'>,
+  shop: Pick<Shop, 'filaments' | 'printers'>,
 ): NotificationText {
-  const { title, body } = formatRaw(translator, notification, filaments);
+  const { title, body } = formatRaw(translator, notification, shop);
   return { title: sanitiseLine(title, MAX_TITLE_LENGTH), body: sanitiseLine(body, MAX_BODY_LENGTH) };
 }
 
 function formatRaw(
   translator: Translator,
   notification: AppNotification,
-  filaments: Shop['filaments'],
+  { filaments, printers }: Pick<Shop, 'filaments' | 'printers'>,
 ): NotificationText {
   const { t } = translator;
   switch (notification.kind) {
@@ -54,7 +55,10 @@ function formatRaw(
         body:
           printer === null
             ? t('desktop.notices.finishedText', params)
-            : t('desktop.notices.finishedOn', { ...params, printer: sanitiseName(printer) }),
+            : t('desktop.notices.finishedOn', {
+                ...params,
+                printer: sanitiseName(printerNames(printers)(printer)),
+              }),
       };
     }
     case 'low': {

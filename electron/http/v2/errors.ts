@@ -1,8 +1,10 @@
 /** Maps refusals to problem details that include the refusal's code and parameters. */
 import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { ENGLISH, type Translator, withPrinterNames } from '../../../shared/i18n/translator.ts';
+import type { Shop } from '../../../shared/domain/model.ts';
 import type { Refusal, RefusalCode } from '../../../shared/domain/results.ts';
 import { HttpError } from '../errors.ts';
+import { printerNames } from '../../../shared/domain/printers/names.ts';
 
 /** Conflicts with existing state are 409. Unlisted codes are 422. */
 const STATUS: Readonly<Partial<Record<RefusalCode, 404 | 409>>> = {
@@ -17,9 +19,13 @@ const STATUS: Readonly<Partial<Record<RefusalCode, 404 | 409>>> = {
   tooNew: 409,
 };
 
-export function refusalToHttpError(refusal: Refusal): HttpError {
+/** Messages show printers by name. Their parameters keep the ids. */
+export const translatorFor = ({ printers }: Pick<Shop, 'printers'>): Translator =>
+  withPrinterNames(ENGLISH, printerNames(printers));
+
+export function refusalToHttpError(refusal: Refusal, translator = ENGLISH): HttpError {
   const { code, params } = refusal;
-  return new HttpError(statusOf(refusal), formatRefusal(ENGLISH, refusal), {}, code, {
+  return new HttpError(statusOf(refusal), formatRefusal(translator, refusal), {}, code, {
     params: { ...params },
   });
 }

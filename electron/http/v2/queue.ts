@@ -1,7 +1,7 @@
 /** `GET /api/v2/queue` lists jobs with copies left to print, their suitable printers and any blockers. */
 import { z } from 'zod';
 import { formatMismatch } from '../../../shared/contract/refusal-messages.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
 import type { Mismatch } from '../../../shared/domain/jobs/fit.ts';
 import type { Shop } from '../../../shared/domain/model.ts';
 import { type JobSuggestions, waitingJobs } from '../../../shared/domain/jobs/suggest.ts';
@@ -9,6 +9,7 @@ import { runInSlices } from '../../api/clients/time-slices.ts';
 import { badCursor, decodeCursor, Page } from './pagination/page.ts';
 import { DEFAULT_PAGE_SIZE } from './pagination/list.ts';
 import { queue as order } from './pagination/order.ts';
+import { translatorFor } from './errors.ts';
 
 const LIST = 'queue';
 
@@ -37,9 +38,11 @@ export const WaitingJob = z
   })
   .meta({ id: 'WaitingJob' });
 
-const toReason = (mismatch: Mismatch) => ({ ...mismatch, words: formatMismatch(ENGLISH, mismatch) });
-
-function toWaitingJob({ job, held, places, reasons }: JobSuggestions): z.input<typeof WaitingJob> {
+function toWaitingJob(
+  translator: Translator,
+  { job, held, places, reasons }: JobSuggestions,
+): z.input<typeof WaitingJob> {
+  const toReason = (mismatch: Mismatch) => ({ ...mismatch, words: formatMismatch(translator, mismatch) });
   const printers = places.map((place) => ({ ...place, obstacles: place.obstacles.map(toReason) }));
   return { job, held, waits: reasons.map(toReason), printers };
 }
@@ -59,6 +62,7 @@ function* queueSteps(shop: Shop, index: number, { limit, cursor }: PageQuery): G
   const follows = place === null ? () => true : order.afterCursor(place.after);
   const jobs = new Map([...shop.jobs].filter(([, job]) => order.includes(job)));
   const page = new Page(limit ?? DEFAULT_PAGE_SIZE);
+  const translator = translatorFor(shop);
   let lastKey: unknown;
   // The iterator captures its state on the first step, so later changes do not affect it.
   for (const waiting of waitingJobs(shop)) {
@@ -67,7 +71,7 @@ function* queueSteps(shop: Shop, index: number, { limit, cursor }: PageQuery): G
     if (job === undefined || !follows(job)) continue;
     if (page.remaining === 0)
       return page.serialise(LIST, { in: 'table', stage: order.name, after: lastKey }, index);
-    page.add(toWaitingJob(waiting));
+    page.add(toWaitingJob(translator, waiting));
     lastKey = order.cursorKey(job);
   }
   return page.serialise(LIST, null, index);

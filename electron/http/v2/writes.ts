@@ -19,7 +19,7 @@ import { truncateCommand } from '../../api/clients/truncate-command.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { invalidRequest, type ZodApp } from '../plugins/validation.ts';
 import { locationOf, PATH_OF, findRecord } from './collections.ts';
-import { refusalToHttpError } from './errors.ts';
+import { refusalToHttpError, translatorFor } from './errors.ts';
 import { IdParams, keyRequired, WRITE_PROBLEMS, WriteHeaders } from './schemas.ts';
 
 const CREATES: ReadonlySet<CommandType> = new Set<CommandType>([
@@ -66,7 +66,7 @@ function primaryType(command: CommandInput): CommandType {
  * @throws HttpError if the command was refused
  */
 export function toResponse(shop: State, command: CommandInput, result: CommandResult) {
-  if (!result.ok) throw refusalToHttpError(result.refusal);
+  if (!result.ok) throw refusalToHttpError(result.refusal, translatorFor(shop));
   const { id, ids, conflicts } = result;
   const kind = kindOf(primaryType(command));
   const body = {

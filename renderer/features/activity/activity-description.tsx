@@ -37,6 +37,7 @@ function Parts({ activity, original }: DescriptionProps & Readonly<{ original?: 
 
 function PrinterLink({ id }: Readonly<{ id: string }>) {
   const exists = useReplica(({ tables }) => tables.printers.has(id));
-  const name = <TextWithIds>{id}</TextWithIds>;
+  const { printerName } = useTranslator();
+  const name = <TextWithIds>{printerName(id)}</TextWithIds>;
   return exists ? <a href={routeHref('printers', id)}>{name}</a> : name;
 }

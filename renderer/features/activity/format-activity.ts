@@ -35,7 +35,9 @@ export function formatOwnUndo(translator: Translator, original: Activity): strin
 
 /** Returns the verb phrase for `activity.sentence`. */
 export function formatAction(translator: Translator, activity: Activity, original = NO_LOOKUP): string {
-  return phrase({ translator, printer: (id) => id, original }, activity);
+  return formatActionParts(translator, activity, original)
+    .map((part) => (typeof part === 'string' ? part : translator.printerName(part.printer)))
+    .join('');
 }
 
 /** Plain text or a printer reference. */

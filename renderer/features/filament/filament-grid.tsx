@@ -15,7 +15,11 @@ const BATCH_SIZE = 12;
 export const FilamentGrid = memo(function FilamentGrid({ filter }: Readonly<{ filter: FilamentFilter }>) {
   const filaments = useReplica(({ tables }) => tables.filaments);
   const spools = useReplica(({ tables }) => tables.spools);
-  const groups = useMemo(() => filamentGroups({ filaments, spools }, filter), [filaments, spools, filter]);
+  const { printerName } = useTranslator();
+  const groups = useMemo(
+    () => filamentGroups({ filaments, spools }, filter, printerName),
+    [filaments, spools, filter, printerName],
+  );
   const [renderedCount, sentinel] = useIncrementalRender(groups.length, BATCH_SIZE);
   if (groups.length === 0) return <NoResults search={filter.search.trim()} />;
   return (

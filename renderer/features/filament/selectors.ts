@@ -90,6 +90,7 @@ export type FilamentGroup = Readonly<{ filament: Filament; spools: readonly Spoo
 export function filamentGroups(
   tables: Pick<Shop, 'filaments' | 'spools'>,
   { search, retired }: FilamentFilter,
+  printerName: Translator['printerName'] = (id) => id,
 ): readonly FilamentGroup[] {
   const query = search.trim().toLowerCase();
   const matches = (text: string) => text.toLowerCase().includes(query);
@@ -98,7 +99,7 @@ export function filamentGroups(
     const spools = spoolsOf(tables.spools, filament.id).filter((spool) => retired || !spool.retired);
     if (query === '' || matches(`${productName(filament)} ${filament.id}`)) return [{ filament, spools }];
     const matching = spools.filter((spool) =>
-      matches(`${spool.id} ${spool.note} ${spool.location} ${spool.lot} ${spool.printer ?? ''}`),
+      matches(`${spool.id} ${spool.note} ${spool.location} ${spool.lot} ${printerName(spool.printer ?? '')}`),
     );
     return matching.length > 0 ? [{ filament, spools: matching }] : [];
   });

@@ -1,6 +1,7 @@
 /** Filters and sorts the spool list. Fast enough to run on every keystroke with thousands of spools. */
 import { productName } from '../../../shared/contract/refusal-messages.ts';
 import type { Filament, Shop, Spool } from '../../../shared/domain/model.ts';
+import type { PrinterNames } from '../../../shared/domain/printers/names.ts';
 import { freeMg, getSpoolWarning } from './selectors.ts';
 import { weakMemo } from '../../lib/collections.ts';
 
@@ -49,7 +50,7 @@ export type SpoolFilter = Readonly<{
 
 /** Search text and sort keys, cached per spool and filament. */
 type IndexedSpool = SpoolEntry &
-  Readonly<{ text: string; keys: Readonly<Record<Column, string | number | null>> }>;
+  Readonly<{ printer: string | null; text: string; keys: Readonly<Record<Column, string | number | null>> }>;
 
 /** Returns a key whose code unit order is natural order: `S-9` before `S-10`, `Ä` with `A`. */
 export function sortKey(text: string): string {
@@ -62,22 +63,24 @@ export function sortKey(text: string): string {
 
 const known = new WeakMap<Spool, IndexedSpool>();
 
-function indexSpool(spool: Spool, filament: Filament | undefined): IndexedSpool {
+function indexSpool(spool: Spool, filament: Filament | undefined, printerName: PrinterNames): IndexedSpool {
+  const printer = spool.printer === null ? null : printerName(spool.printer);
   const cached = known.get(spool);
-  if (cached !== undefined && cached.filament === filament) return cached;
+  if (cached !== undefined && cached.filament === filament && cached.printer === printer) return cached;
   const product = filament === undefined ? '' : productName(filament);
   const texts = [product, spool.filament, filament?.hex, ...(filament?.moreHexes ?? [])];
-  const own = [spool.id, spool.note, spool.location, spool.lot, spool.printer];
+  const own = [spool.id, spool.note, spool.location, spool.lot, printer];
   const entry: IndexedSpool = {
     spool,
     filament,
+    printer,
     text: [...texts, ...own].join('\n').toLowerCase(),
     keys: {
       product: sortKey(`${filament?.material ?? ''} ${product}`),
       id: sortKey(spool.id),
       remaining: spool.remainingMg,
       free: freeMg(spool),
-      place: placeKey(spool),
+      place: placeKey(spool, printer),
       lot: textKey(spool.lot),
       opened: spool.openedAt,
       dried: spool.driedAt,
@@ -91,17 +94,19 @@ function indexSpool(spool: Spool, filament: Filament | undefined): IndexedSpool 
 const textKey = (text: string) => (text === '' ? null : sortKey(text));
 
 /** Shelves first, then printers slot by slot. */
-function placeKey({ printer, slot, location }: Spool): string | null {
+function placeKey({ slot, location }: Spool, printer: string | null): string | null {
   if (printer !== null) return `1${sortKey(`${printer} ${slot ?? 1}`)}`;
   return location === '' ? null : `0${sortKey(location)}`;
 }
 
 /** Sorted by product and id, which breaks ties in every column. */
 const inOrder = weakMemo((spools: Shop['spools']) =>
-  weakMemo((filaments: Shop['filaments']): readonly IndexedSpool[] =>
-    [...spools.values()]
-      .map((spool) => indexSpool(spool, filaments.get(spool.filament)))
-      .sort((a, b) => compare(a.keys.product, b.keys.product) || compare(a.keys.id, b.keys.id)),
+  weakMemo((filaments: Shop['filaments']) =>
+    weakMemo((printerName: PrinterNames): readonly IndexedSpool[] =>
+      [...spools.values()]
+        .map((spool) => indexSpool(spool, filaments.get(spool.filament), printerName))
+        .sort((a, b) => compare(a.keys.product, b.keys.product) || compare(a.keys.id, b.keys.id)),
+    ),
   ),
 );
 
@@ -112,13 +117,16 @@ function compare(a: string | number | null, b: string | number | null): number {
   return a < b ? -1 : 1;
 }
 
+const showId: PrinterNames = (id) => id;
+
 /** Returns the matching spools in the given order. Empty values always sort last. */
 export function spoolList(
   { spools, filaments }: Pick<Shop, 'spools' | 'filaments'>,
   filter: SpoolFilter,
   { column, descending }: SpoolOrder,
+  printerName = showId,
 ): readonly SpoolEntry[] {
-  const found = inOrder(spools)(filaments).filter(matchesFilter(filter));
+  const found = inOrder(spools)(filaments)(printerName).filter(matchesFilter(filter));
   const sign = descending ? -1 : 1;
   return found.sort((left, right) => {
     const [a, b] = [left.keys[column], right.keys[column]];

@@ -8,6 +8,7 @@ import { matchesTerms, normaliseQuery, splitTerms } from '../../../shared/domain
 import type { Job } from '../../../shared/domain/model.ts';
 import type { HistoryQuery, ArchiveSearcher } from '../../store/archive/archive-reader.ts';
 import type { Replica } from '../../store/replica/replica-store.ts';
+import { printerNames } from '../../../shared/domain/printers/names.ts';
 
 export type HistorySearchState = Readonly<{
   found: readonly Job[];
@@ -94,7 +95,13 @@ export function createHistorySearch(
         const terms = splitTerms(normaliseQuery(newQuery.text));
         const { tables } = replica.getState();
         store.setState(({ found }) => ({
-          ...{ ...EMPTY, searching: true, found: found.filter((job) => matchesTerms(job, terms, tables)) },
+          ...{
+            ...EMPTY,
+            searching: true,
+            found: found.filter((job) =>
+              matchesTerms(job, terms, { ...tables, printerName: printerNames(tables.printers) }),
+            ),
+          },
         }));
       }
       void fetchResults();

@@ -17,7 +17,7 @@ export function JobBadges({ job }: Readonly<{ job: Job }>) {
   });
   const fits = useQueue((tables) => {
     const start = bestStart(translator, tables, job.id);
-    return start === null ? '' : formatSuggestedPlacement(start, job);
+    return start === null ? '' : formatSuggestedPlacement(translator, start, job);
   });
   const { t } = translator;
   const copies = formatCopies(translator, job);

@@ -93,13 +93,13 @@ function startActions(translator: Translator, { id }: Job, runCommand: Act): rea
 
 /** The printer's name, noting a plate to clear or a required override. */
 function formatPrinterLabel(
-  { t }: Translator,
+  { t, printerName }: Translator,
   { printer, clearPlate, blocked }: StartOption,
   isFree: boolean,
 ): string {
-  const name = printer ?? '';
-  if (blocked === '') return clearPlate ? t('jobs.placeClear', { printer: name }) : name;
-  return isFree ? t('jobs.placeBlocked', { printer: name }) : name;
+  const id = printer ?? '';
+  if (blocked === '') return clearPlate ? t('jobs.placeClear', { printer: id }) : printerName(id);
+  return isFree ? t('jobs.placeBlocked', { printer: id }) : printerName(id);
 }
 
 function spoolHint({ t }: Translator, spool: string | null, load: boolean): string {

@@ -136,8 +136,12 @@ function formatNoResults(
 }
 
 /** Related tables, so a search also matches a job's printers and filament. */
-const useRelatedTables = () =>
-  useReplica(useShallow(({ tables: { prints, spools, filaments } }) => ({ prints, spools, filaments })));
+function useRelatedTables() {
+  const { printerName } = useTranslator();
+  return useReplica(
+    useShallow(({ tables: { prints, spools, filaments } }) => ({ prints, spools, filaments, printerName })),
+  );
+}
 
 function NewJob() {
   const { t } = useTranslator();

@@ -186,11 +186,12 @@ export function formatWaitReason(translator: Translator, start: StartOption): st
 
 /** Returns the suggested printer and spool, omitting those the job names. Empty if it cannot start now. */
 export function formatSuggestedPlacement(
+  { printerName }: Translator,
   { printer, spool, clearPlate, blocked }: StartOption,
   job: Job,
 ): string {
   if (clearPlate || blocked !== '' || printer === null) return '';
-  const open = [job.printer === null ? printer : '', job.spool === null ? (spool ?? '') : ''];
+  const open = [job.printer === null ? printerName(printer) : '', job.spool === null ? (spool ?? '') : ''];
   return open.filter((id) => id !== '').join(' · ');
 }
 

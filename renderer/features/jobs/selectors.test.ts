@@ -56,11 +56,12 @@ describe('findJobs', () => {
     expect(findJobs(jobs, 'Done', 'bracket')).toEqual([]);
     const related = {
       prints: table(aPrint({ id: 'P-1', printer: 'XL-1' })),
+      printerName: (id: string) => (id === 'XL-1' ? 'Goliath' : id),
       spools: table(aSpool({ id: 'S-1', filament: 'F-1' })),
       filaments: table(aFilament({ id: 'F-1', maker: 'Prusament', material: 'PLA', colour: 'Prusa Orange' })),
     };
     const anywhere = table(aJob({ printer: null, print: 'P-1', spool: 'S-1' }));
-    for (const search of ['xl-1', 'prusa orange', 'Orange XL'])
+    for (const search of ['xl-1', 'goliath', 'prusa orange', 'Orange XL'])
       expect(findJobs(anywhere, 'All', search, ANY_TIME, related)).toHaveLength(1);
     expect(findJobs(anywhere, 'All', 'orange MK4S', ANY_TIME, related)).toEqual([]);
     expect(findJobs(jobs, 'All', 'nothing like it')).toEqual([]);

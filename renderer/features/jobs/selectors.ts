@@ -14,6 +14,7 @@ import { waitingCopies } from '../../../shared/domain/jobs/reservations.ts';
 import { inQueueOrder } from '../../../shared/domain/jobs/queue.ts';
 import { byId, weakMemo } from '../../lib/collections.ts';
 import { runningPrints } from './queue-selectors.ts';
+import { printerNames } from '../../../shared/domain/printers/names.ts';
 
 export const JOB_FILTERS = ['All', ...JOB_STATUSES] as const;
 export type JobFilter = (typeof JOB_FILTERS)[number];
@@ -40,7 +41,12 @@ export const jobCounts = weakMemo((jobs: Shop['jobs']): Readonly<Record<JobFilte
   return counts;
 });
 
-const NO_RELATED_RECORDS: SearchContext = { prints: new Map(), spools: new Map(), filaments: new Map() };
+const NO_RELATED_RECORDS: SearchContext = {
+  prints: new Map(),
+  spools: new Map(),
+  filaments: new Map(),
+  printerName: (id) => id,
+};
 
 /**
  * Returns the jobs that match the filter and search text, newest first.
@@ -92,9 +98,10 @@ export const spoolsPrinting = (shop: Pick<Shop, 'printers' | 'prints'>, job: Job
 
 /** Returns the job's named, current or last printers; empty if unknown. */
 export function formatJobPrinters(shop: Pick<Shop, 'printers' | 'prints'>, job: Job): string {
-  if (job.printer !== null) return job.printer;
+  const printerName = printerNames(shop.printers);
+  if (job.printer !== null) return printerName(job.printer);
   return relevantPrints(shop, job)
-    .map(({ printer }) => printer)
+    .map(({ printer }) => printerName(printer))
     .join(', ');
 }
 

@@ -36,5 +36,5 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
           ];
     return [...common.slice(0, -1), ...changeSpool, maintain, ...common.slice(-1)];
   };
-  return <ActionMenu label={t('printers.menu', { id })} actions={actions} />;
+  return <ActionMenu label={t('printers.menu', { printer: id })} actions={actions} />;
 }

@@ -25,7 +25,7 @@ type PrinterCardProps = Readonly<{
  * only the subtitle.
  */
 export const PrinterCard = memo(function PrinterCard({ id, level }: PrinterCardProps) {
-  const { t } = useTranslator();
+  const { t, printerName } = useTranslator();
   const printer = useDeepSelector(({ tables }) => {
     const found = tables.printers.get(id);
     return found && toPrinterStatus(found);
@@ -34,11 +34,11 @@ export const PrinterCard = memo(function PrinterCard({ id, level }: PrinterCardP
   const state = getPrinterState(printer);
   const Heading = level === 2 ? 'h2' : 'h3';
   return (
-    <article className="card printer" data-state={state} aria-label={t('printers.card', { id })}>
+    <article className="card printer" data-state={state} aria-label={t('printers.card', { printer: id })}>
       <header className="card-head">
         <div className="card-title">
           <Heading className="truncate">
-            <a href={routeHref('printers', id)}>{id}</a>
+            <a href={routeHref('printers', id)}>{printerName(id)}</a>
           </Heading>
           <Subtitle id={id} level={level} />
         </div>

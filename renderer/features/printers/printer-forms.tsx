@@ -21,7 +21,8 @@ export function AddPrinter() {
     >
       <TextField name="maker" label={t('forms.fields.maker')} width={3} placeholder="Prusa" />
       <TextField name="model" label={t('forms.fields.model')} width={3} placeholder="MK4S" />
-      <TextField name="id" label={t('forms.fields.id')} hint={t('forms.printer.idHint')} />
+      <TextField name="name" label={t('forms.fields.name')} width={3} hint={t('forms.printer.nameHint')} />
+      <TextField name="id" label={t('forms.fields.id')} width={3} hint={t('forms.printer.idHint')} />
       <TextField name="note" label={t('forms.fields.note')} />
       <CapabilityFields />
     </CommandForm>
@@ -34,7 +35,7 @@ export function EditPrinter({ printer }: Readonly<{ printer: Printer }>) {
   const { id } = printer;
   return (
     <CommandForm
-      title={t('forms.printer.edit', { id })}
+      title={t('forms.printer.edit', { printer: id })}
       submit={t('forms.save')}
       edits
       schema={printerEdit}
@@ -43,6 +44,7 @@ export function EditPrinter({ printer }: Readonly<{ printer: Printer }>) {
     >
       <TextField name="maker" label={t('forms.fields.maker')} width={3} />
       <TextField name="model" label={t('forms.fields.model')} width={3} />
+      <TextField name="name" label={t('forms.fields.name')} hint={t('forms.printer.nameHint')} />
       <TextField name="note" label={t('forms.fields.note')} />
       <CapabilityFields />
     </CommandForm>

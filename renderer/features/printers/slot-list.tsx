@@ -11,7 +11,7 @@ export function SlotList({ printer }: Readonly<{ printer: PrinterStatus }>) {
   const { t } = useTranslator();
   const slots = slotsOf(printer);
   return (
-    <ul className="slots" aria-label={t('printers.slots.label', { id: printer.id })}>
+    <ul className="slots" aria-label={t('printers.slots.label', { printer: printer.id })}>
       {slots.map(({ slot, spool }) => (
         <li key={slot} className="slot">
           {slots.length > 1 && (

@@ -1,6 +1,6 @@
 /** Ordering and layout of the wall display. */
 import type { Printer, Shop } from '../../../shared/domain/model.ts';
-import { byId } from '../../lib/collections.ts';
+import { byName } from '../../lib/collections.ts';
 import { groupNames } from './group-selectors.ts';
 import { hasFailedPrint, type PrinterState, getPrinterState } from '../../store/replica/printer-selectors.ts';
 import { doneAt } from './progress-selectors.ts';
@@ -21,8 +21,8 @@ export function wallOrder(shop: Shop, group: string | null, now: number): readon
   const activeGroup = group !== null && groupNames(shop.printers).includes(group) ? group : null;
   return [...shop.printers.values()]
     .filter((printer) => !printer.retired && (activeGroup === null || printer.group === activeGroup))
-    .map((printer) => ({ id: printer.id, rank: rankOf(shop, printer, now) }))
-    .sort((a, b) => a.rank - b.rank || byId(a, b))
+    .map((printer) => ({ id: printer.id, name: printer.name, rank: rankOf(shop, printer, now) }))
+    .sort((a, b) => a.rank - b.rank || byName(a, b))
     .map(({ id }) => id);
 }
 

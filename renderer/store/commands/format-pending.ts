@@ -22,7 +22,7 @@ export function formatPending(
   };
 }
 
-function formatTarget({ t }: Translator, command: CommandInput): string {
+function formatTarget({ t, printerName }: Translator, command: CommandInput): string {
   switch (command.type) {
     case 'batch':
       // An import creates records, whereas a bulk action changes existing ones.
@@ -47,7 +47,9 @@ function formatTarget({ t }: Translator, command: CommandInput): string {
     default: {
       // The command type's prefix is the record type.
       const subject = command.type.split('.')[0] as RecordType;
-      return t(`shell.pending.what.${subject}`, { id: command.id });
+      return t(`shell.pending.what.${subject}`, {
+        id: subject === 'printer' ? printerName(command.id) : command.id,
+      });
     }
   }
 }

@@ -5,7 +5,7 @@
 import { create } from 'zustand';
 import { LANGUAGE_CHOICES, resolveLocale } from '../../../shared/i18n/language.ts';
 import type { LanguageChoice } from '../../../shared/i18n/language.ts';
-import { createTranslator } from '../../../shared/i18n/translator.ts';
+import { createTranslator, withPrinterNames } from '../../../shared/i18n/translator.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 
 const KEY = 'printraft.language';
@@ -32,7 +32,7 @@ export const useLanguage = create<LanguageState>()(() => {
   return { choice, preferred, translator: createTranslator(resolveLocale(choice, preferred)) };
 });
 
-/** Returns the translator. The component re-renders when the language changes. */
+/** Returns the translator. The component re-renders when the language or a printer's name changes. */
 export function useTranslator(): Translator {
   return useLanguage(({ translator }) => translator);
 }
@@ -49,7 +49,9 @@ export function setLanguage(choice: LanguageChoice, preferred?: readonly string[
   const isSame =
     resolved.language === current.translator.language && resolved.locale === current.translator.locale;
   // A new translator would re-render everything.
-  const translator = isSame ? current.translator : createTranslator(resolved);
+  const translator = isSame
+    ? current.translator
+    : withPrinterNames(createTranslator(resolved), current.translator.printerName);
   useLanguage.setState({ choice, preferred: preferred ?? current.preferred, translator });
   applyLanguage(translator);
   try {
@@ -57,4 +59,11 @@ export function setLanguage(choice: LanguageChoice, preferred?: readonly string[
   } catch {
     // Storage is unavailable, so the setting lasts until the page closes.
   }
+}
+
+/** @param names by printer id; other printers are shown by their id */
+export function setPrinterNames(names: ReadonlyMap<string, string>): void {
+  useLanguage.setState(({ translator }) => ({
+    translator: withPrinterNames(createTranslator(translator), (id) => names.get(id) ?? id),
+  }));
 }

@@ -2,7 +2,7 @@
 import type { Print, Printer, Shop } from '../../../shared/domain/model.ts';
 import { isUndoneStart } from '../../../shared/domain/prints/handlers.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
-import { byId, weakMemo } from '../../lib/collections.ts';
+import { byId, byName, weakMemo } from '../../lib/collections.ts';
 
 /** `plate`: the plate must be cleared before the next print. */
 export const STATES = ['printing', 'free', 'plate', 'maintenance', 'retired'] as const;
@@ -34,7 +34,7 @@ export function getPrinterState(printer: Pick<PrinterStatus, 'state' | 'print' |
 
 /** Printers by name, with retired ones last. */
 export const printersInOrder = weakMemo((printers: Shop['printers']): readonly Printer[] =>
-  [...printers.values()].sort((a, b) => Number(a.retired) - Number(b.retired) || byId(a, b)),
+  [...printers.values()].sort((a, b) => Number(a.retired) - Number(b.retired) || byName(a, b)),
 );
 
 /** Active printers by name. */

@@ -62,6 +62,20 @@ describe('creating records', () => {
     await page.getByRole('article', { name: /^Printer PR-\d{4}$/ }).waitFor();
   });
 
+  it('shows a printer’s new name on another workstation', async () => {
+    const { ui } = fixture();
+    const [page, otherPage] = await Promise.all([ui.open(1), ui.open(2)]);
+    const added = await openByButton(page, 'Add printer', 'Add printer');
+    await fill(added, { Manufacturer: 'Prusa', Model: 'XL', Name: 'David' });
+    await submit(added, 'Add printer');
+    const edited = await openByMenu(printerOf(page, 'David'), 'David', 'Edit', 'Edit printer David');
+    await fill(edited, { Name: 'Goliath' });
+    await submit(edited, 'Save');
+    await expectText(printerOf(otherPage, 'Goliath'), /Goliath/, /Prusa XL/);
+    await goTo(otherPage, 'Activity');
+    await expectText(otherPage.getByRole('main'), /added printer Goliath/);
+  });
+
   it('adds a filament and a spool of it', async () => {
     const page = await fixture().ui.open(2);
     await goTo(page, 'Filament');

@@ -76,7 +76,7 @@ describe('keyboard navigation', () => {
     await page.keyboard.press('Enter');
     const dialog = dialogOf(page, 'Add printer');
     await dialog.waitFor();
-    for (const text of ['Prusa', 'MINI+', 'MINI-1', 'By the door']) {
+    for (const text of ['Prusa', 'MINI+', 'Minnie', 'MINI-1', 'By the door']) {
       await page.keyboard.type(text);
       await page.keyboard.press('Tab');
     }
@@ -84,7 +84,7 @@ describe('keyboard navigation', () => {
     await page.keyboard.press('Shift+Tab');
     await page.keyboard.press('Enter');
     await waitForDetached(dialog);
-    await expectText(printerOf(page, 'MINI-1'), /Prusa MINI\+/, /By the door/);
+    await expectText(printerOf(page, 'Minnie'), /Prusa MINI\+/, /By the door/);
     await untilFocused(page, 'Add printer');
   });
 

@@ -1,5 +1,6 @@
 /** Job search, shared by the UI and the workstation's archive. */
 import type { Filament, Job, Print, Spool } from '../model.ts';
+import type { PrinterNames } from '../printers/names.ts';
 
 export const normaliseQuery = (search: string): string => search.trim().toLowerCase();
 
@@ -11,6 +12,7 @@ type SearchableJob = Pick<
 /** Related records that a search also looks at. */
 export type SearchContext = Readonly<{
   prints: Readonly<{ get: (id: string) => Pick<Print, 'printer'> | undefined }>;
+  printerName: PrinterNames;
   spools: ReadonlyMap<string, Pick<Spool, 'filament'>>;
   filaments: ReadonlyMap<string, Pick<Filament, 'maker' | 'material' | 'colour'>>;
 }>;
@@ -40,8 +42,9 @@ export function matchesTerms(job: SearchableJob, terms: readonly string[], conte
   const unmatched = terms.filter((term) => !isIn(own, term));
   if (unmatched.length === 0) return true;
   const filament = context.filaments.get(context.spools.get(spool ?? '')?.filament ?? '');
+  const printedOn = context.prints.get(job.print ?? '')?.printer ?? '';
   const related = [
-    (context.prints.get(job.print ?? '')?.printer ?? '').toLowerCase(),
+    `${printedOn} ${context.printerName(printer ?? printedOn)}`.toLowerCase(),
     filament === undefined ? '' : filamentText(filament),
   ];
   return unmatched.every((term) => isIn(related, term));

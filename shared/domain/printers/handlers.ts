@@ -22,7 +22,10 @@ export const createPrinter = command(
     if (requestedId !== undefined && draft.get('printers', requestedId))
       return duplicateId('printers', requestedId);
     const id = requestedId ?? draft.newId('printers');
-    draft.put('printers', newRecord(printerFields, { ...fields, id, createdAt: at }));
+    draft.put(
+      'printers',
+      newRecord(printerFields, { ...fields, id, name: fields.name || id, createdAt: at }),
+    );
     return accept(id);
   },
 );
@@ -38,7 +41,7 @@ export const editPrinter = command(editSchema(printerFields), (draft, { id, ...f
     const slot = printer.loaded.indexOf(displaced) + 1;
     return refuse({ code: 'slotTaken', params: { printer: id, slot, spool: displaced } });
   }
-  return edit(draft, 'printers', id, fields);
+  return edit(draft, 'printers', id, fields.name === '' ? { ...fields, name: id } : fields);
 });
 
 export const clearPrinter = command(ById, (draft, { id }) => {

@@ -12,8 +12,11 @@ const Nozzles = z.array(Nozzle).max(16, 'must be at most 16 nozzles');
 const Materials = z.array(MaterialName).max(40, 'must be at most 40 materials').transform(unique);
 
 export const printerFields = {
-  /** Also serves as the printer's name. */
-  id: managed(z.string(), { csv: ['ID', 'name', 'printer', 'printer id', 'printer_id'] }),
+  id: managed(z.string(), { csv: ['ID', 'printer', 'printer id', 'printer_id'] }),
+  name: input(line(64).default(''), {
+    csv: ['Name', 'printer name'],
+    description: 'The name that people see. An empty name is replaced with the ID.',
+  }),
   maker: input(requiredLine(80), { csv: ['Maker', 'vendor', 'brand', 'company', 'manufacturer'] }),
   model: input(requiredLine(80), { csv: ['Model'] }),
   note: input(Note.default(''), { csv: ['Note', 'comment', 'notes'] }),

@@ -7,11 +7,15 @@ type Given<T extends EntityTable> = Omit<NewRecord<(typeof ENTITIES)[T]['fields'
 
 /** Builds a record for a test. A job's counters default to match its status, and its rank to its creation time. */
 export function makeRecord<T extends EntityTable>(table: T, given: Given<T>): Entities[T] {
-  const { status, createdAt = 0 } = given as Partial<Job>;
+  const { id, status, createdAt = 0 } = given as Partial<Job>;
   const jobDefaults = {
     done: status === 'Done' ? 1 : 0,
     running: status === 'Running' ? 1 : 0,
     rank: createdAt,
   };
-  return newRecord<FieldMap>(ENTITIES[table].fields, { ...jobDefaults, ...(given as object) }) as Entities[T];
+  return newRecord<FieldMap>(ENTITIES[table].fields, {
+    name: id,
+    ...jobDefaults,
+    ...(given as object),
+  }) as Entities[T];
 }

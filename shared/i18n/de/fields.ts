@@ -10,6 +10,7 @@ export const fields: Translation<typeof english> = {
   mm: '{{numbers}} mm',
   names: {
     maker: 'Hersteller',
+    name: 'Name',
     model: 'Modell',
     material: 'Material',
     materials: 'Materialien',

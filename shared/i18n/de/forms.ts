@@ -100,6 +100,7 @@ export const forms: Translation<typeof english> = {
   fields: {
     id: 'Kennung',
     maker: 'Hersteller',
+    name: 'Name',
     model: 'Modell',
     note: 'Notiz',
     material: 'Material',
@@ -177,20 +178,21 @@ export const forms: Translation<typeof english> = {
   },
   printer: {
     add: 'Drucker hinzufügen',
-    edit: 'Drucker {{id}} bearbeiten',
-    idHint: 'Der Name des Druckers, später nicht änderbar. Leer lassen, um ihn automatisch zu vergeben.',
+    edit: 'Drucker {{printer}} bearbeiten',
+    nameHint: 'Leer lassen, um die ID zu verwenden.',
+    idHint: 'Für Skripte und Importe, später nicht änderbar. Leer lassen, um sie automatisch zu vergeben.',
     materialsHint: 'Etwa PLA, PETG. Leer: beliebig.',
     plateExample: 'PEI, rau',
     tagsExample: 'Gehäuse, gehärtet',
     groupExample: 'Hinterzimmer',
     retire: {
-      title: 'Drucker {{id}} ausmustern?',
+      title: 'Drucker {{printer}} ausmustern?',
       description:
         'Er nimmt keine Aufträge mehr an, bis ihn jemand zurückholt. Seine früheren Aufträge bleiben. Ein Drucker mit offenen Aufträgen lässt sich nicht ausmustern.',
       submit: 'Drucker ausmustern',
     },
-    load: 'In {{id}} einlegen',
-    loadSlot: 'In Platz {{slot}} von {{id}} einlegen',
+    load: 'In {{printer}} einlegen',
+    loadSlot: 'In Platz {{slot}} von {{printer}} einlegen',
     loadSubmit: 'Einlegen',
   },
   filament: {

@@ -20,8 +20,8 @@ export const printers: Translation<typeof english> = {
     openJobs: 'Aufträge öffnen',
     done: 'Begonnen',
   },
-  card: 'Drucker {{id}}',
-  menu: 'Mehr zu {{id}}',
+  card: 'Drucker {{printer}}',
+  menu: 'Mehr zu {{printer}}',
   counts: {
     printing: '{{number}} im Druck',
     free: '{{number}} frei',
@@ -53,7 +53,7 @@ export const printers: Translation<typeof english> = {
     startFrom: '{{job}} mit {{spool}} starten',
   },
   slots: {
-    label: 'Eingelegt in {{id}}',
+    label: 'Eingelegt in {{printer}}',
     slot: 'Platz',
     empty: 'Leer',
     load: 'Einlegen …',
@@ -104,7 +104,7 @@ export const printers: Translation<typeof english> = {
   },
   page: {
     back: 'Alle Drucker',
-    state: 'Zustand von {{id}}',
+    state: 'Zustand von {{printer}}',
     queue: 'Warteschlange',
     queueNote:
       'Aufträge, die für diesen Drucker sind oder auf ihm gedruckt werden könnten, in der Reihenfolge der Warteschlange.',

@@ -9,6 +9,7 @@ export const fields = {
   /** Used mid-sentence: “note nothing → dry”. */
   names: {
     maker: 'manufacturer',
+    name: 'name',
     model: 'model',
     material: 'material',
     materials: 'materials',

@@ -102,6 +102,7 @@ export const forms = {
   fields: {
     id: 'ID',
     maker: 'Manufacturer',
+    name: 'Name',
     model: 'Model',
     note: 'Note',
     material: 'Material',
@@ -179,20 +180,21 @@ export const forms = {
   },
   printer: {
     add: 'Add printer',
-    edit: 'Edit printer {{id}}',
-    idHint: 'The printer’s name. Cannot be changed later. Leave blank to assign one automatically.',
+    edit: 'Edit printer {{printer}}',
+    nameHint: 'Leave blank to use the ID.',
+    idHint: 'For scripts and imports. Cannot be changed later. Leave blank to assign one automatically.',
     materialsHint: 'For example PLA, PETG. Leave blank to allow any.',
     plateExample: 'Textured PEI',
     tagsExample: 'enclosed, hardened',
     groupExample: 'Back room',
     retire: {
-      title: 'Retire printer {{id}}?',
+      title: 'Retire printer {{printer}}?',
       description:
         'This printer will not take jobs until you restore it. Its history is kept. A printer with open jobs cannot be retired.',
       submit: 'Retire printer',
     },
-    load: 'Load {{id}}',
-    loadSlot: 'Load slot {{slot}} of {{id}}',
+    load: 'Load {{printer}}',
+    loadSlot: 'Load slot {{slot}} of {{printer}}',
     loadSubmit: 'Load',
   },
   filament: {

@@ -19,8 +19,8 @@ export const printers = {
     openJobs: 'Open Jobs',
     done: 'Started',
   },
-  card: 'Printer {{id}}',
-  menu: 'More actions for {{id}}',
+  card: 'Printer {{printer}}',
+  menu: 'More actions for {{printer}}',
   /** Short status labels for printers and jobs. */
   /** Joined in this order: “3 printing, 2 free, 1 to be cleared”. */
   counts: {
@@ -55,7 +55,7 @@ export const printers = {
     startFrom: 'Start {{job}} with {{spool}}',
   },
   slots: {
-    label: 'Loaded in {{id}}',
+    label: 'Loaded in {{printer}}',
     slot: 'Slot',
     empty: 'Empty',
     load: 'Load…',
@@ -106,7 +106,7 @@ export const printers = {
   },
   page: {
     back: 'All printers',
-    state: 'Status of {{id}}',
+    state: 'Status of {{printer}}',
     queue: 'Queue',
     queueNote: 'Jobs assigned to or compatible with this printer, in queue order.',
     queueEmpty: 'No jobs queued.',

@@ -21,6 +21,14 @@ describe('printer CSV import', () => {
     ]);
   });
 
+  it('renames a printer, and then finds it by name in any sheet', () => {
+    const state = shop();
+    importCsv('printers', 'ID,Name\nP2,Goliath\n', state);
+    importCsv('printers', 'Name,Note\nGoliath,By the door\n', state);
+    importCsv('spools', 'ID,Printer\nS1,goliath\n', state);
+    expect(state.printers.get('P2')).toMatchObject({ name: 'Goliath', note: 'By the door', loaded: ['S1'] });
+  });
+
   it('retires and restores printers', () => {
     const state = shop();
     importCsv('printers', 'ID,Retired\nP2,yes\n', state);

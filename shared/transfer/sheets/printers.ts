@@ -1,19 +1,21 @@
 /** The printers sheet. Plate state and loaded spools are export-only; the spools sheet loads spools. */
 import { z } from 'zod';
 import { managed } from '../../domain/fields.ts';
-import type { Printer } from '../../domain/model.ts';
+import type { Printer, Shop } from '../../domain/model.ts';
 import { printerFields } from '../../domain/printers/schema.ts';
 import { type Codec, list, text } from './codecs.ts';
 import { planEdit } from './plan-edit.ts';
 import {
   type UnvalidatedCommand,
   columnsFor,
+  type Fields,
   inIdOrder,
   type RowPlan,
   type Sheet,
   withColumnsAfter,
 } from './sheet.ts';
 import { MATERIALS } from '../../domain/model.ts';
+import { printersNamed } from '../../domain/printers/names.ts';
 
 type PrinterRow = Printer & Readonly<{ maintenance: boolean; spools: readonly string[] }>;
 
@@ -43,7 +45,7 @@ const rowOf = (printer: Printer): PrinterRow => ({
 export const printerSheet: Sheet = {
   table: 'printers',
   columns,
-  requiredColumns: [['id'], ['maker', 'model']],
+  requiredColumns: [['id'], ['name'], ['maker', 'model']],
   rows: ({ printers }) => inIdOrder(printers).map(rowOf),
   plan(given, { printers }): RowPlan {
     const { id, maintenance, retired } = given as Partial<PrinterRow>;
@@ -71,3 +73,21 @@ export const printerSheet: Sheet = {
     };
   },
 };
+
+/**
+ * Lets a row of any sheet refer to a printer by name. A new printer without an ID takes its name as the ID, so that
+ * importing the file again changes nothing.
+ */
+export function resolvePrinterName(table: Sheet['table'], given: Fields, { printers }: Shop): Fields {
+  const idOf = (name: string) => {
+    const [match, other] = printersNamed(printers.values(), name);
+    return match !== undefined && other === undefined ? match.id : name;
+  };
+  const { id, name, printer } = given;
+  if (table !== 'printers')
+    return typeof printer === 'string' && !printers.has(printer)
+      ? { ...given, printer: idOf(printer) }
+      : given;
+  if (name === '') return { ...given, name: id };
+  return id === undefined && typeof name === 'string' ? { ...given, id: idOf(name) } : given;
+}

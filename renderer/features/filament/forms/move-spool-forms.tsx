@@ -14,8 +14,8 @@ export function LoadSlot({ printer, slot }: Readonly<{ printer: Printer; slot: n
     <CommandForm
       title={
         printer.slots === 1
-          ? t('forms.printer.load', { id })
-          : t('forms.printer.loadSlot', { id, slot: String(slot) })
+          ? t('forms.printer.load', { printer: id })
+          : t('forms.printer.loadSlot', { printer: id, slot: String(slot) })
       }
       submit={t('forms.printer.loadSubmit')}
       schema={spoolLoad}

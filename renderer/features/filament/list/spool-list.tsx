@@ -20,9 +20,10 @@ export const SpoolList = memo(function SpoolList({
   const spools = useReplica(({ tables }) => tables.spools);
   const filter = useDeferredValue(useSpoolList((list) => list.filter));
   const order = useDeferredValue(useSpoolList((list) => list.order));
+  const { printerName } = useTranslator();
   const entries = useMemo(
-    () => spoolList({ spools, filaments }, { ...filter, search, retired }, order),
-    [spools, filaments, filter, search, retired, order],
+    () => spoolList({ spools, filaments }, { ...filter, search, retired }, order, printerName),
+    [spools, filaments, filter, search, retired, order, printerName],
   );
   const shown = useMemo(() => entries.map(({ spool }) => spool.id), [entries]);
   return (

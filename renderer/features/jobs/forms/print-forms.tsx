@@ -146,12 +146,15 @@ export function CancelJob({ job }: Readonly<{ job: Job }>) {
 
 /** Describes the effect of cancelling, which depends on whether the job is printing. */
 function formatCancelDescription(
-  { t, grams, andList: all }: Translator,
+  { t, grams, andList: all, printerName }: Translator,
   { file, printer, weightMg, copies }: Job,
   running: readonly Print[],
 ): string {
   if (running.length > 0)
-    return t('forms.job.cancel.printing', { file, where: all(running.map((print) => print.printer)) });
+    return t('forms.job.cancel.printing', {
+      file,
+      where: all(running.map((print) => printerName(print.printer))),
+    });
   const params = { file, grams: grams(weightMg) };
   if (printer === null)
     return t(copies > 1 ? 'forms.job.cancel.queueCopies' : 'forms.job.cancel.queue', params);

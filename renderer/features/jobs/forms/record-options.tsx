@@ -193,7 +193,7 @@ export function SlotOptions({ spool }: Readonly<{ spool: string }>) {
       {printersInOrder(printers)
         .filter((printer) => !printer.retired || chosen.startsWith(`${printer.id}/`))
         .map((printer) => (
-          <optgroup key={printer.id} label={printer.id}>
+          <optgroup key={printer.id} label={printer.name}>
             {slotsOf(printer)
               .filter(
                 (entry) =>

@@ -12,6 +12,7 @@ export function PrinterDetails({ printer }: Readonly<{ printer: Printer }>) {
     <section className="card page-part page-facts" aria-labelledby="printer-facts">
       <h2 id="printer-facts">{t('printers.page.facts')}</h2>
       <dl className="printer-facts">
+        {printer.name !== printer.id && <Detail name={t('forms.fields.id')}>{printer.id}</Detail>}
         <Detail name={t('printers.page.maker')}>{maker}</Detail>
         <Detail name={t('printers.page.model')}>{model}</Detail>
         <Detail name={t('printers.page.group')}>{group === '' ? t('printers.filter.noGroup') : group}</Detail>

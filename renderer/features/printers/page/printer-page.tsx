@@ -47,7 +47,7 @@ function PrinterPageContent({ printer }: Readonly<{ printer: Printer }>) {
       <BackLink />
       <header className="screen-head">
         <div className="screen-title">
-          <h1 tabIndex={-1}>{id}</h1>
+          <h1 tabIndex={-1}>{printer.name}</h1>
           <p className="muted">{formatPrinterSubtitle(printer)}</p>
         </div>
         <div className="screen-actions">
@@ -56,7 +56,11 @@ function PrinterPageContent({ printer }: Readonly<{ printer: Printer }>) {
         </div>
       </header>
       <div className="page-columns">
-        <section className="card page-now" data-state={state} aria-label={t('printers.page.state', { id })}>
+        <section
+          className="card page-now"
+          data-state={state}
+          aria-label={t('printers.page.state', { printer: id })}
+        >
           <PrinterStatus printer={printer} />
           {!printer.retired && <SlotList printer={printer} />}
           {printer.print !== null && <RunningJob print={printer.print} />}

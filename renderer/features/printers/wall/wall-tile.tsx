@@ -17,14 +17,14 @@ import { ProgressBar } from '../print-progress.tsx';
 
 /** A printer on the wall. Subscribes only to its own records. */
 export const WallTile = memo(function WallTile({ id }: Readonly<{ id: string }>) {
-  const { t } = useTranslator();
+  const { t, printerName } = useTranslator();
   const printer = useReplica(({ tables }) => tables.printers.get(id));
   const state = useReplica(({ tables }) => (printer ? wallStateOf(tables, printer) : 'free'));
   if (!printer) return null;
   return (
-    <article className="tile" data-state={state} aria-label={t('printers.card', { id })}>
+    <article className="tile" data-state={state} aria-label={t('printers.card', { printer: id })}>
       <h2 className="truncate">
-        <a href={routeHref('printers', id)}>{id}</a>
+        <a href={routeHref('printers', id)}>{printerName(id)}</a>
       </h2>
       <p className="tile-state">
         {state === 'maintenance' ? (
