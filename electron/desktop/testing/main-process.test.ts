@@ -10,8 +10,11 @@ afterEach(() => busy?.kill());
 const ITERATIONS = fuzzRuns(2_000);
 
 it('does not stall the nextTick queue of the inspected process', async () => {
-  const ticking = 'const go = () => { process.nextTick(() => {}); setImmediate(go); }; go();';
+  const ticking =
+    'const go = () => { process.nextTick(() => {}); setImmediate(go); }; go(); console.log("ready");';
   busy = new RunningProcess(process.execPath, [INSPECT_FLAG, '-e', ticking], {});
+  // Node announces the inspector before it has finished booting, and may never answer a request sent then.
+  await busy.waitForOutput(/ready/);
   for (let n = 0; n < ITERATIONS; n += 1) {
     expect(await evalInMain(busy, `new Promise((done) => process.nextTick(done, ${n}))`)).toBe(n);
   }
