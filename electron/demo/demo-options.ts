@@ -17,7 +17,7 @@ const HELP_FOOTER = `
 Data is stored in .demo/1, .demo/2 and .demo/3. Each running workstation writes
 its process ID to printraft.pid in its folder.
 
-The web consoles use ports 5100-5102, and the workstations connect on 7100-7102.
+The web UI uses ports 5100-5102, and the workstations connect on 7100-7102.
 Set PRINTRAFT_DEMO_PORTS=HTTP,LINK to choose the first ports for a new shop.`;
 
 /** @throws UsageError */

@@ -73,7 +73,7 @@ async function prepare(
     await shop.assertPresent(number);
     const { http, link } = memberOf(cluster, number);
     for (const [purpose, address] of [
-      ['console', http],
+      ['web UI', http],
       ['peer connections', link],
     ] as const) {
       if (await isFree(address)) continue;

@@ -54,7 +54,6 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
     code: 'inBatch',
     params: { at: 3, refusal: { code: 'notFound', params: { kind: 'spool', id: 'S-0007' } } },
   },
-  tooNew: { code: 'tooNew', params: {} },
   unreadable: { code: 'unreadable', params: {} },
 };
 

@@ -75,7 +75,6 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
       number: translator.number(at + 1),
       why: formatRefusal(translator, refusal),
     }),
-  tooNew: ({ t }) => t('refusals.tooNew'),
   unreadable: ({ t }) => t('refusals.unreadable'),
 };
 

@@ -58,8 +58,6 @@ export type Refusal =
   | RefusalOf<'changedSince', { kind: Kind; id: Id }>
   /** Command `at` (0-based) was refused, so the whole batch had no effect. */
   | Readonly<{ code: 'inBatch'; params: Readonly<{ at: number; refusal: Refusal }> }>
-  /** Some workstations in the shop do not support this command yet. */
-  | RefusalOf<'tooNew', Readonly<Record<string, never>>>
   /** The leader accepted a command that this version cannot parse. Should never happen. */
   | RefusalOf<'unreadable', Readonly<Record<string, never>>>;
 

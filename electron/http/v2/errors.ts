@@ -14,7 +14,6 @@ const STATUS: Readonly<Partial<Record<RefusalCode, 404 | 409>>> = {
   inUse: 409,
   printing: 409,
   changedSince: 409,
-  tooNew: 409,
 };
 
 export function refusalToHttpError(refusal: Refusal): HttpError {

@@ -177,13 +177,6 @@ describe('concurrent changes during planning', () => {
     );
   });
 
-  it('returns tooNew if the cluster does not support imports yet', async () => {
-    const tooNew = { ok: false, refusal: { code: 'tooNew', params: {} } } as const;
-    vi.spyOn(served.solo, 'execute').mockResolvedValue(tooNew);
-    const refused = await importFile('printers', 'ID,Maker,Model\nP1,a,b\n', 'moved-key-5');
-    expect(refused).toMatchObject({ status: 409, body: { code: 'tooNew' } });
-  });
-
   it('reports rows that have become invalid by line', async () => {
     await run(PRODUCT, spool('X1'));
     interleave({ type: 'spool.retire', id: 'X1' });

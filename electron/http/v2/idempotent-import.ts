@@ -62,8 +62,6 @@ export async function importOnce(request: ImportRequest): Promise<FilePlan> {
       const result = await workstation.execute({ type: 'batch', commands: plan.commands }, options);
       if (result.ok)
         return await buildResult(result, workstation, { ...plan, ...plannedContents(kind, plan) });
-      // This refusal never reaches the Raft log, so it would not count as an attempt.
-      if (result.refusal.code === 'tooNew') throw refusalToHttpError(result.refusal);
       // The state changed after planning, so plan again.
     } catch (cause) {
       // A concurrent request for the same file and key had a different plan. Its result is now available.

@@ -5,7 +5,6 @@
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { call, rawRequest, dumpRecords, serveSolo, type TestServer, write } from '../../test/support/http.ts';
 import { UnknownOutcome } from '../../api/workstation-interface.ts';
-import { refusalToHttpError } from './errors.ts';
 
 let served: TestServer;
 beforeEach(async () => {
@@ -231,10 +230,6 @@ describe('refusals', () => {
     expect(await post('/commands', { type: 'batch', commands: [hold, { type: 'job.hold' }] })).toMatchObject(
       problem(400, { errors: [{ path: 'commands.1.id' }, { path: 'commands.1.held' }] }),
     );
-  });
-
-  it('returns 409 if other workstations do not support the command yet', () => {
-    expect(refusalToHttpError({ code: 'tooNew', params: {} })).toMatchObject({ status: 409, code: 'tooNew' });
   });
 
   it('reports mismatches with codes and a message', async () => {

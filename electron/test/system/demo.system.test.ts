@@ -138,7 +138,7 @@ it('reports a port conflict and starts nothing', async () => {
   onTestFinished(() => void server.close());
   const entry = run();
   expect(await fatalMessage(entry)).toBe(
-    `Port ${http + 1} is already in use. Workstation 2 needs it for its console.`,
+    `Port ${http + 1} is already in use. Workstation 2 needs it for its web UI.`,
   );
   for (const number of [1, 2, 3]) expect(existsSync(join(cwd, '.demo', `${number}`, 'records'))).toBe(false);
 });

@@ -102,8 +102,7 @@ const CASES: {
   notInQueue: [[job, { code: 'notInQueue', params: { job: 'J-1' } }, null]],
   notUndoable: [[job, { code: 'notUndoable', params: { activity: '7' } }, null]],
   changedSince: [[job, { code: 'changedSince', params: { kind: 'spool', id: 'S-1' } }, null]],
-  inBatch: [[job, { code: 'inBatch', params: { at: 0, refusal: { code: 'tooNew', params: {} } } }, null]],
-  tooNew: [[job, { code: 'tooNew', params: {} }, null]],
+  inBatch: [[job, { code: 'inBatch', params: { at: 0, refusal: { code: 'unreadable', params: {} } } }, null]],
   unreadable: [[job, { code: 'unreadable', params: {} }, null]],
 };
 

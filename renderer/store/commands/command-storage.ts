@@ -14,7 +14,7 @@ const MAX_LENGTH = 32_768;
 /** Validates without applying defaults, so that a retry is identical to the original. */
 export const SentCommand = z.custom<CommandInput>((command) => CommandSchema.safeParse(command).success);
 
-/** The shop id: empty on an unjoined workstation, absent in entries from older versions. */
+/** The shop id: empty on an unjoined workstation, absent if it was not yet known. */
 export const ShopScoped = { shop: z.string().optional() };
 export type ShopScoped = Readonly<{ shop?: string | undefined }>;
 

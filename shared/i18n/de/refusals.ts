@@ -40,7 +40,5 @@ export const refusals: Translation<typeof english> = {
   notUndoable: 'Das lässt sich nicht rückgängig machen.',
   changedSince: '{{the}} {{id}} wurde seither wieder geändert.',
   inBatch: 'Nichts wurde geändert, weil Eintrag {{number}} fehlschlug: {{why}}',
-  tooNew:
-    'Noch nicht alle Arbeitsplätze dieser Werkstatt kennen das: PrintRaft auf jedem von ihnen aktualisieren.',
   unreadable: 'Dieser Arbeitsplatz kann diese Änderung nicht lesen: PrintRaft hier aktualisieren.',
 };

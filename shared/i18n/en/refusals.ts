@@ -37,6 +37,5 @@ export const refusals = {
   notUndoable: 'This cannot be undone.',
   changedSince: '{{the}} {{id}} has been changed since then.',
   inBatch: 'Nothing was changed because item {{number}} failed: {{why}}',
-  tooNew: 'Some workstations do not support this yet. Update PrintRaft on all of them.',
   unreadable: 'This workstation cannot read that change. Update PrintRaft.',
 } as const;
