@@ -5,7 +5,7 @@ import { decodeBody, encodeFrame, type FrameFault, FrameReader } from './frames.
 import { MAX_HELLO_BYTES } from './hello.ts';
 
 export type ConnectionFault =
-  FrameFault | 'undecodable frame' | 'handshake failed' | 'no hello in time' | 'silent';
+  FrameFault | 'undecodable frame' | 'handshake failed' | 'hello timeout' | 'silent';
 
 export type ConnectionHandlers = Readonly<{
   /** The TLS handshake finished. Return false to close the connection. */
@@ -77,7 +77,7 @@ export class Connection {
     this.#limits = limits;
     this.#handlers = handlers;
     this.#maxFrameBytes = limits.maxFrameBytes;
-    this.#timer = setTimeout(() => this.#fail('no hello in time'), limits.helloMs);
+    this.#timer = setTimeout(() => this.#fail('hello timeout'), limits.helloMs);
     socket.setNoDelay(true);
     socket.once(direction === 'dialled' ? 'secureConnect' : 'secure', () => this.#onSecure());
     socket.on('data', (chunk: Buffer) => this.#receive(chunk));

@@ -116,7 +116,7 @@ export async function dialJoin(
 
 const dialFaults: Partial<Record<ConnectionFault, ConnectFailureCode>> = {
   'handshake failed': 'nothing',
-  'no hello in time': 'late',
+  'hello timeout': 'late',
 };
 
 const joinLimits = {

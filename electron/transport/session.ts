@@ -155,7 +155,7 @@ class Session implements ConnectionHandlers {
 
   fault(fault: ConnectionFault): void {
     // Failing to reach a peer that is switched off is normal.
-    if (this.#dialled !== null && (fault === 'handshake failed' || fault === 'no hello in time')) return;
+    if (this.#dialled !== null && (fault === 'handshake failed' || fault === 'hello timeout')) return;
     this.#context.drops.count(fault, this.#source, `Closed ${this.#source}: ${fault}.`);
   }
 
@@ -188,7 +188,7 @@ class Session implements ConnectionHandlers {
     const { tracker, joinListener, drops } = this.#context;
     tracker.clearPending(this.#connection);
     this.#joinHandlers = joinListener.admit(this.#socket, this.#connection, this.#credentials);
-    if (this.#joinHandlers === null) drops.count('too many newcomers', this.#remoteHost, null);
+    if (this.#joinHandlers === null) drops.count('join limit', this.#remoteHost, null);
     // The join handler may have closed the connection synchronously.
     else if (this.#isClosed) this.#joinHandlers.closed();
     return this.#joinHandlers !== null;

@@ -294,7 +294,7 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
     if (this.#isStopped()) return void raw.destroy();
     if (this.#tracker.evictIfFull()) {
       this.#drops.count(
-        'too many without hello',
+        'handshake limit',
         from,
         `More than ${MAX_PENDING_HELLOS} connections were waiting to authenticate.`,
       );

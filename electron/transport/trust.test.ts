@@ -110,7 +110,7 @@ describe('rejects a connection', () => {
 
   it('that does not start the handshake in time', async () => {
     await once(connectTcp(address).resume(), 'close');
-    expect(drops()).toEqual({ 'no hello in time': 1 });
+    expect(drops()).toEqual({ 'hello timeout': 1 });
   });
 
   it('over the per-address rate limit, before the handshake', async () => {
@@ -220,7 +220,7 @@ describe('a join connection', () => {
     for (let n = 0; n < 16; n++) all.push(await open(identity));
     const extra = await open(identity);
     await expect.poll(extra.isClosed).toBe(true);
-    expect(drops()).toEqual({ 'too many newcomers': 1 });
+    expect(drops()).toEqual({ 'join limit': 1 });
     for (const { socket } of all) socket.end();
   });
 

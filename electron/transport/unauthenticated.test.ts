@@ -75,7 +75,7 @@ it('stalls a host that has used up its time budget, unless it is a known member 
   };
   const a = await net.start('a', {}, { ...options, isMembersHost: () => isKnown });
   await net.start('b');
-  await expect.poll(() => a.transport.drops()['no hello in time'], { timeout: 10_000 }).toBeGreaterThan(0);
+  await expect.poll(() => a.transport.drops()['hello timeout'], { timeout: 10_000 }).toBeGreaterThan(0);
   expect(a.events).toEqual([]);
   isKnown = true;
   await a.untilConnected('b');

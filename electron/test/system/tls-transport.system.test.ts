@@ -178,7 +178,7 @@ describe('TLS transport listener', () => {
     const client = await connectRaw();
     client.socket.write(encodeFrame(helloFrame(createHello('b'), [], 'a')).subarray(0, 20));
     await client.closed;
-    expect(node.transport.drops()).toEqual({ 'no hello in time': 1 });
+    expect(node.transport.drops()).toEqual({ 'hello timeout': 1 });
     await expectServesValidPeer();
   });
 
@@ -207,7 +207,7 @@ describe('TLS transport listener', () => {
   it('keeps at most 64 connections waiting for a hello, evicting the oldest', async () => {
     await connectRaw();
     const clients = await Promise.all(Array.from({ length: 69 }, () => connectRaw()));
-    await expect.poll(() => node.transport.drops()['too many without hello']).toBe(6);
+    await expect.poll(() => node.transport.drops()['handshake limit']).toBe(6);
     await expectServesValidPeer();
     for (const { socket } of clients) socket.destroy();
   });

@@ -1,4 +1,5 @@
 import { ChevronRight } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { formatAddress } from '../../../shared/contract/address.ts';
 import type { Health, Member } from '../../../shared/contract/health.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -42,9 +43,14 @@ export function Details({ health }: Readonly<{ health: Health }>) {
           <Detail
             name={t('shop.details.dropped')}
             value={
-              drops.length === 0
-                ? t('shop.details.nothing')
-                : drops.map(([reason, count]) => `${reason} ${number(count)}`).join(', ')
+              drops.length === 0 ? (
+                t('shop.details.nothing')
+              ) : (
+                // Untranslated, because these codes are the labels of the Prometheus metric.
+                <code lang="en">
+                  {drops.map(([reason, count]) => `${reason} ${number(count)}`).join(', ')}
+                </code>
+              )
             }
           />
         </dl>
@@ -81,7 +87,7 @@ function roleOf({ leader, voter }: Member): 'leader' | 'voter' | 'learner' {
   return leader ? 'leader' : voter ? 'voter' : 'learner';
 }
 
-function Detail({ name, value }: Readonly<{ name: string; value: string | number | null }>) {
+function Detail({ name, value }: Readonly<{ name: string; value: ReactNode }>) {
   return (
     <div>
       <dt>{name}</dt>
