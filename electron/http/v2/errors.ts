@@ -16,7 +16,6 @@ const STATUS: Readonly<Partial<Record<RefusalCode, 404 | 409>>> = {
   inUse: 409,
   printing: 409,
   changedSince: 409,
-  tooNew: 409,
 };
 
 /** Messages show printers by name. Their parameters keep the ids. */
