@@ -20,6 +20,7 @@ export function restrictForDevices(workstation: Workstation): Workstation {
     get appliedIndex() {
       return workstation.appliedIndex;
     },
+    library: workstation.library,
     health: () => workstation.health(),
     watch: (watcher) => workstation.watch(watcher),
     watchHealth: (listener) => workstation.watchHealth(listener),

@@ -4,6 +4,7 @@ import type { CommandInput } from '../../shared/domain/commands.ts';
 import type { Change, ArchiveAppend, LiveState } from '../../shared/domain/model.ts';
 import type { Health } from '../../shared/contract/health.ts';
 import type { MembershipAction, MembershipResult } from '../../shared/contract/membership.ts';
+import type { Library } from './library-interface.ts';
 
 /**
  * The write was definitely not applied, or the read cannot be served: no majority, no leader in time,
@@ -58,6 +59,7 @@ export interface Workstation {
    * Unavailable or UnknownOutcome.
    */
   manage(action: MembershipAction, operator?: string): Promise<MembershipResult>;
+  readonly library: Library;
   health(): Health;
   /** Subscribes to applied batches. Returns an unsubscribe function. */
   watch(watcher: Watcher): () => void;

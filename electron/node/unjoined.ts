@@ -118,6 +118,7 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
     execute: refuse,
     resultsByKeyPrefix: () => new Map(),
     barrier: refuse,
+    library: { add: refuse, openContent: refuse, openThumbnail: refuse },
     manage,
     shop,
     appliedIndex: 0,

@@ -45,6 +45,11 @@ export function createWorkstationProxy(first: Workstation): WorkstationProxy {
     resultsByKeyPrefix: (prefix) => inner.resultsByKeyPrefix(prefix),
     barrier: () => inner.barrier(),
     manage: (action, operator) => inner.manage(action, operator),
+    library: {
+      add: (name, source, options) => inner.library.add(name, source, options),
+      openContent: (id) => inner.library.openContent(id),
+      openThumbnail: (id, plateIndex) => inner.library.openThumbnail(id, plateIndex),
+    },
     get shop() {
       return inner.shop;
     },

@@ -252,6 +252,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
         throw toApiError(cause);
       }
     },
+    library: { add: refuse, openContent: refuse, openThumbnail: refuse },
     resultsByKeyPrefix: (prefix) => replica.resultsByKeyPrefix(prefix),
     manage: (action, operator) => membershipService.manage(action, operator),
     sleep: () => membershipService.sleep(),
@@ -284,6 +285,8 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     },
   };
 }
+
+const refuse = () => Promise.reject(new Unavailable('The file library is not available.'));
 
 function toApiError(cause: unknown): unknown {
   if (cause instanceof NotApplied) return new Unavailable(cause.message, { cause });

@@ -8,6 +8,7 @@ import { formatPriority } from './format-job.ts';
 /** Ordering and derived fields, which are of no interest to users. */
 const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
   filaments: new Set(['id', 'createdAt']),
+  files: new Set(['id', 'createdAt']),
   spools: new Set(['id', 'createdAt']),
   printers: new Set(['id', 'createdAt']),
   jobs: new Set(['id', 'createdAt', 'rank', 'orderDueAt']),

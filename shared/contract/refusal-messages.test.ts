@@ -48,6 +48,8 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   oneWeight: { code: 'oneWeight', params: { spool: 'S-1' } },
   oneId: { code: 'oneId', params: { count: 10 } },
   notInQueue: { code: 'notInQueue', params: { job: 'J-1' } },
+  fileInUse: { code: 'fileInUse', params: { name: 'lid.gcode', job: 'J-1' } },
+  lastCopies: { code: 'lastCopies', params: { name: 'lid.gcode' } },
   notUndoable: { code: 'notUndoable', params: { activity: '7' } },
   changedSince: { code: 'changedSince', params: { kind: 'spool', id: 'S-1' } },
   inBatch: {

@@ -68,6 +68,8 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   oneWeight: ({ t }, { spool }) => t('refusals.oneWeight', { spool }),
   oneId: ({ t, number }, { count }) => t('refusals.oneId', { spools: number(count) }),
   notInQueue: ({ t }, { job }) => t('refusals.notInQueue', { job }),
+  fileInUse: ({ t }, { name, job }) => t('refusals.fileInUse', { name, job }),
+  lastCopies: ({ t }, { name }) => t('refusals.lastCopies', { name }),
   notUndoable: ({ t }) => t('refusals.notUndoable'),
   changedSince: ({ t }, { kind, id }) => t('refusals.changedSince', { the: t(`kinds.the.${kind}`), id }),
   inBatch: (translator, { at, refusal }) =>

@@ -15,6 +15,7 @@ export const Spool = z.object(SHAPES.spools).meta({ id: 'Spool' });
 export const Printer = z.object(SHAPES.printers).meta({ id: 'Printer' });
 export const Job = z.object(SHAPES.jobs).meta({ id: 'Job' });
 export const Print = z.object(SHAPES.prints).meta({ id: 'Print' });
+export const LibraryFile = z.object(SHAPES.files).meta({ id: 'File' });
 
 const fields = z.record(text, z.unknown()).nullable();
 export const Activity = z
@@ -34,6 +35,7 @@ export const RECORDS = {
   printers: Printer,
   jobs: Job,
   prints: Print,
+  files: LibraryFile,
   activity: Activity,
 } as const;
 export type KindName = keyof typeof RECORDS;

@@ -3,7 +3,14 @@
  * same state.
  */
 import type { CommandResult, Meta, UndoConflict } from './results.ts';
-import { type Batch, type Command, COMMANDS, type SingleCommand } from './commands.ts';
+import {
+  type Batch,
+  type Command,
+  COMMANDS,
+  INTERNAL_COMMANDS,
+  type InternalCommand,
+  type SingleCommand,
+} from './commands.ts';
 import { Draft } from './state/draft.ts';
 import { logActivity, archiveFinishedJobs } from './state/archive-append.ts';
 import { ShopOverlay } from './state/overlay.ts';
@@ -21,7 +28,7 @@ export type Applied = Readonly<{
 }>;
 
 /** Applies a validated command under the rules of `meta.version`. Does not mutate `state`. */
-export function apply(state: State, command: Command, meta: Meta): Applied {
+export function apply(state: State, command: Command | InternalCommand, meta: Meta): Applied {
   if (command.type === 'batch') return drain(applyBatch(state, command, meta));
   if (command.type === 'activity.undo' && Array.isArray(command.id)) return undoEach(state, command.id, meta);
   const draft = new Draft(state);
@@ -66,7 +73,7 @@ function finalise(draft: Draft, answer: CommandResult): Applied {
   return { answer, changes: draft.changes(), filings: draft.archiveAppends() };
 }
 
-function runCommand(draft: Draft, command: SingleCommand, meta: Meta): CommandResult {
+function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta: Meta): CommandResult {
   draft.beginCommand();
   const answer = dispatch(draft, command, meta);
   if (answer.ok) logActivity(draft, command, meta);
@@ -86,7 +93,13 @@ function* runBatch(draft: Draft, { commands }: Batch, meta: Meta): Generator<und
   return { ok: true, id: ids[0] ?? '', ids, filed: [begin, draft.archiveLength('activity')] };
 }
 
-function dispatch(draft: Draft, { type, ...body }: SingleCommand, meta: Meta): CommandResult {
+const HANDLERS = { ...COMMANDS, ...INTERNAL_COMMANDS };
+
+function dispatch(
+  draft: Draft,
+  { type, ...body }: SingleCommand | InternalCommand,
+  meta: Meta,
+): CommandResult {
   // Each type is paired with the handler for its body, but TypeScript cannot correlate them across a union.
-  return (COMMANDS[type] as unknown as CommandDefinition).handle(draft, body, meta);
+  return (HANDLERS[type] as unknown as CommandDefinition).handle(draft, body, meta);
 }

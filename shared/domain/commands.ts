@@ -21,11 +21,12 @@ import {
   retireSpool,
   weighSpool,
 } from './spools/handlers.ts';
+import { addFile, addHolder, deleteFile, editFile, evictFile, removeHolder } from './files/handlers.ts';
 import { undoActivity } from './activity/undo.ts';
 
 export { MAX_MG } from './quantities.ts';
 
-/** Every command by type. Each is declared with `command(schema, handler)` in its feature's module. */
+/** The commands that clients can send. Each is declared with `command(schema, handler)` in its feature's module. */
 export const COMMANDS = {
   'filament.create': createFilament,
   'filament.edit': editFilament,
@@ -53,6 +54,8 @@ export const COMMANDS = {
   'job.finish': finishJob,
   'job.fail': failJob,
   'job.cancel': cancelJob,
+  'file.edit': editFile,
+  'file.delete': deleteFile,
   'activity.undo': undoActivity,
 } as const;
 
@@ -124,3 +127,26 @@ export const CommandSchema = z.discriminatedUnion('type', [
   ...OPTIONS,
   batchSchema(SingleSchema),
 ] as never) as unknown as z.ZodType<Command, CommandInput>;
+
+/** Commands in which a workstation reports what is on its disk. They are not in `CommandSchema`, so clients cannot send them. */
+export const INTERNAL_COMMANDS = {
+  'file.add': addFile,
+  'file.addHolder': addHolder,
+  'file.removeHolder': removeHolder,
+  'file.evict': evictFile,
+} as const;
+
+type InternalType = keyof typeof INTERNAL_COMMANDS;
+export type InternalCommand = {
+  [T in InternalType]: Readonly<{ type: T } & z.output<(typeof INTERNAL_COMMANDS)[T]['schema']>>;
+}[InternalType];
+
+export const InternalCommand = z.discriminatedUnion(
+  'type',
+  Object.entries(INTERNAL_COMMANDS).map(([type, { schema }]) =>
+    schema.extend({ type: z.literal(type) }),
+  ) as never,
+) as unknown as z.ZodType<InternalCommand, InternalCommand>;
+
+export const isInternalCommand = (command: Readonly<{ type: string }>): command is InternalCommand =>
+  Object.hasOwn(INTERNAL_COMMANDS, command.type);

@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { managed, type RecordOf, storedShape, type StoredShape } from './fields.ts';
 import { filamentFields } from './filaments/schema.ts';
+import { fileFields } from './files/schema.ts';
 import { jobFields } from './jobs/schema.ts';
 import { printerFields } from './printers/schema.ts';
 import { printFields } from './prints/schema.ts';
@@ -19,9 +20,12 @@ export const ENTITIES = {
   printers: { kind: 'printer', idPrefix: 'PR', fields: printerFields },
   jobs: { kind: 'job', idPrefix: 'J', fields: jobFields },
   prints: { kind: 'print', idPrefix: 'P', fields: printFields },
+  files: { kind: 'file', fields: fileFields },
 } as const;
 
 export type EntityTable = keyof typeof ENTITIES;
+/** The tables with generated ids. A file's id is its hash. */
+export type NumberedTable = Exclude<EntityTable, 'files'>;
 export const ENTITY_TABLES = Object.keys(ENTITIES) as readonly EntityTable[];
 
 const counterFields = { id: managed(z.string()), next: managed(Count) };

@@ -6,7 +6,7 @@ import type { Mismatch } from './jobs/fit.ts';
 import type { JobStatus } from './model.ts';
 import type { Id } from './text.ts';
 
-export type Kind = 'filament' | 'spool' | 'printer' | 'job' | 'print' | 'activity';
+export type Kind = 'filament' | 'spool' | 'printer' | 'job' | 'print' | 'file' | 'activity';
 
 type RefusalOf<Code extends string, Params extends Readonly<Record<string, unknown>>> = Readonly<{
   code: Code;
@@ -54,6 +54,9 @@ export type Refusal =
   | RefusalOf<'oneWeight', { spool: Id }>
   | RefusalOf<'oneId', { count: number }>
   | RefusalOf<'notInQueue', { job: Id }>
+  /** `job` is one of the open jobs that need the file. */
+  | RefusalOf<'fileInUse', { name: string; job: Id }>
+  | RefusalOf<'lastCopies', { name: string }>
   | RefusalOf<'notUndoable', { activity: Id }>
   | RefusalOf<'changedSince', { kind: Kind; id: Id }>
   /** Command `at` (0-based) was refused, so the whole batch had no effect. */

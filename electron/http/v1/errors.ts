@@ -15,6 +15,7 @@ const KIND_LABELS: Readonly<Record<Kind, string>> = {
   filament: 'Filament product',
   job: 'Job',
   print: 'Print',
+  file: 'File',
   activity: 'Activity',
 };
 

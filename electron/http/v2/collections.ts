@@ -13,6 +13,7 @@ export const PATH_OF = {
   printer: 'printers',
   job: 'jobs',
   print: 'prints',
+  file: 'files',
   activity: 'activity',
 } as const satisfies Record<Kind, KindName>;
 

@@ -14,6 +14,7 @@ const STATUS: Readonly<Partial<Record<RefusalCode, 404 | 409>>> = {
   printerBusy: 409,
   slotTaken: 409,
   inUse: 409,
+  fileInUse: 409,
   printing: 409,
   changedSince: 409,
 };

@@ -32,6 +32,12 @@ const oneOf = <E>(values: readonly string[], get: (record: E) => string): Field<
   matches: (record, expected) => get(record) === expected,
 });
 
+const hasTag: Field<Readonly<{ tags: readonly string[] }>> = {
+  schema: Text,
+  matches: ({ tags }, expected) =>
+    expected === '' ? tags.length === 0 : tags.some((tag) => sameText(tag, expected)),
+};
+
 const Timestamp = z
   .union([z.string().regex(/^\d{1,15}$/), z.iso.datetime({ offset: true })], {
     error: 'must be epoch milliseconds or a timestamp such as 2026-05-01T08:00:00Z',
@@ -56,11 +62,7 @@ export const FILTERS: Filters = {
   printers: {
     state: oneOf(PRINTER_STATES, (printer) => printer.state),
     group: caseInsensitive((printer) => printer.group),
-    tag: {
-      schema: Text,
-      matches: ({ tags }, expected) =>
-        expected === '' ? tags.length === 0 : tags.some((tag) => sameText(tag, expected)),
-    },
+    tag: hasTag,
     retired: flag((printer) => printer.retired),
   },
   jobs: {
@@ -75,6 +77,11 @@ export const FILTERS: Filters = {
     job: exact((print) => print.job),
     printer: exact((print) => print.printer),
     outcome: oneOf(['running', 'done', 'failed', 'cancelled'], (print) => print.outcome),
+  },
+  files: {
+    name: caseInsensitive((file) => file.name),
+    printerModel: caseInsensitive((file) => file.printerModel),
+    tag: hasTag,
   },
   activity: {
     table: {

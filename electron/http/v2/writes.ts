@@ -39,11 +39,12 @@ export function kindOf(type: CommandType): KindName {
   return PATH_OF[type.slice(0, type.indexOf('.')) as keyof typeof PATH_OF];
 }
 
-export function routeFor(type: CommandType): Readonly<{ method: 'POST' | 'PATCH'; path: string }> {
+export function routeFor(type: CommandType): Readonly<{ method: 'POST' | 'PATCH' | 'DELETE'; path: string }> {
   const verb = type.slice(type.indexOf('.') + 1);
   const path = `/api/v2/${kindOf(type)}`;
   if (verb === 'create') return { method: 'POST', path };
   if (verb === 'edit') return { method: 'PATCH', path: `${path}/:id` };
+  if (verb === 'delete') return { method: 'DELETE', path: `${path}/:id` };
   return { method: 'POST', path: `${path}/:id/${verb}` };
 }
 
@@ -175,5 +176,7 @@ const SUMMARIES: Readonly<Record<CommandType, string>> = {
   'job.finish': 'Mark a copy as done and deduct the filament used.',
   'job.fail': 'Mark a copy as failed. With `retry`, it is queued again.',
   'job.cancel': 'Cancel a job and its running prints.',
+  'file.edit': 'Rename a library file or change its tags.',
+  'file.delete': 'Permanently delete a library file that no open job needs.',
   'activity.undo': 'Undo an entry of the activity log.',
 };

@@ -8,6 +8,8 @@ import {
   batchSchema,
   type CommandInput,
   CommandSchema,
+  InternalCommand,
+  isInternalCommand,
   type SingleCommand,
   SingleSchema,
 } from '../../../shared/domain/commands.ts';
@@ -25,10 +27,10 @@ export const Operator = z.string().max(80);
 const Open = z.object({ type: z.literal('open'), node: z.string().min(1).max(64), session: SessionId });
 
 /** A change to the shop's records or to its membership. */
-export const LogCommand = z.union([CommandSchema, RosterCommand]);
+export const LogCommand = z.union([CommandSchema, InternalCommand, RosterCommand]);
 export type LogCommand = z.output<typeof LogCommand>;
 /** A command as submitted, before defaults are applied. */
-export type LogInput = CommandInput | RosterCommand;
+export type LogInput = CommandInput | InternalCommand | RosterCommand;
 export type LogResult = CommandResult | RosterAnswer;
 /** The result type for command `C`. */
 export type ResultFor<C extends LogInput> = C extends RosterCommand ? RosterAnswer : CommandResult;
@@ -39,7 +41,7 @@ export function isRosterCommand(command: Readonly<{ type: string }>): command is
 
 /** Omits default values for transmission and storage. */
 export const compactCommand = (command: LogInput): LogInput =>
-  isRosterCommand(command) ? command : omitDefaults(command);
+  isRosterCommand(command) || isInternalCommand(command) ? command : omitDefaults(command);
 
 /** A command with its session and sequence number. `low` is the lowest number still awaiting a result. */
 const run = {

@@ -9,7 +9,12 @@ import { apply } from '../../../shared/domain/apply.ts';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
 import { Tables } from '../../../shared/domain/state/tables.ts';
 import type { CommandResult } from '../../../shared/domain/results.ts';
-import { type CommandInput, CommandSchema } from '../../../shared/domain/commands.ts';
+import {
+  type CommandInput,
+  CommandSchema,
+  InternalCommand,
+  isInternalCommand,
+} from '../../../shared/domain/commands.ts';
 import { type Health, type Member, NO_SHOP } from '../../../shared/contract/health.ts';
 
 export type Solo = Workstation & {
@@ -18,6 +23,8 @@ export type Solo = Workstation & {
    * Unavailable.
    */
   setMode(mode: Health['mode']): void;
+  /** Applies a command that clients cannot send, for example to add a file record without contents. */
+  report(command: InternalCommand): CommandResult;
   /** Overrides fields of `health`. */
   setHealth(patch: Partial<Health>): void;
   /** Actions passed to `manage` so far. */
@@ -64,6 +71,8 @@ const initialHealth: Health = {
   },
 };
 
+const refuse = () => Promise.reject(new Unavailable('The file library is not available.'));
+
 export function createSolo(): Solo {
   const tables = new Tables();
   const watchers = new Set<Watcher>();
@@ -94,14 +103,18 @@ export function createSolo(): Solo {
     for (const listener of healthListeners) listener(currentHealth());
   };
 
-  const run = (input: CommandInput, key: string | undefined, operator = ''): CommandResult => {
+  const run = (
+    input: CommandInput | InternalCommand,
+    key: string | undefined,
+    operator = '',
+  ): CommandResult => {
     requireLeader();
     if (nextFailure) {
       const failure = nextFailure;
       nextFailure = null;
       throw failure;
     }
-    const command = CommandSchema.parse(input);
+    const command = (isInternalCommand(input) ? InternalCommand : CommandSchema).parse(input);
     const text = JSON.stringify(command);
     const known = key === undefined ? undefined : answers.get(key);
     if (known) {
@@ -128,6 +141,8 @@ export function createSolo(): Solo {
       new Promise((resolve) => {
         resolve(run(command, options?.key, options?.operator));
       }),
+    library: { add: refuse, openContent: refuse, openThumbnail: refuse },
+    report: (command) => run(command, undefined),
     resultsByKeyPrefix: (prefix) =>
       new Map(
         [...answers].flatMap(([key, { answer }]) =>

@@ -100,6 +100,8 @@ const CASES: {
   oneWeight: [[job, { code: 'oneWeight', params: { spool: 'S-1' } }, null]],
   oneId: [[job, { code: 'oneId', params: { count: 10 } }, 'id']],
   notInQueue: [[job, { code: 'notInQueue', params: { job: 'J-1' } }, null]],
+  fileInUse: [[job, { code: 'fileInUse', params: { name: 'lid.gcode', job: 'J-1' } }, null]],
+  lastCopies: [[job, { code: 'lastCopies', params: { name: 'lid.gcode' } }, null]],
   notUndoable: [[job, { code: 'notUndoable', params: { activity: '7' } }, null]],
   changedSince: [[job, { code: 'changedSince', params: { kind: 'spool', id: 'S-1' } }, null]],
   inBatch: [[job, { code: 'inBatch', params: { at: 0, refusal: { code: 'unreadable', params: {} } } }, null]],

@@ -76,7 +76,10 @@ function phrase(context: FormatContext, activity: Activity): string {
   if (member !== null) return member;
   const formatter = Object.hasOwn(FORMATTERS, activity.action) ? FORMATTERS[activity.action] : undefined;
   const message = (formatter ?? changed)(context, activity);
-  return activity.note === '' ? message : t('activity.noted', { deed: message, note: activity.note });
+  // The note of a file activity is the file's name.
+  return activity.note === '' || find(activity, 'files')
+    ? message
+    : t('activity.noted', { deed: message, note: activity.note });
 }
 
 const find = ({ changes }: Activity, table: LoggedTable) => changes.find((change) => change.table === table);
@@ -90,7 +93,10 @@ const named = ({ printer }: FormatContext, activity: Activity, table: LoggedTabl
   table === 'printers' ? printer(idOf(activity, table)) : idOf(activity, table);
 
 const changes = ({ translator, printer }: FormatContext, activity: Activity) =>
-  formatChanges(translator, activity.changes, ({ table, id }) => (table === 'printers' ? printer(id) : id));
+  formatChanges(translator, activity.changes, ({ table, id }) => {
+    if (table === 'files') return activity.note;
+    return table === 'printers' ? printer(id) : id;
+  });
 
 /** Fallback for actions from a newer version. */
 const changed: ActionFormatter = (context, activity) =>
@@ -217,6 +223,14 @@ const job =
   ({ translator: { t } }, activity) =>
     t(`activity.deeds.${phrase(activity)}`, { id: idOf(activity, 'jobs') });
 
+const fileChange =
+  (verb: 'added' | 'edited' | 'deleted'): ActionFormatter =>
+  ({ translator }, activity) => {
+    const change = find(activity, 'files');
+    const message = translator.t(`activity.deeds.file.${verb}`, { name: activity.note });
+    return withDetail(translator, message, change?.before ? formatFieldChanges(translator, change) : '');
+  };
+
 type MemberActionKey = keyof typeof catalogue.deeds.member;
 const isMemberActionKey = (name: string): name is MemberActionKey =>
   Object.hasOwn(catalogue.deeds.member, name);
@@ -260,6 +274,9 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'job.finish': ended('finished'),
   'job.fail': ended('failed'),
   'job.cancel': ended('cancelled'),
+  'file.add': fileChange('added'),
+  'file.edit': fileChange('edited'),
+  'file.delete': fileChange('deleted'),
   'activity.undo': (context, activity) => {
     const { t } = context.translator;
     const { depth = 0 } = context;

@@ -10,7 +10,7 @@ import { startOfDay } from '../../lib/dates.ts';
 import { lastPrintOn } from '../../store/replica/printer-selectors.ts';
 
 /** Command type prefixes. `activity` means undos. */
-export const KINDS = ['job', 'printer', 'spool', 'filament', 'member', 'activity'] as const;
+export const KINDS = ['job', 'printer', 'spool', 'filament', 'file', 'member', 'activity'] as const;
 export type ActivityKind = (typeof KINDS)[number];
 export const TIMES = ['today', 'week'] as const;
 export type ActivityTime = (typeof TIMES)[number];

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../../shared/testing/depth.ts';
 import { apply } from '../../../shared/domain/apply.ts';
 import type { Change, Shop } from '../../../shared/domain/model.ts';
-import { type CommandInput, CommandSchema } from '../../../shared/domain/commands.ts';
+import { type Command, type CommandInput, CommandSchema } from '../../../shared/domain/commands.ts';
 import { ShopTables, Tables } from '../../../shared/domain/state/tables.ts';
 import { allRows } from '../../../shared/domain/testing/all-rows.ts';
 import { metaOf } from '../../../shared/domain/testing/meta.ts';
@@ -145,9 +145,9 @@ describe('under arbitrary delivery faults', () => {
     private subscribed = false;
     private readonly whole = new Tables();
     private readonly states: Shop[] = [new ShopTables()];
-    private readonly commands: Parameters<typeof apply>[1][];
+    private readonly commands: Command[];
 
-    constructor(commands: Iterable<Parameters<typeof apply>[1]>) {
+    constructor(commands: Iterable<Command>) {
       this.commands = [...commands];
     }
     get index() {

@@ -21,6 +21,8 @@ export function collectChanges(draft: Draft): readonly ActivityChange[] {
   for (const { table, id, before } of draft.touched()) {
     if (table === 'counters' || table === 'demands') continue;
     const after = draft.get(table, id) ?? (table === 'jobs' ? draft.getArchived(table, id) : undefined);
+    if (table === 'files' && after === undefined && before !== undefined)
+      changes.push({ after: null, before: withoutDerived(table, before), id, table });
     if (after === undefined) continue;
     if (before === undefined) changes.push({ after: withoutDerived(table, after), before: null, id, table });
     else changes.push(...diffRecord(table, id, before, after));

@@ -9,6 +9,7 @@ import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { ENTITIES } from '../entities.ts';
 import { editFilament, restoreFilament, retireFilament } from '../filaments/handlers.ts';
+import { editFile } from '../files/handlers.ts';
 import { editJob } from '../jobs/handlers.ts';
 import type { Activity, Job, Print, Printer } from '../model.ts';
 import { currentPlannedMg, setUsage, weighedMg } from '../spools/weighing.ts';
@@ -44,8 +45,10 @@ const Undo = z.object({
     }),
 });
 
-/** False for membership events, which change no records. */
-export const isUndoable = ({ changes }: Activity) => changes.length > 0;
+/** False for membership events, which change no records, and for adding or deleting a file, whose contents are not in the log. */
+export const isUndoable = ({ changes }: Activity) =>
+  changes.length > 0 &&
+  changes.every(({ table, before, after }) => table !== 'files' || (before !== null && after !== null));
 
 /** Whether `record` exists and still has the values that `change` gave it. */
 export const isUnchanged = (change: ActivityChange, record: object | undefined) =>
@@ -151,7 +154,7 @@ function revert(draft: Draft, activity: Id, change: ActivityChange, meta: Meta):
   // Retiring the printer would unload the spools that were loaded since.
   const hasSpools = table === 'printers' && draft.get(table, id)?.loaded.some((spool) => spool !== null);
   if (hasSpools && before === null) return refuse({ code: 'changedSince', params: { kind: 'printer', id } });
-  if (table !== 'jobs' && table !== 'prints') {
+  if (table !== 'jobs' && table !== 'prints' && table !== 'files') {
     const { retire, restore } = LIFECYCLE[table];
     if (removesRecord(change)) return retire.handle(draft, { id }, meta);
     if (before?.retired === false) {
@@ -181,6 +184,8 @@ function revertFields(
   switch (table) {
     case 'filaments':
       return runHandler(editFilament);
+    case 'files':
+      return runHandler(editFile);
     case 'printers': {
       const { state } = before as Partial<Printer>;
       // A later start has cleared the plate.

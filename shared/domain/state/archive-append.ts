@@ -1,7 +1,7 @@
 /** The archive appends that accompany a command: its activity, and old finished jobs. */
-import { collectChanges } from '../activity/activity.ts';
+import { type ActivityChange, collectChanges } from '../activity/activity.ts';
 import type { Meta } from '../results.ts';
-import type { SingleCommand } from '../commands.ts';
+import type { InternalCommand, SingleCommand } from '../commands.ts';
 import type { Draft } from './draft.ts';
 import { isFinished } from './indexes.ts';
 
@@ -11,7 +11,11 @@ export const RECENT_JOBS = 200;
 const MAX_ARCHIVED_PER_COMMAND = 4;
 
 /** Logs an accepted command, unless it changed nothing. */
-export function logActivity(draft: Draft, command: SingleCommand, { at, actor }: Meta): void {
+export function logActivity(
+  draft: Draft,
+  command: SingleCommand | InternalCommand,
+  { at, actor }: Meta,
+): void {
   const changes = collectChanges(draft);
   if (changes.length === 0) return;
   draft.appendToArchive({
@@ -22,12 +26,18 @@ export function logActivity(draft: Draft, command: SingleCommand, { at, actor }:
       at,
       changes,
       id: String(draft.archiveLength('activity') + 1),
-      note: command.type === 'spool.weigh' ? command.note : '',
+      note: command.type === 'spool.weigh' ? command.note : fileNameIn(draft, changes),
       operator: actor.operator,
       undoes: command.type === 'activity.undo' && typeof command.id === 'string' ? command.id : null,
       workstation: actor.workstation,
     },
   });
+}
+
+/** A file's id means nothing to a reader, so its activities carry the name that it had. Empty for other records. */
+function fileNameIn(draft: Draft, [change]: readonly ActivityChange[]): string {
+  if (change?.table !== 'files') return '';
+  return (draft.original('files', change.id) ?? draft.get('files', change.id))?.name ?? '';
 }
 
 /** Archives the oldest finished jobs along with their prints. */

@@ -1,5 +1,5 @@
 /** The uncommitted changes of one command or batch. Reads see earlier writes to the draft. */
-import { ENTITIES, type EntityTable } from '../entities.ts';
+import { ENTITIES, type EntityTable, type NumberedTable } from '../entities.ts';
 import { FreeGrams } from '../spools/free-grams.ts';
 import type {
   Archived,
@@ -228,7 +228,7 @@ export class Draft {
   }
 
   /** Generates the table's next unused id, such as `J-0042`. */
-  newId(table: EntityTable): Id {
+  newId(table: NumberedTable): Id {
     let next = this.get('counters', table)?.next ?? 1;
     let id = formatId(table, next);
     while (this.isTaken(table, id)) id = formatId(table, ++next);
@@ -255,6 +255,6 @@ export class Draft {
 const compareTables = (one: TableChanges, other: TableChanges) =>
   TABLES.indexOf(one.table) - TABLES.indexOf(other.table);
 
-function formatId(table: EntityTable, number: number): Id {
+function formatId(table: NumberedTable, number: number): Id {
   return `${ENTITIES[table].idPrefix}-${String(number).padStart(4, '0')}`;
 }

@@ -8,6 +8,7 @@ export class OverlayTables implements Shop {
   readonly printers;
   readonly jobs;
   readonly prints;
+  readonly files;
   readonly counters;
   readonly demands;
 
@@ -17,6 +18,7 @@ export class OverlayTables implements Shop {
     this.printers = new OverlayMap(base.printers);
     this.jobs = new OverlayMap(base.jobs);
     this.prints = new OverlayMap(base.prints);
+    this.files = new OverlayMap(base.files);
     this.counters = new OverlayMap(base.counters);
     this.demands = new OverlayMap(base.demands);
   }

@@ -12,6 +12,7 @@ import type {
   ArchiveAppend,
   Indexes,
   Job,
+  LibraryFile,
   Print,
   Printer,
   Shop,
@@ -31,6 +32,7 @@ export class ShopTables implements Shop {
   readonly printers = new Map<Id, Printer>();
   readonly jobs = new Map<Id, Job>();
   readonly prints = new Map<Id, Print>();
+  readonly files = new Map<Id, LibraryFile>();
   readonly counters = new Map<Id, Counter>();
   readonly demands = new Map<Id, Demand>();
 

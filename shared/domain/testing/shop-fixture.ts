@@ -1,6 +1,6 @@
 import type { CommandResult } from '../results.ts';
 import { apply } from '../apply.ts';
-import { type CommandInput, CommandSchema } from '../commands.ts';
+import { type CommandInput, CommandSchema, InternalCommand, isInternalCommand } from '../commands.ts';
 import { Tables } from '../state/tables.ts';
 import { metaOf } from './meta.ts';
 
@@ -16,8 +16,8 @@ export class ShopFixture extends Tables {
   }
 
   /** Runs a command and returns its result. */
-  try(input: CommandInput): CommandResult {
-    const command = CommandSchema.parse(input);
+  try(input: CommandInput | InternalCommand): CommandResult {
+    const command = (isInternalCommand(input) ? InternalCommand : CommandSchema).parse(input);
     const meta = metaOf(++this.#index);
     const { answer, changes, filings } = apply(this, command, { ...meta, at: meta.at + this.#elapsedMs });
     this.commit(changes, filings);
@@ -25,7 +25,7 @@ export class ShopFixture extends Tables {
   }
 
   /** Runs commands, throwing if one is refused. */
-  do(...inputs: readonly CommandInput[]): this {
+  do(...inputs: readonly (CommandInput | InternalCommand)[]): this {
     for (const input of inputs) {
       const answer = this.try(input);
       if (!answer.ok) throw new Error(`${input.type} was refused: ${JSON.stringify(answer.refusal)}`);
@@ -34,7 +34,7 @@ export class ShopFixture extends Tables {
   }
 
   /** Runs a command and returns its refusal, or `'accepted'`. */
-  refusal(input: CommandInput): unknown {
+  refusal(input: CommandInput | InternalCommand): unknown {
     const answer = this.try(input);
     return answer.ok ? 'accepted' : answer.refusal;
   }

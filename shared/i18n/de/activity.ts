@@ -17,6 +17,7 @@ export const activity: Translation<typeof english> = {
     printer: 'Drucker',
     spool: 'Spulen',
     filament: 'Filament',
+    file: 'Dateien',
     member: 'Arbeitsplätze',
     activity: 'Rückgängig gemacht',
   },
@@ -107,6 +108,11 @@ export const activity: Translation<typeof english> = {
     failed: 'Fehldruck von Auftrag {{id}} verbucht',
     failedOn: 'Fehldruck von Auftrag {{id}} auf {{printers}} verbucht',
     cancelled: 'Auftrag {{id}} abgebrochen',
+    file: {
+      added: 'Datei {{name}} hinzugefügt',
+      edited: 'Datei {{name}} bearbeitet',
+      deleted: 'Datei {{name}} gelöscht',
+    },
     tookBack: '„{{deed}}“ rückgängig gemacht',
     member: {
       join: 'Arbeitsplatz {{name}} mit einer Einladung hinzugefügt',
@@ -127,6 +133,7 @@ export const activity: Translation<typeof english> = {
   },
   used: '{{grams}} verbraucht',
   records: {
+    files: 'Datei {{id}}',
     filaments: 'Filament {{id}}',
     spools: 'Spule {{id}}',
     printers: 'Drucker {{id}}',

@@ -10,6 +10,7 @@ import { health } from './health.ts';
 import { imports } from './imports.ts';
 import { jobs } from './jobs.ts';
 import { kinds } from './kinds.ts';
+import { libraryErrors } from './library-errors.ts';
 import { onboarding } from './onboarding.ts';
 import { membership } from './membership.ts';
 import { mismatches } from './mismatches.ts';
@@ -34,6 +35,7 @@ export const de = {
   imports,
   jobs,
   kinds,
+  libraryErrors,
   onboarding,
   membership,
   mismatches,

@@ -8,6 +8,7 @@ export const kinds: Translation<typeof english> = {
     printer: 'Der Drucker',
     job: 'Der Auftrag',
     print: 'Der Druck',
+    file: 'Die Datei',
     activity: 'Der Eintrag',
   },
   a: {
@@ -16,6 +17,7 @@ export const kinds: Translation<typeof english> = {
     printer: 'einen Drucker',
     job: 'einen Auftrag',
     print: 'einen Druck',
+    file: 'eine Datei',
     activity: 'einen Eintrag',
   },
   no: {
@@ -24,6 +26,7 @@ export const kinds: Translation<typeof english> = {
     printer: 'keinen Drucker',
     job: 'keinen Auftrag',
     print: 'keinen Druck',
+    file: 'keine Datei',
     activity: 'keinen Eintrag',
   },
   another: { printer: 'einen anderen Drucker', spool: 'eine andere Spule' },

@@ -15,6 +15,7 @@ export const activity = {
     printer: 'Printers',
     spool: 'Spools',
     filament: 'Filament',
+    file: 'Files',
     member: 'Workstations',
     activity: 'Undone',
   },
@@ -109,6 +110,7 @@ export const activity = {
     failed: 'recorded a failed print of job {{id}}',
     failedOn: 'recorded a failed print of job {{id}} on {{printers}}',
     cancelled: 'cancelled job {{id}}',
+    file: { added: 'added file {{name}}', edited: 'edited file {{name}}', deleted: 'deleted file {{name}}' },
     tookBack: 'undid “{{deed}}”',
     /** Membership events. `name` is a workstation name or an invitation label. */
     member: {
@@ -131,6 +133,7 @@ export const activity = {
   used: '{{grams}} used',
   /** Labels for the list of changes. */
   records: {
+    files: 'file {{id}}',
     filaments: 'filament {{id}}',
     spools: 'spool {{id}}',
     printers: 'printer {{id}}',

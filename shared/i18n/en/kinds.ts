@@ -7,6 +7,7 @@ export const kinds = {
     printer: 'Printer',
     job: 'Job',
     print: 'Print',
+    file: 'File',
     activity: 'Entry',
   },
   /** After *there is*. */
@@ -16,6 +17,7 @@ export const kinds = {
     printer: 'a printer',
     job: 'a job',
     print: 'a print',
+    file: 'a file',
     activity: 'an entry',
   },
   /** After *there is*. */
@@ -25,6 +27,7 @@ export const kinds = {
     printer: 'no printer',
     job: 'no job',
     print: 'no print',
+    file: 'no file',
     activity: 'no entry',
   },
   /** As the object of a verb. */

@@ -115,5 +115,6 @@ export const STAGES = {
       (print) => !isRunning(print),
     ),
   ],
+  files: [byCreation],
   activity: [],
 } as const satisfies { readonly [K in KindName]: readonly Stage<Records[K]>[] };

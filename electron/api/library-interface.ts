@@ -1,0 +1,50 @@
+/** Access to the contents of library files. Their records are in the `files` table. */
+import type { Readable } from 'node:stream';
+import { formatLibraryError, type LibraryErrorCode } from '../../shared/contract/library.ts';
+import type { Thumbnail } from '../../shared/domain/files/schema.ts';
+import type { LibraryFile } from '../../shared/domain/model.ts';
+import { ENGLISH } from '../../shared/i18n/translator.ts';
+
+/** A file could not be added or read. Clients translate `code`; the message is in English. */
+export class LibraryError extends Error {
+  override readonly name = 'LibraryError';
+  readonly code: LibraryErrorCode;
+
+  constructor(code: LibraryErrorCode, options?: ErrorOptions) {
+    super(formatLibraryError(ENGLISH, code), options);
+    this.code = code;
+  }
+}
+
+export type AddOptions = Readonly<{
+  operator?: string;
+  tags?: readonly string[];
+  /** The expected size, if known. A file that cannot fit is then refused at once, and a shorter one is an error. */
+  sizeBytes?: number;
+}>;
+
+/** `created` is false if the library already had these contents. The file then keeps its name and tags. */
+export type AddedFile = Readonly<{ file: LibraryFile; created: boolean }>;
+
+export interface Library {
+  /**
+   * Stores, parses and registers a sliced file. Resolves once it is on disk here and, if one is reachable, on another
+   * workstation. To cancel, make `source` throw. Rejects with LibraryError, Unavailable or UnknownOutcome; retrying
+   * is always safe.
+   * @param name any folders in it are dropped
+   */
+  add(name: string, source: AsyncIterable<Uint8Array>, options?: AddOptions): Promise<AddedFile>;
+  /**
+   * Opens a file's verified contents, fetching them from another workstation if necessary. The caller must consume or
+   * destroy the stream. Rejects with LibraryError.
+   */
+  openContent(id: string): Promise<Readonly<{ file: LibraryFile; stream: Readable }>>;
+  /**
+   * Like `openContent`, for a plate's picture.
+   * @param plateIndex defaults to the first plate that has one
+   */
+  openThumbnail(
+    id: string,
+    plateIndex?: number,
+  ): Promise<Readonly<{ type: Thumbnail['type']; bytes: Uint8Array }>>;
+}

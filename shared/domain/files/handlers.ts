@@ -1,0 +1,97 @@
+/** Command handlers for library files, and for the record of which workstations hold them. */
+import { z } from 'zod';
+import { editSchema, newRecord } from '../fields.ts';
+import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
+import type { Job } from '../model.ts';
+import { Count } from '../quantities.ts';
+import type { Draft } from '../state/draft.ts';
+import { byId, type Id, Tags, unique } from '../text.ts';
+import { FileMetadata } from './metadata.ts';
+import { fileFields, FileName, Sha256, Thumbnails } from './schema.ts';
+
+/** Eviction never leaves fewer copies than this. */
+export const MIN_COPIES = 2;
+/** Maximum number of files in one `file.addHolder` or `file.removeHolder`. */
+export const MAX_HOLDER_FILES = 200;
+
+/** The library files that a job can be printed from. */
+export function fileIdsOf(
+  job: Job & Readonly<{ fileId?: Id | null; alternateFiles?: readonly Readonly<{ fileId: Id }>[] }>,
+): Id[] {
+  return [job, ...(job.alternateFiles ?? [])].flatMap(({ fileId }) => fileId ?? []);
+}
+
+export const editFile = command(editSchema(fileFields), (draft, { id, ...fields }) =>
+  edit(draft, 'files', id, fields),
+);
+
+/** Removes the record, after which each workstation deletes its copy. Finished jobs and prints keep the id. */
+export const deleteFile = command(ById, (draft, { id }) => {
+  const file = draft.get('files', id);
+  if (file === undefined) return notFound('files', id);
+  const [job] = [...draft.openJobs()]
+    .filter((open) => fileIdsOf(open).includes(id))
+    .map((open) => open.id)
+    .sort(byId);
+  if (job !== undefined) return refuse({ code: 'fileInUse', params: { name: file.name, job } });
+  draft.remove('files', id);
+  return accept(id);
+});
+
+/** A workstation's id. */
+const Holder = z.string().min(1).max(64);
+const Holdings = z.object({ holder: Holder, ids: z.array(Sha256).min(1).max(MAX_HOLDER_FILES) });
+
+const NewFile = z.object({
+  id: Sha256,
+  name: FileName,
+  tags: Tags.default([]),
+  sizeBytes: Count,
+  metadata: FileMetadata,
+  thumbnails: Thumbnails.default([]),
+  holder: Holder,
+});
+
+/** Registers contents that `holder` has on disk. A known file only gains the holder. */
+export const addFile = command(NewFile, (draft, { metadata, holder, ...file }, { at }) => {
+  if (!draft.isTaken('files', file.id))
+    draft.put('files', newRecord(fileFields, { ...file, ...metadata, createdAt: at }));
+  setHolder(draft, file.id, holder, true);
+  return accept(file.id);
+});
+
+export const addHolder = command(Holdings, (draft, { holder, ids }) => {
+  for (const id of ids) setHolder(draft, id, holder, true);
+  return accept(holder);
+});
+
+/** Records that copies are gone: they are damaged or missing, or their workstation has left the shop. */
+export const removeHolder = command(Holdings, (draft, { holder, ids }) => {
+  for (const id of ids) setHolder(draft, id, holder, false);
+  return accept(holder);
+});
+
+/**
+ * Allows `holder` to delete its copy if `MIN_COPIES` of `others` still hold one. Deciding this in the log keeps two
+ * workstations from each relying on the other's copy.
+ */
+export const evictFile = command(
+  z.object({ id: Sha256, holder: Holder, others: z.array(Holder).max(100) }),
+  (draft, { id, holder, others }) => {
+    const file = draft.get('files', id);
+    if (file === undefined) return notFound('files', id);
+    const remaining = file.holders.filter((other) => other !== holder && others.includes(other));
+    if (remaining.length < MIN_COPIES) return refuse({ code: 'lastCopies', params: { name: file.name } });
+    setHolder(draft, id, holder, false);
+    return accept(id);
+  },
+);
+
+/** Ignores a file that has been deleted. */
+function setHolder(draft: Draft, id: Id, holder: string, holds: boolean): void {
+  const holders = draft.get('files', id)?.holders;
+  if (holders === undefined) return;
+  edit(draft, 'files', id, {
+    holders: holds ? unique([...holders, holder]) : holders.filter((other) => other !== holder),
+  });
+}

@@ -1,0 +1,19 @@
+import type { Translation } from '../language.ts';
+import type { libraryErrors as english } from '../en/library-errors.ts';
+
+export const libraryErrors: Translation<typeof english> = {
+  badFileName: 'Der Dateiname muss 1 bis 255 Zeichen lang sein und darf keine Steuerzeichen enthalten.',
+  emptyFile: 'Die Datei ist leer.',
+  fileTooLarge: 'Die Datei ist größer als 2 GB.',
+  notSliced:
+    'Diese Datei ist noch nicht gesliced. Bitte slicen, den G-Code oder die Platte exportieren und diese Datei hinzufügen.',
+  unsupportedFile: 'Das ist keine Druckdatei. Möglich sind .gcode, .bgcode, .gcode.3mf und .ufp.',
+  damagedFile: 'Die Datei ist unvollständig oder beschädigt. Bitte erneut aus dem Slicer exportieren.',
+  unsafeArchive: 'Das Archiv wurde abgelehnt, weil es unsichere Pfade enthält oder entpackt zu groß wäre.',
+  diskFull: 'Auf diesem Arbeitsplatz ist nicht genug Speicherplatz für diese Datei frei.',
+  uploadInterrupted: 'Das Hochladen wurde unterbrochen. Bitte die Datei erneut hinzufügen.',
+  fileNotFound: 'Diese Datei ist nicht in der Bibliothek.',
+  noThumbnail: 'Diese Platte hat kein Vorschaubild.',
+  fileUnavailable:
+    'Kein Arbeitsplatz mit einer intakten Kopie dieser Datei ist erreichbar. Bitte einen einschalten oder die Datei erneut hinzufügen.',
+};

@@ -1,0 +1,16 @@
+/** Why a sliced file could not be added or read. */
+export const libraryErrors = {
+  badFileName: 'The file name must have 1 to 255 characters and no control characters.',
+  emptyFile: 'The file is empty.',
+  fileTooLarge: 'The file is larger than 2 GB.',
+  notSliced: 'This file has not been sliced. Slice it, export the G-code or sliced plate, and add that file.',
+  unsupportedFile: 'This is not a sliced file. Add a .gcode, .bgcode, .gcode.3mf or .ufp file.',
+  damagedFile: 'The file is incomplete or damaged. Export it from the slicer again.',
+  unsafeArchive: 'The archive was refused because it has unsafe paths or unpacks to an excessive size.',
+  diskFull: 'There is not enough disk space for this file on this workstation.',
+  uploadInterrupted: 'The upload was interrupted. Add the file again.',
+  fileNotFound: 'This file is not in the library.',
+  noThumbnail: 'This plate has no thumbnail.',
+  fileUnavailable:
+    'No workstation with an intact copy of this file can be reached. Turn one on, or add the file again.',
+} as const;
