@@ -13,7 +13,7 @@ const BASE = ['platform', 'logging', 'rate-limit'];
 /** The modules in electron/, and what else each may import from electron/. */
 const MODULES = {
   launch: [],
-  cli: ['transport/address', 'transport/types'],
+  cli: ['slicer', 'transport/address', 'transport/types'],
   desktop: ['api'],
   http: ['api', 'storage/files'],
   api: [],
@@ -21,12 +21,13 @@ const MODULES = {
   replica: ['raft', 'storage', 'transport', 'membership/roster', 'membership/control-messages'],
   membership: ['raft/types', 'transport', 'storage/files'],
   discovery: [],
+  slicer: [],
   transport: ['raft/types'],
   storage: ['raft/types'],
 };
 
 /** The modules that work with a shop's records. The others may import only the contract from shared/. */
-const USES_DOMAIN = ['cli', 'desktop', 'http', 'api', 'replica', 'membership'];
+const USES_DOMAIN = ['cli', 'slicer', 'desktop', 'http', 'api', 'replica', 'membership'];
 
 /** Files in build/ that are started by path instead of being imported. */
 const TOOL_ENTRY_POINTS = [

@@ -8,6 +8,17 @@ export const FILE_FORMATS = ['gcode', 'bgcode', '3mf', 'ufp'] as const;
 export const MAX_PLATES = 64;
 export const MAX_TOOLS = 32;
 
+/** Why a file cannot be read. `notSliced` is a model such as an STL. */
+export const SLICED_FILE_PROBLEMS = [
+  'empty',
+  'notSliced',
+  'unknownFormat',
+  'truncated',
+  'damaged',
+  'unsafeArchive',
+] as const;
+export type SlicedFileProblem = (typeof SLICED_FILE_PROBLEMS)[number];
+
 /** A filament that a plate uses. */
 export const PlateFilament = z.strictObject({
   /** The slicer's extruder or filament number, counted from 0 as in G-code's `T0`. */
@@ -16,6 +27,8 @@ export const PlateFilament = z.strictObject({
   colourHex: Hex.nullable(),
   weightMg: PositiveMg.nullable(),
   lengthMm: z.number().nonnegative().nullable(),
+  /** Present if the volume is known but the weight is not. See `weightOf`. */
+  volumeMm3: z.number().positive().optional(),
 });
 export type PlateFilament = z.output<typeof PlateFilament>;
 
