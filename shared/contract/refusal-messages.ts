@@ -58,6 +58,9 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   tooManySpoolChanges: ({ t, number }, { job, changes }) =>
     t('refusals.tooManySpoolChanges', { job, changes: number(changes) }),
   noMaterial: ({ t }) => t('refusals.noMaterial'),
+  noWeight: ({ t }) => t('refusals.noWeight'),
+  materialsConflict: ({ t }, { field }) => t('refusals.materialsConflict', { field }),
+  noSuchTool: ({ t }, { job, tool }) => t('refusals.noSuchTool', { job, tool }),
   slotTaken: ({ t }, { printer, slot, spool }) => t('refusals.slotTaken', { printer, slot, spool }),
   noSuchSlot: ({ t }, { printer, slots }) => t('refusals.noSuchSlot', { printer, count: slots }),
   printing: ({ t }, { kind, id }) => t('refusals.printing', { the: t(`kinds.the.${kind}`), id }),

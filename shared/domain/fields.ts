@@ -14,9 +14,6 @@ type Options = Readonly<{
   csv?: readonly [header: string, ...aliases: string[]];
   /** Shown in the OpenAPI document. */
   description?: string;
-}>;
-
-type InputOptions = Readonly<{
   /** Jobs only: the earliest stage in which `job.edit` refuses to change the field. Omit it to always allow edits. */
   lockedWhen?: 'printing' | 'finished' | 'archived';
 }>;
@@ -29,7 +26,6 @@ type ManagedOptions = Readonly<{
 }>;
 
 export type Field<S extends z.ZodType = z.ZodType> = Options &
-  InputOptions &
   ManagedOptions &
   Readonly<{ schema: S; isInput: boolean }>;
 type InputField<S extends z.ZodType = z.ZodType> = Field<S> & Readonly<{ isInput: true }>;
@@ -38,7 +34,7 @@ type InputField<S extends z.ZodType = z.ZodType> = Field<S> & Readonly<{ isInput
 export type FieldMap = Readonly<Record<string, Field>>;
 
 /** A field that users set through the create and edit commands. It is required unless the schema has a default. */
-export function input<S extends z.ZodType>(schema: S, options: Options & InputOptions = {}): InputField<S> {
+export function input<S extends z.ZodType>(schema: S, options: Options = {}): InputField<S> {
   return { ...options, schema, isInput: true };
 }
 

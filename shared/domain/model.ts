@@ -8,7 +8,7 @@ import type { Id } from './text.ts';
 export { type Change, type Counter, type Demand, type Entities, type TableName, TABLES } from './entities.ts';
 export { type Filament, type Material, MATERIALS } from './filaments/schema.ts';
 export type { LibraryFile } from './files/schema.ts';
-export { type Job, JOB_STATUSES, type JobStatus } from './jobs/schema.ts';
+export { type Job, JOB_STATUSES, type JobMaterial, type JobStatus } from './jobs/schema.ts';
 export { type Printer, PRINTER_STATES, type PrinterState } from './printers/schema.ts';
 export type { Print } from './prints/schema.ts';
 export type { Spool } from './spools/schema.ts';

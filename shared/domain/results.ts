@@ -45,6 +45,10 @@ export type Refusal =
   | RefusalOf<'tooManySpoolChanges', { job: Id; changes: number }>
   /** A job must specify a spool or a material. */
   | RefusalOf<'noMaterial', Readonly<Record<string, never>>>
+  | RefusalOf<'noWeight', Readonly<Record<string, never>>>
+  /** A single-material field contradicts the list of materials. */
+  | RefusalOf<'materialsConflict', { field: string }>
+  | RefusalOf<'noSuchTool', { job: Id; tool: number }>
   | RefusalOf<'slotTaken', { printer: Id; slot: number; spool: Id }>
   | RefusalOf<'noSuchSlot', { printer: Id; slots: number }>
   | RefusalOf<'printing', { kind: 'printer' | 'spool'; id: Id }>

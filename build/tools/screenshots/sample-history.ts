@@ -70,7 +70,7 @@ export function sampleHistory(): readonly Event[] {
   const timed = sampleShop().map((command, n): Readonly<{ hour: number; command: CommandInput }> => {
     if (command.type === 'job.create') {
       const { id = '', printer, weightMg } = command;
-      const estimateSeconds = estimateOf(weightMg);
+      const estimateSeconds = estimateOf(weightMg ?? 0);
       estimates.set(id, estimateSeconds / 3600);
       const start = STARTED[id] ?? nextOpenHour(free.get(printer ?? '') ?? 0);
       started.set(id, start);

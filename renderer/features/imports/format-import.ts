@@ -181,7 +181,7 @@ function describeNewRecord({ t, number, grams }: Translator, command: SingleInpu
       return joinDetails(joined(maker, material, colour), amount, location);
     }
     case 'job.create':
-      return joinDetails(command.file, `${number(command.copies ?? 1)} × ${grams(command.weightMg)}`);
+      return joinDetails(command.file, `${number(command.copies ?? 1)} × ${grams(command.weightMg ?? 0)}`);
     default:
       return '';
   }

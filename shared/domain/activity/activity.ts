@@ -1,4 +1,5 @@
 /** Computes the before and after values that the activity log records for display and undo. */
+import { canonical } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { ENTITIES, type EntityTable } from '../entities.ts';
 import type { FieldMap } from '../fields.ts';
@@ -60,10 +61,10 @@ export function diffRecord(
   return differs ? [{ after: newValues, before: oldValues, id, table }] : [];
 }
 
-/** Compares two field values, which may be scalars or lists. */
+/** Compares two field values, which may be scalars or lists. Key order is ignored, since snapshots change it. */
 export function isSameValue(a: unknown, b: unknown): boolean {
   if (a === b) return true;
-  return Array.isArray(a) && Array.isArray(b) && JSON.stringify(a) === JSON.stringify(b);
+  return Array.isArray(a) && Array.isArray(b) && canonical(a) === canonical(b);
 }
 
 export const getField = (entity: object, name: string): unknown => (entity as Fields)[name];

@@ -8,9 +8,10 @@ import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { createSchema, editSchema, fieldNames, type InputsOf, inputsOf, newRecord } from '../fields.ts';
 import { jobFields } from './schema.ts';
-import type { Job, JobStatus } from '../model.ts';
+import type { Job, JobStatus, Spool } from '../model.ts';
 import { isSameSource, adjustReservation, reservationMg, tryReserve, waitingCopies } from './reservations.ts';
-import { Copies } from '../quantities.ts';
+import { type MaterialFields, MaterialsInput, resolveMaterials, withMaterials } from './materials.ts';
+import { Copies, PositiveMg } from '../quantities.ts';
 import { accept, ById, command, duplicateId, edit, notFound, refuse, retired } from '../handler.ts';
 import { isSameValue } from '../activity/activity.ts';
 import { Id } from '../text.ts';
@@ -20,11 +21,18 @@ const FIRST_RANK = 2 ** 42;
 /** Gives each job in a batch its own rank. Must exceed `MAX_BATCH`. */
 const RANKS_PER_ENTRY = 1_024;
 
-type JobInputs = InputsOf<typeof jobFields>;
+type JobInputs = InputsOf<typeof jobFields> & MaterialFields;
 
-export const createJob = command(createSchema(jobFields), (draft, { id, ...inputs }, meta) => {
+const NewJob = createSchema(jobFields).extend({
+  weightMg: PositiveMg.optional(),
+  materials: MaterialsInput.optional(),
+});
+
+export const createJob = command(NewJob, (draft, { id, ...inputs }, meta) => {
   if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
-  return addJob(draft, id, inputs, meta);
+  const materials = resolveMaterials(inputs);
+  if ('code' in materials) return refuse(materials);
+  return addJob(draft, id, { ...inputs, ...materials }, meta);
 });
 
 function addJob(
@@ -82,20 +90,18 @@ export const repeatJob = command(
     const job = draft.get('jobs', old) ?? draft.getArchived('jobs', old);
     if (job === undefined) return notFound('jobs', old);
     const inputs = { ...job, copies: copies ?? job.copies, dueAt: null };
-    const spool = job.spool === null ? undefined : draft.get('spools', job.spool);
-    const filament = spool && draft.get('filaments', spool.filament);
-    const hasEnough =
-      spool && !spool.retired && spool.remainingMg - spool.reservedMg >= inputs.copies * job.weightMg;
-    const fromSpool =
-      filament === undefined || hasEnough
-        ? {}
-        : { spool: null, material: filament.material, colour: filament.colour };
+    const materials = unassignSpools(
+      draft,
+      job,
+      (spool, mg) => spool.retired || spool.remainingMg - spool.reservedMg < inputs.copies * mg,
+    );
     const printer = job.printer === null ? undefined : draft.get('printers', job.printer);
     return addJob(
       draft,
       id,
       {
-        ...inputsOf(jobFields, { ...inputs, ...fromSpool }),
+        ...inputsOf(jobFields, inputs),
+        ...materials,
         printer: printer && !printer.retired ? printer.id : null,
       },
       meta,
@@ -103,13 +109,44 @@ export const repeatJob = command(
   },
 );
 
+/**
+ * Returns the job's materials, with each unusable assigned spool replaced by its material and colour.
+ * @param isUnusable receives the spool and what one copy needs from it
+ */
+export function unassignSpools(
+  draft: Draft,
+  { materials }: Job,
+  isUnusable: (spool: Spool, mg: number) => boolean,
+): MaterialFields {
+  return withMaterials(
+    materials.map((entry) => {
+      const spool = entry.spool === null ? undefined : draft.get('spools', entry.spool);
+      const filament = spool && draft.get('filaments', spool.filament);
+      if (!spool || !filament || !isUnusable(spool, entry.weightMg)) return entry;
+      return {
+        ...entry,
+        spool: null,
+        material: filament.material,
+        colour: filament.colour,
+        colourRequired: true,
+      };
+    }),
+  );
+}
+
 /** The fields that an edit would change. */
 const changedFields = (fields: Partial<Job>, job: Job) =>
   fieldNames(jobFields).filter((name) => fields[name] !== undefined && !isSameValue(fields[name], job[name]));
 
-export const editJob = command(editSchema(jobFields), (draft, { id, ...fields }, meta) => {
-  const job = draft.get('jobs', id);
-  if (job === undefined) return editArchivedJob(draft, id, fields);
+const JobEdit = editSchema(jobFields).extend({ materials: MaterialsInput.optional() });
+
+export const editJob = command(JobEdit, (draft, { id, ...body }, meta) => {
+  const job = draft.get('jobs', id) ?? draft.getArchived('jobs', id);
+  if (job === undefined) return notFound('jobs', id);
+  const materials = resolveMaterials(body, job);
+  if ('code' in materials) return refuse(materials);
+  const fields = { ...body, ...materials };
+  if (draft.get('jobs', id) === undefined) return editArchivedJob(draft, job, fields);
   const changed = changedFields(fields, job);
   const requirement = changed.find((name) => jobFields[name].lockedWhen === 'printing');
   const needsOpenJob =
@@ -155,9 +192,8 @@ function replaceJob(draft: Draft, job: Job, edited: Job, { at }: Meta): CommandR
 }
 
 /** Only descriptive fields of an archived job can be edited. */
-function editArchivedJob(draft: Draft, id: Id, fields: Partial<Job>): CommandResult {
-  const job = draft.getArchived('jobs', id);
-  if (job === undefined) return notFound('jobs', id);
+function editArchivedJob(draft: Draft, job: Job, fields: Partial<Job>): CommandResult {
+  const { id } = job;
   const changed = changedFields(fields, job);
   if (changed.some((name) => jobFields[name].lockedWhen !== undefined))
     return refuse({ code: 'over', params: { job: id } });

@@ -123,3 +123,6 @@ export function checkSpoolAvailable(draft: Draft, id: Id, requiredMg: number): C
 export function insufficient(spool: Id, availableMg: number, requiredMg: number): CommandResult {
   return refuse({ code: 'insufficientFilament', params: { spool, availableMg, requiredMg } });
 }
+
+export const reserveWaiting = (draft: Draft, job: Job) => adjustReservation(draft, job, reservationMg(job));
+export const releaseWaiting = (draft: Draft, job: Job) => adjustReservation(draft, job, -reservationMg(job));

@@ -30,6 +30,17 @@ const AlternateFile = z.strictObject({
 });
 export type AlternateFile = Readonly<z.output<typeof AlternateFile>>;
 
+/** One filament that a job needs. It names a material, a spool or both. */
+const JobMaterial = z.strictObject({
+  tool: Count.meta({ description: "The slicer's extruder or filament number, counted from 0." }),
+  material: z.string().nullable(),
+  colour: z.string().nullable().meta({ description: 'A name or #rrggbb.' }),
+  colourRequired: z.boolean().meta({ description: 'If false, the colour is only a preference.' }),
+  weightMg: Count.meta({ description: 'Needed for one copy.' }),
+  spool: z.string().nullable().meta({ description: 'The assigned spool. Null accepts any that matches.' }),
+});
+export type JobMaterial = Readonly<z.output<typeof JobMaterial>>;
+
 export const jobFields = {
   id: managed(z.string(), { csv: ['ID', 'job', 'job id', 'job_id'] }),
   file: input(requiredLine(1024), { csv: ['File', 'filepath', 'path', 'file name'] }),
@@ -61,6 +72,12 @@ export const jobFields = {
   colour: input(requiredLine(80).nullable().default(null), {
     lockedWhen: 'printing',
     csv: ['Colour', 'color'],
+  }),
+  /** Commands set this through `resolveMaterials`, which keeps the summary fields in step. */
+  materials: managed(z.array(JobMaterial).default([]), {
+    description:
+      'In tool order. `weightMg` is their total; `material`, `colour` and `spool` repeat the first.',
+    lockedWhen: 'printing',
   }),
   nozzleUm: input(Nozzle.nullable().default(null), {
     unit: 'um',

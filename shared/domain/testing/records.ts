@@ -1,5 +1,6 @@
 import { ENTITIES, type Entities, type EntityTable } from '../entities.ts';
 import { type FieldMap, newRecord, type NewRecord } from '../fields.ts';
+import { withMaterials } from '../jobs/materials.ts';
 import type { Job } from '../jobs/schema.ts';
 
 type Given<T extends EntityTable> = Omit<NewRecord<(typeof ENTITIES)[T]['fields']>, 'rank'> &
@@ -7,11 +8,20 @@ type Given<T extends EntityTable> = Omit<NewRecord<(typeof ENTITIES)[T]['fields'
 
 /** Builds a record for a test. A job's counters default to match its status, and its rank to its creation time. */
 export function makeRecord<T extends EntityTable>(table: T, given: Given<T>): Entities[T] {
-  const { id, status, createdAt = 0 } = given as Partial<Job>;
-  const jobDefaults = {
+  const {
+    id,
+    status,
+    createdAt = 0,
+    weightMg = 0,
+    material = null,
+    colour = null,
+    spool = null,
+  } = given as Partial<Job>;
+  const jobDefaults: object = {
     done: status === 'Done' ? 1 : 0,
     running: status === 'Running' ? 1 : 0,
     rank: createdAt,
+    ...(table === 'jobs' && withMaterials([{ weightMg, material, colour, colourRequired: true, spool }])),
   };
   return newRecord<FieldMap>(ENTITIES[table].fields, {
     name: id,

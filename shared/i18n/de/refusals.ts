@@ -26,6 +26,10 @@ export const refusals: Translation<typeof english> = {
   tooManySpoolChanges:
     'In diesem Druck von {{job}} wurde die Spule {{changes}}-mal gewechselt: mehr lässt sich nicht eintragen. Die Spulen bitte danach wiegen.',
   noMaterial: 'Bitte angeben, für welche Spule oder welches Material der Auftrag ist.',
+  noWeight: 'Das Filamentgewicht für den Auftrag fehlt.',
+  materialsConflict:
+    'Das Feld „{{field}}“ passt nicht zur Materialliste. Bitte stattdessen die Liste ändern.',
+  noSuchTool: '{{job}} hat kein Material für Werkzeug {{tool}}.',
   slotTaken: 'In Platz {{slot}} von {{printer}} steckt {{spool}}: erst herausnehmen.',
   noSuchSlot_one: '{{printer}} hat einen Spulenplatz.',
   noSuchSlot_other: '{{printer}} hat {{count}} Spulenplätze.',

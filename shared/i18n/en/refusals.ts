@@ -23,6 +23,9 @@ export const refusals = {
   tooManySpoolChanges:
     'This print of {{job}} has reached the limit of {{changes}} spool changes. Weigh the spools when it ends.',
   noMaterial: 'Choose a spool or a material for the job.',
+  noWeight: 'Enter the weight of filament that the job needs.',
+  materialsConflict: 'The field "{{field}}" does not match the list of materials. Change the list instead.',
+  noSuchTool: '{{job}} has no material for tool {{tool}}.',
   slotTaken: 'Slot {{slot}} of {{printer}} already holds {{spool}}. Unload it first.',
   noSuchSlot_one: '{{printer}} has one slot.',
   noSuchSlot_other: '{{printer}} has {{count}} slots.',

@@ -10,12 +10,14 @@ export function refusedField(refusal: Refusal): string | null {
     case 'notFound':
       return refusal.params.kind;
     case 'insufficientFilament':
+    case 'noWeight':
     case 'insufficientStock':
       return 'weightMg';
     case 'noMaterial':
       return 'material';
     case 'tooFewCopies':
       return 'copies';
+    case 'materialsConflict':
     case 'running':
       return refusal.params.field;
     case 'slotTaken':
