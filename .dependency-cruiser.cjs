@@ -101,7 +101,7 @@ const rules = [
   layer('shared/contract', ['shared/domain', 'shared/i18n']),
   layer('shared/transfer', ['shared']),
   pure('shared/domain', ['zod']),
-  pure('shared/i18n', ['i18next']),
+  pure('shared/i18n', ['i18next', '@internationalized/date']),
   pure('shared/contract', ['zod']),
   pure('shared/transfer', ['zod', 'csv-parse', 'csv-stringify']),
 

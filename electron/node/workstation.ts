@@ -4,6 +4,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import type { HealthWarning, Health } from '../../shared/contract/health.ts';
+import { systemTimeZone } from '../../shared/i18n/zoned-time.ts';
 import { computeHealth } from './health.ts';
 import { createTlsTransport } from '../transport/tls-transport.ts';
 import type { Address } from '../transport/types.ts';
@@ -159,6 +160,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     restored,
     fallbackConfiguration: initialConfiguration(bootstrap),
     transport,
+    timeZone: systemTimeZone,
     metrics: options.metrics,
     on: {
       changes: (batch) => {

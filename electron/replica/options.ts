@@ -67,6 +67,8 @@ export type ReplicaOptions = Readonly<{
   transport: Transport<WireMessage>;
   timing?: Timing;
   clock?: Clock;
+  /** Returns this computer's time zone. A new shop adopts that of its first leader. */
+  timeZone?: () => string;
   random?: () => number;
   /** Defaults to no metrics. */
   metrics?: ReplicaMetrics;

@@ -302,9 +302,13 @@ export class Replica {
     if (this.#components.state.isBehind) return this.#components.proposals.notProposed(ref);
     const { machine } = this.#components.state;
     const { at, age } = this.#timestamper.next(machine.age);
+    const timeZone = machine.shop.settings.size === 0 ? this.#options.timeZone?.() : undefined;
     const payloads = bodies.map((body) => ({
       kind: 'command' as const,
-      data: encodeEnvelope({ at, age, body }, machine.version),
+      data: encodeEnvelope(
+        { at, age, body: body.type === 'open' ? { ...body, timeZone } : body },
+        machine.version,
+      ),
     }));
     this.#components.driver.input({ type: 'propose', ref, payloads, submitters });
   }

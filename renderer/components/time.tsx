@@ -1,6 +1,7 @@
 import { useSyncExternalStore } from 'react';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { createClock } from '../lib/clock.ts';
+import { useShopTimeZone } from '../store/replica/time-zone.ts';
 
 const now = createClock();
 
@@ -15,6 +16,17 @@ export function Timestamp({ at }: Readonly<{ at: number }>) {
   return (
     <time dateTime={new Date(at).toISOString()} title={exactMoment(at)}>
       {moment(at, useNow())}
+    </time>
+  );
+}
+
+/** Shows a due date in the shop's time zone. */
+export function Deadline({ at }: Readonly<{ at: number }>) {
+  const { deadline } = useTranslator();
+  const timeZone = useShopTimeZone();
+  return (
+    <time dateTime={new Date(at).toISOString()} title={`${deadline(at, timeZone)} (${timeZone})`}>
+      {deadline(at, timeZone, useNow())}
     </time>
   );
 }

@@ -4,6 +4,7 @@ import { fields as catalogue } from '../../shared/i18n/en/fields.ts';
 import { forms } from '../../shared/i18n/en/forms.ts';
 import type { Translator } from '../../shared/i18n/translator.ts';
 import { formatPriority } from './format-job.ts';
+import { shopTimeZone } from '../store/replica/time-zone.ts';
 
 /** Ordering and derived fields, which are of no interest to users. */
 const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
@@ -60,6 +61,7 @@ function formatNumber({ t, ...translator }: Translator, field: string, value: nu
   if (field.endsWith('Mm')) return t('fields.mm', { numbers: translator.number(value) });
   if (field.endsWith('Cents')) return translator.money(value);
   if (field.endsWith('Seconds')) return translator.duration(value * 1_000);
+  if (field === 'dueAt') return translator.deadline(value, shopTimeZone());
   if (field.endsWith('At')) return translator.dateAndTime(value);
   return field.endsWith('C')
     ? t('fields.celsius', { number: translator.number(value) })

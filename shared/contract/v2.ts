@@ -17,6 +17,8 @@ export const Job = z.object(SHAPES.jobs).meta({ id: 'Job' });
 export const Print = z.object(SHAPES.prints).meta({ id: 'Print' });
 export const LibraryFile = z.object(SHAPES.files).meta({ id: 'File' });
 
+export const Settings = z.object(SHAPES.settings);
+
 const fields = z.record(text, z.unknown()).nullable();
 export const Activity = z
   .object({

@@ -435,7 +435,7 @@ describe('undo', () => {
       { examples, numRuns: examples.length + 600 },
     );
     const all = Object.keys(Commands);
-    expect(all.filter((type) => !undone.has(type))).toEqual([]);
+    expect(all.filter((type) => !undone.has(type) && type !== 'settings.edit')).toEqual([]);
   });
 });
 

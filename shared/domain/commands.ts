@@ -23,6 +23,7 @@ import {
 } from './spools/handlers.ts';
 import { addFile, addHolder, deleteFile, editFile, evictFile, removeHolder } from './files/handlers.ts';
 import { undoActivity } from './activity/undo.ts';
+import { editSettings } from './settings/handlers.ts';
 
 export { MAX_MG } from './quantities.ts';
 
@@ -57,6 +58,7 @@ export const COMMANDS = {
   'file.edit': editFile,
   'file.delete': deleteFile,
   'activity.undo': undoActivity,
+  'settings.edit': editSettings,
 } as const;
 
 export type CommandType = keyof typeof COMMANDS;

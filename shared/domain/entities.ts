@@ -12,6 +12,7 @@ import { printFields } from './prints/schema.ts';
 import { Count } from './quantities.ts';
 import { spoolFields } from './spools/schema.ts';
 import type { Id } from './text.ts';
+import { settingsFields } from './settings/schema.ts';
 
 /** The entities that users see, by table. `kind` names one in refusals; `idPrefix` starts generated ids (`J-0042`). */
 export const ENTITIES = {
@@ -41,8 +42,13 @@ const demandFields = {
 /** The amount of a material, or of one colour of it, reserved for jobs that are not assigned to a spool. */
 export type Demand = RecordOf<typeof demandFields>;
 
-/** Adds the internal tables, which do not appear in exports, the REST API or the activity log. */
-const ALL_TABLES = { ...ENTITIES, counters: { fields: counterFields }, demands: { fields: demandFields } };
+/** Adds the tables that are neither REST collections nor part of the activity log. */
+const ALL_TABLES = {
+  ...ENTITIES,
+  settings: { fields: settingsFields },
+  counters: { fields: counterFields },
+  demands: { fields: demandFields },
+};
 
 export type TableName = keyof typeof ALL_TABLES;
 export const TABLES = Object.keys(ALL_TABLES) as readonly TableName[];

@@ -10,6 +10,8 @@ export type Unit = 'mg' | 'um' | 'mgPerCm3' | 'cents' | 'seconds' | 'epochMs';
 
 type Options = Readonly<{
   unit?: Unit;
+  /** For `epochMs`: a date without a time means the end of that day in the shop's time zone. */
+  deadline?: true;
   /** The CSV header, then other headers accepted on import, in lower case. Columns follow the order of the fields. */
   csv?: readonly [header: string, ...aliases: string[]];
   /** Shown in the OpenAPI document. */

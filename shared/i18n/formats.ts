@@ -1,5 +1,6 @@
 /** Locale-aware formatters for amounts, times and lists. */
 import type { TFunction } from 'i18next';
+import { dayOf, isDayEdge, knownZone } from './zoned-time.ts';
 
 export type Formats = Readonly<{
   /** Up to three decimal places. */
@@ -21,6 +22,11 @@ export type Formats = Readonly<{
    * milliseconds.
    */
   timestamp: (at: number, now: number) => string;
+  /**
+   * A due date in the shop's time zone, without a time if it is the end of a day.
+   * @param now shortens the text like `timestamp`
+   */
+  deadline: (at: number, timeZone: string, now?: number) => string;
   /** `16:27`. */
   timeOfDay: (at: number) => string;
   /** Date and time, to the minute: `28 Nov 2026, 16:27`. */
@@ -57,6 +63,7 @@ export function createFormats(locale: string, t: TFunction, isolate: (name: stri
   const day = dates({ dateStyle: 'medium' });
   const full = dates({ dateStyle: 'medium', timeStyle: 'short' });
   const exactly = dates({ dateStyle: 'full', timeStyle: 'medium' });
+  const deadlines = new Map<string, Intl.DateTimeFormat>();
   // No Oxford comma in any English locale.
   const listLocale = locale.startsWith('en') ? 'en-GB' : locale;
   const lists = (type: Intl.ListFormatType) => lazy(() => new Intl.ListFormat(listLocale, { type }));
@@ -76,12 +83,32 @@ export function createFormats(locale: string, t: TFunction, isolate: (name: stri
       const sameDay = new Date(at).toDateString() === new Date(now).toDateString();
       return (sameDay ? time : Math.abs(at - now) < IMPLICIT_YEAR_MS ? date : full)().format(at);
     },
+    deadline(at, timeZone, now) {
+      const options = deadlineOptions(at, timeZone, now);
+      const key = JSON.stringify(options);
+      const format = deadlines.get(key) ?? new Intl.DateTimeFormat(locale, options);
+      deadlines.set(key, format);
+      return format.format(at);
+    },
     timeOfDay: (at) => time().format(at),
     dateAndTime: (at) => full().format(at),
     day: (at) => day().format(at),
     fullTimestamp: (at) => exactly().format(at),
     andList: (names) => and().format(names.map(isolate)),
     orList: (names) => or().format(names.map(isolate)),
+  };
+}
+
+function deadlineOptions(at: number, zone: string, now: number | undefined): Intl.DateTimeFormatOptions {
+  const timeZone = knownZone(zone);
+  const hasTime = !isDayEdge(at, timeZone, 'end');
+  if (now === undefined || Math.abs(at - now) >= IMPLICIT_YEAR_MS)
+    return { timeZone, dateStyle: 'medium', ...(hasTime && { timeStyle: 'short' }) };
+  const hasDay = !hasTime || dayOf(at, timeZone) !== dayOf(now, timeZone);
+  return {
+    timeZone,
+    ...(hasDay && { day: 'numeric', month: 'short' }),
+    ...(hasTime && { hour: '2-digit', minute: '2-digit' }),
   };
 }
 

@@ -63,7 +63,7 @@ export class DryRun {
     // A dry run's activity is never read, and keeping it would add considerable GC pressure.
     const appends = filings.filter(({ archive }) => archive !== 'activity');
     this.shop.commit(changes, appends);
-    this.#record(pinId ? { ...parsed.data, id: answer.id } : parsed.data);
+    this.#record(pinId ? ({ ...parsed.data, id: answer.id } as SingleCommand) : parsed.data);
     return { ok: true, id: answer.id };
   }
 

@@ -88,6 +88,7 @@ const STEPS: readonly (Step | CommandStep | StockStep)[] = [
     summary: 'Add a filament with a custom ID.',
     command: { type: 'filament.create', id: 'clear-pc', maker: 'Polymaker', material: 'PC', colour: 'Clear' },
   },
+  { summary: "Set the shop's time zone.", type: 'settings.edit', body: { timeZone: 'Europe/Prague' } },
   step('filament.retire', 'clear-pc', {}, 'Retire the filament.'),
   step('filament.restore', 'clear-pc', {}, 'Restore the filament.'),
   {

@@ -1,6 +1,7 @@
 /** The read routes: a list and a lookup for each collection, the queue and the stock. */
 import { z } from 'zod';
-import { type KindName, pageSchema, RECORDS } from '../../../shared/contract/v2.ts';
+import { type KindName, pageSchema, RECORDS, Settings } from '../../../shared/contract/v2.ts';
+import { settingsOf } from '../../../shared/domain/settings/schema.ts';
 import type { State } from '../../../shared/domain/model.ts';
 import type { FastifyReply } from 'fastify';
 import type { Workstation } from '../../api/workstation-interface.ts';
@@ -75,6 +76,18 @@ export function registerReads(app: ZodApp, workstation: Workstation): void {
       },
     });
   }
+
+  app.get('/api/v2/settings', {
+    schema: {
+      summary: 'Get the settings that all workstations share.',
+      querystring: ReadQuery,
+      response: { 200: Settings, ...problems() },
+    },
+    handler: async ({ query }) => {
+      await awaitConsistency(workstation, query.consistency);
+      return settingsOf(workstation.shop);
+    },
+  });
 
   app.get('/api/v2/queue', {
     schema: {

@@ -6,7 +6,7 @@
 import type { FastifyReply, preValidationHookHandler } from 'fastify';
 import { z } from 'zod';
 import { isJsonObject } from '../../../shared/contract/json-object.ts';
-import { type KindName, RECORDS, writeResponseSchema } from '../../../shared/contract/v2.ts';
+import { type KindName, RECORDS, Settings, writeResponseSchema } from '../../../shared/contract/v2.ts';
 import type { CommandResult } from '../../../shared/domain/results.ts';
 import {
   Commands,
@@ -15,6 +15,8 @@ import {
   type CommandType,
 } from '../../../shared/domain/commands.ts';
 import type { State } from '../../../shared/domain/model.ts';
+import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+import { isTimeZone } from '../../../shared/i18n/zoned-time.ts';
 import { truncateCommand } from '../../api/clients/truncate-command.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { invalidRequest, type ZodApp } from '../plugins/validation.ts';
@@ -34,12 +36,13 @@ const CREATES: ReadonlySet<CommandType> = new Set<CommandType>([
 const idField = (type: CommandType) => (type === 'job.repeat' ? 'job' : 'id');
 
 /** Returns the collection that a command acts on. */
-export function kindOf(type: CommandType): KindName {
+export function kindOf(type: Exclude<CommandType, 'settings.edit'>): KindName {
   // Every type is `kind.verb`.
   return PATH_OF[type.slice(0, type.indexOf('.')) as keyof typeof PATH_OF];
 }
 
 export function routeFor(type: CommandType): Readonly<{ method: 'POST' | 'PATCH' | 'DELETE'; path: string }> {
+  if (type === 'settings.edit') return { method: 'PATCH', path: '/api/v2/settings' };
   const verb = type.slice(type.indexOf('.') + 1);
   const path = `/api/v2/${kindOf(type)}`;
   if (verb === 'create') return { method: 'POST', path };
@@ -69,7 +72,10 @@ function primaryType(command: CommandInput): CommandType {
 export function toResponse(shop: State, command: CommandInput, result: CommandResult) {
   if (!result.ok) throw refusalToHttpError(result.refusal, translatorFor(shop));
   const { id, ids, conflicts } = result;
-  const kind = kindOf(primaryType(command));
+  const type = primaryType(command);
+  if (type === 'settings.edit')
+    return { body: { id, ...(ids && { ids }), entity: settingsOf(shop) }, headers: {}, status: 200 };
+  const kind = kindOf(type);
   const body = {
     id,
     ...(ids && { ids }),
@@ -96,18 +102,26 @@ const preValidation: preValidationHookHandler = (request, _reply, done) => {
   done();
 };
 
+/** The command's schema cannot check this; see `TimeZone`. */
+function requireKnownTimeZone(command: CommandInput): void {
+  if (command.type === 'batch') command.commands.forEach(requireKnownTimeZone);
+  if (command.type === 'settings.edit' && command.timeZone !== undefined && !isTimeZone(command.timeZone))
+    throw invalidRequest('Body', [{ path: 'timeZone', message: 'must be a time zone like America/Chicago' }]);
+}
+
 export function registerWrites(app: ZodApp, workstation: Workstation): void {
   const execute = async (
     reply: FastifyReply,
     { 'idempotency-key': key, operator }: z.output<typeof WriteHeaders>,
     command: CommandInput,
   ) => {
+    requireKnownTimeZone(command);
     const result = await workstation.execute(command, operator === undefined ? { key } : { key, operator });
     const { status, headers, body } = toResponse(workstation.shop, command, result);
     return reply.code(status).headers(headers).send(body);
   };
 
-  const anyResult = writeResponseSchema(z.union(Object.values(RECORDS)));
+  const anyResult = writeResponseSchema(z.union([...Object.values(RECORDS), Settings]));
   app.post('/api/v2/commands', {
     schema: {
       summary: 'Run any command, or an atomic batch of commands.',
@@ -134,7 +148,9 @@ export function registerWrites(app: ZodApp, workstation: Workstation): void {
         headers: WriteHeaders,
         body: hasId ? withoutField(fields, idField(type)) : fields,
         response: {
-          [CREATES.has(type) ? 201 : 200]: writeResponseSchema(RECORDS[kindOf(type)]),
+          [CREATES.has(type) ? 201 : 200]: writeResponseSchema(
+            type === 'settings.edit' ? Settings : RECORDS[kindOf(type)],
+          ),
           ...WRITE_PROBLEMS,
         },
       },
@@ -179,4 +195,5 @@ const SUMMARIES: Readonly<Record<CommandType, string>> = {
   'file.edit': 'Rename a library file or change its tags.',
   'file.delete': 'Permanently delete a library file that no open job needs.',
   'activity.undo': 'Undo an entry of the activity log.',
+  'settings.edit': 'Update the settings that all workstations share.',
 };

@@ -17,6 +17,7 @@ import { omitDefaults } from '../../../shared/domain/omit-defaults.ts';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
 import { type RosterAnswer, RosterCommand } from '../../membership/roster/types.ts';
 import { NewerEntryError, StateError } from '../errors.ts';
+import { TimeZone } from '../../../shared/domain/settings/schema.ts';
 
 export const SessionId = z.string().min(1).max(160);
 export const Key = z.string().min(1).max(64);
@@ -24,7 +25,16 @@ export const Key = z.string().min(1).max(64);
 export const Operator = z.string().max(80);
 
 /** Opens a session for one boot of one node and ends that node's earlier ones. */
-const Open = z.object({ type: z.literal('open'), node: z.string().min(1).max(64), session: SessionId });
+const Open = z.object({
+  type: z.literal('open'),
+  node: z.string().min(1).max(64),
+  session: SessionId,
+  /**
+   * The leader's time zone, which a shop without settings adopts. It is not in the bootstrap entry because each
+   * initial member writes that entry on its own.
+   */
+  timeZone: TimeZone.optional(),
+});
 
 /** A change to the shop's records or to its membership. */
 export const LogCommand = z.union([CommandSchema, InternalCommand, RosterCommand]);

@@ -14,6 +14,7 @@ import type {
   TableName,
 } from '../../../shared/domain/model.ts';
 import { ARCHIVES, TABLES } from '../../../shared/domain/model.ts';
+import { DEFAULT_SETTINGS } from '../../../shared/domain/settings/schema.ts';
 import { Tables } from '../../../shared/domain/state/tables.ts';
 import {
   applyRoster,
@@ -213,7 +214,7 @@ export class StateMachine {
     this.#age = Math.max(this.#age, age);
     if (body.type === 'open') {
       this.#sessions.open(body.session, body.node, this.#age);
-      return emptyResult({ index });
+      return { ...emptyResult({ index }), changes: this.#initialiseSettings(body.timeZone) };
     }
     if (body.type === 'raise') {
       if (body.to > this.#version) this.#setVersion(body.to);
@@ -242,6 +243,14 @@ export class StateMachine {
     );
     const { changes, filings } = done;
     return { index, changes, filings, answer: { session: body.session, seq: body.seq, outcome } };
+  }
+
+  #initialiseSettings(timeZone: string | undefined): readonly Change[] {
+    if (timeZone === undefined || this.#tables.settings.size > 0) return [];
+    const entity = { ...DEFAULT_SETTINGS, timeZone };
+    const changes = [{ table: 'settings', id: entity.id, entity }] as const;
+    this.#commit(changes);
+    return changes;
   }
 
   /** @param hash the command's hash, if precomputed */

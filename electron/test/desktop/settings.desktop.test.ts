@@ -52,6 +52,7 @@ it('formats date inputs in the chosen language instead of the system language', 
     await evalInMain(app, `require('electron').Menu.getApplicationMenu().getMenuItemById('newJob').click()`);
     const dialog = page.getByRole('dialog');
     await dialog.locator('summary').click();
+    await dialog.locator('.deadline-input').getByRole('button').click();
     const due = dialog.locator('[name=dueAt]');
     await due.focus();
     await page.keyboard.type(day);

@@ -31,6 +31,7 @@ export function useConcurrentEditHint(name: string): string | undefined {
 /** Formats a raw form value for display. */
 function formatValue(translator: Translator, name: string, value: string): string {
   if (name === 'priority') return formatPriority(translator, Number(value));
+  if (name === 'dueAt' && !DATE_TIME.test(value)) return translator.day(Date.parse(`${value}T12:00`));
   return DATE_TIME.test(value) ? translator.dateAndTime(Date.parse(value)) : value;
 }
 

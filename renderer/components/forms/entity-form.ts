@@ -12,6 +12,8 @@ import {
   valueSchema,
   valueType,
 } from '../../../shared/domain/fields.ts';
+import { formatZonedTime } from '../../../shared/i18n/zoned-time.ts';
+import { shopTimeZone } from '../../store/replica/time-zone.ts';
 import {
   formatDurationInput,
   formatListInput,
@@ -23,6 +25,7 @@ import {
   amount,
   amounts,
   blankAsNull,
+  deadline,
   type DecimalSeparator,
   DENSITY,
   duration,
@@ -77,6 +80,11 @@ const DISPLAY_UNITS = { mg: GRAMS, um: MILLIMETRES, mgPerCm3: DENSITY, cents: MO
 
 function numberCodec(field: Field, isList: boolean, decimal: DecimalSeparator): Codec {
   const schema = valueSchema(field) as z.ZodType<number, number>;
+  if (field.deadline)
+    return {
+      parser: deadline(schema, shopTimeZone),
+      format: (at: number) => formatZonedTime(at, shopTimeZone(), 'end'),
+    };
   if (field.unit === 'epochMs') return { parser: localDateTime(schema), format: formatDateTimeInput };
   if (field.unit === 'seconds') return { parser: duration(schema), format: formatDurationInput };
   const unit = field.unit === undefined ? WHOLE : DISPLAY_UNITS[field.unit];

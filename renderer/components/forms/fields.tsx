@@ -1,8 +1,11 @@
-import { useId } from 'react';
+import { Clock } from 'lucide-react';
+import { useId, useState } from 'react';
 import type { ComponentProps, ReactNode } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import type { Translator } from '../../../shared/i18n/translator.ts';
+import { systemTimeZone } from '../../../shared/i18n/zoned-time.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useShopTimeZone } from '../../store/replica/time-zone.ts';
 import { formatIssue } from './format-issue.ts';
 import { useConcurrentEditHint } from './concurrent-edits.ts';
 import type { FormFieldError } from './resolver.ts';
@@ -133,6 +136,43 @@ export function DateTimeField(field: FieldProps) {
   return (
     <Field {...field}>
       {(control) => <input {...control} {...register(field.name)} lang={locale} type="datetime-local" />}
+    </Field>
+  );
+}
+
+/** A date in the shop's time zone, with a button that adds a time. */
+export function DeadlineField(field: FieldProps) {
+  const { name } = field;
+  const { register, setValue } = useFormContext<Record<string, string>>();
+  const { t, locale } = useTranslator();
+  const timeZone = useShopTimeZone();
+  const [ownZone] = useState(systemTimeZone);
+  const [date = '', time] = useWatch<Record<string, string>>({ name }).split('T');
+  // Kept in state, because the value is empty while the input is incomplete.
+  const [hasTime, setHasTime] = useState(false);
+  if (date !== '' && hasTime !== (time !== undefined)) setHasTime(!hasTime);
+  const toggleTime = () => {
+    if (date === '') setHasTime(!hasTime);
+    else setValue(name, hasTime ? date : `${date}T12:00`, { shouldDirty: true });
+  };
+  const type = hasTime ? 'datetime-local' : 'date';
+  const action = t(hasTime ? 'forms.removeTime' : 'forms.addTime');
+  return (
+    <Field {...field} hint={timeZone === ownZone ? undefined : t('forms.shopTime', { timeZone })}>
+      {(control) => (
+        <span className="deadline-input">
+          <input key={type} {...control} {...register(name)} lang={locale} type={type} />
+          <button
+            type="button"
+            className="button icon"
+            aria-label={action}
+            title={action}
+            onClick={toggleTime}
+          >
+            <Clock aria-hidden size={15} />
+          </button>
+        </span>
+      )}
     </Field>
   );
 }

@@ -1,6 +1,7 @@
 /** Parses field text into command values. All form values are text. */
 import { z } from 'zod';
 import { Id } from '../../../shared/domain/text.ts';
+import { parseZonedTime } from '../../../shared/i18n/zoned-time.ts';
 
 /** An optional id. The shop generates one if it is blank. */
 export const optionalId = z
@@ -33,7 +34,7 @@ export const WHOLE: Unit = { factor: 1, example: 'whole' };
 
 /** Form-specific validation issues, localised by `formatIssue`. */
 export type Reason =
-  | Readonly<{ reason: 'empty' | 'duration' | 'moment' }>
+  | Readonly<{ reason: 'empty' | 'duration' | 'moment' | 'date' }>
   | Readonly<{ reason: 'number' | 'numbers'; example: Example }>
   | Readonly<{ reason: 'twoWays'; typed: string }>;
 
@@ -154,6 +155,19 @@ export function localDateTime<S extends z.ZodType<number, number>>(schema: S) {
       const at = /^\d{4,}-\d\d-\d\dT\d\d:\d\d/.test(text) ? new Date(text).getTime() : Number.NaN;
       if (!Number.isNaN(at)) return at;
       addCustomIssue(context, { reason: 'moment' });
+      return z.NEVER;
+    })
+    .pipe(schema);
+}
+
+/** Parses a date and time in a time zone into epoch milliseconds. A date alone means the end of that day. */
+export function deadline<S extends z.ZodType<number, number>>(schema: S, timeZone: () => string) {
+  return z
+    .string()
+    .transform((text, context) => {
+      const at = parseZonedTime(text, timeZone(), 'end');
+      if (at !== null) return at;
+      addCustomIssue(context, { reason: 'date' });
       return z.NEVER;
     })
     .pipe(schema);

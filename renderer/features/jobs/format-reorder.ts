@@ -3,6 +3,7 @@ import type { Job } from '../../../shared/domain/model.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { formatPriority } from '../../lib/format-job.ts';
 import { type MoveEffects, getMoveEffects, dropOn, applyMove, positionOf } from './queue-moves.ts';
+import { shopTimeZone } from '../../store/replica/time-zone.ts';
 
 const positionParams = ({ number }: Translator, queue: readonly Job[], id: string) => ({
   job: id,
@@ -59,11 +60,11 @@ function formatMoveEffects(translator: Translator, { priority, sortDate }: MoveE
 }
 
 function formatDueEffect(
-  { t, dateAndTime }: Translator,
+  { t, deadline }: Translator,
   { at, dueAt }: NonNullable<MoveEffects['sortDate']>,
 ): string {
   if (at === null) return dueAt === null ? t('jobs.sort.noDueAgain') : t('jobs.sort.asIfNeverDue');
   if (at === dueAt) return t('jobs.sort.ownDueAgain');
-  const date = dateAndTime(at);
+  const date = deadline(at, shopTimeZone());
   return dueAt === null ? t('jobs.sort.asIfDueWithout', { date }) : t('jobs.sort.asIfDue', { date });
 }

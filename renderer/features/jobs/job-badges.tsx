@@ -1,7 +1,7 @@
 import { CalendarClock, ChevronsUp, Pause, UserRound } from 'lucide-react';
 import { Trans } from 'react-i18next';
 import type { Job } from '../../../shared/domain/model.ts';
-import { Timestamp, useNow } from '../../components/time.tsx';
+import { Deadline, useNow } from '../../components/time.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useQueue } from './queue-store.ts';
 import { formatCopies, formatPriority } from '../../lib/format-job.ts';
@@ -66,7 +66,7 @@ export function DueDate({ job: { dueAt, status } }: Readonly<{ job: Job }>) {
         <Trans
           t={t}
           i18nKey={late ? 'jobs.wasDue' : 'jobs.due'}
-          components={{ moment: <Timestamp at={dueAt} /> }}
+          components={{ moment: <Deadline at={dueAt} /> }}
         />
       </span>
     </span>

@@ -5,16 +5,19 @@ import { useDesktopRequest } from '../../store/desktop/use-desktop-request.ts';
 import type { DesktopRequestFn } from '../../store/desktop/use-desktop-request.ts';
 import { useDesktopClient, useDesktopStore } from '../../store/desktop/desktop-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
 import { About, BrowserAbout } from './about.tsx';
 import { Appearance } from './appearance.tsx';
 import { NotificationSettings, StartAtLoginSetting } from './app-settings.tsx';
 import { OperatorSettings } from './operator-settings.tsx';
+import { ShopSettings } from './shop-settings.tsx';
 
-/** Settings local to this browser or desktop app. */
+/** The settings of this browser or desktop app, and those of the shop. */
 export function SettingsScreen() {
   const { t } = useTranslator();
   const app = useDesktopClient();
   const desktopState = useDesktopStore((desktop) => desktop.state);
+  const hasShop = useReplica(({ health }) => health !== null && health.mode !== 'noShop');
   const { request, problem } = useDesktopRequest();
   return (
     <>
@@ -23,6 +26,7 @@ export function SettingsScreen() {
       <div className="settings">
         <Appearance inApp={app !== null} request={request} />
         <OperatorSettings />
+        {hasShop && <ShopSettings />}
         {desktopState !== null ? (
           <DesktopSections desktopState={desktopState} request={request} />
         ) : (

@@ -34,6 +34,8 @@ function formatTarget({ t, printerName }: Translator, command: CommandInput): st
       );
     case 'activity.undo':
       return t('shell.pending.what.undo');
+    case 'settings.edit':
+      return t('shell.pending.what.settings');
     case 'filament.create':
       return t('shell.pending.what.newFilament');
     case 'spool.create':

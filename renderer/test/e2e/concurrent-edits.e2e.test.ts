@@ -137,12 +137,12 @@ describe('concurrent changes', () => {
 });
 
 describe('form input', () => {
-  it('rejects a date without a time instead of clearing it', async () => {
+  it('rejects an incomplete date instead of clearing it', async () => {
     const dialog = await editJob('J-wait');
     await fill(dialog, { Due: '' });
-    await fieldOf(dialog, 'Due').pressSequentially('01012027');
+    await fieldOf(dialog, 'Due').pressSequentially('0101');
     await submitButton(dialog).click();
-    await expectFieldError(dialog, 'Due', /must be a date and a time/);
+    await expectFieldError(dialog, 'Due', /is incomplete/);
   });
 
   it('preserves a print time of under a minute', async () => {

@@ -56,7 +56,7 @@ const INPUTS: Fields = {
   ...{ emptyReelMg: '187.5', priceCents: '19.95', reorderBelowMg: '333', nozzleC: '231', bedC: '71' },
   ...{ diameterUm: '2.85', densityMgPerCm3: '1.27', article: 'A-17', material: 'PETG', totalMg: '800' },
   ...{ remainingMg: '412,5', grossMg: '612.5', location: 'Shelf Z9', lot: 'L-5', count: '2' },
-  ...{ openedAt: '2026-03-01T08:30', driedAt: '2026-03-02T09:45', dueAt: '2027-03-01T08:30' },
+  ...{ openedAt: '2026-03-01T08:30', driedAt: '2026-03-02T09:45', dueAt: '2027-03-01' },
   ...{ file: 'x'.repeat(300), customer: 'Ada', weightMg: '12.5', copies: '4', priority: '1', usedMg: '3,5' },
   ...{ estimateSeconds: '2:45', nozzleUm: '0.6', filament: 'F-1', of: 'listed', printer: 'XL-1' },
   ...{ spool: 'S-2', to: '', id: '', used0: '7.5', weight: '88', label: 'For the cellar' },

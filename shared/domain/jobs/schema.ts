@@ -55,6 +55,7 @@ export const jobFields = {
   priority: input(Priority.default(0), { lockedWhen: 'archived', csv: ['Priority'] }),
   dueAt: input(Timestamp.nullable().default(null), {
     unit: 'epochMs',
+    deadline: true,
     lockedWhen: 'archived',
     csv: ['Due (UTC)', 'due', 'due date', 'due_at'],
   }),

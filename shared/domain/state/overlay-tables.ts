@@ -3,6 +3,7 @@ import type { Entities, Shop, TableName } from '../model.ts';
 
 /** Copy-on-write views of all of a shop's tables. */
 export class OverlayTables implements Shop {
+  readonly settings;
   readonly filaments;
   readonly spools;
   readonly printers;
@@ -13,6 +14,7 @@ export class OverlayTables implements Shop {
   readonly demands;
 
   constructor(base: Shop) {
+    this.settings = new OverlayMap(base.settings);
     this.filaments = new OverlayMap(base.filaments);
     this.spools = new OverlayMap(base.spools);
     this.printers = new OverlayMap(base.printers);

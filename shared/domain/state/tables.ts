@@ -21,12 +21,14 @@ import type {
 } from '../model.ts';
 import { ReadSnapshot } from './read-snapshot.ts';
 import type { Id } from '../text.ts';
+import type { Settings } from '../settings/schema.ts';
 
 export type AppendableArchive<T> = Archive<T> & Readonly<{ add: (record: T) => void }>;
 export type AppendableArchives = Readonly<{ [A in ArchiveName]: AppendableArchive<Archived[A]> }>;
 
 /** One Map per table. The entities are never mutated. */
 export class ShopTables implements Shop {
+  readonly settings = new Map<Id, Settings>();
   readonly filaments = new Map<Id, Filament>();
   readonly spools = new Map<Id, Spool>();
   readonly printers = new Map<Id, Printer>();

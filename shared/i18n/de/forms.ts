@@ -11,6 +11,9 @@ export const forms: Translation<typeof english> = {
   checkAgain: 'Erneut prüfen',
   more: 'Mehr',
   outcome: '{{title}}: {{outcome}}',
+  addTime: 'Uhrzeit hinzufügen',
+  removeTime: 'Uhrzeit entfernen',
+  shopTime: 'Zeitzone der Werkstatt: {{timeZone}}',
   pickColour: 'Farbe auswählen',
   hexExample: '#1a2b3c',
   unfinished: {
@@ -37,6 +40,7 @@ export const forms: Translation<typeof english> = {
     reserved: '{{field}} ist ein reserviertes Wort.',
     colour: '{{field}} muss eine Farbe wie #1a2b3c sein.',
     duration: '{{field}} muss Stunden und Minuten wie 2:30 angeben.',
+    date: '{{field}} ist unvollständig oder kein gültiges Datum.',
     moment: '{{field}} muss ein Datum mit Uhrzeit sein.',
     tooEarly: '{{field}} darf nicht vor 1970 liegen.',
     tooLate: '{{field}} muss vor dem Jahr 2200 liegen.',

@@ -3,7 +3,16 @@ import type { settings as english } from '../en/settings.ts';
 
 export const settings: Translation<typeof english> = {
   title: 'Einstellungen',
-  summary: 'Diese Einstellungen gelten nur für diesen Computer.',
+  summary: 'Außer den Werkstatt-Einstellungen gilt alles nur für diesen Computer.',
+  shop: {
+    title: 'Werkstatt-Einstellungen',
+    says: 'Gelten für alle Arbeitsplätze.',
+    timeZone: 'Zeitzone',
+    timeZoneSays:
+      'Ein Auftrag mit Fälligkeitsdatum ist nach Mitternacht in dieser Zeitzone überfällig. Bestehende Termine verschieben sich nicht.',
+    save: 'Speichern',
+    saved: 'Gespeichert',
+  },
   look: {
     title: 'Darstellung',
     theme: 'Farben',

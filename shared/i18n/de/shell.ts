@@ -81,6 +81,7 @@ export const shell: Translation<typeof english> = {
       spool: 'Spule {{id}}',
       printer: 'Drucker {{id}}',
       job: 'Auftrag {{id}}',
+      settings: 'Werkstatt-Einstellungen',
       newFilament: 'neues Filament',
       newSpool: 'neue Spule',
       newPrinter: 'neuer Drucker',

@@ -10,6 +10,9 @@ export const forms = {
   checkAgain: 'Check again',
   more: 'More',
   outcome: '{{title}}: {{outcome}}',
+  addTime: 'Add time',
+  removeTime: 'Remove time',
+  shopTime: 'Shop time zone: {{timeZone}}',
   pickColour: 'Pick a colour',
   hexExample: '#1a2b3c',
   /** Drafts left by a closed window. */
@@ -38,6 +41,7 @@ export const forms = {
     reserved: '{{field}} is a reserved word.',
     colour: '{{field}} must be a colour like #1a2b3c.',
     duration: '{{field}} must be hours and minutes like 2:30.',
+    date: '{{field}} is incomplete or not a valid date.',
     moment: '{{field}} must be a date and a time.',
     tooEarly: '{{field}} must be in 1970 or later.',
     tooLate: '{{field}} must be before the year 2200.',

@@ -1,7 +1,16 @@
 /** The Settings screen. */
 export const settings = {
   title: 'Settings',
-  summary: 'These settings apply to this computer only.',
+  summary: 'Except for the shop settings, these apply to this computer only.',
+  shop: {
+    title: 'Shop settings',
+    says: 'Shared by all workstations.',
+    timeZone: 'Time zone',
+    timeZoneSays:
+      'A job that is due on a date is late after midnight in this time zone. Existing deadlines do not move.',
+    save: 'Save',
+    saved: 'Saved',
+  },
   look: {
     title: 'Appearance',
     theme: 'Theme',

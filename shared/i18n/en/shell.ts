@@ -82,6 +82,7 @@ export const shell = {
       spool: 'spool {{id}}',
       printer: 'printer {{id}}',
       job: 'job {{id}}',
+      settings: 'shop settings',
       newFilament: 'new filament',
       newSpool: 'new spool',
       newPrinter: 'new printer',

@@ -224,7 +224,7 @@ describe('edit forms', () => {
       },
       ...{ emptyReelMg: 186_500, reorderBelowMg: 500_000, lot: 'L7', plate: 'PEI', copies: 5, priority: -9 },
       ...{
-        dueAt: new Date(2027, 2, 1, 8, 30).getTime(),
+        dueAt: Date.UTC(2027, 2, 1, 8, 30),
         openedAt: new Date(2026, 11, 24, 18, 0).getTime(),
         estimateSeconds: 9_000,
         nozzleUm: 600,

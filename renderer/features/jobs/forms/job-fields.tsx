@@ -5,7 +5,7 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { freeMg } from '../../filament/selectors.ts';
 import { priorityOptions, formatPriority } from '../../../lib/format-job.ts';
-import { DateTimeField, SelectField, TextField } from '../../../components/forms/fields.tsx';
+import { DeadlineField, SelectField, TextField } from '../../../components/forms/fields.tsx';
 import { MoreFields } from '../../../components/forms/more-fields.tsx';
 import { ColourOptions, MaterialOptions, PrinterOptions, SpoolOptions } from './record-options.tsx';
 
@@ -83,7 +83,7 @@ export function OrderFields({ priority }: Readonly<{ priority: number }>) {
   const { t } = translator;
   return (
     <MoreFields names={ORDER_FIELDS}>
-      <DateTimeField name="dueAt" label={t('forms.fields.due')} width={4} />
+      <DeadlineField name="dueAt" label={t('forms.fields.due')} width={4} />
       <SelectField name="priority" label={t('forms.fields.priority')} width={2}>
         {priorityOptions(priority).map((option) => (
           <option key={option} value={String(option)}>

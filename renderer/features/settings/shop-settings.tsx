@@ -1,0 +1,52 @@
+import { useMemo, useState } from 'react';
+import { InlineNotice } from '../../components/inline-notice.tsx';
+import { useRunCommand } from '../../store/commands/command-context.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useShopTimeZone } from '../../store/replica/time-zone.ts';
+import { SettingsGroup, SettingsRow } from './settings-controls.tsx';
+
+const SCOPE = 'settings';
+
+/** The settings that all workstations share. */
+export function ShopSettings() {
+  const { t } = useTranslator();
+  const run = useRunCommand();
+  const saved = useShopTimeZone();
+  // Saved with a button, because the arrow keys select every zone on the way.
+  const [chosen, setChosen] = useState<string | null>(null);
+  if (chosen === saved) setChosen(null);
+  const zones = useMemo(
+    () => [...new Set([...Intl.supportedValuesOf('timeZone'), 'UTC', saved])].sort(),
+    [saved],
+  );
+  return (
+    <SettingsGroup title={t('settings.shop.title')} description={t('settings.shop.says')}>
+      <SettingsRow name={t('settings.shop.timeZone')} description={t('settings.shop.timeZoneSays')}>
+        <div className="settings-edit">
+          <select
+            aria-label={t('settings.shop.timeZone')}
+            value={chosen ?? saved}
+            onChange={(event) => setChosen(event.target.value)}
+          >
+            {zones.map((zone) => (
+              <option key={zone} value={zone} translate="no">
+                {zone.replaceAll('_', ' ')}
+              </option>
+            ))}
+          </select>
+          <button
+            type="button"
+            className="button"
+            aria-disabled={chosen === null}
+            onClick={() => {
+              if (chosen !== null) run({ type: 'settings.edit', timeZone: chosen }, SCOPE);
+            }}
+          >
+            {t(chosen === null ? 'settings.shop.saved' : 'settings.shop.save')}
+          </button>
+        </div>
+      </SettingsRow>
+      <InlineNotice scope={SCOPE} />
+    </SettingsGroup>
+  );
+}
