@@ -40,7 +40,7 @@ export async function writeExportFile(path: string, download: () => Promise<stri
 }
 
 /** Converts file system errors to CliError and rethrows all others. */
-const rethrowAs =
+export const rethrowAs =
   (reason: ErrorReason, prefix: string) =>
   (cause: unknown): never => {
     const detail = describeFsError(ENGLISH, cause);

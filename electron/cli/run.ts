@@ -13,6 +13,7 @@ import {
 import type { Address } from '../transport/types.ts';
 import { addDeviceCommands } from './commands/devices.ts';
 import { addImportExportCommands, formatFileErrors } from './commands/import-export.ts';
+import { addInspectCommand } from './commands/inspect.ts';
 import { addMemberCommands } from './commands/members.ts';
 import { addRecordCommands, withStatusLabels } from './commands/records.ts';
 import { addShopCommands } from './commands/shops.ts';
@@ -113,6 +114,7 @@ function buildProgram({ env, stdin, stdout, interruption }: CliEnvironment): Com
   program.commandsGroup('Records:');
   addRecordCommands(program, context);
   addImportExportCommands(program, context);
+  addInspectCommand(program, context);
   program
     .command('client')
     .description('Open the interactive menu of the original Python client.')

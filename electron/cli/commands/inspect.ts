@@ -1,0 +1,67 @@
+/** `printraft inspect`: reads a sliced file on this computer. */
+import type { Command } from 'commander';
+import type { FileMetadata, Plate, PlateFilament } from '../../../shared/domain/files/metadata.ts';
+import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { SlicedFileError } from '../../slicer/errors.ts';
+import type { CliContext } from '../context.ts';
+import { CliError } from '../errors.ts';
+import { rethrowAs } from '../files.ts';
+import { type Column, escapeText, formatTable } from '../format.ts';
+
+const UNKNOWN = '–';
+const show = <T>(value: T | null, format: (value: T) => string = String) =>
+  value === null ? UNKNOWN : format(value);
+
+const FILAMENT_COLUMNS: Column<PlateFilament>[] = [
+  { title: 'TOOL', cell: ({ tool }) => `T${tool}` },
+  { title: 'MATERIAL', cell: ({ material }) => show(material) },
+  { title: 'COLOUR', cell: ({ colourHex }) => show(colourHex) },
+  { title: 'WEIGHT', cell: ({ weightMg }) => show(weightMg, ENGLISH.grams), right: true },
+  {
+    title: 'LENGTH',
+    cell: ({ lengthMm }) => show(lengthMm, (mm) => `${(mm / 1000).toFixed(2)} m`),
+    right: true,
+  },
+];
+
+const formatFacts = (facts: Record<string, string>) =>
+  Object.entries(facts)
+    .map(([label, value]) => `${label.padEnd(11)}${escapeText(value)}\n`)
+    .join('');
+
+function formatPlate({ index, estimateSeconds, objectCount, thumbnail, filaments }: Plate): string {
+  const facts = formatFacts({
+    Time: show(estimateSeconds, (seconds) => ENGLISH.duration(seconds * 1000)),
+    Objects: show(objectCount),
+    Thumbnail: thumbnail ? 'yes' : 'no',
+    ...(filaments.length === 0 && { Filament: UNKNOWN }),
+  });
+  return `Plate ${index}\n${facts}${filaments.length > 0 ? formatTable(FILAMENT_COLUMNS, filaments) : ''}`;
+}
+
+function formatMetadata({ slicer, slicerVersion, printerModel, nozzleUm, plates }: FileMetadata): string {
+  const facts = formatFacts({
+    Slicer: `${show(slicer)} ${slicerVersion ?? ''}`.trim(),
+    Printer: show(printerModel),
+    Nozzle: show(nozzleUm, (um) => `${um / 1000} mm`),
+  });
+  const sections = plates.length > 0 ? plates.map(formatPlate) : ['This project has no sliced plates.\n'];
+  return [facts, ...sections].join('\n');
+}
+
+export function addInspectCommand(program: Command, { print }: CliContext): void {
+  program
+    .command('inspect')
+    .description('Show the print time and filaments of a sliced file. Needs no workstation.')
+    .argument('<file>', 'a .gcode, .bgcode, .gcode.3mf or .ufp file')
+    .action(async (path: string) => {
+      // Loaded on demand so that the decoders do not slow down other commands.
+      const { readSlicedFile } = await import('../../slicer/sliced-file.ts');
+      const { metadata } = await readSlicedFile(path).catch((cause: unknown) => {
+        if (cause instanceof SlicedFileError)
+          throw new CliError('refused', `${path}: ${cause.message}`, { cause });
+        return rethrowAs('usage', `Cannot read ${path}`)(cause);
+      });
+      print(metadata, formatMetadata(metadata));
+    });
+}
