@@ -60,12 +60,11 @@ const assertInvariant = (check: () => (step: Step) => void) =>
   );
 
 describe('invariants after every command', () => {
-  it('a spool holds between zero and its total, and its reservations match its jobs', () => {
+  it('a spool never holds less than zero, and its reservations match its jobs', () => {
     assertInvariant(() => ({ shop }) => {
       const counted = recount(shop);
       for (const spool of shop.spools.values()) {
         expect(spool.remainingMg).toBeGreaterThanOrEqual(0);
-        expect(spool.remainingMg).toBeLessThanOrEqual(spool.totalMg);
         expect(spool.reservedMg).toBe(counted.reservedMg.get(spool.id) ?? 0);
         expect(spool.printingMg).toBe(counted.printingMg.get(spool.id) ?? 0);
       }

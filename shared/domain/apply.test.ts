@@ -272,7 +272,7 @@ describe('products', () => {
       },
     ]);
     expect(shop.filaments.size).toBe(1);
-    expect(shop.spools.get('S-0001')).toMatchObject({ filament: 'F-0001', remainingMg: 5 });
+    expect(shop.spools.get('S-0001')).toMatchObject({ filament: 'F-0001', remainingMg: 9 });
   });
 });
 

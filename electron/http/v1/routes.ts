@@ -113,7 +113,7 @@ function registerWrites(app: ZodApp, workstation: Workstation): void {
         id: body.id,
         filament: { product: { maker: '', material: body.type, colour: body.color, hex: null } },
         totalMg: body.total_weight_in_grams,
-        remainingMg: body.remaining_weight_in_grams,
+        remainingMg: Math.min(body.remaining_weight_in_grams, body.total_weight_in_grams),
         note: '',
       });
     },

@@ -70,7 +70,7 @@ const FilamentHeader = memo(function FilamentHeader({
   const actions = useRecordActions('filament', filament);
   return (
     <header className="card-head">
-      <Swatch hex={hex} more={moreHexes} large />
+      <Swatch hex={hex} colour={colour} more={moreHexes} large />
       <div className="card-title">
         <h2 className="truncate">{colour}</h2>
         <p className="muted truncate">

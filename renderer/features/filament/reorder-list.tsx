@@ -23,7 +23,7 @@ export function ReorderList() {
         {short.map(({ filament, freeMg, missingMg }) => (
           <li key={filament.id}>
             <span className="product">
-              <Swatch hex={filament.hex} more={filament.moreHexes} />
+              <Swatch hex={filament.hex} colour={filament.colour} more={filament.moreHexes} />
               <span className="truncate">
                 {productName(filament)} <span className="id muted">{filament.id}</span>
               </span>

@@ -11,7 +11,7 @@ export function SpoolLabel({ id }: Readonly<{ id: string }>) {
   const name = filament ? productName(filament) : t('filament.spool.unknownFilament');
   return (
     <span className="product" title={t('filament.spool.line', { id, product: name })}>
-      <Swatch hex={filament?.hex ?? null} more={filament?.moreHexes} />
+      <Swatch hex={filament?.hex} colour={filament?.colour} more={filament?.moreHexes} />
       <span className="truncate">
         <span className="id">{id}</span> <span className="muted">{name}</span>
       </span>

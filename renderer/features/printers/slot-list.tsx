@@ -58,7 +58,7 @@ function LoadedSpool({ printer, spool: id }: Readonly<{ printer: PrinterStatus; 
   const isPrinting = useReplica(({ tables }) => tables.prints.get(printer.print ?? '')?.spool === id);
   return (
     <>
-      <Swatch hex={filament?.hex ?? null} more={filament?.moreHexes} />
+      <Swatch hex={filament?.hex} colour={filament?.colour} more={filament?.moreHexes} />
       <span className="truncate slot-what" title={`${id}: ${filament?.maker ?? ''}`}>
         {filament?.material ?? id} <span className="muted">{filament?.colour}</span>
       </span>

@@ -53,10 +53,9 @@ export const createSpool = command(NewSpools, (draft, body, { at }) => {
 
 function createOne(draft: Draft, filament: Filament, body: z.output<typeof NewSpools>, at: number): Id {
   const id = body.id ?? draft.newId('spools');
-  const remainingMg = Math.min(body.remainingMg, body.totalMg);
   draft.put(
     'spools',
-    newRecord(spoolFields, { ...body, id, filament: filament.id, remainingMg, createdAt: at }),
+    newRecord(spoolFields, { ...body, id, filament: filament.id, createdAt: at }),
   );
   return id;
 }
@@ -69,8 +68,8 @@ export const editSpool = command(editSchema(editableSpoolFields), (draft, { id, 
 const Weighing = ById.extend({ remainingMg: Mg.optional(), grossMg: Mg.optional(), note: Note.default('') });
 
 /**
- * The measured weight wins even if it is less than is reserved; affected jobs then wait. Usage so far is
- * attributed to the running print.
+ * The measured weight wins, even if it is more than the label says or less than is reserved; affected jobs
+ * then wait. Usage so far is attributed to the running print.
  */
 export const weighSpool = command(Weighing, (draft, body, meta) => {
   const before = draft.get('spools', body.id);
@@ -95,7 +94,7 @@ export function setWeight(draft: Draft, { id, remainingMg, grossMg }: Weight): C
     if (grossMg < emptyReelMg) return refuse({ code: 'underReel', params: { spool: id, emptyReelMg } });
     netMg = grossMg - emptyReelMg;
   }
-  return edit(draft, 'spools', id, { remainingMg: Math.min(netMg ?? 0, spool.totalMg) });
+  return edit(draft, 'spools', id, { remainingMg: netMg ?? 0 });
 }
 
 export const moveSpool = command(

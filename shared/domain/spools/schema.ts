@@ -10,7 +10,7 @@ export const spoolFields = {
     unit: 'mg',
     csv: ['Total (g)', 'total', 'total_g', 'initial_weight', 'total_weight_in_grams'],
   }),
-  /** Commands clamp this to `totalMg`. */
+  /** May exceed `totalMg`: makers often wind on more than the label says. */
   remainingMg: input(Mg, {
     unit: 'mg',
     csv: ['Remaining (g)', 'remaining', 'remaining_g', 'remaining_weight', 'left_g'],

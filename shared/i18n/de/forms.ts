@@ -232,9 +232,9 @@ export const forms: Translation<typeof english> = {
     },
     weigh: {
       title: 'Spule {{id}} wiegen',
-      description: 'Das gemessene Gewicht ersetzt das eingetragene, bis höchstens {{total}}.',
+      description: 'Das gemessene Gewicht ersetzt das eingetragene. Anfangsgewicht: {{total}}.',
       reserved:
-        'Das gemessene Gewicht ersetzt das eingetragene, bis höchstens {{total}}. {{reserved}} sind für offene Aufträge reserviert.',
+        'Das gemessene Gewicht ersetzt das eingetragene. Anfangsgewicht: {{total}}. {{reserved}} sind für offene Aufträge reserviert.',
       submit: 'Gewicht speichern',
       withoutReel: 'Nur das Filament, ohne Spule.',
       reelWeighs: 'Die leere Spule wiegt {{reel}}.',

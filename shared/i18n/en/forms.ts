@@ -234,9 +234,9 @@ export const forms = {
     },
     weigh: {
       title: 'Weigh spool {{id}}',
-      description: 'The measured weight replaces the recorded one, up to {{total}}.',
+      description: 'The measured weight replaces the recorded one. Initial weight: {{total}}.',
       reserved:
-        'The measured weight replaces the recorded one, up to {{total}}. {{reserved}} reserved for open jobs.',
+        'The measured weight replaces the recorded one. Initial weight: {{total}}. {{reserved}} reserved for open jobs.',
       submit: 'Save weight',
       withoutReel: 'Filament only, without the spool.',
       reelWeighs: 'The empty spool weighs {{reel}}.',

@@ -86,7 +86,7 @@ function Product({ spool, filament }: Pick<ListRowProps, 'spool' | 'filament'>) 
   const { hex, moreHexes, maker, material, colour } = filament;
   return (
     <span className="product">
-      <Swatch hex={hex} more={moreHexes} />
+      <Swatch hex={hex} colour={colour} more={moreHexes} />
       <span className="product-text">
         <span className="truncate" title={spool.filament}>
           {colour}
