@@ -1,4 +1,4 @@
-import { useId, useState } from 'react';
+import { useId, useRef, useState } from 'react';
 import type { ComponentProps, ReactNode } from 'react';
 import { FormProvider } from 'react-hook-form';
 import type { z } from 'zod';
@@ -66,6 +66,7 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
   const translator = useTranslator();
   const { t } = translator;
   const messageId = useId();
+  const element = useRef<HTMLFormElement>(null);
   const { form, defaults, draft, getDirtyValues } = useDraftForm(schema, props.defaults);
   const [dialog] = useState(() => useUiStore.getState().dialog);
   const [unconfirmed, setUnconfirmed] = useState<UnconfirmedCommand | null>(draft?.doubt ?? null);
@@ -98,7 +99,8 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
       return;
     }
     const refusal = unwrapBatchRefusal(outcome.refusal);
-    const field = refusedField(refusal, new Set(Object.keys(defaults)));
+    const shown = Object.keys(getValues()).filter((name) => element.current?.elements.namedItem(name));
+    const field = refusedField(refusal, new Set(shown));
     if (field === null) setMessage(formatRefusal(translator, refusal));
     else
       setError(field, { type: REFUSED, message: formatRefusal(translator, refusal) }, { shouldFocus: true });
@@ -123,6 +125,7 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
     <Modal title={title} {...(description === undefined ? {} : { description })} onClose={close}>
       <FormProvider {...form}>
         <form
+          ref={element}
           noValidate
           aria-describedby={messageId}
           onSubmit={(event) => {

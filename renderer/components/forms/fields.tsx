@@ -92,8 +92,9 @@ export function TextField({ placeholder, defaultValue, numeric = false, ...field
 /** Free text with suggestions. Focus selects the text, since most users replace it. */
 export function SuggestField({
   suggestions,
+  placeholder,
   ...field
-}: FieldProps & Readonly<{ suggestions: readonly string[] }>) {
+}: FieldProps & Readonly<{ suggestions: readonly string[]; placeholder?: string }>) {
   const listId = useId();
   return (
     <Field {...field}>
@@ -103,6 +104,7 @@ export function SuggestField({
             control={control}
             name={field.name}
             list={listId}
+            placeholder={placeholder}
             onFocus={(event) => event.target.select()}
           />
           <datalist id={listId}>

@@ -9,7 +9,9 @@ export function unwrapBatchRefusal(refusal: Refusal): Refusal {
 /** Returns the field that the refusal concerns, or null to show it as a form-level error. */
 export function refusedField(refusal: Refusal, fields: ReadonlySet<string>): string | null {
   const candidate = candidateOf(refusal);
-  return candidate !== null && fields.has(candidate) ? candidate : null;
+  if (candidate === null || !fields.has(candidate)) return null;
+  // With several materials, a refusal does not say which one it concerns.
+  return [...fields].some((name) => name.endsWith(`_${candidate}`)) ? null : candidate;
 }
 
 function candidateOf(refusal: Refusal): string | null {

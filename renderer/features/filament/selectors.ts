@@ -2,6 +2,7 @@
 import { productName } from '../../../shared/contract/refusal-messages.ts';
 import type { Filament, Shop, Spool } from '../../../shared/domain/model.ts';
 import { type FilamentStock, isLow, needsReorder, stockOf } from '../../../shared/domain/filaments/stock.ts';
+import { colourMatches, materialFamily, normalizeColour } from '../../../shared/domain/filaments/matching.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { byId, groupBy, weakMemo } from '../../lib/collections.ts';
 
@@ -61,12 +62,21 @@ export const materialsOf = weakMemo((filaments: Shop['filaments']): readonly str
   ),
 ]);
 
-/** Returns the distinct colours of a material, ignoring case. */
+/** Whether the shop has a spool of this material's family, in this colour unless it is null. */
+export const isStocked = (filaments: Shop['filaments'], material: string, colour: string | null): boolean =>
+  filamentsInOrder(filaments).some(
+    (filament) =>
+      filament.spools > 0 &&
+      materialFamily(filament.material) === materialFamily(material) &&
+      (colour === null || colourMatches(colour, filament)),
+  );
+
+/** Returns the distinct colours of a material's family, ignoring spelling. */
 export function coloursOf(filaments: Shop['filaments'], material: string): readonly string[] {
   const colours = new Map<string, string>();
   for (const filament of filamentsInOrder(filaments)) {
-    if (filament.retired || filament.material !== material) continue;
-    const key = filament.colour.toLowerCase();
+    if (filament.retired || materialFamily(filament.material) !== materialFamily(material)) continue;
+    const key = normalizeColour(filament.colour);
     if (!colours.has(key)) colours.set(key, filament.colour);
   }
   return [...colours.values()].sort((a, b) => a.localeCompare(b));

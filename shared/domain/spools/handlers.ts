@@ -53,10 +53,7 @@ export const createSpool = command(NewSpools, (draft, body, { at }) => {
 
 function createOne(draft: Draft, filament: Filament, body: z.output<typeof NewSpools>, at: number): Id {
   const id = body.id ?? draft.newId('spools');
-  draft.put(
-    'spools',
-    newRecord(spoolFields, { ...body, id, filament: filament.id, createdAt: at }),
-  );
+  draft.put('spools', newRecord(spoolFields, { ...body, id, filament: filament.id, createdAt: at }));
   return id;
 }
 

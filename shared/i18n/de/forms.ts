@@ -162,7 +162,6 @@ export const forms: Translation<typeof english> = {
     printer: 'Drucker auswählen …',
     spool: 'Spule auswählen …',
     filament: 'Filament auswählen …',
-    material: 'Material auswählen …',
     anyThatFits: 'Beliebig, wenn passend',
     anyColour: 'Beliebige Farbe',
     onShelf: 'Ins Regal',

@@ -9,6 +9,7 @@ import { forms } from './forms.ts';
 import { health } from './health.ts';
 import { imports } from './imports.ts';
 import { jobs } from './jobs.ts';
+import { materials } from './materials.ts';
 import { kinds } from './kinds.ts';
 import { libraryErrors } from './library-errors.ts';
 import { onboarding } from './onboarding.ts';
@@ -34,6 +35,7 @@ export const de = {
   health,
   imports,
   jobs,
+  materials,
   kinds,
   libraryErrors,
   onboarding,

@@ -164,7 +164,6 @@ export const forms = {
     printer: 'Choose a printer…',
     spool: 'Choose a spool…',
     filament: 'Choose a filament…',
-    material: 'Choose a material…',
     anyThatFits: 'Any compatible',
     anyColour: 'Any colour',
     onShelf: 'On a shelf',

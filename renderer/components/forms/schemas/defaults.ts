@@ -5,6 +5,7 @@ import { type Printer, printerFields } from '../../../../shared/domain/printers/
 import type { Spool } from '../../../../shared/domain/spools/schema.ts';
 import { formValues } from '../entity-form.ts';
 import { spoolFormFields } from './entity-schemas.ts';
+import { materialValues } from './material-list.ts';
 import type { DecimalSeparator } from '../parse-input.ts';
 
 export const printerDefaults = (decimal: DecimalSeparator, printer: Printer | null) =>
@@ -16,5 +17,7 @@ export const filamentDefaults = (decimal: DecimalSeparator, filament: Filament |
 export const spoolDefaults = (decimal: DecimalSeparator, spool: Spool | null) =>
   formValues(spoolFormFields, decimal, spool);
 
-export const jobDefaults = (decimal: DecimalSeparator, job: Job | null) =>
-  formValues(jobFields, decimal, job);
+export const jobDefaults = (decimal: DecimalSeparator, job: Job | null) => ({
+  ...formValues(jobFields, decimal, job),
+  ...materialValues(job?.materials ?? [], decimal),
+});

@@ -12,6 +12,7 @@ import { formsOf } from '../../../test/support/forms.ts';
 import type { Form } from '../../../test/support/forms.ts';
 import { formatIssue } from '../format-issue.ts';
 import { formatNumberInput } from '../format-input.ts';
+import { materialValues } from './material-list.ts';
 import { SCHEMAS } from './use-schemas.ts';
 
 const schemas = SCHEMAS['.'];
@@ -60,13 +61,16 @@ function textFor(field: string): fc.Arbitrary<string> {
       { weight: 1, arbitrary: fc.string() },
     );
   if (field === 'of') return fc.constantFrom('listed', 'new', 'neither');
-  if (field === 'withReel' || field === 'retry') return fc.constantFrom('', 'yes');
+  if (field === 'withReel' || field === 'retry' || field === 'colourRequired')
+    return fc.constantFrom('', 'yes');
+  if (field === 'tools') return fc.constant('0');
   if (field === 'to') return fc.constantFrom('', 'MK4S-1/1', 'a/b/64');
   if (field === 'material') return mostly(fc.constantFrom(...MATERIALS));
   if (field === 'hex') return mostly(fc.constantFrom('', '#1a2B3c', ' #ffffff '));
   const known = GOOD[field];
   if (known !== undefined) return mostly(fc.constantFrom('', ...known));
-  if (['slots', 'copies', 'count', 'priority'].includes(field)) return mostly(fc.constantFrom('1', '4'));
+  if (['slots', 'copies', 'count', 'priority', 'parts', 'partsPerPlate', 'plateIndex'].includes(field))
+    return mostly(fc.constantFrom('1', '4'));
   if (field === 'diameterUm') return mostly(fc.constantFrom('1.75', '2,85'));
   return mostly(field.endsWith('Mg') || field.startsWith('used') ? number : usual);
 }
@@ -92,7 +96,7 @@ describe.each(Object.entries(formsOf('.')))('%s form', (type, entry) => {
         // The command survives a JSON round trip.
         expect(CommandSchema.parse(JSON.parse(JSON.stringify(command)))).toEqual(validated.data);
       }),
-      { numRuns: 300 },
+      { numRuns: 500 },
     );
     expect(accepted).toBeGreaterThan(5);
   });
@@ -123,7 +127,7 @@ describe('unusual text', () => {
     'a lone surrogate': 'a\ud800',
   } as const;
   // Selects and checkboxes.
-  const NON_TEXT_FIELDS = new Set(['of', 'withReel', 'retry', 'to', 'printer', 'spool', 'filament']);
+  const NON_TEXT_FIELDS = new Set(['of', 'withReel', 'retry', 'to', 'tools', 'printer', 'spool', 'filament']);
 
   describe.each(Object.entries(formsOf('.')))('%s form', (_type, { fields, schema }) => {
     it.each(Object.entries(UNUSUAL_TEXT))(
@@ -161,9 +165,16 @@ describe('unusual text', () => {
     kind: Readonly<Record<string, string>>,
   ): z.ZodType | undefined {
     const { def } = schema as {
-      def: { type: string; in?: unknown; options?: unknown[]; shape?: Record<string, z.ZodType> };
+      def: {
+        type: string;
+        in?: unknown;
+        left?: unknown;
+        options?: unknown[];
+        shape?: Record<string, z.ZodType>;
+      };
     };
     if (def.type === 'pipe') return fieldOf(def.in, name, kind);
+    if (def.type === 'intersection') return fieldOf(def.left, name, kind);
     if (def.type === 'union') return fieldOf(def.options?.[kind.of === 'new' ? 1 : 0], name, kind);
     return def.shape?.[name];
   }
@@ -196,11 +207,7 @@ describe('parity with the contract', () => {
           file: 'a.gcode',
           weightMg: formatNumberInput(weightMg, '.', 1_000),
         };
-        const command = { type: 'job.create', file: 'a.gcode', weightMg };
-        const named = { printer: 'P-1', spool: 'S-1' };
-        expect(
-          CommandSchema.parse({ type: 'job.create', ...schemas.jobCreate.parse({ ...typed, ...named }) }),
-        ).toEqual(CommandSchema.parse({ ...command, ...named }));
+        expect(schemas.jobCreate.parse({ ...typed, spool: 'S-1' }).materials).toMatchObject([{ weightMg }]);
       }),
     );
   });
@@ -212,9 +219,9 @@ describe('edit forms', () => {
     ['filament', 'filamentEdit', aFilament, filamentDefaults],
     ['spool', 'spoolEdit', aSpool, spoolDefaults],
     ['job', 'jobEdit', aJob, jobDefaults],
-  ] as const)('round-trip a %s with either decimal separator', (_kind, schema, make, defaults) => {
+  ] as const)('round-trip a %s with either decimal separator', (kind, schema, make, defaults) => {
     const details = {
-      ...{ slots: 5, nozzlesUm: [250, 400], widthMm: 360, tags: ['a', 'b'], materials: ['PLA', 'PA'] },
+      ...{ slots: 5, nozzlesUm: [250, 400], widthMm: 360, tags: ['a', 'b'] },
       ...{
         moreHexes: ['#00ff00'],
         densityMgPerCm3: 1_240,
@@ -232,7 +239,9 @@ describe('edit forms', () => {
       },
     };
     for (const fields of [{}, details]) {
-      const record = make(fields);
+      // A printer's materials are names; a job's are covered below.
+      const given: object = kind === 'printer' ? { ...fields, materials: ['PLA', 'PA'] } : fields;
+      const record = make(given);
       for (const decimal of ['.', ','] as const) {
         const body = SCHEMAS[decimal][schema].parse(defaults(decimal, record as never)) as object;
         expect(record).toMatchObject(body);
@@ -249,15 +258,29 @@ describe('job form', () => {
     expect(error?.issues).toMatchObject([{ path: ['material'], params: { reason: 'empty' } }]);
     expect(schemas.jobCreate.parse({ ...typed, material: 'petg', colour: ' Teal ' })).toMatchObject({
       printer: null,
-      spool: null,
-      material: 'PETG',
-      colour: 'Teal',
+      materials: [{ spool: null, material: 'PETG', colour: 'Teal', colourRequired: true }],
     });
   });
 
   it('drops material and colour if a spool is selected', () => {
     const named = schemas.jobCreate.parse({ ...typed, spool: 'S-1', material: 'PETG', colour: 'Teal' });
-    expect(named).toMatchObject({ spool: 'S-1', material: null, colour: null });
+    expect(named.materials).toMatchObject([{ spool: 'S-1', material: null, colour: null }]);
+  });
+
+  const materials = [
+    { tool: 1, material: 'PLA', colour: '#ff0000', colourRequired: false, weightMg: 80_500, spool: null },
+    { tool: 3, material: null, colour: null, colourRequired: false, weightMg: 20_000, spool: 'S-1' },
+  ];
+
+  it('round-trips several materials and ignores a removed row', () => {
+    const values = { ...typed, weightMg: 'removed', ...materialValues(materials, ',') };
+    expect(SCHEMAS[','].jobCreate.parse(values).materials).toEqual(materials);
+  });
+
+  it('reports the issues of all rows together with those of other fields', () => {
+    const wrong = { file: '', tool1_material: '', tool3_weightMg: '0' };
+    const { error } = schemas.jobCreate.safeParse({ ...typed, ...materialValues(materials, '.'), ...wrong });
+    expect(error?.issues.map(({ path }) => path[0])).toEqual(Object.keys(wrong));
   });
 });
 

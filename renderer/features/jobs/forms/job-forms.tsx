@@ -6,7 +6,9 @@ import { pickChanged } from '../../../components/forms/pick-changed.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { jobDefaults } from '../../../components/forms/schemas/defaults.ts';
 import { TextField } from '../../../components/forms/fields.tsx';
-import { AmountFields, OrderFields, SourceFields } from './job-fields.tsx';
+import { OrderFields } from './job-fields.tsx';
+import { MaterialFields } from './material-fields.tsx';
+import { materialFieldNames } from '../../../components/forms/schemas/material-list.ts';
 import { endedJobEdit } from '../../../components/forms/schemas/job-schemas.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
 
@@ -25,11 +27,11 @@ export function NewJob({ printer, spool }: NewJobProps) {
       command={(body) => ({ type: 'job.create', ...body })}
     >
       <TextField name="file" label={t('forms.fields.file')} placeholder="bracket-v3.gcode" />
-      <SourceFields />
-      <AmountFields />
-      <TextField name="id" label={t('forms.fields.id')} width={3} placeholder={t('forms.numbered')} />
-      <TextField name="note" label={t('forms.fields.note')} width={3} />
-      <OrderFields priority={0} />
+      <MaterialFields />
+      <TextField name="copies" label={t('forms.fields.copies')} width={3} numeric />
+      <OrderFields priority={0}>
+        <TextField name="id" label={t('forms.fields.id')} placeholder={t('forms.numbered')} />
+      </OrderFields>
     </CommandForm>
   );
 }
@@ -49,16 +51,14 @@ export function EditJob({ job }: Readonly<{ job: Job }>) {
       schema={jobEdit}
       defaults={jobDefaults(decimal, job)}
       command={(body, changed) => {
-        // These three fields define the filament source and must be sent together.
-        const source = ['spool', 'material', 'colour'];
-        const touched = (name: string) => changed(name) || (source.includes(name) && source.some(changed));
+        const touched = (name: string) =>
+          name === 'materials' ? materialFieldNames(body.materials).some(changed) : changed(name);
         return { type: 'job.edit', id, ...pickChanged(body, touched) };
       }}
     >
       <TextField name="file" label={t('forms.fields.file')} />
-      <SourceFields />
-      <AmountFields />
-      <TextField name="note" label={t('forms.fields.note')} />
+      <MaterialFields />
+      <TextField name="copies" label={t('forms.fields.copies')} width={3} numeric />
       <OrderFields priority={job.priority} />
     </CommandForm>
   );

@@ -8,7 +8,7 @@ import { productName } from '../../../../shared/contract/refusal-messages.ts';
 import type { Filament, Shop, Spool } from '../../../../shared/domain/model.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
-import { coloursOf, filamentsInOrder, freeMg, materialsOf, spoolsOf } from '../../filament/selectors.ts';
+import { filamentsInOrder, freeMg, spoolsOf } from '../../filament/selectors.ts';
 import { waitingJobCounts } from '../selectors.ts';
 import { printersInOrder, slotsOf, getPrinterState } from '../../../store/replica/printer-selectors.ts';
 
@@ -46,6 +46,8 @@ export function PrinterOptions({ none }: Readonly<{ none: string }>) {
 }
 
 type SpoolOptionsProps = Readonly<{
+  /** The field's name, if it is not `spool`. */
+  name?: string;
   none: string;
   /** For a spool change: excludes the current spool and spools printing on other printers. */
   replacing?: Readonly<{ spool: string; printer: string }>;
@@ -58,10 +60,10 @@ const BATCH_SIZE = 250;
  * Options for the `spool` field: active spools grouped by filament, with free weight and location. Renders in
  * batches, the selected spool first, so the form opens quickly with thousands of spools.
  */
-export function SpoolOptions({ none, replacing }: SpoolOptionsProps) {
+export function SpoolOptions({ name = 'spool', none, replacing }: SpoolOptionsProps) {
   const filaments = useReplica(({ tables }) => tables.filaments);
   const spools = useReplica(({ tables }) => tables.spools);
-  const chosen = useWatch<Record<string, string>>({ name: 'spool' });
+  const chosen = useWatch<Partial<Record<string, string>>>({ name }) ?? '';
   const [renderedCount, setRenderedCount] = useState(BATCH_SIZE);
   useEffect(() => {
     if (renderedCount >= spools.size) return;
@@ -149,38 +151,6 @@ const SpoolGroup = memo(function SpoolGroup(props: SpoolGroupProps) {
     </optgroup>
   );
 });
-
-/** The shop's materials, plus the selected one. */
-export function MaterialOptions({ chosen }: Readonly<{ chosen: string }>) {
-  const { t } = useTranslator();
-  const filaments = useReplica(({ tables }) => tables.filaments);
-  const materials = materialsOf(filaments);
-  const options = chosen === '' || materials.includes(chosen) ? materials : [...materials, chosen];
-  return (
-    <>
-      <option value="">{t('forms.choose.material')}</option>
-      {options.map((material) => (
-        <option key={material}>{material}</option>
-      ))}
-    </>
-  );
-}
-
-/** The shop's colours of a material, plus the selected one. */
-export function ColourOptions({ material, chosen }: Readonly<{ material: string; chosen: string }>) {
-  const { t } = useTranslator();
-  const filaments = useReplica(({ tables }) => tables.filaments);
-  const colours = coloursOf(filaments, material);
-  const options = chosen === '' || colours.includes(chosen) ? colours : [...colours, chosen];
-  return (
-    <>
-      <option value="">{t('forms.choose.anyColour')}</option>
-      {options.map((colour) => (
-        <option key={colour}>{colour}</option>
-      ))}
-    </>
-  );
-}
 
 /** Options for the `to` field: the shelf or an empty slot. A slot's value is `PRINTER/SLOT`. */
 export function SlotOptions({ spool }: Readonly<{ spool: string }>) {
