@@ -19,10 +19,6 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   printerBusy: { code: 'printerBusy', params: { printer: 'MK4-1', job: 'J-0003' } },
   invalidTransition: { code: 'invalidTransition', params: { job: 'J-0003', from: 'Done', to: 'Running' } },
   notRetired: { code: 'notRetired', params: { kind: 'spool', id: 'S-1' } },
-  insufficientStock: {
-    code: 'insufficientStock',
-    params: { material: 'PETG', colour: 'Orange', availableMg: 1, requiredMg: 2 },
-  },
   unchosen: { code: 'unchosen', params: { job: 'J-1', what: 'printer' } },
   notOfJob: { code: 'notOfJob', params: { job: 'J-1', kind: 'spool', id: 'S-1' } },
   doesNotFit: {
@@ -79,7 +75,11 @@ const MISMATCHES: { [C in MismatchCode]: Extract<Mismatch, { code: C }> } = {
   otherSpool: { code: 'otherSpool', spool: 'S-1' },
   material: { code: 'material', wants: 'PETG', has: 'PLA' },
   colour: { code: 'colour', wants: 'Red', has: 'Blue' },
-  grams: { code: 'grams', wantsMg: 12_500, freeMg: 1_000 },
+  shortfall: { code: 'shortfall', material: 'ASA', colour: 'White', shortMg: 600_000 },
+  slots: { code: 'slots', wants: 2, has: 1 },
+  runsOut: { code: 'runsOut', spool: 'S-1', leftMg: 60_000, next: 'S-2' },
+  neededLater: { code: 'neededLater', spool: 'S-1' },
+  grams: { code: 'grams', spool: 'S-1', wantsMg: 12_500, freeMg: 1_000 },
   spoolElsewhere: { code: 'spoolElsewhere', printer: 'P-2' },
 };
 

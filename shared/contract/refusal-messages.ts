@@ -22,12 +22,6 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
       available: formatAvailable(translator, availableMg),
       required: translator.grams(requiredMg),
     }),
-  insufficientStock: (translator, { material, colour, availableMg, requiredMg }) =>
-    translator.t('refusals.insufficientStock', {
-      product: [material, colour].filter((word) => word !== '').join(' '),
-      available: formatAvailable(translator, availableMg),
-      required: translator.grams(requiredMg),
-    }),
   printerBusy: ({ t }, { printer, job }) => t('refusals.printerBusy', { printer, job }),
   invalidTransition: ({ t }, { job, from, to }) =>
     from === to
@@ -106,8 +100,17 @@ const MISMATCH_FORMATTERS: {
   otherSpool: ({ t }, { spool }) => t('mismatches.otherSpool', { spool }),
   material: ({ t }, { wants, has }) => t('mismatches.material', { wants, has }),
   colour: ({ t }, { wants, has }) => t('mismatches.colour', { wants, has }),
-  grams: ({ t, grams }, { wantsMg, freeMg }) =>
-    t('mismatches.grams', { wants: grams(wantsMg), free: grams(freeMg) }),
+  grams: ({ t, grams }, { spool, wantsMg, freeMg }) =>
+    t('mismatches.grams', { spool, wants: grams(wantsMg), free: grams(Math.max(0, freeMg)) }),
+  shortfall: ({ t, grams }, { material, colour, shortMg }) =>
+    t('mismatches.shortfall', {
+      short: grams(shortMg),
+      product: colour === null ? material : `${material} ${colour}`,
+    }),
+  slots: ({ t }, { wants, has }) => t('mismatches.slots', { wants, has }),
+  runsOut: ({ t, grams }, { spool, leftMg, next }) =>
+    t('mismatches.runsOut', { spool, left: grams(leftMg), next }),
+  neededLater: ({ t }, { spool }) => t('mismatches.neededLater', { spool }),
   spoolElsewhere: ({ t }, { printer }) => t('mismatches.spoolElsewhere', { printer }),
 };
 

@@ -6,21 +6,18 @@ import type { CommandResult } from './results.ts';
 import { apply } from './apply.ts';
 import { canonical } from './state/canonical.ts';
 import { type Command, Commands } from './commands.ts';
-import { colourKey } from './spools/free-grams.ts';
+import { withMaterials } from './jobs/materials.ts';
+import { needsAllocation } from './jobs/schema.ts';
 import { type Activity, ARCHIVES, type Print, TABLES } from './model.ts';
-import { weighedMg } from './spools/weighing.ts';
+import { reservationsOf, summarise, usageBySpool } from './prints/usage.ts';
 import { productKey } from './filaments/products.ts';
 import { inQueueOrder } from './jobs/queue.ts';
 import type { Change, ArchiveAppend, Shop } from './model.ts';
 import { Tables } from './state/tables.ts';
 import { pacedMeta } from './testing/meta.ts';
-import { COLOURS, commandLogs, undoHeavyLogs, MATERIALS } from './testing/commands.ts';
-import { singleJobLogs } from './testing/single-job-logs.ts';
-import { freeByColour, overbooked, recount } from './testing/recount.ts';
-
-const MATERIAL_COLOURS = MATERIALS.flatMap((material) =>
-  [null, ...COLOURS].map((colour) => [material, colour] as const),
-);
+import { COLOURS, commandLogs, undoHeavyLogs } from './testing/commands.ts';
+import { runOutLogs, singleJobLogs } from './testing/single-job-logs.ts';
+import { overbooked, recount } from './testing/recount.ts';
 
 type Step = Readonly<{
   command: Command;
@@ -55,7 +52,10 @@ function applyLog(
 
 const assertInvariant = (check: () => (step: Step) => void) =>
   fc.assert(
-    fc.property(fc.oneof(commandLogs, undoHeavyLogs, singleJobLogs), (log) => void applyLog(log, check())),
+    fc.property(
+      fc.oneof(commandLogs, undoHeavyLogs, singleJobLogs, runOutLogs),
+      (log) => void applyLog(log, check()),
+    ),
     { numRuns: fuzzRuns(150) },
   );
 
@@ -72,9 +72,11 @@ describe('invariants after every command', () => {
   });
 
   it('the amount missing from an unweighed spool equals the usage recorded by prints', () => {
-    const unweighed = singleJobLogs.map((log) => log.filter(({ type }) => type !== 'spool.weigh'));
+    const unweighed = fc
+      .oneof(singleJobLogs, runOutLogs)
+      .map((log) => log.filter(({ type }) => type !== 'spool.weigh'));
     const takenMg = (print: Print, from: string) =>
-      [...print.earlier, { spool: print.spool, usedMg: weighedMg(print) }]
+      usageBySpool(print)
         .filter(({ spool }) => spool === from)
         .reduce((sum, { usedMg }) => sum + usedMg, 0);
     const check = ({ shop }: Step) => {
@@ -90,20 +92,13 @@ describe('invariants after every command', () => {
   });
 
   it('filament is overbooked only by commands that correct the stock', () => {
-    // Weighings, actual usage, retirements and renames record facts, so they may overbook.
-    const corrections = [
-      'spool.weigh',
-      'job.finish',
-      'job.fail',
-      'job.cancel',
-      'job.changeSpool',
-      'spool.retire',
-    ];
+    // Weighings and actual usage record facts, so they may overbook.
+    const corrections = ['spool.weigh', 'job.finish', 'job.fail', 'job.cancel', 'job.changeSpool'];
     assertInvariant(() => {
       let overdrawn: ReadonlyMap<string, number> = new Map();
       return ({ command, shop }) => {
         const now = overbooked(shop);
-        if (![...corrections, 'filament.edit', 'activity.undo'].includes(command.type)) {
+        if (![...corrections, 'activity.undo'].includes(command.type)) {
           for (const [key, mg] of now)
             expect([key, mg]).toEqual([key, Math.min(mg, overdrawn.get(key) ?? 0)]);
         }
@@ -112,22 +107,19 @@ describe('invariants after every command', () => {
     });
   });
 
-  it('material reservations equal the needs of waiting copies without a spool', () => {
-    assertInvariant(() => ({ shop }) => {
-      const { demandedMg } = recount(shop);
-      const stored = new Map([...shop.demands.values()].map(({ id, reservedMg }) => [id, reservedMg]));
-      expect(stored).toEqual(new Map([...demandedMg].filter(([, mg]) => mg > 0)));
+  it('the summary fields of jobs and prints match their materials', () => {
+    assertInvariant(() => ({ changes }) => {
+      for (const { table, entity } of changes) {
+        if (table === 'jobs' && entity) expect(entity).toMatchObject(withMaterials(entity.materials));
+        if (table === 'prints' && entity) expect(entity).toMatchObject(summarise(entity.materials));
+      }
     });
   });
 
-  it('the free-grams and product indexes match a full scan', () => {
+  it('the allocation and product indexes match a full scan', () => {
     assertInvariant(() => ({ shop }) => {
-      const free = freeByColour(shop);
-      // Include colours with no stock, or a stale sum would go unnoticed.
-      for (const [material, colour] of MATERIAL_COLOURS) {
-        const mg = free.get(colourKey(material, colour)) ?? 0;
-        expect([material, colour, shop.index.free.of(material, colour)]).toEqual([material, colour, mg]);
-      }
+      const waiting = [...shop.jobs.values()].filter(needsAllocation).map(({ id }) => id);
+      expect([...shop.index.jobsToAllocate()].sort()).toEqual(waiting.sort());
       for (const filament of shop.filaments.values())
         for (const colour of COLOURS) {
           const key = productKey({ ...filament, colour });
@@ -172,8 +164,8 @@ describe('invariants after every command', () => {
       for (const print of shop.prints.values()) {
         expect(print.outcome === 'running').toBe(print.endedAt === null);
         if (print.endedAt !== null) continue;
-        expect(weighedMg(print)).toBeGreaterThanOrEqual(0);
-        expect(print.plannedMg).toBeGreaterThanOrEqual(0);
+        for (const { usedMg } of usageBySpool(print)) expect(usedMg).toBeGreaterThanOrEqual(0);
+        for (const { plannedMg } of reservationsOf(print)) expect(plannedMg).toBeGreaterThanOrEqual(0);
       }
     });
   });
@@ -267,8 +259,6 @@ describe('invariants after every command', () => {
           expect(known.has(`${table}/${answer.id}`)).toBe(false);
         }
         for (const table of TABLES) {
-          // Demands are deleted once nothing is reserved.
-          if (table === 'demands') continue;
           for (const entity of shop[table].values()) {
             const createdAt = 'createdAt' in entity ? entity.createdAt : 0;
             const key = `${table}/${entity.id}`;
@@ -307,7 +297,7 @@ describe('determinism', () => {
 
   it('results do not depend on table iteration order', () => {
     fc.assert(
-      fc.property(commandLogs, (log) => {
+      fc.property(fc.oneof(commandLogs, runOutLogs), (log) => {
         const reversed = new Tables();
         let n = 0;
         const forward = applyLog(log, ({ command, answer, changes, filings }) => {
@@ -391,7 +381,7 @@ describe('undo', () => {
     const examples = fc.sample(fc.tuple(commandLogs), { numRuns: 80, seed: 1 });
     const undone = new Map<string, number>();
     fc.assert(
-      fc.property(commandLogs, (log) => {
+      fc.property(fc.oneof(commandLogs, runOutLogs), (log) => {
         const shop = new Tables();
         log.forEach((command, n) => {
           const before = copyOf(shop);
@@ -412,10 +402,10 @@ describe('undo', () => {
           undone.set(command.type, (undone.get(command.type) ?? 0) + 1);
           // A spool that another print is using stays loaded.
           const isShared = [...trial.prints.values()].some(
-            ({ id, outcome, spool }) =>
-              outcome === 'running' &&
-              activity.changes.some((change) => change.id === spool) &&
-              !activity.changes.some((change) => change.id === id),
+            (print) =>
+              print.outcome === 'running' &&
+              reservationsOf(print).some(({ spool }) => activity.changes.some(({ id }) => id === spool)) &&
+              !activity.changes.some(({ id }) => id === print.id),
           );
           if (isShared) return;
           const printCreation = activity.changes.find(
@@ -468,9 +458,9 @@ const ALL_OUTCOMES = Object.entries({
   'printer.maintain': 'ok notFound retired',
   'printer.retire': 'ok notFound retired inUse',
   'printer.restore': 'ok notFound notRetired',
-  'job.create': 'ok duplicateId notFound retired insufficientFilament insufficientStock noMaterial',
-  'job.repeat': 'ok duplicateId notFound insufficientStock',
-  'job.edit': 'ok notFound over running insufficientFilament insufficientStock noMaterial',
+  'job.create': 'ok duplicateId notFound retired insufficientFilament noMaterial',
+  'job.repeat': 'ok duplicateId notFound',
+  'job.edit': 'ok notFound over running insufficientFilament noMaterial',
   'job.move': 'ok notFound notInQueue',
   'job.hold': 'ok notFound over',
   'job.start':

@@ -10,7 +10,8 @@ import {
   restorePrinter,
   retirePrinter,
 } from './printers/handlers.ts';
-import { cancelJob, changeSpool, failJob, finishJob } from './prints/handlers.ts';
+import { changeSpool } from './prints/change-spool.ts';
+import { cancelJob, failJob, finishJob } from './prints/handlers.ts';
 import { startJob } from './prints/start.ts';
 import { moveJob } from './jobs/queue.ts';
 import {

@@ -33,21 +33,11 @@ const counterFields = { id: managed(z.string()), next: managed(Count) };
 /** The next number for the generated ids of one table. */
 export type Counter = RecordOf<typeof counterFields>;
 
-const demandFields = {
-  id: managed(z.string()),
-  material: managed(z.string()),
-  colour: managed(z.string().nullable()),
-  reservedMg: managed(Count),
-};
-/** The amount of a material, or of one colour of it, reserved for jobs that are not assigned to a spool. */
-export type Demand = RecordOf<typeof demandFields>;
-
 /** Adds the tables that are neither REST collections nor part of the activity log. */
 const ALL_TABLES = {
   ...ENTITIES,
   settings: { fields: settingsFields },
   counters: { fields: counterFields },
-  demands: { fields: demandFields },
 };
 
 export type TableName = keyof typeof ALL_TABLES;

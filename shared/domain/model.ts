@@ -1,16 +1,15 @@
 /** The shop's state: tables, archives and indexes. Also re-exports the entity types, which `entities.ts` registers. */
 import type { Entities, EntityTable, TableName } from './entities.ts';
-import type { FreeGrams } from './spools/free-grams.ts';
 import type { Job } from './jobs/schema.ts';
 import type { Print } from './prints/schema.ts';
 import type { Id } from './text.ts';
 
-export { type Change, type Counter, type Demand, type Entities, type TableName, TABLES } from './entities.ts';
+export { type Change, type Counter, type Entities, type TableName, TABLES } from './entities.ts';
 export { type Filament, type Material, MATERIALS } from './filaments/schema.ts';
 export type { LibraryFile } from './files/schema.ts';
 export { type Job, JOB_STATUSES, type JobMaterial, type JobStatus } from './jobs/schema.ts';
 export { type Printer, PRINTER_STATES, type PrinterState } from './printers/schema.ts';
-export type { Print } from './prints/schema.ts';
+export type { Print, PrintMaterial } from './prints/schema.ts';
 export type { Spool } from './spools/schema.ts';
 
 /** The changed fields of one record. `before` is null if it was created, `after` if it left the tables. */
@@ -60,11 +59,11 @@ export type RawBlock = Readonly<{
 
 /** Secondary indexes. They are derived from the tables and are not part of the replicated state. */
 export type Indexes = Readonly<{
-  /** The amounts available to reserve, by material and colour. */
-  free: FreeGrams;
   /** @param product a `productKey` */
   filamentsByProduct: (product: string) => Iterable<Id>;
   openJobs: () => Iterable<Id>;
+  /** The jobs for which `needsAllocation` holds. */
+  jobsToAllocate: () => Iterable<Id>;
   /** The number of finished jobs that are not yet archived. */
   finishedCount: () => number;
   oldestFinished: (count: number) => readonly Id[];

@@ -22,15 +22,10 @@ export type Refusal =
   | RefusalOf<'duplicateProduct', { id: Id }>
   | RefusalOf<'inUse', { kind: Kind; id: Id; by: 'jobs' | 'spools' }>
   | RefusalOf<'insufficientFilament', { spool: Id; availableMg: number; requiredMg: number }>
-  /** An empty `colour` means any colour. */
-  | RefusalOf<
-      'insufficientStock',
-      { material: string; colour: string; availableMg: number; requiredMg: number }
-    >
   | RefusalOf<'printerBusy', { printer: Id; job: Id }>
   | RefusalOf<'invalidTransition', { job: Id; from: JobStatus; to: JobStatus }>
   /** Neither the job nor the command specifies it. */
-  | RefusalOf<'unchosen', { job: Id; what: 'printer' | 'spool' | 'print' }>
+  | RefusalOf<'unchosen', { job: Id; what: 'printer' | 'spool' | 'print' | 'tool' }>
   /** The job specifies a different one. */
   | RefusalOf<'notOfJob', { job: Id; kind: 'printer' | 'spool' | 'print'; id: Id }>
   | RefusalOf<'doesNotFit', { job: Id; printer: Id; reasons: readonly Mismatch[] }>

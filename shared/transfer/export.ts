@@ -30,7 +30,7 @@ export function* exportShop(state: State): Generator<string, undefined> {
   yield `${chunk}}\n`;
 }
 
-/** Counters and demands are omitted because they can be derived. */
+/** Counters are omitted because they can be derived. */
 function* sections(state: State): Generator<readonly [name: string, records: Iterable<object>]> {
   for (const table of ENTITY_TABLES) yield [table, recordsOf(state, table)];
   yield ['activity', archivedRecords(state.archive.activity)];

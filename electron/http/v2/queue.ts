@@ -10,6 +10,7 @@ import { badCursor, decodeCursor, Page } from './pagination/page.ts';
 import { DEFAULT_PAGE_SIZE } from './pagination/list.ts';
 import { queue as order } from './pagination/order.ts';
 import { translatorFor } from './errors.ts';
+import { Shortfall } from './stock.ts';
 
 const LIST = 'queue';
 
@@ -17,6 +18,17 @@ const Reason = z
   .looseObject({ code: z.string(), words: z.string() })
   .meta({ id: 'Reason', description: 'A reason code, its parameters, and an English message in `words`.' });
 const Reasons = z.array(Reason);
+const MappedMaterial = z.object({
+  tool: z.int(),
+  weightMg: z.int(),
+  spool: z.string().nullable().meta({ description: 'Null if none is suitable.' }),
+  slot: z.int().nullable().meta({ description: 'Null if the spool must be loaded first.' }),
+  plannedMg: z.int().meta({ description: 'The amount to take from `spool`.' }),
+  next: z
+    .array(z.object({ spool: z.string(), plannedMg: z.int() }))
+    .readonly()
+    .meta({ description: 'The spools that supply the rest if `spool` runs out.' }),
+});
 export const WaitingJob = z
   .object({
     job: z.string(),
@@ -24,13 +36,18 @@ export const WaitingJob = z
     waits: Reasons.meta({
       description: 'Why the job cannot start. Empty if it can start on the first printer listed.',
     }),
+    shortfalls: z
+      .array(Shortfall)
+      .readonly()
+      .meta({ description: 'Filament missing for all waiting copies.' }),
     printers: z.array(
       z.object({
         printer: z.string(),
         spool: z
           .string()
           .nullable()
-          .meta({ description: 'The suggested spool, or null if none is suitable.' }),
+          .meta({ description: 'The spool for the first material, or null if none is suitable.' }),
+        spools: z.array(MappedMaterial).readonly(),
         changes: z.int().meta({ description: 'Number of spools to load first.' }),
         obstacles: Reasons.meta({ description: 'What blocks the job on this printer.' }),
       }),
@@ -40,11 +57,11 @@ export const WaitingJob = z
 
 function toWaitingJob(
   translator: Translator,
-  { job, held, places, reasons }: JobSuggestions,
+  { job, held, places, reasons, shortfalls }: JobSuggestions,
 ): z.input<typeof WaitingJob> {
   const toReason = (mismatch: Mismatch) => ({ ...mismatch, words: formatMismatch(translator, mismatch) });
   const printers = places.map((place) => ({ ...place, obstacles: place.obstacles.map(toReason) }));
-  return { job, held, waits: reasons.map(toReason), printers };
+  return { job, held, waits: reasons.map(toReason), shortfalls, printers };
 }
 
 type PageQuery = Readonly<{ limit?: number | undefined; cursor?: string | undefined }>;

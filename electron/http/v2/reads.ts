@@ -14,7 +14,7 @@ import { listQuery, PAGING, readPage } from './pagination/list.ts';
 import { readQueue, WaitingJob } from './queue.ts';
 import { refusalToHttpError } from './errors.ts';
 import { IdParams, problems, ReadQuery } from './schemas.ts';
-import { Stock, StockQuery, readStock } from './stock.ts';
+import { Shortage, Stock, StockQuery, readShortages, readStock } from './stock.ts';
 
 const SUMMARIES: Readonly<Record<KindName, Readonly<{ list: string; get: string }>>> = {
   filaments: { list: 'List filaments, oldest first.', get: 'Get a filament.' },
@@ -107,5 +107,14 @@ export function registerReads(app: ZodApp, workstation: Workstation): void {
       response: pageResponses(Stock),
     },
     handler: ({ query }, reply) => sendPage(reply, query, readStock),
+  });
+
+  app.get('/api/v2/shortages', {
+    schema: {
+      summary: 'List the filament that waiting jobs lack, even if the shop has never stocked it.',
+      querystring: ReadQuery,
+      response: pageResponses(Shortage),
+    },
+    handler: ({ query }, reply) => sendPage(reply, query, readShortages),
   });
 }

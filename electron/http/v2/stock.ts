@@ -1,7 +1,12 @@
 /** `GET /api/v2/stock` reports how much of each filament remains, is reserved and needs reordering. */
 import { z } from 'zod';
 import type { Filament, Shop } from '../../../shared/domain/model.ts';
-import { type FilamentStock, needsReorder, stockOf } from '../../../shared/domain/filaments/stock.ts';
+import {
+  type FilamentStock,
+  needsReorder,
+  shortagesOf,
+  stockOf,
+} from '../../../shared/domain/filaments/stock.ts';
 import { badCursor, decodeCursor, Page } from './pagination/page.ts';
 import { buildFilter, filterShape } from './filters.ts';
 import { PAGING, DEFAULT_PAGE_SIZE } from './pagination/list.ts';
@@ -21,13 +26,34 @@ export const Stock = z
       description: 'Reserved by running prints and by jobs assigned to these spools.',
     }),
     demandedMg: mg.meta({
-      description: "This filament's share of the reservations made by material and colour, without a spool.",
+      description: "This filament's share of what is allocated to jobs without an assigned spool.",
     }),
     freeMg: mg.meta({ description: 'Not reserved. Negative if weighing found less than is reserved.' }),
     reorderBelowMg: mg.nullable(),
-    missingMg: mg.meta({ description: 'Amount to buy to bring `freeMg` up to `reorderBelowMg`, or 0.' }),
+    shortMg: mg.meta({ description: 'What waiting jobs lack and this filament is the best match for.' }),
+    missingMg: mg.meta({
+      description: 'Amount to buy: `shortMg`, plus enough to bring `freeMg` up to `reorderBelowMg`.',
+    }),
   })
   .meta({ id: 'Stock' });
+
+export const Shortfall = z.object({
+  material: text,
+  colour: text.nullable().meta({ description: 'Null if any colour will do.' }),
+  shortMg: mg,
+});
+
+export const Shortage = Shortfall.extend({
+  jobs: z.array(text).meta({ description: 'The jobs that are short, in queue order.' }),
+  filament: text.nullable().meta({ description: 'The filament to reorder, or null if none matches.' }),
+}).meta({ id: 'Shortage' });
+
+/** Returns all shortages as one page of JSON. There is at most one per material and colour. */
+export function readShortages(shop: Shop, index: number): string {
+  const page = new Page(Infinity);
+  for (const shortage of shortagesOf(shop)) page.add(shortage);
+  return page.serialise('shortages', null, index);
+}
 
 export const StockQuery = z.strictObject({
   ...PAGING,

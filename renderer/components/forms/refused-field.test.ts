@@ -59,16 +59,6 @@ const CASES: {
     [noFields, { code: 'invalidTransition', params: { job: 'J-1', from: 'Done', to: 'Running' } }, null],
   ],
   notRetired: [[job, { code: 'notRetired', params: { kind: 'spool', id: 'S-1' } }, null]],
-  insufficientStock: [
-    [
-      job,
-      {
-        code: 'insufficientStock',
-        params: { material: 'PETG', colour: 'Orange', availableMg: 1, requiredMg: 2 },
-      },
-      'weightMg',
-    ],
-  ],
   unchosen: [[job, { code: 'unchosen', params: { job: 'J-1', what: 'printer' } }, 'printer']],
   notOfJob: [[job, { code: 'notOfJob', params: { job: 'J-1', kind: 'spool', id: 'S-1' } }, null]],
   doesNotFit: [

@@ -19,7 +19,6 @@ function candidateOf(refusal: Refusal): string | null {
     case 'duplicateId':
       return 'id';
     case 'insufficientFilament':
-    case 'insufficientStock':
       return 'weightMg';
     case 'noMaterial':
       return 'material';

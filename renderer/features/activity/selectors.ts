@@ -1,5 +1,4 @@
 /** Selectors for the activity screen. */
-import { findUsageConflict } from '../../../shared/domain/activity/usage-conflict.ts';
 import type { Activity, Shop } from '../../../shared/domain/model.ts';
 import { isUnchangedSince, isPrintAction } from '../../../shared/domain/activity/undo-print.ts';
 import { isUnchanged, isUndoable } from '../../../shared/domain/activity/undo.ts';
@@ -117,8 +116,7 @@ export function shouldOfferUndo(activity: Activity, shop: Shop): boolean {
     return isEdit || isCurrent(activity, shop);
   }
   if (!changes.every((change) => isUnchangedSince(change, (table, id) => shop[table].get(id)))) return false;
-  if (action !== 'printer.clear')
-    return findUsageConflict(changes, (id) => shop.prints.get(id)) === undefined;
+  if (action !== 'printer.clear') return true;
   return changes.every(({ id }) => {
     const last = lastPrintOn(shop.prints, id);
     return shop.printers.get(id)?.print === null && (last?.endedAt ?? 0) <= at;

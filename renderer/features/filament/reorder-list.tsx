@@ -10,8 +10,8 @@ export function ReorderList() {
   const { t, number, roundedWeight: roughly } = useTranslator();
   const filaments = useReplica(({ tables }) => tables.filaments);
   const spools = useReplica(({ tables }) => tables.spools);
-  const demands = useReplica(({ tables }) => tables.demands);
-  const short = shortages({ filaments, spools, demands });
+  const jobs = useReplica(({ tables }) => tables.jobs);
+  const short = shortages({ filaments, spools, jobs });
   if (short.length === 0) return null;
   return (
     <section className="reorder" aria-label={t('filament.reorder.title')}>

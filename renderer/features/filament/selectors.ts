@@ -83,7 +83,7 @@ export function coloursOf(filaments: Shop['filaments'], material: string): reado
 }
 
 /** Returns the filament to reorder, scarcest first. */
-export function shortages(tables: Pick<Shop, 'filaments' | 'spools' | 'demands'>): readonly FilamentStock[] {
+export function shortages(tables: Pick<Shop, 'filaments' | 'spools' | 'jobs'>): readonly FilamentStock[] {
   const ratio = ({ freeMg, filament: { reorderBelowMg } }: FilamentStock) => freeMg / (reorderBelowMg ?? 1);
   return stockOf(tables)
     .filter(needsReorder)

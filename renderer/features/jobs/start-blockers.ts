@@ -1,6 +1,7 @@
 /** The reasons a job cannot start, split by whether the operator may override them. */
 import { formatMismatch } from '../../../shared/contract/refusal-messages.ts';
-import { findMismatches, type Mismatch, OVERRIDABLE } from '../../../shared/domain/jobs/fit.ts';
+import { SpoolPlanner } from '../../../shared/domain/jobs/spool-plan.ts';
+import { printerMismatches, type Mismatch, OVERRIDABLE } from '../../../shared/domain/jobs/fit.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import type { Shop } from '../../../shared/domain/model.ts';
 
@@ -24,7 +25,10 @@ export function getStartBlockers(
   const spool = spools.get(chosen.spool);
   const filament = filaments.get(spool?.filament ?? '');
   if (!job || !printer || !spool || !filament) return null;
-  const reasons = findMismatches(job, printer, { spool, filament });
+  const plan = new SpoolPlanner({ jobs, spools, filaments }).plan(job, printer, {
+    chosen: [{ tool: job.materials[0]?.tool ?? 0, spool: spool.id }],
+  });
+  const reasons = [...printerMismatches(job, printer), ...plan.mismatches];
   const format = (mismatch: Mismatch) => formatMismatch(translator, mismatch);
   return {
     overridable: reasons.filter(({ code }) => OVERRIDABLE[code]).map(format),

@@ -1,7 +1,7 @@
 /** Estimates a print's progress, filament use and end time from its job's time estimate. */
 import type { Job, Print } from '../../../shared/domain/model.ts';
-import { expectedUsageMg } from '../../../shared/domain/prints/handlers.ts';
-import { estimatedProgress, weighedMg } from '../../../shared/domain/spools/weighing.ts';
+import { weighedMg } from '../../../shared/domain/prints/usage.ts';
+import { estimatedProgress } from '../../../shared/domain/spools/weighing.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 
 type Running = Pick<Print, 'startedAt' | 'plannedMg' | 'usedMg' | 'earlier'>;
@@ -19,7 +19,10 @@ export function estimateUsedMg(print: Running, job: Estimated, now: number): num
   const measuredMg = weighedMg(print);
   if (estimateSeconds === null) return measuredMg;
   const part = estimatedProgress(now, print.startedAt, estimateSeconds);
-  const currentSpoolMg = Math.min(expectedUsageMg(print, job), part * weightMg - (print.usedMg - measuredMg));
+  const currentSpoolMg = Math.min(
+    measuredMg + print.plannedMg,
+    part * weightMg - (print.usedMg - measuredMg),
+  );
   return Math.round(Math.max(measuredMg, currentSpoolMg) / ROUNDING_MG) * ROUNDING_MG;
 }
 

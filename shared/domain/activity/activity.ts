@@ -20,7 +20,7 @@ function isDerived(table: LoggedTable, name: string): boolean {
 export function collectChanges(draft: Draft): readonly ActivityChange[] {
   const changes: ActivityChange[] = [];
   for (const { table, id, before } of draft.touched()) {
-    if (table === 'settings' || table === 'counters' || table === 'demands') continue;
+    if (table === 'settings' || table === 'counters') continue;
     const after = draft.get(table, id) ?? (table === 'jobs' ? draft.getArchived(table, id) : undefined);
     if (table === 'files' && after === undefined && before !== undefined)
       changes.push({ after: null, before: withoutDerived(table, before), id, table });

@@ -5,7 +5,6 @@
  */
 import { type ActivityChange, getField, valuesAfter, isSameValue, type LoggedTable } from './activity.ts';
 import type { CommandResult, Meta } from '../results.ts';
-import { findUsageConflict } from './usage-conflict.ts';
 import type { Draft } from '../state/draft.ts';
 import { ENTITIES } from '../entities.ts';
 import type { Activity, Job, Print } from '../model.ts';
@@ -15,7 +14,7 @@ import { detachJob, reattachJob } from '../prints/accounting.ts';
 import { edit, refuse } from '../handler.ts';
 import { moveSpool } from '../spools/handlers.ts';
 import type { Id } from '../text.ts';
-import { weighedMg } from '../spools/weighing.ts';
+import { summarise } from '../prints/usage.ts';
 
 type RecordReader = (table: LoggedTable, id: Id) => object | undefined;
 
@@ -45,9 +44,6 @@ export function undoPrintActivity(draft: Draft, activity: Activity, meta: Meta):
   const changed = changes.find((change) => !isUnchangedSince(change, read));
   if (changed !== undefined)
     return refuse({ code: 'changedSince', params: { kind: ENTITIES[changed.table].kind, id: changed.id } });
-  const conflict = findUsageConflict(changes, (recordId) => draft.get('prints', recordId));
-  if (conflict !== undefined)
-    return refuse({ code: 'changedSince', params: { kind: 'print', id: conflict } });
   return job === null ? restorePlate(draft, activity) : restoreJob(draft, job, changes, meta);
 }
 
@@ -67,7 +63,7 @@ const LOCATION = ['printer', 'slot', 'location'] as const;
 const LOCATION_FIELDS: ReadonlySet<string> = new Set(LOCATION);
 
 /** Fields of a new print that a weighing may have changed since. */
-const WEIGHING_FIELDS: ReadonlySet<string> = new Set(['usedMg']);
+const WEIGHING_FIELDS: ReadonlySet<string> = new Set(['usedMg', 'materials']);
 
 function ignoredFields({ table, before }: ActivityChange): ReadonlySet<string> | null {
   if (table === 'jobs') return PROGRESS_FIELDS;
@@ -84,10 +80,17 @@ export function isUnchangedSince(change: ActivityChange, read: RecordReader): bo
   const ignored = ignoredFields(change);
   return (
     current !== undefined &&
+    !(change.table === 'prints' && isSuperseded(change, current as Print)) &&
     valuesAfter(change).every(
       ([name, value]) => ignored?.has(name) === true || isSameValue(getField(current, name), value),
     )
   );
+}
+
+/** Whether a spool change has followed the print's start, or its end has followed the spool change. */
+function isSuperseded({ before }: ActivityChange, { materials, outcome }: Print): boolean {
+  if (before === null) return materials.some(({ earlier }) => earlier.length > 0);
+  return 'materials' in before && !('outcome' in before) && outcome !== 'running';
 }
 
 /** Undoes or redoes `printer.clear`. */
@@ -117,18 +120,9 @@ function restoreJob(
     return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });
   const before = { job, prints: runningPrints(draft, job) };
   detachJob(draft, before);
-  for (const entry of changes) restoreRecord(draft, entry, job);
-  const overdrawn = changes.find((entry) => isOverdrawn(draft, entry));
-  if (overdrawn !== undefined)
-    return refuse({ code: 'changedSince', params: { kind: 'print', id: overdrawn.id } });
+  for (const entry of changes) restoreRecord(draft, entry);
   restoreSpoolLocations(draft, changes, meta);
   return reattachJob(draft, restored, before);
-}
-
-/** Whether the change is to a print whose total usage is now less than its usage from earlier spools. */
-function isOverdrawn(draft: Draft, { table, id }: ActivityChange): boolean {
-  const print = table === 'prints' ? draft.get('prints', id) : undefined;
-  return print !== undefined && weighedMg(print) < 0;
 }
 
 /** Returns the job with the change reverted, or null if a later cancellation or completion prevents that. */
@@ -149,28 +143,18 @@ function jobBefore(job: Job, change: ActivityChange, at: number): Job | null {
  * Restores a printer, a print or a spool's weight. A print whose start is undone is cancelled with zero
  * duration.
  */
-function restoreRecord(draft: Draft, { table, id, before }: ActivityChange, job: Job): void {
+function restoreRecord(draft: Draft, { table, id, before }: ActivityChange): void {
   if (table === 'printers') edit(draft, 'printers', id, before ?? {});
   if (table === 'spools' && before !== null && 'remainingMg' in before)
     edit(draft, 'spools', id, { remainingMg: Number(before.remainingMg) });
   const print = table === 'prints' ? draft.get('prints', id) : undefined;
   if (print === undefined) return;
+  const unused = print.materials.map((material) => ({ ...material, usedMg: 0, plannedMg: 0, next: [] }));
   const restored: Print = {
     ...print,
-    ...(before ?? { outcome: 'cancelled', endedAt: print.startedAt, usedMg: 0 }),
+    ...(before ?? { outcome: 'cancelled', endedAt: print.startedAt, materials: unused }),
   };
-  draft.put('prints', { ...restored, plannedMg: restoredPlannedMg(print, restored, job) });
-}
-
-/** The amount to reserve for the restored print. */
-function restoredPlannedMg(print: Print, restored: Print, { weightMg }: Job): number | null {
-  if (print.plannedMg === null || restored.outcome !== 'running') return print.plannedMg;
-  if (print.outcome === 'running') {
-    // Zero means that usage may have exceeded the plan, so fall back to the job's weight.
-    const totalMg = print.plannedMg === 0 ? weightMg : print.plannedMg + print.usedMg;
-    return Math.max(0, totalMg - restored.usedMg);
-  }
-  return print.plannedMg === 0 && restored.usedMg === 0 ? weightMg : print.plannedMg;
+  draft.put('prints', { ...restored, ...summarise(restored.materials) });
 }
 
 /**

@@ -12,7 +12,7 @@ import { editFilament, restoreFilament, retireFilament } from '../filaments/hand
 import { editFile } from '../files/handlers.ts';
 import { editJob } from '../jobs/handlers.ts';
 import type { Activity, Job, Print, Printer } from '../model.ts';
-import { currentPlannedMg, setUsage, weighedMg } from '../spools/weighing.ts';
+import { setMaterials } from '../spools/weighing.ts';
 import { editPrinter, restorePrinter, retirePrinter } from '../printers/handlers.ts';
 import { cancelJob } from '../prints/handlers.ts';
 import { changesCompletion, isPrintAction, undoPrintActivity } from './undo-print.ts';
@@ -97,13 +97,6 @@ function undoCompletingEdit(draft: Draft, activity: Activity, meta: Meta): Comma
 function revertAll(draft: Draft, activity: Activity, action: string, meta: Meta): CommandResult | null {
   const changes =
     action === 'spool.create' ? withoutSharedFilament(draft, activity.changes) : activity.changes;
-  // Since the weighing, the print may have changed spool or had its usage reduced.
-  const [spool, print] = (['spools', 'prints'] as const).map((name) =>
-    changes.find(({ table }) => table === name),
-  );
-  const running = print && draft.get('prints', print.id);
-  if (spool && running && (running.spool !== spool.id || weighedMg(running) < usageDelta(print)))
-    return refuse({ code: 'changedSince', params: { kind: 'print', id: running.id } });
   for (const change of changes) {
     const { table, id } = change;
     const record = draft.get(table, id) ?? (table === 'jobs' ? draft.getArchived(table, id) : undefined);
@@ -137,10 +130,6 @@ function phaseOf(change: ActivityChange): number {
   if (change.table !== 'filaments' && change.table !== 'printers') return 0;
   return removesRecord(change) ? 1 : -1;
 }
-
-/** The usage that a weighing attributed to a print. */
-const usageDelta = ({ before, after }: ActivityChange) =>
-  Number(after?.usedMg ?? 0) - Number(before?.usedMg ?? 0);
 
 const LIFECYCLE = {
   filaments: { retire: retireFilament, restore: restoreFilament },
@@ -221,11 +210,8 @@ function revertFields(
       const print = draft.get('prints', id);
       if (print?.outcome !== 'running')
         return refuse({ code: 'changedSince', params: { kind: 'print', id } });
-      const { usedMg = print.usedMg } = before as Partial<Print>;
-      // The print's planned amount may have shrunk since.
-      if (usedMg - print.usedMg > currentPlannedMg(draft, print))
-        return refuse({ code: 'changedSince', params: { kind: 'print', id } });
-      setUsage(draft, print, usedMg);
+      const { materials = print.materials } = before as Partial<Print>;
+      setMaterials(draft, print, materials);
       return accept(id);
     }
   }

@@ -1,7 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../testing/depth.ts';
-import { stockOf } from './stock.ts';
+import { shortagesOf, stockOf } from './stock.ts';
+import { waitingCopies } from '../jobs/schema.ts';
+import { sumOf } from '../quantities.ts';
+import { freeOn } from '../spools/schema.ts';
 import { commandLogs } from '../testing/commands.ts';
 import { job, ShopFixture } from '../testing/shop-fixture.ts';
 
@@ -56,23 +59,29 @@ describe('stockOf', () => {
     expect(summarise(fixture)).toEqual({ F1: [0, 0, 100] });
   });
 
-  it('allocates the whole of every demand that has a matching filament', () => {
+  it('reports every waiting gram as allocated or short, and allocates none twice', () => {
     fc.assert(
       fc.property(commandLogs, (log) => {
         const fixture = new ShopFixture();
         for (const command of log) fixture.try(command);
         const stock = stockOf(fixture);
-        const materials = new Set(stock.map(({ filament: { material } }) => material));
-        for (const material of materials) {
-          const matching = stock.filter((item) => item.filament.material === material);
-          const colours = new Set(matching.map((item) => item.filament.colour.toLowerCase()));
-          const demanded = [...fixture.demands.values()]
-            .filter(
-              (item) => item.material === material && (item.colour === null || colours.has(item.colour)),
-            )
-            .reduce((sum, { reservedMg }) => sum + reservedMg, 0);
-          expect(matching.reduce((sum, { demandedMg }) => sum + demandedMg, 0)).toBe(demanded);
-          for (const { demandedMg } of matching) expect(Number.isSafeInteger(demandedMg)).toBe(true);
+        const wanted = [...fixture.jobs.values()]
+          .filter(({ completedAt }) => completedAt === null)
+          .flatMap((open) =>
+            open.materials.map((one) => ({
+              mg: one.spool === null ? waitingCopies(open) * one.weightMg : 0,
+            })),
+          );
+        expect(sumOf(stock, 'demandedMg') + sumOf(shortagesOf(fixture), 'shortMg')).toBe(sumOf(wanted, 'mg'));
+        for (const {
+          filament: { id },
+          demandedMg,
+        } of stock) {
+          const spools = [...fixture.spools.values()].filter((one) => one.filament === id && !one.retired);
+          expect(demandedMg).toBeLessThanOrEqual(
+            spools.reduce((sum, one) => sum + Math.max(0, freeOn(one)), 0),
+          );
+          expect(Number.isSafeInteger(demandedMg)).toBe(true);
         }
       }),
       { numRuns: fuzzRuns(100) },

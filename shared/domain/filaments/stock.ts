@@ -1,7 +1,11 @@
 /** Stock levels of spools and filaments, shared by everything that displays them. */
-import { colourKey } from '../spools/free-grams.ts';
-import type { Demand, Filament, Shop, Spool } from '../model.ts';
-import type { Id } from '../text.ts';
+import { Allocation, type Inventory } from '../jobs/allocation.ts';
+import { filamentMismatches, type Shortfall } from '../jobs/fit.ts';
+import { inQueueOrder } from '../jobs/queue.ts';
+import { colourDistance, materialFamily, normalizeColour } from './matching.ts';
+import type { Filament, Spool } from '../model.ts';
+import { sumOf } from '../quantities.ts';
+import { byId, type Id } from '../text.ts';
 
 /** A spool is low below this fraction of its full weight. */
 const LOW_FRACTION = 0.1;
@@ -18,86 +22,90 @@ export type FilamentStock = Readonly<{
   remainingMg: number;
   /** Reserved for running prints and for jobs assigned to one of the spools. */
   reservedMg: number;
-  /** This filament's share of the reservations made by material and colour. */
+  /** This filament's share of what is allocated to jobs without an assigned spool. */
   demandedMg: number;
   /** Unreserved. Negative if a weighing found less than is reserved. */
   freeMg: number;
-  /** Shortfall against the reorder threshold; 0 if there is no shortfall or no threshold. */
+  /** What waiting jobs lack and this filament is the best match for. */
+  shortMg: number;
+  /** The amount to buy: `shortMg`, plus enough to bring `freeMg` up to the reorder threshold. */
   missingMg: number;
 }>;
 
 export const needsReorder = ({ filament, missingMg }: Pick<FilamentStock, 'filament' | 'missingMg'>) =>
   missingMg > 0 && !filament.retired;
 
-type Sums = {
-  filament: Filament;
-  spools: number;
-  remainingMg: number;
-  reservedMg: number;
-  demandedMg: number;
-};
-
-/**
- * Returns each filament's stock, unordered. Retired filaments appear only if they still have spools. Demands
- * are split between matching filaments in proportion to their free weight.
- */
-export function stockOf({
-  filaments,
-  spools,
-  demands,
-}: Pick<Shop, 'filaments' | 'spools' | 'demands'>): readonly FilamentStock[] {
-  const sums = new Map<Id, Sums>();
-  for (const filament of filaments.values())
-    sums.set(filament.id, { filament, spools: 0, remainingMg: 0, reservedMg: 0, demandedMg: 0 });
-  for (const spool of spools.values()) {
+/** Returns each filament's stock, unordered. Retired filaments appear only if they still have spools. */
+export function stockOf(shop: Inventory): readonly FilamentStock[] {
+  const sums = new Map<Id, { filament: Filament; spools: number; remainingMg: number; reservedMg: number }>();
+  for (const filament of shop.filaments.values())
+    sums.set(filament.id, { filament, spools: 0, remainingMg: 0, reservedMg: 0 });
+  for (const spool of shop.spools.values()) {
     const sum = sums.get(spool.filament);
     if (spool.retired || sum === undefined) continue;
     sum.spools += 1;
     sum.remainingMg += spool.remainingMg;
     sum.reservedMg += spool.reservedMg;
   }
-  const listed = [...sums.values()].filter(({ filament, spools: count }) => !filament.retired || count > 0);
-  allocateDemands(listed, [...demands.values()]);
+  const allocation = new Allocation(shop);
+  const allocated = allocation.byFilament();
+  const shortages = shortagesOf(shop, allocation);
+  const listed = [...sums.values()].filter(({ filament, spools }) => !filament.retired || spools > 0);
   return listed.map((sum) => {
-    const freeMg = freeOf(sum);
-    return {
-      ...sum,
-      freeMg,
-      missingMg: Math.max(0, (sum.filament.reorderBelowMg ?? 0) - Math.max(0, freeMg)),
-    };
+    const { id, reorderBelowMg } = sum.filament;
+    const demandedMg = allocated.get(id) ?? 0;
+    const freeMg = sum.remainingMg - sum.reservedMg - demandedMg;
+    const shortMg = sumOf(
+      shortages.filter(({ filament }) => filament === id),
+      'shortMg',
+    );
+    const missingMg = shortMg + Math.max(0, (reorderBelowMg ?? 0) - Math.max(0, freeMg));
+    return { ...sum, demandedMg, freeMg, shortMg, missingMg };
   });
 }
 
-const freeOf = ({ remainingMg, reservedMg, demandedMg }: Sums) => remainingMg - reservedMg - demandedMg;
+/** The shortfalls of all jobs for one material family and colour. */
+export type Shortage = Shortfall &
+  Readonly<{
+    /** In queue order. */
+    jobs: readonly Id[];
+    /** The filament to reorder, or null if the shop has none that matches. */
+    filament: Id | null;
+  }>;
 
-/** Allocates single-colour demands before any-colour ones, matching how reservations nest. */
-function allocateDemands(stock: readonly Sums[], demands: readonly Demand[]): void {
-  const groups = new Map<string, Sums[]>();
-  const ordered = [...stock].sort((a, b) => (a.filament.id < b.filament.id ? -1 : 1));
-  for (const sum of ordered) {
-    const { material, colour } = sum.filament;
-    for (const key of [colourKey(material, colour), colourKey(material, null)]) {
-      const group = groups.get(key);
-      if (group) group.push(sum);
-      else groups.set(key, [sum]);
+/** Lists what must be bought before all waiting copies can print, the most urgent first. */
+export function shortagesOf(shop: Inventory, allocation = new Allocation(shop)): readonly Shortage[] {
+  const groups = new Map<string, { first: Shortfall; shortMg: number; jobs: Set<Id> }>();
+  for (const job of [...shop.jobs.values()].sort(inQueueOrder))
+    for (const shortfall of allocation.shortfalls(job)) {
+      const key = `${materialFamily(shortfall.material)}\n${normalizeColour(shortfall.colour ?? '')}`;
+      const group = groups.get(key) ?? { first: shortfall, shortMg: 0, jobs: new Set() };
+      group.shortMg += shortfall.shortMg;
+      group.jobs.add(job.id);
+      groups.set(key, group);
     }
-  }
-  const singleColour = demands.filter(({ colour }) => colour !== null);
-  const anyColour = demands.filter(({ colour }) => colour === null);
-  for (const { id, reservedMg } of [...singleColour, ...anyColour])
-    distribute(groups.get(id) ?? [], reservedMg);
+  return [...groups.values()].map(({ first, shortMg, jobs }) => ({
+    ...first,
+    shortMg,
+    jobs: [...jobs],
+    filament: bestMatch(shop, first),
+  }));
 }
 
-/** Splits exactly `mg` into integer shares by free weight, or equally if nothing is free. */
-function distribute(group: readonly Sums[], mg: number): void {
-  const free = group.map((sum) => Math.max(0, freeOf(sum)));
-  const total = free.reduce((sum, amount) => sum + amount, 0);
-  let [left, weightLeft] = [mg, total > 0 ? total : group.length];
-  group.forEach((sum, i) => {
-    const weight = total > 0 ? (free[i] ?? 0) : 1;
-    const part = weightLeft === 0 ? 0 : Math.round((left * weight) / weightLeft);
-    sum.demandedMg += part;
-    left -= part;
-    weightLeft -= weight;
-  });
+/** The matching filament with the nearest colour. Ties go to the exact material, then to the most spools. */
+function bestMatch({ filaments }: Inventory, { material, colour }: Shortfall): Id | null {
+  const distance = (filament: Filament) => (colour === null ? 0 : colourDistance(colour, filament));
+  const [best] = [...filaments.values()]
+    .filter(
+      (one) =>
+        !one.retired && filamentMismatches({ material, colour, colourRequired: true }, one).length === 0,
+    )
+    .sort(
+      (a, b) =>
+        distance(a) - distance(b) ||
+        Number(b.material === material) - Number(a.material === material) ||
+        b.spools - a.spools ||
+        byId(a.id, b.id),
+    );
+  return best?.id ?? null;
 }

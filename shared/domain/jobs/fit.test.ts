@@ -2,7 +2,8 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { apply } from '../apply.ts';
 import { CommandSchema } from '../commands.ts';
-import { findMismatches, type MismatchCode, OVERRIDABLE } from './fit.ts';
+import { type MismatchCode, OVERRIDABLE, printerMismatches } from './fit.ts';
+import { SpoolPlanner } from './spool-plan.ts';
 import { waitingCopies } from './reservations.ts';
 import { commandLogs } from '../testing/commands.ts';
 import { metaOf } from '../testing/meta.ts';
@@ -19,22 +20,19 @@ it('a forced start ignores exactly the overridable mismatches', () => {
         if (job.completedAt !== null || waitingCopies(job) === 0 || job.held) continue;
         for (const printer of fixture.printers.values())
           for (const spool of fixture.spools.values()) {
-            const filament = fixture.filaments.get(spool.filament);
-            if (filament === undefined) throw new Error('spool has no filament');
-            const codes = findMismatches(job, printer, { spool, filament }).map(({ code }) => code);
+            const chosen = job.materials.map(({ tool }) => ({ tool, spool: spool.id }));
+            const { mismatches } = new SpoolPlanner(fixture).plan(job, printer, { chosen });
+            const codes = [...printerMismatches(job, printer), ...mismatches].map(({ code }) => code);
             const start = {
               type: 'job.start',
               id: job.id,
               printer: printer.id,
-              spool: spool.id,
+              spools: chosen,
               anyway: true,
             };
             const { answer } = apply(fixture, CommandSchema.parse(start), metaOf(9_999));
             const blocking = codes.filter((code) => !OVERRIDABLE[code]);
-            if (blocking.length > 0) expect([answer.ok, blocking]).toEqual([false, blocking]);
-            // The spool's filament may be fully reserved by material or colour for other jobs.
-            else if (!answer.ok)
-              expect([answer.refusal.code, codes]).toEqual(['insufficientFilament', codes]);
+            expect([answer.ok, blocking]).toEqual([blocking.length === 0, blocking]);
             for (const code of codes) (answer.ok ? overridden : blocked).add(code);
           }
       }

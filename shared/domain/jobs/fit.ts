@@ -1,10 +1,13 @@
 /**
  * Checks whether a job fits a printer and spool, listing every mismatch. Pure and cheap: the queue calls it
- * for each job and printer, and `job.start` calls it again. The start handler itself enforces busy printers,
- * amounts and retirement.
+ * for each job and printer, and `job.start` calls it again. Amounts are checked in `spool-plan.ts`.
  */
-import type { Filament, Job, Printer, Spool } from '../model.ts';
+import { colourMatches, materialFamily } from '../filaments/matching.ts';
+import type { Filament, Job, JobMaterial, Printer, Spool } from '../model.ts';
 import { sameText } from '../text.ts';
+
+/** Filament that a job needs and the shop does not have for it. A null `colour` means any. */
+export type Shortfall = Readonly<{ material: string; colour: string | null; shortMg: number }>;
 
 /** A reason why a job does not fit, with its message parameters. */
 export type Mismatch =
@@ -23,7 +26,13 @@ export type Mismatch =
   | Readonly<{ code: 'otherSpool'; spool: string }>
   | Readonly<{ code: 'material'; wants: string; has: string }>
   | Readonly<{ code: 'colour'; wants: string; has: string }>
-  | Readonly<{ code: 'grams'; wantsMg: number; freeMg: number }>
+  | Readonly<{ code: 'grams'; spool: string; wantsMg: number; freeMg: number }>
+  | (Readonly<{ code: 'shortfall' }> & Shortfall)
+  | Readonly<{ code: 'slots'; wants: number; has: number }>
+  /** Someone will have to change the spool during the print. */
+  | Readonly<{ code: 'runsOut'; spool: string; leftMg: number; next: string }>
+  /** Using this spool would leave a job further back in the queue short. */
+  | Readonly<{ code: 'neededLater'; spool: string }>
   | Readonly<{ code: 'spoolElsewhere'; printer: string }>;
 export type MismatchCode = Mismatch['code'];
 
@@ -35,7 +44,8 @@ export const OVERRIDABLE: Readonly<Record<MismatchCode, boolean>> = {
   ...{ plate: true, maintenance: true, nozzle: true, plateType: true, volume: true, tag: true },
   ...{ notAllowed: true, material: true, colour: true, spoolElsewhere: true },
   ...{ otherPrinter: false, busy: false, retired: false, noPrinter: false },
-  ...{ noSpool: false, otherSpool: false, grams: false },
+  ...{ noSpool: false, otherSpool: false, grams: false, shortfall: false },
+  ...{ slots: true, runsOut: true, neededLater: true },
 };
 
 const AXES = [
@@ -70,47 +80,40 @@ export function printerMismatches(job: Job, printer: Printer): Mismatch[] {
 
 export type SpoolWithFilament = Readonly<{ spool: Spool; filament: Filament }>;
 
-/**
- * Checks a spool against a job and printer.
- * @param freeMg the amount available for one more copy, from `freeFor`
- */
-export function spoolMismatches(
-  job: Job,
-  printer: Printer,
-  { spool, filament }: SpoolWithFilament,
-  freeMg: number,
+/** Checks a filament's material family, and its colour if the job requires one. */
+export function filamentMismatches(
+  { material, colour, colourRequired }: Pick<JobMaterial, 'material' | 'colour' | 'colourRequired'>,
+  filament: Filament,
 ): Mismatch[] {
   const reasons: Mismatch[] = [];
-  if (job.spool !== null && job.spool !== spool.id) reasons.push({ code: 'otherSpool', spool: job.spool });
-  if (spool.retired) reasons.push({ code: 'retired' });
-  if (job.material !== null && job.material !== filament.material)
-    reasons.push({ code: 'material', wants: job.material, has: filament.material });
-  if (job.colour !== null && !sameText(job.colour, filament.colour))
-    reasons.push({ code: 'colour', wants: job.colour, has: filament.colour });
-  if (printer.materials.length > 0 && !printer.materials.includes(filament.material))
-    reasons.push({ code: 'notAllowed', material: filament.material });
-  if (job.weightMg > freeMg)
-    reasons.push({ code: 'grams', wantsMg: job.weightMg, freeMg: Math.max(0, freeMg) });
-  if (spool.printingMg > 0 && spool.printer !== null && spool.printer !== printer.id)
-    reasons.push({ code: 'spoolElsewhere', printer: spool.printer });
+  if (material !== null && !isSameFamily(material, filament.material))
+    reasons.push({ code: 'material', wants: material, has: filament.material });
+  if (colourRequired && colour !== null && !colourMatches(colour, filament))
+    reasons.push({ code: 'colour', wants: colour, has: filament.colour });
   return reasons;
 }
 
-/**
- * The amount available on a spool for one copy. On the job's assigned spool, only running prints count
- * against it.
- */
-export function freeFor(job: Job, spool: Spool): number {
-  return spool.remainingMg - (job.spool === spool.id ? spool.printingMg : spool.reservedMg);
+/** Checks whether a spool is available to a job's material on a printer, whatever its weight. */
+export function spoolMismatches(
+  entry: JobMaterial,
+  printer: Printer,
+  { spool, filament }: SpoolWithFilament,
+): Mismatch[] {
+  const reasons: Mismatch[] = [];
+  if (entry.spool !== null && entry.spool !== spool.id)
+    reasons.push({ code: 'otherSpool', spool: entry.spool });
+  if (spool.retired) reasons.push({ code: 'retired' });
+  if (!isAllowed(printer, filament)) reasons.push({ code: 'notAllowed', material: filament.material });
+  if (isPrintingElsewhere(spool, printer.id))
+    reasons.push({ code: 'spoolElsewhere', printer: spool.printer ?? '' });
+  return reasons;
 }
 
-/** Lists every reason why a copy cannot start on this printer and spool (null if none is loaded). */
-export function findMismatches(
-  job: Job,
-  printer: Printer,
-  loaded: SpoolWithFilament | null,
-): readonly Mismatch[] {
-  const reasons = printerMismatches(job, printer);
-  if (loaded === null) return [...reasons, { code: 'noSpool' }];
-  return [...reasons, ...spoolMismatches(job, printer, loaded, freeFor(job, loaded.spool))];
-}
+const isSameFamily = (a: string, b: string) => a === b || materialFamily(a) === materialFamily(b);
+
+export const isAllowed = ({ materials }: Printer, { material }: Filament) =>
+  materials.length === 0 || materials.some((allowed) => isSameFamily(allowed, material));
+
+/** Whether a spool is physically in use in a printer other than this one. */
+export const isPrintingElsewhere = (spool: Spool, printer: string) =>
+  spool.printingMg > 0 && spool.printer !== null && spool.printer !== printer;

@@ -9,7 +9,13 @@ import type { Draft } from '../state/draft.ts';
 import { createSchema, editSchema, fieldNames, type InputsOf, inputsOf, newRecord } from '../fields.ts';
 import { jobFields } from './schema.ts';
 import type { Job, JobStatus, Spool } from '../model.ts';
-import { isSameSource, adjustReservation, reservationMg, tryReserve, waitingCopies } from './reservations.ts';
+import {
+  assignedMg,
+  releaseWaiting,
+  tryReserve,
+  waitingCopies,
+  waitingReservations,
+} from './reservations.ts';
 import { type MaterialFields, MaterialsInput, resolveMaterials, withMaterials } from './materials.ts';
 import { Copies, PositiveMg } from '../quantities.ts';
 import { accept, ById, command, duplicateId, edit, notFound, refuse, retired } from '../handler.ts';
@@ -50,7 +56,7 @@ function addJob(
     orderDueAt: inputs.dueAt,
     rank: FIRST_RANK + index + position / RANKS_PER_ENTRY,
   });
-  const refusal = tryReserve(draft, job, reservationMg(job));
+  const refusal = tryReserve(draft, job);
   if (refusal !== null) return refusal;
   const id = requestedId ?? draft.newId('jobs');
   draft.put('jobs', { ...job, id });
@@ -58,20 +64,16 @@ function addJob(
   return accept(id);
 }
 
-/** Returns a refusal if the printer or spool is missing or retired, otherwise null. */
+/** Returns a refusal if the printer or a spool is missing, or the printer is retired, otherwise null. */
 function checkAssignment(
   draft: Draft,
-  { printer, spool }: Pick<Job, 'printer' | 'spool'>,
+  { printer, materials }: Pick<Job, 'printer' | 'materials'>,
 ): CommandResult | null {
-  const [onPrinter, fromSpool] = [
-    printer && draft.get('printers', printer),
-    spool && draft.get('spools', spool),
-  ];
-  if (onPrinter === undefined) return notFound('printers', printer ?? '');
-  if (fromSpool === undefined) return notFound('spools', spool ?? '');
-  if (onPrinter && onPrinter.retired) return retired('printers', onPrinter.id);
-  if (fromSpool && fromSpool.retired) return retired('spools', fromSpool.id);
-  return null;
+  const assigned = printer === null ? null : draft.get('printers', printer);
+  if (assigned === undefined) return notFound('printers', printer ?? '');
+  for (const { spool } of materials)
+    if (spool !== null && draft.get('spools', spool) === undefined) return notFound('spools', spool);
+  return assigned?.retired === true ? retired('printers', assigned.id) : null;
 }
 
 export function adjustOpenJobs(draft: Draft, printer: Id | null, by: 1 | -1): void {
@@ -115,14 +117,14 @@ export const repeatJob = command(
  */
 export function unassignSpools(
   draft: Draft,
-  { materials }: Job,
+  job: Job,
   isUnusable: (spool: Spool, mg: number) => boolean,
 ): MaterialFields {
   return withMaterials(
-    materials.map((entry) => {
+    job.materials.map((entry) => {
       const spool = entry.spool === null ? undefined : draft.get('spools', entry.spool);
       const filament = spool && draft.get('filaments', spool.filament);
-      if (!spool || !filament || !isUnusable(spool, entry.weightMg)) return entry;
+      if (!spool || !filament || !isUnusable(spool, assignedMg(job, spool.id))) return entry;
       return {
         ...entry,
         spool: null,
@@ -171,19 +173,9 @@ const omitUndefined = (fields: Partial<Job>): Partial<Job> =>
 function replaceJob(draft: Draft, job: Job, edited: Job, { at }: Meta): CommandResult {
   if (edited.copies < Math.max(1, edited.done + edited.running))
     return refuse({ code: 'tooFewCopies', params: { job: job.id, copies: edited.done + edited.running } });
-  const reassigned = edited.printer !== job.printer || edited.spool !== job.spool;
-  // Its spool may have been retired while the last copy was printing from another.
-  const needsMore = reservationMg(edited) > reservationMg(job);
-  const invalid = reassigned || needsMore ? checkAssignment(draft, edited) : null;
-  if (invalid !== null) return invalid;
-  adjustReservation(draft, job, -reservationMg(job));
-  // Shrinking a reservation is always allowed, even if the source is overbooked.
-  if (isSameSource(job, edited) && reservationMg(edited) <= reservationMg(job))
-    adjustReservation(draft, edited, reservationMg(edited));
-  else {
-    const refusal = tryReserve(draft, edited, reservationMg(edited));
-    if (refusal !== null) return refusal;
-  }
+  releaseWaiting(draft, job);
+  const refusal = checkAssignment(draft, edited) ?? tryReserve(draft, edited, waitingReservations(job));
+  if (refusal !== null) return refusal;
   adjustOpenJobs(draft, job.printer, -1);
   adjustOpenJobs(draft, edited.printer, 1);
   draft.put('jobs', edited);

@@ -166,3 +166,9 @@ export const jobFields = {
 
 /** An order to print one or more copies of a file. */
 export type Job = RecordOf<typeof jobFields>;
+
+export const waitingCopies = ({ copies, done, running }: Job) => copies - done - running;
+
+/** Whether a job has waiting copies that need a material without an assigned spool. */
+export const needsAllocation = (job: Job) =>
+  job.completedAt === null && waitingCopies(job) > 0 && job.materials.some(({ spool }) => spool === null);

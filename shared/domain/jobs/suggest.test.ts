@@ -30,7 +30,7 @@ describe('suggestions for a job', () => {
     );
     fixture.do({ type: 'printer.clear', id: 'P1' }, { type: 'spool.move', id: 'S1', location: 'Shelf' });
     fixture.do(job('A'));
-    expect(suggest(fixture, 'A')).toEqual({
+    expect(suggest(fixture, 'A')).toMatchObject({
       job: 'A',
       held: false,
       reasons: [],
@@ -95,7 +95,7 @@ describe('suggestions for a job', () => {
     expect(codes(suggest(new ShopFixture().do(spool('S1'), job('A')), 'A'))).toEqual(['noPrinter']);
   });
 
-  it('report what is left on the assigned or fullest matching spool', () => {
+  it('report the shortfall, or what is left on the assigned spool', () => {
     const fixture = new ShopFixture().do(
       printer('P1'),
       spool('S1'),
@@ -103,8 +103,12 @@ describe('suggestions for a job', () => {
       job('B', { spool: 'S1' }),
     );
     fixture.do({ type: 'spool.weigh', id: 'S1', remainingMg: 90 * G });
-    expect(suggest(fixture, 'A').reasons).toEqual([{ code: 'grams', wantsMg: 230 * G, freeMg: 0 }]);
-    expect(suggest(fixture, 'B').reasons).toEqual([{ code: 'grams', wantsMg: 100 * G, freeMg: 90 * G }]);
+    expect(suggest(fixture, 'A').reasons).toEqual([
+      { code: 'shortfall', material: 'PLA', colour: null, shortMg: 460 * G },
+    ]);
+    expect(suggest(fixture, 'B').reasons).toEqual([
+      { code: 'grams', spool: 'S1', wantsMg: 100 * G, freeMg: 90 * G },
+    ]);
   });
 
   it('give no other reason if the job is on hold', () => {
@@ -117,7 +121,7 @@ describe('suggestions for a job', () => {
   });
 });
 
-it('a suggested placement can start only if it has no obstacles', () => {
+it('a suggested placement can start if and only if it has no obstacles', () => {
   let started = 0;
   fc.assert(
     fc.property(commandLogs, (log) => {
@@ -125,13 +129,12 @@ it('a suggested placement can start only if it has no obstacles', () => {
       for (const command of log) fixture.try(command);
       for (const { job: id, held, places } of waitingJobs(fixture)) {
         if (held) continue;
-        for (const { printer: on, spool: from, obstacles } of places) {
-          const start = CommandSchema.parse({ type: 'job.start', id, printer: on, spool: from ?? undefined });
+        for (const { printer: on, spools: mapped, obstacles } of places) {
+          const spools = mapped.flatMap(({ tool, spool }) => (spool === null ? [] : [{ tool, spool }]));
+          const start = CommandSchema.parse({ type: 'job.start', id, printer: on, spools });
           const { answer } = apply(fixture, start, metaOf(9_999));
-          if (obstacles.length > 0) expect([answer.ok, obstacles]).toEqual([false, obstacles]);
-          // The spool's filament may be fully reserved by material or colour for other jobs.
-          else if (!answer.ok) expect(answer.refusal.code).toBe('insufficientFilament');
-          else started += 1;
+          expect([answer.ok, obstacles]).toEqual([obstacles.length === 0, obstacles]);
+          if (answer.ok) started += 1;
         }
       }
     }),

@@ -3,20 +3,21 @@
  * obstacles, then fewest filament changes, then longest idle time to spread wear. Suggestions are advisory:
  * `job.start` checks again.
  */
-import { type Mismatch, printerMismatches, type SpoolWithFilament, freeFor, spoolMismatches } from './fit.ts';
+import { type Mismatch, printerMismatches, type Shortfall } from './fit.ts';
 import type { Job, Printer, Shop } from '../model.ts';
 import { waitingCopies } from './reservations.ts';
 import { inQueueOrder } from './queue.ts';
-import { type Candidates, SpoolFinder } from '../spools/spool-finder.ts';
+import { type MappedMaterial, SpoolPlanner } from './spool-plan.ts';
 import type { Id } from '../text.ts';
 
 /** A printer that a job would fit. */
 export type Placement = Readonly<{
   printer: Id;
-  /** The spool to use, or null if none is suitable. */
+  /** The spool for the first material, or null if none is suitable. */
   spool: Id | null;
+  spools: readonly MappedMaterial[];
   /** Number of spools to load first. */
-  changes: 0 | 1;
+  changes: number;
   /** Empty if the job can start now. */
   obstacles: readonly Mismatch[];
 }>;
@@ -27,6 +28,8 @@ export type JobSuggestions = Readonly<{
   places: readonly Placement[];
   /** Why the job is waiting. Empty if it can start on the first placement. */
   reasons: readonly Mismatch[];
+  /** What is missing for all the waiting copies. The next copy may still be able to start. */
+  shortfalls: readonly Shortfall[];
 }>;
 
 /** Mismatches that clear up without editing the job or the printer. */
@@ -34,7 +37,7 @@ const TRANSIENT: ReadonlySet<Mismatch['code']> = new Set(['busy', 'plate', 'main
 
 /**
  * Yields suggestions for each job with waiting copies, in queue order.
- * @param shop indexed once, on the first iteration; must not change while iterating
+ * @param shop read once, on the first iteration
  */
 export function* waitingJobs(shop: Shop): Generator<JobSuggestions> {
   const matcher = new Matcher(shop);
@@ -47,26 +50,23 @@ export function waitingJob(shop: Shop, job: Job): JobSuggestions {
   return new Matcher(shop).suggest(job);
 }
 
-/** A compatible printer with its loaded spools of the right filament, whatever their weight. */
-type CompatiblePrinter = Readonly<{
-  printer: Printer;
-  transient: readonly Mismatch[];
-  weight: number;
-  idleSince: number;
-  loaded: readonly SpoolWithFilament[];
-}>;
+type CompatiblePrinter = Readonly<{ printer: Printer; transient: readonly Mismatch[]; idleSince: number }>;
 type Compatibility = Readonly<{ compatible: readonly CompatiblePrinter[]; nearest: readonly Mismatch[] }>;
 type ScoredPlacement = Readonly<{ placement: Placement; weight: number; idleSince: number }>;
 
 class Matcher {
-  readonly #spools: SpoolFinder;
+  readonly #planner: SpoolPlanner;
   readonly #printers: readonly Printer[];
   readonly #idleSince = new Map<Id, number>();
   /** Cached by requirements, since many jobs differ only in weight. */
   readonly #cache = new Map<string, Compatibility>();
 
   constructor(shop: Shop) {
-    this.#spools = new SpoolFinder(shop);
+    this.#planner = new SpoolPlanner({
+      filaments: new Map(shop.filaments),
+      spools: new Map(shop.spools),
+      jobs: [...shop.jobs.values()],
+    });
     this.#printers = [...shop.printers.values()].filter(({ retired }) => !retired);
     for (const { printer, endedAt } of shop.prints.values())
       this.#idleSince.set(printer, Math.max(this.#idleSince.get(printer) ?? 0, endedAt ?? Infinity));
@@ -74,31 +74,26 @@ class Matcher {
 
   suggest(job: Job): JobSuggestions {
     const { compatible, nearest } = this.#compatibilityFor(job);
-    const candidates = this.#spools.candidatesFor(job);
     const places = compatible
-      .map((candidate) => this.#score(job, candidate, candidates))
+      .map((candidate) => this.#score(job, candidate))
       .sort(compareByScore)
       .map(({ placement }) => placement);
-    const [best] = places;
-    const reasons = best === undefined ? (nearest.length > 0 ? nearest : [NO_PRINTER]) : best.obstacles;
-    return { job: job.id, held: job.held, places, reasons: job.held ? [] : reasons };
+    const { allocation } = this.#planner;
+    const shortfalls = allocation.shortfalls(job);
+    const reasons = places[0]?.obstacles ?? [
+      ...(nearest.length > 0 ? nearest : [NO_PRINTER]),
+      ...(allocation.coversNextCopy(job) ? [] : shortfalls).map((one) => ({
+        code: 'shortfall' as const,
+        ...one,
+      })),
+    ];
+    return { job: job.id, held: job.held, places, reasons: job.held ? [] : reasons, shortfalls };
   }
 
   /** Returns the compatible printers, even if busy, and the mismatches of the closest incompatible one. */
   #compatibilityFor(job: Job): Compatibility {
-    const { printer, nozzleUm, plate, widthMm, depthMm, heightMm, tags, spool, material, colour } = job;
-    const requirements = [
-      printer,
-      nozzleUm,
-      plate,
-      widthMm,
-      depthMm,
-      heightMm,
-      tags,
-      spool,
-      material,
-      colour,
-    ];
+    const { printer, nozzleUm, plate, widthMm, depthMm, heightMm, tags } = job;
+    const requirements = [printer, nozzleUm, plate, widthMm, depthMm, heightMm, tags];
     const key = JSON.stringify(requirements);
     const cached = this.#cache.get(key) ?? this.#computeCompatibility(job);
     this.#cache.set(key, cached);
@@ -115,41 +110,18 @@ class Matcher {
         if (nearest.length === 0 || permanent.length < nearest.length) nearest = permanent;
         continue;
       }
-      const loaded = this.#spools.loadedIn(printer).filter((entry) => matchesFilament(job, printer, entry));
       const idleSince = this.#idleSince.get(printer.id) ?? 0;
-      compatible.push({ printer, transient, weight: weightOf(transient), idleSince, loaded });
+      compatible.push({ printer, transient, idleSince });
     }
     return { compatible, nearest };
   }
 
-  #score(
-    job: Job,
-    { printer, transient, weight, idleSince, loaded }: CompatiblePrinter,
-    candidates: Candidates,
-  ): ScoredPlacement {
-    const placement = (
-      spool: Id | null,
-      changes: 0 | 1,
-      obstacles: readonly Mismatch[],
-    ): ScoredPlacement => ({
-      placement: { printer: printer.id, spool, changes, obstacles },
-      weight: obstacles === transient ? weight : weightOf(obstacles),
-      idleSince,
-    });
-    const ready = loaded.find(({ spool }) => job.weightMg <= freeFor(job, spool));
-    if (ready) return placement(ready.spool.id, 0, transient);
-    const other = candidates.bestFor(printer);
-    if (other !== null) return placement(other.spool.id, 1, transient);
-    const near = candidates.nearest ?? this.#spools.loadedIn(printer)[0] ?? null;
-    const mismatches: readonly Mismatch[] =
-      near === null ? [{ code: 'noSpool' }] : spoolMismatches(job, printer, near, freeFor(job, near.spool));
-    return placement(null, 1, [...transient, ...mismatches]);
+  #score(job: Job, { printer, transient, idleSince }: CompatiblePrinter): ScoredPlacement {
+    const { spools, changes, mismatches } = this.#planner.plan(job, printer, { shelf: true });
+    const obstacles = mismatches.length === 0 ? transient : [...transient, ...mismatches];
+    const placement = { printer: printer.id, spool: spools[0]?.spool ?? null, spools, changes, obstacles };
+    return { placement, weight: weightOf(obstacles), idleSince };
   }
-}
-
-/** Whether the spool suits the job, ignoring weight. */
-function matchesFilament(job: Job, printer: Printer, entry: SpoolWithFilament): boolean {
-  return spoolMismatches(job, printer, entry, Infinity).length === 0;
 }
 
 function compareByScore(candidate: ScoredPlacement, other: ScoredPlacement): number {

@@ -1,6 +1,7 @@
 /** Slot assignments are stored on both the spool and the printer. These functions keep the two in sync. */
 import type { Draft } from '../state/draft.ts';
-import type { Printer, Spool } from '../model.ts';
+import { isPrintingElsewhere } from '../jobs/fit.ts';
+import type { Printer } from '../model.ts';
 import type { Id } from '../text.ts';
 
 /** Moves a spool into an empty slot (1-based). */
@@ -33,17 +34,24 @@ function withSlot({ loaded }: Printer, slot: number, spool: Id | null): readonly
   return slots;
 }
 
+/** The spool's slot, or null if it is not in this printer. */
+export function slotOf(draft: Draft, id: Id, printer: Id): number | null {
+  const spool = draft.get('spools', id);
+  return spool?.printer === printer ? spool.slot : null;
+}
+
 /**
- * Loads the spool for a new print into a free slot, or else replaces the spool in the last slot. A spool that
- * is printing elsewhere is not moved.
+ * Loads a spool for a print into a free slot, or else replaces the last spool that is not in `keep`. Does
+ * nothing if there is no such slot or the spool is printing elsewhere.
  */
-export function mount(draft: Draft, spool: Spool, printer: Printer): void {
-  if (spool.printer === printer.id || (spool.printer !== null && spool.printingMg > 0)) return;
-  const free = Array.from({ length: printer.slots }, (_, i) => i + 1).find(
-    (slot) => (printer.loaded[slot - 1] ?? null) === null,
-  );
-  const slot = free ?? printer.slots;
-  const occupant = printer.loaded[slot - 1] ?? null;
+export function mount(draft: Draft, id: Id, printerId: Id, keep: readonly Id[]): void {
+  const [spool, printer] = [draft.get('spools', id), draft.get('printers', printerId)];
+  if (!spool || !printer || spool.printer === printerId || isPrintingElsewhere(spool, printerId)) return;
+  const slots = Array.from({ length: printer.slots }, (_, i) => printer.loaded[i] ?? null);
+  const occupant = slots.includes(null)
+    ? null
+    : slots.findLast((other) => other !== null && !keep.includes(other));
+  if (occupant === undefined) return;
   if (occupant !== null) unload(draft, occupant, '');
-  load(draft, spool.id, printer.id, slot);
+  load(draft, id, printerId, slots.indexOf(occupant) + 1);
 }

@@ -6,30 +6,29 @@ import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { adjustOpenJobs } from '../jobs/handlers.ts';
 import type { Job, Print } from '../model.ts';
-import { lastPrintOf, lastPrintOn, plannedMg, runningPrints } from './handlers.ts';
+import { lastPrintOf, lastPrintOn, runningPrints } from './handlers.ts';
 import {
-  isUncontended,
-  reserveForPrint,
-  isSameSource,
-  adjustReservation,
-  reservationMg,
+  releasePrint,
+  releaseWaiting,
+  reservePrint,
   tryReserve,
   waitingCopies,
+  waitingReservations,
 } from '../jobs/reservations.ts';
 import { edit, refuse, retired } from '../handler.ts';
-import { type Id, sameText } from '../text.ts';
+import { reservationsOf } from './usage.ts';
 
 /** A job with its running prints. */
 export type JobWithPrints = Readonly<{ job: Job; prints: readonly Print[] }>;
 
 export function detachJob(draft: Draft, { job, prints }: JobWithPrints): void {
   for (const print of prints) {
-    reserveForPrint(draft, print.spool, -plannedMg(print, job));
+    releasePrint(draft, print);
     edit(draft, 'printers', print.printer, { print: null });
   }
   if (job.completedAt !== null) return;
   adjustOpenJobs(draft, job.printer, -1);
-  adjustReservation(draft, job, -reservationMg(job));
+  releaseWaiting(draft, job);
 }
 
 /**
@@ -49,10 +48,13 @@ export function reattachJob(draft: Draft, next: Job, before: JobWithPrints): Com
     const previous = before.prints.find(({ id }) => id === print.id);
     const refusal = previous === undefined ? checkResumable(draft, print) : null;
     if (refusal !== null) return refusal;
-    if (previous?.spool !== print.spool && draft.get('spools', print.spool)?.retired !== false)
-      return retired('spools', print.spool);
+    const held = previous === undefined ? [] : reservationsOf(previous);
+    for (const { spool, plannedMg } of reservationsOf(print)) {
+      const isNeeded = plannedMg > 0 || !held.some((other) => other.spool === spool);
+      if (isNeeded && draft.get('spools', spool)?.retired !== false) return retired('spools', spool);
+    }
     edit(draft, 'printers', print.printer, { print: print.id });
-    reserveForPrint(draft, print.spool, plannedMg(print, job));
+    reservePrint(draft, print);
   }
   return isOpen ? requeue(draft, job, before) : null;
 }
@@ -73,35 +75,17 @@ function checkResumable(draft: Draft, print: Print): CommandResult | null {
 
 /**
  * Reserves filament for the waiting copies. A reservation can grow only if that takes nothing from other
- * jobs.
+ * reservations on the spool.
  */
 function requeue(draft: Draft, job: Job, before: JobWithPrints): CommandResult | null {
   const printer = job.printer === null ? undefined : draft.get('printers', job.printer);
   if (printer?.retired === true) return retired('printers', printer.id);
-  const spool = job.spool === null ? undefined : draft.get('spools', job.spool);
-  if (spool?.retired === true && reservationMg(job) > 0) return retired('spools', spool.id);
   adjustOpenJobs(draft, job.printer, 1);
-  if (reservationMg(job) > previouslyReservedMg(draft, job, before) && !isUncontended(draft, job))
-    return tryReserve(draft, job, reservationMg(job));
-  adjustReservation(draft, job, reservationMg(job));
-  return null;
-}
-
-/** How much of the job's required filament was previously reserved for its waiting and running copies. */
-function previouslyReservedMg(draft: Draft, job: Job, before: JobWithPrints): number {
-  const waitingMg =
-    isSameSource(before.job, job) && before.job.completedAt === null ? reservationMg(before.job) : 0;
-  return before.prints
-    .filter(({ spool }) => acceptsSpool(draft, job, spool))
-    .reduce((sum, print) => sum + plannedMg(print, before.job), waitingMg);
-}
-
-function acceptsSpool(draft: Draft, job: Job, id: Id): boolean {
-  if (job.spool !== null) return job.spool === id;
-  const filament = draft.get('filaments', draft.get('spools', id)?.filament ?? '');
-  return (
-    filament !== undefined &&
-    filament.material === job.material &&
-    (job.colour === null || sameText(job.colour, filament.colour))
-  );
+  const released = waitingReservations(before.job);
+  for (const { spool, plannedMg } of before.prints.flatMap(reservationsOf))
+    released.set(spool, (released.get(spool) ?? 0) + plannedMg);
+  // Overbooking a spool that nothing else has reserved affects only this job.
+  for (const [spool, mg] of waitingReservations(job))
+    if (draft.get('spools', spool)?.reservedMg === 0) released.set(spool, mg);
+  return tryReserve(draft, job, released);
 }

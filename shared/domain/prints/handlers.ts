@@ -5,24 +5,15 @@
 import { z } from 'zod';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { closeJob, jobForTransition } from '../jobs/handlers.ts';
-import type { Job, Print, Printer, Spool } from '../model.ts';
-import {
-  reserveForPrint,
-  checkSpoolAvailable,
-  adjustReservation,
-  reservationMg,
-  waitingCopies,
-} from '../jobs/reservations.ts';
-import { Mg } from '../quantities.ts';
-import { accept, ById, command, isResult, notFound, refuse, retired } from '../handler.ts';
-import { load, unload } from '../printers/slots.ts';
+import { closeJob, jobForTransition, unassignSpools } from '../jobs/handlers.ts';
+import { perTool, Tool } from '../jobs/materials.ts';
+import type { Job, Print, PrintMaterial } from '../model.ts';
+import { releasePrint, releaseWaiting, reserveWaiting, waitingCopies } from '../jobs/reservations.ts';
+import { Mg, sumOf } from '../quantities.ts';
+import { accept, ById, command, edit, isResult, refuse } from '../handler.ts';
+import { slotOf } from '../printers/slots.ts';
 import { byId, Id } from '../text.ts';
-import { weighedMg } from '../spools/weighing.ts';
-
-/** The amount still reserved for a print on its spool. */
-export const plannedMg = (print: Pick<Print, 'plannedMg'>, job: Pick<Job, 'weightMg'>) =>
-  print.plannedMg ?? job.weightMg;
+import { expectedUsageMg, split, summarise, weighedMg } from './usage.ts';
 
 /** The job's running prints, in start order. */
 export function runningPrints(draft: Draft, job: Job): readonly Print[] {
@@ -51,7 +42,7 @@ export const lastPrintOn = (draft: Draft, printer: Id) =>
   lastOf([...draft.all('prints')].filter((print) => print.printer === printer));
 
 /** Returns the requested or only running print, or a refusal. */
-function runningPrint(draft: Draft, job: Job, requested: Id | undefined): Print | CommandResult {
+export function runningPrint(draft: Draft, job: Job, requested: Id | undefined): Print | CommandResult {
   const running = runningPrints(draft, job);
   if (requested !== undefined) {
     const print = running.find(({ id }) => id === requested);
@@ -63,38 +54,78 @@ function runningPrint(draft: Draft, job: Job, requested: Id | undefined): Print 
   return only;
 }
 
-/**
- * Ends a print: deducts its usage, releases its reservation and frees the printer.
- * @param usedMg total used from the current spool
- */
+/** What a print used since its last spool change, including what weighing has already deducted. */
+const Usage = z.object({
+  /** The total. It is split in proportion between the materials that `materials` does not list. */
+  usedMg: Mg.optional(),
+  materials: perTool(z.object({ tool: Tool, usedMg: Mg })).optional(),
+});
+type Usage = z.output<typeof Usage>;
+type Outcome = Exclude<Print['outcome'], 'running'>;
+
+/** Returns the usage by tool. By default, a finished print used what was planned and any other nothing. */
+function usageByTool(
+  print: Print,
+  outcome: Outcome,
+  { usedMg, materials: listed = [] }: Usage,
+): ReadonlyMap<number, number> | CommandResult {
+  const unknown = listed.find(({ tool }) => !print.materials.some((material) => material.tool === tool));
+  if (unknown) return refuse({ code: 'noSuchTool', params: { job: print.job, tool: unknown.tool } });
+  const usage = new Map(listed.map((material) => [material.tool, material.usedMg]));
+  const others = print.materials.filter(({ tool }) => !usage.has(tool));
+  const restMg = usedMg === undefined ? 0 : usedMg - sumOf(listed, 'usedMg');
+  if (restMg < 0 || (restMg > 0 && others.length === 0))
+    return refuse({ code: 'materialsConflict', params: { field: 'usedMg' } });
+  const expected = others.map(expectedUsageMg);
+  const shares = usedMg === undefined && outcome === 'done' ? expected : split(restMg, expected);
+  others.forEach(({ tool }, position) => usage.set(tool, shares[position] ?? 0));
+  return usage;
+}
+
+/** Ends a print: deducts its usage, releases its reservations and frees the printer. Returns a refusal or null. */
 function endPrint(
   draft: Draft,
-  job: Job,
   print: Print,
-  { outcome, usedMg }: Readonly<{ outcome: Exclude<Print['outcome'], 'running'>; usedMg: number }>,
+  outcome: Outcome,
+  reported: Usage,
   { at }: Meta,
-): void {
-  const spool = draft.get('spools', print.spool);
-  const deductedMg = Math.min(Math.max(0, usedMg - weighedMg(print)), spool?.remainingMg ?? 0);
-  if (spool !== undefined) release(draft, spool, deductedMg, plannedMg(print, job));
+): CommandResult | null {
+  const usage = usageByTool(print, outcome, reported);
+  if (isResult(usage)) return usage;
+  const materials = print.materials.map((material) => {
+    releasePrint(draft, { materials: [material] });
+    const unrecordedMg = Math.max(0, (usage.get(material.tool) ?? 0) - weighedMg(material));
+    return consume(draft, print.printer, material, unrecordedMg);
+  });
   const printer = draft.get('printers', print.printer);
   if (printer !== undefined) {
     // The plate now needs clearing, but maintenance takes precedence.
     const state = printer.state === 'ready' ? 'plate' : printer.state;
     draft.put('printers', { ...printer, print: null, state });
   }
-  // `plannedMg` is kept so that undoing the end can reserve it again.
-  draft.put('prints', { ...print, endedAt: at, outcome, usedMg: print.usedMg + deductedMg });
+  draft.put('prints', { ...print, ...summarise(materials), endedAt: at, outcome });
+  return null;
 }
 
-/** Deducts a print's usage from a spool and releases its reservation. */
-function release(draft: Draft, spool: Spool, deductedMg: number, plannedMg: number): void {
-  draft.put('spools', {
-    ...spool,
-    remainingMg: spool.remainingMg - deductedMg,
-    reservedMg: spool.reservedMg - plannedMg,
-    printingMg: spool.printingMg - plannedMg,
-  });
+/** Deducts `mg` from a material's spool and, as each runs out, from the next. Returns its final state. */
+function consume(draft: Draft, printer: Id, material: PrintMaterial, mg: number): PrintMaterial {
+  const [following, ...next] = material.next;
+  const { remainingMg = 0, printingMg = 0 } = draft.get('spools', material.spool) ?? {};
+  // Leave the share of any other material that is printing from this spool.
+  const limitMg = following === undefined ? mg : Math.max(material.plannedMg, remainingMg - printingMg);
+  const deductedMg = deduct(draft, material.spool, Math.min(mg, limitMg));
+  const used = { ...material, usedMg: material.usedMg + deductedMg, plannedMg: 0, next: [] };
+  if (following === undefined || deductedMg === mg) return used;
+  const earlier = [...used.earlier, { spool: used.spool, usedMg: weighedMg(used) }];
+  const slot = slotOf(draft, following.spool, printer);
+  return consume(draft, printer, { ...used, ...following, slot, earlier, next }, mg - deductedMg);
+}
+
+/** Deducts up to `mg` from a spool and returns the amount deducted. */
+export function deduct(draft: Draft, spool: Id, mg: number): number {
+  const remainingMg = draft.get('spools', spool)?.remainingMg ?? 0;
+  edit(draft, 'spools', spool, { remainingMg: Math.max(0, remainingMg - mg) });
+  return Math.min(mg, remainingMg);
 }
 
 /** Updates a job's status after one of its prints has ended. */
@@ -103,32 +134,20 @@ function updateJobStatus(draft: Draft, job: Job, at: number): void {
   else draft.put('jobs', { ...job, status: job.running > 0 ? 'Running' : 'Queued' });
 }
 
-type PrintUsage = Pick<Print, 'plannedMg' | 'usedMg' | 'earlier'>;
-
-/** A print's expected total usage from its current spool. */
-export const expectedUsageMg = (print: PrintUsage, job: Pick<Job, 'weightMg'>) =>
-  weighedMg(print) + plannedMg(print, job);
-
 /** Identifies a job's running print. `print` is required if several are running. */
-const ByPrint = ById.extend({ print: Id.optional() });
+export const ByPrint = ById.extend({ print: Id.optional() });
 
 export const finishJob = command(
   ByPrint.extend({
-    /** Total used from the current spool, including what weighing has already deducted. */
-    usedMg: Mg.optional(),
+    ...Usage.shape,
   }),
   (draft, body, meta) => {
     const job = jobForTransition(draft, body.id, ['Running'], 'Done');
     if (isResult(job)) return job;
     const print = runningPrint(draft, job, body.print);
     if (isResult(print)) return print;
-    endPrint(
-      draft,
-      job,
-      print,
-      { outcome: 'done', usedMg: body.usedMg ?? expectedUsageMg(print, job) },
-      meta,
-    );
+    const refusal = endPrint(draft, print, 'done', body, meta);
+    if (refusal !== null) return refusal;
     updateJobStatus(draft, { ...job, done: job.done + 1, running: job.running - 1 }, meta.at);
     return accept(job.id);
   },
@@ -136,7 +155,7 @@ export const finishJob = command(
 
 export const failJob = command(
   ByPrint.extend({
-    usedMg: Mg.default(0),
+    ...Usage.shape,
     /** Puts the copy back in the queue. */
     retry: z.boolean().default(true),
   }),
@@ -145,26 +164,20 @@ export const failJob = command(
     if (isResult(job)) return job;
     const print = runningPrint(draft, job, body.print);
     if (isResult(print)) return print;
-    endPrint(draft, job, print, { outcome: 'failed', usedMg: body.usedMg }, meta);
+    const refusal = endPrint(draft, print, 'failed', body, meta);
+    if (refusal !== null) return refusal;
     const after = { ...job, failed: job.failed + 1, running: job.running - 1 };
     if (!body.retry && job.copies === 1) {
       closeJob(draft, after, 'Cancelled', meta.at);
       return accept(job.id);
     }
-    const assigned = job.spool === null ? undefined : draft.get('spools', job.spool);
-    const filament = assigned && draft.get('filaments', assigned.filament);
-    if (body.retry && assigned?.retired === true && filament !== undefined) {
-      // The assigned spool has been retired, so require its material and colour instead.
-      const unassigned = { ...after, spool: null, material: filament.material, colour: filament.colour };
-      const waitingMg = reservationMg(job);
-      adjustReservation(draft, job, -waitingMg);
-      adjustReservation(draft, unassigned, waitingMg + job.weightMg);
-      updateJobStatus(draft, unassigned, meta.at);
-      return accept(job.id);
-    }
-    // The failed copy had a reservation, so it gets it back even if that overbooks.
-    if (body.retry) adjustReservation(draft, job, job.weightMg);
-    updateJobStatus(draft, body.retry ? after : { ...after, copies: job.copies - 1 }, meta.at);
+    const next = body.retry
+      ? { ...after, ...unassignSpools(draft, job, ({ retired }) => retired) }
+      : { ...after, copies: job.copies - 1 };
+    // A retried copy had a reservation, so it gets it back even if that overbooks.
+    releaseWaiting(draft, job);
+    reserveWaiting(draft, next);
+    updateJobStatus(draft, next, meta.at);
     return accept(job.id);
   },
 );
@@ -173,7 +186,7 @@ export const cancelJob = command(
   ById.extend({
     /** Filament used by each running print. */
     used: z
-      .array(z.object({ print: Id, usedMg: Mg }))
+      .array(Usage.extend({ print: Id }))
       .max(200, 'must be at most 200')
       .default([]),
   }),
@@ -185,71 +198,12 @@ export const cancelJob = command(
     if (unknownPrint !== undefined)
       return refuse({ code: 'notOfJob', params: { job: job.id, kind: 'print', id: unknownPrint.print } });
     for (const print of running) {
-      const usedMg = body.used.find((used) => used.print === print.id)?.usedMg ?? 0;
-      endPrint(draft, job, print, { outcome: 'cancelled', usedMg }, meta);
+      const usage = body.used.find((used) => used.print === print.id) ?? {};
+      const refusal = endPrint(draft, print, 'cancelled', usage, meta);
+      if (refusal !== null) return refusal;
     }
-    adjustReservation(draft, job, -reservationMg(job));
+    releaseWaiting(draft, job);
     closeJob(draft, { ...job, running: 0 }, 'Cancelled', meta.at);
     return accept(job.id);
   },
 );
-
-/**
- * Limit per print. Each change logs all earlier ones, so the cost is quadratic: a thousand stall every
- * workstation for seconds.
- */
-export const MAX_SPOOL_CHANGES = 32;
-
-/** Continues a print from another spool, which must have enough unreserved filament for the remainder. */
-export const changeSpool = command(
-  ByPrint.extend({
-    spool: Id,
-    /** Total used from the old spool. */
-    usedMg: Mg.optional(),
-  }),
-  (draft, body) => {
-    const job = jobForTransition(draft, body.id, ['Running'], 'Running');
-    if (isResult(job)) return job;
-    const print = runningPrint(draft, job, body.print);
-    if (isResult(print)) return print;
-    const [from, to] = [draft.get('spools', print.spool), draft.get('spools', body.spool)];
-    if (from === undefined) return notFound('spools', print.spool);
-    if (to === undefined) return notFound('spools', body.spool);
-    if (to.retired) return retired('spools', to.id);
-    if (to.id === from.id)
-      return refuse({ code: 'notOfJob', params: { job: job.id, kind: 'spool', id: to.id } });
-    // The spool is physically in use in another printer.
-    if (to.printingMg > 0 && to.printer !== null && to.printer !== print.printer)
-      return refuse({ code: 'printing', params: { kind: 'spool', id: to.id } });
-    if (print.earlier.length >= MAX_SPOOL_CHANGES)
-      return refuse({ code: 'tooManySpoolChanges', params: { job: job.id, changes: print.earlier.length } });
-    const planned = plannedMg(print, job);
-    const usedMg = body.usedMg ?? expectedUsageMg(print, job);
-    // Negative if the operator reports less than a weighing recorded. The operator's figure wins.
-    const deductedMg = Math.min(usedMg - weighedMg(print), from.remainingMg);
-    release(draft, from, Math.max(0, deductedMg), planned);
-    const remainderMg = Math.max(0, planned - deductedMg);
-    const shortage = checkSpoolAvailable(draft, to.id, remainderMg);
-    if (shortage !== null) return shortage;
-    reserveForPrint(draft, to.id, remainderMg);
-    draft.put('prints', {
-      ...print,
-      spool: to.id,
-      plannedMg: remainderMg,
-      earlier: [...print.earlier, { spool: from.id, usedMg: weighedMg(print) + deductedMg }],
-      usedMg: print.usedMg + deductedMg,
-    });
-    const [newSpool, printer] = [draft.get('spools', to.id), draft.get('printers', print.printer)];
-    if (newSpool && printer) swapSpool(draft, from.id, newSpool, printer);
-    return accept(job.id);
-  },
-);
-
-/** Loads the new spool into the old one's slot, if that is in this printer. */
-function swapSpool(draft: Draft, old: Id, spool: Spool, printer: Printer): void {
-  const slot = printer.loaded.indexOf(old) + 1;
-  if (slot === 0 || (spool.printer !== null && spool.printer !== printer.id && spool.printingMg > 0)) return;
-  if (spool.printer === printer.id) return;
-  unload(draft, old, '');
-  load(draft, spool.id, printer.id, slot);
-}

@@ -2,16 +2,37 @@ import { z } from 'zod';
 import { managed, type RecordOf } from '../fields.ts';
 import { Count } from '../quantities.ts';
 
+const SpoolUsage = z.strictObject({ spool: z.string(), usedMg: Count }).readonly();
+export type SpoolUsage = z.output<typeof SpoolUsage>;
+
+const SpoolReservation = z.strictObject({ spool: z.string(), plannedMg: Count }).readonly();
+export type SpoolReservation = z.output<typeof SpoolReservation>;
+
+/** One material of a print, and the spools that supply it. */
+const PrintMaterial = z.strictObject({
+  tool: Count,
+  spool: z.string().meta({ description: 'The current spool, or the last one if the print has ended.' }),
+  slot: Count.nullable().meta({ description: 'The slot that the spool was mapped to, counted from 1.' }),
+  weightMg: Count.meta({ description: 'Planned for the whole print.' }),
+  plannedMg: Count.meta({ description: 'Still reserved on `spool`.' }),
+  usedMg: Count.meta({ description: 'Deducted so far from `spool` and the earlier spools.' }),
+  earlier: z.array(SpoolUsage).readonly().meta({ description: 'Spools that were replaced or ran out.' }),
+  next: z.array(SpoolReservation).readonly().meta({ description: 'Reserved for when `spool` runs out.' }),
+});
+export type PrintMaterial = Readonly<z.output<typeof PrintMaterial>>;
+
 export const printFields = {
   id: managed(z.string()),
   job: managed(z.string()),
   printer: managed(z.string()),
-  /** The current spool, or the last one if the print has ended. */
+  materials: managed(z.array(PrintMaterial).default([]), {
+    description:
+      'In tool order. `plannedMg` and `usedMg` are totals; `spool` and `earlier` repeat the first.',
+  }),
   spool: managed(z.string()),
-  /** Still reserved on `spool`, or the amount that was when the print ended. Null means the job's weight. */
-  plannedMg: managed(Count.nullable().default(null), { derived: true }),
-  /** Spools that were replaced during the print, with the amount used from each. */
-  earlier: managed(z.array(z.strictObject({ spool: z.string(), usedMg: Count }).readonly()).default([])),
+  /** Still reserved on all its spools. */
+  plannedMg: managed(Count.default(0), { derived: true }),
+  earlier: managed(z.array(SpoolUsage).default([])),
   startedAt: managed(z.number(), { unit: 'epochMs' }),
   endedAt: managed(z.number().nullable().default(null), { unit: 'epochMs' }),
   outcome: managed(z.enum(['running', 'done', 'failed', 'cancelled']).default('running')),

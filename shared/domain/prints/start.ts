@@ -1,36 +1,44 @@
 /**
- * Starts a print: chooses the printer and spool, checks that the job fits, and moves the copy's reservation
- * to that spool. A printer runs at most one print at a time.
+ * Starts a print: chooses the printer and spools, checks that the job fits, and reserves the copy's filament
+ * on those spools. A printer runs at most one print at a time.
  */
 import { z } from 'zod';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { newRecord } from '../fields.ts';
-import { findMismatches } from '../jobs/fit.ts';
-import { freeOn } from '../spools/free-grams.ts';
+import { OVERRIDABLE, printerMismatches } from '../jobs/fit.ts';
 import { jobForTransition } from '../jobs/handlers.ts';
-import type { Job, Printer, Spool } from '../model.ts';
+import { materialsFor, perTool, Tool } from '../jobs/materials.ts';
+import type { Job, Printer, PrintMaterial } from '../model.ts';
 import { printFields } from './schema.ts';
 import {
-  hasColourDemand,
-  reserveForPrint,
   insufficient,
-  checkSpoolAvailable,
-  adjustReservation,
+  inventoryOf,
+  releaseWaiting,
+  reservePrint,
+  reserveWaiting,
   waitingCopies,
 } from '../jobs/reservations.ts';
+import { type SpoolPlan, SpoolPlanner } from '../jobs/spool-plan.ts';
 import { accept, ById, command, isResult, notFound, refuse, retired } from '../handler.ts';
-import { mount } from '../printers/slots.ts';
-import { Id, sameText } from '../text.ts';
+import { mount, slotOf } from '../printers/slots.ts';
+import { Id } from '../text.ts';
+import { reservationsOf, summarise } from './usage.ts';
+
+const Choice = z.object({ tool: Tool, spool: Id });
+type Choice = z.output<typeof Choice>;
 
 export const startJob = command(
   ById.extend({
-    // Used if the job is not assigned to a printer or spool.
+    /** Required if the job is not assigned to a printer. */
     printer: Id.optional(),
+    /** The spool for the first material. */
     spool: Id.optional(),
+    /** The spools for any of the materials. The others get their assigned spool, or else a loaded one. */
+    spools: perTool(Choice).optional(),
     /** The operator confirms that the build plate is clear. */
     cleared: z.boolean().default(false),
-    /** Ignores the job's requirements. The printer must still be free and the spool must have enough left. */
+    /** Ignores the job's requirements. The printer must still be free and there must be enough filament. */
     anyway: z.boolean().default(false),
   }),
   (draft, body, meta) => {
@@ -47,10 +55,10 @@ export const startJob = command(
     }
     const ready =
       body.cleared && printer.state === 'plate' ? { ...printer, state: 'ready' as const } : printer;
-    const spool = chooseSpool(draft, job, ready, body.spool);
-    if (isResult(spool)) return spool;
-    const refusal = body.anyway ? null : checkFit(draft, job, ready, spool);
-    return refusal ?? createPrint(draft, job, printer, spool, meta);
+    const chosen = checkChoices(draft, job, printer, body);
+    if (isResult(chosen)) return chosen;
+    const plan = new SpoolPlanner(inventoryOf(draft)).plan(job, printer, { chosen });
+    return checkPlan(job, ready, plan, body.anyway) ?? createPrint(draft, job, printer, plan, meta);
   },
 );
 
@@ -64,94 +72,82 @@ function choosePrinter(draft: Draft, job: Job, requested: Id | undefined): Print
   return printer.retired ? retired('printers', id) : printer;
 }
 
-/** Returns the assigned or requested spool, or else the first loaded one that fits. */
-function chooseSpool(
+/** Returns the requested spools, or a refusal if one is unusable or contradicts the job. */
+function checkChoices(
   draft: Draft,
   job: Job,
   printer: Printer,
-  requested: Id | undefined,
-): Spool | CommandResult {
-  if (job.spool !== null && requested !== undefined && requested !== job.spool)
-    return refuse({ code: 'notOfJob', params: { job: job.id, kind: 'spool', id: requested } });
-  const id: Id | null | undefined =
-    job.spool ??
-    requested ??
-    printer.loaded.find((loadedId) => loadedId !== null && fitsWithSpool(draft, job, printer, loadedId));
-  if (id === undefined || id === null)
+  { spool: first, spools = [] }: Readonly<{ spool?: Id; spools?: readonly Choice[] }>,
+): readonly Choice[] | CommandResult {
+  const materials = materialsFor(job, printer);
+  const chosen = first === undefined ? spools : [...spools, { tool: materials[0]?.tool ?? 0, spool: first }];
+  for (const { tool, spool: id } of chosen) {
+    const entry = materials.find((material) => material.tool === tool);
+    if (entry === undefined) return refuse({ code: 'noSuchTool', params: { job: job.id, tool } });
+    if (chosen.some((other) => other.tool === tool && other.spool !== id))
+      return refuse({ code: 'materialsConflict', params: { field: 'spool' } });
+    if (entry.spool !== null && entry.spool !== id)
+      return refuse({ code: 'notOfJob', params: { job: job.id, kind: 'spool', id } });
+    const spool = draft.get('spools', id);
+    if (spool === undefined) return notFound('spools', id);
+    if (spool.retired) return retired('spools', id);
+  }
+  return chosen;
+}
+
+/** Returns a refusal if the print cannot start as planned, otherwise null. */
+function checkPlan(
+  job: Job,
+  printer: Printer,
+  { spools, mismatches }: SpoolPlan,
+  anyway: boolean,
+): CommandResult | null {
+  const reasons = [...printerMismatches(job, printer), ...mismatches].filter(({ code }) => code !== 'grams');
+  const doesNotFit = refuse({ code: 'doesNotFit', params: { job: job.id, printer: printer.id, reasons } });
+  if (reasons.some(({ code }) => code === 'shortfall')) return doesNotFit;
+  if (spools.some(({ spool }) => spool === null))
     return refuse({ code: 'unchosen', params: { job: job.id, what: 'spool' } });
-  const spool = draft.get('spools', id);
-  if (spool === undefined) return notFound('spools', id);
-  return spool.retired ? retired('spools', id) : spool;
+  if (reasons.some(({ code }) => !anyway || !OVERRIDABLE[code])) return doesNotFit;
+  const short = mismatches.find((mismatch) => mismatch.code === 'grams');
+  return short === undefined ? null : insufficient(short.spool, short.freeMg, short.wantsMg);
 }
 
-function fitsWithSpool(draft: Draft, job: Job, printer: Printer, id: Id): boolean {
-  const spool = draft.get('spools', id);
-  const filament = spool && draft.get('filaments', spool.filament);
-  return !!spool && !!filament && findMismatches(job, printer, { spool, filament }).length === 0;
+/** Loads the plan's spools into the printer and returns the new print's materials. */
+function mountSpools(draft: Draft, printer: Id, { spools }: SpoolPlan): readonly PrintMaterial[] {
+  const materials = spools.map((mapped) => ({
+    ...mapped,
+    spool: mapped.spool ?? '',
+    usedMg: 0,
+    earlier: [],
+  }));
+  const current = materials.map(({ spool }) => spool);
+  // A spool that is only needed after a run-out gives up its slot as a last resort.
+  for (const keep of [reservationsOf({ materials }).map(({ spool }) => spool), current])
+    for (const spool of current) mount(draft, spool, printer, keep);
+  return materials.map((material) => ({ ...material, slot: slotOf(draft, material.spool, printer) }));
 }
 
-/** Checks the requirements that `anyway` skips. Busy printers and amounts are checked separately. */
-function checkFit(draft: Draft, job: Job, printer: Printer, spool: Spool): CommandResult | null {
-  const filament = draft.get('filaments', spool.filament);
-  if (filament === undefined) return notFound('filaments', spool.filament);
-  const reasons = findMismatches(job, printer, { spool, filament }).filter(({ code }) => code !== 'grams');
-  if (reasons.length === 0) return null;
-  return refuse({ code: 'doesNotFit', params: { job: job.id, printer: printer.id, reasons } });
-}
-
-function createPrint(draft: Draft, job: Job, printer: Printer, spool: Spool, meta: Meta): CommandResult {
-  const shortage = moveReservation(draft, job, spool);
-  if (shortage !== null) return shortage;
+function createPrint(draft: Draft, job: Job, printer: Printer, plan: SpoolPlan, meta: Meta): CommandResult {
   const { operator, workstation } = meta.actor;
   const id = draft.newId('prints');
+  const started: Job = { ...job, status: 'Running', print: id, running: job.running + 1 };
+  draft.put('jobs', started);
+  draft.put('printers', { ...printer, print: id, state: 'ready' });
+  const materials = mountSpools(draft, printer.id, plan);
   draft.put(
     'prints',
     newRecord(printFields, {
       id,
       job: job.id,
       printer: printer.id,
-      spool: spool.id,
-      plannedMg: job.weightMg,
+      ...summarise(materials),
       startedAt: meta.at,
       operator,
       workstation,
     }),
   );
-  draft.put('jobs', { ...job, status: 'Running', print: id, running: job.running + 1 });
-  draft.put('printers', { ...printer, print: id, state: 'ready' });
-  const [updatedSpool, updatedPrinter] = [draft.get('spools', spool.id), draft.get('printers', printer.id)];
-  if (updatedSpool && updatedPrinter) mount(draft, updatedSpool, updatedPrinter);
+  releaseWaiting(draft, job);
+  reserveWaiting(draft, started);
+  reservePrint(draft, { materials });
   return accept(job.id);
-}
-
-/** Moves one copy's reservation to the spool. Returns a refusal if too little is available. */
-function moveReservation(draft: Draft, job: Job, spool: Spool): CommandResult | null {
-  if (job.spool !== null) {
-    // A weighing may have left less than is reserved. Running prints take precedence.
-    const availableMg = spool.remainingMg - spool.printingMg;
-    if (job.weightMg > availableMg) return insufficient(spool.id, availableMg, job.weightMg);
-    draft.put('spools', { ...spool, printingMg: spool.printingMg + job.weightMg });
-    return null;
-  }
-  adjustReservation(draft, job, -job.weightMg);
-  const shortage = checkCopyAvailable(draft, job, spool);
-  if (shortage !== null) return shortage;
-  reserveForPrint(draft, spool.id, job.weightMg);
-  return null;
-}
-
-/**
- * Checks that the spool has enough for one copy. If the copy's demand already covers this filament, the
- * reservation only moves and takes nothing from other jobs, so it is allowed even if the material is
- * overbooked.
- */
-function checkCopyAvailable(draft: Draft, job: Job, spool: Spool): CommandResult | null {
-  const filament = draft.get('filaments', spool.filament);
-  const isOnlyMoved =
-    filament !== undefined &&
-    filament.material === job.material &&
-    (job.colour === null ? !hasColourDemand(draft, filament) : sameText(filament.colour, job.colour));
-  if (!isOnlyMoved) return checkSpoolAvailable(draft, spool.id, job.weightMg);
-  const availableMg = freeOn(spool);
-  return job.weightMg <= availableMg ? null : insufficient(spool.id, availableMg, job.weightMg);
 }

@@ -61,3 +61,7 @@ export type Spool = RecordOf<typeof spoolFields>;
 
 /** The total is fixed; `spool.weigh` and `spool.move` change the other two. */
 export const editableSpoolFields = omitFields(spoolFields, 'totalMg', 'remainingMg', 'location');
+
+/** Unreserved milligrams on a spool. Negative if a weighing found less than is reserved. */
+export const freeOn = ({ remainingMg, reservedMg }: Pick<Spool, 'remainingMg' | 'reservedMg'>) =>
+  remainingMg - reservedMg;

@@ -1,86 +1,133 @@
-/** Indexes active spools by material, emptiest first, to find one for a job without a full scan. */
-import { freeFor, type SpoolWithFilament, spoolMismatches } from '../jobs/fit.ts';
-import { colourKey, freeOn } from './free-grams.ts';
-import type { Job, Printer, Shop } from '../model.ts';
-import type { Id } from '../text.ts';
+/** Finds the spools that suit a job's material. Results are cached, since the queue asks for every job and printer. */
+import { colourDistance, colourMatches, materialFamily } from '../filaments/matching.ts';
+import type { Inventory } from '../jobs/allocation.ts';
+import { filamentMismatches, isAllowed, type SpoolWithFilament } from '../jobs/fit.ts';
+import type { Filament, JobMaterial, Printer } from '../model.ts';
+import { freeOn } from './schema.ts';
+import { byId, type Id } from '../text.ts';
 
-/** Only this many of the emptiest sufficient spools are considered for a job. */
-const MAX_CANDIDATES = 8;
+/** A suitable spool. `distance` says how far its colour is from the wanted one. */
+export type Candidate = SpoolWithFilament & Readonly<{ distance: number }>;
 
-/** The candidate spools for a job. */
-export type Candidates = Readonly<{
-  /** The best spool to load into a printer: the emptiest with enough left, so that leftovers get used. */
-  bestFor: (printer: Printer) => SpoolWithFilament | null;
-  /**
-   * The closest match: the assigned spool, or else the fullest of the required filament. Null if there is
-   * none.
-   */
-  nearest: SpoolWithFilament | null;
-}>;
+/** The spools that match one material and colour. */
+type Matches = {
+  readonly byPrinter: Map<Id, readonly Candidate[]>;
+  /** One list per filament, emptiest first. */
+  byFilament?: readonly (readonly Candidate[])[];
+};
 
 export class SpoolFinder {
-  readonly #spools = new Map<Id, SpoolWithFilament>();
-  readonly #groups = new Map<string, SpoolWithFilament[]>();
-  readonly #loaded = new Map<Id, readonly SpoolWithFilament[]>();
+  readonly #inventory: Inventory;
+  readonly #matches = new Map<string, Matches>();
+  /** The results for the materials of recent jobs. */
+  readonly #recent = new WeakMap<JobMaterial, { matches: Matches; inShop?: readonly Candidate[] }>();
+  readonly #substitutes = new Map<Id, readonly SpoolWithFilament[]>();
+  #groups: ReadonlyMap<Filament, readonly SpoolWithFilament[]> | null = null;
 
-  constructor({ spools, filaments, printers }: Pick<Shop, 'spools' | 'filaments' | 'printers'>) {
-    for (const spool of spools.values()) {
-      const filament = filaments.get(spool.filament);
+  /** @param inventory must not change while the finder is in use */
+  constructor(inventory: Inventory) {
+    this.#inventory = inventory;
+  }
+
+  get(id: Id | null): SpoolWithFilament | undefined {
+    const spool = id === null ? undefined : this.#inventory.spools.get(id);
+    const filament = spool && this.#inventory.filaments.get(spool.filament);
+    return spool && filament && { spool, filament };
+  }
+
+  /** The suitable spools in a printer, in slot order. */
+  loadedIn(printer: Printer, entry: JobMaterial): readonly Candidate[] {
+    const { byPrinter } = this.#resultsFor(entry).matches;
+    let loaded = byPrinter.get(printer.id);
+    if (loaded === undefined) {
+      loaded = printer.loaded.flatMap((id) => {
+        const found = this.get(id);
+        return found && isAllowed(printer, found.filament) ? candidates(entry, found.filament, [found]) : [];
+      });
+      byPrinter.set(printer.id, loaded);
+    }
+    return loaded;
+  }
+
+  /**
+   * The best spool of each suitable filament, best first. That is the emptiest with enough left, so that
+   * leftovers get used, or else the fullest. A spool in a printer is a last resort.
+   */
+  inShop(entry: JobMaterial): readonly Candidate[] {
+    const results = this.#resultsFor(entry);
+    if (results.inShop !== undefined) return results.inShop;
+    const groups = (results.matches.byFilament ??= [...this.#byFilament()]
+      .map(([filament, spools]) => candidates(entry, filament, spools))
+      .filter(({ length }) => length > 0));
+    const isShort = ({ spool }: Candidate) => freeOn(spool) < entry.weightMg;
+    const isLoaded = ({ spool }: Candidate) => spool.printer !== null;
+    const isBusy = ({ spool }: Candidate) => spool.printingMg > 0;
+    const compare = (a: Candidate, b: Candidate) =>
+      Number(isShort(a)) - Number(isShort(b)) ||
+      Number(isBusy(a)) - Number(isBusy(b)) ||
+      a.distance - b.distance ||
+      Number(isLoaded(a)) - Number(isLoaded(b)) ||
+      (isShort(a) ? emptiestFirst(b, a) : emptiestFirst(a, b));
+    const bestOf = (group: readonly Candidate[]) =>
+      group.find((one) => !isShort(one) && !isLoaded(one) && !isBusy(one)) ??
+      group.reduce((best, other) => (compare(other, best) < 0 ? other : best));
+    return (results.inShop = groups.map(bestOf).sort(compare));
+  }
+
+  /** The spools that a print in this filament could continue on: its own first, and the fullest first. */
+  substitutesFor(filament: Filament): readonly SpoolWithFilament[] {
+    const isOther = (found: SpoolWithFilament) => Number(found.filament.id !== filament.id);
+    const substitutes =
+      this.#substitutes.get(filament.id) ??
+      [...this.#byFilament()]
+        .flatMap(([other, spools]) => (isSubstitute(filament, other) ? spools : []))
+        .sort((a, b) => isOther(a) - isOther(b) || emptiestFirst(b, a));
+    this.#substitutes.set(filament.id, substitutes);
+    return substitutes;
+  }
+
+  #resultsFor(entry: JobMaterial) {
+    let results = this.#recent.get(entry);
+    if (results === undefined) {
+      const key = JSON.stringify([entry.material, entry.colour, entry.colourRequired]);
+      results = { matches: this.#matches.get(key) ?? { byPrinter: new Map() } };
+      this.#matches.set(key, results.matches);
+      this.#recent.set(entry, results);
+    }
+    return results;
+  }
+
+  /** The active spools by filament, emptiest first. */
+  #byFilament(): ReadonlyMap<Filament, readonly SpoolWithFilament[]> {
+    if (this.#groups !== null) return this.#groups;
+    const groups = new Map<Filament, SpoolWithFilament[]>();
+    for (const spool of this.#inventory.spools.values()) {
+      const filament = this.#inventory.filaments.get(spool.filament);
       if (spool.retired || filament === undefined) continue;
-      const entry = { spool, filament };
-      this.#spools.set(spool.id, entry);
-      for (const key of [colourKey(filament.material, null), colourKey(filament.material, filament.colour)]) {
-        const group = this.#groups.get(key);
-        if (group) group.push(entry);
-        else this.#groups.set(key, [entry]);
-      }
+      if (!groups.has(filament)) groups.set(filament, []);
+      groups.get(filament)?.push({ spool, filament });
     }
-    for (const group of this.#groups.values())
-      group.sort((a, b) => freeOn(a.spool) - freeOn(b.spool) || (a.spool.id < b.spool.id ? -1 : 1));
-    for (const { id, loaded } of printers.values())
-      this.#loaded.set(
-        id,
-        loaded.flatMap((spool) => this.#spools.get(spool ?? '') ?? []),
-      );
-  }
-
-  /** The spools in a printer, in slot order. */
-  loadedIn({ id }: Printer): readonly SpoolWithFilament[] {
-    return this.#loaded.get(id) ?? [];
-  }
-
-  candidatesFor(job: Job): Candidates {
-    if (job.spool !== null) {
-      const assigned = this.#spools.get(job.spool) ?? null;
-      return {
-        nearest: assigned,
-        bestFor: (printer) => (assigned !== null && fits(job, printer, assigned) ? assigned : null),
-      };
-    }
-    const group = job.material === null ? [] : (this.#groups.get(colourKey(job.material, job.colour)) ?? []);
-    const first = firstWith(group, job.weightMg);
-    const enough = group.slice(first, first + MAX_CANDIDATES);
-    // Take a spool from another printer only as a last resort.
-    const ranked = [...enough.filter(isOnShelf), ...enough.filter((entry) => !isOnShelf(entry))];
-    const bestFor = (printer: Printer) => ranked.find((entry) => fits(job, printer, entry)) ?? null;
-    return { nearest: group.at(-1) ?? null, bestFor };
+    for (const group of groups.values()) group.sort(emptiestFirst);
+    return (this.#groups = groups);
   }
 }
 
-const isOnShelf = ({ spool }: SpoolWithFilament) => spool.printer === null;
-
-function fits(job: Job, printer: Printer, entry: SpoolWithFilament): boolean {
-  return spoolMismatches(job, printer, entry, freeFor(job, entry.spool)).length === 0;
+function candidates(
+  entry: JobMaterial,
+  filament: Filament,
+  spools: readonly SpoolWithFilament[],
+): Candidate[] {
+  if (filamentMismatches(entry, filament).length > 0) return [];
+  const distance = entry.colour === null ? 0 : colourDistance(entry.colour, filament);
+  return spools.map(({ spool }) => ({ spool, filament, distance }));
 }
 
-/** Binary search for the first spool with at least `mg` unreserved. */
-function firstWith(group: readonly SpoolWithFilament[], mg: number): number {
-  let [low, high] = [0, group.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    const entry = group[middle];
-    if (entry !== undefined && freeOn(entry.spool) < mg) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+const emptiestFirst = ({ spool: a }: SpoolWithFilament, { spool: b }: SpoolWithFilament) =>
+  freeOn(a) - freeOn(b) || byId(a.id, b.id);
+
+/** Whether `other` has the same material family, colour and diameter. */
+export const isSubstitute = (filament: Filament, other: Filament) =>
+  other.id === filament.id ||
+  (other.diameterUm === filament.diameterUm &&
+    materialFamily(other.material) === materialFamily(filament.material) &&
+    colourMatches(filament.colour, other));

@@ -1,12 +1,9 @@
 /** Attributes the weight that a spool has lost to the print that is running from it. */
 import type { Draft } from '../state/draft.ts';
-import type { Print } from '../model.ts';
-import { reserveForPrint } from '../jobs/reservations.ts';
+import type { Print, PrintMaterial } from '../model.ts';
+import { releasePrint, reservePrint } from '../jobs/reservations.ts';
+import { summarise, weighedMg } from '../prints/usage.ts';
 import type { Id } from '../text.ts';
-
-/** Usage of the print's current spool that weighings have already recorded. */
-export const weighedMg = ({ usedMg, earlier }: Pick<Print, 'usedMg' | 'earlier'>) =>
-  earlier.reduce((left, previous) => left - previous.usedMg, usedMg);
 
 /**
  * Attributes a spool's weight loss to its running print, up to what the print should have used by now, so
@@ -17,32 +14,32 @@ export function recordWeighedUsage(draft: Draft, spool: Id, lostMg: number, at: 
   const [print, other] = draft.runningPrintsOf(spool);
   // With two prints, the loss cannot be attributed.
   if (print === undefined || other !== undefined) return;
-  const dueMg = Math.min(
-    currentPlannedMg(draft, print),
-    Math.max(0, expectedMg(draft, print, at) - print.usedMg),
-  );
-  setUsage(draft, print, print.usedMg + Math.max(-weighedMg(print), Math.min(lostMg, dueMg)));
+  const seconds = draft.get('jobs', print.job)?.estimateSeconds ?? null;
+  const progress = seconds === null ? null : estimatedProgress(at, print.startedAt, seconds);
+  let leftMg = lostMg;
+  const materials = print.materials.map((material) => {
+    if (material.spool !== spool) return material;
+    const mg = Math.max(-weighedMg(material), Math.min(leftMg, dueMg(material, progress)));
+    leftMg -= mg;
+    return { ...material, usedMg: material.usedMg + mg, plannedMg: material.plannedMg - mg };
+  });
+  if (leftMg !== lostMg) setMaterials(draft, print, materials);
 }
 
-/** A print's expected usage by time `at`, across all its spools. Zero if the job has no estimate. */
-function expectedMg(draft: Draft, { job: id, startedAt }: Print, at: number): number {
-  const job = draft.get('jobs', id);
-  if (job === undefined || job.estimateSeconds === null) return 0;
-  return Math.round(estimatedProgress(at, startedAt, job.estimateSeconds) * job.weightMg);
+/** The most that a weighing can add to a material's usage. */
+function dueMg({ weightMg, usedMg, plannedMg, next }: PrintMaterial, progress: number | null): number {
+  // Without an estimate, only a spool that the print is meant to use up is known to have fed it.
+  if (progress === null) return next.length > 0 ? plannedMg : 0;
+  return Math.min(plannedMg, Math.max(0, Math.round(progress * weightMg) - usedMg));
 }
 
 /** A print's estimated progress at time `at`, from 0 to 1. */
 export const estimatedProgress = (at: number, startedAt: number, estimateSeconds: number) =>
   Math.min(1, Math.max(0, (at - startedAt) / (estimateSeconds * 1_000)));
 
-/** Sets a running print's recorded usage and adjusts its reservation by the difference. */
-export function setUsage(draft: Draft, print: Print, usedMg: number): void {
-  const deltaMg = usedMg - print.usedMg;
-  if (deltaMg === 0) return;
-  reserveForPrint(draft, print.spool, -deltaMg);
-  draft.put('prints', { ...print, usedMg, plannedMg: currentPlannedMg(draft, print) - deltaMg });
+/** Replaces a running print's materials and updates its reservations. */
+export function setMaterials(draft: Draft, print: Print, materials: readonly PrintMaterial[]): void {
+  releasePrint(draft, print);
+  reservePrint(draft, { materials });
+  draft.put('prints', { ...print, ...summarise(materials) });
 }
-
-/** The amount still reserved for a running print. */
-export const currentPlannedMg = (draft: Draft, { plannedMg, job }: Print) =>
-  plannedMg ?? draft.get('jobs', job)?.weightMg ?? 0;

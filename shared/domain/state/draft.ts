@@ -1,6 +1,6 @@
 /** The uncommitted changes of one command or batch. Reads see earlier writes to the draft. */
 import { ENTITIES, type EntityTable, type NumberedTable } from '../entities.ts';
-import { FreeGrams } from '../spools/free-grams.ts';
+import { needsAllocation } from '../jobs/schema.ts';
 import type {
   Archived,
   ArchiveName,
@@ -37,19 +37,9 @@ export class Draft {
 
   /** Indexes the filaments written to this draft. */
   #products: ProductIndex | null = null;
-  #free: FreeGrams | null = null;
 
   constructor(state: State) {
     this.#state = state;
-  }
-
-  /** The amounts available to reserve, by material and colour. */
-  get free(): FreeGrams {
-    if (this.#free === null) {
-      this.#free = new FreeGrams(this.#state.index.free);
-      for (const change of this.changes()) this.#free.update(change, this.original(change.table, change.id));
-    }
-    return this.#free;
   }
 
   /** Starts tracking the next command of a batch. */
@@ -120,14 +110,24 @@ export class Draft {
   }
 
   /** The queued and running jobs, unordered. */
-  *openJobs(): Generator<Entities['jobs']> {
+  openJobs(): Iterable<Job> {
+    return this.#indexedJobs(this.#state.index.openJobs(), (job) => job.completedAt === null);
+  }
+
+  /** The jobs for which `needsAllocation` holds, unordered. */
+  jobsToAllocate(): Iterable<Job> {
+    return this.#indexedJobs(this.#state.index.jobsToAllocate(), needsAllocation);
+  }
+
+  /** @param belongs the index's condition, for the jobs that this draft has changed */
+  *#indexedJobs(ids: Iterable<Id>, belongs: (job: Job) => boolean): Generator<Job> {
     const changed = this.#changesFor('jobs');
-    for (const id of this.#state.index.openJobs()) {
+    for (const id of ids) {
       const job = changed?.has(id) === true ? undefined : this.original('jobs', id);
       if (job !== undefined) yield job;
     }
-    // This draft may have reopened a finished job.
-    for (const job of this.jobs()) if (job.completedAt === null) yield job;
+    for (const { table, entity } of changed?.values() ?? NONE)
+      if (table === 'jobs' && entity !== null && belongs(entity)) yield entity;
   }
 
   *printsOf(job: Id): Generator<Entities['prints']> {
@@ -141,7 +141,10 @@ export class Draft {
     for (const id of this.#changesFor('prints')?.keys() ?? NONE) if (!ids.includes(id)) ids.push(id);
     return ids
       .map((id) => this.get('prints', id))
-      .filter((print) => print?.outcome === 'running' && print.spool === spool)
+      .filter(
+        (print) =>
+          print?.outcome === 'running' && print.materials.some((material) => material.spool === spool),
+      )
       .filter((print) => print !== undefined);
   }
 
@@ -193,7 +196,6 @@ export class Draft {
     const { table, id, entity } = change;
     const before = this.get(table, id);
     this.#touch(table, id, before);
-    this.#free?.update(change, before);
     if (table === 'filaments')
       (this.#products ??= new ProductIndex()).update(id, before as Entities['filaments'] | undefined, entity);
     this.#set(change);

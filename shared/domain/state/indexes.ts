@@ -2,7 +2,7 @@
  * Secondary indexes over the shop's tables. They are maintained from changes and are not part of the
  * replicated state.
  */
-import { FreeGrams } from '../spools/free-grams.ts';
+import { needsAllocation } from '../jobs/schema.ts';
 import { Groups } from './groups.ts';
 import { ProductIndex } from '../filaments/products.ts';
 import type { Change, Entities, Filament, Indexes, Job, Print, TableName } from '../model.ts';
@@ -61,13 +61,13 @@ class FinishedJobs {
   }
 }
 
-/** The indexes that map to record ids. */
-export class IdIndexes implements Omit<Indexes, 'free'> {
+export class ShopIndexes implements Indexes {
   readonly #products = new ProductIndex();
   readonly #prints = new Groups();
   /** Running prints by spool. */
   readonly #running = new Groups();
   readonly #open = new Set<Id>();
+  readonly #toAllocate = new Set<Id>();
   readonly #finished = new FinishedJobs();
 
   filamentsByProduct(product: string): Iterable<Id> {
@@ -81,6 +81,9 @@ export class IdIndexes implements Omit<Indexes, 'free'> {
   }
   openJobs(): Iterable<Id> {
     return this.#open;
+  }
+  jobsToAllocate(): Iterable<Id> {
+    return this.#toAllocate;
   }
   finishedCount(): number {
     return this.#finished.size;
@@ -97,7 +100,9 @@ export class IdIndexes implements Omit<Indexes, 'free'> {
         return;
       case 'prints':
         this.#prints.move(id, (before as Print | undefined)?.job, entity?.job);
-        this.#running.move(id, runningSpool(before as Print | undefined), runningSpool(entity));
+        for (const spool of runningSpools(before as Print | undefined))
+          this.#running.move(id, spool, undefined);
+        for (const spool of runningSpools(entity)) this.#running.move(id, undefined, spool);
         return;
       case 'jobs':
         this.#updateJob(id, before as Job | undefined, entity);
@@ -115,24 +120,11 @@ export class IdIndexes implements Omit<Indexes, 'free'> {
     if (current && previous?.at !== current.at) this.#finished.add(current);
     if (after !== null && current === null) this.#open.add(id);
     else this.#open.delete(id);
-  }
-}
-
-export class ShopIndexes extends IdIndexes implements Indexes {
-  readonly free: FreeGrams;
-
-  /** @param filaments the shop's table; `update` must be called before it changes */
-  constructor(filaments: ReadonlyMap<Id, Filament>) {
-    super();
-    this.free = new FreeGrams(filaments);
-  }
-
-  override update(change: Change, before: Entities[TableName] | undefined): void {
-    this.free.update(change, before);
-    super.update(change, before);
+    if (after !== null && needsAllocation(after)) this.#toAllocate.add(id);
+    else this.#toAllocate.delete(id);
   }
 }
 
 const completionIfFinished = (job: Job): Completion | null => (isFinished(job) ? completionOf(job) : null);
-const runningSpool = (print: Print | null | undefined) =>
-  print?.outcome === 'running' ? print.spool : undefined;
+const runningSpools = (print: Print | null | undefined) =>
+  print?.outcome === 'running' ? print.materials.map(({ spool }) => spool) : [];

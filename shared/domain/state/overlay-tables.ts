@@ -11,7 +11,6 @@ export class OverlayTables implements Shop {
   readonly prints;
   readonly files;
   readonly counters;
-  readonly demands;
 
   constructor(base: Shop) {
     this.settings = new OverlayMap(base.settings);
@@ -22,7 +21,6 @@ export class OverlayTables implements Shop {
     this.prints = new OverlayMap(base.prints);
     this.files = new OverlayMap(base.files);
     this.counters = new OverlayMap(base.counters);
-    this.demands = new OverlayMap(base.demands);
   }
 
   /** Returns a table with a widened type. The caller must write only records that belong in it. */

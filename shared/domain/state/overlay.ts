@@ -1,6 +1,5 @@
 /** A copy-on-write view of a shop, for dry runs. Creating one takes constant time. */
-import { FreeGrams } from '../spools/free-grams.ts';
-import { IdIndexes, isFinished, compareByCompletion } from './indexes.ts';
+import { ShopIndexes, isFinished, compareByCompletion } from './indexes.ts';
 import { OverlayTables } from './overlay-tables.ts';
 import type { Archive, Change, ArchiveAppend, Indexes, State, TableName } from '../model.ts';
 import type { AppendableArchive, AppendableArchives } from './tables.ts';
@@ -39,16 +38,14 @@ export class ShopOverlay extends OverlayTables implements State {
 
 /** Merges the base indexes with those of the overridden records. */
 class OverlayIndexes implements Indexes {
-  readonly free: FreeGrams;
   readonly #base: State;
   readonly #tables: OverlayTables;
   /** Indexes only the records written to the overlay. */
-  readonly #own = new IdIndexes();
+  readonly #own = new ShopIndexes();
   /** Number of finished jobs in the base that the overlay overrides. */
   #replaced = 0;
 
   constructor(base: State, tables: OverlayTables) {
-    this.free = new FreeGrams(base.index.free);
     this.#base = base;
     this.#tables = tables;
   }
@@ -57,7 +54,6 @@ class OverlayIndexes implements Indexes {
   update(change: Change): void {
     const { table, id } = change;
     const override = this.#tables[table].getOverride(id);
-    this.free.update(change, this.#tables[table].get(id));
     this.#own.update(change, override ?? undefined);
     if (table === 'jobs' && override === undefined && isFinishedIn(this.#base, id)) this.#replaced += 1;
   }
@@ -67,6 +63,9 @@ class OverlayIndexes implements Indexes {
   }
   openJobs(): Iterable<Id> {
     return this.#merge('jobs', (index) => index.openJobs());
+  }
+  jobsToAllocate(): Iterable<Id> {
+    return this.#merge('jobs', (index) => index.jobsToAllocate());
   }
   printsOf(job: Id): Iterable<Id> {
     return this.#merge('prints', (index) => index.printsOf(job));
@@ -86,7 +85,7 @@ class OverlayIndexes implements Indexes {
       .map(({ id }) => id);
   }
 
-  *#merge(table: TableName, ids: (index: Omit<Indexes, 'free'>) => Iterable<Id>): Generator<Id> {
+  *#merge(table: TableName, ids: (index: Indexes) => Iterable<Id>): Generator<Id> {
     const rows = this.#tables[table];
     for (const id of ids(this.#base.index)) if (rows.getOverride(id) === undefined) yield id;
     yield* ids(this.#own);

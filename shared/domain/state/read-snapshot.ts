@@ -2,18 +2,13 @@
  * A point-in-time view of the shop for long-running reads. Creating one takes constant time: entities are
  * immutable, so it only keeps the old versions of those replaced later.
  */
-import { FreeGrams } from '../spools/free-grams.ts';
 import { OverlayTables } from './overlay-tables.ts';
 import type { Archive, Archives, Change, Entities, Indexes, State, TableName } from '../model.ts';
 
 export class ReadSnapshot extends OverlayTables implements State {
   readonly archive: Archives;
-  /**
-   * Only `free` is frozen. The other indexes are live, so they may list newer records and omit ones that have
-   * moved. `free` reports a renamed filament under its new name.
-   */
+  /** The indexes are live, so they may list newer records and omit ones that have moved. */
   readonly index: Indexes;
-  readonly #free: FreeGrams;
   /** Releases the snapshot, which then stops tracking changes. */
   readonly end: () => void;
 
@@ -27,24 +22,11 @@ export class ReadSnapshot extends OverlayTables implements State {
       prints: freezeLength(prints),
       activity: freezeLength(activity),
     };
-    const { index } = live;
-    this.#free = new FreeGrams(index.free);
-    this.index = {
-      free: this.#free,
-      filamentsByProduct: (product) => index.filamentsByProduct(product),
-      openJobs: () => index.openJobs(),
-      finishedCount: () => index.finishedCount(),
-      oldestFinished: (count) => index.oldestFinished(count),
-      printsOf: (job) => index.printsOf(job),
-      runningPrintsOf: (spool) => index.runningPrintsOf(spool),
-    };
+    this.index = live.index;
   }
 
   /** @param before the record's current value in the live table */
-  beforeChange({ table, id, entity }: Change, before: Entities[TableName] | undefined): void {
-    // Cancel out the update that the live totals are about to receive.
-    if (table === 'spools')
-      this.#free.update({ table, id, entity: before ?? null } as Change, entity ?? undefined);
+  beforeChange({ table, id }: Change, before: Entities[TableName] | undefined): void {
     const rows = this.rows(table);
     if (rows.getOverride(id) === undefined) rows.put(id, before ?? null);
   }

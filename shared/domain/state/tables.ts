@@ -7,7 +7,6 @@ import type {
   Archived,
   Change,
   Counter,
-  Demand,
   Filament,
   ArchiveAppend,
   Indexes,
@@ -36,7 +35,6 @@ export class ShopTables implements Shop {
   readonly prints = new Map<Id, Print>();
   readonly files = new Map<Id, LibraryFile>();
   readonly counters = new Map<Id, Counter>();
-  readonly demands = new Map<Id, Demand>();
 
   put({ table, id, entity }: Change): void {
     if (entity === null) this[table].delete(id);
@@ -48,7 +46,7 @@ export class ShopTables implements Shop {
 /** A shop's complete mutable state: tables, archives and indexes. */
 export class Tables extends ShopTables implements State {
   readonly archive: AppendableArchives;
-  readonly #index = new ShopIndexes(this.filaments);
+  readonly #index = new ShopIndexes();
   /** Held weakly, so that a snapshot that is never ended can still be garbage collected. */
   readonly #snapshots = new Set<WeakRef<ReadSnapshot>>();
 

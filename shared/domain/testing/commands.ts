@@ -13,9 +13,9 @@ const spool = fc.constantFrom('S-0001', 'S-0002', '🧵e\u0301');
 const job = fc.constantFrom('J-0001', 'J-0002', 'J-0003', 'toString');
 const filament = fc.constantFrom('F-0001', 'F-0002', 'F-0003');
 const optionalId = (id: fc.Arbitrary<string>) => fc.option(id, { nil: undefined });
-/** Every colour and material that the generators use. */
+/** Every colour that the generators use. */
 export const COLOURS = ['Red', 'red', 'Blue', 'ẞ'] as const;
-export const MATERIALS = ['PLA', 'PETG'] as const;
+const MATERIALS = ['PLA', 'PETG'] as const;
 const colour = fc.constantFrom(...COLOURS);
 const maker = fc.constantFrom('', 'eSun');
 const note = fc.constantFrom('', 'urgent', '×2 🧵');
@@ -76,6 +76,17 @@ const addUnassignedJob = fc.record({
   estimateSeconds: fc.constantFrom(null, 1, 4),
 });
 
+const materials = fc.array(
+  fc.record({
+    material,
+    colour: nullable(colour),
+    colourRequired: fc.boolean(),
+    weightMg: fc.integer({ min: 1, max: 200 }),
+    spool: fc.oneof(fc.constant(null), nullable(spool)),
+  }),
+  { minLength: 1, maxLength: 3 },
+);
+
 const basics: readonly fc.WeightedArbitrary<CommandInput>[] = [
   { weight: 1, arbitrary: addPrinter },
   { weight: 2, arbitrary: addSpool },
@@ -126,6 +137,15 @@ const activity = fc.integer({ min: 1, max: 40 }).map(String);
 /** The remaining commands and optional fields. */
 const advanced: readonly fc.WeightedArbitrary<CommandInput>[] = [
   { weight: 12, arbitrary: addUnassignedJob },
+  {
+    weight: 3,
+    arbitrary: fc.record({
+      type: type('job.create', 'job.edit'),
+      id: job,
+      file: fc.constant('a.gcode'),
+      materials,
+    }),
+  },
   {
     weight: 14,
     arbitrary: fc.record({

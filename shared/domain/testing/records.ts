@@ -2,6 +2,7 @@ import { ENTITIES, type Entities, type EntityTable } from '../entities.ts';
 import { type FieldMap, newRecord, type NewRecord } from '../fields.ts';
 import { withMaterials } from '../jobs/materials.ts';
 import type { Job } from '../jobs/schema.ts';
+import type { Print, PrintMaterial } from '../prints/schema.ts';
 
 type Given<T extends EntityTable> = Omit<NewRecord<(typeof ENTITIES)[T]['fields']>, 'rank'> &
   Partial<Entities[T]>;
@@ -17,15 +18,25 @@ export function makeRecord<T extends EntityTable>(table: T, given: Given<T>): En
     colour = null,
     spool = null,
   } = given as Partial<Job>;
-  const jobDefaults: object = {
+  const defaults: object = {
     done: status === 'Done' ? 1 : 0,
     running: status === 'Running' ? 1 : 0,
     rank: createdAt,
+    ...(table === 'prints' && { materials: [onlyMaterial(given as Partial<Print>)] }),
     ...(table === 'jobs' && withMaterials([{ weightMg, material, colour, colourRequired: true, spool }])),
   };
   return newRecord<FieldMap>(ENTITIES[table].fields, {
-    name: id,
-    ...jobDefaults,
+    name: id ?? '',
+    ...defaults,
     ...(given as object),
   }) as Entities[T];
+}
+
+function onlyMaterial({
+  spool = '',
+  plannedMg = 0,
+  usedMg = 0,
+  earlier = [],
+}: Partial<Print>): PrintMaterial {
+  return { tool: 0, spool, slot: 1, weightMg: plannedMg + usedMg, plannedMg, usedMg, earlier, next: [] };
 }

@@ -77,3 +77,53 @@ export const retiredSpoolLogs: fc.Arbitrary<readonly Command[]> = history.map((i
     ...inputs,
   ]),
 );
+
+const tool = fc.integer({ min: 0, max: 1 });
+const anySpool = fc.oneof(spoolId, fc.constantFrom('A', 'B'));
+const perToolSteps: readonly fc.Arbitrary<CommandInput>[] = [
+  fc.record({ type: type('job.changeSpool'), id: jobId, tool, spool: anySpool, usedMg: maybe(used) }),
+  fc.record({
+    type: type('job.finish', 'job.fail'),
+    id: jobId,
+    usedMg: maybe(mg),
+    materials: fc.array(fc.record({ tool, usedMg: used }), { maxLength: 1 }),
+  }),
+  fc.record({ type: type('spool.weigh'), id: anySpool, remainingMg: used }),
+  fc.record({ type: type('spool.retire'), id: anySpool }),
+  fc.record({ type: type('activity.undo'), id: fc.integer({ min: 11, max: 16 }).map(String) }),
+];
+
+/** The history of a job with two materials. It starts on small spools, which run out and may be shared. */
+export const runOutLogs: fc.Arbitrary<readonly Command[]> = fc
+  .tuple(
+    anySpool,
+    fc.constantFrom(20, 70),
+    fc.array(fc.oneof(...whilePrinting, ...perToolSteps.map((arbitrary) => ({ weight: 5, arbitrary }))), {
+      maxLength: 30,
+      size: 'max',
+    }),
+  )
+  .map(([second, firstMg, inputs]) =>
+    withSetup([
+      { type: 'printer.edit', id: 'PR-0001', slots: 3 },
+      ...['A', 'B'].flatMap((id, n): CommandInput[] => [
+        { type: 'spool.create', id, filament: { id: 'F-0001' }, totalMg: 30, remainingMg: 30 },
+        { type: 'spool.move', id, printer: 'PR-0001', slot: n + 1 },
+      ]),
+      {
+        type: 'job.create',
+        file: 'a.gcode',
+        copies: 2,
+        materials: [firstMg, 50].map((weightMg) => ({ material: 'PLA', weightMg })),
+      },
+      {
+        type: 'job.start',
+        id: 'J-0001',
+        printer: 'PR-0001',
+        spool: 'A',
+        spools: [{ tool: 1, spool: second }],
+        anyway: true,
+      },
+      ...inputs,
+    ]),
+  );

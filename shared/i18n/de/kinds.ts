@@ -30,6 +30,11 @@ export const kinds: Translation<typeof english> = {
     activity: 'keinen Eintrag',
   },
   another: { printer: 'einen anderen Drucker', spool: 'eine andere Spule' },
-  which: { printer: 'welcher Drucker', spool: 'welche Spule', print: 'welcher Druck' },
+  which: {
+    printer: 'welcher Drucker',
+    spool: 'welche Spule',
+    print: 'welcher Druck',
+    tool: 'welches Material',
+  },
   status: { Queued: 'wartend', Running: 'im Druck', Done: 'fertig', Cancelled: 'abgebrochen' },
 };

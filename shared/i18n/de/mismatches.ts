@@ -21,6 +21,10 @@ export const mismatches: Translation<typeof english> = {
   otherSpool: 'nur für Spule {{spool}}',
   material: 'braucht {{wants}}, hat {{has}}',
   colour: 'braucht {{wants}}, hat {{has}}',
-  grams: 'braucht {{wants}}, {{free}} sind nach Reservierungen übrig',
+  grams: 'braucht {{wants}}, {{free}} sind auf {{spool}} nach Reservierungen übrig',
+  shortfall: 'es fehlen {{short}} {{product}}',
+  slots: 'braucht {{wants}} Spulenplätze, hat {{has}}',
+  runsOut: '{{spool}} ist nach {{left}} leer und muss gegen {{next}} getauscht werden',
+  neededLater: 'ein späterer Auftrag braucht das Filament auf {{spool}}',
   spoolElsewhere: 'seine Spule druckt auf {{printer}}',
 };

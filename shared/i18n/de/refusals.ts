@@ -10,7 +10,6 @@ export const refusals: Translation<typeof english> = {
   inUse: { jobs: '{{the}} {{id}} hat noch Aufträge.', spools: '{{the}} {{id}} hat noch Spulen.' },
   insufficientFilament:
     'Auf Spule {{spool}} sind nur {{available}} verfügbar; {{required}} werden gebraucht.',
-  insufficientStock: 'Von {{product}} sind nur {{available}} verfügbar; {{required}} werden gebraucht.',
   printerBusy: '{{printer}} druckt noch {{job}}.',
   notPrinting: '{{job}} wird gerade nicht gedruckt.',
   already: '{{job}} ist schon {{from}}.',

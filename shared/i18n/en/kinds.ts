@@ -33,6 +33,6 @@ export const kinds = {
   /** As the object of a verb. */
   another: { printer: 'a different printer', spool: 'a different spool' },
   /** In a prompt to choose one. */
-  which: { printer: 'which printer', spool: 'which spool', print: 'which print' },
+  which: { printer: 'which printer', spool: 'which spool', print: 'which print', tool: 'which material' },
   status: { Queued: 'queued', Running: 'printing', Done: 'done', Cancelled: 'cancelled' },
 } as const;

@@ -19,6 +19,10 @@ export const mismatches = {
   otherSpool: 'for spool {{spool}} only',
   material: 'needs {{wants}}, has {{has}}',
   colour: 'needs {{wants}}, has {{has}}',
-  grams: 'needs {{wants}}, {{free}} left after reservations',
+  grams: 'needs {{wants}}, {{free}} left after reservations on {{spool}}',
+  shortfall: '{{short}} short of {{product}}',
+  slots: 'needs {{wants}} slots, has {{has}}',
+  runsOut: '{{spool}} runs out after {{left}} and must be changed to {{next}}',
+  neededLater: 'a later job needs the filament on {{spool}}',
   spoolElsewhere: 'its spool is in use on {{printer}}',
 } as const;

@@ -7,7 +7,6 @@ export const refusals = {
   duplicateProduct: 'This filament already exists as {{id}}.',
   inUse: { jobs: '{{the}} {{id}} still has jobs.', spools: '{{the}} {{id}} still has spools.' },
   insufficientFilament: 'Spool {{spool}} has only {{available}} available; {{required}} needed.',
-  insufficientStock: 'Only {{available}} of {{product}} available; {{required}} needed.',
   printerBusy: '{{printer}} is still printing {{job}}.',
   notPrinting: '{{job}} is not printing.',
   already: '{{job}} is already {{from}}.',

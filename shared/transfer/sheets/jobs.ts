@@ -7,7 +7,6 @@ import { fileMessage } from '../../contract/file-issues.ts';
 import { jobFields } from '../../domain/jobs/schema.ts';
 import type { Job, State } from '../../domain/model.ts';
 import { isFinished } from '../../domain/state/indexes.ts';
-import { isSameSource } from '../../domain/jobs/reservations.ts';
 import { inQueueOrder } from '../../domain/jobs/queue.ts';
 import { archivedRecords } from '../archived-records.ts';
 import { planEdit } from './plan-edit.ts';
@@ -66,7 +65,11 @@ export const jobSheet: Sheet = {
         ? planNew(row)
         : { ...planNew({ ...row, ...replacement.source }), warning: replacement.warning };
     // A repeated import: the job already has the replacement.
-    const isReplaced = replacement !== null && isSameSource(job, { ...job, ...replacement.source });
+    const isReplaced =
+      replacement !== null &&
+      job.spool === null &&
+      job.material === replacement.source.material &&
+      job.colour === replacement.source.colour;
     const edit = planEdit('job.edit', isReplaced ? { ...row, ...replacement.source } : row, job);
     const issues: RowIssue[] = [...edit.issues];
     if (row.status !== undefined && isFinished({ status: row.status }) && !isFinished(job))

@@ -11,7 +11,6 @@ export function refusedField(refusal: Refusal): string | null {
       return refusal.params.kind;
     case 'insufficientFilament':
     case 'noWeight':
-    case 'insufficientStock':
       return 'weightMg';
     case 'noMaterial':
       return 'material';

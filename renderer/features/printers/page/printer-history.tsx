@@ -6,7 +6,7 @@ import { StatusBadge } from '../../../components/status-badge.tsx';
 import { Timestamp } from '../../../components/time.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import type { Job } from '../../../../shared/domain/model.ts';
-import { weighedMg } from '../../../../shared/domain/spools/weighing.ts';
+import { usageBySpool } from '../../../../shared/domain/prints/usage.ts';
 import { type FinishedPrint, printDurationMs } from '../history-selectors.ts';
 import { usePrinterHistory } from './use-printer-history.ts';
 
@@ -49,7 +49,7 @@ function PastPrint({
         <span className="id muted">{print.job}</span> {job && <FileName file={job.file} />}
       </span>
       <span>
-        {[...print.earlier, { spool: print.spool, usedMg: weighedMg(print) }].map(({ spool, usedMg }, n) => (
+        {usageBySpool(print).map(({ spool, usedMg }, n) => (
           <span key={n} className="past-spool">
             <SpoolLabel id={spool} />
             <span className="amount">{grams(usedMg)}</span>

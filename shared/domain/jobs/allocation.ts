@@ -1,0 +1,155 @@
+/**
+ * Allocates unreserved stock to waiting copies, in queue order, for the materials that have no assigned
+ * spool. No gram goes to two jobs; what a job does not get is its shortfall. The allocation is computed on
+ * demand and never stored, so it follows every delivery, weighing and move in the queue.
+ */
+import { type Demand, StockPool } from '../filaments/stock-pool.ts';
+import { filamentMismatches, type Shortfall } from './fit.ts';
+import type { Filament, Job, JobMaterial, Spool } from '../model.ts';
+import { inQueueOrder } from './queue.ts';
+import { sumOf } from '../quantities.ts';
+import { needsAllocation, waitingCopies } from './schema.ts';
+import { freeOn } from '../spools/schema.ts';
+import { byId, type Id } from '../text.ts';
+
+type Table<T> = Readonly<{ get: (id: Id) => T | undefined; values: () => Iterable<T> }>;
+
+/** The records that an allocation reads. A `Shop` qualifies; for a draft, use `inventoryOf`. */
+export type Inventory = Readonly<{
+  filaments: Table<Filament>;
+  spools: Table<Spool>;
+  jobs: Pick<Table<Job>, 'values'>;
+}>;
+
+/** A material, in a required colour or (null) any, with the filaments that match it. */
+type Requirement = Readonly<{ material: string; colour: string | null; filaments: Demand }>;
+
+/** What a job's waiting copies need of one requirement, and how much of that they get. */
+type Claim = Readonly<{ job: Job; requirement: Requirement }> & { perCopyMg: number; coveredMg: number };
+
+/** An amount to take from a filament's unreserved stock. */
+export type Draw = Readonly<{ filament: Id; mg: number }>;
+
+export class Allocation {
+  readonly #filaments: readonly Filament[];
+  /** Unreserved milligrams by filament, before the allocation. */
+  readonly #free = new Map<Id, number>();
+  readonly #requirements = new Map<string, Requirement>();
+  /** In queue order. */
+  readonly #claims: Claim[] = [];
+  readonly #claimsByJob = new Map<Id, readonly Claim[]>();
+  readonly #pool: StockPool;
+  readonly #spare = new Map<Id, number>();
+  /** A pool with only the first `count` claims. It is reused while jobs are asked about in queue order. */
+  #front: { pool: StockPool; count: number } | null = null;
+
+  constructor({ filaments, spools, jobs }: Inventory) {
+    this.#filaments = [...filaments.values()]
+      .filter(({ retired }) => !retired)
+      .sort((a, b) => byId(a.id, b.id));
+    // An overbooked spool counts as empty, so it does not reduce what other spools offer.
+    for (const spool of spools.values())
+      if (!spool.retired && freeOn(spool) > 0)
+        this.#free.set(spool.filament, (this.#free.get(spool.filament) ?? 0) + freeOn(spool));
+    this.#pool = new StockPool(this.#free);
+    const exhausted = new Set<Requirement>();
+    for (const job of [...jobs.values()].filter(needsAllocation).sort(inQueueOrder)) {
+      const claims = this.#claimsFor(job);
+      // The next copy comes first, or one material's later copies could starve another material.
+      for (const copies of [1, waitingCopies(job) - 1])
+        for (const claim of claims) {
+          if (exhausted.has(claim.requirement)) continue;
+          const takenMg = this.#pool.take(claim.requirement.filaments, copies * claim.perCopyMg);
+          if (takenMg < copies * claim.perCopyMg) exhausted.add(claim.requirement);
+          claim.coveredMg += takenMg;
+        }
+      this.#claims.push(...claims);
+      this.#claimsByJob.set(job.id, claims);
+    }
+  }
+
+  /** What is missing to print all of a job's waiting copies. */
+  shortfalls(job: Job): readonly Shortfall[] {
+    return this.#claimsOf(job).flatMap(({ requirement: { material, colour }, perCopyMg, coveredMg }) => {
+      const shortMg = waitingCopies(job) * perCopyMg - coveredMg;
+      return shortMg > 0 ? [{ material, colour, shortMg }] : [];
+    });
+  }
+
+  coversNextCopy(job: Job): boolean {
+    return this.#claimsOf(job).every(({ perCopyMg, coveredMg }) => coveredMg >= perCopyMg);
+  }
+
+  /** The most that can be taken from a filament without leaving any job with less. */
+  spareMg(filament: Id): number {
+    const mg = this.#spare.get(filament) ?? this.#pool.trial(() => this.#pool.take([filament], Infinity));
+    this.#spare.set(filament, mg);
+    return mg;
+  }
+
+  /** How much the jobs ahead of `job`, and all other jobs, would lose if it took these amounts. */
+  losses(job: Job, draws: readonly Draw[]): Readonly<{ aheadMg: number; totalMg: number }> {
+    const wantedMg = sumOf(draws, 'mg');
+    if (draws.every(({ filament }) => wantedMg <= this.spareMg(filament))) return { aheadMg: 0, totalMg: 0 };
+    const lossIn = (pool: StockPool, released: readonly Claim[]) =>
+      pool.trial(() => {
+        for (const { requirement, coveredMg } of released) pool.release(requirement.filaments, coveredMg);
+        return draws.reduce((left, { filament, mg }) => left - pool.take([filament], mg), wantedMg);
+      });
+    const totalMg = lossIn(this.#pool, this.#claimsOf(job));
+    return { aheadMg: totalMg === 0 ? 0 : lossIn(this.#poolAheadOf(job), []), totalMg };
+  }
+
+  /** The allocated milligrams by filament, spread over the filaments that match. For display. */
+  byFilament(): ReadonlyMap<Id, number> {
+    const totals = new Map<Demand, number>();
+    for (const { requirement, coveredMg } of this.#claims)
+      totals.set(requirement.filaments, (totals.get(requirement.filaments) ?? 0) + coveredMg);
+    const pool = new StockPool(this.#free);
+    for (const [demand, mg] of [...totals].sort(([a], [b]) => a.length - b.length))
+      pool.takeEvenly(demand, mg);
+    return new Map([...this.#free].map(([filament, mg]) => [filament, mg - pool.freeMg(filament)]));
+  }
+
+  #claimsOf(job: Job): readonly Claim[] {
+    return this.#claimsByJob.get(job.id) ?? [];
+  }
+
+  #claimsFor(job: Job): readonly Claim[] {
+    const claims: Claim[] = [];
+    for (const entry of job.materials) {
+      if (entry.spool !== null || entry.material === null) continue;
+      const requirement = this.#requirementOf(entry, entry.material);
+      const same = claims.find((claim) => claim.requirement === requirement);
+      if (same) same.perCopyMg += entry.weightMg;
+      else claims.push({ job, requirement, perCopyMg: entry.weightMg, coveredMg: 0 });
+    }
+    return claims;
+  }
+
+  #requirementOf(entry: JobMaterial, material: string): Requirement {
+    const colour = entry.colourRequired ? entry.colour : null;
+    const key = `${material}\n${colour ?? ''}`;
+    const requirement = this.#requirements.get(key) ?? {
+      material,
+      colour,
+      filaments: this.#filaments
+        .filter((filament) => filamentMismatches(entry, filament).length === 0)
+        .map(({ id }) => id),
+    };
+    this.#requirements.set(key, requirement);
+    return requirement;
+  }
+
+  #poolAheadOf(job: Job): StockPool {
+    const last = this.#front && this.#claims[this.#front.count - 1];
+    if (last && inQueueOrder(last.job, job) >= 0) this.#front = null;
+    const front = (this.#front ??= { pool: new StockPool(this.#free), count: 0 });
+    let claim = this.#claims[front.count];
+    while (claim !== undefined && inQueueOrder(claim.job, job) < 0) {
+      front.pool.take(claim.requirement.filaments, claim.coveredMg);
+      claim = this.#claims[++front.count];
+    }
+    return front.pool;
+  }
+}

@@ -1,0 +1,124 @@
+/** Continues one material of a running print from another spool. */
+import type { CommandResult } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import { accept, command, isResult, notFound, refuse, retired } from '../handler.ts';
+import { isPrintingElsewhere } from '../jobs/fit.ts';
+import { jobForTransition } from '../jobs/handlers.ts';
+import { Tool } from '../jobs/materials.ts';
+import { insufficient, inventoryOf, releasePrint, reservePrint } from '../jobs/reservations.ts';
+import type { Print, PrintMaterial } from '../model.ts';
+import { load, mount, slotOf, unload } from '../printers/slots.ts';
+import { ByPrint, deduct, runningPrint } from './handlers.ts';
+import type { SpoolReservation } from './schema.ts';
+import { expectedUsageMg, reservationsOf, summarise, weighedMg } from './usage.ts';
+import { Mg, sumOf } from '../quantities.ts';
+import { freeOn } from '../spools/schema.ts';
+import { isSubstitute, SpoolFinder } from '../spools/spool-finder.ts';
+import { Id } from '../text.ts';
+
+/**
+ * Limit per print. Each change logs all earlier ones, so the cost is quadratic: a thousand stall every
+ * workstation for seconds.
+ */
+export const MAX_SPOOL_CHANGES = 32;
+
+/** The remainder must be unreserved on the new spool. It takes precedence over jobs without an assigned spool. */
+export const changeSpool = command(
+  ByPrint.extend({
+    /** Required if the print has several materials and the new spool does not identify one. */
+    tool: Tool.optional(),
+    spool: Id,
+    /** Total used from the old spool. */
+    usedMg: Mg.optional(),
+  }),
+  (draft, body) => {
+    const job = jobForTransition(draft, body.id, ['Running'], 'Running');
+    if (isResult(job)) return job;
+    const print = runningPrint(draft, job, body.print);
+    if (isResult(print)) return print;
+    const old = chooseMaterial(draft, print, body.spool, body.tool);
+    if (isResult(old)) return old;
+    releasePrint(draft, { materials: [old] });
+    const to = draft.get('spools', body.spool);
+    if (to === undefined) return notFound('spools', body.spool);
+    if (to.retired) return retired('spools', to.id);
+    if (to.id === old.spool)
+      return refuse({ code: 'notOfJob', params: { job: job.id, kind: 'spool', id: to.id } });
+    if (isPrintingElsewhere(to, print.printer))
+      return refuse({ code: 'printing', params: { kind: 'spool', id: to.id } });
+    const changes = print.materials.flatMap(({ earlier }) => earlier).length;
+    if (changes >= MAX_SPOOL_CHANGES)
+      return refuse({ code: 'tooManySpoolChanges', params: { job: job.id, changes } });
+
+    // Negative if the operator reports less than a weighing recorded. The operator's figure wins.
+    const unrecordedMg = body.usedMg === undefined ? old.plannedMg : body.usedMg - weighedMg(old);
+    const addedMg = unrecordedMg < 0 ? unrecordedMg : deduct(draft, old.spool, unrecordedMg);
+    const fromOldMg = weighedMg(old) + addedMg;
+    const remainderMg = Math.max(0, expectedUsageMg(old) - fromOldMg);
+    const reservations = spread(draft, remainderMg, new Set([to.id, ...old.next.map(({ spool }) => spool)]));
+    if (sumOf(reservations, 'plannedMg') < remainderMg) return insufficient(to.id, freeOn(to), remainderMg);
+
+    swapSpool(draft, print, old, to.id);
+    const changed: PrintMaterial = {
+      ...old,
+      ...reservations[0],
+      slot: slotOf(draft, to.id, print.printer),
+      usedMg: old.usedMg + addedMg,
+      earlier: [...old.earlier, { spool: old.spool, usedMg: fromOldMg }],
+      next: reservations.slice(1),
+    };
+    reservePrint(draft, { materials: [changed] });
+    draft.put('prints', {
+      ...print,
+      ...summarise(print.materials.map((one) => (one === old ? changed : one))),
+    });
+    return accept(job.id);
+  },
+);
+
+/** Returns the requested material, or else the only one that the new spool can continue. */
+function chooseMaterial(
+  draft: Draft,
+  { job, materials }: Print,
+  spool: Id,
+  tool: number | undefined,
+): PrintMaterial | CommandResult {
+  if (tool !== undefined)
+    return (
+      materials.find((one) => one.tool === tool) ?? refuse({ code: 'noSuchTool', params: { job, tool } })
+    );
+  const finder = new SpoolFinder(inventoryOf(draft));
+  const planned = materials.filter(({ next }) => next.some((one) => one.spool === spool));
+  const similar = materials.filter((material) => {
+    const [from, to] = [finder.get(material.spool), finder.get(spool)];
+    return from && to && isSubstitute(from.filament, to.filament);
+  });
+  const only = [materials, planned, similar].find(({ length }) => length === 1)?.[0];
+  return only ?? refuse({ code: 'unchosen', params: { job, what: 'tool' } });
+}
+
+/** Plans up to `mg` on the spools in turn. Stops at one with reservations, since that cannot be used up. */
+function spread(draft: Draft, mg: number, spools: Iterable<Id>): readonly SpoolReservation[] {
+  const reservations: SpoolReservation[] = [];
+  let leftMg = mg;
+  for (const id of spools) {
+    const spool = draft.get('spools', id);
+    const plannedMg = spool === undefined ? 0 : Math.min(leftMg, Math.max(0, freeOn(spool)));
+    if (plannedMg > 0 || reservations.length === 0) reservations.push({ spool: id, plannedMg });
+    leftMg -= plannedMg;
+    if (leftMg === 0 || spool?.reservedMg !== 0) break;
+  }
+  return reservations;
+}
+
+/** Loads the new spool into the old one's slot, or into another if the print still needs the old one. */
+function swapSpool(draft: Draft, { printer, materials }: Print, old: PrintMaterial, id: Id): void {
+  const slot = slotOf(draft, old.spool, printer);
+  if (slot === null || slotOf(draft, id, printer) !== null) return;
+  const inUse = reservationsOf({ materials: materials.filter((one) => one !== old) }).map(
+    ({ spool }) => spool,
+  );
+  if (inUse.includes(old.spool)) return mount(draft, id, printer, inUse);
+  unload(draft, old.spool, '');
+  load(draft, id, printer, slot);
+}
