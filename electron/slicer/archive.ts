@@ -15,6 +15,7 @@ const HARMLESS_BYTES = 16 * 1024 * 1024;
 /** XML is parsed on the event loop. */
 const MAX_XML_BYTES = 512 * 1024;
 
+const PATH_OUTSIDE = 'A path points outside the archive.';
 const unsafe = (detail: string) => new SlicedFileError('unsafeArchive', { detail });
 
 function checkExpansion(packed: number, unpacked: number): void {
@@ -33,7 +34,7 @@ async function listEntries(zip: ZipFile): Promise<Map<string, Entry>> {
     }
     // Cura starts every name with a slash, which stands for the root of the package.
     const name = entry.fileNameRaw.toString().replaceAll('\\', '/').replace(/^\//, '');
-    if (yauzl.validateFileName(name) !== null) throw unsafe('A path points outside the archive.');
+    if (yauzl.validateFileName(name) !== null) throw unsafe(PATH_OUTSIDE);
     unpacked += entry.uncompressedSize;
     checkExpansion(entry.compressedSize, entry.uncompressedSize);
     checkExpansion(zip.fileSize, unpacked);
@@ -69,6 +70,13 @@ export class Archive {
 
   get names(): string[] {
     return [...this.#entries.keys()];
+  }
+
+  /** Refuses the leading slashes that only Cura's packages need. */
+  assertRelativeNames(): void {
+    for (const { fileNameRaw } of this.#entries.values()) {
+      if (/^[/\\]/.test(fileNameRaw.toString())) throw unsafe(PATH_OUTSIDE);
+    }
   }
 
   #size(name: string): number {

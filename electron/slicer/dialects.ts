@@ -75,7 +75,8 @@ function readSlic3r(fields: Fields, gcode: string, colourKeys: string[]): RawPri
   };
 }
 
-const unclosed = (gcode: string, start: string, end: string) => gcode.includes(start) && !gcode.includes(end);
+const unclosed = (gcode: string, start: string, end: string) =>
+  gcode.lastIndexOf(start) > gcode.lastIndexOf(end);
 
 /** PrusaSlicer and SuperSlicer: totals and settings follow the moves. */
 export const prusa: Dialect = {
@@ -100,6 +101,10 @@ const CURA_PLACEHOLDER_TIME = '6666';
 export const cura: Dialect = {
   read(fields) {
     const amounts = perTool(fields.first('filament used'));
+    const machine = fields.first('target_machine.name', 'machine name');
+    // Cura omits the diameter, and assuming the usual 1.75 mm would miss most of the weight on these printers.
+    const impliedDiameter =
+      amounts.length > 0 && /^ultimaker (?!sketch|method)/i.test(machine ?? '') ? 2.85 : undefined;
     const isUltiGcode = fields.first('flavor') === 'UltiGCode';
     const filaments = times(amounts.length || MAX_TOOLS, (tool): RawFilament => {
       const own = (...keys: string[]) => perTool(fields.first(...keys))[tool];
@@ -115,14 +120,13 @@ export const cura: Dialect = {
         grams: positive(own('filament weight')),
         lengthMm: isVolume ? undefined : positive(amount, amount?.endsWith('mm') ? 1 : 1000),
         volumeMm3: positive(isVolume ? amount : (train('material.volume_used') ?? ultiVolume)),
-        diameterMm: positive(own('material diameter', 'filament diameter')),
+        diameterMm: positive(own('material diameter', 'filament diameter')) ?? impliedDiameter,
         density: positive(own('material density', 'filament density')),
         nozzleMm: positive(train('nozzle.diameter')),
         guid: train('material.guid'),
       };
     });
     const time = fields.first('print.time', 'time');
-    const machine = fields.first('target_machine.name', 'machine name');
     return {
       printerModel: machine === 'Unknown' ? undefined : machine,
       nozzleMm: positive(fields.first('nozzle diameter', 'nozzle_diameter')),
@@ -178,7 +182,7 @@ export const simplify3d: Dialect = {
     filaments: [
       {
         tool: 0,
-        material: materialIn(fields.first('printmaterial', 'autoconfigurematerial')),
+        material: materialIn(fields.first('printmaterial')),
         grams: positive(fields.last('plastic weight', 'material weight')),
         lengthMm: positive(fields.last('filament length', 'material length')),
         volumeMm3: positive(fields.last('plastic volume', 'material volume')),

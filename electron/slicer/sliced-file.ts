@@ -28,6 +28,7 @@ function isModel(start: Buffer, size: number): boolean {
 
 function readPackage(archive: Archive): Promise<RawFile> {
   if (isUfp(archive)) return readUfp(archive);
+  archive.assertRelativeNames();
   if (is3mf(archive)) return read3mf(archive);
   throw new SlicedFileError('unknownFormat');
 }

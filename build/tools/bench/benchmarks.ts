@@ -5,6 +5,7 @@ import { median, quantile } from '../../../electron/test/support/statistics.ts';
 import { history } from '../../../electron/test/support/large-shop/history.ts';
 import { fetchMetrics } from '../../../electron/test/support/metrics.ts';
 import type { Cluster, ClusterNode } from './cluster.ts';
+import { metadata } from './metadata.ts';
 import { executeAll } from './printraft.ts';
 
 const CLIENTS = 16;
@@ -28,6 +29,8 @@ export type Measurements = Readonly<Record<string, number>>;
 export type Benchmark = Readonly<{
   name: string;
   supportsEtcd: boolean;
+  /** Calls this checkout's code directly, so it cannot be compared with another. */
+  inProcess?: true;
   prepare?: (cluster: Cluster, settings: Settings) => Promise<unknown>;
   round: (cluster: Cluster, settings: Settings) => Promise<Measurements>;
 }>;
@@ -36,6 +39,7 @@ export type Benchmark = Readonly<{
 export const BENCHMARKS: readonly Benchmark[] = [
   { name: 'latency', supportsEtcd: true, prepare: warmUp, round: latency },
   { name: 'throughput', supportsEtcd: true, prepare: warmUp, round: throughput },
+  { name: 'metadata', supportsEtcd: false, inProcess: true, round: metadata },
   { name: 'failover', supportsEtcd: true, round: failover },
   { name: 'large-shop', supportsEtcd: false, prepare: fillShop, round: largeShop },
 ];

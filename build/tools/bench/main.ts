@@ -42,6 +42,7 @@ async function measure(
 ): Promise<readonly Result[]> {
   const results = targets
     .filter(({ name }) => name !== 'etcd' || benchmark.supportsEtcd)
+    .filter(({ name }) => name === 'this' || !benchmark.inProcess)
     .map((target) => ({ ...target, rounds: new Array<Measurements>() }));
   console.error(`${benchmark.name}: preparing`);
   for (const { cluster } of results) await benchmark.prepare?.(cluster, options);
@@ -69,7 +70,7 @@ const program = new Command('npm run bench --')
   .addArgument(
     new Argument('[benchmarks...]', 'benchmarks to run')
       .choices(BENCHMARKS.map(({ name }) => name))
-      .default(['latency', 'throughput', 'failover']),
+      .default(['latency', 'throughput', 'metadata', 'failover']),
   )
   .option('--against <dir>', 'compare with another built checkout')
   .option('--against-etcd', 'compare with the etcd on the PATH (except for large-shop)')

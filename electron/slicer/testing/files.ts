@@ -7,9 +7,9 @@ export const samplePath = (name: string) =>
   fileURLToPath(new URL(`../../demo/samples/${name}`, import.meta.url));
 
 /** Names are stored as given, even unsafe ones. */
-export function zip(entries: Record<string, string | Uint8Array>, level: 0 | 6 = 6): Buffer {
+export function zip(entries: Record<string, string | Uint8Array>): Buffer {
   const files = Object.entries(entries).map(([name, content]) => [name, Buffer.from(content)] as const);
-  return Buffer.from(zipSync(Object.fromEntries(files), { level, mtime: new Date(2020, 0) }));
+  return Buffer.from(zipSync(Object.fromEntries(files), { mtime: new Date(2020, 0) }));
 }
 
 /** A square image, embedded as PrusaSlicer does it. */
