@@ -22,6 +22,7 @@ import { toHttpError } from './error-handler.ts';
 import { pathOf, securityHeaders } from './plugins/security.ts';
 import { problemBody, HttpError, errorBody, unknownRoute } from './errors.ts';
 import { isProxied, leaderOf } from './v1/routes.ts';
+import { checkUnknownFields } from './v2/unknown-fields.ts';
 
 /** Eight times the largest meaningful body. Parsing 1 MiB would block the event loop. */
 const MAX_BODY_BYTES = 64 * 1024;
@@ -84,6 +85,10 @@ export function createApp(
   rejectUnknownExpect(app.server);
   closeAfterIgnoredUpgrade(app.server);
   serialisePipelinedRequests(app.server);
+  app.addHook('preValidation', (request, _reply, done) => {
+    const isV2 = request.routeOptions.url?.startsWith(V2_PREFIX) === true;
+    done((isV2 ? checkUnknownFields(request) : null) ?? undefined);
+  });
   app.setErrorHandler(sendError);
   app.setNotFoundHandler((request, reply) =>
     sendError(new HttpError(404, unknownRoute(request.method, pathOf(request.url))), request, reply),

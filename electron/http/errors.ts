@@ -40,6 +40,20 @@ export function unknownRoute(method: string, path: string): string {
   return `Unknown route: ${method} ${truncated}`;
 }
 
+/** Codes for errors that have no more specific one. */
+const DEFAULT_CODES: Readonly<Record<number, string>> = {
+  401: 'unauthorized',
+  403: 'forbidden',
+  404: 'notFound',
+  405: 'methodNotAllowed',
+  409: 'conflict',
+  413: 'tooLarge',
+  415: 'unsupportedMediaType',
+  429: 'tooManyRequests',
+  503: 'unavailable',
+  504: 'outcomeUnknown',
+};
+
 /** Formats an error as problem details (RFC 9457), for `/api/v2`. */
 export function problemBody({ status, message, code, extensions }: HttpError): Problem {
   const title = STATUS_CODES[status] ?? 'Refused';
@@ -48,7 +62,7 @@ export function problemBody({ status, message, code, extensions }: HttpError): P
     title,
     status,
     detail: message,
-    ...(code === undefined ? {} : { code }),
+    code: code ?? DEFAULT_CODES[status] ?? (status < 500 ? 'invalidRequest' : 'internal'),
     ...extensions,
   };
 }

@@ -28,7 +28,7 @@ type FieldError = Readonly<{ path: string; message: string }>;
 /** The first part of a request that failed validation, with its value as sent. */
 export type ValidationFailure = Readonly<{ part: RequestPart; input: unknown; issues: readonly Issue[] }>;
 
-const MAX_ISSUES = 20;
+export const MAX_ISSUES = 20;
 const MAX_ISSUES_IN_MESSAGE = 5;
 const PARTS = {
   params: ['Path', 'params'],

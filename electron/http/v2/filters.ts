@@ -2,9 +2,12 @@
 import { z } from 'zod';
 import type { KindName } from '../../../shared/contract/v2.ts';
 import { ENTITY_TABLES } from '../../../shared/domain/entities.ts';
-import { JOB_STATUSES, PRINTER_STATES } from '../../../shared/domain/model.ts';
+import { JOB_STATUSES } from '../../../shared/domain/model.ts';
 import { sameText } from '../../../shared/domain/text.ts';
 import type { Records } from './collections.ts';
+import { type DisplayedState, getPrinterState } from '../../../shared/domain/printers/state.ts';
+import { getSpoolState, isLowStock, SPOOL_STATES } from '../../../shared/domain/spools/warning.ts';
+import { usageBySpool } from '../../../shared/domain/prints/usage.ts';
 
 type Query = Readonly<Record<string, string | undefined>>;
 type Field<E> = Readonly<{
@@ -22,6 +25,10 @@ const exact = <E>(get: (record: E) => string | null): Field<E> => ({
 const caseInsensitive = <E>(get: (record: E) => string | null): Field<E> => ({
   schema: Text,
   matches: (record, expected) => sameText(get(record) ?? '', expected),
+});
+const anyOf = <E>(get: (record: E) => readonly (string | null)[]): Field<E> => ({
+  schema: Text,
+  matches: (record, expected) => get(record).some((value) => (value ?? '') === expected),
 });
 const flag = <E>(get: (record: E) => boolean): Field<E> => ({
   schema: z.enum(['true', 'false']),
@@ -46,6 +53,21 @@ const Timestamp = z
 const parseTimestamp = (expected: string) =>
   /^\d+$/.test(expected) ? Number(expected) : Date.parse(expected);
 
+/** `since` is inclusive and `until` is exclusive. */
+const timeRange = <E>(get: (record: E) => number): Record<'since' | 'until', Field<E>> => ({
+  since: { schema: Timestamp, matches: (record, expected) => get(record) >= parseTimestamp(expected) },
+  until: { schema: Timestamp, matches: (record, expected) => get(record) < parseTimestamp(expected) },
+});
+
+const PRINTER_STATES: Readonly<Record<string, DisplayedState>> = {
+  idle: 'free',
+  ready: 'free',
+  printing: 'printing',
+  plate: 'plate',
+  maintenance: 'maintenance',
+  retired: 'retired',
+};
+
 export const FILTERS: Filters = {
   filaments: {
     maker: caseInsensitive((filament) => filament.maker),
@@ -57,19 +79,37 @@ export const FILTERS: Filters = {
     filament: exact((spool) => spool.filament),
     printer: exact((spool) => spool.printer),
     location: caseInsensitive((spool) => spool.location),
+    state: oneOf(SPOOL_STATES, getSpoolState),
+    lowStock: flag(isLowStock),
+    loaded: flag((spool) => spool.printer !== null),
     retired: flag((spool) => spool.retired),
   },
   printers: {
-    state: oneOf(PRINTER_STATES, (printer) => printer.state),
+    name: caseInsensitive((printer) => printer.name),
+    state: {
+      schema: z.enum(Object.keys(PRINTER_STATES)).meta({
+        description: 'The state shown on the Printers screen. `ready` is the same as `idle`.',
+      }),
+      matches: (printer, expected) => getPrinterState(printer) === PRINTER_STATES[expected],
+    },
     group: caseInsensitive((printer) => printer.group),
     tag: hasTag,
     retired: flag((printer) => printer.retired),
   },
   jobs: {
-    status: oneOf(JOB_STATUSES, (job) => job.status),
+    status: {
+      schema: z
+        .enum([...JOB_STATUSES, 'Printing'])
+        .meta({ description: '`Printing` is the same as `Running`.' }),
+      matches: ({ status }, expected) => status === (expected === 'Printing' ? 'Running' : expected),
+    },
     printer: exact((job) => job.printer),
-    spool: exact((job) => job.spool),
-    material: caseInsensitive((job) => job.material),
+    spool: anyOf((job) => job.materials.map(({ spool }) => spool)),
+    material: {
+      schema: Text,
+      matches: ({ materials }, expected) =>
+        materials.some(({ material }) => sameText(material ?? '', expected)),
+    },
     held: flag((job) => job.held),
     customer: caseInsensitive((job) => job.customer),
   },
@@ -77,6 +117,8 @@ export const FILTERS: Filters = {
     job: exact((print) => print.job),
     printer: exact((print) => print.printer),
     outcome: oneOf(['running', 'done', 'failed', 'cancelled'], (print) => print.outcome),
+    spool: anyOf((print) => usageBySpool(print).map(({ spool }) => spool)),
+    ...timeRange<Records['prints']>((print) => print.startedAt),
   },
   files: {
     name: caseInsensitive((file) => file.name),
@@ -96,8 +138,7 @@ export const FILTERS: Filters = {
     operator: caseInsensitive((activity) => activity.operator),
     workstation: caseInsensitive((activity) => activity.workstation),
     action: exact((activity) => activity.action),
-    since: { schema: Timestamp, matches: ({ at }, expected) => at >= parseTimestamp(expected) },
-    until: { schema: Timestamp, matches: ({ at }, expected) => at < parseTimestamp(expected) },
+    ...timeRange<Records['activity']>((activity) => activity.at),
   },
 };
 

@@ -44,7 +44,7 @@ async function expectProblem(
   expect(actualStatus).toBe(status);
   const problem = Problem.parse(json);
   expect(problem).toMatchObject({ status, detail: expect.stringMatching(detail) as string });
-  expect(problem.code).toBe(code);
+  expect(problem.code).toEqual(code ?? expect.any(String));
 }
 
 describe('GET', () => {

@@ -85,13 +85,18 @@ describe('lists', () => {
     ['/spools?printer=', ['S2']],
     ['/spools?location=shelf', ['S2']],
     ['/spools?retired=false', ['S1', 'S2']],
-    ['/printers?state=ready', ['P1', 'P2']],
+    ['/spools?loaded=true&state=ok', ['S1']],
+    ['/printers?state=ready', ['P2']],
+    ['/printers?state=idle', ['P2']],
+    ['/printers?state=printing', ['P1']],
+    ['/printers?name=p2', ['P2']],
     ['/printers?state=maintenance', []],
     ['/printers?group=hall', ['P1']],
     ['/printers?tag=FAST', ['P1']],
     ['/printers?tag=', ['P2']],
     ['/printers?retired=false', ['P1', 'P2']],
     ['/jobs?status=Running', ['J3']],
+    ['/jobs?status=Printing', ['J3']],
     ['/jobs?status=Cancelled', ['J2']],
     ['/jobs?printer=P1', ['J3']],
     ['/jobs?spool=S2', ['J2']],
@@ -100,6 +105,9 @@ describe('lists', () => {
     ['/jobs?customer=ada', ['J1']],
     ['/prints?job=J3&outcome=running', ['P-0002']],
     ['/prints?printer=P1', ['P-0002', 'P-0001']],
+    ['/prints?spool=S1&since=1000', ['P-0002', 'P-0001']],
+    ['/prints?spool=S2', []],
+    ['/prints?until=1000', []],
     ['/activity?action=job.hold', ['11']],
     ['/activity?table=printers&id=P2', ['6']],
     ['/activity?id=J2', ['15', '9']],
@@ -111,6 +119,22 @@ describe('lists', () => {
   ])('%s', async (path, ids) => {
     await seedShop();
     expect(await idsOf(path)).toEqual(ids);
+  });
+
+  it('filters by the state that the screens show', async () => {
+    await seedShop();
+    await execute(
+      { type: 'printer.maintain', id: 'P1', on: true },
+      { type: 'printer.retire', id: 'P2' },
+      { type: 'spool.weigh', id: 'S1', remainingMg: 50_000 },
+      { type: 'spool.weigh', id: 'S2', remainingMg: 0 },
+      { type: 'spool.retire', id: 'S2' },
+    );
+    for (const path of ['/printers?state=ready', '/printers?state=maintenance', '/spools?state=empty'])
+      expect(await idsOf(path), path).toEqual([]);
+    expect(await idsOf('/printers?state=retired')).toEqual(['P2']);
+    expect(await idsOf('/spools?state=low')).toEqual(['S1']);
+    expect(await idsOf('/spools?lowStock=true')).toEqual(['S1']);
   });
 
   it('honours the page size', async () => {
@@ -135,7 +159,7 @@ describe('lists', () => {
     'held=1',
     'consistency=maybe',
   ])('returns 400 with field errors for ?%s', async (query) => {
-    const path = query.split('=', 1)[0] === 'statu' ? '' : query.split('=', 1)[0];
+    const path = query.split('=', 1)[0];
     expect(await get(`/jobs?${query}`)).toMatchObject(
       problem(400, { detail: expect.stringMatching(/^Query: /) as string, errors: [{ path }] }),
     );
@@ -234,4 +258,10 @@ describe('unsupported methods', () => {
   it('does not affect the membership route', async () => {
     expect((await get('/membership')).body).toMatchObject({ shop: 'Sample shop' });
   });
+});
+
+it('reports its health, with a 503 while the shop is read-only', async () => {
+  expect(await get('/health')).toMatchObject({ status: 200, body: { mode: served.solo.health().mode } });
+  served.solo.setMode('readingOnly');
+  expect(await get('/health')).toMatchObject(problem(503, { code: 'unavailable' }));
 });

@@ -10,6 +10,7 @@ import { registerImports } from './imports.ts';
 import { registerReads } from './reads.ts';
 import type { ConcurrencyLimit } from '../concurrency-limit.ts';
 import { registerWrites } from './writes.ts';
+import { registerHealth } from './health.ts';
 
 const DESCRIPTION = `Read and change the shop's filaments, spools, printers and jobs.
 
@@ -19,6 +20,9 @@ const DESCRIPTION = `Read and change the shop's filaments, spools, printers and 
 **Pagination.** Pass a page's \`next\` as \`cursor\` until \`next\` is null. A page can be short or empty without being
 the last, and a record that changes between requests can appear twice. \`index\` is the log position at which the page
 was read; \`/api/v2/events?after=INDEX\` streams later changes.
+
+**Errors.** Every error is an RFC 9457 problem with a \`code\`. An unknown or read-only field, or an unknown query
+parameter, is a 400 that names it in \`errors\`.
 
 **Retries.** Every write needs an \`Idempotency-Key\` header. A 503 means that nothing changed. After a 504 or a lost
 response, retry with the same key: the write is applied only once.
@@ -39,6 +43,7 @@ export function registerV2(
       examples,
     });
     disableCaching(scope);
+    registerHealth(scope, workstation);
     registerReads(scope, workstation);
     registerWrites(scope, workstation);
     registerEvents(scope, workstation, options);

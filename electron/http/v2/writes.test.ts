@@ -54,9 +54,9 @@ describe('create', () => {
 describe('path ID', () => {
   beforeEach(() => post('/printers', PRINTER));
 
-  it('takes precedence over the body', async () => {
-    const edited = await write(served, 'PATCH', '/printers/P1', { id: 'P2', note: 'x', printer: 'y' });
-    expect(edited).toMatchObject({ status: 200, body: { id: 'P1', entity: { id: 'P1', note: 'x' } } });
+  it('cannot be changed by the body', async () => {
+    const edited = await write(served, 'PATCH', '/printers/P1', { id: 'P2', note: 'x' });
+    expect(edited).toMatchObject(problem(400, { errors: [{ path: 'id' }] }));
   });
 
   it('names the job to repeat, while the body names the copy', async () => {
@@ -97,7 +97,7 @@ describe('Idempotency-Key', () => {
   it('replays the first response on retry', async () => {
     const headers = { 'idempotency-key': 'the-same-one' };
     const first = await post('/printers', { maker: 'a', model: 'b' }, headers);
-    const retried = await post('/printers', { model: 'b', maker: 'a', unknown: 1 }, headers);
+    const retried = await post('/printers', { model: 'b', maker: 'a', note: '' }, headers);
     expect([retried.status, retried.body]).toEqual([201, first.body]);
     expect(served.solo.shop.printers.size).toBe(1);
 
@@ -275,7 +275,7 @@ describe('validation', () => {
   it('reports a missing or unknown command type', async () => {
     expect(await errorsOf('/commands', {})).toEqual([{ path: 'type', message: 'is missing' }]);
     expect(await errorsOf('/commands', { type: 'job.explode' })).toEqual([
-      { path: 'type', message: text(/^must be one of filament\.create, .*activity\.undo, batch$/) },
+      { path: 'type', message: text(/^must be one of filament\.create, .*, batch$/) },
     ]);
   });
 

@@ -1,13 +1,13 @@
 /** Selectors for filament and spools. */
 import { productName } from '../../../shared/contract/refusal-messages.ts';
 import type { Filament, Shop, Spool } from '../../../shared/domain/model.ts';
-import { type FilamentStock, isLow, needsReorder, stockOf } from '../../../shared/domain/filaments/stock.ts';
+import { type FilamentStock, needsReorder, stockOf } from '../../../shared/domain/filaments/stock.ts';
 import { colourMatches, materialFamily, normalizeColour } from '../../../shared/domain/filaments/matching.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { byId, groupBy, weakMemo } from '../../lib/collections.ts';
+import { getSpoolWarning, type SpoolWarning } from '../../../shared/domain/spools/warning.ts';
 
-/** `short`: less remains than jobs have reserved. */
-export type SpoolWarning = 'short' | 'empty' | 'low' | null;
+export { getSpoolWarning, type SpoolWarning };
 
 /** Returns the unreserved milligrams; negative if the spool is over-reserved. */
 export function freeMg(spool: Spool): number {
@@ -23,12 +23,6 @@ export function formatSpoolLocation(
   return slot === null || slot === 1
     ? t('filament.place.inPrinter', { printer })
     : t('filament.place.inSlot', { printer, slot: number(slot) });
-}
-
-export function getSpoolWarning(spool: Spool): SpoolWarning {
-  if (freeMg(spool) < 0) return 'short';
-  if (spool.remainingMg === 0) return 'empty';
-  return isLow(spool) ? 'low' : null;
 }
 
 export const filamentsInOrder = weakMemo((filaments: Shop['filaments']): readonly Filament[] =>

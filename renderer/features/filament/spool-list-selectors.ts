@@ -2,8 +2,9 @@
 import { productName } from '../../../shared/contract/refusal-messages.ts';
 import type { Filament, Shop, Spool } from '../../../shared/domain/model.ts';
 import type { PrinterNames } from '../../../shared/domain/printers/names.ts';
-import { freeMg, getSpoolWarning } from './selectors.ts';
+import { freeMg } from './selectors.ts';
 import { weakMemo } from '../../lib/collections.ts';
+import { isLowStock } from '../../../shared/domain/spools/warning.ts';
 
 /** `filament` is undefined only while the two tables are inconsistent. */
 export type SpoolEntry = Readonly<{ spool: Spool; filament: Filament | undefined }>;
@@ -141,7 +142,7 @@ function matchesFilter({ search, material, place, lowStock, retired }: SpoolFilt
     (retired || !spool.retired) &&
     (material === '' || filament?.material === material) &&
     (place === '' || (place === 'printer') === (spool.printer !== null)) &&
-    (!lowStock || (!spool.retired && getSpoolWarning(spool) !== null)) &&
+    (!lowStock || isLowStock(spool)) &&
     terms.every((word) => text.includes(word));
 }
 

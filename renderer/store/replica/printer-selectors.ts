@@ -3,10 +3,13 @@ import type { Print, Printer, Shop } from '../../../shared/domain/model.ts';
 import { isUndoneStart } from '../../../shared/domain/prints/handlers.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { byId, byName, weakMemo } from '../../lib/collections.ts';
+import {
+  DISPLAYED_STATES as STATES,
+  type DisplayedState as PrinterState,
+  getPrinterState,
+} from '../../../shared/domain/printers/state.ts';
 
-/** `plate`: the plate must be cleared before the next print. */
-export const STATES = ['printing', 'free', 'plate', 'maintenance', 'retired'] as const;
-export type PrinterState = (typeof STATES)[number];
+export { getPrinterState, type PrinterState, STATES };
 
 /** A printer's operational fields, without descriptive ones such as its note. */
 export type PrinterStatus = Pick<
@@ -24,12 +27,6 @@ export function toPrinterStatus({
   createdAt,
 }: Printer): PrinterStatus {
   return { id, state, print, slots, loaded, retired, createdAt };
-}
-
-export function getPrinterState(printer: Pick<PrinterStatus, 'state' | 'print' | 'retired'>): PrinterState {
-  if (printer.retired) return 'retired';
-  if (printer.print !== null) return 'printing';
-  return printer.state === 'ready' ? 'free' : printer.state;
 }
 
 /** Printers by name, with retired ones last. */

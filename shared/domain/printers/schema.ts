@@ -38,7 +38,12 @@ export const printerFields = {
   group: input(line(40).default(''), { csv: ['Group'] }),
 
   retired: managed(z.boolean().default(false), { csv: ['Retired', 'archived'] }),
-  state: managed(z.enum(PRINTER_STATES).default('ready'), { csv: ['State'], exportOnly: true }),
+  state: managed(z.enum(PRINTER_STATES).default('ready'), {
+    description:
+      'Whether the plate or maintenance blocks the next print. The printer is printing if `print` is set.',
+    csv: ['State'],
+    exportOnly: true,
+  }),
   loaded: managed(z.array(z.string().nullable()).default([]), {
     description: 'The spool in each slot. Trailing empty slots are omitted.',
     derived: true,

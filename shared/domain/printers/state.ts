@@ -1,0 +1,12 @@
+/** A printer's state as the screens, the API's filter and the CLI show it. */
+import type { Printer } from './schema.ts';
+
+/** `free` is shown as Idle. `plate`: the plate must be cleared before the next print. */
+export const DISPLAYED_STATES = ['printing', 'free', 'plate', 'maintenance', 'retired'] as const;
+export type DisplayedState = (typeof DISPLAYED_STATES)[number];
+
+export function getPrinterState(printer: Pick<Printer, 'state' | 'print' | 'retired'>): DisplayedState {
+  if (printer.retired) return 'retired';
+  if (printer.print !== null) return 'printing';
+  return printer.state === 'ready' ? 'free' : printer.state;
+}

@@ -1,0 +1,21 @@
+/** A spool's stock warning as the screens, the API's filters and the CLI show it. */
+import { isLow } from '../filaments/stock.ts';
+import type { Spool } from './schema.ts';
+
+/** `short`: less remains than jobs have reserved. */
+export type SpoolWarning = 'short' | 'empty' | 'low' | null;
+
+export function getSpoolWarning(spool: Spool): SpoolWarning {
+  if (spool.remainingMg < spool.reservedMg) return 'short';
+  if (spool.remainingMg === 0) return 'empty';
+  return isLow(spool) ? 'low' : null;
+}
+
+/** Whether the spool passes the "Low stock" filter. */
+export const isLowStock = (spool: Spool): boolean => !spool.retired && getSpoolWarning(spool) !== null;
+
+export const SPOOL_STATES = ['ok', 'low', 'empty', 'short', 'retired'] as const;
+
+export function getSpoolState(spool: Spool): (typeof SPOOL_STATES)[number] {
+  return spool.retired ? 'retired' : (getSpoolWarning(spool) ?? 'ok');
+}
