@@ -1,9 +1,10 @@
 /** Formats field names and values for the activity log. */
 import type { LoggedTable } from '../../shared/domain/activity/activity.ts';
+import type { JobMaterial } from '../../shared/domain/model.ts';
 import { fields as catalogue } from '../../shared/i18n/en/fields.ts';
 import { forms } from '../../shared/i18n/en/forms.ts';
 import type { Translator } from '../../shared/i18n/translator.ts';
-import { formatPriority } from './format-job.ts';
+import { formatMaterialNeed, formatPriority } from './format-job.ts';
 import { shopTimeZone } from '../store/replica/time-zone.ts';
 
 /** Ordering and derived fields, which are of no interest to users. */
@@ -47,8 +48,12 @@ export function formatFieldValue(translator: Translator, field: string, value: u
 /** These fields hold enum values rather than user text. */
 const STATE_FIELDS: ReadonlySet<string> = new Set(['state', 'status', 'outcome']);
 
-function formatList({ t, number }: Translator, field: string, values: readonly unknown[]): string {
+function formatList(translator: Translator, field: string, values: readonly unknown[]): string {
+  const { t, number } = translator;
   if (values.length === 0) return t('fields.nothing');
+  // A printer's materials are only names.
+  if (field === 'materials' && typeof values[0] === 'object')
+    return (values as readonly JobMaterial[]).map((need) => formatMaterialNeed(translator, need)).join(' + ');
   if (field === 'nozzlesUm')
     return t('fields.mm', { numbers: values.map((um) => number(Number(um) / 1_000)).join(', ') });
   return values.map(String).join(', ');

@@ -1,4 +1,7 @@
-/** Short labels for a job's copies, weight and priority. */
+/** Short labels for a job's copies, materials, weight and priority. */
+import { colourName, isHex } from '../../shared/domain/filaments/matching.ts';
+import type { JobMaterial } from '../../shared/domain/jobs/schema.ts';
+import type { MappedMaterial } from '../../shared/domain/jobs/spool-plan.ts';
 import type { Job } from '../../shared/domain/model.ts';
 import type { Translator } from '../../shared/i18n/translator.ts';
 
@@ -19,6 +22,38 @@ export function formatJobWeight(
 ): string {
   const weight = grams(weightMg);
   return copies > 1 ? t('jobs.weight', { copies: number(copies), weight }) : weight;
+}
+
+/** Returns `PLA Red`. A hex colour is described by name. */
+export function formatMaterial({ t }: Translator, { material, colour }: Partial<JobMaterial>): string {
+  const name = colour && isHex(colour) ? t(`materials.colours.${colourName(colour)}`) : colour;
+  return [material, name].filter(Boolean).join(' ');
+}
+
+/** Returns `80 g PLA Red`, noting if the colour is only preferred, or `80 g from S-0001`. */
+export function formatMaterialNeed(translator: Translator, need: Partial<JobMaterial>): string {
+  const { t, grams } = translator;
+  const weight = grams(need.weightMg ?? 0);
+  if (need.spool) return t('materials.fromSpool', { weight, spool: need.spool });
+  const text = `${weight} ${formatMaterial(translator, need)}`;
+  return need.colour && !need.colourRequired ? t('materials.preferred', { material: text }) : text;
+}
+
+/** Says which spools will run out and what follows them; empty if none will. */
+export function formatRunOut(
+  { t, grams, andList }: Translator,
+  materials: readonly Pick<MappedMaterial, 'spool' | 'plannedMg' | 'next'>[],
+): string {
+  return materials
+    .filter(({ next }) => next.length > 0)
+    .map(({ spool, plannedMg, next }) =>
+      t('materials.runsOut', {
+        spool: spool ?? '',
+        weight: grams(plannedMg),
+        next: andList(next.map((later) => later.spool)),
+      }),
+    )
+    .join(' ');
 }
 
 const PRIORITIES = [

@@ -13,10 +13,10 @@ import { EditJob, NewJob } from '../features/jobs/forms/job-forms.tsx';
 import { EditSpools, MoveSpools, RetireSpools } from '../features/filament/forms/bulk-spool-forms.tsx';
 import { OperatorForm } from './operator-form.tsx';
 import { LoadSlot, MoveSpool } from '../features/filament/forms/move-spool-forms.tsx';
-import { CancelJob, ChangeSpool, FailJob } from '../features/jobs/forms/print-forms.tsx';
+import { CancelJob, ChangeSpool, FailJob, FinishPrint } from '../features/jobs/forms/print-forms.tsx';
 import { AddPrinter, EditPrinter } from '../features/printers/printer-forms.tsx';
 import { AddSpool, EditSpool, WeighSpool } from '../features/filament/forms/spool-forms.tsx';
-import { StartAnyway } from '../features/jobs/forms/start-anyway.tsx';
+import { StartPrint } from '../features/jobs/forms/start-form.tsx';
 import { WeighSpools } from '../features/filament/forms/weigh-spools.tsx';
 
 /** Dialogs that can open before any records have loaded. */
@@ -69,6 +69,7 @@ function Form({ dialog }: Readonly<{ dialog: OpenDialog }>) {
     case 'job.edit':
     case 'job.cancel':
       return <JobForm form={dialog.form} id={dialog.id} />;
+    case 'job.finish':
     case 'job.fail':
     case 'job.changeSpool':
       return <PrintForm form={dialog.form} id={dialog.id} print={dialog.print} />;
@@ -146,21 +147,22 @@ function JobForm({ form, id }: RecordFormProps<'job.edit' | 'job.cancel'>) {
   return form === 'job.edit' ? <EditJob job={job} /> : <CancelJob job={job} />;
 }
 
-function StartForm({ id, printer, spool }: Readonly<{ id: string; printer: string; spool: string }>) {
+function StartForm({ id, printer }: Readonly<{ id: string; printer: string }>) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
-  return job ? (
-    <StartAnyway job={job} printer={printer} spool={spool} />
-  ) : (
-    <NotFoundDialog kind="job" id={id} />
-  );
+  return job ? <StartPrint job={job} printer={printer} /> : <NotFoundDialog kind="job" id={id} />;
 }
 
-type PrintFormProps = Readonly<{ form: 'job.fail' | 'job.changeSpool'; id: string; print: string }>;
+type PrintFormProps = Readonly<{
+  form: 'job.finish' | 'job.fail' | 'job.changeSpool';
+  id: string;
+  print: string;
+}>;
 
 function PrintForm({ form, id, print: printId }: PrintFormProps) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
   const print = useReplica(({ tables }) => tables.prints.get(printId));
   if (!job || !print) return <NotFoundDialog kind="print" id={id} />;
+  if (form === 'job.finish') return <FinishPrint job={job} print={print} />;
   return form === 'job.fail' ? <FailJob job={job} print={print} /> : <ChangeSpool job={job} print={print} />;
 }
 

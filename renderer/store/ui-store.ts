@@ -19,8 +19,8 @@ export type OpenDialog =
       ids: readonly string[];
     }>
   | Readonly<{ form: 'spool.load'; printer: string; slot: number }>
-  | Readonly<{ form: 'job.start'; id: string; printer: string; spool: string }>
-  | Readonly<{ form: 'job.fail' | 'job.changeSpool'; id: string; print: string }>
+  | Readonly<{ form: 'job.start'; id: string; printer: string }>
+  | Readonly<{ form: 'job.finish' | 'job.fail' | 'job.changeSpool'; id: string; print: string }>
   | Readonly<{
       form:
         | 'printer.edit'

@@ -3,12 +3,13 @@ import type { Page } from 'playwright-core';
 import { sampleShop } from '../../../shared/domain/sample/shop.ts';
 import { crowdedShop } from './crowded-shop.ts';
 import type { Translate } from './translate.ts';
+import { MATERIALS_SHOP } from './scenes/materials.ts';
 import type { Scene, Stage } from './scenes/scene.ts';
 import { startShop, startUnjoined } from './shop.ts';
 import type { RunningShop } from './shop.ts';
 import { createPageDriver } from './page-driver.ts';
 
-export const STAGES: readonly Stage[] = ['busy', 'readingOnly', 'empty', 'crowded', 'shopless'];
+export const STAGES: readonly Stage[] = ['busy', 'readingOnly', 'empty', 'crowded', 'materials', 'shopless'];
 
 const NAMES = ['Office', 'Workshop', 'Laser-PC'];
 /** Advances the page's clock so that elapsed times are not all zero. */
@@ -18,6 +19,7 @@ const TIMEOUT_MS = 10_000;
 /** Starts and seeds a stage's workstations. The caller must stop them. */
 export async function startStage(stage: Stage): Promise<RunningShop> {
   if (stage === 'shopless') return startUnjoined();
+  if (stage === 'materials') return startShop(NAMES, MATERIALS_SHOP);
   if (stage === 'empty') return startShop(NAMES, []);
   if (stage === 'crowded') return startShop(NAMES, crowdedShop());
   const shop = await startShop(NAMES, sampleShop());

@@ -2,6 +2,7 @@
 import { DIALOGS } from './scenes/dialogs.ts';
 import { FORMS } from './scenes/forms.ts';
 import { IMPORTS } from './scenes/imports.ts';
+import { MATERIALS } from './scenes/materials.ts';
 import { MEMBERSHIP } from './scenes/membership.ts';
 import { MENUS } from './scenes/menus.ts';
 import { TRANSIENT_STATES } from './scenes/transient-states.ts';
@@ -18,4 +19,5 @@ export const SCENES: readonly Scene[] = [
   ...TRANSIENT_STATES,
   ...EMPTY,
   ...CROWDED,
+  ...MATERIALS,
 ];

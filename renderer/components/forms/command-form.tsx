@@ -28,7 +28,7 @@ type CommandFormProps<Body> = Readonly<{
   title: string;
   description?: string;
   /** Label of the submit button. */
-  submit: string;
+  submit: ReactNode;
   /** Whether the action is destructive. */
   danger?: boolean;
   schema: z.ZodType<Body>;

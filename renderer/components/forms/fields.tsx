@@ -1,6 +1,6 @@
 import { Clock } from 'lucide-react';
 import { useId, useState } from 'react';
-import type { ComponentProps, ReactNode } from 'react';
+import type { ChangeEvent, ComponentProps, ReactNode } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { systemTimeZone } from '../../../shared/i18n/zoned-time.ts';
@@ -118,12 +118,24 @@ export function SuggestField({
   );
 }
 
-export function SelectField({ children, ...field }: FieldProps & Readonly<{ children: ReactNode }>) {
+type SelectFieldProps = FieldProps &
+  Readonly<{
+    children: ReactNode;
+    /** Called when the user picks an option, but not when a draft is restored. */
+    onPick?: (value: string) => void;
+  }>;
+
+export function SelectField({ children, onPick, ...field }: SelectFieldProps) {
   const { register } = useFormContext<Record<string, string>>();
   return (
     <Field {...field}>
       {(control) => (
-        <select {...control} {...register(field.name)}>
+        <select
+          {...control}
+          {...register(field.name, {
+            onChange: (event: ChangeEvent<HTMLSelectElement>) => onPick?.(event.target.value),
+          })}
+        >
           {children}
         </select>
       )}

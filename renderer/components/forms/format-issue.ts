@@ -36,7 +36,7 @@ function unitOf(name: string) {
 
 const isKey = <T extends object>(table: T, key: string): key is Extract<keyof T, string> =>
   Object.hasOwn(table, key);
-const isWeight = (name: string) => name.endsWith('Mg') || /^used\d+$/.test(name);
+const isWeight = (name: string) => name.endsWith('Mg') || /used\d+$/.test(name);
 const isTimestamp = (name: string) => name.endsWith('At');
 
 /**

@@ -99,6 +99,20 @@ const ALL = activitiesFor(CASES.map(([command]) => command));
 const german = createTranslator({ language: 'de', locale: 'de' });
 
 describe('formatActivity', () => {
+  it('tells a change of materials once, as a list only if there are several', () => {
+    const pla = { material: 'PLA', weightMg: 80_000 };
+    const petg = { material: 'PETG', colour: '#ff0000', colourRequired: false, weightMg: 20_000 };
+    const [, ...edits] = activitiesFor([
+      { type: 'job.create', id: 'J-1', file: 'a.gcode', ...pla, weightMg: 70_000 },
+      { type: 'job.edit', id: 'J-1', materials: [pla] },
+      { type: 'job.edit', id: 'J-1', materials: [pla, petg] },
+    ]);
+    expect(edits.map((edit) => formatAction(ENGLISH, edit))).toEqual([
+      'edited job J-1: filament needed 70 g → 80 g',
+      'edited job J-1: materials 80 g PLA → 80 g PLA + 20 g PETG Red (colour preferred)',
+    ]);
+  });
+
   it('describes every command type', () => {
     const descriptions = ALL.map((activity) => formatActivity(ENGLISH, activity));
     expect(descriptions).toEqual(CASES.map(([, text]) => `Ada ${text}`));

@@ -1,6 +1,7 @@
 /** Formats an activity as a sentence: `Ada weighed spool S-0007: 412 g → 398 g`. */
 import type { LoggedTable } from '../../../shared/domain/activity/activity.ts';
-import type { Activity } from '../../../shared/domain/model.ts';
+import type { Activity, PrintMaterial } from '../../../shared/domain/model.ts';
+import { unique } from '../../../shared/domain/text.ts';
 import { activity as catalogue } from '../../../shared/i18n/en/activity.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { formatChanges, withDetail, formatFieldChanges, primaryChanges } from './format-changes.ts';
@@ -177,17 +178,23 @@ const maintained: ActionFormatter = (context, activity) => {
   return context.translator.t(`activity.deeds.${into ? 'intoMaintenance' : 'backToWork'}`, { printer });
 };
 
+/** The spools in a print's logged `materials`. */
+const spoolsOf = (materials: unknown = []) =>
+  (materials as readonly PrintMaterial[]).map(({ spool }) => spool);
+
 const started: ActionFormatter = ({ translator, printer }, activity) =>
   translator.t('activity.deeds.started', {
     // Starting another copy of a running job changes no job field.
     id: idOf(activity, 'jobs') || text(after(activity, 'prints', 'job')),
     printer: printer(text(after(activity, 'prints', 'printer'))),
-    spool: text(after(activity, 'prints', 'spool')),
+    spool: translator.andList(unique(spoolsOf(after(activity, 'prints', 'materials')))),
   });
 
 const changedSpool: ActionFormatter = ({ translator: { t }, printer }, activity) => {
   const change = find(activity, 'prints');
-  const [was, is] = [text(change?.before?.spool), text(change?.after?.spool)];
+  const [old, current] = [spoolsOf(change?.before?.materials), spoolsOf(change?.after?.materials)];
+  const position = old.findIndex((spool, index) => spool !== current[index]);
+  const [was, is] = [text(old[position]), text(current[position])];
   // The new spool takes the old one's slot unless it was already loaded.
   const into = activity.changes.find(({ table, id }) => table === 'spools' && id === is)?.after?.printer;
   return text(into) === ''

@@ -3,10 +3,29 @@ import type { ActivityChange } from '../../../shared/domain/activity/activity.ts
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { fieldName, isVisibleField, formatFieldValue } from '../../lib/format-field.ts';
 
+/** The fields of jobs and prints that repeat part of `materials`. */
+const SUMMARY_FIELDS = ['weightMg', 'material', 'colour', 'spool'];
+
+/** A change of materials is told once: by the summary if there is one material, or else by the list. */
+function redundantFields(
+  translator: Translator,
+  { table, before, after }: ActivityChange,
+): readonly string[] {
+  const [was, is] = [before?.materials, after?.materials];
+  if (table === 'printers' || !Array.isArray(was) || !Array.isArray(is)) return [];
+  const isSummarised =
+    was.length === 1 && is.length === 1 && SUMMARY_FIELDS.some((field) => after?.[field] !== undefined);
+  const readsTheSame =
+    formatFieldValue(translator, 'materials', was) === formatFieldValue(translator, 'materials', is);
+  return isSummarised || readsTheSame ? ['materials'] : SUMMARY_FIELDS;
+}
+
 /** Formats the user-visible fields of a change: `note none → for Ada`. */
-export function formatFieldChanges(translator: Translator, { table, before, after }: ActivityChange): string {
+export function formatFieldChanges(translator: Translator, change: ActivityChange): string {
+  const { table, before, after } = change;
+  const redundant = redundantFields(translator, change);
   return Object.keys(after ?? {})
-    .filter((field) => isVisibleField(table, field))
+    .filter((field) => isVisibleField(table, field) && !redundant.includes(field))
     .map((field) =>
       translator.t('activity.change', {
         field: fieldName(translator, field),

@@ -1,26 +1,40 @@
 import { ShoppingCart } from 'lucide-react';
 import { productName } from '../../../shared/contract/refusal-messages.ts';
+import { shortagesOf } from '../../../shared/domain/filaments/stock.ts';
+import { formatMaterial } from '../../lib/format-job.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { shortages } from './selectors.ts';
 
-/** Filaments below their reorder threshold. Hidden if there are none. */
+/** Filament that queued jobs lack, or that is below its reorder threshold. Hidden if there is none. */
 export function ReorderList() {
-  const { t, number, roundedWeight: roughly } = useTranslator();
+  const translator = useTranslator();
+  const { t, number, grams, roundedWeight: roughly } = translator;
   const filaments = useReplica(({ tables }) => tables.filaments);
   const spools = useReplica(({ tables }) => tables.spools);
   const jobs = useReplica(({ tables }) => tables.jobs);
   const short = shortages({ filaments, spools, jobs });
-  if (short.length === 0) return null;
+  const unlisted = shortagesOf({ filaments, spools, jobs }).filter(({ filament }) => filament === null);
+  const count = short.length + unlisted.length;
+  if (count === 0) return null;
   return (
     <section className="reorder" aria-label={t('filament.reorder.title')}>
       <h2 className="section-title">
         <ShoppingCart aria-hidden size={15} />
-        {t('filament.reorder.title')} <span className="muted">{number(short.length)}</span>
+        {t('filament.reorder.title')} <span className="muted">{number(count)}</span>
       </h2>
       <ul>
-        {short.map(({ filament, freeMg, missingMg }) => (
+        {unlisted.map(({ material, colour, shortMg }) => (
+          <li key={`${material} ${colour ?? ''}`}>
+            <span className="product">
+              <Swatch colour={colour} />
+              <span className="truncate">{formatMaterial(translator, { material, colour })}</span>
+            </span>
+            <span className="reorder-left">{t('materials.shortForJobs', { missing: grams(shortMg) })}</span>
+          </li>
+        ))}
+        {short.map(({ filament, freeMg, shortMg, missingMg }) => (
           <li key={filament.id}>
             <span className="product">
               <Swatch hex={filament.hex} colour={filament.colour} more={filament.moreHexes} />
@@ -29,13 +43,15 @@ export function ReorderList() {
               </span>
             </span>
             {filament.article !== '' && <span className="muted truncate">{filament.article}</span>}
-            <span className="reorder-left">
-              {t('filament.reorder.left', {
-                free: roughly(Math.max(0, freeMg)),
-                missing: roughly(missingMg),
-                below: roughly(filament.reorderBelowMg ?? 0),
-              })}
-            </span>
+            <div className="reorder-left">
+              {shortMg > 0 && <div>{t('materials.shortForJobs', { missing: grams(shortMg) })}</div>}
+              {missingMg > shortMg &&
+                t('filament.reorder.left', {
+                  free: roughly(Math.max(0, freeMg)),
+                  missing: roughly(missingMg - shortMg),
+                  below: roughly(filament.reorderBelowMg ?? 0),
+                })}
+            </div>
           </li>
         ))}
       </ul>

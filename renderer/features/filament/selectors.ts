@@ -78,7 +78,8 @@ export function coloursOf(filaments: Shop['filaments'], material: string): reado
 
 /** Returns the filament to reorder, scarcest first. */
 export function shortages(tables: Pick<Shop, 'filaments' | 'spools' | 'jobs'>): readonly FilamentStock[] {
-  const ratio = ({ freeMg, filament: { reorderBelowMg } }: FilamentStock) => freeMg / (reorderBelowMg ?? 1);
+  const ratio = ({ freeMg, shortMg, filament: { reorderBelowMg } }: FilamentStock) =>
+    (freeMg - shortMg) / (reorderBelowMg ?? 1);
   return stockOf(tables)
     .filter(needsReorder)
     .sort((a, b) => ratio(a) - ratio(b) || byId(a.filament, b.filament));

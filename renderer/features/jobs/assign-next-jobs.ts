@@ -62,18 +62,18 @@ class Assignments {
     this.#add(holder);
   }
 
-  #isAvailable({ printer, spool, obstacles }: Placement): boolean {
-    if (this.byPrinter.has(printer) || this.#spools.has(spool)) return false;
+  #isAvailable({ printer, spools, obstacles }: Placement): boolean {
+    if (this.byPrinter.has(printer) || spools.some(({ spool }) => this.#spools.has(spool))) return false;
     return obstacles.every(({ code }) => TRANSIENT_OBSTACLES.has(code));
   }
 
   #add(assignment: Assignment): void {
     this.byPrinter.set(assignment.place.printer, assignment);
-    this.#spools.add(assignment.place.spool);
+    for (const { spool } of assignment.place.spools) this.#spools.add(spool);
   }
 
   #remove({ place }: Assignment): void {
     this.byPrinter.delete(place.printer);
-    this.#spools.delete(place.spool);
+    for (const { spool } of place.spools) this.#spools.delete(spool);
   }
 }

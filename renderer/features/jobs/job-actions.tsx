@@ -1,6 +1,5 @@
 import { X } from 'lucide-react';
-import { useShallow } from 'zustand/react/shallow';
-import type { Job, Shop } from '../../../shared/domain/model.ts';
+import type { Job } from '../../../shared/domain/model.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
@@ -19,7 +18,7 @@ export function JobActions({ job }: Readonly<{ job: Job }>) {
   const { id, held, status, running } = job;
   const translator = useTranslator();
   const { t } = translator;
-  const start = useQueue(useShallow((tables: Shop) => bestStart(translator, tables, id)));
+  const start = useQueue((tables) => bestStart(translator, tables, id));
   const pending = usePendingCommands((pendingCommands) => pendingFor(pendingCommands, 'job', id)?.type);
   const runCommand = useRunCommand();
   const menu = useJobMenu(job);

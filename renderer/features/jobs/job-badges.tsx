@@ -1,4 +1,4 @@
-import { CalendarClock, ChevronsUp, Pause, UserRound } from 'lucide-react';
+import { CalendarClock, ChevronsUp, Pause, ShoppingCart, UserRound } from 'lucide-react';
 import { Trans } from 'react-i18next';
 import type { Job } from '../../../shared/domain/model.ts';
 import { Deadline, useNow } from '../../components/time.tsx';
@@ -6,24 +6,17 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useQueue } from './queue-store.ts';
 import { formatCopies, formatPriority } from '../../lib/format-job.ts';
 import { isOpen } from './selectors.ts';
-import { bestStart, formatSuggestedPlacement, formatWaitReason } from './queue-selectors.ts';
+import { queueNotes } from './queue-selectors.ts';
 
 /** A job's hold status, copies, priority, customer and reason for waiting. */
 export function JobBadges({ job }: Readonly<{ job: Job }>) {
   const translator = useTranslator();
-  const waitReason = useQueue((tables) => {
-    const start = bestStart(translator, tables, job.id);
-    return start === null ? '' : formatWaitReason(translator, start);
-  });
-  const fits = useQueue((tables) => {
-    const start = bestStart(translator, tables, job.id);
-    return start === null ? '' : formatSuggestedPlacement(translator, start, job);
-  });
+  const { shortfall, waitReason, fits, runOut } = useQueue((tables) => queueNotes(translator, tables, job));
   const { t } = translator;
   const copies = formatCopies(translator, job);
   const open = isOpen(job.status);
   const hasNoBadges = copies === '' && !job.held && job.priority === 0 && job.customer === '';
-  if (hasNoBadges && waitReason === '' && fits === '') return null;
+  if (hasNoBadges && [waitReason, fits, runOut, shortfall].every((text) => text === '')) return null;
   return (
     <div className="job-marks">
       {job.held && (
@@ -47,8 +40,15 @@ export function JobBadges({ job }: Readonly<{ job: Job }>) {
           </span>
         </span>
       )}
+      {shortfall !== '' && (
+        <span className="job-mark job-shortfall">
+          <ShoppingCart aria-hidden size={13} />
+          {shortfall}
+        </span>
+      )}
       {waitReason !== '' && <span className="job-why">{waitReason}</span>}
       {fits !== '' && <span className="job-why">{t('jobs.fits', { where: fits })}</span>}
+      {runOut !== '' && <span className="job-why">{runOut}</span>}
     </div>
   );
 }

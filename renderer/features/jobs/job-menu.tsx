@@ -3,12 +3,13 @@ import {
   ArrowDownToLine,
   ArrowUp,
   ArrowUpToLine,
+  Check,
   CopyPlus,
-  FastForward,
   Pause,
   Pencil,
   Play,
   RefreshCcw,
+  SlidersHorizontal,
   TriangleAlert,
 } from 'lucide-react';
 import type { Job } from '../../../shared/domain/model.ts';
@@ -22,7 +23,15 @@ import { selectAvailableMoves } from './optimistic-queue.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { isOpen } from './selectors.ts';
 import type { StartOption } from './queue-selectors.ts';
-import { bestStart, obstacles, runningPrints, startCommand, startOptions } from './queue-selectors.ts';
+import {
+  bestStart,
+  obstacles,
+  runningPrints,
+  formatSpools,
+  formatSpoolsToLoad,
+  startOptions,
+} from './queue-selectors.ts';
+import { openStartForm, startOrReview } from './start-job.tsx';
 
 const ICON_SIZE = 15;
 type Act = ReturnType<typeof useRunCommand>;
@@ -62,33 +71,31 @@ export function useJobMenu(job: Job): () => readonly MenuEntry[] {
   };
 }
 
-/** One start action per compatible printer, with any blockers, plus "Start anyway". */
+/** One start action per compatible printer, with any blockers, plus the start form. */
 function startActions(translator: Translator, { id }: Job, runCommand: Act): readonly MenuEntry[] {
   const { tables } = useReplica.getState();
   const { t } = translator;
   const best = bestStart(translator, tables, id);
   if (best === null) return [];
-  const openOverride = ({ printer, spool }: StartOption) =>
-    openDialog({ form: 'job.start', id, printer: printer ?? '', spool: spool ?? '' });
   const actions = startOptions(translator, tables, id).map((start): MenuAction => {
-    const { spool, load, blocked } = start;
+    const { blocked } = start;
     const isFree = tables.printers.get(start.printer ?? '')?.print === null;
     return {
       label: formatPrinterLabel(translator, start, isFree),
       icon: <Play aria-hidden size={ICON_SIZE} />,
-      hint: blocked === '' ? spoolHint(translator, spool, load) : obstacles(translator, start),
+      hint: blocked === '' ? spoolHint(translator, start) : obstacles(translator, start),
       // A busy printer cannot be overridden; other blockers can, after confirmation.
       disabled: blocked !== '' && !isFree,
-      run: () => (blocked === '' ? runCommand(startCommand(start), `job:${id}`) : openOverride(start)),
+      run: () => (blocked === '' ? startOrReview(runCommand, start, `job:${id}`) : openStartForm(start)),
     };
   });
-  const anyway: MenuAction = {
-    label: t('jobs.startAnyway'),
-    icon: <FastForward aria-hidden size={ICON_SIZE} />,
-    run: () => openOverride(best),
+  const custom: MenuAction = {
+    label: t('jobs.startOptions'),
+    icon: <SlidersHorizontal aria-hidden size={ICON_SIZE} />,
+    run: () => openStartForm(best),
   };
-  if (actions.length === 0) return [anyway];
-  return [{ label: t('jobs.startPlaces'), icon: <Play aria-hidden size={ICON_SIZE} />, actions }, anyway];
+  if (actions.length === 0) return [custom];
+  return [{ label: t('jobs.startPlaces'), icon: <Play aria-hidden size={ICON_SIZE} />, actions }, custom];
 }
 
 /** The printer's name, noting a plate to clear or a required override. */
@@ -102,9 +109,9 @@ function formatPrinterLabel(
   return isFree ? t('jobs.placeBlocked', { printer: id }) : printerName(id);
 }
 
-function spoolHint({ t }: Translator, spool: string | null, load: boolean): string {
-  if (spool === null) return '';
-  return load ? t('jobs.toBePutIn', { spool }) : spool;
+function spoolHint({ t }: Translator, start: StartOption): string {
+  const spool = formatSpoolsToLoad(start);
+  return spool === '' ? formatSpools(start.spools) : t('jobs.toBePutIn', { spool });
 }
 
 function moveActions({ t }: Translator, { id }: Job, runCommand: Act): readonly MenuAction[] {
@@ -131,6 +138,11 @@ function printActions({ t }: Translator, job: Job): readonly MenuAction[] {
   return running.flatMap(({ id: print, printer }): MenuAction[] => {
     const several = running.length > 1;
     return [
+      {
+        label: several ? t('jobs.finishDetailsOn', { printer }) : t('jobs.finishDetails'),
+        icon: <Check aria-hidden size={ICON_SIZE} />,
+        run: () => openDialog({ form: 'job.finish', id: job.id, print }),
+      },
       {
         label: several ? t('jobs.failOn', { printer }) : t('jobs.fail'),
         icon: <TriangleAlert aria-hidden size={ICON_SIZE} />,

@@ -1,19 +1,18 @@
 import { type ComponentType, memo, type Ref } from 'react';
 import { Trans } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
-import { formatRequiredFilament } from '../../../shared/contract/refusal-messages.ts';
 import type { Job } from '../../../shared/domain/model.ts';
 import { FileName } from '../../components/file-name.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { SavingIndicator } from '../../components/saving-indicator.tsx';
-import { SpoolLabel } from '../filament/spool-label.tsx';
+import { MaterialChips } from './material-chips.tsx';
 import { StatusBadge } from '../../components/status-badge.tsx';
 import { Timestamp, Elapsed } from '../../components/time.tsx';
 import type { RowPosition } from '../../components/virtual-list.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { formatJobWeight } from '../../lib/format-job.ts';
-import { isOpen, formatJobPrinters, spoolsPrinting } from './selectors.ts';
+import { isOpen, formatJobPrinters, materialsPrinting } from './selectors.ts';
 import { JobActions } from './job-actions.tsx';
 import { DueDate, JobBadges } from './job-badges.tsx';
 import { type SortableJob, useSortableJob } from './queue/use-sortable-job.tsx';
@@ -114,15 +113,13 @@ const Cells = memo(function Cells({ job, actions: Actions }: Readonly<{ job: Job
   );
 });
 
-/** The spools used, else the assigned spool, else the required material. */
+/** The spools used, else the materials that the job asks for. */
 export function JobSpool({ job }: Readonly<{ job: Job }>) {
-  const printed = useReplica(useShallow(({ tables }) => spoolsPrinting(tables, job)));
-  const spools = printed.length === 0 && job.spool !== null ? [job.spool] : printed;
-  if (spools.length === 0) return <span className="truncate">{formatRequiredFilament(job)}</span>;
+  const printed = useReplica(useShallow(({ tables }) => materialsPrinting(tables, job)));
   return (
     <span className="job-spools">
-      {spools.map((id) => (
-        <SpoolLabel key={id} id={id} />
+      {(printed.length > 0 ? printed : [job.materials]).map((materials, position) => (
+        <MaterialChips key={position} materials={materials} />
       ))}
     </span>
   );

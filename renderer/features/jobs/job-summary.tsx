@@ -1,35 +1,33 @@
 import type { Job } from '../../../shared/domain/model.ts';
-import { formatRequiredFilament } from '../../../shared/contract/refusal-messages.ts';
+import type { MappedMaterial } from '../../../shared/domain/jobs/spool-plan.ts';
+import { sumOf } from '../../../shared/domain/quantities.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { formatCopies } from '../../lib/format-job.ts';
+import { formatCopies, formatRunOut } from '../../lib/format-job.ts';
 import { FileName } from '../../components/file-name.tsx';
-import { SpoolLabel } from '../filament/spool-label.tsx';
+import { MaterialChips, type ShownMaterial } from './material-chips.tsx';
 
 type JobSummaryProps = Readonly<{
   job: Job;
-  /** The actual or proposed spool. Defaults to the job's spool or its material requirement. */
-  spool?: string | null;
-  /** Overrides the job's weight per copy. */
-  weightMg?: number;
+  /** The actual or proposed spools. If any is missing, the job's requirements are shown instead. */
+  spools?: readonly MappedMaterial[];
 }>;
 
-/** A job's file, spool and weight. */
-export function JobSummary({ job, spool = null, weightMg = job.weightMg }: JobSummaryProps) {
-  const { grams } = useTranslator();
-  const from = spool ?? job.spool;
+/** A job's file, materials and weight. */
+export function JobSummary({ job, spools = [] }: JobSummaryProps) {
+  const translator = useTranslator();
+  const materials: readonly ShownMaterial[] =
+    spools.length > 0 && spools.every(({ spool }) => spool !== null) ? spools : job.materials;
+  const runOut = formatRunOut(translator, spools);
   return (
     <div className="job-facts">
       <p className="file" title={job.file}>
         <FileName file={job.file} />
       </p>
       <p className="job-spool">
-        {from === null ? (
-          <span className="truncate">{formatRequiredFilament(job)}</span>
-        ) : (
-          <SpoolLabel id={from} />
-        )}
-        <span className="amount">{grams(weightMg)}</span>
+        <MaterialChips materials={materials} />
+        <span className="amount">{translator.grams(sumOf(materials, 'weightMg'))}</span>
       </p>
+      {runOut !== '' && <p className="hint">{runOut}</p>}
     </div>
   );
 }

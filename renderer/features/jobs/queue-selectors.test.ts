@@ -14,7 +14,12 @@ function shopOf(
   return Object.assign(new ShopTables(), {
     jobs: table(...jobs),
     printers: table(...printers),
-    spools: table(...spools),
+    spools: table(
+      ...spools.map((spool) => {
+        const printer = printers.find((one) => one.loaded.includes(spool.id));
+        return printer ? { ...spool, printer: printer.id, slot: 1 } : spool;
+      }),
+    ),
     filaments: table(aFilament()),
   });
 }
@@ -25,15 +30,15 @@ describe('nextOn', () => {
   it('returns the first job that could start on the printer, named or not', () => {
     const jobs = [aJob({ id: 'J-1', ...any, rank: 1 }), aJob({ id: 'J-2', rank: 2 })];
     const shop = shopOf(jobs, [aPrinter(loaded), aPrinter({ id: 'XL-1' })]);
-    expect(queue.nextOn(ENGLISH, shop, 'MK4S-1')).toEqual({
+    expect(queue.nextOn(ENGLISH, shop, 'MK4S-1')).toMatchObject({
       job: 'J-1',
       printer: 'MK4S-1',
-      spool: 'S-0001',
-      load: false,
+      spools: [{ spool: 'S-0001', slot: 1 }],
+      needsReview: false,
       clearPlate: false,
       blocked: '',
     });
-    expect(queue.nextOn(ENGLISH, shop, 'XL-1')).toMatchObject({ job: 'J-1', load: true });
+    expect(queue.nextOn(ENGLISH, shop, 'XL-1')).toMatchObject({ job: 'J-1', spools: [{ slot: null }] });
     expect([queue.countFor(shop, 'MK4S-1'), queue.countFor(shop, 'XL-1')]).toEqual([2, 1]);
     expect(queue.nextOn(ENGLISH, shop, 'other')).toBeNull();
   });
@@ -51,7 +56,7 @@ describe('nextOn', () => {
     const printers = [aPrinter(loaded)];
     expect(queue.nextOn(ENGLISH, shopOf([heavy], printers), 'MK4S-1')).toMatchObject({
       job: 'J-1',
-      blocked: 'needs 900 g, 800 g left after reservations',
+      blocked: 'needs 900 g, 800 g left after reservations on S-0001',
     });
     expect(queue.nextOn(ENGLISH, shopOf([heavy, light], printers), 'MK4S-1')).toMatchObject({ job: 'J-2' });
     const wideNozzleJob = aJob({ nozzleUm: 600 });
@@ -80,7 +85,7 @@ describe('start options', () => {
       type: 'job.start',
       id: 'J-0001',
       printer: 'MK4S-1',
-      spool: 'S-0001',
+      spools: [{ tool: 0, spool: 'S-0001' }],
       cleared: true,
     });
     expect(queue.formatWaitReason(ENGLISH, start)).toBe('MK4S-1: plate not cleared');

@@ -4,16 +4,21 @@ import type { Mismatch } from '../../../shared/domain/jobs/fit.ts';
 import type { Job, Printer, Shop } from '../../../shared/domain/model.ts';
 import { type Placement, type JobSuggestions, waitingJobs } from '../../../shared/domain/jobs/suggest.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { MappedMaterial } from '../../../shared/domain/jobs/spool-plan.ts';
+import { unique } from '../../../shared/domain/text.ts';
+import { chosenSpools } from './start-plan.ts';
 import { assignNextJobs } from './assign-next-jobs.ts';
+import { formatRunOut } from '../../lib/format-job.ts';
 import { weakMemo } from '../../lib/collections.ts';
 
-/** One way to start a job. Flat, so that it can be compared shallowly. */
+/** One way to start a job. */
 export type StartOption = Readonly<{
   job: string;
   printer: string | null;
-  spool: string | null;
-  /** Whether the spool must be loaded first. */
-  load: boolean;
+  /** One per material; empty if the job fits nowhere. */
+  spools: readonly MappedMaterial[];
+  /** Whether the operator should check the spools in the start form first. */
+  needsReview: boolean;
   /** Whether the plate must be cleared first. */
   clearPlate: boolean;
   /** The other obstacles as text; empty if there are none. */
@@ -30,6 +35,9 @@ type Next = Readonly<{ candidate: Candidate; count: number }>;
 
 /** Temporary obstacles. A job blocked only by these can still be next. */
 const TRANSIENT_OBSTACLES: ReadonlySet<Mismatch['code']> = new Set(['busy', 'plate', 'maintenance']);
+
+/** Obstacles that an operator resolves by confirming or changing the spools. */
+const SPOOL_WARNINGS: ReadonlySet<Mismatch['code']> = new Set(['runsOut', 'neededLater', 'slots']);
 
 const queueOf = weakMemo((shop: Shop): Queue => {
   const queue = new Map([...waitingJobs(shop)].map((item) => [item.job, item] as const));
@@ -87,15 +95,18 @@ const formatMismatches = (translator: Translator, reasons: readonly Mismatch[]) 
 function startAt(
   translator: Translator,
   job: string,
-  { printer, spool, changes, obstacles }: Placement,
+  { printer, spools, changes, obstacles }: Placement,
 ): StartOption {
   const others = obstacles.filter(({ code }) => code !== 'plate');
   const clearPlate = others.length < obstacles.length;
   return {
     job,
     printer,
-    spool,
-    load: changes > 0,
+    spools,
+    needsReview:
+      others.length === 0
+        ? changes > 0 && spools.length > 1
+        : others.every(({ code }) => SPOOL_WARNINGS.has(code)),
     clearPlate,
     blocked: formatMismatches(translator, others),
   };
@@ -110,8 +121,8 @@ function unplacedStart(
   return {
     job,
     printer,
-    spool: null,
-    load: false,
+    spools: [],
+    needsReview: false,
     clearPlate: false,
     blocked: formatMismatches(translator, reasons),
   };
@@ -156,12 +167,40 @@ export function startOptions(translator: Translator, shop: Shop, job: string): r
   return found.places.map((place) => startAt(translator, job, place));
 }
 
-export function startCommand({ job, printer, spool, clearPlate, blocked }: StartOption) {
+/** Returns `S-0001, S-0002`. */
+export const formatSpools = (materials: readonly Pick<MappedMaterial, 'spool'>[]): string =>
+  unique(materials.flatMap(({ spool }) => spool ?? [])).join(', ');
+
+/** Lists the spools that must be loaded first; empty if there are none. */
+export const formatSpoolsToLoad = ({ spools }: StartOption): string =>
+  formatSpools(spools.filter(({ slot }) => slot === null));
+
+/** The texts under a job in the queue. Each is empty if it does not apply. */
+export function queueNotes(translator: Translator, shop: Shop, job: Job) {
+  const { shortfalls = [], reasons = [] } = queueOf(shop).waiting.get(job.id) ?? {};
+  const start = bestStart(translator, shop, job.id);
+  const blocked = formatMismatches(
+    translator,
+    reasons.filter(({ code }) => code !== 'shortfall' && code !== 'plate'),
+  );
+  return {
+    /** For all waiting copies, so the next one may still be able to start. */
+    shortfall: formatMismatches(
+      translator,
+      shortfalls.map((shortfall) => ({ code: 'shortfall', ...shortfall })),
+    ),
+    waitReason: start ? formatWaitReason(translator, { ...start, blocked }) : '',
+    fits: start ? formatSuggestedPlacement(translator, start, job) : '',
+    runOut: start?.blocked === '' ? formatRunOut(translator, start.spools) : '',
+  };
+}
+
+export function startCommand({ job, printer, spools, clearPlate, blocked }: StartOption) {
   return {
     type: 'job.start',
     id: job,
     ...(printer !== null && { printer }),
-    ...(spool !== null && { spool }),
+    ...(spools.length > 0 && { spools: chosenSpools(spools) }),
     // The button's label makes the operator confirm that the plate is clear.
     ...(clearPlate && blocked === '' && { cleared: true }),
   } as const;
@@ -187,11 +226,14 @@ export function formatWaitReason(translator: Translator, start: StartOption): st
 /** Returns the suggested printer and spool, omitting those the job names. Empty if it cannot start now. */
 export function formatSuggestedPlacement(
   { printerName }: Translator,
-  { printer, spool, clearPlate, blocked }: StartOption,
+  { printer, spools, clearPlate, blocked }: StartOption,
   job: Job,
 ): string {
   if (clearPlate || blocked !== '' || printer === null) return '';
-  const open = [job.printer === null ? printerName(printer) : '', job.spool === null ? (spool ?? '') : ''];
+  const open = [
+    job.printer === null ? printerName(printer) : '',
+    job.materials.some(({ spool }) => spool === null) ? formatSpools(spools) : '',
+  ];
   return open.filter((id) => id !== '').join(' · ');
 }
 

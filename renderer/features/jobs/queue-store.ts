@@ -3,8 +3,10 @@
  * spool, so any change other than a note recomputes everything. In a large shop that is slow, so the display
  * updates only a few times a second. The lag is safe because the rules validate every start.
  */
+import { useRef } from 'react';
 import { create, type StoreApi, useStore } from 'zustand';
 import { type Shop, TABLES } from '../../../shared/domain/model.ts';
+import { shareStructure } from '../../lib/structural-sharing.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 
 /** Below this cost, updates are not throttled. */
@@ -78,7 +80,11 @@ function timed<T>(tables: Shop, select: (tables: Shop) => T): T {
 
 const current = throttleTables(useReplica, () => costMs);
 
-/** Runs a queue selector on the throttled tables. */
+/** Runs a queue selector on the throttled tables. Re-renders only if its result, which is plain data, differs. */
 export function useQueue<T>(select: (tables: Shop) => T): T {
-  return useStore(current, ({ tables }) => timed(tables, select));
+  const last = useRef<T>(undefined);
+  return useStore(
+    current,
+    ({ tables }) => (last.current = shareStructure(last.current, timed(tables, select))),
+  );
 }

@@ -12,7 +12,7 @@ import {
   jobSections,
   filterJobs,
   formatJobPrinters,
-  spoolsPrinting,
+  materialsPrinting,
   waitingJobCounts,
 } from './selectors.ts';
 
@@ -162,6 +162,10 @@ it('lists the spools a job is printing from, not the one it names', () => {
     aPrint({ id: 'P-2', job: 'J-1', printer: 'B', spool: 'S-3' }),
   );
   const running = aJob({ id: 'J-1', spool: 'S-1', status: 'Running', running: 2, copies: 3 });
-  expect(spoolsPrinting({ printers, prints }, running)).toEqual(['S-2', 'S-3']);
-  expect(spoolsPrinting({ printers, prints }, aJob({ spool: 'S-1' }))).toEqual([]);
+  expect(
+    materialsPrinting({ printers, prints }, running)
+      .flat()
+      .map(({ spool }) => spool),
+  ).toEqual(['S-2', 'S-3']);
+  expect(materialsPrinting({ printers, prints }, aJob({ spool: 'S-1' }))).toEqual([]);
 });

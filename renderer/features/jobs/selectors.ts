@@ -91,10 +91,9 @@ export function relevantPrints(shop: Pick<Shop, 'printers' | 'prints'>, job: Job
   return last === undefined ? [] : [last];
 }
 
-/** Returns the spools in use or last used, which may differ from the one the job names. */
-export const spoolsPrinting = (shop: Pick<Shop, 'printers' | 'prints'>, job: Job): readonly string[] => [
-  ...new Set(relevantPrints(shop, job).map(({ spool }) => spool)),
-];
+/** Returns the materials of each running print, or of the last one. They may differ from the job's. */
+export const materialsPrinting = (shop: Pick<Shop, 'printers' | 'prints'>, job: Job) =>
+  relevantPrints(shop, job).map(({ materials }) => materials);
 
 /** Returns the job's named, current or last printers; empty if unknown. */
 export function formatJobPrinters(shop: Pick<Shop, 'printers' | 'prints'>, job: Job): string {

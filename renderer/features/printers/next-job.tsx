@@ -1,6 +1,5 @@
 import { CircleAlert, Play, Plus } from 'lucide-react';
-import { useShallow } from 'zustand/react/shallow';
-import type { Job, Shop } from '../../../shared/domain/model.ts';
+import type { Job } from '../../../shared/domain/model.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { JobSummary, JobLabel } from '../jobs/job-summary.tsx';
 import { SavingIndicator } from '../../components/saving-indicator.tsx';
@@ -11,7 +10,8 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useQueue } from '../jobs/queue-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import type { PrinterStatus, PrinterState } from '../../store/replica/printer-selectors.ts';
-import { countFor, nextOn, startCommand, startLabel } from '../jobs/queue-selectors.ts';
+import { countFor, formatSpools, formatSpoolsToLoad, nextOn, startLabel } from '../jobs/queue-selectors.ts';
+import { startOrReview } from '../jobs/start-job.tsx';
 import type { StartOption } from '../jobs/queue-selectors.ts';
 import { ClearPlate } from './clear-plate.tsx';
 
@@ -21,7 +21,7 @@ type NextJobProps = Readonly<{ printer: PrinterStatus; state: PrinterState }>;
 export function NextJob({ printer: { id: printer, state: storedState }, state }: NextJobProps) {
   const translator = useTranslator();
   const { t } = translator;
-  const start = useQueue(useShallow((tables: Shop) => nextOn(translator, tables, printer)));
+  const start = useQueue((tables) => nextOn(translator, tables, printer));
   const job = useReplica(({ tables }) => tables.jobs.get(start?.job ?? ''));
   const others = useQueue((tables) => countFor(tables, printer) - 1);
   const ready = state === 'free' || state === 'plate';
@@ -43,6 +43,7 @@ export function NextJob({ printer: { id: printer, state: storedState }, state }:
     );
   }
   if (!start || !job) return <NoNextJob printer={printer} state={state} />;
+  const toLoad = formatSpoolsToLoad(start);
   return (
     <div role="group" className="card-part" aria-label={t('printers.next.ofJob', { job: job.id })}>
       <p className="card-label">
@@ -51,16 +52,14 @@ export function NextJob({ printer: { id: printer, state: storedState }, state }:
         <SavingIndicator subject="job" id={job.id} />
         <More count={others} />
       </p>
-      <JobSummary job={job} spool={start.spool} />
+      <JobSummary job={job} spools={start.spools} />
       {start.blocked !== '' && (
         <p className="mark card-why" data-mark="short">
           <CircleAlert aria-hidden size={13} />
           {start.blocked}
         </p>
       )}
-      {start.load && start.spool !== null && (
-        <p className="muted">{t('printers.next.putIn', { spool: start.spool })}</p>
-      )}
+      {toLoad !== '' && <p className="muted">{t('printers.next.putIn', { spool: toLoad })}</p>}
       <Actions printer={printer} start={start} job={job} />
     </div>
   );
@@ -69,6 +68,7 @@ export function NextJob({ printer: { id: printer, state: storedState }, state }:
 function Actions({ printer, start, job }: Readonly<{ printer: string; start: StartOption; job: Job }>) {
   const { t } = useTranslator();
   const runCommand = useRunCommand();
+  const spool = formatSpools(start.spools);
   const starting = usePendingCommands(
     (pendingCommands) => pendingFor(pendingCommands, 'job', job.id)?.type === 'job.start',
   );
@@ -78,12 +78,8 @@ function Actions({ printer, start, job }: Readonly<{ printer: string; start: Sta
         busy={starting}
         kind={start.blocked === '' ? 'primary' : 'plain'}
         icon={<Play aria-hidden size={15} />}
-        title={
-          start.spool === null
-            ? undefined
-            : t('printers.actions.startFrom', { job: job.id, spool: start.spool })
-        }
-        onClick={() => runCommand(startCommand(start), `printer:${printer}`)}
+        title={spool === '' ? undefined : t('printers.actions.startFrom', { job: job.id, spool })}
+        onClick={() => startOrReview(runCommand, start, `printer:${printer}`)}
       >
         {startLabel(useTranslator(), start)}
       </BusyButton>

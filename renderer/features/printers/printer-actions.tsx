@@ -1,4 +1,4 @@
-import { RefreshCcw, Wrench } from 'lucide-react';
+import { Check, RefreshCcw, Wrench } from 'lucide-react';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import type { MenuAction } from '../../components/action-menu.tsx';
 import { useRecordActions } from '../../components/record-actions.tsx';
@@ -24,17 +24,22 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
       icon: <Wrench aria-hidden size={15} />,
       run: () => runCommand({ type: 'printer.maintain', id, on: !inMaintenance }, `printer:${id}`),
     };
-    const changeSpool: readonly MenuAction[] =
+    const printActions: readonly MenuAction[] =
       print === null || job === undefined
         ? []
         : [
+            {
+              label: t('jobs.finishDetails'),
+              icon: <Check aria-hidden size={15} />,
+              run: () => openDialog({ form: 'job.finish', id: job, print }),
+            },
             {
               label: t('printers.actions.changeSpool'),
               icon: <RefreshCcw aria-hidden size={15} />,
               run: () => openDialog({ form: 'job.changeSpool', id: job, print }),
             },
           ];
-    return [...common.slice(0, -1), ...changeSpool, maintain, ...common.slice(-1)];
+    return [...common.slice(0, -1), ...printActions, maintain, ...common.slice(-1)];
   };
   return <ActionMenu label={t('printers.menu', { printer: id })} actions={actions} />;
 }

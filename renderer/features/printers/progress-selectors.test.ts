@@ -6,6 +6,8 @@ import { doneAt, progressOf, formatProgress, estimateUsedMg } from './progress-s
 const job = aJob({ weightMg: 120_000, estimateSeconds: 3_600 });
 const print = aPrint({ startedAt: 0, plannedMg: 120_000 });
 const MINUTE = 60_000;
+const usedMg = (running: typeof print, of: typeof job, now: number) =>
+  estimateUsedMg(running.materials[0]!, running, of, now);
 
 it.each([
   [0, 0],
@@ -14,26 +16,26 @@ it.each([
   [90 * MINUTE, 120_000],
   [-MINUTE, 0],
 ])('estimates usage proportionally after %d ms, capped at the planned weight', (now, mg) => {
-  expect(estimateUsedMg(print, job, now)).toBe(mg);
+  expect(usedMg(print, job, now)).toBe(mg);
 });
 
 it('excludes usage already charged to an earlier spool', () => {
   const earlier = [{ spool: 'S-1', usedMg: 40_000 }];
   const changed = aPrint({ startedAt: 0, plannedMg: 80_000, usedMg: 40_000, earlier });
-  expect(estimateUsedMg(changed, job, 30 * MINUTE)).toBe(20_000);
-  expect(estimateUsedMg(changed, job, 10 * MINUTE)).toBe(0);
-  expect(estimateUsedMg(changed, job, 600 * MINUTE)).toBe(80_000);
+  expect(usedMg(changed, job, 30 * MINUTE)).toBe(20_000);
+  expect(usedMg(changed, job, 10 * MINUTE)).toBe(0);
+  expect(usedMg(changed, job, 600 * MINUTE)).toBe(80_000);
 });
 
 it('never estimates less than a mid-print weighing showed', () => {
   const weighed = aPrint({ startedAt: 0, plannedMg: 90_000, usedMg: 30_000 });
-  expect(estimateUsedMg(weighed, job, 10 * MINUTE)).toBe(30_000);
-  expect(estimateUsedMg(weighed, job, 30 * MINUTE)).toBe(60_000);
-  expect(estimateUsedMg(weighed, aJob(), 30 * MINUTE)).toBe(30_000);
+  expect(usedMg(weighed, job, 10 * MINUTE)).toBe(30_000);
+  expect(usedMg(weighed, job, 30 * MINUTE)).toBe(60_000);
+  expect(usedMg(weighed, aJob(), 30 * MINUTE)).toBe(30_000);
 });
 
 it('gives no usage or end time without a time estimate', () => {
-  expect(estimateUsedMg(print, aJob(), 30 * MINUTE)).toBe(0);
+  expect(usedMg(print, aJob(), 30 * MINUTE)).toBe(0);
   expect(doneAt(print, aJob())).toBeNull();
   expect(doneAt(print, job)).toBe(3_600_000);
 });

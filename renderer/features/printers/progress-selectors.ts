@@ -1,27 +1,27 @@
 /** Estimates a print's progress, filament use and end time from its job's time estimate. */
-import type { Job, Print } from '../../../shared/domain/model.ts';
-import { weighedMg } from '../../../shared/domain/prints/usage.ts';
+import type { Job, Print, PrintMaterial } from '../../../shared/domain/model.ts';
+import { expectedUsageMg, weighedMg } from '../../../shared/domain/prints/usage.ts';
 import { estimatedProgress } from '../../../shared/domain/spools/weighing.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 
-type Running = Pick<Print, 'startedAt' | 'plannedMg' | 'usedMg' | 'earlier'>;
-type Estimated = Pick<Job, 'weightMg' | 'estimateSeconds'>;
+type Running = Pick<Print, 'startedAt' | 'estimateSeconds'>;
+type Estimated = Pick<Job, 'estimateSeconds'>;
 
 /** 0.1 g, the resolution of a typical scale. */
 const ROUNDING_MG = 100;
 
 /**
- * Estimates usage from the current spool: elapsed ÷ estimate × weight, minus usage charged to earlier spools.
- * Without a time estimate, returns the usage measured by weighing.
+ * Estimates a material's usage since its last spool change: elapsed ÷ estimate × weight, minus usage charged to
+ * earlier spools. Without a time estimate, returns the usage measured by weighing.
  */
-export function estimateUsedMg(print: Running, job: Estimated, now: number): number {
-  const { weightMg, estimateSeconds } = job;
-  const measuredMg = weighedMg(print);
+export function estimateUsedMg(material: PrintMaterial, print: Running, job: Estimated, now: number): number {
+  const estimateSeconds = print.estimateSeconds ?? job.estimateSeconds;
+  const measuredMg = weighedMg(material);
   if (estimateSeconds === null) return measuredMg;
   const part = estimatedProgress(now, print.startedAt, estimateSeconds);
   const currentSpoolMg = Math.min(
-    measuredMg + print.plannedMg,
-    part * weightMg - (print.usedMg - measuredMg),
+    expectedUsageMg(material),
+    part * material.weightMg - (material.usedMg - measuredMg),
   );
   return Math.round(Math.max(measuredMg, currentSpoolMg) / ROUNDING_MG) * ROUNDING_MG;
 }

@@ -1,5 +1,4 @@
 import { Check } from 'lucide-react';
-import { weighedMg } from '../../../shared/domain/prints/usage.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { JobSummary, JobLabel } from '../jobs/job-summary.tsx';
 import { SavingIndicator } from '../../components/saving-indicator.tsx';
@@ -26,7 +25,7 @@ export function RunningJob({ print: id }: Readonly<{ print: string }>) {
         <JobLabel job={job} />
         <SavingIndicator subject="job" id={job.id} />
       </p>
-      <JobSummary job={job} spool={print.spool} weightMg={weighedMg(print) + print.plannedMg} />
+      <JobSummary job={job} spools={print.materials} />
       <PrintProgress print={print} job={job} />
       <div className="card-actions">
         <BusyButton

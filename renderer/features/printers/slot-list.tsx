@@ -55,7 +55,9 @@ function LoadedSpool({ printer, spool: id }: Readonly<{ printer: PrinterStatus; 
   const spool = useReplica(({ tables }) => tables.spools.get(id));
   const filament = useReplica(({ tables }) => tables.filaments.get(spool?.filament ?? ''));
   const runCommand = useRunCommand();
-  const isPrinting = useReplica(({ tables }) => tables.prints.get(printer.print ?? '')?.spool === id);
+  const isPrinting = useReplica(({ tables }) =>
+    tables.prints.get(printer.print ?? '')?.materials.some(({ spool }) => spool === id),
+  );
   return (
     <>
       <Swatch hex={filament?.hex} colour={filament?.colour} more={filament?.moreHexes} />

@@ -178,9 +178,14 @@ const FORMS: {
     ...{ refused: { weightMg: '5000' }, expectedError: /g needed/ },
   },
   'job.start': {
-    title: 'Start J-2 anyway',
-    open: async (page) => openByMenu(await job(page, 'J-2'), 'J-2', 'Start anyway…', 'Start J-2 anyway'),
+    title: 'Start J-2',
+    open: async (page) => openByMenu(await job(page, 'J-2'), 'J-2', 'Start with options…', 'Start J-2'),
     ...{ refused: { printer: 'XL-1' }, expectedError: /XL-1 is still printing J-1/ },
+  },
+  'job.finish': {
+    title: 'Finish J-1 on XL-1',
+    open: (page) => openByMenu(printerOf(page, 'XL-1'), 'XL-1', 'Finish with details…', 'Finish J-1 on XL-1'),
+    ...{ refused: { usedMg: '-1' }, expectedError: /must be a number like 120/ },
   },
   'job.fail': {
     title: 'J-1 failed on XL-1?',

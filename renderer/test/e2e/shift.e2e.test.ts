@@ -185,8 +185,8 @@ it('starts a job on an incompatible printer by overriding the warnings', async (
   await fill(dialog, { File: 'w.gcode', Material: 'PETG', 'Filament needed (g)': '1', ID: 'J-WIDE' });
   await fill(dialog, { 'Nozzle (mm)': '0.8' });
   await submit(dialog, 'Create job');
-  await choose(page, 'J-WIDE', 'Start anyway…');
-  const start = dialogOf(page, 'Start J-WIDE anyway');
+  await choose(page, 'J-WIDE', 'Start with options…');
+  const start = dialogOf(page, 'Start J-WIDE');
   await fill(start, { Printer: 'XL-1', Spool: 'S-TEAL' });
   await expectText(start, /Warnings to ignore:/, /needs a 0\.8 mm nozzle, has 0\.4, 0\.6 mm/);
   await submit(start, 'Start anyway');

@@ -28,6 +28,7 @@ function form<S extends z.ZodType>(
   return { schema, fields, command };
 }
 
+const TOOLS = [{ tool: 0 }, { tool: 2 }];
 const product = ['maker', 'material', 'colour', 'hex'];
 const fieldsOf = (defaults: object) => Object.keys(defaults);
 
@@ -90,12 +91,12 @@ export const formsOf = (decimal: DecimalSeparator): Readonly<Record<string, Form
       id: 'J-1',
       ...body,
     })),
-    'job.fail': form(schemas.jobFail, ['usedMg', 'retry'], (body) => ({
+    'job.fail': form(schemas.jobFail(TOOLS), ['usedMg', 'tool2_usedMg', 'retry'], (body) => ({
       type: 'job.fail',
       id: 'J-1',
       ...body,
     })),
-    'job.changeSpool': form(schemas.jobChangeSpool, ['usedMg', 'spool'], (body) => ({
+    'job.changeSpool': form(schemas.jobChangeSpool, ['tool', 'usedMg', 'spool'], (body) => ({
       type: 'job.changeSpool',
       id: 'J-1',
       ...body,
@@ -116,10 +117,17 @@ export const formsOf = (decimal: DecimalSeparator): Readonly<Record<string, Form
       printer: 'P-1',
       slot: 1,
     })),
-    'job.cancel': form(schemas.jobCancel(['P-1', 'P-2']), ['used0', 'used1'], (body) => ({
-      type: 'job.cancel',
-      id: 'J-1',
-      ...body,
-    })),
+    'job.cancel': form(
+      schemas.jobCancel([
+        { id: 'P-1', materials: [{ tool: 0 }] },
+        { id: 'P-2', materials: TOOLS },
+      ]),
+      ['used0', 'used1', 'tool2_used1'],
+      (body) => ({
+        type: 'job.cancel',
+        id: 'J-1',
+        ...body,
+      }),
+    ),
   };
 };

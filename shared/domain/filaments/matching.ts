@@ -84,7 +84,7 @@ const keyOf = (words: readonly string[]) =>
 
 type NamedColour = Readonly<{ name: string; hex: string; samples: readonly Oklab[] }>;
 
-const namedColours = (table: typeof PALETTE): NamedColour[] =>
+const namedColours = (table: Readonly<Record<string, string>>): NamedColour[] =>
   Object.entries(table).map(([name, hexes]) => ({
     name,
     hex: hexes.slice(0, 7),
@@ -125,7 +125,7 @@ const parseName = memoize((name) => {
 export const normalizeColour = (colour: string): string => parseName(colour).key;
 
 /** Describes `#rrggbb` with the nearest everyday English name, such as `Dark Blue`. */
-export const colourName = (hex: string): string => parseHex(hex).nearest.name;
+export const colourName = (hex: string) => parseHex(hex).nearest.name as keyof typeof PALETTE;
 
 /** Returns a typical `#rrggbb` for a name or hex value, or null if the name says nothing known. */
 export const colourHex = (colour: string): string | null =>

@@ -82,7 +82,7 @@ export const SHADES = spellings({
 });
 
 /** Typical values of the names that describe a hex value. The first one is the swatch. */
-export const PALETTE: Readonly<Record<string, string>> = {
+export const PALETTE = {
   Black: '#1a1a1a #000000 #2b2b2b',
   White: '#ffffff #f2f0eb',
   Grey: '#808080 #a0a3a5 #6b6f72',

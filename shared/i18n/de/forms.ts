@@ -247,6 +247,10 @@ export const forms: Translation<typeof english> = {
     edit: 'Auftrag {{id}} bearbeiten',
     freeForNew: '{{free}} frei für neue Aufträge',
     tagsExample: 'Gehäuse',
+    finish: {
+      title: '{{id}} auf {{printer}} abschließen',
+      description: '{{file}}, von {{spool}}. Abweichungen vom Plan hier eintragen.',
+    },
     fail: {
       title: '{{id}} auf {{printer}} fehlgeschlagen?',
       description: '{{file}}, von {{spool}}. Zuerst den Drucker selbst anhalten.',
@@ -268,18 +272,13 @@ export const forms: Translation<typeof english> = {
         '{{file}} verlässt die Warteschlange von {{printer}}, und {{grams}} Filament sind wieder frei.',
       queueOfCopies:
         '{{file}} verlässt die Warteschlange von {{printer}}, und {{grams}} Filament je Stück sind wieder frei.',
-      from: 'Von {{spool}}.',
-      bookedProposed: 'Wird von {{spool}} abgebucht. Vorschlag nach der bisherigen Druckzeit.',
-      bookedUnknown:
-        'Wird von {{spool}} abgebucht. Ohne Druckzeit ist keine Schätzung möglich. Im Zweifel die Spule wiegen.',
     },
     proposed: 'Vorschlag nach der bisherigen Druckzeit.',
     notProposed: 'Ohne Druckzeit ist keine Schätzung möglich. Im Zweifel die Spule wiegen.',
     start: {
-      title: '{{id}} trotzdem starten',
-      description: 'Auswählen, wo {{file}} gedruckt wird. Warnungen werden ignoriert.',
+      title: '{{id}} starten',
+      description: 'Drucker und Spulen für {{file}} auswählen.',
       submit: 'Trotzdem starten',
-      nothing: 'Keine Warnungen.',
       overruled: 'Ignorierte Warnungen',
       final: 'Zuerst zu beheben',
       list: '{{title}}:',

@@ -249,6 +249,10 @@ export const forms = {
     edit: 'Edit job {{id}}',
     freeForNew: '{{free}} free for new jobs',
     tagsExample: 'enclosed',
+    finish: {
+      title: 'Finish {{id}} on {{printer}}',
+      description: '{{file}}, using {{spool}}. Correct anything that differs from the plan.',
+    },
     fail: {
       title: '{{id}} failed on {{printer}}?',
       description: '{{file}}, using {{spool}}. Stop the print on the printer first.',
@@ -269,18 +273,13 @@ export const forms = {
       queueOf: '{{file}} will be removed from the queue for {{printer}}, releasing {{grams}} of filament.',
       queueOfCopies:
         '{{file}} will be removed from the queue for {{printer}}, releasing {{grams}} of filament per copy.',
-      from: 'From {{spool}}.',
-      bookedProposed: 'Deducted from {{spool}}. Estimated from the elapsed time.',
-      bookedUnknown:
-        'Deducted from {{spool}}. No estimate, because the job has no print time. Weigh the spool if in doubt.',
     },
     proposed: 'Estimated from the elapsed time.',
     notProposed: 'No estimate, because the job has no print time. Weigh the spool if in doubt.',
     start: {
-      title: 'Start {{id}} anyway',
-      description: 'Choose where to print {{file}}. Any warnings will be ignored.',
+      title: 'Start {{id}}',
+      description: 'Choose the printer and spools for {{file}}.',
       submit: 'Start anyway',
-      nothing: 'No warnings.',
       overruled: 'Warnings to ignore',
       final: 'Must be fixed first',
       list: '{{title}}:',

@@ -124,13 +124,19 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     stage: 'busy',
     screen: 'jobs',
     async act({ menu, field, see }) {
-      await menu('J-0047', 'Start anyway…');
+      await menu('J-0047', 'Start with options…');
       await field('Printer').selectOption('X1C-2');
       await field('Spool').selectOption({ index: 3 });
       await see('.overruled');
     },
   },
   'job.cancel': { name: 'dialog-cancel-job', stage: 'busy', screen: 'printers', act: press('Cancel job') },
+  'job.finish': {
+    name: 'dialog-finish',
+    stage: 'busy',
+    screen: 'printers',
+    act: menu('MK4S-1', 'Finish with details…'),
+  },
   'job.fail': { name: 'dialog-failed', stage: 'busy', screen: 'printers', act: press('Failed…') },
   'job.changeSpool': {
     name: 'dialog-change-spool',

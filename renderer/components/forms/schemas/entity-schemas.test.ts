@@ -63,7 +63,7 @@ function textFor(field: string): fc.Arbitrary<string> {
   if (field === 'of') return fc.constantFrom('listed', 'new', 'neither');
   if (field === 'withReel' || field === 'retry' || field === 'colourRequired')
     return fc.constantFrom('', 'yes');
-  if (field === 'tools') return fc.constant('0');
+  if (field === 'tools' || field === 'tool') return fc.constant('0');
   if (field === 'to') return fc.constantFrom('', 'MK4S-1/1', 'a/b/64');
   if (field === 'material') return mostly(fc.constantFrom(...MATERIALS));
   if (field === 'hex') return mostly(fc.constantFrom('', '#1a2B3c', ' #ffffff '));
@@ -72,7 +72,7 @@ function textFor(field: string): fc.Arbitrary<string> {
   if (['slots', 'copies', 'count', 'priority', 'parts', 'partsPerPlate', 'plateIndex'].includes(field))
     return mostly(fc.constantFrom('1', '4'));
   if (field === 'diameterUm') return mostly(fc.constantFrom('1.75', '2,85'));
-  return mostly(field.endsWith('Mg') || field.startsWith('used') ? number : usual);
+  return mostly(field.endsWith('Mg') || field.includes('used') ? number : usual);
 }
 
 const valuesOf = ({ fields }: Form) =>

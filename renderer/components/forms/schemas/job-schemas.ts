@@ -1,30 +1,47 @@
 /** Schemas of the job forms. */
 import { z } from 'zod';
 import { Commands } from '../../../../shared/domain/commands.ts';
+import { Tool } from '../../../../shared/domain/jobs/materials.ts';
 import { jobFields } from '../../../../shared/domain/jobs/schema.ts';
 import { Id } from '../../../../shared/domain/text.ts';
 import { formSchema } from '../entity-form.ts';
-import { type DecimalSeparator, grams, optionalId } from '../parse-input.ts';
-import { materialList, SHORTHAND } from './material-list.ts';
+import { amount, type DecimalSeparator, grams, optionalId, WHOLE } from '../parse-input.ts';
+import { materialList, SHORTHAND, toolField } from './material-list.ts';
 
 /** The fields offered for a finished job. All are text, so the decimal separator does not matter. */
 export const endedJobEdit = formSchema(jobFields, '.').pick({ file: true, note: true, customer: true });
 
+type Tools = readonly Readonly<{ tool: number }>[];
+
 export function jobSchemas(decimal: DecimalSeparator) {
   const order = formSchema(jobFields, decimal).omit(SHORTHAND);
   const used = grams(Commands['job.finish'].shape.usedMg.unwrap(), decimal);
+  /** The grams used of each material, in one `field` per tool. */
+  const usage = (tools: Tools, field = 'usedMg') => ({
+    shape: Object.fromEntries(tools.map(({ tool }) => [toolField(tool, field), used])),
+    read: (values: Record<string, number>) =>
+      tools.map(({ tool }) => ({ tool, usedMg: values[toolField(tool, field)] ?? 0 })),
+  });
+  const printUsage = (tools: Tools) => {
+    const { shape, read } = usage(tools);
+    return z.object(shape).transform((values) => ({ materials: read(values) }));
+  };
   return {
     jobEdit: order.and(materialList(decimal)),
     jobCreate: order.extend({ id: optionalId }).and(materialList(decimal)),
+    jobFinish: printUsage,
     /** `retry` is a checkbox. */
-    jobFail: z
-      .object({ usedMg: used, retry: z.enum(['', 'yes']) })
-      .transform(({ usedMg, retry }) => ({ usedMg, retry: retry === 'yes' })),
-    jobChangeSpool: z.object({ usedMg: used, spool: Id }),
+    jobFail: (tools: Tools) =>
+      printUsage(tools).and(z.object({ retry: z.enum(['', 'yes']).transform((text) => text === 'yes') })),
+    jobChangeSpool: z.object({ tool: amount(Tool, WHOLE, decimal), usedMg: used, spool: Id }),
     /** Filament used by each running print, in fields `used0`, `used1`, … */
-    jobCancel: (prints: readonly string[]) =>
-      z.object(Object.fromEntries(prints.map((_, index) => [`used${index}`, used]))).transform((values) => ({
-        used: prints.map((print, index) => ({ print, usedMg: values[`used${index}`] ?? 0 })),
-      })),
+    jobCancel: (prints: readonly Readonly<{ id: string; materials: Tools }>[]) => {
+      const usages = prints.map(({ id, materials }, index) => ({ id, ...usage(materials, `used${index}`) }));
+      return z
+        .object(Object.fromEntries(usages.flatMap(({ shape }) => Object.entries(shape))))
+        .transform((values) => ({
+          used: usages.map(({ id, read }) => ({ print: id, materials: read(values) })),
+        }));
+    },
   };
 }

@@ -1,91 +1,210 @@
-import { useMemo, useState } from 'react';
-import type { Job, Print } from '../../../../shared/domain/model.ts';
+import { useState } from 'react';
+import { useFormContext, useWatch } from 'react-hook-form';
+import { productName } from '../../../../shared/contract/refusal-messages.ts';
+import { expectedUsageMg, reservationsOf, weighedMg } from '../../../../shared/domain/prints/usage.ts';
+import type { Job, Print, PrintMaterial } from '../../../../shared/domain/model.ts';
 import type { Translator } from '../../../../shared/i18n/translator.ts';
 import { useUiStore } from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { estimateUsedMg } from '../../printers/progress-selectors.ts';
-import { runningPrints } from '../queue-selectors.ts';
+import { formatSpools, runningPrints } from '../queue-selectors.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { CheckboxField, SelectField, TextField } from '../../../components/forms/fields.tsx';
 import { SpoolOptions } from './record-options.tsx';
 import { formatNumberInput } from '../../../components/forms/format-input.ts';
+import type { Values } from '../../../components/forms/resolver.ts';
+import { toolField } from '../../../components/forms/schemas/material-list.ts';
+import { formatRunOut } from '../../../lib/format-job.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
 
 type PrintProps = Readonly<{ job: Job; print: Print }>;
 
 /** Explains how the suggested weight was estimated. */
-const formatEstimateHint = ({ t }: Translator, { estimateSeconds }: Job) =>
-  t(estimateSeconds === null ? 'forms.job.notProposed' : 'forms.job.proposed');
+const formatEstimateHint = ({ t }: Translator, { job, print }: PrintProps) =>
+  t((print.estimateSeconds ?? job.estimateSeconds) === null ? 'forms.job.notProposed' : 'forms.job.proposed');
 
-/** Hint for the last of several fields. Also names the spool that is charged. */
-const formatChargeHint = ({ t }: Translator, { estimateSeconds }: Job, spool: string) =>
-  t(estimateSeconds === null ? 'forms.job.cancel.bookedUnknown' : 'forms.job.cancel.bookedProposed', {
-    spool,
+/** Returns a function that gives the form values for a print's estimated usage when the form opened. */
+function useEstimatedUsage(job: Job) {
+  const { decimal } = useSchemas();
+  const [openedAt] = useState(Date.now);
+  return (print: Print, field = 'usedMg'): Values =>
+    Object.fromEntries(
+      print.materials.map((material) => [
+        toolField(material.tool, field),
+        formatNumberInput(estimateUsedMg(material, print, job, openedAt), decimal, 1_000),
+      ]),
+    );
+}
+
+/** Returns a function that gives a spool's id with its filament's name. */
+function useSpoolName() {
+  const spools = useReplica(({ tables }) => tables.spools);
+  const filaments = useReplica(({ tables }) => tables.filaments);
+  return (id: string) => {
+    const filament = filaments.get(spools.get(id)?.filament ?? '');
+    return filament ? `${id} — ${productName(filament)}` : id;
+  };
+}
+
+type UsageFieldsProps = Readonly<{
+  print: Print;
+  defaults: Values;
+  /** Set in a form for several prints, whose labels then name the printer. */
+  field?: string;
+  /** Follows the last field. */
+  hint?: string;
+}>;
+
+/** The grams used of each material. */
+function UsageFields({ print: { materials, printer }, defaults, field, hint = '' }: UsageFieldsProps) {
+  const translator = useTranslator();
+  const { t } = translator;
+  const spoolName = useSpoolName();
+  const labelOf = (material: PrintMaterial) => {
+    if (materials.length === 1) return field ? t('forms.fields.usedOn', { printer }) : t('forms.fields.used');
+    const spool = formatSpools([material, ...material.next]);
+    return field ? t('materials.usedFromOn', { spool, printer }) : t('forms.fields.usedFrom', { spool });
+  };
+  return materials.map((material) => {
+    const name = toolField(material.tool, field ?? 'usedMg');
+    const hints = [
+      `${spoolName(material.spool)}.`,
+      formatRunOut(translator, [material]),
+      material === materials.at(-1) ? hint : '',
+    ];
+    return (
+      <TextField
+        key={name}
+        name={name}
+        defaultValue={defaults[name] ?? ''}
+        label={labelOf(material)}
+        numeric
+        hint={hints.filter(Boolean).join(' ')}
+      />
+    );
   });
+}
 
-/** Estimated filament used by the print when the form opened. */
-const useEstimatedUsage = (job: Job, print: Print) =>
-  useState(() => estimateUsedMg(print, job, Date.now()))[0];
+/** Finishes a print whose result differs from the plan. */
+export function FinishPrint({ job, print }: PrintProps) {
+  const { t } = useTranslator();
+  const { jobFinish, decimal } = useSchemas();
+  const planned = Object.fromEntries(
+    print.materials.map((material) => [
+      toolField(material.tool, 'usedMg'),
+      formatNumberInput(expectedUsageMg(material), decimal, 1_000),
+    ]),
+  );
+  return (
+    <CommandForm
+      title={t('forms.job.finish.title', { id: job.id, printer: print.printer })}
+      description={t('forms.job.finish.description', {
+        file: job.file,
+        spool: formatSpools(reservationsOf(print)),
+      })}
+      submit={t('jobs.finish')}
+      schema={jobFinish(print.materials)}
+      defaults={planned}
+      command={(body) => ({ type: 'job.finish', id: job.id, print: print.id, ...body })}
+    >
+      <UsageFields print={print} defaults={planned} />
+    </CommandForm>
+  );
+}
 
 /** Marks a print as failed, records the filament used and optionally requeues the copy. */
 export function FailJob({ job, print }: PrintProps) {
   const translator = useTranslator();
   const { t } = translator;
-  const { jobFail, decimal } = useSchemas();
-  const estimate = useEstimatedUsage(job, print);
+  const { jobFail } = useSchemas();
+  const estimates = useEstimatedUsage(job)(print);
   return (
     <CommandForm
       title={t('forms.job.fail.title', { id: job.id, printer: print.printer })}
-      description={t('forms.job.fail.description', { file: job.file, spool: print.spool })}
+      description={t('forms.job.fail.description', { file: job.file, spool: formatSpools(print.materials) })}
       submit={t('forms.job.fail.submit')}
       danger
-      schema={jobFail}
-      defaults={{ usedMg: formatNumberInput(estimate, decimal, 1_000), retry: 'yes' }}
+      schema={jobFail(print.materials)}
+      defaults={{ ...estimates, retry: 'yes' }}
       command={(body) => ({ type: 'job.fail', id: job.id, print: print.id, ...body })}
     >
-      <TextField
-        name="usedMg"
-        label={t('forms.fields.used')}
-        numeric
-        hint={formatEstimateHint(translator, job)}
-      />
+      <UsageFields print={print} defaults={estimates} hint={formatEstimateHint(translator, { job, print })} />
       <CheckboxField name="retry" label={t('forms.fields.retry')} />
     </CommandForm>
   );
 }
 
-/** Continues a print from another spool. */
+/** Continues one material of a print from another spool. A planned run-out is filled in. */
 export function ChangeSpool({ job, print }: PrintProps) {
-  const translator = useTranslator();
-  const { t } = translator;
+  const { t } = useTranslator();
   const { jobChangeSpool, decimal } = useSchemas();
-  const estimate = useEstimatedUsage(job, print);
-  const { spool, printer } = print;
-  const instead = useMemo(() => ({ spool, printer }), [spool, printer]);
+  const { materials, printer } = print;
+  const estimates = useEstimatedUsage(job)(print);
+  const valuesFor = (tool: number): Values => {
+    const material = materials.find((one) => one.tool === tool);
+    const next = material?.next[0];
+    const usedMg = next
+      ? formatNumberInput(weighedMg(material) + material.plannedMg, decimal, 1_000)
+      : estimates[toolField(tool, 'usedMg')];
+    return { tool: String(tool), spool: next?.spool ?? '', usedMg: usedMg ?? '' };
+  };
+  const likeliest = materials.find(({ next }) => next.length > 0) ?? materials[0];
   return (
     <CommandForm
       title={t('forms.job.changeSpool.title', { id: job.id })}
       description={t('forms.job.changeSpool.description', {
         file: job.file,
-        printer: print.printer,
-        spool: print.spool,
+        printer,
+        spool: formatSpools(materials),
       })}
       submit={t('forms.job.changeSpool.submit')}
       schema={jobChangeSpool}
-      defaults={{ usedMg: formatNumberInput(estimate, decimal, 1_000), spool: '' }}
+      defaults={valuesFor(likeliest?.tool ?? 0)}
       command={(body) => ({ type: 'job.changeSpool', id: job.id, print: print.id, ...body })}
     >
+      <ChangeSpoolFields job={job} print={print} valuesFor={valuesFor} />
+    </CommandForm>
+  );
+}
+
+function ChangeSpoolFields({
+  job,
+  print,
+  valuesFor,
+}: PrintProps & Readonly<{ valuesFor: (tool: number) => Values }>) {
+  const translator = useTranslator();
+  const { t } = translator;
+  const { setValue } = useFormContext<Values>();
+  const spoolName = useSpoolName();
+  const chosen = Number(useWatch<Values>({ name: 'tool' }));
+  const old = print.materials.find(({ tool }) => tool === chosen);
+  if (old === undefined) return null;
+  const pick = (tool: string) => {
+    for (const [name, value] of Object.entries(valuesFor(Number(tool))))
+      setValue(name, value, { shouldDirty: true });
+  };
+  return (
+    <>
+      {print.materials.length > 1 && (
+        <SelectField name="tool" label={t('materials.oldSpool')} onPick={pick}>
+          {print.materials.map(({ tool, spool }) => (
+            <option key={tool} value={tool}>
+              {spoolName(spool)}
+            </option>
+          ))}
+        </SelectField>
+      )}
       <SelectField name="spool" label={t('forms.fields.newSpool')}>
-        <SpoolOptions none={t('forms.choose.spool')} replacing={instead} />
+        <SpoolOptions none={t('forms.choose.spool')} printer={print.printer} except={old.spool} />
       </SelectField>
       <TextField
         name="usedMg"
-        label={t('forms.fields.usedFrom', { spool: print.spool })}
+        label={t('forms.fields.usedFrom', { spool: old.spool })}
         numeric
-        hint={formatEstimateHint(translator, job)}
+        hint={formatRunOut(translator, [old]) || formatEstimateHint(translator, { job, print })}
       />
-    </CommandForm>
+    </>
   );
 }
 
@@ -110,34 +229,31 @@ function usePrintsToCancel(job: Job): readonly Print[] {
 export function CancelJob({ job }: Readonly<{ job: Job }>) {
   const translator = useTranslator();
   const { t } = translator;
-  const { jobCancel, decimal } = useSchemas();
+  const { jobCancel } = useSchemas();
   const prints = usePrintsToCancel(job);
-  const [openedAt] = useState(Date.now);
-  const estimate = (print: Print) => formatNumberInput(estimateUsedMg(print, job, openedAt), decimal, 1_000);
+  const estimate = useEstimatedUsage(job);
+  const estimates = Object.fromEntries(
+    prints.flatMap((print, index) => Object.entries(estimate(print, `used${index}`))),
+  );
   return (
     <CommandForm
       title={t('forms.job.cancel.title', { id: job.id })}
       description={formatCancelDescription(translator, job, prints)}
       submit={t('forms.job.cancel.submit')}
       danger
-      schema={jobCancel(prints.map(({ id }) => id))}
-      defaults={Object.fromEntries(prints.map((print, index) => [`used${index}`, estimate(print)]))}
+      schema={jobCancel(prints)}
+      defaults={estimates}
       command={(body) => ({ type: 'job.cancel', id: job.id, ...body })}
     >
       {prints.length === 0
         ? undefined
         : prints.map((print, index) => (
-            <TextField
+            <UsageFields
               key={print.id}
-              defaultValue={estimate(print)}
-              name={`used${index}`}
-              label={t('forms.fields.usedOn', { printer: print.printer })}
-              numeric
-              hint={
-                index === prints.length - 1
-                  ? formatChargeHint(translator, job, print.spool)
-                  : t('forms.job.cancel.from', { spool: print.spool })
-              }
+              print={print}
+              defaults={estimates}
+              field={`used${index}`}
+              hint={index === prints.length - 1 ? formatEstimateHint(translator, { job, print }) : ''}
             />
           ))}
     </CommandForm>

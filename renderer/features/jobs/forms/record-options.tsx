@@ -49,8 +49,10 @@ type SpoolOptionsProps = Readonly<{
   /** The field's name, if it is not `spool`. */
   name?: string;
   none: string;
-  /** For a spool change: excludes the current spool and spools printing on other printers. */
-  replacing?: Readonly<{ spool: string; printer: string }>;
+  /** Lists this printer's slots first, and excludes spools that are printing on other printers. */
+  printer?: string;
+  /** A spool to leave out. */
+  except?: string;
 }>;
 
 /** Spools rendered per batch. */
@@ -60,7 +62,7 @@ const BATCH_SIZE = 250;
  * Options for the `spool` field: active spools grouped by filament, with free weight and location. Renders in
  * batches, the selected spool first, so the form opens quickly with thousands of spools.
  */
-export function SpoolOptions({ name = 'spool', none, replacing }: SpoolOptionsProps) {
+export function SpoolOptions({ name = 'spool', none, printer = '', except }: SpoolOptionsProps) {
   const filaments = useReplica(({ tables }) => tables.filaments);
   const spools = useReplica(({ tables }) => tables.spools);
   const chosen = useWatch<Partial<Record<string, string>>>({ name }) ?? '';
@@ -81,15 +83,34 @@ export function SpoolOptions({ name = 'spool', none, replacing }: SpoolOptionsPr
       <option ref={first} value="">
         {none}
       </option>
+      <LoadedSpools printer={printer} except={except} />
       {groupsOf(filamentsInOrder(filaments), spools, renderedCount, chosen).map((group) => (
-        <SpoolGroup
-          key={group.filament.id}
-          {...group}
-          except={replacing?.spool}
-          printer={replacing?.printer}
-        />
+        <SpoolGroup key={group.filament.id} {...group} except={except} printer={printer} />
       ))}
     </>
+  );
+}
+
+function LoadedSpools({ printer, except }: Pick<SpoolGroupProps, 'printer' | 'except'>) {
+  const { t, number, roundedWeight: roughly } = useTranslator();
+  const { printers, spools, filaments } = useReplica(({ tables }) => tables);
+  const options = (printers.get(printer)?.loaded ?? []).flatMap((id, index) => {
+    const spool = spools.get(id ?? '');
+    const filament = filaments.get(spool?.filament ?? '');
+    if (!spool || !filament || id === except) return [];
+    const params = {
+      spool: spool.id,
+      name: productName(filament),
+      free: roughly(Math.max(0, freeMg(spool))),
+    };
+    return (
+      <option key={spool.id} value={spool.id}>
+        {t('materials.slot', { slot: number(index + 1) })}: {t('forms.choose.spoolFree', params)}
+      </option>
+    );
+  });
+  return (
+    options.length > 0 && <optgroup label={t('forms.choose.inPrinter', { printer })}>{options}</optgroup>
   );
 }
 
@@ -120,8 +141,8 @@ type SpoolGroupProps = Readonly<{
   /** If false, only the selected spool is rendered. */
   isRendered: boolean;
   except: string | undefined;
-  /** Excludes spools that are printing on any other printer. */
-  printer: string | undefined;
+  /** Unless empty, excludes spools that are loaded in this printer or printing on another. */
+  printer: string;
 }>;
 
 /** Memoised so later batches do not re-render it. */
@@ -129,12 +150,13 @@ const SpoolGroup = memo(function SpoolGroup(props: SpoolGroupProps) {
   const { filament, all, chosen, isRendered, except, printer } = props;
   const { t, roundedWeight: roughly } = useTranslator();
   const name = productName(filament);
-  const isElsewhere = (spool: Spool) =>
-    printer !== undefined && spool.printingMg > 0 && spool.printer !== null && spool.printer !== printer;
-  const shown = all.filter(
-    (spool) =>
-      spool.id === chosen || (isRendered && !spool.retired && spool.id !== except && !isElsewhere(spool)),
-  );
+  const isElsewhere = (spool: Spool) => printer !== '' && spool.printingMg > 0 && spool.printer !== null;
+  const shown = all
+    .filter((spool) => spool.printer !== printer)
+    .filter(
+      (spool) =>
+        spool.id === chosen || (isRendered && !spool.retired && spool.id !== except && !isElsewhere(spool)),
+    );
   if (shown.length === 0) return null;
   return (
     <optgroup label={name}>

@@ -1,5 +1,4 @@
 import { Pause, Pin } from 'lucide-react';
-import { useShallow } from 'zustand/react/shallow';
 import { JobSummary, JobLabel } from '../../jobs/job-summary.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useQueue } from '../../jobs/queue-store.ts';
@@ -11,7 +10,7 @@ const MAX_VISIBLE_JOBS = 10;
 /** Jobs waiting for a printer, in queue order. */
 export function PrinterQueue({ printer }: Readonly<{ printer: string }>) {
   const { t } = useTranslator();
-  const jobs = useQueue(useShallow((tables) => jobsFor(tables, printer)));
+  const jobs = useQueue((tables) => jobsFor(tables, printer));
   return (
     <section className="card page-part page-jobs" aria-labelledby="printer-queue">
       <h2 id="printer-queue">{t('printers.page.queue')}</h2>
