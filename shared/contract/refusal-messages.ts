@@ -47,6 +47,19 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   held: ({ t }, { job }) => t('refusals.held', { job }),
   over: ({ t }, { job }) => t('refusals.over', { job }),
   running: ({ t }, { job }) => t('refusals.running', { job }),
+  noFile: ({ t }) => t('refusals.noFile'),
+  noSuchPlate: ({ t }, { file, plates }) => t('refusals.noSuchPlate', { file, plates: plates.join(', ') }),
+  fileIncomplete: ({ t }, { file, missing: [first = 'material', second] }) =>
+    t(`refusals.fileIncomplete.${second === undefined ? first : 'both'}`, { file }),
+  fileDeleted: ({ t }, { job }) => t('refusals.fileDeleted', { job }),
+  duplicateModel: ({ t }) => t('refusals.duplicateModel'),
+  partsConflict: ({ t, number }, { copies }) => t('refusals.partsConflict', { copies: number(copies) }),
+  tooManyPlates: ({ t, number }, { copies }) => t('refusals.tooManyPlates', { copies: number(copies) }),
+  tooManyRejects: ({ t }, { job, goodParts }) =>
+    goodParts === 0
+      ? t('refusals.noGoodParts', { job })
+      : t('refusals.tooManyRejects', { job, count: goodParts }),
+  archived: ({ t }, { job }) => t('refusals.archived', { job }),
   tooFewCopies: ({ t, number }, { job, copies }) =>
     t('refusals.tooFewCopies', { job, copies: number(copies) }),
   tooManySpoolChanges: ({ t, number }, { job, changes }) =>
@@ -90,6 +103,7 @@ const MISMATCH_FORMATTERS: {
       wants: millimetres(wantsUm),
       has: `${hasUm.map((um) => number(um / 1_000)).join(', ')} mm`,
     }),
+  model: ({ t, andList }, { wants, has }) => t('mismatches.model', { wants: andList(wants), has }),
   plateType: ({ t }, { wants, has }) => t('mismatches.plateType', { wants, has }),
   volume: ({ t }, { axis, wantsMm, hasMm }) =>
     t(`mismatches.volume.${axis}`, { wants: String(wantsMm), has: String(hasMm) }),

@@ -12,6 +12,7 @@ import {
 } from './printers/handlers.ts';
 import { changeSpool } from './prints/change-spool.ts';
 import { cancelJob, failJob, finishJob } from './prints/handlers.ts';
+import { rejectParts } from './prints/rejects.ts';
 import { startJob } from './prints/start.ts';
 import { moveJob } from './jobs/queue.ts';
 import {
@@ -55,6 +56,7 @@ export const COMMANDS = {
   'job.changeSpool': changeSpool,
   'job.finish': finishJob,
   'job.fail': failJob,
+  'job.reject': rejectParts,
   'job.cancel': cancelJob,
   'file.edit': editFile,
   'file.delete': deleteFile,

@@ -71,6 +71,10 @@ export function omitFields<F extends FieldMap, K extends keyof F>(fields: F, ...
   return Object.fromEntries(kept) as Omit<F, K>;
 }
 
+/** Drops the properties that are undefined, so that spreading the result overwrites only what was given. */
+export const omitUndefined = <T extends object>(values: T) =>
+  Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined)) as Partial<T>;
+
 export const fieldNames = <F extends FieldMap>(fields: F) => Object.keys(fields) as (keyof F & string)[];
 
 /** The field's default, or undefined if it has none. */

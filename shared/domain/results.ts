@@ -35,6 +35,15 @@ export type Refusal =
   | RefusalOf<'over', { job: Id }>
   /** The field is locked while the job is printing. */
   | RefusalOf<'running', { job: Id; field: string }>
+  | RefusalOf<'noFile', Readonly<Record<string, never>>>
+  | RefusalOf<'noSuchPlate', { file: string; plates: readonly number[] }>
+  | RefusalOf<'fileIncomplete', { file: string; missing: readonly ('material' | 'weightMg')[] }>
+  | RefusalOf<'fileDeleted', { job: Id }>
+  | RefusalOf<'duplicateModel', Readonly<Record<string, never>>>
+  | RefusalOf<'partsConflict', { copies: number }>
+  | RefusalOf<'tooManyPlates', { copies: number }>
+  | RefusalOf<'tooManyRejects', { job: Id; goodParts: number }>
+  | RefusalOf<'archived', { job: Id }>
   | RefusalOf<'tooFewCopies', { job: Id; copies: number }>
   /** The print already has this many spool changes. */
   | RefusalOf<'tooManySpoolChanges', { job: Id; changes: number }>

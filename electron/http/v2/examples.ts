@@ -77,6 +77,7 @@ const STEPS: readonly (Step | CommandStep | StockStep)[] = [
   step('printer.clear', PRINTER, {}, 'Clear the build plate.'),
   { summary: 'Start the second copy.', command: { type: 'job.start', id: JOB, printer: PRINTER } },
   step('job.fail', JOB, { usedMg: 15_000 }, 'Record a failure after 15 g and queue the copy again.'),
+  step('job.reject', JOB, { reason: 'Cracked' }, 'Reject the first copy, which is queued again.'),
   step('job.cancel', REPEAT_JOB, {}, 'Cancel the other job.'),
   step('printer.maintain', PRINTER, { on: true }, 'Turn maintenance mode on.'),
   step('activity.undo', '2', {}, 'Undo the change of the reorder threshold.'),

@@ -191,6 +191,7 @@ const SUMMARIES: Readonly<Record<CommandType, string>> = {
   'job.changeSpool': 'Switch to another spool during a print.',
   'job.finish': 'Mark a copy as done and deduct the filament used.',
   'job.fail': 'Mark a copy as failed. With `retry`, it is queued again.',
+  'job.reject': 'Reject finished parts and queue their replacements. This reopens a job that is done.',
   'job.cancel': 'Cancel a job and its running prints.',
   'file.edit': 'Rename a library file or change its tags.',
   'file.delete': 'Permanently delete a library file that no open job needs.',

@@ -78,6 +78,25 @@ const CASES: {
   held: [[job, { code: 'held', params: { job: 'J-1' } }, null]],
   over: [[job, { code: 'over', params: { job: 'J-1' } }, null]],
   running: [[job, { code: 'running', params: { job: 'J-1', field: 'weightMg' } }, 'weightMg']],
+  noFile: [[new Set(['file']), { code: 'noFile', params: {} }, 'file']],
+  noSuchPlate: [
+    [
+      new Set(['plateIndex']),
+      { code: 'noSuchPlate', params: { file: 'lid.3mf', plates: [1, 3] } },
+      'plateIndex',
+    ],
+  ],
+  fileIncomplete: [
+    [job, { code: 'fileIncomplete', params: { file: 'lid.gcode', missing: ['material', 'weightMg'] } }, null],
+  ],
+  fileDeleted: [[job, { code: 'fileDeleted', params: { job: 'J-1' } }, null]],
+  duplicateModel: [[job, { code: 'duplicateModel', params: {} }, null]],
+  partsConflict: [[job, { code: 'partsConflict', params: { copies: 5 } }, null]],
+  tooManyPlates: [[new Set(['parts']), { code: 'tooManyPlates', params: { copies: 20_000 } }, 'parts']],
+  tooManyRejects: [
+    [new Set(['badParts']), { code: 'tooManyRejects', params: { job: 'J-1', goodParts: 9 } }, 'badParts'],
+  ],
+  archived: [[job, { code: 'archived', params: { job: 'J-1' } }, null]],
   tooFewCopies: [[job, { code: 'tooFewCopies', params: { job: 'J-1', copies: 3 } }, null]],
   tooManySpoolChanges: [[job, { code: 'tooManySpoolChanges', params: { job: 'J-1', changes: 32 } }, null]],
   noMaterial: [[job, { code: 'noMaterial', params: {} }, null]],

@@ -24,6 +24,14 @@ function candidateOf(refusal: Refusal): string | null {
       return 'material';
     case 'oneId':
       return 'id';
+    case 'noFile':
+      return 'file';
+    case 'noSuchPlate':
+      return 'plateIndex';
+    case 'tooManyPlates':
+      return 'parts';
+    case 'tooManyRejects':
+      return 'badParts';
     case 'tooFewCopies':
       return 'copies';
     case 'running':

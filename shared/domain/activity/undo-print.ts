@@ -15,6 +15,8 @@ import { edit, refuse } from '../handler.ts';
 import { moveSpool } from '../spools/handlers.ts';
 import type { Id } from '../text.ts';
 import { summarise } from '../prints/usage.ts';
+import { checkFilesExist } from '../jobs/files.ts';
+import { countParts, finishedOutcome } from '../jobs/parts.ts';
 
 type RecordReader = (table: LoggedTable, id: Id) => object | undefined;
 
@@ -24,6 +26,7 @@ const PRINT_ACTIONS: ReadonlySet<string> = new Set([
   'job.changeSpool',
   'job.finish',
   'job.fail',
+  'job.reject',
   'job.cancel',
 ]);
 
@@ -57,7 +60,7 @@ function jobOf(draft: Draft, changes: readonly ActivityChange[]): Id | null {
 
 /** Job progress fields, which other copies may have changed since. */
 const COUNTS = ['copies', 'done', 'failed'] as const;
-const PROGRESS_FIELDS: ReadonlySet<string> = new Set([...COUNTS, 'status', 'completedAt']);
+const PROGRESS_FIELDS: ReadonlySet<string> = new Set([...COUNTS, 'rejectedParts', 'status', 'completedAt']);
 /** Spool location fields. The spool may have been moved since. */
 const LOCATION = ['printer', 'slot', 'location'] as const;
 const LOCATION_FIELDS: ReadonlySet<string> = new Set(LOCATION);
@@ -122,7 +125,24 @@ function restoreJob(
   detachJob(draft, before);
   for (const entry of changes) restoreRecord(draft, entry);
   restoreSpoolLocations(draft, changes, meta);
-  return reattachJob(draft, restored, before);
+  const prints = [...draft.printsOf(job.id)];
+  const counted = countParts(restored, prints, meta.at);
+  if (losesRejects(job, change, prints))
+    return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });
+  const missing = checkFilesExist(draft, counted);
+  return missing === null ? reattachJob(draft, counted, before) : refuse(missing);
+}
+
+/**
+ * Whether parts that were rejected later depend on the change: it finished their print, or made the job count parts.
+ * @param prints the job's prints with the change reverted
+ */
+function losesRejects(job: Job, change: ActivityChange | undefined, prints: readonly Print[]): boolean {
+  const { rejectedParts = job.rejectedParts } = change?.after ?? {};
+  return (
+    (change?.before?.parts === null && rejectedParts !== job.rejectedParts) ||
+    prints.some((print) => print.rejects.length > 0 && print.outcome !== finishedOutcome(print))
+  );
 }
 
 /** Returns the job with the change reverted, or null if a later cancellation or completion prevents that. */

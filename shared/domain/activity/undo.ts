@@ -10,7 +10,7 @@ import type { Draft } from '../state/draft.ts';
 import { ENTITIES } from '../entities.ts';
 import { editFilament, restoreFilament, retireFilament } from '../filaments/handlers.ts';
 import { editFile } from '../files/handlers.ts';
-import { editJob } from '../jobs/handlers.ts';
+import { revertJobEdit } from '../jobs/handlers.ts';
 import type { Activity, Job, Print, Printer } from '../model.ts';
 import { setMaterials } from '../spools/weighing.ts';
 import { editPrinter, restorePrinter, retirePrinter } from '../printers/handlers.ts';
@@ -195,7 +195,7 @@ function revertFields(
       const { held, rank, orderDueAt, priority } = before as Partial<Job>;
       // Editing the due date resets the sort date, which a move may have set independently.
       const sortDate = draft.get('jobs', id)?.orderDueAt;
-      const answer = runHandler(editJob);
+      const answer = revertJobEdit(draft, id, before, meta);
       const current = draft.get('jobs', id);
       if (!answer.ok || current === undefined) return answer;
       const affectsQueue = held !== undefined || rank !== undefined || orderDueAt !== undefined;

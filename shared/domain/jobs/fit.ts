@@ -5,6 +5,8 @@
 import { colourMatches, materialFamily } from '../filaments/matching.ts';
 import type { Filament, Job, JobMaterial, Printer, Spool } from '../model.ts';
 import { sameText } from '../text.ts';
+import { matchModel } from '../printers/models.ts';
+import { hasNozzle, variantFor } from './variants.ts';
 
 /** Filament that a job needs and the shop does not have for it. A null `colour` means any. */
 export type Shortfall = Readonly<{ material: string; colour: string | null; shortMg: number }>;
@@ -16,6 +18,7 @@ export type Mismatch =
   | Readonly<{ code: 'plate' }>
   | Readonly<{ code: 'maintenance' }>
   | Readonly<{ code: 'retired' }>
+  | Readonly<{ code: 'model'; wants: readonly string[]; has: string }>
   | Readonly<{ code: 'nozzle'; wantsUm: number; hasUm: readonly number[] }>
   | Readonly<{ code: 'plateType'; wants: string; has: string }>
   | Readonly<{ code: 'volume'; axis: 'width' | 'depth' | 'height'; wantsMm: number; hasMm: number }>
@@ -41,7 +44,7 @@ export type MismatchCode = Mismatch['code'];
  * retired record, and a job's assigned printer or spool must be changed by editing the job.
  */
 export const OVERRIDABLE: Readonly<Record<MismatchCode, boolean>> = {
-  ...{ plate: true, maintenance: true, nozzle: true, plateType: true, volume: true, tag: true },
+  ...{ plate: true, maintenance: true, model: true, nozzle: true, plateType: true, volume: true, tag: true },
   ...{ notAllowed: true, material: true, colour: true, spoolElsewhere: true },
   ...{ otherPrinter: false, busy: false, retired: false, noPrinter: false },
   ...{ noSpool: false, otherSpool: false, grams: false, shortfall: false },
@@ -62,8 +65,13 @@ export function printerMismatches(job: Job, printer: Printer): Mismatch[] {
   if (printer.retired) reasons.push({ code: 'retired' });
   if (printer.print !== null) reasons.push({ code: 'busy' });
   if (printer.state !== 'ready') reasons.push({ code: printer.state });
-  const { nozzleUm, plate } = job;
-  if (nozzleUm !== null && printer.nozzlesUm.length > 0 && !printer.nozzlesUm.includes(nozzleUm))
+  const { plate } = job;
+  const { printerModel, nozzleUm } = variantFor(job, printer);
+  if (matchModel(printerModel, printer) === 'other') {
+    const wants = new Set([job, ...job.alternateFiles].flatMap((file) => file.printerModel ?? []));
+    reasons.push({ code: 'model', wants: [...wants], has: printer.model });
+  }
+  if (nozzleUm !== null && !hasNozzle(printer, nozzleUm))
     reasons.push({ code: 'nozzle', wantsUm: nozzleUm, hasUm: printer.nozzlesUm });
   if (plate !== null && printer.plate !== '' && !sameText(plate, printer.plate))
     reasons.push({ code: 'plateType', wants: plate, has: printer.plate });

@@ -6,7 +6,15 @@
 import { z } from 'zod';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { createSchema, editSchema, fieldNames, type InputsOf, inputsOf, newRecord } from '../fields.ts';
+import {
+  createSchema,
+  editSchema,
+  fieldNames,
+  inputsOf,
+  type NewRecord,
+  newRecord,
+  omitUndefined,
+} from '../fields.ts';
 import { jobFields } from './schema.ts';
 import type { Job, JobStatus, Spool } from '../model.ts';
 import {
@@ -17,28 +25,49 @@ import {
   waitingReservations,
 } from './reservations.ts';
 import { type MaterialFields, MaterialsInput, resolveMaterials, withMaterials } from './materials.ts';
-import { Copies, PositiveMg } from '../quantities.ts';
+import { Copies, Parts } from '../quantities.ts';
 import { accept, ById, command, duplicateId, edit, notFound, refuse, retired } from '../handler.ts';
 import { isSameValue } from '../activity/activity.ts';
 import { Id } from '../text.ts';
+import { AlternateFilesInput, checkFilesExist, resolveFiles, withoutDeletedFiles } from './files.ts';
+import { resolveCopies } from './parts.ts';
 
 /** Base of the ranks given to new jobs, which follow the order of the log. */
 const FIRST_RANK = 2 ** 42;
 /** Gives each job in a batch its own rank. Must exceed `MAX_BATCH`. */
 const RANKS_PER_ENTRY = 1_024;
 
-type JobInputs = InputsOf<typeof jobFields> & MaterialFields;
+type JobInputs = Omit<NewRecord<typeof jobFields>, 'id' | 'createdAt' | 'rank'>;
 
-const NewJob = createSchema(jobFields).extend({
-  weightMg: PositiveMg.optional(),
+const JobEdit = editSchema(jobFields).extend({
   materials: MaterialsInput.optional(),
+  alternateFiles: AlternateFilesInput.optional(),
 });
 
-export const createJob = command(NewJob, (draft, { id, ...inputs }, meta) => {
+/** Fields that can follow from a file or from other fields have no default, to tell whether they were given. */
+const NewJob = createSchema(jobFields).extend(
+  JobEdit.pick({
+    file: true,
+    weightMg: true,
+    materials: true,
+    alternateFiles: true,
+    copies: true,
+    partsPerPlate: true,
+    printerModel: true,
+    nozzleUm: true,
+    estimateSeconds: true,
+  }).shape,
+);
+
+export const createJob = command(NewJob, (draft, { id, ...body }, meta) => {
   if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
+  const inputs = resolveFiles(draft, body);
+  if ('code' in inputs) return refuse(inputs);
+  const { file } = inputs;
+  if (file === undefined) return refuse({ code: 'noFile', params: {} });
   const materials = resolveMaterials(inputs);
   if ('code' in materials) return refuse(materials);
-  return addJob(draft, id, { ...inputs, ...materials }, meta);
+  return addJob(draft, id, { ...inputs, ...materials, file }, meta);
 });
 
 function addJob(
@@ -47,16 +76,17 @@ function addJob(
   inputs: JobInputs,
   { at, index, position = 0 }: Meta,
 ): CommandResult {
-  const invalid = checkAssignment(draft, inputs);
-  if (invalid !== null) return invalid;
+  const copies = resolveCopies(inputs);
+  if (typeof copies !== 'number') return refuse(copies);
   const job = newRecord(jobFields, {
     ...inputs,
+    copies,
     id: '',
     createdAt: at,
     orderDueAt: inputs.dueAt,
     rank: FIRST_RANK + index + position / RANKS_PER_ENTRY,
   });
-  const refusal = tryReserve(draft, job);
+  const refusal = checkAssignment(draft, job) ?? tryReserve(draft, job);
   if (refusal !== null) return refusal;
   const id = requestedId ?? draft.newId('jobs');
   draft.put('jobs', { ...job, id });
@@ -83,15 +113,18 @@ export function adjustOpenJobs(draft: Draft, printer: Id | null, by: 1 | -1): vo
 
 /**
  * If the original spool is retired or has too little left, the new job requires its material and colour
- * instead.
+ * instead. Files that have been deleted are left out.
  */
 export const repeatJob = command(
-  z.object({ id: Id.optional(), job: Id, copies: Copies.optional() }),
-  (draft, { id, job: old, copies }, meta) => {
+  z.object({ id: Id.optional(), job: Id, copies: Copies.optional(), parts: Parts.optional() }),
+  (draft, { id, job: old, ...amount }, meta) => {
     if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
     const job = draft.get('jobs', old) ?? draft.getArchived('jobs', old);
     if (job === undefined) return notFound('jobs', old);
-    const inputs = { ...job, copies: copies ?? job.copies, dueAt: null };
+    const parts = amount.parts ?? (amount.copies === undefined ? job.parts : null);
+    const copies = resolveCopies({ ...amount, parts }, job);
+    if (typeof copies !== 'number') return refuse(copies);
+    const inputs = { ...job, copies, parts, dueAt: null };
     const materials = unassignSpools(
       draft,
       job,
@@ -104,6 +137,7 @@ export const repeatJob = command(
       {
         ...inputsOf(jobFields, inputs),
         ...materials,
+        ...withoutDeletedFiles(draft, job),
         printer: printer && !printer.retired ? printer.id : null,
       },
       meta,
@@ -140,14 +174,31 @@ export function unassignSpools(
 const changedFields = (fields: Partial<Job>, job: Job) =>
   fieldNames(jobFields).filter((name) => fields[name] !== undefined && !isSameValue(fields[name], job[name]));
 
-const JobEdit = editSchema(jobFields).extend({ materials: MaterialsInput.optional() });
-
 export const editJob = command(JobEdit, (draft, { id, ...body }, meta) => {
   const job = draft.get('jobs', id) ?? draft.getArchived('jobs', id);
   if (job === undefined) return notFound('jobs', id);
-  const materials = resolveMaterials(body, job);
+  const fields = resolveFiles(draft, body, job);
+  if ('code' in fields) return refuse(fields);
+  const materials = resolveMaterials(fields, job);
   if ('code' in materials) return refuse(materials);
-  const fields = { ...body, ...materials };
+  return updateJob(draft, job, { ...fields, ...materials }, meta);
+});
+
+/** Puts back the values that an edit replaced. Unlike `editJob`, it takes nothing from the job's file. */
+export function revertJobEdit(draft: Draft, id: Id, before: Partial<Job>, meta: Meta): CommandResult {
+  const job = draft.get('jobs', id) ?? draft.getArchived('jobs', id);
+  if (job === undefined) return notFound('jobs', id);
+  const fields: Partial<Job> = Object.fromEntries(
+    Object.entries(before).filter(([name]) => name in JobEdit.shape),
+  );
+  const restored = { ...job, ...fields };
+  const missing = checkFilesExist(draft, restored);
+  if (missing !== null) return refuse(missing);
+  return updateJob(draft, job, restored.parts === null ? fields : { ...fields, copies: undefined }, meta);
+}
+
+function updateJob(draft: Draft, job: Job, fields: Partial<Job>, meta: Meta): CommandResult {
+  const { id } = job;
   if (draft.get('jobs', id) === undefined) return editArchivedJob(draft, job, fields);
   const changed = changedFields(fields, job);
   const requirement = changed.find((name) => jobFields[name].lockedWhen === 'printing');
@@ -157,17 +208,16 @@ export const editJob = command(JobEdit, (draft, { id, ...body }, meta) => {
   if (job.completedAt !== null) return refuse({ code: 'over', params: { job: id } });
   if (requirement !== undefined && job.running > 0)
     return refuse({ code: 'running', params: { job: id, field: requirement } });
-  return replaceJob(draft, job, { ...job, ...omitUndefined(withQueueDate(job, fields)) }, meta);
-});
+  const copies = resolveCopies(fields, job, [...draft.printsOf(id)]);
+  if (typeof copies !== 'number') return refuse(copies);
+  return replaceJob(draft, job, { ...job, ...omitUndefined(withQueueDate(job, fields)), copies }, meta);
+}
 
 /** A new due date also resets the date that the queue sorts by. */
 function withQueueDate(job: Job, fields: Partial<Job>): Partial<Job> {
   const { dueAt } = fields;
   return dueAt === undefined || dueAt === job.dueAt ? fields : { ...fields, orderDueAt: dueAt };
 }
-
-const omitUndefined = (fields: Partial<Job>): Partial<Job> =>
-  Object.fromEntries(Object.entries(fields).filter(([, value]: [string, unknown]) => value !== undefined));
 
 /** Replaces a job with its edited version and updates its reservation. */
 function replaceJob(draft: Draft, job: Job, edited: Job, { at }: Meta): CommandResult {

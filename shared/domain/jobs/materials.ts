@@ -10,6 +10,7 @@ import type { Refusal } from '../results.ts';
 import type { Job, JobMaterial } from './schema.ts';
 import type { Printer } from '../printers/schema.ts';
 import { Id, requiredLine } from '../text.ts';
+import { variantFor } from './variants.ts';
 
 /** The slicer's extruder or filament number, counted from 0. It identifies a material within a job or print. */
 export const Tool = Count.max(MAX_TOOLS - 1, `must be at most ${MAX_TOOLS - 1}`);
@@ -97,6 +98,6 @@ export const fitsShorthand = (materials: readonly JobMaterial[]) =>
   materials.every(({ tool, colour, colourRequired }) => tool === 0 && (colourRequired || colour === null));
 
 /** The materials that one copy needs on a given printer. */
-export function materialsFor(job: Job, _printer: Printer): readonly JobMaterial[] {
-  return job.materials;
+export function materialsFor(job: Job, printer: Printer): readonly JobMaterial[] {
+  return variantFor(job, printer).materials;
 }

@@ -133,6 +133,7 @@ export const jobFields = {
   /** Commands set this through `resolveFiles`. */
   alternateFiles: managed(z.array(AlternateFile).default([]), {
     description: 'Files for other printer models or nozzles.',
+    lockedWhen: 'finished',
   }),
 
   held: managed(z.boolean().default(false), { csv: ['On hold', 'held', 'hold'] }),
@@ -145,7 +146,7 @@ export const jobFields = {
   failed: managed(Count.default(0), { csv: ['Failed prints'], exportOnly: true }),
   /** Parts that were printed and not rejected. */
   goodParts: managed(Count.default(0), { derived: true, csv: ['Good parts'] }),
-  rejectedParts: managed(Count.default(0), { derived: true, csv: ['Rejected parts'], exportOnly: true }),
+  rejectedParts: managed(Count.default(0), { csv: ['Rejected parts'], exportOnly: true }),
   /** The most recently started print. */
   print: managed(z.string().nullable().default(null), { derived: true }),
   /** Jobs of equal priority are sorted by `orderDueAt`, then `rank`. It equals `dueAt` until the job is moved. */

@@ -92,8 +92,9 @@ class Matcher {
 
   /** Returns the compatible printers, even if busy, and the mismatches of the closest incompatible one. */
   #compatibilityFor(job: Job): Compatibility {
-    const { printer, nozzleUm, plate, widthMm, depthMm, heightMm, tags } = job;
-    const requirements = [printer, nozzleUm, plate, widthMm, depthMm, heightMm, tags];
+    const { printer, plate, widthMm, depthMm, heightMm, tags } = job;
+    const files = [job, ...job.alternateFiles].map(({ printerModel, nozzleUm }) => [printerModel, nozzleUm]);
+    const requirements = [printer, files, plate, widthMm, depthMm, heightMm, tags];
     const key = JSON.stringify(requirements);
     const cached = this.#cache.get(key) ?? this.#computeCompatibility(job);
     this.#cache.set(key, cached);

@@ -9,6 +9,7 @@ export const PRINTER_STATES = ['ready', 'plate', 'maintenance'] as const;
 export type PrinterState = (typeof PRINTER_STATES)[number];
 
 const Nozzles = z.array(Nozzle).max(16, 'must be at most 16 nozzles');
+const Models = z.array(requiredLine(80)).max(20, 'must be at most 20').transform(unique);
 const Materials = z.array(MaterialName).max(40, 'must be at most 40 materials').transform(unique);
 
 export const printerFields = {
@@ -36,6 +37,10 @@ export const printerFields = {
   materials: input(Materials.default([]), { csv: ['Materials'] }),
   tags: input(Tags.default([]), { csv: ['Tags'] }),
   group: input(line(40).default(''), { csv: ['Group'] }),
+  slicerModels: input(Models.default([]), {
+    description: 'The printer also accepts files sliced for these models.',
+    csv: ['Slicer models'],
+  }),
 
   retired: managed(z.boolean().default(false), { csv: ['Retired', 'archived'] }),
   state: managed(z.enum(PRINTER_STATES).default('ready'), {

@@ -14,6 +14,7 @@ import { accept, ById, command, edit, isResult, refuse } from '../handler.ts';
 import { slotOf } from '../printers/slots.ts';
 import { byId, Id } from '../text.ts';
 import { expectedUsageMg, split, summarise, weighedMg } from './usage.ts';
+import { BadParts, finishParts, recountParts } from './rejects.ts';
 
 /** The job's running prints, in start order. */
 export function runningPrints(draft: Draft, job: Job): readonly Print[] {
@@ -140,6 +141,7 @@ export const ByPrint = ById.extend({ print: Id.optional() });
 export const finishJob = command(
   ByPrint.extend({
     ...Usage.shape,
+    ...BadParts.shape,
   }),
   (draft, body, meta) => {
     const job = jobForTransition(draft, body.id, ['Running'], 'Done');
@@ -149,7 +151,7 @@ export const finishJob = command(
     const refusal = endPrint(draft, print, 'done', body, meta);
     if (refusal !== null) return refusal;
     updateJobStatus(draft, { ...job, done: job.done + 1, running: job.running - 1 }, meta.at);
-    return accept(job.id);
+    return finishParts(draft, print, body, meta.at);
   },
 );
 
@@ -178,7 +180,7 @@ export const failJob = command(
     releaseWaiting(draft, job);
     reserveWaiting(draft, next);
     updateJobStatus(draft, next, meta.at);
-    return accept(job.id);
+    return recountParts(draft, job.id, meta.at, !body.retry);
   },
 );
 

@@ -20,10 +20,12 @@ import {
   waitingCopies,
 } from '../jobs/reservations.ts';
 import { type SpoolPlan, SpoolPlanner } from '../jobs/spool-plan.ts';
-import { accept, ById, command, isResult, notFound, refuse, retired } from '../handler.ts';
+import { ById, command, isResult, notFound, refuse, retired } from '../handler.ts';
 import { mount, slotOf } from '../printers/slots.ts';
 import { Id } from '../text.ts';
 import { reservationsOf, summarise } from './usage.ts';
+import { plateOf } from '../jobs/variants.ts';
+import { recountParts } from './rejects.ts';
 
 const Choice = z.object({ tool: Tool, spool: Id });
 type Choice = z.output<typeof Choice>;
@@ -141,6 +143,7 @@ function createPrint(draft: Draft, job: Job, printer: Printer, plan: SpoolPlan, 
       job: job.id,
       printer: printer.id,
       ...summarise(materials),
+      ...plateOf(job, printer),
       startedAt: meta.at,
       operator,
       workstation,
@@ -149,5 +152,5 @@ function createPrint(draft: Draft, job: Job, printer: Printer, plan: SpoolPlan, 
   releaseWaiting(draft, job);
   reserveWaiting(draft, started);
   reservePrint(draft, { materials });
-  return accept(job.id);
+  return recountParts(draft, job.id, meta.at);
 }

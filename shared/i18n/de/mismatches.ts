@@ -8,6 +8,7 @@ export const mismatches: Translation<typeof english> = {
   maintenance: 'Wartung',
   retired: 'ausgemustert',
   nozzle: 'Düse {{wants}} verlangt, hat {{has}}',
+  model: 'geslict für {{wants}}, nicht für {{has}}',
   plateType: 'Platte {{wants}} verlangt, hat {{has}}',
   volume: {
     width: 'Breite {{wants}} mm verlangt, hat {{has}} mm',

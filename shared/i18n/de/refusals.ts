@@ -21,6 +21,23 @@ export const refusals: Translation<typeof english> = {
   held: '{{job}} ist angehalten: erst fortsetzen.',
   over: '{{job}} ist beendet: nur Dateiname, Notiz und Kunde lassen sich noch ändern.',
   running: 'Das lässt sich nicht ändern, solange {{job}} gedruckt wird.',
+  noFile: 'Bitte eine Datei für den Auftrag angeben.',
+  noSuchPlate: '{{file}} enthält diese Platte nicht. Geslicte Platten: {{plates}}.',
+  fileIncomplete: {
+    material: '{{file}} nennt kein Material: bitte im Auftrag angeben.',
+    weightMg: '{{file}} nennt kein Filamentgewicht: bitte im Auftrag angeben.',
+    both: '{{file}} nennt weder Material noch Filamentgewicht: bitte beides im Auftrag angeben.',
+  },
+  fileDeleted: '{{job}} bräuchte eine gelöschte Datei: die Datei erst wieder hinzufügen.',
+  duplicateModel: 'Ein Auftrag kann je Druckermodell und Düse nur eine Datei haben.',
+  partsConflict:
+    'Die Zahl der Drucke ({{copies}}) ergibt sich aus den benötigten Teilen: bitte diese ändern.',
+  tooManyPlates: 'Das wären {{copies}} Platten: bitte auf mehrere Aufträge verteilen.',
+  archived:
+    '{{job}} ist archiviert und lässt sich nicht wieder öffnen. Für Ersatzteile den Auftrag erneut drucken.',
+  noGoodParts: 'Von {{job}} gibt es keine fertigen Teile zum Aussortieren.',
+  tooManyRejects_one: 'Hier lässt sich nur ein Teil von {{job}} aussortieren.',
+  tooManyRejects_other: 'Hier lassen sich nur {{count}} Teile von {{job}} aussortieren.',
   tooFewCopies: 'Von {{job}} sind {{copies}} Stück gedruckt oder im Druck: weniger geht nicht.',
   tooManySpoolChanges:
     'In diesem Druck von {{job}} wurde die Spule {{changes}}-mal gewechselt: mehr lässt sich nicht eintragen. Die Spulen bitte danach wiegen.',

@@ -14,6 +14,9 @@ export function refusedField(refusal: Refusal): string | null {
       return 'weightMg';
     case 'noMaterial':
       return 'material';
+    case 'noFile':
+      return 'file';
+    case 'partsConflict':
     case 'tooFewCopies':
       return 'copies';
     case 'materialsConflict':

@@ -1,0 +1,201 @@
+/**
+ * Fills in a job from library files. Values are copied when a file is chosen, so a finished job keeps them after
+ * the file is deleted.
+ */
+import { z } from 'zod';
+import { omitUndefined } from '../fields.ts';
+import { fileIdsOf } from '../files/handlers.ts';
+import { Plate, type PlateFilament } from '../files/metadata.ts';
+import type { LibraryFile } from '../files/schema.ts';
+import { weightOf } from '../files/weight.ts';
+import { isSameModel } from '../printers/models.ts';
+import type { Refusal } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import { Id } from '../text.ts';
+import type { MaterialsInput } from './materials.ts';
+import type { AlternateFile, Job, JobMaterial } from './schema.ts';
+import { isComplete, materialsOf, type PartialMaterial } from './variants.ts';
+
+export const MAX_ALTERNATE_FILES = 8;
+
+const PlateRef = z.object({ fileId: Id, plateIndex: Plate.shape.index.optional() });
+export type PlateRef = z.output<typeof PlateRef>;
+export const AlternateFilesInput = z
+  .array(PlateRef)
+  .max(MAX_ALTERNATE_FILES, `must be at most ${MAX_ALTERNATE_FILES}`);
+
+const UNKNOWN_FILAMENT: PlateFilament = {
+  tool: 0,
+  material: null,
+  colourHex: null,
+  weightMg: null,
+  lengthMm: null,
+};
+const filamentsOf = ({ filaments }: Plate) => (filaments.length > 0 ? filaments : [UNKNOWN_FILAMENT]);
+
+/** The plate with this number, or the first sliced one. */
+export const findPlate = ({ plates }: LibraryFile, plateIndex?: number | null): Plate | undefined =>
+  plates.find(({ index }) => index === (plateIndex ?? index));
+
+/** The job fields that a plate provides. There is at least one material, but its name and weight may be null. */
+export function jobFromFile(file: LibraryFile, plate: Plate) {
+  return {
+    file: file.plates.length > 1 ? `${file.name} #${plate.index}` : file.name,
+    fileId: file.id,
+    plateIndex: plate.index,
+    printerModel: file.printerModel,
+    nozzleUm: file.nozzleUm,
+    estimateSeconds: plate.estimateSeconds,
+    partsPerPlate: plate.objectCount ?? 1,
+    materials: materialsOf(filamentsOf(plate)),
+  };
+}
+
+/** The fields that `job.create` needs in addition to this plate. A length gives the weight once the material is known. */
+export const missingFromPlate = (plate: Plate) => missingFrom(materialsOf(filamentsOf(plate)), plate);
+
+function missingFrom(
+  materials: readonly PartialMaterial[],
+  { filaments }: Plate,
+): ('material' | 'weightMg')[] {
+  const lacksMaterial = ({ material, spool }: PartialMaterial) => material === null && spool === null;
+  const lacksWeight = (entry: PartialMaterial, position: number) =>
+    entry.weightMg === null &&
+    !(lacksMaterial(entry) && weightOf(filaments[position] ?? UNKNOWN_FILAMENT, 'PLA'));
+  return [
+    ...(materials.some(lacksMaterial) ? (['material'] as const) : []),
+    ...(materials.some(lacksWeight) ? (['weightMg'] as const) : []),
+  ];
+}
+
+/** The job fields of a create or edit command. */
+type Body = Partial<Omit<Job, 'materials' | 'alternateFiles'>> &
+  Readonly<{ materials?: z.output<typeof MaterialsInput>; alternateFiles?: readonly PlateRef[] }>;
+type Resolved = Omit<Body, 'alternateFiles'> & Partial<Pick<Job, 'alternateFiles'>>;
+
+/**
+ * Completes a command with what its files say. Fields in the command win.
+ * @param job the job being edited, if any. It is filled in again only if its file or plate changes.
+ */
+export function resolveFiles(
+  draft: Draft,
+  { alternateFiles: refs, ...body }: Body,
+  job?: Job,
+): Resolved | Refusal {
+  const main = resolveMainFile(draft, body, job);
+  if ('code' in main) return main;
+  const alternateFiles = refs === undefined ? (job?.alternateFiles ?? []) : resolveAlternates(draft, refs);
+  if ('code' in alternateFiles) return alternateFiles;
+  const { printerModel = job?.printerModel ?? null, nozzleUm = job?.nozzleUm ?? null } = main;
+  return checkOnePerModel([{ printerModel, nozzleUm }, ...alternateFiles]) ?? { ...main, alternateFiles };
+}
+
+function resolveMainFile(draft: Draft, body: Resolved, job?: Job): Resolved | Refusal {
+  const { fileId = job?.fileId ?? null, plateIndex = null } = body;
+  if (fileId === null) {
+    if (plateIndex !== null) return { code: 'noFile', params: {} };
+    return job?.fileId ? { ...body, plateIndex: null, printerModel: body.printerModel ?? null } : body;
+  }
+  if (fileId === job?.fileId && (plateIndex ?? job.plateIndex) === job.plateIndex)
+    return { ...body, plateIndex: job.plateIndex };
+  const found = lookUp(draft, fileId, plateIndex);
+  if ('code' in found) return found;
+  const { file, plate } = found;
+  const filled = { ...jobFromFile(file, plate), ...omitUndefined(body), plateIndex: plate.index };
+  if (body.materials !== undefined) return { ...filled, materials: body.materials };
+  const materials = completeMaterials(draft, plate, body, job?.materials ?? []);
+  if (!materials.every(isComplete))
+    return { code: 'fileIncomplete', params: { file: file.name, missing: missingFrom(materials, plate) } };
+  // Once `material` has filled the gaps, it need not agree with the first material too.
+  const fillsGaps = filamentsOf(plate).some(({ material }) => material === null);
+  return { ...filled, materials, material: fillsGaps ? undefined : body.material };
+}
+
+/** Applies the one-material shorthand. With several filaments, `material` only names those that the file does not. */
+function completeMaterials(
+  draft: Draft,
+  plate: Plate,
+  body: Body,
+  old: readonly JobMaterial[],
+): PartialMaterial[] {
+  const filaments = filamentsOf(plate);
+  const spool = draft.get('spools', body.spool ?? old[0]?.spool ?? '');
+  const fallback = body.material ?? (spool && draft.get('filaments', spool.filament)?.material) ?? null;
+  const only: Body = filaments.length === 1 ? body : {};
+  return materialsOf(
+    filaments.map((filament) => ({ ...filament, material: only.material ?? filament.material ?? fallback })),
+    // The operator's choices outlive a change of file, but the old slicer's colours do not.
+    old.map((entry) => (entry.colourRequired ? entry : { ...entry, colour: null })),
+  ).map((entry) => ({
+    ...entry,
+    material: only.material ?? entry.material,
+    weightMg: only.weightMg ?? entry.weightMg,
+    spool: only.spool ?? entry.spool,
+    ...(only.colour && { colour: only.colour, colourRequired: true }),
+  }));
+}
+
+function lookUp(
+  draft: Draft,
+  id: Id,
+  plateIndex?: number | null,
+): { file: LibraryFile; plate: Plate } | Refusal {
+  const file = draft.get('files', id);
+  if (file === undefined) return { code: 'notFound', params: { kind: 'file', id } };
+  const plate = findPlate(file, plateIndex);
+  if (plate !== undefined) return { file, plate };
+  return { code: 'noSuchPlate', params: { file: file.name, plates: file.plates.map(({ index }) => index) } };
+}
+
+function resolveAlternates(draft: Draft, refs: readonly PlateRef[]): AlternateFile[] | Refusal {
+  const files: AlternateFile[] = [];
+  for (const { fileId, plateIndex } of refs) {
+    const found = lookUp(draft, fileId, plateIndex);
+    if ('code' in found) return found;
+    const { printerModel, nozzleUm } = found.file;
+    const { index, estimateSeconds, objectCount, filaments } = found.plate;
+    files.push({
+      fileId,
+      plateIndex: index,
+      printerModel,
+      nozzleUm,
+      estimateSeconds,
+      objectCount,
+      filaments,
+    });
+  }
+  return files;
+}
+
+/** A second file for the same model and nozzle would never be chosen. */
+function checkOnePerModel(files: readonly Pick<Job, 'printerModel' | 'nozzleUm'>[]): Refusal | null {
+  const isRepeated = files.some((file, position) =>
+    files
+      .slice(0, position)
+      .some(
+        ({ printerModel, nozzleUm }) =>
+          nozzleUm === file.nozzleUm && isSameModel(printerModel ?? '', file.printerModel ?? ''),
+      ),
+  );
+  return isRepeated ? { code: 'duplicateModel', params: {} } : null;
+}
+
+type FileFields = Pick<Job, 'fileId' | 'plateIndex' | 'alternateFiles'>;
+
+/** The job's references to files that are still in the library. */
+export function withoutDeletedFiles(
+  draft: Draft,
+  { fileId, plateIndex, alternateFiles }: FileFields,
+): FileFields {
+  const exists = (id: Id | null) => id !== null && draft.get('files', id) !== undefined;
+  return {
+    ...(exists(fileId) ? { fileId, plateIndex } : { fileId: null, plateIndex: null }),
+    alternateFiles: alternateFiles.filter((file) => exists(file.fileId)),
+  };
+}
+
+/** Returns a refusal if the job is open and one of its files has been deleted, which an undo could bring about. */
+export function checkFilesExist(draft: Draft, job: Job): Refusal | null {
+  const isMissing = job.completedAt === null && fileIdsOf(job).some((id) => !draft.get('files', id));
+  return isMissing ? { code: 'fileDeleted', params: { job: job.id } } : null;
+}

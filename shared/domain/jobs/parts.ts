@@ -1,0 +1,67 @@
+/**
+ * Counts a job's parts. A job asks either for a number of plates (`copies`) or for a number of good parts
+ * (`parts`). In the second case, `copies` is whatever it takes to reach that number.
+ */
+import type { Job, Print } from '../model.ts';
+import { Copies, sumOf } from '../quantities.ts';
+import type { Refusal } from '../results.ts';
+
+type Amount = Pick<Job, 'copies' | 'parts' | 'partsPerPlate'>;
+
+export const rejectedOn = ({ rejects }: Pick<Print, 'rejects'>) => sumOf(rejects, 'parts');
+export const goodPartsOn = (print: Print) => (print.outcome === 'done' ? print.parts - rejectedOn(print) : 0);
+
+export const platesFor = (parts: number, partsPerPlate: number) =>
+  Math.ceil(Math.max(0, parts) / partsPerPlate);
+
+const total = (prints: readonly Print[], count: (print: Print) => number) =>
+  prints.reduce((sum, print) => sum + count(print), 0);
+
+/** Good parts, plus those on the printers now. */
+const startedParts = (prints: readonly Print[]) =>
+  total(prints, (print) => (print.outcome === 'running' ? print.parts : goodPartsOn(print)));
+const startedPlates = (prints: readonly Print[]) =>
+  prints.filter(({ outcome }) => outcome === 'running' || outcome === 'done').length;
+
+/** The good parts that the job's plates will give if no more are rejected. */
+export const expectedParts = (job: Job, prints: readonly Print[]) =>
+  startedParts(prints) + (job.copies - startedPlates(prints)) * job.partsPerPlate;
+
+/** The number of plates that the job needs in all, given its prints so far. */
+export function requiredCopies({ copies, parts, partsPerPlate }: Amount, prints: readonly Print[]): number {
+  return parts === null
+    ? copies
+    : startedPlates(prints) + platesFor(parts - startedParts(prints), partsPerPlate);
+}
+
+/**
+ * Works out the plates for a command. If it gives both plates and parts, they must agree.
+ * @param base supplies what the command leaves out
+ */
+export function resolveCopies(
+  given: Partial<Amount>,
+  base: Amount = { copies: 1, parts: null, partsPerPlate: 1 },
+  prints: readonly Print[] = [],
+): number | Refusal {
+  const { parts = base.parts, partsPerPlate = base.partsPerPlate } = given;
+  const copies = requiredCopies({ copies: given.copies ?? base.copies, parts, partsPerPlate }, prints);
+  if (!Copies.safeParse(copies).success) return { code: 'tooManyPlates', params: { copies } };
+  return (given.copies ?? copies) === copies ? copies : { code: 'partsConflict', params: { copies } };
+}
+
+/**
+ * Returns the job with the part counts, plates and status that follow from all its prints.
+ * @param at when the job ends, if this completes it
+ */
+export function countParts(job: Job, prints: readonly Print[], at: number): Job {
+  const counted = { ...job, goodParts: total(prints, goodPartsOn), rejectedParts: total(prints, rejectedOn) };
+  if (job.status === 'Cancelled') return counted;
+  const copies = requiredCopies(job, prints);
+  return job.done < copies
+    ? { ...counted, copies, status: job.running > 0 ? 'Running' : 'Queued', completedAt: null }
+    : { ...counted, copies, status: 'Done', held: false, completedAt: job.completedAt ?? at };
+}
+
+/** The outcome of a print that ran to the end. */
+export const finishedOutcome = (print: Pick<Print, 'parts' | 'rejects'>) =>
+  rejectedOn(print) < print.parts ? 'done' : 'failed';

@@ -1,0 +1,118 @@
+/** Records bad parts and queues the plates that replace them. The filament they used stays deducted. */
+import { z } from 'zod';
+import { accept, ById, command, notFound, refuse } from '../handler.ts';
+import { withoutDeletedFiles } from '../jobs/files.ts';
+import { adjustOpenJobs, unassignSpools } from '../jobs/handlers.ts';
+import { countParts, expectedParts, finishedOutcome, goodPartsOn } from '../jobs/parts.ts';
+import { releaseWaiting, reserveWaiting, waitingCopies } from '../jobs/reservations.ts';
+import type { Job, Print } from '../model.ts';
+import { Count, Parts } from '../quantities.ts';
+import type { CommandResult } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import { byId, Id, line, requiredLine } from '../text.ts';
+
+const MAX_REASON = 200;
+
+/** The fields of `job.finish` that report bad parts. */
+export const BadParts = z.object({ badParts: Count.default(0), reason: line(MAX_REASON).default('') });
+
+export const rejectParts = command(
+  ById.extend({
+    print: Id.optional().meta({
+      description: 'By default, parts are taken from the latest finished prints.',
+    }),
+    parts: Parts.optional().meta({ description: 'By default, all good parts of one print.' }),
+    reason: requiredLine(MAX_REASON),
+  }),
+  (draft, { id, print, parts, reason }, { at }) => {
+    const job = draft.get('jobs', id);
+    if (job === undefined)
+      return draft.isTaken('jobs', id)
+        ? refuse({ code: 'archived', params: { job: id } })
+        : notFound('jobs', id);
+    if (job.status === 'Cancelled') return refuse({ code: 'over', params: { job: id } });
+    if (print !== undefined && draft.get('prints', print)?.job !== id)
+      return refuse({ code: 'notOfJob', params: { job: id, kind: 'print', id: print } });
+    return reject(draft, job, { print, parts, reason }, at);
+  },
+);
+
+/** Counts the parts of a print that has just finished. */
+export function finishParts(
+  draft: Draft,
+  print: Print,
+  { badParts, reason }: z.output<typeof BadParts>,
+  at: number,
+): CommandResult {
+  const job = draft.get('jobs', print.job);
+  if (job === undefined || badParts === 0) return recountParts(draft, print.job, at);
+  return reject(draft, job, { print: print.id, parts: badParts, reason }, at);
+}
+
+type Rejection = Readonly<{ print: Id | undefined; parts: number | undefined; reason: string }>;
+
+function reject(draft: Draft, job: Job, { print, parts, reason }: Rejection, at: number): CommandResult {
+  const prints = [...draft.printsOf(job.id)];
+  const sources = prints
+    .filter(({ id, outcome }) => outcome === 'done' && (print === undefined || id === print))
+    .sort((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0) || byId(b.id, a.id));
+  const goodParts = sources.reduce((sum, source) => sum + goodPartsOn(source), 0);
+  const [latest] = sources;
+  if (latest === undefined || (parts ?? 0) > goodParts)
+    return refuse({ code: 'tooManyRejects', params: { job: job.id, goodParts } });
+  let left = parts ?? goodPartsOn(latest);
+  let next = job;
+  for (const source of sources) {
+    if (left === 0) break;
+    const taken = Math.min(left, goodPartsOn(source));
+    left -= taken;
+    const rejects = [...source.rejects, { parts: taken, reason }];
+    const outcome = finishedOutcome({ parts: source.parts, rejects });
+    draft.put('prints', { ...source, rejects, outcome });
+    // Plates cannot express the loss of part of one, so from then on the job counts parts.
+    if (outcome === 'done') next = { ...next, parts: job.parts ?? expectedParts(job, prints) };
+    else next = { ...next, done: next.done - 1, failed: next.failed + 1 };
+  }
+  return replan(draft, job, next, at);
+}
+
+/**
+ * Updates a job's parts and plates after one of its prints has started or ended.
+ * @param dropMissing lowers the parts wanted instead of adding plates
+ */
+export function recountParts(draft: Draft, id: Id, at: number, dropMissing = false): CommandResult {
+  const job = draft.get('jobs', id);
+  if (job === undefined) return notFound('jobs', id);
+  if (!dropMissing || job.parts === null) return replan(draft, job, job, at);
+  const parts = Math.min(job.parts, expectedParts(job, [...draft.printsOf(id)]));
+  return replan(draft, job, { ...job, parts }, at);
+}
+
+/** Replaces `job` with `changed`, recounted, and updates what is reserved for it. This can reopen the job. */
+function replan(draft: Draft, job: Job, changed: Job, at: number): CommandResult {
+  let next = countParts(changed, [...draft.printsOf(job.id)], at);
+  if (waitingCopies(next) !== waitingCopies(job)) {
+    releaseWaiting(draft, job);
+    if (job.completedAt === null) adjustOpenJobs(draft, job.printer, -1);
+    if (waitingCopies(next) > waitingCopies(job)) next = withoutUnavailable(draft, next);
+    if (next.completedAt === null) adjustOpenJobs(draft, next.printer, 1);
+    reserveWaiting(draft, next);
+  }
+  draft.put('jobs', next);
+  return accept(job.id);
+}
+
+/** Bad parts must always be recordable, so the job gives up any printer, spool or file that it cannot have. */
+function withoutUnavailable(draft: Draft, job: Job): Job {
+  const printer = job.printer === null ? undefined : draft.get('printers', job.printer);
+  return {
+    ...job,
+    ...withoutDeletedFiles(draft, job),
+    ...unassignSpools(
+      draft,
+      job,
+      (spool, mg) => spool.retired || spool.remainingMg - spool.reservedMg < waitingCopies(job) * mg,
+    ),
+    printer: printer?.retired === false ? printer.id : null,
+  };
+}
