@@ -52,7 +52,7 @@ function nameOf({ t }: Translator, command: CommandInput): string | null {
     case 'spool.create':
       return command.id ?? t('components.aSpool');
     case 'job.create':
-      return command.file;
+      return command.file ?? null;
     default:
       return null;
   }

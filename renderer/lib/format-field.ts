@@ -14,7 +14,7 @@ const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
   spools: new Set(['id', 'createdAt']),
   printers: new Set(['id', 'createdAt']),
   jobs: new Set(['id', 'createdAt', 'rank', 'orderDueAt']),
-  prints: new Set(['id', 'earlier']),
+  prints: new Set(['id', 'earlier', 'rejects']),
 };
 
 export const isVisibleField = (table: LoggedTable, field: string) => !HIDDEN_FIELDS[table].has(field);
@@ -42,6 +42,7 @@ export function formatFieldValue(translator: Translator, field: string, value: u
   if (typeof value === 'number') return formatNumber(translator, field, value);
   if (typeof value !== 'string') return JSON.stringify(value);
   if (field === 'printer') return translator.printerName(value);
+  if (field === 'fileId') return value.slice(0, 8);
   return STATE_FIELDS.has(field) && isState(value) ? t(`fields.states.${value}`) : value;
 }
 
@@ -54,6 +55,7 @@ function formatList(translator: Translator, field: string, values: readonly unkn
   // A printer's materials are only names.
   if (field === 'materials' && typeof values[0] === 'object')
     return (values as readonly JobMaterial[]).map((need) => formatMaterialNeed(translator, need)).join(' + ');
+  if (field === 'alternateFiles') return number(values.length);
   if (field === 'nozzlesUm')
     return t('fields.mm', { numbers: values.map((um) => number(Number(um) / 1_000)).join(', ') });
   return values.map(String).join(', ');

@@ -15,6 +15,18 @@ export function formatCopies(
   return copies > 1 ? t('jobs.copiesAndFailed', params) : t('jobs.failed', params);
 }
 
+/** Returns `9 of 50 parts` plus any rejects and failures, or the copies of a job that does not count parts. */
+export function formatProgress(translator: Translator, job: Job): string {
+  const { t, number } = translator;
+  const { parts, goodParts, rejectedParts, failed } = job;
+  if (parts === null) return formatCopies(translator, job);
+  return [
+    t('parts.progress', { good: number(goodParts), wanted: number(parts), count: parts }),
+    ...(rejectedParts > 0 ? [t('parts.rejected', { parts: number(rejectedParts) })] : []),
+    ...(failed > 0 ? [t('parts.failed', { count: failed })] : []),
+  ].join(', ');
+}
+
 /** Returns the weight per copy, with the number of copies. */
 export function formatJobWeight(
   { t, number, grams }: Translator,

@@ -9,6 +9,7 @@ import { useTranslator } from '../store/preferences/language-store.ts';
 import { useReplica } from '../store/replica/replica-store.ts';
 import { ConfirmForm } from '../components/forms/confirm-form.tsx';
 import { AddFilament, EditFilament } from '../features/filament/forms/filament-forms.tsx';
+import { RejectParts } from '../features/jobs/forms/parts-forms.tsx';
 import { EditJob, NewJob } from '../features/jobs/forms/job-forms.tsx';
 import { EditSpools, MoveSpools, RetireSpools } from '../features/filament/forms/bulk-spool-forms.tsx';
 import { OperatorForm } from './operator-form.tsx';
@@ -42,7 +43,7 @@ function Form({ dialog }: Readonly<{ dialog: OpenDialog }>) {
     case 'spool.create':
       return <AddSpool filament={dialog.filament} />;
     case 'job.create':
-      return <NewJob printer={dialog.printer} spool={dialog.spool} />;
+      return <NewJob {...dialog} />;
     case 'printer.edit':
     case 'printer.retire':
       return <PrinterForm form={dialog.form} id={dialog.id} />;
@@ -67,6 +68,7 @@ function Form({ dialog }: Readonly<{ dialog: OpenDialog }>) {
     case 'job.start':
       return <StartForm {...dialog} />;
     case 'job.edit':
+    case 'job.reject':
     case 'job.cancel':
       return <JobForm form={dialog.form} id={dialog.id} />;
     case 'job.finish':
@@ -141,9 +143,10 @@ function SpoolForm({
   );
 }
 
-function JobForm({ form, id }: RecordFormProps<'job.edit' | 'job.cancel'>) {
+function JobForm({ form, id }: RecordFormProps<'job.edit' | 'job.reject' | 'job.cancel'>) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
   if (!job) return <NotFoundDialog kind="job" id={id} />;
+  if (form === 'job.reject') return <RejectParts job={job} />;
   return form === 'job.edit' ? <EditJob job={job} /> : <CancelJob job={job} />;
 }
 

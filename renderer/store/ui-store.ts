@@ -13,7 +13,7 @@ export type OpenDialog =
   /** Forms that edit no record: operators, membership and onboarding (a page rather than a dialog). */
   | Readonly<{ form: 'operator.add' | 'shop.invite' | 'shop.leave' | 'shop.enter' }>
   | Readonly<{ form: 'spool.create'; filament?: string }>
-  | Readonly<{ form: 'job.create'; printer?: string; spool?: string }>
+  | Readonly<{ form: 'job.create'; printer?: string; spool?: string; fileId?: string; plateIndex?: number }>
   | Readonly<{
       form: 'spools.move' | 'spools.edit' | 'spools.retire' | 'spools.weigh';
       ids: readonly string[];
@@ -32,6 +32,7 @@ export type OpenDialog =
         | 'spool.move'
         | 'spool.retire'
         | 'job.edit'
+        | 'job.reject'
         | 'job.cancel'
         | 'member.rename'
         | 'member.find'

@@ -52,6 +52,7 @@ const EXAMPLES: FileIssueParams = {
   inPrinter: { printer: 'P-1' },
   jobOver: { status: 'Done' },
   spoolGone: { spool: 'S-1', wanted: 'PLA Red' },
+  notInLibrary: {},
   noneLeft: { done: 3, copies: 3 },
   knownFilament: { product: 'Prusament PLA Red', id: 'F-1' },
   noFilament: { number: '17' },

@@ -73,6 +73,7 @@ type SimpleIssues = Readonly<{
   jobOver: Readonly<{ status: string }>;
   noneLeft: Readonly<{ done: number; copies: number }>;
   spoolGone: Readonly<{ spool: string; wanted: string }>;
+  notInLibrary: NoParams;
   notByFile: NoParams;
   knownFilament: Readonly<{ product: string; id: string }>;
   noFilament: Readonly<{ number: string }>;

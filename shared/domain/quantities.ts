@@ -26,7 +26,10 @@ export const Temperature = between('°C', 0, 600);
 export const Price = integer('hundredths').min(0, 'must not be negative').max(1_000_000_000, 'is too high');
 export const Seconds = count('second', 'seconds', 10_000_000);
 export const Copies = count('copy', 'copies', 10_000);
-export const Parts = count('part', 'parts', 1_000_000);
+const upTo = (maximum: number) =>
+  z.int('must be a whole number').min(1, 'must be at least 1').max(maximum, `must be at most ${maximum}`);
+export const Parts = upTo(1_000_000);
+export const PlateIndex = upTo(10_000);
 export const Spools = count('spool', 'spools', 500);
 export const Slots = count('slot', 'slots', 64);
 export const Priority = z

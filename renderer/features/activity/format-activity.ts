@@ -202,6 +202,11 @@ const changedSpool: ActionFormatter = ({ translator: { t }, printer }, activity)
     : t('activity.deeds.changedSpoolOn', { was, is, printer: printer(text(into)) });
 };
 
+function partsRejected(activity: Activity): number {
+  const change = find(activity, 'jobs');
+  return Number(change?.after?.rejectedParts ?? 0) - Number(change?.before?.rejectedParts ?? 0);
+}
+
 /** Includes the total filament used by the prints that ended. */
 const ended =
   (outcome: 'finished' | 'failed' | 'cancelled'): ActionFormatter =>
@@ -218,11 +223,12 @@ const ended =
       outcome === 'cancelled' || printerNames.length === 0
         ? t(`activity.deeds.${outcome}`, { id })
         : t(`activity.deeds.${outcome}On`, { id, printers: printerNames.join(', ') });
-    return withDetail(
-      translator,
-      message,
-      used > 0 ? t('activity.used', { grams: translator.grams(used) }) : '',
-    );
+    const count = partsRejected(activity);
+    const details = [
+      ...(used > 0 ? [t('activity.used', { grams: translator.grams(used) })] : []),
+      ...(count > 0 ? [t('parts.badCount', { count })] : []),
+    ];
+    return withDetail(translator, message, details.join(', '));
   };
 
 const job =
@@ -280,6 +286,8 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'job.changeSpool': changedSpool,
   'job.finish': ended('finished'),
   'job.fail': ended('failed'),
+  'job.reject': ({ translator: { t } }, activity) =>
+    t('parts.deed', { id: idOf(activity, 'jobs'), count: partsRejected(activity) }),
   'job.cancel': ended('cancelled'),
   'file.add': fileChange('added'),
   'file.edit': fileChange('edited'),

@@ -5,6 +5,7 @@ import {
   ArrowUpToLine,
   Check,
   CopyPlus,
+  PackageX,
   Pause,
   Pencil,
   Play,
@@ -54,7 +55,7 @@ export function useJobMenu(job: Job): () => readonly MenuEntry[] {
       icon: <CopyPlus aria-hidden size={ICON_SIZE} />,
       run: () => runCommand({ type: 'job.repeat', job: id }, scope),
     };
-    if (!isOpen(status)) return [edit, repeat];
+    if (!isOpen(status)) return [edit, ...rejectActions(translator, job), repeat];
     const hold: MenuAction = {
       label: held ? t('jobs.goOn') : t('jobs.hold'),
       icon: held ? <Play aria-hidden size={ICON_SIZE} /> : <Pause aria-hidden size={ICON_SIZE} />,
@@ -66,6 +67,7 @@ export function useJobMenu(job: Job): () => readonly MenuEntry[] {
       hold,
       ...moveActions(translator, job, runCommand),
       ...printActions(translator, job),
+      ...rejectActions(translator, job),
       repeat,
     ];
   };
@@ -112,6 +114,18 @@ function formatPrinterLabel(
 function spoolHint({ t }: Translator, start: StartOption): string {
   const spool = formatSpoolsToLoad(start);
   return spool === '' ? formatSpools(start.spools) : t('jobs.toBePutIn', { spool });
+}
+
+/** Archived and cancelled jobs cannot be reopened. */
+function rejectActions({ t }: Translator, { id, goodParts, status }: Job): readonly MenuAction[] {
+  if (goodParts === 0 || status === 'Cancelled' || !useReplica.getState().tables.jobs.has(id)) return [];
+  return [
+    {
+      label: t('parts.reject.action'),
+      icon: <PackageX aria-hidden size={ICON_SIZE} />,
+      run: () => openDialog({ form: 'job.reject', id }),
+    },
+  ];
 }
 
 function moveActions({ t }: Translator, { id }: Job, runCommand: Act): readonly MenuAction[] {

@@ -53,7 +53,7 @@ export function EditPrinter({ printer }: Readonly<{ printer: Printer }>) {
 
 const CAPABILITY_FIELDS = [
   ...['slots', 'nozzlesUm', 'plate', 'widthMm', 'depthMm', 'heightMm'],
-  ...['materials', 'tags', 'group'],
+  ...['materials', 'tags', 'group', 'slicerModels'],
 ];
 
 /** Printer capabilities, used to match jobs to printers. */
@@ -113,6 +113,11 @@ function CapabilityFields() {
         label={t('forms.fields.group')}
         width={3}
         placeholder={t('forms.printer.groupExample')}
+      />
+      <TextField
+        name="slicerModels"
+        label={t('forms.fields.slicerModels')}
+        hint={t('jobFiles.slicerModelsHint')}
       />
     </MoreFields>
   );

@@ -101,6 +101,11 @@ export const formsOf = (decimal: DecimalSeparator): Readonly<Record<string, Form
       id: 'J-1',
       ...body,
     })),
+    'job.reject': form(schemas.jobReject, ['badParts', 'reason', 'print'], (body) => ({
+      type: 'job.reject',
+      id: 'J-1',
+      ...body,
+    })),
     'job.edit of an ended job': form(endedJobEdit, ['file', 'note', 'customer'], (body) => ({
       type: 'job.edit',
       id: 'J-1',

@@ -5,10 +5,11 @@
 import { z } from 'zod';
 import { omitUndefined } from '../fields.ts';
 import { fileIdsOf } from '../files/handlers.ts';
-import { Plate, type PlateFilament } from '../files/metadata.ts';
+import type { Plate, PlateFilament } from '../files/metadata.ts';
 import type { LibraryFile } from '../files/schema.ts';
 import { weightOf } from '../files/weight.ts';
 import { isSameModel } from '../printers/models.ts';
+import { PlateIndex } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id } from '../text.ts';
@@ -18,11 +19,20 @@ import { isComplete, materialsOf, type PartialMaterial } from './variants.ts';
 
 export const MAX_ALTERNATE_FILES = 8;
 
-const PlateRef = z.object({ fileId: Id, plateIndex: Plate.shape.index.optional() });
+const PlateRef = z.object({ fileId: Id, plateIndex: PlateIndex.optional() });
 export type PlateRef = z.output<typeof PlateRef>;
 export const AlternateFilesInput = z
   .array(PlateRef)
   .max(MAX_ALTERNATE_FILES, `must be at most ${MAX_ALTERNATE_FILES}`);
+
+/** `ID:PLATE`, as used in forms and CSV cells. */
+export const formatPlateRef = ({ fileId, plateIndex }: PlateRef) =>
+  plateIndex === undefined ? fileId : `${fileId}:${plateIndex}`;
+
+export function parsePlateRef(text: string): PlateRef | undefined {
+  const [, fileId, plate] = /^([0-9a-f]{64}):([1-9]\d{0,5})$/.exec(text) ?? [];
+  return fileId === undefined ? undefined : { fileId, plateIndex: Number(plate) };
+}
 
 const UNKNOWN_FILAMENT: PlateFilament = {
   tool: 0,
@@ -31,7 +41,8 @@ const UNKNOWN_FILAMENT: PlateFilament = {
   weightMg: null,
   lengthMm: null,
 };
-const filamentsOf = ({ filaments }: Plate) => (filaments.length > 0 ? filaments : [UNKNOWN_FILAMENT]);
+/** A plate's filaments, or one unknown filament if its file lists none. */
+export const filamentsOf = ({ filaments }: Plate) => (filaments.length > 0 ? filaments : [UNKNOWN_FILAMENT]);
 
 /** The plate with this number, or the first sliced one. */
 export const findPlate = ({ plates }: LibraryFile, plateIndex?: number | null): Plate | undefined =>

@@ -5,6 +5,7 @@ import { Plate } from '../files/metadata.ts';
 import {
   Copies,
   Parts,
+  PlateIndex,
   Count,
   Length,
   Timestamp,
@@ -120,7 +121,7 @@ export const jobFields = {
     lockedWhen: 'printing',
     csv: ['File ID'],
   }),
-  plateIndex: input(Plate.shape.index.nullable().default(null), {
+  plateIndex: input(PlateIndex.nullable().default(null), {
     description: "The file's plate, counted from 1.",
     lockedWhen: 'printing',
     csv: ['File plate'],

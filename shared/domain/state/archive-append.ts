@@ -40,6 +40,11 @@ function fileNameIn(draft: Draft, [change]: readonly ActivityChange[]): string {
   return (draft.original('files', change.id) ?? draft.get('files', change.id))?.name ?? '';
 }
 
+function noteOf(command: SingleCommand): string {
+  if (command.type === 'spool.weigh') return command.note;
+  return command.type === 'job.reject' || command.type === 'job.finish' ? command.reason : '';
+}
+
 /** Archives the oldest finished jobs along with their prints. */
 export function archiveFinishedJobs(draft: Draft): void {
   let excess = draft.finishedCount() - RECENT_JOBS;

@@ -242,6 +242,7 @@ export const imports: Translation<typeof english> = {
     jobOver: 'ausgelassen: der Auftrag ist beendet ({{status}}) und hier nicht vorhanden',
     noneLeft: '{{done}} von {{copies}} Stück: keines ist mehr zu drucken',
     spoolGone: 'die Spule {{spool}} ist ausgemustert: der Auftrag verlangt stattdessen {{wanted}}',
+    notInLibrary: 'die geslicte Datei fehlt in der Bibliothek: der Auftrag wird ohne sie importiert',
     notByFile: 'ein Auftrag lässt sich nicht per CSV abschließen oder abbrechen',
     knownFilament: 'das ist hier {{product}}, als {{id}}: dazu zählen seine Spulen',
     noFilament: 'die Datei hat kein Filament {{number}}',

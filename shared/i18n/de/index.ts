@@ -8,6 +8,7 @@ import { filament } from './filament.ts';
 import { forms } from './forms.ts';
 import { health } from './health.ts';
 import { imports } from './imports.ts';
+import { jobFiles } from './job-files.ts';
 import { jobs } from './jobs.ts';
 import { materials } from './materials.ts';
 import { kinds } from './kinds.ts';
@@ -16,6 +17,7 @@ import { onboarding } from './onboarding.ts';
 import { membership } from './membership.ts';
 import { mismatches } from './mismatches.ts';
 import { components } from './components.ts';
+import { parts } from './parts.ts';
 import { printers } from './printers.ts';
 import { refusals } from './refusals.ts';
 import { settings } from './settings.ts';
@@ -34,6 +36,7 @@ export const de = {
   forms,
   health,
   imports,
+  jobFiles,
   jobs,
   materials,
   kinds,
@@ -42,6 +45,7 @@ export const de = {
   membership,
   mismatches,
   components,
+  parts,
   printers,
   refusals,
   settings,

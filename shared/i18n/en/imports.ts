@@ -242,6 +242,7 @@ export const imports = {
     jobOver: 'skipped: the job has ended ({{status}}) and does not exist in this shop',
     noneLeft: '{{done}} of {{copies}} copies: nothing left to print',
     spoolGone: 'spool {{spool}} is retired: the job will use {{wanted}} instead',
+    notInLibrary: 'the sliced file is not in the library: the job is imported without it',
     notByFile: 'a job cannot be finished or cancelled by CSV',
     knownFilament: 'matches the existing filament {{product}} ({{id}}): its spools will be added there',
     noFilament: 'the file has no filament {{number}}',

@@ -7,6 +7,7 @@ import { formValues } from '../entity-form.ts';
 import { spoolFormFields } from './entity-schemas.ts';
 import { materialValues } from './material-list.ts';
 import type { DecimalSeparator } from '../parse-input.ts';
+import { alternateValues } from './job-files.ts';
 
 export const printerDefaults = (decimal: DecimalSeparator, printer: Printer | null) =>
   formValues(printerFields, decimal, printer);
@@ -19,5 +20,6 @@ export const spoolDefaults = (decimal: DecimalSeparator, spool: Spool | null) =>
 
 export const jobDefaults = (decimal: DecimalSeparator, job: Job | null) => ({
   ...formValues(jobFields, decimal, job),
+  ...alternateValues(job?.alternateFiles ?? []),
   ...materialValues(job?.materials ?? [], decimal),
 });

@@ -69,7 +69,11 @@ function textFor(field: string): fc.Arbitrary<string> {
   if (field === 'hex') return mostly(fc.constantFrom('', '#1a2B3c', ' #ffffff '));
   const known = GOOD[field];
   if (known !== undefined) return mostly(fc.constantFrom('', ...known));
-  if (['slots', 'copies', 'count', 'priority', 'parts', 'partsPerPlate', 'plateIndex'].includes(field))
+  if (
+    ['slots', 'copies', 'count', 'priority', 'parts', 'badParts', 'partsPerPlate', 'plateIndex'].includes(
+      field,
+    )
+  )
     return mostly(fc.constantFrom('1', '4'));
   if (field === 'diameterUm') return mostly(fc.constantFrom('1.75', '2,85'));
   return mostly(field.endsWith('Mg') || field.includes('used') ? number : usual);

@@ -7,11 +7,17 @@ import { Id } from '../../../../shared/domain/text.ts';
 import { formSchema } from '../entity-form.ts';
 import { amount, type DecimalSeparator, grams, optionalId, WHOLE } from '../parse-input.ts';
 import { materialList, SHORTHAND, toolField } from './material-list.ts';
+import { alternateList } from './job-files.ts';
+import { Parts } from '../../../../shared/domain/quantities.ts';
+import type { Values } from '../resolver.ts';
 
 /** The fields offered for a finished job. All are text, so the decimal separator does not matter. */
 export const endedJobEdit = formSchema(jobFields, '.').pick({ file: true, note: true, customer: true });
 
 type Tools = readonly Readonly<{ tool: number }>[];
+
+/** Once parts are given, the copies field is hidden and must not fail validation. */
+const withoutHiddenCopies = (values: Values) => (values.parts?.trim() ? { ...values, copies: '1' } : values);
 
 export function jobSchemas(decimal: DecimalSeparator) {
   const order = formSchema(jobFields, decimal).omit(SHORTHAND);
@@ -26,10 +32,25 @@ export function jobSchemas(decimal: DecimalSeparator) {
     const { shape, read } = usage(tools);
     return z.object(shape).transform((values) => ({ materials: read(values) }));
   };
+  const lists = materialList(decimal).and(alternateList);
   return {
-    jobEdit: order.and(materialList(decimal)),
-    jobCreate: order.extend({ id: optionalId }).and(materialList(decimal)),
-    jobFinish: printUsage,
+    jobEdit: z.preprocess(withoutHiddenCopies, order.and(lists)),
+    jobCreate: z.preprocess(withoutHiddenCopies, order.extend({ id: optionalId }).and(lists)),
+    jobParts: order.pick({ parts: true, partsPerPlate: true }),
+    jobFinish: (tools: Tools) =>
+      printUsage(tools).and(
+        z.object({
+          badParts: amount(Commands['job.finish'].shape.badParts.unwrap(), WHOLE, decimal),
+          reason: Commands['job.finish'].shape.reason,
+        }),
+      ),
+    jobReject: z
+      .object({
+        badParts: amount(Parts, WHOLE, decimal),
+        reason: Commands['job.reject'].shape.reason,
+        print: optionalId,
+      })
+      .transform(({ badParts, ...body }) => ({ ...body, parts: badParts })),
     /** `retry` is a checkbox. */
     jobFail: (tools: Tools) =>
       printUsage(tools).and(z.object({ retry: z.enum(['', 'yes']).transform((text) => text === 'yes') })),

@@ -11,24 +11,41 @@ import { MaterialFields } from './material-fields.tsx';
 import { materialFieldNames } from '../../../components/forms/schemas/material-list.ts';
 import { endedJobEdit } from '../../../components/forms/schemas/job-schemas.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
+import { findPlate } from '../../../../shared/domain/jobs/files.ts';
+import { ALTERNATE_FIELDS, PLATE_FIELDS, plateValues } from '../../../components/forms/schemas/job-files.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+import { FileFields } from './file-fields.tsx';
+import { PartsFields } from './parts-forms.tsx';
 
-type NewJobProps = Readonly<{ printer?: string | undefined; spool?: string | undefined }>;
+type NewJobProps = Readonly<{ printer?: string; spool?: string; fileId?: string; plateIndex?: number }>;
 
-/** Preselects the printer or spool that the form was opened from. */
-export function NewJob({ printer, spool }: NewJobProps) {
+/** The shop works out the copies of a job that counts parts. */
+const withoutDerivedCopies = <B extends Pick<Job, 'copies' | 'parts'>>(body: B) =>
+  body.parts === null ? body : { ...body, copies: undefined };
+
+/** Preselects the printer, spool or file that the form was opened from. */
+export function NewJob({ printer, spool, fileId = '', plateIndex }: NewJobProps) {
   const { t } = useTranslator();
   const { jobCreate, decimal } = useSchemas();
+  const file = useReplica(({ tables }) => tables.files.get(fileId));
+  const plate = file && findPlate(file, plateIndex);
   return (
     <CommandForm
       title={t('forms.job.new')}
       submit={t('forms.job.create')}
       schema={jobCreate}
-      defaults={{ ...jobDefaults(decimal, null), printer: printer ?? '', spool: spool ?? '', id: '' }}
-      command={(body) => ({ type: 'job.create', ...body })}
+      defaults={{
+        ...jobDefaults(decimal, null),
+        ...(plate && plateValues(file, plate, decimal)),
+        printer: printer ?? '',
+        spool: spool ?? '',
+        id: '',
+      }}
+      command={(body) => ({ type: 'job.create', ...withoutDerivedCopies(body) })}
     >
-      <TextField name="file" label={t('forms.fields.file')} placeholder="bracket-v3.gcode" />
+      <FileFields />
       <MaterialFields />
-      <TextField name="copies" label={t('forms.fields.copies')} width={3} numeric />
+      <PartsFields />
       <OrderFields priority={0}>
         <TextField name="id" label={t('forms.fields.id')} placeholder={t('forms.numbered')} />
       </OrderFields>
@@ -51,14 +68,18 @@ export function EditJob({ job }: Readonly<{ job: Job }>) {
       schema={jobEdit}
       defaults={jobDefaults(decimal, job)}
       command={(body, changed) => {
-        const touched = (name: string) =>
-          name === 'materials' ? materialFieldNames(body.materials).some(changed) : changed(name);
-        return { type: 'job.edit', id, ...pickChanged(body, touched) };
+        const touched = (name: string) => {
+          // The shop would fill in anything left out from the new file, whatever the form shows.
+          if (PLATE_FIELDS.has(name) && (changed('fileId') || changed('plateIndex'))) return true;
+          if (name === 'alternateFiles') return ALTERNATE_FIELDS.some(changed);
+          return name === 'materials' ? materialFieldNames(body.materials).some(changed) : changed(name);
+        };
+        return { type: 'job.edit', id, ...pickChanged(withoutDerivedCopies(body), touched) };
       }}
     >
-      <TextField name="file" label={t('forms.fields.file')} />
+      <FileFields />
       <MaterialFields />
-      <TextField name="copies" label={t('forms.fields.copies')} width={3} numeric />
+      <PartsFields job={id} />
       <OrderFields priority={job.priority} />
     </CommandForm>
   );

@@ -17,6 +17,7 @@ import type { Values } from '../../../components/forms/resolver.ts';
 import { toolField } from '../../../components/forms/schemas/material-list.ts';
 import { formatRunOut } from '../../../lib/format-job.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
+import { BadPartsFields } from './parts-forms.tsx';
 
 type PrintProps = Readonly<{ job: Job; print: Print }>;
 
@@ -105,10 +106,11 @@ export function FinishPrint({ job, print }: PrintProps) {
       })}
       submit={t('jobs.finish')}
       schema={jobFinish(print.materials)}
-      defaults={planned}
+      defaults={{ ...planned, badParts: '0', reason: '' }}
       command={(body) => ({ type: 'job.finish', id: job.id, print: print.id, ...body })}
     >
       <UsageFields print={print} defaults={planned} />
+      <BadPartsFields of={print.parts} />
     </CommandForm>
   );
 }

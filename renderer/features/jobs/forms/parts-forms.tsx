@@ -1,0 +1,116 @@
+import { useId } from 'react';
+import { useWatch } from 'react-hook-form';
+import { useShallow } from 'zustand/react/shallow';
+import { goodPartsOn, requiredCopies } from '../../../../shared/domain/jobs/parts.ts';
+import type { Job, Print } from '../../../../shared/domain/model.ts';
+import { CommandForm } from '../../../components/forms/command-form.tsx';
+import { SelectField, SuggestField, TextField } from '../../../components/forms/fields.tsx';
+import type { Values } from '../../../components/forms/resolver.ts';
+import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+
+const usePrintsOf = (job: string | undefined): readonly Print[] =>
+  useReplica(useShallow(({ tables }) => [...tables.prints.values()].filter((print) => print.job === job)));
+
+/**
+ * How much to print: a number of copies, or a number of parts from which the plates follow.
+ * @param job the id of the job being edited, whose prints count towards the parts
+ */
+export function PartsFields({ job }: Readonly<{ job?: string }>) {
+  const { t, number } = useTranslator();
+  const id = useId();
+  const prints = usePrintsOf(job);
+  const [parts = '', partsPerPlate] = useWatch<Values>({ name: ['parts', 'partsPerPlate'] });
+  const amount = useSchemas().jobParts.safeParse({ parts, partsPerPlate }).data;
+  return (
+    <>
+      {parts.trim() === '' ? (
+        <TextField name="copies" label={t('forms.fields.copies')} width={2} numeric />
+      ) : (
+        <div className="field" data-width={2}>
+          <label htmlFor={id}>{t('parts.plates')}</label>
+          <output id={id}>{amount && number(requiredCopies({ ...amount, copies: 1 }, prints))}</output>
+        </div>
+      )}
+      <TextField name="partsPerPlate" label={t('forms.fields.partsPerPlate')} width={2} numeric />
+      <TextField
+        name="parts"
+        label={t('forms.fields.parts')}
+        width={2}
+        placeholder={t('parts.optional')}
+        numeric
+      />
+    </>
+  );
+}
+
+const COMMON_REASONS = ['warped', 'detached', 'layerShift', 'surface', 'size', 'broken'] as const;
+
+/** The number of bad parts, and why. `of` is the number of parts that they come from. */
+export function BadPartsFields({ of }: Readonly<{ of: number }>) {
+  const { t, number } = useTranslator();
+  return (
+    <>
+      <TextField
+        name="badParts"
+        label={t('parts.bad')}
+        width={2}
+        hint={t('parts.outOf', { parts: number(of) })}
+        numeric
+      />
+      <SuggestField
+        name="reason"
+        label={t('parts.reason')}
+        width={4}
+        suggestions={COMMON_REASONS.map((reason) => t(`parts.reasons.${reason}`))}
+      />
+    </>
+  );
+}
+
+/** Records parts that turned out to be bad after their print finished. */
+export function RejectParts({ job }: Readonly<{ job: Job }>) {
+  const { t } = useTranslator();
+  const { jobReject } = useSchemas();
+  return (
+    <CommandForm
+      title={t('parts.reject.title', { id: job.id })}
+      description={t('parts.reject.description', { file: job.file })}
+      submit={t('parts.reject.submit')}
+      schema={jobReject}
+      defaults={{ badParts: '1', reason: '', print: '' }}
+      command={(body) => ({ type: 'job.reject', id: job.id, ...body })}
+    >
+      <RejectFields job={job} />
+    </CommandForm>
+  );
+}
+
+function RejectFields({ job }: Readonly<{ job: Job }>) {
+  const { t, dateAndTime } = useTranslator();
+  const prints = usePrintsOf(job.id)
+    .filter(({ outcome }) => outcome === 'done')
+    .sort((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0));
+  const chosenId = useWatch<Values>({ name: 'print' });
+  const chosen = prints.find(({ id }) => id === chosenId);
+  return (
+    <>
+      <BadPartsFields of={chosen ? goodPartsOn(chosen) : job.goodParts} />
+      {(prints.length > 1 || chosenId !== '') && (
+        <SelectField name="print" label={t('parts.reject.print')}>
+          <option value="">{t('parts.reject.latest')}</option>
+          {prints.map((print) => (
+            <option key={print.id} value={print.id}>
+              {t('parts.reject.option', {
+                printer: print.printer,
+                when: dateAndTime(print.endedAt ?? 0),
+                count: goodPartsOn(print),
+              })}
+            </option>
+          ))}
+        </SelectField>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,38 @@
+import type { Translation } from '../language.ts';
+import type { parts as english } from '../en/parts.ts';
+
+export const parts: Translation<typeof english> = {
+  progress_one: '{{good}} von {{wanted}} Teil',
+  progress_other: '{{good}} von {{wanted}} Teilen',
+  rejected: '{{parts}} aussortiert',
+  failed_one: '1 Fehldruck',
+  failed_other: '{{count}} Fehldrucke',
+  plates: 'Platten',
+  optional: 'bei Bedarf',
+  bad: 'Ausschuss',
+  outOf: 'von {{parts}}',
+  reason: 'Grund',
+  reasons: {
+    warped: 'Verzogen',
+    detached: 'Von der Platte gelöst',
+    layerShift: 'Schichtversatz',
+    surface: 'Schlechte Oberfläche',
+    size: 'Nicht maßhaltig',
+    broken: 'Gebrochen',
+  },
+  reject: {
+    action: 'Teile aussortieren…',
+    title: 'Teile von {{id}} aussortieren',
+    description:
+      'Bleiben zu wenige gute Teile, kommt {{file}} wieder in die Warteschlange. Das Filament bleibt abgebucht.',
+    submit: 'Teile aussortieren',
+    print: 'Aus Druck',
+    latest: 'Zuletzt gedruckt',
+    option_one: '{{printer}}, {{when}} (1 gutes Teil)',
+    option_other: '{{printer}}, {{when}} ({{count}} gute Teile)',
+  },
+  deed_one: '1 Teil von Auftrag {{id}} aussortiert',
+  deed_other: '{{count}} Teile von Auftrag {{id}} aussortiert',
+  badCount_one: '1 Teil Ausschuss',
+  badCount_other: '{{count}} Teile Ausschuss',
+};

@@ -1,0 +1,36 @@
+/** Good and rejected parts. */
+export const parts = {
+  progress_one: '{{good}} of {{wanted}} part',
+  progress_other: '{{good}} of {{wanted}} parts',
+  rejected: '{{parts}} rejected',
+  failed_one: '1 failed print',
+  failed_other: '{{count}} failed prints',
+  plates: 'Plates',
+  optional: 'optional',
+  bad: 'Bad parts',
+  outOf: 'out of {{parts}}',
+  reason: 'Reason',
+  reasons: {
+    warped: 'Warped',
+    detached: 'Came off the plate',
+    layerShift: 'Layer shift',
+    surface: 'Poor surface',
+    size: 'Out of tolerance',
+    broken: 'Broken',
+  },
+  reject: {
+    action: 'Reject parts…',
+    title: 'Reject parts of {{id}}',
+    description: 'If too few good parts remain, {{file}} is queued again. The filament stays deducted.',
+    submit: 'Reject parts',
+    print: 'From print',
+    latest: 'Most recent',
+    option_one: '{{printer}}, {{when}} (1 good part)',
+    option_other: '{{printer}}, {{when}} ({{count}} good parts)',
+  },
+  /** For the activity log. */
+  deed_one: 'rejected 1 part of job {{id}}',
+  deed_other: 'rejected {{count}} parts of job {{id}}',
+  badCount_one: '1 bad part',
+  badCount_other: '{{count}} bad parts',
+} as const;
