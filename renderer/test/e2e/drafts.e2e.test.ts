@@ -37,6 +37,17 @@ const fixture = setupE2e([
     ...{ note: '', copies: 2 },
   },
   { type: 'job.create', id: 'J-2', printer: null, spool: 'S-2', file: 'b.gcode', weightMg: 5_000, note: '' },
+  {
+    type: 'job.create',
+    id: 'J-3',
+    printer: 'XL-1',
+    spool: 'S-1',
+    file: 'c.gcode',
+    weightMg: 1_000,
+    copies: 2,
+  },
+  { type: 'job.start', id: 'J-3' },
+  { type: 'job.finish', id: 'J-3' },
   { type: 'job.start', id: 'J-1', cleared: true },
 ]);
 
@@ -60,6 +71,7 @@ const INPUTS: Fields = {
   ...{ file: 'x'.repeat(300), customer: 'Ada', weightMg: '12.5', copies: '4', priority: '1', usedMg: '3,5' },
   ...{ estimateSeconds: '2:45', nozzleUm: '0.6', filament: 'F-1', of: 'listed', printer: 'XL-1' },
   ...{ spool: 'S-2', to: '', id: '', used0: '7.5', weight: '88', label: 'For the cellar' },
+  ...{ parts: '', partsPerPlate: '1', badParts: '2', reason: 'Warped', slicerModels: 'K1, K1C' },
   ...{ uses: '5', hours: '168', name: 'Cellar-PC' },
 };
 
@@ -196,6 +208,11 @@ const FORMS: {
     title: 'Change spool for J-1',
     open: (page) => openByMenu(printerOf(page, 'XL-1'), 'XL-1', 'Change spool…', 'Change spool for J-1'),
     ...{ refused: { spool: 'S-EMPTY' }, expectedError: /Spool S-EMPTY has only/ },
+  },
+  'job.reject': {
+    title: 'Reject parts of J-3',
+    open: async (page) => openByMenu(await job(page, 'J-3'), 'J-3', 'Reject parts…', 'Reject parts of J-3'),
+    ...{ refused: { badParts: '2' }, expectedError: /Only one part of J-3/ },
   },
   'job.cancel': {
     title: 'Cancel job J-1?',

@@ -79,7 +79,7 @@ export function tryReserve(draft: Draft, job: Job, released?: ReadonlyMap<Id, nu
 }
 
 /** What a job can reserve on a spool without taking from the jobs ahead of it. */
-function availableOn(draft: Draft, spool: Spool, job: Job): number {
+export function availableOn(draft: Draft, spool: Spool, job: Job): number {
   const ahead = [...draft.jobsToAllocate()].filter(
     (other) => other.id !== job.id && inQueueOrder(other, job) < 0,
   );

@@ -108,7 +108,7 @@ class Matcher {
       const transient = printerMismatches(job, printer);
       const permanent = transient.filter(({ code }) => !TRANSIENT.has(code));
       if (permanent.length > 0) {
-        if (nearest.length === 0 || permanent.length < nearest.length) nearest = permanent;
+        if (nearest.length === 0 || distanceOf(permanent) < distanceOf(nearest)) nearest = permanent;
         continue;
       }
       const idleSince = this.#idleSince.get(printer.id) ?? 0;
@@ -134,6 +134,11 @@ function compareByScore(candidate: ScoredPlacement, other: ScoredPlacement): num
     (candidate.placement.printer < other.placement.printer ? -1 : 1)
   );
 }
+
+/** The most useful reasons come from the job's own printer, or else from one of the right model. */
+const DISTANCE: Partial<Record<Mismatch['code'], number>> = { otherPrinter: 10_000, model: 100 };
+const distanceOf = (reasons: readonly Mismatch[]) =>
+  reasons.reduce((sum, { code }) => sum + (DISTANCE[code] ?? 1), 0);
 
 const NO_PRINTER: Mismatch = { code: 'noPrinter' };
 

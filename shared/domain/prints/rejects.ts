@@ -4,7 +4,7 @@ import { accept, ById, command, notFound, refuse } from '../handler.ts';
 import { withoutDeletedFiles } from '../jobs/files.ts';
 import { adjustOpenJobs, unassignSpools } from '../jobs/handlers.ts';
 import { countParts, expectedParts, finishedOutcome, goodPartsOn } from '../jobs/parts.ts';
-import { releaseWaiting, reserveWaiting, waitingCopies } from '../jobs/reservations.ts';
+import { availableOn, releaseWaiting, reserveWaiting, waitingCopies } from '../jobs/reservations.ts';
 import type { Job, Print } from '../model.ts';
 import { Count, Parts } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
@@ -111,7 +111,7 @@ function withoutUnavailable(draft: Draft, job: Job): Job {
     ...unassignSpools(
       draft,
       job,
-      (spool, mg) => spool.retired || spool.remainingMg - spool.reservedMg < waitingCopies(job) * mg,
+      (spool, mg) => spool.retired || availableOn(draft, spool, job) < waitingCopies(job) * mg,
     ),
     printer: printer?.retired === false ? printer.id : null,
   };

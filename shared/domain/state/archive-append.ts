@@ -26,7 +26,7 @@ export function logActivity(
       at,
       changes,
       id: String(draft.archiveLength('activity') + 1),
-      note: command.type === 'spool.weigh' ? command.note : fileNameIn(draft, changes),
+      note: noteOf(command) ?? fileNameIn(draft, changes),
       operator: actor.operator,
       undoes: command.type === 'activity.undo' && typeof command.id === 'string' ? command.id : null,
       workstation: actor.workstation,
@@ -40,9 +40,10 @@ function fileNameIn(draft: Draft, [change]: readonly ActivityChange[]): string {
   return (draft.original('files', change.id) ?? draft.get('files', change.id))?.name ?? '';
 }
 
-function noteOf(command: SingleCommand): string {
+/** What the operator wrote, for the commands that ask. */
+function noteOf(command: SingleCommand): string | null {
   if (command.type === 'spool.weigh') return command.note;
-  return command.type === 'job.reject' || command.type === 'job.finish' ? command.reason : '';
+  return command.type === 'job.reject' || command.type === 'job.finish' ? command.reason : null;
 }
 
 /** Archives the oldest finished jobs along with their prints. */

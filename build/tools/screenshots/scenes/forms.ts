@@ -130,6 +130,12 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
       await see('.overruled');
     },
   },
+  'job.reject': {
+    name: 'dialog-reject-parts',
+    stage: 'busy',
+    screen: 'jobs',
+    act: menu('J-0007', 'Reject parts…'),
+  },
   'job.cancel': { name: 'dialog-cancel-job', stage: 'busy', screen: 'printers', act: press('Cancel job') },
   'job.finish': {
     name: 'dialog-finish',
