@@ -47,7 +47,7 @@ export function plateValues(file: LibraryFile, plate: Plate, decimal: DecimalSep
     plateIndex: String(job.plateIndex),
     printerModel: job.printerModel ?? '',
     nozzleUm: formatNumberInput(job.nozzleUm, decimal, 1_000),
-    estimateSeconds: formatDurationInput(job.estimateSeconds),
+    estimateSeconds: job.estimateSeconds === null ? '' : formatDurationInput(job.estimateSeconds),
     partsPerPlate: String(job.partsPerPlate),
     ...materialValues(job.materials, decimal),
   };
