@@ -17,6 +17,7 @@ const MODULES = {
   desktop: ['api'],
   http: ['api', 'storage/files'],
   api: [],
+  library: ['api', 'slicer', 'storage/errors', 'storage/files', 'storage/retry-locked-file'],
   metrics: ['replica/metrics'],
   replica: ['raft', 'storage', 'transport', 'membership/roster', 'membership/control-messages'],
   membership: ['raft/types', 'transport', 'storage/files'],
@@ -27,7 +28,7 @@ const MODULES = {
 };
 
 /** The modules that work with a shop's records. The others may import only the contract from shared/. */
-const USES_DOMAIN = ['cli', 'slicer', 'desktop', 'http', 'api', 'replica', 'membership'];
+const USES_DOMAIN = ['cli', 'slicer', 'desktop', 'http', 'api', 'library', 'replica', 'membership'];
 
 /** Files in build/ that are started by path instead of being imported. */
 const TOOL_ENTRY_POINTS = [

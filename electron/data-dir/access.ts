@@ -27,3 +27,4 @@ export async function withStorageErrors<T>(directory: string, work: () => Promis
 }
 
 export const recordsDir = (directory: string): string => join(directory, 'records');
+export const filesDir = (directory: string): string => join(directory, 'files');

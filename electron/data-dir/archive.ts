@@ -5,7 +5,7 @@ import { errorCode } from '../storage/errors.ts';
 import { listDirectory } from '../storage/files.ts';
 
 /** A member's files. shop.json moves last. */
-const PARTS = ['records', 'identity', 'shop.json'] as const;
+const PARTS = ['records', 'files', 'identity', 'shop.json'] as const;
 /** Staging directory. Its presence marks an unfinished move. */
 const STAGING_DIR = 'former.tmp';
 

@@ -43,6 +43,7 @@ import {
 } from '../config/listen-addresses.ts';
 import { saveGrant } from '../cluster/pending-identity.ts';
 import { resumeArchive, archiveMemberData } from '../data-dir/archive.ts';
+import { resolveFileQuota } from '../config/file-quota.ts';
 import { prepareResync } from '../data-dir/resync.ts';
 import { NodeLifecycle, type LifecyclePorts } from './lifecycle.ts';
 import { storagePaths, listDirectory } from '../storage/files.ts';
@@ -90,6 +91,7 @@ type Cleanups = (() => Promise<unknown>)[];
 export async function runNode(options: NodeOptions): Promise<RunningNode> {
   const { directory, log } = options;
   if (hasObsoleteFormat(directory)) throw new ShopFileError(errorDetail('earlierShop', { path: directory }));
+  const fileQuotaBytes = resolveFileQuota();
   const cleanups: Cleanups = [];
   try {
     await acquireDirectory(directory, cleanups);
@@ -114,7 +116,7 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     const meters = new Metrics();
     const lifecycle = await NodeLifecycle.open(
       lifecyclePorts(
-        { ...options, http, warnings: [...warnings, ...prepared.warnings], metrics: meters },
+        { ...options, http, warnings: [...warnings, ...prepared.warnings], metrics: meters, fileQuotaBytes },
         addresses,
         link,
       ),
@@ -236,6 +238,7 @@ async function assertIdentity(directory: string, { node }: MembershipRecord): Pr
 type MemberContext = Omit<NodeOptions, keyof RequestedAddresses> & {
   http: Address | null;
   warnings: readonly HealthWarning[];
+  fileQuotaBytes: number;
   metrics: Metrics;
 };
 

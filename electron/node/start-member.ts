@@ -7,7 +7,7 @@ import type { HealthWarning } from '../../shared/contract/health.ts';
 import { watchFreeSpace } from '../data-dir/free-space.ts';
 import type { Discovery } from '../discovery/types.ts';
 import { type MembershipRecord, ShopFileError, writeShopFile } from '../data-dir/shop-file.ts';
-import { withStorageErrors, recordsDir, retryWithReserve } from '../data-dir/access.ts';
+import { withStorageErrors, filesDir, recordsDir, retryWithReserve } from '../data-dir/access.ts';
 import type { Address } from '../transport/types.ts';
 import type { Logger } from '../logging/logger.ts';
 import type { Metrics } from '../metrics/metrics.ts';
@@ -22,6 +22,7 @@ import { type RunningWorkstation, startWorkstation, type MemberEvents } from './
 
 export type MemberOptions = Readonly<{
   directory: string;
+  fileQuotaBytes: number;
   http: Address | null;
   link: Address;
   /** Null if the node is restricted to this machine. */
@@ -66,7 +67,11 @@ export async function startMember(
       log.error({ err: cause }, 'Could not access the list of removed members.'),
     );
     const member = { ...options, ...membership, identity, authorities, removals, store, storage, warnings };
-    workstation = await startWorkstation({ ...member, flushWrites: () => pendingWrite });
+    workstation = await startWorkstation({
+      ...member,
+      filesDirectory: filesDir(directory),
+      flushWrites: () => pendingWrite,
+    });
   } catch (cause) {
     await storage.close();
     throw cause;

@@ -9,15 +9,18 @@ import { computeHealth } from './health.ts';
 import { createTlsTransport } from '../transport/tls-transport.ts';
 import type { Address } from '../transport/types.ts';
 import type { Discovery } from '../discovery/types.ts';
+import { BlobStore } from '../library/blob-store.ts';
+import { FileLibrary } from '../library/library.ts';
+import { affectsFiles, Replicator, type ReplicatorPorts } from '../library/replicator.ts';
 import type { Logger } from '../logging/logger.ts';
 import type { AuthorityKey, KeyStore, NodeIdentity } from '../membership/identity/key-store.ts';
 import type { RevocationCache } from '../membership/identity/revocations.ts';
 import { verifyPeer } from '../membership/identity/trust.ts';
 import { findMember, wasAdmitted } from '../membership/roster/roster.ts';
-import type { Roster, RosterAnswer, RosterCommand } from '../membership/roster/types.ts';
+import type { Roster } from '../membership/roster/types.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import { residentBytes } from '../metrics/process-gauges.ts';
-import type { BootstrapRecord } from '../replica/state-machine/envelope.ts';
+import type { BootstrapRecord, LogInput } from '../replica/state-machine/envelope.ts';
 import { DivergedError, KeyReusedError, NotApplied, OutcomeUnknown } from '../replica/errors.ts';
 import { initialRoster } from '../replica/state-machine/initial-roster.ts';
 import { waitForApplied } from './wait-applied.ts';
@@ -60,6 +63,9 @@ export type WorkstationOptions = Readonly<{
   /** Known removals, including those that the log has not replayed yet. */
   removals: RevocationCache;
   storage: Storage;
+  /** Where library files are stored, and how many bytes of them to fetch in the background. */
+  filesDirectory: string;
+  fileQuotaBytes: number;
   /** Resolves once the caller's pending writes for this member are durable. `stop` waits for it. */
   flushWrites: () => Promise<void>;
   /** Null if the node is restricted to this machine. */
@@ -165,10 +171,12 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     on: {
       changes: (batch) => {
         for (const watcher of [...watchers]) watcher.changes(batch);
+        if (batch.changes.some(affectsFiles)) replicator.wake();
         healthChanged();
       },
       reset: () => {
         for (const watcher of [...watchers]) watcher.reset();
+        replicator.wake();
       },
       status: healthChanged,
       periodicTick: () => membershipService.tick(),
@@ -179,12 +187,15 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
         roster = now;
         removals.update(now);
         membershipService.rosterChanged();
+        replicator.wake();
         healthChanged();
       },
       controlMessage: (from, message) => membershipService.onControlMessage(from, message),
+      libraryMessage: (from, message) => library.receive(from, message),
       up: (peer, hello, remoteAddress) => {
         handshakes.set(peer, { http: hello.http });
         membershipService.onPeerConnected(peer, hello, remoteAddress);
+        replicator.wake();
       },
       refused: (peer, code) => membershipService.onRefused(peer, code),
       // Logged only after the stall, because the log file may be on the same disk.
@@ -197,13 +208,9 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     },
   });
 
-  const submit = async (command: RosterCommand, operator?: string): Promise<RosterAnswer> => {
-    try {
-      return await replica.submit(command, { operator });
-    } catch (cause) {
-      throw toApiError(cause);
-    }
-  };
+  const submit = <C extends LogInput>(command: C, operator?: string) =>
+    withApiErrors(() => replica.submit(command, { operator }));
+  const barrier = () => withApiErrors(() => replica.barrier());
   const membershipService: MembershipService = new MembershipService({
     ...options,
     roster: () => roster,
@@ -214,6 +221,25 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     onChange: healthChanged,
   });
   isQuitting = () => membershipService.quitting;
+
+  const libraryPorts: ReplicatorPorts = {
+    self: node,
+    store: new BlobStore(options.filesDirectory),
+    quotaBytes: options.fileQuotaBytes,
+    network: {
+      connected: () => transport.connected(),
+      send: (to, message) => transport.send(to, { type: 'library', message }),
+      sendBulk: (to, message) => transport.sendWhenDrained(to, { type: 'library', message }),
+    },
+    shop: () => replica.shop,
+    members: () => new Set(replica.roster.members.map(({ id }) => id)),
+    submit,
+    barrier,
+    onStoreChanged: () => replicator.wake(),
+    log: options.log,
+  };
+  const library = new FileLibrary(libraryPorts);
+  const replicator = new Replicator(library, libraryPorts);
 
   let cached = { digest: '', at: -Infinity };
   function health(): Health {
@@ -244,28 +270,17 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     waitForApplied({ appliedIndex: () => replica.appliedIndex, watch }, storedCommit),
     failed,
   ]);
+  await replicator.start();
 
   return {
     link,
-    async execute(command, meta = {}) {
-      try {
-        return await replica.submit(command, meta);
-      } catch (cause) {
-        throw toApiError(cause);
-      }
-    },
-    library: { add: refuse, openContent: refuse, openThumbnail: refuse },
+    execute: (command, meta) => withApiErrors(() => replica.submit(command, meta)),
+    library,
     resultsByKeyPrefix: (prefix) => replica.resultsByKeyPrefix(prefix),
     manage: (action, operator) => membershipService.manage(action, operator),
     sleep: () => membershipService.sleep(),
     wake: () => membershipService.wake(),
-    async barrier() {
-      try {
-        await replica.barrier();
-      } catch (cause) {
-        throw toApiError(cause);
-      }
-    },
+    barrier,
     get shop() {
       return replica.shop;
     },
@@ -282,13 +297,19 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       if (timer !== null) clearTimeout(timer);
       healthListeners.clear();
       await membershipService.drain(DRAIN_TIMEOUT_MS);
-      await Promise.all([membershipService.stop(), replica.stop()]);
+      await Promise.all([replicator.stop(), library.stop(), membershipService.stop(), replica.stop()]);
       await Promise.all([removals.flush(), options.flushWrites()]);
     },
   };
 }
 
-const refuse = () => Promise.reject(new Unavailable('The file library is not available.'));
+async function withApiErrors<T>(request: () => Promise<T>): Promise<T> {
+  try {
+    return await request();
+  } catch (cause) {
+    throw toApiError(cause);
+  }
+}
 
 function toApiError(cause: unknown): unknown {
   if (cause instanceof NotApplied) return new Unavailable(cause.message, { cause });

@@ -288,6 +288,8 @@ export class Replica {
         return this.#components.outbox.onRejected(message.session, message.writes);
       case 'aside':
         return on.controlMessage(from, message.aside);
+      case 'library':
+        return on.libraryMessage?.(from, message.message);
       case 'digest':
         return this.#components.divergence.receive(from, message.checkpoints, message.all);
       case 'status':

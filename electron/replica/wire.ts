@@ -1,5 +1,6 @@
 /** Messages between replicas: Raft messages, forwarded writes, status and digests. */
 import { z } from 'zod';
+import { isInternalCommand } from '../../shared/domain/commands.ts';
 import { ControlMessage } from '../membership/control-messages.ts';
 import { parseRaftMessage } from '../transport/messages.ts';
 import type { Message } from '../raft/types.ts';
@@ -43,6 +44,7 @@ const SHORT_PRINTS = 32;
 /** Whether `FORWARD_WRITES` such commands could overflow a frame. */
 const isLong = (command: LogInput): boolean =>
   command.type === 'batch' ||
+  isInternalCommand(command) ||
   (command.type === 'activity.undo' && Array.isArray(command.id)) ||
   (command.type === 'job.cancel' && (command.used?.length ?? 0) > SHORT_PRINTS);
 
@@ -105,6 +107,8 @@ const Wire = z.discriminatedUnion('type', [
     all: z.boolean(),
   }),
   z.object({ type: z.literal('aside'), aside: ControlMessage }),
+  /** For the file library, which validates it. */
+  z.object({ type: z.literal('library'), message: z.unknown() }),
 ]);
 
 type ParsedWire = z.output<typeof Wire>;

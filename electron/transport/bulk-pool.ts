@@ -1,5 +1,5 @@
 /**
- * Keeps a separate connection per peer for bulk data (snapshots), so that heartbeats never queue behind it.
+ * Keeps a separate connection per peer for bulk data (snapshots, files), so that heartbeats never queue behind it.
  * The sender opens it on demand and closes it when idle. While none is open, bulk data uses the main
  * connection.
  */

@@ -59,6 +59,7 @@ export class Connection {
   #openedAt = Infinity;
   #pending: Buffer[] = [];
   #pendingBytes = 0;
+  readonly #drainWaiters: (() => void)[] = [];
   #ticksSinceReceive = 0;
   /** Ticks since the last send. */
   #ticksSinceSend = 0;
@@ -135,6 +136,20 @@ export class Connection {
     return true;
   }
 
+  /** True if the backlog is empty or the connection is closed. */
+  get isDrained(): boolean {
+    return this.backlog === 0 || this.#isClosing();
+  }
+
+  /** Resolves when `isDrained` next becomes true. */
+  nextDrain(): Promise<void> {
+    return new Promise((resolve) => this.#drainWaiters.push(resolve));
+  }
+
+  readonly #notifyIfDrained = (): void => {
+    if (this.isDrained) for (const resolve of this.#drainWaiters.splice(0)) resolve();
+  };
+
   /**
    * Call once a second. Counts calls rather than elapsed time, so that after a sleep or stall, buffered input
    * is read before the peer is timed out.
@@ -179,6 +194,7 @@ export class Connection {
     clearTimeout(this.#timer);
     this.#pending = [];
     this.#pendingBytes = 0;
+    this.#notifyIfDrained();
   }
 
   #onSecure(): void {
@@ -199,7 +215,7 @@ export class Connection {
     const batch = rest.length === 0 ? first : Buffer.concat(this.#pending);
     this.#pending = [];
     this.#pendingBytes = 0;
-    this.#socket.write(batch);
+    this.#socket.write(batch, this.#notifyIfDrained);
   }
 
   #receive(chunk: Buffer): void {

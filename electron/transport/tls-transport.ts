@@ -61,6 +61,8 @@ export type { TlsTransportOptions } from './options.ts';
 
 export type TlsTransport<M> = Transport<M> &
   Readonly<{
+    /** Like a bulk `send`, but waits for the backlog to empty instead of dropping the message. Never rejects. */
+    sendWhenDrained: (to: NodeId, message: M) => Promise<void>;
     /** Sets the identity used for new connections. Throws if it is invalid. */
     setIdentity: (identity: TlsIdentity) => void;
     /** Makes the next dial to the peer use this one of its addresses. */
@@ -180,9 +182,21 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
     return { host: listen.host, port: this.#port };
   }
 
+  #connectionTo(peer: NodeId, channel?: 'bulk'): Connection | null {
+    const main = this.#peers.preferred(peer);
+    return main !== null && channel === 'bulk' ? (this.#bulk.acquire(peer) ?? main) : main;
+  }
+
+  async sendWhenDrained(to: NodeId, message: M): Promise<void> {
+    for (;;) {
+      const connection = this.#connectionTo(to, 'bulk');
+      if (connection === null || connection.isDrained) return this.send(to, message, 'bulk');
+      await connection.nextDrain();
+    }
+  }
+
   send(to: NodeId, message: M, channel?: 'bulk'): void {
-    const main = this.#peers.preferred(to);
-    const connection = main !== null && channel === 'bulk' ? (this.#bulk.acquire(to) ?? main) : main;
+    const connection = this.#connectionTo(to, channel);
     if (connection === null) {
       this.#drops.count('not connected', to, null);
       return;

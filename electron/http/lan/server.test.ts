@@ -9,6 +9,7 @@ import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
+import { gcode, sha256 } from '../../library/testing/gcode.ts';
 import { callLan, serveLan } from '../../test/support/lan-server.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';
 import { spyOnRootCerts } from '../../test/support/root-certs-spy.ts';
@@ -57,6 +58,17 @@ describe('bearer token client', () => {
     const { status, text } = await callLan(served, 'GET', '/api/v1/printers', served.bearer);
     expect([status, JSON.parse(text)]).toMatchObject([200, [{ id: 'P1' }]]);
     expect(served.devices.list()[0]?.lastUsedDay).toMatch(/^\d{4}-/);
+  });
+
+  it('uploads and downloads a large file only with its token', async () => {
+    const served = await serveTablet();
+    onTestFinished(() => rmSync(served.solo.filesDirectory, { recursive: true, force: true }));
+    const bytes = gcode('lid', 1_000_000);
+    const [upload, content] = ['/api/v2/files?name=lid.gcode', `/api/v2/files/${sha256(bytes)}/content`];
+    expect((await callLan(served, 'POST', upload, {}, 'G28')).status).toBe(401);
+    expect((await callLan(served, 'POST', upload, served.bearer, bytes.toString())).status).toBe(201);
+    expect((await callLan(served, 'GET', content, {})).status).toBe(401);
+    expect((await callLan(served, 'GET', content, served.bearer)).text).toHaveLength(bytes.length);
   });
 
   it('gets 405 with Allow only when authenticated and only for API routes', async () => {

@@ -1,11 +1,12 @@
 /** HTTP pipelining and upgrades. */
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
-import { connect, type Socket } from 'node:net';
+import { createServer } from 'node:http';
+import { type AddressInfo, connect, type Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { call, rawRequest, type TestServer, serveSolo } from '../../test/support/http.ts';
-import { MAX_PIPELINED } from './protocol.ts';
+import { allowSlowBody, handleClientError, MAX_PIPELINED } from './protocol.ts';
 
 let served: TestServer;
 beforeEach(async () => {
@@ -122,5 +123,36 @@ describe('upgrades', () => {
       socket.write('more');
       expect(socket.destroyed).toBe(true);
     }, 5_000);
+  });
+});
+
+describe('allowSlowBody', () => {
+  /** Sends half of a body to a server with a short request timeout. */
+  async function sendHalf(stallMs: number | null) {
+    const server = createServer(
+      { requestTimeout: 200, connectionsCheckingInterval: 20 },
+      (incoming, response) => {
+        if (stallMs !== null) allowSlowBody(incoming, stallMs);
+        incoming.resume().on('end', () => response.end());
+      },
+    );
+    server.on('clientError', (error, socket) => handleClientError(error, socket as Socket));
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    onTestFinished(() => void server.close());
+    const socket = connect((server.address() as AddressInfo).port, '127.0.0.1');
+    socket.write(request('POST /', { connection: 'close' }, 'ab').slice(0, -1));
+    return { server, socket };
+  }
+
+  it('lifts the request timeout for that request only', async () => {
+    const { server, socket } = await sendHalf(60_000);
+    await once(server, 'clientError');
+    socket.write('b');
+    expect(await text(socket)).toMatch(/^HTTP\/1.1 200/);
+    expect(await text((await sendHalf(null)).socket)).toMatch(/^HTTP\/1.1 408/);
+  });
+
+  it('closes the connection if the body stalls', async () => {
+    expect(await text((await sendHalf(10)).socket)).toBe('');
   });
 });

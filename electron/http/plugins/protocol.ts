@@ -18,9 +18,26 @@ const CLIENT_ERRORS: Readonly<Record<string, readonly [status: number, words: st
 };
 const NOT_HTTP = [400, 'The request must be well-formed HTTP'] as const;
 
+/** The latest request on each connection that `allowSlowBody` was called for. */
+const slowRequests = new WeakMap<Socket, IncomingMessage>();
+
+/** Lifts the timeout for a whole request. Its connection is closed instead if the body makes no progress for `stallMs`. */
+export function allowSlowBody(request: IncomingMessage, stallMs: number = REQUEST_TIMEOUTS_MS.request): void {
+  const { socket } = request;
+  slowRequests.set(socket, request);
+  let seen = socket.bytesRead;
+  const timer = setInterval(() => {
+    if (request.complete || socket.destroyed) clearInterval(timer);
+    else if (socket.bytesRead === seen) socket.destroy();
+    seen = socket.bytesRead;
+  }, stallMs).unref();
+}
+
 /** Responds to a request that Node could not parse and closes the connection. */
 export function handleClientError(error: NodeJS.ErrnoException, socket: Socket): void {
   const { code = '' } = error;
+  // Node has one timeout for the whole server, but leaves closing the connection to this handler.
+  if (code === 'ERR_HTTP_REQUEST_TIMEOUT' && slowRequests.get(socket)?.complete === false) return;
   // No response is possible after a failed TLS handshake.
   if (!socket.writable || /^ERR_(SSL|TLS)_/.test(code)) {
     socket.destroy();
@@ -39,7 +56,9 @@ export function acceptOnlyJson(app: FastifyInstance): void {
   const parse = app.getDefaultJsonParser('error', 'error');
   app.removeAllContentTypeParsers();
   app.addContentTypeParser('application/json', { parseAs: 'buffer' }, (request, body: Buffer, done) => {
-    if (isUtf8(body)) void parse(request, body.toString('utf8'), done);
+    // Many clients send their default Content-Type with a DELETE that has no body.
+    if (request.method === 'DELETE' && body.length === 0) done(null, undefined);
+    else if (isUtf8(body)) void parse(request, body.toString('utf8'), done);
     else done(new HttpError(400, 'The body must be UTF-8'));
   });
 }

@@ -1,6 +1,13 @@
 /** The OpenAPI examples, at least one per command. Responses come from the real command handlers, so they stay current. */
+import { hash } from 'node:crypto';
 import { apply } from '../../../shared/domain/apply.ts';
-import { type CommandInput, type CommandType, CommandSchema } from '../../../shared/domain/commands.ts';
+import {
+  type CommandInput,
+  type CommandType,
+  CommandSchema,
+  type InternalCommand,
+} from '../../../shared/domain/commands.ts';
+import type { Meta } from '../../../shared/domain/results.ts';
 import { Tables } from '../../../shared/domain/state/tables.ts';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
 import { problemBody } from '../errors.ts';
@@ -15,6 +22,29 @@ type Step = Readonly<{ summary: string; type: CommandType; id?: string; body: ob
 type CommandStep = Readonly<{ summary: string; command: CommandInput }>;
 /** A query of `GET /stock`. */
 type StockStep = Readonly<{ summary: string; stock: Readonly<Record<string, string>> }>;
+/** An upload to `POST /files`. */
+type UploadStep = Readonly<{ summary: string; upload: string }>;
+
+const GCODE = 'G28\nG1 X100 E10\nM84\n';
+const FILE = hash('sha256', GCODE);
+/** What the library reports after storing `GCODE`. */
+const ADD_FILE = {
+  type: 'file.add',
+  id: FILE,
+  name: 'purge.gcode',
+  tags: [],
+  sizeBytes: GCODE.length,
+  thumbnails: [],
+  holder: 'node-1',
+  metadata: {
+    format: 'gcode',
+    slicer: null,
+    slicerVersion: null,
+    printerModel: null,
+    nozzleUm: null,
+    plates: [{ index: 1, estimateSeconds: null, filaments: [], objectCount: null, thumbnail: false }],
+  },
+} satisfies InternalCommand;
 
 const FILAMENT = 'F-0001';
 const [FIRST, SECOND] = ['S-0001', 'S-0002'];
@@ -34,7 +64,7 @@ const product = {
   ...{ netMg: 1_000_000, emptyReelMg: 201_000, priceCents: 2_999 },
 };
 
-const STEPS: readonly (Step | CommandStep | StockStep)[] = [
+const STEPS: readonly (Step | CommandStep | StockStep | UploadStep)[] = [
   create('filament.create', product, 'Add a filament with a generated ID.'),
   step('filament.edit', FILAMENT, { reorderBelowMg: 500_000 }, 'Set its reorder threshold to 500 g.'),
   { summary: 'With no stock yet, it needs reordering.', stock: { reorder: 'true' } },
@@ -112,6 +142,10 @@ const STEPS: readonly (Step | CommandStep | StockStep)[] = [
       ],
     },
   },
+  { summary: 'Upload a G-code file.', upload: GCODE },
+  step('file.delete', FILE, {}, 'Delete the file.'),
+  { summary: 'Upload it again, which gives the same ID.', upload: GCODE },
+  step('file.edit', FILE, { tags: ['maintenance'] }, 'Tag the file.'),
   step('filament.retire', FILAMENT, {}, 'Rejected: the filament still has active spools.'),
 ];
 
@@ -128,8 +162,9 @@ export function examples(): readonly Example[] {
     const label = { name: `step${String(position + 1).padStart(2, '0')}`, summary: step.summary };
     if ('stock' in step) return { ...label, ...stockExample(tables, index, step) };
     index += 1;
-    const call = requestFor(step);
     const meta = { at: START + position * MINUTE, index, version: RULES_VERSION, actor: ACTOR };
+    if ('upload' in step) return { ...label, ...uploadExample(tables, meta, step) };
+    const call = requestFor(step);
     const { answer, changes, filings: appends } = apply(tables, call.command, meta);
     tables.commit(changes, appends);
     const { method, path, params, body } = call;
@@ -141,6 +176,21 @@ export function examples(): readonly Example[] {
     const { body: response, status } = toResponse(tables, call.command, answer);
     return { ...request, status, response };
   });
+}
+
+function uploadExample(tables: Tables, meta: Meta, { upload: body }: UploadStep) {
+  const { changes, filings } = apply(tables, ADD_FILE, meta);
+  tables.commit(changes, filings);
+  const response = { id: FILE, created: true, entity: tables.files.get(FILE) };
+  return {
+    method: 'POST',
+    path: '/api/v2/files',
+    params: {},
+    query: { name: ADD_FILE.name },
+    body,
+    status: 201,
+    response,
+  };
 }
 
 function stockExample(tables: Tables, index: number, { stock: query }: StockStep) {

@@ -67,7 +67,14 @@ const VALID_FIELDS: Readonly<Record<string, fc.Arbitrary<unknown>>> = {
   },
   ...{ before: fc.constantFrom(null, 'J1'), note: fc.constantFrom('', 'n') },
 };
-const EXISTING_IDS = { filament: 'F-0001', spool: 'S1', printer: 'P1', job: 'J1', activity: '4' } as const;
+const EXISTING_IDS = {
+  filament: 'F-0001',
+  spool: 'S1',
+  printer: 'P1',
+  job: 'J1',
+  file: 'unknown',
+  activity: '4',
+} as const;
 
 const anyWrite = fc.constantFrom(...COMMAND_TYPES).chain((type) => {
   const fields = Object.keys(Commands[type].shape);

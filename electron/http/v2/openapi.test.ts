@@ -40,7 +40,7 @@ function examplesOf({ paths }: Document) {
         const [[, id = ''] = []] = paramsIn('path');
         const query = new URLSearchParams(paramsIn('query')).toString();
         const at = `${path.replace('{id}', encodeURIComponent(id)).replace('/api/v2', '')}${query && `?${query}`}`;
-        const body = requestBody?.content['application/json']?.examples[name]?.value;
+        const body = Object.values(requestBody?.content ?? {})[0]?.examples[name]?.value;
         return { name, method: method.toUpperCase(), at, body, status, type, answer };
       }),
     ),
@@ -49,7 +49,7 @@ function examplesOf({ paths }: Document) {
 }
 
 const namesOf = (payload?: { content: Record<string, { examples?: Examples }> }) =>
-  Object.keys(payload?.content['application/json']?.examples ?? {});
+  Object.keys(Object.values(payload?.content ?? {})[0]?.examples ?? {});
 
 function findResponse(responses: Operation['responses'], name: string): [number, string, unknown] {
   for (const [status, { content }] of Object.entries(responses))
@@ -88,6 +88,7 @@ describe('OpenAPI document', () => {
     expect(Object.keys(document.components.schemas).sort()).toEqual([
       'Activity',
       'Filament',
+      'File',
       'Job',
       'Print',
       'Printer',

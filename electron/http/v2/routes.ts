@@ -6,6 +6,7 @@ import { registerOpenApi } from '../plugins/openapi.ts';
 import { type EventsOptions, registerEvents } from './events.ts';
 import { examples } from './examples.ts';
 import { registerExports } from './exports.ts';
+import { registerFiles } from './files.ts';
 import { registerImports } from './imports.ts';
 import { registerReads } from './reads.ts';
 import type { ConcurrencyLimit } from '../concurrency-limit.ts';
@@ -24,7 +25,7 @@ was read; \`/api/v2/events?after=INDEX\` streams later changes.
 **Errors.** Every error is an RFC 9457 problem with a \`code\`. An unknown or read-only field, or an unknown query
 parameter, is a 400 that names it in \`errors\`.
 
-**Retries.** Every write needs an \`Idempotency-Key\` header. A 503 means that nothing changed. After a 504 or a lost
+**Retries.** Every write except a file upload needs an \`Idempotency-Key\` header. A 503 means that nothing changed. After a 504 or a lost
 response, retry with the same key: the write is applied only once.
 
 **Examples.** Run them in order (step01, step02, ...) against an empty shop to get the responses shown.`;
@@ -47,6 +48,7 @@ export function registerV2(
     registerReads(scope, workstation);
     registerWrites(scope, workstation);
     registerEvents(scope, workstation, options);
+    registerFiles(scope, workstation.library);
     registerExports(scope, workstation);
     registerImports(scope, workstation, imports);
   });

@@ -1,4 +1,5 @@
 /** Serves a standalone workstation over real HTTP on a free port, with request helpers. */
+import { rm } from 'node:fs/promises';
 import { request as nodeRequest } from 'node:http';
 import { startHttp } from '../../http/server.ts';
 import type { HttpServer } from '../../http/server.ts';
@@ -31,7 +32,8 @@ export async function serveSolo(
     log: testLogger(logged),
   });
   const { port } = http.address;
-  return { solo, http, url: `http://127.0.0.1:${port}`, port, logged };
+  const close = () => http.close().then(() => rm(solo.filesDirectory, { recursive: true, force: true }));
+  return { solo, http: { ...http, close }, url: `http://127.0.0.1:${port}`, port, logged };
 }
 
 /** Subscriptions held by an idle server, which buffers recent changes for `/api/v2/events`. */

@@ -2,6 +2,10 @@
  * A standalone in-memory workstation for API and UI tests: the real domain logic without disk, log or
  * network.
  */
+import { randomUUID } from 'node:crypto';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Library } from '../../api/library-interface.ts';
 import { type MembershipAction, DONE, type MembershipResult } from '../../../shared/contract/membership.ts';
 import { KeyReused, Unavailable } from '../../api/workstation-interface.ts';
 import type { ChangeBatch, Watcher, Workstation } from '../../api/workstation-interface.ts';
@@ -24,7 +28,7 @@ export type Solo = Workstation & {
    */
   setMode(mode: Health['mode']): void;
   /** Applies a command that clients cannot send, for example to add a file record without contents. */
-  report(command: InternalCommand): CommandResult;
+  report(command: InternalCommand, operator?: string): CommandResult;
   /** Overrides fields of `health`. */
   setHealth(patch: Partial<Health>): void;
   /** Actions passed to `manage` so far. */
@@ -35,6 +39,8 @@ export type Solo = Workstation & {
   failNext(error: Error): void;
   /** Notifies watchers that the whole state was replaced. */
   replaceState(): void;
+  /** The temporary directory of uploaded files. The first upload creates it. */
+  readonly filesDirectory: string;
   /** Number of change watchers. */
   readonly watchers: number;
   /** Number of health watchers. */
@@ -70,8 +76,6 @@ const initialHealth: Health = {
     leader: self.id,
   },
 };
-
-const refuse = () => Promise.reject(new Unavailable('The file library is not available.'));
 
 export function createSolo(): Solo {
   const tables = new Tables();
@@ -136,13 +140,32 @@ export function createSolo(): Solo {
     return answer;
   };
 
+  const filesDirectory = join(tmpdir(), `printraft-files-${randomUUID()}`);
+  let library: Promise<Library> | undefined;
+  // Loaded on demand, since most tests do not need the parsers.
+  const loadLibrary = async () => {
+    const { createLocalLibrary } = await import('../../library/testing/local-library.ts');
+    return createLocalLibrary(filesDirectory, {
+      self: self.id,
+      shop: () => tables,
+      submit: (command, operator) => Promise.resolve().then(() => run(command, undefined, operator)),
+      barrier: () => Promise.resolve().then(requireLeader),
+    });
+  };
+  const getLibrary = () => (library ??= loadLibrary());
+
   return {
     execute: (command, options) =>
       new Promise((resolve) => {
         resolve(run(command, options?.key, options?.operator));
       }),
-    library: { add: refuse, openContent: refuse, openThumbnail: refuse },
-    report: (command) => run(command, undefined),
+    filesDirectory,
+    library: {
+      add: async (...args) => (await getLibrary()).add(...args),
+      openContent: async (id) => (await getLibrary()).openContent(id),
+      openThumbnail: async (...args) => (await getLibrary()).openThumbnail(...args),
+    },
+    report: (command, operator) => run(command, undefined, operator),
     resultsByKeyPrefix: (prefix) =>
       new Map(
         [...answers].flatMap(([key, { answer }]) =>

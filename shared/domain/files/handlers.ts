@@ -15,10 +15,8 @@ export const MIN_COPIES = 2;
 export const MAX_HOLDER_FILES = 200;
 
 /** The library files that a job can be printed from. */
-export function fileIdsOf(
-  job: Job & Readonly<{ fileId?: Id | null; alternateFiles?: readonly Readonly<{ fileId: Id }>[] }>,
-): Id[] {
-  return [job, ...(job.alternateFiles ?? [])].flatMap(({ fileId }) => fileId ?? []);
+export function fileIdsOf(job: Job): Id[] {
+  return [job, ...job.alternateFiles].flatMap(({ fileId }) => fileId ?? []);
 }
 
 export const editFile = command(editSchema(fileFields), (draft, { id, ...fields }) =>

@@ -7,7 +7,10 @@ import { FileMetadata, MAX_PLATES } from './metadata.ts';
 export const Sha256 = z.string().regex(/^[0-9a-f]{64}$/, 'must be a SHA-256 hash in lower-case hex');
 
 /** For display and downloads only. Stored copies are named after their hash. */
-export const FileName = requiredLine(255);
+export const FileName = requiredLine(255).refine((name) => !/[/\\]|^\.+$/.test(name), {
+  message: 'must be a file name, not a path',
+  params: { reason: 'path' },
+});
 
 /** A plate's picture. It is stored by its hash, like a file's contents. */
 export const Thumbnail = z.strictObject({

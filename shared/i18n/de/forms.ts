@@ -36,6 +36,7 @@ export const forms: Translation<typeof english> = {
     empty: '{{field}} darf nicht leer sein.',
     tooLong: '{{field}} darf höchstens {{most}} Zeichen haben.',
     controls: '{{field}} darf keine Steuerzeichen enthalten.',
+    path: '{{field}} muss ein Dateiname sein, kein Pfad.',
     illFormed: '{{field}} muss gültiges Unicode sein.',
     reserved: '{{field}} ist ein reserviertes Wort.',
     colour: '{{field}} muss eine Farbe wie #1a2b3c sein.',

@@ -2,7 +2,8 @@ import type { Translation } from '../language.ts';
 import type { libraryErrors as english } from '../en/library-errors.ts';
 
 export const libraryErrors: Translation<typeof english> = {
-  badFileName: 'Der Dateiname muss 1 bis 255 Zeichen lang sein und darf keine Steuerzeichen enthalten.',
+  badFileName:
+    'Der Dateiname muss 1 bis 255 Zeichen lang sein und darf weder einen Pfad noch Steuerzeichen enthalten.',
   emptyFile: 'Die Datei ist leer.',
   fileTooLarge: 'Die Datei ist größer als 2 GB.',
   notSliced:

@@ -37,6 +37,7 @@ export const forms = {
     empty: '{{field}} must not be empty.',
     tooLong: '{{field}} must be at most {{most}} characters.',
     controls: '{{field}} must not contain control characters.',
+    path: '{{field}} must be a file name, not a path.',
     illFormed: '{{field}} must be well-formed Unicode.',
     reserved: '{{field}} is a reserved word.',
     colour: '{{field}} must be a colour like #1a2b3c.',

@@ -1,6 +1,6 @@
 /** Why a sliced file could not be added or read. */
 export const libraryErrors = {
-  badFileName: 'The file name must have 1 to 255 characters and no control characters.',
+  badFileName: 'The file name must have 1 to 255 characters, without a path or control characters.',
   emptyFile: 'The file is empty.',
   fileTooLarge: 'The file is larger than 2 GB.',
   notSliced: 'This file has not been sliced. Slice it, export the G-code or sliced plate, and add that file.',

@@ -1,0 +1,162 @@
+/** Uploads and downloads of library files. Their records have the same routes as any other collection. */
+import type { IncomingMessage } from 'node:http';
+import contentDisposition from 'content-disposition';
+import { z } from 'zod';
+import type { LibraryErrorCode } from '../../../shared/contract/library.ts';
+import { LibraryFile } from '../../../shared/contract/v2.ts';
+import { Tags } from '../../../shared/domain/text.ts';
+import { type Library, LibraryError } from '../../api/library-interface.ts';
+import { createConcurrencyLimit } from '../concurrency-limit.ts';
+import { HttpError } from '../errors.ts';
+import { allowSlowBody } from '../plugins/protocol.ts';
+import type { ZodApp } from '../plugins/validation.ts';
+import { abortWhenStalled, onResponseClosed } from '../responses.ts';
+import { locationOf } from './collections.ts';
+import { IdParams, mediaResponse, OperatorHeaders, problems } from './schemas.ts';
+
+/** Per server. Each upload holds a buffer and an open file. */
+const MAX_UPLOADS = 64;
+const BYTES = 'application/octet-stream';
+const Binary = z.unknown().meta({ type: 'string', format: 'binary' });
+
+const STATUS: Readonly<Record<LibraryErrorCode, number>> = {
+  badFileName: 400,
+  uploadInterrupted: 400,
+  fileNotFound: 404,
+  noThumbnail: 404,
+  fileTooLarge: 413,
+  emptyFile: 422,
+  notSliced: 422,
+  unsupportedFile: 422,
+  damagedFile: 422,
+  unsafeArchive: 422,
+  fileUnavailable: 503,
+  diskFull: 507,
+};
+
+/** Uses a separate scope, because an upload is streamed instead of parsed. */
+export function registerFiles(app: ZodApp, library: Library): void {
+  void app.register((scope, _options, done) => {
+    scope.removeAllContentTypeParsers();
+    scope.addContentTypeParser('*', (_request, body, parsed) => parsed(null, body));
+    scope.setErrorHandler((error) => {
+      if (!(error instanceof LibraryError)) throw error;
+      const { code, message } = error;
+      throw new HttpError(
+        STATUS[code],
+        message,
+        code === 'fileTooLarge' ? { connection: 'close' } : {},
+        code,
+      );
+    });
+    registerUpload(scope, library);
+    registerDownloads(scope, library);
+    done();
+  });
+}
+
+function registerUpload(app: ZodApp, library: Library): void {
+  const limit = createConcurrencyLimit(MAX_UPLOADS);
+  app.post('/api/v2/files', {
+    schema: {
+      summary: 'Add a sliced file to the library.',
+      description: [
+        'The body is the file itself, up to 2 GB, with any Content-Type. Its ID is its SHA-256 hash.',
+        'The response is sent once a second workstation has a copy, if one is reachable.',
+        'No `Idempotency-Key` is needed: the same bytes return the existing file, with its name and tags unchanged.',
+      ].join(' '),
+      consumes: [BYTES],
+      querystring: z.strictObject({
+        name: z.string(),
+        tag: z
+          .preprocess((tags) => [tags].flat(), Tags)
+          .optional()
+          .meta({ description: 'Can be repeated.' }),
+      }),
+      headers: OperatorHeaders,
+      body: Binary,
+      response: {
+        201: z.object({ id: z.string(), created: z.boolean(), entity: LibraryFile }),
+        ...problems(413, 415, 422, 504, 507),
+      },
+    },
+    // Form types are safe to accept: browsers send Origin with every POST, and the server has checked it.
+    onRequest: ({ raw: { headers } }, _reply, done) => {
+      if (/^multipart\/.*boundary=/i.test(headers['content-type'] ?? ''))
+        return done(new HttpError(415, 'Send the file itself as the body, not a multipart form.'));
+      // Fastify would reject a malformed type.
+      headers['content-type'] = BYTES;
+      done();
+    },
+    handler: async ({ raw, query, headers: { operator } }, reply) => {
+      const release = limit.tryAcquire();
+      if (release === null)
+        throw new HttpError(503, 'Too many uploads are in progress. Try again shortly.', {
+          'retry-after': '2',
+        });
+      allowSlowBody(raw);
+      try {
+        const source = raw.iterator({ destroyOnReturn: false }) as AsyncIterable<Uint8Array>;
+        const { file, created } = await library.add(query.name, source, {
+          operator,
+          tags: query.tag,
+          sizeBytes: declaredSize(raw),
+        });
+        reply.code(201).header('location', locationOf('files', file.id));
+        return { id: file.id, created, entity: file };
+      } finally {
+        release();
+        // A browser reads an error response only after it has sent the whole body.
+        raw.resume();
+      }
+    },
+  });
+}
+
+function declaredSize({ headers }: IncomingMessage): number | undefined {
+  return headers['content-length'] === undefined ? undefined : Number(headers['content-length']);
+}
+
+function registerDownloads(app: ZodApp, library: Library): void {
+  app.get('/api/v2/files/:id/content', {
+    schema: {
+      summary: 'Download a library file.',
+      description: 'The contents are verified first, and fetched from another workstation if necessary.',
+      params: IdParams,
+      response: { 200: mediaResponse(BYTES, Binary), ...problems(404, 507) },
+    },
+    handler: async ({ params }, reply) => {
+      const { file, stream } = await library.openContent(params.id);
+      onResponseClosed(reply.raw, () => stream.destroy());
+      abortWhenStalled(reply.raw);
+      const fallback = file.name.replace(/[^ -~]/g, '_');
+      return reply
+        .type(BYTES)
+        .headers({
+          'content-length': file.sizeBytes,
+          'content-disposition': contentDisposition(file.name, { fallback }),
+        })
+        .send(stream);
+    },
+  });
+
+  app.get('/api/v2/files/:id/thumbnail', {
+    schema: {
+      summary: 'Get the picture of a plate, as PNG or JPEG.',
+      params: IdParams,
+      querystring: z.strictObject({
+        plate: z.coerce
+          .number()
+          .int()
+          .min(1)
+          .optional()
+          .meta({ description: 'Counted from 1. Defaults to the first plate with a picture.' }),
+      }),
+      response: { 200: mediaResponse('image/*', Binary), ...problems(404, 507) },
+    },
+    handler: async ({ params, query }, reply) => {
+      const { type, bytes } = await library.openThumbnail(params.id, query.plate);
+      return reply.type(type).header('cache-control', 'private, max-age=31536000, immutable').send(bytes);
+    },
+  });
+}
