@@ -7,7 +7,7 @@ import { shouldReload } from './net/reload.ts';
 import { getWebSocketUrl, openWebSocket } from './net/websocket.ts';
 import { App } from './shell/app.tsx';
 import { requestAction } from './shell/requested-action-store.ts';
-import { createCommandClient } from './store/commands/command-client.ts';
+import { createCommandClient, newKey } from './store/commands/command-client.ts';
 import { startDrafts } from './store/drafts/draft-manager.ts';
 import { createDesktopClient } from './store/desktop/desktop-store.ts';
 import { createFileClient } from './store/files/file-client.ts';
@@ -36,6 +36,9 @@ import { trackTrends } from './features/shop/trends-store.ts';
 import { trackSlowCommands } from './store/commands/slow-commands-store.ts';
 import { applyTheme, useTheme } from './store/preferences/theme-store.ts';
 import { trackPrinterNames } from './store/replica/printer-names.ts';
+import { runCommand } from './store/commands/run-command.ts';
+import { createDesktopLibraryClient, httpLibraryClient } from './features/files/library-client.ts';
+import { createUploader } from './features/files/uploads/uploader.ts';
 import './styles/index.css';
 
 const link = getDeviceRedirect(location);
@@ -88,6 +91,17 @@ const membershipClient = withMembershipFeedback(baseMembershipClient, ownActivit
 // The desktop app blocks downloads and saves files itself.
 const browserDownloads = bridge === null ? { fetch: fetch.bind(window), save: saveFile } : null;
 const files = createFileClient(transport, browserDownloads);
+const library = bridge === null ? httpLibraryClient : createDesktopLibraryClient(bridge, transport);
+const uploader = createUploader({
+  upload: (file, options) =>
+    library.upload(file, { ...options, operator: useOperators.getState().picked || undefined }),
+  replica: useReplica,
+  async run(command) {
+    const { translator } = useLanguage.getState();
+    const deps = { commandClient, translator, unconfirmedStorage: unconfirmedCommands };
+    return (await runCommand(deps, command, 'page', newKey())).kind === 'accepted';
+  },
+});
 
 const root = document.getElementById('root');
 if (!root) throw new Error('The page has no #root.');
@@ -97,6 +111,8 @@ createRoot(root).render(
     membershipClient={membershipClient}
     reader={reader}
     files={files}
+    library={library}
+    uploader={uploader}
     desktop={desktop}
   />,
 );

@@ -29,6 +29,7 @@ export const TIERS = {
       files: [
         'renderer/test/e2e/first-run.e2e.test.ts',
         'renderer/test/e2e/shift.e2e.test.ts',
+        'renderer/test/e2e/files.e2e.test.ts',
         'renderer/test/e2e/activity.e2e.test.ts',
         'renderer/test/e2e/outages.e2e.test.ts',
         'renderer/test/e2e/joining.e2e.test.ts',
@@ -41,6 +42,7 @@ export const TIERS = {
         'electron/test/desktop/app.desktop.test.ts',
         'electron/test/desktop/security-ipc.desktop.test.ts',
         'electron/test/desktop/tray.desktop.test.ts',
+        'renderer/test/e2e/files.e2e.test.ts',
       ],
     },
   ],

@@ -164,6 +164,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
           translatorStore.translator(),
           startupError?.(translatorStore.translator()) ?? NO_ERROR,
         ),
+      () => workstation?.library,
     ),
   );
 

@@ -4,6 +4,10 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { createTempDir } from '../test/support/fixtures.ts';
 import { listAssets } from './assets.ts';
 import { createProtocolHandler } from './protocol.ts';
+import { thumbnailPath } from '../../shared/contract/uploads.ts';
+import { LibraryError } from '../api/library-interface.ts';
+
+const FILE_ID = 'a'.repeat(64);
 
 let handle: ReturnType<typeof createProtocolHandler>;
 
@@ -17,6 +21,12 @@ beforeEach(async () => {
   handle = createProtocolHandler(
     () => assets,
     () => '<h1>No disk</h1>',
+    () => ({
+      openThumbnail: (id, plate) =>
+        id === FILE_ID && plate === 2
+          ? Promise.resolve({ type: 'image/png', bytes: Buffer.from('picture') })
+          : Promise.reject(new LibraryError('noThumbnail')),
+    }),
   );
 });
 
@@ -27,6 +37,7 @@ describe('app://', () => {
     ['app://printraft/index.html', 'text/html; charset=utf-8', '<!doctype html>'],
     ['app://printraft/assets/index-1.js', 'text/javascript; charset=utf-8', 'run()'],
     ['app://trouble/', 'text/html; charset=utf-8', '<h1>No disk</h1>'],
+    [`app://printraft${thumbnailPath(FILE_ID, 2)}`, 'image/png', 'picture'],
   ])('serves %s', async (url, type, text) => {
     const response = await get(url);
     expect(response.status).toBe(200);
@@ -48,6 +59,9 @@ describe('app://', () => {
     'app://printraft/__proto__',
     'app://trouble/index.html',
     'app://elsewhere/index.html',
+    `app://printraft${thumbnailPath(FILE_ID, 1)}`,
+    `app://trouble${thumbnailPath(FILE_ID, 2)}`,
+    `app://printraft/api/v2/files/${FILE_ID}/content`,
   ])('returns 404 for %s', async (url) => {
     const response = await get(url);
     expect(response.status).toBe(404);

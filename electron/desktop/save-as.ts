@@ -1,5 +1,5 @@
 /**
- * Saves an export using the native dialog. The renderer only selects the records: the main process produces
+ * Saves an export or a library file using the native dialog. The renderer only selects the records: the main process produces
  * the content and the user chooses the path.
  */
 import { access } from 'node:fs/promises';
@@ -11,6 +11,8 @@ import { coalesceChunks } from '../api/clients/time-slices.ts';
 import { openAtomicFile } from '../platform/atomic-write.ts';
 import type { Translator } from '../../shared/i18n/translator.ts';
 import { describeFsError } from '../platform/fs-errors.ts';
+import { formatLibraryError } from '../../shared/contract/library.ts';
+import { LibraryError } from '../api/library-interface.ts';
 
 /** Resolves with the chosen path, or null if cancelled. */
 export type PathPrompt = (defaultName: string) => Promise<string | null>;
@@ -60,6 +62,7 @@ export function createSaveAs(options: SaveAsOptions): Saver {
       const path = await promptForPath(file.name);
       return path === null ? { outcome: 'dismissed' } : await write(translator(), file, path);
     } catch (cause) {
+      if (cause instanceof LibraryError) return failed(formatLibraryError(translator(), cause.code));
       log.warn({ err: cause }, 'Could not save a file.');
       return failed(
         t('desktop.notSaved.because', { why: describeFsError({ t }, cause) ?? t('desktop.why.fault') }),
@@ -72,14 +75,15 @@ export function createSaveAs(options: SaveAsOptions): Saver {
 
 async function write({ t }: Translator, { name, parts }: FileToSave, chosen: string): Promise<SaveResult> {
   const extension = extname(name);
-  // Enforce the CSV or JSON extension, so that an export is never an executable.
+  // Enforce the extension, so that a saved file is never an executable.
   const hasExtension = extname(chosen).toLowerCase() === extension;
   const path = hasExtension ? chosen : `${chosen}${extension}`;
   if (!hasExtension && (await exists(path)))
     return failed(t('desktop.notSaved.taken', { name: basename(path) }));
   const file = await openAtomicFile(path);
   try {
-    for await (const chunk of coalesceChunks(parts)) await file.write(chunk);
+    const chunks = Symbol.asyncIterator in parts ? parts : coalesceChunks(parts);
+    for await (const chunk of chunks) await file.write(chunk);
     await file.commit();
   } finally {
     await file.discard();

@@ -15,8 +15,10 @@ export async function promptForSavePath(
 ): Promise<string | null> {
   const extension = extname(defaultName);
   const { canceled, filePath } = await dialog.showSaveDialog(window, {
-    title: t('desktop.export.title'),
-    buttonLabel: t('desktop.export.button'),
+    ...(isKnownExtension(extension) && {
+      title: t('desktop.export.title'),
+      buttonLabel: t('desktop.export.button'),
+    }),
     defaultPath: join(app.getPath('documents'), defaultName),
     filters: [
       {

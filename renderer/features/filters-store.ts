@@ -4,10 +4,12 @@ import type { ActivityFilter } from './activity/selectors.ts';
 import type { FilamentFilter } from './filament/selectors.ts';
 import type { JobFilter } from './jobs/selectors.ts';
 import type { PrinterFilter } from './printers/group-selectors.ts';
+import type { FileFilter } from './files/selectors.ts';
 
 export type Filters = Readonly<{
   printers: PrinterFilter;
   filament: FilamentFilter;
+  files: FileFilter;
   activity: ActivityFilter;
   jobs: Readonly<{ status: JobFilter; search: string }>;
 }>;
@@ -15,6 +17,7 @@ export type Filters = Readonly<{
 export const useFilters = create<Filters>()(() => ({
   printers: { retired: false, group: null, state: null },
   filament: { search: '', retired: false },
+  files: { search: '', tag: null, order: 'newest' },
   activity: { search: '', person: '', kind: '', time: '' },
   jobs: { status: 'All', search: '' },
 }));

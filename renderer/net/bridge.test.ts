@@ -5,14 +5,14 @@ import { getBridge, openBridge } from './bridge.ts';
 function fakeBridge() {
   const sent: string[] = [];
   const listeners: ((text: string) => void)[] = [];
-  const bridge: Bridge = {
+  const bridge: Omit<Bridge, 'upload'> = {
     send: (text) => sent.push(text),
     listen: (listener) => listeners.push(listener),
   };
   return { bridge, sent, listeners };
 }
 
-function open(bridge: Bridge) {
+function open(bridge: Omit<Bridge, 'upload'>) {
   const events: unknown[] = [];
   const channel = openBridge(bridge, {
     opened: () => events.push('opened'),

@@ -10,7 +10,7 @@ export function getBridge(page: object): Bridge | null {
 }
 
 /** Opens a channel. The other end never closes it, because the page exits with the main process. */
-export function openBridge(bridge: Bridge, listener: ChannelListener): Channel {
+export function openBridge(bridge: Pick<Bridge, 'send' | 'listen'>, listener: ChannelListener): Channel {
   let closed = false;
   bridge.listen((text) => {
     if (!closed) listener.text(text);

@@ -36,11 +36,18 @@ import type { Screen } from './route.ts';
 import { Sidebar } from './sidebar.tsx';
 import { Toasts } from './toasts.tsx';
 import { LoadingScreen } from './loading-screen.tsx';
+import { FilesScreen } from '../features/files/files-screen.tsx';
+import { type LibraryClient, LibraryContext } from '../features/files/library-client.ts';
+import { UploaderContext } from '../features/files/uploads/upload-context.ts';
+import { UploadPanel } from '../features/files/uploads/upload-panel.tsx';
+import type { Uploader } from '../features/files/uploads/uploader.ts';
+import { WindowDrop } from '../features/files/uploads/window-drop.tsx';
 
 const SCREENS: Readonly<Record<Screen, () => React.ReactNode>> = {
   printers: PrintersScreen,
   filament: FilamentScreen,
   jobs: JobsScreen,
+  files: FilesScreen,
   activity: ActivityScreen,
   shop: ShopScreen,
   settings: SettingsScreen,
@@ -51,11 +58,21 @@ type AppProps = Readonly<{
   membershipClient: UndoableMembershipClient;
   reader: ArchiveReader & ArchiveSearcher;
   files: FileClient;
+  library: LibraryClient;
+  uploader: Uploader;
   desktop: DesktopClient | null;
 }>;
 
 /** The root component. */
-export function App({ commandClient, membershipClient, reader, files, desktop }: AppProps) {
+export function App({
+  commandClient,
+  membershipClient,
+  reader,
+  files,
+  library,
+  uploader,
+  desktop,
+}: AppProps) {
   const unjoined = useReplica(({ health }) => health?.lobby ?? null);
   const address = useHash();
   useFocusRecovery();
@@ -65,9 +82,13 @@ export function App({ commandClient, membershipClient, reader, files, desktop }:
         <ArchiveReaderContext value={reader}>
           <FilesContext value={files}>
             <DesktopContext value={desktop}>
-              <PageBoundary address={address}>
-                {unjoined === null ? <ShopApp /> : <OnboardingPage unjoined={unjoined} />}
-              </PageBoundary>
+              <LibraryContext value={library}>
+                <UploaderContext value={uploader}>
+                  <PageBoundary address={address}>
+                    {unjoined === null ? <ShopApp /> : <OnboardingPage unjoined={unjoined} />}
+                  </PageBoundary>
+                </UploaderContext>
+              </LibraryContext>
             </DesktopContext>
           </FilesContext>
         </ArchiveReaderContext>
@@ -82,6 +103,8 @@ function ShopApp() {
   return (
     <>
       {group === undefined ? <AppFrame /> : <WallScreen group={group} banner={<Banner />} />}
+      <WindowDrop />
+      <UploadPanel />
       <Toasts />
       <DialogBoundary onClose={closeDialog}>
         <Dialogs />
@@ -97,13 +120,14 @@ function AppFrame() {
   const { t, printerName } = useTranslator();
   const { screen, item } = useRoute();
   const main = useRef<HTMLElement>(null);
+  const fileName = useReplica(({ tables }) => tables.files.get(item ?? '')?.name);
   const shop = useReplica(({ health }) => health?.shop ?? '');
 
   useEffect(() => {
-    const subject = screen === 'printers' ? printerName(item ?? '') : (item ?? '');
+    const subject = screen === 'printers' ? printerName(item ?? '') : (fileName ?? '');
     const titleParts = [subject, t(`shell.screens.${screen}`), shop, 'PrintRaft'];
     document.title = titleParts.filter((part) => part !== '').join(' · ');
-  }, [t, printerName, screen, item, shop]);
+  }, [t, printerName, screen, item, fileName, shop]);
 
   usePageFocus(main, routeHref(screen, item));
 

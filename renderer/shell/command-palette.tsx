@@ -1,5 +1,5 @@
 import { Command } from 'cmdk';
-import { CornerDownLeft, Layers, ListChecks, Printer, Search, Weight } from 'lucide-react';
+import { CornerDownLeft, FileBox, Layers, ListChecks, Printer, Search, Weight } from 'lucide-react';
 import { Dialog } from 'radix-ui';
 import { useRef, useState } from 'react';
 import type { PageActionId } from '../../shared/contract/actions.ts';
@@ -19,7 +19,7 @@ type CommandPaletteProps = Readonly<{
   onClose: () => void;
 }>;
 
-const ICONS = { printer: Printer, job: ListChecks, spool: Layers, filament: Layers } as const;
+const ICONS = { printer: Printer, job: ListChecks, spool: Layers, filament: Layers, file: FileBox } as const;
 
 /** Searches all actions and records by name. */
 export function CommandPalette({ weigh, actions, onClose }: CommandPaletteProps) {
@@ -119,8 +119,8 @@ function ResultGroup({ section, onAction, onRecord }: ResultGroupProps) {
       {section.records.map((found) => (
         <Command.Item key={found.id} value={`${found.kind}:${found.id}`} onSelect={() => onRecord(found)}>
           <Icon aria-hidden size={14} />
-          <span className="id">{found.name}</span>
-          <span className="truncate muted">{found.description}</span>
+          {found.kind !== 'file' && <span className="id">{found.name}</span>}
+          <span className={found.kind === 'file' ? 'truncate' : 'truncate muted'}>{found.description}</span>
         </Command.Item>
       ))}
     </Command.Group>

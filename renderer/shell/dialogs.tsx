@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { Modal } from '../components/modal.tsx';
 import { LeaveShopDialog, MemberDialog, type MemberForms } from '../features/shop/members/member-dialogs.tsx';
 import { AddWorkstation } from '../features/shop/members/add-workstation.tsx';
@@ -19,6 +19,7 @@ import { AddPrinter, EditPrinter } from '../features/printers/printer-forms.tsx'
 import { AddSpool, EditSpool, WeighSpool } from '../features/filament/forms/spool-forms.tsx';
 import { StartPrint } from '../features/jobs/forms/start-form.tsx';
 import { WeighSpools } from '../features/filament/forms/weigh-spools.tsx';
+import { DeleteFile, EditFile, QueueFile } from '../features/files/file-forms.tsx';
 
 /** Dialogs that can open before any records have loaded. */
 const WITHOUT_RECORDS: ReadonlySet<OpenDialog['form']> = new Set(['operator.add', 'shop.enter']);
@@ -75,6 +76,10 @@ function Form({ dialog }: Readonly<{ dialog: OpenDialog }>) {
     case 'job.fail':
     case 'job.changeSpool':
       return <PrintForm form={dialog.form} id={dialog.id} print={dialog.print} />;
+    case 'file.edit':
+    case 'file.delete':
+    case 'file.queue':
+      return <FileForm {...dialog} />;
     case 'operator.add':
       return <OperatorForm />;
     case 'shop.invite':
@@ -169,6 +174,16 @@ function PrintForm({ form, id, print: printId }: PrintFormProps) {
   return form === 'job.fail' ? <FailJob job={job} print={print} /> : <ChangeSpool job={job} print={print} />;
 }
 
+function FileForm({ form, id, plateIndex }: Extract<OpenDialog, { form: `file.${string}` }>) {
+  const current = useReplica(({ tables }) => tables.files.get(id));
+  // A deleted record disappears just before its form closes.
+  const [initial] = useState(current);
+  const file = form === 'file.delete' ? initial : current;
+  if (!file) return <NotFoundDialog kind="file" id={id} />;
+  if (form === 'file.queue') return <QueueFile file={file} plateIndex={plateIndex} />;
+  return form === 'file.edit' ? <EditFile file={file} /> : <DeleteFile file={file} />;
+}
+
 function SlotForm({ printer: id, slot }: Readonly<{ printer: string; slot: number }>) {
   const printer = useReplica(({ tables }) => tables.printers.get(id));
   return printer ? <LoadSlot printer={printer} slot={slot} /> : <NotFoundDialog kind="printer" id={id} />;
@@ -195,7 +210,7 @@ function DiscardOnboardingDraft() {
 }
 
 type NotFoundDialogProps = Readonly<{
-  kind: 'printer' | 'filament' | 'spool' | 'job' | 'print' | 'member';
+  kind: 'printer' | 'filament' | 'spool' | 'job' | 'print' | 'file' | 'member';
   id: string;
 }>;
 

@@ -1,4 +1,4 @@
-import { History, Layers, ListChecks, MonitorCheck, Printer, SlidersHorizontal } from 'lucide-react';
+import { FileBox, History, Layers, ListChecks, MonitorCheck, Printer, SlidersHorizontal } from 'lucide-react';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { useReplica } from '../store/replica/replica-store.ts';
 import { jobCounts } from '../features/jobs/selectors.ts';
@@ -10,6 +10,7 @@ const ICONS = {
   printers: Printer,
   filament: Layers,
   jobs: ListChecks,
+  files: FileBox,
   activity: History,
   shop: MonitorCheck,
   settings: SlidersHorizontal,

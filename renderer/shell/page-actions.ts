@@ -8,6 +8,7 @@ import { openOverlay } from './overlay-store.ts';
 import { usePendingCommands } from '../store/commands/pending-store.ts';
 import { requestSectionFocus } from '../store/section-focus-store.ts';
 import { setTheme } from '../store/preferences/theme-store.ts';
+import { usePickFiles } from '../features/files/uploads/file-picker.tsx';
 
 const go = (address: string) => () => {
   location.hash = address;
@@ -26,8 +27,11 @@ export function usePageActions(): Readonly<Record<PageActionId, () => void>> {
   const { settled } = useCommandClient();
   const isWaiting = useRef(false);
   const save = useExport();
+  const pickFiles = usePickFiles();
   return {
     newJob: () => openDialog({ form: 'job.create' }),
+    queueFiles: () => pickFiles('queue'),
+    addFiles: () => pickFiles('library'),
     addSpool: () => openDialog({ form: 'spool.create' }),
     addFilament: () => openDialog({ form: 'filament.create' }),
     addPrinter: () => openDialog({ form: 'printer.create' }),
@@ -40,6 +44,7 @@ export function usePageActions(): Readonly<Record<PageActionId, () => void>> {
     goPrinters: go('#/printers'),
     goFilament: go('#/filament'),
     goJobs: go('#/jobs'),
+    goFiles: go('#/files'),
     goActivity: go('#/activity'),
     goShop: go('#/shop'),
     wall: go('#/wall'),

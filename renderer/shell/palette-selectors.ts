@@ -14,7 +14,7 @@ export type PaletteSection =
 const MAX_RECORDS_PER_KIND = 5;
 const MAX_SPOOLS = 20;
 const MAX_ACTIONS = 6;
-const KINDS: readonly RecordKind[] = ['printer', 'job', 'spool', 'filament'];
+const KINDS: readonly RecordKind[] = ['printer', 'job', 'spool', 'filament', 'file'];
 
 /** Returns all actions by group for an empty query, otherwise the matches, best first. */
 export function searchPalette(translator: Translator, tables: Shop, text: string): readonly PaletteSection[] {
@@ -67,6 +67,8 @@ export function getRecordRoute({ kind, id }: Omit<RecordMatch, 'name'>): Readonl
     case 'spool':
     case 'filament':
       return { address: '#/filament', search: 'filament' };
+    case 'file':
+      return { address: `#/files/${id}`, search: null };
     case 'job':
       return { address: '#/jobs', search: 'jobs' };
   }

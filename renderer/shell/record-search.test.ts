@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { aFilament, aJob, aPrinter, aSpool } from '../test/support/records.ts';
 import { findRecords, WEAK_MATCH_RANK } from './record-search.ts';
+import { fileRecord } from '../../shared/domain/testing/files.ts';
 
 const tableOf = <E extends Readonly<{ id: string }>>(...all: readonly E[]) =>
   new Map(all.map((record) => [record.id, record]));
@@ -17,6 +18,7 @@ const tables = {
     aSpool({ id: 'S-1', filament: 'F-1', note: 'damp' }),
     aSpool({ id: 'S-2', filament: 'F-9' }),
   ),
+  files: tableOf(fileRecord('clip.gcode', { id: 'abc123', tags: ['Etsy'] })),
   jobs: tableOf(
     aJob({ id: 'J-1', file: 'bracket.gcode', note: 'for Ada' }),
     aJob({ id: 'J-2', file: 'bracket.gcode', status: 'Done' }),
@@ -40,6 +42,11 @@ describe('findRecords', () => {
     expect(findRecords(tables, 'spool', 'galaxy', 9).rank).toBeGreaterThanOrEqual(WEAK_MATCH_RANK);
   });
 
+  it('finds a file by name or tag, but not by its hash', () => {
+    expect(ids('file', 'etsy clip')).toEqual(['abc123']);
+    expect(ids('file', 'abc')).toEqual([]);
+  });
+
   it('excludes retired records and closed jobs', () => {
     expect(ids('printer', 'mk2')).toEqual([]);
     expect(ids('job', 'bracket')).toEqual(['J-1']);
@@ -59,6 +66,7 @@ it('searches a large shop within a frame per keystroke', () => {
     printers: many(200, (id) => aPrinter({ id })),
     filaments: many(300, (id) => aFilament({ id })),
     spools: many(5_000, (id) => aSpool({ id, filament: 'R-7' })),
+    files: tables.files,
     jobs: many(1_000, (id) => aJob({ id })),
   };
   const kinds = ['printer', 'job', 'spool', 'filament'] as const;

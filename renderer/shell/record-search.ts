@@ -3,7 +3,7 @@ import type { Filament, Job, Printer, Shop, Spool } from '../../shared/domain/mo
 import { productName } from '../../shared/contract/refusal-messages.ts';
 import { byName, weakMemo } from '../lib/collections.ts';
 
-export type RecordKind = 'printer' | 'job' | 'spool' | 'filament';
+export type RecordKind = 'printer' | 'job' | 'spool' | 'filament' | 'file';
 export type RecordMatch = Readonly<{
   kind: RecordKind;
   id: string;
@@ -52,6 +52,10 @@ const jobs = weakMemo((table: Shop['jobs']) =>
     .filter(({ status }) => status === 'Queued' || status === 'Running')
     .map((job: Job) => toSearchEntry('job', job.id, job.file, [job.note, job.customer])),
 );
+/** A file's id is a hash, so it is neither searched nor shown. */
+const files = weakMemo((table: Shop['files']) =>
+  [...table.values()].map(({ id, name, tags }) => ({ ...toSearchEntry('file', '', name, tags), id })),
+);
 const spoolsOf = weakMemo((products: Shop['filaments']) =>
   weakMemo((table: Shop['spools']) =>
     activeRecords(table).map((spool: Spool) => {
@@ -68,7 +72,7 @@ function activeRecords<E extends Retirable>(table: ReadonlyMap<string, E>): read
   return [...table.values()].filter(({ retired }) => !retired);
 }
 
-type Tables = Pick<Shop, 'printers' | 'filaments' | 'spools' | 'jobs'>;
+type Tables = Pick<Shop, 'printers' | 'filaments' | 'spools' | 'jobs' | 'files'>;
 
 function entriesOf(tables: Tables, kind: RecordKind): readonly SearchEntry[] {
   switch (kind) {
@@ -76,6 +80,8 @@ function entriesOf(tables: Tables, kind: RecordKind): readonly SearchEntry[] {
       return printers(tables.printers);
     case 'job':
       return jobs(tables.jobs);
+    case 'file':
+      return files(tables.files);
     case 'spool':
       return spoolsOf(tables.filaments)(tables.spools);
     case 'filament':

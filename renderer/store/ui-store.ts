@@ -10,6 +10,7 @@ import { newKey } from './commands/command-client.ts';
 /** Identifies a form. Input in any of these is saved as a draft. */
 export type OpenDialog =
   | Readonly<{ form: 'printer.create' | 'filament.create' | 'import' }>
+  | Readonly<{ form: 'file.edit' | 'file.delete' | 'file.queue'; id: string; plateIndex?: number }>
   /** Forms that edit no record: operators, membership and onboarding (a page rather than a dialog). */
   | Readonly<{ form: 'operator.add' | 'shop.invite' | 'shop.leave' | 'shop.enter' }>
   | Readonly<{ form: 'spool.create'; filament?: string }>

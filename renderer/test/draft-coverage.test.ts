@@ -18,6 +18,8 @@ const EXEMPT = [
   'features/filament/list/list-filters.tsx',
   'features/filament/list/list-row.tsx',
   'features/filament/list/spool-table.tsx',
+  'features/files/files-screen.tsx',
+  'features/files/uploads/file-picker.tsx',
   'features/jobs/job-toolbar.tsx',
   'features/printers/printer-filters.tsx',
   'features/settings/settings-controls.tsx',

@@ -24,6 +24,8 @@ type ActionDefinition = Readonly<{
   palette?: true;
   menu?: MenuName;
   tray?: true;
+  /** Opens the file picker, which a page may do only after a user gesture. */
+  picksFiles?: true;
   /** Handled by the main process instead of the page. */
   byApp?: true;
   /** Also available before the workstation has joined a shop. */
@@ -40,6 +42,16 @@ const DEFINITIONS = {
     menu: 'file',
     tray: true,
   },
+  queueFiles: {
+    group: 'add',
+    keys: 'u',
+    chord: 'CmdOrCtrl+O',
+    chordInApp: true,
+    palette: true,
+    menu: 'file',
+    picksFiles: true,
+  },
+  addFiles: { group: 'add', palette: true, menu: 'file', picksFiles: true },
   addSpool: { group: 'add', palette: true, menu: 'file' },
   addFilament: { group: 'add', palette: true, menu: 'file' },
   addPrinter: { group: 'add', palette: true, menu: 'file' },
@@ -51,12 +63,13 @@ const DEFINITIONS = {
   goPrinters: { group: 'go', keys: 'g p', chord: 'CmdOrCtrl+1', chordInApp: true, palette: true, menu: 'go' },
   goFilament: { group: 'go', keys: 'g f', chord: 'CmdOrCtrl+2', chordInApp: true, palette: true, menu: 'go' },
   goJobs: { group: 'go', keys: 'g j', chord: 'CmdOrCtrl+3', chordInApp: true, palette: true, menu: 'go' },
-  goActivity: { group: 'go', keys: 'g a', chord: 'CmdOrCtrl+4', chordInApp: true, palette: true, menu: 'go' },
-  goShop: { group: 'go', keys: 'g s', chord: 'CmdOrCtrl+5', chordInApp: true, palette: true, menu: 'go' },
+  goFiles: { group: 'go', keys: 'g l', chord: 'CmdOrCtrl+4', chordInApp: true, palette: true, menu: 'go' },
+  goActivity: { group: 'go', keys: 'g a', chord: 'CmdOrCtrl+5', chordInApp: true, palette: true, menu: 'go' },
+  goShop: { group: 'go', keys: 'g s', chord: 'CmdOrCtrl+6', chordInApp: true, palette: true, menu: 'go' },
   wall: {
     group: 'go',
     keys: 'g w',
-    chord: 'CmdOrCtrl+6',
+    chord: 'CmdOrCtrl+7',
     chordInApp: true,
     palette: true,
     menu: 'go',
@@ -107,3 +120,5 @@ export const PageActionSchema = z.custom<PageActionId>((id) =>
 );
 
 export const isShopless = (id: PageActionId): id is ShoplessActionId => 'withoutShop' in DEFINITIONS[id];
+
+export const picksFiles = (id: PageActionId): boolean => 'picksFiles' in DEFINITIONS[id];

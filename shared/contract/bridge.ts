@@ -1,3 +1,5 @@
+import type { UploadReply, UploadStep } from './uploads.ts';
+
 /**
  * The API that the preload script exposes to the page. It carries protocol messages (`protocol.ts`) to and
  * from the main process, as a WebSocket does for the web UI. The page has no other access to Electron.
@@ -7,6 +9,8 @@ export type Bridge = Readonly<{
   send: (text: string) => void;
   /** Starts a session whose messages go to `listener`. Messages for earlier sessions are dropped. */
   listen: (listener: (text: string) => void) => void;
+  /** Sends one step of a file upload. Wait for its reply before sending the next. */
+  upload: (step: UploadStep) => Promise<UploadReply>;
 }>;
 
 /** Name of the global that holds the bridge. */
@@ -26,6 +30,10 @@ export const CHANNELS = {
   keep: 'viewer:keep',
   /** Main to page: (session, text). */
   text: 'viewer:text',
+  /** Page to main: (session, UploadStep). */
+  upload: 'viewer:upload',
+  /** Main to page: (session, UploadReply). */
+  uploadReply: 'viewer:upload-reply',
 } as const;
 
 /** The page acknowledges after this many characters, so that the sender can apply back-pressure. */

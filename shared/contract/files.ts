@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type { SingleInput } from '../domain/commands.ts';
 import type { FileMessage } from './file-issues.ts';
 import { MAX_FILE_BYTES } from './limits.ts';
+import { Sha256 } from '../domain/files/schema.ts';
 
 /** CSV tables. */
 export const SHEET_NAMES = ['filament', 'printers', 'spools', 'jobs'] as const;
@@ -96,6 +97,8 @@ const rows = z.custom<string[][]>(
 export const SaveParams = z.discriminatedUnion('what', [
   z.object({ what: z.enum(EXPORTS) }),
   z.object({ what: z.literal('activity'), rows }),
+  /** A sliced file from the library. */
+  z.object({ what: z.literal('file'), id: Sha256 }),
 ]);
 
 /** The outcome of saving a file. */

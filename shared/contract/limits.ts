@@ -22,3 +22,6 @@ export function maxRequestLength(request: string): number {
  * error.
  */
 export const MAX_UPLOAD_BYTES = 24 * 1024 * 1024;
+
+/** Maximum size of one piece of a sliced file on its way from the app window to the main process. */
+export const UPLOAD_CHUNK_BYTES = 2 * 1024 * 1024;

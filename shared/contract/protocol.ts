@@ -87,6 +87,8 @@ export const Requests = {
   search: z.object({
     text: z.string().max(MAX_SEARCH),
     status: z.enum(['Done', 'Cancelled']).nullable(),
+    /** Restricts the search to the jobs of one library file. */
+    fileId: Id.optional(),
     /** Completion time range: `from` inclusive, `to` exclusive. */
     from: z.number().nullable(),
     to: z.number().nullable(),

@@ -15,6 +15,8 @@ export type Formats = Readonly<{
   money: (cents: number) => string;
   /** Formats bytes: `3.4 MB`. */
   megabytes: (bytes: number) => string;
+  /** Formats bytes in the decimal unit that suits them: `48 kB`, `3.4 MB`, `1.2 GB`. */
+  fileSize: (bytes: number) => string;
   /** A duration in its one or two largest units: `45 s`, `12 min`, `3 h 05 min`, `2 days`. */
   duration: (ms: number) => string;
   /**
@@ -78,6 +80,12 @@ export function createFormats(locale: string, t: TFunction, isolate: (name: stri
     millimetres: (um) => `${exact().format(um / 1_000)} mm`,
     money: (cents) => twoDecimals().format(cents / 100),
     megabytes: (bytes) => `${oneDecimal().format(bytes / (1024 * 1024))} MB`,
+    fileSize(bytes) {
+      if (bytes < 1e6) return `${whole().format(Math.ceil(bytes / 1e3))} kB`;
+      return bytes < 1e9
+        ? `${oneDecimal().format(bytes / 1e6)} MB`
+        : `${oneDecimal().format(bytes / 1e9)} GB`;
+    },
     duration: (ms) => formatDuration(ms, t),
     timestamp(at, now) {
       const sameDay = new Date(at).toDateString() === new Date(now).toDateString();

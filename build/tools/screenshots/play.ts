@@ -2,6 +2,7 @@
 import type { Page } from 'playwright-core';
 import { sampleShop } from '../../../shared/domain/sample/shop.ts';
 import { crowdedShop } from './crowded-shop.ts';
+import { startLibraryShop } from './library-shop.ts';
 import type { Translate } from './translate.ts';
 import { MATERIALS_SHOP } from './scenes/materials.ts';
 import type { Scene, Stage } from './scenes/scene.ts';
@@ -9,7 +10,15 @@ import { startShop, startUnjoined } from './shop.ts';
 import type { RunningShop } from './shop.ts';
 import { createPageDriver } from './page-driver.ts';
 
-export const STAGES: readonly Stage[] = ['busy', 'readingOnly', 'empty', 'crowded', 'materials', 'shopless'];
+export const STAGES: readonly Stage[] = [
+  'busy',
+  'readingOnly',
+  'empty',
+  'crowded',
+  'materials',
+  'library',
+  'shopless',
+];
 
 const NAMES = ['Office', 'Workshop', 'Laser-PC'];
 /** Advances the page's clock so that elapsed times are not all zero. */
@@ -22,6 +31,7 @@ export async function startStage(stage: Stage): Promise<RunningShop> {
   if (stage === 'materials') return startShop(NAMES, MATERIALS_SHOP);
   if (stage === 'empty') return startShop(NAMES, []);
   if (stage === 'crowded') return startShop(NAMES, crowdedShop());
+  if (stage === 'library') return startLibraryShop(NAMES);
   const shop = await startShop(NAMES, sampleShop());
   if (stage === 'readingOnly') await Promise.all([shop.kill(1), shop.kill(2)]);
   return shop;

@@ -1,5 +1,6 @@
 /** Every screen, dialog and UI state that is captured and checked. */
 import { DIALOGS } from './scenes/dialogs.ts';
+import { FILES } from './scenes/files.ts';
 import { FORMS } from './scenes/forms.ts';
 import { IMPORTS } from './scenes/imports.ts';
 import { MATERIALS } from './scenes/materials.ts';
@@ -11,6 +12,7 @@ import { CROWDED, EMPTY, SCREENS } from './scenes/screens.ts';
 
 export const SCENES: readonly Scene[] = [
   ...SCREENS,
+  ...FILES,
   ...MENUS,
   ...IMPORTS,
   ...Object.values(FORMS),

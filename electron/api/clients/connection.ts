@@ -14,7 +14,7 @@ import { batchBytes } from '../../../shared/transfer/import-file.ts';
 import { truncateCommand } from './truncate-command.ts';
 import { formatIssues } from './format-issues.ts';
 import { toFailure } from './failures.ts';
-import { buildExport, previewImport, type Saver } from './files.ts';
+import { fileToSave, previewImport, type Saver } from './files.ts';
 import { readPage } from './pages.ts';
 import { readRecord } from './read-record.ts';
 import { searchJobs } from './search.ts';
@@ -138,7 +138,7 @@ export function createClientConnection(
     save: (id, params) => {
       const { save } = port;
       if (save === undefined) fail(id, 'badRequest', 'request: this client cannot show a save dialog');
-      else runRequest<'save'>(id, () => save(buildExport(workstation.shop, params)));
+      else runRequest<'save'>(id, () => save(fileToSave(workstation, params)));
     },
     desktop: (id, params) => {
       const { desktop } = port;

@@ -201,7 +201,7 @@ describe('saving an export', () => {
   ])('saves %s from the desktop app', async (what, name, content) => {
     const saved: string[] = [];
     client = open(solo, (file) => {
-      saved.push(file.name, [...file.parts].join(''));
+      saved.push(file.name, [...(file.parts as Iterable<string>)].join(''));
       return Promise.resolve({ outcome: 'saved', name: file.name });
     });
     const reply = (await client.ask('save', { what })).result;
@@ -213,7 +213,7 @@ describe('saving an export', () => {
   it('escapes formulas in client-supplied rows', async () => {
     let text = '';
     client = open(solo, (file) => {
-      text = [...file.parts].join('');
+      text = [...(file.parts as Iterable<string>)].join('');
       return Promise.resolve({ outcome: 'dismissed' });
     });
     const rows = [

@@ -9,16 +9,17 @@ import {
   type SaveParams,
 } from '../../../shared/contract/files.ts';
 import { omitDefaults } from '../../../shared/domain/omit-defaults.ts';
-import type { LiveState } from '../../../shared/domain/model.ts';
 import { BYTE_ORDER_MARK, writeCsv } from '../../../shared/transfer/csv.ts';
 import { exportConsistently } from './consistent-export.ts';
 import { detectKindSteps, failedFilePlan } from '../../../shared/transfer/import-file.ts';
 import type { Workstation } from '../workstation-interface.ts';
 import { planFile, toUiSummary } from './import-plan.ts';
 import { runInSlices } from './time-slices.ts';
+import { downloadName } from '../../../shared/contract/uploads.ts';
+import { type Library, LibraryError } from '../library-interface.ts';
 
-/** A default file name and the file's content. */
-export type FileToSave = Readonly<{ name: string; parts: Iterable<string> }>;
+/** A default file name and the file's content: text, or bytes that are opened when they are first read. */
+export type FileToSave = Readonly<{ name: string; parts: Iterable<string> | AsyncIterable<Uint8Array> }>;
 /** Prompts for a location and writes the file there. Never rejects. */
 export type Saver = (file: FileToSave) => Promise<SaveResult>;
 
@@ -55,11 +56,23 @@ export async function previewImport(
   };
 }
 
-/** Builds the export file for a save request. */
-export function buildExport(shop: LiveState, params: z.output<typeof SaveParams>): FileToSave {
+/** Returns the export or library file that a save request asks for. */
+export function fileToSave(
+  { shop, library }: Pick<Workstation, 'shop' | 'library'>,
+  params: z.output<typeof SaveParams>,
+): FileToSave {
+  if (params.what === 'file') {
+    const file = shop.files.get(params.id);
+    if (file === undefined) throw new LibraryError('fileNotFound');
+    return { name: downloadName(file), parts: readContent(library, file.id) };
+  }
   if (params.what === 'activity')
     return { name: exportFileName('activity'), parts: withByteOrderMark(writeCsv(params.rows)) };
   return exportConsistently(params.what, shop);
+}
+
+async function* readContent(library: Library, id: string): AsyncGenerator<Uint8Array> {
+  yield* (await library.openContent(id)).stream;
 }
 
 function* withByteOrderMark(lines: Iterable<string>): Generator<string, undefined> {

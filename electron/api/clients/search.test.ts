@@ -65,6 +65,11 @@ describe('searchJobs', () => {
     expect(await findIds(jobs, { text: 'completedAt' })).toEqual([]);
   });
 
+  it('filters by library file', async () => {
+    const jobs = [done(1, { fileId: 'abc' }), ...many.slice(1, 600), done(601, { note: 'abc' })];
+    expect(await findIds(jobs, { fileId: 'abc' })).toEqual(['J-1']);
+  });
+
   it('filters by status and completion time', async () => {
     const jobs = [...many.slice(0, 9), done(10, { status: 'Cancelled' })];
     expect(await findIds(jobs, { status: 'Cancelled' })).toEqual(['J-10']);

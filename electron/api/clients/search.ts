@@ -16,6 +16,7 @@ import type { Workstation } from '../workstation-interface.ts';
 import { runInSlices } from './time-slices.ts';
 import { exclusiveTurn } from './turn-queue.ts';
 import { printerNames } from '../../../shared/domain/printers/names.ts';
+import { fileIdsOf } from '../../../shared/domain/files/handlers.ts';
 
 /** Maximum time to block the event loop. */
 const SLICE_MS = 4;
@@ -37,7 +38,7 @@ export async function searchJobs(
   const archive = () => workstation.shop.archive;
   const { length } = archive().jobs;
   const words = [...new Set(splitTerms(normaliseQuery(params.text)))];
-  const mayMatch = await runInSlices(buildPrefilter(workstation.shop, words, params.status));
+  const mayMatch = await runInSlices(buildPrefilter(workstation.shop, words, params));
   // Consult the prints archive only if a search word matches a printer.
   const needsPrints = words.some((word) => matchingPrinters(workstation.shop, word).length > 0);
   const context = () => {
@@ -51,6 +52,7 @@ export async function searchJobs(
   };
   const matches = (job: Job) =>
     (params.status === null || job.status === params.status) &&
+    (params.fileId === undefined || fileIdsOf(job).includes(params.fileId)) &&
     isCompletedWithin(job, params) &&
     matchesTerms(job, words, context());
   const found: Job[] = [];
@@ -92,14 +94,14 @@ const matchingPrinters = ({ printers }: Workstation['shop'], word: string) =>
   [...printers.values()].filter(({ id, name }) => `${id} ${name}`.toLowerCase().includes(word));
 
 /**
- * Builds a test on raw JSON that rules out records which cannot match the words and status. Quotes in values
+ * Builds a test on raw JSON that rules out records which cannot match the words, status and file. Quotes in values
  * are escaped, so field names match unambiguously. Yields per word, because each needs a scan of all
  * filaments.
  */
 function* buildPrefilter(
   shop: Workstation['shop'],
   words: readonly string[],
-  status: SearchParams['status'],
+  { status, fileId = '' }: SearchParams,
 ): Generator<undefined, (text: string) => boolean> {
   const state = status === null ? '' : `"status":"${status}"`;
   const terms: Readonly<{ mention: string; otherwise: (text: string) => boolean }>[] = [];
@@ -108,7 +110,7 @@ function* buildPrefilter(
     yield;
   }
   return (text) => {
-    if (!text.includes(state)) return false;
+    if (!text.includes(state) || !text.includes(fileId)) return false;
     const lowerCase = terms.length === 0 ? '' : text.toLowerCase();
     return terms.every(({ mention, otherwise }) => lowerCase.includes(mention) || otherwise(text));
   };

@@ -3,7 +3,7 @@ import type { WebContents } from 'electron';
 import { z } from 'zod';
 import type { DesktopParams, DesktopStatus } from '../../../shared/contract/desktop.ts';
 import { CHANNELS } from '../../../shared/contract/bridge.ts';
-import type { PageActionId } from '../../../shared/contract/actions.ts';
+import { type PageActionId, picksFiles } from '../../../shared/contract/actions.ts';
 import { MAX_MESSAGE_LENGTH } from '../../../shared/contract/limits.ts';
 import type { Push } from '../../../shared/contract/protocol.ts';
 import type { Logger } from '../../logging/logger.ts';
@@ -14,10 +14,13 @@ import type { Workstation } from '../../api/workstation-interface.ts';
 import { createIpcGuard } from './guard.ts';
 import type { IpcGuardCallbacks } from './guard.ts';
 import { createFlowControl } from './flow-control.ts';
+import { UploadStep } from '../../../shared/contract/uploads.ts';
+import { createUploadReceiver } from './upload-receiver.ts';
 
 const SessionId = z.string().min(1).max(64);
 const OpenArgs = z.tuple([SessionId]);
 const SendArgs = z.tuple([SessionId, z.string().max(MAX_MESSAGE_LENGTH)]);
+const UploadArgs = z.tuple([SessionId, UploadStep]);
 const FlushArgs = z.tuple([]);
 const AckArgs = z.tuple([SessionId, z.int().nonnegative()]);
 
@@ -45,6 +48,7 @@ type IpcSession = Readonly<{
   session: string;
   push: (push: Push) => void;
   receive: (text: string) => void;
+  upload: (step: UploadStep) => void;
   acknowledge: (total: number) => void;
   end: () => void;
 }>;
@@ -91,13 +95,21 @@ export function connectRenderer(
   guard.on(CHANNELS.taken, AckArgs, ([session, total]) => {
     if (current?.session === session) current.acknowledge(total);
   });
+  guard.on(CHANNELS.upload, UploadArgs, ([session, step]) => {
+    if (current?.session === session) current.upload(step);
+  });
   guard.on(CHANNELS.keep, FlushArgs, () => contents.session.flushStorageData());
   // Wait for the navigation to commit: one that has only started may still be blocked.
   contents.on('did-navigate', end);
   contents.on('render-process-gone', end);
   contents.on('destroyed', end);
   return {
-    dispatch: (id) => current?.push({ push: 'action', body: { id } }),
+    dispatch: (id) => {
+      const push = () => current?.push({ push: 'action', body: { id } });
+      // A click in the menu is not a gesture in the page. Running an empty script as one passes it on.
+      if (picksFiles(id)) contents.executeJavaScript('', true).then(push, push);
+      else push();
+    },
     navigate: (route) => {
       pendingRoute = route;
       flushRoute();
@@ -120,6 +132,10 @@ const MAX_UNACKED_LENGTH = 8 * 1024 * 1024;
 function openSession(contents: WebContents, session: string, options: RendererConnectionOptions): IpcSession {
   const { build, save, desktop, log, reportViolation, onFlood } = options;
   const flow = createFlowControl();
+  const uploads = createUploadReceiver(
+    async (...args) => (await options.workstation).library.add(...args),
+    log,
+  );
   let client: TextConnection | null = null;
   let queued: string[] = [];
   let ended = false;
@@ -138,6 +154,7 @@ function openSession(contents: WebContents, session: string, options: RendererCo
     ended = true;
     queued = [];
     client?.close();
+    uploads.close();
     flow.end();
   };
   options.workstation.then(
@@ -162,6 +179,13 @@ function openSession(contents: WebContents, session: string, options: RendererCo
       if (ended) return;
       if (client !== null) client.receive(text);
       else if (queued.length < MAX_QUEUED) queued.push(text);
+    },
+    upload(step) {
+      if (ended) return;
+      const accepted = uploads.receive(step, (reply) => {
+        if (!ended && !contents.isDestroyed()) contents.send(CHANNELS.uploadReply, session, reply);
+      });
+      if (!accepted) reportViolation('sent an upload step out of turn');
     },
     acknowledge(total) {
       if (!flow.acknowledge(total)) reportViolation('acknowledged data that was never sent');

@@ -45,7 +45,7 @@ describe('renderer globals', () => {
   );
 
   it('exposes a frozen bridge with two functions', async () => {
-    expect(await attack('Object.keys(printraft).sort()')).toEqual(['listen', 'send']);
+    expect(await attack('Object.keys(printraft).sort()')).toEqual(['listen', 'send', 'upload']);
     expect(await attack('Object.isFrozen(printraft)')).toBe(true);
     expect(
       await attack(`(() => {

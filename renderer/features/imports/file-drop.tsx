@@ -1,8 +1,9 @@
 import { FileUp } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import { useRef } from 'react';
 import { Trans } from 'react-i18next';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import type { SelectedFile } from './import-steps.ts';
+import { useWindowDrop } from '../../components/use-window-drop.ts';
 
 type FileDropProps = Readonly<{
   chosen: SelectedFile | null;
@@ -15,7 +16,9 @@ type FileDropProps = Readonly<{
 export function FileDrop({ chosen, enabled, onFile }: FileDropProps) {
   const input = useRef<HTMLInputElement>(null);
   const { t, dateAndTime } = useTranslator();
-  const isDragOver = useWindowDrop(enabled, onFile);
+  const isDragOver = useWindowDrop(enabled, ([file]) => {
+    if (file !== undefined) onFile(file);
+  });
   return (
     <div className="file-drop" data-over={isDragOver} data-chosen={chosen !== null}>
       <FileUp aria-hidden size={chosen === null ? 26 : 18} />
@@ -58,40 +61,4 @@ export function FileDrop({ chosen, enabled, onFile }: FileDropProps) {
       />
     </div>
   );
-}
-
-/**
- * Accepts drops anywhere in the window; the browser would otherwise navigate to a file dropped outside the
- * dialog.
- */
-function useWindowDrop(enabled: boolean, onFile: (file: File) => void): boolean {
-  const [isDragOver, setDragOver] = useState(false);
-  const latest = useRef({ enabled, onFile });
-  useEffect(() => {
-    latest.current = { enabled, onFile };
-  });
-  useEffect(() => {
-    const drag = (event: DragEvent) => {
-      event.preventDefault();
-      setDragOver(latest.current.enabled);
-    };
-    const leave = (event: DragEvent) => {
-      if (event.relatedTarget === null) setDragOver(false);
-    };
-    const drop = (event: DragEvent) => {
-      event.preventDefault();
-      setDragOver(false);
-      const [file] = event.dataTransfer?.files ?? [];
-      if (file !== undefined && latest.current.enabled) latest.current.onFile(file);
-    };
-    addEventListener('dragover', drag);
-    addEventListener('dragleave', leave);
-    addEventListener('drop', drop);
-    return () => {
-      removeEventListener('dragover', drag);
-      removeEventListener('dragleave', leave);
-      removeEventListener('drop', drop);
-    };
-  }, []);
-  return isDragOver;
 }

@@ -4,6 +4,7 @@ import { FormHealth } from '../../components/forms/form-health.tsx';
 import { FormError } from '../../components/forms/form-error.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useDroppedFile } from './dropped-file.ts';
 import { FileDrop } from './file-drop.tsx';
 import { isReady } from './import-steps.ts';
 import { PlanView } from './plan-view.tsx';
@@ -13,6 +14,7 @@ import { type ImportController, useImport } from './use-import.ts';
 export function ImportDialog() {
   const importer = useImport();
   const { step, choose, close } = importer;
+  useDroppedFile(choose);
   const { t } = useTranslator();
   const { chosen } = step;
   const canChooseFile = step.step === 'choose' || step.step === 'looked' || step.step === 'done';

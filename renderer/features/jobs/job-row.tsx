@@ -16,6 +16,7 @@ import { isOpen, formatJobPrinters, materialsPrinting } from './selectors.ts';
 import { JobActions } from './job-actions.tsx';
 import { DueDate, JobBadges } from './job-badges.tsx';
 import { type SortableJob, useSortableJob } from './queue/use-sortable-job.tsx';
+import { JobThumbnail } from '../files/thumbnail.tsx';
 
 /** A job in the table. Subscribes only to its own record. */
 export const JobRow = memo(function JobRow({ id, ...position }: Readonly<{ id: string }> & RowPosition) {
@@ -75,6 +76,7 @@ const Cells = memo(function Cells({ job, actions: Actions }: Readonly<{ job: Job
         </span>
       </th>
       <td role="cell" className="job-file">
+        <JobThumbnail job={job} />
         <div className="job-name">
           <span className="file" title={file}>
             <FileName file={file} />

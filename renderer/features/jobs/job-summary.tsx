@@ -5,6 +5,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { formatProgress, formatRunOut } from '../../lib/format-job.ts';
 import { FileName } from '../../components/file-name.tsx';
 import { MaterialChips, type ShownMaterial } from './material-chips.tsx';
+import { JobThumbnail } from '../files/thumbnail.tsx';
 
 type JobSummaryProps = Readonly<{
   job: Job;
@@ -20,6 +21,7 @@ export function JobSummary({ job, spools = [] }: JobSummaryProps) {
   const runOut = formatRunOut(translator, spools);
   return (
     <div className="job-facts">
+      <JobThumbnail job={job} />
       <p className="file" title={job.file}>
         <FileName file={job.file} />
       </p>

@@ -23,6 +23,7 @@ import { JobToolbar } from './job-toolbar.tsx';
 import { JobBoard } from './board/job-board.tsx';
 import { JobTable } from './job-table.tsx';
 import { ArchivedJobs } from './archive/archived-jobs.tsx';
+import { PickFilesButton } from '../files/uploads/file-picker.tsx';
 
 /** All jobs, as a table grouped by status or as a board. */
 export function JobsScreen() {
@@ -55,6 +56,7 @@ function Jobs({ jobs }: Readonly<{ jobs: Shop['jobs'] }>) {
           value={filter.search}
           onChange={(typed) => setFilter('jobs', { search: typed })}
         />
+        <PickFilesButton target="queue" />
         <NewJob />
         <ImportExportMenu exports={{ jobs: t('jobs.export') }} />
       </ScreenHeader>
@@ -167,6 +169,7 @@ function NoJobs({ action }: Readonly<{ action: React.ReactNode }>) {
         ready ? (
           <div className="empty-actions">
             {action}
+            <PickFilesButton target="queue" />
             <ImportButton />
           </div>
         ) : (
@@ -183,6 +186,7 @@ function NoJobs({ action }: Readonly<{ action: React.ReactNode }>) {
                 {t('jobs.empty.addSpool')}
               </button>
             )}
+            <PickFilesButton target="queue" />
             <ImportButton />
           </div>
         )

@@ -118,7 +118,8 @@ async function describeCommand(
     (activity) => activity.action === command.type && affectsRecord(activity, recordId),
   );
   if (found === null || found === 'unread') return found;
-  return { id: found.id, subject: found, undo: [found.id] };
+  // A deleted file's contents are gone for good.
+  return { id: found.id, subject: found, undo: command.type === 'file.delete' ? [] : [found.id] };
 }
 
 /** @param id the record id in the command's response */

@@ -36,6 +36,9 @@ function formatTarget({ t, printerName }: Translator, command: CommandInput): st
       return t('shell.pending.what.undo');
     case 'settings.edit':
       return t('shell.pending.what.settings');
+    case 'file.edit':
+    case 'file.delete':
+      return t('shell.pending.what.file');
     case 'filament.create':
       return t('shell.pending.what.newFilament');
     case 'spool.create':

@@ -21,6 +21,8 @@ import {
   spoolOf,
 } from '../support/pages.ts';
 import type { ScreenName } from '../support/pages.ts';
+import { samplePath } from '../../../electron/slicer/testing/files.ts';
+import { dropFiles } from '../support/drop-files.ts';
 
 const spool = (id: string, remainingMg: number) =>
   ({ type: 'spool.create', id, filament: { id: 'F-1' }, totalMg: 1_000_000, remainingMg, note: '' }) as const;
@@ -111,8 +113,14 @@ async function withTwoSpools(page: Page, action: string, title: string): Promise
   return openByButton(page.getByRole('region', { name: 'Selected spools', exact: true }), action, title);
 }
 
+/** Adds a file that does not name its material, and returns its card. */
+async function fileCard(page: Page): Promise<Locator> {
+  await dropFiles(await screen(page, 'Files'), samplePath('spacer.gcode'));
+  return page.getByRole('article', { name: 'File spacer.gcode' });
+}
+
 /** Confirmations and the import dialog have no text input. */
-type FormsWithoutInput = 'import' | `${string}.retire` | 'member.remove' | 'shop.leave';
+type FormsWithoutInput = 'import' | `${string}.retire` | 'file.delete' | 'member.remove' | 'shop.leave';
 /** The onboarding page, which the first-run tests cover. */
 type OnboardingForm = 'shop.enter';
 
@@ -129,6 +137,16 @@ const FORMS: {
     title: 'Edit printer MK4S-1',
     open: (page) => openByMenu(printerOf(page, 'MK4S-1'), 'MK4S-1', 'Edit', 'Edit printer MK4S-1'),
     ...{ refused: { maker: '' }, expectedError: /must not be empty/ },
+  },
+  'file.edit': {
+    title: 'Edit file',
+    open: async (page) => openByMenu(await fileCard(page), 'spacer.gcode', 'Rename or tag', 'Edit file'),
+    ...{ refused: { name: '' }, expectedError: /must not be empty/ },
+  },
+  'file.queue': {
+    title: 'Queue spacer.gcode',
+    open: async (page) => openByButton(await fileCard(page), 'Add to queue', 'Queue spacer.gcode'),
+    ...{ refused: { 'plate1-tool0-material': 'x'.repeat(90) }, expectedError: /at most/ },
   },
   'filament.create': {
     title: 'Add filament',

@@ -29,6 +29,7 @@ export const forms: Translation<typeof english> = {
     printer: 'Den Drucker {{id}} gibt es nicht mehr.',
     job: 'Den Auftrag {{id}} gibt es nicht mehr.',
     print: 'Einen laufenden Druck von {{id}} gibt es nicht mehr.',
+    file: 'Diese Datei gibt es nicht mehr.',
     member: 'Diesen Arbeitsplatz gibt es in der Werkstatt nicht mehr.',
   },
   issues: {

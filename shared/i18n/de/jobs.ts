@@ -152,8 +152,9 @@ export const jobs: Translation<typeof english> = {
     thatTime: 'In dieser Zeit wurde kein Auftrag abgeschlossen oder abgebrochen.',
     notRecent: 'Nicht unter den neuesten Aufträgen.',
     first: 'Noch keine Aufträge',
-    ready: 'Für jede Druckdatei einen Auftrag anlegen. Er bleibt bis zum Start in der Warteschlange.',
-    notReady: 'Vor dem ersten Auftrag einen Drucker und eine Spule hinzufügen.',
+    ready: 'Geslicte Dateien in diesem Fenster ablegen oder einen Auftrag von Hand anlegen.',
+    notReady:
+      'Geslicte Dateien in diesem Fenster ablegen, um sie einzureihen. Zum Starten sind ein Drucker und eine Spule nötig.',
     addPrinter: 'Drucker hinzufügen',
     addSpool: 'Spule hinzufügen',
   },

@@ -29,6 +29,7 @@ export const forms = {
     printer: 'Printer {{id}} no longer exists.',
     job: 'Job {{id}} no longer exists.',
     print: '{{id}} is no longer printing.',
+    file: 'This file is no longer in the library.',
     member: 'That workstation is no longer in the shop.',
   },
   /** Validation messages. */

@@ -5,6 +5,7 @@ import { desktop } from './desktop.ts';
 import { device } from './device.ts';
 import { fields } from './fields.ts';
 import { filament } from './filament.ts';
+import { files } from './files.ts';
 import { forms } from './forms.ts';
 import { health } from './health.ts';
 import { imports } from './imports.ts';
@@ -33,6 +34,7 @@ export const en = {
   device,
   fields,
   filament,
+  files,
   forms,
   health,
   imports,

@@ -145,8 +145,9 @@ export const jobs = {
     thatTime: 'No jobs were finished or cancelled in this period.',
     notRecent: 'No matches in recent jobs.',
     first: 'No jobs yet',
-    ready: 'Create a job for each file you want to print. It stays in the queue until you start it.',
-    notReady: 'Add a printer and a spool before you create your first job.',
+    ready: 'Drop sliced files on this window to queue them, or create a job by hand.',
+    notReady:
+      'Drop sliced files on this window to queue them. To start a job, you also need a printer and a spool.',
     addPrinter: 'Add printer',
     addSpool: 'Add spool',
   },

@@ -1,6 +1,7 @@
 /** Every form in its initial state. The type requires a scene for each form. */
 import type { OpenDialog } from '../../../../renderer/store/ui-store.ts';
 import type { PageDriver } from '../page-driver.ts';
+import { FILE_FORMS } from './files.ts';
 import { menu, press, type Scene } from './scene.ts';
 import { selectSpools } from './selected.ts';
 
@@ -18,6 +19,7 @@ const withSelected = (name: string) => async (driver: PageDriver) => {
 };
 
 export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
+  ...FILE_FORMS,
   'printer.create': {
     name: 'dialog-add-printer',
     stage: 'busy',

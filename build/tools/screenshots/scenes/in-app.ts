@@ -29,7 +29,7 @@ function installFakeBridge({ name, status }: Readonly<{ name: string; status: De
   });
   let listener: (text: string) => void = () => undefined;
   socket.onmessage = ({ data }) => listener(String(data));
-  const bridge: Bridge = {
+  const bridge: Omit<Bridge, 'upload'> = {
     listen(to) {
       listener = to;
     },

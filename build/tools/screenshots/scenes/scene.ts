@@ -3,7 +3,8 @@ import type { Page } from 'playwright-core';
 import type { PageDriver } from '../page-driver.ts';
 
 /** The shop fixture that a scene runs against. */
-export type Stage = 'busy' | 'readingOnly' | 'empty' | 'crowded' | 'materials' | 'shopless' | 'day';
+export type Stage =
+  'busy' | 'readingOnly' | 'empty' | 'crowded' | 'materials' | 'library' | 'shopless' | 'day';
 
 export type Scene = Readonly<{
   name: string;

@@ -1,3 +1,4 @@
+import type { ComponentProps } from 'react';
 import { MATERIALS } from '../../../../shared/domain/model.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
@@ -18,7 +19,7 @@ export function ProductFields({ material = true }: Readonly<{ material?: boolean
         width={material ? 4 : 6}
         placeholder="Prusament"
       />
-      {material && <MaterialField />}
+      {material && <MaterialField name="material" label={t('forms.fields.material')} width={2} />}
       <TextField
         name="colour"
         label={t('forms.fields.colour')}
@@ -31,13 +32,10 @@ export function ProductFields({ material = true }: Readonly<{ material?: boolean
 }
 
 /** Free-text material. Suggests common materials and those already in the shop. */
-function MaterialField() {
-  const { t } = useTranslator();
+export function MaterialField(field: Omit<ComponentProps<typeof SuggestField>, 'suggestions'>) {
   const known = useReplica(({ tables }) => materialsOf(tables.filaments));
   const suggestions = [...new Set<string>([...MATERIALS, ...known])];
-  return (
-    <SuggestField name="material" label={t('forms.fields.material')} width={2} suggestions={suggestions} />
-  );
+  return <SuggestField {...field} suggestions={suggestions} />;
 }
 
 const DETAILS = [

@@ -49,7 +49,7 @@ export function ArchiveSection({ jobs, summary, progress = '', children }: Archi
   );
 }
 
-function PrintAgainButton({ job }: Readonly<{ job: Job }>) {
+export function PrintAgainButton({ job }: Readonly<{ job: Job }>) {
   const { t } = useTranslator();
   const runCommand = useRunCommand();
   const busy = usePendingCommands(({ byKey }) =>

@@ -11,6 +11,7 @@ import { JobActions } from '../job-actions.tsx';
 import { DueDate, JobBadges } from '../job-badges.tsx';
 import { JobPrinters, JobSpool, JobTime } from '../job-row.tsx';
 import { type SortableJob, useSortableJob } from '../queue/use-sortable-job.tsx';
+import { JobThumbnail } from '../../files/thumbnail.tsx';
 
 /** A job on the board. Subscribes only to its own record. */
 export const JobCard = memo(function JobCard({ id, ...position }: Readonly<{ id: string }> & RowPosition) {
@@ -66,6 +67,7 @@ const CardBody = memo(function CardBody({ job }: Readonly<{ job: Job }>) {
         </span>
       </p>
       <p className="file" title={job.file}>
+        <JobThumbnail job={job} />
         <FileName file={job.file} />
       </p>
       {job.note !== '' && <p className="muted job-card-note">{job.note}</p>}

@@ -1,0 +1,60 @@
+/** A small shop whose jobs come from the sample files. */
+import { readFile } from 'node:fs/promises';
+import { z } from 'zod';
+import { seedShop } from '../../../electron/demo/demo-fill.ts';
+import { samplePath } from '../../../electron/slicer/testing/files.ts';
+import type { CommandInput } from '../../../shared/domain/commands.ts';
+import { sampleShop } from '../../../shared/domain/sample/shop.ts';
+import { type RunningShop, startShop } from './shop.ts';
+
+export async function startLibraryShop(names: readonly string[]): Promise<RunningShop> {
+  const shop = await startShop(names, []);
+  try {
+    await seed(shop.urls[0] ?? '');
+    return shop;
+  } catch (cause) {
+    await shop.stop();
+    throw cause;
+  }
+}
+
+async function seed(url: string): Promise<void> {
+  const upload = async (name: string, ...tags: string[]) => {
+    const query = new URLSearchParams([['name', name], ...tags.map((tag) => ['tag', tag])]);
+    const body = await readFile(samplePath(name));
+    const response = await fetch(`${url}/api/v2/files?${query}`, { method: 'POST', body });
+    return z.object({ id: z.string() }).parse(await response.json()).id;
+  };
+  const print = (id: string, fileId: string, printer: string, spool: string): CommandInput[] => [
+    { type: 'job.create', id, fileId },
+    { type: 'job.start', id, printer, spool, anyway: true },
+  ];
+  const spool = (id: string, filament: string): CommandInput => ({
+    type: 'spool.create',
+    id,
+    filament: { id: filament },
+    totalMg: 1_000_000,
+    remainingMg: 800_000,
+  });
+  await seedShop(
+    url,
+    sampleShop().filter(({ type }) => type === 'printer.create' || type === 'filament.create'),
+  );
+  await upload('spacer.gcode');
+  await upload('pen-cup.ufp', 'Etsy');
+  await upload('corner-bracket-xl.gcode', 'Acme');
+  const sign = await upload('first-aid-sign.gcode');
+  const clips = await upload('cable-clips.gcode', 'Etsy', 'Bestseller');
+  const bracket = await upload('corner-bracket.gcode', 'Acme');
+  const box = await upload('parts-box.gcode.3mf', 'Etsy');
+  await seedShop(url, [
+    ...['F-0002', 'F-0011', 'F-0006', 'F-0010'].map((filament, n) => spool(`S-000${n + 1}`, filament)),
+    ...print('J-0001', box, 'X1C-1', 'S-0002'),
+    { type: 'job.finish', id: 'J-0001' },
+    ...print('J-0002', bracket, 'MK4S-1', 'S-0001'),
+    { type: 'job.create', id: 'J-0003', fileId: clips, copies: 3 },
+    { type: 'job.create', id: 'J-0004', fileId: box, plateIndex: 2 },
+    { type: 'job.create', id: 'J-0005', fileId: sign },
+    { type: 'job.create', id: 'J-0006', file: 'hinge.gcode', material: 'PLA', weightMg: 18_000 },
+  ]);
+}

@@ -1,0 +1,61 @@
+/** The Files screen, uploads, and thumbnails on the other screens. */
+import { samplePath } from '../../../../electron/slicer/testing/files.ts';
+import { dragFiles, dropFiles } from '../../../../renderer/test/support/drop-files.ts';
+import { menu, press, type Scene } from './scene.ts';
+
+const stage = 'library';
+
+export const FILE_FORMS = {
+  'file.edit': {
+    name: 'files-edit',
+    stage,
+    screen: 'files',
+    act: menu('cable-clips.gcode', 'Rename or tag'),
+  },
+  'file.delete': { name: 'files-delete', stage, screen: 'files', act: menu('cable-clips.gcode', 'Delete') },
+  'file.queue': {
+    name: 'files-missing-details',
+    stage,
+    screen: 'jobs',
+    async act({ page, dialog }) {
+      await dropFiles(page, samplePath('spacer.gcode'));
+      await dialog().waitFor();
+    },
+  },
+} satisfies Record<string, Scene>;
+
+export const FILES: readonly Scene[] = [
+  { name: 'files', stage, screen: 'files', fullPage: true },
+  {
+    name: 'files-page',
+    stage,
+    screen: 'files',
+    act: ({ page }) => page.getByRole('link', { name: /^parts/ }).click(),
+    fullPage: true,
+  },
+  { name: 'files-in-queue', stage, screen: 'jobs' },
+  { name: 'files-on-board', stage, screen: 'jobs', act: press('Board') },
+  { name: 'files-on-printers', stage, screen: 'printers' },
+  {
+    name: 'files-drag',
+    stage,
+    screen: 'jobs',
+    async act({ page, see }) {
+      await dragFiles(page, samplePath('spacer.gcode'));
+      await see('.drop-hint');
+    },
+  },
+  {
+    name: 'files-uploads',
+    stage,
+    screen: 'files',
+    async act({ page }) {
+      // Never answered, so the upload stays in progress.
+      await page.route(/name=cable-clips/, () => undefined);
+      const folder = samplePath('../samples');
+      await dropFiles(page, folder, ...['pen-cup.ufp', 'cable-clips.gcode', 'spacer.gcode'].map(samplePath));
+      await page.getByRole('progressbar', { name: 'cable-clips.gcode' }).waitFor();
+    },
+  },
+  { name: 'files-empty', stage: 'empty', screen: 'files' },
+];

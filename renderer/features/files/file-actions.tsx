@@ -1,0 +1,75 @@
+import { Download, ListPlus, Pencil, Plus, Trash2 } from 'lucide-react';
+import { useState } from 'react';
+import type { LibraryFile } from '../../../shared/domain/model.ts';
+import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
+import { BusyButton } from '../../components/busy-button.tsx';
+import { newKey } from '../../store/commands/command-client.ts';
+import { useRunCommand } from '../../store/commands/command-context.ts';
+import { usePendingCommands } from '../../store/commands/pending-store.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { trackSlowTask } from '../../store/slow-tasks-store.ts';
+import { clearMessage, openDialog, setNotice } from '../../store/ui-store.ts';
+import { useLibrary } from './library-client.ts';
+import { asOneCommand, isComplete, jobsFor, selectPlates } from './queue-plates.ts';
+
+type QueueButtonProps = Readonly<{
+  file: LibraryFile;
+  /** Omit it to queue every plate. */
+  plateIndex?: number;
+  kind?: 'primary' | 'plain';
+}>;
+
+/** Creates a job per plate with one click, or asks first for what the file does not state. */
+export function QueueButton({ file, plateIndex, kind }: QueueButtonProps) {
+  const { t } = useTranslator();
+  const runCommand = useRunCommand();
+  const [sentKey, setSentKey] = useState('');
+  const busy = usePendingCommands(({ byKey }) => byKey.has(sentKey));
+  const plates = selectPlates(file, plateIndex);
+  const queue = () => {
+    if (!isComplete(plates)) {
+      openDialog({ form: 'file.queue', id: file.id, plateIndex });
+      return;
+    }
+    const key = newKey();
+    setSentKey(key);
+    runCommand(asOneCommand(jobsFor(file.id, plates)), `file:${file.id}`, key);
+  };
+  return (
+    <BusyButton busy={busy} kind={kind} icon={<ListPlus aria-hidden size={15} />} onClick={queue}>
+      {t(plates.length > 1 ? 'files.queueAll' : 'files.queue')}
+    </BusyButton>
+  );
+}
+
+export function FileMenu({ file }: Readonly<{ file: LibraryFile }>) {
+  const translator = useTranslator();
+  const { t } = translator;
+  const library = useLibrary();
+  const { id, name } = file;
+  const download = async () => {
+    clearMessage(`file:${id}`);
+    const text = await trackSlowTask('files', library.download(file, translator));
+    if (text !== null) setNotice(`file:${id}`, { text, doubt: null });
+  };
+  const actions = (): readonly MenuAction[] => [
+    {
+      label: t('components.newJob'),
+      icon: <Plus aria-hidden size={15} />,
+      run: () => openDialog({ form: 'job.create', fileId: id }),
+    },
+    {
+      label: t('files.edit.action'),
+      icon: <Pencil aria-hidden size={15} />,
+      run: () => openDialog({ form: 'file.edit', id }),
+    },
+    { label: t('files.download'), icon: <Download aria-hidden size={15} />, run: () => void download() },
+    {
+      label: t('files.delete.action'),
+      icon: <Trash2 aria-hidden size={15} />,
+      danger: true,
+      run: () => openDialog({ form: 'file.delete', id }),
+    },
+  ];
+  return <ActionMenu label={t('files.more', { name })} actions={actions} />;
+}

@@ -1,0 +1,82 @@
+import { z } from 'zod';
+import { MaterialName } from '../../../shared/domain/filaments/schema.ts';
+import { fileFields } from '../../../shared/domain/files/schema.ts';
+import type { LibraryFile } from '../../../shared/domain/model.ts';
+import { PositiveMg } from '../../../shared/domain/quantities.ts';
+import { CommandForm } from '../../components/forms/command-form.tsx';
+import { ConfirmForm } from '../../components/forms/confirm-form.tsx';
+import { formSchema, formValues } from '../../components/forms/entity-form.ts';
+import { TextField } from '../../components/forms/fields.tsx';
+import { grams } from '../../components/forms/parse-input.ts';
+import { pickChanged } from '../../components/forms/pick-changed.ts';
+import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { MaterialField } from '../filament/forms/product-fields.tsx';
+import { joinFacts } from './file-card.tsx';
+import { asOneCommand, jobsFor, missingDetails, selectPlates } from './queue-plates.ts';
+
+type FileProps = Readonly<{ file: LibraryFile }>;
+
+/** All fields are text, so the decimal separator does not matter. */
+const fileEdit = formSchema(fileFields, '.');
+
+export function EditFile({ file }: FileProps) {
+  const { t } = useTranslator();
+  return (
+    <CommandForm
+      title={t('files.edit.title')}
+      submit={t('forms.save')}
+      edits
+      schema={fileEdit}
+      defaults={formValues(fileFields, '.', file)}
+      command={(body, changed) => ({ type: 'file.edit', id: file.id, ...pickChanged(body, changed) })}
+    >
+      <TextField name="name" label={t('forms.fields.name')} />
+      <TextField name="tags" label={t('files.tags')} hint={t('files.edit.tagsHint')} />
+    </CommandForm>
+  );
+}
+
+export function DeleteFile({ file: { id, name } }: FileProps) {
+  const { t } = useTranslator();
+  return (
+    <ConfirmForm
+      title={t('files.delete.title', { name })}
+      description={t('files.delete.description')}
+      submit={t('files.delete.submit')}
+      command={{ type: 'file.delete', id }}
+    />
+  );
+}
+
+/** Asks only for the materials and weights that the file does not state, then creates its jobs. */
+export function QueueFile({ file, plateIndex }: FileProps & Readonly<{ plateIndex?: number }>) {
+  const { t } = useTranslator();
+  const { decimal } = useSchemas();
+  const plates = selectPlates(file, plateIndex);
+  const missing = missingDetails(plates);
+  const parsers = { material: MaterialName, weightMg: grams(PositiveMg, decimal) };
+  return (
+    <CommandForm
+      title={t('files.missing.title', { name: file.name })}
+      description={t('files.missing.description')}
+      submit={t('files.queue')}
+      schema={z.object(Object.fromEntries(missing.map(({ name, detail }) => [name, parsers[detail]])))}
+      defaults={Object.fromEntries(missing.map(({ name }) => [name, '']))}
+      command={(answers) => asOneCommand(jobsFor(file.id, plates, answers))}
+    >
+      {missing.map(({ name, detail, plate, tool }) => {
+        const label = joinFacts(
+          plates.length > 1 && t('files.plate', { number: plate.index }),
+          plate.filaments.length > 1 && t('files.missing.filament', { number: tool + 1 }),
+          t(`files.missing.${detail}`),
+        );
+        return detail === 'material' ? (
+          <MaterialField key={name} name={name} label={label} width={3} />
+        ) : (
+          <TextField key={name} name={name} label={label} width={3} numeric />
+        );
+      })}
+    </CommandForm>
+  );
+}

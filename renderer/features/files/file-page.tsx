@@ -1,0 +1,178 @@
+import { ArrowLeft, SearchX } from 'lucide-react';
+import { type ReactNode, useMemo } from 'react';
+import type { Plate } from '../../../shared/domain/files/metadata.ts';
+import { ANY_TIME } from '../../../shared/domain/jobs/search.ts';
+import type { LibraryFile } from '../../../shared/domain/model.ts';
+import { EmptyState } from '../../components/empty-state.tsx';
+import { FileName } from '../../components/file-name.tsx';
+import { InlineNotice } from '../../components/inline-notice.tsx';
+import { LoadMore } from '../../components/load-more.tsx';
+import { Swatch } from '../../components/swatch.tsx';
+import { idOf, VirtualList } from '../../components/virtual-list.tsx';
+import { routeHref } from '../../shell/route.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { openDialog } from '../../store/ui-store.ts';
+import { PrintAgainButton } from '../jobs/archive/archive-section.tsx';
+import { JobActions } from '../jobs/job-actions.tsx';
+import { JobRowView } from '../jobs/job-row.tsx';
+import { JobTableHeader } from '../jobs/job-table.tsx';
+import { isOpen } from '../jobs/selectors.ts';
+import { useHistorySearch } from '../jobs/use-history-search.ts';
+import { FileMenu, QueueButton } from './file-actions.tsx';
+import { Holders, joinFacts, Tags } from './file-card.tsx';
+import { historyOf } from './selectors.ts';
+import { Thumbnail } from './thumbnail.tsx';
+
+type FileProps = Readonly<{ file: LibraryFile }>;
+
+/** A file's plates, details and print history. `file` is undefined if the route names none. */
+export function FilePage({ file }: Readonly<{ file: LibraryFile | undefined }>) {
+  const { t } = useTranslator();
+  const back = (
+    <a className="back" href={routeHref('files')}>
+      <ArrowLeft aria-hidden size={15} />
+      {t('files.page.back')}
+    </a>
+  );
+  if (file === undefined)
+    return (
+      <EmptyState
+        level={1}
+        icon={<SearchX aria-hidden size={32} />}
+        title={t('files.page.missing')}
+        action={back}
+      >
+        {t('forms.gone.file')}
+      </EmptyState>
+    );
+  return (
+    <div className="file-page">
+      {back}
+      <header className="screen-head">
+        <div className="screen-title">
+          <h1 tabIndex={-1} className="file">
+            <FileName file={file.name} />
+          </h1>
+        </div>
+        <div className="screen-actions">
+          <QueueButton file={file} kind="primary" />
+          <FileMenu file={file} />
+        </div>
+      </header>
+      <InlineNotice scope={`file:${file.id}`} />
+      <div className="file-columns">
+        <div className="card">
+          {file.plates.map((plate) => (
+            <PlateDetails key={plate.index} file={file} plate={plate} />
+          ))}
+        </div>
+        <FileDetails file={file} />
+      </div>
+      <PrintHistory file={file} />
+    </div>
+  );
+}
+
+function PlateDetails({ file, plate }: FileProps & Readonly<{ plate: Plate }>) {
+  const { t, duration, grams } = useTranslator();
+  const { index, estimateSeconds, objectCount, filaments } = plate;
+  const title = t('files.plate', { number: index });
+  return (
+    <section className="file-plate" aria-label={title}>
+      <Thumbnail file={file} plateIndex={index} />
+      <div>
+        <h2>{title}</h2>
+        <p className="muted">
+          {joinFacts(
+            estimateSeconds !== null && duration(estimateSeconds * 1_000),
+            objectCount !== null && t('files.objects', { count: objectCount }),
+          )}
+        </p>
+        {filaments.map(({ tool, material, colourHex, weightMg }) => (
+          <p key={tool} className="product">
+            <Swatch hex={colourHex} />
+            {joinFacts(material ?? t('files.unknownMaterial'), weightMg !== null && grams(weightMg))}
+          </p>
+        ))}
+        <div className="card-actions">
+          {file.plates.length > 1 && <QueueButton file={file} plateIndex={index} />}
+          <button
+            type="button"
+            className="button"
+            onClick={() => openDialog({ form: 'job.create', fileId: file.id, plateIndex: index })}
+          >
+            {t('actions.names.newJob')}
+          </button>
+        </div>
+      </div>
+    </section>
+  );
+}
+
+function FileDetails({ file }: FileProps) {
+  const { t, millimetres, fileSize, dateAndTime } = useTranslator();
+  const { printerModel, nozzleUm, slicer, slicerVersion, tags } = file;
+  const facts: readonly (readonly [string, ReactNode])[] = [
+    [t('files.page.model'), printerModel],
+    [t('files.page.nozzle'), nozzleUm === null ? null : millimetres(nozzleUm)],
+    [t('files.page.slicer'), slicer === null ? null : `${slicer} ${slicerVersion ?? ''}`],
+    [t('files.page.size'), fileSize(file.sizeBytes)],
+    [t('files.page.added'), dateAndTime(file.createdAt)],
+    [t('files.page.stored'), <Holders file={file} named />],
+    [t('files.tags'), tags.length === 0 ? null : <Tags tags={tags} />],
+  ];
+  return (
+    <section className="card page-part" aria-label={t('files.page.details')}>
+      <h2>{t('files.page.details')}</h2>
+      <dl className="printer-facts">
+        {facts
+          .filter(([, value]) => value !== null)
+          .map(([label, value]) => (
+            <div key={label}>
+              <dt>{label}</dt>
+              <dd>{value}</dd>
+            </div>
+          ))}
+      </dl>
+    </section>
+  );
+}
+
+const ROW_HEIGHT = 56;
+
+function PrintHistory({ file: { id } }: FileProps) {
+  const { t } = useTranslator();
+  const current = useReplica(({ tables }) => tables.jobs);
+  const query = { text: '', status: null, ...ANY_TIME, fileId: id };
+  const { found, searching, failed, progress, loadMore } = useHistorySearch(query);
+  const jobs = useMemo(() => historyOf(id, current, found), [id, current, found]);
+  const isComplete = progress !== null && progress.scanned === progress.total;
+  const title = t('files.page.history');
+  return (
+    <section aria-label={title}>
+      <h2 className="section-title">{title}</h2>
+      {jobs.length > 0 && (
+        <table role="table" className="jobs" aria-label={title} aria-rowcount={jobs.length + 1}>
+          <JobTableHeader status="Done" />
+          <VirtualList as="tbody" items={jobs} getKey={idOf} rowHeight={ROW_HEIGHT}>
+            {(job, position) => (
+              <JobRowView
+                job={job}
+                actions={isOpen(job.status) ? JobActions : PrintAgainButton}
+                {...position}
+              />
+            )}
+          </VirtualList>
+        </table>
+      )}
+      {jobs.length === 0 && isComplete && <p className="muted">{t('files.page.neverPrinted')}</p>}
+      <LoadMore
+        hasMore={failed || (progress !== null && !isComplete)}
+        loading={searching}
+        failed={failed}
+        onLoad={loadMore}
+      />
+    </section>
+  );
+}

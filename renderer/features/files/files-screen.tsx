@@ -1,0 +1,114 @@
+import { FileBox, SearchX } from 'lucide-react';
+import { useDeferredValue, useMemo } from 'react';
+import type { LibraryFile, Shop } from '../../../shared/domain/model.ts';
+import { EmptyState } from '../../components/empty-state.tsx';
+import { ScreenHeader } from '../../components/screen-header.tsx';
+import { SearchBox } from '../../components/search-box.tsx';
+import { useIncrementalRender } from '../../components/use-incremental-render.tsx';
+import { useRoute } from '../../shell/route.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { setFilter, useFilters } from '../filters-store.ts';
+import { FileCard } from './file-card.tsx';
+import { FilePage } from './file-page.tsx';
+import { FILE_ORDERS, findFiles, tagsOf } from './selectors.ts';
+import { PickFilesButton } from './uploads/file-picker.tsx';
+
+/** The file library, or one file's page. */
+export function FilesScreen() {
+  const { t } = useTranslator();
+  const { item } = useRoute();
+  const files = useReplica(({ tables }) => tables.files);
+  if (item !== null) return <FilePage key={item} file={files.get(item)} />;
+  if (files.size > 0) return <Library files={files} />;
+  return (
+    <>
+      <ScreenHeader title={t('shell.screens.files')} summary={t('files.none')} />
+      <EmptyState
+        icon={<FileBox aria-hidden size={32} />}
+        title={t('files.empty.title')}
+        action={<PickFilesButton target="library" />}
+      >
+        {t('files.empty.text')}
+      </EmptyState>
+    </>
+  );
+}
+
+function Library({ files }: Readonly<{ files: Shop['files'] }>) {
+  const { t, fileSize } = useTranslator();
+  const filter = useFilters((filters) => filters.files);
+  const { order } = filter;
+  const search = useDeferredValue(filter.search);
+  const tags = tagsOf(files);
+  // The selected tag may have been removed from its last file.
+  const tag = tags.find((candidate) => candidate === filter.tag) ?? null;
+  const found = useMemo(() => findFiles(files, { search, tag, order }), [files, search, tag, order]);
+  const size = fileSize(found.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0));
+  return (
+    <>
+      <ScreenHeader
+        title={t('shell.screens.files')}
+        summary={t('files.summary', { count: found.length, size })}
+      >
+        <SearchBox
+          label={t('files.search')}
+          value={filter.search}
+          onChange={(typed) => setFilter('files', { search: typed })}
+        />
+        <PickFilesButton target="library" />
+      </ScreenHeader>
+      <div className="file-toolbar">
+        {tags.length > 0 && (
+          <select
+            aria-label={t('files.tag')}
+            value={tag ?? ''}
+            onChange={({ target: { value } }) => setFilter('files', { tag: value === '' ? null : value })}
+          >
+            <option value="">{t('files.allTags')}</option>
+            {tags.map((name) => (
+              <option key={name} value={name}>
+                {name}
+              </option>
+            ))}
+          </select>
+        )}
+        <div role="group" className="segments" aria-label={t('files.order.label')}>
+          {FILE_ORDERS.map((choice) => (
+            <button
+              key={choice}
+              type="button"
+              aria-pressed={choice === order}
+              onClick={() => setFilter('files', { order: choice })}
+            >
+              {t(`files.order.${choice}`)}
+            </button>
+          ))}
+        </div>
+      </div>
+      {found.length > 0 ? (
+        <FileGrid files={found} />
+      ) : (
+        <EmptyState icon={<SearchX aria-hidden size={32} />} title={t('files.notFound.title')}>
+          {t('files.notFound.text', { search })}
+        </EmptyState>
+      )}
+    </>
+  );
+}
+
+const CARDS_PER_STEP = 30;
+
+function FileGrid({ files }: Readonly<{ files: readonly LibraryFile[] }>) {
+  const [count, sentinel] = useIncrementalRender(files.length, CARDS_PER_STEP);
+  return (
+    <>
+      <div className="file-grid">
+        {files.slice(0, count).map((file) => (
+          <FileCard key={file.id} file={file} />
+        ))}
+      </div>
+      {sentinel}
+    </>
+  );
+}

@@ -1,0 +1,114 @@
+/** Moves file contents between this page and its workstation, without holding a whole file in memory. */
+import { createContext, useContext } from 'react';
+import { z } from 'zod';
+import type { Bridge } from '../../../shared/contract/bridge.ts';
+import { formatLibraryError, isLibraryErrorCode } from '../../../shared/contract/library.ts';
+import { UPLOAD_CHUNK_BYTES } from '../../../shared/contract/limits.ts';
+import { downloadName, type TransferError, type UploadResult } from '../../../shared/contract/uploads.ts';
+import type { LibraryFile } from '../../../shared/domain/model.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import { downloadUrl } from '../../lib/save-file.ts';
+import type { Transport } from '../../net/transport.ts';
+
+export type UploadOptions = Readonly<{
+  operator?: string;
+  signal: AbortSignal;
+  onProgress: (sentBytes: number) => void;
+}>;
+
+export type LibraryClient = Readonly<{
+  /** Adds a file to the library. Call it for one file at a time. Never rejects; ignore the result after aborting. */
+  upload: (file: File, options: UploadOptions) => Promise<UploadResult>;
+  /** Saves a copy on this device. Resolves with an error message, or null. */
+  download: (file: LibraryFile, translator: Translator) => Promise<string | null>;
+}>;
+
+export function formatTransferError(translator: Translator, error: TransferError): string {
+  return isLibraryErrorCode(error)
+    ? formatLibraryError(translator, error)
+    : translator.t(`files.errors.${error}`);
+}
+
+const Body = z.object({ id: z.string().optional(), code: z.string().optional() }).catch({});
+const STATUS_ERRORS: Readonly<Partial<Record<number, TransferError>>> = {
+  0: 'unreachable',
+  400: 'badRequest',
+  503: 'unavailable',
+  504: 'unknownOutcome',
+};
+
+function toTransferError(status: number, body: unknown): TransferError {
+  const { code } = Body.parse(body);
+  return isLibraryErrorCode(code) ? code : (STATUS_ERRORS[status] ?? 'internal');
+}
+
+/** The client for a browser. */
+export const httpLibraryClient: LibraryClient = {
+  upload: (file, { operator, signal, onProgress }) =>
+    new Promise((resolve) => {
+      // `fetch` does not report upload progress.
+      const request = new XMLHttpRequest();
+      request.open('POST', `/api/v2/files?${new URLSearchParams({ name: file.name })}`);
+      request.responseType = 'json';
+      request.setRequestHeader('content-type', 'application/octet-stream');
+      if (operator !== undefined) request.setRequestHeader('operator', encodeURIComponent(operator));
+      request.upload.onprogress = ({ loaded }) => onProgress(loaded);
+      request.onloadend = () => {
+        const { id } = Body.parse(request.response);
+        if (id !== undefined) resolve({ ok: true, id });
+        else resolve({ ok: false, error: toTransferError(request.status, request.response) });
+      };
+      signal.addEventListener('abort', () => request.abort());
+      request.send(file);
+    }),
+  async download(file, translator) {
+    const url = `/api/v2/files/${file.id}/content`;
+    try {
+      // The browser streams a link to disk but does not say why one fails, so check it first.
+      const response = await fetch(url);
+      if (!response.ok)
+        return formatTransferError(translator, toTransferError(response.status, await response.json()));
+      await response.body?.cancel();
+    } catch {
+      return formatTransferError(translator, 'unreachable');
+    }
+    downloadUrl(downloadName(file), url);
+    return null;
+  },
+};
+
+/** The client for the app window. */
+export function createDesktopLibraryClient(
+  bridge: Pick<Bridge, 'upload'>,
+  transport: Pick<Transport, 'request'>,
+): LibraryClient {
+  return {
+    async upload(file, { operator, signal, onProgress }) {
+      let result = await bridge.upload({ step: 'begin', name: file.name, sizeBytes: file.size, operator });
+      for (let sent = 0; result === null; sent = Math.min(file.size, sent + UPLOAD_CHUNK_BYTES)) {
+        onProgress(sent);
+        const chunk = file.slice(sent, sent + UPLOAD_CHUNK_BYTES);
+        const bytes = await chunk.arrayBuffer().catch(() => null);
+        if (bytes === null || signal.aborted) {
+          await bridge.upload({ step: 'cancel' });
+          return { ok: false, error: 'cannotOpen' };
+        }
+        result = await bridge.upload(sent < file.size ? { step: 'chunk', bytes } : { step: 'end' });
+      }
+      return result;
+    },
+    download: ({ id }, translator) =>
+      transport.request('save', { what: 'file', id }).then(
+        (saved) => (saved.outcome === 'failed' ? saved.sentence : null),
+        () => formatTransferError(translator, 'internal'),
+      ),
+  };
+}
+
+export const LibraryContext = createContext<LibraryClient | null>(null);
+
+export function useLibrary(): LibraryClient {
+  const library = useContext(LibraryContext);
+  if (!library) throw new Error('Missing LibraryContext provider.');
+  return library;
+}

@@ -1,0 +1,40 @@
+import { Box } from 'lucide-react';
+import { useState } from 'react';
+import { thumbnailPath } from '../../../shared/contract/uploads.ts';
+import type { Job, LibraryFile } from '../../../shared/domain/model.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+
+type ThumbnailProps = Readonly<{
+  file: LibraryFile;
+  /** Null selects the first plate that has a picture. */
+  plateIndex?: number | null;
+}>;
+
+/** The slicer's picture of a plate, or an icon if there is none. Decorative: pair it with the file's name. */
+export function Thumbnail({ file, plateIndex = null }: ThumbnailProps) {
+  const plate = file.plates.find(({ index, thumbnail }) => thumbnail && index === (plateIndex ?? index));
+  // The record changes when another computer gets a copy, which is a reason to try again.
+  const [failedFor, setFailedFor] = useState<LibraryFile | null>(null);
+  return (
+    <span className="thumbnail" aria-hidden>
+      {plate === undefined || failedFor === file ? (
+        <Box strokeWidth={1.25} />
+      ) : (
+        <img
+          alt=""
+          loading="lazy"
+          decoding="async"
+          draggable={false}
+          src={thumbnailPath(file.id, plate.index)}
+          onError={() => setFailedFor(file)}
+        />
+      )}
+    </span>
+  );
+}
+
+/** The picture for a job. Renders nothing unless its file is in the library. */
+export function JobThumbnail({ job: { fileId, plateIndex } }: Readonly<{ job: Job }>) {
+  const file = useReplica(({ tables }) => (fileId === null ? undefined : tables.files.get(fileId)));
+  return file === undefined ? null : <Thumbnail file={file} plateIndex={plateIndex} />;
+}

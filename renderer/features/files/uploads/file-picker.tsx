@@ -1,0 +1,43 @@
+import { FileUp } from 'lucide-react';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { addFiles, useUploader } from './upload-context.ts';
+import type { UploadTarget } from './uploader.ts';
+
+const EXTENSIONS = '.gcode,.gco,.g,.bgcode,.3mf,.ufp';
+
+/** Returns a function that opens the system's file picker and uploads the choice. It needs a user gesture. */
+export function usePickFiles(): (target: UploadTarget) => void {
+  const uploader = useUploader();
+  return (target) => {
+    const input = Object.assign(document.createElement('input'), {
+      type: 'file',
+      multiple: true,
+      hidden: true,
+    });
+    // Phones and tablets disable every file whose extension they do not know.
+    if (!matchMedia('(pointer: coarse)').matches) input.accept = EXTENSIONS;
+    input.oncancel = () => input.remove();
+    input.onchange = () => {
+      void addFiles(uploader, [...(input.files ?? [])], target);
+      input.remove();
+    };
+    // Safari sends no events to an input outside the document.
+    document.body.append(input);
+    input.click();
+  };
+}
+
+export function PickFilesButton({ target }: Readonly<{ target: UploadTarget }>) {
+  const { t } = useTranslator();
+  const pickFiles = usePickFiles();
+  return (
+    <button
+      type="button"
+      className={target === 'library' ? 'button primary' : 'button'}
+      onClick={() => pickFiles(target)}
+    >
+      <FileUp aria-hidden size={16} />
+      {t(`files.pick.${target}`)}
+    </button>
+  );
+}

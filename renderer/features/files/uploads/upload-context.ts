@@ -1,0 +1,31 @@
+import { createContext, useContext } from 'react';
+import { OVERLAY_SELECTOR } from '../../../shell/use-menu-action-handler.ts';
+import { openDialog } from '../../../store/ui-store.ts';
+import type { Upload, Uploader, UploadTarget } from './uploader.ts';
+
+export const UploaderContext = createContext<Uploader | null>(null);
+
+export function useUploader(): Uploader {
+  const uploader = useContext(UploaderContext);
+  if (!uploader) throw new Error('Missing UploaderContext provider.');
+  return uploader;
+}
+
+/** Uploads files, and asks for the details of the first one that lacks any, unless that would interrupt the user. */
+export async function addFiles(
+  uploader: Uploader,
+  files: readonly File[],
+  target: UploadTarget,
+): Promise<void> {
+  const uploads = await uploader.add(files, target);
+  const incomplete = uploads.find(({ status }) => status.state === 'incomplete');
+  if (incomplete !== undefined && document.querySelector(OVERLAY_SELECTOR) === null)
+    askForDetails(uploader, incomplete);
+}
+
+/** Hands an incomplete upload over to the form. */
+export function askForDetails(uploader: Uploader, { key, status }: Upload): void {
+  if (status.state !== 'incomplete') return;
+  uploader.remove(key);
+  openDialog({ form: 'file.queue', id: status.record.id });
+}

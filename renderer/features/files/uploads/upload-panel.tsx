@@ -1,0 +1,160 @@
+import { X } from 'lucide-react';
+import { memo, useEffect } from 'react';
+import { useStore } from 'zustand';
+import type { Tone } from '../../../../shared/contract/health-messages.ts';
+import type { TransferError } from '../../../../shared/contract/uploads.ts';
+import type { Translator } from '../../../../shared/i18n/translator.ts';
+import { ToneIcon } from '../../../components/tone-icon.tsx';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { formatTransferError } from '../library-client.ts';
+import { addFiles, askForDetails, useUploader } from './upload-context.ts';
+import type { Upload, UploadStatus } from './uploader.ts';
+
+const TONES: Readonly<Record<UploadStatus['state'], Tone>> = {
+  waiting: 'idle',
+  sending: 'idle',
+  uploaded: 'idle',
+  added: 'good',
+  known: 'good',
+  queued: 'good',
+  incomplete: 'warn',
+  notQueued: 'warn',
+  failed: 'bad',
+};
+const isActive = ({ status }: Upload) => TONES[status.state] === 'idle';
+const hasSucceeded = ({ status }: Upload) => TONES[status.state] === 'good';
+
+/** Errors that are not the file's fault. */
+const RETRYABLE: ReadonlySet<TransferError> = new Set([
+  'unreachable',
+  'unavailable',
+  'unknownOutcome',
+  'internal',
+  'diskFull',
+]);
+
+/** How long successful uploads stay listed. Problems stay until they are dismissed. */
+const SUCCESS_MS = 6_000;
+
+/** The progress and outcome of this window's uploads. */
+export function UploadPanel() {
+  const translator = useTranslator();
+  const { t } = translator;
+  const { store, remove } = useUploader();
+  const { uploads } = useStore(store);
+  const isBusy = uploads.some(isActive);
+
+  useEffect(() => {
+    if (isBusy) return;
+    const timer = setTimeout(() => {
+      for (const { key } of uploads.filter(hasSucceeded)) remove(key);
+    }, SUCCESS_MS);
+    return () => clearTimeout(timer);
+  }, [isBusy, uploads, remove]);
+
+  useEffect(() => {
+    if (!isBusy) return;
+    const confirmLeaving = (event: Event) => event.preventDefault();
+    addEventListener('beforeunload', confirmLeaving);
+    return () => removeEventListener('beforeunload', confirmLeaving);
+  }, [isBusy]);
+
+  const removeAll = () => {
+    for (const { key } of isBusy ? uploads.filter(isActive) : uploads) remove(key);
+  };
+  return (
+    <>
+      {/* Announces outcomes, but not every step of progress. */}
+      <div aria-live="polite" className="sr-only">
+        {uploads
+          .filter((upload) => !isActive(upload))
+          .map((upload) => (
+            <p key={upload.key}>{`${upload.file.name}: ${formatStatus(translator, upload)}`}</p>
+          ))}
+      </div>
+      {uploads.length > 0 && (
+        <section className="uploads" aria-label={t('files.uploads.title')}>
+          <header>
+            <h2>{t('files.uploads.title')}</h2>
+            <button type="button" className="button quiet small" onClick={removeAll}>
+              {t(isBusy ? 'files.uploads.cancelAll' : 'components.close')}
+            </button>
+          </header>
+          <ul>
+            {uploads.map((upload) => (
+              <UploadRow key={upload.key} upload={upload} />
+            ))}
+          </ul>
+        </section>
+      )}
+    </>
+  );
+}
+
+const UploadRow = memo(function UploadRow({ upload }: Readonly<{ upload: Upload }>) {
+  const translator = useTranslator();
+  const { t } = translator;
+  const uploader = useUploader();
+  const { key, file, target, status } = upload;
+  const { name, size } = file;
+  const percent =
+    status.state === 'sending' ? Math.floor((100 * status.sentBytes) / Math.max(1, size)) : null;
+  const retry = () => {
+    uploader.remove(key);
+    void addFiles(uploader, [file], target);
+  };
+  return (
+    <li className="upload">
+      <ToneIcon tone={TONES[status.state]} />
+      <div>
+        <p className="upload-name truncate" title={name}>
+          {name}
+        </p>
+        {percent !== null && (
+          <div role="progressbar" className="progress-bar" aria-label={name} aria-valuenow={percent}>
+            <span style={{ inlineSize: `${percent}%` }} />
+          </div>
+        )}
+        <p className={status.state === 'failed' ? 'field-error' : 'hint numeric'}>
+          {formatStatus(translator, upload)}
+        </p>
+        {status.state === 'incomplete' && (
+          <button type="button" className="button small" onClick={() => askForDetails(uploader, upload)}>
+            {t('files.uploads.addDetails')}
+          </button>
+        )}
+        {status.state === 'failed' && RETRYABLE.has(status.error) && (
+          <button type="button" className="button small" onClick={retry}>
+            {t('jobs.history.tryAgain')}
+          </button>
+        )}
+      </div>
+      <button
+        type="button"
+        className="button icon quiet small"
+        aria-label={t(isActive(upload) ? 'files.uploads.cancel' : 'files.uploads.dismiss', { name })}
+        onClick={() => uploader.remove(key)}
+      >
+        <X aria-hidden size={14} />
+      </button>
+    </li>
+  );
+});
+
+function formatStatus(translator: Translator, { file, status }: Upload): string {
+  const { t, fileSize } = translator;
+  switch (status.state) {
+    case 'sending':
+      return status.sentBytes < file.size
+        ? t('files.uploads.sending', { sent: fileSize(status.sentBytes), size: fileSize(file.size) })
+        : t('files.uploads.saving');
+    case 'failed':
+      return formatTransferError(translator, status.error);
+    case 'queued':
+      return t('files.uploads.queued', { count: status.record.plates.length });
+    case 'known':
+      return t('files.uploads.known', { name: status.record.name });
+    default:
+      return t(`files.uploads.${status.state}`);
+  }
+}

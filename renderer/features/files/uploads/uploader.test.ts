@@ -1,0 +1,51 @@
+import { expect, it, vi } from 'vitest';
+import { createStore } from 'zustand';
+import type { CommandInput } from '../../../../shared/domain/commands.ts';
+import type { Shop } from '../../../../shared/domain/model.ts';
+import { ShopTables } from '../../../../shared/domain/state/tables.ts';
+import { fileId, fileRecord } from '../../../../shared/domain/testing/files.ts';
+import { withChanges } from '../../../store/replica/tables.ts';
+import type { LibraryClient } from '../library-client.ts';
+import { createUploader, type Upload } from './uploader.ts';
+
+/** A file called `slow` uploads until it is cancelled. Records arrive after the reply, as they can over HTTP. */
+function setup(accepts = true) {
+  const replica = createStore<{ tables: Shop }>(() => ({ tables: new ShopTables() }));
+  const upload = vi.fn<LibraryClient['upload']>(async ({ name }, { signal }) => {
+    if (name === 'slow') await new Promise((resolve) => signal.addEventListener('abort', resolve));
+    const change = { table: 'files', id: fileId(name), entity: fileRecord(name) } as const;
+    setTimeout(() => replica.setState(({ tables }) => ({ tables: withChanges(tables, [change]) })));
+    return { ok: true, id: change.id };
+  });
+  const run = vi.fn((_command: CommandInput) => Promise.resolve(accepts));
+  return { ...createUploader({ upload, replica, run }), upload, run };
+}
+const files = (...names: string[]) => names.map((name) => new File(['G28'], name));
+const states = (uploads: readonly Upload[]) => uploads.map(({ status }) => status.state);
+const job = (name: string) => ({ type: 'job.create', fileId: fileId(name), plateIndex: 1 });
+
+it('queues each drop with one command', async () => {
+  const { add, run } = setup();
+  await Promise.all([add(files('a', 'b'), 'queue'), add(files('c'), 'queue')]);
+  expect(run.mock.calls).toEqual([[{ type: 'batch', commands: [job('a'), job('b')] }], [job('c')]]);
+});
+
+it('creates no job for a cancelled file, even if it reached the library', async () => {
+  const { add, remove, store, upload, run } = setup();
+  const done = add(files('a', 'slow', 'b', 'c'), 'queue');
+  await vi.waitFor(() => expect(upload).toHaveBeenCalledTimes(2));
+  for (const { key } of store.getState().uploads.slice(0, 3)) remove(key);
+  expect(states(await done)).toEqual(['queued']);
+  expect(upload.mock.calls.map(([{ name }]) => name)).toEqual(['a', 'slow', 'c']);
+  expect(run.mock.calls).toEqual([[job('c')]]);
+});
+
+it('does not claim a job that was refused', async () => {
+  expect(states(await setup(false).add(files('a'), 'queue'))).toEqual(['notQueued']);
+});
+
+it('says when the library already has a file', async () => {
+  const { add, run } = setup();
+  expect(states(await add(files('a', 'a'), 'library'))).toEqual(['added', 'known']);
+  expect(run).not.toHaveBeenCalled();
+});

@@ -1,0 +1,37 @@
+import { FileUp } from 'lucide-react';
+import { useWindowDrop } from '../../../components/use-window-drop.ts';
+import { useScreen } from '../../../shell/route.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { setNotice, useUiStore } from '../../../store/ui-store.ts';
+import { isImportable, openImport } from '../../imports/dropped-file.ts';
+import { addFiles, useUploader } from './upload-context.ts';
+
+/** Accepts files dropped anywhere on the window: sliced files are uploaded, and a table or export is imported. */
+export function WindowDrop() {
+  const { t } = useTranslator();
+  const uploader = useUploader();
+  const form = useUiStore(({ dialog }) => dialog?.form);
+  // Jobs must not appear unnoticed behind a dialog.
+  const target = useScreen() === 'files' || form !== undefined ? 'library' : 'queue';
+  // The import dialog takes its own drops.
+  const isDragOver = useWindowDrop(form !== 'import', (files) => {
+    const sliced = files.filter((file) => !isImportable(file));
+    void addFiles(uploader, sliced, target);
+    const tables = files.filter(isImportable);
+    const opened = form === undefined ? tables.shift() : undefined;
+    if (opened !== undefined) openImport(opened);
+    if (tables.length === 0) return;
+    const names = tables.map(({ name }) => name).join(', ');
+    setNotice('page', { text: t('files.drop.notImported', { names }), doubt: null });
+  });
+  if (!isDragOver) return null;
+  return (
+    <div className="drop-hint" aria-hidden>
+      <div>
+        <FileUp size={32} />
+        <strong>{t(`files.drop.${target}`)}</strong>
+        <p className="muted">{t('files.drop.formats')}</p>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,148 @@
+/** Sliced files, from a drop on the window to their print history. */
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Locator, Page } from 'playwright-core';
+import { expect, inject, it } from 'vitest';
+import { samplePath } from '../../../electron/slicer/testing/files.ts';
+import { createTempDir } from '../../../electron/test/support/fixtures.ts';
+import { dropFiles } from '../support/drop-files.ts';
+import { setupE2e } from '../support/e2e-fixture.ts';
+import {
+  button,
+  dialogOf,
+  expectText,
+  fill,
+  goTo,
+  openByMenu,
+  printerOf,
+  submit,
+  toastsOf,
+  waitForDetached,
+} from '../support/pages.ts';
+import { UI_TIMEOUT_MS } from '../support/ui-driver.ts';
+
+const fixture = setupE2e(
+  [
+    { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
+    {
+      type: 'spool.create',
+      id: 'S-1',
+      totalMg: 1_000_000,
+      remainingMg: 1_000_000,
+      filament: { product: { maker: 'Prusament', material: 'PETG', colour: 'Orange' } },
+    },
+    { type: 'spool.move', id: 'S-1', printer: 'MK4S-1', slot: 1 },
+  ],
+  { workstations: 1 },
+);
+
+const fileOf = (page: Page, name: string) => page.getByRole('article', { name: `File ${name}`, exact: true });
+const jobsOf = (page: Page, file: string) => page.getByRole('row').filter({ hasText: file });
+const uploadsOf = (page: Page) => page.getByRole('region', { name: 'Uploads' });
+const poll = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: UI_TIMEOUT_MS });
+
+const expectThumbnail = (within: Locator) =>
+  poll(() => within.locator('img').evaluate((image: HTMLImageElement) => image.naturalWidth)).toBeGreaterThan(
+    0,
+  );
+
+it('turns a dropped file into a job, and prints it again from its history', async () => {
+  const name = 'corner-bracket.gcode';
+  const page = await fixture().ui.open(1);
+  await dropFiles(page, samplePath(name));
+  const printer = printerOf(page, 'MK4S-1');
+  await expectThumbnail(printer);
+  await goTo(page, 'Jobs');
+  await expectText(jobsOf(page, name), 'Queued', 'PETG', /\d g/);
+  await expectThumbnail(jobsOf(page, name));
+
+  await goTo(page, 'Printers');
+  await printer.getByRole('button', { name: /^Start/ }).click();
+  await button(printer, 'Finish').click();
+  await goTo(page, 'Files');
+  await expectText(fileOf(page, name), 'MK4S', '0.4 mm', 'On this computer only');
+  await page.getByRole('link', { name }).click();
+  const history = page.getByRole('table', { name: 'Print history' });
+  await expectText(history, 'Done', 'MK4S-1');
+  await button(history, 'Print again').click();
+  await expectText(history, 'Done', 'Queued');
+
+  const dialog = await openByMenu(page.getByRole('main'), name, 'Delete', `Delete ${name}?`);
+  await button(dialog, 'Delete file').click();
+  await expectText(dialog, /J-\d+/);
+});
+
+it('queues every plate of the good files, explains the bad ones, and undoes the drop in one step', async () => {
+  const { ui } = fixture();
+  const folder = await createTempDir();
+  const [model, cut] = [join(folder, 'cube.stl'), join(folder, 'cut.gcode.3mf')];
+  await writeFile(model, 'solid cube\nfacet normal 0 0 1\nendfacet\nendsolid cube\n');
+  await writeFile(cut, (await readFile(samplePath('parts-box.gcode.3mf'))).subarray(0, 20_000));
+  const page = await ui.open(1);
+  await goTo(page, 'Jobs');
+  await dropFiles(
+    page,
+    model,
+    samplePath('parts-box.gcode.3mf'),
+    cut,
+    folder,
+    samplePath('cable-clips.gcode'),
+  );
+  const jobs = jobsOf(page, 'parts-box').or(jobsOf(page, 'cable-clips'));
+  await poll(() => jobs.count()).toBe(3);
+  await button(toastsOf(page), 'Undo').click();
+  await poll(() => jobs.filter({ hasText: 'Queued' }).count()).toBe(0);
+  await expectText(
+    uploadsOf(page),
+    /cube\.stl\s+.*sliced/,
+    /3mf\s+.*incomplete or damaged/,
+    'If it is a folder',
+  );
+  // A browser logs each refused upload.
+  expect(ui.takeFaults().filter((fault) => !/\b(415|422)\b/.test(fault))).toEqual([]);
+});
+
+it('asks only for what a picked file does not state', async () => {
+  const page = await fixture().ui.open(1);
+  await goTo(page, 'Jobs');
+  const [picker] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'Queue files').click()]);
+  await picker.setFiles(samplePath('spacer.gcode'));
+  const dialog = dialogOf(page, 'Queue spacer.gcode');
+  await fill(dialog, { Material: 'PETG' });
+  expect(await dialog.locator('input').count()).toBe(1);
+  await submit(dialog, 'Add to queue');
+  await expectText(jobsOf(page, 'spacer.gcode'), 'PETG', /\d g/);
+});
+
+it('only stores a file dropped on Files, where it can be renamed, found, downloaded and deleted', async () => {
+  const page = await fixture().ui.open(1);
+  await goTo(page, 'Files');
+  await dropFiles(page, samplePath('pen-cup.ufp'), samplePath('first-aid-sign.gcode'));
+  await fileOf(page, 'first-aid-sign.gcode').waitFor();
+  const dialog = await openByMenu(fileOf(page, 'pen-cup.ufp'), 'pen-cup.ufp', 'Rename or tag', 'Edit file');
+  await fill(dialog, { Name: 'Cup', Tags: 'office, gifts' });
+  await submit(dialog, 'Save');
+  await page.getByRole('searchbox').fill('gifts');
+  await waitForDetached(fileOf(page, 'first-aid-sign.gcode'));
+  const card = fileOf(page, 'Cup');
+  // The app's native dialog is covered by files.desktop.test.ts.
+  if (inject('world') === 'browser') {
+    await button(card, 'More actions for Cup').click();
+    const item = page.getByRole('menuitem', { name: 'Download' });
+    const [download] = await Promise.all([page.waitForEvent('download'), item.click()]);
+    expect((await readFile(await download.path())).equals(await readFile(samplePath('pen-cup.ufp')))).toBe(
+      true,
+    );
+  }
+  // A job would make this fail.
+  await submit(await openByMenu(card, 'Cup', 'Delete', 'Delete Cup?'), 'Delete file');
+  await waitForDetached(card);
+});
+
+it('opens the import dialog for a dropped table', async () => {
+  const table = join(await createTempDir(), 'printers.csv');
+  await writeFile(table, 'ID,Maker,Model\nV-24,Voron,2.4\n');
+  const page = await fixture().ui.open(1);
+  await dropFiles(page, table);
+  await expectText(dialogOf(page, 'Import'), '1 printer will be added');
+});
