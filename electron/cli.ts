@@ -15,6 +15,9 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 });
 
 const { argv, env, stdin, stdout, stderr } = process;
+// npm runs scripts in the project folder, but relative paths should start where the command was typed.
+if (env['npm_lifecycle_event'] === 'printraft' && env['INIT_CWD']) process.chdir(env['INIT_CWD']);
+
 // Avoids process.exit, which would drop output still buffered for a pipe.
 async function main(): Promise<void> {
   const code = await run({ argv: argv.slice(2), env, stdin, stdout, stderr, interruption });

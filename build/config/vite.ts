@@ -24,6 +24,8 @@ function buildId(): string {
   return hash.digest('hex').slice(0, 12);
 }
 
+const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string };
+
 /** Marks the output folder as CommonJS, because the project around it is `"type": "module"`. */
 const commonJsManifest: Plugin = {
   name: 'commonjs-manifest',
@@ -36,7 +38,7 @@ const common: InlineConfig = {
   root,
   configFile: false,
   logLevel: 'warn',
-  define: { __BUILD__: JSON.stringify(buildId()) },
+  define: { __BUILD__: JSON.stringify(buildId()), __VERSION__: JSON.stringify(version) },
 };
 const forNode = { ssr: true, outDir: 'dist/node', emptyOutDir: false, target: 'node20', sourcemap: true };
 

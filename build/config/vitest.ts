@@ -62,7 +62,7 @@ export default defineConfig({
   test: {
     projects: Object.entries(suites).map(([name, suite], groupOrder) => ({
       root,
-      define: { __BUILD__: JSON.stringify('test') },
+      define: { __BUILD__: JSON.stringify('test'), __VERSION__: JSON.stringify('0.0.0-test') },
       test: {
         name,
         sequence: { groupOrder: groupOrder + 1 },

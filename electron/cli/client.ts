@@ -6,6 +6,7 @@ import { RefusalResponse, Success } from '../../shared/contract/v1.ts';
 import {
   type HttpRequest,
   type Transport,
+  type Upload,
   ResponseLostError,
   InvalidResponseError,
   NotSentError,
@@ -33,6 +34,7 @@ type UnkeyedWrite<S extends z.ZodType> = Readonly<{
   method: 'POST' | 'DELETE';
   path: string;
   body?: object;
+  upload?: Upload;
   schema: S;
   /** Tells the user how to check an unknown outcome. */
   hint: string;
@@ -153,7 +155,9 @@ function classifyResponse<S extends z.ZodType>(
   const options = 'error' in refusal.data ? {} : { problem: refusal.data };
   const error = 'error' in refusal.data ? refusal.data.error : refusal.data.detail;
   if (status === 503) return failed(new CliError('unavailable', error, options));
-  if (status >= 500) return { kind: 'unsettled', detail: error.replace(/\.$/, ''), cause: undefined };
+  // 507 is a full disk: the file was certainly not stored.
+  if (status >= 500 && status !== 507)
+    return { kind: 'unsettled', detail: error.replace(/\.$/, ''), cause: undefined };
   return failed(new CliError('refused', error, options));
 }
 

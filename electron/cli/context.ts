@@ -2,10 +2,20 @@
 import { Option } from 'commander';
 import { UsageError } from '../platform/flags.ts';
 import type { ShopApi } from './api.ts';
+import type { Progress } from './progress.ts';
+import type { RecordsApi } from './records-api.ts';
 
 export type CliContext = Readonly<{
   /** The API of the selected workstation. Call it inside an action, once the options have been parsed. */
   api: () => ShopApi;
+  /** The records, for a command that changes nothing. It also works while the shop is read-only, with a warning. */
+  reader: () => RecordsApi;
+  /** The records, for a command that changes them. Reads are always up to date. */
+  writer: () => RecordsApi;
+  /** Prints the escaped message on stderr. */
+  warn: (message: string) => void;
+  /** Shows the progress of a transfer on stderr. */
+  progress: (label: string, totalBytes: number) => Progress;
   /** Prints `json` with --json, and `text` otherwise. `text` must already be escaped. */
   print: (json: unknown, text: string) => void;
   /** Prints `{ success: true, ...details }` with --json, and the escaped message otherwise. */
@@ -16,7 +26,8 @@ export type CliContext = Readonly<{
 export const keyOption = (): Option =>
   new Option('--key <key>', 'idempotency key; a retry with the same key is applied only once').argParser(
     (key) => {
-      if (/^[\x20-\x7e]{1,64}$/.test(key)) return key;
+      // `/api/v2` needs at least 8 characters.
+      if (/^[\x20-\x7e]{1,64}$/.test(key)) return key.padEnd(8, '_');
       throw new UsageError('--key must be 1 to 64 printable ASCII characters.');
     },
   );

@@ -1,14 +1,18 @@
-/** Reads import files and writes export files. */
+/** Reads and writes the files named on the command line. */
 import { createReadStream } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { open, readFile, stat } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
 import { isExport, withoutHistory } from '../../shared/contract/full-export.ts';
+import { formatLibraryError, MAX_LIBRARY_FILE_BYTES } from '../../shared/contract/library.ts';
 import { MAX_UPLOAD_BYTES } from '../../shared/contract/limits.ts';
 import { drain } from '../../shared/domain/steps.ts';
 import { ENGLISH } from '../../shared/i18n/translator.ts';
 import { describeFsError } from '../platform/fs-errors.ts';
 import { openAtomicFile } from '../platform/atomic-write.ts';
 import { CliError, type ErrorReason } from './errors.ts';
+import type { Upload } from './transport.ts';
+
+const CHUNK_BYTES = 256 * 1024;
 
 /**
  * Reads at most one byte over the upload limit, enough for the server to reject the file. A full export is read
@@ -27,16 +31,51 @@ export async function readImportFile(path: string): Promise<Uint8Array> {
  * Resolves with the size in bytes. Rejects with CliError.
  */
 export async function writeExportFile(path: string, download: () => Promise<string>): Promise<number> {
+  return saveFile(path, async (write) => {
+    const bytes = Buffer.from(await download());
+    await write(bytes);
+    return bytes.length;
+  });
+}
+
+/** Atomically replaces `path` with what `produce` writes. If that rejects, nothing is left behind. */
+export async function saveFile<T>(
+  path: string,
+  produce: (write: (chunk: Uint8Array) => Promise<void>) => Promise<T>,
+): Promise<T> {
   const file = await openAtomicFile(path).catch(rethrowAs('usage', `Cannot create ${path}`));
   try {
-    const bytes = Buffer.from(await download());
     const failed = rethrowAs('fault', `Cannot write ${path}`);
-    await file.write(bytes).catch(failed);
+    const result = await produce((chunk) => file.write(chunk).catch(failed));
     await file.commit().catch(failed);
-    return bytes.length;
+    return result;
   } finally {
     await file.discard();
   }
+}
+
+/** Opens a file for the library. Rejects with CliError, as do its chunks. */
+export async function openUpload(path: string): Promise<Upload & Readonly<{ close: () => Promise<void> }>> {
+  const unreadable = rethrowAs('usage', `Cannot read ${path}`);
+  const stats = await stat(path).catch(unreadable);
+  if (!stats.isFile()) throw new CliError('usage', `Cannot read ${path}: it is not a file.`);
+  if (stats.size > MAX_LIBRARY_FILE_BYTES)
+    throw new CliError('refused', `${path}: ${formatLibraryError(ENGLISH, 'fileTooLarge')}`);
+  const file = await open(path).catch(unreadable);
+  async function* chunks() {
+    for (let left = stats.size; left > 0;) {
+      const chunk = Buffer.allocUnsafe(CHUNK_BYTES + 1);
+      // Asking for one byte too many at the end reveals a file that a slicer is still writing.
+      const { bytesRead } = await file
+        .read(chunk, 0, left > CHUNK_BYTES ? CHUNK_BYTES : left + 1)
+        .catch(unreadable);
+      left -= bytesRead;
+      if (bytesRead === 0 || left < 0)
+        throw new CliError('refused', `${path} changed during the upload. Try again.`);
+      yield chunk.subarray(0, bytesRead);
+    }
+  }
+  return { sizeBytes: stats.size, chunks: chunks(), close: () => file.close() };
 }
 
 /** Converts file system errors to CliError and rethrows all others. */

@@ -1,4 +1,5 @@
 /** Terminal text: escaping of untrusted strings, tables, times and weights. */
+import type { Job } from '../../shared/domain/model.ts';
 
 /**
  * Characters that control the terminal, or that reorder or hide nearby text. Joiners (U+200C, U+200D) and the
@@ -81,6 +82,32 @@ export function formatTable<Row>(columns: readonly Column<Row>[], rows: readonly
       return `${padded.join(GAP).trimEnd()}\n`;
     })
     .join('');
+}
+
+/** Fills a cell that has no value. */
+export const NONE = '–';
+
+/** Formats a table, or says that there are no rows. @param plural what the rows are, such as `spools` */
+export function formatList<Row>(
+  plural: string,
+  rows: readonly Row[],
+  columns: readonly Column<Row>[],
+): string {
+  return rows.length === 0 ? `No ${plural} found.\n` : formatTable(columns, rows);
+}
+
+export const formatGrams = (mg: number): string => `${mg / 1_000} g`;
+
+export const formatSize = (bytes: number): string =>
+  bytes < 1_000_000 ? `${Math.ceil(bytes / 1_000)} kB` : `${(bytes / 1_000_000).toFixed(1)} MB`;
+
+/** `80 g PLA Black + 20 g S-0002`. A colour appears only if it is required. */
+export function formatMaterials(materials: Job['materials']): string {
+  return materials
+    .map(({ weightMg, spool, material, colour, colourRequired }) =>
+      [formatGrams(weightMg), spool ?? material, colourRequired && colour].filter(Boolean).join(' '),
+    )
+    .join(' + ');
 }
 
 function pad(cell: string, width: number, right: boolean): string {

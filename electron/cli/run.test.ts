@@ -47,7 +47,7 @@ beforeAll(async () => {
     },
   });
   address = `127.0.0.1:${http}`;
-  await until('a leader', async () => (await cli('printers list')).code === 0);
+  await until('a leader', async () => (await cli('printers list')).stderr === '');
   return async () => {
     await node.stop();
     await rm(directory, { recursive: true, force: true });
@@ -67,7 +67,7 @@ describe('arguments', () => {
     ['printers', 'Missing command'],
     ['prnters', "Unknown command 'prnters'. Did you mean printers?"],
     ['members bogus', 'Too many arguments'],
-    ['printers add --id P1', "Required option '--company <name>'"],
+    ['printers add --id P1', "Required option '--maker <name>'"],
     ['printers list --id P1', "Unknown option '--id'"],
     ['printers list --key k', "does not support '--key'"],
     ['jobs start', "Missing required argument 'id'"],
@@ -78,6 +78,10 @@ describe('arguments', () => {
     ['status --http 5100', '--http must be HOST:PORT'],
     ['status --http localhost:0', '--http needs a port'],
     ['filaments add --id S --type PLA --color red --total 1kg', '--total must be a number of grams'],
+    ['spools weigh S1', 'either --gross or --remaining'],
+    ['jobs add', 'Specify a sliced file'],
+    ['jobs add --name a --material PLA --grams 12,5', 'one value per material'],
+    ['jobs add a.gcode --copies 2 --parts 3', 'cannot be used with'],
     ['invite --uses 1.5', '--uses must be a whole number'],
     ['invite --hours -1', '--hours must be greater than 0 and at most 4392'],
     ['shop-key f --days x', '--days must be greater than 0 and at most 183'],
@@ -90,6 +94,14 @@ describe('arguments', () => {
     expect(await json(line)).toMatchObject([2, { success: false, reason: 'usage' }]);
   });
 
+  it('prints the version without a workstation', async () => {
+    expect(await runCli('nowhere:1', ['--version'])).toEqual({
+      code: 0,
+      stdout: `${__VERSION__}\n`,
+      stderr: '',
+    });
+  });
+
   it('rejects an empty argument, client --json and an invalid PRINTRAFT_HTTP', async () => {
     expect((await cli('jobs start', '')).code).toBe(2);
     expect((await cli('client --json')).code).toBe(2);
@@ -100,7 +112,7 @@ describe('arguments', () => {
     expect(await cli('jobs start -- --json')).toEqual({
       code: 1,
       stdout: '',
-      stderr: 'printraft: Job not found\n',
+      stderr: 'printraft: There is no job --json.\n',
     });
   });
 });
@@ -112,17 +124,17 @@ describe('records', () => {
       stdout: 'Added printer P1.\n',
       stderr: '',
     });
-    expect((await cli('printers list')).stdout).toBe('PRINTER  COMPANY  MODEL\nP1       Prusa    MK4S 印\n');
+    expect((await cli('printers list')).stdout).toMatch(/\nP1 +P1 +Prusa MK4S 印 +Idle /);
     expect((await cli('filaments add --id S1 --type pla --color Black --total 1000')).code).toBe(0);
     expect(await json('filaments add --id S2 --type TPU --color Red --total 500 --remaining 12.5')).toEqual([
       0,
-      { success: true },
+      { success: true, id: 'S2', ids: ['S2'] },
     ]);
-    expect(await json('filaments list')).toEqual([
+    expect(await json('spools list')).toMatchObject([
       0,
       [
-        { id: 'S1', type: 'PLA', color: 'Black', total_weight: 1000, remaining_weight: 1000 },
-        { id: 'S2', type: 'TPU', color: 'Red', total_weight: 500, remaining_weight: 12.5 },
+        { id: 'S1', material: 'PLA', colour: 'Black', totalMg: 1_000_000, remainingMg: 1_000_000 },
+        { id: 'S2', material: 'TPU', colour: 'Red', totalMg: 500_000, remainingMg: 12_500 },
       ],
     ]);
     for (const id of ['J1', 'J2', 'J/3 ü']) {
@@ -136,20 +148,16 @@ describe('records', () => {
     expect(await json('jobs list --status running')).toMatchObject([0, [{ id: 'J2', status: 'Running' }]]);
     const jobs = await cli('jobs list');
     expect(jobs.stdout).toMatch(/^JOB +STATUS .*\nJ1 +Done .*\nJ2 +Printing .*\nJ\/3 ü +Cancelled .*\n$/);
-    expect((await cli('filaments list')).stdout).toMatch(/S1 +PLA +Black +900 g +1000 g\n/);
+    expect((await cli('spools list')).stdout).toMatch(/S1 +PLA +Black +900 g +100 g /);
   });
 
   it.each([
-    ['printers add --id P1 --company a --model b', 'Invalid or duplicate printer ID'],
+    ['printers add --id P1 --company a --model b', 'There is already a'],
     ['filaments add --id S9 --type PLA --color a --total -5', 'must be more than 0'],
-    ['filaments add --id S9 --type WOOD --color a --total 5', 'type: must be one of PLA'],
-    ['jobs add --id J9 --printer nope --filament S1 --file a --weight 1', 'Printer not found'],
-    [
-      'jobs add --id J9 --printer P1 --filament S2 --file a --weight 13',
-      'Insufficient filament. Available: 12.5g',
-    ],
-    ['jobs add --id J1 --printer P1 --filament S2 --file a --weight 1', 'Job ID already exists'],
-    ['jobs start nope', 'Job not found'],
+    ['jobs add --id J9 --printer nope --filament S1 --file a --weight 1', 'There is no printer nope.'],
+    ['jobs add --id J9 --printer P1 --filament S2 --file a --weight 13', '12.5'],
+    ['jobs add --id J1 --printer P1 --filament S2 --file a --weight 1', 'There is already a'],
+    ['jobs start nope', 'There is no job nope.'],
     ['jobs list --status open', 'status: must be one of Queued'],
   ])('exits with 1 and the reason for %s', async (line, reason) => {
     const { code, stdout, stderr } = await cli(line);
@@ -157,7 +165,7 @@ describe('records', () => {
     expect(stderr).toMatch(/^printraft: [^\n]+\n$/);
     expect(stderr).toContain(reason);
     const document = { success: false, reason: 'refused', error: expect.stringContaining(reason) as string };
-    expect(await json(line)).toEqual([1, document]);
+    expect(await json(line)).toMatchObject([1, document]);
   });
 
   it('says Printing in text and Running in JSON', async () => {
@@ -174,7 +182,7 @@ describe('records', () => {
       ' ',
     );
     const first = await runCli('overridden:1', argv);
-    expect(JSON.parse(first.stdout)).toEqual({ success: true });
+    expect(JSON.parse(first.stdout)).toEqual({ success: true, id: 'Once' });
     expect(await runCli('', argv)).toEqual(first);
     expect(await countPrinters('Once')).toBe(1);
   });

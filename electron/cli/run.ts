@@ -15,7 +15,10 @@ import { addDeviceCommands } from './commands/devices.ts';
 import { addImportExportCommands, formatFileErrors } from './commands/import-export.ts';
 import { addInspectCommand } from './commands/inspect.ts';
 import { addMemberCommands } from './commands/members.ts';
-import { addRecordCommands, withStatusLabels } from './commands/records.ts';
+import { addFilamentCommands, addSpoolCommands } from './commands/filament.ts';
+import { addJobCommands, withStatusLabels } from './commands/jobs.ts';
+import { addLibraryCommands } from './commands/library.ts';
+import { addPrinterCommands } from './commands/printers.ts';
 import { addShopCommands } from './commands/shops.ts';
 import { addStatusCommands } from './commands/status.ts';
 import { type CliContext, keyOption } from './context.ts';
@@ -32,6 +35,8 @@ import { createPrompter, runMenu } from './menu.ts';
 import { createShopApi } from './api.ts';
 import { escapeText, toSafeJson } from './format.ts';
 import { createClient } from './client.ts';
+import { startProgress } from './progress.ts';
+import { RecordsApi } from './records-api.ts';
 
 export type CliEnvironment = Readonly<{
   /** The arguments after the script name. */
@@ -39,7 +44,7 @@ export type CliEnvironment = Readonly<{
   env: Readonly<Record<string, string | undefined>>;
   stdin: NodeJS.ReadableStream & { isTTY?: boolean };
   stdout: NodeJS.WritableStream & { isTTY?: boolean };
-  stderr: NodeJS.WritableStream;
+  stderr: NodeJS.WritableStream & { isTTY?: boolean };
   /** Aborted on Ctrl-C. Cancels requests in flight. */
   interruption: AbortController;
 }>;
@@ -47,6 +52,8 @@ export type CliEnvironment = Readonly<{
 type GlobalOptions = Readonly<{ http?: string; json?: true; key?: string }>;
 
 const DEFAULT_HTTP = '127.0.0.1:5100';
+
+const STALE_WARNING = "The shop is read-only. Showing this workstation's copy, which may be out of date.";
 
 const HELP_FOOTER = `
 Exit codes:
@@ -69,11 +76,12 @@ export async function run(environment: CliEnvironment): Promise<number> {
   }
 }
 
-function buildProgram({ env, stdin, stdout, interruption }: CliEnvironment): Command {
+function buildProgram({ env, stdin, stdout, stderr, interruption }: CliEnvironment): Command {
   const { signal } = interruption;
   const write = (text: string) => void stdout.write(text);
   const program = createProgram('printraft')
     .description('Manage a PrintRaft shop through a running workstation.')
+    .version(__VERSION__, '-V, --version', 'show the version')
     .option('--http <host:port>', `workstation address (default: PRINTRAFT_HTTP, or ${DEFAULT_HTTP})`)
     .option('--json', 'print the result or error as one JSON document on stdout')
     // Parsed here so that it may precede the command. Only commands that declare it accept it.
@@ -92,27 +100,34 @@ function buildProgram({ env, stdin, stdout, interruption }: CliEnvironment): Com
     if (empty !== undefined) command.error(`missing required argument '${empty.name()}'`);
   });
 
+  const connect = () => {
+    const { http, key } = globals();
+    const address = workstationAddress(http, env['PRINTRAFT_HTTP']);
+    const newKey = () => key ?? randomUUID();
+    return createClient({
+      transport: createTransport(address),
+      address: formatAddress(address),
+      newKey,
+      signal,
+    });
+  };
   const context: CliContext = {
-    api: () => {
-      const { http, key } = globals();
-      const address = workstationAddress(http, env['PRINTRAFT_HTTP']);
-      const newKey = () => key ?? randomUUID();
-      return createShopApi(
-        createClient({
-          transport: createTransport(address),
-          address: formatAddress(address),
-          newKey,
-          signal,
-        }),
-      );
-    },
+    api: () => createShopApi(connect()),
+    reader: () => new RecordsApi(connect(), () => context.warn(STALE_WARNING)),
+    writer: () => new RecordsApi(connect()),
+    warn: (message) => void stderr.write(`printraft: ${escapeText(message)}\n`),
+    progress: (label, totalBytes) => startProgress(stderr, label, totalBytes),
     print: (json, text) => write(globals().json ? `${toSafeJson(json)}\n` : text),
     printSuccess: (message, details) =>
       context.print({ success: true, ...details }, `${escapeText(message)}\n`),
   };
 
   program.commandsGroup('Records:');
-  addRecordCommands(program, context);
+  addPrinterCommands(program, context);
+  addFilamentCommands(program, context);
+  addSpoolCommands(program, context);
+  addJobCommands(program, context);
+  addLibraryCommands(program, context);
   addImportExportCommands(program, context);
   addInspectCommand(program, context);
   program
@@ -164,6 +179,8 @@ type ErrorDocument = Readonly<{
   success: false;
   error: string;
   reason: ErrorReason;
+  /** The API's error code, if it sent one. */
+  code?: string;
   idempotency_key?: string;
   errors?: readonly FileError[];
 }>;
@@ -174,6 +191,6 @@ function toErrorDocument(cause: unknown): ErrorDocument {
   if (cause instanceof UnknownOutcomeError)
     return { ...base, reason: cause.reason, idempotency_key: cause.key };
   if (cause instanceof ImportError) return { ...base, reason: cause.reason, errors: cause.errors };
-  if (cause instanceof CliError) return { ...base, reason: cause.reason };
+  if (cause instanceof CliError) return { ...base, reason: cause.reason, code: cause.problem?.code };
   return { ...base, error: `Internal error (${base.error}).`, reason: 'fault' };
 }

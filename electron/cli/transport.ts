@@ -1,9 +1,14 @@
 /** Sends one HTTP request. Errors distinguish "not sent" from "possibly received", which matters for writes. */
 import { request } from 'node:http';
 import type { ClientRequest, IncomingMessage } from 'node:http';
+import { Readable } from 'node:stream';
 import { formatAddress } from '../../shared/contract/address.ts';
 import { errorMessage } from '../../shared/contract/error-message.ts';
 import type { Address } from '../transport/types.ts';
+import { CliError } from './errors.ts';
+
+/** A request body that is too large to hold in memory. It can be sent only once. */
+export type Upload = Readonly<{ sizeBytes: number; chunks: AsyncIterable<Uint8Array> }>;
 
 export type HttpRequest = Readonly<{
   method: 'GET' | 'POST' | 'PATCH' | 'DELETE';
@@ -13,13 +18,20 @@ export type HttpRequest = Readonly<{
   body?: object;
   /** Sent as raw bytes instead of `body`. */
   file?: Uint8Array;
+  /** Streamed instead of `body`. */
+  upload?: Upload;
+  /** Receives the body of a 200 response in chunks, which leaves its `text` empty. */
+  download?: (chunk: Uint8Array) => Promise<void>;
   /** The `Idempotency-Key`. */
   key?: string;
 }>;
 
 export type HttpResponse = Readonly<{ status: number; text: string }>;
 
-/** Sends a request. Rejects with NotSentError, ResponseLostError or InvalidResponseError. */
+/**
+ * Sends a request. Rejects with NotSentError, ResponseLostError or InvalidResponseError, or with the CliError of an
+ * `upload` or `download`.
+ */
 export type Transport = (call: HttpRequest, signal: AbortSignal) => Promise<HttpResponse>;
 
 /** The request never reached a server. */
@@ -47,11 +59,14 @@ export type Limits = Readonly<{
 }>;
 
 const LIMITS: Limits = { idleTimeoutMs: 10_000, totalTimeoutMs: 60_000, bytes: 256 * 1024 * 1024 };
+/** The workstation may copy a library file to or from another one before it responds. */
+const TRANSFER_LIMITS: Limits = { ...LIMITS, idleTimeoutMs: 10 * 60_000, totalTimeoutMs: 6 * 60 * 60_000 };
 
-export function createTransport(address: Address, limits: Limits = LIMITS): Transport {
+export function createTransport(address: Address, requestLimits: Limits = LIMITS): Transport {
   const target = formatAddress(address);
   return (call, signal) =>
     new Promise((resolve, reject) => {
+      const limits = call.upload || call.download ? TRANSFER_LIMITS : requestLimits;
       let isConnected = false;
       let outgoing: ClientRequest | undefined;
       const fail = (cause: unknown) => {
@@ -74,40 +89,60 @@ export function createTransport(address: Address, limits: Limits = LIMITS): Tran
       outgoing.once('socket', (socket) => socket.once('connect', () => (isConnected = true)));
       outgoing.setTimeout(limits.idleTimeoutMs, () => timeOut('response', limits.idleTimeoutMs));
       outgoing.on('error', fail);
-      // Covers upgrades and empty responses. Has no effect once the promise has resolved.
-      outgoing.once('close', () => fail(new Error('the connection was closed')));
+      // Covers upgrades and empty responses.
+      const onClose = () => fail(new Error('the connection was closed'));
+      outgoing.once('close', onClose);
       outgoing.once('response', (response) => {
-        readBody(response, limits.bytes).then((text) => {
-          clearTimeout(timer);
-          resolve({ status: response.statusCode ?? 0, text });
-        }, fail);
+        // The connection can close while a download is still being written.
+        outgoing.off('close', onClose);
+        readBody(response, limits.bytes, response.statusCode === 200 ? call.download : undefined).then(
+          (text) => {
+            clearTimeout(timer);
+            resolve({ status: response.statusCode ?? 0, text });
+            // Stops an upload that was refused before its end.
+            outgoing.destroy();
+          },
+          fail,
+        );
       });
     });
 }
 
 function send(
   { host, port }: Address,
-  { method, path, body, file, key }: HttpRequest,
+  { method, path, body, file, upload, key }: HttpRequest,
   signal: AbortSignal,
 ): ClientRequest {
   const payload = file ?? (body === undefined ? undefined : JSON.stringify(body));
-  const type = file === undefined ? 'application/json' : 'application/octet-stream';
+  const length = payload === undefined ? upload?.sizeBytes : Buffer.byteLength(payload);
+  const type = (file ?? upload) === undefined ? 'application/json' : 'application/octet-stream';
   const headers = {
     accept: 'application/json',
-    ...(payload === undefined ? {} : { 'content-type': type, 'content-length': Buffer.byteLength(payload) }),
+    ...(length === undefined ? {} : { 'content-type': type, 'content-length': length }),
     ...(key === undefined ? {} : { 'idempotency-key': key }),
   };
   // No keep-alive: the server could close an idle connection just as it is reused.
   const outgoing = request({ host, port, method, path, headers, agent: false, signal });
-  outgoing.end(payload);
+  if (upload === undefined) return outgoing.end(payload);
+  const source = Readable.from(upload.chunks, { objectMode: false });
+  source.on('error', (cause) => outgoing.destroy(cause)).pipe(outgoing);
+  outgoing.once('close', () => source.destroy());
   return outgoing;
 }
 
 /** Rejects if the body is truncated, or with InvalidResponseError if it exceeds `limit` bytes. */
-async function readBody(response: IncomingMessage, limit: number): Promise<string> {
+async function readBody(
+  response: IncomingMessage,
+  limit: number,
+  download: HttpRequest['download'],
+): Promise<string> {
   const chunks: Buffer[] = [];
   let bytes = 0;
   for await (const chunk of response as AsyncIterable<Buffer>) {
+    if (download !== undefined) {
+      await download(chunk);
+      continue;
+    }
     bytes += chunk.length;
     if (bytes > limit) throw new InvalidResponseError(`the response exceeds ${limit} bytes`);
     chunks.push(chunk);
@@ -116,7 +151,7 @@ async function readBody(response: IncomingMessage, limit: number): Promise<strin
 }
 
 function classifyError(target: string, isConnected: boolean, cause: unknown): Error {
-  if (cause instanceof InvalidResponseError) return cause;
+  if (cause instanceof InvalidResponseError || cause instanceof CliError) return cause;
   const code = cause instanceof Error && 'code' in cause ? String(cause.code) : '';
   // HPE_ codes come from Node's HTTP parser.
   if (code.startsWith('HPE_')) return new InvalidResponseError('the response is not HTTP', { cause });

@@ -1,28 +1,220 @@
-import { describe, expect, it } from 'vitest';
-import { formatJobs } from './records.ts';
+/** The commands for printers, filament, jobs and files, against a real HTTP server. */
+import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import { join } from 'node:path';
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { fileRecord } from '../../../shared/domain/testing/files.ts';
+import { samplePath } from '../../slicer/testing/files.ts';
+import { createTempDir } from '../../test/support/fixtures.ts';
+import { serveSolo, type TestServer } from '../../test/support/http.ts';
+import { listen, runCli } from '../testing/run-cli.ts';
 
-const job = {
-  id: 'J1',
-  printer_id: 'P1',
-  filament_id: 'S1',
-  filepath: 'a.gcode',
-  print_weight_in_grams: 12.5,
-  status: 'Queued',
-  created_at: new Date(2025, 0, 2, 3, 4, 59).getTime() / 1000,
-} as const;
+let served: TestServer;
 
-describe('formatJobs', () => {
-  it('shows local times to the minute', () => {
-    expect(formatJobs([job])).toBe(
-      [
-        'JOB  STATUS  PRINTER  SPOOL  WEIGHT  CREATED           COMPLETED  FILE',
-        'J1   Queued  P1       S1     12.5 g  2025-01-02 03:04  –          a.gcode',
-        '',
-      ].join('\n'),
+const cli = (line: string, ...more: string[]) =>
+  runCli(`127.0.0.1:${served.http.address.port}`, [...line.split(' '), ...more]);
+
+/** Returns the output of a command that must succeed without a warning. */
+async function ok(line: string, ...more: string[]): Promise<string> {
+  const { stdout, ...ended } = await cli(line, ...more);
+  expect(ended, `${line}\n${stdout}`).toEqual({ code: 0, stderr: '' });
+  return stdout;
+}
+const json = async (line: string, ...more: string[]): Promise<unknown> =>
+  JSON.parse(await ok(line, ...more, '--json'));
+const failure = (code: number, message: RegExp) => ({
+  code,
+  stdout: '',
+  stderr: expect.stringMatching(message) as string,
+});
+const gramsLeft = () => [...served.solo.shop.spools.values()].map(({ remainingMg }) => remainingMg / 1_000);
+
+beforeEach(async () => {
+  served = await serveSolo();
+  onTestFinished(() => served.http.close());
+  await ok('printers add --maker Prusa --model XL --name Goliath --slots 5');
+  await ok('filaments add --material PLA --colour Black --net 1000 --empty 200');
+  await ok('spools add --filament F-0001 --count 2');
+  await ok('spools add --material PETG --colour Red --total 1000');
+  await ok('spools move S-0001 --printer goliath');
+  await ok('spools move S-0003 --printer PR-0001 --slot 2');
+});
+
+describe('printers', () => {
+  it('shows the state and the name in lists and refusals', async () => {
+    expect(await ok('printers rename Goliath David')).toBe('Renamed Goliath to David.\n');
+    await ok('jobs add --name Hook --material PLA --grams 10 --copies 2');
+    await ok('jobs start J-0001 --printer David');
+    expect(await ok('printers list')).toMatch(
+      /\nPR-0001 +David +Prusa XL +Printing +J-0001 +S-0001, S-0003\n$/,
     );
+    expect(await json('printers list --state printing')).toMatchObject([{ state: 'printing' }]);
+    expect(await ok('printers list --state idle')).toBe('No printers found.\n');
+    expect(await ok('jobs finish J-0001')).toBe('Job J-0001 is now Queued (1 of 2 done).\n');
+    expect(await cli('jobs start J-0001 --printer David')).toEqual(failure(1, /on David: .*plate/));
+    await ok('printers clear David');
+    expect(await ok('printers list')).toContain('Idle');
+    await ok('printers maintenance David on');
+    expect(await ok('queue')).toMatch(/J-0001 +Hook .*Waiting: .*maintenance/);
   });
 
-  it('shows a dash for an out-of-range time', () => {
-    expect(formatJobs([{ ...job, created_at: 1e300 }])).toMatch(/12\.5 g +– +– /);
+  it('does not guess between printers with the same name', async () => {
+    await ok('printers add --maker Prusa --model XL --name Goliath');
+    expect(await cli('printers clear Goliath')).toEqual(failure(1, /PR-0001, PR-0002/));
   });
+});
+
+describe('filament', () => {
+  it('weighs and moves spools, and totals them by product', async () => {
+    expect(await ok('spools weigh S-0001 --gross 1240')).toBe('Spool S-0001 has 1040 g left.\n');
+    await ok('spools weigh S-0002 --remaining 12.5');
+    await ok('spools move S-0002 --location Shelf');
+    expect(await ok('spools list --state low')).toMatch(
+      /^ID .*\nS-0002 +PLA Black +12.5 g +0 g +low +Shelf\n$/,
+    );
+    expect(await ok('spools list --printer Goliath')).toContain('Goliath, slot 2');
+    expect(await ok('filaments list --material pla')).toMatch(/^ID .*\nF-0001 +PLA Black +2 +1052.5 g .*\n$/);
+  });
+
+  it('lists more than one page', async () => {
+    await ok('spools add --filament F-0001 --count 500');
+    expect(await json('spools list')).toHaveLength(503);
+  });
+});
+
+describe('jobs', () => {
+  it('records the usage of each material, once per key', async () => {
+    await ok('jobs add --name Sign --material PLA,PETG --grams 80,20 --printer Goliath');
+    await ok('jobs start J-0001 --spool S-0001,S-0003');
+    expect(await cli('jobs fail J-0001 --grams 1,2,3')).toEqual(failure(2, /the job has 2/));
+    const fail = 'jobs fail J-0001 --grams 10,5 --key once';
+    expect(await ok(fail)).toBe(await ok(fail));
+    await ok('jobs start J-0001 --cleared');
+    const change = 'jobs change-spool J-0001 --from S-0001 --spool S-0002 --grams 30 --key change';
+    expect(await ok(change)).toBe(await ok(change));
+    await ok('jobs finish J-0001');
+    expect(gramsLeft()).toEqual([960, 950, 975]);
+  });
+
+  it('counts good parts, and deducts what a cancelled print used', async () => {
+    await ok(
+      'jobs add --name Clip --material PLA --grams 60 --parts 50 --parts-per-plate 12 --printer Goliath',
+    );
+    await ok('jobs start J-0001');
+    expect(await ok('jobs finish J-0001 --bad-parts 3 --reason Warped')).toContain('9 of 50 parts');
+    expect(await ok('jobs reject J-0001 --parts 2 --reason Cracked')).toContain('7 of 50 parts');
+    await ok('jobs start J-0001 --cleared');
+    await ok('jobs cancel J-0001 --grams 15');
+    expect(gramsLeft()).toEqual([925, 1000, 1000]);
+  });
+
+  it('says why each job is waiting', async () => {
+    await ok('jobs add --name Vent --material ASA --grams 300 --copies 2');
+    await ok('jobs add --name Hook --material PLA --grams 10 --priority high');
+    expect(await ok('queue')).toMatch(/\nJ-0002 +Hook +Goliath +Ready\nJ-0001 +Vent .*Waiting: .*600.g/);
+    await ok('jobs hold J-0002');
+    expect(await ok('queue')).toMatch(/J-0002 .*On hold/);
+  });
+
+  it("reads a due date in the shop's time zone", async () => {
+    await served.solo.execute({ type: 'settings.edit', timeZone: 'America/Chicago' }, {});
+    await ok('jobs add --name Hook --material PLA --grams 10 --due 2031-03-18T20:00');
+    expect(await json('jobs list')).toMatchObject([{ dueAt: Date.parse('2031-03-19T01:00Z') }]);
+    expect(await ok('jobs list')).toContain('2031-03-18T20:00');
+  });
+
+  it("supports scripts that use the original client's fields and never clear a plate", async () => {
+    for (const id of ['A', 'B']) {
+      await ok(`jobs add --id ${id} --printer PR-0001 --filament S-0002 --file a.gcode --weight 12.5`);
+      await ok('jobs start', id);
+      await ok('jobs done', id);
+    }
+    const row = {
+      printer_id: 'PR-0001',
+      filament_id: 'S-0002',
+      filepath: 'a.gcode',
+      print_weight_in_grams: 12.5,
+    };
+    expect(await json('jobs list')).toMatchObject([row, row]);
+  });
+});
+
+describe('sliced files', () => {
+  it('queues a file with no further input, and keeps it while the job is open', async () => {
+    expect(await ok('jobs add', samplePath('first-aid-sign.gcode'))).toBe(
+      'Queued job J-0001: 1 × first-aid-sign.gcode, 3.41 g PLA + 0.6 g PETG per plate.\n',
+    );
+    expect(await cli('files delete first-aid-sign.gcode')).toEqual(failure(1, /J-0001/));
+    await ok('jobs cancel J-0001');
+    await ok('files delete first-aid-sign.gcode');
+    expect(await ok('files list')).toBe('No files found.\n');
+  });
+
+  it('queues a plate, a number of parts, or a file per printer model', async () => {
+    expect((await cli('jobs add', samplePath('parts-box.gcode.3mf'))).stderr).toMatch(/--plate .*: 2\./);
+    expect(await json('jobs add --library parts-box.gcode.3mf --plate 2 --copies 3')).toMatchObject({
+      job: { plateIndex: 2, copies: 3, material: 'PLA' },
+    });
+    expect(await json('jobs add --parts 9', samplePath('cable-clips.gcode'))).toMatchObject({
+      job: { copies: 3 },
+    });
+    expect(
+      await json(
+        'jobs add',
+        samplePath('corner-bracket.gcode'),
+        '--alternate',
+        samplePath('corner-bracket-xl.gcode'),
+      ),
+    ).toMatchObject({ job: { alternateFiles: [{ printerModel: 'XL5' }] } });
+  });
+
+  it('names the option for what the file lacks', async () => {
+    expect(await cli('jobs add', samplePath('spacer.gcode'))).toEqual(failure(1, /Use --material\./));
+    expect(await ok('jobs add --material PLA --grams 7', samplePath('spacer.gcode'))).toContain('7 g PLA');
+  });
+
+  it('stores nothing after bad input', async () => {
+    const folder = await createTempDir();
+    const model = join(folder, 'cube.stl');
+    await writeFile(model, 'solid cube\nfacet normal 0 0 1\nendfacet\nendsolid cube\n');
+    expect(await cli('jobs add', model)).toEqual(failure(1, /cube\.stl: .*slice/i));
+    for (const path of [folder, `${model}x`])
+      expect(await cli('jobs add', path)).toEqual(failure(2, /Cannot read/));
+    expect(await cli('jobs add --printer Nope', samplePath('pen-cup.ufp'))).toEqual(failure(1, /Nope/));
+    expect([await json('files list'), await json('jobs list')]).toEqual([[], []]);
+  });
+
+  it('uploads and downloads a large file, with progress', async () => {
+    const folder = await createTempDir();
+    const [path, copy] = [join(folder, 'große Form.gcode'), join(folder, 'copy.gcode')];
+    const contents = Buffer.from(`G28\n${'G1 X10 Y10 E1\n'.repeat(750_000)}`);
+    await writeFile(path, contents);
+    const added = await cli('files add --json', path);
+    expect(added.stderr.match(/\d+%/g)).toEqual(['25%', '50%', '75%', '100%']);
+    expect(await ok('files list')).toMatch(/10\.5 MB .*große Form\.gcode/);
+    const { id } = JSON.parse(added.stdout) as { id: string };
+    expect((await cli('files get', id.slice(0, 12), '--out', copy)).code).toBe(0);
+    expect(contents.equals(await readFile(copy))).toBe(true);
+  });
+
+  it('leaves no file after a damaged download', async () => {
+    // The same response serves as the list and as the wrong contents.
+    const page = JSON.stringify({ items: [fileRecord('a.gcode')], next: null });
+    const port = await listen(createServer((_, response) => response.end(page)));
+    const folder = await createTempDir();
+    const argv = ['files', 'get', 'a.gcode', '--out', join(folder, 'a.gcode')];
+    expect(await runCli(`127.0.0.1:${port}`, argv)).toEqual(failure(3, /damaged/));
+    expect(await readdir(folder)).toEqual([]);
+  });
+});
+
+it('lists with one warning while the shop is read-only', async () => {
+  await ok('jobs add --name Hook --material PLA --grams 10');
+  const lists = ['printers list', 'filaments list', 'spools list', 'jobs list --json', 'files list', 'queue'];
+  const before = await Promise.all(lists.map((line) => ok(line)));
+  served.solo.setMode('readingOnly');
+  const stderr = expect.stringMatching(/^printraft: The shop is read-only\..*\n$/) as string;
+  for (const [n, line] of lists.entries())
+    expect(await cli(line)).toEqual({ code: 0, stdout: before[n], stderr });
+  expect((await cli('printers rename Goliath David')).code).toBe(3);
 });

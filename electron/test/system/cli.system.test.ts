@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { createServer as createTcpServer } from 'node:net';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
@@ -14,6 +14,7 @@ import type { EntryOptions, RunningEntry } from '../support/run-entry.ts';
 import { startShop } from '../support/shop-processes.ts';
 import type { ShopProcesses } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
+import { samplePath } from '../../slicer/testing/files.ts';
 
 let shop: ShopProcesses;
 const addressOf = (number: number) => shop.url(number).slice('http://'.length);
@@ -98,17 +99,31 @@ describe('against a three-node shop', () => {
     expect((await cli(2, 'export filament')).stdout.match(/Rust/g)).toHaveLength(1);
   });
 
-  it('passes its exit code and clean stdout through npm', async () => {
-    const cwd = fileURLToPath(new URL('../../..', import.meta.url));
+  it('passes its exit code, clean stdout and working directory through npm', async () => {
+    const cwd = await createTempDir();
+    const root = fileURLToPath(new URL('../../..', import.meta.url));
     const npm = (...args: string[]) =>
       new Promise<readonly [unknown, string]>((resolve) => {
-        const script = ['run', '--silent', '--ignore-scripts', 'printraft', '--', ...args];
+        const script = ['run', '--prefix', root, '--silent', '--ignore-scripts', 'printraft', '--', ...args];
         execFile('npm', script, { cwd }, (error, stdout) => resolve([error?.code ?? 0, stdout]));
       });
     const [code, stdout] = await npm('printers', 'list', '--json', '--http', addressOf(1));
     expect(code).toBe(0);
     expect(JSON.parse(stdout)).toContainEqual(expect.objectContaining({ id: 'Once' }));
     expect(await npm('printers')).toEqual([2, '']);
+    expect(await npm('--version')).toEqual([0, expect.stringMatching(/^\d+\.\d+\.\d+/)]);
+
+    const contents = await readFile(samplePath('pen-cup.ufp'));
+    await writeFile(join(cwd, 'cup.ufp'), contents);
+    expect(await npm('jobs', 'add', 'cup.ufp', '--http', addressOf(1))).toEqual([
+      0,
+      expect.stringContaining('Queued job'),
+    ]);
+    const download = () => npm('files', 'get', 'cup.ufp', '--http', addressOf(3));
+    expect(await download()).toEqual([2, '']);
+    await rm(join(cwd, 'cup.ufp'));
+    expect(await download()).toEqual([0, 'Saved cup.ufp.\n']);
+    expect(contents.equals(await readFile(join(cwd, 'cup.ufp')))).toBe(true);
   });
 });
 
@@ -178,7 +193,7 @@ describe('cluster failures', () => {
     const { leader, result } = await killDuringWrite('Back');
     await shop.start(leader);
     expect(await result).toMatchObject({ code: 0, stderr: '' });
-    expect(JSON.parse((await result).stdout)).toEqual({ success: true });
+    expect(JSON.parse((await result).stdout)).toEqual({ success: true, id: 'Back' });
     for (const number of shop.numbers) expect(await countPrinters(number, 'Back')).toBe(1);
   });
 
@@ -216,7 +231,11 @@ describe('cluster failures', () => {
     );
     expect(await cli(3, 'leader')).toEqual({ code: 3, stdout: '', stderr: 'printraft: No leader found\n' });
     const add = 'printers add --id Nobody --company a --model b';
-    for (const line of ['printers list', 'jobs list', 'export printers', add, 'jobs start J2']) {
+    const list = await cli(3, 'printers list');
+    expect(list.code).toBe(0);
+    expect(list.stdout).toContain('Once');
+    expect(list.stderr).toContain('The shop is read-only.');
+    for (const line of ['export printers', add, 'jobs start J2']) {
       const { code, stdout, stderr } = await cli(3, line);
       expect({ code, stdout }).toEqual({ code: 3, stdout: '' });
       expect(stderr).toMatch(/^printraft: [^\n]+\n$/);
