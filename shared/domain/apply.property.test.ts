@@ -430,7 +430,8 @@ describe('undo', () => {
 
 it('the generated logs cover every command outcome', () => {
   const reached = new Map<string, number>();
-  for (const log of fc.sample(commandLogs, { numRuns: 1_500, seed: 1 })) {
+  const sample = (logs: typeof commandLogs, numRuns: number) => fc.sample(logs, { numRuns, seed: 1 });
+  for (const log of [...sample(commandLogs, 1_500), ...sample(runOutLogs, 100)]) {
     applyLog(log, ({ command, answer }) => {
       const outcome = `${command.type} ${answer.ok ? 'ok' : answer.refusal.code}`;
       reached.set(outcome, (reached.get(outcome) ?? 0) + 1);

@@ -65,11 +65,11 @@ describe('batch', () => {
     const before = serialise(fixture);
     const refusal = fixture.refusal({
       type: 'batch',
-      commands: [job('A'), job('B', { material: 'PETG' }), job('C')] as never,
+      commands: [job('A'), job('B', { spool: 'none' }), job('C')] as never,
     });
     expect(refusal).toMatchObject({
       code: 'inBatch',
-      params: { at: 1, refusal: { code: 'insufficientStock', params: { material: 'PETG' } } },
+      params: { at: 1, refusal: { code: 'notFound', params: { id: 'none' } } },
     });
     expect(serialise(fixture)).toBe(before);
   });

@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { MaterialName } from './filaments/schema.ts';
-import { colourKey } from './spools/free-grams.ts';
 import { lowerCase, upperCase } from './letter-case.ts';
 import { productKey } from './filaments/products.ts';
 import { sameText } from './text.ts';
@@ -35,7 +34,6 @@ describe('case conversion', () => {
     const [lower, upper] = ['\u019b', '\ua7dc'];
     expect(MaterialName.parse(`pla ${lower}`)).toBe(`PLA ${lower}`);
     expect(sameText(lower, upper)).toBe(false);
-    expect(colourKey('PLA', upper)).toContain(upper);
     expect(productKey({ material: 'PLA', maker: upper, colour: upper })).not.toContain(lower);
   });
 });

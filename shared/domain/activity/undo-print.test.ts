@@ -207,15 +207,6 @@ describe('undo is refused for', () => {
     expect(fixture.refusal(undo(fixture, cleared))).toEqual(changed);
   });
 
-  it('a start on another colour if the required colour has since been reserved', () => {
-    const red = { remainingMg: 100 * G };
-    const fixture = shop().do(spool('S3', red, { colour: 'Red' }), job('B', { colour: 'Red' }));
-    fixture.do({ ...start('B'), anyway: true });
-    const started = lastActivityId(fixture);
-    fixture.do(job('C', { colour: 'Red' }));
-    expect(fixture.refusal(undo(fixture, started))).toMatchObject({ code: 'insufficientStock' });
-  });
-
   it('a cancellation if other jobs have reserved the filament', () => {
     const fixture = shop().do(job('C', { spool: 'S1', copies: 9 }), { type: 'job.cancel', id: 'C' });
     const cancelled = lastActivityId(fixture);
@@ -246,7 +237,6 @@ describe('undo is refused for', () => {
     ['an abandoned copy if the job would be left with none', UNDO_REGRESSIONS.noCopies, 'job'],
     ['an abandoned copy if the job already has the maximum', UNDO_REGRESSIONS.tooManyCopies, 'job'],
     ['a reduction in copies that was already undone', UNDO_REGRESSIONS.copiesTwice, 'job'],
-    ['a weighing if the print would exceed its planned usage', UNDO_REGRESSIONS.gramsBelowNothing, 'print'],
     [
       'a start if the print has since recorded usage on an earlier spool',
       UNDO_REGRESSIONS.lessThanEarlier,

@@ -16,7 +16,7 @@ import { setMaterials } from '../spools/weighing.ts';
 import { editPrinter, restorePrinter, retirePrinter } from '../printers/handlers.ts';
 import { cancelJob } from '../prints/handlers.ts';
 import { changesCompletion, isPrintAction, undoPrintActivity } from './undo-print.ts';
-import { accept, command, type CommandDefinition, edit, refuse } from '../handler.ts';
+import { accept, command, type CommandDefinition, edit, refuse, retired } from '../handler.ts';
 import {
   editSpool,
   moveSpool,
@@ -211,6 +211,10 @@ function revertFields(
       if (print?.outcome !== 'running')
         return refuse({ code: 'changedSince', params: { kind: 'print', id } });
       const { materials = print.materials } = before as Partial<Print>;
+      const gone = materials.find(
+        ({ spool, plannedMg }) => plannedMg > 0 && draft.get('spools', spool)?.retired,
+      );
+      if (gone !== undefined) return retired('spools', gone.spool);
       setMaterials(draft, print, materials);
       return accept(id);
     }

@@ -11,24 +11,9 @@ const start = (id: string, on: string, from: string) =>
   ({ type: 'job.start', id, printer: on, spool: from, cleared: true }) as const;
 
 describe('a job without an assigned spool', () => {
-  it('reserves filament by material or colour', () => {
-    const fixture = shop();
-    fixture.do(job('A', { copies: 12 }));
-    expect(fixture.refusal(job('B', { weightMg: 801 * G }))).toEqual({
-      code: 'insufficientStock',
-      params: { material: 'PLA', colour: '', availableMg: 800 * G, requiredMg: 801 * G },
-    });
-    // There is 1 kg of black, but 1,200 g of the 2 kg total is reserved, which leaves 800 g.
-    expect(code(fixture.refusal(job('C', { colour: 'black', weightMg: 801 * G })))).toBe('insufficientStock');
-    fixture.do(job('D', { colour: 'BLACK', weightMg: 800 * G }));
-    expect(code(fixture.refusal(job('E', { spool: 'S2', weightMg: 1 })))).toBe('insufficientFilament');
-  });
-
-  it('leaves other colours available if it requires one colour', () => {
-    const fixture = shop().do(job('A', { colour: 'Black', copies: 10 }));
-    expect(code(fixture.refusal(job('B', { colour: 'Black', weightMg: 1 })))).toBe('insufficientStock');
-    fixture.do(job('C', { colour: 'Red', copies: 10 }));
-    expect(code(fixture.refusal(job('D', { weightMg: 1 })))).toBe('insufficientStock');
+  it('keeps its filament from later jobs that are assigned to a spool', () => {
+    const fixture = shop().do(job('A', { copies: 12 }), job('B', { colour: 'BLACK', weightMg: 800 * G }));
+    expect(code(fixture.refusal(job('C', { spool: 'S2', weightMg: 1 })))).toBe('insufficientFilament');
   });
 
   it('must specify a material', () => {
@@ -49,9 +34,6 @@ describe('a job without an assigned spool', () => {
       printer: 'P1',
       slot: 1,
     });
-    expect([...fixture.demands.values()]).toMatchObject([
-      { material: 'PLA', colour: null, reservedMg: 100 * G },
-    ]);
   });
 
   it('starts on a suitable loaded spool by default', () => {
@@ -79,7 +61,6 @@ describe('copies', () => {
     fixture.do(start('A', 'P1', 'S1'), { type: 'job.finish', id: 'A', usedMg: 120 * G });
     expect(fixture.job('A')).toMatchObject({ status: 'Done', done: 3 });
     expect(fixture.spool('S1')).toMatchObject({ remainingMg: 780 * G, reservedMg: 0, printingMg: 0 });
-    expect([...fixture.demands.values()]).toEqual([]);
   });
 
   it('can be retried or abandoned after a failure', () => {
@@ -91,7 +72,6 @@ describe('copies', () => {
     expect(fixture.job('A')).toMatchObject({ status: 'Queued', copies: 1, failed: 2 });
     fixture.do(start('A', 'P1', 'S1'), { type: 'job.fail', id: 'A', retry: false });
     expect(fixture.job('A')).toMatchObject({ status: 'Cancelled', copies: 1, done: 0, failed: 3 });
-    expect([...fixture.demands.values()]).toEqual([]);
   });
 
   it('can be edited, but not below the number done or printing', () => {
@@ -143,11 +123,10 @@ describe('job.edit', () => {
   it('moves the reservation when the spool or colour changes', () => {
     const fixture = shop().do(job('A', { copies: 5 }));
     fixture.do({ type: 'job.edit', id: 'A', spool: 'S1' });
-    expect([fixture.spool('S1').reservedMg, fixture.demands.size]).toEqual([500 * G, 0]);
+    expect(fixture.spool('S1').reservedMg).toBe(500 * G);
     fixture.do({ type: 'job.edit', id: 'A', spool: null, colour: 'Red' });
-    expect([fixture.spool('S1').reservedMg, [...fixture.demands.values()][0]?.colour]).toEqual([0, 'red']);
-    expect(code(fixture.refusal({ type: 'job.edit', id: 'A', weightMg: 201 * G }))).toBe('insufficientStock');
-    expect(fixture.job('A').weightMg).toBe(100 * G);
+    expect(fixture.spool('S1').reservedMg).toBe(0);
+    expect(fixture.job('A').materials).toMatchObject([{ spool: null, colour: 'Red', colourRequired: true }]);
   });
 
   it('can reduce the reservation on an overbooked spool', () => {

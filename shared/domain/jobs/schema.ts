@@ -79,6 +79,7 @@ export const jobFields = {
   materials: managed(z.array(JobMaterial).default([]), {
     description:
       'In tool order. `weightMg` is their total; `material`, `colour` and `spool` repeat the first.',
+    csv: ['Materials'],
     lockedWhen: 'printing',
   }),
   nozzleUm: input(Nozzle.nullable().default(null), {

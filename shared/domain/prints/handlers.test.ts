@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { MAX_SPOOL_CHANGES } from './handlers.ts';
+import { MAX_SPOOL_CHANGES } from './change-spool.ts';
 import { job, ShopFixture, printer, spool } from '../testing/shop-fixture.ts';
 import { spoolChange, spoolChanges, STARTED } from '../testing/spool-changes.ts';
 
@@ -255,8 +255,7 @@ describe('a running job whose assigned spool was retired', () => {
     fixture.try(addCopy);
     fixture.do({ type: 'job.fail', id: 'A' });
     expect(fixture.spool('S1').reservedMg).toBe(0);
-    expect([...fixture.demands.values()]).toMatchObject([{ material: 'PLA', reservedMg: 100 * G }]);
-    expect(fixture.do({ type: 'job.cancel', id: 'A' }).demands.size).toBe(0);
+    expect(fixture.job('A').materials).toMatchObject([{ spool: null, material: 'PLA' }]);
   });
 });
 

@@ -2,6 +2,8 @@
 import type { Draft } from '../state/draft.ts';
 import type { Print, PrintMaterial } from '../model.ts';
 import { releasePrint, reservePrint } from '../jobs/reservations.ts';
+import { slotOf } from '../printers/slots.ts';
+import { deduct } from '../prints/handlers.ts';
 import { summarise, weighedMg } from '../prints/usage.ts';
 import type { Id } from '../text.ts';
 
@@ -17,13 +19,38 @@ export function recordWeighedUsage(draft: Draft, spool: Id, lostMg: number, at: 
   const seconds = print.estimateSeconds ?? draft.get('jobs', print.job)?.estimateSeconds ?? null;
   const progress = seconds === null ? null : estimatedProgress(at, print.startedAt, seconds);
   let leftMg = lostMg;
-  const materials = print.materials.map((material) => {
+  const materials = print.materials.map((recorded) => {
+    const material = leftMg > 0 ? continuedOn(draft, print, recorded, spool, progress) : recorded;
     if (material.spool !== spool) return material;
     const mg = Math.max(-weighedMg(material), Math.min(leftMg, dueMg(material, progress)));
     leftMg -= mg;
     return { ...material, usedMg: material.usedMg + mg, plannedMg: material.plannedMg - mg };
   });
   if (leftMg !== lostMg) setMaterials(draft, print, materials);
+}
+
+/** Records a planned run-out if the print should by now have moved on to `spool`. */
+function continuedOn(
+  draft: Draft,
+  { printer }: Print,
+  material: PrintMaterial,
+  spool: Id,
+  progress: number | null,
+): PrintMaterial {
+  const [following, ...next] = material.next;
+  const { weightMg, usedMg, plannedMg } = material;
+  if (following?.spool !== spool || Math.round((progress ?? 0) * weightMg) <= usedMg + plannedMg)
+    return material;
+  const deductedMg = deduct(draft, material.spool, plannedMg);
+  return {
+    ...material,
+    spool,
+    slot: slotOf(draft, spool, printer),
+    plannedMg: following.plannedMg + plannedMg - deductedMg,
+    usedMg: usedMg + deductedMg,
+    earlier: [...material.earlier, { spool: material.spool, usedMg: weighedMg(material) + deductedMg }],
+    next,
+  };
 }
 
 /** The most that a weighing can add to a material's usage. */

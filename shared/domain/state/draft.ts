@@ -13,6 +13,7 @@ import type {
 } from '../model.ts';
 import { TABLES } from '../model.ts';
 import { productKey, ProductIndex } from '../filaments/products.ts';
+import { reservationsOf } from '../prints/usage.ts';
 import type { Id } from '../text.ts';
 
 /** A record that a command changed, with its previous value if it existed. */
@@ -142,8 +143,7 @@ export class Draft {
     return ids
       .map((id) => this.get('prints', id))
       .filter(
-        (print) =>
-          print?.outcome === 'running' && print.materials.some((material) => material.spool === spool),
+        (print) => print?.outcome === 'running' && reservationsOf(print).some((one) => one.spool === spool),
       )
       .filter((print) => print !== undefined);
   }

@@ -6,6 +6,7 @@ import { needsAllocation } from '../jobs/schema.ts';
 import { Groups } from './groups.ts';
 import { ProductIndex } from '../filaments/products.ts';
 import type { Change, Entities, Filament, Indexes, Job, Print, TableName } from '../model.ts';
+import { reservationsOf } from '../prints/usage.ts';
 import type { Id } from '../text.ts';
 
 export const isFinished = ({ status }: Pick<Job, 'status'>) => status === 'Done' || status === 'Cancelled';
@@ -127,4 +128,4 @@ export class ShopIndexes implements Indexes {
 
 const completionIfFinished = (job: Job): Completion | null => (isFinished(job) ? completionOf(job) : null);
 const runningSpools = (print: Print | null | undefined) =>
-  print?.outcome === 'running' ? print.materials.map(({ spool }) => spool) : [];
+  print?.outcome === 'running' ? reservationsOf(print).map(({ spool }) => spool) : [];

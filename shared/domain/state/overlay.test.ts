@@ -24,9 +24,7 @@ const queryIndexes = ({ index, ...shop }: State) => ({
   finished: [index.finishedCount(), index.oldestFinished(index.finishedCount())],
   running: [...shop.spools.keys()].sort().map((id) => [...index.runningPrintsOf(id)].sort()),
   prints: [...shop.jobs.keys()].sort().map((id) => [...index.printsOf(id)].sort()),
-  free: [...shop.filaments.values()]
-    .sort((one, other) => (one.id < other.id ? -1 : 1))
-    .map(({ material, colour }) => [index.free.of(material, colour), index.free.of(material, null)]),
+  toAllocate: [...index.jobsToAllocate()].sort(),
 });
 
 it('behaves like the real shop for any commands and leaves the base unchanged', () => {

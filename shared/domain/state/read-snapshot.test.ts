@@ -53,12 +53,11 @@ it('stops tracking changes after end()', () => {
   expect(snapshot.jobs.get('A')).toBe(fixture.jobs.get('A'));
 });
 
-it('preserves free totals when a reservation moves in the live shop', () => {
+it('does not count a reservation twice when it moves in the live shop', () => {
   const shop = new ShopFixture().do(printer('P1'), spool('S1'), job('BIG', { copies: 5 }));
-  const [snapshot, overlay] = [shop.readSnapshot(), new ShopOverlay(shop.readSnapshot())];
+  const overlay = new ShopOverlay(shop.readSnapshot());
   // A reservation of 500 g out of 1,000 g moves from the material to the spool.
   shop.do({ type: 'job.edit', id: 'BIG', spool: 'S1' });
-  expect(snapshot.index.free.of('PLA', null)).toBe(1_000_000);
-  const command = CommandSchema.parse(job('FILE', { copies: 4 }));
+  const command = CommandSchema.parse(job('FILE', { spool: 'S1', copies: 4 }));
   expect(apply(overlay, command, metaOf(100)).answer.ok).toBe(true);
 });

@@ -114,6 +114,7 @@ export const runOutLogs: fc.Arbitrary<readonly Command[]> = fc
         type: 'job.create',
         file: 'a.gcode',
         copies: 2,
+        estimateSeconds: 2,
         materials: [firstMg, 50].map((weightMg) => ({ material: 'PLA', weightMg })),
       },
       {

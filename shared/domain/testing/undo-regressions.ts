@@ -21,17 +21,7 @@ export const UNDO_REGRESSIONS = {
   tooManyCopies: [...started({ weightMg: 10 }), GIVE_UP, edit({ copies: 10_000 }), undo(6)],
   /** Would turn five copies into nine. */
   copiesTwice: [...started({ copies: 5 }), FINISH, edit({ copies: 1 }), undo(7), undo(7)],
-  /** If a second passes before the first weighing, this would leave the print with a reservation of -10 g. */
-  gramsBelowNothing: [
-    ...started({ estimateSeconds: 1 }),
-    { type: 'spool.weigh', id: 'S1', remainingMg: 900_000 },
-    { type: 'spool.weigh', id: 'S1', remainingMg: 1_000_000 },
-    { type: 'job.changeSpool', id: 'J', spool: 'S2' },
-    ...[FINISH, edit({ weightMg: 90_000 }), undo(9), undo(8), undo(7)],
-  ],
-  /**
-   * With the same timing, this would leave the print with no total usage but 100 g used from its first spool.
-   */
+  /** If a second passes before the weighing, this would leave no total usage but 100 g used from the first spool. */
   lessThanEarlier: [
     ...started({ estimateSeconds: 1, copies: 1 }),
     ...[undo(5), undo(6)],
