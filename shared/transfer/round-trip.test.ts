@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
 import { SHEET_NAMES, type SheetName } from '../contract/files.ts';
 import { CommandSchema } from '../domain/commands.ts';
+import { withMaterials } from '../domain/jobs/materials.ts';
 import type { Job, Shop } from '../domain/model.ts';
 import { isFinished } from '../domain/state/indexes.ts';
 import { Tables } from '../domain/state/tables.ts';
@@ -89,7 +90,6 @@ it('open jobs are imported as queued, with their remaining copies', () => {
       const full = csvOf('spools', withFullSpools(shop));
       expect(importCsv('spools', full, target).errors).toEqual([]);
       const expected = withoutRetiredSpools(shop);
-      applyCommands(stockFor(expected), target);
       const [header = '', ...rows] = csvOf('jobs', shop).split('\r\n');
       const open = [
         header,
@@ -152,9 +152,7 @@ describe('a job whose spool was retired mid-print', () => {
 
   it('keeps the material given in its row', () => {
     const petg = 'File,Weight (g),Spool,Material,Status\nb.gcode,0.001,empty,PETG,Running';
-    expect(planCsv('jobs', petg, withSameStock()).errors).toMatchObject([
-      { why: { params: { refusal: { code: 'insufficientStock', params: { material: 'PETG' } } } } },
-    ]);
+    expect(planCsv('jobs', petg, withSameStock()).commands).toMatchObject([{ material: 'PETG' }]);
   });
 
   it('does not lose a spool assigned since the first import', () => {
@@ -174,26 +172,18 @@ describe('a job whose spool was retired mid-print', () => {
 function withoutRetiredSpools({ jobs, spools, filaments }: Shop): Tables {
   const expected = new Tables();
   for (const job of jobs.values()) {
-    const spool = spools.get(job.spool ?? '');
-    const filament = spool?.retired === true ? filaments.get(spool.filament) : undefined;
-    const { material, colour } = job.material === null && filament ? filament : job;
-    const entity = filament ? { ...job, spool: null, material, colour } : job;
+    const materials = job.materials.map((entry) => {
+      const spool = spools.get(entry.spool ?? '');
+      const filament = spool?.retired === true ? filaments.get(spool.filament) : undefined;
+      const { material, colour } = entry.material === null && filament ? filament : entry;
+      const colourRequired = entry.colourRequired || entry.material === null;
+      return filament ? { ...entry, spool: null, material, colour, colourRequired } : entry;
+    });
+    const entity = { ...job, ...withMaterials(materials) };
     expected.commit([{ table: 'jobs', id: job.id, entity }]);
   }
   return expected;
 }
-
-/** Creates spools for every material and colour that open jobs need. */
-const stockFor = ({ jobs }: Shop) =>
-  [...jobs.values()]
-    .filter((job) => !isFinished(job) && job.material !== null)
-    .map(({ material, colour }) =>
-      CommandSchema.parse({
-        type: 'spool.create',
-        filament: { product: { maker: 'plenty', material, colour: colour ?? 'any' } },
-        ...{ totalMg: 100_000_000, remainingMg: 100_000_000 },
-      }),
-    );
 
 /** Copies the filaments and spools, with enough weight for any reservation. */
 function withFullSpools(shop: Tables): Tables {

@@ -38,7 +38,16 @@ describe('GET /api/v2/queue', () => {
         job: 'J1',
         held: false,
         waits: [],
-        printers: [{ printer: 'P1', spool: 'S1', changes: 1, obstacles: [] }],
+        shortfalls: [],
+        printers: [
+          {
+            printer: 'P1',
+            spool: 'S1',
+            spools: [{ tool: 0, weightMg: 1, spool: 'S1', slot: null, plannedMg: 1, next: [] }],
+            changes: 1,
+            obstacles: [],
+          },
+        ],
       },
     ]);
     expect(index).toBe(served.solo.appliedIndex);

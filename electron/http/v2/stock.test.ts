@@ -83,3 +83,11 @@ describe('GET /api/v2/stock', () => {
     expect((await stock('?consistency=local')).items).toHaveLength(3);
   });
 });
+
+it('GET /api/v2/shortages lists filament that the shop has never stocked', async () => {
+  await served.solo.execute({ type: 'job.create', id: 'J3', file: 'a', weightMg: 30 * G, material: 'TPU' });
+  expect((await call(served, 'GET', '/api/v2/shortages')).body).toMatchObject({
+    items: [{ material: 'TPU', colour: null, shortMg: 30 * G, jobs: ['J3'], filament: null }],
+    next: null,
+  });
+});

@@ -45,21 +45,30 @@ const JobEdit = editSchema(jobFields).extend({
 });
 
 /** Fields that can follow from a file or from other fields have no default, to tell whether they were given. */
-const NewJob = createSchema(jobFields).extend(
-  JobEdit.pick({
-    file: true,
-    weightMg: true,
-    materials: true,
-    alternateFiles: true,
-    copies: true,
-    partsPerPlate: true,
-    printerModel: true,
-    nozzleUm: true,
-    estimateSeconds: true,
-  }).shape,
-);
+const NewJob = createSchema(jobFields)
+  .extend(
+    JobEdit.pick({
+      file: true,
+      weightMg: true,
+      materials: true,
+      alternateFiles: true,
+      copies: true,
+      partsPerPlate: true,
+      printerModel: true,
+      nozzleUm: true,
+      estimateSeconds: true,
+    }).shape,
+  )
+  .extend({
+    anyway: z
+      .boolean()
+      .optional()
+      .meta({
+        description: 'Reserves the assigned spools even if that leaves jobs ahead of this one short.',
+      }),
+  });
 
-export const createJob = command(NewJob, (draft, { id, ...body }, meta) => {
+export const createJob = command(NewJob, (draft, { id, anyway, ...body }, meta) => {
   if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
   const inputs = resolveFiles(draft, body);
   if ('code' in inputs) return refuse(inputs);
@@ -67,7 +76,7 @@ export const createJob = command(NewJob, (draft, { id, ...body }, meta) => {
   if (file === undefined) return refuse({ code: 'noFile', params: {} });
   const materials = resolveMaterials(inputs);
   if ('code' in materials) return refuse(materials);
-  return addJob(draft, id, { ...inputs, ...materials, file }, meta);
+  return addJob(draft, id, { ...inputs, ...materials, file }, meta, anyway);
 });
 
 function addJob(
@@ -75,6 +84,7 @@ function addJob(
   requestedId: Id | undefined,
   inputs: JobInputs,
   { at, index, position = 0 }: Meta,
+  anyway = false,
 ): CommandResult {
   const copies = resolveCopies(inputs);
   if (typeof copies !== 'number') return refuse(copies);
@@ -86,7 +96,7 @@ function addJob(
     orderDueAt: inputs.dueAt,
     rank: FIRST_RANK + index + position / RANKS_PER_ENTRY,
   });
-  const refusal = checkAssignment(draft, job) ?? tryReserve(draft, job);
+  const refusal = checkAssignment(draft, job) ?? tryReserve(draft, job, { anyway });
   if (refusal !== null) return refusal;
   const id = requestedId ?? draft.newId('jobs');
   draft.put('jobs', { ...job, id });
@@ -224,7 +234,8 @@ function replaceJob(draft: Draft, job: Job, edited: Job, { at }: Meta): CommandR
   if (edited.copies < Math.max(1, edited.done + edited.running))
     return refuse({ code: 'tooFewCopies', params: { job: job.id, copies: edited.done + edited.running } });
   releaseWaiting(draft, job);
-  const refusal = checkAssignment(draft, edited) ?? tryReserve(draft, edited, waitingReservations(job));
+  const refusal =
+    checkAssignment(draft, edited) ?? tryReserve(draft, edited, { released: waitingReservations(job) });
   if (refusal !== null) return refusal;
   adjustOpenJobs(draft, job.printer, -1);
   adjustOpenJobs(draft, edited.printer, 1);

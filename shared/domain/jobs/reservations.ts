@@ -62,17 +62,27 @@ export function releasePrint(draft: Draft, print: Pick<Print, 'materials'>): voi
   for (const { spool, plannedMg } of reservationsOf(print)) adjust(draft, spool, -plannedMg, -plannedMg);
 }
 
-/**
- * Reserves for a job's waiting copies. Returns a refusal if a spool has too little, otherwise null.
- * @param released what the job held until now, by spool. It can keep that much even on an overbooked spool.
- */
-export function tryReserve(draft: Draft, job: Job, released?: ReadonlyMap<Id, number>): CommandResult | null {
+type ReserveOptions = Readonly<{
+  /** What the job held until now, by spool. It can keep that much even on an overbooked spool. */
+  released?: ReadonlyMap<Id, number>;
+  /** Allows taking stock that is allocated to jobs ahead. */
+  anyway?: boolean;
+}>;
+
+/** Reserves for a job's waiting copies. Returns a refusal if a spool has too little, otherwise null. */
+export function tryReserve(
+  draft: Draft,
+  job: Job,
+  { released, anyway = false }: ReserveOptions = {},
+): CommandResult | null {
   for (const [id, mg] of waitingReservations(job)) {
     const spool = draft.get('spools', id);
     if (spool === undefined) return notFound('spools', id);
     if (spool.retired) return retired('spools', id);
-    const availableMg = mg <= (released?.get(id) ?? 0) ? mg : availableOn(draft, spool, job);
-    if (mg > availableMg) return insufficient(id, availableMg, mg);
+    if (mg > (released?.get(id) ?? 0)) {
+      const availableMg = anyway ? freeOn(spool) : availableOn(draft, spool, job);
+      if (mg > availableMg) return insufficient(id, availableMg, mg);
+    }
     adjust(draft, id, mg);
   }
   return null;

@@ -2,6 +2,7 @@
  * Maps a job's materials to spools for one print. The queue, the start dialog and `job.start` all use this,
  * so they agree on what can start.
  */
+import { colourMatches } from '../filaments/matching.ts';
 import { Allocation, type Draw, type Inventory } from './allocation.ts';
 import {
   filamentMismatches,
@@ -39,6 +40,8 @@ export type SpoolPlan = Readonly<{
   spools: readonly MappedMaterial[];
   /** Number of spools to load first. */
   changes: number;
+  /** Number of materials that do not get their preferred colour. */
+  otherColours: number;
   /** Excludes `printerMismatches`. */
   mismatches: readonly Mismatch[];
 }>;
@@ -59,6 +62,7 @@ export class SpoolPlanner {
   readonly finder: SpoolFinder;
   readonly #inventory: Inventory;
   #allocation: Allocation | null = null;
+  #fromShelf: Readonly<{ job: Job; plan: SpoolPlan }> | null = null;
 
   /** @param inventory must not change while the planner is in use */
   constructor(inventory: Inventory) {
@@ -72,7 +76,19 @@ export class SpoolPlanner {
   }
 
   plan(job: Job, printer: Printer, options: PlanOptions = {}): SpoolPlan {
-    return new Mapping(this, job, printer, materialsFor(job, printer)).complete(options);
+    const materials = materialsFor(job, printer);
+    // Printers with nothing suitable loaded get the same plan, which saves most of the work in a large shop.
+    const isFromShelf =
+      options.shelf === true &&
+      options.chosen === undefined &&
+      materials === job.materials &&
+      materials.length <= printer.slots &&
+      printer.materials.length === 0 &&
+      materials.every((entry) => entry.spool === null && this.finder.loadedIn(printer, entry).length === 0);
+    if (isFromShelf && this.#fromShelf?.job === job) return this.#fromShelf.plan;
+    const plan = new Mapping(this, job, printer, materials).complete(options);
+    if (isFromShelf) this.#fromShelf = { job, plan };
+    return plan;
   }
 }
 
@@ -281,7 +297,12 @@ class Mapping {
       };
     });
     const toLoad = spools.filter(({ slot }) => slot === null).map(({ spool, tool }) => spool ?? tool);
-    return { spools, changes: new Set(toLoad).size, mismatches: distinct(mismatches) };
+    const otherColours = this.#accepted.filter(({ entry: { colour, colourRequired }, parts: [first] }) => {
+      if (colour === null || colourRequired) return false;
+      const found = first && this.#planner.finder.get(first.spool.id);
+      return found !== undefined && !colourMatches(colour, found.filament);
+    }).length;
+    return { spools, changes: new Set(toLoad).size, otherColours, mismatches: distinct(mismatches) };
   }
 }
 

@@ -42,6 +42,16 @@ describe('suggestions for a job', () => {
     });
   });
 
+  it('prefer the printer that has the preferred colour loaded', () => {
+    const fixture = new ShopFixture();
+    for (const id of ['Black', 'Red'])
+      fixture.do(printer(id), spool(id, {}, { colour: id }), { type: 'spool.move', id, printer: id });
+    fixture.do(
+      job('A', { materials: [{ material: 'PLA', colour: 'Red', colourRequired: false, weightMg: 100 * G }] }),
+    );
+    expect(printers(suggest(fixture, 'A'))).toEqual(['Red', 'Black']);
+  });
+
   it('prefer the emptiest spool that has enough', () => {
     const fixture = new ShopFixture().do(
       printer('P1'),

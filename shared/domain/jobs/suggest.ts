@@ -1,7 +1,7 @@
 /**
  * Suggests printers for each queued job, best first, and lists what blocks it. Printers are ranked by current
- * obstacles, then fewest filament changes, then longest idle time to spread wear. Suggestions are advisory:
- * `job.start` checks again.
+ * obstacles, then fewest filament changes, then preferred colours, then longest idle time to spread wear.
+ * Suggestions are advisory: `job.start` checks again.
  */
 import { type Mismatch, printerMismatches, type Shortfall } from './fit.ts';
 import type { Job, Printer, Shop } from '../model.ts';
@@ -52,7 +52,12 @@ export function waitingJob(shop: Shop, job: Job): JobSuggestions {
 
 type CompatiblePrinter = Readonly<{ printer: Printer; transient: readonly Mismatch[]; idleSince: number }>;
 type Compatibility = Readonly<{ compatible: readonly CompatiblePrinter[]; nearest: readonly Mismatch[] }>;
-type ScoredPlacement = Readonly<{ placement: Placement; weight: number; idleSince: number }>;
+type ScoredPlacement = Readonly<{
+  placement: Placement;
+  weight: number;
+  otherColours: number;
+  idleSince: number;
+}>;
 
 class Matcher {
   readonly #planner: SpoolPlanner;
@@ -118,10 +123,10 @@ class Matcher {
   }
 
   #score(job: Job, { printer, transient, idleSince }: CompatiblePrinter): ScoredPlacement {
-    const { spools, changes, mismatches } = this.#planner.plan(job, printer, { shelf: true });
+    const { spools, changes, otherColours, mismatches } = this.#planner.plan(job, printer, { shelf: true });
     const obstacles = mismatches.length === 0 ? transient : [...transient, ...mismatches];
     const placement = { printer: printer.id, spool: spools[0]?.spool ?? null, spools, changes, obstacles };
-    return { placement, weight: weightOf(obstacles), idleSince };
+    return { placement, weight: weightOf(obstacles), otherColours, idleSince };
   }
 }
 
@@ -129,6 +134,7 @@ function compareByScore(candidate: ScoredPlacement, other: ScoredPlacement): num
   return (
     candidate.weight - other.weight ||
     candidate.placement.changes - other.placement.changes ||
+    candidate.otherColours - other.otherColours ||
     // Two busy printers are both Infinity, and their difference would be NaN.
     (candidate.idleSince === other.idleSince ? 0 : candidate.idleSince - other.idleSince) ||
     (candidate.placement.printer < other.placement.printer ? -1 : 1)

@@ -87,5 +87,5 @@ function requeue(draft: Draft, job: Job, before: JobWithPrints): CommandResult |
   // Overbooking a spool that nothing else has reserved affects only this job.
   for (const [spool, mg] of waitingReservations(job))
     if (draft.get('spools', spool)?.reservedMg === 0) released.set(spool, mg);
-  return tryReserve(draft, job, released);
+  return tryReserve(draft, job, { released });
 }

@@ -63,8 +63,34 @@ describe('job CSV import', () => {
     ],
     ['without a spool or material', 'File,Weight\nc,1\n', error(2, 'Material', 'a spool or a material')],
     ['without a file', 'File,Weight,Spool\n,1,S1\n', error(2, 'File', 'is missing')],
-    ['without a weight', 'File,Weight,Spool\nc,,S1\n', error(2, 'Weight (g)', 'is missing')],
+    ['without a weight', 'File,Weight,Spool\nc,,S1\n', error(2, 'Weight (g)', 'Enter the weight')],
+    [
+      'whose materials contradict their weight',
+      'ID,Weight,Materials\nJ1,100,0|80|PLA\n',
+      error(2, 'Weight (g)', 'does not match'),
+    ],
   ])('rejects jobs %s', (_name, csv, expected) => expect(errors('jobs', csv)).toEqual([expected]));
+
+  it('reads a list of materials', () => {
+    expect(
+      commands('jobs', 'File,Materials\na,0 | 80.5 | pla | Red | no; 2 | 20 | | | | S1\n'),
+    ).toMatchObject([
+      {
+        materials: [
+          { tool: 0, weightMg: 80_500, material: 'PLA', colour: 'Red', colourRequired: false },
+          { tool: 2, weightMg: 20_000, material: null, spool: 'S1' },
+        ],
+      },
+    ]);
+  });
+
+  it('keeps the spool of an exported job behind one that is short', () => {
+    const { material } = shop().filaments.get(shop().spools.get('S1')!.filament)!;
+    const csv = (status: string) =>
+      `File,Weight,Material,Spool,Status\na,9000,${material},,\nb,1,,S1,${status}\n`;
+    expect(errors('jobs', csv('Queued'))).toEqual([]);
+    expect(errors('jobs', csv(''))).toEqual([error(3, 'Weight (g)', '0 g available')]);
+  });
 
   it('counts the reservations of earlier rows', () => {
     const csv = 'File,Weight,Spool\na,200,S1\nb,200,S1\n';

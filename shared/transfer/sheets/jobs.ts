@@ -4,11 +4,14 @@
  * A new, partly finished job is created with its remaining copies.
  */
 import { fileMessage } from '../../contract/file-issues.ts';
+import { isSameValue } from '../../domain/activity/activity.ts';
+import { withMaterials } from '../../domain/jobs/materials.ts';
 import { jobFields } from '../../domain/jobs/schema.ts';
 import type { Job, State } from '../../domain/model.ts';
 import { isFinished } from '../../domain/state/indexes.ts';
 import { inQueueOrder } from '../../domain/jobs/queue.ts';
 import { archivedRecords } from '../archived-records.ts';
+import { materialsCodec } from './job-materials.ts';
 import { planEdit } from './plan-edit.ts';
 import { type UnvalidatedCommand, columnsFor, type RowIssue, type RowPlan, type Sheet } from './sheet.ts';
 
@@ -24,16 +27,41 @@ function* rows(shop: State, includeArchived: boolean): Generator<Job> {
  * back to the row's material, or else the spool's, as `failJob` does.
  * @returns the replacement and a warning, or null if the row needs none
  */
-function replaceRetiredSpool(row: Partial<Job>, { spools, filaments }: State) {
-  const spool = row.status === 'Running' && row.spool ? spools.get(row.spool) : undefined;
-  const filament = spool?.retired === true ? filaments.get(spool.filament) : undefined;
-  if (spool === undefined || filament === undefined) return null;
-  const { material, colour = null } = row.material
-    ? { material: row.material, colour: row.colour }
-    : filament;
-  const wanted = colour === null ? material : `${material} ${colour}`;
-  const warning: RowIssue = { field: 'spool', ...fileMessage('spoolGone', { spool: spool.id, wanted }) };
-  return { source: { spool: null, material, colour }, warning };
+function replaceRetiredSpools(row: Partial<Job>, { spools, filaments }: State) {
+  if (row.status !== 'Running') return null;
+  const warnings: RowIssue[] = [];
+  const replace = (entry: Partial<Pick<Job, 'spool' | 'material' | 'colour'>>) => {
+    const spool = entry.spool ? spools.get(entry.spool) : undefined;
+    const filament = spool?.retired === true ? filaments.get(spool.filament) : undefined;
+    if (spool === undefined || filament === undefined) return {};
+    const { material, colour = null } = entry.material ? { ...entry, material: entry.material } : filament;
+    const wanted = colour === null ? material : `${material} ${colour}`;
+    warnings.push({ field: 'spool', ...fileMessage('spoolGone', { spool: spool.id, wanted }) });
+    return { spool: null, material, colour };
+  };
+  const source: Partial<Job> = row.materials
+    ? withMaterials(
+        row.materials.map((entry) => ({
+          ...entry,
+          colourRequired: entry.colourRequired || entry.material === null,
+          ...replace(entry),
+        })),
+      )
+    : replace(row);
+  return warnings[0] === undefined ? null : { source, warning: warnings[0] };
+}
+
+/** Drops an empty list of materials, or else the empty cells that would contradict the list. */
+function withoutEmptyMaterials({ materials = [], ...row }: Partial<Job>): Partial<Job> {
+  if (materials.length === 0) return row;
+  const { material, colour, spool } = row;
+  return {
+    ...row,
+    materials,
+    material: material ?? undefined,
+    colour: colour ?? undefined,
+    spool: spool ?? undefined,
+  };
 }
 
 function planNew(given: Partial<Job>): RowPlan {
@@ -47,19 +75,21 @@ function planNew(given: Partial<Job>): RowPlan {
     issues.push({ field: 'done', ...fileMessage('noneLeft', { done, copies }) });
   const after = (id: string): UnvalidatedCommand[] => (held === true ? [{ type: 'job.hold', id, held }] : []);
   const remaining = done === 0 ? given.copies : copies - done;
-  return { issues, create: { ...given, type: 'job.create', copies: remaining }, after };
+  // An exported job already had its spools, even if the jobs ahead of it were short.
+  const anyway = given.status === undefined ? undefined : true;
+  return { issues, create: { ...given, anyway, type: 'job.create', copies: remaining }, after };
 }
 
 /** The Copies printing, Failed prints, Created and Completed columns are export-only. */
 export const jobSheet: Sheet = {
   table: 'jobs',
-  columns: columnsFor(jobFields),
-  requiredColumns: [['id'], ['file', 'weightMg']],
+  columns: columnsFor(jobFields, { materials: materialsCodec }),
+  requiredColumns: [['id'], ['file', 'weightMg'], ['file', 'materials']],
   rows,
   plan(given, shop): RowPlan {
-    const row = given as Partial<Job>;
+    const row = withoutEmptyMaterials(given);
     const job = row.id === undefined ? undefined : (shop.jobs.get(row.id) ?? shop.archive.jobs.get(row.id));
-    const replacement = replaceRetiredSpool(row, shop);
+    const replacement = replaceRetiredSpools(row, shop);
     if (job === undefined)
       return replacement === null
         ? planNew(row)
@@ -67,16 +97,20 @@ export const jobSheet: Sheet = {
     // A repeated import: the job already has the replacement.
     const isReplaced =
       replacement !== null &&
-      job.spool === null &&
-      job.material === replacement.source.material &&
-      job.colour === replacement.source.colour;
-    const edit = planEdit('job.edit', isReplaced ? { ...row, ...replacement.source } : row, job);
+      Object.entries(replacement.source).every(([name, value]) => isSameValue(job[name as keyof Job], value));
+    const wanted = isReplaced ? { ...row, ...replacement.source } : row;
+    const edit = planEdit('job.edit', wanted, job);
+    // Sent even if unchanged, so that the command checks the list against the other columns.
+    const { materials, weightMg, material, colour, spool } = wanted;
+    const edits = edit.commands.map((command) =>
+      materials ? { ...command, materials, weightMg, material, colour, spool } : command,
+    );
     const issues: RowIssue[] = [...edit.issues];
     if (row.status !== undefined && isFinished({ status: row.status }) && !isFinished(job))
       issues.push({ field: 'status', ...fileMessage('notByFile') });
     const { held } = row;
     const hold = (id: string): UnvalidatedCommand[] =>
       held === undefined || held === job.held ? [] : [{ type: 'job.hold', id, held }];
-    return { issues, create: null, after: (id) => [...edit.commands, ...hold(id)] };
+    return { issues, create: null, after: (id) => [...edits, ...hold(id)] };
   },
 };

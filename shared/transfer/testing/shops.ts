@@ -64,6 +64,20 @@ const step: fc.Arbitrary<CommandInput> = fc.oneof(
   { weight: 3, arbitrary: addFilament },
   { weight: 5, arbitrary: addSpool },
   { weight: 6, arbitrary: addJob },
+  fc.record({
+    type: type('job.edit'),
+    id: job,
+    materials: fc.array(
+      fc.record({
+        material,
+        colour: nullable(fc.constantFrom('#ff0000', 'a|b', 'a;b\\', '\\|')),
+        colourRequired: fc.boolean(),
+        weightMg: jobValues.weightMg,
+        spool: nullable(spool),
+      }),
+      { minLength: 1, maxLength: 3 },
+    ),
+  }),
   fc.record({ type: type('filament.edit'), id: filament, ...productNames }),
   fc.record({ type: type('filament.retire'), id: filament }),
   fc.record({ type: type('printer.maintain'), id: printer, on: fc.boolean() }),
