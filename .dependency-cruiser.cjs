@@ -104,7 +104,7 @@ const rules = [
   pure('shared/domain', ['zod']),
   pure('shared/i18n', ['i18next', '@internationalized/date']),
   pure('shared/contract', ['zod']),
-  pure('shared/transfer', ['zod', 'csv-parse', 'csv-stringify']),
+  pure('shared/transfer', ['zod', 'csv-parse', 'csv-stringify', 'fflate']),
 
   ...COMPOSITION.map((folder, index) =>
     layer(`electron/${folder}`, [

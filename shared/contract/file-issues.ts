@@ -43,6 +43,8 @@ type SimpleIssues = Readonly<{
   /* Columns and rows. */
   tooManyColumns: Readonly<{ has: number; most: number }>;
   noHeader: NoParams;
+  noSuchColumn: Readonly<{ header: string }>;
+  noSuchField: Readonly<{ field: string; fields: string }>;
   columnTwice: Readonly<{ one: string; other: string }>;
   tooManyCells: Readonly<{ has: number; header: number }>;
   longCell: Readonly<{ has: number; most: number }>;
@@ -55,8 +57,8 @@ type SimpleIssues = Readonly<{
   notDate: NoParams;
   noNumber: CellParams;
   tooLarge: CellParams;
-  thousands: CellParams;
-  twoWays: Readonly<{ cell: string; one: string; other: string }>;
+  ambiguousNumber: CellParams;
+  ambiguousDate: Readonly<{ cell: string; one: string; other: string }>;
   notWhole: CellParams;
   tooManyDecimals: Readonly<{ cell: string; places: number }>;
   notList: NoParams;
@@ -67,7 +69,8 @@ type SimpleIssues = Readonly<{
   materialStays: Readonly<{ material: string }>;
   filamentStays: Readonly<{ filament: string }>;
   totalStays: NoParams;
-  moreThanTotal: NoParams;
+  totalAssumed: Readonly<{ grams: number }>;
+  noSpools: NoParams;
   slotAlone: NoParams;
   inPrinter: Readonly<{ printer: string }>;
   jobOver: Readonly<{ status: string }>;
@@ -77,6 +80,8 @@ type SimpleIssues = Readonly<{
   notByFile: NoParams;
   knownFilament: Readonly<{ product: string; id: string }>;
   noFilament: Readonly<{ number: string }>;
+  materialUnknown: Readonly<{ name: string }>;
+  filamentSkipped: NoParams;
   fullUnknown: NoParams;
   anotherHere: NoParams;
   equalHere: Readonly<{ id: string }>;

@@ -9,7 +9,7 @@ import { Sha256 } from '../domain/files/schema.ts';
 export const SHEET_NAMES = ['filament', 'printers', 'spools', 'jobs'] as const;
 export type SheetName = (typeof SHEET_NAMES)[number];
 /**
- * Importable formats: a CSV table, a full export, a Spoolman JSON export, or the legacy system's state file.
+ * Importable formats: a CSV table, a full export, a Spoolman export, or the legacy system's state file.
  */
 export const FILE_KINDS = [...SHEET_NAMES, 'everything', 'spoolman', 'original'] as const;
 export type FileKind = (typeof FILE_KINDS)[number];
@@ -17,10 +17,40 @@ export type FileKind = (typeof FILE_KINDS)[number];
 export const isSheet = (kind: FileKind): kind is SheetName =>
   (SHEET_NAMES as readonly FileKind[]).includes(kind);
 
+export const DATE_ORDERS = ['dmy', 'mdy'] as const;
+export type DateOrder = (typeof DATE_ORDERS)[number];
+export const DECIMAL_MARKS = ['point', 'comma'] as const;
+export type DecimalMark = (typeof DECIMAL_MARKS)[number];
+
+/** More than any real table has. Checking the header takes quadratic time. */
+export const MAX_COLUMNS = 200;
+
+/** How to read a CSV file. Whatever is omitted is detected. */
+export const ImportOptions = z.object({
+  /** `field` is a field's name or its column header in an export. Null ignores the column. */
+  columns: z
+    .array(z.unknown())
+    .max(MAX_COLUMNS)
+    .pipe(z.array(z.object({ header: z.string().max(1_000), field: z.string().max(80).nullable() })))
+    .optional(),
+  dateOrder: z
+    .enum(DATE_ORDERS)
+    .optional()
+    .meta({ description: 'Whether `4/3/26` starts with the day or the month.' }),
+  decimal: z
+    .enum(DECIMAL_MARKS)
+    .optional()
+    .meta({ description: 'The decimal mark, for numbers such as `1,234`.' }),
+});
+export type ImportOptions = z.output<typeof ImportOptions>;
+
+/** A column of a CSV file, the field that it goes to (null if it is ignored) and its first value. */
+export type FileColumn = Readonly<{ header: string; field: string | null; example: string }>;
+
 const BASE64 = /^[A-Za-z0-9+/]*={0,2}$/;
 
 /** `kind`: null to detect the format. `file`: base64-encoded contents. */
-export const PlanParams = z.object({
+export const PlanParams = ImportOptions.extend({
   kind: z.enum(FILE_KINDS).nullable(),
   file: z
     .string()
@@ -44,7 +74,7 @@ export type FileRow = FilePosition & Readonly<{ id: string }>;
 /** Maximum number of rows or errors listed individually. The rest are only counted. */
 export const MAX_LISTED = 500;
 
-/** Records of a full export that this import skips. Zero counts are omitted. */
+/** Records of a full or Spoolman export that this import skips. Zero counts are omitted. */
 export type Remainder = Readonly<{
   /** Records that do not fit in this batch. Importing the same file again adds them. */
   left?: number;
@@ -66,6 +96,9 @@ export type ImportPreview = Readonly<{
   warnings: readonly FileNote[];
   /** Unrecognised column headers. */
   ignored: readonly string[];
+  /** For a sheet: the file's columns, and the fields that they can be mapped to. */
+  columns?: readonly FileColumn[];
+  fields?: readonly string[];
   /** All commands, in order. Empty if there are errors. */
   commands: readonly SingleInput[];
 }> &

@@ -29,12 +29,16 @@ export const ImportResponse = z.object({
   errors: z.array(Note).max(MAX_LISTED),
   warnings: z.array(Note).max(MAX_LISTED),
   ignored: z.array(z.string()).meta({ description: 'Column headers that were not recognised.' }),
+  columns: z
+    .array(z.object({ header: z.string(), field: z.string().nullable(), example: z.string() }))
+    .optional()
+    .meta({ description: 'CSV tables only: the field that each column goes to. Change it with `map`.' }),
   left: count.optional().meta({
     description: 'Full exports only: records still to import. Send the file again with a new key.',
   }),
-  leftOut: count
-    .optional()
-    .meta({ description: 'Full exports only: rejected records. See `warnings` for the reasons.' }),
+  leftOut: count.optional().meta({
+    description: 'Records of a full or Spoolman export that were skipped. See `warnings` for the reasons.',
+  }),
 });
 export type ImportResponse = z.output<typeof ImportResponse>;
 export type ImportRow = z.output<typeof Row>;

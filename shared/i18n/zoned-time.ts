@@ -1,7 +1,6 @@
 /** Converts between epoch milliseconds and ISO 8601 dates and times in a named time zone. */
 import {
   fromAbsolute,
-  parseAbsolute,
   parseDate,
   parseDateTime,
   toCalendarDate,
@@ -52,11 +51,13 @@ export function parseZonedTime(text: string, timeZone: string, edge: DayEdge = '
     if (day.toString() !== date) return null;
     if (time === undefined)
       return edge === 'start' ? day.toDate(zone).getTime() : day.add({ days: 1 }).toDate(zone).getTime() - 1;
+    const local = parseDateTime(`${date}T${time}`);
+    // The library's `parseAbsolute` misreads negative offsets with minutes, such as -03:30.
     const at =
       offset === undefined
-        ? parseDateTime(`${date}T${time}`).toDate(zone)
-        : parseAbsolute(`${date}T${time}${offset.toUpperCase()}`, 'UTC').toDate();
-    return at.getTime() + Number(fraction.padEnd(3, '0').slice(0, 3));
+        ? local.toDate(zone).getTime()
+        : Date.parse(local.toString() + offset.toUpperCase().replace(/:?(\d\d)$/, ':$1'));
+    return Number.isNaN(at) ? null : at + Number(fraction.padEnd(3, '0').slice(0, 3));
   } catch {
     return null;
   }

@@ -1,10 +1,12 @@
 /** Detects a file's format from its contents. File names are unreliable and ignored. */
 import { EXPORT_FORMAT } from '../contract/full-export.ts';
 import { type FileMessage, fileMessage } from '../contract/file-issues.ts';
-import { type FileKind, SHEET_NAMES } from '../contract/files.ts';
+import { type FileKind, type ImportOptions, MAX_COLUMNS, SHEET_NAMES } from '../contract/files.ts';
 import { parseCsv } from './csv.ts';
 import { SHEETS } from './sheets/index.ts';
-import { matchHeader, MAX_COLUMNS } from './sheets/read.ts';
+import { matchHeaders } from './sheets/headers.ts';
+import type { Sheet } from './sheets/sheet.ts';
+import { isSpoolmanHeader } from './spoolman-table.ts';
 
 /** The format, with `sure` set if it is unambiguous, or the reason why the file cannot be imported. */
 export type DetectedFormat =
@@ -23,10 +25,10 @@ export function checkIsText(bytes: Uint8Array): Required<FileMessage> | null {
 }
 
 /** @param text the whole file */
-export function detectFormat(text: string): DetectedFormat {
+export function detectFormat(text: string, options: ImportOptions = {}): DetectedFormat {
   const start = text.trimStart().slice(0, 1);
   if (start === '') return unrecognised(fileMessage('empty'));
-  return start === '{' || start === '[' ? detectJson(text) : detectCsv(text);
+  return start === '{' || start === '[' ? detectJson(text) : detectCsv(text, options);
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -53,21 +55,42 @@ function detectJson(text: string): DetectedFormat {
   return unrecognised(fileMessage('unknownJson'));
 }
 
-function detectCsv(text: string): DetectedFormat {
+function detectCsv(text: string, options: ImportOptions): DetectedFormat {
   const header = [...firstRow(text)];
-  const ranked = SHEET_NAMES.map((kind) => ({ kind, ...matchHeader(SHEETS[kind], header) })).sort(
-    (a, b) => Number(b.hasRequired) - Number(a.hasRequired) || b.count - a.count,
+  if (isSpoolmanHeader(header)) return { kind: 'spoolman', sure: true };
+  const [best, second] = SHEET_NAMES.map((kind) => ({ kind, ...rate(SHEETS[kind], header, options) })).sort(
+    bestFirst,
   );
-  const [best, second] = ranked;
   if (best === undefined || best.count === 0) return unrecognised(fileMessage('unknownTable'));
-  const sure = best.hasRequired && !(second?.hasRequired === true && second.count === best.count);
-  return { kind: best.kind, sure };
+  return { kind: best.kind, sure: best.hasRequired && (second === undefined || bestFirst(best, second) < 0) };
 }
+
+/** How well a header fits a sheet. `own` counts only the exported columns under their own names. */
+function rate(sheet: Sheet, header: readonly string[], { columns }: ImportOptions) {
+  const matched = matchHeaders(sheet, header, columns).filter(({ column }) => column !== undefined);
+  const has = (field: string) => matched.some(({ column }) => column?.field === field);
+  return {
+    hasRequired: sheet.requiredColumns.some((fields) => fields.every(has)),
+    isDistinctive: sheet.distinctiveColumns?.some(has) === true,
+    count: matched.length,
+    own: matched.filter(
+      ({ column, isExact }) =>
+        isExact && column?.computed === false && sheet.columns.some((own) => own === column),
+    ).length,
+  };
+}
+
+const bestFirst = (a: ReturnType<typeof rate>, b: ReturnType<typeof rate>) =>
+  Number(b.hasRequired) - Number(a.hasRequired) ||
+  Number(b.isDistinctive) - Number(a.isDistinctive) ||
+  b.count - a.count ||
+  b.own - a.own;
 
 /** Maximum number of blank lines before the header. */
 const MAX_LEADING_BLANKS = 100;
 
-function* firstRow(text: string): Generator<string> {
+/** The cells of a CSV file's header. */
+export function* firstRow(text: string): Generator<string> {
   let blank = 0;
   for (const row of parseCsv(text)) {
     if (row.kind === 'fault' || blank > MAX_LEADING_BLANKS) return;

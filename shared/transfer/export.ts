@@ -9,7 +9,7 @@ import { archivedRecords } from './archived-records.ts';
 const CHUNK_LENGTH = 32_768;
 
 /**
- * Streams `{format, version, filaments, spools, printers, jobs, prints, activity}` in chunks, one record per
+ * Streams `{format, version, settings, filaments, spools, printers, jobs, prints, activity}` in chunks, one record per
  * line. `withoutHistory` depends on this order and layout.
  * @param state must not change until the last chunk has been read; pass a read snapshot of a live state
  */
@@ -32,6 +32,7 @@ export function* exportShop(state: State): Generator<string, undefined> {
 
 /** Counters are omitted because they can be derived. */
 function* sections(state: State): Generator<readonly [name: string, records: Iterable<object>]> {
+  yield ['settings', state.settings.values()];
   for (const table of ENTITY_TABLES) yield [table, recordsOf(state, table)];
   yield ['activity', archivedRecords(state.archive.activity)];
 }

@@ -60,7 +60,7 @@ describe('accepts', () => {
       'the latest allowed date',
       'jobs',
       utf8('File,Weight,Spool,Due\nc,1,S1,2199-12-31\n'),
-      { dueAt: 7_258_032_000_000 },
+      { dueAt: 7_258_118_399_999 },
     ],
     [
       'Object.prototype property names',

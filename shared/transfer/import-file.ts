@@ -5,7 +5,9 @@
 import { isExport, withoutHistory } from '../contract/full-export.ts';
 import { type FileIssueParams, type FileMessage, fileMessage } from '../contract/file-issues.ts';
 import {
+  type FileColumn,
   type FileKind,
+  type ImportOptions,
   type FileNote,
   type FileRow,
   isSheet,
@@ -20,11 +22,13 @@ import type { State } from '../domain/model.ts';
 import { parseCsv } from './csv.ts';
 import { decodeSteps } from './decode.ts';
 import { planSteps } from './plan.ts';
-import { checkIsText, type DetectedFormat, detectFormat } from './detect-format.ts';
+import { checkIsText, type DetectedFormat, detectFormat, firstRow } from './detect-format.ts';
 import { restoreSteps } from './restore.ts';
 import { legacySteps } from './legacy.ts';
 import { SHEETS } from './sheets/index.ts';
 import { spoolmanSteps } from './spoolman.ts';
+import { isSpoolmanHeader, spoolmanTableSteps } from './spoolman-table.ts';
+import { convertFilamentManager } from './filament-manager.ts';
 
 /** Maximum number of rows read, including unchanged ones. */
 export const MAX_ROWS = 20_000;
@@ -40,8 +44,8 @@ export type FilePlan = Readonly<{
   errors: readonly FileNote[];
   /** Data that is altered or skipped on import. */
   warnings: readonly FileNote[];
-  /** Unrecognised column headers. */
-  ignored: readonly string[];
+  /** Empty unless the file is a sheet. */
+  columns: readonly FileColumn[];
   /** Empty if there are errors. */
   commands: readonly SingleCommand[];
 }> &
@@ -49,7 +53,7 @@ export type FilePlan = Readonly<{
 
 /** A plan that contains only errors. */
 export const failedFilePlan = (errors: readonly FileNote[]): FilePlan => ({
-  ...{ creates: [], changes: [], same: [], warnings: [], ignored: [], commands: [] },
+  ...{ creates: [], changes: [], same: [], warnings: [], columns: [], commands: [] },
   errors,
 });
 
@@ -61,18 +65,21 @@ export function* planFileSteps(
   kind: FileKind,
   bytes: Uint8Array,
   state: State,
+  options: ImportOptions = {},
 ): Generator<undefined, FilePlan> {
   const stripsHistory = kind === 'everything' && isExport(bytes);
   if (!isSheet(kind) && !stripsHistory && bytes.length > MAX_JSON_BYTES) return failedFilePlan([TOO_LONG]);
-  const decoded = yield* decodeSteps(bytes);
+  const decoded = yield* decodeFileSteps(bytes);
   if (!decoded.ok) {
     const { line, column, message, why } = decoded;
     return failedFilePlan([{ line, column: String(column), character: column, message, why }]);
   }
   yield;
   const { overflow, ...planned } = isSheet(kind)
-    ? yield* planSteps(SHEETS[kind], parseCsv(decoded.text), state, { limits: LIMITS })
-    : yield* jsonSteps(kind, stripsHistory ? yield* withoutHistory(decoded.text) : decoded.text, state);
+    ? yield* planSteps(SHEETS[kind], parseCsv(decoded.text), state, { ...options, limits: LIMITS })
+    : kind === 'spoolman' && !isJson(decoded.text) && isSpoolmanHeader([...firstRow(decoded.text)])
+      ? yield* spoolmanTableSteps(decoded.text, state, { ...options, limits: LIMITS })
+      : yield* jsonSteps(kind, stripsHistory ? yield* withoutHistory(decoded.text) : decoded.text, state);
   const what = isSheet(kind) ? 'rows' : 'records';
   if (overflow !== null)
     return failedFilePlan([tooLargeMessage(what, overflow, { most: MAX_BATCH, of: 'changes' })]);
@@ -87,6 +94,11 @@ export function* planFileSteps(
   const fitting = Math.floor((rows * MAX_CHANGE_BYTES) / size);
   return failedFilePlan([tooLargeMessage(what, fitting, { most: MAX_CHANGE_BYTES / 1024, of: 'kilobytes' })]);
 }
+
+/** Returns a file's text, or the table that a supported archive converts to. */
+export const decodeFileSteps = (bytes: Uint8Array) => decodeSteps(convertFilamentManager(bytes) ?? bytes);
+
+const isJson = (text: string) => /^\s*[[{]/.test(text);
 
 const SOURCES = { everything: restoreSteps, spoolman: spoolmanSteps, original: legacySteps } as const;
 
@@ -105,8 +117,12 @@ function* jsonSteps(kind: Exclude<FileKind, SheetName>, text: string, state: Sta
 }
 
 /** Detects a file's format, or explains why it cannot be imported. */
-export function* detectKindSteps(bytes: Uint8Array): Generator<undefined, DetectedFormat> {
+export function* detectKindSteps(
+  bytes: Uint8Array,
+  options: ImportOptions = {},
+): Generator<undefined, DetectedFormat> {
   if (isExport(bytes)) return { kind: 'everything', sure: true };
+  if (convertFilamentManager(bytes) !== null) return { kind: 'spools', sure: true };
   const why = checkIsText(bytes);
   if (why !== null) return { kind: null, ...why };
   const decoded = yield* decodeSteps(bytes);
@@ -115,11 +131,11 @@ export function* detectKindSteps(bytes: Uint8Array): Generator<undefined, Detect
     return { kind: null, ...fileMessage('at', { line, character, flaw }) };
   }
   yield;
-  const isJson = /^\s*[[{]/.test(decoded.text);
-  if (isJson && bytes.length > MAX_JSON_BYTES) return { kind: null, ...TOO_LONG };
-  if (isJson && hasTooManyValues(decoded.text)) return { kind: null, ...fileMessage('tooManyValues') };
+  if (isJson(decoded.text) && bytes.length > MAX_JSON_BYTES) return { kind: null, ...TOO_LONG };
+  if (isJson(decoded.text) && hasTooManyValues(decoded.text))
+    return { kind: null, ...fileMessage('tooManyValues') };
   yield;
-  return detectFormat(decoded.text);
+  return detectFormat(decoded.text, options);
 }
 
 const TOO_LONG = fileMessage('tooLong', { megabytes: MAX_JSON_BYTES / 1024 / 1024 });

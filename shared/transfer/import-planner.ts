@@ -1,11 +1,12 @@
 /** Builds an import plan by dry-running one row at a time and collecting errors by line. */
 import { type FileMessage, fileMessage } from '../contract/file-issues.ts';
+import type { FileColumn } from '../contract/files.ts';
 import type { SingleCommand } from '../domain/commands.ts';
 import type { Id } from '../domain/text.ts';
 import type { DryRun, DryRunResult, DryRunError } from './dry-run.ts';
 import type { LineError, Row } from './sheets/read.ts';
 import { refusedField } from './sheets/refusal-field.ts';
-import type { UnvalidatedCommand, RowPlan, Sheet } from './sheets/sheet.ts';
+import { readableColumns, type RowPlan, type Sheet, type UnvalidatedCommand } from './sheets/sheet.ts';
 
 export type PlannedRow = Readonly<{ line: number; id: Id }>;
 /** `generated`: the id is assigned automatically, and `id` is the one from the dry run. */
@@ -20,15 +21,14 @@ export type ImportPlan = Readonly<{
   errors: readonly LineError[];
   /** Skipped or adjusted rows, with the reason. */
   warnings: readonly LineError[];
-  /** Unrecognised column headers. */
-  ignored: readonly string[];
+  columns: readonly FileColumn[];
   /** If the file exceeds the limits, the number of rows that fitted. The other fields are then empty. */
   overflow: number | null;
 }>;
 
 export class ImportPlanner {
   readonly errors: LineError[];
-  readonly #warnings: LineError[] = [];
+  readonly #warnings: LineError[];
   /** The line on which each new record is defined. */
   readonly #lines = new Map<Id, number>();
   readonly #sheet: Sheet;
@@ -36,11 +36,12 @@ export class ImportPlanner {
   readonly #rows = { creates: [] as CreatedRow[], changes: [] as PlannedRow[], same: [] as PlannedRow[] };
   readonly #deferred: Readonly<{ row: Row; command: UnvalidatedCommand }>[] = [];
 
-  /** @param errors errors found while reading the rows */
-  constructor(sheet: Sheet, dryRun: DryRun, errors: readonly LineError[]) {
+  /** @param read what was found while reading the rows */
+  constructor(sheet: Sheet, dryRun: DryRun, read: Pick<ImportPlan, 'errors' | 'warnings'>) {
     this.#sheet = sheet;
     this.#dryRun = dryRun;
-    this.errors = [...errors];
+    this.errors = [...read.errors];
+    this.#warnings = [...read.warnings];
   }
 
   /** Number of commands so far, including deferred ones. */
@@ -112,7 +113,7 @@ export class ImportPlanner {
 
   /** The field to blame for an error: the innermost one that has a column in the sheet. */
   #fieldOf({ path, refusal }: DryRunError): string | null {
-    const has = (name: string | null) => this.#sheet.columns.some(({ field }) => field === name);
+    const has = (name: string | null) => readableColumns(this.#sheet).some(({ field }) => field === name);
     const named = refusal === null ? path.findLast(has) : refusedField(refusal);
     return named !== undefined && has(named) ? named : null;
   }
@@ -121,17 +122,23 @@ export class ImportPlanner {
     this.errors.push(rowError(this.#sheet, row, field, message));
   }
 
-  result(ignored: readonly string[]): ImportPlan {
-    const errors = this.errors.sort((item, other) => item.line - other.line);
+  result(columns: readonly FileColumn[]): ImportPlan {
+    const errors = inLineOrder(this.errors);
     const commands = errors.length > 0 ? [] : this.#dryRun.commands;
-    const warnings = this.#warnings;
-    return { ...this.#rows, commands, errors, warnings, ignored, overflow: null };
+    const warnings = inLineOrder(this.#warnings);
+    return { ...this.#rows, commands, errors, warnings, columns, overflow: null };
   }
+}
+
+/** Also drops the repetitions from a row that stands for several records. */
+function inLineOrder(notes: readonly LineError[]): readonly LineError[] {
+  const distinct = new Map(notes.map((note) => [`${note.line} ${note.column ?? ''} ${note.message}`, note]));
+  return [...distinct.values()].sort((a, b) => a.line - b.line);
 }
 
 /** Builds an error located at the field's cell, or at the row if it has none. */
 export function rowError(sheet: Sheet, row: Row, field: string | null, message: FileMessage): LineError {
-  const header = sheet.columns.find((item) => item.field === field)?.header ?? null;
+  const header = readableColumns(sheet).find((item) => item.field === field)?.header ?? null;
   const { line, column } = row.positionOf(header === null ? null : field);
   return { line, column: header, character: column, ...message };
 }

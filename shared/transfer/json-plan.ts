@@ -2,7 +2,7 @@
  * Import plans for JSON files. They resemble the CSV plans in `plan.ts`, but locate records by path instead
  * of by line.
  */
-import type { FileMessage } from '../contract/file-issues.ts';
+import { type FileMessage, fileMessage } from '../contract/file-issues.ts';
 import type { Remainder } from '../contract/files.ts';
 import type { SingleCommand } from '../domain/commands.ts';
 import type { Id } from '../domain/text.ts';
@@ -47,6 +47,7 @@ export class JsonPlanBuilder {
   readonly errors: PathNote[] = [];
   readonly warnings: PathNote[] = [];
   readonly dryRun: DryRun;
+  #skipped = 0;
 
   constructor(dryRun: DryRun) {
     this.dryRun = dryRun;
@@ -84,10 +85,26 @@ export class JsonPlanBuilder {
     return created;
   }
 
+  /** Leaves a record out, with a warning that says why. */
+  skip(path: string, { message, why }: FileMessage): void {
+    this.#skipped += 1;
+    const notice =
+      why === undefined ? { message: `skipped: ${message}` } : fileMessage('leftOut', { flaw: why });
+    this.warnings.push({ path, ...notice });
+  }
+
   plan(): JsonPlan {
     const { creates, same, errors, warnings } = this;
     const commands = errors.length > 0 ? [] : this.dryRun.commands;
-    return { creates, same, errors, warnings, commands, overflow: null };
+    return {
+      creates,
+      same,
+      errors,
+      warnings,
+      commands,
+      overflow: null,
+      ...(this.#skipped > 0 && { leftOut: this.#skipped }),
+    };
   }
 
   /** Returns an overflow plan if there are more than `maxCommands`, otherwise null. */

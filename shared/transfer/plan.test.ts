@@ -50,6 +50,8 @@ it('an empty shop exports only headers, which import cleanly', () => {
   for (const name of SHEET_NAMES) {
     const csv = csvOf(name, new Tables());
     expect(csv.split('\r\n')).toHaveLength(2);
-    expect(planCsv(name, csv, new Tables())).toMatchObject({ errors: [], ignored: [], commands: [] });
+    const plan = planCsv(name, csv, new Tables());
+    expect(plan).toMatchObject({ errors: [], commands: [] });
+    expect(plan.columns.filter(({ field }) => field === null)).toEqual([]);
   }
 });

@@ -6,6 +6,7 @@
  * required fields, leave values unchanged. Unknown finished jobs are skipped (`sheets/jobs.ts`). Cells are
  * never evaluated: `=cmd|' /C calc'!A0` is an ordinary note.
  */
+import type { ImportOptions } from '../contract/files.ts';
 import type { State } from '../domain/model.ts';
 import type { CsvSyntaxError, CsvRow } from './csv.ts';
 import { type ImportPlan, ImportPlanner } from './import-planner.ts';
@@ -16,7 +17,7 @@ import type { Sheet } from './sheets/sheet.ts';
 export type { CreatedRow, ImportPlan, PlannedRow } from './import-planner.ts';
 
 /** `limits` caps the commands and rows of a file. Beyond it, the plan reports only the overflow. */
-export type PlanOptions = Readonly<{ limits?: Readonly<{ commands: number; rows: number }> }>;
+export type PlanOptions = ImportOptions & Readonly<{ limits?: Readonly<{ commands: number; rows: number }> }>;
 const UNLIMITED = { commands: Infinity, rows: Infinity } as const;
 
 /**
@@ -27,11 +28,11 @@ export function* planSteps(
   sheet: Sheet,
   rows: Iterable<CsvRow | CsvSyntaxError>,
   shop: State,
-  { limits = UNLIMITED }: PlanOptions = {},
+  { limits = UNLIMITED, ...options }: PlanOptions = {},
 ): Generator<undefined, ImportPlan> {
-  const read = yield* readRows(sheet, rows, shop, limits);
+  const read = yield* readRows(sheet, rows, shop, limits, options);
   if (read.overflow !== null) return overflowPlan(read.overflow);
-  const planner = new ImportPlanner(sheet, new DryRun(shop), read.errors);
+  const planner = new ImportPlanner(sheet, new DryRun(shop), read);
   let planned = 0;
   for (const row of read.rows) {
     planner.plan(row);
@@ -40,10 +41,10 @@ export function* planSteps(
     yield;
   }
   yield* planner.finish();
-  return planner.result(read.ignored);
+  return planner.result(read.columns);
 }
 
 const overflowPlan = (overflow: number): ImportPlan => ({
-  ...{ creates: [], changes: [], same: [], commands: [], errors: [], warnings: [], ignored: [] },
+  ...{ creates: [], changes: [], same: [], commands: [], errors: [], warnings: [], columns: [] },
   overflow,
 });

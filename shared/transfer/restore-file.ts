@@ -3,7 +3,8 @@ import { z } from 'zod';
 import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/full-export.ts';
 import { zodIssueMessage, fileMessage } from '../contract/file-issues.ts';
 import { ENTITIES, type Entities, type EntityTable } from '../domain/entities.ts';
-import { defaultOf, mapFields, storedSchema } from '../domain/fields.ts';
+import { DEFAULT_SETTINGS, settingsFields } from '../domain/settings/schema.ts';
+import { createSchema, defaultOf, mapFields, storedSchema } from '../domain/fields.ts';
 import { isFinished } from '../domain/state/indexes.ts';
 import type { Change, State } from '../domain/model.ts';
 import { Tables } from '../domain/state/tables.ts';
@@ -20,6 +21,7 @@ function exportedRecord<T extends EntityTable>(table: T) {
 }
 
 const RECORDS = {
+  settings: createSchema(settingsFields).extend({ id: z.literal(DEFAULT_SETTINGS.id) }),
   filaments: exportedRecord('filaments'),
   spools: exportedRecord('spools'),
   printers: exportedRecord('printers'),
@@ -28,7 +30,13 @@ const RECORDS = {
 
 const Header = z.object({ format: z.literal(EXPORT_FORMAT), version: z.int() });
 const list = z.custom<readonly unknown[]>(Array.isArray);
-const Lists = z.object({ filaments: list, spools: list, printers: list, jobs: list });
+const Lists = z.object({
+  settings: list.default([]),
+  filaments: list,
+  spools: list,
+  printers: list,
+  jobs: list,
+});
 
 /** Longer than any valid list field. zod reports every bad item, which takes seconds on a malicious list. */
 const MAX_ITEMS = 1_000;

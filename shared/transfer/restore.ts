@@ -4,10 +4,12 @@
  * CSV import, a refused record is skipped with a warning, and a large file is restored one batch at a time by
  * importing it repeatedly.
  */
-import { type FileMessage, fileMessage } from '../contract/file-issues.ts';
+import { fileMessage } from '../contract/file-issues.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
 import { MAX_BATCH } from '../domain/commands.ts';
 import type { State } from '../domain/model.ts';
+import { settingsOf } from '../domain/settings/schema.ts';
+import { canonical } from '../domain/state/canonical.ts';
 import { DryRun, type DryRunError } from './dry-run.ts';
 import { readExport } from './restore-file.ts';
 import { type RestoreItem, restoreOrder } from './restore-order.ts';
@@ -20,7 +22,7 @@ const RECORD_HEADROOM = { commands: 5, bytes: 64 * 1024 } as const;
 
 /** Two records with the same id are different records if any of these fields differ. */
 const IDENTITY = {
-  filaments: ['maker', 'material', 'colour'],
+  filaments: ['maker', 'material', 'colour', 'hex', 'diameterUm'],
   printers: ['maker', 'model'],
   spools: ['filament', 'totalMg'],
   jobs: ['file'],
@@ -37,6 +39,7 @@ export function* restoreSteps(json: unknown, shop: State): Generator<undefined, 
   const file = yield* readExport(json);
   if ('errors' in file) return failedJsonPlan(file.errors);
   const planner = new RestorePlanner(shop);
+  planner.restoreSettings(file);
   for (const sheet of Object.values<Sheet>(SHEETS))
     for (const item of restoreOrder(sheet, file)) {
       planner.restore(sheet, item);
@@ -50,11 +53,18 @@ class RestorePlanner {
   readonly #builder: JsonPlanBuilder;
   #bytes = 0;
   #remaining = 0;
-  #skipped = 0;
 
   constructor(shop: State) {
     this.#shop = shop;
     this.#builder = new JsonPlanBuilder(new DryRun(shop));
+  }
+
+  /** A shop that is already in use keeps its own settings. */
+  restoreSettings(file: State): void {
+    const isNew = Object.values<Sheet>(SHEETS).every(({ table }) => this.#shop[table].size === 0);
+    const settings = settingsOf(file);
+    if (isNew && file.settings.size > 0 && canonical(settings) !== canonical(settingsOf(this.#shop)))
+      this.#builder.tryAll('settings', [{ ...settings, type: 'settings.edit' }]);
   }
 
   restore(sheet: Sheet, item: RestoreItem): void {
@@ -66,7 +76,7 @@ class RestorePlanner {
     const path = formatPath([table, id]);
     if (IDENTITY[table].every((field) => existing[field] === item.row[field]))
       this.#builder.same.push({ path: table, id });
-    else if (table === 'jobs') this.#skip(path, fileMessage('anotherHere'));
+    else if (table === 'jobs') this.#builder.skip(path, fileMessage('anotherHere'));
     else this.#builder.errors.push({ path, ...fileMessage('anotherHere') });
   }
 
@@ -77,7 +87,6 @@ class RestorePlanner {
       ...this.#builder.plan(),
       warnings: creates.length > 0 ? [{ path: '', ...fileMessage('noHistory') }, ...warnings] : warnings,
       ...(this.#remaining > 0 && { left: this.#remaining }),
-      ...(this.#skipped > 0 && { leftOut: this.#skipped }),
     };
   }
 
@@ -108,11 +117,11 @@ class RestorePlanner {
       deferred,
       warning,
     } = plan(Object.fromEntries(given) as Fields, dryRun.shop);
-    if (issues[0] !== undefined) return this.#skip(path, issues[0]);
+    if (issues[0] !== undefined) return this.#builder.skip(path, issues[0]);
     const refused = this.#try(create === null ? before : [...before, create]);
     if (table === 'filaments' && refused?.refusal?.code === 'duplicateProduct')
       return void errors.push({ path, ...fileMessage('equalHere', { id: refused.refusal.params.id }) });
-    if (refused !== undefined) return this.#skip(path, refused.issue);
+    if (refused !== undefined) return this.#builder.skip(path, refused.issue);
     creates.push({ path: table, id });
     const rest = [...after(id), ...(deferred?.(id) ?? []), ...(buildMove ? [buildMove(dryRun.shop)] : [])];
     for (const notice of [warning, this.#try(rest)?.issue])
@@ -126,12 +135,5 @@ class RestorePlanner {
       if (!result.ok) return result.errors[0];
     }
     return undefined;
-  }
-
-  #skip(path: string, { message, why }: FileMessage): void {
-    this.#skipped += 1;
-    const notice =
-      why === undefined ? { message: `left out: ${message}` } : fileMessage('leftOut', { flaw: why });
-    this.#builder.warnings.push({ path, ...notice });
   }
 }

@@ -1,23 +1,25 @@
 /** Reads a sheet's rows and sorts them into import order. */
 import { fileMessage } from '../contract/file-issues.ts';
+import type { FileColumn, ImportOptions } from '../contract/files.ts';
+import { settingsOf } from '../domain/settings/schema.ts';
 import { MAX_ERRORS } from './limits.ts';
 import type { State } from '../domain/model.ts';
 import type { CsvSyntaxError, CsvRow } from './csv.ts';
 import { rowError } from './import-planner.ts';
 import { type LineError, readSheet, type Row } from './sheets/read.ts';
-import type { Fields, Sheet } from './sheets/sheet.ts';
+import type { Fields, RowExpander, RowIssue, Sheet } from './sheets/sheet.ts';
 import { resolvePrinterName } from './sheets/printers.ts';
 
 export type RowsRead = Readonly<{
   rows: readonly Row[];
   errors: readonly LineError[];
-  /** Unrecognised column headers. */
-  ignored: readonly string[];
+  warnings: readonly LineError[];
+  columns: readonly FileColumn[];
   /** If the file exceeds the limits, the number of rows that fitted; otherwise null. */
   overflow: number | null;
 }>;
 
-const NONE = { rows: [], errors: [], ignored: [] } as const;
+const NONE = { rows: [], errors: [], warnings: [], columns: [] } as const;
 
 /**
  * Reads a sheet incrementally, stopping as soon as it is certain to exceed the limits.
@@ -28,30 +30,35 @@ export function* readRows(
   from: Iterable<CsvRow | CsvSyntaxError>,
   shop: State,
   limits: Readonly<{ commands: number; rows: number }>,
+  options: ImportOptions = {},
 ): Generator<undefined, RowsRead> {
   const rows: Row[] = [];
   const errors: LineError[] = [];
-  const ignored: string[] = [];
+  const warnings: LineError[] = [];
+  let columns: readonly FileColumn[] = [];
+  const expand: RowExpander = sheet.expander?.(shop) ?? ((given) => ({ records: [given] }));
   const lines = new Map<unknown, number>();
   let newRecords = 0;
-  for (const item of readSheet(sheet, from)) {
-    if (item.kind === 'blank') {
-      yield;
-      continue;
+  const add = (row: Row) => {
+    const { id } = row.given;
+    const earlier = id === undefined ? undefined : lines.get(id);
+    if (earlier !== undefined) {
+      errors.push(rowError(sheet, row, 'id', fileMessage('idTwice', { id: String(id), line: earlier })));
+      return;
     }
+    if (id !== undefined) lines.set(id, row.line);
+    if (needsOwnCommand(sheet, row.given, shop)) newRecords += 1;
+    rows.push(row);
+  };
+  for (const item of readSheet(sheet, from, options, settingsOf(shop).timeZone)) {
     if (item.kind === 'error') errors.push(item.error);
-    else if (item.kind === 'ignored') ignored.push(...item.headers);
-    else {
-      const given = resolvePrinterName(sheet.table, item.given, shop);
-      const { id } = given;
-      const earlier = id === undefined ? undefined : lines.get(id);
-      if (earlier !== undefined)
-        errors.push(rowError(sheet, item, 'id', fileMessage('idTwice', { id: String(id), line: earlier })));
-      else {
-        if (id !== undefined) lines.set(id, item.line);
-        if (needsOwnCommand(sheet, given, shop)) newRecords += 1;
-        rows.push({ ...item, given });
-      }
+    if (item.kind === 'columns') columns = item.columns;
+    if (item.kind === 'given') {
+      const { records, error, warning } = expand(resolvePrinterName(sheet.table, item.given, shop));
+      const locate = ({ field, ...message }: RowIssue) => rowError(sheet, item, field, message);
+      if (error !== undefined) errors.push(locate(error));
+      if (warning !== undefined) warnings.push(locate(warning));
+      for (const given of records) add({ ...item, given });
     }
     if (errors.length >= MAX_ERRORS) {
       errors.push(tooManyErrors(errors));
@@ -61,7 +68,7 @@ export function* readRows(
       return { ...NONE, overflow: rows.length - 1 };
     yield;
   }
-  return { rows: sortForImport(sheet, rows, shop), errors, ignored, overflow: null };
+  return { rows: sortForImport(sheet, rows, shop), errors, warnings, columns, overflow: null };
 }
 
 /** The final error, which says that the rest of the file was not checked. */

@@ -8,7 +8,7 @@ import { fileMessage } from '../contract/file-issues.ts';
 import { fieldIssueMessage, mustBe } from './field-issues.ts';
 import { MAX_ERRORS } from './limits.ts';
 import { z } from 'zod';
-import { parseTimestamp } from './timestamps.ts';
+import { parseZonedTime } from '../i18n/zoned-time.ts';
 import { formatPath, type PathNote } from './json-plan.ts';
 
 const number = z.number(mustBe('number')).nullish();
@@ -17,13 +17,13 @@ const id = z.union([z.int().min(0), z.string().min(1)], mustBe('number')).transf
 const timestamp = z
   .string(mustBe('time'))
   .transform((value, context) => {
-    const at = parseTimestamp(value.replace(/^(\S+ \S+?)([+-]\d\d:\d\d)$/, '$1$2'));
+    const at = parseZonedTime(value, 'UTC');
     if (at === null) context.addIssue(mustBe('time'));
     return at;
   })
   .nullish();
 
-const vendor = z.object({ id: id.nullish(), name: text }, mustBe('record'));
+const vendor = z.object({ id: id.nullish(), name: text, empty_spool_weight: number }, mustBe('record'));
 const filament = z.object(
   {
     id,

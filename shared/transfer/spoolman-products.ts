@@ -1,11 +1,19 @@
 /** Imports Spoolman filaments. */
 import { upperCase } from '../domain/letter-case.ts';
 import type { Filament } from '../domain/model.ts';
-import { productKey } from '../domain/filaments/products.ts';
+import {
+  activeNamesakes,
+  findIdentical,
+  findProduct,
+  missingTraits,
+  type ProductDescription,
+} from '../domain/filaments/products.ts';
 import { fileMessage } from '../contract/file-issues.ts';
 import { productName } from '../contract/refusal-messages.ts';
 import type { JsonPlanBuilder } from './json-plan.ts';
 import type { SpoolmanFilament, SpoolmanFile } from './spoolman-file.ts';
+import { sameText } from '../domain/text.ts';
+import { normaliseHex } from './sheets/product-row.ts';
 
 /** Converts to integer thousandths, or null if the value is missing. */
 export const milli = (value: number | null | undefined) => scaled(value, 1_000);
@@ -35,15 +43,6 @@ export function cleanText(
     .trim();
 }
 
-/**
- * Normalises `RRGGBB`, with optional `#` and alpha, to `#rrggbb`. Other input is passed on for validation to
- * reject.
- */
-const hexOf = (colour: string) => {
-  const found = /^#?([0-9a-f]{6})(?:[0-9a-f]{2})?$/i.exec(colour.trim());
-  return found?.[1] === undefined ? colour : `#${found[1].toLowerCase()}`;
-};
-
 /** Maps command fields to Spoolman's field names. */
 const NAMES = {
   maker: 'vendor.name',
@@ -61,6 +60,18 @@ const NAMES = {
   article: 'article_number',
   note: 'comment',
 } as const;
+
+export const ID_PREFIX = 'F-SM-';
+
+/** Detects the same id from a second Spoolman server. A new name or a new colour alone is taken as an edit. */
+function isAnotherProduct(
+  known: Filament,
+  { material, name, color_hex: hex, diameter }: SpoolmanFilament,
+): boolean {
+  if (!sameText(known.material, material?.trim().slice(0, 40) ?? '') || known.diameterUm !== milli(diameter))
+    return true;
+  return Boolean(name && hex && !sameText(known.colour, name.trim()) && known.hex !== normaliseHex(hex));
+}
 
 /** Imports filaments and maps their Spoolman ids to shop ids. */
 export class SpoolmanProducts {
@@ -81,26 +92,28 @@ export class SpoolmanProducts {
   add(path: string, filament: SpoolmanFilament): void {
     if (this.#imported.has(filament.id)) return;
     this.#imported.set(filament.id, undefined);
-    const id = `F-SM-${filament.id}`;
+    const id = ID_PREFIX + filament.id;
     const { shop } = this.#builder.dryRun;
     const known = shop.filaments.get(id);
     if (known !== undefined) {
-      this.#mapToExisting(path, filament, known.id);
+      if (isAnotherProduct(known, filament)) this.#builder.skip(path, fileMessage('anotherHere'));
+      else this.#mapToExisting(path, filament, known.id);
       return;
     }
     const product = this.#product(path, filament);
-    const existing = this.#findActive(product);
-    if (existing?.diameterUm === product.diameterUm) {
+    // A placeholder would be permanent, because a filament's material cannot be edited.
+    if (product.material === '')
+      return this.#builder.skip(`${path}.material`, fileMessage('materialUnknown', { name: product.colour }));
+    const existing = this.#findExisting(product);
+    if (existing !== undefined) {
       const known = fileMessage('knownFilament', { product: productName(existing), id: existing.id });
       this.#builder.warnings.push({ path, ...known });
       this.#mapToExisting(path, filament, existing.id);
-      return;
-    }
-    // The same name exists with a different diameter, so make this one unique.
-    const colour =
-      existing === undefined ? product.colour : `${product.colour} (${product.diameterUm / 1_000} mm)`;
-    const create = { ...product, type: 'filament.create', id, colour } as const;
-    if (this.#builder.create(path, id, [create], NAMES)) this.#imported.set(filament.id, id);
+      const added = missingTraits(existing, product);
+      if (Object.keys(added).length > 0)
+        this.#builder.tryAll(path, [{ ...added, type: 'filament.edit', id: existing.id }], NAMES);
+    } else if (this.#builder.create(path, id, [{ ...product, type: 'filament.create', id }], NAMES))
+      this.#imported.set(filament.id, id);
   }
 
   #mapToExisting(path: string, { id: spoolmanId }: SpoolmanFilament, id: string): void {
@@ -108,17 +121,16 @@ export class SpoolmanProducts {
     this.#imported.set(spoolmanId, id);
   }
 
-  #findActive({
-    maker,
-    material,
-    colour,
-  }: Pick<Filament, 'maker' | 'material' | 'colour'>): Filament | undefined {
-    const { filaments, index } = this.#builder.dryRun.shop;
-    for (const id of index.filamentsByProduct(productKey({ maker, material: upperCase(material), colour }))) {
-      const filament = filaments.get(id);
-      if (filament?.retired === false) return filament;
-    }
-    return undefined;
+  /** Spoolman's own filaments stay apart unless nothing distinguishes them. */
+  #findExisting(product: ProductDescription): Filament | undefined {
+    const namesakes = activeNamesakes(this.#builder.dryRun.shop, product);
+    return (
+      findIdentical(namesakes, product) ??
+      findProduct(
+        namesakes.filter(({ id }) => !id.startsWith(ID_PREFIX)),
+        product,
+      )
+    );
   }
 
   #product(path: string, filament: SpoolmanFilament) {
@@ -126,19 +138,19 @@ export class SpoolmanProducts {
     const vendor = filament.vendor?.name ?? this.#vendors.get(filament.vendor_id ?? '');
     const hexes = [filament.color_hex ?? '', ...(filament.multi_color_hexes ?? '').split(',')]
       .filter((hex) => hex.trim() !== '')
-      .map(hexOf);
+      .map(normaliseHex);
     const [hex = null, ...moreHexes] = hexes;
     return {
       maker: cleanText(builder, `${path}.vendor.name`, vendor, 80),
-      material: cleanText(builder, `${path}.material`, filament.material, 40),
-      colour: cleanText(builder, `${path}.name`, filament.name, 70) || (hex ?? ''),
+      material: upperCase(cleanText(builder, `${path}.material`, filament.material, 40)),
+      colour: cleanText(builder, `${path}.name`, filament.name, 80) || (hex ?? `Spoolman ${filament.id}`),
       hex,
       moreHexes,
       densityMgPerCm3: positive(milli(filament.density)),
       diameterUm: Math.round(filament.diameter * 1_000),
       priceCents: cents(filament.price),
       netMg: positive(milli(filament.weight)),
-      emptyReelMg: milli(filament.spool_weight),
+      emptyReelMg: milli(filament.spool_weight ?? filament.vendor?.empty_spool_weight),
       nozzleC: rounded(filament.settings_extruder_temp),
       bedC: rounded(filament.settings_bed_temp),
       article: cleanText(builder, `${path}.article_number`, filament.article_number, 80),

@@ -203,8 +203,62 @@ describe('an existing product', () => {
 
   it('is not reused if the diameter differs', () => {
     const { shop } = runImport([{ ...filament, diameter: 2.85 }], existingShop());
-    expect(shop.filaments.get('F-SM-7')?.colour).toBe('Galaxy Black (2.85 mm)');
+    expect(shop.filaments.get('F-SM-7')).toMatchObject({ colour: 'Galaxy Black', diameterUm: 2_850 });
   });
+});
+
+describe('filaments of the same name', () => {
+  const second = (change: object) => ({ ...spool, id: 4, filament: { ...filament, id: 8, ...change } });
+
+  it.each([
+    { color_hex: 'EEEEEE' },
+    { color_hex: null },
+    { multi_color_hexes: 'FF0000' },
+    { diameter: 2.85 },
+    { weight: 2_000 },
+    { density: 0.8 },
+    { article_number: 'PM-2' },
+  ])('stay apart if one has %j', (change) => {
+    const { shop } = runImport([spool, second(change)]);
+    expect([...shop.spools.values()].map(({ filament }) => filament)).toEqual(['F-SM-7', 'F-SM-8']);
+    expect(planSpoolman([spool, second(change)], shop)).toMatchObject({
+      commands: [],
+      errors: [],
+      warnings: [],
+    });
+  });
+
+  it('do not both join a filament that has no hex colour', () => {
+    const shop = shopOf([
+      { type: 'filament.create', maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black' },
+    ]);
+    runImport([spool, second({ color_hex: 'EEEEEE' })], shop);
+    expect([...shop.spools.values()].map(({ filament }) => shop.filaments.get(filament)?.hex)).toEqual([
+      '#2a2a2e',
+      '#eeeeee',
+    ]);
+  });
+});
+
+it.each([
+  ['material', { filament: { ...filament, id: 8, material: null } }, /has no material/],
+  [
+    'weight',
+    { initial_weight: null, remaining_weight: null, filament: { ...filament, id: 8, weight: null } },
+    /weight is missing/,
+  ],
+])('skips a spool without a %s, and imports it once that is set', (_name, change, reason) => {
+  const { plan, shop } = runImport([spool, { ...spool, id: 4, ...change }]);
+  expect([...shop.spools.keys()]).toEqual(['S-SM-3']);
+  expect(plan.warnings[0]?.message).toMatch(reason);
+  runImport([spool, { ...spool, id: 4, filament: { ...filament, id: 8 } }], shop);
+  expect([...shop.spools.keys()]).toEqual(['S-SM-3', 'S-SM-4']);
+});
+
+it('does not add spools to another product with the same Spoolman id', () => {
+  const { shop } = runImport([spool]);
+  const other = [{ ...spool, id: 4, filament: { ...filament, material: 'ABS' } }];
+  expect(planSpoolman(other, shop)).toMatchObject({ commands: [], leftOut: 2 });
 });
 
 it('truncates long text with a warning', () => {
@@ -232,23 +286,8 @@ it.each([
     { spools: [{ ...spool, filament: undefined, filament_id: 9 }] },
     'spools[0].filament_id',
   ],
-  ['no material', [{ ...spool, filament: { ...filament, material: null } }], '[0].filament.material'],
-  ['no colour at all', [{ ...filament, name: '', color_hex: null }], '[0].name'],
   ['an absurd density', [{ ...filament, density: 1_240 }], '[0].density'],
   ['an invalid hex colour', [{ ...filament, color_hex: 'GGGGGG' }], '[0].color_hex'],
-  [
-    'no weight at all',
-    [
-      {
-        ...spool,
-        initial_weight: 0,
-        used_weight: 0,
-        remaining_weight: null,
-        filament: { ...filament, weight: null },
-      },
-    ],
-    '[0].initial_weight',
-  ],
 ])('reports the error path for %s', (_name, json, path) => {
   const plan = planSpoolman(json, new Tables());
   expect(plan.errors.map((error) => error.path)).toEqual([path]);

@@ -8,7 +8,7 @@ import { DryRun } from './dry-run.ts';
 import type { UnvalidatedCommand } from './sheets/sheet.ts';
 import { failedJsonPlan, JsonPlanBuilder, type JsonPlanOptions, type JsonPlan } from './json-plan.ts';
 import { type Located, readSpoolman, type SpoolmanFile, type SpoolmanSpool } from './spoolman-file.ts';
-import { cents, cleanText, milli, SpoolmanProducts } from './spoolman-products.ts';
+import { cents, cleanText, ID_PREFIX, milli, SpoolmanProducts } from './spoolman-products.ts';
 import { MAX_ERRORS } from './limits.ts';
 
 /**
@@ -64,28 +64,27 @@ function importSpool(
   if (value.filament) products.add(`${path}.filament`, value.filament);
   const number = value.filament?.id ?? value.filament_id ?? '';
   const product = products.idOf(number);
+  const sourceFilament = value.filament ?? byId.get(number);
+  if (product === undefined && sourceFilament) return builder.skip(path, fileMessage('filamentSkipped'));
   if (builder.dryRun.shop.spools.has(id)) {
     builder.same.push({ path, id });
     return;
   }
-  const sourceFilament = value.filament ?? byId.get(number);
   if (product === undefined) {
-    if (!sourceFilament)
-      builder.errors.push({ path: `${path}.filament_id`, ...fileMessage('noFilament', { number }) });
+    builder.errors.push({ path: `${path}.filament_id`, ...fileMessage('noFilament', { number }) });
     return;
   }
   const total = [
     value.initial_weight,
     sourceFilament?.weight,
-    (value.remaining_weight ?? 0) + (value.used_weight ?? 0),
+    typeof value.remaining_weight === 'number' ? value.remaining_weight + (value.used_weight ?? 0) : null,
   ];
   const totalMg = milli(total.find((weight) => (weight ?? 0) > 0));
-  if (totalMg === null) {
-    builder.errors.push({ path: `${path}.initial_weight`, ...fileMessage('fullUnknown') });
-    return;
-  }
+  if (totalMg === null) return builder.skip(`${path}.initial_weight`, fileMessage('fullUnknown'));
   const leftMg = milli(value.remaining_weight);
-  const usedMg = Math.max(0, milli(value.used_weight) ?? (leftMg === null ? 0 : totalMg - leftMg));
+  const usedMg = milli(value.used_weight) ?? (leftMg === null ? 0 : totalMg - leftMg);
+  // A filament that the shop already had may have another price or reel.
+  const inherited = product === ID_PREFIX + number ? undefined : sourceFilament;
   const create: UnvalidatedCommand = {
     type: 'spool.create',
     id,
@@ -95,8 +94,8 @@ function importSpool(
     location: cleanText(builder, `${path}.location`, value.location, 80),
     lot: cleanText(builder, `${path}.lot_nr`, value.lot_nr, 80),
     note: cleanText(builder, `${path}.comment`, value.comment, 500),
-    emptyReelMg: milli(value.spool_weight),
-    priceCents: cents(value.price),
+    emptyReelMg: milli(value.spool_weight ?? inherited?.spool_weight),
+    priceCents: cents(value.price ?? inherited?.price),
     openedAt: value.first_used ?? null,
   };
   builder.create(

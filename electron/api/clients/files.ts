@@ -4,6 +4,7 @@ import type { z } from 'zod';
 import {
   exportFileName,
   type ImportPreview,
+  isSheet,
   type PlanParams,
   type SaveResult,
   type SaveParams,
@@ -12,6 +13,8 @@ import { omitDefaults } from '../../../shared/domain/omit-defaults.ts';
 import { BYTE_ORDER_MARK, writeCsv } from '../../../shared/transfer/csv.ts';
 import { exportConsistently } from './consistent-export.ts';
 import { detectKindSteps, failedFilePlan } from '../../../shared/transfer/import-file.ts';
+import { SHEETS } from '../../../shared/transfer/sheets/index.ts';
+import { mappableColumns } from '../../../shared/transfer/sheets/sheet.ts';
 import type { Workstation } from '../workstation-interface.ts';
 import { planFile, toUiSummary } from './import-plan.ts';
 import { runInSlices } from './time-slices.ts';
@@ -37,7 +40,7 @@ export async function previewImport(
   const bytes = Buffer.from(params.file, 'base64');
   const detected =
     params.kind === null
-      ? await runInSlices(detectKindSteps(bytes), signal)
+      ? await runInSlices(detectKindSteps(bytes, params), signal)
       : { kind: params.kind, sure: true };
   if (detected.kind === null) {
     const { message, why: reason } = detected;
@@ -46,12 +49,15 @@ export async function previewImport(
       ...{ kind: null, sure: false, commands: [] },
     };
   }
-  const plan = await planFile(detected.kind, bytes, shop, signal);
+  const plan = await planFile(detected.kind, bytes, shop, signal, params);
   const { commands } = plan;
   const batch = commands.length === 0 ? null : omitDefaults({ type: 'batch', commands });
   return {
     ...toUiSummary(plan),
     ...{ kind: detected.kind, sure: detected.sure },
+    ...(isSheet(detected.kind) && {
+      fields: mappableColumns(SHEETS[detected.kind]).map(({ field }) => field),
+    }),
     commands: batch?.type === 'batch' ? batch.commands : [],
   };
 }

@@ -2,6 +2,7 @@
 import {
   type FileKind,
   type FileNote,
+  type ImportOptions,
   type ImportPreview,
   MAX_LISTED,
 } from '../../../shared/contract/files.ts';
@@ -18,10 +19,11 @@ export async function planFile(
   bytes: Uint8Array,
   shop: LiveState,
   signal?: AbortSignal,
+  options?: ImportOptions,
 ): Promise<FilePlan> {
   const snapshot = shop.readSnapshot();
   try {
-    return await runInSlices(planFileSteps(kind, bytes, snapshot), signal);
+    return await runInSlices(planFileSteps(kind, bytes, snapshot, options), signal);
   } finally {
     snapshot.end();
   }
@@ -29,7 +31,7 @@ export async function planFile(
 
 /** Summarises a plan for API clients, with counts and truncated lists. */
 export function toApiSummary(plan: FilePlan): Omit<ImportPreview, 'kind' | 'sure' | 'commands'> {
-  const { creates, changes, same, errors, warnings, ignored, left, leftOut } = plan;
+  const { creates, changes, same, errors, warnings, columns, left, leftOut } = plan;
   return {
     counts: {
       ...{ creates: creates.length, changes: changes.length, same: same.length },
@@ -39,7 +41,8 @@ export function toApiSummary(plan: FilePlan): Omit<ImportPreview, 'kind' | 'sure
     changes: changes.slice(0, MAX_LISTED),
     errors: errors.slice(0, MAX_LISTED).map(withoutCode),
     warnings: warnings.slice(0, MAX_LISTED).map(withoutCode),
-    ignored,
+    ignored: columns.flatMap(({ header, field }) => (field === null ? [header] : [])),
+    ...(columns.length > 0 && { columns }),
     ...(left !== undefined && { left }),
     ...(leftOut !== undefined && { leftOut }),
   };

@@ -185,3 +185,34 @@ describe('concurrent changes during planning', () => {
     expect(JSON.stringify(refused.body)).toMatch(/line 2.*retired/);
   });
 });
+
+describe('column mapping', () => {
+  const csv = 'Stuff,Shade,Have (kg),Total,Packs,Since\nASA,Teal,0.4,$60,2,4/3/27\n';
+  const path =
+    'auto?map=Stuff=material&map=shade=Color&map=Have (kg)=totalMg&map=Total=&map=Packs=Quantity&map=Since=Opened';
+
+  it('applies the options and treats them as part of the request', async () => {
+    const first = await importFile(`${path}&dateOrder=mdy`, csv, 'mapped-key');
+    expect(first.body).toMatchObject({ kind: 'spools', ignored: ['Total'], counts: { creates: 2 } });
+    expect(served.solo.shop.spools.get('S-0002')).toMatchObject({
+      remainingMg: 400_000,
+      openedAt: Date.UTC(2027, 3, 3),
+    });
+    expect(await importFile(`${path}&dateOrder=mdy`, csv, 'mapped-key')).toEqual(first);
+    expect((await importFile(`${path}&dateOrder=dmy`, csv, 'mapped-key')).body.detail).toMatch(
+      /Idempotency-Key/,
+    );
+  });
+
+  it.each([
+    ['Bin=location', 422, 'has no column “Bin”'],
+    ['Since=reservedMg', 422, 'cannot be imported as “reservedMg”'],
+    ['Since', 400, 'HEADER=FIELD'],
+  ])('rejects map=%s', async (map, status, message) => {
+    const response = await importFile(`spools?map=${map}`, csv, 'mapped-key');
+    expect([response.status, JSON.stringify(response.body)]).toEqual([
+      status,
+      expect.stringContaining(message),
+    ]);
+  });
+});

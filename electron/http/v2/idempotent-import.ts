@@ -1,12 +1,22 @@
 /** Imports a file atomically and at most once per idempotency key, across all workstations. */
 import { hash } from 'node:crypto';
-import { type FileKind, type FileRow, isSheet, MAX_LISTED } from '../../../shared/contract/files.ts';
+import {
+  type FileKind,
+  type FileRow,
+  type ImportOptions,
+  isSheet,
+  MAX_LISTED,
+} from '../../../shared/contract/files.ts';
 import { formatErrorCount, problemErrors } from '../../../shared/contract/imports.ts';
 import type { CommandResult } from '../../../shared/domain/results.ts';
 import { type State, TABLES } from '../../../shared/domain/model.ts';
 import { parseCsv } from '../../../shared/transfer/csv.ts';
-import { decodeSteps } from '../../../shared/transfer/decode.ts';
-import { type FilePlan, planFileSteps, failedFilePlan } from '../../../shared/transfer/import-file.ts';
+import {
+  decodeFileSteps,
+  type FilePlan,
+  planFileSteps,
+  failedFilePlan,
+} from '../../../shared/transfer/import-file.ts';
 import { readRows } from '../../../shared/transfer/rows.ts';
 import { SHEETS } from '../../../shared/transfer/sheets/index.ts';
 import { planFile } from '../../api/clients/import-plan.ts';
@@ -21,6 +31,7 @@ export type ImportRequest = Readonly<{
   workstation: Workstation;
   kind: FileKind;
   bytes: Uint8Array;
+  options: ImportOptions;
   key: string;
   operator: string | undefined;
   /** Aborts the import if it has not been proposed yet. */
@@ -34,7 +45,7 @@ export type ImportRequest = Readonly<{
  */
 export async function importOnce(request: ImportRequest): Promise<FilePlan> {
   const { workstation, kind, bytes, operator, signal } = request;
-  const key = new ImportKey(request.key, kind, bytes);
+  const key = new ImportKey(request);
   for (;;) {
     await workstation.barrier();
     const earlier = key.previousResults(workstation);
@@ -52,7 +63,7 @@ export async function importOnce(request: ImportRequest): Promise<FilePlan> {
       }
     }
     if (last !== undefined && earlier.length >= MAX_ATTEMPTS) throw refusalToHttpError(last.refusal);
-    const plan = await planFile(kind, bytes, workstation.shop, signal);
+    const plan = await planFile(kind, bytes, workstation.shop, signal, request.options);
     if (plan.errors.length > 0) throw importError(plan);
     if (plan.commands.length === 0) return plan;
     // Yield, because the end of planning and the proposal each process all rows synchronously.
@@ -103,31 +114,34 @@ function plannedContents(kind: FileKind, { creates, changes, same }: FilePlan): 
 }
 
 /** Reads a file's rows and metadata. Formats other than CSV go through the planner. */
-function* readContents({ kind, bytes }: ImportRequest, state: State): Generator<undefined, Contents> {
+function* readContents(
+  { kind, bytes, options }: ImportRequest,
+  state: State,
+): Generator<undefined, Contents> {
   const tables = tablesOf(kind);
   if (!isSheet(kind)) {
-    const { creates, same, warnings, left = 0, leftOut } = yield* planFileSteps(kind, bytes, state);
+    const { creates, same, warnings, left = 0, leftOut } = yield* planFileSteps(kind, bytes, state, options);
     // For a full export, anything still to be created belongs to the next part.
     const [rows, next] = kind === 'everything' ? [same, creates.length + left] : [[...same, ...creates], 0];
     return {
       tables,
-      rows: rows.map(({ id, path = '' }) => ({ position: { path }, id })),
+      rows: rows.map(({ id, ...position }) => ({ position, id })),
       warnings,
       leftOut,
       ...(next > 0 && { left: next }),
     };
   }
-  const decoded = yield* decodeSteps(bytes);
+  const decoded = yield* decodeFileSteps(bytes);
   if (!decoded.ok) return { tables, rows: [] };
   const limits = { commands: Infinity, rows: Infinity };
-  const { rows, ignored } = yield* readRows(SHEETS[kind], parseCsv(decoded.text), state, limits);
+  const { rows, columns } = yield* readRows(SHEETS[kind], parseCsv(decoded.text), state, limits, options);
   return {
     tables,
     rows: rows.map(({ line, given }): SourceRow => {
       const { id } = given;
       return { position: { line }, ...(typeof id === 'string' ? { id } : {}) };
     }),
-    ignored,
+    columns,
   };
 }
 
@@ -144,9 +158,10 @@ class ImportKey {
   readonly #prefix: string;
   readonly #fileHash: string;
 
-  constructor(key: string, kind: FileKind, bytes: Uint8Array) {
+  constructor({ key, kind, bytes, options }: ImportRequest) {
     this.#prefix = `import ${hash('sha256', key, 'base64url').slice(0, 20)} `;
-    this.#fileHash = hash('sha256', `${kind} ${hash('sha256', bytes, 'hex')}`, 'base64url').slice(0, 32);
+    const content = JSON.stringify([kind, options, hash('sha256', bytes, 'hex')]);
+    this.#fileHash = hash('sha256', content, 'base64url').slice(0, 32);
   }
 
   /** Returns the log key for a zero-based attempt. */

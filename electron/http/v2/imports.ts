@@ -4,7 +4,7 @@
 import { Buffer } from 'node:buffer';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
-import { FILE_KINDS, type FileKind } from '../../../shared/contract/files.ts';
+import { FILE_KINDS, type FileKind, ImportOptions, MAX_COLUMNS } from '../../../shared/contract/files.ts';
 import { ImportResponse } from '../../../shared/contract/imports.ts';
 import { MAX_UPLOAD_BYTES } from '../../../shared/contract/limits.ts';
 import { detectKindSteps } from '../../../shared/transfer/import-file.ts';
@@ -17,10 +17,22 @@ import { importOnce } from './idempotent-import.ts';
 import type { ConcurrencyLimit } from '../concurrency-limit.ts';
 import { keyRequired, WRITE_PROBLEMS, WriteHeaders } from './schemas.ts';
 
-const MEDIA_TYPES = ['text/csv', 'application/json', 'application/octet-stream'];
+const MEDIA_TYPES = ['text/csv', 'application/json', 'application/octet-stream', 'application/zip'];
 
 const ImportParams = z.object({ what: z.enum([...FILE_KINDS, 'auto']) });
-const ImportQuery = z.strictObject({ dryRun: z.enum(['true', 'false']).default('false') });
+const Mapping = z.string().regex(/^.+=[^=]*$/, 'must be HEADER=FIELD');
+const ImportQuery = z.strictObject({
+  dryRun: z.enum(['true', 'false']).default('false'),
+  map: z
+    .union([Mapping, z.array(Mapping).max(MAX_COLUMNS)], 'must be HEADER=FIELD')
+    .optional()
+    .meta({
+      description:
+        'Maps a CSV column to a field, as `HEADER=FIELD`. Repeat it for each column. FIELD is a field name or a ' +
+        'known header, such as `remainingMg` or `Remaining`. `HEADER=` ignores the column.',
+    }),
+  ...ImportOptions.omit({ columns: true }).shape,
+});
 const ImportHeaders = WriteHeaders.partial();
 const ImportBody = z
   .instanceof(Buffer, { error: 'must be a file' })
@@ -29,7 +41,7 @@ const ImportBody = z
 const schema = {
   summary: 'Import a file.',
   description: [
-    'Accepts a CSV table, a full PrintRaft export, or JSON from Spoolman or the original system.',
+    'Accepts a CSV table, or an export from PrintRaft, Spoolman, SpoolManager, FilamentManager or the original system.',
     'Set `what` to `auto` to detect the kind. Each request is atomic.',
     'A large full export is imported in parts: while the response has `left`, send the file again with a new key.',
     'Its rejected records are counted in `leftOut` and listed in `warnings`.',
@@ -108,22 +120,35 @@ async function handleImport(
   const { 'idempotency-key': key = '', operator } = request.headers;
   if (!dryRun && key === '') throw keyRequired();
   const bytes = request.body;
+  const options = optionsOf(request.query);
   const controller = new AbortController();
   onResponseClosed(reply.raw, () => controller.abort(new HttpError(503, 'The client disconnected.')));
   const { signal } = controller;
-  const kind = what === 'auto' ? await requireFileKind(bytes, signal) : what;
+  const kind = what === 'auto' ? await requireFileKind(bytes, options, signal) : what;
   if (!dryRun) {
-    const done = await importOnce({ workstation, kind, bytes, key, operator, signal });
+    const done = await importOnce({ workstation, kind, bytes, options, key, operator, signal });
     return { kind, applied: true, ...toApiSummary(done) };
   }
   await workstation.barrier();
-  const plan = await planFile(kind, bytes, workstation.shop, signal);
+  const plan = await planFile(kind, bytes, workstation.shop, signal, options);
   return { kind, applied: false, ...toApiSummary(plan) };
 }
 
+function optionsOf({ map = [], dateOrder, decimal }: z.output<typeof ImportQuery>): ImportOptions {
+  const columns = [map].flat().map((pair) => {
+    const at = pair.lastIndexOf('=');
+    return { header: pair.slice(0, at), field: pair.slice(at + 1).trim() || null };
+  });
+  return { columns, dateOrder, decimal };
+}
+
 /** @throws HttpError 422 if the kind is unknown or ambiguous */
-async function requireFileKind(bytes: Uint8Array, signal: AbortSignal): Promise<FileKind> {
-  const detected = await runInSlices(detectKindSteps(bytes), signal);
+async function requireFileKind(
+  bytes: Uint8Array,
+  options: ImportOptions,
+  signal: AbortSignal,
+): Promise<FileKind> {
+  const detected = await runInSlices(detectKindSteps(bytes, options), signal);
   if (detected.kind === null) throw new HttpError(422, detected.message, {}, 'importKind');
   if (detected.sure) return detected.kind;
   const kinds = FILE_KINDS.join(', ');

@@ -11,6 +11,7 @@ import type { SingleInput } from '../../../shared/domain/commands.ts';
 import type { Outcome } from '../../store/commands/command-client.ts';
 import { fieldName } from '../../lib/format-field.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
+import { imports } from '../../../shared/i18n/en/imports.ts';
 
 /** `Line 3, Hex`; `spools[2].price`; empty for the file as a whole. */
 export function formatFilePosition({ t }: Translator, { line, column, path }: FilePosition): string {
@@ -24,6 +25,15 @@ export function formatFilePosition({ t }: Translator, { line, column, path }: Fi
 /** Translates an issue, falling back to the workstation's English message if it has no code. */
 export const formatImportIssue = (translator: Translator, { message, why }: FileNote): string =>
   why === undefined ? message : formatFileIssue(translator, why);
+
+const isImportField = (field: string): field is keyof typeof imports.fields =>
+  Object.hasOwn(imports.fields, field);
+
+/** Labels a field that a column can be mapped to. */
+export function formatImportField(translator: Translator, field: string): string {
+  const name = isImportField(field) ? translator.t(`imports.fields.${field}`) : fieldName(translator, field);
+  return name.charAt(0).toUpperCase() + name.slice(1);
+}
 
 /** Returns the file-level error if it is the only error. */
 export function formatFileError(translator: Translator, { errors }: ImportPreview): string | null {

@@ -29,10 +29,15 @@ export function ImportDialog() {
     >
       <FileDrop chosen={chosen} enabled={canChooseFile} onFile={choose} />
       <ImportStatus importer={importer} />
-      {(step.step === 'looked' || (step.step === 'sending' && step.planned !== null)) &&
-        step.planned !== null && (
-          <PlanView planned={step.planned} enabled={step.step === 'looked'} onKind={importer.setKind} />
-        )}
+      {'planned' in step && step.planned && (
+        <PlanView
+          planned={step.planned}
+          chosen={step.chosen}
+          enabled={step.step !== 'sending'}
+          onKind={importer.setKind}
+          onOptions={importer.setOptions}
+        />
+      )}
       <FormHealth fields={false} />
       <ImportFooter importer={importer} />
     </Modal>
@@ -47,7 +52,7 @@ function ImportStatus({ importer: { step } }: Readonly<{ importer: ImportControl
     <>
       <div role="status" className="import-status">
         {step.step === 'looking' && (
-          <p>
+          <p className={step.planned && 'sr-only'}>
             <LoaderCircle aria-hidden size={15} className="spin" />
             {t('imports.looking')}
           </p>

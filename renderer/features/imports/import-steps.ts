@@ -1,5 +1,10 @@
 /** The import dialog's state machine, as pure functions. */
-import { FILE_KINDS, type FileKind, type ImportPreview } from '../../../shared/contract/files.ts';
+import {
+  FILE_KINDS,
+  type FileKind,
+  ImportOptions,
+  type ImportPreview,
+} from '../../../shared/contract/files.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
 import type { Outcome } from '../../store/commands/command-client.ts';
@@ -15,13 +20,16 @@ export type SelectedFile = Readonly<{
   file: File | null;
   /** The kind to import it as. Null means auto-detect. */
   kind: FileKind | null;
+  /** The user's column mapping and formats. */
+  options?: ImportOptions;
   /** Restored from an earlier window, so the content may be out of date. */
   restored?: true;
 }>;
 
 export type ImportStep =
   | Readonly<{ step: 'choose'; notice: string | null; chosen: SelectedFile | null }>
-  | Readonly<{ step: 'looking'; chosen: SelectedFile }>
+  /** `planned`: the previous preview, which stays on screen so that its controls keep the focus. */
+  | Readonly<{ step: 'looking'; chosen: SelectedFile; planned?: ImportPreview }>
   | Readonly<{ step: 'looked'; chosen: SelectedFile; planned: ImportPreview; notice: string | null }>
   | Readonly<{ step: 'sending'; chosen: SelectedFile; planned: ImportPreview | null }>
   /** The outcome is unknown. Retrying with the same key resolves it. */
@@ -32,9 +40,24 @@ export type ImportStep =
 export const INITIAL_STEP: ImportStep = { step: 'choose', notice: null, chosen: null };
 
 /** The draft values for a selected file. Its content is stored separately. */
-export const draftOf = ({ name, kind }: SelectedFile): DraftValues => ({
+export const draftOf = ({ name, kind, options }: SelectedFile): DraftValues => ({
   name,
   ...(kind !== null && { kind }),
+  ...(options !== undefined && { options: JSON.stringify(options) }),
+});
+
+function parseOptions(json = ''): ImportOptions | undefined {
+  try {
+    return ImportOptions.parse(JSON.parse(json));
+  } catch {
+    return undefined;
+  }
+}
+
+/** Maps a column to a field, or ignores it if `field` is null. */
+export const withColumn = (options: ImportOptions, header: string, field: string | null): ImportOptions => ({
+  ...options,
+  columns: [...(options.columns ?? []).filter((column) => column.header !== header), { header, field }],
 });
 
 /** Returns the step to resume at after a reload. */
@@ -42,7 +65,7 @@ export function afterLoad(translator: Translator, draft: Draft | null): ImportSt
   const name = draft?.values['name'];
   if (name === undefined) return INITIAL_STEP;
   const kind = FILE_KINDS.find((candidate) => candidate === draft?.values['kind']) ?? null;
-  const chosen = { name, file: null, kind };
+  const chosen = { name, file: null, kind, options: parseOptions(draft?.values['options']) };
   return draft?.doubt
     ? afterSend(translator, chosen, null, { kind: 'unknown' })
     : { step: 'looking', chosen };

@@ -1,7 +1,7 @@
 import { CircleAlert, TriangleAlert } from 'lucide-react';
 import { useId } from 'react';
 import { FILE_KINDS } from '../../../shared/contract/files.ts';
-import type { FileKind, FileNote, ImportPreview } from '../../../shared/contract/files.ts';
+import type { FileKind, FileNote, ImportOptions, ImportPreview } from '../../../shared/contract/files.ts';
 import { TextWithIds } from '../../components/text-with-ids.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import {
@@ -11,22 +11,31 @@ import {
   toPreviewRows,
   formatFileError,
 } from './format-import.ts';
+import { ColumnMapping, NotationField } from './column-mapping.tsx';
+import type { SelectedFile } from './import-steps.ts';
 
 type PlanViewProps = Readonly<{
   planned: ImportPreview;
+  chosen: SelectedFile;
   enabled: boolean;
   /** Called when the user overrides the detected file kind. */
   onKind: (kind: FileKind) => void;
+  onOptions: (options: ImportOptions) => void;
 }>;
 
 /** Import preview: a summary followed by the changes per record, or by the errors. */
-export function PlanView({ planned, enabled, onKind }: PlanViewProps) {
+export function PlanView(props: PlanViewProps) {
+  const { planned, chosen, enabled, onOptions } = props;
+  const mapping = { planned, enabled, options: chosen.options ?? {}, onChange: onOptions };
   const translator = useTranslator();
   const { t } = translator;
   const { errors, warnings, ignored, counts } = planned;
   return (
     <div className="plan">
-      <KindField planned={planned} enabled={enabled} onKind={onKind} />
+      <KindField {...props} />
+      <ColumnMapping key={planned.kind} {...mapping} />
+      <NotationField name="dateOrder" {...mapping} />
+      <NotationField name="decimal" {...mapping} />
       <p className="plan-summary" role="status" data-wrong={counts.errors > 0}>
         {counts.errors > 0 && <CircleAlert aria-hidden size={16} />}
         {formatImportPlan(translator, planned)}
@@ -53,7 +62,7 @@ export function PlanView({ planned, enabled, onKind }: PlanViewProps) {
   );
 }
 
-function KindField({ planned: { kind, sure }, enabled, onKind }: PlanViewProps) {
+function KindField({ planned: { kind, sure }, chosen, enabled, onKind }: PlanViewProps) {
   const id = useId();
   const { t } = useTranslator();
   return (
@@ -61,12 +70,12 @@ function KindField({ planned: { kind, sure }, enabled, onKind }: PlanViewProps) 
       <label htmlFor={id}>{t('imports.what')}</label>
       <select
         id={id}
-        value={kind ?? ''}
+        value={chosen.kind ?? kind ?? ''}
         disabled={!enabled}
         aria-describedby={sure ? undefined : `${id}-below`}
         onChange={(event) => {
-          const chosen = FILE_KINDS.find((option) => option === event.target.value);
-          if (chosen !== undefined) onKind(chosen);
+          const next = FILE_KINDS.find((option) => option === event.target.value);
+          if (next !== undefined) onKind(next);
         }}
       >
         {kind === null && <option value="">{t('imports.notRecognised')}</option>}

@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
-import type { FileKind, ImportPreview } from '../../../shared/contract/files.ts';
+import type { FileKind, ImportOptions, ImportPreview } from '../../../shared/contract/files.ts';
 import { newKey } from '../../store/commands/command-client.ts';
 import { useCommandClient } from '../../store/commands/command-context.ts';
 import { closeDialog, saveDraft, createShopNotifier, useUiStore } from '../../store/ui-store.ts';
@@ -30,6 +30,8 @@ export type ImportController = Readonly<{
   choose: (file: File) => void;
   /** Previews the file again as another kind. */
   setKind: (kind: FileKind) => void;
+  /** Previews the file again with another column mapping or format. */
+  setOptions: (options: ImportOptions) => void;
   /** Submits the import, or retries an unconfirmed one. */
   send: () => void;
   close: () => void;
@@ -51,15 +53,21 @@ export function useImport(): ImportController {
   const connected = useReplica(({ connection }) => connection === 'connected');
   /** Used to discard the results of superseded previews. */
   const latestPreviewId = useRef(0);
+  /** Previews run one at a time, because arrow keys in a list request one for each option. */
+  const runningPreview = useRef<Promise<unknown>>(null);
 
-  const preview = async (chosen: SelectedFile, reason: string | null = null) => {
+  const preview = async (chosen: SelectedFile, reason: string | null = null, planned?: ImportPreview) => {
     if (chosen.file === null) return;
     const nextDraft = { values: draftOf(chosen), doubt: null, ...(lost.current && { lost: true as const }) };
     const message = reason ?? formatDraftWarning(translator, nextDraft);
     saveDraft(nextDraft);
     const previewId = ++latestPreviewId.current;
-    setStep({ step: 'looking', chosen });
-    const result = await files.preview(chosen.file, chosen.kind);
+    setStep({ step: 'looking', chosen, planned });
+    await runningPreview.current;
+    if (previewId !== latestPreviewId.current) return;
+    const request = files.preview(chosen.file, chosen.kind, chosen.options);
+    runningPreview.current = request;
+    const result = await request;
     if (previewId === latestPreviewId.current) setStep(afterPreview(translator, chosen, result, message));
   };
 
@@ -126,7 +134,17 @@ export function useImport(): ImportController {
       void saveDraftFile(useUiStore.getState().draftId, file);
     },
     setKind: (kind) => {
-      if (step.step === 'looked') void preview({ ...step.chosen, kind });
+      if (step.step === 'looked' || step.step === 'looking')
+        void preview({ ...step.chosen, kind, options: undefined }, null, step.planned);
+    },
+    setOptions: (options) => {
+      // The mapping is for this kind, so the kind must not be detected again.
+      if (step.step === 'looked' || step.step === 'looking')
+        void preview(
+          { ...step.chosen, kind: step.chosen.kind ?? step.planned?.kind ?? null, options },
+          null,
+          step.planned,
+        );
     },
     send: () => {
       if (step.step === 'doubt' && unconfirmed.current !== null)

@@ -5,6 +5,7 @@ import {
   type ExportName,
   exportFileName,
   type FileKind,
+  type ImportOptions,
   type ImportPreview,
 } from '../../../shared/contract/files.ts';
 import { MAX_FILE_BYTES, MAX_CHUNKED_LENGTH } from '../../../shared/contract/limits.ts';
@@ -36,7 +37,7 @@ export type FileClient = Readonly<{
    * Returns the file's import plan. Never rejects.
    * @param kind null to detect it
    */
-  preview: (file: Blob, kind: FileKind | null) => Promise<PreviewResult>;
+  preview: (file: Blob, kind: FileKind | null, options?: ImportOptions) => Promise<PreviewResult>;
   /** Exports records. Resolves with the error, or null on success. */
   save: (what: ExportName) => Promise<ExportError | null>;
   /**
@@ -68,14 +69,14 @@ export function createFileClient(
     }
   };
   return {
-    async preview(chosen, kind) {
+    async preview(chosen, kind, options) {
       const file = await prepareUpload(chosen).catch(() => null);
       if (file === null) return previewFailure({ code: 'unreadable' });
       if (file.size > MAX_FILE_BYTES) return previewFailure({ code: 'tooLarge', bytes: file.size });
       const encoded = await toBase64(file);
       if (encoded === null) return previewFailure({ code: 'unreadable' });
       try {
-        return { ok: true, planned: await transport.request('plan', { kind, file: encoded }) };
+        return { ok: true, planned: await transport.request('plan', { ...options, kind, file: encoded }) };
       } catch (error) {
         return previewFailure(toPreviewError(error));
       }

@@ -3,7 +3,13 @@ import type { Draft } from '../state/draft.ts';
 import { createSchema, editSchema, newRecord } from '../fields.ts';
 import { editableFilamentFields, filamentFields, type Product } from './schema.ts';
 import type { Filament } from '../model.ts';
-import { productKey } from './products.ts';
+import {
+  findIdentical,
+  findProduct,
+  missingTraits,
+  type ProductDescription,
+  productKey,
+} from './products.ts';
 import {
   accept,
   ById,
@@ -18,14 +24,8 @@ import {
 } from '../handler.ts';
 import type { Id } from '../text.ts';
 
-/** Finds the active filament with the same maker, material and colour. */
-function findActiveProduct(
-  draft: Draft,
-  product: Pick<Product, 'maker' | 'material' | 'colour'>,
-): Filament | undefined {
-  for (const filament of draft.filamentsByProduct(productKey(product)))
-    if (!filament.retired) return filament;
-  return undefined;
+function namesakes(draft: Draft, product: ProductDescription): readonly Filament[] {
+  return [...draft.filamentsByProduct(productKey(product))].filter(({ retired }) => !retired);
 }
 
 function create(draft: Draft, id: Id, product: Product, at: number): Filament {
@@ -34,25 +34,30 @@ function create(draft: Draft, id: Id, product: Product, at: number): Filament {
   return filament;
 }
 
+/** Returns the filament that a description means, completed from the description, or a new one. */
 export function findOrCreate(draft: Draft, product: Product, at: number): Filament {
-  return findActiveProduct(draft, product) ?? create(draft, draft.newId('filaments'), product, at);
+  const existing = findProduct(namesakes(draft, product), product);
+  if (existing === undefined) return create(draft, draft.newId('filaments'), product, at);
+  const completed = { ...existing, ...missingTraits(existing, product) };
+  draft.put('filaments', completed);
+  return completed;
 }
 
 export const createFilament = command(createSchema(filamentFields), (draft, { id, ...product }, { at }) => {
   if (id !== undefined && draft.get('filaments', id)) return duplicateId('filaments', id);
-  const existing = findActiveProduct(draft, product);
+  // An id says that this is a product of its own, even if less is known about it than about a namesake.
+  const existing = (id === undefined ? findProduct : findIdentical)(namesakes(draft, product), product);
   if (existing) return refuse({ code: 'duplicateProduct', params: { id: existing.id } });
   return accept(create(draft, id ?? draft.newId('filaments'), product, at).id);
 });
 
 export const editFilament = command(editSchema(editableFilamentFields), (draft, { id, ...fields }) => {
-  const filament = draft.get('filaments', id);
-  if (filament === undefined) return notFound('filaments', id);
-  const { maker = filament.maker, colour = filament.colour } = fields;
-  const existing = filament.retired ? undefined : findActiveProduct(draft, { ...filament, maker, colour });
-  if (existing !== undefined && existing.id !== id)
-    return refuse({ code: 'duplicateProduct', params: { id: existing.id } });
-  return edit(draft, 'filaments', id, fields);
+  const result = edit(draft, 'filaments', id, fields);
+  const edited = draft.get('filaments', id);
+  if (edited === undefined || edited.retired) return result;
+  const others = namesakes(draft, edited).filter((other) => other.id !== id);
+  const existing = findIdentical(others, edited);
+  return existing === undefined ? result : refuse({ code: 'duplicateProduct', params: { id: existing.id } });
 });
 
 export const retireFilament = command(ById, (draft, { id }) => {
@@ -68,7 +73,7 @@ export const restoreFilament = command(ById, (draft, { id }) => {
   const filament = draft.get('filaments', id);
   if (filament === undefined) return notFound('filaments', id);
   if (!filament.retired) return notRetired('filaments', id);
-  const existing = findActiveProduct(draft, filament);
+  const existing = findIdentical(namesakes(draft, filament), filament);
   if (existing) return refuse({ code: 'duplicateProduct', params: { id: existing.id } });
   draft.put('filaments', { ...filament, retired: false });
   return accept(id);

@@ -1,14 +1,67 @@
 import { fnv1a } from '../state/fnv.ts';
 import { Groups } from '../state/groups.ts';
 import { lowerCase } from '../letter-case.ts';
-import type { Filament } from '../model.ts';
+import type { Filament, State } from '../model.ts';
 import type { Id } from '../text.ts';
 
-type ProductIdentity = Pick<Filament, 'maker' | 'material' | 'colour'>;
+type ProductName = Pick<Filament, 'maker' | 'material' | 'colour'>;
 
-/** Identifies a product by maker, material and colour name, ignoring case. */
-export const productKey = ({ maker, material, colour }: ProductIdentity): string =>
+/** A product's maker, material and colour name, ignoring case. Products may share it if their traits differ. */
+export const productKey = ({ maker, material, colour }: ProductName): string =>
   JSON.stringify([material, lowerCase(maker), lowerCase(colour)]);
+
+/** What tells products of the same name apart. A trait that is null or empty is unknown. */
+const TRAITS = ['hex', 'diameterUm', 'densityMgPerCm3', 'netMg', 'article'] as const;
+type Trait = (typeof TRAITS)[number];
+
+export type ProductDescription = ProductName & Pick<Filament, Trait | 'moreHexes'>;
+
+function traitOf(product: ProductDescription, trait: Trait): string | number {
+  return trait === 'hex' ? (product.hex ?? '') + product.moreHexes.join('') : (product[trait] ?? '');
+}
+
+/** The active filaments with the product's `productKey`. */
+export function activeNamesakes({ filaments, index }: State, product: ProductName): readonly Filament[] {
+  return [...new Set(index.filamentsByProduct(productKey(product)))]
+    .flatMap((id) => filaments.get(id) ?? [])
+    .filter(({ retired }) => !retired);
+}
+
+/** Finds the namesake with exactly the product's traits. A shop never has two active ones. */
+export function findIdentical(
+  namesakes: readonly Filament[],
+  product: ProductDescription,
+): Filament | undefined {
+  return namesakes.find((other) =>
+    TRAITS.every((trait) => traitOf(other, trait) === traitOf(product, trait)),
+  );
+}
+
+/** Finds the namesake that a description means: the identical one, or else the only one that it does not contradict. */
+export function findProduct(
+  namesakes: readonly Filament[],
+  product: ProductDescription,
+): Filament | undefined {
+  const compatible = namesakes.filter((other) =>
+    TRAITS.every((trait) => {
+      const [a, b] = [traitOf(other, trait), traitOf(product, trait)];
+      return a === b || a === '' || b === '';
+    }),
+  );
+  return compatible.length === 1 ? compatible[0] : findIdentical(compatible, product);
+}
+
+/**
+ * The traits that only the description knows. They must be saved when a filament is reused, or one without a hex
+ * value would take both black and white spools.
+ */
+export function missingTraits(filament: Filament, product: ProductDescription): Partial<Filament> {
+  const missing = TRAITS.filter((trait) => traitOf(filament, trait) === '' && traitOf(product, trait) !== '');
+  return {
+    ...Object.fromEntries(missing.map((trait) => [trait, product[trait]])),
+    ...(missing.includes('hex') && { moreHexes: product.moreHexes }),
+  };
+}
 
 const keyOf = (filament: Filament | null | undefined) => (filament ? productKey(filament) : undefined);
 

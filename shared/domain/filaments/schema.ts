@@ -24,8 +24,8 @@ const MoreHexes = z.array(Hex).max(7, 'must be at most 7 additional colours');
 export const filamentFields = {
   id: managed(z.string(), { csv: ['ID', 'filament', 'filament id', 'filament_id'] }),
   maker: input(line(80).default(''), { csv: ['Maker', 'vendor', 'brand', 'manufacturer'] }),
-  material: input(MaterialName, { csv: ['Material', 'type'] }),
-  colour: input(requiredLine(80), { csv: ['Colour', 'color', 'colour name', 'color name', 'name'] }),
+  material: input(MaterialName, { csv: ['Material'] }),
+  colour: input(requiredLine(80), { csv: ['Colour', 'color', 'colour name', 'color name'] }),
   /** `#rrggbb`. */
   hex: input(Hex.nullable().default(null), { csv: ['Hex', 'color hex', 'color_hex', 'colour hex'] }),
   /** The other colours of a multi-colour filament. */
@@ -77,7 +77,7 @@ export const filamentFields = {
   }),
 };
 
-/** A product that the shop buys, identified by maker, material and colour. */
+/** A product that the shop buys. `findProduct` defines when two are the same. */
 export type Filament = RecordOf<typeof filamentFields>;
 
 /** The material is fixed when the filament is created. */

@@ -1,7 +1,7 @@
 /** Exports the activity log as CSV. It cannot be imported. */
 import type { Activity, State } from '../../domain/model.ts';
 import { BYTE_ORDER_MARK, writeCsv } from '../csv.ts';
-import { formatTimestamp } from '../timestamps.ts';
+import { formatTimestamp } from './dates.ts';
 
 const HEADER = [
   ...['Number', 'When (UTC)', 'Operator', 'Workstation', 'Action'],

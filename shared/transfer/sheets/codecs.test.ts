@@ -1,21 +1,22 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../testing/depth.ts';
-import { formatTimestamp, parseTimestamp } from '../timestamps.ts';
-import { list, text } from './codecs.ts';
-import { parseDecimal, formatDecimal } from './decimals.ts';
+import type { CellFormat } from './cell-format.ts';
+import { amount, list, text } from './codecs.ts';
+import { formatTimestamp, parseDate } from './dates.ts';
+import { formatDecimal, type Quantity } from './decimals.ts';
+
+const UNKNOWN: CellFormat = { decimal: undefined, dateOrder: undefined, unit: '', timeZone: 'UTC' };
 
 it('round-trips integers through fixed-point decimals', () => {
   fc.assert(
     fc.property(
       fc.integer(),
-      fc.integer({ min: 0, max: 3 }),
-      // In the other pairings, three decimal places are ambiguous and rejected.
-      fc.constantFrom(['.', ','] as const, [',', ';'] as const),
-      (value, places, [mark, delimiter]) => {
-        const written = formatDecimal(value, places);
-        expect(Number(written)).toBeCloseTo(value / 10 ** places, 6);
-        expect(parseDecimal(written.replace('.', mark), places, delimiter)).toEqual({ ok: true, value });
+      fc.constantFrom<Quantity>('mg', 'um', 'cents', 'whole'),
+      fc.constantFrom(['.', 'point'] as const, [',', 'comma'] as const),
+      (value, quantity, [mark, decimal]) => {
+        const { write, read } = amount(quantity);
+        expect(read(write(value).replace('.', mark), { ...UNKNOWN, decimal })).toEqual({ ok: true, value });
       },
     ),
   );
@@ -27,27 +28,38 @@ it('round-trips integers through fixed-point decimals', () => {
   ]).toEqual(['12.5', '0.005', '-0.5', '100']);
 });
 
-it('accepts a plus sign and leading or trailing zeros', () => {
-  expect(parseDecimal('+0012.500', 3, ',')).toEqual({ ok: true, value: 12_500 });
-  expect(parseDecimal('12.000', 0, ',')).toEqual({ ok: true, value: 12 });
-  expect(parseDecimal('-0', 3, ',')).toEqual({ ok: true, value: 0 });
+it.each<[Quantity, number, string[]]>([
+  [
+    'cents',
+    2_450,
+    [
+      '$24.50',
+      '24,50 €',
+      '€ 24,5',
+      'CHF 24.50',
+      'Fr. 24.50',
+      'US$24.50',
+      '$24.50 USD',
+      '24,50\u00a0zł',
+      '24.49999',
+    ],
+  ],
+  ['cents', 123_456, ['1.234,56', '1,234.56', "1'234.56", '1\u202f234,56 kr.']],
+  ['cents', 298_000, ['¥2,980', '2.980,- Kč']],
+  ['cents', 99, ['$.99']],
+  ['mg', 1_250_000, ['1250g', '1.25 kg', '1,250 KG', '1 250 g', '+01250.000', '1249.99999999']],
+  ['mg', 750_000, ['750.000', '.75kg']],
+  ['mg', 997_903, ['2.2 lbs']],
+  ['um', 2_850, ['2,850', '2.85mm']],
+  ['seconds', 9_000, ['9000', '2:30', '02:30:00', '2h 30m', '2,5 h', '150 min']],
+])('reads %s of %i from %j', (quantity, value, cells) => {
+  for (const cell of cells) expect(amount(quantity).read(cell, UNKNOWN), cell).toEqual({ ok: true, value });
 });
 
-it.each([
-  '',
-  '.5',
-  '5.',
-  '1e3',
-  '0x10',
-  '١',
-  '1.234,5',
-  "1'000",
-  '1,234,567',
-  'NaN',
-  'Infinity',
-  '--1',
-  '5 g',
-])('%j is not a number', (cell) => expect(parseDecimal(cell, 3, ';')).toMatchObject({ ok: false }));
+it.each(['1e3', '0x10', '١', 'NaN', '--1', '1,23,4', '330 m', '50%', '$5', '5-10', '1,234'])(
+  '%j is not a weight',
+  (cell) => expect(amount('mg').read(cell, UNKNOWN)).toMatchObject({ ok: false }),
+);
 
 it('round-trips list items that contain semicolons or backslashes', () => {
   const item = fc
@@ -56,47 +68,48 @@ it('round-trips list items that contain semicolons or backslashes', () => {
     .filter((value) => value !== '');
   fc.assert(
     fc.property(fc.array(item), (items) => {
-      expect(list(text).read(list(text).write(items), ',')).toEqual({ ok: true, value: items });
+      expect(list(text).read(list(text).write(items), UNKNOWN)).toEqual({ ok: true, value: items });
     }),
     { numRuns: fuzzRuns(500) },
   );
-  expect(list(text).read(' a;b ; ;C:\\dir', ',')).toEqual({ ok: true, value: ['a', 'b', 'C:\\dir'] });
+  expect(list(text).read(' a;b ; ;C:\\dir', UNKNOWN)).toEqual({ ok: true, value: ['a', 'b', 'C:\\dir'] });
 });
 
 describe('timestamps', () => {
   it('round-trip exactly', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 7_258_118_400_000 }), (at) => {
-        expect(parseTimestamp(formatTimestamp(at))).toBe(at);
+        expect(parseDate(formatTimestamp(at), 'end', UNKNOWN)).toEqual({ ok: true, value: at });
       }),
     );
     expect(formatTimestamp(0)).toBe('1970-01-01T00:00:00Z');
     expect(formatTimestamp(1)).toBe('1970-01-01T00:00:00.001Z');
   });
 
-  it('accept bare dates, a space separator, offsets and missing seconds, and default to UTC', () => {
-    const noon = Date.UTC(2026, 1, 28, 12);
-    const same = [
-      '2026-02-28T12:00Z',
-      '2026-02-28 12:00',
-      '2026-02-28t13:00:00+01:00',
-      '2026-02-28T07:30:00.0009-0430',
-    ];
-    expect(same.map(parseTimestamp)).toEqual([noon, noon, noon, noon]);
-    expect(parseTimestamp('2026-02-28')).toBe(Date.UTC(2026, 1, 28));
-    expect(parseTimestamp('0001-01-01')).toBeLessThan(0);
+  it.each([
+    ['2027-03-21', ['21.03.2027', '21. 3. 27', '21/3/27', '3/21/2027', '21-03-2027', '2027/3/21']],
+    [
+      '2027-03-21',
+      ['Mar 21, 2027', 'Sunday, March 21st, 2027', '21-Mar-27', '21. März 2027', '21 mars 2027'],
+    ],
+    ['2027-05-04', ['04.05.2027']],
+    ['2027-05-05', ['5/5/27']],
+    ['2027-03-21T00:05Z', ['3/21/27 12:05 AM', '21.03.2027, 0:05', '2027-03-21t01:05:00+01:00']],
+    ['2027-03-21T15:05Z', ['Mar 21, 2027 at 3:05 pm', '2027-03-21T10:35:00.0009-0430']],
+  ])('read %s from %j', (iso, cells) => {
+    for (const cell of cells)
+      expect(parseDate(cell, 'start', UNKNOWN), cell).toEqual({ ok: true, value: Date.parse(iso) });
   });
 
   it.each([
-    '',
     '2026-02-29',
-    '2026-13-01',
-    '2026-01-01T24:00',
+    '31/31/2026',
     '2026-01-01T12:60',
-    '28.02.2026',
-    '2/28/26',
-    '2026-1-1',
     '2026-01-01T00:00+24:00',
-    '20260101',
-  ])('reject %j', (text) => expect(parseTimestamp(text)).toBeNull());
+    '4/3/26',
+    '26-03-18',
+    'March 2026',
+    '3 jui 2026',
+    '46099',
+  ])('reject %j', (cell) => expect(parseDate(cell, 'start', UNKNOWN)).toMatchObject({ ok: false }));
 });

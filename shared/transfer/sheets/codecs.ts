@@ -3,28 +3,27 @@
  * existing record keeps its value, and a new one gets the default.
  */
 import { z } from 'zod';
-import { type FileMessage, fileMessage } from '../../contract/file-issues.ts';
+import { fileMessage } from '../../contract/file-issues.ts';
 import { defaultOf, type Field, valueType } from '../../domain/fields.ts';
-import type { Delimiter } from '../csv.ts';
-import { formatTimestamp, parseTimestamp } from '../timestamps.ts';
-import { parseDecimal, formatDecimal } from './decimals.ts';
+import type { DayEdge } from '../../i18n/zoned-time.ts';
+import { type CellFormat, type CellResult, fail, ok } from './cell-format.ts';
+import { formatTimestamp, parseDate } from './dates.ts';
+import { formatDecimal, parseAmount, parseDuration, PLACES, type Quantity } from './decimals.ts';
 
-export type CellResult<V> =
-  Readonly<{ ok: true; value: V | undefined }> | (Readonly<{ ok: false }> & Required<FileMessage>);
 export type Codec<V> = Readonly<{
   write: (value: V) => string;
   /** @param cell already trimmed */
-  read: (cell: string, delimiter: Delimiter) => CellResult<V>;
+  read: (cell: string, format: CellFormat) => CellResult<V>;
+  /** Set if the cells hold numbers or dates, whose notation varies by country. */
+  quantity?: Quantity | 'date';
 }>;
-
-const ok = <V>(value: V | undefined): CellResult<V> => ({ ok: true, value });
-const fail = (message: Required<FileMessage>) => ({ ok: false, ...message }) as const;
 
 /** Maps null to an empty cell. */
 function optional<V>(codec: Codec<V>): Codec<V | null> {
   return {
+    quantity: codec.quantity,
     write: (value) => (value === null ? '' : codec.write(value)),
-    read: (cell, delimiter) => (cell === '' ? ok<V | null>(null) : codec.read(cell, delimiter)),
+    read: (cell, format) => (cell === '' ? ok<V | null>(null) : codec.read(cell, format)),
   };
 }
 
@@ -34,16 +33,20 @@ export const nonEmptyText: Codec<string> = {
   read: (cell) => ok(cell === '' ? undefined : cell),
 };
 
-/** A fixed-point decimal: 3 places for mg ⇔ g and µm ⇔ mm, 2 for cents, 0 for integers. */
-export function decimal(places: number): Codec<number> {
+/** A number: grams for milligrams, millimetres for micrometres, and so on. */
+export function amount(quantity: Quantity): Codec<number> {
   return {
-    write: (value) => formatDecimal(value, places),
-    read: (cell, delimiter) => (cell === '' ? ok<number>(undefined) : parseDecimal(cell, places, delimiter)),
+    quantity,
+    write: (value) => formatDecimal(value, PLACES[quantity]),
+    read: (cell, format) => {
+      if (cell === '') return ok<number>(undefined);
+      return quantity === 'seconds' ? parseDuration(cell, format) : parseAmount(cell, quantity, format);
+    },
   };
 }
 
-const YES = new Set(['yes', 'true', '1']);
-const NO = new Set(['no', 'false', '0']);
+const YES = new Set(['yes', 'y', 'true', '1', 'x', 'ja', 'wahr']);
+const NO = new Set(['no', 'n', 'false', '0', 'nein', 'falsch']);
 export const yesNo: Codec<boolean> = {
   write: (value) => (value ? 'yes' : 'no'),
   read: (cell) => {
@@ -53,13 +56,11 @@ export const yesNo: Codec<boolean> = {
   },
 };
 
-export const timestamp: Codec<number> = {
+const timestamp = (edge: DayEdge): Codec<number> => ({
+  quantity: 'date',
   write: formatTimestamp,
-  read: (cell) => {
-    const at = parseTimestamp(cell);
-    return at === null ? fail(fileMessage('notDate')) : ok(at);
-  },
-};
+  read: (cell, format) => parseDate(cell, edge, format),
+});
 
 /** A case-insensitive enum. */
 export function oneOf<W extends string>(words: readonly W[]): Codec<W> {
@@ -76,13 +77,14 @@ export function oneOf<W extends string>(words: readonly W[]): Codec<W> {
 /** A list written as `a; b`. Within an item, semicolons and backslashes are escaped with a backslash. */
 export function list<V>(item: Codec<V>): Codec<readonly V[]> {
   return {
+    quantity: item.quantity,
     write: (values) => values.map((value) => item.write(value).replace(/[\\;]/g, '\\$&')).join('; '),
-    read: (cell, delimiter) => {
+    read: (cell, format) => {
       const values: V[] = [];
       for (const part of cell.match(/(?:\\[\\;]|[^;])+/g) ?? []) {
         const entry = part.replace(/\\([\\;])/g, '$1').trim();
         if (entry === '') continue;
-        const read = item.read(entry, delimiter);
+        const read = item.read(entry, format);
         if (!read.ok) return fail(fileMessage('inList', { flaw: read.why }));
         if (read.value !== undefined) values.push(read.value);
       }
@@ -99,12 +101,10 @@ export function codecFor(field: Field): Codec<unknown> {
   return isNullable ? optional(codec) : codec;
 }
 
-const DECIMAL_PLACES = { mg: 3, um: 3, mgPerCm3: 3, cents: 2, seconds: 0 };
-
 function scalarCodec(scalar: z.ZodType, field: Field) {
   const { unit } = field;
-  if (unit === 'epochMs') return timestamp;
-  if (scalar instanceof z.ZodNumber) return decimal(unit === undefined ? 0 : DECIMAL_PLACES[unit]);
+  if (unit === 'epochMs') return timestamp(field.deadline ? 'end' : 'start');
+  if (scalar instanceof z.ZodNumber) return amount(unit ?? 'whole');
   if (scalar instanceof z.ZodBoolean) return yesNo;
   if (scalar instanceof z.ZodEnum) return oneOf(scalar.options.map(String));
   if (scalar instanceof z.ZodString) return defaultOf(field) === '' ? text : nonEmptyText;

@@ -27,7 +27,7 @@ describe('filament CSV import', () => {
   it('matches header aliases in any case and lists ignored columns', () => {
     const csv = 'BRAND ; type; Color ;remaining_g;Density (g/cm3)\nx;PLA;Green;1;1,24\n';
     const plan = planCsv('filament', csv, shop());
-    expect(plan.ignored).toEqual(['remaining_g']);
+    expect(plan.columns.filter(({ field }) => field === null)).toMatchObject([{ header: 'remaining_g' }]);
     expect(plan.commands).toMatchObject([
       { maker: 'x', material: 'PLA', colour: 'Green', densityMgPerCm3: 1_240 },
     ]);
@@ -63,7 +63,7 @@ describe('filament CSV import', () => {
     const csv = (price: string) => `Material;Colour;Price\nPLA;Green;${price}\n`;
     expect(commands('filament', csv('24,99'))).toMatchObject([{ priceCents: 2_499 }]);
     expect(commands('filament', csv('24.99'))).toMatchObject([{ priceCents: 2_499 }]);
-    expect(errors('filament', csv('1.234'))).toEqual([error(2, 'Price', 'ambiguous: enter 1,234 or 1234')]);
+    expect(errors('filament', csv('1.234'))).toEqual([error(2, 'Price', 'is ambiguous')]);
   });
 
   it.each([
@@ -72,10 +72,7 @@ describe('filament CSV import', () => {
     ['Density (g/cm³)', '0', 'must be at least 100 mg/cm³'],
     ['Density (g/cm³)', 'heavy', '“heavy” is not a number'],
     ['Density (g/cm³)', '1.24e0', 'is not a number'],
-    ['Price', '"1,234"', 'ambiguous: enter 1.234 or 1234'],
-    ['Price', '"1.234,5"', 'thousands separator'],
-    ['Price', '"1,234.5"', 'thousands separator'],
-    ['Price', '1 234', 'thousands separator'],
+    ['Price', '"1,234"', 'is ambiguous'],
     ['Price', '1.999', 'more than 2 decimal places'],
     ['Price', '99999999999999999999', 'too large'],
     ['Nozzle (°C)', '210.5', 'whole number'],

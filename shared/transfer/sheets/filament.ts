@@ -3,12 +3,15 @@ import { fileMessage } from '../../contract/file-issues.ts';
 import { filamentFields, MaterialName } from '../../domain/filaments/schema.ts';
 import type { Filament } from '../../domain/model.ts';
 import { planEdit } from './plan-edit.ts';
+import { HEX_LIST, normaliseProduct, VARIANT_COLUMNS, withColourName } from './product-row.ts';
 import { columnsFor, type RowIssue, inIdOrder, type RowPlan, type Sheet } from './sheet.ts';
 
 /** The Spools and Created columns are export-only. */
 export const filamentSheet: Sheet = {
   table: 'filaments',
-  columns: columnsFor(filamentFields),
+  columns: columnsFor(filamentFields, { moreHexes: HEX_LIST }),
+  importColumns: VARIANT_COLUMNS,
+  expander: () => (given) => ({ records: [normaliseProduct(given)] }),
   requiredColumns: [['id'], ['material', 'colour']],
   rows: ({ filaments }) => inIdOrder(filaments),
   // A retired filament may duplicate an active one, but it must be created and retired first.
@@ -18,7 +21,7 @@ export const filamentSheet: Sheet = {
     const filament = id === undefined ? undefined : filaments.get(id);
     if (filament === undefined) {
       const after = (id: string) => (retired === true ? [{ type: 'filament.retire', id } as const] : []);
-      return { issues: [], create: { ...given, type: 'filament.create' }, after };
+      return { issues: [], create: { ...withColourName(given), type: 'filament.create' }, after };
     }
     const edit = planEdit('filament.edit', given, filament);
     const issues: RowIssue[] = [...edit.issues];

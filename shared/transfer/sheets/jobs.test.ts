@@ -7,7 +7,7 @@ describe('job CSV import', () => {
     const csv =
       'ID,File,Weight (g),Material,Due,On hold\nJ1,a.gcode,100,,2026-01-31,\nJ9,c.gcode,12.5,pla,2026-01-31T09:05:00+01:00,yes\n';
     expect(commands('jobs', csv)).toMatchObject([
-      { type: 'job.edit', id: 'J1', dueAt: Date.UTC(2026, 0, 31) },
+      { type: 'job.edit', id: 'J1', dueAt: Date.UTC(2026, 1, 1) - 1 },
       { type: 'job.create', id: 'J9', weightMg: 12_500, material: 'PLA', dueAt: Date.UTC(2026, 0, 31, 8, 5) },
       { type: 'job.hold', id: 'J9', held: true },
     ]);

@@ -85,6 +85,7 @@ export const jobSheet: Sheet = {
   table: 'jobs',
   columns: columnsFor(jobFields, { materials: materialsCodec }),
   requiredColumns: [['id'], ['file', 'weightMg'], ['file', 'materials']],
+  distinctiveColumns: ['file'],
   rows,
   plan(given, shop): RowPlan {
     const row = withoutEmptyMaterials(given);

@@ -1,8 +1,11 @@
 /** Matches a CSV header to a sheet's columns and parses each cell with its column's codec. */
 import { type FileMessage, fileMessage } from '../../contract/file-issues.ts';
 import { type CsvSyntaxError, type CsvPosition, type CsvRow, unescapeFormula } from '../csv.ts';
-import type { CellResult } from './codecs.ts';
-import type { Column, Fields, Sheet } from './sheet.ts';
+import { type FileColumn, type ImportOptions, MAX_COLUMNS } from '../../contract/files.ts';
+import type { CellFormat, CellResult } from './cell-format.ts';
+import { FormatDetector } from './format-detector.ts';
+import { cleanHeader, findColumn, headerKey, matchHeaders } from './headers.ts';
+import { type Column, type Fields, mappableColumns, type TableLayout } from './sheet.ts';
 
 /**
  * `column` is the invalid cell's header, its offset in the line if it has none, or null for the whole row.
@@ -16,79 +19,82 @@ export type Row = Readonly<{
   positionOf: (field: string | null) => CsvPosition;
 }>;
 export type SheetItem =
-  | Readonly<{ kind: 'ignored'; headers: readonly string[] }>
+  | Readonly<{ kind: 'columns'; columns: readonly FileColumn[] }>
   | (Row & Readonly<{ kind: 'given' }>)
-  | Readonly<{ kind: 'blank' }>
+  /** Lets the caller run other work. */
+  | Readonly<{ kind: 'pause' }>
   | Readonly<{ kind: 'error'; error: LineError }>;
 
-/** More than any real table has. Checking the header takes quadratic time. */
-export const MAX_COLUMNS = 200;
 /** Longer than any valid field. */
 const MAX_CELL = 16_384;
 
-const cleanHeader = (header: string) => unescapeFormula(header).trim().replace(/\s+/g, ' ');
-const key = (header: string) => cleanHeader(header).toLowerCase();
+/** Rows that are examined for the file's notation before any is parsed. No import creates more records. */
+const SAMPLE_ROWS = 2_000;
+const MAX_EXAMPLE = 40;
 
-function columnFor({ columns }: Sheet, header: string): Column | undefined {
-  const name = key(header);
-  return (
-    columns.find((column) => key(column.header) === name) ??
-    columns.find(({ aliases }) => aliases.includes(name))
-  );
-}
-
-/** Counts the sheet's columns in a header and checks whether they suffice for an import. */
-export function matchHeader(
-  sheet: Sheet,
-  header: readonly string[],
-): Readonly<{ count: number; hasRequired: boolean }> {
-  const fields = new Set(header.map((name) => columnFor(sheet, name)?.field));
-  fields.delete(undefined);
-  return {
-    count: fields.size,
-    hasRequired: sheet.requiredColumns.some((needed) => needed.every((field) => fields.has(field))),
-  };
-}
+const isBlank = ({ cells }: CsvRow) => cells.every((cell) => cell.trim() === '');
 
 /**
- * Yields the ignored headers, then each row's values or errors. Stops after a header error. Blank rows have
- * no values, and cells missing from a short row are left unset.
+ * Yields the file's columns, then each row's values or errors. Stops after a header error. Cells missing from a
+ * short row are left unset.
  * @param rows from `parseCsv`
  */
 export function* readSheet(
-  sheet: Sheet,
+  sheet: TableLayout,
   rows: Iterable<CsvRow | CsvSyntaxError>,
+  options: ImportOptions,
+  timeZone: string,
 ): Generator<SheetItem, undefined> {
-  let columns: readonly (Column | undefined)[] | null = null;
-  for (const row of rows) {
-    if (row.kind === 'fault') {
-      yield error(row, String(row.column), { message: row.message, why: row.why });
-      return;
-    }
-    if (row.cells.every((cell) => cell.trim() === '')) {
-      yield { kind: 'blank' };
-      continue;
-    }
-    if (columns !== null) {
-      yield* readRow(columns, row);
-      continue;
-    }
-    if (row.cells.length > MAX_COLUMNS) {
-      yield error(
-        row.positionOf(0),
-        null,
-        fileMessage('tooManyColumns', { has: row.cells.length, most: MAX_COLUMNS }),
-      );
-      return;
-    }
-    columns = row.cells.map((header) => columnFor(sheet, header));
-    const errors = [...headerErrors(sheet, columns, row)];
-    yield* errors;
-    if (errors.length > 0) return;
-    const ignored = row.cells.filter((header, i) => columns?.[i] === undefined && cleanHeader(header) !== '');
-    yield { kind: 'ignored', headers: ignored.map(cleanHeader) };
+  const iterator = rows[Symbol.iterator]();
+  const [header, ...sample] = yield* take(iterator, 1 + SAMPLE_ROWS);
+  if (header === undefined || header.kind === 'fault') {
+    yield header === undefined ? error(START, null, fileMessage('noHeader')) : syntaxError(header);
+    return;
   }
-  if (columns === null) yield error(START, null, fileMessage('noHeader'));
+  if (header.cells.length > MAX_COLUMNS) {
+    const size = { has: header.cells.length, most: MAX_COLUMNS };
+    yield error(header.positionOf(0), null, fileMessage('tooManyColumns', size));
+    return;
+  }
+  const matched = matchHeaders(sheet, header.cells, options.columns);
+  const detector = new FormatDetector(matched, header.delimiter);
+  const described = matched.map(({ header, column }) => ({
+    header,
+    field: column?.field ?? null,
+    example: '',
+  }));
+  for (const { cells } of sample.filter((row) => row.kind === 'row')) {
+    detector.add(cells);
+    for (const [i, column] of described.entries())
+      column.example ||= (cells[i] ?? '').trim().slice(0, MAX_EXAMPLE).toWellFormed();
+    yield PAUSE;
+  }
+  const columns = matched.map(({ column }) => column);
+  yield {
+    kind: 'columns',
+    columns: described.filter(({ header }, i) => header !== '' && !columns[i]?.computed),
+  };
+  const errors = [...mappingErrors(sheet, options, header), ...headerErrors(sheet, columns, header)];
+  yield* errors;
+  if (errors.length > 0) return;
+  const formats = detector.formats(options, timeZone);
+  for (let batch = sample; batch.length > 0; batch = yield* take(iterator, 1))
+    for (const row of batch)
+      yield* row.kind === 'fault' ? [syntaxError(row)] : readRow(columns, formats, row);
+}
+
+const PAUSE = { kind: 'pause' } as const;
+
+/** Reads up to `count` rows that are not blank. */
+function* take(rows: Iterator<CsvRow | CsvSyntaxError>, count: number) {
+  const taken: (CsvRow | CsvSyntaxError)[] = [];
+  while (taken.length < count) {
+    const next = rows.next();
+    if (next.done === true) break;
+    if (next.value.kind === 'fault' || !isBlank(next.value)) taken.push(next.value);
+    yield PAUSE;
+  }
+  return taken;
 }
 
 const START: CsvPosition = { line: 1, column: 1 };
@@ -102,12 +108,31 @@ const error = (
   error: { line, column, character, ...message },
 });
 
+const syntaxError = (row: CsvSyntaxError) =>
+  error(row, String(row.column), { message: row.message, why: row.why });
+
+function* mappingErrors(
+  sheet: TableLayout,
+  { columns = [] }: ImportOptions,
+  row: CsvRow,
+): Generator<SheetItem, undefined> {
+  const headers = new Set(row.cells.map(headerKey));
+  for (const { header, field } of columns) {
+    if (!headers.has(headerKey(header)))
+      yield error(row.positionOf(0), null, fileMessage('noSuchColumn', { header }));
+    else if (field !== null && findColumn(sheet, field) === undefined) {
+      const words = mappableColumns(sheet).map((column) => column.header);
+      yield error(row.positionOf(0), header, fileMessage('noSuchField', { field, fields: words.join(', ') }));
+    }
+  }
+}
+
 function* headerErrors(
-  sheet: Sheet,
+  sheet: TableLayout,
   columns: readonly (Column | undefined)[],
   { cells, positionOf: cellPosition }: CsvRow,
 ): Generator<SheetItem, undefined> {
-  const keys = cells.map(key);
+  const keys = cells.map(headerKey);
   for (const [i, column] of columns.entries()) {
     const header = cleanHeader(cells[i] ?? '');
     const earlier = columns.findIndex((other, at) =>
@@ -120,14 +145,23 @@ function* headerErrors(
   const fields = new Set(columns.map((column) => column?.field));
   const missing = sheet.requiredColumns.map((needed) => needed.filter((field) => !fields.has(field)));
   if (missing.some((needed) => needed.length === 0)) return;
-  const headerOf = (field: string) => sheet.columns.find((column) => column.field === field)?.header ?? field;
+  const headerOf = (field: string) =>
+    mappableColumns(sheet).find((column) => column.field === field)?.header ?? field;
   const ways = missing.map((needed) => needed.map(headerOf));
   yield error(cellPosition(0), null, fileMessage('columnsMissing', { ways }));
 }
 
+/** Other programs write a dash or `n/a` for nothing. Our exports escape a dash that is real text. */
+function cellText(cell: string, { field, quantity }: Column): string {
+  const placeholder = quantity === undefined ? /^-$/ : /^(?:[-–—]+|n\/?a|none|null)$/i;
+  const text = placeholder.test(cell.trim()) ? '' : unescapeFormula(cell).trim();
+  return field === 'note' ? text.replace(/[\r\n]+/g, ' ') : text;
+}
+
 function* readRow(
   columns: readonly (Column | undefined)[],
-  { line, cells, delimiter, positionOf: cellPosition }: CsvRow,
+  formats: readonly CellFormat[],
+  { line, cells, positionOf: cellPosition }: CsvRow,
 ): Generator<SheetItem, undefined> {
   if (cells.length > columns.length) {
     yield error(
@@ -140,12 +174,12 @@ function* readRow(
   const given: Record<string, unknown> = {};
   let hasErrors = false;
   for (const [i, cell] of cells.entries()) {
-    const column = columns[i];
-    if (column === undefined || column.computed) continue;
+    const [column, format] = [columns[i], formats[i]];
+    if (column === undefined || format === undefined || column.computed) continue;
     const read: CellResult<unknown> =
       cell.length > MAX_CELL
         ? { ok: false, ...fileMessage('longCell', { has: cell.length, most: MAX_CELL }) }
-        : column.read(unescapeFormula(cell).trim(), delimiter);
+        : column.read(cellText(cell, column), format);
     if (read.ok) given[column.field] = read.value;
     else yield error(cellPosition(i), column.header, { message: read.message, why: read.why });
     hasErrors ||= !read.ok;

@@ -4,8 +4,7 @@ import type { CommandType } from '../../domain/commands.ts';
 import type { FieldMap, RecordOf } from '../../domain/fields.ts';
 import type { State } from '../../domain/model.ts';
 import type { Id } from '../../domain/text.ts';
-import type { Delimiter } from '../csv.ts';
-import { type Codec, codecFor, type CellResult } from './codecs.ts';
+import { type Codec, codecFor } from './codecs.ts';
 
 /** A row's values by field: all of them on export, and those present in the file on import. */
 export type Fields = Readonly<Record<string, unknown>>;
@@ -36,27 +35,52 @@ export type Column = Readonly<{
   /** Maintained by the shop: exported, but ignored on import. */
   computed: boolean;
   write: (row: Fields) => string;
-  read: (cell: string, delimiter: Delimiter) => CellResult<unknown>;
-}>;
+}> &
+  Pick<Codec<unknown>, 'read' | 'quantity'>;
 
-export type Sheet = Readonly<{
-  table: 'filaments' | 'spools' | 'printers' | 'jobs';
+/** What is needed to read a table. */
+export type TableLayout = Readonly<{
   columns: readonly Column[];
+  /** Columns that are read but never written. */
+  importColumns?: readonly Column[];
   /** A file must have all the columns of at least one of these sets. */
   requiredColumns: readonly (readonly string[])[];
-  /**
-   * The rows to export, in order.
-   * @param includeArchived adds the table's archive, if it has one
-   */
-  rows: (shop: State, includeArchived: boolean) => Iterable<Fields>;
-  /** Whether a new record must be imported before the others. */
-  isFirst?: (given: Fields) => boolean;
-  /**
-   * @param given the row's values
-   * @param shop the state after importing the previous rows
-   */
-  plan: (given: Fields, shop: State) => RowPlan;
 }>;
+
+export const readableColumns = ({ columns, importColumns = [] }: TableLayout): readonly Column[] => [
+  ...columns,
+  ...importColumns,
+];
+
+/** The columns whose values are imported. */
+export const mappableColumns = (layout: TableLayout): readonly Column[] =>
+  readableColumns(layout).filter(({ computed }) => !computed);
+
+/** Converts a row to the records that it stands for. */
+export type RowExpander = (
+  given: Fields,
+) => Readonly<{ records: readonly Fields[]; error?: RowIssue; warning?: RowIssue }>;
+
+export type Sheet = TableLayout &
+  Readonly<{
+    table: 'filaments' | 'spools' | 'printers' | 'jobs';
+    /** Columns that mark a file as this sheet, however many columns it shares with another. */
+    distinctiveColumns?: readonly string[];
+    /** Creates the expander for one file. By default, each row is one record. */
+    expander?: (shop: State) => RowExpander;
+    /**
+     * The rows to export, in order.
+     * @param includeArchived adds the table's archive, if it has one
+     */
+    rows: (shop: State, includeArchived: boolean) => Iterable<Fields>;
+    /** Whether a new record must be imported before the others. */
+    isFirst?: (given: Fields) => boolean;
+    /**
+     * @param given the row's values
+     * @param shop the state after importing the previous rows
+     */
+    plan: (given: Fields, shop: State) => RowPlan;
+  }>;
 
 /**
  * One column for each field that has a `csv` header, in the order of the fields.
@@ -69,7 +93,7 @@ export function columnsFor<F extends FieldMap>(
   return Object.entries(fields).flatMap(([name, field]): Column[] => {
     if (field.csv === undefined) return [];
     const [header, ...aliases] = field.csv;
-    const { write, read } = (codecs[name] as Codec<unknown> | undefined) ?? codecFor(field);
+    const { write, read, quantity } = (codecs[name] as Codec<unknown> | undefined) ?? codecFor(field);
     return [
       {
         field: name,
@@ -78,6 +102,7 @@ export function columnsFor<F extends FieldMap>(
         computed: field.exportOnly === true,
         write: (row) => write(row[name]),
         read,
+        quantity,
       },
     ];
   });

@@ -3,27 +3,38 @@
  * colour. The filament and total weight cannot be changed. A retired spool's printer and slot are ignored, so
  * users can set `Retired` without clearing other cells.
  */
-import { MaterialName } from '../../domain/filaments/schema.ts';
+import { activeNamesakes, findProduct } from '../../domain/filaments/products.ts';
+import { MaterialName, Product } from '../../domain/filaments/schema.ts';
 import type { Filament, Spool, State } from '../../domain/model.ts';
 import { sameText } from '../../domain/text.ts';
 import { fileMessage } from '../../contract/file-issues.ts';
 import { productName } from '../../contract/refusal-messages.ts';
 import { planEdit } from './plan-edit.ts';
+import { type ProductRow, withColourName } from './product-row.ts';
 import type { UnvalidatedCommand, Fields, RowIssue, RowPlan } from './sheet.ts';
 
-/** A spool with its filament's maker, material and colour. */
-export type SpoolRow = Spool & Pick<Filament, 'maker' | 'material' | 'colour'>;
-
-type Given = Partial<SpoolRow>;
+/** A spool, its product, and other ways to state how much is left. */
+export type SpoolRow = Partial<Spool> &
+  ProductRow &
+  Readonly<{
+    usedMg?: number;
+    grossMg?: number;
+    /** In thousandths of a percent. */
+    remainingPercent?: number;
+    spoolName?: string;
+  }>;
 
 export function planSpool(given: Fields, shop: State): RowPlan {
-  const row = given as Given;
+  const row = given as SpoolRow;
   const spool = row.id === undefined ? undefined : shop.spools.get(row.id);
   return spool === undefined ? planNew(row, shop) : planExisting(row, spool, shop);
 }
 
-/** Checks that the row's maker, material and colour match its filament id. */
-function productIssues({ maker, material, colour }: Given, filament: Filament): readonly RowIssue[] {
+/** Checks that the row's description matches its filament id. */
+function productIssues(
+  { maker, material, colour, hex, diameterUm }: SpoolRow,
+  filament: Filament,
+): readonly RowIssue[] {
   const mismatch = (field: string): RowIssue => ({
     field,
     ...fileMessage('otherProduct', { filament: filament.id, product: productName(filament) }),
@@ -31,13 +42,17 @@ function productIssues({ maker, material, colour }: Given, filament: Filament): 
   if (maker !== undefined && !sameText(maker, filament.maker)) return [mismatch('maker')];
   if (material !== undefined && MaterialName.safeParse(material).data !== filament.material)
     return [mismatch('material')];
-  return colour !== undefined && !sameText(colour, filament.colour) ? [mismatch('colour')] : [];
+  if (hex && filament.hex !== null && hex !== filament.hex) return [mismatch('hex')];
+  if (diameterUm !== undefined && diameterUm !== filament.diameterUm) return [mismatch('diameterUm')];
+  const isSameColour =
+    colour === undefined || [filament.colour, filament.hex ?? ''].some((own) => sameText(colour, own));
+  return isSameColour ? [] : [mismatch('colour')];
 }
 
 type Position = Readonly<{ printer: string | null; slot: number | null; location: string }>;
 
 /** The spool's target position, or null if the row does not specify one. */
-function targetPosition(row: Given, spool: Spool | null, issues: RowIssue[]): Position | null {
+function targetPosition(row: SpoolRow, spool: Spool | null, issues: RowIssue[]): Position | null {
   const { printer = spool?.printer ?? null, slot = null } = row;
   if (row.retired === true) {
     const location = row.location ?? '';
@@ -54,35 +69,94 @@ function targetPosition(row: Given, spool: Spool | null, issues: RowIssue[]): Po
   return { printer, slot: slot ?? defaultSlot, location: '' };
 }
 
-function weightIssues({ remainingMg }: Given, totalMg: number | undefined): readonly RowIssue[] {
-  if (remainingMg === undefined || totalMg === undefined || remainingMg <= totalMg) return [];
-  return [{ field: 'remainingMg', ...fileMessage('moreThanTotal') }];
+/** The filament left according to the row, or undefined if it does not say. */
+function remainingOf(
+  row: SpoolRow,
+  totalMg: number | undefined,
+  reelMg: number | null,
+  issues: RowIssue[],
+): number | undefined {
+  const { remainingMg, grossMg, usedMg, remainingPercent } = row;
+  if (remainingMg !== undefined) return remainingMg;
+  if (grossMg !== undefined && reelMg !== null) return grossMg - reelMg;
+  if (totalMg === undefined) return undefined;
+  if (usedMg !== undefined) return Math.max(0, totalMg - usedMg);
+  if (remainingPercent !== undefined) return Math.round((totalMg * remainingPercent) / 100_000);
+  if (grossMg !== undefined) issues.push({ field: 'emptyReelMg', ...fileMessage('missing') });
+  return undefined;
 }
 
-function planNew(row: Given, { filaments }: State): RowPlan {
-  const { maker, material, colour, retired = false } = row;
-  const existing = row.filament === undefined ? undefined : filaments.get(row.filament);
-  const totalMg = row.totalMg ?? existing?.netMg ?? undefined;
-  const issues: RowIssue[] = [
-    ...(existing ? productIssues(row, existing) : []),
-    ...weightIssues(row, totalMg),
-  ];
-  if (row.filament === undefined)
-    for (const field of ['material', 'colour'] as const)
-      if (row[field] === undefined) issues.push({ field, ...fileMessage('missing') });
+/** The product that a row without a filament id describes, and the shop's filament for it, if any. */
+function describedProduct(row: SpoolRow, shop: State, issues: RowIssue[]) {
+  const { maker, material, colour = row.spoolName, hex, moreHexes, article } = withColourName(row);
+  const { diameterUm, densityMgPerCm3, nozzleC, bedC } = row;
+  const product = {
+    maker,
+    material,
+    colour,
+    hex,
+    moreHexes,
+    article,
+    diameterUm,
+    densityMgPerCm3,
+    nozzleC,
+    bedC,
+  };
+  for (const field of ['material', 'colour'] as const)
+    if (product[field] === undefined) issues.push({ field, ...fileMessage('missing') });
+  const valid = Product.safeParse(product).data;
+  if (valid === undefined) return { product };
+  const namesakes = activeNamesakes(shop, valid);
+  // Without a diameter, the row means the one that the shop has.
+  const [only, other] = new Set(namesakes.map((filament) => filament.diameterUm));
+  product.diameterUm ??= (other === undefined ? only : undefined) ?? valid.diameterUm;
+  return { product, filament: findProduct(namesakes, { ...valid, diameterUm: product.diameterUm }) };
+}
+
+const USUAL_SPOOL_MG = 1_000_000;
+/** A heavier "spool weight" is probably that of the filament. */
+const MAX_REEL_MG = 450_000;
+
+/** Many lists have no column for the full weight, so it is derived or, with a warning, assumed. */
+function totalOf(
+  row: SpoolRow,
+  filament: Filament | undefined,
+): Readonly<{ totalMg?: number; warning?: RowIssue }> {
+  const { remainingMg, usedMg } = row;
+  const sum = remainingMg === undefined || usedMg === undefined ? undefined : remainingMg + usedMg;
+  const known = row.totalMg ?? sum ?? filament?.netMg ?? undefined;
+  if (known !== undefined || row.filament !== undefined || (row.emptyReelMg ?? 0) > MAX_REEL_MG)
+    return { totalMg: known };
+  const totalMg = Math.max(USUAL_SPOOL_MG, remainingMg ?? 0);
+  return {
+    totalMg,
+    warning: { field: 'totalMg', ...fileMessage('totalAssumed', { grams: totalMg / 1_000 }) },
+  };
+}
+
+function planNew(row: SpoolRow, shop: State): RowPlan {
+  const { retired = false, spoolName, note } = row;
+  const existing = row.filament === undefined ? undefined : shop.filaments.get(row.filament);
+  const issues: RowIssue[] = existing ? [...productIssues(row, existing)] : [];
+  const described = row.filament === undefined ? describedProduct(row, shop, issues) : undefined;
+  const filament = existing ?? described?.filament;
+  const { totalMg, warning } = totalOf(row, filament);
+  const remainingMg = remainingOf(row, totalMg, row.emptyReelMg ?? filament?.emptyReelMg ?? null, issues);
   const position = targetPosition(row, null, issues);
   // Creating a spool needs an active filament. For a retired spool, restore its retired filament temporarily.
   const restoreTemporarily = retired && existing?.retired === true;
   const create: UnvalidatedCommand = {
     ...row,
     type: 'spool.create',
-    filament: row.filament === undefined ? { product: { maker, material, colour } } : { id: row.filament },
+    filament: described ? { product: described.product } : { id: row.filament },
     totalMg,
-    remainingMg: row.remainingMg ?? totalMg,
+    remainingMg: remainingMg ?? totalMg,
+    note: [spoolName, note].filter(Boolean).join(': '),
     location: position?.location ?? row.location,
   };
   return {
     issues,
+    warning,
     before: restoreTemporarily ? [{ type: 'filament.restore', id: existing.id }] : [],
     create,
     after: (id) => [
@@ -94,16 +168,18 @@ function planNew(row: Given, { filaments }: State): RowPlan {
   };
 }
 
-function planExisting(row: Given, spool: Spool, { filaments }: State): RowPlan {
+function planExisting(row: SpoolRow, spool: Spool, { filaments }: State): RowPlan {
   const filament = filaments.get(spool.filament);
   const edit = planEdit('spool.edit', row, spool);
-  const issues: RowIssue[] = [...edit.issues, ...weightIssues(row, spool.totalMg)];
+  const issues: RowIssue[] = [...edit.issues];
   if (row.filament !== undefined && row.filament !== spool.filament)
     issues.push({ field: 'filament', ...fileMessage('filamentStays', { filament: spool.filament }) });
   else if (filament !== undefined) issues.push(...productIssues(row, filament));
   if (row.totalMg !== undefined && row.totalMg !== spool.totalMg)
     issues.push({ field: 'totalMg', ...fileMessage('totalStays') });
-  const { remainingMg, retired } = row;
+  const { retired } = row;
+  const reelMg = row.emptyReelMg ?? spool.emptyReelMg ?? filament?.emptyReelMg ?? null;
+  const remainingMg = remainingOf(row, spool.totalMg, reelMg, issues);
   const position = targetPosition(row, spool, issues);
   const moves =
     position !== null &&

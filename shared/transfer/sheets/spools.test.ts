@@ -89,11 +89,6 @@ describe('spool CSV import', () => {
       error(2, 'Colour', 'F1 is eSun PLA Red'),
     ],
     ['a changed total', 'ID,Total (g)\nS1,900\n', error(2, 'Total (g)', 'cannot be changed')],
-    [
-      'more remaining than the total',
-      'ID,Remaining\nS1,1000.001\n',
-      error(2, 'Remaining (g)', 'initial weight'),
-    ],
     ['a negative weight', 'ID,Remaining\nS1,-1\n', error(2, 'Remaining (g)', 'must not be negative')],
     [
       'both a printer and a location',

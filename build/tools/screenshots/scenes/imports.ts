@@ -51,6 +51,15 @@ export const IMPORTS: readonly Scene[] = [
     },
   },
   {
+    name: 'import-mapping',
+    stage: 'busy',
+    screen: 'printers',
+    async act(driver) {
+      await uploadFile(driver, 'stock.csv', 'Material,Color,Used (g),Opened,Bin\nPLA,Teal,120,4/3/26,B2\n');
+      await driver.page.locator('.plan-columns summary').click();
+    },
+  },
+  {
     name: 'import-guess',
     stage: 'busy',
     screen: 'printers',

@@ -1,0 +1,118 @@
+/** Runs scenarios through `/api/v2` of a real workstation. The case files are not part of the repository. */
+import { randomUUID } from 'node:crypto';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { z } from 'zod';
+import { testLogger } from '../logging/testing/test-logger.ts';
+import { createTempDir } from '../test/support/fixtures.ts';
+import { runNode } from './run-node.ts';
+
+const CASES = resolve(import.meta.dirname, '../../../shared/cases');
+const names = existsSync(CASES) ? readdirSync(CASES).filter((name) => name.endsWith('.case.json')) : [];
+
+const Fields = z.record(z.string(), z.unknown());
+const Case = z.object({
+  zone: z.string().default('UTC'),
+  steps: z.array(
+    z.union([
+      z.strictObject({ post: z.string(), body: Fields, refused: z.boolean().default(false) }),
+      z.strictObject({ import: z.string() }),
+      z.strictObject({ list: z.string(), count: z.int().optional(), has: z.array(Fields).default([]) }),
+    ]),
+  ),
+});
+
+/** Starts a shop on a computer in the time zone. */
+async function startShop(zone: string, directory: string) {
+  vi.stubEnv('TZ', zone);
+  const address = { host: '127.0.0.1', port: 0 };
+  const node = await runNode({
+    directory,
+    startupMode: { kind: 'found', shop: 'Northside', name: 'Office' },
+    http: address,
+    link: address,
+    uiDirectory: null,
+    build: 'test',
+    log: testLogger(),
+    onFatal: (cause) => expect.unreachable(String(cause)),
+  });
+  let stopped: Promise<void> | undefined;
+  const stop = () => (stopped ??= node.stop());
+  onTestFinished(async () => {
+    vi.unstubAllEnvs();
+    await stop();
+  });
+  await vi.waitUntil(() => node.workstation.shop.settings.size > 0, { timeout: 10_000, interval: 5 });
+  const send = async (method: string, path: string, body?: string, type = 'application/json') => {
+    const headers = { 'idempotency-key': randomUUID(), 'content-type': type };
+    const response = await fetch(`http://127.0.0.1:${node.http!.port}/api/v2/${path}`, {
+      method,
+      headers,
+      body,
+    });
+    return { status: response.status, body: Fields.parse(await response.json()) };
+  };
+  const list = async (path: string) => z.array(Fields).parse((await send('GET', path)).body['items']);
+  return { send, list, stop };
+}
+
+/** `{from, to}` is a range, and `{not}` is any other value. */
+function matcher(expected: unknown): unknown {
+  const { from, to, not } = Fields.safeParse(expected).data ?? {};
+  if (not !== undefined)
+    return expect.toSatisfy((value) => value !== undefined && JSON.stringify(value) !== JSON.stringify(not));
+  if (from === undefined) return expected;
+  return expect.toSatisfy(
+    (value) => typeof value === 'number' && value >= Number(from) && value <= Number(to),
+  );
+}
+
+it.each(names)('%s', async (name) => {
+  const { zone, steps } = Case.parse(JSON.parse(readFileSync(join(CASES, name), 'utf8')));
+  const { send, list } = await startShop(zone, await createTempDir());
+  for (const step of steps) {
+    if (!('list' in step)) {
+      const { status, body } = await ('post' in step
+        ? send('POST', step.post, JSON.stringify(step.body))
+        : send(
+            'POST',
+            'import/auto',
+            readFileSync(join(CASES, step.import), 'utf8'),
+            'application/octet-stream',
+          ));
+      expect(status, JSON.stringify([step, body])).toBeOneOf(
+        'post' in step && step.refused ? [409, 422] : [200, 201],
+      );
+      continue;
+    }
+    const [records, filaments] = [await list(step.list), await list('filaments')];
+    for (const record of records)
+      for (const [field, value] of Object.entries(
+        filaments.find(({ id }) => id === record['filament']) ?? {},
+      ))
+        record[`filament.${field}`] = value;
+    if (step.count !== undefined) expect(records).toHaveLength(step.count);
+    for (const expected of step.has) {
+      const fields = Object.entries(expected).map(([field, value]) => [field, matcher(value)] as const);
+      expect(records).toContainEqual(expect.objectContaining(Object.fromEntries(fields)));
+    }
+  }
+});
+
+it('a new shop takes the time zone of its computer and keeps it until it is edited', async () => {
+  const directory = await createTempDir();
+  const first = await startShop('America/Denver', directory);
+  expect(await first.list('activity')).toEqual([]);
+  await first.stop();
+
+  const { send } = await startShop('Asia/Tokyo', directory);
+  const edit = (settings: object) => send('PATCH', 'settings', JSON.stringify(settings));
+  expect(await edit({ timeZone: 'Mars/Olympus' })).toMatchObject({
+    status: 400,
+    body: { errors: [{ path: 'timeZone' }] },
+  });
+  expect((await edit({})).body).toMatchObject({ entity: { timeZone: 'America/Denver' } });
+  await edit({ timeZone: 'Europe/Prague' });
+  expect((await send('GET', 'settings')).body).toMatchObject({ timeZone: 'Europe/Prague' });
+});

@@ -1,0 +1,119 @@
+import { useId, useState } from 'react';
+import {
+  DATE_ORDERS,
+  DECIMAL_MARKS,
+  type ImportOptions,
+  type ImportPreview,
+} from '../../../shared/contract/files.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { formatImportField } from './format-import.ts';
+import { withColumn } from './import-steps.ts';
+
+type MappingProps = Readonly<{
+  planned: ImportPreview;
+  options: ImportOptions;
+  enabled: boolean;
+  onChange: (options: ImportOptions) => void;
+}>;
+
+const hasError = ({ errors }: ImportPreview, ...codes: string[]) =>
+  errors.some(({ why }) => codes.includes(why?.code ?? ''));
+
+/** Shows which field each column of a CSV file goes to, and lets the user change it. */
+export function ColumnMapping({ planned, options, enabled, onChange }: MappingProps) {
+  const translator = useTranslator();
+  const { t, locale } = translator;
+  const { columns = [], fields = [], ignored } = planned;
+  // Does not follow later previews, which would close it while it has the focus.
+  const [startsOpen] = useState(hasError(planned, 'columnsMissing', 'columnTwice'));
+  if (columns.length === 0) return null;
+  const choices = fields
+    .map((field) => ({ field, label: formatImportField(translator, field) }))
+    .sort((a, b) => a.label.localeCompare(b.label, locale));
+  return (
+    <details className="plan-columns" open={startsOpen}>
+      <summary>
+        {t('imports.mapping.title', { mapped: columns.length - ignored.length, all: columns.length })}
+      </summary>
+      <div className="mapping-list">
+        <table className="mapping-rows">
+          <thead>
+            <tr>
+              <th scope="col">{t('imports.mapping.column')}</th>
+              <th scope="col">{t('imports.mapping.example')}</th>
+              <th scope="col">{t('imports.mapping.field')}</th>
+            </tr>
+          </thead>
+          <tbody>
+            {columns.map((column, n) => {
+              const { header, example } = column;
+              const { field } = options.columns?.find((chosen) => chosen.header === header) ?? column;
+              return (
+                <tr key={`${n} ${header}`}>
+                  <th scope="row" translate="no">
+                    {header}
+                  </th>
+                  <td className="muted" translate="no">
+                    {example}
+                  </td>
+                  <td>
+                    <select
+                      aria-label={t('imports.mapping.fieldFor', { header })}
+                      value={field ?? ''}
+                      disabled={!enabled}
+                      onChange={({ target }) => onChange(withColumn(options, header, target.value || null))}
+                    >
+                      <option value="">{t('imports.mapping.ignore')}</option>
+                      {choices.map((choice) => (
+                        <option key={choice.field} value={choice.field}>
+                          {choice.label}
+                        </option>
+                      ))}
+                    </select>
+                  </td>
+                </tr>
+              );
+            })}
+          </tbody>
+        </table>
+      </div>
+    </details>
+  );
+}
+
+const NOTATIONS = {
+  dateOrder: { values: DATE_ORDERS, issue: 'ambiguousDate' },
+  decimal: { values: DECIMAL_MARKS, issue: 'ambiguousNumber' },
+} as const;
+
+/** Asks how the file writes dates or numbers. Shown only if the file leaves that open. */
+export function NotationField({
+  name,
+  planned,
+  options,
+  enabled,
+  onChange,
+}: MappingProps & Readonly<{ name: keyof typeof NOTATIONS }>) {
+  const id = useId();
+  const { t } = useTranslator();
+  const { values, issue } = NOTATIONS[name];
+  if (options[name] === undefined && !hasError(planned, issue)) return null;
+  return (
+    <div className="field">
+      <label htmlFor={id}>{t(`imports.notation.${name}`)}</label>
+      <select
+        id={id}
+        value={options[name] ?? ''}
+        disabled={!enabled}
+        onChange={({ target }) => onChange({ ...options, [name]: target.value })}
+      >
+        {options[name] === undefined && <option value="">{t('imports.notation.choose')}</option>}
+        {values.map((value) => (
+          <option key={value} value={value}>
+            {t(`imports.notation.${value}`)}
+          </option>
+        ))}
+      </select>
+    </div>
+  );
+}

@@ -1,0 +1,78 @@
+/**
+ * Works out how each column writes numbers and dates, so that `18/3/26` in one row settles `4/3/26` in another. The
+ * user's choice comes first, then the column's own cells, then the rest of the file.
+ */
+import type { DateOrder, DecimalMark, ImportOptions } from '../../contract/files.ts';
+import type { Delimiter } from '../csv.ts';
+import type { CellFormat } from './cell-format.ts';
+import { patternOrder, provenOrder } from './dates.ts';
+import { provenMark } from './decimals.ts';
+import type { MatchedHeader } from './headers.ts';
+
+/** The decimal mark that spreadsheets use with each delimiter. */
+const USUAL_MARK = { ',': 'point', ';': 'comma', '\t': 'point' } as const;
+
+/** Takes the first source that says anything, and returns its answer unless it contradicts itself. */
+function decide<T>(...sources: readonly Iterable<T | undefined>[]): T | undefined {
+  for (const source of sources) {
+    const [answer, other] = new Set([...source].filter((value) => value !== undefined));
+    if (answer !== undefined) return other === undefined ? answer : undefined;
+  }
+  return undefined;
+}
+
+export class FormatDetector {
+  readonly #columns;
+  readonly #usualMark: DecimalMark;
+  /** Marks suggested by round amounts such as `1,000`. */
+  readonly #likelyMarks = new Set<DecimalMark>();
+  /** Whether a number such as `1,234` has a separator that is not the usual decimal mark. */
+  #hasUnusualMark = false;
+
+  constructor(headers: readonly MatchedHeader[], delimiter: Delimiter) {
+    this.#usualMark = USUAL_MARK[delimiter];
+    this.#columns = headers.map((header) => ({
+      ...header,
+      marks: new Set<DecimalMark | undefined>(),
+      orders: new Set<DateOrder | undefined>(),
+    }));
+  }
+
+  add(cells: readonly string[]): void {
+    for (const [i, { column, unit, marks, orders }] of this.#columns.entries()) {
+      const cell = cells[i]?.trim() ?? '';
+      const quantity = column?.quantity;
+      // Ignored columns, such as a purchase date, show the order too.
+      if (column === undefined || quantity === 'date') orders.add(provenOrder(cell));
+      // People write 1.75 mm whatever their decimal mark is.
+      else if (quantity !== undefined && quantity !== 'um' && quantity !== 'mgPerCm3') {
+        marks.add(provenMark(cell, quantity, unit));
+        this.#addAmbiguous(cell, column.field);
+      }
+    }
+  }
+
+  #addAmbiguous(cell: string, field: string): void {
+    const [, separator, lastDigit] = /^[1-9]\d{0,2}([.,])\d\d(\d)\D*$/.exec(cell) ?? [];
+    if (separator === undefined) return;
+    const isUsual = (separator === '.' ? 'point' : 'comma') === this.#usualMark;
+    this.#hasUnusualMark ||= !isUsual;
+    // No full spool weighs one gram.
+    const isFullSpool = field === 'totalMg' || field === 'netMg';
+    if (lastDigit === '0' && (isFullSpool || !isUsual))
+      this.#likelyMarks.add(separator === '.' ? 'comma' : 'point');
+  }
+
+  /** One format for each column. */
+  formats({ decimal, dateOrder }: ImportOptions, timeZone: string): readonly CellFormat[] {
+    const allMarks = this.#columns.flatMap(({ marks }) => [...marks]);
+    const allOrders = this.#columns.flatMap(({ orders }) => [...orders]);
+    const usual = this.#hasUnusualMark ? [] : [this.#usualMark];
+    return this.#columns.map(({ unit, marks, orders }) => ({
+      decimal: decimal ?? decide(marks, allMarks, this.#likelyMarks, usual),
+      dateOrder: dateOrder ?? patternOrder(unit) ?? decide(orders, allOrders),
+      unit,
+      timeZone,
+    }));
+  }
+}

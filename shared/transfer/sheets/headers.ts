@@ -1,0 +1,135 @@
+/** Matches the headers of a CSV file to a sheet's columns. */
+import type { ImportOptions } from '../../contract/files.ts';
+import { unescapeFormula } from '../csv.ts';
+import { unitFactor } from './decimals.ts';
+import { type Column, readableColumns, type TableLayout } from './sheet.ts';
+
+const FULL_WEIGHT =
+  'total weight, net weight, initial weight, starting weight, start weight, original weight, full weight, ' +
+  'filament weight, full spool, label weight, spool size, size, capacity, net, initial, start, weight, ' +
+  'gesamtgewicht, nettogewicht, anfangsgewicht, gesamt, gewicht';
+
+/**
+ * Headers of other programs and of hand-made spreadsheets, by field, best first. Unlike a field's own aliases, they
+ * apply only if no other column provides the field, and may have any spacing, punctuation and unit.
+ */
+const SYNONYMS: Readonly<Record<string, string>> = {
+  maker: 'vendor name, brand name, make, hersteller, marke',
+  model: 'modell',
+  material: 'filament type, material type, type, typ',
+  variant: 'material type, filament type, subtype, finish, series, product line, type, variante',
+  colour: 'filament colour, farbe, farbname, filament name, name',
+  hex: 'colour code, hex code, hex colour, rgb, rgba, farbcode',
+  densityMgPerCm3: 'dichte',
+  diameterUm: 'filament diameter, durchmesser',
+  nozzleC: 'nozzle temperature, nozzle temp, extruder temp, print temp, temperature',
+  bedC: 'bed temperature, bed temp',
+  article: 'artikelnummer',
+  netMg: FULL_WEIGHT,
+  totalMg: FULL_WEIGHT,
+  remainingMg:
+    'weight remaining, grams remaining, filament remaining, remaining filament, amount remaining, weight left, ' +
+    'grams left, amount left, current weight, quantity g, quantity kg, amount g, amount kg, left, available, restgewicht, restmenge, rest, verbleibend, übrig',
+  remainingPercent: 'percent remaining, % remaining, percent left, % left, left, rest',
+  usedMg:
+    'used weight, weight used, grams used, filament used, amount used, consumed, usage, verbraucht, verbrauch',
+  grossMg: 'gross, measured weight, bruttogewicht',
+  count: 'qty, count, number of spools, spool count, spools, rolls, anzahl, stück, menge',
+  emptyReelMg: 'empty spool weight, empty spool, empty weight, tare weight, tare, leergewicht, tara',
+  priceCents: 'cost, purchase price, unit price, price per spool, cost per spool, price paid, preis, kosten',
+  location: 'storage location, storage, lagerort, standort, ort',
+  lot: 'batch number, serial number, charge',
+  openedAt: 'first use, date opened, opened on, opened date, open date, geöffnet, geöffnet am',
+  driedAt: 'last dried, date dried, dried on, getrocknet, getrocknet am',
+  spoolName: 'display name',
+  file: 'gcode, datei',
+  weightMg: 'grams, filament weight, gewicht',
+  copies: 'qty, anzahl, stückzahl, menge',
+  dueAt: 'deadline, due on, due by, date due, needed by, fällig, fällig am, termin',
+  estimateSeconds: 'print time, druckzeit',
+  customer: 'client, kunde',
+  note: 'comments, note text, remarks, description, notiz, bemerkung, kommentar, name',
+};
+
+export const cleanHeader = (header: string) => unescapeFormula(header).trim().replace(/\s+/g, ' ');
+export const headerKey = (header: string) => cleanHeader(header).toLowerCase();
+
+const keyOf = (name: string) =>
+  name
+    .toLowerCase()
+    .replaceAll('color', 'colour')
+    .replace(/[^\p{L}\d%]/gu, '');
+
+/** A unit in brackets, or a common one as the last word. */
+const UNIT = /[([](?:in )?([^()[\]]*)[)\]]$|[ _](?:in[ _])?(k?g|grams|lbs?|oz|mm|eur|usd|gbp|%|\p{Sc})$/u;
+
+/** `Used weight [kg]` → `{key: 'usedweightkg', name: 'usedweight', unit: 'kg'}`. */
+function parseHeader(header: string) {
+  const text = headerKey(header);
+  const match = UNIT.exec(text);
+  return {
+    key: keyOf(text),
+    name: keyOf(text.slice(0, match?.index)),
+    unit: (match?.[1] ?? match?.[2] ?? '').trim(),
+  };
+}
+
+/** `Remaining (m)` is not a weight, and a plain `Remaining` is not a percentage. */
+function acceptsUnit({ quantity }: Column, { key, unit }: ReturnType<typeof parseHeader>): boolean {
+  if (quantity === 'percent') return /%|percent/.test(key);
+  if (quantity === undefined) return unit === '' || unitFactor('mg', unit) === undefined;
+  return quantity === 'date' || unitFactor(quantity, unit) !== undefined;
+}
+
+/** A column of the file. `column` is undefined if it is ignored; `isExact` is false for a synonym. */
+export type MatchedHeader = Readonly<{
+  header: string;
+  column: Column | undefined;
+  unit: string;
+  isExact: boolean;
+}>;
+
+/** Finds the target of a mapping by its field name or its header. */
+export function findColumn(sheet: TableLayout, target: string): Column | undefined {
+  const column =
+    readableColumns(sheet).find(({ field }) => field === target) ?? matchHeaders(sheet, [target])[0]?.column;
+  return column?.computed === false ? column : undefined;
+}
+
+/** Matches by the user's mapping, then by the columns' own headers and aliases, then by synonyms. */
+export function matchHeaders(
+  sheet: TableLayout,
+  headers: readonly string[],
+  mapping: ImportOptions['columns'] = [],
+): readonly MatchedHeader[] {
+  const targets = new Map(mapping.map(({ header, field }) => [headerKey(header), field]));
+  const all = headers.map(cleanHeader).map((header) => {
+    const target = targets.get(header.toLowerCase());
+    const column = typeof target === 'string' ? findColumn(sheet, target) : undefined;
+    return { header, ...parseHeader(header), column, isMapped: target !== undefined, isExact: true };
+  });
+  const openHeaders = () => all.filter(({ column, isMapped }) => column === undefined && !isMapped);
+  const openColumns = () => readableColumns(sheet).filter((one) => !all.some(({ column }) => column === one));
+
+  for (const column of openColumns()) {
+    const names = [column.header.toLowerCase(), ...column.aliases];
+    for (const item of openHeaders()) if (names.includes(item.header.toLowerCase())) item.column = column;
+  }
+  for (const column of openColumns()) {
+    const names = [
+      parseHeader(column.header).name,
+      ...column.aliases,
+      ...(SYNONYMS[column.field]?.split(', ') ?? []),
+    ];
+    const candidates = openHeaders().filter((item) => acceptsUnit(column, item));
+    const [best] = names
+      .map(keyOf)
+      .flatMap((key) => candidates.filter((item) => item.name === key || item.key === key));
+    if (best !== undefined) Object.assign(best, { column, isExact: false });
+  }
+  return all.map((item) => {
+    const { header, column, unit, isExact } = item;
+    // In a header that the user mapped, the brackets may hold a remark.
+    return { header, column, isExact, unit: column && acceptsUnit(column, item) ? unit : '' };
+  });
+}
