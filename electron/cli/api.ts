@@ -10,7 +10,7 @@ import {
   PrinterList,
   type PrinterRow,
 } from '../../shared/contract/v1.ts';
-import type { ExportName, FileKind } from '../../shared/contract/files.ts';
+import type { DateOrder, DecimalMark, ExportName, FileKind } from '../../shared/contract/files.ts';
 import { ImportResponse } from '../../shared/contract/imports.ts';
 import { DeviceAdded, DeviceList, DeviceRemoved } from '../../shared/contract/devices.ts';
 import {
@@ -39,6 +39,14 @@ export type NewJob = Readonly<{
   weight: number;
 }>;
 
+/** Whatever is omitted is detected from the file. Each item of `map` is `HEADER=FIELD`. */
+export type ImportSettings = Readonly<{
+  kind?: FileKind;
+  map?: readonly string[];
+  dateOrder?: DateOrder;
+  decimal?: DecimalMark;
+}>;
+
 /** All methods reject with CliError. */
 export type ShopApi = Readonly<{
   printers: () => Promise<PrinterRow[]>;
@@ -55,9 +63,9 @@ export type ShopApi = Readonly<{
   /** Returns one table as CSV, or everything as JSON. */
   exportFile: (name: ExportName | 'activity', consistency: 'linearizable' | 'local') => Promise<string>;
   /** Dry run of `importFile`. */
-  previewImport: (kind: FileKind | null, file: Uint8Array) => Promise<ImportResponse>;
-  /** Imports a file, or nothing if it has errors. A null `kind` is detected from the contents. */
-  importFile: (kind: FileKind | null, file: Uint8Array) => Promise<ImportResponse>;
+  previewImport: (settings: ImportSettings, file: Uint8Array) => Promise<ImportResponse>;
+  /** Imports a file, or nothing if it has errors. */
+  importFile: (settings: ImportSettings, file: Uint8Array) => Promise<ImportResponse>;
   /** Devices belong to one workstation and are not replicated. */
   devices: () => Promise<DeviceList>;
   addDevice: (name: string) => Promise<DeviceAdded>;
@@ -74,7 +82,14 @@ const ADD_DEVICE_HINT = 'Run "printraft devices list". If the device is listed, 
 
 /** How a valid export starts. CSV starts with a byte order mark. */
 const EXPORT_PREFIX = { csv: '\uFEFF', json: '{"format":"printraft-export"' } as const;
-const importPath = (kind: FileKind | null) => `/api/v2/import/${kind ?? 'auto'}`;
+
+function importPath({ kind, map = [], dateOrder, decimal }: ImportSettings, dryRun: boolean): string {
+  const query = new URLSearchParams(map.map((pair) => ['map', pair]));
+  if (dateOrder !== undefined) query.set('dateOrder', dateOrder);
+  if (decimal !== undefined) query.set('decimal', decimal);
+  if (dryRun) query.set('dryRun', 'true');
+  return `/api/v2/import/${kind ?? 'auto'}${query.size > 0 ? '?' : ''}${query.toString()}`;
+}
 
 export function createShopApi({
   read,
@@ -89,10 +104,10 @@ export function createShopApi({
       name === 'everything'
         ? text(`/api/v2/export?consistency=${consistency}`, EXPORT_PREFIX.json)
         : text(`/api/v2/export/${name}?consistency=${consistency}`, EXPORT_PREFIX.csv),
-    previewImport: (kind, file) =>
-      query({ method: 'POST', path: `${importPath(kind)}?dryRun=true`, file }, ImportResponse),
-    importFile: (kind, file) =>
-      writeWithResult({ method: 'POST', path: importPath(kind), file }, ImportResponse),
+    previewImport: (settings, file) =>
+      query({ method: 'POST', path: importPath(settings, true), file }, ImportResponse),
+    importFile: (settings, file) =>
+      writeWithResult({ method: 'POST', path: importPath(settings, false), file }, ImportResponse),
     printers: () => read('/api/v1/printers', PrinterList),
     addPrinter: (printer) => write('POST', '/api/v1/printers', printer),
     filaments: () => read('/api/v1/filaments', FilamentList),

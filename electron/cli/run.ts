@@ -19,6 +19,7 @@ import { addFilamentCommands, addSpoolCommands } from './commands/filament.ts';
 import { addJobCommands, withStatusLabels } from './commands/jobs.ts';
 import { addLibraryCommands } from './commands/library.ts';
 import { addPrinterCommands } from './commands/printers.ts';
+import { addSettingsCommand } from './commands/settings.ts';
 import { addShopCommands } from './commands/shops.ts';
 import { addStatusCommands } from './commands/status.ts';
 import { type CliContext, keyOption } from './context.ts';
@@ -142,6 +143,7 @@ function buildProgram({ env, stdin, stdout, stderr, interruption }: CliEnvironme
     });
 
   program.commandsGroup('Workstations:');
+  addSettingsCommand(program, context);
   addStatusCommands(program, context);
   addMemberCommands(program, context);
   addShopCommands(program, context);

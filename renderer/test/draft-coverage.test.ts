@@ -10,6 +10,7 @@ const sources = readdirSync(RENDERER, { recursive: true, encoding: 'utf8' })
 
 /** Search boxes, filters and controls that apply immediately have nothing to submit. */
 const EXEMPT = [
+  'features/imports/column-mapping.tsx',
   'features/imports/file-drop.tsx',
   'features/imports/plan-view.tsx',
   'components/check-box.tsx',
@@ -23,6 +24,8 @@ const EXEMPT = [
   'features/jobs/job-toolbar.tsx',
   'features/printers/printer-filters.tsx',
   'features/settings/settings-controls.tsx',
+  // One choice from a list, with nothing typed.
+  'features/settings/shop-settings.tsx',
 ];
 /** Files with form fields, and the call that persists their input. */
 const PERSISTED = {

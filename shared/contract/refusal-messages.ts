@@ -3,6 +3,7 @@ import type { Refusal, RefusalCode } from '../domain/results.ts';
 import type { Mismatch, MismatchCode } from '../domain/jobs/fit.ts';
 import type { Filament, Job } from '../domain/model.ts';
 import type { Translator } from '../i18n/translator.ts';
+import { USUAL_DIAMETER_UM } from '../domain/filaments/schema.ts';
 
 type Params<C extends RefusalCode> = Extract<Refusal, { code: C }>['params'];
 
@@ -159,11 +160,13 @@ export function formatRequiredFilament({
   return [material, colour].filter((word) => word !== null).join(' ');
 }
 
-/** For example `Prusament PLA Galaxy Black`. */
+/** For example `Prusament PLA Galaxy Black`. Includes the diameter unless it is the usual 1.75 mm. */
 export function productName({
   maker,
   material,
   colour,
-}: Pick<Filament, 'maker' | 'material' | 'colour'>): string {
-  return [maker, material, colour].filter((part) => part !== '').join(' ');
+  diameterUm = USUAL_DIAMETER_UM,
+}: Pick<Filament, 'maker' | 'material' | 'colour'> & Partial<Filament>): string {
+  const diameter = diameterUm === USUAL_DIAMETER_UM ? '' : `(${diameterUm / 1_000} mm)`;
+  return [maker, material, colour, diameter].filter((part) => part !== '').join(' ');
 }

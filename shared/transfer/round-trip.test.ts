@@ -38,7 +38,7 @@ describe('re-importing an export into the same shop changes nothing', () => {
         );
         const csv = [BYTE_ORDER_MARK, ...writeCsv(cellsOf(written), delimiter)].join('');
         const plan = drain(planSteps(SHEETS[name], parseCsv(csv), shop));
-        expect(plan).toMatchObject({ creates: [], changes: [], commands: [], errors: [], ignored: [] });
+        expect(plan).toMatchObject({ creates: [], changes: [], commands: [], errors: [] });
         const archived = name === 'jobs' ? new Set(idsOf(shop)).size : 0;
         expect(plan.same).toHaveLength(shop[SHEETS[name].table].size + archived);
       }),

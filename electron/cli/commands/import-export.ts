@@ -1,8 +1,16 @@
 /** `import` and `export`. */
-import type { Command } from 'commander';
-import { type ExportName, EXPORTS, FILE_KINDS, type FileKind } from '../../../shared/contract/files.ts';
+import { type Command, Option } from 'commander';
+import {
+  DATE_ORDERS,
+  DECIMAL_MARKS,
+  type ExportName,
+  EXPORTS,
+  FILE_KINDS,
+  type FileKind,
+} from '../../../shared/contract/files.ts';
 import { formatErrorCount, type ImportResponse, problemErrors } from '../../../shared/contract/imports.ts';
 import { UsageError } from '../../platform/flags.ts';
+import type { ImportSettings } from '../api.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { CliError, type FileError, ImportError } from '../errors.ts';
 import { writeExportFile, readImportFile } from '../files.ts';
@@ -20,13 +28,22 @@ const EXPORT_DESCRIPTIONS: Readonly<Record<ExportName | 'activity', string>> = {
 export function addImportExportCommands(program: Command, { api, print, printSuccess }: CliContext): void {
   program
     .command('import <file>')
-    .description('Import a CSV file, or JSON from PrintRaft, Spoolman or the original Python system.')
+    .description('Import a CSV file, or an export from PrintRaft or another program.')
     .option('--kind <kind>', `file contents: ${FILE_KINDS.join(', ')} (default: detect)`, parseKind)
+    .option(
+      '--map <header=field>',
+      'import a CSV column as this field, or ignore it with "header=" (repeatable)',
+      addMapping,
+    )
+    .addOption(
+      new Option('--date-order <order>', 'how to read 4/3/26 (default: detect)').choices(DATE_ORDERS),
+    )
+    .addOption(new Option('--decimal <mark>', 'the decimal mark (default: detect)').choices(DECIMAL_MARKS))
     .option('--dry-run', 'preview the changes without applying them')
     .addOption(keyOption())
-    .action(async (path: string, { kind, dryRun }: { kind?: FileKind; dryRun?: true }) => {
+    .action(async (path: string, { dryRun, ...settings }: ImportSettings & { dryRun?: true }) => {
       const send = dryRun ? api().previewImport : api().importFile;
-      const result = await send(kind ?? null, await readImportFile(path)).catch((cause: unknown) => {
+      const result = await send(settings, await readImportFile(path)).catch((cause: unknown) => {
         if (!(cause instanceof CliError) || cause.problem?.errors === undefined) throw cause;
         throw new ImportError(cause.message, path, cause.problem.errors, { cause });
       });
@@ -58,6 +75,11 @@ export function addImportExportCommands(program: Command, { api, print, printSuc
         print(name === 'everything' ? JSON.parse(text) : { success: true, csv: text }, text);
       });
   }
+}
+
+function addMapping(pair: string, earlier: readonly string[] = []): readonly string[] {
+  if (pair.lastIndexOf('=') > 0) return [...earlier, pair];
+  throw new UsageError(`--map must look like "Shelf no=Location", not "${pair}".`);
 }
 
 function parseKind(text: string): FileKind {
@@ -92,7 +114,7 @@ export function formatImport(file: string, result: ImportResponse): string {
     : `${file} contains ${KIND_LABELS[kind]}: ${creates} to add, ${changes} to update, ${same} unchanged.`;
   const parts = [`${escapeText(summary)}\n`, formatRows(result)];
   if (warnings.length > 0) {
-    const notes = warnings.map(({ path = '', message }) => ({ path, message }));
+    const notes = problemErrors(warnings);
     parts.push(formatFileErrors(file, notes) + andMore(counts.warnings - warnings.length));
   }
   if (ignored.length > 0) parts.push(`Ignored unknown columns: ${escapeText(ignored.join(', '))}\n`);

@@ -117,10 +117,20 @@ describe('jobs', () => {
   });
 
   it("reads a due date in the shop's time zone", async () => {
-    await served.solo.execute({ type: 'settings.edit', timeZone: 'America/Chicago' }, {});
+    await ok('settings --time-zone America/Chicago');
+    expect(await ok('settings')).toBe('Time zone: America/Chicago\n');
     await ok('jobs add --name Hook --material PLA --grams 10 --due 2031-03-18T20:00');
     expect(await json('jobs list')).toMatchObject([{ dueAt: Date.parse('2031-03-19T01:00Z') }]);
     expect(await ok('jobs list')).toContain('2031-03-18T20:00');
+  });
+
+  it('imports jobs with mapped columns and a given date order', async () => {
+    const path = join(await createTempDir(), 'orders.csv');
+    await writeFile(path, 'Part & version,Grams,Material,Ship\nHook,10,PLA,4/3/31\n');
+    const options = [path, '--map', 'Part & version=File', '--map', 'Ship=Due'];
+    expect(await cli('import', ...options)).toEqual(failure(1, /could be 2031-03-04 or 2031-04-03/));
+    await ok('import', ...options, '--date-order', 'mdy');
+    expect(await json('jobs list')).toMatchObject([{ dueAt: Date.parse('2031-04-04') - 1 }]);
   });
 
   it("supports scripts that use the original client's fields and never clear a plate", async () => {

@@ -145,6 +145,27 @@ describe('form input', () => {
     await expectFieldError(dialog, 'Due', /is incomplete/);
   });
 
+  it("takes due dates in the shop's time zone, with or without a time", async () => {
+    const page = await fixture().ui.open(1);
+    await goTo(page, 'Settings');
+    await page.getByLabel('Time zone').selectOption('Pacific/Tahiti');
+    await button(page, 'Save').click();
+    await button(page, 'Saved').waitFor();
+    await goTo(page, 'Jobs');
+    const edit = () => openByMenu(jobOf(page, 'J-wait'), 'J-wait', 'Edit', 'Edit job J-wait');
+    const dialog = await edit();
+    await fill(dialog, { Due: '2099-07-04' });
+    await submit(dialog, 'Save');
+    expect(await recordOf('jobs/J-wait')).toMatchObject({ dueAt: Date.parse('2099-07-05T09:59:59.999Z') });
+    await expectText(jobOf(page, 'J-wait'), /Due (Jul 4,|4 Jul) 2099/);
+    await edit();
+    await fill(dialog, { Due: '2099-07-06' });
+    await button(dialog, 'Add time').click();
+    expect(await fieldOf(dialog, 'Due').inputValue()).toBe('2099-07-06T12:00');
+    await submit(dialog, 'Save');
+    expect(await recordOf('jobs/J-wait')).toMatchObject({ dueAt: Date.parse('2099-07-06T22:00Z') });
+  });
+
   it('preserves a print time of under a minute', async () => {
     const dialog = await editJob('J-short');
     await fill(dialog, { Note: 'quick' });

@@ -151,7 +151,10 @@ const FORMS: {
   'filament.create': {
     title: 'Add filament',
     open: async (page) => openByButton(await head(page), 'Add filament', 'Add filament'),
-    ...{ refused: { maker: 'eSun', material: 'PLA', colour: 'RED' }, expectedError: /already exists as F-1/ },
+    ...{
+      refused: { maker: 'eSun', material: 'PLA', colour: 'RED', diameterUm: '1.75' },
+      expectedError: /already exists as F-1/,
+    },
   },
   'filament.edit': {
     title: 'Edit filament F-1',

@@ -94,6 +94,22 @@ describe('CSV import', () => {
     await Promise.all([waitForDetached(filamentOf(page, 'F-A')), waitForDetached(filamentOf(page, 'F-B'))]);
   });
 
+  it('maps an unknown column and asks for the date order, also across a reload', async () => {
+    const page = await fixture().ui.open(1);
+    const dialog = await openImport(page);
+    await selectFile(dialog, 'stock.csv', 'Material,Color,Total,Gone,Opened\nASA,Teal,750,200,4/3/26\n');
+    await expectText(dialog, /ignored: Gone/, /could be 2026-03-04 or 2026-04-03/);
+    await dialog.locator('summary').click();
+    await dialog.getByLabel('Import “Gone” as').selectOption('usedMg');
+    await expectText(dialog, /5 of 5 mapped/);
+    await dialog.getByLabel('Date order').selectOption('mdy');
+    await expectText(dialog, /550 g of 750 g/);
+    await page.reload();
+    await expectText(dialog, /550 g of 750 g/);
+    await button(dialog, 'Import all').click();
+    await expectText(dialog, /1 spool added/);
+  });
+
   it('lets the user choose the type of an ambiguous file', async () => {
     const page = await fixture().ui.open(1);
     const dialog = await openImport(page);

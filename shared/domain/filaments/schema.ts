@@ -20,6 +20,8 @@ export const Hex = z
   .transform(lowerCase);
 const MoreHexes = z.array(Hex).max(7, 'must be at most 7 additional colours');
 
+export const USUAL_DIAMETER_UM = 1_750;
+
 /** Null or empty text means that the value is unknown. */
 export const filamentFields = {
   id: managed(z.string(), { csv: ['ID', 'filament', 'filament id', 'filament_id'] }),
@@ -34,7 +36,7 @@ export const filamentFields = {
     unit: 'mgPerCm3',
     csv: ['Density (g/cm³)', 'density', 'density (g/cm3)'],
   }),
-  diameterUm: input(Diameter.default(1_750), {
+  diameterUm: input(Diameter.default(USUAL_DIAMETER_UM), {
     unit: 'um',
     csv: ['Diameter (mm)', 'diameter', 'diameter_mm'],
   }),

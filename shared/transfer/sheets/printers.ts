@@ -23,10 +23,10 @@ const KNOWN_MATERIALS: ReadonlySet<string> = new Set(MATERIALS);
 /** Splits `PLA, PETG` only if every part is a known material, since a custom name may contain a comma. */
 const materials: Codec<readonly string[]> = {
   ...list(text),
-  read: (cell, delimiter) => {
+  read: (cell, format) => {
     const parts = cell.split(',').map((part) => part.trim());
     const isList = parts.every((part) => KNOWN_MATERIALS.has(part.toUpperCase()));
-    return list(text).read(isList ? parts.join(';') : cell, delimiter);
+    return list(text).read(isList ? parts.join(';') : cell, format);
   },
 };
 
