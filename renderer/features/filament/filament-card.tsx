@@ -11,6 +11,7 @@ import { Swatch } from '../../components/swatch.tsx';
 import { openDialog } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { SpoolRow } from './spool-row.tsx';
+import { USUAL_DIAMETER_UM } from '../../../shared/domain/filaments/schema.ts';
 
 type FilamentCardProps = Readonly<{ filament: Filament; spools: readonly Spool[] }>;
 
@@ -65,8 +66,8 @@ const FilamentHeader = memo(function FilamentHeader({
   filament,
   left,
 }: Readonly<{ filament: Filament; left: number | null }>) {
-  const { t } = useTranslator();
-  const { id, maker, material, colour, hex, moreHexes, retired } = filament;
+  const { t, millimetres } = useTranslator();
+  const { id, maker, material, colour, hex, moreHexes, diameterUm, retired } = filament;
   const actions = useRecordActions('filament', filament);
   return (
     <header className="card-head">
@@ -75,7 +76,9 @@ const FilamentHeader = memo(function FilamentHeader({
         <h2 className="truncate">{colour}</h2>
         <p className="muted truncate">
           {maker !== '' && `${maker} `}
-          <span className="material">{material}</span> <span className="id">{id}</span>
+          <span className="material">{material}</span>{' '}
+          {diameterUm !== USUAL_DIAMETER_UM && `${millimetres(diameterUm)} `}
+          <span className="id">{id}</span>
         </p>
       </div>
       <SavingIndicator subject="filament" id={id} />

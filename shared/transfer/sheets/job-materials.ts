@@ -4,9 +4,9 @@
  */
 import { fitsShorthand } from '../../domain/jobs/materials.ts';
 import type { JobMaterial } from '../../domain/model.ts';
-import { type Codec, decimal, list, yesNo } from './codecs.ts';
+import { amount, type Codec, list, yesNo } from './codecs.ts';
 
-const [whole, grams] = [decimal(0), decimal(3)];
+const [whole, grams] = [amount('whole'), amount('mg')];
 
 const escape = (text: string | null) => (text ?? '').replace(/[\\|]/g, '\\$&');
 const splitParts = (cell: string) =>
