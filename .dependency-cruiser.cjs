@@ -38,7 +38,6 @@ const TOOL_ENTRY_POINTS = [
   'build/icons/write-sheet.ts',
   'build/package/hooks.mjs',
   'build/tools/mutants/worker.ts',
-  'build/tools/screenshots/clock-offset.mjs',
   'build/tools/test/global-setup.ts',
 ];
 
@@ -70,7 +69,11 @@ const rules = [
   { name: 'no-circular', from: {}, to: { circular: true } },
   {
     name: 'no-orphans',
-    from: { orphan: true, path: '^(electron|renderer|shared)/', pathNot: ['\\.d\\.ts$', TEST_CODE] },
+    from: {
+      orphan: true,
+      path: '^(electron|renderer|shared)/',
+      pathNot: ['\\.d\\.ts$', '/clock-preload\\.ts$', TEST_CODE],
+    },
     to: {},
   },
   {

@@ -54,6 +54,7 @@ export const node: InlineConfig = {
         headless: 'electron/headless.ts',
         start: 'electron/start.ts',
         demo: 'electron/demo/main.ts',
+        'clock-preload': 'electron/demo/clock-preload.ts',
         printraft: 'electron/cli.ts',
       },
       // Chunks stay beside the entries, because they locate other files relative to themselves.

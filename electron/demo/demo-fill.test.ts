@@ -1,6 +1,7 @@
 /** Loads the sample data into a single workstation over a real WebSocket. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { sampleShop } from '../../shared/domain/sample/shop.ts';
+import { prepareDemoData } from './demo-data.ts';
 import { seedShop } from './demo-fill.ts';
 import { dumpRecords, type TestServer, serveSolo } from '../test/support/http.ts';
 import { UnknownOutcome } from '../api/workstation-interface.ts';
@@ -27,6 +28,15 @@ it('loads all records and is idempotent', async () => {
   const before = dumpRecords(served);
   await seedShop(served.url, sampleShop());
   expect(dumpRecords(served)).toBe(before);
+});
+
+it('uploads the sample files and makes jobs from them', async () => {
+  const commands = (await prepareDemoData(served.url)).map(({ command }) => command);
+  await seedShop(served.url, commands);
+  const { files, jobs } = served.solo.shop;
+  expect([files.size, jobs.size]).toEqual([7, 66]);
+  expect(jobs.get('J-0061')).toMatchObject({ running: 1, estimateSeconds: 3259 });
+  expect(jobs.get('J-0063')?.materials).toMatchObject([{ material: 'PLA' }, { material: 'PETG' }]);
 });
 
 it('resumes after an interruption', async () => {

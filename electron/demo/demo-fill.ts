@@ -23,8 +23,10 @@ const TIMEOUT_MS = 30_000;
 export type SeedOptions = Readonly<{
   /** Number of commands already applied. */
   from?: number;
-  /** The operator that the commands are attributed to. */
-  operator?: string;
+  /** The operator that the commands are attributed to, or a function of the command's index. */
+  operator?: string | ((index: number) => string | undefined);
+  /** Called before each command with its index. */
+  before?: (index: number) => Promise<void>;
   /** Called after each command with the number applied so far. */
   progress?: (count: number) => Promise<void>;
 }>;
@@ -37,7 +39,7 @@ export type SeedOptions = Readonly<{
 export async function seedShop(
   url: string,
   commands: readonly CommandInput[],
-  { from = 0, operator, progress }: SeedOptions = {},
+  { from = 0, operator, before, progress }: SeedOptions = {},
 ): Promise<void> {
   const socket = await connect(url);
   const skipped = new Set<string>();
@@ -45,7 +47,9 @@ export async function seedShop(
     await call(socket, 0, 'hello', { protocol: PROTOCOL_VERSION });
     for (const [n, command] of commands.entries()) {
       if (n < from || skipped.has(recordKey(command))) continue;
-      const accepted = await execute(socket, n + 1, command, operator);
+      await before?.(n);
+      const name = typeof operator === 'function' ? operator(n) : operator;
+      const accepted = await execute(socket, n + 1, command, name);
       if (!accepted) skipped.add(recordKey(command));
       await progress?.(n + 1);
     }

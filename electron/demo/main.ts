@@ -7,8 +7,9 @@ import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { formatAddress } from '../../shared/contract/address.ts';
 import { errorMessage } from '../../shared/contract/error-message.ts';
-import { sampleShop } from '../../shared/domain/sample/shop.ts';
 import type { ClusterFile } from '../config/cluster-file.ts';
+import { setClockOffset } from './clock.ts';
+import { prepareDemoData } from './demo-data.ts';
 import { seedShop } from './demo-fill.ts';
 import { type DemoOptions, parseDemoOptions } from './demo-options.ts';
 import { DemoError, DemoShop, NUMBERS } from './demo-shop.ts';
@@ -32,12 +33,13 @@ async function main(): Promise<void> {
   const ready = await Promise.all(started.map(waitUntilReady));
   const running = started.filter((_, n) => ready[n]);
   const [first] = running;
+  const children = running.map(({ child }) => child);
   if (stopping) return;
   if (first === undefined) {
     process.exitCode = 1;
     return;
   }
-  if (options.only === null && !options.empty && running.length > 1) await seed(shop, first.url);
+  if (options.only === null && !options.empty && running.length > 1) await seed(shop, first.url, children);
   const subject =
     options.only === null ? `${running.length} workstations are` : `workstation ${options.only} is`;
   print(`${cluster.shop}: ${subject} running.`);
@@ -93,11 +95,12 @@ function memberOf(cluster: ClusterFile, number: number): Member {
 
 function start(shop: DemoShop, number: number, { http, link }: Member): Started {
   const entry = fileURLToPath(new URL('./headless.js', import.meta.url));
+  const preload = fileURLToPath(new URL('./clock-preload.js', import.meta.url));
   const args = ['--data', shop.directory(number), '--cluster', shop.clusterFile, '--node', shop.idOf(number)];
   args.push('--http', formatAddress(http), '--link', formatAddress(link));
   // Inherit stderr so that the child can still log if this process is killed.
-  const child = spawn(process.execPath, [entry, ...args], {
-    stdio: ['ignore', 'pipe', 'inherit'],
+  const child = spawn(process.execPath, ['--require', preload, entry, ...args], {
+    stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
   });
   child.once('exit', (code, signal) =>
     print(`Workstation ${number} exited (${signal ?? `code ${String(code)}`}).`),
@@ -114,15 +117,24 @@ function waitUntilReady({ child }: Started): Promise<boolean> {
 }
 
 /** Loads any remaining sample data. If interrupted, the next start resumes it. */
-async function seed(shop: DemoShop, url: string): Promise<void> {
+async function seed(shop: DemoShop, url: string, children: readonly ChildProcess[]): Promise<void> {
   const from = await shop.seedProgress();
   if (from === null) return;
   try {
-    await seedShop(url, sampleShop(), { from, progress: (count) => shop.saveSeedProgress(count) });
+    const events = await prepareDemoData(url);
+    const commands = events.map(({ command }) => command);
+    await seedShop(url, commands, {
+      from,
+      operator: (n) => events[n]?.operator,
+      before: (n) => setClockOffset(children, -(events[n]?.ago ?? 0)),
+      progress: (count) => shop.saveSeedProgress(count),
+    });
     await shop.finishSeeding();
   } catch (cause) {
     const reason = errorMessage(cause);
     print(`Could not load all the sample data (${reason}). Run npm run demo again to load the rest.`);
+  } finally {
+    await setClockOffset(children, 0);
   }
 }
 

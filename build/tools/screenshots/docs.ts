@@ -3,7 +3,7 @@ import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import type { Language } from '../../../shared/i18n/language.ts';
-import { CAPTURE_MINUTE, sampleHistory } from './sample-history.ts';
+import { CAPTURE_MINUTE, sampleHistory } from '../../../electron/demo/sample-history.ts';
 import { play } from './play.ts';
 import { createTranslate } from './translate.ts';
 import { press, type Scene } from './scenes/scene.ts';

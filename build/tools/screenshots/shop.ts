@@ -7,14 +7,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { setClockOffset } from '../../../electron/demo/clock.ts';
 import { seedShop } from '../../../electron/demo/demo-fill.ts';
 import { provisionShop } from '../../../electron/demo/provision.ts';
 import { freePorts } from '../../../electron/test/support/free-ports.ts';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
-import type { Event } from './sample-history.ts';
+import type { Event } from '../../../electron/demo/sample-history.ts';
 
 const ENTRY = fileURLToPath(new URL('../../../dist/node/headless.js', import.meta.url));
-const CLOCK_OFFSET_MODULE = new URL('clock-offset.mjs', import.meta.url).href;
+const CLOCK_OFFSET_MODULE = fileURLToPath(new URL('../../../dist/node/clock-preload.js', import.meta.url));
 /** Three processes start at once, possibly on a busy machine. */
 const TIMEOUT_MS = 60_000;
 
@@ -77,7 +78,7 @@ export async function startShopWithHistory(
   let clockOffsetMs = 0;
   const setClocks = async (ms: number) => {
     clockOffsetMs = ms;
-    await Promise.all(children.map((child) => setClockOffset(child, ms)));
+    await setClockOffset(children, ms);
   };
   for (const [n, { ago, operator, command }] of events.entries()) {
     await setClocks(at - ago - Date.now());
@@ -116,17 +117,9 @@ export async function startUnjoined(): Promise<RunningShop> {
 
 function start(args: readonly string[], http: number | undefined, link: number | undefined): ChildProcess {
   const addresses = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
-  return spawn(process.execPath, ['--import', CLOCK_OFFSET_MODULE, ENTRY, ...args, ...addresses], {
+  return spawn(process.execPath, ['--require', CLOCK_OFFSET_MODULE, ENTRY, ...args, ...addresses], {
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
   });
-}
-
-/** Sets a running workstation's clock offset and waits for its acknowledgement. */
-async function setClockOffset(child: ChildProcess, ms: number): Promise<void> {
-  if (child.exitCode !== null || child.signalCode !== null) return;
-  const ack = once(child, 'message');
-  child.send(Math.round(ms));
-  await ack;
 }
 
 async function killChild(child: ChildProcess | undefined): Promise<void> {

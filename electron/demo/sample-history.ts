@@ -1,9 +1,9 @@
 /** The sample shop's commands with realistic timestamps over three days. */
-import type { CommandInput } from '../../../shared/domain/commands.ts';
-import { sampleShop } from '../../../shared/domain/sample/shop.ts';
+import type { CommandInput } from '../../shared/domain/commands.ts';
+import { sampleShop } from '../../shared/domain/sample/shop.ts';
 
 export type Event = Readonly<{
-  /** Milliseconds before the screenshot is taken. */
+  /** Milliseconds before the history ends. */
   ago: number;
   operator: string;
   command: CommandInput;
@@ -11,7 +11,7 @@ export type Event = Readonly<{
 
 const HOUR = 3_600_000;
 const MINUTE = 60_000;
-/** Screenshots are taken at 14:36 on the third day. Other times are hours since the first midnight. */
+/** The history ends at 14:36 on the third day. Other times are hours since the first midnight. */
 export const CAPTURE_MINUTE = 14 * 60 + 36;
 const CAPTURE_HOUR = 48 + CAPTURE_MINUTE / 60;
 const OPENS = 7.1;
