@@ -13,7 +13,7 @@ const MAX_RATIO = 200;
 /** Below this size, any ratio is harmless. */
 const HARMLESS_BYTES = 16 * 1024 * 1024;
 /** XML is parsed on the event loop. */
-const MAX_XML_BYTES = 512 * 1024;
+const MAX_XML_BYTES = 256 * 1024;
 
 const PATH_OUTSIDE = 'A path points outside the archive.';
 const unsafe = (detail: string) => new SlicedFileError('unsafeArchive', { detail });
