@@ -139,7 +139,7 @@ class Mapping {
 
   /**
    * Maps materials to loaded spools without mismatches: required colours first, then the nearest colours.
-   * Different colours share a spool only if no other is left.
+   * Different colours share a spool only as a last resort, in `#mapRemaining`.
    */
   #mapLoaded(): void {
     const pairs = [];
@@ -153,12 +153,11 @@ class Mapping {
         b.entry.weightMg - a.entry.weightMg ||
         a.runsOut - b.runsOut,
     );
-    for (const mayShare of [false, true])
-      for (const { entry, found } of pairs) {
-        if (this.#optionFor(entry) || this.#hasOtherColour(found.spool, entry) !== mayShare) continue;
-        const option = this.#evaluate(entry, found);
-        if (option.mismatches.length === 0) this.#accept(option);
-      }
+    for (const { entry, found } of pairs) {
+      if (this.#optionFor(entry) || this.#hasOtherColour(found.spool, entry)) continue;
+      const option = this.#evaluate(entry, found);
+      if (option.mismatches.length === 0) this.#accept(option);
+    }
   }
 
   /** Maps a material to the least troublesome spool, or records why there is none. */

@@ -52,6 +52,24 @@ describe('suggestions for a job', () => {
     expect(printers(suggest(fixture, 'A'))).toEqual(['Red', 'Black']);
   });
 
+  it('load a second spool rather than print two colours from one', () => {
+    const materials = ['White', 'Black'].map((colour) => ({
+      material: 'PLA',
+      colour,
+      colourRequired: false,
+      weightMg: 50 * G,
+    }));
+    const fixture = new ShopFixture().do(
+      printer('P1', { slots: 2 }),
+      spool('B'),
+      spool('W', {}, { colour: 'White' }),
+    );
+    fixture.do({ type: 'spool.move', id: 'B', printer: 'P1' }, job('A', { materials }));
+    expect(suggest(fixture, 'A').places).toMatchObject([
+      { spools: [{ spool: 'W' }, { spool: 'B' }], changes: 1 },
+    ]);
+  });
+
   it('prefer the emptiest spool that has enough', () => {
     const fixture = new ShopFixture().do(
       printer('P1'),

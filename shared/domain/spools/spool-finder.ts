@@ -19,8 +19,7 @@ type Matches = {
 export class SpoolFinder {
   readonly #inventory: Inventory;
   readonly #matches = new Map<string, Matches>();
-  /** The results for the materials of recent jobs. */
-  readonly #recent = new WeakMap<JobMaterial, { matches: Matches; inShop?: readonly Candidate[] }>();
+  readonly #byEntry = new WeakMap<JobMaterial, { matches: Matches; inShop?: readonly Candidate[] }>();
   readonly #substitutes = new Map<Id, readonly SpoolWithFilament[]>();
   #groups: ReadonlyMap<Filament, readonly SpoolWithFilament[]> | null = null;
 
@@ -35,15 +34,19 @@ export class SpoolFinder {
     return spool && filament && { spool, filament };
   }
 
-  /** The suitable spools in a printer, in slot order. */
+  /** The suitable spools in a printer: the nearest colour first, then in slot order. */
   loadedIn(printer: Printer, entry: JobMaterial): readonly Candidate[] {
     const { byPrinter } = this.#resultsFor(entry).matches;
     let loaded = byPrinter.get(printer.id);
     if (loaded === undefined) {
-      loaded = printer.loaded.flatMap((id) => {
-        const found = this.get(id);
-        return found && isAllowed(printer, found.filament) ? candidates(entry, found.filament, [found]) : [];
-      });
+      loaded = printer.loaded
+        .flatMap((id) => {
+          const found = this.get(id);
+          return found && isAllowed(printer, found.filament)
+            ? candidates(entry, found.filament, [found])
+            : [];
+        })
+        .sort((a, b) => a.distance - b.distance);
       byPrinter.set(printer.id, loaded);
     }
     return loaded;
@@ -87,12 +90,12 @@ export class SpoolFinder {
   }
 
   #resultsFor(entry: JobMaterial) {
-    let results = this.#recent.get(entry);
+    let results = this.#byEntry.get(entry);
     if (results === undefined) {
       const key = JSON.stringify([entry.material, entry.colour, entry.colourRequired]);
       results = { matches: this.#matches.get(key) ?? { byPrinter: new Map() } };
       this.#matches.set(key, results.matches);
-      this.#recent.set(entry, results);
+      this.#byEntry.set(entry, results);
     }
     return results;
   }
