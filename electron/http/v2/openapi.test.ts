@@ -94,6 +94,7 @@ describe('OpenAPI document', () => {
       'Printer',
       'Problem',
       'Reason',
+      'Shortage',
       'Spool',
       'Stock',
       'UndoConflict',

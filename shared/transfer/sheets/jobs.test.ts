@@ -88,7 +88,7 @@ describe('job CSV import', () => {
     const { material } = shop().filaments.get(shop().spools.get('S1')!.filament)!;
     const csv = (status: string) =>
       `File,Weight,Material,Spool,Status\na,9000,${material},,\nb,1,,S1,${status}\n`;
-    expect(errors('jobs', csv('Queued'))).toEqual([]);
+    expect(commands('jobs', csv('Queued'))).toHaveLength(2);
     expect(errors('jobs', csv(''))).toEqual([error(3, 'Weight (g)', '0 g available')]);
   });
 
