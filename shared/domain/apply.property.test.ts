@@ -470,5 +470,5 @@ const ALL_OUTCOMES = Object.entries({
   'job.finish': 'ok notFound notOfJob invalidTransition',
   'job.fail': 'ok notFound notOfJob invalidTransition',
   'job.cancel': 'ok notFound notOfJob invalidTransition',
-  'activity.undo': 'ok notFound changedSince slotTaken',
+  'activity.undo': 'ok notFound changedSince',
 }).flatMap(([type, outcomes]) => outcomes.split(' ').map((outcome) => `${type} ${outcome}`));

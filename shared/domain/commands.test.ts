@@ -39,7 +39,7 @@ it('preserves the fields of valid commands', () => {
 });
 
 describe('required fields', () => {
-  const optional = ['id', 'note', 'maker', 'hex', 'printer', 'spool'];
+  const optional = ['id', 'note', 'maker', 'hex', 'printer', 'spool', 'file', 'weightMg'];
   const required = samples.flatMap((sample) =>
     Object.keys(sample)
       .filter((field) => !optional.includes(field) || (sample === printer && field === 'maker'))

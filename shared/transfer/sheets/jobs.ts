@@ -41,11 +41,11 @@ function replaceRetiredSpools(row: Partial<Job>, { spools, filaments }: State) {
   };
   const source: Partial<Job> = row.materials
     ? withMaterials(
-        row.materials.map((entry) => ({
-          ...entry,
-          colourRequired: entry.colourRequired || entry.material === null,
-          ...replace(entry),
-        })),
+        row.materials.map((entry) => {
+          const replaced = { ...entry, ...replace(entry) };
+          // A colour taken from the spool is required.
+          return replaced.material === entry.material ? replaced : { ...replaced, colourRequired: true };
+        }),
       )
     : replace(row);
   return warnings[0] === undefined ? null : { source, warning: warnings[0] };
