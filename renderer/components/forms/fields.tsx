@@ -93,13 +93,14 @@ export function TextField({ placeholder, defaultValue, numeric = false, ...field
 export function SuggestField({
   suggestions,
   placeholder,
+  icon,
   ...field
-}: FieldProps & Readonly<{ suggestions: readonly string[]; placeholder?: string }>) {
+}: FieldProps & Readonly<{ suggestions: readonly string[]; placeholder?: string; icon?: ReactNode }>) {
   const listId = useId();
   return (
     <Field {...field}>
       {(control) => (
-        <>
+        <span className="suggest">
           <TextInput
             control={control}
             name={field.name}
@@ -112,7 +113,8 @@ export function SuggestField({
               <option key={suggestion} value={suggestion} />
             ))}
           </datalist>
-        </>
+          {icon}
+        </span>
       )}
     </Field>
   );

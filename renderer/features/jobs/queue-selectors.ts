@@ -98,15 +98,15 @@ function startAt(
   { printer, spools, changes, obstacles }: Placement,
 ): StartOption {
   const others = obstacles.filter(({ code }) => code !== 'plate');
+  // Two materials on one spool would print in one colour.
+  const sharesSpool = new Set(spools.map(({ spool }) => spool)).size < spools.length;
+  const isUncertain = sharesSpool || (changes > 0 && spools.length > 1);
   const clearPlate = others.length < obstacles.length;
   return {
     job,
     printer,
     spools,
-    needsReview:
-      others.length === 0
-        ? changes > 0 && spools.length > 1
-        : others.every(({ code }) => SPOOL_WARNINGS.has(code)),
+    needsReview: others.length === 0 ? isUncertain : others.every(({ code }) => SPOOL_WARNINGS.has(code)),
     clearPlate,
     blocked: formatMismatches(translator, others),
   };

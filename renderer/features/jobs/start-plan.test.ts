@@ -62,6 +62,16 @@ describe('the queue', () => {
     expect([start.needsReview, shop.refusal(startCommand(start))]).toEqual([false, 'accepted']);
   });
 
+  it('asks before printing two colours from one spool', () => {
+    const colours = ['#000000', '#ffffff'].map((colour) => ({
+      material: 'PLA',
+      colour,
+      colourRequired: false,
+      weightMg: 50_000,
+    }));
+    expect(bestStart(ENGLISH, shopWith({ materials: colours }), 'J')?.needsReview).toBe(true);
+  });
+
   it('shows a shortfall once', () => {
     const shop = shopWith().do(job('ASA', { material: 'ASA', copies: 2 }));
     expect(queueNotes(ENGLISH, shop, shop.job('ASA'))).toMatchObject({

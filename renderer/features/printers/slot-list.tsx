@@ -1,4 +1,5 @@
 import { ArrowUpFromLine, Plus } from 'lucide-react';
+import { reservationsOf } from '../../../shared/domain/prints/usage.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { openDialog } from '../../store/ui-store.ts';
@@ -55,9 +56,10 @@ function LoadedSpool({ printer, spool: id }: Readonly<{ printer: PrinterStatus; 
   const spool = useReplica(({ tables }) => tables.spools.get(id));
   const filament = useReplica(({ tables }) => tables.filaments.get(spool?.filament ?? ''));
   const runCommand = useRunCommand();
-  const isPrinting = useReplica(({ tables }) =>
-    tables.prints.get(printer.print ?? '')?.materials.some(({ spool }) => spool === id),
-  );
+  const isPrinting = useReplica(({ tables }) => {
+    const print = tables.prints.get(printer.print ?? '');
+    return print !== undefined && reservationsOf(print).some(({ spool }) => spool === id);
+  });
   return (
     <>
       <Swatch hex={filament?.hex} colour={filament?.colour} more={filament?.moreHexes} />

@@ -107,6 +107,7 @@ function MaterialRow({ tool }: Readonly<{ tool: number }>) {
             width={3}
             placeholder={t('forms.choose.anyColour')}
             suggestions={coloursOf(filaments, material)}
+            icon={colour !== '' && <Swatch colour={colour} />}
           />
         </>
       ) : (
@@ -117,10 +118,7 @@ function MaterialRow({ tool }: Readonly<{ tool: number }>) {
         <SpoolOptions name={name('spool')} none={t('forms.choose.anyThatFits')} />
       </SelectField>
       {spool === '' && colour !== '' && (
-        <div className="material-note">
-          <CheckboxField name={name('colourRequired')} label={t('materials.colourRequired')} />
-          <Swatch colour={colour} />
-        </div>
+        <CheckboxField name={name('colourRequired')} label={t('materials.colourRequired')} />
       )}
       {isMissing && (
         <p role="status" className="material-note hint">

@@ -75,6 +75,15 @@ function PlanFields({ job }: JobProps) {
   const ignored = clearPlate && warnings.length > 0 ? [{ code: 'plate' } as const, ...warnings] : warnings;
   return (
     <>
+      <div role="status" className="reasons-overruled">
+        <ReasonList
+          title={t('forms.job.start.overruled')}
+          icon={TriangleAlert}
+          reasons={ignored}
+          blocking={false}
+        />
+        <ReasonList title={t('forms.job.start.final')} icon={CircleAlert} reasons={blockers} blocking />
+      </div>
       {materials.map((material) => (
         <SpoolField
           key={material.tool}
@@ -87,15 +96,6 @@ function PlanFields({ job }: JobProps) {
           mapped={spools.find(({ tool }) => tool === material.tool)}
         />
       ))}
-      <div role="status" className="reasons-overruled">
-        <ReasonList
-          title={t('forms.job.start.overruled')}
-          icon={TriangleAlert}
-          reasons={ignored}
-          blocking={false}
-        />
-        <ReasonList title={t('forms.job.start.final')} icon={CircleAlert} reasons={blockers} blocking />
-      </div>
     </>
   );
 }
