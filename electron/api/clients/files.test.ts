@@ -196,7 +196,7 @@ describe('request validation', () => {
 
 describe('saving an export', () => {
   it.each([
-    ['printers', 'printers.csv', /^\uFEFFID,Maker,Model/],
+    ['printers', 'printers.csv', /^\uFEFFID,Name,Maker,Model/],
     ['everything', 'printraft.json', /^\{"format":"printraft-export"/],
   ])('saves %s from the desktop app', async (what, name, content) => {
     const saved: string[] = [];

@@ -91,6 +91,13 @@ describe('searchJobs', () => {
     expect(records.map(({ id }) => id)).toEqual(['J-1']);
   });
 
+  it("finds a job by its printer's name", async () => {
+    const [, shop] = shopsOf([done(1, { printer: 'XL-1' }), done(2)]);
+    shop!.printers.set('XL-1', { ...aPrinter, name: 'Goliath' });
+    const { records } = await searchJobs({ shop: shop! }, { ...ALL, text: 'goli' }, frozenClock);
+    expect(records.map(({ id }) => id)).toEqual(['J-1']);
+  });
+
   it('matches several words across fields, including the filament', async () => {
     const jobs = [done(1, { note: 'red hinge' }), done(2, { spool: 'S-2' }), done(3, { note: 'hinge' })];
     expect(await findIds(jobs, { text: 'part-1 hinge' })).toEqual(['J-1']);

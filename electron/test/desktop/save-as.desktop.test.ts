@@ -94,7 +94,7 @@ describe('import and export', () => {
     await stubSaveDialog('wall.csv');
     await goTo('Printers');
     await clickMenuItem('Export as CSV');
-    expect(await waitForFile('wall.csv')).toMatch(/^\uFEFFID,Maker,Model[^]*\r\nP1,Prusa,MK4S,/);
+    expect(await waitForFile('wall.csv')).toMatch(/^\uFEFFID,Name,Maker,Model[^]*\r\nP1,P1,Prusa,MK4S,/);
     expect((await promptedPaths())[0]).toMatch(/[\\/]printers\.csv$/);
 
     await stubSaveDialog('history.csv');

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { importCsv } from '../testing/import-csv.ts';
 import { commands, error, errors, shop } from '../testing/small-shop.ts';
+import { spoolSheet } from './spools.ts';
+import { writeSheet } from './write.ts';
 
 describe('printer CSV import', () => {
   it('creates and edits printers and toggles maintenance', () => {
@@ -27,6 +29,16 @@ describe('printer CSV import', () => {
     importCsv('printers', 'Name,Note\nGoliath,By the door\n', state);
     importCsv('spools', 'ID,Printer\nS1,goliath\n', state);
     expect(state.printers.get('P2')).toMatchObject({ name: 'Goliath', note: 'By the door', loaded: ['S1'] });
+  });
+
+  it.each([
+    ['P1,Goliath', 'Goliath'],
+    ['P1,Twin\nP2,twin', 'P1'],
+    ['P1,P2\nP2,P1', 'P1'],
+  ])('exports the printer of a spool by name unless that is ambiguous: %j', (names, exported) => {
+    const state = shop();
+    importCsv('printers', `ID,Name\n${names}\n`, state);
+    expect([...writeSheet(spoolSheet, state)].join('')).toContain(`,${exported},1,`);
   });
 
   it('retires and restores printers', () => {

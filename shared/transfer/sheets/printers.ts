@@ -16,6 +16,7 @@ import {
 } from './sheet.ts';
 import { MATERIALS } from '../../domain/model.ts';
 import { printersNamed } from '../../domain/printers/names.ts';
+import { lowerCase } from '../../domain/letter-case.ts';
 
 type PrinterRow = Printer & Readonly<{ maintenance: boolean; spools: readonly string[] }>;
 
@@ -90,4 +91,15 @@ export function resolvePrinterName(table: Sheet['table'], given: Fields, { print
       : given;
   if (name === '') return { ...given, name: id };
   return id === undefined && typeof name === 'string' ? { ...given, id: idOf(name) } : given;
+}
+
+/** The names to export in place of printer ids: those that `resolvePrinterName` maps back to the same printer. */
+export function exportedPrinterNames({ printers }: Shop): ReadonlyMap<unknown, string> {
+  const counts = new Map<string, number>();
+  for (const { name } of printers.values())
+    counts.set(lowerCase(name), (counts.get(lowerCase(name)) ?? 0) + 1);
+  const unique = [...printers.values()].filter(
+    ({ name }) => counts.get(lowerCase(name)) === 1 && !printers.has(name),
+  );
+  return new Map(unique.map(({ id, name }) => [id, name]));
 }

@@ -1,6 +1,7 @@
 import type { State } from '../../domain/model.ts';
 import { BYTE_ORDER_MARK, writeCsv } from '../csv.ts';
 import type { Sheet } from './sheet.ts';
+import { exportedPrinterNames } from './printers.ts';
 
 /**
  * Yields the lines of a sheet's CSV export, starting with the header.
@@ -25,5 +26,10 @@ function* rows(
   includeArchived: boolean,
 ): Generator<readonly string[]> {
   yield columns.map(({ header }) => header);
-  for (const row of recordsOf(shop, includeArchived)) yield columns.map(({ write }) => write(row));
+  const names = exportedPrinterNames(shop);
+  for (const record of recordsOf(shop, includeArchived)) {
+    const printer = names.get(record['printer']);
+    const row = printer === undefined ? record : { ...record, printer };
+    yield columns.map(({ write }) => write(row));
+  }
 }
