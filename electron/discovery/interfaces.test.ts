@@ -31,6 +31,11 @@ describe('listLinks', () => {
     expect(listLinks({ lo: [lo] }, false)).toEqual([]);
   });
 
+  it('lists physical interfaces before virtual bridges', () => {
+    const interfaces = { docker0: [v4('172.17.0.1')], eth0: [v4('10.0.0.1')] };
+    expect(listLinks(interfaces, false).map(({ name }) => name)).toEqual(['eth0', 'docker0']);
+  });
+
   it('changes the key when the address, netmask or adapter changes', () => {
     const key = (...infos: NetworkInterfaceInfo[]) => listLinks({ eth0: infos }, false)[0]?.key;
     const same = key(v4('10.0.0.1'), v6('fe80::1', 3));
