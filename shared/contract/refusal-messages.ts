@@ -1,7 +1,7 @@
 /** Formats refusals, mismatches and product names using the catalogue in `shared/i18n/`. */
 import type { Refusal, RefusalCode } from '../domain/results.ts';
 import type { Mismatch, MismatchCode } from '../domain/jobs/fit.ts';
-import type { Filament, Job } from '../domain/model.ts';
+import type { Filament } from '../domain/model.ts';
 import type { Translator } from '../i18n/translator.ts';
 import { USUAL_DIAMETER_UM } from '../domain/filaments/schema.ts';
 
@@ -148,16 +148,6 @@ export function formatRefusal(translator: Translator, refusal: Refusal): string 
   const { params } = refusal;
   const namesPrinter = 'kind' in params && params.kind === 'printer' && refusal.code !== 'duplicateId';
   return format(translator, namesPrinter ? { ...params, id: translator.printerName(params.id) } : params);
-}
-
-/** Returns the job's spool id if it has one, otherwise its material and colour: `PETG Orange`. */
-export function formatRequiredFilament({
-  spool,
-  material,
-  colour,
-}: Pick<Job, 'spool' | 'material' | 'colour'>): string {
-  if (spool !== null) return spool;
-  return [material, colour].filter((word) => word !== null).join(' ');
 }
 
 /** For example `Prusament PLA Galaxy Black`. Includes the diameter unless it is the usual 1.75 mm. */

@@ -4,10 +4,7 @@ import type { PrinterNames } from '../printers/names.ts';
 
 export const normaliseQuery = (search: string): string => search.trim().toLowerCase();
 
-type SearchableJob = Pick<
-  Job,
-  'id' | 'file' | 'printer' | 'spool' | 'note' | 'customer' | 'material' | 'colour' | 'print'
->;
+type SearchableJob = Pick<Job, 'id' | 'file' | 'printer' | 'note' | 'customer' | 'materials' | 'print'>;
 
 /** Related records that a search also looks at. */
 export type SearchContext = Readonly<{
@@ -30,22 +27,23 @@ export const splitTerms = (query: string): readonly string[] =>
 
 /**
  * Whether every lower-case term occurs in one of the job's searchable fields. An empty list matches all jobs.
- * @param context resolves the printer that ran the job and the filament on its spool
+ * @param context resolves the printer that ran the job and the filament on its spools
  */
 export function matchesTerms(job: SearchableJob, terms: readonly string[], context: SearchContext): boolean {
   if (terms.length === 0) return true;
-  const { id, file, printer, spool, note, customer, material, colour } = job;
-  const own = [id, file, printer, spool, note, customer, material, colour].map((text) =>
-    (text ?? '').toLowerCase(),
-  );
+  const { id, file, printer, note, customer, materials } = job;
+  const needs = materials.flatMap(({ spool, material, colour }) => [spool, material, colour]);
+  const own = [id, file, printer, note, customer, ...needs].map((text) => (text ?? '').toLowerCase());
   const isIn = (texts: readonly string[], term: string) => texts.some((text) => text.includes(term));
   const unmatched = terms.filter((term) => !isIn(own, term));
   if (unmatched.length === 0) return true;
-  const filament = context.filaments.get(context.spools.get(spool ?? '')?.filament ?? '');
+  const filaments = materials.flatMap(
+    ({ spool }) => context.filaments.get(context.spools.get(spool ?? '')?.filament ?? '') ?? [],
+  );
   const printedOn = context.prints.get(job.print ?? '')?.printer ?? '';
   const related = [
     `${printedOn} ${context.printerName(printer ?? printedOn)}`.toLowerCase(),
-    filament === undefined ? '' : filamentText(filament),
+    ...filaments.map(filamentText),
   ];
   return unmatched.every((term) => isIn(related, term));
 }
