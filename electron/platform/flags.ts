@@ -18,9 +18,11 @@ class StrictCommand extends Command {
 
   override parseOptions(argv: string[]): ParseOptionsResult {
     const args = beforeTerminator(argv);
-    for (const { long = '', flags } of this.options.filter(({ required }) => required)) {
+    for (const { long = '', flags, defaultValue } of this.options.filter(({ required }) => required)) {
       const uses = args.filter((arg) => arg === long || arg.startsWith(`${long}=`));
-      if (uses.length > 1) this.error(`option '${flags}' can only be used once`);
+      // An option that collects its values starts with a list.
+      if (uses.length > 1 && !Array.isArray(defaultValue))
+        this.error(`option '${flags}' can only be used once`);
       const next = args[args.indexOf(long) + 1] ?? '';
       const isMissing = uses[0] === long ? next === '' || /^-(?![\d.])/.test(next) : uses[0] === `${long}=`;
       if (isMissing) this.error(`option '${flags}' argument missing`);

@@ -8,6 +8,8 @@ const ROOT = join(import.meta.dirname, '../..');
 const DIRECTORIES = ['renderer', 'electron/desktop', 'shared/contract', 'shared/transfer'];
 /** Text for support staff or API clients, which is always English. */
 const ENGLISH_ONLY = new Set(['electron/desktop/diagnostics.ts', 'shared/contract/imports.ts']);
+/** Lists of the CSV headers that other programs use. */
+const HEADER_LISTS = new Set(['shared/transfer/sheets/headers.ts', 'shared/transfer/spoolman-table.ts']);
 /** A CSV header alias. */
 const HEADER_ALIASES = new Set(['price per spool']);
 /** Log lines, internal errors and API descriptions never reach the UI. */
@@ -23,7 +25,7 @@ function sourcesOf(directory: string): readonly string[] {
   return readdirSync(join(ROOT, directory), { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && /\.tsx?$/.test(entry.name) && !/\.test\.tsx?$/.test(entry.name))
     .map((entry) => relative(ROOT, join(entry.parentPath, entry.name)).replaceAll('\\', '/'))
-    .filter((path) => !/\/test(ing)?\//.test(path) && !ENGLISH_ONLY.has(path));
+    .filter((path) => !/\/test(ing)?\//.test(path) && !ENGLISH_ONLY.has(path) && !HEADER_LISTS.has(path));
 }
 
 /** Returns a module's literals that look like user-facing sentences. */

@@ -30,10 +30,13 @@ export function addImportExportCommands(program: Command, { api, print, printSuc
     .command('import <file>')
     .description('Import a CSV file, or an export from PrintRaft or another program.')
     .option('--kind <kind>', `file contents: ${FILE_KINDS.join(', ')} (default: detect)`, parseKind)
-    .option(
-      '--map <header=field>',
-      'import a CSV column as this field, or ignore it with "header=" (repeatable)',
-      addMapping,
+    .addOption(
+      new Option(
+        '--map <header=field>',
+        'import a CSV column as this field, or ignore it with "header="; repeatable',
+      )
+        .argParser(addMapping)
+        .default([], 'detect'),
     )
     .addOption(
       new Option('--date-order <order>', 'how to read 4/3/26 (default: detect)').choices(DATE_ORDERS),
@@ -77,7 +80,7 @@ export function addImportExportCommands(program: Command, { api, print, printSuc
   }
 }
 
-function addMapping(pair: string, earlier: readonly string[] = []): readonly string[] {
+function addMapping(pair: string, earlier: readonly string[]): readonly string[] {
   if (pair.lastIndexOf('=') > 0) return [...earlier, pair];
   throw new UsageError(`--map must look like "Shelf no=Location", not "${pair}".`);
 }
