@@ -16,7 +16,7 @@ export function formatCopies(
 }
 
 /** Returns `9 of 50 parts` plus any rejects and failures, or the copies of a job that does not count parts. */
-export function formatProgress(translator: Translator, job: Job): string {
+export function formatJobProgress(translator: Translator, job: Job): string {
   const { t, number } = translator;
   const { parts, goodParts, rejectedParts, failed } = job;
   if (parts === null) return formatCopies(translator, job);

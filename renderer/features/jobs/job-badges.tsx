@@ -4,7 +4,7 @@ import type { Job } from '../../../shared/domain/model.ts';
 import { Deadline, useNow } from '../../components/time.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useQueue } from './queue-store.ts';
-import { formatProgress, formatPriority } from '../../lib/format-job.ts';
+import { formatJobProgress, formatPriority } from '../../lib/format-job.ts';
 import { isOpen } from './selectors.ts';
 import { queueNotes } from './queue-selectors.ts';
 
@@ -13,7 +13,7 @@ export function JobBadges({ job }: Readonly<{ job: Job }>) {
   const translator = useTranslator();
   const { shortfall, waitReason, fits, runOut } = useQueue((tables) => queueNotes(translator, tables, job));
   const { t } = translator;
-  const copies = formatProgress(translator, job);
+  const copies = formatJobProgress(translator, job);
   const open = isOpen(job.status);
   const hasNoBadges = copies === '' && !job.held && job.priority === 0 && job.customer === '';
   if (hasNoBadges && [waitReason, fits, runOut, shortfall].every((text) => text === '')) return null;

@@ -2,7 +2,7 @@ import type { Job } from '../../../shared/domain/model.ts';
 import type { MappedMaterial } from '../../../shared/domain/jobs/spool-plan.ts';
 import { sumOf } from '../../../shared/domain/quantities.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { formatProgress, formatRunOut } from '../../lib/format-job.ts';
+import { formatJobProgress, formatRunOut } from '../../lib/format-job.ts';
 import { FileName } from '../../components/file-name.tsx';
 import { MaterialChips, type ShownMaterial } from './material-chips.tsx';
 import { JobThumbnail } from '../files/thumbnail.tsx';
@@ -36,7 +36,7 @@ export function JobSummary({ job, spools = [] }: JobSummaryProps) {
 
 /** A job's id, copy progress and note on one line. */
 export function JobLabel({ job }: Readonly<{ job: Job }>) {
-  const copies = formatProgress(useTranslator(), job);
+  const copies = formatJobProgress(useTranslator(), job);
   return (
     <>
       <span className="id">{job.id}</span>

@@ -27,8 +27,9 @@ export function estimateUsedMg(material: PrintMaterial, print: Running, job: Est
 }
 
 /** Returns the expected end time, or null without an estimate. */
-export function doneAt({ startedAt }: Running, { estimateSeconds }: Estimated): number | null {
-  return estimateSeconds === null ? null : startedAt + estimateSeconds * 1_000;
+export function doneAt(print: Running, job: Estimated): number | null {
+  const estimateSeconds = print.estimateSeconds ?? job.estimateSeconds;
+  return estimateSeconds === null ? null : print.startedAt + estimateSeconds * 1_000;
 }
 
 /** Based only on the estimate; the printer is not queried. */

@@ -1,0 +1,86 @@
+/** A job made from library files, counted in good parts. */
+import { readFile } from 'node:fs/promises';
+import { expect, it } from 'vitest';
+import { samplePath } from '../../../electron/slicer/testing/files.ts';
+import { setupE2e } from '../support/e2e-fixture.ts';
+import {
+  button,
+  expectFieldError,
+  expectText,
+  fieldOf,
+  fill,
+  goTo,
+  jobOf,
+  openByButton,
+  openByMenu,
+  submit,
+  valuesOf,
+} from '../support/pages.ts';
+
+const fixture = setupE2e(
+  [
+    { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'Original Prusa MK4S' },
+    {
+      type: 'spool.create',
+      id: 'S-1',
+      filament: { product: { material: 'PLA', colour: 'Black' } },
+      totalMg: 1_000_000,
+      remainingMg: 1_000_000,
+    },
+    { type: 'spool.move', id: 'S-1', printer: 'MK4S-1', slot: 1 },
+  ],
+  { workstations: 1 },
+);
+
+async function upload(name: string): Promise<string> {
+  const body = await readFile(samplePath(name));
+  const response = await fetch(`${fixture().shop.url(1)}/api/v2/files?name=${name}`, {
+    method: 'POST',
+    body,
+  });
+  return ((await response.json()) as { id: string }).id;
+}
+
+it("fills in a job from a file, prints the printer's file and replaces rejected parts", async () => {
+  const lengthOnly = await upload('spacer.gcode');
+  const forX1 = await upload('parts-box.gcode.3mf');
+  const fourForMk4 = await upload('cable-clips.gcode');
+  const page = await fixture().ui.open(1);
+  await goTo(page, 'Jobs');
+
+  const form = await openByButton(page.locator('header.screen-head'), 'New job', 'New job');
+  const weight = () => form.locator('[name=weightMg]').inputValue();
+  await fill(form, { 'Library file': lengthOnly });
+  expect(await weight()).toBe('');
+  await fill(form, { Material: 'PLA' });
+  await expect.poll(weight).toMatch(/^\d/);
+  await fill(form, { 'Library file': forX1, 'Plate in file': '2', 'Parts wanted': '3' });
+  expect(await valuesOf(form, ['Job name', 'Material'])).toEqual({
+    'Job name': 'parts-box.gcode.3mf #2',
+    Material: 'PLA',
+  });
+  await expectText(fieldOf(form, 'Plates'), '3');
+  await submit(form, 'Add to queue');
+  const row = jobOf(page, 'J-0001');
+  await expectText(row, '0 of 3 parts', '3 × 3.', 'sliced for Bambu Lab X1 Carbon');
+
+  const edit = await openByMenu(row, 'J-0001', 'Edit', 'Edit job J-0001');
+  await fill(edit, { 'File for another printer model': `${fourForMk4}:1` });
+  await submit(edit, 'Save');
+  await row.getByRole('button', { name: /^Start/ }).click();
+  await button(row, 'Finish').waitFor();
+  const finish = await openByMenu(row, 'J-0001', 'Finish with details…', 'Finish J-0001 on MK4S-1');
+  await fill(finish, { 'Bad parts': '1' });
+  await submit(finish, 'Finish');
+  await expectText(row, 'Done', '3 of 3 parts, 1 rejected');
+
+  const reject = await openByMenu(row, 'J-0001', 'Reject parts…', 'Reject parts of J-0001');
+  await fill(reject, { 'Bad parts': '4', Reason: 'Cracked' });
+  await button(reject, 'Reject parts').click();
+  await expectFieldError(reject, 'Bad parts', 'Only 3 parts');
+  await fill(reject, { 'Bad parts': '2' });
+  await submit(reject, 'Reject parts');
+  await expectText(row, 'Queued', '1 of 3 parts, 3 rejected');
+  await goTo(page, 'Activity');
+  await expectText(page.getByRole('main'), 'rejected 2 parts of job J-0001 (Cracked)', '1 bad part');
+});
