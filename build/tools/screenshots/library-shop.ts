@@ -42,7 +42,7 @@ async function seed(url: string): Promise<void> {
   );
   await upload('spacer.gcode');
   await upload('pen-cup.ufp', 'Etsy');
-  await upload('corner-bracket-xl.gcode', 'Acme');
+  const bracketForXl = await upload('corner-bracket-xl.gcode', 'Acme');
   const sign = await upload('first-aid-sign.gcode');
   const clips = await upload('cable-clips.gcode', 'Etsy', 'Bestseller');
   const bracket = await upload('corner-bracket.gcode', 'Acme');
@@ -56,5 +56,16 @@ async function seed(url: string): Promise<void> {
     { type: 'job.create', id: 'J-0004', fileId: box, plateIndex: 2 },
     { type: 'job.create', id: 'J-0005', fileId: sign },
     { type: 'job.create', id: 'J-0006', file: 'hinge.gcode', material: 'PLA', weightMg: 18_000 },
+    {
+      type: 'job.create',
+      id: 'J-0007',
+      fileId: bracket,
+      parts: 10,
+      alternateFiles: [{ fileId: bracketForXl }],
+    },
+    ...[0, 1, 0].flatMap((badParts): CommandInput[] => [
+      { type: 'job.start', id: 'J-0007', printer: 'MK4S-2', spool: 'S-0002', anyway: true },
+      { type: 'job.finish', id: 'J-0007', badParts },
+    ]),
   ]);
 }

@@ -6,6 +6,7 @@ import { IMPORTS } from './scenes/imports.ts';
 import { MATERIALS } from './scenes/materials.ts';
 import { MEMBERSHIP } from './scenes/membership.ts';
 import { MENUS } from './scenes/menus.ts';
+import { PARTS } from './scenes/parts.ts';
 import { TRANSIENT_STATES } from './scenes/transient-states.ts';
 import type { Scene } from './scenes/scene.ts';
 import { CROWDED, EMPTY, SCREENS } from './scenes/screens.ts';
@@ -13,6 +14,7 @@ import { CROWDED, EMPTY, SCREENS } from './scenes/screens.ts';
 export const SCENES: readonly Scene[] = [
   ...SCREENS,
   ...FILES,
+  ...PARTS,
   ...MENUS,
   ...IMPORTS,
   ...Object.values(FORMS),

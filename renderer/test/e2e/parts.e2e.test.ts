@@ -60,7 +60,7 @@ it("fills in a job from a file, prints the printer's file and replaces rejected 
     Material: 'PLA',
   });
   await expectText(fieldOf(form, 'Plates'), '3');
-  await submit(form, 'Add to queue');
+  await submit(form, 'Create job');
   const row = jobOf(page, 'J-0001');
   await expectText(row, '0 of 3 parts', '3 × 3.', 'sliced for Bambu Lab X1 Carbon');
 

@@ -133,8 +133,8 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     },
   },
   'job.reject': {
-    name: 'dialog-reject-parts',
-    stage: 'busy',
+    name: 'parts-reject',
+    stage: 'library',
     screen: 'jobs',
     act: menu('J-0007', 'Reject parts…'),
   },
