@@ -16,8 +16,9 @@ import type { Change, ArchiveAppend, Shop } from './model.ts';
 import { Tables } from './state/tables.ts';
 import { pacedMeta } from './testing/meta.ts';
 import { COLOURS, commandLogs, undoHeavyLogs } from './testing/commands.ts';
-import { runOutLogs, singleJobLogs } from './testing/single-job-logs.ts';
+import { partsLogs, runOutLogs, singleJobLogs } from './testing/single-job-logs.ts';
 import { overbooked, recount } from './testing/recount.ts';
+import { sumOf } from './quantities.ts';
 
 type Step = Readonly<{
   command: Command;
@@ -53,7 +54,7 @@ function applyLog(
 const assertInvariant = (check: () => (step: Step) => void) =>
   fc.assert(
     fc.property(
-      fc.oneof(commandLogs, undoHeavyLogs, singleJobLogs, runOutLogs),
+      fc.oneof(commandLogs, undoHeavyLogs, singleJobLogs, runOutLogs, partsLogs),
       (log) => void applyLog(log, check()),
     ),
     { numRuns: fuzzRuns(150) },
@@ -73,7 +74,7 @@ describe('invariants after every command', () => {
 
   it('the amount missing from an unweighed spool equals the usage recorded by prints', () => {
     const unweighed = fc
-      .oneof(singleJobLogs, runOutLogs)
+      .oneof(singleJobLogs, runOutLogs, partsLogs)
       .map((log) => log.filter(({ type }) => type !== 'spool.weigh'));
     const takenMg = (print: Print, from: string) =>
       usageBySpool(print)
@@ -166,6 +167,23 @@ describe('invariants after every command', () => {
         if (print.endedAt !== null) continue;
         for (const { usedMg } of usageBySpool(print)) expect(usedMg).toBeGreaterThanOrEqual(0);
         for (const { plannedMg } of reservationsOf(print)) expect(plannedMg).toBeGreaterThanOrEqual(0);
+      }
+    });
+  });
+
+  it('a job plans just enough plates for its parts, and counts them from its prints', () => {
+    assertInvariant(() => ({ shop }) => {
+      for (const job of shop.jobs.values()) {
+        const prints = (outcome: Print['outcome']) =>
+          [...shop.prints.values()].filter((print) => print.job === job.id && print.outcome === outcome);
+        const done = prints('done');
+        const goodParts = sumOf(done, 'parts') - sumOf(done.flatMap(({ rejects }) => rejects), 'parts');
+        expect(job).toMatchObject({ goodParts, done: done.length, failed: prints('failed').length });
+        if (job.parts === null || job.status === 'Cancelled') continue;
+        const waiting = job.copies - job.done - job.running;
+        const spare = goodParts + sumOf(prints('running'), 'parts') + waiting * job.partsPerPlate - job.parts;
+        expect(spare).toBeGreaterThanOrEqual(0);
+        if (waiting > 0) expect(spare).toBeLessThan(job.partsPerPlate);
       }
     });
   });
@@ -297,7 +315,7 @@ describe('determinism', () => {
 
   it('results do not depend on table iteration order', () => {
     fc.assert(
-      fc.property(fc.oneof(commandLogs, runOutLogs), (log) => {
+      fc.property(fc.oneof(commandLogs, runOutLogs, partsLogs), (log) => {
         const reversed = new Tables();
         let n = 0;
         const forward = applyLog(log, ({ command, answer, changes, filings }) => {
@@ -381,7 +399,7 @@ describe('undo', () => {
     const examples = fc.sample(fc.tuple(commandLogs), { numRuns: 80, seed: 1 });
     const undone = new Map<string, number>();
     fc.assert(
-      fc.property(fc.oneof(commandLogs, runOutLogs), (log) => {
+      fc.property(fc.oneof(commandLogs, runOutLogs, partsLogs), (log) => {
         const shop = new Tables();
         log.forEach((command, n) => {
           const before = copyOf(shop);
@@ -431,7 +449,7 @@ describe('undo', () => {
 it('the generated logs cover every command outcome', () => {
   const reached = new Map<string, number>();
   const sample = (logs: typeof commandLogs, numRuns: number) => fc.sample(logs, { numRuns, seed: 1 });
-  for (const log of [...sample(commandLogs, 1_500), ...sample(runOutLogs, 100)]) {
+  for (const log of [...sample(commandLogs, 1_500), ...sample(runOutLogs, 100), ...sample(partsLogs, 100)]) {
     applyLog(log, ({ command, answer }) => {
       const outcome = `${command.type} ${answer.ok ? 'ok' : answer.refusal.code}`;
       reached.set(outcome, (reached.get(outcome) ?? 0) + 1);
@@ -468,6 +486,7 @@ const ALL_OUTCOMES = Object.entries({
     'ok notFound held unchosen notOfJob retired printerBusy doesNotFit invalidTransition insufficientFilament',
   'job.changeSpool': 'ok notFound notOfJob invalidTransition insufficientFilament',
   'job.finish': 'ok notFound notOfJob invalidTransition',
+  'job.reject': 'ok notOfJob tooManyRejects',
   'job.fail': 'ok notFound notOfJob invalidTransition',
   'job.cancel': 'ok notFound notOfJob invalidTransition',
   'activity.undo': 'ok notFound changedSince',

@@ -29,7 +29,7 @@ function restore(text: string, into: Tables): FilePlan {
 
 /** The user-entered fields of every record except finished jobs, by path. */
 function userFields(shop: Tables): ReadonlyMap<string, readonly string[]> {
-  const excluded = ['status', 'copies', 'done'];
+  const excluded = ['status', 'copies', 'done', 'goodParts'];
   return new Map(
     SHEET_NAMES.map((name) => SHEETS[name]).flatMap(({ table, columns, rows }) =>
       [...rows(shop, false)]

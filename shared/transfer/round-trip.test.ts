@@ -96,7 +96,7 @@ it('open jobs are imported as queued, with their remaining copies', () => {
         ...rows.slice(0, [...shop.jobs.values()].filter((job) => !isFinished(job)).length),
       ].join('\r\n');
       expect(importCsv('jobs', open, target).errors).toEqual([]);
-      const excluded = ['Status', 'Copies', 'Copies done'];
+      const excluded = ['Status', 'Copies', 'Copies done', 'Good parts'];
       expect(userFields('jobs', target, excluded)).toEqual(userFields('jobs', expected, excluded));
       for (const { id, status, copies, done } of target.jobs.values()) {
         const original = shop.jobs.get(id);

@@ -48,7 +48,7 @@ it("fills in a job from a file, prints the printer's file and replaces rejected 
   const page = await fixture().ui.open(1);
   await goTo(page, 'Jobs');
 
-  const form = await openByButton(page.locator('header.screen-head'), 'New job', 'New job');
+  const form = await openByButton(page.getByRole('main'), 'New job', 'New job');
   const weight = () => form.locator('[name=weightMg]').inputValue();
   await fill(form, { 'Library file': lengthOnly });
   expect(await weight()).toBe('');

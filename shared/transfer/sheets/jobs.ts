@@ -1,7 +1,7 @@
 /**
  * The jobs sheet. Exports include all jobs, but imports only create queued jobs and edit existing ones; they
  * cannot finish or cancel a job. Unknown finished jobs are skipped, because their usage was already deducted.
- * A new, partly finished job is created with its remaining copies.
+ * A new, partly finished job is created with its remaining copies or parts.
  */
 import { fileMessage } from '../../contract/file-issues.ts';
 import { isSameValue } from '../../domain/activity/activity.ts';
@@ -11,6 +11,7 @@ import type { Job, State } from '../../domain/model.ts';
 import { isFinished } from '../../domain/state/indexes.ts';
 import { inQueueOrder } from '../../domain/jobs/queue.ts';
 import { archivedRecords } from '../archived-records.ts';
+import { alternateFilesColumn, withKnownFiles } from './job-files.ts';
 import { materialsCodec } from './job-materials.ts';
 import { planEdit } from './plan-edit.ts';
 import { type UnvalidatedCommand, columnsFor, type RowIssue, type RowPlan, type Sheet } from './sheet.ts';
@@ -65,31 +66,22 @@ function withoutEmptyMaterials({ materials = [], ...row }: Partial<Job>): Partia
 }
 
 function planNew(given: Partial<Job>): RowPlan {
-  const { copies = 1, done = 0, status = 'Queued', held } = given;
+  const { copies = 1, done = 0, parts = null, goodParts = 0, status = 'Queued', held } = given;
   const issues: RowIssue[] = [];
   if (isFinished({ status })) {
     const skipReason = { field: 'status', ...fileMessage('jobOver', { status }) };
     return { issues, skipReason, create: null, after: () => [] };
   }
-  if (done < 0 || (done > 0 && done >= copies))
+  if (parts === null && (done < 0 || (done > 0 && done >= copies)))
     issues.push({ field: 'done', ...fileMessage('noneLeft', { done, copies }) });
   const after = (id: string): UnvalidatedCommand[] => (held === true ? [{ type: 'job.hold', id, held }] : []);
-  const remaining = done === 0 ? given.copies : copies - done;
+  const remaining = parts === null ? { copies: done === 0 ? given.copies : copies - done } : { copies: undefined, parts: parts - Math.max(0, goodParts) };
   // An exported job already had its spools, even if the jobs ahead of it were short.
   const anyway = given.status === undefined ? undefined : true;
-  return { issues, create: { ...given, anyway, type: 'job.create', copies: remaining }, after };
+  return { issues, create: { ...given, anyway, type: 'job.create', ...remaining }, after };
 }
 
-/** The Copies printing, Failed prints, Created and Completed columns are export-only. */
-export const jobSheet: Sheet = {
-  table: 'jobs',
-  columns: columnsFor(jobFields, { materials: materialsCodec }),
-  requiredColumns: [['id'], ['file', 'weightMg'], ['file', 'materials']],
-  distinctiveColumns: ['file'],
-  rows,
-  plan(given, shop): RowPlan {
-    const row = withoutEmptyMaterials(given);
-    const job = row.id === undefined ? undefined : (shop.jobs.get(row.id) ?? shop.archive.jobs.get(row.id));
+function planRow(row: Partial<Job>, job: Job | undefined, shop: State): RowPlan {
     const replacement = replaceRetiredSpools(row, shop);
     if (job === undefined)
       return replacement === null
@@ -100,7 +92,8 @@ export const jobSheet: Sheet = {
       replacement !== null &&
       Object.entries(replacement.source).every(([name, value]) => isSameValue(job[name as keyof Job], value));
     const wanted = isReplaced ? { ...row, ...replacement.source } : row;
-    const edit = planEdit('job.edit', wanted, job);
+    // The plates follow from the parts, and may have changed since the export.
+  const edit = planEdit('job.edit', wanted.parts ? { ...wanted, copies: undefined } : wanted, job);
     // Sent even if unchanged, so that the command checks the list against the other columns.
     const { materials, weightMg, material, colour, spool } = wanted;
     const edits = edit.commands.map((command) =>
@@ -113,5 +106,19 @@ export const jobSheet: Sheet = {
     const hold = (id: string): UnvalidatedCommand[] =>
       held === undefined || held === job.held ? [] : [{ type: 'job.hold', id, held }];
     return { issues, create: null, after: (id) => [...edits, ...hold(id)] };
+}
+
+/** The Copies printing, Failed prints, Rejected parts, Created and Completed columns are export-only. */
+export const jobSheet: Sheet = {
+  table: 'jobs',
+  columns: [...columnsFor(jobFields, { materials: materialsCodec }), alternateFilesColumn],
+  requiredColumns: [['id'], ['file', 'weightMg'], ['file', 'materials']],
+  distinctiveColumns: ['file'],
+  rows,
+  plan(given, shop): RowPlan {
+    const { id } = given as Partial<Job>;
+    const job = id === undefined ? undefined : (shop.jobs.get(id) ?? shop.archive.jobs.get(id));
+    const { row, warning } = withKnownFiles(given, job, shop);
+    return { warning, ...planRow(withoutEmptyMaterials(row), job, shop) };
   },
 };
