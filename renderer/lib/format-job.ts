@@ -15,7 +15,7 @@ export function formatCopies(
   return copies > 1 ? t('jobs.copiesAndFailed', params) : t('jobs.failed', params);
 }
 
-/** Returns `9 of 50 parts` plus any rejects and failures, or the copies of a job that does not count parts. */
+/** Returns `9 of 50 parts` plus any rejects or failures, or the copies of a job that does not count parts. */
 export function formatJobProgress(translator: Translator, job: Job): string {
   const { t, number } = translator;
   const { parts, goodParts, rejectedParts, failed } = job;
@@ -23,7 +23,8 @@ export function formatJobProgress(translator: Translator, job: Job): string {
   return [
     t('parts.progress', { good: number(goodParts), wanted: number(parts), count: parts }),
     ...(rejectedParts > 0 ? [t('parts.rejected', { parts: number(rejectedParts) })] : []),
-    ...(failed > 0 ? [t('parts.failed', { count: failed })] : []),
+    // A rejected plate also counts as a failed print, so showing both would report it twice.
+    ...(failed > 0 && rejectedParts === 0 ? [t('parts.failed', { count: failed })] : []),
   ].join(', ');
 }
 

@@ -5,7 +5,7 @@ import { fuzzRuns } from '../testing/depth.ts';
 import type { CommandResult } from './results.ts';
 import { apply } from './apply.ts';
 import { canonical } from './state/canonical.ts';
-import { type Command, Commands } from './commands.ts';
+import { type Command, Commands, type InternalCommand } from './commands.ts';
 import { withMaterials } from './jobs/materials.ts';
 import { needsAllocation } from './jobs/schema.ts';
 import { type Activity, ARCHIVES, type Print, TABLES } from './model.ts';
@@ -21,7 +21,7 @@ import { overbooked, recount } from './testing/recount.ts';
 import { sumOf } from './quantities.ts';
 
 type Step = Readonly<{
-  command: Command;
+  command: Command | InternalCommand;
   answer: CommandResult;
   changes: readonly Change[];
   filings: readonly ArchiveAppend[];
@@ -38,7 +38,7 @@ const serialise = (shop: Shop) =>
 
 /** Applies a log to an empty shop. Commands, metadata and entities are frozen, so mutating them throws. */
 function applyLog(
-  log: readonly Command[],
+  log: readonly (Command | InternalCommand)[],
   check: (step: Step) => void = () => undefined,
 ): Readonly<{ shop: Tables; answers: CommandResult[] }> {
   const shop = new Tables();
@@ -177,7 +177,12 @@ describe('invariants after every command', () => {
         const prints = (outcome: Print['outcome']) =>
           [...shop.prints.values()].filter((print) => print.job === job.id && print.outcome === outcome);
         const done = prints('done');
-        const goodParts = sumOf(done, 'parts') - sumOf(done.flatMap(({ rejects }) => rejects), 'parts');
+        const goodParts =
+          sumOf(done, 'parts') -
+          sumOf(
+            done.flatMap(({ rejects }) => rejects),
+            'parts',
+          );
         expect(job).toMatchObject({ goodParts, done: done.length, failed: prints('failed').length });
         if (job.parts === null || job.status === 'Cancelled') continue;
         const waiting = job.copies - job.done - job.running;
@@ -448,7 +453,7 @@ describe('undo', () => {
 
 it('the generated logs cover every command outcome', () => {
   const reached = new Map<string, number>();
-  const sample = (logs: typeof commandLogs, numRuns: number) => fc.sample(logs, { numRuns, seed: 1 });
+  const sample = (logs: typeof partsLogs, numRuns: number) => fc.sample(logs, { numRuns, seed: 1 });
   for (const log of [...sample(commandLogs, 1_500), ...sample(runOutLogs, 100), ...sample(partsLogs, 100)]) {
     applyLog(log, ({ command, answer }) => {
       const outcome = `${command.type} ${answer.ok ? 'ok' : answer.refusal.code}`;

@@ -88,6 +88,7 @@ const CASES: readonly (readonly [CommandInput, string])[] = [
   [{ type: 'job.finish', id: 'J-1' }, 'finished job J-1 on P-1: 10 g used'],
   [{ type: 'activity.undo', id: '27' }, 'undid entry 27: job J-1: status Queued → Printing'],
   [{ type: 'activity.undo', id: '28' }, 'undid entry 28: job J-1: status Printing → Queued'],
+  [{ type: 'job.reject', id: 'J-1', reason: 'Warped' }, 'rejected 1 part of job J-1 (Warped)'],
   [{ type: 'job.cancel', id: 'J-1' }, 'cancelled job J-1'],
   [{ type: 'job.repeat', job: 'J-1' }, 'queued a.gcode again as job J-0001'],
   [{ type: 'activity.undo', id: '6' }, 'undid entry 6: spool S-1: note dry → none'],

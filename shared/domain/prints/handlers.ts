@@ -151,7 +151,7 @@ export const finishJob = command(
     const refusal = endPrint(draft, print, 'done', body, meta);
     if (refusal !== null) return refusal;
     updateJobStatus(draft, { ...job, done: job.done + 1, running: job.running - 1 }, meta.at);
-    return finishParts(draft, print, body, meta.at);
+    return finishParts(draft, print, job.held, body, meta.at);
   },
 );
 

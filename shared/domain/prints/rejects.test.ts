@@ -105,6 +105,15 @@ describe('job.reject', () => {
     expect(shop.job('J').running).toBe(1);
   });
 
+  it('keeps a job on hold if its last plate is bad', () => {
+    const shop = shopWith({}).do(
+      start,
+      { type: 'job.hold', id: 'J', held: true },
+      { ...finish, badParts: 1 },
+    );
+    expect(shop.job('J')).toMatchObject({ status: 'Queued', held: true });
+  });
+
   it('gives up a retired printer and a spool that is reserved for other jobs', () => {
     const shop = shopWith({}).do(start, finish, job('K', { spool: 'S', weightMg: 850 * G }));
     shop.do({ type: 'printer.retire', id: 'P' }, reject);

@@ -37,16 +37,20 @@ export const rejectParts = command(
   },
 );
 
-/** Counts the parts of a print that has just finished. */
+/**
+ * Counts the parts of a print that has just finished.
+ * @param held whether the job was on hold, which it still is if bad parts keep it open
+ */
 export function finishParts(
   draft: Draft,
   print: Print,
+  held: boolean,
   { badParts, reason }: z.output<typeof BadParts>,
   at: number,
 ): CommandResult {
   const job = draft.get('jobs', print.job);
   if (job === undefined || badParts === 0) return recountParts(draft, print.job, at);
-  return reject(draft, job, { print: print.id, parts: badParts, reason }, at);
+  return reject(draft, { ...job, held }, { print: print.id, parts: badParts, reason }, at);
 }
 
 type Rejection = Readonly<{ print: Id | undefined; parts: number | undefined; reason: string }>;

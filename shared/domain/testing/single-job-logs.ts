@@ -1,6 +1,6 @@
 /** Generators for command logs about a single job. */
 import fc from 'fast-check';
-import type { Command, CommandInput } from '../commands.ts';
+import type { Command, CommandInput, InternalCommand } from '../commands.ts';
 import { withSetup, maybe, mg, nullable, type, used } from './commands.ts';
 import { file, plate } from './files.ts';
 
@@ -136,9 +136,35 @@ const badParts = fc.integer({ min: 1, max: 3 });
 const partsHistory = fc.array(
   fc.oneof<fc.WeightedArbitrary<CommandInput>[]>(
     ...whilePrinting,
-    { weight: 6, arbitrary: fc.record({ type: type('job.start'), id: jobId, printer: printerId, spool: spoolId, anyway: fc.constant(true) }) },
-    { weight: 6, arbitrary: fc.record({ type: type('job.finish'), id: jobId, print: printId, badParts: maybe(badParts) }) },
-    { weight: 8, arbitrary: fc.record({ type: type('job.reject'), id: jobId, print: printId, parts: maybe(badParts), reason: fc.constant('Warped') }) },
+    {
+      weight: 6,
+      arbitrary: fc.record({
+        type: type('job.start'),
+        id: jobId,
+        printer: printerId,
+        spool: spoolId,
+        anyway: fc.constant(true),
+      }),
+    },
+    {
+      weight: 6,
+      arbitrary: fc.record({
+        type: type('job.finish'),
+        id: jobId,
+        print: printId,
+        badParts: maybe(badParts),
+      }),
+    },
+    {
+      weight: 8,
+      arbitrary: fc.record({
+        type: type('job.reject'),
+        id: jobId,
+        print: printId,
+        parts: maybe(badParts),
+        reason: fc.constant('Warped'),
+      }),
+    },
     { weight: 2, arbitrary: fc.record({ type: type('job.edit'), id: jobId, parts: nullable(parts) }) },
     { weight: 1, arbitrary: fc.record({ type: type('job.edit'), id: jobId, partsPerPlate: copies }) },
   ),
@@ -148,16 +174,32 @@ const partsHistory = fc.array(
 /** Two parts on a plate, for the second printer. */
 const voronFile = file('voron.gcode', {
   printerModel: 'Voron 2.4',
-  plates: [plate({ objectCount: 2, filaments: [{ tool: 0, material: 'PLA', colourHex: null, weightMg: 25, lengthMm: null }] })],
+  plates: [
+    plate({
+      objectCount: 2,
+      filaments: [{ tool: 0, material: 'PLA', colourHex: null, weightMg: 25, lengthMm: null }],
+    }),
+  ],
 });
 
 /** One job's history with rejected parts, on printers whose plates hold different numbers of them. */
-export const partsLogs: fc.Arbitrary<readonly Command[]> = fc
-  .tuple(fc.record({ spool: nullable(spoolId), parts: fc.option(parts, { freq: 2 }), partsPerPlate: copies }), partsHistory)
-  .map(([order, inputs]) =>
-    withSetup([
-      voronFile,
-      { type: 'job.create', id: 'J-0001', file: 'a.gcode', weightMg: 30, material: 'PLA', alternateFiles: [{ fileId: voronFile.id }], ...order },
+export const partsLogs: fc.Arbitrary<readonly (Command | InternalCommand)[]> = fc
+  .tuple(
+    fc.record({ spool: nullable(spoolId), parts: fc.option(parts, { freq: 2 }), partsPerPlate: copies }),
+    partsHistory,
+  )
+  .map(([order, inputs]) => [
+    voronFile,
+    ...withSetup([
+      {
+        type: 'job.create',
+        id: 'J-0001',
+        file: 'a.gcode',
+        weightMg: 30,
+        material: 'PLA',
+        alternateFiles: [{ fileId: voronFile.id }],
+        ...order,
+      },
       ...inputs,
     ]),
-  );
+  ]);

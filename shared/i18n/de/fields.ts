@@ -59,7 +59,7 @@ export const fields: Translation<typeof english> = {
     slicerModels: 'Nimmt auch Dateien für',
     alternateFiles: 'Dateien für andere Modelle',
     rejectedParts: 'aussortierte Teile',
-    copies: 'Stück',
+    copies: 'Drucke',
     done: 'fertig',
     failed: 'fehlgeschlagen',
     held: 'angehalten',

@@ -147,7 +147,7 @@ export const forms: Translation<typeof english> = {
     parts: 'Benötigte Teile',
     partsPerPlate: 'Teile je Platte',
     slicerModels: 'Nimmt auch Dateien für',
-    copies: 'Stück',
+    copies: 'Drucke',
     due: 'Fällig',
     priority: 'Priorität',
     estimate: 'Druckzeit',

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { drain } from '../../domain/steps.ts';
 import { file, fileId, plate } from '../../domain/testing/files.ts';
 import { printer, ShopFixture, spool } from '../../domain/testing/shop-fixture.ts';
+import { exportShop } from '../export.ts';
 import { restoreSteps } from '../restore.ts';
 import { applyCommands, csvOf, importCsv } from '../testing/import-csv.ts';
 
@@ -13,7 +14,14 @@ const library = () =>
 const source = library().do(
   printer('P'),
   spool('S'),
-  { type: 'job.create', id: 'J', fileId: fileId('clips'), alternateFiles: [{ fileId: fileId('mini'), plateIndex: 2 }], parts: 50, nozzleUm: null },
+  {
+    type: 'job.create',
+    id: 'J',
+    fileId: fileId('clips'),
+    alternateFiles: [{ fileId: fileId('mini'), plateIndex: 2 }],
+    parts: 50,
+    nozzleUm: null,
+  },
   { type: 'job.start', id: 'J', printer: 'P', spool: 'S' },
   { type: 'job.finish', id: 'J', badParts: 3 },
 );
@@ -21,7 +29,7 @@ const { materials, alternateFiles } = source.job('J');
 const remainder = { file: 'clips', parts: 41, copies: 4, partsPerPlate: 12, nozzleUm: null, materials };
 
 function restore(shop: ShopFixture) {
-  const plan = drain(restoreSteps(EXPORT, shop));
+  const plan = drain(restoreSteps(JSON.parse([...exportShop(source)].join('')), shop));
   applyCommands(plan.commands, shop);
   return plan;
 }

@@ -75,37 +75,40 @@ function planNew(given: Partial<Job>): RowPlan {
   if (parts === null && (done < 0 || (done > 0 && done >= copies)))
     issues.push({ field: 'done', ...fileMessage('noneLeft', { done, copies }) });
   const after = (id: string): UnvalidatedCommand[] => (held === true ? [{ type: 'job.hold', id, held }] : []);
-  const remaining = parts === null ? { copies: done === 0 ? given.copies : copies - done } : { copies: undefined, parts: parts - Math.max(0, goodParts) };
+  const remaining =
+    parts === null
+      ? { copies: done === 0 ? given.copies : copies - done }
+      : { copies: undefined, parts: parts - Math.max(0, goodParts) };
   // An exported job already had its spools, even if the jobs ahead of it were short.
   const anyway = given.status === undefined ? undefined : true;
   return { issues, create: { ...given, anyway, type: 'job.create', ...remaining }, after };
 }
 
 function planRow(row: Partial<Job>, job: Job | undefined, shop: State): RowPlan {
-    const replacement = replaceRetiredSpools(row, shop);
-    if (job === undefined)
-      return replacement === null
-        ? planNew(row)
-        : { ...planNew({ ...row, ...replacement.source }), warning: replacement.warning };
-    // A repeated import: the job already has the replacement.
-    const isReplaced =
-      replacement !== null &&
-      Object.entries(replacement.source).every(([name, value]) => isSameValue(job[name as keyof Job], value));
-    const wanted = isReplaced ? { ...row, ...replacement.source } : row;
-    // The plates follow from the parts, and may have changed since the export.
+  const replacement = replaceRetiredSpools(row, shop);
+  if (job === undefined)
+    return replacement === null
+      ? planNew(row)
+      : { ...planNew({ ...row, ...replacement.source }), warning: replacement.warning };
+  // A repeated import: the job already has the replacement.
+  const isReplaced =
+    replacement !== null &&
+    Object.entries(replacement.source).every(([name, value]) => isSameValue(job[name as keyof Job], value));
+  const wanted = isReplaced ? { ...row, ...replacement.source } : row;
+  // The plates follow from the parts, and may have changed since the export.
   const edit = planEdit('job.edit', wanted.parts ? { ...wanted, copies: undefined } : wanted, job);
-    // Sent even if unchanged, so that the command checks the list against the other columns.
-    const { materials, weightMg, material, colour, spool } = wanted;
-    const edits = edit.commands.map((command) =>
-      materials ? { ...command, materials, weightMg, material, colour, spool } : command,
-    );
-    const issues: RowIssue[] = [...edit.issues];
-    if (row.status !== undefined && isFinished({ status: row.status }) && !isFinished(job))
-      issues.push({ field: 'status', ...fileMessage('notByFile') });
-    const { held } = row;
-    const hold = (id: string): UnvalidatedCommand[] =>
-      held === undefined || held === job.held ? [] : [{ type: 'job.hold', id, held }];
-    return { issues, create: null, after: (id) => [...edits, ...hold(id)] };
+  // Sent even if unchanged, so that the command checks the list against the other columns.
+  const { materials, weightMg, material, colour, spool } = wanted;
+  const edits = edit.commands.map((command) =>
+    materials ? { ...command, materials, weightMg, material, colour, spool } : command,
+  );
+  const issues: RowIssue[] = [...edit.issues];
+  if (row.status !== undefined && isFinished({ status: row.status }) && !isFinished(job))
+    issues.push({ field: 'status', ...fileMessage('notByFile') });
+  const { held } = row;
+  const hold = (id: string): UnvalidatedCommand[] =>
+    held === undefined || held === job.held ? [] : [{ type: 'job.hold', id, held }];
+  return { issues, create: null, after: (id) => [...edits, ...hold(id)] };
 }
 
 /** The Copies printing, Failed prints, Rejected parts, Created and Completed columns are export-only. */
