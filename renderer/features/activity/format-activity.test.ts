@@ -215,7 +215,7 @@ describe('in German', () => {
 
   it('translates every command type', () => {
     for (const [n, translator] of text.entries()) {
-      expect(translator).toMatch(/^Ada hat \p{Lu}|^Ada hat \d+ Spulen|^Ada hat a\.gcode/u);
+      expect(translator).toMatch(/^Ada hat \p{Lu}|^Ada hat \d+ (Spulen|Teil)|^Ada hat a\.gcode/u);
       expect(translator).not.toMatch(/undefined|\{\{|activity\.|fields\.|nothing/);
       expect(translator).not.toBe(formatActivity(ENGLISH, ALL[n]!));
     }

@@ -6,7 +6,7 @@ import { adjustOpenJobs, unassignSpools } from '../jobs/handlers.ts';
 import { countParts, expectedParts, finishedOutcome, goodPartsOn } from '../jobs/parts.ts';
 import { availableOn, releaseWaiting, reserveWaiting, waitingCopies } from '../jobs/reservations.ts';
 import type { Job, Print } from '../model.ts';
-import { Count, Parts } from '../quantities.ts';
+import { Parts } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id, line, requiredLine } from '../text.ts';
@@ -14,7 +14,10 @@ import { byId, Id, line, requiredLine } from '../text.ts';
 const MAX_REASON = 200;
 
 /** The fields of `job.finish` that report bad parts. */
-export const BadParts = z.object({ badParts: Count.default(0), reason: line(MAX_REASON).default('') });
+export const BadParts = z.object({
+  badParts: z.int('must be a whole number').min(0, 'must be at least 0').default(0),
+  reason: line(MAX_REASON).default(''),
+});
 
 export const rejectParts = command(
   ById.extend({

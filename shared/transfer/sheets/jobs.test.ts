@@ -62,7 +62,7 @@ describe('job CSV import', () => {
       error(2, 'Weight (g)', 'Spool S1 has only 300 g'),
     ],
     ['without a spool or material', 'File,Weight\nc,1\n', error(2, 'Material', 'a spool or a material')],
-    ['without a file', 'File,Weight,Spool\n,1,S1\n', error(2, 'File', 'is missing')],
+    ['without a file', 'File,Weight,Spool\n,1,S1\n', error(2, 'File', 'Choose a file')],
     ['without a weight', 'File,Weight,Spool\nc,,S1\n', error(2, 'Weight (g)', 'Enter the weight')],
     [
       'whose materials contradict their weight',
