@@ -1,10 +1,11 @@
 /** The interface through which REST, the web UI, the desktop window and the tray use a workstation. */
 import type { CommandResult } from '../../shared/domain/results.ts';
-import type { CommandInput } from '../../shared/domain/commands.ts';
+import type { CommandInput, InternalCommand } from '../../shared/domain/commands.ts';
 import type { Change, ArchiveAppend, LiveState } from '../../shared/domain/model.ts';
 import type { Health } from '../../shared/contract/health.ts';
 import type { MembershipAction, MembershipResult } from '../../shared/contract/membership.ts';
 import type { Library } from './library-interface.ts';
+import type { Author } from '../../shared/domain/access/permissions.ts';
 
 /**
  * The write was definitely not applied, or the read cannot be served: no majority, no leader in time,
@@ -42,10 +43,13 @@ export type Watcher = Readonly<{
 export interface Workstation {
   /**
    * Runs a command and resolves with its result once it is committed and applied locally. Repeating a `key`
-   * within 24 h (and 10,000 keys) returns the first result. `operator` names the user. Rejects with
+   * within 24 h (and 10,000 keys) returns the first result. `authorize` sets the author. Rejects with
    * Unavailable, UnknownOutcome or KeyReused.
    */
-  execute(command: CommandInput, options?: { key?: string; operator?: string }): Promise<CommandResult>;
+  execute(
+    command: CommandInput | InternalCommand,
+    options?: Author & { key?: string },
+  ): Promise<CommandResult>;
   /** Returns locally applied results whose idempotency key starts with `prefix`, keyed by the remainder. */
   resultsByKeyPrefix(prefix: string): ReadonlyMap<string, CommandResult>;
   /** Resolves once `shop` holds every write acknowledged before the call (ReadIndex). Rejects with Unavailable after 2 s. */

@@ -12,6 +12,7 @@ import {
   type Proposal,
   SessionId,
 } from './state-machine/envelope.ts';
+import { Principal } from '../../shared/domain/access/permissions.ts';
 
 /** A write forwarded to the leader. `attempt` distinguishes resends. */
 const ForwardedWrite = z.object({
@@ -20,6 +21,7 @@ const ForwardedWrite = z.object({
   low: z.int().positive(),
   key: Key.optional(),
   operator: Operator.optional(),
+  principal: Principal.optional(),
   command: LogCommand,
 });
 export type ForwardedWrite = Omit<z.output<typeof ForwardedWrite>, 'command'> &
@@ -28,8 +30,11 @@ export type ForwardedWrite = Omit<z.output<typeof ForwardedWrite>, 'command'> &
 const Refused = z.object({ seq: z.int().positive(), attempt: z.int().positive() });
 
 /** Converts a forwarded write to an entry body, without the attempt number. */
-export function toProposal(session: string, { seq, low, command, key, operator }: ForwardedWrite): Proposal {
-  return { type: 'run', session, seq, low, command, key, operator };
+export function toProposal(
+  session: string,
+  { seq, low, command, key, operator, principal }: ForwardedWrite,
+): Proposal {
+  return { type: 'run', session, seq, low, command, key, operator, principal };
 }
 
 /**

@@ -7,10 +7,10 @@ import { PageActionSchema } from '../../shared/contract/actions.ts';
 import { HashRoute } from '../../shared/contract/desktop.ts';
 import { Health } from '../../shared/contract/health.ts';
 import type { Failure, Push } from '../../shared/contract/protocol.ts';
-import { TABLES } from '../../shared/domain/model.ts';
+import { PUBLIC_TABLES } from '../../shared/domain/model.ts';
 import type { Change } from '../../shared/domain/model.ts';
 
-const tables: ReadonlySet<unknown> = new Set(TABLES);
+const tables: ReadonlySet<unknown> = new Set(PUBLIC_TABLES);
 
 const Rows = z
   .array(z.looseObject({ table: z.string(), id: z.string() }))

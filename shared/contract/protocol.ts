@@ -16,7 +16,7 @@ import {
   type Change,
   type Entities,
   type TableName,
-  TABLES,
+  PUBLIC_TABLES,
 } from '../domain/model.ts';
 import { Id, line } from '../domain/text.ts';
 import type { CommandResult } from '../domain/results.ts';
@@ -66,7 +66,7 @@ export const Requests = {
    * be stale.
    */
   read: z.object({
-    table: z.enum(TABLES),
+    table: z.enum(PUBLIC_TABLES),
     id: Id,
     consistency: z.enum(['linearizable', 'local']).default('linearizable'),
   }),

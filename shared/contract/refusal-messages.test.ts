@@ -61,6 +61,11 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   notInQueue: { code: 'notInQueue', params: { job: 'J-1' } },
   fileInUse: { code: 'fileInUse', params: { name: 'lid.gcode', job: 'J-1' } },
   lastCopies: { code: 'lastCopies', params: { name: 'lid.gcode' } },
+  forbidden: { code: 'forbidden', params: { permission: 'jobs.manage' } },
+  firstAdmin: { code: 'firstAdmin', params: {} },
+  duplicateName: { code: 'duplicateName', params: { name: 'Ada' } },
+  lastAdmin: { code: 'lastAdmin', params: { name: 'Ada' } },
+  noCredential: { code: 'noCredential', params: { name: 'Ada' } },
   notUndoable: { code: 'notUndoable', params: { activity: '7' } },
   changedSince: { code: 'changedSince', params: { kind: 'spool', id: 'S-1' } },
   inBatch: {

@@ -81,6 +81,11 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   notInQueue: ({ t }, { job }) => t('refusals.notInQueue', { job }),
   fileInUse: ({ t }, { name, job }) => t('refusals.fileInUse', { name, job }),
   lastCopies: ({ t }, { name }) => t('refusals.lastCopies', { name }),
+  forbidden: ({ t }, { permission }) => t('refusals.forbidden', { permission }),
+  firstAdmin: ({ t }) => t('refusals.firstAdmin'),
+  duplicateName: ({ t }, { name }) => t('refusals.duplicateName', { name }),
+  lastAdmin: ({ t }, { name }) => t('refusals.lastAdmin', { name }),
+  noCredential: ({ t }, { name }) => t('refusals.noCredential', { name }),
   notUndoable: ({ t }) => t('refusals.notUndoable'),
   changedSince: ({ t }, { kind, id }) => t('refusals.changedSince', { the: t(`kinds.the.${kind}`), id }),
   inBatch: (translator, { at, refusal }) =>

@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { ENTITY_TABLES, SHAPES } from '../domain/entities.ts';
 import type * as model from '../domain/model.ts';
+import { Principal, Role } from '../domain/access/permissions.ts';
 
 const text = z.string();
 const integer = z.int();
@@ -23,6 +24,10 @@ const fields = z.record(text, z.unknown()).nullable();
 export const Activity = z
   .object({
     ...{ id: text, at: time, operator: text, workstation: text, action: text, note: text },
+    principal: Principal.optional().meta({
+      description: 'Who was authenticated. Absent for the owner of a shop without people.',
+    }),
+    role: Role.optional().meta({ description: 'The role that was granted to a person or token.' }),
     undoes: text.nullable(),
     changes: z
       .array(z.object({ table: z.enum(ENTITY_TABLES), id: text, before: fields, after: fields }))

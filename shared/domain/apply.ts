@@ -6,8 +6,7 @@ import type { CommandResult, Meta, UndoConflict } from './results.ts';
 import {
   type Batch,
   type Command,
-  COMMANDS,
-  INTERNAL_COMMANDS,
+  ALL_COMMANDS,
   type InternalCommand,
   type SingleCommand,
 } from './commands.ts';
@@ -15,10 +14,11 @@ import { Draft } from './state/draft.ts';
 import { logActivity, archiveFinishedJobs } from './state/archive-append.ts';
 import { ShopOverlay } from './state/overlay.ts';
 import type { Change, ArchiveAppend, State } from './model.ts';
-import { type CommandDefinition, refuse } from './handler.ts';
+import { type CommandDefinition, forbidden, refuse } from './handler.ts';
 import { drain } from './steps.ts';
 import type { Id } from './text.ts';
 import { MAX_UNDO_RECORDS } from './activity/undo.ts';
+import { missingPermission } from './access/check.ts';
 
 /** A command's result, with the complete new entities and the records to archive. A refusal has neither. */
 export type Applied = Readonly<{
@@ -93,13 +93,14 @@ function* runBatch(draft: Draft, { commands }: Batch, meta: Meta): Generator<und
   return { ok: true, id: ids[0] ?? '', ids, filed: [begin, draft.archiveLength('activity')] };
 }
 
-const HANDLERS = { ...COMMANDS, ...INTERNAL_COMMANDS };
-
 function dispatch(
   draft: Draft,
   { type, ...body }: SingleCommand | InternalCommand,
   meta: Meta,
 ): CommandResult {
+  const { principal } = meta.actor;
+  const missing = principal === undefined ? null : missingPermission(draft.access, principal, type);
+  if (missing !== null) return forbidden(missing);
   // Each type is paired with the handler for its body, but TypeScript cannot correlate them across a union.
-  return (HANDLERS[type] as unknown as CommandDefinition).handle(draft, body, meta);
+  return (ALL_COMMANDS[type] as unknown as CommandDefinition).handle(draft, body, meta);
 }

@@ -26,10 +26,19 @@ import {
 import { addFile, addHolder, deleteFile, editFile, evictFile, removeHolder } from './files/handlers.ts';
 import { undoActivity } from './activity/undo.ts';
 import { editSettings } from './settings/handlers.ts';
+import {
+  createToken,
+  createUser,
+  editUser,
+  removeAllUsers,
+  removeUser,
+  revokeToken,
+  setCredentials,
+} from './access/handlers.ts';
 
 export { MAX_MG } from './quantities.ts';
 
-/** The commands that clients can send. Each is declared with `command(schema, handler)` in its feature's module. */
+/** The commands that clients can send. Each is declared with `command(permission, schema, handler)`. */
 export const COMMANDS = {
   'filament.create': createFilament,
   'filament.edit': editFilament,
@@ -133,13 +142,22 @@ export const CommandSchema = z.discriminatedUnion('type', [
   batchSchema(SingleSchema),
 ] as never) as unknown as z.ZodType<Command, CommandInput>;
 
-/** Commands in which a workstation reports what is on its disk. They are not in `CommandSchema`, so clients cannot send them. */
+/** Commands that a workstation builds itself. They are not in `CommandSchema`, so clients cannot send them. */
 export const INTERNAL_COMMANDS = {
   'file.add': addFile,
   'file.addHolder': addHolder,
   'file.removeHolder': removeHolder,
   'file.evict': evictFile,
+  'user.create': createUser,
+  'user.edit': editUser,
+  'user.setCredentials': setCredentials,
+  'user.remove': removeUser,
+  'user.removeAll': removeAllUsers,
+  'token.create': createToken,
+  'token.revoke': revokeToken,
 } as const;
+
+export const ALL_COMMANDS = { ...COMMANDS, ...INTERNAL_COMMANDS };
 
 type InternalType = keyof typeof INTERNAL_COMMANDS;
 export type InternalCommand = {

@@ -13,6 +13,7 @@ import { Count } from './quantities.ts';
 import { spoolFields } from './spools/schema.ts';
 import type { Id } from './text.ts';
 import { settingsFields } from './settings/schema.ts';
+import { credentialFields, tokenFields, userFields } from './access/schema.ts';
 
 /** The entities that users see, by table. `kind` names one in refusals; `idPrefix` starts generated ids (`J-0042`). */
 export const ENTITIES = {
@@ -26,22 +27,38 @@ export const ENTITIES = {
 
 export type EntityTable = keyof typeof ENTITIES;
 /** The tables with generated ids. A file's id is its hash. */
-export type NumberedTable = Exclude<EntityTable, 'files'>;
+export type NumberedTable = Exclude<EntityTable, 'files'> | 'users' | 'tokens';
 export const ENTITY_TABLES = Object.keys(ENTITIES) as readonly EntityTable[];
 
 const counterFields = { id: managed(z.string()), next: managed(Count) };
 /** The next number for the generated ids of one table. */
 export type Counter = RecordOf<typeof counterFields>;
 
-/** Adds the tables that are neither REST collections nor part of the activity log. */
+/** Tables that are replicated but never reach a client: `authorize` hides them, and the activity log skips them. */
+const PRIVATE = {
+  credentials: { fields: credentialFields },
+};
+
+/** Adds the tables whose changes the activity log does not list. */
 const ALL_TABLES = {
   ...ENTITIES,
   settings: { fields: settingsFields },
   counters: { fields: counterFields },
+  users: { idPrefix: 'U', fields: userFields },
+  tokens: { idPrefix: 'T', fields: tokenFields },
+  ...PRIVATE,
 };
 
 export type TableName = keyof typeof ALL_TABLES;
 export const TABLES = Object.keys(ALL_TABLES) as readonly TableName[];
+
+export type PublicTable = Exclude<TableName, keyof typeof PRIVATE>;
+export const isPublicTable = (table: TableName): table is PublicTable => !Object.hasOwn(PRIVATE, table);
+/** The tables that clients can read. */
+export const PUBLIC_TABLES: readonly PublicTable[] = TABLES.filter(isPublicTable);
+
+export const isEntityTable = (table: TableName): table is EntityTable => Object.hasOwn(ENTITIES, table);
+export const idPrefixOf = (table: NumberedTable): string => ALL_TABLES[table].idPrefix;
 
 type FieldsOf<T extends TableName> = (typeof ALL_TABLES)[T]['fields'];
 

@@ -5,21 +5,25 @@ import type { Draft } from './state/draft.ts';
 import { ENTITIES, type EntityTable } from './entities.ts';
 import type { Entities } from './model.ts';
 import { Id } from './text.ts';
+import type { Permission } from './access/permissions.ts';
 
 /**
  * A command's body schema and its handler. The schema rejects malformed input before it reaches the log. The handler
  * runs on every workstation and must be deterministic; if it refuses, the draft is discarded.
  */
 export type CommandDefinition<S extends z.ZodObject = z.ZodObject> = Readonly<{
+  /** What the sender needs. Null if only a workstation itself may send the command. */
+  permission: Permission | null;
   schema: S;
   handle: (draft: Draft, body: z.output<S>, meta: Meta) => CommandResult;
 }>;
 
 export function command<S extends z.ZodObject>(
+  permission: Permission | null,
   schema: S,
   handle: CommandDefinition<S>['handle'],
 ): CommandDefinition<S> {
-  return { schema, handle };
+  return { permission, schema, handle };
 }
 
 /** The body of a command that acts on one record. */
@@ -31,6 +35,7 @@ export const isResult = (value: object): value is CommandResult => 'ok' in value
 export const NO_PARAMS = Object.freeze({});
 export const refuse = (refusal: Refusal): CommandResult => ({ ok: false, refusal });
 
+export const forbidden = (permission: Permission) => refuse({ code: 'forbidden', params: { permission } });
 export const duplicateId = (table: EntityTable, id: Id) =>
   refuse({ code: 'duplicateId', params: { kind: ENTITIES[table].kind, id } });
 export const notFound = (table: EntityTable, id: Id) =>

@@ -3,8 +3,17 @@ import type { Entities, EntityTable, TableName } from './entities.ts';
 import type { Job } from './jobs/schema.ts';
 import type { Print } from './prints/schema.ts';
 import type { Id } from './text.ts';
+import type { Principal, Role } from './access/permissions.ts';
 
-export { type Change, type Counter, type Entities, type TableName, TABLES } from './entities.ts';
+export {
+  type Change,
+  type Counter,
+  type Entities,
+  PUBLIC_TABLES,
+  type TableName,
+  TABLES,
+} from './entities.ts';
+export type { Token, User } from './access/schema.ts';
 export { type Filament, type Material, MATERIALS } from './filaments/schema.ts';
 export type { LibraryFile } from './files/schema.ts';
 export { type Job, JOB_STATUSES, type JobMaterial, type JobStatus } from './jobs/schema.ts';
@@ -25,10 +34,14 @@ export type Activity = Readonly<{
   id: Id;
   at: number;
   operator: string;
+  /** Who was authenticated. Absent for the workstation itself, and for the owner of a shop without people. */
+  principal?: Principal;
   workstation: string;
   /** The command's type. */
   action: string;
   note: string;
+  /** The role that an access event granted. */
+  role?: Role;
   /** The activity that this one undid. */
   undoes: Id | null;
   changes: readonly ActivityChange[];

@@ -5,8 +5,10 @@
 import type { Mismatch } from './jobs/fit.ts';
 import type { JobStatus } from './model.ts';
 import type { Id } from './text.ts';
+import type { Permission, Principal } from './access/permissions.ts';
 
-export type Kind = 'filament' | 'spool' | 'printer' | 'job' | 'print' | 'file' | 'activity';
+export type Kind =
+  'filament' | 'spool' | 'printer' | 'job' | 'print' | 'file' | 'activity' | 'user' | 'token';
 
 type RefusalOf<Code extends string, Params extends Readonly<Record<string, unknown>>> = Readonly<{
   code: Code;
@@ -65,6 +67,11 @@ export type Refusal =
   /** `job` is one of the open jobs that need the file. */
   | RefusalOf<'fileInUse', { name: string; job: Id }>
   | RefusalOf<'lastCopies', { name: string }>
+  | RefusalOf<'forbidden', { permission: Permission }>
+  | RefusalOf<'duplicateName', { name: string }>
+  | RefusalOf<'firstAdmin', Readonly<Record<string, never>>>
+  | RefusalOf<'lastAdmin', { name: string }>
+  | RefusalOf<'noCredential', { name: string }>
   | RefusalOf<'notUndoable', { activity: Id }>
   | RefusalOf<'changedSince', { kind: Kind; id: Id }>
   /** Command `at` (0-based) was refused, so the whole batch had no effect. */
@@ -90,8 +97,8 @@ export type Accepted = Readonly<{
 
 export type CommandResult = (Readonly<{ ok: true }> & Accepted) | Readonly<{ ok: false; refusal: Refusal }>;
 
-/** The origin of a command: the workstation's name, and the operator's if one was selected. */
-export type Actor = Readonly<{ operator: string; workstation: string }>;
+/** The origin of a command: the workstation's name, the operator's if known, and the principal (see `Author`). */
+export type Actor = Readonly<{ operator: string; workstation: string; principal?: Principal }>;
 
 /**
  * Log metadata for a command: the leader's wall time (epoch ms), log index, rules version and actor.

@@ -2,7 +2,7 @@
 import type { Logger } from '../../logging/logger.ts';
 import type { ChangeBatch, Workstation } from '../workstation-interface.ts';
 import type { Push, Reply } from '../../../shared/contract/protocol.ts';
-import { TABLES } from '../../../shared/domain/model.ts';
+import { PUBLIC_TABLES } from '../../../shared/domain/model.ts';
 import type { Change, Shop } from '../../../shared/domain/model.ts';
 import { exclusiveTurn } from './turn-queue.ts';
 
@@ -131,7 +131,7 @@ type Slice = Readonly<{ rows: readonly Change[]; done: boolean }>;
 /** Captures the current state in slices. Entities are immutable, so copying references is enough. */
 function slices(shop: Shop): Generator<Slice> {
   return splitIntoSlices(
-    TABLES.map((table) => ({ table, entities: Array.from<{ id: string }>(shop[table].values()) })),
+    PUBLIC_TABLES.map((table) => ({ table, entities: Array.from<{ id: string }>(shop[table].values()) })),
   );
 }
 

@@ -16,6 +16,8 @@ const KIND_LABELS: Readonly<Record<Kind, string>> = {
   job: 'Job',
   print: 'Print',
   file: 'File',
+  user: 'User',
+  token: 'Token',
   activity: 'Activity',
 };
 

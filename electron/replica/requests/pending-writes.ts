@@ -8,6 +8,7 @@ import { KeyReusedError, NotApplied, OutcomeUnknown } from '../errors.ts';
 import { type ReplicaMetrics, NO_METRICS } from '../metrics.ts';
 import { type Outcome, WINDOW } from '../state-machine/sessions.ts';
 import type { ForwardedWrite } from '../wire.ts';
+import type { Author, Principal } from '../../../shared/domain/access/permissions.ts';
 
 /** A write that no leader has accepted by then fails as not applied. */
 const ACCEPT_TIMEOUT_MS = 2_000;
@@ -36,13 +37,14 @@ export type LogPosition = Readonly<{ applied: Index; last: Index }>;
 
 export type WriteMetrics = Pick<ReplicaMetrics, 'recordWrite' | 'recordWriteFailure'>;
 
-/** The idempotency key and operator of a write. */
-export type WriteContext = Readonly<{ key?: string | undefined; operator?: string | undefined }>;
+/** The idempotency key and author of a write. */
+export type WriteContext = Author & Readonly<{ key?: string | undefined }>;
 
 type Pending = {
   readonly seq: number;
   readonly key: string | undefined;
   readonly operator: string | undefined;
+  readonly principal: Principal | undefined;
   readonly command: LogInput;
   /** Number of commands in this write. `before` counts those in all earlier writes. */
   readonly commands: number;
@@ -98,6 +100,7 @@ export class PendingWrites {
         seq,
         key: context.key,
         operator: context.operator,
+        principal: context.principal,
         command,
         commands,
         before,
@@ -142,8 +145,16 @@ export class PendingWrites {
       pending.expectedByIndex = null;
       pending.attempts++;
       pending.open.add(pending.attempts);
-      const { seq, key, operator, command, attempts: attempt } = pending;
-      writes.push({ seq, attempt, low, command, key, operator: operator === '' ? undefined : operator });
+      const { seq, key, operator, principal, command, attempts: attempt } = pending;
+      writes.push({
+        seq,
+        attempt,
+        low,
+        command,
+        key,
+        principal,
+        operator: operator === '' ? undefined : operator,
+      });
     }
     return writes;
   }

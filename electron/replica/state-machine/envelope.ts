@@ -18,9 +18,11 @@ import { RULES_VERSION } from '../../../shared/domain/versions.ts';
 import { type RosterAnswer, RosterCommand } from '../../membership/roster/types.ts';
 import { NewerEntryError, StateError } from '../errors.ts';
 import { TimeZone } from '../../../shared/domain/settings/schema.ts';
+import { Principal } from '../../../shared/domain/access/permissions.ts';
 
 export const SessionId = z.string().min(1).max(160);
-export const Key = z.string().min(1).max(64);
+/** A client's idempotency key, prefixed with its principal. */
+export const Key = z.string().min(1).max(160);
 /** The operator name selected at a workstation. Validated at the API boundary. */
 export const Operator = z.string().max(80);
 
@@ -62,6 +64,7 @@ const run = {
   key: Key.optional(),
   /** For display only. */
   operator: Operator.optional(),
+  principal: Principal.optional(),
 };
 const Run = z.object({ ...run, command: LogCommand });
 export type Run = z.output<typeof Run>;

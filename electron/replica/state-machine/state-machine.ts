@@ -266,9 +266,13 @@ export class StateMachine {
   /**
    * Resolves the actor to current names, so that an activity stays readable after the workstation is removed.
    */
-  #actorOf({ session, operator = '' }: Run): Actor {
+  #actorOf({ session, operator = '', principal }: Run): Actor {
     const node = this.#sessions.nodeOf(session) ?? '';
-    return { operator, workstation: findMember(this.#roster, node)?.name ?? node };
+    return {
+      operator,
+      workstation: findMember(this.#roster, node)?.name ?? node,
+      ...(principal && { principal }),
+    };
   }
 
   /**

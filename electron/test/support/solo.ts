@@ -20,6 +20,7 @@ import {
   isInternalCommand,
 } from '../../../shared/domain/commands.ts';
 import { type Health, type Member, NO_SHOP } from '../../../shared/contract/health.ts';
+import type { Author } from '../../../shared/domain/access/permissions.ts';
 
 export type Solo = Workstation & {
   /**
@@ -110,7 +111,7 @@ export function createSolo(): Solo {
   const run = (
     input: CommandInput | InternalCommand,
     key: string | undefined,
-    operator = '',
+    { operator = '', principal }: Author = {},
   ): CommandResult => {
     requireLeader();
     if (nextFailure) {
@@ -130,7 +131,7 @@ export function createSolo(): Solo {
       at: Date.now(),
       index: index + 1,
       version: RULES_VERSION,
-      actor: { operator, workstation: self.name },
+      actor: { operator, workstation: self.name, ...(principal && { principal }) },
     });
     tables.commit(changes, filings);
     index += 1;
@@ -148,7 +149,7 @@ export function createSolo(): Solo {
     return createLocalLibrary(filesDirectory, {
       self: self.id,
       shop: () => tables,
-      submit: (command, operator) => Promise.resolve().then(() => run(command, undefined, operator)),
+      submit: (command, operator) => Promise.resolve().then(() => run(command, undefined, { operator })),
       barrier: () => Promise.resolve().then(requireLeader),
     });
   };
@@ -157,7 +158,7 @@ export function createSolo(): Solo {
   return {
     execute: (command, options) =>
       new Promise((resolve) => {
-        resolve(run(command, options?.key, options?.operator));
+        resolve(run(command, options?.key, options));
       }),
     filesDirectory,
     library: {
@@ -165,7 +166,7 @@ export function createSolo(): Solo {
       openContent: async (id) => (await getLibrary()).openContent(id),
       openThumbnail: async (...args) => (await getLibrary()).openThumbnail(...args),
     },
-    report: (command, operator) => run(command, undefined, operator),
+    report: (command, operator) => run(command, undefined, { operator }),
     resultsByKeyPrefix: (prefix) =>
       new Map(
         [...answers].flatMap(([key, { answer }]) =>

@@ -1,7 +1,7 @@
 /** Computes the before and after values that the activity log records for display and undo. */
 import { canonical } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
-import { ENTITIES, type EntityTable } from '../entities.ts';
+import { ENTITIES, type EntityTable, isEntityTable } from '../entities.ts';
 import type { FieldMap } from '../fields.ts';
 import type { ActivityChange } from '../model.ts';
 import type { Id } from '../text.ts';
@@ -20,7 +20,7 @@ function isDerived(table: LoggedTable, name: string): boolean {
 export function collectChanges(draft: Draft): readonly ActivityChange[] {
   const changes: ActivityChange[] = [];
   for (const { table, id, before } of draft.touched()) {
-    if (table === 'settings' || table === 'counters') continue;
+    if (!isEntityTable(table)) continue;
     const after = draft.get(table, id) ?? (table === 'jobs' ? draft.getArchived(table, id) : undefined);
     if (table === 'files' && after === undefined && before !== undefined)
       changes.push({ after: null, before: withoutDerived(table, before), id, table });

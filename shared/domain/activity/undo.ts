@@ -45,7 +45,7 @@ const Undo = z.object({
     }),
 });
 
-/** False for membership events, which change no records, and for adding or deleting a file, whose contents are not in the log. */
+/** False for membership and access events, which change no records, and for adding or deleting a file, whose contents are not in the log. */
 export const isUndoable = ({ changes }: Activity) =>
   changes.length > 0 &&
   changes.every(({ table, before, after }) => table !== 'files' || (before !== null && after !== null));
@@ -68,7 +68,7 @@ function originalAction(activity: Activity, getActivity: ActivityLookup): string
   return first.action;
 }
 
-export const undoActivity = command(Undo, (draft, { id }, meta) => {
+export const undoActivity = command('activity.undo', Undo, (draft, { id }, meta) => {
   if (Array.isArray(id)) throw new TypeError('`apply` splits an undo list into single commands');
   const getActivity: ActivityLookup = (activityId) => draft.getArchived('activity', activityId);
   const activity = getActivity(id);
@@ -184,7 +184,7 @@ function revertFields(
       return runHandler(editPrinter);
     }
     case 'spools':
-      if ('remainingMg' in before) return runHandler(command(weighSpool.schema, setWeight));
+      if ('remainingMg' in before) return runHandler({ ...weighSpool, handle: setWeight });
       if ('slot' in before || 'location' in before || 'printer' in before) {
         const spool = draft.get('spools', id);
         const { printer = null, slot = null, location = '' } = { ...spool, ...before };

@@ -43,24 +43,34 @@ export function findOrCreate(draft: Draft, product: Product, at: number): Filame
   return completed;
 }
 
-export const createFilament = command(createSchema(filamentFields), (draft, { id, ...product }, { at }) => {
-  if (id !== undefined && draft.get('filaments', id)) return duplicateId('filaments', id);
-  // An id says that this is a product of its own, even if less is known about it than about a namesake.
-  const existing = (id === undefined ? findProduct : findIdentical)(namesakes(draft, product), product);
-  if (existing) return refuse({ code: 'duplicateProduct', params: { id: existing.id } });
-  return accept(create(draft, id ?? draft.newId('filaments'), product, at).id);
-});
+export const createFilament = command(
+  'filament.manage',
+  createSchema(filamentFields),
+  (draft, { id, ...product }, { at }) => {
+    if (id !== undefined && draft.get('filaments', id)) return duplicateId('filaments', id);
+    // An id says that this is a product of its own, even if less is known about it than about a namesake.
+    const existing = (id === undefined ? findProduct : findIdentical)(namesakes(draft, product), product);
+    if (existing) return refuse({ code: 'duplicateProduct', params: { id: existing.id } });
+    return accept(create(draft, id ?? draft.newId('filaments'), product, at).id);
+  },
+);
 
-export const editFilament = command(editSchema(editableFilamentFields), (draft, { id, ...fields }) => {
-  const result = edit(draft, 'filaments', id, fields);
-  const edited = draft.get('filaments', id);
-  if (edited === undefined || edited.retired) return result;
-  const others = namesakes(draft, edited).filter((other) => other.id !== id);
-  const existing = findIdentical(others, edited);
-  return existing === undefined ? result : refuse({ code: 'duplicateProduct', params: { id: existing.id } });
-});
+export const editFilament = command(
+  'filament.manage',
+  editSchema(editableFilamentFields),
+  (draft, { id, ...fields }) => {
+    const result = edit(draft, 'filaments', id, fields);
+    const edited = draft.get('filaments', id);
+    if (edited === undefined || edited.retired) return result;
+    const others = namesakes(draft, edited).filter((other) => other.id !== id);
+    const existing = findIdentical(others, edited);
+    return existing === undefined
+      ? result
+      : refuse({ code: 'duplicateProduct', params: { id: existing.id } });
+  },
+);
 
-export const retireFilament = command(ById, (draft, { id }) => {
+export const retireFilament = command('filament.manage', ById, (draft, { id }) => {
   const filament = draft.get('filaments', id);
   if (filament === undefined) return notFound('filaments', id);
   if (filament.retired) return retired('filaments', id);
@@ -69,7 +79,7 @@ export const retireFilament = command(ById, (draft, { id }) => {
   return accept(id);
 });
 
-export const restoreFilament = command(ById, (draft, { id }) => {
+export const restoreFilament = command('filament.manage', ById, (draft, { id }) => {
   const filament = draft.get('filaments', id);
   if (filament === undefined) return notFound('filaments', id);
   if (!filament.retired) return notRetired('filaments', id);

@@ -19,12 +19,12 @@ export function fileIdsOf(job: Job): Id[] {
   return [job, ...job.alternateFiles].flatMap(({ fileId }) => fileId ?? []);
 }
 
-export const editFile = command(editSchema(fileFields), (draft, { id, ...fields }) =>
+export const editFile = command('files.manage', editSchema(fileFields), (draft, { id, ...fields }) =>
   edit(draft, 'files', id, fields),
 );
 
 /** Removes the record, after which each workstation deletes its copy. Finished jobs and prints keep the id. */
-export const deleteFile = command(ById, (draft, { id }) => {
+export const deleteFile = command('files.manage', ById, (draft, { id }) => {
   const file = draft.get('files', id);
   if (file === undefined) return notFound('files', id);
   const [job] = [...draft.openJobs()]
@@ -51,20 +51,20 @@ const NewFile = z.object({
 });
 
 /** Registers contents that `holder` has on disk. A known file only gains the holder. */
-export const addFile = command(NewFile, (draft, { metadata, holder, ...file }, { at }) => {
+export const addFile = command('files.upload', NewFile, (draft, { metadata, holder, ...file }, { at }) => {
   if (!draft.isTaken('files', file.id))
     draft.put('files', newRecord(fileFields, { ...file, ...metadata, createdAt: at }));
   setHolder(draft, file.id, holder, true);
   return accept(file.id);
 });
 
-export const addHolder = command(Holdings, (draft, { holder, ids }) => {
+export const addHolder = command(null, Holdings, (draft, { holder, ids }) => {
   for (const id of ids) setHolder(draft, id, holder, true);
   return accept(holder);
 });
 
 /** Records that copies are gone: they are damaged or missing, or their workstation has left the shop. */
-export const removeHolder = command(Holdings, (draft, { holder, ids }) => {
+export const removeHolder = command(null, Holdings, (draft, { holder, ids }) => {
   for (const id of ids) setHolder(draft, id, holder, false);
   return accept(holder);
 });
@@ -74,6 +74,7 @@ export const removeHolder = command(Holdings, (draft, { holder, ids }) => {
  * workstations from each relying on the other's copy.
  */
 export const evictFile = command(
+  null,
   z.object({ id: Sha256, holder: Holder, others: z.array(Holder).max(100) }),
   (draft, { id, holder, others }) => {
     const file = draft.get('files', id);

@@ -60,15 +60,12 @@ const NewJob = createSchema(jobFields)
     }).shape,
   )
   .extend({
-    anyway: z
-      .boolean()
-      .optional()
-      .meta({
-        description: 'Reserves the assigned spools even if that leaves jobs ahead of this one short.',
-      }),
+    anyway: z.boolean().optional().meta({
+      description: 'Reserves the assigned spools even if that leaves jobs ahead of this one short.',
+    }),
   });
 
-export const createJob = command(NewJob, (draft, { id, anyway, ...body }, meta) => {
+export const createJob = command('jobs.submit', NewJob, (draft, { id, anyway, ...body }, meta) => {
   if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
   const inputs = resolveFiles(draft, body);
   if ('code' in inputs) return refuse(inputs);
@@ -126,6 +123,7 @@ export function adjustOpenJobs(draft: Draft, printer: Id | null, by: 1 | -1): vo
  * instead. Files that have been deleted are left out.
  */
 export const repeatJob = command(
+  'jobs.submit',
   z.object({ id: Id.optional(), job: Id, copies: Copies.optional(), parts: Parts.optional() }),
   (draft, { id, job: old, ...amount }, meta) => {
     if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
@@ -184,7 +182,7 @@ export function unassignSpools(
 const changedFields = (fields: Partial<Job>, job: Job) =>
   fieldNames(jobFields).filter((name) => fields[name] !== undefined && !isSameValue(fields[name], job[name]));
 
-export const editJob = command(JobEdit, (draft, { id, ...body }, meta) => {
+export const editJob = command('jobs.submit', JobEdit, (draft, { id, ...body }, meta) => {
   const job = draft.get('jobs', id) ?? draft.getArchived('jobs', id);
   if (job === undefined) return notFound('jobs', id);
   const fields = resolveFiles(draft, body, job);
@@ -254,7 +252,7 @@ function editArchivedJob(draft: Draft, job: Job, fields: Partial<Job>): CommandR
   return accept(id);
 }
 
-export const holdJob = command(ById.extend({ held: z.boolean() }), (draft, { id, held }) => {
+export const holdJob = command('jobs.manage', ById.extend({ held: z.boolean() }), (draft, { id, held }) => {
   const job = draft.get('jobs', id) ?? draft.getArchived('jobs', id);
   if (job === undefined) return notFound('jobs', id);
   if (job.completedAt !== null) return refuse({ code: 'over', params: { job: id } });

@@ -17,6 +17,7 @@ import {
 import { unload } from './slots.ts';
 
 export const createPrinter = command(
+  'printers.manage',
   createSchema(printerFields),
   (draft, { id: requestedId, ...fields }, { at }) => {
     if (requestedId !== undefined && draft.get('printers', requestedId))
@@ -30,21 +31,25 @@ export const createPrinter = command(
   },
 );
 
-export const editPrinter = command(editSchema(printerFields), (draft, { id, ...fields }) => {
-  const printer = draft.get('printers', id);
-  if (printer === undefined) return notFound('printers', id);
-  const displaced =
-    fields.slots === undefined
-      ? undefined
-      : printer.loaded.slice(fields.slots).find((spool) => spool !== null);
-  if (displaced !== undefined) {
-    const slot = printer.loaded.indexOf(displaced) + 1;
-    return refuse({ code: 'slotTaken', params: { printer: id, slot, spool: displaced } });
-  }
-  return edit(draft, 'printers', id, fields.name === '' ? { ...fields, name: id } : fields);
-});
+export const editPrinter = command(
+  'printers.manage',
+  editSchema(printerFields),
+  (draft, { id, ...fields }) => {
+    const printer = draft.get('printers', id);
+    if (printer === undefined) return notFound('printers', id);
+    const displaced =
+      fields.slots === undefined
+        ? undefined
+        : printer.loaded.slice(fields.slots).find((spool) => spool !== null);
+    if (displaced !== undefined) {
+      const slot = printer.loaded.indexOf(displaced) + 1;
+      return refuse({ code: 'slotTaken', params: { printer: id, slot, spool: displaced } });
+    }
+    return edit(draft, 'printers', id, fields.name === '' ? { ...fields, name: id } : fields);
+  },
+);
 
-export const clearPrinter = command(ById, (draft, { id }) => {
+export const clearPrinter = command('prints.control', ById, (draft, { id }) => {
   const printer = draft.get('printers', id);
   if (printer === undefined) return notFound('printers', id);
   if (printer.state !== 'plate') return refuse({ code: 'plateClear', params: { printer: id } });
@@ -53,15 +58,19 @@ export const clearPrinter = command(ById, (draft, { id }) => {
 });
 
 /** Ending maintenance implies that the plate is clear. A running print is not affected. */
-export const maintainPrinter = command(ById.extend({ on: z.boolean() }), (draft, { id, on }) => {
-  const printer = draft.get('printers', id);
-  if (printer === undefined) return notFound('printers', id);
-  if (printer.retired) return retired('printers', id);
-  if (on) return edit(draft, 'printers', id, { state: 'maintenance' });
-  return printer.state === 'maintenance' ? edit(draft, 'printers', id, { state: 'ready' }) : accept(id);
-});
+export const maintainPrinter = command(
+  'printers.manage',
+  ById.extend({ on: z.boolean() }),
+  (draft, { id, on }) => {
+    const printer = draft.get('printers', id);
+    if (printer === undefined) return notFound('printers', id);
+    if (printer.retired) return retired('printers', id);
+    if (on) return edit(draft, 'printers', id, { state: 'maintenance' });
+    return printer.state === 'maintenance' ? edit(draft, 'printers', id, { state: 'ready' }) : accept(id);
+  },
+);
 
-export const retirePrinter = command(ById, (draft, { id }) => {
+export const retirePrinter = command('printers.manage', ById, (draft, { id }) => {
   const printer = draft.get('printers', id);
   if (printer === undefined) return notFound('printers', id);
   if (printer.retired) return retired('printers', id);
@@ -71,7 +80,7 @@ export const retirePrinter = command(ById, (draft, { id }) => {
   return accept(id);
 });
 
-export const restorePrinter = command(ById, (draft, { id }) => {
+export const restorePrinter = command('printers.manage', ById, (draft, { id }) => {
   const printer = draft.get('printers', id);
   if (printer === undefined) return notFound('printers', id);
   if (!printer.retired) return notRetired('printers', id);

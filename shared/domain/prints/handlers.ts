@@ -139,6 +139,7 @@ function updateJobStatus(draft: Draft, job: Job, at: number): void {
 export const ByPrint = ById.extend({ print: Id.optional() });
 
 export const finishJob = command(
+  'prints.control',
   ByPrint.extend({
     ...Usage.shape,
     ...BadParts.shape,
@@ -156,6 +157,7 @@ export const finishJob = command(
 );
 
 export const failJob = command(
+  'prints.control',
   ByPrint.extend({
     ...Usage.shape,
     /** Puts the copy back in the queue. */
@@ -185,6 +187,7 @@ export const failJob = command(
 );
 
 export const cancelJob = command(
+  'jobs.submit',
   ById.extend({
     /** Filament used by each running print. */
     used: z

@@ -20,6 +20,7 @@ export const BadParts = z.object({
 });
 
 export const rejectParts = command(
+  'prints.control',
   ById.extend({
     print: Id.optional().meta({
       description: 'By default, parts are taken from the latest finished prints.',

@@ -31,6 +31,7 @@ const Choice = z.object({ tool: Tool, spool: Id });
 type Choice = z.output<typeof Choice>;
 
 export const startJob = command(
+  'prints.control',
   ById.extend({
     /** Required if the job is not assigned to a printer. */
     printer: Id.optional(),

@@ -1,11 +1,20 @@
-import { editSchema } from '../fields.ts';
+import { editSchema, omitUndefined } from '../fields.ts';
 import { accept, command } from '../handler.ts';
 import { DEFAULT_SETTINGS, settingsFields } from './schema.ts';
+import { logAccessEvent } from '../access/events.ts';
 
-/** Omitted settings keep their value. The change is not recorded in the activity log. */
-export const editSettings = command(editSchema(settingsFields).omit({ id: true }), (draft, fields) => {
-  const current = draft.get('settings', DEFAULT_SETTINGS.id) ?? DEFAULT_SETTINGS;
-  const given = Object.entries<unknown>(fields).filter(([, value]) => value !== undefined);
-  draft.put('settings', { ...current, ...Object.fromEntries(given) });
-  return accept(current.id);
-});
+/** Omitted settings keep their value. Only those that affect access are recorded in the activity log. */
+export const editSettings = command(
+  'settings.manage',
+  editSchema(settingsFields).omit({ id: true }),
+  (draft, fields, meta) => {
+    const current = draft.get('settings', DEFAULT_SETTINGS.id) ?? DEFAULT_SETTINGS;
+    const next = { ...current, ...omitUndefined(fields) };
+    draft.put('settings', next);
+    if (next.approvalRequired !== current.approvalRequired)
+      logAccessEvent(draft, meta, next.approvalRequired ? 'approval.enable' : 'approval.disable');
+    if (next.v1Enabled !== current.v1Enabled)
+      logAccessEvent(draft, meta, next.v1Enabled ? 'v1.enable' : 'v1.disable');
+    return accept(current.id);
+  },
+);

@@ -13,6 +13,12 @@ export const settingsFields = {
   timeZone: input(TimeZone.default('UTC'), {
     description: 'IANA time zone. A due date without a time means the end of that day in this zone.',
   }),
+  approvalRequired: input(z.boolean().default(false), {
+    description: "Whether submitters' jobs wait for an operator's approval.",
+  }),
+  v1Enabled: input(z.boolean().default(true), {
+    description: 'Whether /api/v1 and the welcome endpoints answer on loopback, without a credential.',
+  }),
 };
 
 /** Settings that all workstations share. The table has at most one record. */

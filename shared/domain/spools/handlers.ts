@@ -31,7 +31,7 @@ const NewSpools = createSchema(spoolFields).extend({
   count: Spools.default(1),
 });
 
-export const createSpool = command(NewSpools, (draft, body, { at }) => {
+export const createSpool = command('filament.manage', NewSpools, (draft, body, { at }) => {
   const { count } = body;
   if (body.id !== undefined && draft.get('spools', body.id)) return duplicateId('spools', body.id);
   if (body.id !== undefined && count > 1) return refuse({ code: 'oneId', params: { count } });
@@ -57,8 +57,10 @@ function createOne(draft: Draft, filament: Filament, body: z.output<typeof NewSp
   return id;
 }
 
-export const editSpool = command(editSchema(editableSpoolFields), (draft, { id, ...fields }) =>
-  edit(draft, 'spools', id, fields),
+export const editSpool = command(
+  'filament.manage',
+  editSchema(editableSpoolFields),
+  (draft, { id, ...fields }) => edit(draft, 'spools', id, fields),
 );
 
 /** Takes exactly one of the two weights. `grossMg` includes the reel, whose weight must be known. */
@@ -68,7 +70,7 @@ const Weighing = ById.extend({ remainingMg: Mg.optional(), grossMg: Mg.optional(
  * The measured weight wins, even if it is more than the label says or less than is reserved; affected jobs
  * then wait. Usage so far is attributed to the running print.
  */
-export const weighSpool = command(Weighing, (draft, body, meta) => {
+export const weighSpool = command('filament.manage', Weighing, (draft, body, meta) => {
   const before = draft.get('spools', body.id);
   const answer = setWeight(draft, body);
   const lostMg = (before?.remainingMg ?? 0) - (draft.get('spools', body.id)?.remainingMg ?? 0);
@@ -95,6 +97,7 @@ export function setWeight(draft: Draft, { id, remainingMg, grossMg }: Weight): C
 }
 
 export const moveSpool = command(
+  'filament.manage',
   ById.extend({
     /** Null unloads the spool and puts it at `location`. */
     printer: Id.nullable().default(null),
@@ -131,7 +134,7 @@ export const moveSpool = command(
   },
 );
 
-export const retireSpool = command(ById, (draft, { id }) => {
+export const retireSpool = command('filament.manage', ById, (draft, { id }) => {
   const spool = draft.get('spools', id);
   if (spool === undefined) return notFound('spools', id);
   if (spool.retired) return retired('spools', id);
@@ -143,7 +146,7 @@ export const retireSpool = command(ById, (draft, { id }) => {
   return accept(id);
 });
 
-export const restoreSpool = command(ById, (draft, { id }) => {
+export const restoreSpool = command('filament.manage', ById, (draft, { id }) => {
   const spool = draft.get('spools', id);
   if (spool === undefined) return notFound('spools', id);
   if (!spool.retired) return notRetired('spools', id);

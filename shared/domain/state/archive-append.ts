@@ -28,6 +28,7 @@ export function logActivity(
       id: String(draft.archiveLength('activity') + 1),
       note: noteOf(command) ?? fileNameIn(draft, changes),
       operator: actor.operator,
+      ...(actor.principal && { principal: actor.principal }),
       undoes: command.type === 'activity.undo' && typeof command.id === 'string' ? command.id : null,
       workstation: actor.workstation,
     },

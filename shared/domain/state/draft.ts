@@ -1,5 +1,5 @@
 /** The uncommitted changes of one command or batch. Reads see earlier writes to the draft. */
-import { ENTITIES, type EntityTable, type NumberedTable } from '../entities.ts';
+import { idPrefixOf, type NumberedTable } from '../entities.ts';
 import { needsAllocation } from '../jobs/schema.ts';
 import type {
   Archived,
@@ -15,6 +15,7 @@ import { TABLES } from '../model.ts';
 import { productKey, ProductIndex } from '../filaments/products.ts';
 import { reservationsOf } from '../prints/usage.ts';
 import type { Id } from '../text.ts';
+import type { AccessTables } from '../access/permissions.ts';
 
 /** A record that a command changed, with its previous value if it existed. */
 export type Touched = {
@@ -41,6 +42,11 @@ export class Draft {
 
   constructor(state: State) {
     this.#state = state;
+  }
+
+  /** The tables that decide access, without this draft's changes. */
+  get access(): AccessTables {
+    return this.#state;
   }
 
   /** Starts tracking the next command of a batch. */
@@ -88,7 +94,7 @@ export class Draft {
   }
 
   /** Whether the id has ever been used. Ids are never reused. */
-  isTaken(table: EntityTable, id: Id): boolean {
+  isTaken(table: TableName, id: Id): boolean {
     if (this.get(table, id) !== undefined) return true;
     return (table === 'jobs' || table === 'prints') && this.#state.archive[table].has(id);
   }
@@ -258,5 +264,5 @@ const compareTables = (one: TableChanges, other: TableChanges) =>
   TABLES.indexOf(one.table) - TABLES.indexOf(other.table);
 
 function formatId(table: NumberedTable, number: number): Id {
-  return `${ENTITIES[table].idPrefix}-${String(number).padStart(4, '0')}`;
+  return `${idPrefixOf(table)}-${String(number).padStart(4, '0')}`;
 }

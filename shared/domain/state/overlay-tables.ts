@@ -11,6 +11,9 @@ export class OverlayTables implements Shop {
   readonly prints;
   readonly files;
   readonly counters;
+  readonly users;
+  readonly tokens;
+  readonly credentials;
 
   constructor(base: Shop) {
     this.settings = new OverlayMap(base.settings);
@@ -21,6 +24,9 @@ export class OverlayTables implements Shop {
     this.prints = new OverlayMap(base.prints);
     this.files = new OverlayMap(base.files);
     this.counters = new OverlayMap(base.counters);
+    this.users = new OverlayMap(base.users);
+    this.tokens = new OverlayMap(base.tokens);
+    this.credentials = new OverlayMap(base.credentials);
   }
 
   /** Returns a table with a widened type. The caller must write only records that belong in it. */

@@ -21,6 +21,7 @@ import type {
 import { ReadSnapshot } from './read-snapshot.ts';
 import type { Id } from '../text.ts';
 import type { Settings } from '../settings/schema.ts';
+import type { Credential, Token, User } from '../access/schema.ts';
 
 export type AppendableArchive<T> = Archive<T> & Readonly<{ add: (record: T) => void }>;
 export type AppendableArchives = Readonly<{ [A in ArchiveName]: AppendableArchive<Archived[A]> }>;
@@ -35,6 +36,9 @@ export class ShopTables implements Shop {
   readonly prints = new Map<Id, Print>();
   readonly files = new Map<Id, LibraryFile>();
   readonly counters = new Map<Id, Counter>();
+  readonly users = new Map<Id, User>();
+  readonly tokens = new Map<Id, Token>();
+  readonly credentials = new Map<Id, Credential>();
 
   put({ table, id, entity }: Change): void {
     if (entity === null) this[table].delete(id);

@@ -10,6 +10,8 @@ export const kinds: Translation<typeof english> = {
     print: 'Der Druck',
     file: 'Die Datei',
     activity: 'Der Eintrag',
+    user: 'Die Person',
+    token: 'Das Token',
   },
   a: {
     filament: 'ein Filament',
@@ -19,6 +21,8 @@ export const kinds: Translation<typeof english> = {
     print: 'einen Druck',
     file: 'eine Datei',
     activity: 'einen Eintrag',
+    user: 'eine Person',
+    token: 'ein Token',
   },
   no: {
     filament: 'kein Filament',
@@ -28,6 +32,8 @@ export const kinds: Translation<typeof english> = {
     print: 'keinen Druck',
     file: 'keine Datei',
     activity: 'keinen Eintrag',
+    user: 'keine Person',
+    token: 'kein Token',
   },
   another: { printer: 'einen anderen Drucker', spool: 'eine andere Spule' },
   which: {

@@ -9,6 +9,8 @@ export const kinds = {
     print: 'Print',
     file: 'File',
     activity: 'Entry',
+    user: 'Person',
+    token: 'Token',
   },
   /** After *there is*. */
   a: {
@@ -19,6 +21,8 @@ export const kinds = {
     print: 'a print',
     file: 'a file',
     activity: 'an entry',
+    user: 'a person',
+    token: 'a token',
   },
   /** After *there is*. */
   no: {
@@ -29,6 +33,8 @@ export const kinds = {
     print: 'no print',
     file: 'no file',
     activity: 'no entry',
+    user: 'no person',
+    token: 'no token',
   },
   /** As the object of a verb. */
   another: { printer: 'a different printer', spool: 'a different spool' },

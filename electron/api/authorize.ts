@@ -1,0 +1,164 @@
+/** The one authorization check. IPC, WebSocket and REST reach the workstation only through `authorize`. */
+import type { Health } from '../../shared/contract/health.ts';
+import { formatRefusal } from '../../shared/contract/refusal-messages.ts';
+import { missingPermission } from '../../shared/domain/access/check.ts';
+import {
+  type Author,
+  can,
+  hasPeople,
+  nameOf,
+  type Permission,
+  type Principal,
+  principalId,
+} from '../../shared/domain/access/permissions.ts';
+import { isPublicTable, TABLES } from '../../shared/domain/entities.ts';
+import type { LiveState, Shop, State } from '../../shared/domain/model.ts';
+import type { Refusal } from '../../shared/domain/results.ts';
+import { ENGLISH } from '../../shared/i18n/translator.ts';
+import type { Workstation } from './workstation-interface.ts';
+
+/** The principal's role lacks `permission`. Nothing was changed. */
+export class Forbidden extends Error {
+  override readonly name = 'Forbidden';
+  readonly permission: Permission;
+
+  constructor(permission: Permission) {
+    super(formatRefusal(ENGLISH, { code: 'forbidden', params: { permission } }));
+    this.permission = permission;
+  }
+}
+
+/** There is no valid credential, for example because the person was removed or the token revoked. */
+export class Unauthenticated extends Error {
+  override readonly name = 'Unauthenticated';
+}
+
+export type AuthorizedWorkstation = Workstation &
+  Readonly<{
+    principal: Principal;
+    /**
+     * Guards an action that is not a method of the workstation, such as an export.
+     * @throws Forbidden, Unauthenticated
+     */
+    require: (permission: Permission) => void;
+  }>;
+
+/**
+ * Returns the workstation as `principal` may use it. Its asynchronous methods also reject with Forbidden or
+ * Unauthenticated, writes are attributed to the principal, and private tables appear empty. Once the principal is
+ * revoked, its watchers are no longer called; closing its connections is up to the transport.
+ */
+export function authorize(workstation: Workstation, principal: Principal): AuthorizedWorkstation {
+  const has = (permission: Permission) => can(workstation.shop, principal, permission);
+  const denial = (permission: Permission) =>
+    has('shop.view') ? new Forbidden(permission) : new Unauthenticated('This credential is no longer valid.');
+  const demand = (permission: Permission) => {
+    if (!has(permission)) throw denial(permission);
+  };
+  const author = (operator: string | undefined) => authorOf(workstation.shop, principal, operator);
+  const redact = (health: Health) => (has('workstations.manage') ? health : withoutAdmission(health));
+  // Clients' keys are printable, so none can imitate the prefix.
+  const keyPrefix = principal.kind === 'owner' ? '' : `\t${principalId(principal)}\t`;
+
+  return {
+    principal,
+    require: demand,
+    async execute(command, { key, operator } = {}) {
+      // `apply` checks again, in log order. Checking here keeps forbidden commands out of the log.
+      for (const { type } of command.type === 'batch' ? command.commands : [command]) {
+        const missing = missingPermission(workstation.shop, principal, type);
+        if (missing !== null) throw denial(missing);
+      }
+      const result = await workstation.execute(command, {
+        ...author(operator),
+        key: key === undefined ? undefined : keyPrefix + key,
+      });
+      const missing = result.ok ? null : permissionIn(result.refusal);
+      if (missing !== null) throw denial(missing);
+      return result;
+    },
+    resultsByKeyPrefix: (prefix) => workstation.resultsByKeyPrefix(keyPrefix + prefix),
+    async barrier() {
+      await workstation.barrier();
+      demand('shop.view');
+    },
+    async manage(action, operator) {
+      demand('workstations.manage');
+      return workstation.manage(action, author(operator).operator);
+    },
+    library: {
+      async add(name, source, options) {
+        demand('files.upload');
+        return workstation.library.add(name, source, { ...options, ...author(options?.operator) });
+      },
+      async openContent(id) {
+        demand('files.download');
+        return workstation.library.openContent(id);
+      },
+      async openThumbnail(id, plateIndex) {
+        demand('shop.view');
+        return workstation.library.openThumbnail(id, plateIndex);
+      },
+    },
+    get shop() {
+      return publicView(workstation.shop);
+    },
+    get appliedIndex() {
+      return workstation.appliedIndex;
+    },
+    health: () => redact(workstation.health()),
+    watch: (watcher) =>
+      workstation.watch({
+        changes(batch) {
+          if (has('shop.view'))
+            watcher.changes({ ...batch, changes: batch.changes.filter(({ table }) => isPublicTable(table)) });
+        },
+        reset() {
+          if (has('shop.view')) watcher.reset();
+        },
+      }),
+    watchHealth: (listener) =>
+      workstation.watchHealth((health) => {
+        if (has('shop.view')) listener(redact(health));
+      }),
+  };
+}
+
+/** @param claimed the name that the client supplied, which counts only in a shop without people */
+function authorOf(shop: Shop, principal: Principal, claimed: string | undefined): Author {
+  if (hasPeople(shop)) return { operator: nameOf(shop, principal), principal };
+  if (principal.kind === 'owner') return { operator: claimed, principal: undefined };
+  return { operator: claimed === undefined || claimed === '' ? nameOf(shop, principal) : claimed, principal };
+}
+
+function permissionIn(refusal: Refusal): Permission | null {
+  if (refusal.code === 'inBatch') return permissionIn(refusal.params.refusal);
+  return refusal.code === 'forbidden' ? refusal.params.permission : null;
+}
+
+/** Removes the join requests, with their verification codes, and the open invitations. */
+function withoutAdmission(health: Health): Health {
+  const { membership } = health;
+  return { ...health, membership: membership && { ...membership, requests: [], invitations: [] } };
+}
+
+const views = new WeakMap<LiveState, LiveState>();
+
+/** The same state gives the same view, so callers can still detect a replaced state by identity. */
+function publicView(state: LiveState): LiveState {
+  const view = views.get(state) ?? {
+    ...withoutPrivateTables(state),
+    readSnapshot() {
+      const snapshot = state.readSnapshot();
+      // The closure also keeps the snapshot alive, which the state holds only weakly.
+      return { ...withoutPrivateTables(snapshot), end: () => snapshot.end() };
+    },
+  };
+  views.set(state, view);
+  return view;
+}
+
+function withoutPrivateTables(state: State): State {
+  const tables = TABLES.map((table) => [table, isPublicTable(table) ? state[table] : new Map()]);
+  return { ...(Object.fromEntries(tables) as Shop), archive: state.archive, index: state.index };
+}

@@ -1,0 +1,124 @@
+/** The commands for people and API tokens. They are internal, because only a workstation may supply a hash. */
+import { z } from 'zod';
+import { createSchema, editSchema, newRecord, omitUndefined } from '../fields.ts';
+import { accept, ById, command, forbidden, NO_PARAMS, refuse } from '../handler.ts';
+import type { CommandResult } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import { byId, type Id, sameText } from '../text.ts';
+import { logAccessEvent } from './events.ts';
+import { can, OWNER, principalId } from './permissions.ts';
+import { credentialFields, Hash, tokenFields, type User, userFields } from './schema.ts';
+
+const UserHashes = z.object({ passwordHash: Hash.nullable(), pinHash: Hash.nullable() });
+
+const noUser = (id: Id) => refuse({ code: 'notFound', params: { kind: 'user', id } });
+const duplicateName = (name: string) => refuse({ code: 'duplicateName', params: { name } });
+const lastAdmin = ({ name }: User) => refuse({ code: 'lastAdmin', params: { name } });
+
+const isNameTaken = (draft: Draft, name: string, except?: Id) =>
+  [...draft.all('users')].some((user) => user.id !== except && sameText(user.name, name));
+
+const hasAdmin = (draft: Draft, except?: Id) =>
+  [...draft.all('users')].some((user) => user.id !== except && user.role === 'admin');
+
+/** Writes a person along with the given hashes. Refuses to leave them without a way to sign in. */
+function putUser(draft: Draft, user: User, hashes: Partial<z.output<typeof UserHashes>>): CommandResult {
+  const { id } = user;
+  const credential = newRecord(credentialFields, {
+    ...draft.get('credentials', id),
+    ...omitUndefined(hashes),
+    id,
+  });
+  const hasPassword = credential.passwordHash !== null;
+  const hasPin = credential.pinHash !== null;
+  if (!hasPassword && !hasPin) return refuse({ code: 'noCredential', params: { name: user.name } });
+  const passwordVersion = user.passwordVersion + (hashes.passwordHash === undefined ? 0 : 1);
+  draft.put('credentials', credential);
+  draft.put('users', { ...user, hasPassword, hasPin, passwordVersion });
+  return accept(id);
+}
+
+function removeWithCredential(draft: Draft, table: 'users' | 'tokens', id: Id): void {
+  draft.remove(table, id);
+  draft.remove('credentials', id);
+}
+
+export const createUser = command(
+  'access.manage',
+  createSchema(userFields).omit({ id: true }).extend(UserHashes.shape),
+  (draft, { name, role, ...hashes }, meta) => {
+    if (role !== 'admin' && !hasAdmin(draft)) return refuse({ code: 'firstAdmin', params: NO_PARAMS });
+    if (isNameTaken(draft, name)) return duplicateName(name);
+    logAccessEvent(draft, meta, 'user.create', name, role);
+    return putUser(
+      draft,
+      newRecord(userFields, { id: draft.newId('users'), name, role, createdAt: meta.at }),
+      hashes,
+    );
+  },
+);
+
+export const editUser = command('access.manage', editSchema(userFields), (draft, { id, ...fields }, meta) => {
+  const user = draft.get('users', id);
+  if (user === undefined) return noUser(id);
+  const { name = user.name, role = user.role } = fields;
+  if (isNameTaken(draft, name, id)) return duplicateName(name);
+  if (role !== 'admin' && !hasAdmin(draft, id)) return lastAdmin(user);
+  if (name !== user.name) logAccessEvent(draft, meta, 'user.rename', `${user.name} → ${name}`);
+  if (role !== user.role) logAccessEvent(draft, meta, 'user.setRole', name, role);
+  draft.put('users', { ...user, name, role });
+  return accept(id);
+});
+
+/** An omitted hash is kept, and null removes it. Changing someone else's needs `access.manage`. */
+export const setCredentials = command(
+  'account.edit',
+  ById.extend(UserHashes.partial().shape),
+  (draft, { id, ...hashes }, meta) => {
+    const { principal = OWNER } = meta.actor;
+    if (principalId(principal) !== id && !can(draft.access, principal, 'access.manage'))
+      return forbidden('access.manage');
+    const user = draft.get('users', id);
+    if (user === undefined) return noUser(id);
+    if (hashes.passwordHash !== undefined) logAccessEvent(draft, meta, 'user.setPassword', user.name);
+    if (hashes.pinHash !== undefined) logAccessEvent(draft, meta, 'user.setPin', user.name);
+    return putUser(draft, user, hashes);
+  },
+);
+
+export const removeUser = command('access.manage', ById, (draft, { id }, meta) => {
+  const user = draft.get('users', id);
+  if (user === undefined) return noUser(id);
+  if (!hasAdmin(draft, id)) return lastAdmin(user);
+  removeWithCredential(draft, 'users', id);
+  logAccessEvent(draft, meta, 'user.remove', user.name);
+  return accept(id);
+});
+
+/** Turns people off, so that the app opens without signing in again. API tokens stay valid. */
+export const removeAllUsers = command('access.disable', z.object({}), (draft, _body, meta) => {
+  const ids = Array.from(draft.all('users'), ({ id }) => id).sort(byId);
+  for (const id of ids) removeWithCredential(draft, 'users', id);
+  if (ids.length > 0) logAccessEvent(draft, meta, 'user.removeAll');
+  return { ok: true, id: ids[0] ?? '', ids };
+});
+
+export const createToken = command(
+  'access.manage',
+  createSchema(tokenFields).omit({ id: true }).extend({ tokenHash: Hash }),
+  (draft, { name, scope, tokenHash }, meta) => {
+    const id = draft.newId('tokens');
+    draft.put('tokens', { id, name, scope, createdAt: meta.at, createdBy: meta.actor.operator });
+    draft.put('credentials', newRecord(credentialFields, { id, tokenHash }));
+    logAccessEvent(draft, meta, 'token.create', name, scope);
+    return accept(id);
+  },
+);
+
+export const revokeToken = command('access.manage', ById, (draft, { id }, meta) => {
+  const token = draft.get('tokens', id);
+  if (token === undefined) return refuse({ code: 'notFound', params: { kind: 'token', id } });
+  removeWithCredential(draft, 'tokens', id);
+  logAccessEvent(draft, meta, 'token.revoke', token.name);
+  return accept(id);
+});

@@ -1,0 +1,114 @@
+/** Who may do what. Roles are looked up on every check, so a demotion or revocation applies at once. */
+import { z } from 'zod';
+import { type Settings, settingsOf } from '../settings/schema.ts';
+import { Id } from '../text.ts';
+import type { Role, Token, User } from './schema.ts';
+
+export { Role, ROLES } from './schema.ts';
+
+const VIEWER = [
+  'shop.view',
+  // Change one's own password and PIN.
+  'account.edit',
+] as const;
+
+const SUBMITTER = [
+  ...VIEWER,
+  // Create jobs, and edit, repeat and cancel one's own.
+  'jobs.submit',
+  'files.upload',
+  'files.download',
+] as const;
+
+const OPERATOR = [
+  ...SUBMITTER,
+  // Change anyone's jobs, and the order of the queue.
+  'jobs.manage',
+  'jobs.approve',
+  'prints.control',
+  'printers.manage',
+  'filament.manage',
+  'files.manage',
+  'activity.undo',
+  'data.import',
+  'data.export',
+] as const;
+
+const ADMIN = [
+  ...OPERATOR,
+  'settings.manage',
+  // People, API tokens and LAN access.
+  'access.manage',
+  'secrets.manage',
+  'workstations.manage',
+] as const;
+
+/** Only the owner has all of them. `access.disable` removes every person, including the last admin. */
+export const PERMISSIONS = [...ADMIN, 'access.disable'] as const;
+export const Permission = z.enum(PERMISSIONS);
+export type Permission = z.infer<typeof Permission>;
+
+export const ROLE_PERMISSIONS: Readonly<Record<Role, readonly Permission[]>> = {
+  admin: ADMIN,
+  operator: OPERATOR,
+  submitter: SUBMITTER,
+  viewer: VIEWER,
+};
+
+/**
+ * Whom a request is from. The owner controls a workstation's OS account; `v1` is any anonymous client of `/api/v1`.
+ */
+export const Principal = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('owner') }),
+  z.object({ id: Id, kind: z.literal('user') }),
+  z.object({ id: Id, kind: z.literal('token') }),
+  z.object({ kind: z.literal('v1') }),
+]);
+export type Principal = Readonly<z.infer<typeof Principal>>;
+
+export const OWNER: Principal = { kind: 'owner' };
+export const V1_CLIENT: Principal = { kind: 'v1' };
+
+/** Whom a write is attributed to. Without a principal, it is the workstation's own and is not restricted. */
+export type Author = Readonly<{ operator?: string | undefined; principal?: Principal | undefined }>;
+
+/** A user's or token's id, `owner` or `v1`. Generated ids have distinct prefixes, so this is unique. */
+export const principalId = (principal: Principal): string =>
+  'id' in principal ? principal.id : principal.kind;
+
+/** The tables that decide access. */
+export type AccessTables = Readonly<{
+  users: ReadonlyMap<Id, User>;
+  tokens: ReadonlyMap<Id, Token>;
+  settings: ReadonlyMap<Id, Settings>;
+}>;
+
+export const hasPeople = (shop: Pick<AccessTables, 'users'>): boolean => shop.users.size > 0;
+
+/** Null for a removed person, a revoked token and the v1 client. */
+export function roleOf(shop: AccessTables, principal: Principal): Role | null {
+  if (principal.kind === 'user') return shop.users.get(principal.id)?.role ?? null;
+  if (principal.kind === 'token') return shop.tokens.get(principal.id)?.scope ?? null;
+  return principal.kind === 'owner' ? 'admin' : null;
+}
+
+/** The name of a person or token, and otherwise empty. */
+export function nameOf(shop: AccessTables, principal: Principal): string {
+  if (!('id' in principal)) return '';
+  return (principal.kind === 'user' ? shop.users : shop.tokens).get(principal.id)?.name ?? '';
+}
+
+const NONE: readonly Permission[] = [];
+/** The v1 client's writes are allowed one by one instead; see `missingPermission`. */
+const V1: readonly Permission[] = ['shop.view'];
+
+/** Empty for a removed person, a revoked token, and the v1 client while v1 is turned off. */
+export function permissionsOf(shop: AccessTables, principal: Principal): readonly Permission[] {
+  if (principal.kind === 'owner') return PERMISSIONS;
+  if (principal.kind === 'v1') return settingsOf(shop).v1Enabled ? V1 : NONE;
+  const role = roleOf(shop, principal);
+  return role === null ? NONE : ROLE_PERMISSIONS[role];
+}
+
+export const can = (shop: AccessTables, principal: Principal, permission: Permission): boolean =>
+  permissionsOf(shop, principal).includes(permission);

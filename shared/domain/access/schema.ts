@@ -1,0 +1,46 @@
+/** People, API tokens and their credentials. */
+import { z } from 'zod';
+import { input, managed, type RecordOf } from '../fields.ts';
+import { Count } from '../quantities.ts';
+import { Id, requiredLine, sameText } from '../text.ts';
+
+/** From most to least privileged. */
+export const ROLES = ['admin', 'operator', 'submitter', 'viewer'] as const;
+export const Role = z.enum(ROLES);
+export type Role = z.infer<typeof Role>;
+
+export const userFields = {
+  id: managed(z.string()),
+  name: input(requiredLine(80), { description: 'Also the sign-in name. Unique, ignoring case.' }),
+  role: input(Role),
+  hasPassword: managed(z.boolean().default(false)),
+  hasPin: managed(z.boolean().default(false)),
+  passwordVersion: managed(Count.default(0), { description: 'Increases whenever the password changes.' }),
+  createdAt: managed(z.number(), { unit: 'epochMs' }),
+};
+export type User = RecordOf<typeof userFields>;
+
+export const tokenFields = {
+  id: managed(z.string()),
+  name: input(requiredLine(80)),
+  scope: input(Role, { description: 'The role that the token acts in.' }),
+  createdAt: managed(z.number(), { unit: 'epochMs' }),
+  createdBy: managed(z.string(), { description: "The creator's name. Empty for the owner." }),
+};
+export type Token = RecordOf<typeof tokenFields>;
+
+/** Computed by the workstation that received the plaintext. The state machine does not interpret it. */
+export const Hash = z.string().regex(/^[\x21-\x7e]{1,512}$/);
+
+export const credentialFields = {
+  /** The id of a user or a token. */
+  id: managed(Id),
+  passwordHash: managed(Hash.nullable().default(null)),
+  pinHash: managed(Hash.nullable().default(null)),
+  tokenHash: managed(Hash.nullable().default(null)),
+};
+export type Credential = RecordOf<typeof credentialFields>;
+
+/** Finds a person by sign-in name. */
+export const findUser = (shop: Readonly<{ users: ReadonlyMap<Id, User> }>, name: string): User | undefined =>
+  [...shop.users.values()].find((user) => sameText(user.name, name));
