@@ -15,7 +15,7 @@ import { isPublicTable, TABLES } from '../../shared/domain/entities.ts';
 import type { LiveState, Shop, State } from '../../shared/domain/model.ts';
 import type { Refusal } from '../../shared/domain/results.ts';
 import { ENGLISH } from '../../shared/i18n/translator.ts';
-import type { Workstation } from './workstation-interface.ts';
+import { type LanControl, Unavailable, type Workstation } from './workstation-interface.ts';
 
 /** The principal's role lacks `permission`. Nothing was changed. */
 export class Forbidden extends Error {
@@ -36,6 +36,7 @@ export class Unauthenticated extends Error {
 export type AuthorizedWorkstation = Workstation &
   Readonly<{
     principal: Principal;
+    lan: LanControl;
     /**
      * Guards an action that is not a method of the workstation, such as an export.
      * @throws Forbidden, Unauthenticated
@@ -85,6 +86,11 @@ export function authorize(workstation: Workstation, principal: Principal): Autho
     async manage(action, operator) {
       demand('workstations.manage');
       return workstation.manage(action, author(operator).operator);
+    },
+    async lan(change) {
+      demand('access.manage');
+      if (workstation.lan === undefined) throw new Unavailable('LAN access is not available.');
+      return workstation.lan(change);
     },
     library: {
       async add(name, source, options) {

@@ -3,6 +3,7 @@ import type { CommandResult } from '../../shared/domain/results.ts';
 import type { CommandInput, InternalCommand } from '../../shared/domain/commands.ts';
 import type { Change, ArchiveAppend, LiveState } from '../../shared/domain/model.ts';
 import type { Health } from '../../shared/contract/health.ts';
+import type { LanChange, LanResult } from '../../shared/contract/lan.ts';
 import type { MembershipAction, MembershipResult } from '../../shared/contract/membership.ts';
 import type { Library } from './library-interface.ts';
 import type { Author } from '../../shared/domain/access/permissions.ts';
@@ -40,6 +41,9 @@ export type Watcher = Readonly<{
   reset: () => void;
 }>;
 
+/** Reads this workstation's LAN access, after applying `change` if given. Needs no majority. */
+export type LanControl = (change?: LanChange) => Promise<LanResult>;
+
 export interface Workstation {
   /**
    * Runs a command and resolves with its result once it is committed and applied locally. Repeating a `key`
@@ -64,6 +68,8 @@ export interface Workstation {
    */
   manage(action: MembershipAction, operator?: string): Promise<MembershipResult>;
   readonly library: Library;
+  /** Absent if this workstation has no HTTP servers. */
+  readonly lan?: LanControl;
   health(): Health;
   /** Subscribes to applied batches. Returns an unsubscribe function. */
   watch(watcher: Watcher): () => void;

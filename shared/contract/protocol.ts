@@ -24,6 +24,7 @@ import type { PageActionId } from './actions.ts';
 import { DesktopParams, type DesktopStatus } from './desktop.ts';
 import { type ImportPreview, PlanParams, type SaveResult, SaveParams } from './files.ts';
 import type { Health } from './health.ts';
+import { LanChange, type LanResult } from './lan.ts';
 import { MembershipAction, type MembershipResult } from './membership.ts';
 
 /** Incremented on incompatible protocol changes. */
@@ -103,6 +104,8 @@ export const Requests = {
   save: SaveParams,
   /** Reads or changes local app settings. Desktop app only. */
   desktop: DesktopParams,
+  /** Reads or changes this workstation's LAN access. Failures to listen are results. */
+  lan: z.object({ change: LanChange.optional() }),
 } as const;
 export type RequestName = keyof typeof Requests;
 /** Request parameters as the client sends them. */
@@ -120,6 +123,7 @@ export type Results = {
   plan: ImportPreview;
   save: SaveResult;
   desktop: DesktopStatus;
+  lan: LanResult;
 };
 
 /** Request errors. Refusals are not errors. */
@@ -163,6 +167,7 @@ export const Envelope = z.object({
     'plan',
     'save',
     'desktop',
+    'lan',
   ]),
   params: z.unknown(),
 });

@@ -13,6 +13,7 @@ import { jobFiles } from './job-files.ts';
 import { jobs } from './jobs.ts';
 import { materials } from './materials.ts';
 import { kinds } from './kinds.ts';
+import { lanErrors } from './lan-errors.ts';
 import { libraryErrors } from './library-errors.ts';
 import { onboarding } from './onboarding.ts';
 import { membership } from './membership.ts';
@@ -42,6 +43,7 @@ export const de = {
   jobs,
   materials,
   kinds,
+  lanErrors,
   libraryErrors,
   onboarding,
   membership,
