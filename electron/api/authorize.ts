@@ -10,6 +10,7 @@ import {
   type Permission,
   type Principal,
   principalId,
+  usesV1,
 } from '../../shared/domain/access/permissions.ts';
 import { isPublicTable, TABLES } from '../../shared/domain/entities.ts';
 import type { LiveState, Shop, State } from '../../shared/domain/model.ts';
@@ -85,7 +86,8 @@ export function authorize(workstation: Workstation, principal: Principal): Autho
     },
     async manage(action, operator) {
       demand('workstations.manage');
-      return workstation.manage(action, author(operator).operator);
+      const by = author(operator);
+      return workstation.manage(action, by.operator, by.principal);
     },
     async lan(change) {
       demand('access.manage');
@@ -133,7 +135,7 @@ export function authorize(workstation: Workstation, principal: Principal): Autho
 /** @param claimed the name that the client supplied, which counts only in a shop without people */
 function authorOf(shop: Shop, principal: Principal, claimed: string | undefined): Author {
   if (hasPeople(shop)) return { operator: nameOf(shop, principal), principal };
-  if (principal.kind === 'owner') return { operator: claimed, principal: undefined };
+  if (principal.kind === 'owner' && !usesV1(principal)) return { operator: claimed, principal: undefined };
   return { operator: claimed === undefined || claimed === '' ? nameOf(shop, principal) : claimed, principal };
 }
 

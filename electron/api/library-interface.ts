@@ -4,6 +4,7 @@ import { formatLibraryError, type LibraryErrorCode } from '../../shared/contract
 import type { Thumbnail } from '../../shared/domain/files/schema.ts';
 import type { LibraryFile } from '../../shared/domain/model.ts';
 import { ENGLISH } from '../../shared/i18n/translator.ts';
+import type { Author } from '../../shared/domain/access/permissions.ts';
 
 /** A file could not be added or read. Clients translate `code`; the message is in English. */
 export class LibraryError extends Error {
@@ -16,12 +17,12 @@ export class LibraryError extends Error {
   }
 }
 
-export type AddOptions = Readonly<{
-  operator?: string;
-  tags?: readonly string[];
-  /** The expected size, if known. A file that cannot fit is then refused at once, and a shorter one is an error. */
-  sizeBytes?: number;
-}>;
+export type AddOptions = Author &
+  Readonly<{
+    tags?: readonly string[];
+    /** The expected size, if known. A file that cannot fit is then refused at once, and a shorter one is an error. */
+    sizeBytes?: number;
+  }>;
 
 /** `created` is false if the library already had these contents. The file then keeps its name and tags. */
 export type AddedFile = Readonly<{ file: LibraryFile; created: boolean }>;

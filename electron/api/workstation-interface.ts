@@ -6,7 +6,7 @@ import type { Health } from '../../shared/contract/health.ts';
 import type { LanChange, LanResult } from '../../shared/contract/lan.ts';
 import type { MembershipAction, MembershipResult } from '../../shared/contract/membership.ts';
 import type { Library } from './library-interface.ts';
-import type { Author } from '../../shared/domain/access/permissions.ts';
+import type { Author, Principal } from '../../shared/domain/access/permissions.ts';
 
 /**
  * The write was definitely not applied, or the read cannot be served: no majority, no leader in time,
@@ -66,7 +66,7 @@ export interface Workstation {
    * Changes the shop's membership, or joins or creates a shop. Refusals resolve normally. Rejects with
    * Unavailable or UnknownOutcome.
    */
-  manage(action: MembershipAction, operator?: string): Promise<MembershipResult>;
+  manage(action: MembershipAction, operator?: string, principal?: Principal): Promise<MembershipResult>;
   readonly library: Library;
   /** Absent if this workstation has no HTTP servers. */
   readonly lan?: LanControl;

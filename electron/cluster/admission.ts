@@ -12,6 +12,7 @@ import { type Consent, Roster, type RosterAnswer, type RosterCommand } from '../
 import { BootstrapRecord } from '../replica/state-machine/envelope.ts';
 import { Unavailable } from '../api/workstation-interface.ts';
 import { loadX509 } from '../platform/x509.ts';
+import type { Author } from '../../shared/domain/access/permissions.ts';
 
 /** Sent to a joiner so that it can authenticate peers before it has the log. */
 export const Welcome = z.strictObject({ founding: BootstrapRecord, roster: Roster });
@@ -22,7 +23,7 @@ export type AdmissionPorts = Readonly<{
   roster: () => Roster;
   /** The latest CA key, or null if this node has not received it yet. */
   authority: () => AuthorityKey | null;
-  submit: (command: RosterCommand, operator?: string) => Promise<RosterAnswer>;
+  submit: (command: RosterCommand, author?: Author) => Promise<RosterAnswer>;
 }>;
 
 export async function admit(
@@ -30,7 +31,7 @@ export async function admit(
   joiner: Applicant,
   consent: Consent,
   publicKey: Uint8Array,
-  operator?: string,
+  author?: Author,
 ): Promise<Admission> {
   const { node, name, key, addresses } = joiner;
   let result: RosterAnswer;
@@ -38,7 +39,7 @@ export async function admit(
     // Load the signing library first, because a committed member must get a certificate.
     await loadX509();
     const member = { id: node, name, key, addresses };
-    result = await ports.submit({ type: 'roster.admit', member, consent }, operator);
+    result = await ports.submit({ type: 'roster.admit', member, consent }, author);
   } catch (cause) {
     return { ok: false, code: cause instanceof Unavailable ? 'noMajority' : 'failed' };
   }

@@ -30,6 +30,7 @@ import { TokenBuckets } from '../rate-limit/token-buckets.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { WireMessage } from '../replica/wire.ts';
 import { PeerLocator, type PeerLocatorOptions } from './peer-locator.ts';
+import type { Author } from '../../shared/domain/access/permissions.ts';
 
 export type MembershipServiceOptions = PeerLocatorOptions &
   Readonly<{
@@ -170,8 +171,7 @@ export class MembershipService {
     if (peer !== null && (code === 'removed' || code === 'copy')) this.#options.onEnded(code);
   }
 
-  /** @param operator the selected operator's name, if any */
-  manage(action: MembershipAction, operator?: string): Promise<MembershipResult> {
+  manage(action: MembershipAction, author?: Author): Promise<MembershipResult> {
     const { roster, replica, submit, founding: bootstrap } = this.#options;
     const { requests } = this.joinServer;
     return manageMember(
@@ -180,9 +180,9 @@ export class MembershipService {
         roster,
         isConnected: (id) => replica.healthyPeers.has(id),
         find: (id, address) => this.#locator.find(id, address),
-        submit: (command) => submit(command, operator),
+        submit: (command) => submit(command, author),
         decide: (id, approved) =>
-          approved ? requests.approve(id, this.#node, operator) : requests.decline(id),
+          approved ? requests.approve(id, this.#node, author) : requests.decline(id),
         createInvitation: (kind, ttlMs) => {
           const { shop, clusterId } = bootstrap;
           const newest = roster().authorities.at(-1)?.certificate ?? '';
@@ -325,8 +325,8 @@ export class MembershipService {
         return key === null ? null : signAsAuthority(key.privateKey, transcript);
       },
       verifierOf: (id) => roster().invitations.find((invitation) => invitation.id === id)?.verifier ?? null,
-      admit: (joiner, consent, publicKey, operator) =>
-        admit({ founding: bootstrap, roster, authority, submit }, joiner, consent, publicKey, operator),
+      admit: (joiner, consent, publicKey, author) =>
+        admit({ founding: bootstrap, roster, authority, submit }, joiner, consent, publicKey, author),
       changed: onChange,
       ended: (host, outcome) => {
         if (outcome.ok || !logLimiter.tryTake(host, performance.now())) return;

@@ -14,6 +14,7 @@ import { LostAddressTracker, isLoopback, ownAddresses } from '../platform/own-ad
 import type { BootstrapRecord } from '../replica/state-machine/envelope.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { WireMessage } from '../replica/wire.ts';
+import type { Author } from '../../shared/domain/access/permissions.ts';
 
 /** How often to check that the roster has this node's current addresses. */
 const REGISTER_INTERVAL_MS = 2_000;
@@ -33,7 +34,7 @@ export type PeerLocatorOptions = Readonly<{
   replica: Pick<Replica, 'sendControlMessage' | 'peers'>;
   transport: Pick<TlsTransport<WireMessage>, 'connected' | 'prefer' | 'addressLost'>;
   /** Commits a roster command. Rejects with Unavailable or UnknownOutcome. */
-  submit: (command: RosterCommand, operator?: string) => Promise<RosterAnswer>;
+  submit: (command: RosterCommand, author?: Author) => Promise<RosterAnswer>;
   /** Called if this node was removed or is a clone. It must stop. */
   onEnded: (reason: 'removed' | 'copy') => void;
 }>;

@@ -17,6 +17,8 @@ import { type BlobRef, contentBlob, thumbnailBlob } from './blobs.ts';
 import { KeyedLock } from './keyed-lock.ts';
 import { type Network, Peers, TransferError } from './peers.ts';
 import { checkedSource, checkSize, parseFileName, parseUpload } from './upload.ts';
+import type { Author } from '../../shared/domain/access/permissions.ts';
+import { Forbidden } from '../api/authorize.ts';
 
 export type LibraryPorts = Readonly<{
   /** This workstation's id. */
@@ -25,7 +27,7 @@ export type LibraryPorts = Readonly<{
   network: Network;
   shop: () => State;
   /** Like `Workstation.execute`. Once it resolves, no earlier command with an unknown outcome can still be applied. */
-  submit: (command: InternalCommand, operator?: string) => Promise<CommandResult>;
+  submit: (command: InternalCommand, author?: Author) => Promise<CommandResult>;
   /** See `Workstation.barrier`. */
   barrier: () => Promise<void>;
   /** The store may no longer match the `files` table. */
@@ -157,7 +159,12 @@ export class FileLibrary implements Library {
     return this.#locks.idle();
   }
 
-  async #register(name: string, upload: Upload, sliced: SlicedFile, { tags = [], operator }: AddOptions) {
+  async #register(
+    name: string,
+    upload: Upload,
+    sliced: SlicedFile,
+    { tags = [], operator, principal }: AddOptions,
+  ) {
     const { self: holder, submit, shop } = this.#ports;
     const { hash: id, sizeBytes } = upload;
     const { metadata } = sliced;
@@ -167,10 +174,13 @@ export class FileLibrary implements Library {
     try {
       const thumbnails = await this.#storeThumbnails(id, sliced);
       await upload.keep(id);
-      await submit(
+      const result = await submit(
         InternalCommand.parse({ type: 'file.add', id, name, tags, sizeBytes, metadata, thumbnails, holder }),
-        operator,
+        { operator, principal },
       );
+      // The uploader may have lost the permission while the file was being received.
+      if (!result.ok && result.refusal.code === 'forbidden')
+        throw new Forbidden(result.refusal.params.permission);
       return { id, created };
     } catch (error) {
       if (created && !wasStored && !(error instanceof UnknownOutcome)) await this.#store.removeAllOf(id);

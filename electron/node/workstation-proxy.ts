@@ -44,7 +44,7 @@ export function createWorkstationProxy(first: Workstation): WorkstationProxy {
     execute: (command, options) => inner.execute(command, options),
     resultsByKeyPrefix: (prefix) => inner.resultsByKeyPrefix(prefix),
     barrier: () => inner.barrier(),
-    manage: (action, operator) => inner.manage(action, operator),
+    manage: (...args) => inner.manage(...args),
     library: {
       add: (name, source, options) => inner.library.add(name, source, options),
       openContent: (id) => inner.library.openContent(id),

@@ -36,6 +36,7 @@ import {
   type Watcher,
   type Workstation,
 } from '../api/workstation-interface.ts';
+import type { Author } from '../../shared/domain/access/permissions.ts';
 
 export type EndReason = 'removed' | 'copy';
 
@@ -208,8 +209,8 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     },
   });
 
-  const submit = <C extends LogInput>(command: C, operator?: string) =>
-    withApiErrors(() => replica.submit(command, { operator }));
+  const submit = <C extends LogInput>(command: C, author?: Author) =>
+    withApiErrors(() => replica.submit(command, author));
   const barrier = () => withApiErrors(() => replica.barrier());
   const membershipService: MembershipService = new MembershipService({
     ...options,
@@ -277,7 +278,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     execute: (command, meta) => withApiErrors(() => replica.submit(command, meta)),
     library,
     resultsByKeyPrefix: (prefix) => replica.resultsByKeyPrefix(prefix),
-    manage: (action, operator) => membershipService.manage(action, operator),
+    manage: (action, operator, principal) => membershipService.manage(action, { operator, principal }),
     sleep: () => membershipService.sleep(),
     wake: () => membershipService.wake(),
     barrier,

@@ -13,8 +13,8 @@ const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
   files: new Set(['id', 'createdAt']),
   spools: new Set(['id', 'createdAt']),
   printers: new Set(['id', 'createdAt']),
-  jobs: new Set(['id', 'createdAt', 'rank', 'orderDueAt']),
-  prints: new Set(['id', 'earlier', 'rejects']),
+  jobs: new Set(['id', 'createdAt', 'rank', 'orderDueAt', 'submittedBy']),
+  prints: new Set(['id', 'earlier', 'rejects', 'recordOnly']),
 };
 
 export const isVisibleField = (table: LoggedTable, field: string) => !HIDDEN_FIELDS[table].has(field);
@@ -47,7 +47,7 @@ export function formatFieldValue(translator: Translator, field: string, value: u
 }
 
 /** These fields hold enum values rather than user text. */
-const STATE_FIELDS: ReadonlySet<string> = new Set(['state', 'status', 'outcome']);
+const STATE_FIELDS: ReadonlySet<string> = new Set(['state', 'status', 'outcome', 'approval']);
 
 function formatList(translator: Translator, field: string, values: readonly unknown[]): string {
   const { t, number } = translator;

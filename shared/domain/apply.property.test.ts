@@ -487,8 +487,10 @@ const ALL_OUTCOMES = Object.entries({
   'job.edit': 'ok notFound over running insufficientFilament noMaterial',
   'job.move': 'ok notFound notInQueue',
   'job.hold': 'ok notFound over',
+  'job.approve': 'ok notFound notPending',
+  'job.decline': 'ok notFound notPending',
   'job.start':
-    'ok notFound held unchosen notOfJob retired printerBusy doesNotFit invalidTransition insufficientFilament',
+    'ok notFound held unapproved unchosen notOfJob retired printerBusy doesNotFit invalidTransition insufficientFilament',
   'job.changeSpool': 'ok notFound notOfJob invalidTransition insufficientFilament',
   'job.finish': 'ok notFound notOfJob invalidTransition',
   'job.reject': 'ok notOfJob tooManyRejects',

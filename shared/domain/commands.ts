@@ -1,7 +1,7 @@
 /** The command registry, and the types and schemas derived from it. */
 import { z } from 'zod';
 import { createFilament, editFilament, restoreFilament, retireFilament } from './filaments/handlers.ts';
-import { createJob, editJob, holdJob, repeatJob } from './jobs/handlers.ts';
+import { approveJob, createJob, declineJob, editJob, holdJob, repeatJob } from './jobs/handlers.ts';
 import {
   clearPrinter,
   createPrinter,
@@ -61,6 +61,8 @@ export const COMMANDS = {
   'job.edit': editJob,
   'job.move': moveJob,
   'job.hold': holdJob,
+  'job.approve': approveJob,
+  'job.decline': declineJob,
   'job.start': startJob,
   'job.changeSpool': changeSpool,
   'job.finish': finishJob,

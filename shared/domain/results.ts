@@ -31,6 +31,11 @@ export type Refusal =
   /** The job specifies a different one. */
   | RefusalOf<'notOfJob', { job: Id; kind: 'printer' | 'spool' | 'print'; id: Id }>
   | RefusalOf<'doesNotFit', { job: Id; printer: Id; reasons: readonly Mismatch[] }>
+  | RefusalOf<'unapproved', { job: Id }>
+  | RefusalOf<'notPending', { job: Id }>
+  | RefusalOf<'closedToV1', { job: Id }>
+  /** A record-only job cannot have a library file. */
+  | RefusalOf<'recordOnly', Readonly<Record<string, never>>>
   /** The job is on hold. */
   | RefusalOf<'held', { job: Id }>
   /** The job is done or cancelled, so only its descriptive fields can change. */

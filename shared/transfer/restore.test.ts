@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
 import { withoutHistory } from '../contract/full-export.ts';
 import { SHEET_NAMES } from '../contract/files.ts';
-import type { CommandInput } from '../domain/commands.ts';
+import { type CommandInput, CommandSchema } from '../domain/commands.ts';
 import { isFinished } from '../domain/state/indexes.ts';
 import type { Job } from '../domain/model.ts';
 import { inQueueOrder } from '../domain/jobs/queue.ts';
@@ -83,11 +83,20 @@ it('preserves queue order after any moves', () => {
     fc.property(fc.array(placed, { minLength: 5, maxLength: 5 }), fc.array(move), (places, moves) => {
       const jobs = ids.map((item, n) => ({ ...job(item, 1), ...places[n] }));
       const [shop, other] = [shopOf([spool('S'), ...jobs, ...moves]), new Tables()];
-      restore(exported(shop), other);
+      const { commands } = restore(exported(shop), other);
+      expect(CommandSchema.safeParse({ type: 'batch', commands }).error).toBeUndefined();
       expect(queueOf(other)).toEqual(queueOf(shop));
     }),
     { numRuns: fuzzRuns(300) },
   );
+});
+
+it('restores settings that restrict access, but not those that would widen it', () => {
+  const strict = { approvalRequired: true, v1Enabled: false };
+  const shop = new Tables();
+  restore(exported(shopOf([{ type: 'settings.edit', ...strict }])), shop);
+  restore(exported(shopOf([{ type: 'settings.edit', timeZone: 'Asia/Tokyo' }])), shop);
+  expect(shop.settings.get('shop')).toMatchObject({ ...strict, timeZone: 'Asia/Tokyo' });
 });
 
 it('skips only the overbooked job, and restores it once there is enough filament', () => {

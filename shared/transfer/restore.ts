@@ -12,7 +12,6 @@ import { settingsOf } from '../domain/settings/schema.ts';
 import { canonical } from '../domain/state/canonical.ts';
 import { DryRun, type DryRunError } from './dry-run.ts';
 import { readExport } from './restore-file.ts';
-import { type RestoreItem, restoreOrder } from './restore-order.ts';
 import { SHEETS } from './sheets/index.ts';
 import type { UnvalidatedCommand, Fields, Sheet } from './sheets/sheet.ts';
 import { failedJsonPlan, formatPath, JsonPlanBuilder, type JsonPlan } from './json-plan.ts';
@@ -41,11 +40,16 @@ export function* restoreSteps(json: unknown, shop: State): Generator<undefined, 
   const planner = new RestorePlanner(shop);
   planner.restoreSettings(file);
   for (const sheet of Object.values<Sheet>(SHEETS))
-    for (const item of restoreOrder(sheet, file)) {
-      planner.restore(sheet, item);
+    for (const row of restoreOrder(sheet, file)) {
+      planner.restore(sheet, row);
       yield;
     }
   return planner.plan();
+}
+
+function restoreOrder({ rows, isFirst = () => false }: Sheet, file: State): readonly Fields[] {
+  const all = [...rows(file, false)];
+  return [...all.filter(isFirst), ...all.filter((row) => !isFirst(row))];
 }
 
 class RestorePlanner {
@@ -59,22 +63,27 @@ class RestorePlanner {
     this.#builder = new JsonPlanBuilder(new DryRun(shop));
   }
 
-  /** A shop that is already in use keeps its own settings. */
+  /** A shop that is already in use keeps its own settings. A file can restrict access, but never widen it. */
   restoreSettings(file: State): void {
     const isNew = Object.values<Sheet>(SHEETS).every(({ table }) => this.#shop[table].size === 0);
-    const settings = settingsOf(file);
-    if (isNew && file.settings.size > 0 && canonical(settings) !== canonical(settingsOf(this.#shop)))
+    const [current, exported] = [settingsOf(this.#shop), settingsOf(file)];
+    const settings = {
+      ...exported,
+      approvalRequired: exported.approvalRequired || current.approvalRequired,
+      v1Enabled: exported.v1Enabled && current.v1Enabled,
+    };
+    if (isNew && file.settings.size > 0 && canonical(settings) !== canonical(current))
       this.#builder.tryAll('settings', [{ ...settings, type: 'settings.edit' }]);
   }
 
-  restore(sheet: Sheet, item: RestoreItem): void {
+  restore(sheet: Sheet, row: Fields): void {
     const { table } = sheet;
-    const id = String(item.row['id']);
+    const id = String(row['id']);
     const existing: Fields | undefined =
       this.#shop[table].get(id) ?? (table === 'jobs' ? this.#shop.archive.jobs.get(id) : undefined);
-    if (existing === undefined) return this.#addIfItFits(sheet, id, item);
+    if (existing === undefined) return this.#addIfItFits(sheet, id, row);
     const path = formatPath([table, id]);
-    if (IDENTITY[table].every((field) => existing[field] === item.row[field]))
+    if (IDENTITY[table].every((field) => existing[field] === row[field]))
       this.#builder.same.push({ path: table, id });
     else if (table === 'jobs') this.#builder.skip(path, fileMessage('anotherHere'));
     else this.#builder.errors.push({ path, ...fileMessage('anotherHere') });
@@ -90,7 +99,7 @@ class RestorePlanner {
     };
   }
 
-  #addIfItFits(sheet: Sheet, id: string, item: RestoreItem): void {
+  #addIfItFits(sheet: Sheet, id: string, row: Fields): void {
     const { commands } = this.#builder.dryRun;
     const before = commands.length;
     if (
@@ -100,15 +109,17 @@ class RestorePlanner {
       this.#remaining += 1;
       return;
     }
-    this.#add(sheet, id, item);
+    this.#add(sheet, id, row);
     for (const command of commands.slice(before))
       this.#bytes += encoder.encode(JSON.stringify(command)).length;
   }
 
-  #add({ table, columns, plan }: Sheet, id: string, { row, buildMove }: RestoreItem): void {
+  #add({ table, columns, plan }: Sheet, id: string, row: Fields): void {
     const { dryRun, creates, errors, warnings } = this.#builder;
     const path = formatPath([table, id]);
     const given = columns.filter(({ computed }) => !computed).map(({ field }) => [field, row[field]]);
+    // Jobs are created in queue order, so their sort dates are enough to reproduce it.
+    if (table === 'jobs') given.push(['orderDueAt', row['orderDueAt']]);
     const {
       issues,
       before = [],
@@ -123,7 +134,7 @@ class RestorePlanner {
       return void errors.push({ path, ...fileMessage('equalHere', { id: refused.refusal.params.id }) });
     if (refused !== undefined) return this.#builder.skip(path, refused.issue);
     creates.push({ path: table, id });
-    const rest = [...after(id), ...(deferred?.(id) ?? []), ...(buildMove ? [buildMove(dryRun.shop)] : [])];
+    const rest = [...after(id), ...(deferred?.(id) ?? [])];
     for (const notice of [warning, this.#try(rest)?.issue])
       if (notice !== undefined) warnings.push({ path, message: notice.message, why: notice.why });
   }

@@ -64,6 +64,8 @@ const product = {
   ...{ netMg: 1_000_000, emptyReelMg: 201_000, priceCents: 2_999 },
 };
 
+const pendingJob = { file: 'vase.gcode', weightMg: 80_000, material: 'PETG', approval: 'pending' };
+
 const STEPS: readonly (Step | CommandStep | StockStep | UploadStep)[] = [
   create('filament.create', product, 'Add a filament with a generated ID.'),
   step('filament.edit', FILAMENT, { reorderBelowMg: 500_000 }, 'Set its reorder threshold to 500 g.'),
@@ -142,6 +144,10 @@ const STEPS: readonly (Step | CommandStep | StockStep | UploadStep)[] = [
       ],
     },
   },
+  create('job.create', { ...pendingJob, id: 'vase' }, 'Add a job that waits for approval.'),
+  step('job.approve', 'vase', {}, 'Approve it.'),
+  create('job.create', { ...pendingJob, id: 'vases', copies: 50 }, 'Add another.'),
+  step('job.decline', 'vases', { reason: 'Too many copies' }, 'Decline it.'),
   { summary: 'Upload a G-code file.', upload: GCODE },
   step('file.delete', FILE, {}, 'Delete the file.'),
   { summary: 'Upload it again, which gives the same ID.', upload: GCODE },

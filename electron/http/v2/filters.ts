@@ -110,6 +110,8 @@ export const FILTERS: Filters = {
       matches: ({ materials }, expected) =>
         materials.some(({ material }) => sameText(material ?? '', expected)),
     },
+    approval: oneOf(['pending', 'approved', 'declined'], (job) => job.approval ?? ''),
+    submittedBy: exact((job) => job.submittedBy),
     held: flag((job) => job.held),
     customer: caseInsensitive((job) => job.customer),
   },

@@ -30,6 +30,7 @@ const CHANGED_BY: { readonly [K in KindName]?: Readonly<Record<string, readonly 
   },
   jobs: {
     status: ['job.start', 'job.finish', 'job.fail', 'job.cancel'],
+    approval: ['job.approve', 'job.decline'],
     held: ['job.hold'],
     rank: ['job.move'],
     done: ['job.finish'],

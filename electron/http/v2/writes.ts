@@ -187,6 +187,8 @@ const SUMMARIES: Readonly<Record<CommandType, string>> = {
   'job.edit': 'Update a job. Its filament settings cannot change while it is printing.',
   'job.move': 'Move a job ahead of another, or to the end of its priority group (before: null).',
   'job.hold': 'Put a job on hold, or release it.',
+  'job.approve': 'Approve a pending job and reserve its filament.',
+  'job.decline': 'Decline a pending job, which cancels it.',
   'job.start': 'Start printing a copy. Specify the printer and spool if the job does not determine them.',
   'job.changeSpool': 'Switch to another spool during a print.',
   'job.finish': 'Mark a copy as done and deduct the filament used.',

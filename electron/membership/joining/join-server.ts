@@ -30,6 +30,7 @@ import {
 import { parseFrame } from './protocol.ts';
 import type { Rejection } from './rejection.ts';
 import { type JoinRequest, MAX_REQUESTS, PendingJoinRequests } from './pending-requests.ts';
+import type { Author } from '../../../shared/domain/access/permissions.ts';
 
 /** Limits on concurrent join connections, in total and per address. */
 export const MAX_SESSIONS = 16;
@@ -43,13 +44,13 @@ export type JoinServerPorts = Readonly<{
   /**
    * Commits the admission, then signs the certificate. A rejected promise is reported as `failed`.
    * @param publicKey the joiner's SPKI key, whose possession TLS has proved
-   * @param operator the user who approved, if one is selected
+   * @param author who approved
    */
   admit: (
     applicant: Applicant,
     consent: Consent,
     publicKey: Uint8Array,
-    operator: string | undefined,
+    author: Author | undefined,
   ) => Promise<Admission>;
   /** Called when the list of pending requests changes. */
   changed: () => void;
@@ -135,7 +136,7 @@ class JoinSession {
   #state: HostState = HOST_START;
   #onEnd: () => void = () => undefined;
   /** The user who approved, if one is selected. */
-  #operator: string | undefined;
+  #author: Author | undefined;
 
   constructor(
     server: JoinServer,
@@ -218,8 +219,8 @@ class JoinSession {
       since: this.#server.ports.now(),
     };
     this.#server.requests.add(request, {
-      approve: (by, operator) => {
-        this.#operator = operator;
+      approve: (by, author) => {
+        this.#author = author;
         this.#dispatch({ type: 'approve', by });
       },
       decline: () => this.#dispatch({ type: 'decline' }),
@@ -231,7 +232,7 @@ class JoinSession {
     const publicKey = peerCertificate === null ? null : extractPublicKey(peerCertificate);
     // Unreachable: the key was checked when the session opened.
     if (publicKey === null) return this.stop();
-    this.#server.ports.admit(applicant, consent, publicKey, this.#operator).then(
+    this.#server.ports.admit(applicant, consent, publicKey, this.#author).then(
       (admission) => this.#dispatch({ type: 'admitted', admission }),
       () => this.#dispatch({ type: 'admitted', admission: { ok: false, code: 'failed' } }),
     );

@@ -28,9 +28,9 @@ describe('PendingJoinRequests', () => {
     const [one, other] = [1, 2].map(() => ({ approve: vi.fn(), decline: vi.fn() }));
     requests.add(request('r-1'), one!);
     requests.add(request('r-2'), other!);
-    expect(requests.approve('r-1', 'n-0', 'Ada')).toBe(true);
+    expect(requests.approve('r-1', 'n-0', { operator: 'Ada' })).toBe(true);
     expect(requests.decline('r-2')).toBe(true);
-    expect(one!.approve).toHaveBeenCalledExactlyOnceWith('n-0', 'Ada');
+    expect(one!.approve).toHaveBeenCalledExactlyOnceWith('n-0', { operator: 'Ada' });
     expect(one!.decline).not.toHaveBeenCalled();
     expect(other!.approve).not.toHaveBeenCalled();
     expect(other!.decline).toHaveBeenCalledOnce();

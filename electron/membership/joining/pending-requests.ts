@@ -1,3 +1,4 @@
+import type { Author } from '../../../shared/domain/access/permissions.ts';
 /** Join requests that are waiting for a user to compare the digits and approve. */
 
 /** A user cannot reasonably compare more than this at once. */
@@ -18,9 +19,9 @@ export type JoinRequest = Readonly<{
 export type RequestHandlers = Readonly<{
   /**
    * @param by the member on which the request was approved
-   * @param operator the user who approved, if one is selected
+   * @param author who approved
    */
-  approve: (by: string, operator: string | undefined) => void;
+  approve: (by: string, author: Author | undefined) => void;
   decline: () => void;
 }>;
 
@@ -49,8 +50,8 @@ export class PendingJoinRequests {
   }
 
   /** Returns false if the request is no longer pending. */
-  approve(id: string, by: string, operator?: string): boolean {
-    return this.#answer(id, (handlers) => handlers.approve(by, operator));
+  approve(id: string, by: string, author?: Author): boolean {
+    return this.#answer(id, (handlers) => handlers.approve(by, author));
   }
 
   decline(id: string): boolean {

@@ -149,7 +149,7 @@ export function createSolo(): Solo {
     return createLocalLibrary(filesDirectory, {
       self: self.id,
       shop: () => tables,
-      submit: (command, operator) => Promise.resolve().then(() => run(command, undefined, { operator })),
+      submit: (command, author) => Promise.resolve().then(() => run(command, undefined, author)),
       barrier: () => Promise.resolve().then(requireLeader),
     });
   };

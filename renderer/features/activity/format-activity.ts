@@ -6,6 +6,7 @@ import { activity as catalogue } from '../../../shared/i18n/en/activity.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { formatChanges, withDetail, formatFieldChanges, primaryChanges } from './format-changes.ts';
 import { formatFieldValue } from '../../lib/format-field.ts';
+import type { Actor } from '../../../shared/domain/results.ts';
 
 /** Looks up an undone activity, if it is loaded. */
 export type ActivityLookup = (id: string) => Activity | undefined;
@@ -17,10 +18,13 @@ export function formatActivity(translator: Translator, activity: Activity, origi
   return translator.t('activity.sentence', { who, deed: phrase });
 }
 
-/** Returns the operator, or names the workstation if none was selected. */
-export function formatActor({ t }: Translator, who: Pick<Activity, 'operator' | 'workstation'>): string {
-  const { operator, workstation } = who;
+/** Returns the operator, or names the workstation if there is none. A token is marked, so it cannot pass for a person. */
+export function formatActor({ t }: Translator, who: Actor): string {
+  const { operator, workstation, principal } = who;
+  if (principal?.kind === 'token') return t('activity.who.token', { name: operator });
   if (operator !== '') return operator;
+  if (principal?.kind === 'owner' || principal?.kind === 'v1')
+    return t(`activity.who.${principal.kind}`, { workstation });
   return workstation === '' ? t('activity.who.somebody') : t('activity.who.at', { workstation });
 }
 
@@ -75,6 +79,11 @@ function phrase(context: FormatContext, activity: Activity): string {
   const { t } = context.translator;
   const member = formatMemberAction(context.translator, activity);
   if (member !== null) return member;
+  const access = accessActionKey(activity);
+  if (access !== null) {
+    const role = activity.role === undefined ? '' : t(`kinds.role.${activity.role}`);
+    return t(`activity.deeds.access.${access}`, { name: activity.note, role });
+  }
   const formatter = Object.hasOwn(FORMATTERS, activity.action) ? FORMATTERS[activity.action] : undefined;
   const message = (formatter ?? changed)(context, activity);
   // The note of a file activity is the file's name.
@@ -232,7 +241,7 @@ const ended =
   };
 
 const job =
-  (phrase: (activity: Activity) => 'moved' | 'held' | 'goesOn'): ActionFormatter =>
+  (phrase: (activity: Activity) => 'moved' | 'held' | 'goesOn' | 'approved' | 'declined'): ActionFormatter =>
   ({ translator: { t } }, activity) =>
     t(`activity.deeds.${phrase(activity)}`, { id: idOf(activity, 'jobs') });
 
@@ -254,6 +263,14 @@ function formatMemberAction({ t }: Translator, { action, note: name }: Activity)
   if (kind !== 'member') return null;
   const named = name !== '' && isMemberActionKey(`${phrase}For`) ? `${phrase}For` : phrase;
   return isMemberActionKey(named) ? t(`activity.deeds.member.${named}`, { name }) : null;
+}
+
+type AccessActionKey = keyof typeof catalogue.deeds.access;
+
+/** Returns the catalogue key of an access event, such as `userSetRole` for `user.setRole`, or null for other activities. */
+export function accessActionKey({ action }: Activity): AccessActionKey | null {
+  const key = action.replace(/\.(.)/, (_, initial: string) => initial.toUpperCase());
+  return Object.hasOwn(catalogue.deeds.access, key) ? (key as AccessActionKey) : null;
 }
 
 const fileOf = (activity: Activity) => text(after(activity, 'jobs', 'file'));
@@ -282,6 +299,8 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'job.edit': edited('jobs'),
   'job.move': job(() => 'moved'),
   'job.hold': job((activity) => (after(activity, 'jobs', 'held') === true ? 'held' : 'goesOn')),
+  'job.approve': job(() => 'approved'),
+  'job.decline': job(() => 'declined'),
   'job.start': started,
   'job.changeSpool': changedSpool,
   'job.finish': ended('finished'),

@@ -4,12 +4,12 @@ import { isUnchangedSince, isPrintAction } from '../../../shared/domain/activity
 import { isUnchanged, isUndoable } from '../../../shared/domain/activity/undo.ts';
 import { withoutIsolates } from '../../../shared/i18n/bidi.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
-import { formatActivity, formatAction, type ActivityLookup } from './format-activity.ts';
+import { accessActionKey, formatActivity, formatAction, type ActivityLookup } from './format-activity.ts';
 import { startOfDay } from '../../lib/dates.ts';
 import { lastPrintOn } from '../../store/replica/printer-selectors.ts';
 
-/** Command type prefixes. `activity` means undos. */
-export const KINDS = ['job', 'printer', 'spool', 'filament', 'file', 'member', 'activity'] as const;
+/** Command type prefixes. `activity` means undos, and `access` covers all access events. */
+export const KINDS = ['job', 'printer', 'spool', 'filament', 'file', 'member', 'access', 'activity'] as const;
 export type ActivityKind = (typeof KINDS)[number];
 export const TIMES = ['today', 'week'] as const;
 export type ActivityTime = (typeof TIMES)[number];
@@ -54,10 +54,13 @@ export function findActivities(
     (activity) =>
       activity.at >= begin &&
       (person === '' || activity.operator === person) &&
-      (kind === '' || activity.action.startsWith(`${kind}.`)) &&
+      (kind === '' || isOfKind(activity, kind)) &&
       (query === '' || getSearchText(translator, activity, original).includes(query)),
   );
 }
+
+const isOfKind = (activity: Activity, kind: ActivityKind) =>
+  kind === 'access' ? accessActionKey(activity) !== null : activity.action.startsWith(`${kind}.`);
 
 /** Cached because every keystroke searches every activity. */
 const searchTextCache = new WeakMap<Translator, WeakMap<Activity, string>>();

@@ -58,7 +58,7 @@ type Candidate = Readonly<{
 function nextJobs({ jobs }: Shop, queue: ReadonlyMap<string, JobSuggestions>): ReadonlyMap<string, Next> {
   const found = new Map<string, { candidate: Candidate; sure: boolean; count: number }>();
   for (const { job, held, places, reasons } of queue.values()) {
-    if (held) continue;
+    if (held || reasons.some(({ code }) => code === 'unapproved')) continue;
     const named = jobs.get(job)?.printer ?? null;
     const candidate = (printer: string, place: Placement | null, startable: boolean) => {
       const known = found.get(printer);

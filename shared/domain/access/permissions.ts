@@ -55,19 +55,26 @@ export const ROLE_PERMISSIONS: Readonly<Record<Role, readonly Permission[]>> = {
   viewer: VIEWER,
 };
 
+const via = z.literal('v1').optional();
+
 /**
  * Whom a request is from. The owner controls a workstation's OS account; `v1` is any anonymous client of `/api/v1`.
  */
 export const Principal = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('owner') }),
-  z.object({ id: Id, kind: z.literal('user') }),
-  z.object({ id: Id, kind: z.literal('token') }),
+  z.object({ kind: z.literal('owner'), via }),
+  z.object({ id: Id, kind: z.literal('user'), via }),
+  z.object({ id: Id, kind: z.literal('token'), via }),
   z.object({ kind: z.literal('v1') }),
 ]);
 export type Principal = Readonly<z.infer<typeof Principal>>;
 
 export const OWNER: Principal = { kind: 'owner' };
 export const V1_CLIENT: Principal = { kind: 'v1' };
+
+/** Marks an authenticated request to `/api/v1`, which is limited by its role and also keeps records only. */
+export const viaV1 = (principal: Principal): Principal =>
+  principal.kind === 'v1' ? principal : { ...principal, via: 'v1' };
+export const usesV1 = (principal: Principal): boolean => principal.kind === 'v1' || principal.via === 'v1';
 
 /** Whom a write is attributed to. Without a principal, it is the workstation's own and is not restricted. */
 export type Author = Readonly<{ operator?: string | undefined; principal?: Principal | undefined }>;

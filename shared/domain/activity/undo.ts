@@ -10,7 +10,7 @@ import type { Draft } from '../state/draft.ts';
 import { ENTITIES } from '../entities.ts';
 import { editFilament, restoreFilament, retireFilament } from '../filaments/handlers.ts';
 import { editFile } from '../files/handlers.ts';
-import { revertJobEdit } from '../jobs/handlers.ts';
+import { revertJobEdit, setApproval } from '../jobs/handlers.ts';
 import type { Activity, Job, Print, Printer } from '../model.ts';
 import { setMaterials } from '../spools/weighing.ts';
 import { editPrinter, restorePrinter, retirePrinter } from '../printers/handlers.ts';
@@ -76,10 +76,26 @@ export const undoActivity = command('activity.undo', Undo, (draft, { id }, meta)
   const action = originalAction(activity, getActivity);
   if (!isUndoable(activity)) return refuse({ code: 'notUndoable', params: { activity: id } });
   if (isPrintAction(action)) return undoPrintActivity(draft, activity, meta) ?? accept(id);
-  // A job also ends when its copies are reduced or its creation is undone.
+  if (action === 'job.approve') return undoApproval(draft, activity) ?? accept(id);
+  // A job also ends when it is declined, its copies are reduced or its creation is undone.
   if (changesCompletion(activity)) return undoCompletingEdit(draft, activity, meta) ?? accept(id);
   return revertAll(draft, activity, action, meta) ?? accept(id);
 });
+
+/**
+ * Undoes or redoes an approval. Undoing a submitter's edit, in contrast, leaves the job pending, because later edits
+ * would otherwise be approved unseen.
+ */
+function undoApproval(draft: Draft, { changes }: Activity): CommandResult | null {
+  for (const change of changes) {
+    const job = draft.get('jobs', change.id);
+    if (job?.status !== 'Queued' || !isUnchanged(change, job))
+      return refuse({ code: 'changedSince', params: { kind: 'job', id: change.id } });
+    const result = setApproval(draft, job, job.approval === 'pending' ? 'approved' : 'pending');
+    if (!result.ok) return result;
+  }
+  return null;
+}
 
 /** `undoPrintActivity` adjusts copies by a delta, so the same edit must not be undone twice. */
 function undoCompletingEdit(draft: Draft, activity: Activity, meta: Meta): CommandResult | null {

@@ -25,6 +25,7 @@ export type Mismatch =
   | Readonly<{ code: 'tag'; wants: string }>
   | Readonly<{ code: 'notAllowed'; material: string }>
   | Readonly<{ code: 'noPrinter' }>
+  | Readonly<{ code: 'unapproved' }>
   | Readonly<{ code: 'noSpool' }>
   | Readonly<{ code: 'otherSpool'; spool: string }>
   | Readonly<{ code: 'material'; wants: string; has: string }>
@@ -46,7 +47,7 @@ export type MismatchCode = Mismatch['code'];
 export const OVERRIDABLE: Readonly<Record<MismatchCode, boolean>> = {
   ...{ plate: true, maintenance: true, model: true, nozzle: true, plateType: true, volume: true, tag: true },
   ...{ notAllowed: true, material: true, colour: true, spoolElsewhere: true },
-  ...{ otherPrinter: false, busy: false, retired: false, noPrinter: false },
+  ...{ otherPrinter: false, busy: false, retired: false, noPrinter: false, unapproved: false },
   ...{ noSpool: false, otherSpool: false, grams: false, shortfall: false },
   ...{ slots: true, runsOut: true, neededLater: true },
 };

@@ -15,7 +15,7 @@ import {
   newRecord,
   omitUndefined,
 } from '../fields.ts';
-import { jobFields } from './schema.ts';
+import { awaitsApproval, jobFields } from './schema.ts';
 import type { Job, JobStatus, Spool } from '../model.ts';
 import {
   assignedMg,
@@ -25,12 +25,26 @@ import {
   waitingReservations,
 } from './reservations.ts';
 import { type MaterialFields, MaterialsInput, resolveMaterials, withMaterials } from './materials.ts';
-import { Copies, Parts } from '../quantities.ts';
-import { accept, ById, command, duplicateId, edit, notFound, refuse, retired } from '../handler.ts';
+import { Copies, Parts, Timestamp } from '../quantities.ts';
+import {
+  accept,
+  ById,
+  command,
+  duplicateId,
+  edit,
+  forbidden,
+  isResult,
+  notFound,
+  refuse,
+  retired,
+} from '../handler.ts';
 import { isSameValue } from '../activity/activity.ts';
-import { Id } from '../text.ts';
+import { Id, Note } from '../text.ts';
 import { AlternateFilesInput, checkFilesExist, resolveFiles, withoutDeletedFiles } from './files.ts';
 import { resolveCopies } from './parts.ts';
+import { actorCan, canUseJob, checkJobAccess, isFromV1, needsApproval } from '../access/jobs.ts';
+import { OWNER } from '../access/permissions.ts';
+import { fileIdsOf } from '../files/handlers.ts';
 
 /** Base of the ranks given to new jobs, which follow the order of the log. */
 const FIRST_RANK = 2 ** 42;
@@ -60,6 +74,10 @@ const NewJob = createSchema(jobFields)
     }).shape,
   )
   .extend({
+    // These three let an import keep a job's restrictions and its place in the queue.
+    approval: z.enum(['pending', 'approved']).nullable().optional(),
+    recordOnly: z.boolean().optional(),
+    orderDueAt: Timestamp.nullable().optional().meta({ description: 'The date to sort by, if not `dueAt`.' }),
     anyway: z.boolean().optional().meta({
       description: 'Reserves the assigned spools even if that leaves jobs ahead of this one short.',
     }),
@@ -67,6 +85,10 @@ const NewJob = createSchema(jobFields)
 
 export const createJob = command('jobs.submit', NewJob, (draft, { id, anyway, ...body }, meta) => {
   if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
+  if ((anyway === true || body.priority > 0) && !actorCan(draft, meta, 'jobs.manage'))
+    return forbidden('jobs.manage');
+  if (body.approval === 'approved' && !actorCan(draft, meta, 'jobs.approve'))
+    return forbidden('jobs.approve');
   const inputs = resolveFiles(draft, body);
   if ('code' in inputs) return refuse(inputs);
   const { file } = inputs;
@@ -80,9 +102,11 @@ function addJob(
   draft: Draft,
   requestedId: Id | undefined,
   inputs: JobInputs,
-  { at, index, position = 0 }: Meta,
+  meta: Meta,
   anyway = false,
 ): CommandResult {
+  const { at, index, position = 0, actor } = meta;
+  const { orderDueAt = inputs.dueAt } = inputs;
   const copies = resolveCopies(inputs);
   if (typeof copies !== 'number') return refuse(copies);
   const job = newRecord(jobFields, {
@@ -90,7 +114,11 @@ function addJob(
     copies,
     id: '',
     createdAt: at,
-    orderDueAt: inputs.dueAt,
+    submittedBy: actor.principal && 'id' in actor.principal ? actor.principal.id : null,
+    approval: needsApproval(draft, meta) ? 'pending' : inputs.approval,
+    recordOnly: isFromV1(meta) || inputs.recordOnly,
+    // An early due date must not let a submitter jump the queue.
+    orderDueAt: actorCan(draft, meta, 'jobs.manage') ? orderDueAt : null,
     rank: FIRST_RANK + index + position / RANKS_PER_ENTRY,
   });
   const refusal = checkAssignment(draft, job) ?? tryReserve(draft, job, { anyway });
@@ -101,11 +129,10 @@ function addJob(
   return accept(id);
 }
 
-/** Returns a refusal if the printer or a spool is missing, or the printer is retired, otherwise null. */
-function checkAssignment(
-  draft: Draft,
-  { printer, materials }: Pick<Job, 'printer' | 'materials'>,
-): CommandResult | null {
+/** Returns a refusal if the job cannot have its file, printer or spools, otherwise null. */
+function checkAssignment(draft: Draft, job: Job): CommandResult | null {
+  const { printer, materials } = job;
+  if (job.recordOnly && fileIdsOf(job).length > 0) return refuse({ code: 'recordOnly', params: {} });
   const assigned = printer === null ? null : draft.get('printers', printer);
   if (assigned === undefined) return notFound('printers', printer ?? '');
   for (const { spool } of materials)
@@ -129,10 +156,12 @@ export const repeatJob = command(
     if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
     const job = draft.get('jobs', old) ?? draft.getArchived('jobs', old);
     if (job === undefined) return notFound('jobs', old);
+    if (!canUseJob(draft.access, meta.actor.principal ?? OWNER, job)) return forbidden('jobs.manage');
+    const priority = actorCan(draft, meta, 'jobs.manage') ? job.priority : Math.min(job.priority, 0);
     const parts = amount.parts ?? (amount.copies === undefined ? job.parts : null);
     const copies = resolveCopies({ ...amount, parts }, job);
     if (typeof copies !== 'number') return refuse(copies);
-    const inputs = { ...job, copies, parts, dueAt: null };
+    const inputs = { ...job, copies, parts, priority, dueAt: null };
     const materials = unassignSpools(
       draft,
       job,
@@ -146,6 +175,7 @@ export const repeatJob = command(
         ...inputsOf(jobFields, inputs),
         ...materials,
         ...withoutDeletedFiles(draft, job),
+        recordOnly: job.recordOnly,
         printer: printer && !printer.retired ? printer.id : null,
       },
       meta,
@@ -185,11 +215,20 @@ const changedFields = (fields: Partial<Job>, job: Job) =>
 export const editJob = command('jobs.submit', JobEdit, (draft, { id, ...body }, meta) => {
   const job = draft.get('jobs', id) ?? draft.getArchived('jobs', id);
   if (job === undefined) return notFound('jobs', id);
+  const denied = checkJobAccess(draft, job, meta);
+  if (denied !== null) return denied;
+  const ordersQueue = actorCan(draft, meta, 'jobs.manage');
+  if (!ordersQueue && (body.priority ?? job.priority) > job.priority) return forbidden('jobs.manage');
   const fields = resolveFiles(draft, body, job);
   if ('code' in fields) return refuse(fields);
   const materials = resolveMaterials(fields, job);
   if ('code' in materials) return refuse(materials);
-  return updateJob(draft, job, { ...fields, ...materials }, meta);
+  const position = ordersQueue ? {} : { orderDueAt: job.orderDueAt };
+  const result = updateJob(draft, job, { ...fields, ...materials, ...position }, meta);
+  const edited = draft.get('jobs', id);
+  const needsReview =
+    result.ok && edited !== job && edited?.completedAt === null && needsApproval(draft, meta);
+  return needsReview ? setApproval(draft, edited, 'pending') : result;
 });
 
 /** Puts back the values that an edit replaced. Unlike `editJob`, it takes nothing from the job's file. */
@@ -221,10 +260,10 @@ function updateJob(draft: Draft, job: Job, fields: Partial<Job>, meta: Meta): Co
   return replaceJob(draft, job, { ...job, ...omitUndefined(withQueueDate(job, fields)), copies }, meta);
 }
 
-/** A new due date also resets the date that the queue sorts by. */
+/** A new due date also resets the date that the queue sorts by, unless `fields` sets that too. */
 function withQueueDate(job: Job, fields: Partial<Job>): Partial<Job> {
   const { dueAt } = fields;
-  return dueAt === undefined || dueAt === job.dueAt ? fields : { ...fields, orderDueAt: dueAt };
+  return dueAt === undefined || dueAt === job.dueAt ? fields : { orderDueAt: dueAt, ...fields };
 }
 
 /** Replaces a job with its edited version and updates its reservation. */
@@ -259,16 +298,49 @@ export const holdJob = command('jobs.manage', ById.extend({ held: z.boolean() })
   return edit(draft, 'jobs', id, { held });
 });
 
-/** Returns the job if its status is in `from`, otherwise a refusal of the transition to `to`. */
+/** Approving reserves the job's assigned spools, and is refused if they have too little left. */
+export const approveJob = command('jobs.approve', ById, (draft, { id }) => {
+  const job = pendingJob(draft, id);
+  return isResult(job) ? job : setApproval(draft, job, 'approved');
+});
+
+/** Cancels the job. Its submitter can repeat it to ask again. */
+export const declineJob = command(
+  'jobs.approve',
+  ById.extend({ reason: Note.default('') }),
+  (draft, { id, reason }, { at }) => {
+    const job = pendingJob(draft, id);
+    if (isResult(job)) return job;
+    // An undo can resume a print from before the job was edited.
+    if (job.running > 0) return refuse({ code: 'running', params: { job: id, field: 'approval' } });
+    closeJob(draft, { ...job, approval: 'declined', declineReason: reason }, 'Cancelled', at);
+    return accept(id);
+  },
+);
+
+function pendingJob(draft: Draft, id: Id): Job | CommandResult {
+  const job = draft.get('jobs', id) ?? draft.getArchived('jobs', id);
+  if (job === undefined) return notFound('jobs', id);
+  return awaitsApproval(job) ? job : refuse({ code: 'notPending', params: { job: id } });
+}
+
+/** Changes an open job's approval, and reserves or releases its filament to match. */
+export function setApproval(draft: Draft, job: Job, approval: Job['approval']): CommandResult {
+  releaseWaiting(draft, job);
+  return tryReserve(draft, { ...job, approval }) ?? edit(draft, 'jobs', job.id, { approval });
+}
+
+/** Returns the job if the actor may change it and its status is in `from`, otherwise a refusal. */
 export function jobForTransition(
   draft: Draft,
   id: Id,
   from: readonly JobStatus[],
   to: JobStatus,
+  meta: Meta,
 ): Job | CommandResult {
   const job = draft.get('jobs', id) ?? draft.getArchived('jobs', id);
   if (job === undefined) return notFound('jobs', id);
-  if (from.includes(job.status)) return job;
+  if (from.includes(job.status)) return checkJobAccess(draft, job, meta) ?? job;
   return refuse({ code: 'invalidTransition', params: { job: id, from: job.status, to } });
 }
 

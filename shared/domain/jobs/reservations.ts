@@ -9,7 +9,7 @@ import type { Job, Print, Spool } from '../model.ts';
 import { notFound, refuse, retired } from '../handler.ts';
 import { reservationsOf } from '../prints/usage.ts';
 import { inQueueOrder } from './queue.ts';
-import { waitingCopies } from './schema.ts';
+import { holdsStock, waitingCopies } from './schema.ts';
 import { freeOn } from '../spools/schema.ts';
 import type { Id } from '../text.ts';
 
@@ -25,10 +25,10 @@ export const inventoryOf = (draft: Draft): Inventory => ({
 export const assignedMg = ({ materials }: Job, spool: Id) =>
   materials.reduce((sum, entry) => sum + (entry.spool === spool ? entry.weightMg : 0), 0);
 
-/** What a job's waiting copies reserve, by spool. Empty once the job is over. */
+/** What a job's waiting copies reserve, by spool. Empty while it awaits approval and once it is over. */
 export function waitingReservations(job: Job): Map<Id, number> {
   const reserved = new Map<Id, number>();
-  if (job.completedAt !== null || waitingCopies(job) === 0) return reserved;
+  if (!holdsStock(job)) return reserved;
   for (const { spool } of job.materials)
     if (spool !== null) reserved.set(spool, waitingCopies(job) * assignedMg(job, spool));
   return reserved;

@@ -138,6 +138,20 @@ export const jobFields = {
     lockedWhen: 'finished',
   }),
 
+  submittedBy: managed(z.string().nullable().default(null), {
+    description: 'The ID of the person or API token that created the job, if any.',
+  }),
+  approval: managed(z.enum(['pending', 'approved', 'declined']).nullable().default(null), {
+    description: 'Null if none is needed. A pending job cannot start and reserves no filament.',
+    csv: ['Approval'],
+  }),
+  declineReason: managed(z.string().default('')),
+  recordOnly: managed(z.boolean().default(false), {
+    description:
+      'The job came from /api/v1. It can never have a library file, so it is never sent to a printer.',
+    csv: ['Record only'],
+  }),
+
   held: managed(z.boolean().default(false), { csv: ['On hold', 'held', 'hold'] }),
   status: managed(z.enum(JOB_STATUSES).default('Queued'), { csv: ['Status'] }),
   /** Number of finished copies. */
@@ -172,6 +186,12 @@ export type Job = RecordOf<typeof jobFields>;
 
 export const waitingCopies = ({ copies, done, running }: Job) => copies - done - running;
 
-/** Whether a job has waiting copies that need a material without an assigned spool. */
+export const awaitsApproval = (job: Job) => job.approval === 'pending' && job.completedAt === null;
+
+/** Whether a job has waiting copies that filament is set aside for. */
+export const holdsStock = (job: Job) =>
+  job.completedAt === null && waitingCopies(job) > 0 && !awaitsApproval(job);
+
+/** Whether those copies need a material without an assigned spool. */
 export const needsAllocation = (job: Job) =>
-  job.completedAt === null && waitingCopies(job) > 0 && job.materials.some(({ spool }) => spool === null);
+  holdsStock(job) && job.materials.some(({ spool }) => spool === null);

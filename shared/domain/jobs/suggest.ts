@@ -9,6 +9,7 @@ import { waitingCopies } from './reservations.ts';
 import { inQueueOrder } from './queue.ts';
 import { type MappedMaterial, SpoolPlanner } from './spool-plan.ts';
 import type { Id } from '../text.ts';
+import { awaitsApproval } from './schema.ts';
 
 /** A printer that a job would fit. */
 export type Placement = Readonly<{
@@ -78,6 +79,8 @@ class Matcher {
   }
 
   suggest(job: Job): JobSuggestions {
+    if (awaitsApproval(job))
+      return { job: job.id, held: job.held, places: [], reasons: [UNAPPROVED], shortfalls: [] };
     const { compatible, nearest } = this.#compatibilityFor(job);
     const places = compatible
       .map((candidate) => this.#score(job, candidate))
@@ -146,6 +149,7 @@ const DISTANCE: Partial<Record<Mismatch['code'], number>> = { otherPrinter: 10_0
 const distanceOf = (reasons: readonly Mismatch[]) =>
   reasons.reduce((sum, { code }) => sum + (DISTANCE[code] ?? 1), 0);
 
+const UNAPPROVED: Mismatch = { code: 'unapproved' };
 const NO_PRINTER: Mismatch = { code: 'noPrinter' };
 
 /** Clearing a plate is quick, so it costs less than other obstacles. */

@@ -32,8 +32,8 @@ export const changeSpool = command(
     /** Total used from the old spool. */
     usedMg: Mg.optional(),
   }),
-  (draft, body) => {
-    const job = jobForTransition(draft, body.id, ['Running'], 'Running');
+  (draft, body, meta) => {
+    const job = jobForTransition(draft, body.id, ['Running'], 'Running', meta);
     if (isResult(job)) return job;
     const print = runningPrint(draft, job, body.print);
     if (isResult(print)) return print;

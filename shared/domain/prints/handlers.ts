@@ -145,7 +145,7 @@ export const finishJob = command(
     ...BadParts.shape,
   }),
   (draft, body, meta) => {
-    const job = jobForTransition(draft, body.id, ['Running'], 'Done');
+    const job = jobForTransition(draft, body.id, ['Running'], 'Done', meta);
     if (isResult(job)) return job;
     const print = runningPrint(draft, job, body.print);
     if (isResult(print)) return print;
@@ -164,7 +164,7 @@ export const failJob = command(
     retry: z.boolean().default(true),
   }),
   (draft, body, meta) => {
-    const job = jobForTransition(draft, body.id, ['Running'], 'Queued');
+    const job = jobForTransition(draft, body.id, ['Running'], 'Queued', meta);
     if (isResult(job)) return job;
     const print = runningPrint(draft, job, body.print);
     if (isResult(print)) return print;
@@ -196,7 +196,7 @@ export const cancelJob = command(
       .default([]),
   }),
   (draft, body, meta) => {
-    const job = jobForTransition(draft, body.id, ['Queued', 'Running'], 'Cancelled');
+    const job = jobForTransition(draft, body.id, ['Queued', 'Running'], 'Cancelled', meta);
     if (isResult(job)) return job;
     const running = runningPrints(draft, job);
     const unknownPrint = body.used.find(({ print }) => !running.some(({ id }) => id === print));

@@ -44,6 +44,10 @@ export const printFields = {
   // The library file that was printed, which may since have been deleted, and its estimate.
   fileId: managed(z.string().nullable().default(null)),
   plateIndex: managed(Count.nullable().default(null)),
+  recordOnly: managed(z.boolean().default(false), {
+    description:
+      'The print was recorded without a library file. Starting or ending it never commands a printer.',
+  }),
   /** Null means the job's estimate. */
   estimateSeconds: managed(Count.nullable().default(null)),
   /** The number of parts on the plate, good or bad. */

@@ -26,6 +26,8 @@ import { Id } from '../text.ts';
 import { reservationsOf, summarise } from './usage.ts';
 import { plateOf } from '../jobs/variants.ts';
 import { recountParts } from './rejects.ts';
+import { isFromV1 } from '../access/jobs.ts';
+import { awaitsApproval } from '../jobs/schema.ts';
 
 const Choice = z.object({ tool: Tool, spool: Id });
 type Choice = z.output<typeof Choice>;
@@ -45,10 +47,11 @@ export const startJob = command(
     anyway: z.boolean().default(false),
   }),
   (draft, body, meta) => {
-    const job = jobForTransition(draft, body.id, ['Queued', 'Running'], 'Running');
+    const job = jobForTransition(draft, body.id, ['Queued', 'Running'], 'Running', meta);
     if (isResult(job)) return job;
     if (waitingCopies(job) === 0)
       return refuse({ code: 'invalidTransition', params: { job: job.id, from: job.status, to: 'Running' } });
+    if (awaitsApproval(job)) return refuse({ code: 'unapproved', params: { job: job.id } });
     if (job.held) return refuse({ code: 'held', params: { job: job.id } });
     const printer = choosePrinter(draft, job, body.printer);
     if (isResult(printer)) return printer;
@@ -135,7 +138,10 @@ function createPrint(draft: Draft, job: Job, printer: Printer, plan: SpoolPlan, 
   const id = draft.newId('prints');
   const started: Job = { ...job, status: 'Running', print: id, running: job.running + 1 };
   draft.put('jobs', started);
-  draft.put('printers', { ...printer, print: id, state: 'ready' });
+  // Keeping a record must not put a printer back into service.
+  const state = isFromV1(meta) && printer.state === 'maintenance' ? 'maintenance' : 'ready';
+  draft.put('printers', { ...printer, print: id, state });
+  const plate = plateOf(job, printer);
   const materials = mountSpools(draft, printer.id, plan);
   draft.put(
     'prints',
@@ -144,7 +150,8 @@ function createPrint(draft: Draft, job: Job, printer: Printer, plan: SpoolPlan, 
       job: job.id,
       printer: printer.id,
       ...summarise(materials),
-      ...plateOf(job, printer),
+      ...plate,
+      recordOnly: plate.fileId === null,
       startedAt: meta.at,
       operator,
       workstation,

@@ -44,7 +44,7 @@ function fileNameIn(draft: Draft, [change]: readonly ActivityChange[]): string {
 /** What the operator wrote, for the commands that ask. */
 function noteOf(command: SingleCommand | InternalCommand): string | null {
   if (command.type === 'spool.weigh') return command.note;
-  return command.type === 'job.reject' || command.type === 'job.finish' ? command.reason : null;
+  return 'reason' in command ? command.reason : null;
 }
 
 /** Archives the oldest finished jobs along with their prints. */

@@ -198,6 +198,8 @@ const advanced: readonly fc.WeightedArbitrary<CommandInput>[] = [
       priority: maybe(fc.integer({ min: -1, max: 1 })),
     }),
   },
+  { weight: 2, arbitrary: addUnassignedJob.map((body) => ({ ...body, approval: 'pending' as const })) },
+  { weight: 4, arbitrary: fc.record({ type: type('job.approve', 'job.decline'), id: job }) },
   { weight: 4, arbitrary: fc.record({ type: type('job.move'), id: job, before: nullable(job) }) },
   { weight: 2, arbitrary: fc.record({ type: type('job.hold'), id: job, held: fc.boolean() }) },
   {

@@ -3,11 +3,19 @@ import { apply } from '../apply.ts';
 import { type CommandInput, CommandSchema, InternalCommand, isInternalCommand } from '../commands.ts';
 import { Tables } from '../state/tables.ts';
 import { metaOf } from './meta.ts';
+import type { Principal } from '../access/permissions.ts';
 
 /** An in-memory shop with helpers for running commands and inspecting records in tests. */
 export class ShopFixture extends Tables {
   #index = 0;
   #elapsedMs = 0;
+  #principal: Principal | undefined;
+
+  /** Sends the following commands as `principal`. */
+  as(principal: Principal): this {
+    this.#principal = principal;
+    return this;
+  }
 
   /** Advances the clock. */
   advance(ms: number): this {
@@ -19,7 +27,12 @@ export class ShopFixture extends Tables {
   try(input: CommandInput | InternalCommand): CommandResult {
     const command = (isInternalCommand(input) ? InternalCommand : CommandSchema).parse(input);
     const meta = metaOf(++this.#index);
-    const { answer, changes, filings } = apply(this, command, { ...meta, at: meta.at + this.#elapsedMs });
+    const actor = { ...meta.actor, ...(this.#principal && { principal: this.#principal }) };
+    const { answer, changes, filings } = apply(this, command, {
+      ...meta,
+      actor,
+      at: meta.at + this.#elapsedMs,
+    });
     this.commit(changes, filings);
     return answer;
   }

@@ -42,5 +42,6 @@ export const kinds: Translation<typeof english> = {
     print: 'welcher Druck',
     tool: 'welches Material',
   },
+  role: { admin: 'Admin', operator: 'Bediener', submitter: 'Auftraggeber', viewer: 'Betrachter' },
   status: { Queued: 'wartend', Running: 'im Druck', Done: 'fertig', Cancelled: 'abgebrochen' },
 };

@@ -17,6 +17,7 @@ export const mismatches: Translation<typeof english> = {
   },
   tag: '„{{wants}}“ verlangt',
   notAllowed: 'druckt kein {{material}}',
+  unapproved: 'die Freigabe fehlt',
   noPrinter: 'es gibt keinen Drucker',
   noSpool: 'keine passende Spule eingelegt',
   otherSpool: 'nur für Spule {{spool}}',

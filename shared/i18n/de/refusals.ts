@@ -18,6 +18,12 @@ export const refusals: Translation<typeof english> = {
   noPrintOfJob: '{{id}} ist kein laufender Druck von {{job}}.',
   notOfJob: '{{job}} verlangt {{another}} als {{id}}.',
   doesNotFit: '{{job}} passt nicht auf {{printer}}: {{reasons}}.',
+  unapproved: '{{job}} wartet auf Freigabe: erst freigeben.',
+  notPending: '{{job}} wartet nicht auf Freigabe.',
+  closedToV1:
+    '{{job}} hat eine Bibliotheksdatei oder wartet auf Freigabe und lässt sich nicht über /api/v1 ändern.',
+  recordOnly:
+    'Ein Auftrag aus /api/v1 wird nur erfasst und kann keine Bibliotheksdatei haben: einen neuen anlegen.',
   held: '{{job}} ist angehalten: erst fortsetzen.',
   over: '{{job}} ist beendet: nur Dateiname, Notiz und Kunde lassen sich noch ändern.',
   running: 'Das lässt sich nicht ändern, solange {{job}} gedruckt wird.',

@@ -40,5 +40,6 @@ export const kinds = {
   another: { printer: 'a different printer', spool: 'a different spool' },
   /** In a prompt to choose one. */
   which: { printer: 'which printer', spool: 'which spool', print: 'which print', tool: 'which material' },
+  role: { admin: 'Admin', operator: 'Operator', submitter: 'Submitter', viewer: 'Viewer' },
   status: { Queued: 'queued', Running: 'printing', Done: 'done', Cancelled: 'cancelled' },
 } as const;

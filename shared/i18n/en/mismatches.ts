@@ -15,6 +15,7 @@ export const mismatches = {
   },
   tag: 'needs tag "{{wants}}"',
   notAllowed: 'does not print {{material}}',
+  unapproved: 'needs approval',
   noPrinter: 'no printer available',
   noSpool: 'no matching spool loaded',
   otherSpool: 'for spool {{spool}} only',

@@ -2,10 +2,11 @@
 import type { Activity, State } from '../../domain/model.ts';
 import { BYTE_ORDER_MARK, writeCsv } from '../csv.ts';
 import { formatTimestamp } from './dates.ts';
+import { principalId } from '../../domain/access/permissions.ts';
 
 const HEADER = [
   ...['Number', 'When (UTC)', 'Operator', 'Workstation', 'Action'],
-  ...['Table', 'ID', 'Before', 'After', 'Note', 'Takes back'],
+  ...['Table', 'ID', 'Before', 'After', 'Note', 'Takes back', 'Authenticated as'],
 ];
 
 /**
@@ -22,9 +23,12 @@ export function* writeActivity({ archive: { activity } }: State): Generator<stri
 
 function* rowsOf(entry: Activity): Generator<readonly string[]> {
   const common = [entry.id, formatTimestamp(entry.at), entry.operator, entry.workstation, entry.action];
-  if (entry.changes.length === 0) yield [...common, '', '', '', '', entry.note, entry.undoes ?? ''];
+  const { note, undoes, principal, role } = entry;
+  const last = [note, undoes ?? '', principal ? principalId(principal) : ''];
+  if (entry.changes.length === 0)
+    yield [...common, '', '', '', formatFields(role ? { role } : null), ...last];
   for (const { table, id, before, after } of entry.changes)
-    yield [...common, table, id, formatFields(before), formatFields(after), entry.note, entry.undoes ?? ''];
+    yield [...common, table, id, formatFields(before), formatFields(after), ...last];
 }
 
 /** The stored values as JSON, or an empty cell if the record did not exist. */

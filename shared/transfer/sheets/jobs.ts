@@ -24,12 +24,12 @@ function* rows(shop: State, includeArchived: boolean): Generator<Job> {
 }
 
 /**
- * A running job may be assigned to a spool that has since been retired, which a new job cannot use. Falls
+ * A running or pending job may be assigned to a spool that has since been retired, which a new job cannot use. Falls
  * back to the row's material, or else the spool's, as `failJob` does.
  * @returns the replacement and a warning, or null if the row needs none
  */
 function replaceRetiredSpools(row: Partial<Job>, { spools, filaments }: State) {
-  if (row.status !== 'Running') return null;
+  if (row.status !== 'Running' && row.approval !== 'pending') return null;
   const warnings: RowIssue[] = [];
   const replace = (entry: Partial<Pick<Job, 'spool' | 'material' | 'colour'>>) => {
     const spool = entry.spool ? spools.get(entry.spool) : undefined;

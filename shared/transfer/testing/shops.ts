@@ -56,6 +56,8 @@ const addJob = fc.record({
   spool: nullable(spool),
   material: nullable(material),
   colour: nullable(productNames.colour),
+  approval: fc.constantFrom(null, null, 'pending', 'approved'),
+  recordOnly: fc.boolean(),
   ...jobValues,
 });
 

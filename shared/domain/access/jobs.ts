@@ -1,0 +1,52 @@
+/** The access rules that depend on the job. Handlers check them in log order, so a concurrent change cannot evade them. */
+import { forbidden, refuse } from '../handler.ts';
+import { fileIdsOf } from '../files/handlers.ts';
+import { awaitsApproval, type Job } from '../jobs/schema.ts';
+import type { CommandResult, Meta } from '../results.ts';
+import { settingsOf } from '../settings/schema.ts';
+import type { Draft } from '../state/draft.ts';
+import {
+  type AccessTables,
+  can,
+  OWNER,
+  type Permission,
+  type Principal,
+  principalId,
+  usesV1,
+} from './permissions.ts';
+
+export const actorCan = (draft: Draft, { actor }: Meta, permission: Permission): boolean =>
+  can(draft.access, actor.principal ?? OWNER, permission);
+
+export const isFromV1 = ({ actor }: Meta): boolean => usesV1(actor.principal ?? OWNER);
+
+/** Whether the jobs that the actor creates or edits must wait for approval. The original client cannot wait. */
+export const needsApproval = (draft: Draft, meta: Meta): boolean =>
+  settingsOf(draft.access).approvalRequired &&
+  meta.actor.principal?.kind !== 'v1' &&
+  !actorCan(draft, meta, 'jobs.approve');
+
+/** Whether `principal` may repeat a job, and change it while it is not printing. */
+export const canUseJob = (shop: AccessTables, principal: Principal, job: Job): boolean =>
+  can(shop, principal, job.submittedBy === principalId(principal) ? 'jobs.submit' : 'jobs.manage');
+
+/** Returns the permission that `principal` lacks to edit or cancel a job, or null. */
+export function missingJobPermission(shop: AccessTables, principal: Principal, job: Job): Permission | null {
+  if (!canUseJob(shop, principal, job)) return 'jobs.manage';
+  return job.running > 0 && !can(shop, principal, 'prints.control') ? 'prints.control' : null;
+}
+
+/** Returns a refusal if the actor may not change the job or its prints, otherwise null. */
+export function checkJobAccess(draft: Draft, job: Job, { actor }: Meta): CommandResult | null {
+  const { principal = OWNER } = actor;
+  if (usesV1(principal) && !isOpenToV1(draft, job))
+    return refuse({ code: 'closedToV1', params: { job: job.id } });
+  const missing = principal.kind === 'v1' ? null : missingJobPermission(draft.access, principal, job);
+  return missing === null ? null : forbidden(missing);
+}
+
+/** `/api/v1` may change a job only if there is no file to send to a printer and no real print to stop. */
+const isOpenToV1 = (draft: Draft, job: Job) =>
+  fileIdsOf(job).length === 0 &&
+  !awaitsApproval(job) &&
+  [...draft.printsOf(job.id)].every(({ outcome, recordOnly }) => outcome !== 'running' || recordOnly);
