@@ -8,6 +8,7 @@
  * Long requests (files, batches) are split up by `chunking.ts`.
  */
 import { z } from 'zod';
+import type { Permission } from '../domain/access/permissions.ts';
 import { CommandSchema } from '../domain/commands.ts';
 import {
   ARCHIVES,
@@ -20,6 +21,7 @@ import {
 } from '../domain/model.ts';
 import { Id, line } from '../domain/text.ts';
 import type { CommandResult } from '../domain/results.ts';
+import { AccessAction, type AccessResult, SessionParams, type SessionResult, type SessionState } from './access.ts';
 import type { PageActionId } from './actions.ts';
 import { DesktopParams, type DesktopStatus } from './desktop.ts';
 import { type ImportPreview, PlanParams, type SaveResult, SaveParams } from './files.ts';
@@ -98,6 +100,10 @@ export const Requests = {
   }),
   /** Changes membership or joins a shop. Refusals are results. */
   manage: z.object({ action: MembershipAction, operator: line(80).optional() }),
+  /** Returns who is signed in, or switches the app window's user. Later changes are pushed. */
+  session: SessionParams,
+  /** Manages people and API tokens. Refusals are results. */
+  access: z.object({ action: AccessAction }),
   /** Detects a file's format and previews its import. Changes nothing. */
   plan: PlanParams,
   /** Exports to a file chosen in a save dialog. Desktop app only. */
@@ -112,7 +118,7 @@ export type RequestName = keyof typeof Requests;
 export type Params<R extends RequestName> = z.input<(typeof Requests)[R]>;
 
 export type Results = {
-  hello: Readonly<{ protocol: number; build: string }>;
+  hello: Readonly<{ protocol: number; build: string; session: SessionState }>;
   subscribe: Readonly<Record<string, never>>;
   execute: CommandResult;
   /** `index` is the applied index at the time of the read. */
@@ -120,6 +126,8 @@ export type Results = {
   page: Page;
   search: Page<'jobs'>;
   manage: MembershipResult;
+  session: SessionResult;
+  access: AccessResult;
   plan: ImportPreview;
   save: SaveResult;
   desktop: DesktopStatus;
@@ -130,12 +138,16 @@ export type Results = {
 export type ErrorCode =
   /** Validation failed; `message` has the details. */
   | 'badRequest'
+  /** Nobody is signed in. */
+  | 'unauthorized'
+  /** The role lacks `permission`. */
+  | 'forbidden'
   /** Definitely not applied. */
   | 'unavailable'
   /** May have been applied. Retry with the same key to find out. */
   | 'unknownOutcome'
   | 'internal';
-export type Failure = Readonly<{ code: ErrorCode; message: string }>;
+export type Failure = Readonly<{ code: ErrorCode; message: string; permission?: Permission }>;
 
 export type Pushes = {
   /** A chunk of the state at `index`. The first has `first` set and the last `done`. */
@@ -145,6 +157,8 @@ export type Pushes = {
   /** The stream was interrupted and the client must resubscribe. */
   reset: Readonly<{ reason: 'behind' | 'snapshot' }>;
   health: Health;
+  /** The session changed. Locking ends the subscription, and a different user or role resets it. */
+  session: SessionState;
   /** The desktop app's menu or tray triggered a page action. */
   action: Readonly<{ id: PageActionId }>;
   /** The desktop app asks the page to navigate to this route. */
@@ -164,6 +178,8 @@ export const Envelope = z.object({
     'page',
     'search',
     'manage',
+    'session',
+    'access',
     'plan',
     'save',
     'desktop',

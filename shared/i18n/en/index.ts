@@ -1,6 +1,7 @@
 /** The English catalogue. */
 import { actions } from './actions.ts';
 import { activity } from './activity.ts';
+import { authErrors } from './auth-errors.ts';
 import { desktop } from './desktop.ts';
 import { device } from './device.ts';
 import { fields } from './fields.ts';
@@ -31,6 +32,7 @@ import { units } from './units.ts';
 export const en = {
   actions,
   activity,
+  authErrors,
   desktop,
   device,
   fields,
