@@ -15,7 +15,8 @@ const MODULES = {
   launch: [],
   cli: ['slicer', 'transport/address', 'transport/types'],
   desktop: ['api'],
-  http: ['api', 'storage/files'],
+  auth: ['api', 'storage/files'],
+  http: ['api', 'auth', 'storage/files'],
   api: [],
   library: ['api', 'slicer', 'storage/errors', 'storage/files', 'storage/retry-locked-file'],
   metrics: ['replica/metrics'],
@@ -28,7 +29,7 @@ const MODULES = {
 };
 
 /** The modules that work with a shop's records. The others may import only the contract from shared/. */
-const USES_DOMAIN = ['cli', 'slicer', 'desktop', 'http', 'api', 'library', 'replica', 'membership'];
+const USES_DOMAIN = ['cli', 'slicer', 'desktop', 'http', 'auth', 'api', 'library', 'replica', 'membership'];
 
 /** Files in build/ that are started by path instead of being imported. */
 const TOOL_ENTRY_POINTS = [

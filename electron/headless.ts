@@ -3,15 +3,26 @@ import { formatAddress } from '../shared/contract/address.ts';
 import { resolveDataDir, resolveStartupMode } from './config/resolve-options.ts';
 import { parseOptions } from './config/headless-options.ts';
 import { resolveLanAddress } from './config/lan-address.ts';
-import { die, runProcess } from './node/process.ts';
+import { die, NO_AUTH_NOTICE, runProcess } from './node/process.ts';
 
 async function main(): Promise<void> {
   const options = parseOptions(process.argv.slice(2));
   const { http, link } = options;
   const lanHttp = resolveLanAddress(options.lanHttp);
   const startupMode = await resolveStartupMode(options);
-  const running = await runProcess({ directory: resolveDataDir(options), http, link, lanHttp, startupMode });
-  process.stdout.write(`${running.shop ?? 'no shop yet'} · http://${formatAddress(running.http)}\n`);
+  const noAuth = options.auth === false;
+  const running = await runProcess({
+    directory: resolveDataDir(options),
+    http,
+    link,
+    lanHttp,
+    noAuth,
+    startupMode,
+  });
+  const signIn = noAuth ? NO_AUTH_NOTICE : `Sign in: ${running.signInLink(running.http)}`;
+  process.stdout.write(
+    `${running.shop ?? 'no shop yet'} · http://${formatAddress(running.http)}\n${signIn}\n`,
+  );
 }
 
 main().catch(die);

@@ -51,7 +51,16 @@ function main(): void {
       const lanHttp = resolveLanAddress(options.lanHttp);
       // Ignore the flags after starting over: `--found` would create a second shop with the same name.
       const startupMode: StartupMode = startOver ? { kind: 'goOn', name } : await resolveStartupMode(options);
-      const nodeOptions = { directory, http, link, lanHttp, startupMode, startOver, httpOptional: true };
+      const nodeOptions = {
+        directory,
+        http,
+        link,
+        lanHttp,
+        startupMode,
+        startOver,
+        noAuth: options.auth === false,
+        httpOptional: true,
+      };
       const running = await runNode({ ...nodeOptions, uiDirectory, build: __BUILD__, log, onFatal });
       notifyLauncher({ rest: running.http === null ? null : formatAddress(running.http) });
       return running;

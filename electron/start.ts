@@ -12,7 +12,7 @@ import { launch } from './launch/launch.ts';
 import { ToApp } from './launch/messages.ts';
 import { formatFallback } from './launch/output-text.ts';
 import { catchStopSignals } from './launch/stop-signals.ts';
-import { die, runProcess, printError } from './node/process.ts';
+import { die, NO_AUTH_NOTICE, runProcess, printError } from './node/process.ts';
 
 const print = (line: string) => process.stdout.write(`${line}\n`);
 
@@ -56,14 +56,17 @@ async function runHeadless(options: Options): Promise<void> {
   const { http, link } = options;
   const lanHttp = resolveLanAddress(options.lanHttp);
   const directory = resolveDataDir(options);
+  const noAuth = options.auth === false;
   const running = await runProcess({
     directory,
     http,
     link,
     lanHttp,
+    noAuth,
     startupMode: await resolveStartupMode(options),
   });
   print(`PrintRaft is running. Open http://${formatAddress(running.http)} in a browser.`);
+  print(noAuth ? NO_AUTH_NOTICE : `Sign in: ${running.signInLink(running.http)}`);
   print(`Data is stored in ${directory}.`);
   print('Press Ctrl-C to stop.');
 }

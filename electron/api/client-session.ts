@@ -6,24 +6,15 @@ import type {
   SessionResult,
   SessionState,
 } from '../../shared/contract/access.ts';
-import type { Workstation } from './workstation-interface.ts';
-
-/** Nobody is signed in. */
-export class SignedOut extends Error {
-  override readonly name = 'SignedOut';
-
-  constructor() {
-    super('Sign in to continue.');
-  }
-}
+import type { AuthorizedWorkstation } from './authorize.ts';
 
 export type ClientSession = Readonly<{
   state: () => SessionState;
   /** Subscribes to changes of `state`. Returns an unsubscribe function. */
   watch: (listener: (state: SessionState) => void) => () => void;
-  /** Returns the workstation, authorized for whoever is signed in now. Throws SignedOut. */
-  workstation: () => Workstation;
-  /** Manages people and tokens. Rejects with SignedOut, Forbidden, Unavailable or UnknownOutcome. */
+  /** Returns the workstation, authorized for whoever is signed in now. Throws Unauthenticated. */
+  workstation: () => AuthorizedWorkstation;
+  /** Manages people and tokens. Rejects with Unauthenticated, Forbidden, Unavailable or UnknownOutcome. */
   access: (action: AccessAction) => Promise<AccessResult>;
   /** Signs in or out. Only the app window can change its identity. */
   switchUser?: (params: Exclude<SessionParams, { action: 'get' }>) => Promise<SessionResult>;

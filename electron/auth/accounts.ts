@@ -13,7 +13,11 @@ export function workstationFor(auth: Authenticator, caller: Caller): AuthorizedW
 }
 
 /** Rejects with Unauthenticated, Forbidden, Unavailable or UnknownOutcome. */
-export async function runAccessAction(auth: Authenticator, caller: Caller, action: AccessAction): Promise<AccessResult> {
+export async function runAccessAction(
+  auth: Authenticator,
+  caller: Caller,
+  action: AccessAction,
+): Promise<AccessResult> {
   const isOwn = 'id' in action && action.id === principalId(caller.principal);
   // The command is checked too, but hashing is expensive.
   workstationFor(auth, caller).require(isOwn ? 'account.edit' : 'access.manage');
@@ -26,14 +30,20 @@ export async function runAccessAction(auth: Authenticator, caller: Caller, actio
   switch (action.type) {
     case 'createUser': {
       const { name, role, password, pin } = action;
-      return execute({ type: 'user.create', name, role, passwordHash: await hash(password), pinHash: await hash(pin) });
+      return execute({
+        type: 'user.create',
+        name,
+        role,
+        passwordHash: await hash(password),
+        pinHash: await hash(pin),
+      });
     }
     case 'editUser':
       return execute({ ...action, type: 'user.edit' });
     case 'removeUser':
       return execute({ type: 'user.remove', id: action.id });
     case 'removeAllUsers':
-      return execute({ type: 'user.removeAll' });
+      return execute({ type: 'user.removeAll' } as InternalCommand);
     case 'setPassword':
     case 'setPin': {
       const failure = isOwn ? await confirmIdentity(auth, caller, action) : null;

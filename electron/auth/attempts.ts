@@ -20,9 +20,14 @@ export class AttemptLimiter {
   }
 
   /** Runs `verify` unless the account has to wait. Resolves with null on success, and with `error` on failure. */
-  async attempt(account: string, error: AuthErrorCode, verify: () => Promise<boolean>): Promise<AuthFailure | null> {
+  async attempt(
+    account: string,
+    error: AuthErrorCode,
+    verify: () => Promise<boolean>,
+  ): Promise<AuthFailure | null> {
     const waitMs = this.#waitMs(account);
-    if (waitMs > 0) return { ok: false, error: 'tooManyAttempts', retryAfterSeconds: Math.ceil(waitMs / 1000) };
+    if (waitMs > 0)
+      return { ok: false, error: 'tooManyAttempts', retryAfterSeconds: Math.ceil(waitMs / 1000) };
     const attempt = { account };
     this.#running.add(attempt);
     try {

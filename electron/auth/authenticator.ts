@@ -4,7 +4,7 @@ import type { AuthFailure, BrowserSignIn, SignInLink } from '../../shared/contra
 import { OWNER, type Principal, principalId } from '../../shared/domain/access/permissions.ts';
 import { findUser } from '../../shared/domain/access/schema.ts';
 import type { TableName } from '../../shared/domain/model.ts';
-import { FOLD } from '../../shared/domain/text.ts';
+import { lowerCase } from '../../shared/domain/letter-case.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import { AttemptLimiter } from './attempts.ts';
 import { digest, PasswordHasher, randomSecret, type ScryptCost } from './hashing.ts';
@@ -136,11 +136,18 @@ export class Authenticator {
   }
 
   /** Checks the password or PIN of a person who has already been identified. Resolves with null if it is right. */
-  checkSecret(id: string, method: 'password' | 'pin', secret: string, channel: Channel): Promise<AuthFailure | null> {
+  checkSecret(
+    id: string,
+    method: 'password' | 'pin',
+    secret: string,
+    channel: Channel,
+  ): Promise<AuthFailure | null> {
     const hash = this.workstation.shop.credentials.get(id)?.[`${method}Hash`] ?? null;
     // Counting by hash lifts the delay when an admin resets a forgotten password or PIN.
-    return this.#attempts.attempt(`${channel} hash ${hash ?? ''}`, method === 'pin' ? 'wrongPin' : 'wrongPassword', () =>
-      this.#hashers.trusted.verify(secret, hash),
+    return this.#attempts.attempt(
+      `${channel} hash ${hash ?? ''}`,
+      method === 'pin' ? 'wrongPin' : 'wrongPassword',
+      () => this.#hashers.trusted.verify(secret, hash),
     );
   }
 
@@ -173,9 +180,11 @@ export class Authenticator {
 
   async #verify(request: BrowserSignIn, listener: Listener): Promise<Verified | AuthFailure> {
     if (request.method === 'token') return this.#verifyToken(request.token, listener);
-    if (request.method === 'password') return this.#verifyPassword(request.name.trim(), request.password, listener);
+    if (request.method === 'password')
+      return this.#verifyPassword(request.name.trim(), request.password, listener);
     const id = digest(request.code);
-    if (listener !== 'loopback' || (this.#links.get(id) ?? 0) <= this.#now()) return { ok: false, error: 'invalidLink' };
+    if (listener !== 'loopback' || (this.#links.get(id) ?? 0) <= this.#now())
+      return { ok: false, error: 'invalidLink' };
     this.#links.delete(id);
     return { ok: true, principal: OWNER, hash: this.#ownerHash };
   }
@@ -194,7 +203,7 @@ export class Authenticator {
     await this.#catchUp();
     const principal: Principal = { kind: 'user', id: findUser(this.workstation.shop, name)?.id ?? '' };
     const hash = this.#hashOf(principal) ?? '';
-    const account = hash === '' ? `name ${FOLD(name)}` : `hash ${hash}`;
+    const account = hash === '' ? `name ${lowerCase(name)}` : `hash ${hash}`;
     const failure = await this.#attempts.attempt(`${listener} ${account}`, 'wrongSignIn', () =>
       this.#hashers.anonymous.verify(password, hash),
     );
@@ -207,10 +216,12 @@ export class Authenticator {
    */
   #catchUp(): Promise<void> {
     if (this.#nextBarrier === null) {
-      this.#barrier = this.#barrier.then(async () => {
-        this.#nextBarrier = null;
-        if (this.workstation.health().mode !== 'readingOnly') await this.workstation.barrier();
-      }).catch(() => undefined);
+      this.#barrier = this.#barrier
+        .then(async () => {
+          this.#nextBarrier = null;
+          if (this.workstation.health().mode !== 'readingOnly') await this.workstation.barrier();
+        })
+        .catch(() => undefined);
       this.#nextBarrier = waitBriefly(this.#barrier);
     }
     return this.#nextBarrier;

@@ -1,6 +1,12 @@
 /** The sessions behind the client protocol: one per WebSocket, and one for the app window. */
 import type { Identity, SessionState } from '../../shared/contract/access.ts';
-import { hasPeople, nameOf, permissionsOf, type Principal, roleOf } from '../../shared/domain/access/permissions.ts';
+import {
+  hasPeople,
+  nameOf,
+  permissionsOf,
+  type Principal,
+  roleOf,
+} from '../../shared/domain/access/permissions.ts';
 import type { Shop } from '../../shared/domain/model.ts';
 import { Unauthenticated } from '../api/authorize.ts';
 import type { ClientSession, WindowSession } from '../api/client-session.ts';
@@ -11,7 +17,13 @@ export function identityOf(shop: Shop, principal: Principal): Identity | null {
   const role = roleOf(shop, principal);
   if (role === null || principal.kind === 'v1') return null;
   const id = 'id' in principal ? principal.id : null;
-  return { kind: principal.kind, id, name: nameOf(shop, principal), role, permissions: permissionsOf(shop, principal) };
+  return {
+    kind: principal.kind,
+    id,
+    name: nameOf(shop, principal),
+    role,
+    permissions: permissionsOf(shop, principal),
+  };
 }
 
 /** Returns a function that calls `listener` if the state differs from the last time. */
@@ -63,7 +75,12 @@ export function createWindowSession(auth: Authenticator, noAuth: boolean): Windo
     return {
       identity: caller && identityOf(shop, caller.principal),
       noAuth,
-      people: Array.from(shop.users.values(), ({ id, name, hasPin, hasPassword }) => ({ id, name, hasPin, hasPassword })),
+      people: Array.from(shop.users.values(), ({ id, name, hasPin, hasPassword }) => ({
+        id,
+        name,
+        hasPin,
+        hasPassword,
+      })),
     };
   };
   const switchTo = (next: Caller | null) => {

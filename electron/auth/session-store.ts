@@ -32,7 +32,10 @@ export class SessionStore {
   #isSaveQueued = false;
 
   /** @param write must not reject */
-  constructor(sessions: readonly StoredSession[], write: (sessions: readonly StoredSession[]) => Promise<void>) {
+  constructor(
+    sessions: readonly StoredSession[],
+    write: (sessions: readonly StoredSession[]) => Promise<void>,
+  ) {
     this.#sessions = new Map(sessions.map((session) => [session.id, session]));
     this.#write = write;
   }

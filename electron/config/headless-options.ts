@@ -12,6 +12,8 @@ export type Options = Readonly<{
   http?: Address;
   link?: Address;
   lanHttp?: LanAddress;
+  /** False with `--no-auth`. */
+  auth?: boolean;
   name?: string;
   /** The name of the shop to create. */
   found?: string;
@@ -37,6 +39,7 @@ function workstationProgram(name: string): Command {
       'also serve HTTPS to devices added with "printraft devices add" (default: PRINTRAFT_LAN_HTTP, or off)',
       (text) => parseLanAddress('--lan-http', text),
     )
+    .option('--no-auth', 'let every user of this computer in without signing in; for throwaway data only')
     .option(
       '--link <host:port>',
       'address to listen on for other workstations; use 127.0.0.1 to stay off the network (default: 0.0.0.0:7100, or the next free port)',

@@ -1,7 +1,8 @@
 /** Maps errors to an HTTP status, headers and message. */
 import type { Logger } from '../logging/logger.ts';
 import { KeyReused, Unavailable, UnknownOutcome } from '../api/workstation-interface.ts';
-import { HttpError } from './errors.ts';
+import { Forbidden, Unauthenticated } from '../api/authorize.ts';
+import { CHALLENGE, HttpError } from './errors.ts';
 
 /** Messages for Fastify's built-in errors. */
 const FASTIFY_MESSAGES: Readonly<Record<string, string>> = {
@@ -22,6 +23,9 @@ export function toHttpError(
   log: Logger,
 ): HttpError {
   if (error instanceof HttpError) return error;
+  if (error instanceof Unauthenticated) return new HttpError(401, error.message, CHALLENGE);
+  if (error instanceof Forbidden)
+    return new HttpError(403, error.message, {}, 'forbidden', { params: { permission: error.permission } });
   if (error instanceof Unavailable) {
     if (proxied && !hasLeader()) return new HttpError(404, `No leader found: ${error.message}`);
     return new HttpError(503, error.message, { 'retry-after': '1' });

@@ -28,6 +28,9 @@ export class HttpError extends Error {
   }
 }
 
+/** The header that every 401 must have (RFC 9110 §15.5.2). */
+export const CHALLENGE = { 'www-authenticate': 'Bearer realm="PrintRaft"' };
+
 /** The error body that clients of the original API expect. */
 export function errorBody(error: string): Readonly<{ success: false; error: string }> {
   return { success: false, error };

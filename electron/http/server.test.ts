@@ -12,6 +12,7 @@ import { createSolo } from '../test/support/solo.ts';
 import { STALL_TIMEOUT_MS } from './responses.ts';
 import { ListenError, PortTakenError, startHttp } from './server.ts';
 import { createConcurrencyLimit } from './concurrency-limit.ts';
+import { testAuthenticator } from '../auth/testing/sessions.ts';
 
 const cleanups: (() => unknown)[] = [];
 afterEach(async () => {
@@ -21,6 +22,7 @@ afterEach(async () => {
 const start = (host: string, port: number) =>
   startHttp({
     workstation: createSolo(),
+    auth: testAuthenticator(createSolo()),
     host,
     port,
     uiDirectory: null,

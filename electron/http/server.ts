@@ -6,7 +6,8 @@ import type { Logger } from '../logging/logger.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import { createCloser, createApp, MAX_CONNECTIONS, listeningPort } from './app.ts';
 import { registerWebUi } from './plugins/static-files.ts';
-import { type DeviceContext, registerDevices } from './v2/devices.ts';
+import { registerAuthentication } from './plugins/authentication.ts';
+import type { Authenticator } from '../auth/authenticator.ts';
 import { requestHeadOf, loopbackSite, checkRequestOrigin, securityHeaders } from './plugins/security.ts';
 import { registerMembership } from './v2/membership.ts';
 import { rejectUnknownMethods } from './plugins/protocol.ts';
@@ -36,8 +37,9 @@ export type HttpOptions = Readonly<{
   uiDirectory: string | null;
   /** Build ID. A UI from a different build reloads. */
   build: string;
-  /** Enables the routes for managing LAN devices, which only this server has. */
-  devices?: DeviceContext;
+  auth: Authenticator;
+  /** Treats every client as the owner. The Host and Origin checks still apply. */
+  noAuth?: boolean;
   /** Limit on concurrent imports, shared by all servers. */
   imports: ConcurrencyLimit;
   /** Returns the text for `/metrics`. Omit to disable the route. */
@@ -61,28 +63,33 @@ const LISTEN_HOSTS: Readonly<Record<string, string>> = {
 
 /** Starts the server. Rejects with `PortTakenError` or `ListenError`. */
 export async function startHttp(options: HttpOptions): Promise<HttpServer> {
-  const { workstation, build, log } = options;
+  const { workstation, auth, noAuth = false, build, log } = options;
   const host = assertHttpHost(options.host);
   const app = createApp(workstation, log);
   const port = () => listeningPort(app) ?? options.port;
-  const authorise = (request: IncomingMessage): HttpError | null => {
+  const checkOrigin = (request: IncomingMessage): HttpError | null => {
     const rejection = checkRequestOrigin(requestHeadOf(request), loopbackSite(port()));
     return rejection === null ? null : new HttpError(403, rejection);
   };
   // The security check runs before any other handling.
   app.addHook('onRequest', (request, reply, done) => {
-    const rejection = authorise(request.raw);
+    const rejection = checkOrigin(request.raw);
     reply.headers(securityHeaders(rejection === null ? request.headers.host : undefined));
     done(rejection ?? undefined);
   });
+  const http = await registerAuthentication(app, port, { auth, listener: 'loopback', noAuth });
   rejectUnknownMethods(app);
   registerV1(app, workstation, build);
-  registerV2(app, workstation, build, { log, imports: options.imports });
-  registerMembership(app, workstation);
-  if (options.devices !== undefined) registerDevices(app, options.devices);
+  registerV2(app, http, build, { log, imports: options.imports });
+  registerMembership(app);
   if (options.metrics !== undefined) registerMetrics(app, options.metrics);
   await registerWebUi(app, options.uiDirectory);
-  const closeSockets = serveWebSockets(app.server, authorise, workstation, build, log);
+  const openSession = async (request: IncomingMessage) => {
+    const rejection = checkOrigin(request);
+    if (rejection !== null) throw rejection;
+    return http.openSession(request);
+  };
+  const closeSockets = serveWebSockets(app.server, openSession, build, log);
   const closeApp = createCloser(app);
   const close = () => {
     closeSockets();

@@ -1,22 +1,18 @@
 /**
- * Runs the LAN HTTPS server if `--lan-http` or PRINTRAFT_LAN_HTTP is set for this start. The device list is
- * always loaded, so that devices can be removed either way.
+ * Runs the LAN HTTPS server if `--lan-http` or PRINTRAFT_LAN_HTTP is set for this start.
  */
 import { thrownToReport } from '../../shared/contract/system-errors.ts';
 import type { HealthWarning } from '../../shared/contract/health.ts';
-import type { DeviceContext } from '../http/v2/devices.ts';
-import { type DeviceStore, DevicesError, openDeviceStore } from '../http/lan/devices.ts';
+import type { Authenticator } from '../auth/authenticator.ts';
 import type { CertificateSource } from '../http/lan/certificate.ts';
 import { type LanServer, startLanServer } from '../http/lan/server.ts';
 import type { ConcurrencyLimit } from '../http/concurrency-limit.ts';
-import { restrictForDevices } from '../api/device-access.ts';
 import type { LanAddress } from '../config/lan-address.ts';
 import type { Logger } from '../logging/logger.ts';
 import { probeLanAddress, ListenAddressError } from '../config/listen-addresses.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 
 export type PreparedLan = Readonly<{
-  devices: DeviceStore | DevicesError;
   /** Null if the server is off. */
   address: LanAddress | null;
   /** Why the server is off despite being requested. */
@@ -24,26 +20,16 @@ export type PreparedLan = Readonly<{
 }>;
 
 /**
- * Checks the device list and port before any shop is created. If `optional`, a failure becomes a health
- * warning; otherwise rejects with DevicesError, ListenError or ListenAddressError.
+ * Checks the port before any shop is created. If `optional`, a failure becomes a health
+ * warning; otherwise rejects with ListenError or ListenAddressError.
  */
-export async function prepareLan(
-  directory: string,
-  requested: LanAddress | null,
-  optional: boolean,
-  log: Logger,
-): Promise<PreparedLan> {
-  const devices = await openDeviceStore(directory, log).catch((cause: unknown) => {
-    if (cause instanceof DevicesError) return cause;
-    throw cause;
-  });
-  if (requested === null) return { devices, address: null, warnings: [] };
+export async function prepareLan(requested: LanAddress | null, optional: boolean): Promise<PreparedLan> {
+  if (requested === null) return { address: null, warnings: [] };
   try {
-    if (devices instanceof DevicesError) throw devices;
-    return { devices, address: await probeLanAddress(requested), warnings: [] };
+    return { address: await probeLanAddress(requested), warnings: [] };
   } catch (cause) {
-    if (!optional || !(cause instanceof DevicesError || cause instanceof ListenAddressError)) throw cause;
-    return { devices, address: null, warnings: [serverOffWarning('lanOff', cause)] };
+    if (!optional || !(cause instanceof ListenAddressError)) throw cause;
+    return { address: null, warnings: [serverOffWarning('lanOff', cause)] };
   }
 }
 
@@ -53,17 +39,17 @@ export function serverOffWarning(code: 'restOff' | 'lanOff', cause: unknown): He
 }
 
 export type RunningLan = Readonly<{
-  deviceContext: DeviceContext;
   lan: LanServer | null;
   stop: () => Promise<void>;
 }>;
 
 /** Starts the server if it is enabled. Rejects if it cannot listen or load a certificate. */
 export async function openLan(
-  { devices, address }: PreparedLan,
+  { address }: PreparedLan,
   options: Readonly<{
     workstation: Workstation;
     uiDirectory: string | null;
+    auth: Authenticator;
     build: string;
     certificate: CertificateSource;
     imports: ConcurrencyLimit;
@@ -72,20 +58,16 @@ export async function openLan(
   }>,
 ): Promise<RunningLan> {
   const { workstation, uiDirectory, build, certificate, imports, metrics, log } = options;
-  const list = () => {
-    if (devices instanceof DevicesError) throw devices;
-    return devices;
-  };
   const lan =
     address === null
       ? null
       : await startLanServer({
           ...address,
-          workstation: restrictForDevices(workstation),
+          workstation,
           uiDirectory,
           build,
           certificate,
-          devices: list(),
+          auth: options.auth,
           imports,
           metrics,
           log,
@@ -97,11 +79,9 @@ export async function openLan(
     );
   }
   return {
-    deviceContext: { devices: list, lan: () => lan?.endpoint() ?? null },
     lan,
     stop: async () => {
       await lan?.close();
-      if (!(devices instanceof DevicesError)) await devices.settled();
     },
   };
 }

@@ -16,6 +16,8 @@ export function webUiDirectory(): string | null {
 
 export const printError = (message: string) => process.stderr.write(`${message}\n`);
 
+export const NO_AUTH_NOTICE = 'Sign-in is off (--no-auth): every user of this computer has full access.';
+
 /** Prints a one-line error and exits with 1. */
 export function die(cause: unknown): never {
   printError(`printraft: ${errorMessage(cause)}`);

@@ -49,6 +49,12 @@ import { NodeLifecycle, type LifecyclePorts } from './lifecycle.ts';
 import { storagePaths, listDirectory } from '../storage/files.ts';
 import { lockDirectory } from '../storage/lock.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
+import { formatAddress } from '../../shared/contract/address.ts';
+import type { WindowSession } from '../api/client-session.ts';
+import { Authenticator } from '../auth/authenticator.ts';
+import { createWindowSession } from '../auth/client-sessions.ts';
+import { loadOwnerToken } from '../auth/owner-token.ts';
+import { openSessionStore } from '../auth/session-store.ts';
 
 export type NodeOptions = RequestedAddresses &
   Readonly<{
@@ -58,6 +64,8 @@ export type NodeOptions = RequestedAddresses &
     startOver?: boolean;
     /** LAN HTTPS address. Off if null or undefined. */
     lanHttp?: LanAddress | null;
+    /** Treat every loopback client as the owner. */
+    noAuth?: boolean;
     /** Continue if HTTP or HTTPS cannot start. Set by the desktop app, which has a window. */
     httpOptional?: boolean;
     /** Directory of the built web UI, or null to serve REST only. */
@@ -70,6 +78,9 @@ export type NodeOptions = RequestedAddresses &
 
 export type RunningNode = Readonly<{
   workstation: Workstation;
+  windowSession: WindowSession;
+  /** Returns a URL that signs one browser in as the owner. Never log it. */
+  signInLink: (http: Address) => string;
   /** Null if the port was unavailable and `httpMayBeOff` is set. */
   http: Address | null;
   /** The shop's name at startup, or null if unjoined. */
@@ -89,7 +100,7 @@ type Cleanups = (() => Promise<unknown>)[];
  * created only after all other checks have passed.
  */
 export async function runNode(options: NodeOptions): Promise<RunningNode> {
-  const { directory, log } = options;
+  const { directory, noAuth = false, log } = options;
   if (hasObsoleteFormat(directory)) throw new ShopFileError(errorDetail('earlierShop', { path: directory }));
   const fileQuotaBytes = resolveFileQuota();
   const cleanups: Cleanups = [];
@@ -104,9 +115,12 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     const addresses = resolveListenAddresses(options, requested);
     const optional = options.httpOptional ?? false;
     const { http, warnings } = await resolveHttp(addresses.http, optional);
-    const prepared = await prepareLan(directory, options.lanHttp ?? null, optional, log);
+    const prepared = await prepareLan(options.lanHttp ?? null, optional);
     const link = once(() => findPeerAddress(addresses, http ?? addresses.http));
     if (requested !== null || options.startupMode.kind === 'found') await link();
+    const ownerToken = await retryWithReserve(directory, () =>
+      withStorageErrors(directory, () => loadOwnerToken(directory)),
+    );
     const membership =
       requested ?? (await bootstrapIfRequested(directory, options.startupMode, http ?? addresses.http, link));
     if (membership !== null) await assertIdentity(directory, membership);
@@ -125,11 +139,18 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     cleanups.push(() => lifecycle.stop());
     const { workstation } = lifecycle;
     if (membership === null) await joinUnattended(lifecycle, directory, options.startupMode);
+    const auth = new Authenticator({
+      workstation,
+      ownerToken,
+      sessions: await openSessionStore(directory, log),
+    });
+    cleanups.push(() => auth.close());
     const imports = createConcurrencyLimit();
     const metrics = () => meters.text(workstation.health());
-    const { deviceContext, stop: stopLan } = await openLan(prepared, {
+    const { stop: stopLan } = await openLan(prepared, {
       ...options,
       workstation,
+      auth,
       certificate: createSelfSignedSource(directory),
       imports,
       metrics,
@@ -137,6 +158,8 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     cleanups.push(stopLan);
     const running = {
       workstation,
+      windowSession: createWindowSession(auth, noAuth),
+      signInLink: (address: Address) => auth.createSignInLink(`http://${formatAddress(address)}`).url,
       shop: lifecycle.shop,
       sleep: () => lifecycle.sleep(),
       wake: () => lifecycle.wake(),
@@ -148,7 +171,8 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
       ...http,
       uiDirectory: options.uiDirectory,
       build: options.build,
-      devices: deviceContext,
+      auth,
+      noAuth,
       imports,
       metrics,
       log,

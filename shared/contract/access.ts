@@ -6,7 +6,7 @@
  * are not commands because they carry passwords and PINs, which a client must never store.
  */
 import { z } from 'zod';
-import { PERMISSIONS, ROLES } from '../domain/access/permissions.ts';
+import { Permission, Role } from '../domain/access/permissions.ts';
 import type { Refusal } from '../domain/results.ts';
 import { Id, requiredLine } from '../domain/text.ts';
 import { authErrors } from '../i18n/en/auth-errors.ts';
@@ -27,14 +27,13 @@ export const Pin = z.string().regex(/^\d{4,8}$/, 'must be 4 to 8 digits');
 /** A credential to check. One that is malformed is simply wrong. */
 const Attempt = z.string().max(MAX_PASSWORD_LENGTH);
 const Name = requiredLine(80);
-const Role = z.enum(ROLES);
 
 export const Identity = z.object({
   kind: z.enum(['owner', 'user', 'token']),
   id: z.string().nullable().meta({ description: 'The ID of the person or token. Null for the owner.' }),
   name: z.string().meta({ description: 'Empty for the owner.' }),
   role: Role,
-  permissions: z.array(z.enum(PERMISSIONS)).readonly(),
+  permissions: z.array(Permission).readonly(),
 });
 export type Identity = z.infer<typeof Identity>;
 
@@ -96,6 +95,7 @@ export const AccessAction = z.discriminatedUnion('type', [
   NewUser.extend({ type: z.literal('createUser') }),
   UserEdit.extend({ type: z.literal('editUser'), id: Id }),
   z.strictObject({ type: z.literal('removeUser'), id: Id }),
+  z.strictObject({ type: z.literal('removeAllUsers') }),
   PasswordChange.extend({ type: z.literal('setPassword'), id: Id }),
   PinChange.extend({ type: z.literal('setPin'), id: Id }),
   NewToken.extend({ type: z.literal('createToken') }),

@@ -21,7 +21,13 @@ import {
 } from '../domain/model.ts';
 import { Id, line } from '../domain/text.ts';
 import type { CommandResult } from '../domain/results.ts';
-import { AccessAction, type AccessResult, SessionParams, type SessionResult, type SessionState } from './access.ts';
+import {
+  AccessAction,
+  type AccessResult,
+  SessionParams,
+  type SessionResult,
+  type SessionState,
+} from './access.ts';
 import type { PageActionId } from './actions.ts';
 import { DesktopParams, type DesktopStatus } from './desktop.ts';
 import { type ImportPreview, PlanParams, type SaveResult, SaveParams } from './files.ts';

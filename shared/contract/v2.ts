@@ -17,6 +17,8 @@ export const Printer = z.object(SHAPES.printers).meta({ id: 'Printer' });
 export const Job = z.object(SHAPES.jobs).meta({ id: 'Job' });
 export const Print = z.object(SHAPES.prints).meta({ id: 'Print' });
 export const LibraryFile = z.object(SHAPES.files).meta({ id: 'File' });
+export const User = z.object(SHAPES.users).meta({ id: 'User' });
+export const Token = z.object(SHAPES.tokens).meta({ id: 'Token' });
 
 export const Settings = z.object(SHAPES.settings);
 

@@ -10,6 +10,7 @@ import { TABLES } from '../../../shared/domain/model.ts';
 import { MAX_UNSENT_BYTES, WAIT_AT_BYTES } from './subscription.ts';
 import { exclusiveTurn } from './turn-queue.ts';
 import { createClientConnection, NO_ID } from './connection.ts';
+import { ownerSession } from '../../auth/testing/sessions.ts';
 
 type Message = Push | Reply;
 
@@ -20,7 +21,7 @@ function open(solo: Solo) {
   let listeners: (() => void)[] = [];
   const draining: (() => void)[] = [];
   const client = createClientConnection(
-    solo,
+    ownerSession(solo),
     'build-1',
     {
       send: (message) => {

@@ -5,7 +5,9 @@
 import { z } from 'zod';
 import { CommandSchema } from '../../../shared/domain/commands.ts';
 import type { Logger } from '../../logging/logger.ts';
-import { Unavailable, type Workstation } from '../workstation-interface.ts';
+import type { Permission } from '../../../shared/domain/access/permissions.ts';
+import type { ClientSession } from '../client-session.ts';
+import { Unavailable } from '../workstation-interface.ts';
 import type { DesktopParams, DesktopStatus } from '../../../shared/contract/desktop.ts';
 import { Envelope, PROTOCOL_VERSION, Requests } from '../../../shared/contract/protocol.ts';
 import type { Failure, Reply, RequestName, Results } from '../../../shared/contract/protocol.ts';
@@ -55,7 +57,7 @@ export const NO_ID = -1;
 
 /** Opens a connection. `build` identifies this build, so that a web UI from another one reloads. */
 export function createClientConnection(
-  workstation: Workstation,
+  session: ClientSession,
   build: string,
   port: ClientPort,
   log: Logger,
@@ -65,7 +67,7 @@ export function createClientConnection(
   let pending = 0;
   let plans = 0;
   const closing = new AbortController();
-  const subscription = createSubscription(workstation, port, log);
+  const subscription = createSubscription(port, log);
   let readQueue: Promise<unknown> = Promise.resolve();
 
   const reply = (message: Reply) => {
@@ -74,6 +76,31 @@ export function createClientConnection(
   const fail = (id: number, code: Failure['code'], message: string) =>
     reply({ id, error: { code, message } });
   const succeed = (id: number, result: Results[RequestName]) => reply({ id, result });
+
+  const failWith = (id: number, error: unknown) => {
+    const failure = toFailure(error);
+    if (failure.code === 'internal') log.error({ err: error }, 'Client command failed.');
+    reply({ id, error: failure });
+  };
+
+  /** Looked up for each request, because the app window's user can change. */
+  const workstation = (permission: Permission = 'shop.view') => {
+    const authorized = session.workstation();
+    authorized.require(permission);
+    return authorized;
+  };
+
+  let { identity } = session.state();
+  let isSubscribed = false;
+  const unwatchSession = session.watch((state) => {
+    const isSame = state.identity?.id === identity?.id && state.identity?.role === identity?.role;
+    identity = state.identity;
+    if (handshakeDone) port.send({ push: 'session', body: state });
+    if (isSame || !isSubscribed) return;
+    isSubscribed = false;
+    subscription.end();
+    if (identity !== null) port.send({ push: 'reset', body: { reason: 'snapshot' } });
+  });
 
   /** Runs a request and replies with its result, unless too many are pending. */
   const runRequest = <R extends AsyncRequest>(id: number, work: () => Promise<Results[R]>) => {
@@ -88,9 +115,7 @@ export function createClientConnection(
     try {
       succeed(id, await work());
     } catch (error) {
-      const failure = toFailure(error);
-      if (failure.code === 'internal') log.error({ err: error }, 'Client command failed.');
-      fail(id, failure.code, failure.message);
+      failWith(id, error);
     } finally {
       pending -= 1;
     }
@@ -116,21 +141,29 @@ export function createClientConnection(
         fail(id, 'badRequest', `params.command: must be at most ${MAX_CHANGE_BYTES} bytes`);
       else
         runRequest<'execute'>(id, () =>
-          workstation.execute(command, operator === undefined ? { key } : { key, operator }),
+          workstation().execute(command, operator === undefined ? { key } : { key, operator }),
         );
     },
-    read: (id, params) => runRequest<'read'>(id, () => readRecord(workstation, params)),
-    page: (id, params) => runRequest<'page'>(id, () => enqueueRead(() => readPage(workstation, params))),
+    read: (id, params) => runRequest<'read'>(id, () => readRecord(workstation(), params)),
+    page: (id, params) => runRequest<'page'>(id, () => enqueueRead(() => readPage(workstation(), params))),
     search: (id, params) =>
-      runRequest<'search'>(id, () => enqueueRead(() => searchJobs(workstation, params))),
+      runRequest<'search'>(id, () => enqueueRead(() => searchJobs(workstation(), params))),
     manage: (id, { action, operator }) =>
-      runRequest<'manage'>(id, () => workstation.manage(action, operator)),
+      runRequest<'manage'>(id, () => workstation().manage(action, operator)),
+    session: (id, params) => {
+      const { switchUser } = session;
+      if (params.action === 'get') succeed(id, { ok: true, session: session.state() });
+      else if (switchUser === undefined) fail(id, 'badRequest', 'request: only available in the desktop app');
+      else runRequest<'session'>(id, () => switchUser(params));
+    },
+    access: (id, { action }) => runRequest<'access'>(id, () => session.access(action)),
+    lan: (id, { change }) => runRequest<'lan'>(id, () => workstation().lan(change)),
     plan: (id, params) => {
       if (plans >= MAX_PLANS) fail(id, 'unavailable', 'Too many import previews are in progress.');
       else
         runRequest<'plan'>(id, () => {
           plans += 1;
-          return enqueueRead(() => previewImport(workstation, params, closing.signal)).finally(
+          return enqueueRead(() => previewImport(workstation('data.import'), params, closing.signal)).finally(
             () => (plans -= 1),
           );
         });
@@ -138,7 +171,10 @@ export function createClientConnection(
     save: (id, params) => {
       const { save } = port;
       if (save === undefined) fail(id, 'badRequest', 'request: this client cannot show a save dialog');
-      else runRequest<'save'>(id, () => save(fileToSave(workstation, params)));
+      else
+        runRequest<'save'>(id, () =>
+          save(fileToSave(workstation(params.what === 'file' ? 'files.download' : 'data.export'), params)),
+        );
     },
     desktop: (id, params) => {
       const { desktop } = port;
@@ -167,7 +203,7 @@ export function createClientConnection(
         return;
       }
       handshakeDone = hello.data.protocol === PROTOCOL_VERSION;
-      succeed(id, { protocol: PROTOCOL_VERSION, build });
+      succeed(id, { protocol: PROTOCOL_VERSION, build, session: session.state() });
       return;
     }
     if (!handshakeDone) {
@@ -183,7 +219,8 @@ export function createClientConnection(
       fail(id, 'badRequest', formatIssues(subscribe.error));
       return;
     }
-    subscription.restart();
+    subscription.restart(workstation());
+    isSubscribed = true;
     succeed(id, {});
   };
 
@@ -193,12 +230,12 @@ export function createClientConnection(
       try {
         handleMessage(message);
       } catch (error) {
-        log.error({ err: error }, 'Could not read a client request.');
-        fail(idOf(message), 'internal', toFailure(error).message);
+        failWith(idOf(message), error);
       }
     },
     close() {
       closed = true;
+      unwatchSession();
       closing.abort(new Unavailable('The window is closed.'));
       subscription.end();
     },

@@ -11,6 +11,7 @@ import type { Solo } from '../../test/support/solo.ts';
 import type { Saver } from './files.ts';
 import { toApiSummary } from './import-plan.ts';
 import { createTextConnection } from './text-connection.ts';
+import { ownerSession } from '../../auth/testing/sessions.ts';
 
 type TestReply<R> = Readonly<{ result: R; error?: Readonly<{ code: string; message: string }> }>;
 
@@ -18,7 +19,7 @@ type TestReply<R> = Readonly<{ result: R; error?: Readonly<{ code: string; messa
 function open(solo: Solo, save?: Saver, log = testLogger()) {
   const output: string[] = [];
   const client = createTextConnection(
-    solo,
+    ownerSession(solo),
     'build',
     {
       send: (text) => output.push(text),

@@ -30,7 +30,7 @@ const MAX_BUFFERED_CHANGES = 20_000;
 /** One client's subscription. */
 export type Subscription = Readonly<{
   /** Replaces the current stream with a new one. */
-  restart: () => void;
+  restart: (workstation: Workstation) => void;
   end: () => void;
 }>;
 
@@ -38,24 +38,26 @@ export type Subscription = Readonly<{
  * A stream starts only after the previous one has released its state, and renewals in between are merged.
  * However often a client subscribes, it holds one copy of the state and one place in the turn queue.
  */
-export function createSubscription(workstation: Workstation, port: StreamPort, log: Logger): Subscription {
+export function createSubscription(port: StreamPort, log: Logger): Subscription {
   let stream: Stream | null = null;
-  let next: 'none' | 'wanted' | 'unwanted' = 'none';
+  let next: Workstation | null = null;
+  let isStarting = false;
   const begin = async () => {
     await stream?.sent;
     await exclusiveTurn();
-    stream = next === 'wanted' ? streamShop(workstation, port, log) : null;
-    next = 'none';
+    stream = next && streamShop(next, port, log);
+    isStarting = false;
   };
   return {
-    restart() {
+    restart(workstation) {
       stream?.stop();
-      if (next === 'none') void begin();
-      next = 'wanted';
+      next = workstation;
+      if (!isStarting) void begin();
+      isStarting = true;
     },
     end() {
       stream?.stop();
-      if (next === 'wanted') next = 'unwanted';
+      next = null;
     },
   };
 }

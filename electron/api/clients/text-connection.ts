@@ -4,7 +4,7 @@ import { maxRequestLength, MAX_CHUNKED_LENGTH, MAX_MESSAGE_LENGTH } from '../../
 import { createReassembler } from '../../../shared/contract/chunking.ts';
 import { Envelope } from '../../../shared/contract/protocol.ts';
 import type { Logger } from '../../logging/logger.ts';
-import type { Workstation } from '../workstation-interface.ts';
+import type { ClientSession } from '../client-session.ts';
 import { createClientConnection, NO_ID } from './connection.ts';
 import type { ClientPort } from './connection.ts';
 
@@ -20,13 +20,13 @@ export type TextConnection = Readonly<{
 
 /** Opens a connection. See `createClientConnection` for `build`. */
 export function createTextConnection(
-  workstation: Workstation,
+  session: ClientSession,
   build: string,
   port: TextPort,
   log: Logger,
 ): TextConnection {
   const connection = createClientConnection(
-    workstation,
+    session,
     build,
     { ...port, send: (message) => port.send(JSON.stringify(message)) },
     log,

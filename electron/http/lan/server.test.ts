@@ -10,13 +10,14 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
 import { gcode, sha256 } from '../../library/testing/gcode.ts';
-import { callLan, serveLan } from '../../test/support/lan-server.ts';
+import { callLan, pair, serveLan } from '../../test/support/lan-server.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';
 import { spyOnRootCerts } from '../../test/support/root-certs-spy.ts';
 import { until } from '../../test/support/until.ts';
 import type { LanOptions } from './server.ts';
 import { createSelfSignedSource } from './certificate.ts';
 import { PortTakenError } from '../server.ts';
+import { addToken } from '../../auth/testing/sessions.ts';
 
 async function serve(options: Partial<LanOptions> = {}) {
   const served = await serveLan(options);
@@ -26,8 +27,7 @@ async function serve(options: Partial<LanOptions> = {}) {
 
 async function serveTablet(options: Partial<LanOptions> = {}) {
   const served = await serve(options);
-  const { device, token } = await served.devices.add('Tablet');
-  return { ...served, device, token, bearer: { authorization: `Bearer ${token}` } };
+  return { ...served, ...(await addToken(served.auth, 'operator')) };
 }
 
 function createUiDir(): string {
@@ -35,16 +35,6 @@ function createUiDir(): string {
   onTestFinished(() => rmSync(directory, { recursive: true }));
   writeFileSync(join(directory, 'index.html'), '<!doctype html><title>Shop</title>');
   return directory;
-}
-
-/** Logs in and returns the `Set-Cookie` value. */
-async function logIn(served: Awaited<ReturnType<typeof serveTablet>>): Promise<string> {
-  const headers = { origin: `https://${served.own}`, 'content-type': 'application/json' };
-  const body = JSON.stringify({ token: served.token });
-  const response = await callLan(served, 'POST', '/device/session', headers, body);
-  expect(response).toMatchObject({ status: 204, text: '' });
-  const [cookie = ''] = response.headers['set-cookie'] ?? [];
-  return cookie;
 }
 
 describe('bearer token client', () => {
@@ -57,7 +47,6 @@ describe('bearer token client', () => {
     });
     const { status, text } = await callLan(served, 'GET', '/api/v1/printers', served.bearer);
     expect([status, JSON.parse(text)]).toMatchObject([200, [{ id: 'P1' }]]);
-    expect(served.devices.list()[0]?.lastUsedDay).toMatch(/^\d{4}-/);
   });
 
   it('uploads and downloads a large file only with its token', async () => {
@@ -107,53 +96,29 @@ describe('bearer token client', () => {
 describe('browser', () => {
   const navigation = { accept: 'text/html', 'sec-fetch-mode': 'navigate', 'sec-fetch-dest': 'document' };
 
-  it('gets the login page without a cookie', async () => {
-    const served = await serveTablet();
-    for (const path of ['/', '/index.html', '/nothing']) {
-      const { status, text, headers } = await callLan(served, 'GET', path, navigation);
-      expect(status).toBe(401);
-      expect(headers['content-type']).toBe('text/html; charset=utf-8');
-      expect(text).toContain('printraft devices add NAME');
-      expect(headers['content-security-policy']).toContain("script-src 'self';");
-      expect(headers['cache-control']).toBe('no-store');
-    }
-    expect((await callLan(served, 'GET', '/device', navigation)).status).toBe(200);
-    const script = await callLan(served, 'GET', '/device/page.js', { 'sec-fetch-site': 'same-origin' });
-    expect(script).toMatchObject({ status: 200 });
-    expect(script.headers['content-type']).toMatch(/javascript/);
-  });
-
-  it.each([
-    ['de-AT,de;q=0.9,en;q=0.8', 'de', 'Dieses Gerät hat noch keinen Zugriff'],
-    ['en;q=0.5, de;q=0.7', 'de', 'Am Arbeitsplatz'],
-    ['fr, en-GB;q=0.9, de;q=0.1', 'en', 'This device does not have access yet'],
-    [';;q=,,', 'en', 'This device does not have access yet'],
-    [undefined, 'en', 'This device does not have access yet'],
-  ])('gets a translated page for Accept-Language %s', async (languages, lang, expected) => {
-    const served = await serveTablet();
-    const headers = { ...navigation, ...(languages !== undefined && { 'accept-language': languages }) };
-    const { text } = await callLan(served, 'GET', '/device', headers);
-    expect(text).toContain(`<html lang="${lang}">`);
-    expect(text).toContain(expected);
-    expect(text).not.toMatch(/\{\{|device\./);
+  it('gets the UI without a cookie, to sign in', async () => {
+    const served = await serve({ uiDirectory: createUiDir() });
+    expect((await callLan(served, 'GET', '/', navigation)).text).toContain('<title>Shop');
   });
 
   it('exchanges its token for a Secure, HttpOnly, SameSite cookie', async () => {
     const served = await serveTablet();
-    const cookie = await logIn(served);
-    expect(cookie).toMatch(
-      /^__Host-printraft-\d+=[\w-]{43}; Path=\/; Secure; HttpOnly; SameSite=Strict; Max-Age=34560000$/,
+    const body = JSON.stringify({ method: 'token', token: served.token });
+    const { headers } = await callLan(
+      served,
+      'POST',
+      '/api/v2/session',
+      { 'content-type': 'application/json' },
+      body,
     );
-    const [pair = ''] = cookie.split(';');
-    const page = await callLan(served, 'GET', '/', { ...navigation, cookie: `theme=dark; ${pair}; x=y` });
-    expect(page).toMatchObject({ status: 200 });
-    expect(page.text).toContain('npm run build');
-    expect((await callLan(served, 'GET', '/device/session', { cookie: pair })).status).toBe(204);
+    expect(headers['set-cookie']?.[0]).toMatch(
+      /^__Host-printraft-\d+=[\w-]{43}; Max-Age=34560000; Path=\/; HttpOnly; Secure; SameSite=Strict$/,
+    );
   });
 
   it('loads the UI, opens a WebSocket and writes with only the cookie', async () => {
     const served = await serveTablet({ uiDirectory: createUiDir() });
-    const [cookie = ''] = (await logIn(served)).split(';');
+    const cookie = await pair(served, served.token);
     const page = await callLan(served, 'GET', '/', { ...navigation, cookie });
     expect(page.text).toContain('<title>Shop');
     expect(page.headers['content-security-policy']).toContain(`wss://${served.own}`);
@@ -169,15 +134,6 @@ describe('browser', () => {
     const printer = JSON.stringify({ id: 'P1', company: 'Prusa', model: 'MK4S' });
     const headers = { cookie, origin, 'content-type': 'application/json', 'sec-fetch-site': 'same-origin' };
     expect((await callLan(served, 'POST', '/api/v1/printers', headers, printer)).status).toBe(201);
-  });
-
-  it('has its cookie cleared once the device is removed', async () => {
-    const served = await serveTablet();
-    const [cookie = ''] = (await logIn(served)).split(';');
-    await served.devices.remove('Tablet');
-    const { status, headers } = await callLan(served, 'GET', '/', { ...navigation, cookie });
-    expect(status).toBe(401);
-    expect(headers['set-cookie']).toEqual([expect.stringMatching(/^__Host-printraft-\d+=; .*Max-Age=0$/)]);
   });
 });
 

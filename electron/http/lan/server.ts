@@ -1,19 +1,20 @@
 /**
- * Serves the web UI, REST and WebSocket to the LAN over HTTPS, for devices with a token. Separate from the
+ * Serves the web UI, REST and WebSocket to the LAN over HTTPS. Separate from the
  * loopback server, so that problems here cannot affect it.
  */
 import type { IncomingMessage } from 'node:http';
 import type { Server as TlsServer, ServerOptions } from 'node:https';
-import type { FastifyInstance, FastifyReply } from 'fastify';
+import type { FastifyInstance } from 'fastify';
 import type { Logger } from '../../logging/logger.ts';
 import type { LanEndpoint } from '../../../shared/contract/devices.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
-import { createAuthenticator } from './auth.ts';
 import { createCloser, createApp, MAX_CONNECTIONS, listeningPort } from '../app.ts';
-import { createAuthThrottle } from './auth-throttle.ts';
 import { registerWebUi } from '../plugins/static-files.ts';
-import { isPublicRoute, LOGIN_PATH, registerLoginPage, sendLoginPage } from './login-page.ts';
-import type { DeviceStore } from './devices.ts';
+import { registerAuthentication } from '../plugins/authentication.ts';
+import type { Authenticator } from '../../auth/authenticator.ts';
+import type { ClientSession } from '../../api/client-session.ts';
+import { membershipRefusal } from '../../../shared/contract/membership.ts';
+import { membershipMessage } from '../../../shared/contract/membership-messages.ts';
 import {
   UI_PATHS,
   requestHeadOf,
@@ -42,7 +43,7 @@ export type LanOptions = Readonly<{
   /** Directory of the built web UI, if any. */
   uiDirectory: string | null;
   build: string;
-  devices: DeviceStore;
+  auth: Authenticator;
   certificate: CertificateSource;
   /** Shared with the loopback server. */
   imports: ConcurrencyLimit;
@@ -71,36 +72,38 @@ const HTTPS_PORT = 443;
 
 /** Starts the server. Rejects with `ListenError`, `PortTakenError` or a certificate error. */
 export async function startLanServer(options: LanOptions): Promise<LanServer> {
-  const { workstation, build, log, devices, names = machineNames } = options;
+  const { workstation, build, log, auth, names = machineNames } = options;
   let known = names();
   let certificate = await options.certificate(known);
   const app = createApp(workstation, log, { ...certificate, ...TLS });
   const port = () => listeningPort(app) ?? options.port;
-  const auth = createAuthenticator({ devices, throttle: createAuthThrottle(), port, log });
   const tlsGuard = installTlsGuard(app.server, options.limits ?? LIMITS);
 
-  const authorise = (request: IncomingMessage): HttpError | null => {
+  const checkOrigin = (request: IncomingMessage): HttpError | null => {
     const originError = checkRequestOrigin(requestHeadOf(request), siteOf(request, known, port()));
-    if (originError !== null) return new HttpError(403, originError);
-    const { method = '', url = '' } = request;
-    if (request.headers.upgrade === undefined && isPublicRoute(method, url)) return null;
-    const rejection = auth.authenticate(request);
-    if (rejection === null) tlsGuard.trust(request.socket);
-    return rejection;
+    return originError === null ? null : new HttpError(403, originError);
   };
   app.addHook('onRequest', (request, reply, done) => {
-    const rejection = authorise(request.raw);
-    reply.headers(securityHeaders(rejection?.status === 403 ? undefined : request.headers.host, 'https'));
-    if (rejection?.status === 401 && isNavigation(request.raw)) replyWithLogin(reply, rejection);
-    else done(rejection ?? undefined);
+    const rejection = checkOrigin(request.raw);
+    reply.headers(securityHeaders(rejection === null ? request.headers.host : undefined, 'https'));
+    done(rejection ?? undefined);
+  });
+  const http = await registerAuthentication(app, port, {
+    auth,
+    listener: 'lan',
+    onAuthenticated: tlsGuard.trust,
   });
   rejectUnknownMethods(app);
-  registerLoginPage(app, auth);
   registerV1(app, workstation, build);
-  registerV2(app, workstation, build, { log, imports: options.imports });
+  registerV2(app, http, build, { log, imports: options.imports });
   if (options.metrics !== undefined) registerMetrics(app, options.metrics);
   await registerWebUi(app, options.uiDirectory);
-  const closeSockets = serveWebSockets(app.server, authorise, workstation, build, log);
+  const openSession = async (request: IncomingMessage) => {
+    const rejection = checkOrigin(request);
+    if (rejection !== null) throw rejection;
+    return withoutMembership(await http.openSession(request));
+  };
+  const closeSockets = serveWebSockets(app.server, openSession, build, log);
   const closeApp = createCloser(app, 'secureConnection');
 
   let [polls, seen] = [0, JSON.stringify(known)];
@@ -126,7 +129,6 @@ export async function startLanServer(options: LanOptions): Promise<LanServer> {
   const close = async () => {
     clearInterval(timer);
     closeSockets();
-    auth.close();
     const closing = closeApp();
     // No graceful drain: a remote client could hold its connection indefinitely.
     tlsGuard.destroyAll();
@@ -166,7 +168,7 @@ function siteOf({ socket }: IncomingMessage, { names }: MachineNames, port: numb
   return {
     scheme: 'https',
     hosts: hosts.flatMap((host) => [`${host}:${port}`, ...(port === HTTPS_PORT ? [host] : [])]),
-    documents: new Set([...UI_PATHS, LOGIN_PATH]),
+    documents: new Set(UI_PATHS),
   };
 }
 
@@ -186,12 +188,15 @@ function describeEndpoint(
 const formatHost = (host: string): string =>
   host.includes(':') && !host.startsWith('[') ? `[${host}]` : host;
 
-/** Whether the request is a browser navigation rather than an API call. */
-function isNavigation({ method, headers }: IncomingMessage): boolean {
-  const isRead = method === 'GET' || method === 'HEAD';
-  return isRead && (headers.accept ?? '').includes('text/html') && headers['sec-fetch-dest'] !== 'empty';
-}
-
-function replyWithLogin(reply: FastifyReply, { status, headers }: HttpError): void {
-  void sendLoginPage(reply.code(status).headers(headers));
+/** Even an admin must be at a workstation to admit another, because a member receives the shop's keys. */
+function withoutMembership(session: ClientSession): ClientSession {
+  const workstation = () => {
+    const authorized = session.workstation();
+    authorized.manage = () => {
+      authorized.require('workstations.manage');
+      return Promise.resolve(membershipRefusal('notFromDevices', membershipMessage('fromDevice')));
+    };
+    return authorized;
+  };
+  return { ...session, workstation };
 }

@@ -1,6 +1,6 @@
 /**
  * Screens connections before the costly TLS handshake: limits them per network and peeks at the first byte to
- * give plain HTTP a helpful error. Connections stay rate-limited until they present a device token.
+ * give plain HTTP a helpful error. Connections stay rate-limited until they present a credential.
  */
 import type { IncomingMessage, Server } from 'node:http';
 import type { Socket } from 'node:net';

@@ -25,6 +25,8 @@ type OpenApiOptions = Readonly<{
   url: string;
   version: string;
   description?: string;
+  /** Whether the operations need a bearer token. */
+  secured?: boolean;
   examples?: () => readonly Example[];
 }>;
 
@@ -38,7 +40,8 @@ type Operation = {
 };
 type Document = {
   paths: Record<string, Record<string, Operation>>;
-  components?: { schemas: Record<string, unknown> };
+  components?: { schemas?: Record<string, unknown>; securitySchemes?: object };
+  security?: object[];
 };
 
 const CONVERSION: Parameters<typeof createJsonSchemaTransform>[0] = {
@@ -54,7 +57,7 @@ const CONVERSION: Parameters<typeof createJsonSchemaTransform>[0] = {
 /** Documents the routes that are added to `scope` after this call. The document is built on the first request. */
 export async function registerOpenApi(
   scope: FastifyInstance,
-  { url, examples = () => [], ...info }: OpenApiOptions,
+  { url, examples = () => [], secured = false, ...info }: OpenApiOptions,
 ): Promise<void> {
   const openapi = { openapi: '3.1.0', info: { title: 'PrintRaft', ...info } };
   const routes: RouteOptions[] = [];
@@ -80,13 +83,22 @@ export async function registerOpenApi(
     await exclusiveTurn();
     describeResponses(document);
     removeUnusedSchemas(document);
+    if (secured) requireToken(document);
     for (const example of examples()) addExample(document, example);
     return Buffer.from(JSON.stringify(document));
   };
   let cached: Promise<Buffer> | undefined;
-  scope.get(url, { schema: { hide: true } }, async (_request, reply) =>
+  scope.get(url, { config: { access: 'loopback' }, schema: { hide: true } }, async (_request, reply) =>
     sendJson(reply, await (cached ??= build())),
   );
+}
+
+function requireToken(document: Document): void {
+  document.components = {
+    ...document.components,
+    securitySchemes: { token: { type: 'http', scheme: 'bearer' } },
+  };
+  document.security = [{ token: [] }];
 }
 
 function describeResponses({ paths }: Document): void {
@@ -100,7 +112,7 @@ function removeUnusedSchemas(document: Document): void {
   const visit = (value: unknown) => {
     for (const [, name = ''] of JSON.stringify(value).matchAll(/"#\/components\/schemas\/([^"]+)"/g)) {
       if (name in used) continue;
-      used[name] = document.components?.schemas[name];
+      used[name] = document.components?.schemas?.[name];
       visit(used[name]);
     }
   };

@@ -1,4 +1,4 @@
-/** Serves the web UI at `/`. */
+/** Serves the web UI at `/`. It is public, because it holds no data and shows the sign-in page. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import fastifyStatic from '@fastify/static';
@@ -6,11 +6,12 @@ import type { FastifyInstance, FastifyReply } from 'fastify';
 import { readTextFile } from '../../storage/files.ts';
 import { UI_PATHS } from './security.ts';
 import { abortWhenStalled } from '../responses.ts';
+import { setAccess } from './authentication.ts';
 
 /** Serves `directory`, or build instructions if the UI has not been built. */
 export async function registerWebUi(app: FastifyInstance, directory: string | null): Promise<void> {
   if (directory === null || !existsSync(join(directory, 'index.html'))) {
-    app.get('/', (_request, reply) =>
+    app.get('/', { config: { access: 'public' } }, (_request, reply) =>
       reply
         .type('text/plain; charset=utf-8')
         .send('The web console has not been built. Run `npm run build` and restart the workstation.\n'),
@@ -22,6 +23,7 @@ export async function registerWebUi(app: FastifyInstance, directory: string | nu
 
 /** @param files an encapsulated scope, so that the hook applies only to static files */
 async function serveFiles(files: FastifyInstance, directory: string): Promise<void> {
+  setAccess(files, 'public');
   files.addHook('onRequest', (_request, reply, done) => {
     abortWhenStalled(reply.raw);
     done();

@@ -9,6 +9,7 @@ import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
 import { SERVER_WATCHERS, serveSolo, type TestServer } from '../../test/support/http.ts';
 import { createSolo } from '../../test/support/solo.ts';
 import { serveWebSockets } from './websocket.ts';
+import { ownerSession } from '../../auth/testing/sessions.ts';
 
 type Json = Record<string, unknown> & {
   id?: number;
@@ -215,8 +216,7 @@ describe('WebSocket server', () => {
     const { port } = server.address() as AddressInfo;
     const close = serveWebSockets(
       server,
-      () => null,
-      createSolo(),
+      () => Promise.resolve(ownerSession(createSolo())),
       'test',
       testLogger(),
       // Long enough that CPU contention does not make a live client miss a ping.

@@ -3,12 +3,13 @@ import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { Logger } from '../../logging/logger.ts';
 import { WebSocketServer, type WebSocket } from 'ws';
-import type { Workstation } from '../../api/workstation-interface.ts';
+import type { ClientSession } from '../../api/client-session.ts';
 import { pathOf } from './security.ts';
 import { readInSlices } from './sliced-reader.ts';
-import { rawErrorResponse, type HttpError, unknownRoute } from '../errors.ts';
+import { rawErrorResponse, unknownRoute } from '../errors.ts';
 import { createTextConnection, type TextPort } from '../../api/clients/text-connection.ts';
 import { MAX_MESSAGE_LENGTH } from '../../../shared/contract/limits.ts';
+import { toHttpError } from '../error-handler.ts';
 
 const SOCKET_PATH = '/console';
 
@@ -21,11 +22,13 @@ const DRAINED_BYTES = 128 * 1024;
 const MAX_SOCKETS = 64;
 const HEARTBEAT_MS = 10_000;
 
-/** Accepts the WebSocket upgrades that `authorise` allows. Returns a function that closes all connections. */
+/**
+ * Accepts WebSocket upgrades. Returns a function that closes all connections.
+ * @param openSession rejects with HttpError to refuse an upgrade
+ */
 export function serveWebSockets(
   server: Server,
-  authorise: (request: IncomingMessage) => HttpError | null,
-  workstation: Workstation,
+  openSession: (request: IncomingMessage) => Promise<ClientSession>,
   build: string,
   log: Logger,
   heartbeatMs: number = HEARTBEAT_MS,
@@ -38,10 +41,10 @@ export function serveWebSockets(
 
   /** Any message since the last ping counts, because the pong may be queued behind unread data. */
   const isAlive = new WeakMap<WebSocket, boolean>();
-  const open = (socket: WebSocket, stream: Duplex) => {
+  const open = (socket: WebSocket, stream: Duplex, session: ClientSession) => {
     isAlive.set(socket, true);
     for (const event of ['pong', 'message']) socket.on(event, () => isAlive.set(socket, true));
-    serve(socket, workstation, build, log);
+    serve(socket, session, build, log);
     readInSlices(stream);
   };
 
@@ -49,14 +52,19 @@ export function serveWebSockets(
     stream.on('error', () => stream.destroy());
     if (stream.destroyed) return;
     const path = pathOf(request.url ?? '/');
-    const rejection = authorise(request);
     // Destroy the stream explicitly: it is no longer read, so the peer's FIN would go unnoticed.
     const reject = (response: string) => stream.end(response, () => stream.destroy());
-    if (rejection !== null) reject(rawErrorResponse(rejection.status, rejection.message, rejection.headers));
-    else if (path !== SOCKET_PATH) reject(rawErrorResponse(404, unknownRoute('GET', path)));
-    else if (sockets.clients.size >= MAX_SOCKETS)
-      reject(rawErrorResponse(503, 'Too many consoles are open.', { 'retry-after': '10' }));
-    else sockets.handleUpgrade(request, stream, head, (socket) => open(socket, stream));
+    openSession(request)
+      .then((session) => {
+        if (path !== SOCKET_PATH) reject(rawErrorResponse(404, unknownRoute('GET', path)));
+        else if (sockets.clients.size >= MAX_SOCKETS)
+          reject(rawErrorResponse(503, 'Too many consoles are open.', { 'retry-after': '10' }));
+        else sockets.handleUpgrade(request, stream, head, (socket) => open(socket, stream, session));
+      })
+      .catch((error: unknown) => {
+        const { status, message, headers } = toHttpError(error, false, () => true, log);
+        reject(rawErrorResponse(status, message, headers));
+      });
   });
 
   const heartbeat = setInterval(() => {
@@ -78,9 +86,13 @@ export function serveWebSockets(
   };
 }
 
-function serve(socket: WebSocket, workstation: Workstation, build: string, log: Logger): void {
+function serve(socket: WebSocket, session: ClientSession, build: string, log: Logger): void {
   const port = createPort(socket);
-  const client = createTextConnection(workstation, build, port, log);
+  const client = createTextConnection(session, build, port, log);
+  const unwatch = session.watch(({ identity }) => {
+    if (identity === null) socket.terminate();
+  });
+  socket.on('close', unwatch);
   socket.on('message', (data: Buffer, isBinary: boolean) => {
     if (port.unsent() + port.unsentFrames() * FRAME_OVERHEAD_BYTES > MAX_BUFFERED_BYTES) {
       socket.terminate();

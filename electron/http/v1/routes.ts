@@ -17,6 +17,7 @@ import { toGrams, legacyValidationErrors, refusalToHttpError } from './errors.ts
 import { serialiseRows, oldestFirst, type Rows, rows } from './json-list.ts';
 import * as answers from '../../../shared/contract/v1.ts';
 import * as schemas from './schemas.ts';
+import { setAccess } from '../plugins/authentication.ts';
 
 const PROXY = '/proxy';
 const SUCCESS = { success: true } as const;
@@ -25,16 +26,21 @@ const SUCCESS = { success: true } as const;
 export const isProxied = (path: string): boolean => path === PROXY || path.startsWith(`${PROXY}/`);
 
 /** Registers every route at its own path and under `/proxy`. */
-export function registerV1(app: FastifyInstance, workstation: Workstation, build: string): void {
+export function registerV1(
+  app: FastifyInstance,
+  workstation: Pick<Workstation, 'watch'>,
+  build: string,
+): void {
   void app.register(async (scope) => {
     await registerOpenApi(scope, { url: '/api/v1/openapi.json', version: build });
+    setAccess(scope, 'v1');
     disableCaching(scope);
     scope.setErrorHandler(legacyValidationErrors());
     const enqueue = createListQueue(workstation);
     const routes = (child: FastifyInstance, _options: unknown, done: () => void) => {
-      registerWrites(child, workstation);
-      registerLists(child, workstation, enqueue);
-      registerStatus(child, workstation);
+      registerWrites(child);
+      registerLists(child, enqueue);
+      registerStatus(child);
       done();
     };
     await scope.register(routes).register(routes, { prefix: PROXY });
@@ -68,8 +74,9 @@ const STATUS_COMMANDS = {
   Cancelled: 'job.cancel',
 } as const satisfies Record<Exclude<JobStatus, 'Queued' | 'Running'>, CommandInput['type']>;
 
-function registerWrites(app: ZodApp, workstation: Workstation): void {
+function registerWrites(app: ZodApp): void {
   const execute = async (
+    workstation: Workstation,
     { 'idempotency-key': key }: z.output<typeof schemas.WriteHeaders>,
     command: CommandInput,
   ) => {
@@ -86,9 +93,9 @@ function registerWrites(app: ZodApp, workstation: Workstation): void {
       response: { 201: answers.Success, ...writeErrors() },
     },
     errorHandler: legacyValidationErrors('printer'),
-    handler: ({ headers, body }, reply) => {
+    handler: ({ workstation, headers, body }, reply) => {
       reply.code(201);
-      return execute(headers, {
+      return execute(workstation, headers, {
         type: 'printer.create',
         id: body.id,
         maker: body.company,
@@ -106,9 +113,9 @@ function registerWrites(app: ZodApp, workstation: Workstation): void {
       response: { 201: answers.Success, ...writeErrors() },
     },
     errorHandler: legacyValidationErrors('spool'),
-    handler: ({ headers, body }, reply) => {
+    handler: ({ workstation, headers, body }, reply) => {
       reply.code(201);
-      return execute(headers, {
+      return execute(workstation, headers, {
         type: 'spool.create',
         id: body.id,
         filament: { product: { maker: '', material: body.type, colour: body.color, hex: null } },
@@ -126,9 +133,9 @@ function registerWrites(app: ZodApp, workstation: Workstation): void {
       body: schemas.JobBody,
       response: { 201: answers.Success, ...writeErrors(404, 409) },
     },
-    handler: ({ headers, body }, reply) => {
+    handler: ({ workstation, headers, body }, reply) => {
       reply.code(201);
-      return execute(headers, {
+      return execute(workstation, headers, {
         type: 'job.create',
         id: body.id,
         printer: body.printer_id,
@@ -148,10 +155,10 @@ function registerWrites(app: ZodApp, workstation: Workstation): void {
       body: schemas.StatusBody,
       response: { 200: answers.Success, ...writeErrors(404) },
     },
-    handler: async ({ headers, params: { id }, body: { status } }) => {
+    handler: async ({ workstation, headers, params: { id }, body: { status } }) => {
       // Legacy clients know nothing of plates and slots, so those checks are skipped.
-      if (status === 'Running') return execute(headers, { type: 'job.start', id, anyway: true });
-      if (status !== 'Queued') return execute(headers, { type: STATUS_COMMANDS[status], id });
+      if (status === 'Running') return execute(workstation, headers, { type: 'job.start', id, anyway: true });
+      if (status !== 'Queued') return execute(workstation, headers, { type: STATUS_COMMANDS[status], id });
       // No transition leads to Queued, but the error has to name the current status.
       await workstation.barrier();
       const job = workstation.shop.jobs.get(id);
@@ -164,12 +171,13 @@ function registerWrites(app: ZodApp, workstation: Workstation): void {
   });
 }
 
-function registerLists(app: ZodApp, workstation: Workstation, enqueue: ListQueue): void {
+function registerLists(app: ZodApp, enqueue: ListQueue): void {
   const sendList = async (
     reply: FastifyReply,
     query: z.output<typeof schemas.ReadQuery>,
     select: (shop: State) => Rows,
   ) => {
+    const { workstation } = reply.request;
     await awaitConsistency(workstation, query.consistency);
     const json = serialiseRows(await enqueue(reply.raw, () => select(workstation.shop)));
     return sendJson(reply, typeof json === 'string' ? json : streamBody(reply.raw, json));
@@ -232,13 +240,13 @@ function spoolRows(shop: State): Rows {
   );
 }
 
-function registerStatus(app: ZodApp, workstation: Workstation): void {
+function registerStatus(app: ZodApp): void {
   app.get('/NodeStatus', {
     schema: {
       summary: 'Get the leader and all workstations.',
       response: { 200: answers.NodeStatusResponse, ...errors() },
     },
-    handler: () => {
+    handler: ({ workstation }) => {
       const health = workstation.health();
       return { ...SUCCESS, leader: leaderOf(health), peers: peersOf(health) };
     },
@@ -246,12 +254,12 @@ function registerStatus(app: ZodApp, workstation: Workstation): void {
 
   app.get('/peers', {
     schema: { summary: 'List workstations.', response: { 200: answers.PeersResponse, ...errors() } },
-    handler: () => ({ ...SUCCESS, peers: peersOf(workstation.health()) }),
+    handler: ({ workstation }) => ({ ...SUCCESS, peers: peersOf(workstation.health()) }),
   });
 
   app.get('/leader', {
     schema: { summary: 'Get the leader.', response: { 200: answers.LeaderResponse, ...errors(404) } },
-    handler: () => {
+    handler: ({ workstation }) => {
       const leader = leaderOf(workstation.health());
       if (!leader) throw new HttpError(404, 'No leader found');
       return { ...SUCCESS, leader };

@@ -10,6 +10,8 @@ import { printerNames } from '../../../shared/domain/printers/names.ts';
 const STATUS: Readonly<Partial<Record<RefusalCode, 404 | 409>>> = {
   notFound: 404,
   duplicateId: 409,
+  duplicateName: 409,
+  lastAdmin: 409,
   duplicateProduct: 409,
   printerBusy: 409,
   slotTaken: 409,

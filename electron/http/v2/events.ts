@@ -55,7 +55,7 @@ export function registerEvents(
     requireCapacity();
     waiting += 1;
     try {
-      await awaitConsistency(workstation, query.consistency);
+      await awaitConsistency(request.workstation, query.consistency);
     } finally {
       waiting -= 1;
     }

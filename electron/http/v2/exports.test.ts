@@ -8,6 +8,8 @@ import { createApp } from '../app.ts';
 import { MAX_EXPORTS, registerExports } from './exports.ts';
 import { eventually } from './testing/eventually.ts';
 import { job, JobFixture } from './testing/tables.ts';
+import { testAuthenticator } from '../../auth/testing/sessions.ts';
+import { registerAuthentication } from '../plugins/authentication.ts';
 
 /** About 20 MB of jobs, more than the socket buffers hold. */
 async function largeShop(stallTimeoutMs?: number) {
@@ -28,7 +30,12 @@ async function largeShop(stallTimeoutMs?: number) {
   });
   const workstation = { ...createSolo(), shop };
   const app = createApp(workstation, testLogger());
-  registerExports(app, workstation, stallTimeoutMs);
+  await registerAuthentication(app, () => 0, {
+    auth: testAuthenticator(workstation),
+    listener: 'loopback',
+    noAuth: true,
+  });
+  registerExports(app, stallTimeoutMs);
   const url = await app.listen({ host: '127.0.0.1', port: 0 });
   onTestFinished(() => {
     app.server.closeAllConnections();

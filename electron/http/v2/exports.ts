@@ -5,7 +5,6 @@ import { type ExportName, SHEET_NAMES } from '../../../shared/contract/files.ts'
 import type { ExportedFile } from '../../../shared/transfer/export-file.ts';
 import { exportConsistently } from '../../api/clients/consistent-export.ts';
 import { coalesceChunks } from '../../api/clients/time-slices.ts';
-import type { Workstation } from '../../api/workstation-interface.ts';
 import { streamBody, abortWhenStalled, onResponseClosed } from '../responses.ts';
 import { HttpError } from '../errors.ts';
 import type { ZodApp } from '../plugins/validation.ts';
@@ -17,13 +16,14 @@ import { mediaResponse, problems, ReadQuery } from './schemas.ts';
 export const MAX_EXPORTS = 8;
 
 /** Both routes return 503 while `MAX_EXPORTS` exports are in flight. */
-export function registerExports(app: ZodApp, workstation: Workstation, stallTimeoutMs?: number): void {
+export function registerExports(app: ZodApp, stallTimeoutMs?: number): void {
   const limit = createConcurrencyLimit(MAX_EXPORTS);
   const handleExport = async (
     exportName: ExportName | 'activity',
     { consistency }: z.output<typeof ReadQuery>,
     reply: FastifyReply,
   ) => {
+    const { workstation } = reply.request;
     const release = limit.tryAcquire();
     if (release === null) throw tooManyExports();
     onResponseClosed(reply.raw, release);
@@ -32,6 +32,7 @@ export function registerExports(app: ZodApp, workstation: Workstation, stallTime
     return send(reply, exportConsistently(exportName, workstation.shop));
   };
   app.get('/api/v2/export', {
+    config: { permission: 'data.export' },
     schema: {
       summary: 'Export all shop data as one JSON file.',
       querystring: ReadQuery,
@@ -40,6 +41,7 @@ export function registerExports(app: ZodApp, workstation: Workstation, stallTime
     handler: ({ query }, reply) => handleExport('everything', query, reply),
   });
   app.get('/api/v2/export/:sheet', {
+    config: { permission: 'data.export' },
     schema: {
       summary: 'Export a table as CSV.',
       description: 'Every table except `activity` can be imported again.',

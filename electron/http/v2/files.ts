@@ -5,7 +5,7 @@ import { z } from 'zod';
 import type { LibraryErrorCode } from '../../../shared/contract/library.ts';
 import { LibraryFile } from '../../../shared/contract/v2.ts';
 import { Tags } from '../../../shared/domain/text.ts';
-import { type Library, LibraryError } from '../../api/library-interface.ts';
+import { LibraryError } from '../../api/library-interface.ts';
 import { createConcurrencyLimit } from '../concurrency-limit.ts';
 import { HttpError } from '../errors.ts';
 import { allowSlowBody } from '../plugins/protocol.ts';
@@ -35,7 +35,7 @@ const STATUS: Readonly<Record<LibraryErrorCode, number>> = {
 };
 
 /** Uses a separate scope, because an upload is streamed instead of parsed. */
-export function registerFiles(app: ZodApp, library: Library): void {
+export function registerFiles(app: ZodApp): void {
   void app.register((scope, _options, done) => {
     scope.removeAllContentTypeParsers();
     scope.addContentTypeParser('*', (_request, body, parsed) => parsed(null, body));
@@ -49,15 +49,16 @@ export function registerFiles(app: ZodApp, library: Library): void {
         code,
       );
     });
-    registerUpload(scope, library);
-    registerDownloads(scope, library);
+    registerUpload(scope);
+    registerDownloads(scope);
     done();
   });
 }
 
-function registerUpload(app: ZodApp, library: Library): void {
+function registerUpload(app: ZodApp): void {
   const limit = createConcurrencyLimit(MAX_UPLOADS);
   app.post('/api/v2/files', {
+    config: { permission: 'files.upload' },
     schema: {
       summary: 'Add a sliced file to the library.',
       description: [
@@ -88,7 +89,7 @@ function registerUpload(app: ZodApp, library: Library): void {
       headers['content-type'] = BYTES;
       done();
     },
-    handler: async ({ raw, query, headers: { operator } }, reply) => {
+    handler: async ({ workstation, raw, query, headers: { operator } }, reply) => {
       const release = limit.tryAcquire();
       if (release === null)
         throw new HttpError(503, 'Too many uploads are in progress. Try again shortly.', {
@@ -97,7 +98,7 @@ function registerUpload(app: ZodApp, library: Library): void {
       allowSlowBody(raw);
       try {
         const source = raw.iterator({ destroyOnReturn: false }) as AsyncIterable<Uint8Array>;
-        const { file, created } = await library.add(query.name, source, {
+        const { file, created } = await workstation.library.add(query.name, source, {
           operator,
           tags: query.tag,
           sizeBytes: declaredSize(raw),
@@ -117,7 +118,7 @@ function declaredSize({ headers }: IncomingMessage): number | undefined {
   return headers['content-length'] === undefined ? undefined : Number(headers['content-length']);
 }
 
-function registerDownloads(app: ZodApp, library: Library): void {
+function registerDownloads(app: ZodApp): void {
   app.get('/api/v2/files/:id/content', {
     schema: {
       summary: 'Download a library file.',
@@ -125,8 +126,8 @@ function registerDownloads(app: ZodApp, library: Library): void {
       params: IdParams,
       response: { 200: mediaResponse(BYTES, Binary), ...problems(404, 507) },
     },
-    handler: async ({ params }, reply) => {
-      const { file, stream } = await library.openContent(params.id);
+    handler: async ({ workstation, params }, reply) => {
+      const { file, stream } = await workstation.library.openContent(params.id);
       onResponseClosed(reply.raw, () => stream.destroy());
       abortWhenStalled(reply.raw);
       const fallback = file.name.replace(/[^ -~]/g, '_');
@@ -154,8 +155,8 @@ function registerDownloads(app: ZodApp, library: Library): void {
       }),
       response: { 200: mediaResponse('image/*', Binary), ...problems(404, 507) },
     },
-    handler: async ({ params, query }, reply) => {
-      const { type, bytes } = await library.openThumbnail(params.id, query.plate);
+    handler: async ({ workstation, params, query }, reply) => {
+      const { type, bytes } = await workstation.library.openThumbnail(params.id, query.plate);
       return reply.type(type).header('cache-control', 'private, max-age=31536000, immutable').send(bytes);
     },
   });

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { formatShopHealth } from '../../../shared/contract/health-messages.ts';
 import { Health } from '../../../shared/contract/health.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
-import { Unavailable, type Workstation } from '../../api/workstation-interface.ts';
+import { Unavailable } from '../../api/workstation-interface.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { problems } from './schemas.ts';
 
@@ -15,14 +15,14 @@ const HealthResponse = z.object({
   mayFail: z.int().meta({ description: 'How many more workstations can fail before the shop is read-only.' }),
 });
 
-export function registerHealth(app: ZodApp, workstation: Workstation): void {
+export function registerHealth(app: ZodApp): void {
   app.get('/api/v2/health', {
     schema: {
       summary: 'Check that the shop accepts changes.',
       description: 'Returns 503 while this workstation is starting, read-only or not in a shop.',
       response: { 200: HealthResponse, ...problems() },
     },
-    handler: () => {
+    handler: ({ workstation }) => {
       const health = workstation.health();
       const { mode, members, mayFail } = health;
       const message = formatShopHealth(ENGLISH, health).sentence;

@@ -10,7 +10,6 @@ import { MAX_UPLOAD_BYTES } from '../../../shared/contract/limits.ts';
 import { detectKindSteps } from '../../../shared/transfer/import-file.ts';
 import { planFile, toApiSummary } from '../../api/clients/import-plan.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
-import type { Workstation } from '../../api/workstation-interface.ts';
 import { onResponseClosed } from '../responses.ts';
 import { HttpError } from '../errors.ts';
 import { importOnce } from './idempotent-import.ts';
@@ -73,11 +72,7 @@ const tooManyImports = () =>
  * Uses a separate scope, because files exceed the normal body limit and are not always JSON.
  * @param limit shared with the workstation's other servers
  */
-export function registerImports(
-  app: FastifyInstance,
-  workstation: Workstation,
-  limit: ConcurrencyLimit,
-): void {
+export function registerImports(app: FastifyInstance, limit: ConcurrencyLimit): void {
   void app.register((child, _options, done) => {
     child.removeAllContentTypeParsers();
     child.addContentTypeParser(
@@ -99,9 +94,9 @@ export function registerImports(
     });
     child.post<ImportRoute>(
       '/api/v2/import/:what',
-      { schema, bodyLimit: MAX_UPLOAD_BYTES },
+      { config: { permission: 'data.import' }, schema, bodyLimit: MAX_UPLOAD_BYTES },
       (request, reply) => {
-        const result = handleImport(workstation, request, reply);
+        const result = handleImport(request, reply);
         work.set(request, result);
         return result;
       },
@@ -110,11 +105,8 @@ export function registerImports(
   });
 }
 
-async function handleImport(
-  workstation: Workstation,
-  request: FastifyRequest<ImportRoute>,
-  reply: FastifyReply,
-): Promise<ImportReply> {
+async function handleImport(request: FastifyRequest<ImportRoute>, reply: FastifyReply): Promise<ImportReply> {
+  const { workstation } = request;
   const { what } = request.params;
   const dryRun = request.query.dryRun === 'true';
   const { 'idempotency-key': key = '', operator } = request.headers;

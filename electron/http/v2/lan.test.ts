@@ -1,8 +1,9 @@
-/** `/api/v2` over the LAN requires a token and excludes the membership and device routes. */
+/** `/api/v2` over the LAN requires a token and excludes the membership routes. */
 import { request } from 'node:https';
 import { expect, it, onTestFinished } from 'vitest';
-import { callLan, serveLan, tlsOptionsFor } from '../../test/support/lan-server.ts';
+import { callLan, pair, serveLan, tlsOptionsFor } from '../../test/support/lan-server.ts';
 import { eventually } from './testing/eventually.ts';
+import { addToken } from '../../auth/testing/sessions.ts';
 
 const PRINTER = JSON.stringify({ id: 'P1', maker: 'Prusa', model: 'MK4S' });
 const WRITE = { 'content-type': 'application/json', 'idempotency-key': 'a-key-of-its-own' };
@@ -10,8 +11,7 @@ const WRITE = { 'content-type': 'application/json', 'idempotency-key': 'a-key-of
 async function serve() {
   const served = await serveLan();
   onTestFinished(() => served.close());
-  const { token } = await served.devices.add('Tablet');
-  return { ...served, bearer: { authorization: `Bearer ${token}` } };
+  return { ...served, ...(await addToken(served.auth, 'admin')) };
 }
 
 it('allows reads and writes with a bearer token', async () => {
@@ -30,7 +30,7 @@ it('allows reads and writes with a bearer token', async () => {
 
 it('allows cookie-authenticated writes only from the same origin', async () => {
   const served = await serve();
-  const cookie = `__Host-printraft-${served.port}=${served.bearer.authorization.slice(7)}`;
+  const cookie = await pair(served, served.token);
   const origin = `https://${served.own}`;
   const post = (headers: Record<string, string>) =>
     callLan(served, 'POST', '/api/v2/printers', { ...WRITE, ...headers }, PRINTER);
@@ -48,14 +48,14 @@ it('returns 401 without a token and changes nothing', async () => {
   expect(served.solo.shop.printers.size).toBe(0);
 });
 
-it('returns 404 for membership and devices, even with a token', async () => {
+it('returns 404 for membership, even with a token', async () => {
   const served = await serve();
-  for (const path of ['/api/v2/membership', '/api/v2/devices', '/api/v2/devices/Tablet'])
-    for (const method of ['GET', 'POST', 'DELETE'])
-      expect((await callLan(served, method, path, served.bearer)).status, path).toBe(404);
+  const path = '/api/v2/membership';
+  for (const method of ['GET', 'POST', 'DELETE'])
+    expect((await callLan(served, method, path, served.bearer)).status, path).toBe(404);
 });
 
-it('streams events until the device is removed', async () => {
+it('streams events until the token is revoked', async () => {
   const served = await serve();
   let received = '';
   const ended = new Promise<void>((resolve) => {
@@ -72,6 +72,6 @@ it('streams events until the device is removed', async () => {
   await eventually(() => received).toContain('event: reset');
   await served.solo.execute({ type: 'printer.create', id: 'P1', maker: 'a', model: 'b' });
   await eventually(() => received).toContain('event: change');
-  await served.devices.remove('Tablet');
+  await served.revoke();
   await ended;
 });

@@ -1,10 +1,9 @@
 /**
- * `/api/v2/membership` reads and changes the shop's membership. Like `/api/v2/devices`, it is served on
+ * `/api/v2/membership` reads and changes the shop's membership. It is served on
  * loopback only.
  */
 import { MembershipAction, type MembershipResult } from '../../../shared/contract/membership.ts';
 import { type MembershipResponse, toMembershipResponse } from '../../../shared/contract/membership-rest.ts';
-import type { Workstation } from '../../api/workstation-interface.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { OperatorHeaders } from './schemas.ts';
 import { HttpError } from '../errors.ts';
@@ -12,18 +11,22 @@ import { HttpError } from '../errors.ts';
 const PATH = '/api/v2/membership';
 
 /** `GET` returns the current membership; `POST` runs one action. */
-export function registerMembership(app: ZodApp, workstation: Workstation): void {
-  app.get(PATH, (_request, reply): MembershipResponse => {
+export function registerMembership(app: ZodApp): void {
+  app.get(PATH, ({ workstation }, reply): MembershipResponse => {
     reply.header('cache-control', 'no-store');
     return toMembershipResponse(workstation.health());
   });
 
   const schema = { headers: OperatorHeaders, body: MembershipAction };
-  app.post(PATH, { schema }, async (request, reply): Promise<MembershipResult> => {
-    const result = await workstation.manage(request.body, request.headers.operator);
-    if (!result.ok) throw new HttpError(409, result.sentence, {}, result.code);
-    // The response may contain an invitation, which must not be cached.
-    reply.header('cache-control', 'no-store');
-    return result;
-  });
+  app.post(
+    PATH,
+    { config: { permission: 'workstations.manage' }, schema },
+    async (request, reply): Promise<MembershipResult> => {
+      const result = await request.workstation.manage(request.body, request.headers.operator);
+      if (!result.ok) throw new HttpError(409, result.sentence, {}, result.code);
+      // The response may contain an invitation, which must not be cached.
+      reply.header('cache-control', 'no-store');
+      return result;
+    },
+  );
 }

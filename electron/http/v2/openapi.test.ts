@@ -97,7 +97,9 @@ describe('OpenAPI document', () => {
       'Shortage',
       'Spool',
       'Stock',
+      'Token',
       'UndoConflict',
+      'User',
       'WaitingJob',
     ]);
     const text = JSON.stringify(document);
@@ -106,8 +108,16 @@ describe('OpenAPI document', () => {
       expect(Object.keys(document.components.schemas)).toContain(name.replace('#/components/schemas/', ''));
   });
 
-  it('omits membership and devices and does not affect the /api/v1 document', async () => {
-    expect(Object.keys(document.paths).join()).not.toMatch(/membership|devices/);
+  it('asks for a bearer token, except to sign in', () => {
+    expect(document).toMatchObject({
+      security: [{ token: [] }],
+      components: { securitySchemes: { token: { type: 'http', scheme: 'bearer' } } },
+      paths: { '/api/v2/session': { post: { security: [] } } },
+    });
+  });
+
+  it('omits membership and does not affect the /api/v1 document', async () => {
+    expect(Object.keys(document.paths).join()).not.toMatch(/membership/);
     const frozen = (await call(served, 'GET', '/api/v1/openapi.json')).body as Document;
     expect(Object.keys(frozen)).toEqual(['openapi', 'info', 'paths']);
     expect(JSON.stringify(frozen)).not.toMatch(/v2|examples/);

@@ -34,13 +34,14 @@ const SUMMARIES: Readonly<Record<KindName, Readonly<{ list: string; get: string 
 
 const pageResponses = (item: z.ZodType) => ({ 200: pageSchema(item), ...problems() });
 
-export function registerReads(app: ZodApp, workstation: Workstation): void {
-  const enqueue = createListQueue(workstation);
+export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>): void {
+  const enqueue = createListQueue(changes);
   const sendPage = async <Query extends z.output<typeof ReadQuery>>(
     reply: FastifyReply,
     query: Query,
     read: (shop: State, index: number, query: Query) => string | Promise<string>,
   ) => {
+    const { workstation } = reply.request;
     await awaitConsistency(workstation, query.consistency);
     return sendJson(
       reply,
@@ -67,7 +68,7 @@ export function registerReads(app: ZodApp, workstation: Workstation): void {
         querystring: ReadQuery,
         response: { 200: record, ...problems(404) },
       },
-      handler: async ({ params: { id }, query }) => {
+      handler: async ({ workstation, params: { id }, query }) => {
         await awaitConsistency(workstation, query.consistency);
         const found = findRecord(workstation.shop, kind, id);
         if (found === undefined)
@@ -83,7 +84,7 @@ export function registerReads(app: ZodApp, workstation: Workstation): void {
       querystring: ReadQuery,
       response: { 200: Settings, ...problems() },
     },
-    handler: async ({ query }) => {
+    handler: async ({ workstation, query }) => {
       await awaitConsistency(workstation, query.consistency);
       return settingsOf(workstation.shop);
     },

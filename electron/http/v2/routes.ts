@@ -1,6 +1,8 @@
 /** Registers `/api/v2`: reads, writes, events, imports, exports and the OpenAPI document. */
 import type { FastifyInstance } from 'fastify';
-import type { Workstation } from '../../api/workstation-interface.ts';
+import { OWNER } from '../../../shared/domain/access/permissions.ts';
+import { authorize } from '../../api/authorize.ts';
+import type { HttpAuth } from '../plugins/authentication.ts';
 import { disableCaching } from '../plugins/security.ts';
 import { registerOpenApi } from '../plugins/openapi.ts';
 import { type EventsOptions, registerEvents } from './events.ts';
@@ -12,8 +14,13 @@ import { registerReads } from './reads.ts';
 import type { ConcurrencyLimit } from '../concurrency-limit.ts';
 import { registerWrites } from './writes.ts';
 import { registerHealth } from './health.ts';
+import { registerAccounts } from './accounts.ts';
+import { registerSession } from './session.ts';
 
 const DESCRIPTION = `Read and change the shop's filaments, spools, printers and jobs.
+
+**Authentication.** Send \`Authorization: Bearer TOKEN\` with an API token or, on the workstation itself, the contents
+of \`api-token\` in its data folder. A 403 names the missing permission in \`params.permission\`.
 
 **Units.** Records are returned as stored. Amounts are integers in the unit that ends the field name
 (\`remainingMg\` is in milligrams). Times are milliseconds since the Unix epoch.
@@ -25,31 +32,37 @@ was read; \`/api/v2/events?after=INDEX\` streams later changes.
 **Errors.** Every error is an RFC 9457 problem with a \`code\`. An unknown or read-only field, or an unknown query
 parameter, is a 400 that names it in \`errors\`.
 
-**Retries.** Every write except a file upload needs an \`Idempotency-Key\` header. A 503 means that nothing changed. After a 504 or a lost
+**Retries.** Writes need an \`Idempotency-Key\` header, except for uploads, sessions, people and tokens.
+A 503 means that nothing changed. After a 504 or a lost
 response, retry with the same key: the write is applied only once.
 
 **Examples.** Run them in order (step01, step02, ...) against an empty shop to get the responses shown.`;
 
 export function registerV2(
   app: FastifyInstance,
-  workstation: Workstation,
+  http: HttpAuth,
   build: string,
   { imports, ...options }: EventsOptions & Readonly<{ imports: ConcurrencyLimit }>,
 ): void {
+  // Feeds the list queue and the event buffer, which all clients share. Every role sees the same records.
+  const shared = authorize(http.auth.workstation, OWNER);
   void app.register(async (scope) => {
     await registerOpenApi(scope, {
       url: '/api/v2/openapi.json',
       version: build,
       description: DESCRIPTION,
+      secured: true,
       examples,
     });
     disableCaching(scope);
-    registerHealth(scope, workstation);
-    registerReads(scope, workstation);
-    registerWrites(scope, workstation);
-    registerEvents(scope, workstation, options);
-    registerFiles(scope, workstation.library);
-    registerExports(scope, workstation);
-    registerImports(scope, workstation, imports);
+    registerHealth(scope);
+    registerReads(scope, shared);
+    registerWrites(scope);
+    registerEvents(scope, shared, options);
+    registerFiles(scope);
+    registerExports(scope);
+    registerImports(scope, imports);
+    await registerSession(scope, http);
+    registerAccounts(scope, http.auth);
   });
 }

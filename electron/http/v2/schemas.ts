@@ -23,7 +23,8 @@ const Operator = z
 
 export const OperatorHeaders = z.object({
   operator: Operator.optional().meta({
-    description: 'The name to record in the activity log, as percent-encoded UTF-8. At most 80 characters.',
+    description:
+      'The name to record in the activity log, as percent-encoded UTF-8. At most 80 characters. Ignored in a shop with people.',
   }),
 });
 
@@ -52,6 +53,6 @@ const PROBLEM = mediaResponse('application/problem+json', Problem.meta({ id: 'Pr
 
 /** Error responses for `statuses`, and for those that any route can return. */
 export const problems = (...statuses: number[]): object =>
-  Object.fromEntries([400, 403, 503, ...statuses].map((status) => [status, PROBLEM]));
+  Object.fromEntries([400, 401, 403, 503, ...statuses].map((status) => [status, PROBLEM]));
 
 export const WRITE_PROBLEMS = problems(404, 409, 413, 415, 422, 428, 504);

@@ -18,7 +18,6 @@ import type { State } from '../../../shared/domain/model.ts';
 import { settingsOf } from '../../../shared/domain/settings/schema.ts';
 import { isTimeZone } from '../../../shared/i18n/zoned-time.ts';
 import { truncateCommand } from '../../api/clients/truncate-command.ts';
-import type { Workstation } from '../../api/workstation-interface.ts';
 import { invalidRequest, type ZodApp } from '../plugins/validation.ts';
 import { locationOf, PATH_OF, findRecord } from './collections.ts';
 import { refusalToHttpError, translatorFor } from './errors.ts';
@@ -109,12 +108,13 @@ function requireKnownTimeZone(command: CommandInput): void {
     throw invalidRequest('Body', [{ path: 'timeZone', message: 'must be a time zone like America/Chicago' }]);
 }
 
-export function registerWrites(app: ZodApp, workstation: Workstation): void {
+export function registerWrites(app: ZodApp): void {
   const execute = async (
     reply: FastifyReply,
     { 'idempotency-key': key, operator }: z.output<typeof WriteHeaders>,
     command: CommandInput,
   ) => {
+    const { workstation } = reply.request;
     requireKnownTimeZone(command);
     const result = await workstation.execute(command, operator === undefined ? { key } : { key, operator });
     const { status, headers, body } = toResponse(workstation.shop, command, result);

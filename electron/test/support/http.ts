@@ -7,9 +7,12 @@ import { testLogger } from '../../logging/testing/test-logger.ts';
 import { createConcurrencyLimit } from '../../http/concurrency-limit.ts';
 import { createSolo } from './solo.ts';
 import type { Solo } from './solo.ts';
+import { testAuthenticator } from '../../auth/testing/sessions.ts';
+import type { Authenticator } from '../../auth/authenticator.ts';
 
 export type TestServer = Readonly<{
   solo: Solo;
+  auth: Authenticator;
   http: HttpServer;
   url: string;
   port: number;
@@ -19,11 +22,15 @@ export type TestServer = Readonly<{
 export async function serveSolo(
   uiDirectory: string | null = null,
   imports = createConcurrencyLimit(),
+  noAuth = true,
 ): Promise<TestServer> {
   const solo = createSolo();
+  const auth = testAuthenticator(solo);
   const logged: string[] = [];
   const http = await startHttp({
     workstation: solo,
+    auth,
+    noAuth,
     host: '127.0.0.1',
     port: 0,
     uiDirectory,
@@ -32,12 +39,16 @@ export async function serveSolo(
     log: testLogger(logged),
   });
   const { port } = http.address;
-  const close = () => http.close().then(() => rm(solo.filesDirectory, { recursive: true, force: true }));
-  return { solo, http: { ...http, close }, url: `http://127.0.0.1:${port}`, port, logged };
+  const close = () =>
+    http
+      .close()
+      .then(() => auth.close())
+      .then(() => rm(solo.filesDirectory, { recursive: true, force: true }));
+  return { solo, auth, http: { ...http, close }, url: `http://127.0.0.1:${port}`, port, logged };
 }
 
-/** Subscriptions held by an idle server, which buffers recent changes for `/api/v2/events`. */
-export const SERVER_WATCHERS = 1;
+/** Subscriptions held by an idle server: one for `/api/v2/events` and one for revocations. */
+export const SERVER_WATCHERS = 2;
 
 export type TestResponse = Readonly<{ status: number; body: unknown; headers: Headers }>;
 

@@ -6,15 +6,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
 import { testLogger } from '../../logging/testing/test-logger.ts';
-import { type DeviceStore, openDeviceStore } from '../../http/lan/devices.ts';
 import { type LanCertificate, createSelfSignedSource } from '../../http/lan/certificate.ts';
 import { type LanServer, type LanOptions, startLanServer } from '../../http/lan/server.ts';
 import { createConcurrencyLimit } from '../../http/concurrency-limit.ts';
 import { createSolo, type Solo } from './solo.ts';
+import { testAuthenticator } from '../../auth/testing/sessions.ts';
+import type { Authenticator } from '../../auth/authenticator.ts';
 
 export type LanTestServer = Readonly<{
   solo: Solo;
-  devices: DeviceStore;
+  auth: Authenticator;
   lan: LanServer;
   port: number;
   /** Host and port, as in a browser's Host header. */
@@ -29,7 +30,7 @@ export async function serveLan(options: Partial<LanOptions> = {}): Promise<LanTe
   const solo = createSolo();
   const logged: string[] = [];
   const log = testLogger(logged);
-  const devices = await openDeviceStore(directory, log);
+  const auth = testAuthenticator(solo);
   const certificate: LanCertificate = await createSelfSignedSource(directory)({
     addresses: [],
     names: ['cnc-pc.local'],
@@ -40,7 +41,7 @@ export async function serveLan(options: Partial<LanOptions> = {}): Promise<LanTe
     port: 0,
     uiDirectory: null,
     build: 'test',
-    devices,
+    auth,
     imports: createConcurrencyLimit(),
     certificate: () => Promise.resolve(certificate),
     names: () => ({ addresses: ['127.0.0.1'], names: ['cnc-pc.local'] }),
@@ -49,11 +50,11 @@ export async function serveLan(options: Partial<LanOptions> = {}): Promise<LanTe
   });
   const close = async () => {
     await lan.close();
-    await devices.settled();
+    await auth.close();
     await rm(directory, { recursive: true, force: true });
   };
   const { port } = lan;
-  return { solo, devices, lan, port, own: `127.0.0.1:${port}`, cert: certificate.cert, logged, close };
+  return { solo, auth, lan, port, own: `127.0.0.1:${port}`, cert: certificate.cert, logged, close };
 }
 
 export type LanResponse = Readonly<{ status: number; text: string; headers: IncomingHttpHeaders }>;
@@ -92,4 +93,17 @@ export function callLan(
     outgoing.on('error', reject);
     outgoing.end(body);
   });
+}
+
+/** Exchanges a token for a session, as a paired tablet does. Returns the `Cookie` header. */
+export async function pair(served: LanTestServer, token: string): Promise<string> {
+  const body = JSON.stringify({ method: 'token', token });
+  const { headers } = await callLan(
+    served,
+    'POST',
+    '/api/v2/session',
+    { 'content-type': 'application/json' },
+    body,
+  );
+  return headers['set-cookie']?.[0]?.split(';')[0] ?? '';
 }

@@ -11,6 +11,7 @@ import { Mode } from '../../../shared/contract/health.ts';
 import { sampleShop } from '../../../shared/domain/sample/shop.ts';
 import { createLogger, writeToStderr } from '../../logging/logger.ts';
 import { createSolo } from './solo.ts';
+import { testAuthenticator } from '../../auth/testing/sessions.ts';
 
 const solo = createSolo();
 for (const command of sampleShop()) {
@@ -19,6 +20,8 @@ for (const command of sampleShop()) {
 }
 const { address } = await startHttp({
   workstation: solo,
+  auth: testAuthenticator(solo),
+  noAuth: true,
   host: '127.0.0.1',
   port: Number(process.argv[2] ?? 5100),
   uiDirectory: fileURLToPath(new URL('../../../dist/renderer', import.meta.url)),

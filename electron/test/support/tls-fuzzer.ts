@@ -99,9 +99,9 @@ export function hostileRequests(port: number, token: string): fc.Arbitrary<strin
     'Sec-WebSocket-Version: 13',
     `Sec-WebSocket-Key: ${'A'.repeat(22)}==`,
   ];
-  const post = request('POST /device/session', 'Content-Type: application/json', 'Content-Length: 60000');
+  const post = request('POST /api/v2/session', 'Content-Type: application/json', 'Content-Length: 60000');
   const single = [[], [bearer]].flatMap((credentials) => [
-    ...['HEAD /', 'GET /device', 'GET /%zz', 'CONNECT a:1', 'no'].map((requestLine) =>
+    ...['HEAD /', 'GET /api/v2/session', 'GET /%zz', 'CONNECT a:1', 'no'].map((requestLine) =>
       request(requestLine, ...credentials),
     ),
     ...['websocket', 'h2c'].map((to) =>

@@ -6,23 +6,23 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vit
 import { WebSocket } from 'ws';
 import { MAX_UNAUTHENTICATED_BYTES } from '../../rate-limit/throttled-stream.ts';
 import { SERVER_WATCHERS } from '../support/http.ts';
-import { callLan, serveLan, type LanTestServer, tlsOptionsFor } from '../support/lan-server.ts';
+import { callLan, pair, serveLan, type LanTestServer, tlsOptionsFor } from '../support/lan-server.ts';
 import { until } from '../support/until.ts';
-import { MAX_FAILURES } from '../../http/lan/auth-throttle.ts';
 import { LIMITS } from '../../http/lan/tls-listener.ts';
+import { addToken } from '../../auth/testing/sessions.ts';
 
 let served: LanTestServer;
 let token: string;
 let bearer: { authorization: string };
 let cookie: string;
+let revoke: () => Promise<unknown>;
 /** No credentials, then each way of sending a valid token. */
 const credentialVariants = (): Record<string, string>[] => [{}, bearer, { cookie }];
 
 async function serve(options: Parameters<typeof serveLan>[0] = {}): Promise<void> {
   served = await serveLan(options);
-  ({ token } = await served.devices.add('Tablet'));
-  bearer = { authorization: `Bearer ${token}` };
-  cookie = `__Host-printraft-${served.port}=${token}`;
+  ({ token, bearer, revoke } = await addToken(served.auth, 'operator'));
+  cookie = await pair(served, token);
 }
 beforeEach(() => serve());
 afterEach(() => served.close());
@@ -30,7 +30,6 @@ afterEach(() => served.close());
 const PRINTER = JSON.stringify({ id: 'P1', company: 'a', model: 'b' });
 const JSON_TYPE = { 'content-type': 'application/json' };
 const PATHS = [
-  '/',
   '/api/v1/jobs',
   '/NodeStatus',
   '/proxy/peers',
@@ -38,7 +37,7 @@ const PATHS = [
   '/nothing',
   '/assets/x.js',
 ];
-const wrongToken = (n = 0) => String(n).padStart(43, 'A');
+const wrongToken = 'A'.repeat(43);
 
 /** Resolves with the status of a WebSocket handshake. */
 function upgrade(headers: Record<string, string>, path = '/console'): Promise<number> {
@@ -91,11 +90,11 @@ describe('without a token', () => {
   it.each([
     [{}],
     [{ authorization: 'Basic dXNlcjpwYXNz' }],
-    [{ authorization: `Bearer ${wrongToken()}` }],
-    [{ cookie: `__Host-printraft-1=${wrongToken()}` }],
+    [{ authorization: `Bearer ${wrongToken}` }],
+    [{ cookie: `__Host-printraft-1=${wrongToken}` }],
   ])('rejects a WebSocket with %j', async (headers) => {
     expect(await upgrade(headers)).toBe(401);
-    expect(await upgrade(headers, '/device')).toBe(401);
+    expect(await upgrade(headers, '/api/v2/session')).toBe(401);
     await expectUnaffected();
   });
 
@@ -110,9 +109,8 @@ describe('without a token', () => {
       { authorization: 'Bearer ' },
       { cookie: `__Host-printraft-${served.port}=${other}` },
       // A cookie for another port, and one that another path or plain HTTP could have set.
-      { cookie: `__Host-printraft-1=${token}` },
-      { cookie: `printraft-${served.port}=${token}` },
-      { cookie: `${cookie}; __Host-printraft-${served.port}=${other}` },
+      { cookie: cookie.replace(/\d+=/, '1=') },
+      { cookie: cookie.replace('__Host-', '') },
       // A valid cookie does not excuse an invalid Authorization header.
       { authorization: `Bearer ${other}`, cookie },
       { authorization: 'Basic x', cookie },
@@ -132,39 +130,23 @@ describe('without a token', () => {
   });
 });
 
-describe('token in the URL', () => {
-  it.each(['token', 'access_token', 'TOKEN', 'api_key', '%74oken'])(
-    'rejects the parameter %s, even with valid credentials',
-    async (name) => {
-      for (const headers of credentialVariants()) {
-        const response = await callLan(served, 'GET', `/api/v1/jobs?${name}=${token}`, headers);
-        expect(response.status).toBe(400);
-        expect(response.text).not.toContain(token);
-      }
-      expect(await upgrade(bearer, `/console?${name}=${token}`)).toBe(400);
-      expect(served.logged.join()).not.toContain(token);
-    },
-  );
-
-  it('ignores a token in any other parameter', async () => {
-    expect((await callLan(served, 'GET', `/api/v1/jobs?x=${token}`)).status).toBe(401);
-  });
+it.each(['token', 'access_token'])('ignores a token in the query parameter %s', async (name) => {
+  expect((await callLan(served, 'GET', `/api/v1/jobs?${name}=${token}`)).status).toBe(401);
+  expect(await upgrade({}, `/console?${name}=${token}`)).toBe(401);
+  expect(served.logged.join()).not.toContain(token);
 });
 
-describe('device removal', () => {
-  it('immediately closes the connections of that device only', async () => {
-    const phone = await served.devices.add('Phone');
+describe('revocation', () => {
+  it('immediately closes the connections of that token only', async () => {
+    const phone = await addToken(served.auth, 'operator', 'Phone');
     const open = (headers: Record<string, string>) =>
       new WebSocket(`wss://${served.own}/console`, { ca: served.cert, headers });
     const sockets = [open(bearer), open({ cookie, origin: `https://${served.own}` })];
     const other = open({ authorization: `Bearer ${phone.token}` });
     await Promise.all([...sockets, other].map((socket) => once(socket, 'open')));
-    const idle = await openTls();
-    idle.write(`GET /peers HTTP/1.1\r\nHost: ${served.own}\r\nAuthorization: Bearer ${token}\r\n\r\n`);
-    await once(idle, 'data');
 
-    const closed = [...sockets, idle].map((socket) => once(socket, 'close'));
-    await served.devices.remove('Tablet');
+    const closed = sockets.map((socket) => once(socket, 'close'));
+    await revoke();
     await Promise.all(closed);
     expect(await upgrade(bearer)).toBe(401);
     expect((await callLan(served, 'GET', '/peers', bearer)).status).toBe(401);
@@ -195,16 +177,16 @@ describe('cross-site requests with a valid cookie', () => {
   it('rejects reads as a script, image, frame or fetch', async () => {
     for (const destination of ['script', 'image', 'iframe', 'empty']) {
       const headers = { cookie, 'sec-fetch-site': 'cross-site', 'sec-fetch-dest': destination };
-      for (const path of ['/', '/api/v1/jobs', '/device', '/device/page.js'])
+      for (const path of ['/', '/api/v1/jobs', '/api/v2/session'])
         expect((await callLan(served, 'GET', path, headers)).status).toBe(403);
     }
   });
 
   it('prevents login CSRF', async () => {
-    const body = JSON.stringify({ token });
+    const body = JSON.stringify({ method: 'token', token });
     const from = { origin: 'https://evil.example', 'sec-fetch-site': 'cross-site' };
-    const asJson = await callLan(served, 'POST', '/device/session', { ...from, ...JSON_TYPE }, body);
-    const asForm = await callLan(served, 'POST', '/device/session', { 'content-type': 'text/plain' }, body);
+    const asJson = await callLan(served, 'POST', '/api/v2/session', { ...from, ...JSON_TYPE }, body);
+    const asForm = await callLan(served, 'POST', '/api/v2/session', { 'content-type': 'text/plain' }, body);
     expect([asJson.status, asForm.status]).toEqual([403, 415]);
     for (const { headers } of [asJson, asForm]) expect(headers['set-cookie']).toBeUndefined();
   });
@@ -220,7 +202,7 @@ describe('DNS rebinding', () => {
   ])('rejects the host %s regardless of credentials', async (name) => {
     for (const headers of credentialVariants()) {
       const host = `${name}:${served.port}`;
-      expect((await callLan(served, 'GET', '/device', { ...headers, host })).status).toBe(403);
+      expect((await callLan(served, 'GET', '/api/v2/session', { ...headers, host })).status).toBe(403);
       expect((await callLan(served, 'GET', '/api/v1/jobs', { ...headers, host })).status).toBe(403);
       expect(await upgrade({ ...headers, host })).toBe(403);
     }
@@ -239,50 +221,6 @@ describe('DNS rebinding', () => {
 });
 
 describe('floods and malformed input', () => {
-  it('blocks even valid tokens after too many guesses but keeps open connections', async () => {
-    const socket = new WebSocket(`wss://${served.own}/console`, { ca: served.cert, headers: bearer });
-    onTestFinished(() => socket.terminate());
-    await once(socket, 'open');
-    const statuses: number[] = [];
-    for (let n = 0; n < MAX_FAILURES + 5; n += 1) {
-      const guess = { authorization: `Bearer ${wrongToken(n)}` };
-      statuses.push((await callLan(served, 'GET', '/peers', guess)).status);
-    }
-    expect(statuses.filter((status) => status === 401)).toHaveLength(MAX_FAILURES);
-    expect(statuses.slice(MAX_FAILURES)).toEqual([429, 429, 429, 429, 429]);
-    const valid = await callLan(served, 'GET', '/peers', bearer);
-    expect(valid.status).toBe(429);
-    expect(Number(valid.headers['retry-after'])).toBeGreaterThan(50);
-    // The block covers every way of authenticating.
-    const exchange = await callLan(served, 'POST', '/device/session', JSON_TYPE, JSON.stringify({ token }));
-    expect(exchange.status).toBe(429);
-    expect(exchange.headers['set-cookie']).toBeUndefined();
-    expect(await upgrade(bearer)).toBe(429);
-    expect(served.logged).toEqual([
-      expect.stringMatching(/^Too many invalid device tokens from 127\.0\.0\.1/),
-    ]);
-    socket.ping();
-    await once(socket, 'pong');
-  });
-
-  it('counts guesses on the login page too', async () => {
-    const statuses: number[] = [];
-    for (let n = 0; n < MAX_FAILURES + 1; n += 1) {
-      const body = JSON.stringify({ token: wrongToken(n) });
-      statuses.push((await callLan(served, 'POST', '/device/session', JSON_TYPE, body)).status);
-    }
-    expect(statuses.at(-2)).toBe(401);
-    expect(statuses.at(-1)).toBe(429);
-  });
-
-  it('does not block an address for repeating one invalid token', async () => {
-    for (let n = 0; n < 3 * MAX_FAILURES; n += 1)
-      expect(
-        (await callLan(served, 'GET', '/peers', { authorization: `Bearer ${wrongToken()}` })).status,
-      ).toBe(401);
-    expect((await callLan(served, 'GET', '/peers', bearer)).status).toBe(200);
-  });
-
   it('rejects oversized headers, paths and bodies', async () => {
     const long = 'x'.repeat(20_000);
     const longHeaders: Record<string, string>[] = [
@@ -299,7 +237,7 @@ describe('floods and malformed input', () => {
     ).toBe(413);
     // The limit is much lower for unauthenticated clients.
     expect(
-      (await callLan(served, 'POST', '/device/session', JSON_TYPE, `"${'x'.repeat(2000)}"`)).status,
+      (await callLan(served, 'POST', '/api/v2/session', JSON_TYPE, `"${'x'.repeat(5000)}"`)).status,
     ).toBe(413);
     await expectUnaffected();
   });
@@ -325,7 +263,8 @@ describe('floods and malformed input', () => {
 
   it('caps open connections and frees slots when they close', async () => {
     await served.close();
-    await serve({ limits: { ...LIMITS, open: 4 } });
+    served = await serveLan({ limits: { ...LIMITS, open: 4 } });
+    ({ bearer } = await addToken(served.auth, 'operator'));
     const held = await Promise.all([1, 2, 3, 4].map(() => openTls()));
     await expect(openTls()).rejects.toThrow(/disconnected|ECONNRESET/);
     for (const socket of held) socket.destroy();
@@ -341,7 +280,7 @@ describe('floods and malformed input', () => {
 
   it('rate-limits new connections before the handshake', async () => {
     await served.close();
-    await serve({ limits: { ...LIMITS, newConnections: 5, windowMs: 60_000 } });
+    served = await serveLan({ limits: { ...LIMITS, newConnections: 5, windowMs: 60_000 } });
     const outcomes: boolean[] = [];
     for (let n = 0; n < 7; n += 1) {
       const socket = connectTls({ host: '127.0.0.1', port: served.port, ca: served.cert });
@@ -403,26 +342,5 @@ describe('floods and malformed input', () => {
     const socket = connectTcp(served.port, '127.0.0.1');
     expect(await readUntilClosed(socket)).toBe('');
     await expectUnaffected();
-  });
-});
-
-describe('device and membership routes', () => {
-  it('are unavailable over the LAN, even with a token', async () => {
-    for (const [method, path] of [
-      ['GET', '/api/v2/devices'],
-      ['POST', '/api/v2/devices'],
-      ['DELETE', '/api/v2/devices/Tablet'],
-      ['GET', '/api/v2/membership'],
-      ['POST', '/api/v2/membership'],
-    ] as const) {
-      expect((await callLan(served, method, path)).status).toBe(401);
-      const body = method === 'POST' ? JSON.stringify({ name: 'Mine' }) : '';
-      const headers = body === '' ? bearer : { ...bearer, ...JSON_TYPE };
-      const response = await callLan(served, method, path, headers, body);
-      expect(response.status).toBe(404);
-      expect(response.headers['content-type']).toMatch(/problem\+json/);
-      expect(response.text).not.toContain('createdAt');
-    }
-    expect(served.devices.list()).toHaveLength(1);
   });
 });

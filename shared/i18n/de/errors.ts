@@ -63,10 +63,6 @@ export const errors = {
   identityNotOwn: '{{path}} gehört nicht zu diesem Arbeitsplatz oder ist beschädigt.',
   secretUnreadable: '{{path}} lässt sich nicht lesen oder nicht vor anderen verbergen.',
   secretUnwritable: '{{path}} lässt sich nicht schreiben oder nicht vor anderen verbergen.',
-  devicesUnreadable: 'Die Geräteliste {{path}} lässt sich nicht lesen.',
-  devicesDamaged:
-    'Die Geräteliste {{path}} ist beschädigt: aus einer Sicherung wiederherstellen, oder löschen und die Geräte neu hinzufügen.',
-  devicesUnwritable: '{{path}} lässt sich nicht schreiben, deshalb wurde nichts geändert.',
   certificateNotKept: 'Das Zertifikat für HTTPS lässt sich nicht in {{path}} ablegen.',
   keyFileMissing: 'Es gibt keine Schlüsseldatei {{path}}.',
   notAKeyFile: '{{path}} ist keine Schlüsseldatei von PrintRaft.',

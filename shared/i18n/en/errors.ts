@@ -64,10 +64,6 @@ export const errors = {
   identityNotOwn: '{{path}} does not belong to this workstation, or is damaged.',
   secretUnreadable: '{{path}} cannot be read or made private.',
   secretUnwritable: '{{path}} cannot be written or made private.',
-  devicesUnreadable: 'The device list {{path}} cannot be read.',
-  devicesDamaged:
-    'The device list {{path}} is damaged: restore it from a backup, or delete it and add the devices again.',
-  devicesUnwritable: '{{path}} cannot be written, so nothing was changed.',
   certificateNotKept: 'The HTTPS certificate cannot be saved to {{path}}.',
   keyFileMissing: 'The key file {{path}} does not exist.',
   notAKeyFile: '{{path}} is not a PrintRaft key file.',

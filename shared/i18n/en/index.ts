@@ -3,7 +3,6 @@ import { actions } from './actions.ts';
 import { activity } from './activity.ts';
 import { authErrors } from './auth-errors.ts';
 import { desktop } from './desktop.ts';
-import { device } from './device.ts';
 import { fields } from './fields.ts';
 import { filament } from './filament.ts';
 import { files } from './files.ts';
@@ -34,7 +33,6 @@ export const en = {
   activity,
   authErrors,
   desktop,
-  device,
   fields,
   filament,
   files,
