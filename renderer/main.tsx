@@ -2,7 +2,7 @@
 import { createRoot } from 'react-dom/client';
 import { getBridge, openBridge } from './net/bridge.ts';
 import { createTransport } from './net/connection.ts';
-import { getDeviceRedirect } from './net/device-link.ts';
+import type { OpenChannel } from './net/channel.ts';
 import { shouldReload } from './net/reload.ts';
 import { getWebSocketUrl, openWebSocket } from './net/websocket.ts';
 import { App } from './shell/app.tsx';
@@ -20,7 +20,6 @@ import {
 } from './store/preferences/language-store.ts';
 import { createMembershipClient } from './store/membership/membership-client.ts';
 import { withMembershipFeedback } from './store/membership/membership-feedback.ts';
-import { useOperators } from './store/preferences/operator-store.ts';
 import { usePendingCommands } from './store/commands/pending-store.ts';
 import { createActivityTracker } from './store/undo/activity-tracker.ts';
 import { createArchiveReader } from './store/archive/archive-reader.ts';
@@ -39,19 +38,22 @@ import { trackPrinterNames } from './store/replica/printer-names.ts';
 import { runCommand } from './store/commands/run-command.ts';
 import { createDesktopLibraryClient, httpLibraryClient } from './features/files/library-client.ts';
 import { createUploader } from './features/files/uploads/uploader.ts';
+import { createAccessClient, withBrowserSignIn } from './store/access/access-client.ts';
+import { acceptSession, getOperator } from './store/access/auth-store.ts';
 import './styles/index.css';
-
-const link = getDeviceRedirect(location);
-if (link !== null) location.replace(link);
 
 initTrans();
 applyTheme(useTheme.getState().theme);
 applyLanguage(useLanguage.getState().translator);
 
 const bridge = getBridge(window);
+const open: OpenChannel =
+  bridge === null
+    ? withBrowserSignIn((listener) => openWebSocket(getWebSocketUrl(location), listener))
+    : (listener) => openBridge(bridge, listener);
 const transport = createTransport({
-  open: (listener) =>
-    bridge === null ? openWebSocket(getWebSocketUrl(location), listener) : openBridge(bridge, listener),
+  open,
+  acceptSession,
   reloadIfNeeded(build) {
     const reload = shouldReload(__BUILD__, build, sessionStorage);
     if (reload) location.reload();
@@ -75,26 +77,20 @@ const session = startSession(transport, useReplica, {
   runAction: requestAction,
 });
 const reader = createArchiveReader(transport);
-const baseCommandClient = createCommandClient(
-  transport,
-  usePendingCommands,
-  session.settled,
-  () => useOperators.getState().picked,
-);
+const baseCommandClient = createCommandClient(transport, usePendingCommands, session.settled, getOperator);
 const ownActivity = createActivityTracker(reader, () => ({
-  operator: useOperators.getState().picked,
+  operator: getOperator(),
   workstation: useReplica.getState().health?.members.find(({ self }) => self)?.name ?? null,
 }));
 const commandClient = withCommandFeedback(baseCommandClient, reader, ownActivity);
-const baseMembershipClient = createMembershipClient(transport, () => useOperators.getState().picked);
+const baseMembershipClient = createMembershipClient(transport, getOperator);
 const membershipClient = withMembershipFeedback(baseMembershipClient, ownActivity, useReplica);
 // The desktop app blocks downloads and saves files itself.
 const browserDownloads = bridge === null ? { fetch: fetch.bind(window), save: saveFile } : null;
 const files = createFileClient(transport, browserDownloads);
 const library = bridge === null ? httpLibraryClient : createDesktopLibraryClient(bridge, transport);
 const uploader = createUploader({
-  upload: (file, options) =>
-    library.upload(file, { ...options, operator: useOperators.getState().picked || undefined }),
+  upload: (file, options) => library.upload(file, { ...options, operator: getOperator() || undefined }),
   replica: useReplica,
   async run(command) {
     const { translator } = useLanguage.getState();
@@ -114,5 +110,6 @@ createRoot(root).render(
     library={library}
     uploader={uploader}
     desktop={desktop}
+    access={createAccessClient(transport, bridge !== null)}
   />,
 );

@@ -4,6 +4,8 @@ import { useRef } from 'react';
 import type { ReactNode } from 'react';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { MenuContent } from './menu-content.tsx';
+import type { Requirement } from '../../shared/contract/requirements.ts';
+import { useAllows } from '../store/access/auth-store.ts';
 
 export type MenuAction = Readonly<{
   label: string;
@@ -13,10 +15,13 @@ export type MenuAction = Readonly<{
   /** Styles the action as destructive. */
   danger?: boolean;
   disabled?: boolean;
+  /** Hides the action from roles that may not use it. */
+  needs?: Requirement;
   run: () => void;
 }>;
 /** A submenu. */
-export type MenuGroup = Readonly<{ label: string; icon: ReactNode; actions: readonly MenuAction[] }>;
+export type MenuGroup = Pick<MenuAction, 'label' | 'icon' | 'needs'> &
+  Readonly<{ actions: readonly MenuAction[] }>;
 export type MenuEntry = MenuAction | MenuGroup;
 
 type ActionMenuProps = Readonly<{
@@ -32,7 +37,8 @@ export function ActionMenu({ label, actions, trigger: triggerContent }: ActionMe
   const trigger = useRef<HTMLButtonElement>(null);
   const chosen = useRef<(() => void) | null>(null);
   const { t } = useTranslator();
-  if (Array.isArray(actions) && actions.length === 0) return null;
+  const allows = useAllows();
+  if (typeof actions !== 'function' && !actions.some(({ needs }) => allows(needs))) return null;
   return (
     <DropdownMenu.Root modal={false}>
       {triggerContent === undefined ? (
@@ -71,7 +77,8 @@ export function ActionMenu({ label, actions, trigger: triggerContent }: ActionMe
 type Choose = (run: () => void) => void;
 
 function Entries({ actions, choose }: Pick<ActionMenuProps, 'actions'> & Readonly<{ choose: Choose }>) {
-  const entries = typeof actions === 'function' ? actions() : actions;
+  const allows = useAllows();
+  const entries = (typeof actions === 'function' ? actions() : actions).filter(({ needs }) => allows(needs));
   return entries.map((entry) =>
     'actions' in entry ? (
       <DropdownMenu.Sub key={entry.label}>

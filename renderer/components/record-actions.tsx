@@ -27,12 +27,14 @@ function recordActions(
   const edit: MenuAction = {
     label: t('components.edit'),
     icon: <Pencil aria-hidden size={15} />,
+    needs: `${kind}.edit`,
     run: () => openDialog({ form: `${kind}.edit`, id }),
   };
   if (retired) {
     const restore: MenuAction = {
       label: t('components.bringBack'),
       icon: <ArchiveRestore aria-hidden size={15} />,
+      needs: `${kind}.restore`,
       run: () => runCommand({ type: `${kind}.restore`, id }, `${kind}:${id}`),
     };
     return [edit, restore];
@@ -41,12 +43,14 @@ function recordActions(
     label: t('components.retire'),
     icon: <Archive aria-hidden size={15} />,
     danger: true,
+    needs: `${kind}.retire`,
     run: () => openDialog({ form: `${kind}.retire`, id }),
   };
   if (kind === 'filament') return [edit, retire];
   const newJob: MenuAction = {
     label: t('components.newJob'),
     icon: <Plus aria-hidden size={15} />,
+    needs: 'job.create',
     run: () => openDialog({ form: 'job.create', ...(kind === 'printer' ? { printer: id } : { spool: id }) }),
   };
   return [newJob, edit, retire];

@@ -7,6 +7,7 @@ import type { OutgoingRequest } from './pending-requests.ts';
 import type { Channel, OpenChannel } from './channel.ts';
 import { parseFrame } from './messages.ts';
 import type { Transport, TransportListener } from './transport.ts';
+import type { SessionState } from '../../shared/contract/access.ts';
 
 const MIN_RETRY_MS = 100;
 const MAX_RETRY_MS = 2_000;
@@ -17,6 +18,8 @@ export type ConnectionOptions = Readonly<{
   open: OpenChannel;
   /** Called with the workstation's build. Returns true if the page is reloading to match it. */
   reloadIfNeeded: (build: string) => boolean;
+  /** Called after each handshake and change. Returning false stops the transport before it resends anything. */
+  acceptSession: (session: SessionState) => boolean;
   deadlineMs?: number;
 }>;
 
@@ -47,14 +50,27 @@ export function createTransport(options: ConnectionOptions): Transport {
     retryMs = Math.min(retryMs * 2, MAX_RETRY_MS);
   };
 
+  const stop = () => {
+    stopped = true;
+    clearTimeout(retry);
+    drop('lost');
+  };
+
+  const checkSession = (session: SessionState): boolean => {
+    const accepted = options.acceptSession(session);
+    if (!accepted) stop();
+    return accepted;
+  };
+
   const handleHello = (result: unknown) => {
     // The cast is checked below: any unexpected value counts as a version mismatch.
-    const { protocol, build } = (result ?? {}) as Partial<Results['hello']>;
+    const { protocol, build, session } = (result ?? {}) as Partial<Results['hello']>;
     if (typeof build === 'string' && options.reloadIfNeeded(build)) return;
     if (protocol !== PROTOCOL_VERSION) {
       drop('outdated');
       return;
     }
+    if (session === undefined || !checkSession(session)) return;
     handshakeDone = true;
     retryMs = MIN_RETRY_MS;
     listener?.connected();
@@ -65,7 +81,8 @@ export function createTransport(options: ConnectionOptions): Transport {
     const message = parseFrame(data);
     if (message === null) return;
     if (message.kind === 'push') {
-      listener?.push(message.push satisfies Push);
+      if (message.push.push === 'session') checkSession(message.push.body);
+      else listener?.push(message.push satisfies Push);
     } else if (message.id === HELLO_ID) {
       handleHello(message.kind === 'result' ? message.result : null);
     } else if (message.kind === 'result') {
@@ -91,11 +108,7 @@ export function createTransport(options: ConnectionOptions): Transport {
     connect(newListener) {
       listener = newListener;
       open();
-      return () => {
-        stopped = true;
-        clearTimeout(retry);
-        drop('lost');
-      };
+      return stop;
     },
     request: (request, params) =>
       // The protocol defines the result type of each request.

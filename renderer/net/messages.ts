@@ -9,6 +9,8 @@ import { Health } from '../../shared/contract/health.ts';
 import type { Failure, Push } from '../../shared/contract/protocol.ts';
 import { PUBLIC_TABLES } from '../../shared/domain/model.ts';
 import type { Change } from '../../shared/domain/model.ts';
+import { Identity } from '../../shared/contract/access.ts';
+import { Permission } from '../../shared/domain/access/permissions.ts';
 
 const tables: ReadonlySet<unknown> = new Set(PUBLIC_TABLES);
 
@@ -28,6 +30,16 @@ const PushMessage = z.discriminatedUnion('push', [
   }),
   z.object({ push: z.literal('reset'), body: z.object({ reason: z.enum(['behind', 'snapshot']) }) }),
   z.object({ push: z.literal('health'), body: Health }),
+  z.object({
+    push: z.literal('session'),
+    body: z.object({
+      identity: Identity.nullable(),
+      noAuth: z.boolean(),
+      people: z.array(
+        z.object({ id: z.string(), name: z.string(), hasPin: z.boolean(), hasPassword: z.boolean() }),
+      ),
+    }),
+  }),
   z.object({ push: z.literal('action'), body: z.object({ id: PageActionSchema }) }),
   z.object({ push: z.literal('go'), body: z.object({ address: HashRoute }) }),
 ]);
@@ -37,8 +49,9 @@ const ReplyMessage = z.object({
   result: z.unknown().optional(),
   error: z
     .object({
-      code: z.enum(['badRequest', 'unavailable', 'unknownOutcome', 'internal']),
+      code: z.enum(['badRequest', 'unauthorized', 'forbidden', 'unavailable', 'unknownOutcome', 'internal']),
       message: z.string(),
+      permission: Permission.optional(),
     })
     .optional(),
 });

@@ -74,7 +74,8 @@ export function createPendingRequests(
       });
     },
     result: (id, result) => take(id)?.resolve(result),
-    error: (id, { code, message }) => take(id)?.reject(new RequestFailure(code, message)),
+    error: (id, { code, message, permission }) =>
+      take(id)?.reject(new RequestFailure(code, message, permission)),
     resume() {
       for (const entry of pending.values()) {
         if (entry.outgoing.request === 'execute' && send(entry.outgoing)) entry.sent = true;
@@ -84,9 +85,9 @@ export function createPendingRequests(
       for (const [id, entry] of [...pending]) {
         entry.interrupted = true;
         if (entry.outgoing.request === 'execute') continue;
-        // The request was sent (or it would have failed already), so a membership change may have been
-        // applied.
-        const code = entry.outgoing.request === 'manage' ? 'unknownOutcome' : 'unavailable';
+        // The request was sent (or it would have failed already), so a change of membership or access
+        // may have been applied.
+        const code = ['manage', 'access'].includes(entry.outgoing.request) ? 'unknownOutcome' : 'unavailable';
         take(id)?.reject(new RequestFailure(code, 'The connection was lost.'));
       }
     },

@@ -1,5 +1,6 @@
 /** The UI's interface to its workstation: a WebSocket in a browser, IPC in the desktop app. */
 import type { ErrorCode, Params, Push, RequestName, Results } from '../../shared/contract/protocol.ts';
+import type { Permission } from '../../shared/domain/access/permissions.ts';
 
 export type TransportListener = Readonly<{
   /** The handshake completed and requests can be sent. Called again after every reconnect. */
@@ -22,10 +23,13 @@ export type Transport = Readonly<{
 /** A failed request. `code` indicates whether it may have been applied. */
 export class RequestFailure extends Error {
   readonly code: ErrorCode;
+  /** What the role lacks, if `code` is `forbidden`. */
+  readonly permission: Permission | undefined;
 
-  constructor(code: ErrorCode, message: string, options?: ErrorOptions) {
-    super(message, options);
+  constructor(code: ErrorCode, message: string, permission?: Permission) {
+    super(message);
     this.name = 'RequestFailure';
     this.code = code;
+    this.permission = permission;
   }
 }

@@ -42,6 +42,10 @@ import { UploaderContext } from '../features/files/uploads/upload-context.ts';
 import { UploadPanel } from '../features/files/uploads/upload-panel.tsx';
 import type { Uploader } from '../features/files/uploads/uploader.ts';
 import { WindowDrop } from '../features/files/uploads/window-drop.tsx';
+import { NoAuthNotice } from '../features/access/no-auth-notice.tsx';
+import { SignInPage } from '../features/access/sign-in-page.tsx';
+import { type AccessClient, AccessClientContext } from '../store/access/access-client.ts';
+import { useAuth } from '../store/access/auth-store.ts';
 
 const SCREENS: Readonly<Record<Screen, () => React.ReactNode>> = {
   printers: PrintersScreen,
@@ -61,6 +65,7 @@ type AppProps = Readonly<{
   library: LibraryClient;
   uploader: Uploader;
   desktop: DesktopClient | null;
+  access: AccessClient;
 }>;
 
 /** The root component. */
@@ -72,8 +77,8 @@ export function App({
   library,
   uploader,
   desktop,
+  access,
 }: AppProps) {
-  const unjoined = useReplica(({ health }) => health?.lobby ?? null);
   const address = useHash();
   useFocusRecovery();
   return (
@@ -84,9 +89,11 @@ export function App({
             <DesktopContext value={desktop}>
               <LibraryContext value={library}>
                 <UploaderContext value={uploader}>
-                  <PageBoundary address={address}>
-                    {unjoined === null ? <ShopApp /> : <OnboardingPage unjoined={unjoined} />}
-                  </PageBoundary>
+                  <AccessClientContext value={access}>
+                    <PageBoundary address={address}>
+                      <Page />
+                    </PageBoundary>
+                  </AccessClientContext>
                 </UploaderContext>
               </LibraryContext>
             </DesktopContext>
@@ -95,6 +102,14 @@ export function App({
       </MembershipClientContext>
     </CommandClientContext>
   );
+}
+
+function Page() {
+  const { session, ended } = useAuth();
+  const unjoined = useReplica(({ health }) => health?.lobby ?? null);
+  if (ended) return null;
+  if (session?.identity === null) return <SignInPage people={session.people} />;
+  return unjoined === null ? <ShopApp /> : <OnboardingPage unjoined={unjoined} />;
 }
 
 /** The UI of a joined workstation: the wall display or the regular screens. */
@@ -139,6 +154,7 @@ function AppFrame() {
       <div className="frame">
         <Sidebar screen={screen} />
         <div className="content">
+          <NoAuthNotice />
           <Banner />
           <JoinRequests />
           <JoinLink />

@@ -11,6 +11,8 @@ import { searchPalette, searchSpools } from './palette-selectors.ts';
 import type { PaletteSection } from './palette-selectors.ts';
 import type { RecordMatch } from './record-search.ts';
 import { KeyCaps } from './key-caps.tsx';
+import { useAllows } from '../store/access/auth-store.ts';
+import { PAGE_ACTIONS } from '../../shared/contract/actions.ts';
 
 type CommandPaletteProps = Readonly<{
   /** Restricts the palette to picking a spool to weigh. */
@@ -29,7 +31,9 @@ export function CommandPalette({ weigh, actions, onClose }: CommandPaletteProps)
   const [text, setText] = useState('');
   const opener = useRef<Element | null>(null);
   const pendingAction = useRef<(() => void) | null>(null);
-  const sections = weigh ? searchSpools(tables, text) : searchPalette(translator, tables, text);
+  const allows = useAllows();
+  const offered = PAGE_ACTIONS.filter(({ needs }) => allows(needs));
+  const sections = weigh ? searchSpools(tables, text) : searchPalette(translator, tables, text, offered);
   /**
    * Defers the action until the palette has closed, so a dialog it opens restores the focus to the right
    * element.

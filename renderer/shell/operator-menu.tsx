@@ -5,6 +5,7 @@ import { MenuContent } from '../components/menu-content.tsx';
 import { openDialog } from '../store/ui-store.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { pickOperator, useOperators } from '../store/preferences/operator-store.ts';
+import { SignOutItem } from '../features/access/user-menu.tsx';
 
 /** Selects the operator that subsequent changes are attributed to. */
 export function OperatorMenu() {
@@ -48,6 +49,7 @@ export function OperatorMenu() {
           <UserPlus aria-hidden size={15} />
           {t('shell.operator.another')}
         </DropdownMenu.Item>
+        <SignOutItem />
       </MenuContent>
     </DropdownMenu.Root>
   );

@@ -17,14 +17,23 @@ const MAX_ACTIONS = 6;
 const KINDS: readonly RecordKind[] = ['printer', 'job', 'spool', 'filament', 'file'];
 
 /** Returns all actions by group for an empty query, otherwise the matches, best first. */
-export function searchPalette(translator: Translator, tables: Shop, text: string): readonly PaletteSection[] {
+export function searchPalette(
+  translator: Translator,
+  tables: Shop,
+  text: string,
+  offered: readonly PageAction[] = PAGE_ACTIONS,
+): readonly PaletteSection[] {
   if (text.trim() === '')
     return ACTION_GROUPS.map((group): PaletteSection => ({
       kind: 'actions',
       group,
-      actions: PAGE_ACTIONS.filter((action) => action.group === group && action.palette),
+      actions: offered.filter((action) => action.group === group && action.palette),
     })).filter(hasItems);
-  const actions: PaletteSection = { kind: 'actions', group: null, actions: actionsFor(translator, text) };
+  const actions: PaletteSection = {
+    kind: 'actions',
+    group: null,
+    actions: actionsFor(translator, text, offered),
+  };
   const found = KINDS.map((of) => ({ of, ...findRecords(tables, of, text, MAX_RECORDS_PER_KIND) })).sort(
     (a, b) => a.rank - b.rank,
   );
@@ -48,12 +57,18 @@ export function searchSpools(tables: Shop, text: string): readonly PaletteSectio
 const hasItems = (section: PaletteSection) =>
   (section.kind === 'actions' ? section.actions : section.records).length > 0;
 
-function actionsFor({ t, locale }: Translator, text: string): readonly PageAction[] {
+function actionsFor(
+  { t, locale }: Translator,
+  text: string,
+  offered: readonly PageAction[],
+): readonly PageAction[] {
   const terms = text.trim().toLocaleLowerCase(locale).split(/\s+/);
-  return PAGE_ACTIONS.filter(({ id, group, palette }) => {
-    const name = `${t(`actions.names.${id}`)} ${t(`actions.groups.${group}`)}`.toLocaleLowerCase(locale);
-    return palette && terms.every((word) => name.includes(word));
-  }).slice(0, MAX_ACTIONS);
+  return offered
+    .filter(({ id, group, palette }) => {
+      const name = `${t(`actions.names.${id}`)} ${t(`actions.groups.${group}`)}`.toLocaleLowerCase(locale);
+      return palette && terms.every((word) => name.includes(word));
+    })
+    .slice(0, MAX_ACTIONS);
 }
 
 /** Returns a record's route, and the screen whose search should be set to its id. */

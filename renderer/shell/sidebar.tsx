@@ -8,6 +8,8 @@ import { PendingIndicator } from './pending-indicator.tsx';
 import type { Screen } from './route.ts';
 import { OperatorMenu } from './operator-menu.tsx';
 import { ThemeMenu } from './theme-menu.tsx';
+import { UserMenu } from '../features/access/user-menu.tsx';
+import { useHasPeople } from '../store/access/auth-store.ts';
 
 /** Shop name, navigation, operator and health status. */
 export function Sidebar({ screen }: Readonly<{ screen: Screen }>) {
@@ -16,6 +18,7 @@ export function Sidebar({ screen }: Readonly<{ screen: Screen }>) {
   const workstationName = useReplica(
     ({ health }) => health?.members.find((member) => member.self)?.name ?? '',
   );
+  const hasPeople = useHasPeople();
   return (
     <header className="side">
       <div className="side-shop">
@@ -37,7 +40,7 @@ export function Sidebar({ screen }: Readonly<{ screen: Screen }>) {
       <Navigation screen={screen} />
       <PendingIndicator />
       <div className="side-foot">
-        <OperatorMenu />
+        {hasPeople ? <UserMenu /> : <OperatorMenu />}
         <HealthLink />
         <ThemeMenu />
       </div>

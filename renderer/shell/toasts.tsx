@@ -11,6 +11,7 @@ import { formatBatch } from '../lib/activity-batches.ts';
 import { formatOwnAction, formatOwnUndo } from '../features/activity/format-activity.ts';
 import { formatUndoHint } from '../store/undo/format-undo.ts';
 import { useCountdown } from './use-countdown.ts';
+import { Allowed } from '../components/allowed.tsx';
 
 /** The change remains available on the Activity screen afterwards. */
 const TOAST_DURATION_MS = 12_000;
@@ -109,17 +110,19 @@ function ChangeToast({ done }: Readonly<{ done: CompletedAction }>) {
       </div>
       <div className="toast-actions">
         {undoable && (
-          <button
-            type="button"
-            className="button small"
-            onClick={() => {
-              runUndo(undo);
-              close();
-            }}
-          >
-            <Undo2 aria-hidden size={13} />
-            {t('shell.toasts.undo')}
-          </button>
+          <Allowed needs="activity.undo">
+            <button
+              type="button"
+              className="button small"
+              onClick={() => {
+                runUndo(undo);
+                close();
+              }}
+            >
+              <Undo2 aria-hidden size={13} />
+              {t('shell.toasts.undo')}
+            </button>
+          </Allowed>
         )}
         <button
           type="button"

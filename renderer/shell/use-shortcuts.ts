@@ -1,11 +1,12 @@
 import { useEffect, useRef } from 'react';
-import type { PageActionId } from '../../shared/contract/actions.ts';
+import { type PageActionId, requirementOf } from '../../shared/contract/actions.ts';
 import { getBridge } from '../net/bridge.ts';
 import { closeOverlay, useOverlay } from './overlay-store.ts';
 import { useSingleKeys } from './single-keys-store.ts';
 import { matchShortcut } from './match-shortcut.ts';
 import type { ShortcutContext, PendingSequence } from './match-shortcut.ts';
 import { OVERLAY_SELECTOR, useMenuActionHandler } from './use-menu-action-handler.ts';
+import { useAllows } from '../store/access/auth-store.ts';
 
 /** The platform determines the modifier keys and which shortcuts a browser reserves. */
 export const KEYBOARD = {
@@ -18,9 +19,14 @@ const FIELDS =
 
 /** Runs actions triggered by keyboard shortcuts or the desktop menu. */
 export function useShortcuts(actions: Readonly<Record<PageActionId, () => void>>): void {
-  const latest = useRef(actions);
+  const allows = useAllows();
+  const run = (id: PageActionId) => {
+    const needs = requirementOf(id);
+    if (needs === undefined || allows(needs)) actions[id]();
+  };
+  const latest = useRef(run);
   useEffect(() => {
-    latest.current = actions;
+    latest.current = run;
   });
   useEffect(() => {
     let sequence: PendingSequence = null;
@@ -39,12 +45,12 @@ export function useShortcuts(actions: Readonly<Record<PageActionId, () => void>>
       if (match.action === null) return;
       event.preventDefault();
       if (match.action === 'palette' && isPaletteOpen()) closeOverlay();
-      else latest.current[match.action]();
+      else latest.current(match.action);
     };
     addEventListener('keydown', listener);
     return () => removeEventListener('keydown', listener);
   }, []);
-  useMenuActionHandler((id) => actions[id]());
+  useMenuActionHandler(run);
 }
 
 /** Whether the screen should handle the key: no overlay is open and no text field has the focus. */

@@ -4,10 +4,19 @@ import { closeDialog, useUiStore } from './ui-store.ts';
 import { resetUndoStore } from './undo/undo-store.ts';
 import { useReplica } from './replica/replica-store.ts';
 import type { Replica } from './replica/replica-store.ts';
+import { useAuth } from './access/auth-store.ts';
 
-const selectShopId = ({ health }: Replica): string | null => health?.details.clusterId ?? null;
+function selectShopId({ health }: Replica): string | null {
+  if (health === null) return null;
+  const { clusterId } = health.details;
+  const user = useAuth.getState().session?.identity?.id ?? null;
+  return user === null ? clusterId : `${clusterId}/${user}`;
+}
 
-/** Returns the shop id: empty if the workstation has no shop, null if not yet known. */
+/**
+ * Returns the shop id: empty if the workstation has no shop, null if not yet known. It ends in the id of the person
+ * or token that is signed in, so stored drafts and retries are offered to nobody else.
+ */
 export const getCurrentShopId = (): string | null => selectShopId(useReplica.getState());
 
 /**

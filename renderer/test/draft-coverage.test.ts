@@ -25,6 +25,7 @@ const EXEMPT = [
   'features/printers/printer-filters.tsx',
   'features/settings/settings-controls.tsx',
   // One choice from a list, with nothing typed.
+  'features/access/token-dialog.tsx',
   'features/settings/shop-settings.tsx',
 ];
 /** Files with form fields, and the call that persists their input. */
@@ -48,9 +49,18 @@ it('every input is in a form that persists its draft, or is exempt', () => {
     if (path in PERSISTED) expect(text, path).toMatch(PERSISTED[path as keyof typeof PERSISTED]);
 });
 
-it('only useDraftForm calls useForm', () => {
+it('no form that is persisted has a credential field', () => {
+  const withCredentials = sources.filter(({ text }) => text.includes('<CredentialField'));
+  expect(withCredentials).not.toEqual([]);
+  for (const { path, text } of withCredentials) expect(text, path).not.toMatch(/CommandForm|useDraft/);
+});
+
+it('only useDraftForm and the form for credentials call useForm', () => {
   const filesMatching = (pattern: RegExp) =>
     sources.filter(({ text }) => pattern.test(text)).map(({ path }) => path);
-  expect(filesMatching(/\buseForm\b/)).toEqual(['components/forms/use-draft-form.ts']);
+  expect(filesMatching(/\buseForm\b/).sort()).toEqual([
+    'components/forms/use-draft-form.ts',
+    'features/access/access-form.tsx',
+  ]);
   expect(readFileSync(new URL('components/forms/use-draft-form.ts', RENDERER), 'utf8')).toMatch(/useForm</);
 });

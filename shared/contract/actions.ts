@@ -3,6 +3,7 @@
  * supplies the handlers; the labels are `actions.names` in the catalogue.
  */
 import { z } from 'zod';
+import type { Requirement } from './requirements.ts';
 
 /** In display order. */
 export const ACTION_GROUPS = ['add', 'records', 'go', 'look', 'help', 'app'] as const;
@@ -16,6 +17,8 @@ export type Chord = `CmdOrCtrl+${string}`;
 
 type ActionDefinition = Readonly<{
   group: ActionGroup;
+  /** Hides or disables the action for roles that may not use it. */
+  needs?: Requirement;
   /** A sequence of single keys, such as `g p`. Users can turn these off (WCAG 2.1.4). */
   keys?: string;
   chord?: Chord;
@@ -35,6 +38,7 @@ type ActionDefinition = Readonly<{
 const DEFINITIONS = {
   newJob: {
     group: 'add',
+    needs: 'job.create',
     keys: 'n',
     chord: 'CmdOrCtrl+N',
     chordInApp: true,
@@ -44,6 +48,7 @@ const DEFINITIONS = {
   },
   queueFiles: {
     group: 'add',
+    needs: 'files.upload',
     keys: 'u',
     chord: 'CmdOrCtrl+O',
     chordInApp: true,
@@ -51,15 +56,15 @@ const DEFINITIONS = {
     menu: 'file',
     picksFiles: true,
   },
-  addFiles: { group: 'add', palette: true, menu: 'file', picksFiles: true },
-  addSpool: { group: 'add', palette: true, menu: 'file' },
-  addFilament: { group: 'add', palette: true, menu: 'file' },
-  addPrinter: { group: 'add', palette: true, menu: 'file' },
-  inviteWorkstation: { group: 'add', palette: true, menu: 'file' },
-  weighSpool: { group: 'records', keys: 'w', palette: true, menu: 'edit' },
-  undo: { group: 'records', chord: 'CmdOrCtrl+Z', palette: true, menu: 'edit' },
-  importFile: { group: 'records', palette: true, menu: 'file' },
-  exportEverything: { group: 'records', palette: true, menu: 'file' },
+  addFiles: { group: 'add', needs: 'files.upload', palette: true, menu: 'file', picksFiles: true },
+  addSpool: { group: 'add', needs: 'spool.create', palette: true, menu: 'file' },
+  addFilament: { group: 'add', needs: 'filament.create', palette: true, menu: 'file' },
+  addPrinter: { group: 'add', needs: 'printer.create', palette: true, menu: 'file' },
+  inviteWorkstation: { group: 'add', needs: 'workstations.manage', palette: true, menu: 'file' },
+  weighSpool: { group: 'records', needs: 'spool.weigh', keys: 'w', palette: true, menu: 'edit' },
+  undo: { group: 'records', needs: 'activity.undo', chord: 'CmdOrCtrl+Z', palette: true, menu: 'edit' },
+  importFile: { group: 'records', needs: 'data.import', palette: true, menu: 'file' },
+  exportEverything: { group: 'records', needs: 'data.export', palette: true, menu: 'file' },
   goPrinters: { group: 'go', keys: 'g p', chord: 'CmdOrCtrl+1', chordInApp: true, palette: true, menu: 'go' },
   goFilament: { group: 'go', keys: 'g f', chord: 'CmdOrCtrl+2', chordInApp: true, palette: true, menu: 'go' },
   goJobs: { group: 'go', keys: 'g j', chord: 'CmdOrCtrl+3', chordInApp: true, palette: true, menu: 'go' },
@@ -122,3 +127,6 @@ export const PageActionSchema = z.custom<PageActionId>((id) =>
 export const isShopless = (id: PageActionId): id is ShoplessActionId => 'withoutShop' in DEFINITIONS[id];
 
 export const picksFiles = (id: PageActionId): boolean => 'picksFiles' in DEFINITIONS[id];
+
+export const requirementOf = (id: ActionId): Requirement | undefined =>
+  (DEFINITIONS[id] as ActionDefinition).needs;

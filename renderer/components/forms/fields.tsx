@@ -89,6 +89,24 @@ export function TextField({ placeholder, defaultValue, numeric = false, ...field
   return <Field {...field}>{(control) => <TextInput control={control} {...inputProps} />}</Field>;
 }
 
+/** The attributes also tell password managers what to fill in and what to save. */
+const CREDENTIAL_INPUTS = {
+  name: { autoComplete: 'username' },
+  password: { type: 'password', autoComplete: 'current-password' },
+  newPassword: { type: 'password', autoComplete: 'new-password' },
+  pin: { type: 'password', inputMode: 'numeric', autoComplete: 'one-time-code' },
+  token: { type: 'password' },
+} as const;
+
+type CredentialFieldProps = FieldProps &
+  Readonly<{ kind: keyof typeof CREDENTIAL_INPUTS; autoFocus?: boolean }>;
+
+/** Never use it in a `CommandForm`, which stores its input. */
+export function CredentialField({ kind, autoFocus, ...field }: CredentialFieldProps) {
+  const inputProps = { name: field.name, autoFocus, ...CREDENTIAL_INPUTS[kind] };
+  return <Field {...field}>{(control) => <TextInput control={control} {...inputProps} />}</Field>;
+}
+
 /** Free text with suggestions. Focus selects the text, since most users replace it. */
 export function SuggestField({
   suggestions,

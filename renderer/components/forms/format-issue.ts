@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { MAX_MG } from '../../../shared/domain/quantities.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
+import { MIN_PASSWORD_LENGTH } from '../../../shared/contract/access.ts';
 
 type Issue = z.core.$ZodIssue;
 
@@ -15,6 +16,8 @@ const Params = z.discriminatedUnion('reason', [
     reason: z.enum(['empty', 'duration', 'moment', 'date', 'controls', 'illFormed', 'path', 'reserved']),
   }),
   z.object({ reason: z.enum(['number', 'numbers']), example: z.enum(EXAMPLES) }),
+  z.object({ reason: z.enum(['pin', 'mismatch']) }),
+  z.object({ reason: z.literal('password') }),
   z.object({ reason: z.literal('twoWays'), typed: z.string() }),
 ]);
 
@@ -69,6 +72,7 @@ export function formatIssue(translator: Translator, issue: Issue, field: string,
 function formatCustomIssue({ t, number, money }: Translator, params: unknown, field: string): string {
   const { data } = Params.safeParse(params);
   if (data === undefined) return t('forms.issues.wrong', { field });
+  if (data.reason === 'password') return t('forms.issues.password', { least: MIN_PASSWORD_LENGTH });
   if (data.reason === 'twoWays') {
     const [whole = '', decimals = ''] = data.typed.split(/[.,]/);
     const asDecimal = Number(`${whole}.${decimals}`);

@@ -15,6 +15,7 @@ import { summariseBatch, formatBatch } from '../../lib/activity-batches.ts';
 import { ActivityRow } from './activity-row.tsx';
 import { ActivityTime } from './activity-time.tsx';
 import { ActorName } from './actor-name.tsx';
+import { Allowed } from '../../components/allowed.tsx';
 
 type ActivityBatchRowProps = Readonly<{ activities: readonly Activity[]; undoneIds: ReadonlySet<string> }>;
 
@@ -53,7 +54,9 @@ export function ActivityBatchRow({ activities, undoneIds }: ActivityBatchRowProp
             <ChevronRight aria-hidden size={16} className="activity-open" />
           </summary>
         </details>
-        <UndoAll activities={activities} undoneIds={undoneIds} scope={scope} />
+        <Allowed needs="activity.undo">
+          <UndoAll activities={activities} undoneIds={undoneIds} scope={scope} />
+        </Allowed>
       </div>
       <InlineNotice scope={scope} />
       {open && <Entries activities={activities} undoneIds={undoneIds} />}

@@ -60,6 +60,7 @@ export function ActivityExportMenu({ filter }: Readonly<{ filter: ActivityFilter
         {
           label: translator.t('activity.exportCsv'),
           icon: <Download aria-hidden size={15} />,
+          needs: 'data.export',
           run: () => void trackSlowTask('files', save()),
         },
       ]}

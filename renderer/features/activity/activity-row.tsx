@@ -14,6 +14,7 @@ import { shouldOfferUndo } from './selectors.ts';
 import { ActivityTime } from './activity-time.tsx';
 import { ActivityDescription } from './activity-description.tsx';
 import { ActorName } from './actor-name.tsx';
+import { Allowed } from '../../components/allowed.tsx';
 
 type ActivityRowProps = Readonly<{
   activity: Activity;
@@ -50,15 +51,17 @@ export const ActivityRow = memo(function ActivityRow({
         {undone && <span className="muted"> · {t('activity.takenBack')}</span>}
       </p>
       {undoable && (isInEffect || busy) && (
-        <BusyButton
-          busy={busy}
-          kind="quiet"
-          icon={<Undo2 aria-hidden size={14} />}
-          title={t('activity.takeBack', { id })}
-          onClick={() => runUndo([id], scope)}
-        >
-          <span className="activity-undo">{t('activity.undo')}</span>
-        </BusyButton>
+        <Allowed needs="activity.undo">
+          <BusyButton
+            busy={busy}
+            kind="quiet"
+            icon={<Undo2 aria-hidden size={14} />}
+            title={t('activity.takeBack', { id })}
+            onClick={() => runUndo([id], scope)}
+          >
+            <span className="activity-undo">{t('activity.undo')}</span>
+          </BusyButton>
+        </Allowed>
       )}
       <InlineNotice scope={scope} />
     </li>

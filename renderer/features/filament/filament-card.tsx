@@ -12,6 +12,7 @@ import { openDialog } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { SpoolRow } from './spool-row.tsx';
 import { USUAL_DIAMETER_UM } from '../../../shared/domain/filaments/schema.ts';
+import { Allowed } from '../../components/allowed.tsx';
 
 type FilamentCardProps = Readonly<{ filament: Filament; spools: readonly Spool[] }>;
 
@@ -84,17 +85,21 @@ const FilamentHeader = memo(function FilamentHeader({
       <SavingIndicator subject="filament" id={id} />
       {retired ? <StatusBadge state="retired" /> : left !== null && <RemainingWeight mg={left} />}
       {!retired && (
-        <button
-          type="button"
-          className="button icon quiet"
-          aria-label={t('filament.addSpool')}
-          title={t('filament.addSpoolOf', { colour })}
-          onClick={() => openDialog({ form: 'spool.create', filament: id })}
-        >
-          <Plus aria-hidden size={16} />
-        </button>
+        <Allowed needs="spool.create">
+          <button
+            type="button"
+            className="button icon quiet"
+            aria-label={t('filament.addSpool')}
+            title={t('filament.addSpoolOf', { colour })}
+            onClick={() => openDialog({ form: 'spool.create', filament: id })}
+          >
+            <Plus aria-hidden size={16} />
+          </button>
+        </Allowed>
       )}
-      <ActionMenu label={t('filament.card.more', { id })} actions={actions} />
+      <Allowed needs="filament.edit">
+        <ActionMenu label={t('filament.card.more', { id })} actions={actions} />
+      </Allowed>
     </header>
   );
 });

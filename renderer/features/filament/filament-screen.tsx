@@ -17,6 +17,7 @@ import { SpoolList } from './list/spool-list.tsx';
 import { FilamentGrid } from './filament-grid.tsx';
 import { ReorderList } from './reorder-list.tsx';
 import { ViewSwitch } from './view-switch.tsx';
+import { Allowed } from '../../components/allowed.tsx';
 
 /** The inventory, grouped by filament or as a flat spool list. */
 export function FilamentScreen() {
@@ -113,19 +114,23 @@ function Header() {
 function AddFilament() {
   const { t } = useTranslator();
   return (
-    <button type="button" className="button" onClick={() => openDialog({ form: 'filament.create' })}>
-      <Plus aria-hidden size={16} />
-      {t('filament.addFilament')}
-    </button>
+    <Allowed needs="filament.create">
+      <button type="button" className="button" onClick={() => openDialog({ form: 'filament.create' })}>
+        <Plus aria-hidden size={16} />
+        {t('filament.addFilament')}
+      </button>
+    </Allowed>
   );
 }
 
 function AddSpool() {
   const { t } = useTranslator();
   return (
-    <button type="button" className="button primary" onClick={() => openDialog({ form: 'spool.create' })}>
-      <Plus aria-hidden size={16} />
-      {t('filament.addSpool')}
-    </button>
+    <Allowed needs="spool.create">
+      <button type="button" className="button primary" onClick={() => openDialog({ form: 'spool.create' })}>
+        <Plus aria-hidden size={16} />
+        {t('filament.addSpool')}
+      </button>
+    </Allowed>
   );
 }

@@ -1,9 +1,10 @@
 import { ArrowRightLeft, Scale } from 'lucide-react';
 import type { Spool } from '../../../shared/domain/model.ts';
-import { ActionMenu } from '../../components/action-menu.tsx';
+import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { useRecordActions } from '../../components/record-actions.tsx';
 import { openDialog } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { Allowed } from '../../components/allowed.tsx';
 
 /** A spool's Weigh button and action menu. */
 export function SpoolActions({ spool }: Readonly<{ spool: Spool }>) {
@@ -13,9 +14,10 @@ export function SpoolActions({ spool }: Readonly<{ spool: Spool }>) {
   const actions = () => {
     const common = getRecordActions();
     if (retired) return common;
-    const move = {
+    const move: MenuAction = {
       label: t('filament.spool.move'),
       icon: <ArrowRightLeft aria-hidden size={15} />,
+      needs: 'spool.move',
       run: () => openDialog({ form: 'spool.move', id }),
     };
     return [...common.slice(0, -1), move, ...common.slice(-1)];
@@ -23,17 +25,21 @@ export function SpoolActions({ spool }: Readonly<{ spool: Spool }>) {
   return (
     <>
       {!retired && (
-        <button
-          type="button"
-          className="button icon quiet"
-          aria-label={t('filament.spool.weigh')}
-          title={t('filament.spool.weighIt', { id })}
-          onClick={() => openDialog({ form: 'spool.weigh', id })}
-        >
-          <Scale aria-hidden size={15} />
-        </button>
+        <Allowed needs="spool.weigh">
+          <button
+            type="button"
+            className="button icon quiet"
+            aria-label={t('filament.spool.weigh')}
+            title={t('filament.spool.weighIt', { id })}
+            onClick={() => openDialog({ form: 'spool.weigh', id })}
+          >
+            <Scale aria-hidden size={15} />
+          </button>
+        </Allowed>
       )}
-      <ActionMenu label={t('filament.card.more', { id })} actions={actions} />
+      <Allowed needs="job.create">
+        <ActionMenu label={t('filament.card.more', { id })} actions={actions} />
+      </Allowed>
     </>
   );
 }

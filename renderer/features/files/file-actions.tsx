@@ -11,6 +11,7 @@ import { trackSlowTask } from '../../store/slow-tasks-store.ts';
 import { clearMessage, openDialog, setNotice } from '../../store/ui-store.ts';
 import { useLibrary } from './library-client.ts';
 import { asOneCommand, isComplete, jobsFor, selectPlates } from './queue-plates.ts';
+import { Allowed } from '../../components/allowed.tsx';
 
 type QueueButtonProps = Readonly<{
   file: LibraryFile;
@@ -36,9 +37,11 @@ export function QueueButton({ file, plateIndex, kind }: QueueButtonProps) {
     runCommand(asOneCommand(jobsFor(file.id, plates)), `file:${file.id}`, key);
   };
   return (
-    <BusyButton busy={busy} kind={kind} icon={<ListPlus aria-hidden size={15} />} onClick={queue}>
-      {t(plates.length > 1 ? 'files.queueAll' : 'files.queue')}
-    </BusyButton>
+    <Allowed needs="job.create">
+      <BusyButton busy={busy} kind={kind} icon={<ListPlus aria-hidden size={15} />} onClick={queue}>
+        {t(plates.length > 1 ? 'files.queueAll' : 'files.queue')}
+      </BusyButton>
+    </Allowed>
   );
 }
 
@@ -56,11 +59,13 @@ export function FileMenu({ file }: Readonly<{ file: LibraryFile }>) {
     {
       label: t('components.newJob'),
       icon: <Plus aria-hidden size={15} />,
+      needs: 'job.create',
       run: () => openDialog({ form: 'job.create', fileId: id }),
     },
     {
       label: t('files.edit.action'),
       icon: <Pencil aria-hidden size={15} />,
+      needs: 'file.edit',
       run: () => openDialog({ form: 'file.edit', id }),
     },
     { label: t('files.download'), icon: <Download aria-hidden size={15} />, run: () => void download() },
@@ -68,8 +73,13 @@ export function FileMenu({ file }: Readonly<{ file: LibraryFile }>) {
       label: t('files.delete.action'),
       icon: <Trash2 aria-hidden size={15} />,
       danger: true,
+      needs: 'file.delete',
       run: () => openDialog({ form: 'file.delete', id }),
     },
   ];
-  return <ActionMenu label={t('files.more', { name })} actions={actions} />;
+  return (
+    <Allowed needs="files.download">
+      <ActionMenu label={t('files.more', { name })} actions={actions} />
+    </Allowed>
+  );
 }

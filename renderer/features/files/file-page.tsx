@@ -23,6 +23,7 @@ import { FileMenu, QueueButton } from './file-actions.tsx';
 import { Holders, joinFacts, Tags } from './file-card.tsx';
 import { historyOf } from './selectors.ts';
 import { Thumbnail } from './thumbnail.tsx';
+import { Allowed } from '../../components/allowed.tsx';
 
 type FileProps = Readonly<{ file: LibraryFile }>;
 
@@ -97,13 +98,15 @@ function PlateDetails({ file, plate }: FileProps & Readonly<{ plate: Plate }>) {
         ))}
         <div className="card-actions">
           {file.plates.length > 1 && <QueueButton file={file} plateIndex={index} />}
-          <button
-            type="button"
-            className="button"
-            onClick={() => openDialog({ form: 'job.create', fileId: file.id, plateIndex: index })}
-          >
-            {t('actions.names.newJob')}
-          </button>
+          <Allowed needs="job.create">
+            <button
+              type="button"
+              className="button"
+              onClick={() => openDialog({ form: 'job.create', fileId: file.id, plateIndex: index })}
+            >
+              {t('actions.names.newJob')}
+            </button>
+          </Allowed>
         </div>
       </div>
     </section>

@@ -33,6 +33,8 @@ const Body = z.object({ id: z.string().optional(), code: z.string().optional() }
 const STATUS_ERRORS: Readonly<Partial<Record<number, TransferError>>> = {
   0: 'unreachable',
   400: 'badRequest',
+  401: 'unauthorized',
+  403: 'forbidden',
   503: 'unavailable',
   504: 'unknownOutcome',
 };

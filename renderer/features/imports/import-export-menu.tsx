@@ -6,6 +6,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { trackSlowTask } from '../../store/slow-tasks-store.ts';
 import { formatExportError } from '../../store/files/format-file-error.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
+import { Allowed } from '../../components/allowed.tsx';
 
 /** Returns a function that exports records to a file. Failures appear as a page notice. */
 export function useExport(): (name: ExportName) => void {
@@ -39,16 +40,22 @@ export function ImportExportMenu({ exports }: ImportExportMenuProps) {
     icon: <Upload aria-hidden size={15} />,
     run: () => openDialog({ form: 'import' }),
   };
-  return <ActionMenu label={t('components.files')} actions={[...exportActions, importAction]} />;
+  return (
+    <Allowed needs="data.export">
+      <ActionMenu label={t('components.files')} actions={[...exportActions, importAction]} />
+    </Allowed>
+  );
 }
 
 /** Import button for empty states. */
 export function ImportButton() {
   const { t } = useTranslator();
   return (
-    <button type="button" className="button" onClick={() => openDialog({ form: 'import' })}>
-      <Upload aria-hidden size={16} />
-      {t('components.import')}
-    </button>
+    <Allowed needs="data.import">
+      <button type="button" className="button" onClick={() => openDialog({ form: 'import' })}>
+        <Upload aria-hidden size={16} />
+        {t('components.import')}
+      </button>
+    </Allowed>
   );
 }

@@ -12,6 +12,7 @@ import { bestStart } from './queue-selectors.ts';
 import { FinishJob } from './finish-job.tsx';
 import { useJobMenu } from './job-menu.tsx';
 import { StartJob } from './start-job.tsx';
+import { Allowed } from '../../components/allowed.tsx';
 
 /** The actions available in a job's current state. Errors appear in its row. */
 export function JobActions({ job }: Readonly<{ job: Job }>) {
@@ -25,27 +26,41 @@ export function JobActions({ job }: Readonly<{ job: Job }>) {
   return (
     <div className="actions">
       {held && (
-        <BusyButton
-          busy={pending === 'job.hold'}
-          onClick={() => runCommand({ type: 'job.hold', id, held: false }, `job:${id}`)}
-        >
-          {t('jobs.goOn')}
-        </BusyButton>
+        <Allowed needs="job.hold">
+          <BusyButton
+            busy={pending === 'job.hold'}
+            onClick={() => runCommand({ type: 'job.hold', id, held: false }, `job:${id}`)}
+          >
+            {t('jobs.goOn')}
+          </BusyButton>
+        </Allowed>
       )}
-      {start && <StartJob start={start} busy={pending === 'job.start'} isAdditionalCopy={running > 0} />}
-      {status === 'Running' && <FinishJob job={job} busy={pending === 'job.finish'} />}
+      {start && (
+        <Allowed needs="job.start">
+          <StartJob start={start} busy={pending === 'job.start'} isAdditionalCopy={running > 0} />
+        </Allowed>
+      )}
+      {status === 'Running' && (
+        <Allowed needs="job.finish">
+          <FinishJob job={job} busy={pending === 'job.finish'} />
+        </Allowed>
+      )}
       {isOpen(status) && (
-        <button
-          type="button"
-          className="button icon quiet"
-          aria-label={t('jobs.cancel')}
-          title={t('jobs.cancel')}
-          onClick={() => openDialog({ form: 'job.cancel', id })}
-        >
-          <X aria-hidden size={15} />
-        </button>
+        <Allowed needs="job.cancel" job={job}>
+          <button
+            type="button"
+            className="button icon quiet"
+            aria-label={t('jobs.cancel')}
+            title={t('jobs.cancel')}
+            onClick={() => openDialog({ form: 'job.cancel', id })}
+          >
+            <X aria-hidden size={15} />
+          </button>
+        </Allowed>
       )}
-      <ActionMenu label={t('jobs.more', { job: id })} actions={menu} />
+      <Allowed needs="job.repeat" job={job}>
+        <ActionMenu label={t('jobs.more', { job: id })} actions={menu} />
+      </Allowed>
     </div>
   );
 }

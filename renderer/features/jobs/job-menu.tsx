@@ -48,17 +48,20 @@ export function useJobMenu(job: Job): () => readonly MenuEntry[] {
     const edit: MenuAction = {
       label: t('jobs.edit'),
       icon: <Pencil aria-hidden size={ICON_SIZE} />,
+      needs: 'job.edit',
       run: () => openDialog({ form: 'job.edit', id }),
     };
     const repeat: MenuAction = {
       label: t('jobs.again'),
       icon: <CopyPlus aria-hidden size={ICON_SIZE} />,
+      needs: 'job.repeat',
       run: () => runCommand({ type: 'job.repeat', job: id }, scope),
     };
     if (!isOpen(status)) return [edit, ...rejectActions(translator, job), repeat];
     const hold: MenuAction = {
       label: held ? t('jobs.goOn') : t('jobs.hold'),
       icon: held ? <Play aria-hidden size={ICON_SIZE} /> : <Pause aria-hidden size={ICON_SIZE} />,
+      needs: 'job.hold',
       run: () => runCommand({ type: 'job.hold', id, held: !held }, scope),
     };
     return [
@@ -94,10 +97,19 @@ function startActions(translator: Translator, { id }: Job, runCommand: Act): rea
   const custom: MenuAction = {
     label: t('jobs.startOptions'),
     icon: <SlidersHorizontal aria-hidden size={ICON_SIZE} />,
+    needs: 'job.start',
     run: () => openStartForm(best),
   };
   if (actions.length === 0) return [custom];
-  return [{ label: t('jobs.startPlaces'), icon: <Play aria-hidden size={ICON_SIZE} />, actions }, custom];
+  return [
+    {
+      label: t('jobs.startPlaces'),
+      icon: <Play aria-hidden size={ICON_SIZE} />,
+      needs: 'job.start',
+      actions,
+    },
+    custom,
+  ];
 }
 
 /** The printer's name, noting a plate to clear or a required override. */
@@ -123,6 +135,7 @@ function rejectActions({ t }: Translator, { id, goodParts, status }: Job): reado
     {
       label: t('parts.reject.action'),
       icon: <PackageX aria-hidden size={ICON_SIZE} />,
+      needs: 'job.reject',
       run: () => openDialog({ form: 'job.reject', id }),
     },
   ];
@@ -134,10 +147,17 @@ function moveActions({ t }: Translator, { id }: Job, runCommand: Act): readonly 
     usePendingCommands.getState(),
     id,
   );
-  const move = (label: string, icon: React.ReactNode, before: string | null | undefined) =>
+  const move = (label: string, icon: React.ReactNode, before: string | null | undefined): MenuAction[] =>
     before === undefined
       ? []
-      : [{ label, icon, run: () => runCommand({ type: 'job.move', id, before }, `job:${id}`) }];
+      : [
+          {
+            label,
+            icon,
+            needs: 'job.move',
+            run: () => runCommand({ type: 'job.move', id, before }, `job:${id}`),
+          },
+        ];
   return [
     ...move(t('jobs.moveTop'), <ArrowUpToLine aria-hidden size={ICON_SIZE} />, top),
     ...move(t('jobs.moveUp'), <ArrowUp aria-hidden size={ICON_SIZE} />, up),
@@ -155,16 +175,19 @@ function printActions({ t }: Translator, job: Job): readonly MenuAction[] {
       {
         label: several ? t('jobs.finishDetailsOn', { printer }) : t('jobs.finishDetails'),
         icon: <Check aria-hidden size={ICON_SIZE} />,
+        needs: 'job.finish',
         run: () => openDialog({ form: 'job.finish', id: job.id, print }),
       },
       {
         label: several ? t('jobs.failOn', { printer }) : t('jobs.fail'),
         icon: <TriangleAlert aria-hidden size={ICON_SIZE} />,
+        needs: 'job.fail',
         run: () => openDialog({ form: 'job.fail', id: job.id, print }),
       },
       {
         label: several ? t('jobs.changeSpoolOn', { printer }) : t('jobs.changeSpool'),
         icon: <RefreshCcw aria-hidden size={ICON_SIZE} />,
+        needs: 'job.changeSpool',
         run: () => openDialog({ form: 'job.changeSpool', id: job.id, print }),
       },
     ];

@@ -24,6 +24,7 @@ import { JobBoard } from './board/job-board.tsx';
 import { JobTable } from './job-table.tsx';
 import { ArchivedJobs } from './archive/archived-jobs.tsx';
 import { PickFilesButton } from '../files/uploads/file-picker.tsx';
+import { Allowed } from '../../components/allowed.tsx';
 
 /** All jobs, as a table grouped by status or as a board. */
 export function JobsScreen() {
@@ -148,10 +149,12 @@ function useRelatedTables() {
 function NewJob() {
   const { t } = useTranslator();
   return (
-    <button type="button" className="button primary" onClick={() => openDialog({ form: 'job.create' })}>
-      <Plus aria-hidden size={16} />
-      {t('jobs.newJob')}
-    </button>
+    <Allowed needs="job.create">
+      <button type="button" className="button primary" onClick={() => openDialog({ form: 'job.create' })}>
+        <Plus aria-hidden size={16} />
+        {t('jobs.newJob')}
+      </button>
+    </Allowed>
   );
 }
 
@@ -175,16 +178,24 @@ function NoJobs({ action }: Readonly<{ action: React.ReactNode }>) {
         ) : (
           <div className="empty-actions">
             {printers === 0 && (
-              <button type="button" className="button" onClick={() => openDialog({ form: 'printer.create' })}>
-                <Plus aria-hidden size={16} />
-                {t('jobs.empty.addPrinter')}
-              </button>
+              <Allowed needs="printer.create">
+                <button
+                  type="button"
+                  className="button"
+                  onClick={() => openDialog({ form: 'printer.create' })}
+                >
+                  <Plus aria-hidden size={16} />
+                  {t('jobs.empty.addPrinter')}
+                </button>
+              </Allowed>
             )}
             {spools === 0 && (
-              <button type="button" className="button" onClick={() => openDialog({ form: 'spool.create' })}>
-                <Plus aria-hidden size={16} />
-                {t('jobs.empty.addSpool')}
-              </button>
+              <Allowed needs="spool.create">
+                <button type="button" className="button" onClick={() => openDialog({ form: 'spool.create' })}>
+                  <Plus aria-hidden size={16} />
+                  {t('jobs.empty.addSpool')}
+                </button>
+              </Allowed>
             )}
             <PickFilesButton target="queue" />
             <ImportButton />

@@ -3,6 +3,7 @@ import { BusyButton } from '../../components/busy-button.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { pendingFor, usePendingCommands } from '../../store/commands/pending-store.ts';
+import { Allowed } from '../../components/allowed.tsx';
 
 /** Marks the build plate as clear so the printer can start again. */
 export function ClearPlate({ printer }: Readonly<{ printer: string }>) {
@@ -12,12 +13,14 @@ export function ClearPlate({ printer }: Readonly<{ printer: string }>) {
     (pendingCommands) => pendingFor(pendingCommands, 'printer', printer)?.type === 'printer.clear',
   );
   return (
-    <BusyButton
-      busy={busy}
-      icon={<SquareCheck aria-hidden size={15} />}
-      onClick={() => runCommand({ type: 'printer.clear', id: printer }, `printer:${printer}`)}
-    >
-      {t('printers.actions.clear')}
-    </BusyButton>
+    <Allowed needs="printer.clear">
+      <BusyButton
+        busy={busy}
+        icon={<SquareCheck aria-hidden size={15} />}
+        onClick={() => runCommand({ type: 'printer.clear', id: printer }, `printer:${printer}`)}
+      >
+        {t('printers.actions.clear')}
+      </BusyButton>
+    </Allowed>
   );
 }

@@ -5,6 +5,7 @@ import { SampleRecords } from '../samples/sample-records.tsx';
 import { openDialog } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
+import { Allowed } from '../../components/allowed.tsx';
 
 /** Setup checklist for a shop without printers. Offers sample data if the shop is empty. */
 export function GettingStarted() {
@@ -15,14 +16,16 @@ export function GettingStarted() {
     <>
       <ol className="first-steps">
         <Step title={t('printers.steps.printers')} description={t('printers.steps.printersSays')}>
-          <button
-            type="button"
-            className="button primary"
-            onClick={() => openDialog({ form: 'printer.create' })}
-          >
-            <Plus aria-hidden size={16} />
-            {t('printers.add')}
-          </button>
+          <Allowed needs="printer.create">
+            <button
+              type="button"
+              className="button primary"
+              onClick={() => openDialog({ form: 'printer.create' })}
+            >
+              <Plus aria-hidden size={16} />
+              {t('printers.add')}
+            </button>
+          </Allowed>
           <ImportButton />
         </Step>
         <Step
@@ -30,10 +33,12 @@ export function GettingStarted() {
           description={t('printers.steps.spoolsSays')}
           done={hasSpools ? t('printers.steps.done') : null}
         >
-          <button type="button" className="button" onClick={() => openDialog({ form: 'spool.create' })}>
-            <Plus aria-hidden size={16} />
-            {t('printers.steps.addSpool')}
-          </button>
+          <Allowed needs="spool.create">
+            <button type="button" className="button" onClick={() => openDialog({ form: 'spool.create' })}>
+              <Plus aria-hidden size={16} />
+              {t('printers.steps.addSpool')}
+            </button>
+          </Allowed>
         </Step>
         <Step
           title={t('printers.steps.jobs')}

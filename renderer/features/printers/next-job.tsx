@@ -14,6 +14,7 @@ import { countFor, formatSpools, formatSpoolsToLoad, nextOn, startLabel } from '
 import { startOrReview } from '../jobs/start-job.tsx';
 import type { StartOption } from '../jobs/queue-selectors.ts';
 import { ClearPlate } from './clear-plate.tsx';
+import { Allowed } from '../../components/allowed.tsx';
 
 type NextJobProps = Readonly<{ printer: PrinterStatus; state: PrinterState }>;
 
@@ -74,15 +75,17 @@ function Actions({ printer, start, job }: Readonly<{ printer: string; start: Sta
   );
   return (
     <div className="card-actions">
-      <BusyButton
-        busy={starting}
-        kind={start.blocked === '' ? 'primary' : 'plain'}
-        icon={<Play aria-hidden size={15} />}
-        title={spool === '' ? undefined : t('printers.actions.startFrom', { job: job.id, spool })}
-        onClick={() => startOrReview(runCommand, start, `printer:${printer}`)}
-      >
-        {startLabel(useTranslator(), start)}
-      </BusyButton>
+      <Allowed needs="job.start">
+        <BusyButton
+          busy={starting}
+          kind={start.blocked === '' ? 'primary' : 'plain'}
+          icon={<Play aria-hidden size={15} />}
+          title={spool === '' ? undefined : t('printers.actions.startFrom', { job: job.id, spool })}
+          onClick={() => startOrReview(runCommand, start, `printer:${printer}`)}
+        >
+          {startLabel(useTranslator(), start)}
+        </BusyButton>
+      </Allowed>
       {start.clearPlate && <ClearPlate printer={printer} />}
       {!start.clearPlate && <NewJob printer={printer} />}
     </div>
@@ -92,10 +95,12 @@ function Actions({ printer, start, job }: Readonly<{ printer: string; start: Sta
 function NewJob({ printer }: Readonly<{ printer: string }>) {
   const { t } = useTranslator();
   return (
-    <button type="button" className="button" onClick={() => openDialog({ form: 'job.create', printer })}>
-      <Plus aria-hidden size={15} />
-      {t('printers.actions.newJob')}
-    </button>
+    <Allowed needs="job.create">
+      <button type="button" className="button" onClick={() => openDialog({ form: 'job.create', printer })}>
+        <Plus aria-hidden size={15} />
+        {t('printers.actions.newJob')}
+      </button>
+    </Allowed>
   );
 }
 

@@ -7,6 +7,7 @@ import { openDialog } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import type { PrinterStatus } from '../../store/replica/printer-selectors.ts';
+import { Allowed } from '../../components/allowed.tsx';
 
 /** A printer's action menu. */
 export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>) {
@@ -22,6 +23,7 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
     const maintain: MenuAction = {
       label: t(inMaintenance ? 'printers.actions.backToWork' : 'printers.actions.intoMaintenance'),
       icon: <Wrench aria-hidden size={15} />,
+      needs: 'printer.maintain',
       run: () => runCommand({ type: 'printer.maintain', id, on: !inMaintenance }, `printer:${id}`),
     };
     const printActions: readonly MenuAction[] =
@@ -31,15 +33,21 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
             {
               label: t('jobs.finishDetails'),
               icon: <Check aria-hidden size={15} />,
+              needs: 'job.finish',
               run: () => openDialog({ form: 'job.finish', id: job, print }),
             },
             {
               label: t('printers.actions.changeSpool'),
               icon: <RefreshCcw aria-hidden size={15} />,
+              needs: 'job.changeSpool',
               run: () => openDialog({ form: 'job.changeSpool', id: job, print }),
             },
           ];
     return [...common.slice(0, -1), ...printActions, maintain, ...common.slice(-1)];
   };
-  return <ActionMenu label={t('printers.menu', { printer: id })} actions={actions} />;
+  return (
+    <Allowed needs="job.create">
+      <ActionMenu label={t('printers.menu', { printer: id })} actions={actions} />
+    </Allowed>
+  );
 }

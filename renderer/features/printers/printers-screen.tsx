@@ -16,6 +16,7 @@ import { GettingStarted } from './getting-started.tsx';
 import { PrinterCards } from './printer-cards.tsx';
 import { PrinterFilters } from './printer-filters.tsx';
 import { PrinterPage } from './page/printer-page.tsx';
+import { Allowed } from '../../components/allowed.tsx';
 
 /** The printer overview, or a single printer's page. */
 export function PrintersScreen() {
@@ -131,9 +132,11 @@ function NoPrinters() {
 function AddPrinter() {
   const { t } = useTranslator();
   return (
-    <button type="button" className="button plain" onClick={() => openDialog({ form: 'printer.create' })}>
-      <Plus aria-hidden size={16} />
-      {t('printers.add')}
-    </button>
+    <Allowed needs="printer.create">
+      <button type="button" className="button plain" onClick={() => openDialog({ form: 'printer.create' })}>
+        <Plus aria-hidden size={16} />
+        {t('printers.add')}
+      </button>
+    </Allowed>
   );
 }

@@ -8,6 +8,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { pendingFor, usePendingCommands } from '../../store/commands/pending-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { PrintProgress } from './print-progress.tsx';
+import { Allowed } from '../../components/allowed.tsx';
 
 /** The current print with its progress and its finish, fail and cancel buttons. */
 export function RunningJob({ print: id }: Readonly<{ print: string }>) {
@@ -27,30 +28,32 @@ export function RunningJob({ print: id }: Readonly<{ print: string }>) {
       </p>
       <JobSummary job={job} spools={print.materials} />
       <PrintProgress print={print} job={job} />
-      <div className="card-actions">
-        <BusyButton
-          busy={pending === 'job.finish'}
-          icon={<Check aria-hidden size={15} />}
-          onClick={() =>
-            runCommand({ type: 'job.finish', id: job.id, print: id }, `printer:${print.printer}`)
-          }
-        >
-          {t('printers.actions.finish')}
-        </BusyButton>
-        <BusyButton
-          busy={pending === 'job.fail'}
-          onClick={() => openDialog({ form: 'job.fail', id: job.id, print: id })}
-        >
-          {t('printers.actions.failed')}
-        </BusyButton>
-        <BusyButton
-          busy={pending === 'job.cancel'}
-          kind="plain"
-          onClick={() => openDialog({ form: 'job.cancel', id: job.id })}
-        >
-          {t('printers.actions.cancelJob')}
-        </BusyButton>
-      </div>
+      <Allowed needs="job.finish">
+        <div className="card-actions">
+          <BusyButton
+            busy={pending === 'job.finish'}
+            icon={<Check aria-hidden size={15} />}
+            onClick={() =>
+              runCommand({ type: 'job.finish', id: job.id, print: id }, `printer:${print.printer}`)
+            }
+          >
+            {t('printers.actions.finish')}
+          </BusyButton>
+          <BusyButton
+            busy={pending === 'job.fail'}
+            onClick={() => openDialog({ form: 'job.fail', id: job.id, print: id })}
+          >
+            {t('printers.actions.failed')}
+          </BusyButton>
+          <BusyButton
+            busy={pending === 'job.cancel'}
+            kind="plain"
+            onClick={() => openDialog({ form: 'job.cancel', id: job.id })}
+          >
+            {t('printers.actions.cancelJob')}
+          </BusyButton>
+        </div>
+      </Allowed>
     </div>
   );
 }

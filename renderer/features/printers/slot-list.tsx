@@ -6,6 +6,7 @@ import { openDialog } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { type PrinterStatus, slotsOf } from '../../store/replica/printer-selectors.ts';
+import { Allowed } from '../../components/allowed.tsx';
 
 /** A printer's spool slots with load and unload buttons. */
 export function SlotList({ printer }: Readonly<{ printer: PrinterStatus }>) {
@@ -37,16 +38,18 @@ function EmptySlot({ printer, slot }: Readonly<{ printer: string; slot: number }
   return (
     <>
       <span className="muted slot-what">{t('printers.slots.empty')}</span>
-      <button
-        type="button"
-        className="button quiet small"
-        aria-label={t('printers.slots.loadSlot', { slot })}
-        title={t('printers.slots.putInto', { slot })}
-        onClick={() => openDialog({ form: 'spool.load', printer, slot })}
-      >
-        <Plus aria-hidden size={13} />
-        {t('printers.slots.load')}
-      </button>
+      <Allowed needs="spool.move">
+        <button
+          type="button"
+          className="button quiet small"
+          aria-label={t('printers.slots.loadSlot', { slot })}
+          title={t('printers.slots.putInto', { slot })}
+          onClick={() => openDialog({ form: 'spool.load', printer, slot })}
+        >
+          <Plus aria-hidden size={13} />
+          {t('printers.slots.load')}
+        </button>
+      </Allowed>
     </>
   );
 }
@@ -70,15 +73,17 @@ function LoadedSpool({ printer, spool: id }: Readonly<{ printer: PrinterStatus; 
       {isPrinting ? (
         <span className="slot-busy" title={t('printers.slots.printing', { spool: id })} />
       ) : (
-        <button
-          type="button"
-          className="button icon quiet small"
-          aria-label={t('printers.slots.takeOut', { spool: id })}
-          title={t('printers.slots.takeOut', { spool: id })}
-          onClick={() => runCommand({ type: 'spool.move', id, printer: null }, `printer:${printer.id}`)}
-        >
-          <ArrowUpFromLine aria-hidden size={13} />
-        </button>
+        <Allowed needs="spool.move">
+          <button
+            type="button"
+            className="button icon quiet small"
+            aria-label={t('printers.slots.takeOut', { spool: id })}
+            title={t('printers.slots.takeOut', { spool: id })}
+            onClick={() => runCommand({ type: 'spool.move', id, printer: null }, `printer:${printer.id}`)}
+          >
+            <ArrowUpFromLine aria-hidden size={13} />
+          </button>
+        </Allowed>
       )}
     </>
   );

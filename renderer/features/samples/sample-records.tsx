@@ -10,6 +10,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { formatOutcome } from '../../store/commands/format-outcome.ts';
 import { addSamplesCommand, getSampleState, removeSamplesCommand } from './sample-data.ts';
+import { Allowed } from '../../components/allowed.tsx';
 
 /** Offers to add sample records to an empty shop, or to remove them. */
 export function SampleRecords() {
@@ -17,11 +18,13 @@ export function SampleRecords() {
   const state = useReplica(({ tables }) => getSampleState(tables));
   if (state === 'none') return null;
   return (
-    <section className="samples" aria-label={t('shop.samples.label')}>
-      {state === 'offer' && <AddSamples />}
-      {state === 'there' && <RemoveSamples />}
-      {state === 'inUse' && <p className="muted">{t('shop.samples.inUse')}</p>}
-    </section>
+    <Allowed needs="printer.create">
+      <section className="samples" aria-label={t('shop.samples.label')}>
+        {state === 'offer' && <AddSamples />}
+        {state === 'there' && <RemoveSamples />}
+        {state === 'inUse' && <p className="muted">{t('shop.samples.inUse')}</p>}
+      </section>
+    </Allowed>
   );
 }
 

@@ -5,6 +5,7 @@ import type { DesktopRequestFn } from '../../store/desktop/use-desktop-request.t
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useSectionFocus } from '../../store/section-focus-store.ts';
 import { SettingsGroup, SettingsRow } from './settings-controls.tsx';
+import { Allowed } from '../../components/allowed.tsx';
 
 type AboutProps = Readonly<{ about: DesktopStatus['about']; request: DesktopRequestFn }>;
 
@@ -50,30 +51,32 @@ export function AboutRows({ about, request }: AboutProps) {
         <dt>{t('settings.about.records')}</dt>
         <dd className="settings-path">{records}</dd>
       </dl>
-      <SettingsRow name={t('settings.about.diagnosis')} description={t('settings.about.diagnosisSays')}>
-        <div className="settings-act">
-          <button type="button" className="button" onClick={() => void copy()}>
-            <ClipboardCopy aria-hidden size={15} />
-            {t('settings.about.copy')}
-          </button>
-          <p role="status" className="muted">
-            {copied && (
-              <>
-                <Check aria-hidden size={14} />
-                {t('settings.about.copied')}
-              </>
-            )}
-          </p>
-        </div>
-      </SettingsRow>
-      <SettingsRow name={t('settings.about.logs')} description={t('settings.about.logsSays')}>
-        <div className="settings-act">
-          <button type="button" className="button" onClick={() => void request({ ask: 'openLogs' })}>
-            <FolderOpen aria-hidden size={15} />
-            {t('settings.about.open')}
-          </button>
-        </div>
-      </SettingsRow>
+      <Allowed needs="settings.manage">
+        <SettingsRow name={t('settings.about.diagnosis')} description={t('settings.about.diagnosisSays')}>
+          <div className="settings-act">
+            <button type="button" className="button" onClick={() => void copy()}>
+              <ClipboardCopy aria-hidden size={15} />
+              {t('settings.about.copy')}
+            </button>
+            <p role="status" className="muted">
+              {copied && (
+                <>
+                  <Check aria-hidden size={14} />
+                  {t('settings.about.copied')}
+                </>
+              )}
+            </p>
+          </div>
+        </SettingsRow>
+        <SettingsRow name={t('settings.about.logs')} description={t('settings.about.logsSays')}>
+          <div className="settings-act">
+            <button type="button" className="button" onClick={() => void request({ ask: 'openLogs' })}>
+              <FolderOpen aria-hidden size={15} />
+              {t('settings.about.open')}
+            </button>
+          </div>
+        </SettingsRow>
+      </Allowed>
     </>
   );
 }

@@ -28,7 +28,7 @@ export function SettingsGroup({ title, description, ref, children }: SettingsGro
   );
 }
 
-type SettingsRowProps = Readonly<{ name: string; description: ReactNode; children: ReactNode }>;
+type SettingsRowProps = Readonly<{ name: string; description: ReactNode; children?: ReactNode }>;
 
 /** A setting's name, description and control. */
 export function SettingsRow({ name, description, children }: SettingsRowProps) {

@@ -11,13 +11,20 @@ import { Appearance } from './appearance.tsx';
 import { NotificationSettings, StartAtLoginSetting } from './app-settings.tsx';
 import { OperatorSettings } from './operator-settings.tsx';
 import { ShopSettings } from './shop-settings.tsx';
+import { useAllows, useHasPeople } from '../../store/access/auth-store.ts';
+import { PeopleSettings } from '../access/people-settings.tsx';
+import { TabletSettings } from '../access/tablet-settings.tsx';
+import { TokenSettings } from '../access/token-settings.tsx';
+import { Allowed } from '../../components/allowed.tsx';
 
 /** The settings of this browser or desktop app, and those of the shop. */
 export function SettingsScreen() {
   const { t } = useTranslator();
   const app = useDesktopClient();
   const desktopState = useDesktopStore((desktop) => desktop.state);
-  const hasShop = useReplica(({ health }) => health !== null && health.mode !== 'noShop');
+  const loaded = useReplica(({ index }) => index !== null);
+  const allows = useAllows();
+  const hasPeople = useHasPeople();
   const { request, problem } = useDesktopRequest();
   return (
     <>
@@ -25,8 +32,15 @@ export function SettingsScreen() {
       <ErrorAlert message={problem} />
       <div className="settings">
         <Appearance inApp={app !== null} request={request} />
-        <OperatorSettings />
-        {hasShop && <ShopSettings />}
+        {!hasPeople && <OperatorSettings />}
+        {loaded && allows('settings.edit') && <ShopSettings />}
+        {loaded && allows('access.manage') && (
+          <>
+            <PeopleSettings />
+            <TabletSettings />
+            <TokenSettings />
+          </>
+        )}
         {desktopState !== null ? (
           <DesktopSections desktopState={desktopState} request={request} />
         ) : (
@@ -44,7 +58,9 @@ function DesktopSections({
   return (
     <>
       <NotificationSettings notices={desktopState.settings.notices} request={request} />
-      <StartAtLoginSetting start={desktopState.startAtLogin} request={request} />
+      <Allowed needs="settings.manage">
+        <StartAtLoginSetting start={desktopState.startAtLogin} request={request} />
+      </Allowed>
       <About about={desktopState.about} request={request} />
     </>
   );

@@ -3,7 +3,10 @@ import { InlineNotice } from '../../components/inline-notice.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopTimeZone } from '../../store/replica/time-zone.ts';
-import { SettingsGroup, SettingsRow } from './settings-controls.tsx';
+import { SettingsGroup, SettingsRow, Toggle } from './settings-controls.tsx';
+import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { usePendingCommands } from '../../store/commands/pending-store.ts';
 
 const SCOPE = 'settings';
 
@@ -48,5 +51,31 @@ export function ShopSettings() {
       </SettingsRow>
       <InlineNotice scope={SCOPE} />
     </SettingsGroup>
+  );
+}
+
+type ShopToggleProps = Readonly<{
+  setting: 'approvalRequired' | 'v1Enabled';
+  name: string;
+  description: string;
+}>;
+
+/** A switch for a setting that all workstations share. */
+export function ShopToggle({ setting, ...text }: ShopToggleProps) {
+  const run = useRunCommand();
+  const saved = useReplica(({ tables }) => settingsOf(tables)[setting]);
+  const pending = usePendingCommands(
+    ({ byKey }) => [...byKey.values()].findLast((command) => command.type === 'settings.edit')?.[setting],
+  );
+  const scope = `${SCOPE}:${setting}`;
+  const change = (on: boolean) => {
+    run({ type: 'settings.edit', [setting]: on }, scope);
+    return Promise.resolve();
+  };
+  return (
+    <>
+      <Toggle {...text} on={pending ?? saved} onChange={change} />
+      <InlineNotice scope={scope} />
+    </>
   );
 }

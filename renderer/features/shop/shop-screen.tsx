@@ -17,6 +17,7 @@ import { Invitations } from './members/invitations.tsx';
 import { DataSection } from './data-section.tsx';
 import { useLagHistory } from './metrics/use-lag-history.ts';
 import { WorkstationCard } from './workstation-card.tsx';
+import { Allowed } from '../../components/allowed.tsx';
 
 /** Number of recent membership changes shown. */
 const MAX_REASONS = 5;
@@ -39,14 +40,16 @@ export function ShopScreen() {
     <>
       <ScreenHeader title={t('shop.title')} summary={connected ? summary : t('shop.lastHeard')}>
         {membership !== null && (
-          <button
-            type="button"
-            className="button primary"
-            onClick={() => openDialog({ form: 'shop.invite' })}
-          >
-            <MonitorUp aria-hidden size={15} />
-            {t('shop.add.open')}
-          </button>
+          <Allowed needs="workstations.manage">
+            <button
+              type="button"
+              className="button primary"
+              onClick={() => openDialog({ form: 'shop.invite' })}
+            >
+              <MonitorUp aria-hidden size={15} />
+              {t('shop.add.open')}
+            </button>
+          </Allowed>
         )}
       </ScreenHeader>
       <HealthPanel />
@@ -101,7 +104,9 @@ export function ShopScreen() {
           </ul>
         </section>
       )}
-      <DataSection />
+      <Allowed needs="data.export">
+        <DataSection />
+      </Allowed>
       <Details health={health} />
     </>
   );

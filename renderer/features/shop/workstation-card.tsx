@@ -6,6 +6,7 @@ import { formatMemberStatus } from './format-membership.ts';
 import type { Lags } from './lag-history.ts';
 import { LagSparkline } from './metrics/lag-sparkline.tsx';
 import { MemberMenu } from './members/member-menu.tsx';
+import { Allowed } from '../../components/allowed.tsx';
 
 type WorkstationCardProps = Readonly<{
   member: Member;
@@ -44,7 +45,8 @@ export function WorkstationCard({ member, members, connected, noQuorum, lags }: 
         </p>
         {address !== null && (
           <p className="muted">
-            {address.href === null ? (
+            {/* Over the LAN (HTTPS), a loopback link would point at the tablet itself. */}
+            {address.href === null || location.protocol === 'https:' ? (
               address.text
             ) : (
               <a href={address.href} target="_blank" rel="noreferrer">
@@ -56,7 +58,11 @@ export function WorkstationCard({ member, members, connected, noQuorum, lags }: 
         )}
         {lags.length > 1 && <LagSparkline lags={lags} />}
       </div>
-      {members !== null && <MemberMenu member={member} members={members} />}
+      {members !== null && (
+        <Allowed needs="workstations.manage">
+          <MemberMenu member={member} members={members} />
+        </Allowed>
+      )}
     </article>
   );
 }

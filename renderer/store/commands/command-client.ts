@@ -67,8 +67,11 @@ export function createCommandClient(
   };
 }
 
-function errorToOutcome(error: unknown): Outcome {
+export function errorToOutcome(error: unknown): Exclude<Outcome, { kind: 'accepted' }> {
   if (!(error instanceof RequestFailure)) return { kind: 'failed', message: String(error) };
+  const { permission } = error;
+  if (permission !== undefined)
+    return { kind: 'refused', refusal: { code: 'forbidden', params: { permission } } };
   if (error.code === 'unavailable') return { kind: 'unavailable' };
   if (error.code === 'unknownOutcome') return { kind: 'unknown' };
   return { kind: 'failed', message: error.message, ...(error.code === 'internal' && { internal: true }) };

@@ -4,6 +4,8 @@ import { membershipMessage } from '../../../shared/contract/membership-messages.
 import type { MembershipMessage } from '../../../shared/contract/membership-messages.ts';
 import { RequestFailure } from '../../net/transport.ts';
 import type { Transport } from '../../net/transport.ts';
+import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
+import { useLanguage } from '../preferences/language-store.ts';
 
 export type MembershipClient = Readonly<{
   /**
@@ -27,7 +29,11 @@ export function createMembershipClient(
 
 function describeFailure(error: unknown): MembershipMessage & Readonly<{ code: string }> {
   if (!(error instanceof RequestFailure)) return { code: 'internal', sentence: String(error) };
-  const { code, message } = error;
+  const { code, message, permission } = error;
+  if (permission !== undefined) {
+    const { translator } = useLanguage.getState();
+    return { code, sentence: formatRefusal(translator, { code: 'forbidden', params: { permission } }) };
+  }
   if (code === 'unavailable') return { code, ...membershipMessage('notDone') };
   if (code === 'internal') return { code, ...membershipMessage('internal') };
   if (code === 'unknownOutcome') return { code, ...membershipMessage('perhapsDone') };

@@ -33,6 +33,9 @@ export const forms: Translation<typeof english> = {
     member: 'Diesen Arbeitsplatz gibt es in der Werkstatt nicht mehr.',
   },
   issues: {
+    password: 'Mindestens {{least}} Zeichen verwenden.',
+    pin: '{{field}} muss aus 4 bis 8 Ziffern bestehen.',
+    mismatch: 'Die beiden Eingaben stimmen nicht überein.',
     wrong: '{{field}} ist ungültig.',
     empty: '{{field}} darf nicht leer sein.',
     tooLong: '{{field}} darf höchstens {{most}} Zeichen haben.',

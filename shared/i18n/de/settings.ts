@@ -3,7 +3,7 @@ import type { settings as english } from '../en/settings.ts';
 
 export const settings: Translation<typeof english> = {
   title: 'Einstellungen',
-  summary: 'Außer den Werkstatt-Einstellungen gilt alles nur für diesen Computer.',
+  summary: 'Sofern nicht anders angegeben, gilt alles nur für diesen Computer.',
   shop: {
     title: 'Werkstatt-Einstellungen',
     says: 'Gelten für alle Arbeitsplätze.',

@@ -34,6 +34,9 @@ export const forms = {
   },
   /** Validation messages. */
   issues: {
+    password: 'Use at least {{least}} characters.',
+    pin: '{{field}} must be 4 to 8 digits.',
+    mismatch: 'The two entries do not match.',
     wrong: '{{field}} is not valid.',
     empty: '{{field}} must not be empty.',
     tooLong: '{{field}} must be at most {{most}} characters.',

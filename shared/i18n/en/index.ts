@@ -1,4 +1,5 @@
 /** The English catalogue. */
+import { account } from './account.ts';
 import { actions } from './actions.ts';
 import { activity } from './activity.ts';
 import { authErrors } from './auth-errors.ts';
@@ -29,6 +30,7 @@ import { errors } from './errors.ts';
 import { units } from './units.ts';
 
 export const en = {
+  account,
   actions,
   activity,
   authErrors,

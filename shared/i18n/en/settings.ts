@@ -1,7 +1,7 @@
 /** The Settings screen. */
 export const settings = {
   title: 'Settings',
-  summary: 'Except for the shop settings, these apply to this computer only.',
+  summary: 'These apply to this computer only, unless they are marked as shared.',
   shop: {
     title: 'Shop settings',
     says: 'Shared by all workstations.',

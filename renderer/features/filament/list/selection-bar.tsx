@@ -10,6 +10,7 @@ import { updateSelection, useSpoolList } from '../spool-list-store.ts';
 import { EMPTY_SELECTION, withAll } from '../../../lib/selection.ts';
 import { selectedIds } from '../spool-list-selectors.ts';
 import { RESTORE_SCOPE, useRestore } from './use-restore.ts';
+import { Allowed } from '../../../components/allowed.tsx';
 
 /**
  * Bulk actions for the selected spools, including any hidden by filters. `shown` lists the visible ids in
@@ -64,39 +65,41 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly string[] }>) 
           {tooMany ? (
             <p className="selected-most">{t('filament.many.tooMany', { most: number(MAX_BATCH) })}</p>
           ) : (
-            <div className="selected-actions">
-              {usable.length > 0 && (
-                <button type="button" className="button" onClick={() => open('spools.move', usable)}>
-                  <ArrowRightLeft aria-hidden size={15} />
-                  {t('filament.many.move')}
+            <Allowed needs="spool.edit">
+              <div className="selected-actions">
+                {usable.length > 0 && (
+                  <button type="button" className="button" onClick={() => open('spools.move', usable)}>
+                    <ArrowRightLeft aria-hidden size={15} />
+                    {t('filament.many.move')}
+                  </button>
+                )}
+                <button type="button" className="button" onClick={() => open('spools.edit', all)}>
+                  <Pencil aria-hidden size={15} />
+                  {t('filament.many.edit')}
                 </button>
-              )}
-              <button type="button" className="button" onClick={() => open('spools.edit', all)}>
-                <Pencil aria-hidden size={15} />
-                {t('filament.many.edit')}
-              </button>
-              {usable.length > 0 && (
-                <>
-                  <button type="button" className="button" onClick={() => open('spools.weigh', usable)}>
-                    <Scale aria-hidden size={15} />
-                    {t('filament.many.weigh')}
-                  </button>
-                  <button type="button" className="button" onClick={() => open('spools.retire', usable)}>
-                    <Archive aria-hidden size={15} />
-                    {t('filament.many.retire')}
-                  </button>
-                </>
-              )}
-              {retired.length > 0 && (
-                <BusyButton
-                  busy={restoring}
-                  icon={<ArchiveRestore aria-hidden size={15} />}
-                  onClick={() => restore(retired)}
-                >
-                  {t('filament.many.restore')}
-                </BusyButton>
-              )}
-            </div>
+                {usable.length > 0 && (
+                  <>
+                    <button type="button" className="button" onClick={() => open('spools.weigh', usable)}>
+                      <Scale aria-hidden size={15} />
+                      {t('filament.many.weigh')}
+                    </button>
+                    <button type="button" className="button" onClick={() => open('spools.retire', usable)}>
+                      <Archive aria-hidden size={15} />
+                      {t('filament.many.retire')}
+                    </button>
+                  </>
+                )}
+                {retired.length > 0 && (
+                  <BusyButton
+                    busy={restoring}
+                    icon={<ArchiveRestore aria-hidden size={15} />}
+                    onClick={() => restore(retired)}
+                  >
+                    {t('filament.many.restore')}
+                  </BusyButton>
+                )}
+              </div>
+            </Allowed>
           )}
           <InlineNotice scope={RESTORE_SCOPE} />
         </div>

@@ -2,6 +2,7 @@ import { FileUp } from 'lucide-react';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { addFiles, useUploader } from './upload-context.ts';
 import type { UploadTarget } from './uploader.ts';
+import { Allowed } from '../../../components/allowed.tsx';
 
 const EXTENSIONS = '.gcode,.gco,.g,.bgcode,.3mf,.ufp';
 
@@ -31,13 +32,15 @@ export function PickFilesButton({ target }: Readonly<{ target: UploadTarget }>) 
   const { t } = useTranslator();
   const pickFiles = usePickFiles();
   return (
-    <button
-      type="button"
-      className={target === 'library' ? 'button primary' : 'button'}
-      onClick={() => pickFiles(target)}
-    >
-      <FileUp aria-hidden size={16} />
-      {t(`files.pick.${target}`)}
-    </button>
+    <Allowed needs="files.upload">
+      <button
+        type="button"
+        className={target === 'library' ? 'button primary' : 'button'}
+        onClick={() => pickFiles(target)}
+      >
+        <FileUp aria-hidden size={16} />
+        {t(`files.pick.${target}`)}
+      </button>
+    </Allowed>
   );
 }

@@ -5,20 +5,22 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { setNotice, useUiStore } from '../../../store/ui-store.ts';
 import { isImportable, openImport } from '../../imports/dropped-file.ts';
 import { addFiles, useUploader } from './upload-context.ts';
+import { useAllows } from '../../../store/access/auth-store.ts';
 
 /** Accepts files dropped anywhere on the window: sliced files are uploaded, and a table or export is imported. */
 export function WindowDrop() {
   const { t } = useTranslator();
   const uploader = useUploader();
+  const allows = useAllows();
   const form = useUiStore(({ dialog }) => dialog?.form);
   // Jobs must not appear unnoticed behind a dialog.
   const target = useScreen() === 'files' || form !== undefined ? 'library' : 'queue';
   // The import dialog takes its own drops.
-  const isDragOver = useWindowDrop(form !== 'import', (files) => {
+  const isDragOver = useWindowDrop(form !== 'import' && allows('files.upload'), (files) => {
     const sliced = files.filter((file) => !isImportable(file));
     void addFiles(uploader, sliced, target);
     const tables = files.filter(isImportable);
-    const opened = form === undefined ? tables.shift() : undefined;
+    const opened = form === undefined && allows('data.import') ? tables.shift() : undefined;
     if (opened !== undefined) openImport(opened);
     if (tables.length === 0) return;
     const names = tables.map(({ name }) => name).join(', ');

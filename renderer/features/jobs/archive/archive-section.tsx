@@ -8,6 +8,7 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { usePendingCommands } from '../../../store/commands/pending-store.ts';
 import { JobRowView } from '../job-row.tsx';
 import { JobTableHeader } from '../job-table.tsx';
+import { Allowed } from '../../../components/allowed.tsx';
 
 type ArchiveSectionProps = Readonly<{
   jobs: readonly Job[];
@@ -57,14 +58,16 @@ export function PrintAgainButton({ job }: Readonly<{ job: Job }>) {
   );
   return (
     <div className="actions">
-      <BusyButton
-        busy={busy}
-        kind="quiet"
-        icon={<CopyPlus aria-hidden size={14} />}
-        onClick={() => runCommand({ type: 'job.repeat', job: job.id }, `job:${job.id}`)}
-      >
-        {t('jobs.again')}
-      </BusyButton>
+      <Allowed needs="job.repeat" job={job}>
+        <BusyButton
+          busy={busy}
+          kind="quiet"
+          icon={<CopyPlus aria-hidden size={14} />}
+          onClick={() => runCommand({ type: 'job.repeat', job: job.id }, `job:${job.id}`)}
+        >
+          {t('jobs.again')}
+        </BusyButton>
+      </Allowed>
     </div>
   );
 }

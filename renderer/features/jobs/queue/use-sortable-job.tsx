@@ -3,6 +3,7 @@ import { CSS } from '@dnd-kit/utilities';
 import { GripVertical } from 'lucide-react';
 import type { CSSProperties, ReactNode, Ref } from 'react';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useAllows } from '../../../store/access/auth-store.ts';
 
 /** Props that make a row or card draggable. */
 export type SortableJob = Readonly<{
@@ -15,6 +16,7 @@ export type SortableJob = Readonly<{
 /** @param filtered disables dragging, since positions in a filtered queue are ambiguous */
 export function useSortableJob(id: string, filtered: boolean): SortableJob {
   const { t } = useTranslator();
+  const canMove = useAllows()('job.move');
   const sortable = useSortable({
     id,
     disabled: filtered,
@@ -26,7 +28,7 @@ export function useSortableJob(id: string, filtered: boolean): SortableJob {
     // Translate without scaling, because rows differ in height.
     style: { transform: CSS.Translate.toString(transform), transition },
     isDragged: sortable.isDragging,
-    handle: (
+    handle: canMove && (
       <button
         ref={setActivatorNodeRef}
         type="button"

@@ -1,0 +1,79 @@
+import { type ReactNode, useState } from 'react';
+import { FormProvider, useForm } from 'react-hook-form';
+import type { z } from 'zod';
+import { BusyButton } from '../../components/busy-button.tsx';
+import { FormError } from '../../components/forms/form-error.tsx';
+import { createResolver, type Values } from '../../components/forms/resolver.ts';
+import type { Answer } from '../../store/access/access-client.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+
+type AccessFormProps<Body> = Readonly<{
+  /** Label of the submit button. */
+  submit: string;
+  danger?: boolean;
+  schema: z.ZodType<Body>;
+  defaults?: Values;
+  send: (body: Body) => Promise<Answer>;
+  /** The field to clear and focus after a failure. */
+  retype?: string;
+  /** Called after a success, or by the Cancel button, which appears only if this is set. */
+  onClose?: () => void;
+  /** Skips `onClose` after a success. */
+  staysOpen?: boolean;
+  children?: ReactNode;
+}>;
+
+/** A form for credentials. Unlike `CommandForm`, it keeps its input in memory only. */
+export function AccessForm<Body>(props: AccessFormProps<Body>) {
+  const {
+    submit,
+    danger = false,
+    schema,
+    defaults = {},
+    send,
+    retype,
+    onClose,
+    staysOpen = false,
+    children,
+  } = props;
+  const { t } = useTranslator();
+  const form = useForm<Values, unknown, Body>({ defaultValues: defaults, resolver: createResolver(schema) });
+  const busy = form.formState.isSubmitting;
+  const [message, setMessage] = useState<string | null>(null);
+  const onValid = async (body: Body) => {
+    setMessage(null);
+    const answer = await send(body);
+    if (answer.ok) {
+      if (!staysOpen) onClose?.();
+      return;
+    }
+    setMessage(answer.message);
+    if (retype === undefined) return;
+    form.setValue(retype, '');
+    form.setFocus(retype);
+  };
+  return (
+    <FormProvider {...form}>
+      <form
+        noValidate
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (!busy) void form.handleSubmit(onValid)(event);
+        }}
+      >
+        {children !== undefined && <fieldset className="fields">{children}</fieldset>}
+        <FormError message={message} />
+        <footer className="modal-foot">
+          {onClose !== undefined && (
+            <button type="button" className="button" onClick={onClose}>
+              {t('forms.cancel')}
+            </button>
+          )}
+          <BusyButton type="submit" kind={danger ? 'danger' : 'primary'} busy={busy}>
+            {submit}
+          </BusyButton>
+        </footer>
+      </form>
+    </FormProvider>
+  );
+}

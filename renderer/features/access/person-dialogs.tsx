@@ -1,0 +1,163 @@
+import { useState } from 'react';
+import { useWatch } from 'react-hook-form';
+import { z } from 'zod';
+import { type AccessAction, MIN_PASSWORD_LENGTH } from '../../../shared/contract/access.ts';
+import { Role, ROLES, type User } from '../../../shared/domain/access/schema.ts';
+import { CredentialField, SelectField, TextField } from '../../components/forms/fields.tsx';
+import { Modal } from '../../components/modal.tsx';
+import { useAccessClient } from '../../store/access/access-client.ts';
+import { useHasPeople, useIdentity } from '../../store/access/auth-store.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { AccessForm } from './access-form.tsx';
+import { credentialForm, newPersonForm, PersonForm } from './schemas.ts';
+
+type DialogProps = Readonly<{ onClose: () => void }>;
+type PersonProps = DialogProps & Readonly<{ person: User }>;
+
+/** Adds a person. The first one is an admin, and turns signing in on. */
+export function AddPerson({ onClose }: DialogProps) {
+  const { t } = useTranslator();
+  const { manage } = useAccessClient();
+  // The new record arrives just before the dialog closes.
+  const [isFirst] = useState(!useHasPeople());
+  const text = isFirst ? 'first' : 'add';
+  return (
+    <Modal
+      title={t(`account.people.${text}.title`)}
+      description={t(`account.people.${text}.description`)}
+      onClose={onClose}
+    >
+      <AccessForm
+        submit={t(`account.people.${text}.submit`)}
+        schema={newPersonForm(isFirst)}
+        defaults={{ role: isFirst ? 'admin' : 'operator' }}
+        send={(person) => manage({ type: 'createUser', ...person })}
+        onClose={onClose}
+      >
+        <TextField name="name" label={t('account.name')} />
+        {!isFirst && <RoleField name="role" label={t('account.role')} />}
+        <CredentialField
+          name="password"
+          kind="newPassword"
+          width={3}
+          label={t('account.password.label')}
+          hint={t('account.password.hint', { least: MIN_PASSWORD_LENGTH })}
+        />
+        <CredentialField name="repeat" kind="newPassword" width={3} label={t('account.password.repeat')} />
+        <CredentialField name="pin" kind="pin" label={t('account.pin.label')} hint={t('account.pin.hint')} />
+      </AccessForm>
+    </Modal>
+  );
+}
+
+export function EditPerson({ person: { id, name, role }, onClose }: PersonProps) {
+  const { t } = useTranslator();
+  const { manage } = useAccessClient();
+  // Only edited fields are sent, so that a rename cannot revert another admin's change of role.
+  const send = (edited: z.output<typeof PersonForm>) =>
+    manage({
+      type: 'editUser',
+      id,
+      ...(edited.name !== name && { name: edited.name }),
+      ...(edited.role !== role && { role: edited.role }),
+    });
+  return (
+    <Modal title={t('account.people.edit', { name })} onClose={onClose}>
+      <AccessForm
+        submit={t('account.save')}
+        schema={PersonForm}
+        defaults={{ name, role }}
+        send={send}
+        onClose={onClose}
+      >
+        <TextField name="name" label={t('account.name')} />
+        <RoleField name="role" label={t('account.role')} />
+      </AccessForm>
+    </Modal>
+  );
+}
+
+/** Sets a password or PIN. Changing one's own asks for the current one. */
+export function SetCredential({
+  kind,
+  person,
+  onClose,
+}: PersonProps & Readonly<{ kind: 'password' | 'pin' }>) {
+  const { t } = useTranslator();
+  const { manage } = useAccessClient();
+  const { id, name, hasPassword } = person;
+  const isSelf = useIdentity()?.id === id;
+  const proof = hasPassword ? 'password' : 'pin';
+  const input = kind === 'pin' ? kind : 'newPassword';
+  return (
+    <Modal
+      title={isSelf ? t(`account.${kind}.change`) : t(`account.${kind}.resetFor`, { name })}
+      description={t(`account.${kind}.description`)}
+      onClose={onClose}
+    >
+      <AccessForm
+        submit={t('account.save')}
+        schema={credentialForm(kind)}
+        send={({ current, secret }) =>
+          manage(
+            kind === 'pin'
+              ? { type: 'setPin', id, current, pin: secret || null }
+              : { type: 'setPassword', id, current, password: secret },
+          )
+        }
+        onClose={onClose}
+      >
+        {isSelf && <CredentialField name="current" kind={proof} label={t(`account.${proof}.current`)} />}
+        <CredentialField
+          name="secret"
+          kind={input}
+          label={t(`account.${kind}.new`)}
+          hint={t(`account.${kind}.hint`, { least: MIN_PASSWORD_LENGTH })}
+        />
+        <CredentialField name="repeat" kind={input} label={t(`account.${kind}.repeat`)} />
+      </AccessForm>
+    </Modal>
+  );
+}
+
+type RevokeProps = DialogProps &
+  Readonly<{
+    type: Extract<AccessAction['type'], 'removeUser' | 'revokeToken'>;
+    record: Pick<User, 'id' | 'name'>;
+  }>;
+
+/** Confirms removing a person or revoking a token. */
+export function RevokeAccess({ type, record: { id, name }, onClose }: RevokeProps) {
+  const { t } = useTranslator();
+  const { manage } = useAccessClient();
+  return (
+    <Modal
+      title={t(`account.${type}.title`, { name })}
+      description={t(`account.${type}.description`)}
+      onClose={onClose}
+    >
+      <AccessForm
+        danger
+        submit={t(`account.${type}.submit`)}
+        schema={z.unknown()}
+        send={() => manage({ type, id })}
+        onClose={onClose}
+      />
+    </Modal>
+  );
+}
+
+/** Selects a role and explains it. */
+export function RoleField({ name, label }: Readonly<{ name: string; label: string }>) {
+  const { t } = useTranslator();
+  const selected = Role.parse(useWatch({ name }));
+  return (
+    <SelectField name={name} label={label} hint={t(`account.roleHints.${selected}`)}>
+      {ROLES.map((role) => (
+        <option key={role} value={role}>
+          {t(`account.roles.${role}`)}
+        </option>
+      ))}
+    </SelectField>
+  );
+}

@@ -1,0 +1,62 @@
+/**
+ * Who uses this page. A page serves one identity and reloads when that changes, so no records, pending commands,
+ * uploads or undo history can pass from one person to the next.
+ */
+import { useMemo } from 'react';
+import { create } from 'zustand';
+import type { SessionState } from '../../../shared/contract/access.ts';
+import { type Allows, allowsFor } from '../../../shared/contract/requirements.ts';
+import { hasPeople } from '../../../shared/domain/access/permissions.ts';
+import { useOperators } from '../preferences/operator-store.ts';
+import { useReplica } from '../replica/replica-store.ts';
+
+type Auth = Readonly<{
+  /** Null until the workstation has answered. */
+  session: SessionState | null;
+  /** The identity has changed, and the page shows nothing until it has reloaded. */
+  ended: boolean;
+  /** Whether a signed-out browser can sign in with a name and password. */
+  acceptsPasswords: boolean;
+  /** Why the link that opened this page did not sign it in. */
+  linkError: string | null;
+}>;
+
+export const useAuth = create<Auth>()(() => ({
+  session: null,
+  ended: false,
+  acceptsPasswords: false,
+  linkError: null,
+}));
+
+/** Clears and reloads the page after a change of identity. */
+export function endSession(): void {
+  if (useAuth.getState().ended) return;
+  useAuth.setState({ ended: true });
+  location.reload();
+}
+
+/** Stores the session. Returns false, and reloads, if it is no longer the one that this page started with. */
+export function acceptSession(next: SessionState): boolean {
+  const { session, ended } = useAuth.getState();
+  // The id is null for the owner and undefined for nobody.
+  const isSame = !ended && (session === null || session.identity?.id === next.identity?.id);
+  if (isSame) useAuth.setState({ session: next });
+  else endSession();
+  return isSame;
+}
+
+export const useIdentity = () => useAuth(({ session }) => session?.identity ?? null);
+
+export const useHasPeople = (): boolean => useReplica(({ tables }) => hasPeople(tables));
+
+/** Returns the check for what the current role may do. */
+export function useAllows(): Allows {
+  const identity = useIdentity();
+  return useMemo(() => allowsFor(identity), [identity]);
+}
+
+/** The name that the activity log will show for this page's changes. May be empty. */
+export function getOperator(): string {
+  const name = useAuth.getState().session?.identity?.name ?? '';
+  return hasPeople(useReplica.getState().tables) ? name : useOperators.getState().picked || name;
+}

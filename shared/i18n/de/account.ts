@@ -1,0 +1,154 @@
+import type { Translation } from '../language.ts';
+import type { account as english } from '../en/account.ts';
+
+export const account: Translation<typeof english> = {
+  name: 'Name',
+  role: 'Rolle',
+  save: 'Speichern',
+  owner: 'Inhaber',
+  signedInAs: 'Angemeldet als {{name}}',
+  signOut: 'Abmelden',
+  lock: 'Sperren oder Person wechseln',
+  notSignedOut: 'Die Anmeldung besteht weiter, weil der Arbeitsplatz nicht antwortet.',
+  unreachable: 'Der Arbeitsplatz antwortet nicht.',
+  unknownOutcome:
+    'Die Änderung wurde nicht bestätigt. Vor einem neuen Versuch prüfen, ob sie gespeichert wurde.',
+  retryIn_one: 'Zu viele Versuche. In einer Minute noch einmal versuchen.',
+  retryIn_other: 'Zu viele Versuche. In {{count}} Minuten noch einmal versuchen.',
+  noAuth: {
+    label: 'Anmeldung ist aus',
+    text: 'Ohne Anmeldung gestartet (--no-auth): Alle an diesem Computer haben vollen Zugriff.',
+  },
+  signIn: {
+    title: 'Bei PrintRaft anmelden',
+    submit: 'Anmelden',
+    choose: 'Den eigenen Namen wählen.',
+    token: 'Token oder Link',
+    useToken: 'Token oder Link verwenden',
+    forgotten: 'Passwort oder PIN vergessen?',
+    help: {
+      link: 'An diesem Computer <code>printraft open</code> ausführen, um einen Anmeldelink zu erhalten, oder einen API-Token einfügen. Jeder Arbeitsplatz braucht eine eigene Anmeldung.',
+      pair: 'Am Arbeitsplatz die Einstellungen öffnen, „Tablet koppeln“ wählen und den QR-Code mit diesem Gerät scannen.',
+      reset:
+        'Ein Admin kann beides in den Einstellungen unter „Personen und Rollen“ neu setzen. Kann sich kein Admin anmelden, an einem Arbeitsplatz <code>printraft open</code> ausführen und es im Browser ändern.',
+    },
+  },
+  password: {
+    label: 'Passwort',
+    use: 'Passwort verwenden',
+    change: 'Passwort ändern',
+    resetFor: 'Passwort von {{name}} ändern',
+    description: 'Browser, die mit dem alten Passwort angemeldet sind, werden abgemeldet.',
+    current: 'Aktuelles Passwort',
+    new: 'Neues Passwort',
+    repeat: 'Passwort wiederholen',
+    hint: 'Mindestens {{least}} Zeichen.',
+  },
+  pin: {
+    label: 'PIN',
+    use: 'PIN verwenden',
+    change: 'PIN ändern',
+    resetFor: 'PIN von {{name}} ändern',
+    description: 'Zum Entfernen die neue PIN leer lassen.',
+    current: 'Aktuelle PIN',
+    new: 'Neue PIN',
+    repeat: 'PIN wiederholen',
+    hint: 'Optional. 4 bis 8 Ziffern, für den schnellen Wechsel in der Desktop-App.',
+  },
+  roleHints: {
+    admin: 'Darf alles, auch Personen, Tokens und Arbeitsplätze verwalten.',
+    operator: 'Bedient die Drucker und verwaltet alle Aufträge, Filamente und Dateien.',
+    submitter: 'Fügt Dateien und Aufträge hinzu und darf eigene Aufträge ändern oder abbrechen.',
+    viewer: 'Sieht die Werkstatt, kann aber nichts ändern.',
+  },
+  people: {
+    title: 'Personen und Rollen',
+    self: '{{name}} (angemeldet)',
+    edit: '{{name}} bearbeiten',
+    off: {
+      name: 'Die App öffnet sich ohne Anmeldung',
+      description:
+        'In einer gemeinsamen Werkstatt kann jede Person eine Rolle und ein Passwort oder eine PIN erhalten.',
+      action: 'Personen einrichten',
+    },
+    on: {
+      name: 'Alle melden sich an',
+      description: 'Die Rolle bestimmt, was eine Person darf.',
+      action: 'Person hinzufügen',
+    },
+    first: {
+      title: 'Ersten Admin anlegen',
+      description:
+        'Zuerst das eigene Konto anlegen. Dieses Fenster bleibt angemeldet. An anderen Arbeitsplätzen wird die App gesperrt, bis sich jemand anmeldet.',
+      submit: 'Admin anlegen',
+    },
+    add: {
+      title: 'Neue Person',
+      description:
+        'Ein Passwort, eine PIN oder beides festlegen. Für die Anmeldung im Browser ist ein Passwort nötig.',
+      submit: 'Person hinzufügen',
+    },
+  },
+  removeUser: {
+    title: '{{name}} entfernen?',
+    description:
+      'Die Person wird überall abgemeldet. Ihre Aufträge, ihr Verlauf und von ihr erstellte Tokens bleiben erhalten.',
+    submit: 'Person entfernen',
+  },
+  approval: {
+    name: 'Freigabe verlangen',
+    description: 'Eingereichte Aufträge können erst starten, wenn sie freigegeben wurden.',
+    pending: 'Wartet auf Freigabe',
+    declined: 'Abgelehnt',
+    submittedBy: 'Eingereicht von {{name}}',
+    approve: 'Freigeben',
+    decline: 'Auftrag ablehnen',
+    declineTitle: 'Auftrag {{id}} ablehnen?',
+    declineDescription: 'Der Auftrag wird nicht gedruckt. Wer ihn eingereicht hat, sieht den Grund.',
+    reason: 'Grund',
+  },
+  tokens: {
+    title: 'API-Zugriff',
+    name: 'API-Tokens',
+    description: 'Für Skripte, andere Programme und gekoppelte Tablets.',
+    create: 'Neuer Token',
+    before: 'Der Verlauf zeigt den Namen des Tokens bei seinen Änderungen.',
+    scope: 'Berechtigung',
+    submit: 'Token erstellen',
+    after: 'Den Token jetzt kopieren. Er wird nicht noch einmal angezeigt.',
+    copy: 'Kopieren',
+  },
+  revokeToken: {
+    label: '{{name}} widerrufen',
+    title: '{{name}} widerrufen?',
+    description:
+      'Alles, was diesen Token verwendet, verliert den Zugriff auf alle Arbeitsplätze. Das lässt sich nicht rückgängig machen.',
+    submit: 'Widerrufen',
+  },
+  v1: {
+    name: 'Ursprüngliche API',
+    description:
+      'Jedes Programm an einem Arbeitsplatz darf über /api/v1 ohne Token Einträge lesen und führen. Drucker steuern kann es nicht.',
+  },
+  tablets: {
+    title: 'Tablets',
+    description: 'Gilt nur für diesen Arbeitsplatz.',
+    lan: 'LAN-Zugriff',
+    lanDescription: 'Tablets, Telefone und andere Computer im Netzwerk können sich im Browser anmelden.',
+    overridden: 'Mit --lan-http eingeschaltet und hier nicht änderbar.',
+    remote: 'Nur am Arbeitsplatz selbst änderbar.',
+    port: 'Port',
+    changePort: 'Port ändern',
+    portDescription: 'Der Port gehört zur Adresse, daher die Tablets danach neu koppeln.',
+    address: 'Adresse',
+    fingerprint: 'Fingerabdruck des Zertifikats (SHA-256)',
+    create: 'Tablet koppeln',
+    before: 'Das Tablet erhält einen eigenen API-Token. Wird er widerrufen, ist es abgemeldet.',
+    submit: 'QR-Code anzeigen',
+    after:
+      'Den Code mit dem Tablet scannen. Wer ihn hat, kann sich anmelden. Er wird nicht noch einmal angezeigt.',
+    qr: 'QR-Code des Kopplungslinks',
+    warning:
+      'Der Browser warnt vor dem Zertifikat. Nur fortfahren, wenn sein SHA-256-Fingerabdruck so lautet:',
+  },
+};
