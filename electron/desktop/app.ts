@@ -30,11 +30,15 @@ import { describeStartupError, type ErrorDescription } from './startup-error.ts'
 import { type RendererConnection, connectRenderer } from './ipc/renderer-connection.ts';
 import { openWindow } from './window.ts';
 import type { AppWindow } from './window.ts';
+import type { WindowSession } from '../api/client-session.ts';
+import { allowsFor } from '../../shared/contract/requirements.ts';
 
 /** A running workstation. */
 export type DesktopNode = Suspendable &
   Readonly<{
+    /** Unrestricted, so it is used only to show the shop's health. */
     workstation: Workstation;
+    windowSession: WindowSession;
     stop: () => Promise<void>;
   }>;
 
@@ -132,12 +136,15 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
   /** The current startup error, if any. */
   let startupError: ErrorFormatter | null = null;
   let running: Promise<DesktopNode> | null = null;
-  let workstation: Workstation | null = null;
+  let windowSession: WindowSession | null = null;
+  let unwatchSession: (() => void) | null = null;
+  /** The workstation as the window's user may use it. Null while the window is locked. */
+  const authorized = () => (windowSession?.state().identity ? windowSession.workstation() : null);
   const services = createDesktopServices({
     ...options,
     settings,
     translatorStore,
-    workstation: () => workstation,
+    workstation: authorized,
   });
 
   const dispatch = (id: PageActionId) => {
@@ -164,7 +171,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
           translatorStore.translator(),
           startupError?.(translatorStore.translator()) ?? NO_ERROR,
         ),
-      () => workstation?.library,
+      () => authorized()?.library,
     ),
   );
 
@@ -211,7 +218,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
       return;
     }
     page = connectRenderer(appWindow.window.webContents, {
-      workstation: running.then(({ workstation }) => workstation),
+      windowSession: running.then((node) => node.windowSession),
       build,
       save,
       desktop: services.handleRequest,
@@ -243,10 +250,26 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
     log,
   });
 
+  /** Keeps the menu, tray and notifications in line with the window's user. */
+  const attach = (node: DesktopNode) => {
+    const update = () => {
+      const allows = allowsFor(node.windowSession.state().identity);
+      indicators.setWorkstation(authorized() ?? node.workstation, allows);
+      menuBar.setAllows(allows);
+      if (!allows('settings.manage') && !appWindow.window.isDestroyed())
+        appWindow.window.webContents.closeDevTools();
+    };
+    windowSession = node.windowSession;
+    unwatchSession = windowSession.watch(update);
+    update();
+    menuBar.setWorkstation(node.workstation);
+  };
+
   const fail = (formatError: ErrorFormatter) => {
     startupError = formatError;
     log.fatal(formatError(ENGLISH).message);
     if (quitState.quitting) return;
+    unwatchSession?.();
     indicators.failed((translator) => formatError(translator).message);
     menuBar.setWorkstation(null);
     show();
@@ -262,11 +285,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
     show();
     starting.then(
       async (node) => {
-        if (running === starting) {
-          workstation = node.workstation;
-          indicators.setWorkstation(workstation);
-          menuBar.setWorkstation(workstation);
-        }
+        if (running === starting) attach(node);
         await shown;
         options.ready();
       },
@@ -281,7 +300,8 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
   const stopNode = async () => {
     const stopping = running;
     running = null;
-    workstation = null;
+    unwatchSession?.();
+    windowSession = unwatchSession = null;
     // A failed start leaves nothing to stop, and a fatal error has already been reported.
     await stopping?.then((node) => node.stop()).catch(() => undefined);
   };

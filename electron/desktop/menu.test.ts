@@ -4,16 +4,24 @@ import { PAGE_ACTIONS } from '../../shared/contract/actions.ts';
 import { createTranslator, ENGLISH } from '../../shared/i18n/translator.ts';
 import { buildAppMenu } from './menu.ts';
 import type { MenuContext } from './menu.ts';
+import { type Allows, allowsFor } from '../../shared/contract/requirements.ts';
+import { anIdentity } from '../../shared/contract/testing/identity.ts';
 
 const platforms = ['win32', 'linux', 'darwin'] as const;
 const GERMAN = createTranslator({ language: 'de', locale: 'de' });
 
-function buildMenu(platform: NodeJS.Platform, translator = ENGLISH, context: MenuContext = 'shop') {
+function buildMenu(
+  platform: NodeJS.Platform,
+  translator = ENGLISH,
+  context: MenuContext = 'shop',
+  allows: Allows = () => true,
+) {
   const dispatched: string[] = [];
   const menu = buildAppMenu({
     platform,
     translator,
     context,
+    allows,
     dispatch: (id) => dispatched.push(id),
     openLogs: () => dispatched.push('logs'),
   });
@@ -87,4 +95,16 @@ describe('buildAppMenu', () => {
     expect(labels(GERMAN)).toEqual(expect.arrayContaining([...german]));
     expect(labels(GERMAN)).toHaveLength(labels(ENGLISH).length);
   });
+});
+
+it("enables only what the window's user may do", () => {
+  const enabled = (allows: Allows) =>
+    buildMenu('linux', ENGLISH, 'shop', allows)
+      .items.filter((item) => item.enabled)
+      .map(({ id, role }) => id ?? role);
+  expect(enabled(allowsFor(null))).toEqual(['themeSystem', 'themeLight', 'themeDark', 'about']);
+  const submitter = enabled(allowsFor(anIdentity('submitter')));
+  expect(submitter).toContain('newJob');
+  for (const id of ['addPrinter', 'exportEverything', 'logs', 'toggleDevTools'])
+    expect(submitter).not.toContain(id);
 });

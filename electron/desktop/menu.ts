@@ -3,6 +3,7 @@ import type { MenuItemConstructorOptions } from 'electron';
 import { isShopless, PAGE_ACTIONS } from '../../shared/contract/actions.ts';
 import type { MenuName, PageAction, PageActionId } from '../../shared/contract/actions.ts';
 import type { Translator } from '../../shared/i18n/translator.ts';
+import type { Allows } from '../../shared/contract/requirements.ts';
 
 /** What the window shows: a shop, onboarding (`lobby`), or neither because no workstation is running. */
 export type MenuContext = 'shop' | 'lobby' | 'nowhere';
@@ -12,6 +13,8 @@ export type MenuOptions = Readonly<{
   translator: Translator;
   /** Determines which actions are enabled. */
   context: MenuContext;
+  /** What the window's user may do. */
+  allows: Allows;
   /** Shows the window and dispatches the action to the page. */
   dispatch: (id: PageActionId) => void;
   /** Works even when the UI is not loaded. */
@@ -27,15 +30,18 @@ export function buildAppMenu({
   platform,
   translator: { t },
   context,
+  allows,
   dispatch,
   openLogs,
 }: MenuOptions): MenuItemConstructorOptions[] {
   const isMac = platform === 'darwin';
-  const item = ({ id, chord }: PageAction): MenuItemConstructorOptions => ({
+  // The developer tools could capture the next person's PIN.
+  const canInspect = context === 'nowhere' || allows('settings.manage');
+  const item = ({ id, chord, needs }: PageAction): MenuItemConstructorOptions => ({
     id,
     label: t(`actions.names.${id}`),
     click: () => dispatch(id),
-    enabled: context === 'shop' || (context === 'lobby' && isShopless(id)),
+    enabled: isShopless(id) ? context !== 'nowhere' : context === 'shop' && allows(needs),
     // Display only. The page handles the shortcut, because it knows when to ignore it.
     ...(chord !== undefined &&
       !RESERVED_SHORTCUTS.has(chord) && { accelerator: chord, registerAccelerator: false }),
@@ -79,7 +85,7 @@ export function buildAppMenu({
       { role: 'zoomOut', label: t('actions.menu.zoomOut') },
       SEPARATOR,
       { role: 'togglefullscreen', label: t('actions.menu.fullScreen') },
-      { role: 'toggleDevTools', label: t('actions.menu.devTools') },
+      { role: 'toggleDevTools', label: t('actions.menu.devTools'), enabled: canInspect },
     ],
   };
   const go: MenuItemConstructorOptions = { label: t('actions.menu.go'), submenu: actionItems('go') };
@@ -89,7 +95,7 @@ export function buildAppMenu({
     submenu: [
       ...actionItems('help'),
       SEPARATOR,
-      { id: 'logs', label: t('actions.menu.logs'), click: openLogs },
+      { id: 'logs', label: t('actions.menu.logs'), click: openLogs, enabled: canInspect },
     ],
   };
   return isMac ? [macAppMenu(t), file, edit, view, go, macWindowMenu(t), help] : [file, edit, view, go, help];

@@ -8,7 +8,7 @@ import type { DesktopParams, DesktopStatus } from '../../shared/contract/desktop
 import { ENTITY_TABLES } from '../../shared/domain/entities.ts';
 import { ARCHIVES } from '../../shared/domain/model.ts';
 import type { Logger } from '../logging/logger.ts';
-import type { Workstation } from '../api/workstation-interface.ts';
+import type { AuthorizedWorkstation } from '../api/authorize.ts';
 import { findAppImage } from './app-image.ts';
 import { formatDiagnostics } from './diagnostics.ts';
 import { LINK_SCHEME } from './deep-links/join-link.ts';
@@ -19,6 +19,7 @@ import type { LogFile } from './logs/log-file.ts';
 import { createDesktopHandler, OsError } from './ipc/desktop-handler.ts';
 import type { Settings } from './settings/settings.ts';
 import type { TranslatorStore } from './settings/translator-store.ts';
+import { can as hasPermission, type Permission } from '../../shared/domain/access/permissions.ts';
 
 export type DesktopServicesOptions = Readonly<{
   /** The data directory. */
@@ -29,8 +30,8 @@ export type DesktopServicesOptions = Readonly<{
   loginArgs: readonly string[];
   settings: Settings;
   translatorStore: TranslatorStore;
-  /** Returns the running workstation, if any. */
-  workstation: () => Workstation | null;
+  /** Returns the workstation as the window's user may use it, or null if it is not running or the window is locked. */
+  workstation: () => AuthorizedWorkstation | null;
   log: Logger;
 }>;
 
@@ -71,8 +72,12 @@ export function createDesktopServices(options: DesktopServicesOptions): DesktopS
     // Returns a promise in newer Electron versions.
     await clipboard.writeText(text);
   };
+  const can = (permission: Permission) => {
+    const workstation = options.workstation();
+    return workstation !== null && hasPermission(workstation.shop, workstation.principal, permission);
+  };
   const handleRequest = createDesktopHandler({
-    ...{ settings, translator: translatorStore.translator, languages, log },
+    ...{ settings, translator: translatorStore.translator, languages, can, log },
     login: createLoginItem(options.loginArgs),
     about: { version, build, records: directory },
     copyDiagnostics,
@@ -88,7 +93,9 @@ function createLoginItem(args: readonly string[]): LoginItem {
   return createXdgAutostart({ env: process.env, home: homedir(), command: [program, ...args] });
 }
 
-function summariseShop(workstation: Workstation | null): Parameters<typeof formatDiagnostics>[0]['shop'] {
+function summariseShop(
+  workstation: AuthorizedWorkstation | null,
+): Parameters<typeof formatDiagnostics>[0]['shop'] {
   if (workstation === null) return null;
   const { shop } = workstation;
   const open = ENTITY_TABLES.map((name) => [name, shop[name].size] as const);

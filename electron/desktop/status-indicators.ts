@@ -12,6 +12,7 @@ import type { TranslatorStore } from './settings/translator-store.ts';
 import { syncTray } from './tray/watcher.ts';
 import { failedView, startingView, type TrayView } from './tray/model.ts';
 import { openTray } from './tray/tray.ts';
+import type { Allows } from '../../shared/contract/requirements.ts';
 
 export type StatusIndicatorOptions = Readonly<{
   /** Directory of the generated icons. */
@@ -30,8 +31,8 @@ export type StatusIndicatorOptions = Readonly<{
 export type StatusIndicators = Readonly<{
   /** Shows the starting state. */
   starting: () => void;
-  /** Tracks this workstation, replacing any previous one. */
-  setWorkstation: (workstation: Workstation) => void;
+  /** Tracks this workstation, replacing any previous one, and shows only what `allows` permits. */
+  setWorkstation: (workstation: Workstation, allows: Allows) => void;
   /** Shows why no workstation is running. */
   failed: (formatReason: (translator: Translator) => string) => void;
   close: () => void;
@@ -75,12 +76,13 @@ export function createStatusIndicators(options: StatusIndicatorOptions): StatusI
   const unsubscribe = translatorStore.subscribe(rebindTray);
   return {
     starting: () => setTraySource(staticSource(startingView)),
-    setWorkstation: (workstation) => {
-      setTraySource(() => syncTray(translatorStore.translator(), workstation, tray));
+    setWorkstation: (workstation, allows) => {
+      setTraySource(() => syncTray(translatorStore.translator(), workstation, tray, allows));
       stops = [
         watchNotifications(workstation, {
           ...{ notify, isFocused, translator: translatorStore.translator },
-          isEnabled: (kind) => settings.get().notices[kind],
+          // Whoever is at the computer should learn that the shop is read-only.
+          isEnabled: (kind) => settings.get().notices[kind] && (kind === 'majority' || allows('shop.view')),
         }),
       ];
     },

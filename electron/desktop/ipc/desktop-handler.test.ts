@@ -7,7 +7,7 @@ import { createDesktopHandler, OsError } from './desktop-handler.ts';
 const diskFull = Object.assign(new Error('ENOSPC'), { code: 'ENOSPC' });
 const about = { version: '0.1.0', build: 'b', records: '/srv/shop' };
 
-function setup(translator = ENGLISH, now = () => 0) {
+function setup(translator = ENGLISH, now = () => 0, can = () => true) {
   const mocks = {
     change: vi.fn(() => Promise.resolve()),
     set: vi.fn(() => Promise.resolve()),
@@ -19,7 +19,7 @@ function setup(translator = ENGLISH, now = () => 0) {
     login: { getStatus: () => Promise.resolve({ on: true, fixed: false, sentence: null }), set: mocks.set },
     languages: () => ['de-AT'],
     translator: () => translator,
-    ...{ about, copyDiagnostics: mocks.copyDiagnosis, openLogs: mocks.openLogs, log: testLogger(), now },
+    ...{ about, copyDiagnostics: mocks.copyDiagnosis, openLogs: mocks.openLogs, log: testLogger(), now, can },
   });
   return { ask: request, ...mocks };
 }
@@ -68,4 +68,19 @@ it('rate-limits actions', async () => {
   expect((await request({ ask: 'openLogs' })).problem).toMatch(/Too many requests/);
   time += 60_000;
   expect((await request({ ask: 'openLogs' })).problem).toBeNull();
+});
+
+it('lets a locked window change only the language', async () => {
+  const { ask, change, set, copyDiagnosis, openLogs } = setup(
+    ENGLISH,
+    () => 0,
+    () => false,
+  );
+  expect((await ask({ ask: 'startAtLogin', on: false })).problem).toContain('settings.manage');
+  await ask({ ask: 'copyDiagnosis' });
+  await ask({ ask: 'openLogs' });
+  await ask({ ask: 'change', change: { notice: 'low', told: false } });
+  await ask({ ask: 'change', change: { language: 'de' } });
+  for (const service of [set, copyDiagnosis, openLogs]) expect(service).not.toHaveBeenCalled();
+  expect(change.mock.calls).toEqual([[{ language: 'de' }]]);
 });

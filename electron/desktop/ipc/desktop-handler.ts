@@ -5,6 +5,8 @@ import type { Logger } from '../../logging/logger.ts';
 import type { LoginItem } from '../login-item/login-item.ts';
 import type { Settings } from '../settings/settings.ts';
 import { describeFsError } from '../../platform/fs-errors.ts';
+import type { Permission } from '../../../shared/domain/access/permissions.ts';
+import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
 
 export type DesktopHandlerOptions = Readonly<{
   settings: Settings;
@@ -17,6 +19,8 @@ export type DesktopHandlerOptions = Readonly<{
   copyDiagnostics: () => Promise<void>;
   /** Opens the log folder. */
   openLogs: () => Promise<void>;
+  /** Whether the window's user has a permission. */
+  can: (permission: Permission) => boolean;
   log: Logger;
   /** Monotonic time in ms. */
   now?: () => number;
@@ -31,6 +35,13 @@ type ActionKind = 'kept' | 'login' | 'copy' | 'open';
 /** An error whose message comes from the OS and is shown verbatim. */
 export class OsError extends Error {
   override readonly name = 'OsError';
+}
+
+/** The lock screen needs the status and the language. */
+function permissionFor(params: DesktopParams): Permission | null {
+  if (params.ask === 'look') return null;
+  if (params.ask === 'change') return 'language' in params.change ? null : 'shop.view';
+  return 'settings.manage';
 }
 
 /** @returns a request handler that never rejects */
@@ -54,6 +65,9 @@ export function createDesktopHandler(
     }
   };
   const attempt = async (params: DesktopParams): Promise<string | null> => {
+    const permission = permissionFor(params);
+    if (permission !== null && !options.can(permission))
+      return formatRefusal(translator(), { code: 'forbidden', params: { permission } });
     const action = actionFor(params);
     if (action === null) return null;
     const [what, run] = action;

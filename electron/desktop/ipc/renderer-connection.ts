@@ -10,7 +10,7 @@ import type { Logger } from '../../logging/logger.ts';
 import type { Saver } from '../../api/clients/files.ts';
 import { createTextConnection } from '../../api/clients/text-connection.ts';
 import type { TextConnection } from '../../api/clients/text-connection.ts';
-import type { Workstation } from '../../api/workstation-interface.ts';
+import type { WindowSession } from '../../api/client-session.ts';
 import { createIpcGuard } from './guard.ts';
 import type { IpcGuardCallbacks } from './guard.ts';
 import { createFlowControl } from './flow-control.ts';
@@ -26,7 +26,7 @@ const AckArgs = z.tuple([SessionId, z.int().nonnegative()]);
 
 export type RendererConnectionOptions = Readonly<{
   /** Resolves once the workstation is running. Earlier messages are queued. */
-  workstation: Promise<Workstation>;
+  windowSession: Promise<WindowSession>;
   build: string;
   /** Saves a file to a path chosen by the user. */
   save: Saver;
@@ -60,7 +60,7 @@ export function connectRenderer(
 ): RendererConnection {
   const guard = createIpcGuard(contents, options);
   // The caller reports startup failures. Avoid an unhandled rejection before a page connects.
-  options.workstation.catch(() => undefined);
+  options.windowSession.catch(() => undefined);
   let current: IpcSession | null = null;
   /** Set by the session's first desktop request, after which the page handles navigation pushes. */
   let canNavigate = false;
@@ -133,7 +133,7 @@ function openSession(contents: WebContents, session: string, options: RendererCo
   const { build, save, desktop, log, reportViolation, onFlood } = options;
   const flow = createFlowControl();
   const uploads = createUploadReceiver(
-    async (...args) => (await options.workstation).library.add(...args),
+    async (...args) => (await options.windowSession).workstation().library.add(...args),
     log,
   );
   let client: TextConnection | null = null;
@@ -157,11 +157,11 @@ function openSession(contents: WebContents, session: string, options: RendererCo
     uploads.close();
     flow.end();
   };
-  options.workstation.then(
-    (workstation) => {
+  options.windowSession.then(
+    (windowSession) => {
       if (ended) return;
       client = createTextConnection(
-        workstation,
+        windowSession,
         build,
         { send, unsent: flow.unsent, drained: flow.drained, save, desktop },
         log,

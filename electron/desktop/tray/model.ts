@@ -1,5 +1,5 @@
 /** The tray's view model, a pure function of health and job counts. */
-import type { TrayActionId } from '../../../shared/contract/actions.ts';
+import { requirementOf, type TrayActionId } from '../../../shared/contract/actions.ts';
 import type { Health, Mode } from '../../../shared/contract/health.ts';
 import {
   formatHealthWarning,
@@ -10,6 +10,7 @@ import type { Translator } from '../../../shared/i18n/translator.ts';
 import { escapeMenuLabel, sanitiseLine } from '../native-text.ts';
 import type { JobCounts } from './counts.ts';
 import type { TrayState } from './icon-files.ts';
+import type { Allows } from '../../../shared/contract/requirements.ts';
 
 export type TrayAction = TrayActionId;
 export type TrayItem =
@@ -23,6 +24,7 @@ const MAX_NAME_LENGTH = 24;
 /** Windows truncates tooltips to 127 characters. */
 const MAX_TOOLTIP_LENGTH = 127;
 const MAX_LABEL_LENGTH = 100;
+const ALLOW_ALL: Allows = () => true;
 const MAX_WARNINGS = 2;
 const SEPARATOR = { kind: 'separator' } as const;
 
@@ -56,11 +58,18 @@ export function failedView(translator: Translator, reason: string): TrayView {
   };
 }
 
-export function trayView(translator: Translator, rawHealth: Health, counts: JobCounts): TrayView {
+/** @param allows what the window's user may do. The shop's health is shown even while the window is locked. */
+export function trayView(
+  translator: Translator,
+  rawHealth: Health,
+  counts: JobCounts,
+  allows: Allows = ALLOW_ALL,
+): TrayView {
   const { t } = translator;
   const health = sanitiseNames(rawHealth);
   const { sentence: message } = formatShopHealth(translator, health);
   const names = formatNeededWorkstations(translator, health);
+  const requests = allows('workstations.manage') ? (health.membership?.requests ?? []) : [];
   const warnings = health.findings
     .slice(0, MAX_WARNINGS)
     .map((warning) => formatHealthWarning(translator, warning).sentence);
@@ -73,13 +82,15 @@ export function trayView(translator: Translator, rawHealth: Health, counts: JobC
     menu: [
       textItem(message),
       ...(names === null ? [] : [textItem(t('actions.tray.switchOn', { names }))]),
-      ...(health.membership?.requests ?? []).map(({ name }) =>
+      ...requests.map(({ name }) =>
         textItem(t('actions.tray.wantsToJoin', { name: sanitiseLine(name, MAX_NAME_LENGTH) })),
       ),
       ...warnings.map(textItem),
-      ...(health.mode === 'noShop' ? [] : [SEPARATOR, textItem(formatJobCounts(translator, counts))]),
+      ...(health.mode === 'noShop' || !allows('shop.view')
+        ? []
+        : [SEPARATOR, textItem(formatJobCounts(translator, counts))]),
       SEPARATOR,
-      ...actionItems(translator, health.mode),
+      ...actionItems(translator, health.mode, allows),
     ],
   };
 }
@@ -93,9 +104,11 @@ const ACTIONS = ['show', 'newJob', 'wall', 'quit'] as const satisfies readonly T
 const ACTIONS_WITHOUT_SHOP: readonly TrayAction[] = ['show', 'quit'];
 
 /** @param mode null if no workstation is running */
-function actionItems({ t }: Translator, mode: Mode | null): readonly TrayItem[] {
+function actionItems({ t }: Translator, mode: Mode | null, allows = ALLOW_ALL): readonly TrayItem[] {
   const hasShop = mode !== null && mode !== 'noShop';
-  return ACTIONS.filter((action) => hasShop || ACTIONS_WITHOUT_SHOP.includes(action)).map((action) => ({
+  return ACTIONS.filter(
+    (action) => (hasShop && allows(requirementOf(action))) || ACTIONS_WITHOUT_SHOP.includes(action),
+  ).map((action) => ({
     kind: 'action',
     action,
     label: escapeMenuLabel(

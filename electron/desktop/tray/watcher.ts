@@ -4,6 +4,7 @@ import type { Translator } from '../../../shared/i18n/translator.ts';
 import { watchJobCounts } from './counts.ts';
 import { trayView } from './model.ts';
 import type { TrayHandle } from './tray.ts';
+import type { Allows } from '../../../shared/contract/requirements.ts';
 
 /** Under load the counts change faster than the menu needs updating. */
 const THROTTLE_MS = 200;
@@ -13,10 +14,11 @@ export function syncTray(
   translator: Translator,
   workstation: Pick<Workstation, 'shop' | 'watch' | 'watchHealth' | 'health'>,
   tray: Pick<TrayHandle, 'show'>,
+  allows: Allows,
 ): () => void {
   let health = workstation.health();
   let timer: NodeJS.Timeout | null = null;
-  const show = () => tray.show(trayView(translator, health, counts.current()));
+  const show = () => tray.show(trayView(translator, health, counts.current(), allows));
   const scheduleUpdate = () => {
     timer ??= setTimeout(() => {
       timer = null;

@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest';
+import { ROLES } from '../domain/access/permissions.ts';
+import { type Allows, allowsFor } from './requirements.ts';
+import { anIdentity } from './testing/identity.ts';
+
+const rolesFor = (...args: Parameters<Allows>) =>
+  ROLES.filter((role) => allowsFor(anIdentity(role, 'U-0001'))(...args));
+
+it('takes a permission, or the one that a command declares', () => {
+  expect(rolesFor('job.start')).toEqual(['admin', 'operator']);
+  expect(rolesFor('access.manage')).toEqual(['admin']);
+  expect(rolesFor(undefined)).toEqual(ROLES);
+  expect(allowsFor(null)(undefined)).toBe(false);
+});
+
+it('limits a submitter to their own jobs', () => {
+  expect(rolesFor('job.edit', { submittedBy: 'U-0001' })).toEqual(['admin', 'operator', 'submitter']);
+  expect(rolesFor('job.edit', { submittedBy: 'U-0002' })).toEqual(['admin', 'operator']);
+  expect(rolesFor('job.edit', { submittedBy: null })).toEqual(['admin', 'operator']);
+});
