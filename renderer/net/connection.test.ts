@@ -5,11 +5,13 @@ import { aHealth } from '../test/support/records.ts';
 import { RequestFailure } from './transport.ts';
 import { createTransport } from './connection.ts';
 import type { Channel, ChannelListener } from './channel.ts';
+import { anIdentity, aSession } from '../../shared/contract/testing/identity.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 const command: CommandInput = { type: 'job.start', id: 'J-1' };
+const ADA = aSession(anIdentity('admin'));
 const execute = { key: 'key-00000001', command };
 
 /** The workstation's end of one connection. */
@@ -43,9 +45,9 @@ class FakeChannel implements Channel {
     this.closed = true;
     this.#listener.closed();
   }
-  completeHandshake(build = 'own', protocol: unknown = PROTOCOL_VERSION) {
+  completeHandshake(build = 'own', protocol: unknown = PROTOCOL_VERSION, session = ADA) {
     this.emitOpen();
-    this.emitMessage({ id: 0, result: { protocol, build } });
+    this.emitMessage({ id: 0, result: { protocol, build, session } });
   }
   get last() {
     return this.received.at(-1) as { id: number; request: string; params: unknown };
@@ -62,6 +64,7 @@ function setup(reloads: (build: string) => boolean = () => false) {
       return channel;
     },
     reloadIfNeeded: reloads,
+    acceptSession: ({ identity }) => identity?.id === ADA.identity?.id,
     deadlineMs: 5_000,
   });
   const stop = transport.connect({
@@ -81,7 +84,7 @@ describe('connection', () => {
     channel().emitOpen();
     expect(channel().received).toEqual([{ id: 0, request: 'hello', params: { protocol: PROTOCOL_VERSION } }]);
     expect(events).toEqual([]);
-    channel().emitMessage({ id: 0, result: { protocol: PROTOCOL_VERSION, build: 'own' } });
+    channel().emitMessage({ id: 0, result: { protocol: PROTOCOL_VERSION, build: 'own', session: ADA } });
     expect(events).toEqual(['connected']);
   });
 
@@ -114,6 +117,35 @@ describe('connection', () => {
     channel().emitClose();
     await vi.advanceTimersByTimeAsync(100);
     expect(channels).toHaveLength(9);
+  });
+
+  it('does not resend a pending command as someone else', async () => {
+    const { transport, channel, channels } = setup();
+    channel().completeHandshake();
+    const outcome = transport.request('execute', execute).catch(codeOf);
+    channel().emitClose();
+    await vi.advanceTimersByTimeAsync(100);
+    channel().completeHandshake('own', PROTOCOL_VERSION, aSession(anIdentity('admin', 'U-0002')));
+    await vi.advanceTimersByTimeAsync(10_000);
+    expect(channels).toHaveLength(2);
+    expect(channel().last.request).toBe('hello');
+    expect(await outcome).toBe('unknownOutcome');
+  });
+
+  it('stops when the window is locked', () => {
+    const { channel } = setup();
+    channel().completeHandshake();
+    channel().emitMessage({ push: 'session', body: aSession(null) });
+    expect(channel().closed).toBe(true);
+  });
+
+  it('passes on the missing permission', async () => {
+    const { transport, channel } = setup();
+    channel().completeHandshake();
+    const outcome = transport.request('execute', execute);
+    const error = { code: 'forbidden', message: 'No.', permission: 'prints.control' };
+    channel().emitMessage({ id: channel().last.id, error });
+    await expect(outcome).rejects.toMatchObject(error);
   });
 
   it('emits nothing after it is stopped', () => {

@@ -20,6 +20,7 @@ import { AddSpool, EditSpool, WeighSpool } from '../features/filament/forms/spoo
 import { StartPrint } from '../features/jobs/forms/start-form.tsx';
 import { WeighSpools } from '../features/filament/forms/weigh-spools.tsx';
 import { DeleteFile, EditFile, QueueFile } from '../features/files/file-forms.tsx';
+import { DeclineJob } from '../features/jobs/approval.tsx';
 
 /** Dialogs that can open before any records have loaded. */
 const WITHOUT_RECORDS: ReadonlySet<OpenDialog['form']> = new Set(['operator.add', 'shop.enter']);
@@ -70,6 +71,7 @@ function Form({ dialog }: Readonly<{ dialog: OpenDialog }>) {
       return <StartForm {...dialog} />;
     case 'job.edit':
     case 'job.reject':
+    case 'job.decline':
     case 'job.cancel':
       return <JobForm form={dialog.form} id={dialog.id} />;
     case 'job.finish':
@@ -148,9 +150,10 @@ function SpoolForm({
   );
 }
 
-function JobForm({ form, id }: RecordFormProps<'job.edit' | 'job.reject' | 'job.cancel'>) {
+function JobForm({ form, id }: RecordFormProps<'job.edit' | 'job.reject' | 'job.decline' | 'job.cancel'>) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
   if (!job) return <NotFoundDialog kind="job" id={id} />;
+  if (form === 'job.decline') return <DeclineJob job={job} />;
   if (form === 'job.reject') return <RejectParts job={job} />;
   return form === 'job.edit' ? <EditJob job={job} /> : <CancelJob job={job} />;
 }

@@ -7,14 +7,16 @@ import { getKeyCaps } from './match-shortcut.ts';
 import { KeyCaps } from './key-caps.tsx';
 import { TOASTS_KEY } from './toasts.tsx';
 import { KEYBOARD } from './use-shortcuts.ts';
+import { useAllows } from '../store/access/auth-store.ts';
 
 /** Lists the keyboard shortcuts, with a toggle for the single-key ones. */
 export function ShortcutsDialog({ onClose }: Readonly<{ onClose: () => void }>) {
   const { t } = useTranslator();
   const singleKeys = useSingleKeys(({ on }) => on);
+  const allows = useAllows();
   const withKeys = PAGE_ACTIONS.filter((action) => {
     const { single, chord } = getKeyCaps(action, KEYBOARD);
-    return chord !== null || (singleKeys && single.length > 0);
+    return allows(action.needs) && (chord !== null || (singleKeys && single.length > 0));
   });
   return (
     <Modal title={t('actions.keys.title')} description={t('actions.keys.description')} onClose={onClose}>

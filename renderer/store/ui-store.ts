@@ -34,6 +34,7 @@ export type OpenDialog =
         | 'spool.retire'
         | 'job.edit'
         | 'job.reject'
+        | 'job.decline'
         | 'job.cancel'
         | 'member.rename'
         | 'member.find'

@@ -57,6 +57,7 @@ const JSON_PATHS = ['spools'];
 
 /** User data: records, imported files and search terms. */
 const USER_TEXTS = [
+  '--no-auth',
   ...sampleStrings(),
   'printers.csv',
   'printers of the new hall.csv',

@@ -4,6 +4,7 @@ import { sampleShop } from '../../../shared/domain/sample/shop.ts';
 import { crowdedShop } from './crowded-shop.ts';
 import { startLibraryShop } from './library-shop.ts';
 import type { Translate } from './translate.ts';
+import { addPeople } from './scenes/access.ts';
 import { MATERIALS_SHOP } from './scenes/materials.ts';
 import type { Scene, Stage } from './scenes/scene.ts';
 import { startShop, startUnjoined } from './shop.ts';
@@ -17,6 +18,7 @@ export const STAGES: readonly Stage[] = [
   'crowded',
   'materials',
   'library',
+  'people',
   'shopless',
 ];
 
@@ -34,6 +36,7 @@ export async function startStage(stage: Stage): Promise<RunningShop> {
   if (stage === 'library') return startLibraryShop(NAMES);
   const shop = await startShop(NAMES, sampleShop());
   if (stage === 'readingOnly') await Promise.all([shop.kill(1), shop.kill(2)]);
+  if (stage === 'people') await addPeople(shop.urls[0] ?? '');
   return shop;
 }
 

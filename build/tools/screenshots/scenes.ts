@@ -1,4 +1,5 @@
 /** Every screen, dialog and UI state that is captured and checked. */
+import { ACCESS } from './scenes/access.ts';
 import { DIALOGS } from './scenes/dialogs.ts';
 import { FILES } from './scenes/files.ts';
 import { FORMS } from './scenes/forms.ts';
@@ -15,6 +16,7 @@ export const SCENES: readonly Scene[] = [
   ...SCREENS,
   ...FILES,
   ...PARTS,
+  ...ACCESS,
   ...MENUS,
   ...IMPORTS,
   ...Object.values(FORMS),

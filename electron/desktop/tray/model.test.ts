@@ -15,6 +15,13 @@ describe('trayView', () => {
     expect(viewOf({ mode }).icon).toBe(mode);
   });
 
+  it('shows only the health while the window is locked', () => {
+    expect(labels(trayView(ENGLISH, aHealth(), noJobs, () => false)).slice(1)).toEqual([
+      'Show PrintRaft',
+      'Quit',
+    ]);
+  });
+
   it('shows fault tolerance, job counts and actions when healthy', () => {
     const view = viewOf({}, { printing: 2, waiting: 5 });
     expect(view.tooltip).toBe('Print shop: The shop keeps running if any one workstation goes offline.');

@@ -155,7 +155,7 @@ describe('syncTray', () => {
   it('shows the current state and throttles health and job updates', () => {
     const workstation = new FakeWorkstation();
     const shown: ReturnType<typeof trayView>[] = [];
-    const stop = syncTray(ENGLISH, workstation, { show: (view) => shown.push(view) });
+    const stop = syncTray(ENGLISH, workstation, { show: (view) => shown.push(view) }, () => true);
     expect(shown).toEqual([healthy]);
 
     for (let n = 0; n < 50; n++) workstation.commit(jobChange(`J-${n}`, 'Queued'));

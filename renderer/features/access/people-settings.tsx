@@ -57,7 +57,7 @@ function PersonRow({
   const { id, name, role, hasPassword, hasPin } = person;
   const isSelf = useIdentity()?.id === id;
   const facts = [
-    t(`account.roles.${role}`),
+    t(`kinds.role.${role}`),
     hasPassword && t('account.password.label'),
     hasPin && t('account.pin.label'),
   ];

@@ -155,7 +155,7 @@ export function RoleField({ name, label }: Readonly<{ name: string; label: strin
     <SelectField name={name} label={label} hint={t(`account.roleHints.${selected}`)}>
       {ROLES.map((role) => (
         <option key={role} value={role}>
-          {t(`account.roles.${role}`)}
+          {t(`kinds.role.${role}`)}
         </option>
       ))}
     </SelectField>

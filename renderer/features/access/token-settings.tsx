@@ -29,7 +29,7 @@ export function TokenSettings() {
             <p className="settings-text">
               <span className="settings-name">{token.name}</span>
               <span className="muted">
-                {[t(`account.roles.${token.scope}`), dateAndTime(token.createdAt), token.createdBy]
+                {[t(`kinds.role.${token.scope}`), dateAndTime(token.createdAt), token.createdBy]
                   .filter(Boolean)
                   .join(' · ')}
               </span>

@@ -44,7 +44,7 @@ export function UserMenu() {
         >
           <DropdownMenu.Label className="user-summary">
             <strong className="truncate">{name}</strong>
-            <span className="muted">{t(`account.roles.${identity.role}`)}</span>
+            <span className="muted">{t(`kinds.role.${identity.role}`)}</span>
           </DropdownMenu.Label>
           {person !== undefined &&
             CREDENTIALS.map((kind) => (

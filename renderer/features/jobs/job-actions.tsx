@@ -13,6 +13,9 @@ import { FinishJob } from './finish-job.tsx';
 import { useJobMenu } from './job-menu.tsx';
 import { StartJob } from './start-job.tsx';
 import { Allowed } from '../../components/allowed.tsx';
+import { ApprovalButtons } from './approval.tsx';
+import { awaitsApproval } from '../../../shared/domain/jobs/schema.ts';
+import { useAllows } from '../../store/access/auth-store.ts';
 
 /** The actions available in a job's current state. Errors appear in its row. */
 export function JobActions({ job }: Readonly<{ job: Job }>) {
@@ -23,8 +26,10 @@ export function JobActions({ job }: Readonly<{ job: Job }>) {
   const pending = usePendingCommands((pendingCommands) => pendingFor(pendingCommands, 'job', id)?.type);
   const runCommand = useRunCommand();
   const menu = useJobMenu(job);
+  const canReview = useAllows()('job.approve') && awaitsApproval(job);
   return (
     <div className="actions">
+      {canReview && <ApprovalButtons job={job} busy={pending === 'job.approve'} />}
       {held && (
         <Allowed needs="job.hold">
           <BusyButton
@@ -45,8 +50,8 @@ export function JobActions({ job }: Readonly<{ job: Job }>) {
           <FinishJob job={job} busy={pending === 'job.finish'} />
         </Allowed>
       )}
-      {isOpen(status) && (
-        <Allowed needs="job.cancel" job={job}>
+      {isOpen(status) && !canReview && (
+        <Allowed needs={running > 0 ? 'prints.control' : 'job.cancel'} job={job}>
           <button
             type="button"
             className="button icon quiet"

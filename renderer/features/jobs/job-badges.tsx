@@ -7,6 +7,8 @@ import { useQueue } from './queue-store.ts';
 import { formatJobProgress, formatPriority } from '../../lib/format-job.ts';
 import { isOpen } from './selectors.ts';
 import { queueNotes } from './queue-selectors.ts';
+import { ApprovalBadges } from './approval.tsx';
+import { awaitsApproval } from '../../../shared/domain/jobs/schema.ts';
 
 /** A job's hold status, copies, priority, customer and reason for waiting. */
 export function JobBadges({ job }: Readonly<{ job: Job }>) {
@@ -15,10 +17,12 @@ export function JobBadges({ job }: Readonly<{ job: Job }>) {
   const { t } = translator;
   const copies = formatJobProgress(translator, job);
   const open = isOpen(job.status);
-  const hasNoBadges = copies === '' && !job.held && job.priority === 0 && job.customer === '';
+  const hasNoBadges =
+    job.approval === null && copies === '' && !job.held && job.priority === 0 && job.customer === '';
   if (hasNoBadges && [waitReason, fits, runOut, shortfall].every((text) => text === '')) return null;
   return (
     <div className="job-marks">
+      {job.approval !== null && <ApprovalBadges job={job} />}
       {job.held && (
         <span className="job-mark" data-tone="held">
           <Pause aria-hidden size={13} />
@@ -46,7 +50,7 @@ export function JobBadges({ job }: Readonly<{ job: Job }>) {
           {shortfall}
         </span>
       )}
-      {waitReason !== '' && <span className="job-why">{waitReason}</span>}
+      {waitReason !== '' && !awaitsApproval(job) && <span className="job-why">{waitReason}</span>}
       {fits !== '' && <span className="job-why">{t('jobs.fits', { where: fits })}</span>}
       {runOut !== '' && <span className="job-why">{runOut}</span>}
     </div>

@@ -48,7 +48,7 @@ export function useJobMenu(job: Job): () => readonly MenuEntry[] {
     const edit: MenuAction = {
       label: t('jobs.edit'),
       icon: <Pencil aria-hidden size={ICON_SIZE} />,
-      needs: 'job.edit',
+      needs: job.running > 0 ? 'jobs.manage' : 'job.edit',
       run: () => openDialog({ form: 'job.edit', id }),
     };
     const repeat: MenuAction = {

@@ -55,6 +55,32 @@ export const account: Translation<typeof english> = {
     repeat: 'PIN wiederholen',
     hint: 'Optional. 4 bis 8 Ziffern, für den schnellen Wechsel in der Desktop-App.',
   },
+  permissions: {
+    shop: { view: 'die Werkstatt ansehen' },
+    account: { edit: 'das eigene Passwort oder die PIN ändern' },
+    jobs: {
+      submit: 'Aufträge einreichen',
+      manage: 'die Warteschlange oder fremde Aufträge verwalten',
+      approve: 'Aufträge freigeben',
+    },
+    files: {
+      upload: 'Dateien hochladen',
+      download: 'Dateien herunterladen',
+      manage: 'Dateien ändern oder löschen',
+    },
+    prints: { control: 'Drucke steuern' },
+    printers: { manage: 'Drucker verwalten' },
+    filament: { manage: 'Filament verwalten' },
+    activity: { undo: 'Änderungen rückgängig machen' },
+    data: { import: 'Daten importieren', export: 'Daten exportieren' },
+    settings: { manage: 'Einstellungen ändern' },
+    access: {
+      manage: 'Personen, Tokens oder den LAN-Zugriff verwalten',
+      disable: 'die Anmeldung ausschalten',
+    },
+    secrets: { manage: 'Zugangsdaten verwalten' },
+    workstations: { manage: 'Arbeitsplätze verwalten' },
+  },
   roleHints: {
     admin: 'Darf alles, auch Personen, Tokens und Arbeitsplätze verwalten.',
     operator: 'Bedient die Drucker und verwaltet alle Aufträge, Filamente und Dateien.',

@@ -65,7 +65,7 @@ export const refusals: Translation<typeof english> = {
   notInQueue: '{{job}} steht nicht mehr in der Warteschlange.',
   fileInUse: '{{name}} wird noch von {{job}} gebraucht: den Auftrag erst abschließen oder abbrechen.',
   lastCopies: 'Zu wenige andere Arbeitsplätze haben eine Kopie von {{name}}.',
-  forbidden: 'Diese Rolle erlaubt das nicht. Dafür ist die Berechtigung {{permission}} nötig.',
+  forbidden: 'Dieser Rolle fehlt die Berechtigung „{{action}}“ ({{permission}}).',
   duplicateName: 'Es gibt bereits eine Person namens {{name}}.',
   firstAdmin: 'Die erste Person muss Admin sein.',
   lastAdmin: 'Nur {{name}} ist Admin: erst eine andere Person zum Admin machen.',

@@ -52,6 +52,26 @@ export const account = {
     repeat: 'Repeat PIN',
     hint: 'Optional. 4 to 8 digits, for switching users quickly in the desktop app.',
   },
+  /** Each completes `refusals.forbidden`. */
+  permissions: {
+    shop: { view: 'view the shop' },
+    account: { edit: 'change your password or PIN' },
+    jobs: {
+      submit: 'submit jobs',
+      manage: 'manage the queue or other people’s jobs',
+      approve: 'approve jobs',
+    },
+    files: { upload: 'upload files', download: 'download files', manage: 'edit or delete files' },
+    prints: { control: 'control prints' },
+    printers: { manage: 'manage printers' },
+    filament: { manage: 'manage filament' },
+    activity: { undo: 'undo changes' },
+    data: { import: 'import data', export: 'export data' },
+    settings: { manage: 'change settings' },
+    access: { manage: 'manage people, tokens or LAN access', disable: 'turn off sign-in' },
+    secrets: { manage: 'manage secrets' },
+    workstations: { manage: 'manage workstations' },
+  },
   roleHints: {
     admin: 'Can do everything, including managing people, tokens and workstations.',
     operator: 'Runs the printers and manages all jobs, filament and files.',

@@ -57,7 +57,7 @@ export const refusals = {
   notInQueue: '{{job}} is no longer in the queue.',
   fileInUse: '{{name}} cannot be deleted because {{job}} needs it. Finish or cancel that job first.',
   lastCopies: 'Too few other workstations have a copy of {{name}}.',
-  forbidden: 'Your role does not allow this. It needs the permission {{permission}}.',
+  forbidden: 'Your role does not allow you to {{action}}. This needs the permission {{permission}}.',
   duplicateName: 'There is already a person named {{name}}.',
   firstAdmin: 'The first person must be an admin.',
   lastAdmin: '{{name}} is the only admin. Make someone else an admin first.',

@@ -4,6 +4,7 @@ import type { PageDriver } from '../page-driver.ts';
 import { FILE_FORMS } from './files.ts';
 import { menu, press, type Scene } from './scene.ts';
 import { selectSpools } from './selected.ts';
+import { DECLINE_JOB } from './access.ts';
 
 /** Scoped to the screen's actions, because each filament has a button with the same name. */
 export const addSpool = ({ page, translate }: PageDriver) =>
@@ -20,6 +21,7 @@ const withSelected = (name: string) => async (driver: PageDriver) => {
 
 export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
   ...FILE_FORMS,
+  'job.decline': DECLINE_JOB,
   'printer.create': {
     name: 'dialog-add-printer',
     stage: 'busy',

@@ -4,7 +4,7 @@ import type { PageDriver } from '../page-driver.ts';
 
 /** The shop fixture that a scene runs against. */
 export type Stage =
-  'busy' | 'readingOnly' | 'empty' | 'crowded' | 'materials' | 'library' | 'shopless' | 'day';
+  'busy' | 'readingOnly' | 'empty' | 'crowded' | 'materials' | 'library' | 'people' | 'shopless' | 'day';
 
 export type Scene = Readonly<{
   name: string;

@@ -4,6 +4,7 @@ import { priorityOptions, formatPriority } from '../../../lib/format-job.ts';
 import { DeadlineField, SelectField, TextField } from '../../../components/forms/fields.tsx';
 import { MoreFields } from '../../../components/forms/more-fields.tsx';
 import { PrinterOptions } from './record-options.tsx';
+import { useAllows } from '../../../store/access/auth-store.ts';
 
 const ORDER_FIELDS = ['id', 'nozzleUm', 'plate', 'tags', 'widthMm', 'depthMm', 'heightMm'];
 
@@ -15,6 +16,8 @@ const ORDER_FIELDS = ['id', 'nozzleUm', 'plate', 'tags', 'widthMm', 'depthMm', '
 export function OrderFields({ priority, children }: Readonly<{ priority: number; children?: ReactNode }>) {
   const translator = useTranslator();
   const { t } = translator;
+  const canRaise = useAllows()('jobs.manage');
+  const priorities = priorityOptions(priority).filter((option) => canRaise || option <= priority);
   return (
     <>
       <SelectField name="printer" label={t('forms.fields.printer')} width={4}>
@@ -29,7 +32,7 @@ export function OrderFields({ priority, children }: Readonly<{ priority: number;
       />
       <DeadlineField name="dueAt" label={t('forms.fields.due')} width={4} />
       <SelectField name="priority" label={t('forms.fields.priority')} width={2}>
-        {priorityOptions(priority).map((option) => (
+        {priorities.map((option) => (
           <option key={option} value={String(option)}>
             {formatPriority(translator, option)}
           </option>

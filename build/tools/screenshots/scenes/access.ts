@@ -1,0 +1,119 @@
+/** Signing in, roles, approval and the access settings. */
+import { seedShop } from '../../../../electron/demo/demo-fill.ts';
+import { freePorts } from '../../../../electron/test/support/free-ports.ts';
+import { fetchAsOwner, seedAsOwner } from '../../../../electron/test/support/owner.ts';
+import { SESSION_PATH, type SessionState } from '../../../../shared/contract/access.ts';
+import type { PageDriver } from '../page-driver.ts';
+import { fakeDesktop } from './in-app.ts';
+import { intercept, stubRequest } from './intercept.ts';
+import { menu, press, type Scene } from './scene.ts';
+
+const PASSWORD = 'correct horse';
+const PEOPLE = { Ada: 'admin', Ben: 'operator', Chiara: 'submitter', Deniz: 'viewer' };
+
+/** Adds people, a tablet and jobs that await approval. */
+export async function addPeople(origin: string): Promise<void> {
+  const send = async (method: string, path: string, body: object) => {
+    const init = { method, headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) };
+    const response = await fetchAsOwner(`${origin}/api/v2/${path}`, init);
+    if (!response.ok) throw new Error(await response.text());
+    return (await response.json()) as Readonly<{ token: string }>;
+  };
+  for (const [name, role] of Object.entries(PEOPLE))
+    await send('POST', 'users', { name, role, password: PASSWORD, pin: '2468' });
+  await send('PUT', 'lan', { enabled: true, port: (await freePorts(1))[0] });
+  const { token } = await send('POST', 'tokens', { name: 'Classroom iPad', scope: 'submitter' });
+  await seedAsOwner(origin, [{ type: 'settings.edit', approvalRequired: true }]);
+  const jobs = ['rocket', 'dragon'].map(
+    (id) => ({ type: 'job.create', id, file: `${id}.gcode`, weightMg: 42_000, material: 'PLA' }) as const,
+  );
+  await seedShop(origin, jobs, { headers: { authorization: `Bearer ${token}` } });
+  await seedAsOwner(origin, [{ type: 'job.decline', id: 'dragon', reason: 'Needs supports.' }]);
+}
+
+async function signOut({ page, see }: PageDriver): Promise<void> {
+  await page.context().clearCookies();
+  await page.reload();
+  await see('.sign-in');
+}
+
+const signInAs =
+  (name: keyof typeof PEOPLE) =>
+  async ({ page, button }: PageDriver) => {
+    const { origin } = new URL(page.url());
+    await page.context().clearCookies();
+    await page.request.post(origin + SESSION_PATH, {
+      data: { method: 'password', name, password: PASSWORD },
+      headers: { origin },
+    });
+    await page.reload();
+    await button(`Signed in as ${name}`).waitFor();
+  };
+
+const steps =
+  (...acts: readonly NonNullable<Scene['act']>[]) =>
+  async (driver: PageDriver) => {
+    for (const act of acts) await act(driver);
+  };
+
+/** Rewrites the session in the reply to `hello`. */
+const overrideSession = (change: Partial<SessionState>) =>
+  intercept((route, server) =>
+    server.onMessage((message) => {
+      const reply = JSON.parse(String(message)) as { result?: { session?: SessionState } };
+      Object.assign(reply.result?.session ?? {}, change);
+      route.send(JSON.stringify(reply));
+    }),
+  );
+
+const lockedApp: Scene['before'] = async (page) => {
+  const people = Object.keys(PEOPLE).map((name) => ({ id: name, name, hasPin: true, hasPassword: true }));
+  await overrideSession({ identity: null, people })(page);
+  await fakeDesktop(page);
+};
+
+const createToken = (open: string, submit: string): Partial<Scene> => ({
+  before: stubRequest('access', { ok: true, id: 'T-0002', token: `prt_${'Zm9vYmFy3x'.repeat(4)}` }),
+  act: steps(press(open), ({ field }) => field('Name').fill('iPad'), press(submit)),
+});
+
+const SETTINGS = { stage: 'people', screen: 'settings' } as const;
+const openUserMenu = steps(signInAs('Ben'), press('Signed in as Ben'));
+
+export const DECLINE_JOB: Scene = {
+  name: 'access-decline',
+  stage: 'people',
+  screen: 'jobs',
+  act: press('Decline job'),
+};
+
+export const ACCESS: readonly Scene[] = [
+  { name: 'access-sign-in-link', stage: 'busy', screen: 'printers', act: signOut },
+  { name: 'access-first-admin', stage: 'busy', screen: 'settings', act: press('Set up people') },
+  {
+    name: 'access-no-auth',
+    stage: 'busy',
+    screen: 'printers',
+    before: overrideSession({ noAuth: true }),
+    act: ({ see }) => see('article'),
+  },
+  { name: 'access-sign-in', ...SETTINGS, act: steps(signOut, ({ page }) => page.locator('summary').click()) },
+  { name: 'access-lock-screen', ...SETTINGS, before: lockedApp, act: ({ see }) => see('.sign-in') },
+  { name: 'access-pin', ...SETTINGS, before: lockedApp, act: press('Ben') },
+  { name: 'access-settings', ...SETTINGS, fullPage: true, act: ({ see }) => see('.fingerprint') },
+  { name: 'access-add-person', ...SETTINGS, act: press('Add person') },
+  { name: 'access-edit-person', ...SETTINGS, act: menu('Ben', 'Edit') },
+  { name: 'access-remove-person', ...SETTINGS, act: menu('Ben', 'Remove person') },
+  { name: 'access-port', ...SETTINGS, act: press('Change port') },
+  { name: 'access-token', ...SETTINGS, ...createToken('New token', 'Create token') },
+  { name: 'access-pair', ...SETTINGS, ...createToken('Pair a tablet', 'Show QR code') },
+  { name: 'access-user-menu', ...SETTINGS, act: openUserMenu },
+  {
+    name: 'access-change-pin',
+    ...SETTINGS,
+    act: steps(openUserMenu, ({ item }) => item('Change PIN').click()),
+  },
+  { name: 'access-approval', stage: 'people', screen: 'jobs', fullPage: true },
+  { name: 'access-submitter', stage: 'people', screen: 'jobs', act: signInAs('Chiara') },
+  { name: 'access-viewer', stage: 'people', screen: 'printers', act: signInAs('Deniz') },
+];

@@ -1,0 +1,83 @@
+import { Ban, Check, Hourglass } from 'lucide-react';
+import { z } from 'zod';
+import { awaitsApproval } from '../../../shared/domain/jobs/schema.ts';
+import type { Job } from '../../../shared/domain/model.ts';
+import { Note } from '../../../shared/domain/text.ts';
+import { BusyButton } from '../../components/busy-button.tsx';
+import { CommandForm } from '../../components/forms/command-form.tsx';
+import { TextField } from '../../components/forms/fields.tsx';
+import { useRunCommand } from '../../store/commands/command-context.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { openDialog } from '../../store/ui-store.ts';
+
+type JobProps = Readonly<{ job: Job }>;
+
+/** For a job that went through approval: whether it is waiting or was declined, and who submitted it. */
+export function ApprovalBadges({ job }: JobProps) {
+  const { t } = useTranslator();
+  const id = job.submittedBy ?? '';
+  const name = useReplica(({ tables }) => (tables.users.get(id) ?? tables.tokens.get(id))?.name);
+  return (
+    <>
+      {awaitsApproval(job) && (
+        <span className="job-mark" data-tone="held">
+          <Hourglass aria-hidden size={13} />
+          {t('account.approval.pending')}
+        </span>
+      )}
+      {job.approval === 'declined' && (
+        <span className="job-mark" data-tone="late">
+          <Ban aria-hidden size={13} />
+          {t('account.approval.declined')}
+        </span>
+      )}
+      {job.declineReason !== '' && <span className="job-why">{job.declineReason}</span>}
+      {name !== undefined && <span className="job-why">{t('account.approval.submittedBy', { name })}</span>}
+    </>
+  );
+}
+
+export function ApprovalButtons({ job: { id }, busy }: JobProps & Readonly<{ busy: boolean }>) {
+  const { t } = useTranslator();
+  const runCommand = useRunCommand();
+  return (
+    <>
+      <BusyButton
+        busy={busy}
+        icon={<Check aria-hidden size={14} />}
+        onClick={() => runCommand({ type: 'job.approve', id }, `job:${id}`)}
+      >
+        {t('account.approval.approve')}
+      </BusyButton>
+      <button
+        type="button"
+        className="button icon quiet"
+        aria-label={t('account.approval.decline')}
+        title={t('account.approval.decline')}
+        onClick={() => openDialog({ form: 'job.decline', id })}
+      >
+        <Ban aria-hidden size={15} />
+      </button>
+    </>
+  );
+}
+
+const DeclineForm = z.object({ reason: Note });
+
+export function DeclineJob({ job: { id } }: JobProps) {
+  const { t } = useTranslator();
+  return (
+    <CommandForm
+      title={t('account.approval.declineTitle', { id })}
+      description={t('account.approval.declineDescription')}
+      submit={t('account.approval.decline')}
+      danger
+      schema={DeclineForm}
+      defaults={{ reason: '' }}
+      command={({ reason }) => ({ type: 'job.decline', id, reason })}
+    >
+      <TextField name="reason" label={t('account.approval.reason')} />
+    </CommandForm>
+  );
+}
