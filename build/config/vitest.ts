@@ -45,6 +45,7 @@ const suites: Record<string, TestProjectInlineConfiguration['test']> = {
       'renderer/test/e2e/*.e2e.test.ts',
       'renderer/test/e2e/onboarding.browser.test.ts',
       'renderer/test/e2e/reconnect.browser.test.ts',
+      'renderer/test/e2e/sign-in.browser.test.ts',
     ],
     provide: { world: 'browser', hand: 'keyboard' },
   },

@@ -7,6 +7,8 @@ import type { Channel, OpenChannel } from './channel.ts';
 /** Null if the workstation gave no usable answer. */
 export type SessionReply = Readonly<{ ok: true; session: Session }> | AuthFailure | null;
 
+const RECHECK_MS = 3_000;
+
 const Problem = z.object({ code: z.string() });
 
 async function request(init: RequestInit): Promise<SessionReply> {
@@ -42,7 +44,8 @@ export function parseSignInLink(link: string): BrowserSignIn | null {
 
 /**
  * Checks the session before each connection, because a refused WebSocket looks just like an unreachable one.
- * @param onSignedOut called instead of connecting
+ * While signed out, it keeps checking: another tab may sign in, or a restarted workstation may still be catching up.
+ * @param onSignedOut called after each check that finds no session
  */
 export function whenSignedIn(
   open: OpenChannel,
@@ -52,11 +55,16 @@ export function whenSignedIn(
   return (listener) => {
     let channel: Channel | null = null;
     let closed = false;
-    void getSession().then((reply) => {
+    const check = async (wasSignedOut: boolean) => {
+      const reply = await getSession();
       if (closed) return;
-      if (reply?.ok === true && reply.session.identity === null) onSignedOut(reply.session);
+      const session = reply?.ok === true ? reply.session : null;
+      if (session?.identity === null) onSignedOut(session);
+      const isSignedOut = session === null ? wasSignedOut : session.identity === null;
+      if (isSignedOut) setTimeout(() => void check(true), RECHECK_MS);
       else channel = open(listener);
-    });
+    };
+    void check(false);
     return {
       send: (text) => channel?.send(text),
       close() {

@@ -85,7 +85,8 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   notInQueue: ({ t }, { job }) => t('refusals.notInQueue', { job }),
   fileInUse: ({ t }, { name, job }) => t('refusals.fileInUse', { name, job }),
   lastCopies: ({ t }, { name }) => t('refusals.lastCopies', { name }),
-  forbidden: ({ t }, { permission }) => t('refusals.forbidden', { permission }),
+  forbidden: ({ t }, { permission }) =>
+    t('refusals.forbidden', { permission, action: t(`account.permissions.${permission}`) }),
   firstAdmin: ({ t }) => t('refusals.firstAdmin'),
   duplicateName: ({ t }, { name }) => t('refusals.duplicateName', { name }),
   lastAdmin: ({ t }, { name }) => t('refusals.lastAdmin', { name }),

@@ -38,7 +38,8 @@ function BrowserSignIn() {
   const { t } = useTranslator();
   const { signIn } = useAccessClient();
   const { acceptsPasswords, linkError } = useAuth();
-  const [withToken, setWithToken] = useState(!acceptsPasswords);
+  const [prefersToken, setPrefersToken] = useState(false);
+  const withToken = prefersToken || !acceptsPasswords;
   return (
     <>
       <ErrorAlert message={linkError} />
@@ -72,7 +73,7 @@ function BrowserSignIn() {
       </div>
       {acceptsPasswords && (
         <>
-          <button type="button" className="button" onClick={() => setWithToken(!withToken)}>
+          <button type="button" className="button" onClick={() => setPrefersToken(!withToken)}>
             {t(withToken ? 'account.password.use' : 'account.signIn.useToken')}
           </button>
           <Forgotten />

@@ -1,0 +1,113 @@
+import { expect, it } from 'vitest';
+import { freePorts } from '../../../electron/test/support/free-ports.ts';
+import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
+import { SignInLink } from '../../../shared/contract/access.ts';
+import {
+  chooseFromUserMenu,
+  PASSWORD,
+  setUpPeople,
+  signIn,
+  signInHeading,
+  storedText,
+} from '../support/access.ts';
+import { setupBrowserE2e } from '../support/e2e-fixture.ts';
+import {
+  button,
+  dialogOf,
+  expectText,
+  fieldOf,
+  fill,
+  goTo,
+  jobOf,
+  openByButton,
+  printerOf,
+  submit,
+  toastOf,
+} from '../support/pages.ts';
+
+const fixture = setupBrowserE2e([{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' }]);
+
+it('signs in once with a link, and removes it from the address', async () => {
+  const { shop, ui } = fixture();
+  const page = await ui.openExternal(shop.url(1));
+  await expectText(page.getByRole('main'), 'printraft open');
+  const response = await fetchAsOwner(`${shop.url(1)}/api/v2/sign-in-links`, { method: 'POST' });
+  const { url } = SignInLink.parse(await response.json());
+  await page.evaluate((link) => location.assign(link), url);
+  await printerOf(page, 'MK4S-1').waitFor();
+  expect(page.url()).toBe(`${shop.url(1)}/`);
+
+  await button(page, 'Select operator').click();
+  await page.getByRole('menuitem', { name: 'Sign out' }).click();
+  await signInHeading(page).waitFor();
+  await expectText((await ui.openExternal(url)).getByRole('main'), 'already used');
+});
+
+it('pairs a tablet, and clears its page when the token is revoked', async () => {
+  const owner = await fixture().ui.open(1);
+  await goTo(owner, 'Settings');
+  const port = await openByButton(owner, 'Change port', 'Change port');
+  await fill(port, { Port: String(await freePorts(1)) });
+  await submit(port, 'Save');
+  await owner.getByRole('switch', { name: 'LAN access' }).check();
+  const pairing = await openByButton(owner, 'Pair a tablet', 'Pair a tablet');
+  await fill(pairing, { Name: 'Wall', Scope: 'viewer' });
+  await button(pairing, 'Show QR code').click();
+  const link = await pairing.getByRole('code').innerText();
+  expect(await storedText(owner)).not.toContain(link.split('=')[1]);
+  await submit(pairing, 'Done');
+
+  const tablet = await owner.context().browser()!.newPage({ ignoreHTTPSErrors: true });
+  await tablet.goto(link);
+  await printerOf(tablet, 'MK4S-1').waitFor();
+  expect(tablet.url()).not.toContain('token');
+  expect(await printerOf(tablet, 'MK4S-1').getByRole('button').count()).toBe(0);
+
+  await submit(await openByButton(owner, 'Revoke Wall', 'Revoke Wall?'), 'Revoke');
+  await signInHeading(tablet).waitFor();
+  expect(await tablet.content()).not.toMatch(/MK4S|Test shop/);
+  await tablet.close();
+});
+
+it("approves a submitter's job, keeps drafts apart and signs in while read-only", async () => {
+  const { shop, ui } = fixture();
+  const owner = await ui.open(1);
+  await setUpPeople(owner, 'Owner');
+  await owner.getByRole('switch', { name: 'Require approval' }).check();
+
+  const page = await ui.openExternal(`${shop.url(2)}/#/jobs`);
+  await signIn(page, { Name: 'Sam', Password: 'not the password' });
+  await expectText(page.getByRole('main'), 'The name or password is incorrect.');
+  await signIn(page, { Password: PASSWORD });
+  await button(page, 'Signed in as Sam').waitFor();
+  await page.keyboard.press('n');
+  const form = dialogOf(page, 'New job');
+  await fill(form, { File: 'rocket.gcode', Material: 'PLA', 'Filament needed (g)': '20' });
+  await submit(form, 'Create job');
+  const row = jobOf(page, 'J-0001');
+  await expectText(row, 'Awaiting approval', 'Submitted by Sam');
+  await toastOf(page, 'J-0001').waitFor();
+  expect(await page.getByRole('button', { name: /Approve|Start|Undo/ }).count()).toBe(0);
+
+  await goTo(owner, 'Jobs');
+  await button(jobOf(owner, 'J-0001'), 'Approve').click();
+  await row.getByText('Awaiting approval').waitFor({ state: 'detached' });
+
+  // The session ends while a form is open, and someone else signs in.
+  await page.keyboard.press('n');
+  await fill(form, { File: 'private.gcode' });
+  await expect.poll(() => page.evaluate(() => JSON.stringify(localStorage))).toContain('private.gcode');
+  await page.context().clearCookies();
+  await page.reload();
+  await owner.close();
+  await Promise.all([shop.kill(1), shop.kill(3)]);
+  await signIn(page, { Name: 'Ada', Password: PASSWORD });
+  await button(page, 'Signed in as Ada').waitFor();
+  await openByButton(page, 'New job', 'New job');
+  expect(await fieldOf(form, 'File').inputValue()).toBe('');
+  expect(await storedText(page)).not.toContain(PASSWORD);
+  await submit(form, 'Cancel');
+  await chooseFromUserMenu(page, 'Sign out');
+  await signIn(page, { Name: 'Sam', Password: PASSWORD });
+  expect(await fieldOf(form, 'File').inputValue()).toBe('private.gcode');
+});

@@ -1,0 +1,39 @@
+/** Steps shared by the sign-in tests for the browser and the app. */
+import type { Page } from 'playwright-core';
+import { button, fill, goTo, openByButton, submit } from './pages.ts';
+
+export const PASSWORD = 'correct horse battery';
+export const PINS = { Ada: '73915284', Sam: '48261937' } as const;
+
+export const signInHeading = (page: Page) => page.getByRole('heading', { name: 'Sign in to PrintRaft' });
+
+/** Everything that the page has stored. */
+export const storedText = (page: Page) => page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
+
+/**
+ * Adds the admin Ada and the submitter Sam.
+ * @param becomes whom the page is signed in as once there are people
+ */
+export async function setUpPeople(page: Page, becomes: string): Promise<void> {
+  const password = { Password: PASSWORD, 'Repeat password': PASSWORD };
+  await goTo(page, 'Settings');
+  const first = await openByButton(page, 'Set up people', 'Create the first admin');
+  await fill(first, { Name: 'Ada', ...password, PIN: PINS.Ada });
+  await submit(first, 'Create admin');
+  await button(page, `Signed in as ${becomes}`).waitFor();
+  const second = await openByButton(page, 'Add person', 'Add a person');
+  await fill(second, { Name: 'Sam', Role: 'submitter', ...password, PIN: PINS.Sam });
+  await submit(second, 'Add person');
+}
+
+export async function chooseFromUserMenu(page: Page, item: string): Promise<void> {
+  await page.getByRole('button', { name: /^Signed in as/ }).click();
+  await page.getByRole('menuitem', { name: item }).click();
+}
+
+/** Fills in and sends the form on the sign-in page. */
+export async function signIn(page: Page, values: Readonly<Record<string, string>>): Promise<void> {
+  await signInHeading(page).waitFor();
+  await fill(page.getByRole('main'), values);
+  await page.keyboard.press('Enter');
+}
