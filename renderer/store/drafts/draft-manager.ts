@@ -48,6 +48,7 @@ const DIALOG_PARAMS: { [F in OpenDialog['form']]: z.ZodRawShape } = {
   'spools.weigh': { ids: z.array(text) },
   'job.edit': { id: text },
   'job.reject': { id: text },
+  'job.decline': { id: text },
   'job.cancel': { id: text },
   'operator.add': {},
   'shop.invite': {},

@@ -82,6 +82,8 @@ export function startSession(
       app.navigate(push.body.address);
       return;
     }
+    // The transport handles this one.
+    if (push.push === 'session') return;
     const step = reduceStream(stream, push);
     stream = step.stream;
     switch (step.effect.kind) {

@@ -48,6 +48,7 @@ const fixture = setupE2e([
     weightMg: 1_000,
     copies: 2,
   },
+  { type: 'job.create', id: 'J-4', file: 'd.gcode', material: 'PLA', weightMg: 1_000, approval: 'pending' },
   { type: 'job.start', id: 'J-3' },
   { type: 'job.finish', id: 'J-3' },
   { type: 'job.start', id: 'J-1', cleared: true },
@@ -234,6 +235,11 @@ const FORMS: {
     title: 'Reject parts of J-3',
     open: async (page) => openByMenu(await job(page, 'J-3'), 'J-3', 'Reject parts…', 'Reject parts of J-3'),
     ...{ refused: { badParts: '2' }, expectedError: /Only one part of J-3/ },
+  },
+  'job.decline': {
+    title: 'Decline job J-4?',
+    open: async (page) => openByButton(await job(page, 'J-4'), 'Decline job', 'Decline job J-4?'),
+    ...{ refused: {}, expectedError: null },
   },
   'job.cancel': {
     title: 'Cancel job J-1?',

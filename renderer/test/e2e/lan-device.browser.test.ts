@@ -1,9 +1,9 @@
-/** A tablet on the LAN: opens the URL from `printraft devices add` in a real browser. */
+/** A tablet on the LAN: opens a pairing link in a real browser. */
 import { fileURLToPath } from 'node:url';
 import { chromium, type Browser, type BrowserContext, type Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { findBrowser, launchOptions } from '../../../build/tools/test/browser.ts';
-import { SERVER_WATCHERS } from '../../../electron/test/support/http.ts';
+import { addToken } from '../../../electron/auth/testing/sessions.ts';
 import { serveLan, type LanTestServer } from '../../../electron/test/support/lan-server.ts';
 import { serveThirdPartySite, type ThirdPartySite } from '../support/third-party-site.ts';
 
@@ -43,13 +43,13 @@ afterEach(async () => {
 });
 
 const printersHeading = () => page.getByRole('heading', { level: 1, name: 'Printers' });
-const noAccessHeading = () => page.getByRole('heading', { name: 'This device does not have access yet' });
+const noAccessHeading = () => page.getByRole('heading', { name: 'Sign in to PrintRaft' });
 const addPrinter = (id: string) =>
   served.solo.execute({ type: 'printer.create', id, maker: 'Prusa', model: 'MK4S', note: '' });
 
 describe('token URL', () => {
   it('opens the live UI and hides the token from the URL and from scripts', async () => {
-    const { token } = await served.devices.add('Tablet');
+    const { token } = await addToken(served.auth, 'operator');
     await page.goto(`${origin}/#token=${token}`);
     await printersHeading().waitFor();
     await addPrinter('MK4S-1');
@@ -69,15 +69,15 @@ describe('token URL', () => {
   });
 
   it("replaces the browser's existing device session", async () => {
-    const first = await served.devices.add('Old');
+    const first = await addToken(served.auth, 'operator');
     await page.goto(`${origin}/#token=${first.token}`);
     await printersHeading().waitFor();
-    const second = await served.devices.add('New');
+    const second = await addToken(served.auth, 'operator');
     const other = await tablet.newPage();
     await other.goto(`${origin}/#token=${second.token}`);
     await other.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
     await expect.poll(() => other.url()).not.toContain(second.token);
-    await served.devices.remove('Old');
+    await served.solo.execute({ type: 'token.revoke', id: first.id });
     await other.reload();
     await other.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
   });
@@ -85,27 +85,16 @@ describe('token URL', () => {
 
 describe('without a valid token', () => {
   it('shows instructions, rejects a bad token and accepts a pasted one', async () => {
-    const { token } = await served.devices.add('Tablet');
+    const { token } = await addToken(served.auth, 'operator');
     await page.goto(origin);
     await noAccessHeading().waitFor();
-    await page.getByText('printraft devices add NAME').waitFor();
+    await page.getByText('scan the QR code').waitFor();
     await page.getByLabel('Token').fill('nonsense');
-    await page.getByRole('button', { name: 'Connect this device' }).click();
-    await page.getByText(/^This token is not valid/).waitFor();
+    await page.getByRole('button', { name: 'Sign in' }).click();
+    await page.getByText(/^The token is invalid/).waitFor();
     await page.getByLabel('Token').fill(` ${origin}/#token=${token} `);
-    await page.getByRole('button', { name: 'Connect this device' }).click();
+    await page.getByRole('button', { name: 'Sign in' }).click();
     await printersHeading().waitFor();
-  });
-
-  it('disconnects a removed device immediately', async () => {
-    const { token } = await served.devices.add('Tablet');
-    await page.goto(`${origin}/#token=${token}`);
-    await printersHeading().waitFor();
-    await expect.poll(() => served.solo.watchers).toBe(SERVER_WATCHERS + 1);
-    await served.devices.remove('Tablet');
-    await expect.poll(() => served.solo.watchers).toBe(SERVER_WATCHERS);
-    await page.reload();
-    await noAccessHeading().waitFor();
   });
 });
 
@@ -119,7 +108,7 @@ describe('a cross-site page', () => {
   afterAll(() => site.close());
 
   it('cannot read, write or open a socket despite the cookie', async () => {
-    const { token } = await served.devices.add('Tablet');
+    const { token } = await addToken(served.auth, 'operator');
     await page.goto(`${origin}/#token=${token}`);
     await printersHeading().waitFor();
     const evil = await tablet.newPage();
@@ -147,7 +136,7 @@ describe('a cross-site page', () => {
   });
 
   it('can link to the UI on an authorised device', async () => {
-    const { token } = await served.devices.add('Tablet');
+    const { token } = await addToken(served.auth, 'operator');
     await page.goto(`${origin}/#token=${token}`);
     await printersHeading().waitFor();
     await page.goto(crossSiteOrigin());

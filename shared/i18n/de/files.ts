@@ -92,6 +92,8 @@ export const files: Translation<typeof english> = {
     dismiss: '{{name}} ausblenden',
   },
   errors: {
+    unauthorized: 'Zum Fortfahren anmelden.',
+    forbidden: 'Diese Rolle darf keine Dateien hoch- oder herunterladen.',
     cannotOpen: 'Nicht lesbar. Falls es ein Ordner ist, bitte die Dateien darin ablegen.',
     unreachable: 'Die Verbindung zum Arbeitsplatz wurde unterbrochen.',
     unavailable:

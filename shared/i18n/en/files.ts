@@ -85,6 +85,8 @@ export const files = {
     dismiss: 'Dismiss {{name}}',
   },
   errors: {
+    unauthorized: 'Sign in to continue.',
+    forbidden: 'Your role does not allow you to upload or download files.',
     cannotOpen: 'This could not be read. If it is a folder, open it and drop the files inside.',
     unreachable: 'The connection to the workstation was lost.',
     unavailable: 'The shop cannot save changes right now. Try again when more workstations are online.',
