@@ -13,7 +13,7 @@ const BASE = ['platform', 'logging', 'rate-limit'];
 /** The modules in electron/, and what else each may import from electron/. */
 const MODULES = {
   launch: [],
-  cli: ['slicer', 'transport/address', 'transport/types'],
+  cli: ['slicer', 'storage/data-directory', 'transport/address', 'transport/types'],
   desktop: ['api'],
   auth: ['api', 'storage/files'],
   http: ['api', 'auth', 'storage/files'],

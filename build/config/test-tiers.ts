@@ -22,6 +22,8 @@ export const TIERS = {
         'electron/test/system/full-disk.system.test.ts',
         'electron/test/system/joining.system.test.ts',
         'electron/test/system/demo.system.test.ts',
+        'electron/test/system/access.system.test.ts',
+        'electron/test/system/takeover.system.test.ts',
       ],
     },
     {

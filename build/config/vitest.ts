@@ -1,5 +1,6 @@
 /** The test suites. A file's suffix selects its suite; test-tiers.ts groups the suites into tiers. */
-import { availableParallelism } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import type { TestProjectInlineConfiguration } from 'vitest/config';
@@ -19,6 +20,11 @@ const ISOLATED = [
   // Some of these patch node:fs, which must happen before NeDB is first imported.
   'electron/storage/*.test.ts',
 ];
+
+/** Keeps test workstations away from the developer's own workstations and browser. */
+const env = {
+ PRINTRAFT_RUNTIME_DIR: join(tmpdir(), `printraft-test-runtime-${process.getuid?.() ?? 0}`),
+ PRINTRAFT_TOKEN: '', BROWSER: 'none' };
 
 const needsBuild = { globalSetup: ['build/tools/test/global-setup.ts'] };
 const inBrowser = { ...needsBuild, maxWorkers: 2, testTimeout: 120_000 };
@@ -66,6 +72,7 @@ export default defineConfig({
       define: { __BUILD__: JSON.stringify('test'), __VERSION__: JSON.stringify('0.0.0-test') },
       test: {
         name,
+        env,
         sequence: { groupOrder: groupOrder + 1 },
         isolate: false,
         maxWorkers: availableParallelism(),

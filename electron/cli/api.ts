@@ -12,7 +12,6 @@ import {
 } from '../../shared/contract/v1.ts';
 import type { DateOrder, DecimalMark, ExportName, FileKind } from '../../shared/contract/files.ts';
 import { ImportResponse } from '../../shared/contract/imports.ts';
-import { DeviceAdded, DeviceList, DeviceRemoved } from '../../shared/contract/devices.ts';
 import {
   type MembershipAction,
   MembershipResult,
@@ -66,10 +65,6 @@ export type ShopApi = Readonly<{
   previewImport: (settings: ImportSettings, file: Uint8Array) => Promise<ImportResponse>;
   /** Imports a file, or nothing if it has errors. */
   importFile: (settings: ImportSettings, file: Uint8Array) => Promise<ImportResponse>;
-  /** Devices belong to one workstation and are not replicated. */
-  devices: () => Promise<DeviceList>;
-  addDevice: (name: string) => Promise<DeviceAdded>;
-  removeDevice: (name: string) => Promise<DeviceRemoved>;
   /** The shop's members, or the join state if the workstation is not in a shop. */
   membership: () => Promise<MembershipResponse>;
   /** Performs a membership action. Resolves with the invitation, if it created one. */
@@ -77,8 +72,6 @@ export type ShopApi = Readonly<{
 }>;
 
 const MEMBERSHIP = '/api/v2/membership';
-const DEVICES = '/api/v2/devices';
-const ADD_DEVICE_HINT = 'Run "printraft devices list". If the device is listed, remove it and add it again.';
 
 /** How a valid export starts. CSV starts with a byte order mark. */
 const EXPORT_PREFIX = { csv: '\uFEFF', json: '{"format":"printraft-export"' } as const;
@@ -134,15 +127,6 @@ export function createShopApi({
     status: () => read('/NodeStatus', NodeStatusResponse),
     leader: () => read('/leader', LeaderResponse).catch(noLeader),
     peers: () => read('/peers', PeersResponse),
-    devices: () => read(DEVICES, DeviceList),
-    addDevice: (name) =>
-      writeWithoutRetry({
-        method: 'POST',
-        path: DEVICES,
-        body: { name },
-        schema: DeviceAdded,
-        hint: ADD_DEVICE_HINT,
-      }),
     membership: () => read(MEMBERSHIP, MembershipResponse),
     manage: async (action) => {
       const hint = 'Check with "printraft members" or "printraft invitations".';
@@ -156,13 +140,6 @@ export function createShopApi({
       if (!result.ok) throw new CliError('refused', result.sentence);
       return result.invitation;
     },
-    removeDevice: (name) =>
-      writeWithoutRetry({
-        method: 'DELETE',
-        path: `${DEVICES}/${encodeURIComponent(name)}`,
-        schema: DeviceRemoved,
-        hint: 'Check with "printraft devices list".',
-      }),
   };
 }
 

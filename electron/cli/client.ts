@@ -6,7 +6,6 @@ import { RefusalResponse, Success } from '../../shared/contract/v1.ts';
 import {
   type HttpRequest,
   type Transport,
-  type Upload,
   ResponseLostError,
   InvalidResponseError,
   NotSentError,
@@ -30,11 +29,7 @@ export type RestClient = Readonly<{
   writeWithoutRetry: <S extends z.ZodType>(request: UnkeyedWrite<S>) => Promise<z.output<S>>;
 }>;
 
-type UnkeyedWrite<S extends z.ZodType> = Readonly<{
-  method: 'POST' | 'DELETE';
-  path: string;
-  body?: object;
-  upload?: Upload;
+type UnkeyedWrite<S extends z.ZodType> = Omit<HttpRequest, 'key'> & Readonly<{
   schema: S;
   /** Tells the user how to check an unknown outcome. */
   hint: string;
@@ -73,6 +68,7 @@ export function createClient(options: ClientOptions): RestClient {
         return { kind: 'unsettled', detail: signal.aborted ? 'interrupted' : cause.message, cause };
       }
       if (cause instanceof InvalidResponseError) return failed(notPrintRaft(address, cause));
+      if (cause instanceof CliError) return failed(cause);
       if (!(cause instanceof NotSentError)) throw cause;
       const message = `${cause.message}. Start one with npm start, or choose another with --http HOST:PORT.`;
       return failed(new CliError('unavailable', message, { cause }));
@@ -96,8 +92,7 @@ export function createClient(options: ClientOptions): RestClient {
     while (!signal.aborted) {
       const retry = await attempt(request, schema);
       if (retry.kind === 'done') return retry.value;
-      // A rejection is final, because the same key always gets the same result.
-      if (retry.kind === 'failed' && retry.failure.reason === 'refused') throw retry.failure;
+      if (retry.kind === 'failed' && isFinal(retry.failure)) throw retry.failure;
       if (performance.now() > deadline) break;
       // Any other failure says nothing about the first attempt, so keep trying.
       await delay(pauseMs, undefined, { signal }).catch(() => undefined);
@@ -124,6 +119,11 @@ export function createClient(options: ClientOptions): RestClient {
       await writeWithResult({ method, path, body }, Success);
     },
   };
+}
+
+/** The same key always gets the same rejection, but credentials are checked before the key is looked up. */
+function isFinal({ reason, problem }: CliError): boolean {
+  return reason === 'refused' && problem?.status !== 401 && problem?.status !== 403;
 }
 
 function capitalise(text: string): string {
@@ -181,7 +181,7 @@ function failed(failure: CliError) {
 }
 
 /** Returns undefined for invalid JSON, which then fails schema validation. */
-function tryParseJson(text: string): unknown {
+export function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text) as unknown;
   } catch {

@@ -2,16 +2,22 @@
 import { Option } from 'commander';
 import { UsageError } from '../platform/flags.ts';
 import type { ShopApi } from './api.ts';
+import type { RestClient } from './client.ts';
 import type { Progress } from './progress.ts';
 import type { RecordsApi } from './records-api.ts';
 
 export type CliContext = Readonly<{
   /** The API of the selected workstation. Call it inside an action, once the options have been parsed. */
   api: () => ShopApi;
+  /** The client behind `api`, for endpoints that only one command uses. */
+  client: () => RestClient;
   /** The records, for a command that changes nothing. It also works while the shop is read-only, with a warning. */
   reader: () => RecordsApi;
   /** The records, for a command that changes them. Reads are always up to date. */
   writer: () => RecordsApi;
+  readNewPassword: () => Promise<string>;
+  /** Resolves with whether a browser was started, which it never is with --json. */
+  openInBrowser: (createLink: () => Promise<string>) => Promise<boolean>;
   /** Prints the escaped message on stderr. */
   warn: (message: string) => void;
   /** Shows the progress of a transfer on stderr. */

@@ -64,8 +64,12 @@ export class RecordsApi {
     });
   }
 
+  settings(): Promise<z.output<typeof Settings>> {
+    return this.#read('/api/v2/settings', Settings);
+  }
+
   async timeZone(): Promise<string> {
-    return (await this.#read('/api/v2/settings', Settings)).timeZone;
+    return (await this.settings()).timeZone;
   }
 
   /** Looks up a printer by id, or else by name. */
@@ -142,7 +146,8 @@ function withQuery(path: string, query: Query): string {
   return `${path}?${parameters.toString()}`;
 }
 
-function onlyMatch<T extends Readonly<{ id: string }>>(kind: string, text: string, matches: readonly T[]): T {
+/** Throws CliError unless there is exactly one match. */
+export function onlyMatch<T extends Readonly<{ id: string }>>(kind: string, text: string, matches: readonly T[]): T {
   const [match, other] = matches;
   if (match === undefined) throw new CliError('refused', `There is no ${kind} ${text}.`);
   if (other === undefined) return match;

@@ -6,12 +6,11 @@ import { errorMessage } from '../../shared/contract/error-message.ts';
 import {
   beforeTerminator,
   createProgram,
-  parseAddress,
   toUsageError,
   UsageError,
 } from '../platform/flags.ts';
-import type { Address } from '../transport/types.ts';
-import { addDeviceCommands } from './commands/devices.ts';
+import { openInBrowser } from '../platform/open-browser.ts';
+import { addAccessCommands } from './commands/access.ts';
 import { addImportExportCommands, formatFileErrors } from './commands/import-export.ts';
 import { addInspectCommand } from './commands/inspect.ts';
 import { addMemberCommands } from './commands/members.ts';
@@ -23,7 +22,7 @@ import { addSettingsCommand } from './commands/settings.ts';
 import { addShopCommands } from './commands/shops.ts';
 import { addStatusCommands } from './commands/status.ts';
 import { type CliContext, keyOption } from './context.ts';
-import { createTransport } from './transport.ts';
+import { createAuthenticatedTransport } from './credentials.ts';
 import {
   EXIT,
   CliError,
@@ -36,6 +35,8 @@ import { createPrompter, runMenu } from './menu.ts';
 import { createShopApi } from './api.ts';
 import { escapeText, toSafeJson } from './format.ts';
 import { createClient } from './client.ts';
+import { readNewPassword } from './password.ts';
+import { DEFAULT_HTTP, resolveTarget, type TargetFlags } from './target.ts';
 import { startProgress } from './progress.ts';
 import { RecordsApi } from './records-api.ts';
 
@@ -50,16 +51,17 @@ export type CliEnvironment = Readonly<{
   interruption: AbortController;
 }>;
 
-type GlobalOptions = Readonly<{ http?: string; json?: true; key?: string }>;
-
-const DEFAULT_HTTP = '127.0.0.1:5100';
+type GlobalOptions = TargetFlags & Readonly<{ json?: true; key?: string }>;
 
 const STALE_WARNING = "The shop is read-only. Showing this workstation's copy, which may be out of date.";
 
 const HELP_FOOTER = `
+The owner's token is found automatically for workstations that you run.
+For any other, set PRINTRAFT_TOKEN to an API token.
+
 Exit codes:
   0  success
-  1  rejected by the shop
+  1  rejected by the shop, or not allowed
   2  invalid command line; nothing was sent
   3  workstation unreachable or shop read-only; nothing was changed
   4  outcome unknown; the error message explains how to check or retry
@@ -84,6 +86,7 @@ function buildProgram({ env, stdin, stdout, stderr, interruption }: CliEnvironme
     .description('Manage a PrintRaft shop through a running workstation.')
     .version(__VERSION__, '-V, --version', 'show the version')
     .option('--http <host:port>', `workstation address (default: PRINTRAFT_HTTP, or ${DEFAULT_HTTP})`)
+    .option('--data <dir>', 'use the workstation that runs in this data folder')
     .option('--json', 'print the result or error as one JSON document on stdout')
     // Parsed here so that it may precede the command. Only commands that declare it accept it.
     .addOption(keyOption().hideHelp())
@@ -102,11 +105,10 @@ function buildProgram({ env, stdin, stdout, stderr, interruption }: CliEnvironme
   });
 
   const connect = () => {
-    const { http, key } = globals();
-    const address = workstationAddress(http, env['PRINTRAFT_HTTP']);
-    const newKey = () => key ?? randomUUID();
+    const { address, credentials } = resolveTarget(globals(), env);
+    const newKey = () => globals().key ?? randomUUID();
     return createClient({
-      transport: createTransport(address),
+      transport: createAuthenticatedTransport(address, credentials),
       address: formatAddress(address),
       newKey,
       signal,
@@ -114,8 +116,11 @@ function buildProgram({ env, stdin, stdout, stderr, interruption }: CliEnvironme
   };
   const context: CliContext = {
     api: () => createShopApi(connect()),
+    client: connect,
     reader: () => new RecordsApi(connect(), () => context.warn(STALE_WARNING)),
     writer: () => new RecordsApi(connect()),
+    readNewPassword: () => readNewPassword(stdin, stderr, interruption),
+    openInBrowser: async (createLink) => !globals().json && openInBrowser(createLink, env),
     warn: (message) => void stderr.write(`printraft: ${escapeText(message)}\n`),
     progress: (label, totalBytes) => startProgress(stderr, label, totalBytes),
     print: (json, text) => write(globals().json ? `${toSafeJson(json)}\n` : text),
@@ -147,16 +152,10 @@ function buildProgram({ env, stdin, stdout, stderr, interruption }: CliEnvironme
   addStatusCommands(program, context);
   addMemberCommands(program, context);
   addShopCommands(program, context);
-  addDeviceCommands(program, context);
-  return program;
-}
 
-/** The flag overrides the environment variable. An empty variable counts as unset. */
-function workstationAddress(flag: string | undefined, variable = ''): Address {
-  const source = flag === undefined ? 'PRINTRAFT_HTTP' : '--http';
-  const address = parseAddress(source, flag ?? (variable || DEFAULT_HTTP));
-  if (address.port === 0) throw new UsageError(`${source} needs a port from 1 to 65535.`);
-  return address;
+  program.commandsGroup('Access:');
+  addAccessCommands(program, context);
+  return program;
 }
 
 /** Prints the error and returns its exit code. */

@@ -1,6 +1,6 @@
 /** Sends one HTTP request. Errors distinguish "not sent" from "possibly received", which matters for writes. */
 import { request } from 'node:http';
-import type { ClientRequest, IncomingMessage } from 'node:http';
+import type { Agent, ClientRequest, IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import { formatAddress } from '../../shared/contract/address.ts';
 import { errorMessage } from '../../shared/contract/error-message.ts';
@@ -11,7 +11,7 @@ import { CliError } from './errors.ts';
 export type Upload = Readonly<{ sizeBytes: number; chunks: AsyncIterable<Uint8Array> }>;
 
 export type HttpRequest = Readonly<{
-  method: 'GET' | 'POST' | 'PATCH' | 'DELETE';
+  method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   /** Percent-encoded, including the query string. */
   path: string;
   /** Sent as JSON. */
@@ -24,6 +24,12 @@ export type HttpRequest = Readonly<{
   download?: (chunk: Uint8Array) => Promise<void>;
   /** The `Idempotency-Key`. */
   key?: string;
+  /** Carries or returns a credential, so it must not go to an unverified server. */
+  confidential?: boolean;
+  /** The bearer token. */
+  token?: string;
+  /** Supplies the connection. By default, each request has its own. */
+  agent?: Agent;
 }>;
 
 export type HttpResponse = Readonly<{ status: number; text: string }>;
@@ -86,7 +92,10 @@ export function createTransport(address: Address, requestLimits: Limits = LIMITS
         fail(cause);
         return;
       }
-      outgoing.once('socket', (socket) => socket.once('connect', () => (isConnected = true)));
+      outgoing.once('socket', (socket) => {
+ isConnected = !socket.pending;
+ socket.once('connect', () => (isConnected = true));
+});
       outgoing.setTimeout(limits.idleTimeoutMs, () => timeOut('response', limits.idleTimeoutMs));
       outgoing.on('error', fail);
       // Covers upgrades and empty responses.
@@ -100,7 +109,7 @@ export function createTransport(address: Address, requestLimits: Limits = LIMITS
             clearTimeout(timer);
             resolve({ status: response.statusCode ?? 0, text });
             // Stops an upload that was refused before its end.
-            outgoing.destroy();
+            if (call.agent === undefined) outgoing.destroy();
           },
           fail,
         );
@@ -110,7 +119,7 @@ export function createTransport(address: Address, requestLimits: Limits = LIMITS
 
 function send(
   { host, port }: Address,
-  { method, path, body, file, upload, key }: HttpRequest,
+  { method, path, body, file, upload, key, token, agent }: HttpRequest,
   signal: AbortSignal,
 ): ClientRequest {
   const payload = file ?? (body === undefined ? undefined : JSON.stringify(body));
@@ -120,9 +129,10 @@ function send(
     accept: 'application/json',
     ...(length === undefined ? {} : { 'content-type': type, 'content-length': length }),
     ...(key === undefined ? {} : { 'idempotency-key': key }),
+    ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
   };
   // No keep-alive: the server could close an idle connection just as it is reused.
-  const outgoing = request({ host, port, method, path, headers, agent: false, signal });
+  const outgoing = request({ host, port, method, path, headers, agent: agent ?? false, signal });
   if (upload === undefined) return outgoing.end(payload);
   const source = Readable.from(upload.chunks, { objectMode: false });
   source.on('error', (cause) => outgoing.destroy(cause)).pipe(outgoing);

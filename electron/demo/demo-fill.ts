@@ -21,6 +21,8 @@ export class SeedError extends Error {
 const TIMEOUT_MS = 30_000;
 
 export type SeedOptions = Readonly<{
+  /** Credentials, unless the workstation runs with --no-auth. */
+  headers?: Record<string, string>;
   /** Number of commands already applied. */
   from?: number;
   /** The operator that the commands are attributed to, or a function of the command's index. */
@@ -39,9 +41,9 @@ export type SeedOptions = Readonly<{
 export async function seedShop(
   url: string,
   commands: readonly CommandInput[],
-  { from = 0, operator, before, progress }: SeedOptions = {},
+  { headers, from = 0, operator, before, progress }: SeedOptions = {},
 ): Promise<void> {
-  const socket = await connect(url);
+  const socket = await connect(url, headers);
   const skipped = new Set<string>();
   try {
     await call(socket, 0, 'hello', { protocol: PROTOCOL_VERSION });
@@ -65,10 +67,10 @@ function recordKey(command: CommandInput): string {
 }
 
 /** Retries, because the workstation may still be starting. */
-async function connect(url: string): Promise<WebSocket> {
+async function connect(url: string, headers: SeedOptions['headers']): Promise<WebSocket> {
   const address = `${url.replace(/^http/, 'ws')}/console`;
   for (const deadline = performance.now() + TIMEOUT_MS; ;) {
-    const socket = new WebSocket(address, { origin: url });
+    const socket = new WebSocket(address, { origin: url, headers });
     const failure = await new Promise<Error | null>((resolve) => {
       socket.once('open', () => resolve(null));
       socket.once('error', resolve);

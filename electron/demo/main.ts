@@ -97,7 +97,7 @@ function start(shop: DemoShop, number: number, { http, link }: Member): Started 
   const entry = fileURLToPath(new URL('./headless.js', import.meta.url));
   const preload = fileURLToPath(new URL('./clock-preload.js', import.meta.url));
   const args = ['--data', shop.directory(number), '--cluster', shop.clusterFile, '--node', shop.idOf(number)];
-  args.push('--http', formatAddress(http), '--link', formatAddress(link));
+  args.push('--http', formatAddress(http), '--link', formatAddress(link), '--no-auth');
   // Inherit stderr so that the child can still log if this process is killed.
   const child = spawn(process.execPath, ['--require', preload, entry, ...args], {
     stdio: ['ignore', 'pipe', 'inherit', 'ipc'],

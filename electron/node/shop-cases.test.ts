@@ -7,6 +7,7 @@ import { z } from 'zod';
 import { testLogger } from '../logging/testing/test-logger.ts';
 import { createTempDir } from '../test/support/fixtures.ts';
 import { runNode } from './run-node.ts';
+import { fetchAsOwner } from '../test/support/owner.ts';
 
 const CASES = resolve(import.meta.dirname, '../../../shared/cases');
 const names = existsSync(CASES) ? readdirSync(CASES).filter((name) => name.endsWith('.case.json')) : [];
@@ -46,7 +47,7 @@ async function startShop(zone: string, directory: string) {
   await vi.waitUntil(() => node.workstation.shop.settings.size > 0, { timeout: 10_000, interval: 5 });
   const send = async (method: string, path: string, body?: string, type = 'application/json') => {
     const headers = { 'idempotency-key': randomUUID(), 'content-type': type };
-    const response = await fetch(`http://127.0.0.1:${node.http!.port}/api/v2/${path}`, {
+    const response = await fetchAsOwner(`http://127.0.0.1:${node.http!.port}/api/v2/${path}`, {
       method,
       headers,
       body,

@@ -7,6 +7,7 @@ import { fetchMetrics } from '../../../electron/test/support/metrics.ts';
 import type { Cluster, ClusterNode } from './cluster.ts';
 import { metadata } from './metadata.ts';
 import { executeAll } from './printraft.ts';
+import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
 
 const CLIENTS = 16;
 const WARM_UP_SECONDS = 3;
@@ -158,7 +159,7 @@ function writeSteadily(cluster: Cluster, node: ClusterNode): Promise<number[]> {
 async function importPrinters(node: ClusterNode): Promise<void> {
   const key = randomUUID();
   const rows = Array.from({ length: IMPORT_ROWS }, (_, n) => `${key.slice(0, 8)}-${n},Prusa,MK4S`);
-  const response = await fetch(`${node.url}/api/v2/import/printers`, {
+  const response = await fetchAsOwner(`${node.url}/api/v2/import/printers`, {
     method: 'POST',
     headers: { 'content-type': 'text/csv', 'idempotency-key': key },
     body: ['ID,Maker,Model', ...rows].join('\n'),

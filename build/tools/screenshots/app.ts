@@ -8,7 +8,6 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
 import { z } from 'zod';
-import { seedShop } from '../../../electron/demo/demo-fill.ts';
 import { evalInMain, INSPECT_FLAG } from '../../../electron/desktop/testing/main-process.ts';
 import { ELECTRON } from '../../../electron/test/support/app-process.ts';
 import { createShop } from '../../../electron/test/support/shop-processes.ts';
@@ -16,6 +15,7 @@ import type { ShopProcesses } from '../../../electron/test/support/shop-processe
 import { sampleShop } from '../../../shared/domain/sample/shop.ts';
 import { findElectron, isRoot } from '../test/electron-runtime.ts';
 import { isolated } from '../test/isolation.ts';
+import { seedAsOwner } from '../../../electron/test/support/owner.ts';
 
 const OUT = fileURLToPath(new URL('../../../.shots/', import.meta.url));
 const APP = 1;
@@ -51,7 +51,7 @@ async function captureAll(): Promise<void> {
   try {
     await shop.startAll();
     await shop.waitForLeader();
-    await seedShop(shop.url(APP), sampleShop());
+    await seedAsOwner(shop.url(APP), sampleShop());
     await capture(shop, 'app-well', 'Healthy');
     await Promise.all([shop.kill(2), shop.kill(3)]);
     await capture(shop, 'app-reading-only', 'Read-only');

@@ -10,6 +10,7 @@ import { press, type Scene } from './scenes/scene.ts';
 import { SETTLE_MS } from './page-driver.ts';
 import { startUnjoined, startShopWithHistory } from './shop.ts';
 import type { RunningShop, ShopWithHistory } from './shop.ts';
+import { signInAsOwner } from '../../../electron/test/support/owner.ts';
 
 type Screenshot = Readonly<{
   /** The scene's name is also the file name. */
@@ -78,6 +79,7 @@ async function openPage(browser: Browser, { theme, language, size }: Screenshot)
 async function captureJoin(page: Page, shop: ShopWithHistory, path: string): Promise<string> {
   const joiner: RunningShop = await startUnjoined();
   try {
+    await signInAsOwner(page.context(), joiner.urls[0] ?? '');
     await page.goto(joiner.urls[0] ?? '');
     await page.getByLabel('Workstation name').fill('Store');
     await page.getByLabel('Workstation address').fill(`127.0.0.1:${shop.linkPort}`);

@@ -1,11 +1,11 @@
 /** A small shop whose jobs come from the sample files. */
 import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
-import { seedShop } from '../../../electron/demo/demo-fill.ts';
 import { samplePath } from '../../../electron/slicer/testing/files.ts';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
 import { sampleShop } from '../../../shared/domain/sample/shop.ts';
 import { type RunningShop, startShop } from './shop.ts';
+import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
 
 export async function startLibraryShop(names: readonly string[]): Promise<RunningShop> {
   const shop = await startShop(names, []);
@@ -22,7 +22,7 @@ async function seed(url: string): Promise<void> {
   const upload = async (name: string, ...tags: string[]) => {
     const query = new URLSearchParams([['name', name], ...tags.map((tag) => ['tag', tag])]);
     const body = await readFile(samplePath(name));
-    const response = await fetch(`${url}/api/v2/files?${query}`, { method: 'POST', body });
+    const response = await fetchAsOwner(`${url}/api/v2/files?${query}`, { method: 'POST', body });
     return z.object({ id: z.string() }).parse(await response.json()).id;
   };
   const print = (id: string, fileId: string, printer: string, spool: string): CommandInput[] => [
@@ -36,7 +36,7 @@ async function seed(url: string): Promise<void> {
     totalMg: 1_000_000,
     remainingMg: 800_000,
   });
-  await seedShop(
+  await seedAsOwner(
     url,
     sampleShop().filter(({ type }) => type === 'printer.create' || type === 'filament.create'),
   );
@@ -47,7 +47,7 @@ async function seed(url: string): Promise<void> {
   const clips = await upload('cable-clips.gcode', 'Etsy', 'Bestseller');
   const bracket = await upload('corner-bracket.gcode', 'Acme');
   const box = await upload('parts-box.gcode.3mf', 'Etsy');
-  await seedShop(url, [
+  await seedAsOwner(url, [
     ...['F-0002', 'F-0011', 'F-0006', 'F-0010'].map((filament, n) => spool(`S-000${n + 1}`, filament)),
     ...print('J-0001', box, 'X1C-1', 'S-0002'),
     { type: 'job.finish', id: 'J-0001' },

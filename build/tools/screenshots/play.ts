@@ -10,6 +10,7 @@ import type { Scene, Stage } from './scenes/scene.ts';
 import { startShop, startUnjoined } from './shop.ts';
 import type { RunningShop } from './shop.ts';
 import { createPageDriver } from './page-driver.ts';
+import { signInAsOwner } from '../../../electron/test/support/owner.ts';
 
 export const STAGES: readonly Stage[] = [
   'busy',
@@ -47,6 +48,7 @@ export async function play(page: Page, shop: RunningShop, scene: Scene, translat
   await page.addInitScript('globalThis.__name = (target) => target');
   const clockOffsetMs = shop.clockOffsetMs();
   await page.clock.setFixedTime(Date.now() + (clockOffsetMs === 0 ? LATER_MS : clockOffsetMs));
+  await signInAsOwner(page.context(), shop.urls[0] ?? '');
   await scene.before?.(page);
   await page.goto(`${shop.urls[0] ?? ''}/#/${scene.screen}`);
   if (!scene.before) await waitUntilReady(page, scene, translate);

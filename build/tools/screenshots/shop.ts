@@ -8,11 +8,11 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { setClockOffset } from '../../../electron/demo/clock.ts';
-import { seedShop } from '../../../electron/demo/demo-fill.ts';
 import { provisionShop } from '../../../electron/demo/provision.ts';
 import { freePorts } from '../../../electron/test/support/free-ports.ts';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
 import type { Event } from '../../../electron/demo/sample-history.ts';
+import { seedAsOwner } from '../../../electron/test/support/owner.ts';
 
 const ENTRY = fileURLToPath(new URL('../../../dist/node/headless.js', import.meta.url));
 const CLOCK_OFFSET_MODULE = fileURLToPath(new URL('../../../dist/node/clock-preload.js', import.meta.url));
@@ -40,7 +40,7 @@ export async function startShop(
   commands: readonly CommandInput[],
 ): Promise<RunningShop> {
   const shop = await startShopWithHistory(names, []);
-  if (commands.length > 0) await seedShop(shop.urls[0] ?? '', commands);
+  if (commands.length > 0) await seedAsOwner(shop.urls[0] ?? '', commands);
   return shop;
 }
 
@@ -82,7 +82,7 @@ export async function startShopWithHistory(
   };
   for (const [n, { ago, operator, command }] of events.entries()) {
     await setClocks(at - ago - Date.now());
-    await seedShop(urls[n % 2] ?? '', [command], { operator });
+    await seedAsOwner(urls[n % 2] ?? '', [command], { operator });
   }
   if (events.length > 0) await setClocks(at - Date.now());
   return {

@@ -118,7 +118,7 @@ describe('jobs', () => {
 
   it("reads a due date in the shop's time zone", async () => {
     await ok('settings --time-zone America/Chicago');
-    expect(await ok('settings')).toBe('Time zone: America/Chicago\n');
+    expect(await ok('settings')).toContain('Time zone: America/Chicago\n');
     await ok('jobs add --name Hook --material PLA --grams 10 --due 2031-03-18T20:00');
     expect(await json('jobs list')).toMatchObject([{ dueAt: Date.parse('2031-03-19T01:00Z') }]);
     expect(await ok('jobs list')).toContain('2031-03-18T20:00');

@@ -8,7 +8,7 @@ import { run } from '../run.ts';
 export type CliResult = Readonly<{ code: number | null; stdout: string; stderr: string }>;
 
 /** Runs `printraft ...argv` with PRINTRAFT_HTTP set to `address` and `input` piped to stdin. */
-export async function runCli(address: string, argv: readonly string[], input = ''): Promise<CliResult> {
+export async function runCli(address: string, argv: readonly string[], input = '', env: Readonly<Record<string, string | undefined>> = {}): Promise<CliResult> {
   const output = { stdout: '', stderr: '' };
   const capture = (name: keyof typeof output) =>
     new Writable({
@@ -19,7 +19,7 @@ export async function runCli(address: string, argv: readonly string[], input = '
     });
   const code = await run({
     argv,
-    env: { PRINTRAFT_HTTP: address },
+    env: { PRINTRAFT_HTTP: address, PRINTRAFT_RUNTIME_DIR: process.env['PRINTRAFT_RUNTIME_DIR'], ...env },
     stdin: new PassThrough().end(input),
     stdout: capture('stdout'),
     stderr: capture('stderr'),

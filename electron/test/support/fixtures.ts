@@ -27,12 +27,12 @@ export function startEntry(
   return entry;
 }
 
-/** Reads every file under a directory except lock and pid files. */
+/** Reads every file under a directory except lock, pid and address files. */
 export async function readTree(directory: string): Promise<ReadonlyMap<string, string>> {
   const names = await readdir(directory, { recursive: true });
   const files = new Map<string, string>();
   for (const name of names.sort()) {
-    if (/^(lock[-.].*|printraft\.pid)$/.test(name)) continue;
+    if (/^(lock[-.].*|printraft\.pid|api-address)$/.test(name)) continue;
     const path = join(directory, name);
     files.set(name, (await stat(path)).isFile() ? await readFile(path, 'latin1') : 'directory');
   }

@@ -52,10 +52,10 @@ export class LanWorkstation {
     this.#options = options;
   }
 
-  /** Starts the process without any peer addresses. */
+  /** Starts the process without any peer addresses. Only this test can reach its loopback, so it needs no token. */
   start(...args: readonly string[]): RunningProcess {
     const { node = [], env = {} } = this.#options;
-    const command = [...node, ENTRY, '--data', this.data, ...args];
+    const command = [...node, ENTRY, '--data', this.data, '--no-auth', ...args];
     this.#process = this.host.run(process.execPath, command, env);
     return this.#process;
   }

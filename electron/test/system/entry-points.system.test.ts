@@ -14,6 +14,7 @@ import { readTree, createTempDir, startEntry } from '../support/fixtures.ts';
 import type { RunningEntry } from '../support/run-entry.ts';
 import { until } from '../support/until.ts';
 import { HEADLESS_ENV } from '../support/headless-env.ts';
+import { fetchAsOwner, ownerHeaders } from '../support/owner.ts';
 
 const at = (port: number) => `127.0.0.1:${port}`;
 
@@ -46,7 +47,7 @@ async function occupyPort(port = 0): Promise<number> {
 
 async function manage(url: string, action: object): Promise<number> {
   const headers = { 'content-type': 'application/json' };
-  const response = await fetch(`${url}/api/v2/membership`, {
+  const response = await fetchAsOwner(`${url}/api/v2/membership`, {
     method: 'POST',
     headers,
     body: JSON.stringify(action),
@@ -408,7 +409,7 @@ describe('node identity', () => {
       const { args, url, http } = await freeAddresses();
       const node = startEntry('headless', ['--data', data, ...more, ...args]);
       await node.waitForOutput(/ · http/);
-      const health = async () => (await fetch(`${url}/api/v2/membership`)).text();
+      const health = async () => (await fetchAsOwner(`${url}/api/v2/membership`)).text();
       await until(says(http), async () => (await health()).includes(says(http)));
       await node.kill('SIGTERM');
     };
@@ -530,7 +531,7 @@ describe('shutdown', () => {
       const idle = connect(http, '127.0.0.1');
       await once(idle, 'connect');
       idle.on('error', () => undefined);
-      const console = new WebSocket(`ws://${at(http)}/console`, { origin: url });
+      const console = new WebSocket(`ws://${at(http)}/console`, { origin: url, headers: ownerHeaders(url) });
       await once(console, 'open');
       const startedAt = performance.now();
       // Both the terminal and npm send the signal.

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { addPrinter } from '../support/add-printer.ts';
 import { type ShopProcesses, startShop } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
+import { fetchAsOwner } from '../support/owner.ts';
 
 let shop: ShopProcesses;
 beforeAll(async () => {
@@ -11,7 +12,7 @@ beforeAll(async () => {
 afterAll(() => shop.stopAll());
 
 async function scrape(number: number): Promise<string> {
-  const response = await fetch(`${shop.url(number)}/metrics`);
+  const response = await fetchAsOwner(`${shop.url(number)}/metrics`);
   expect([response.status, response.headers.get('content-type')]).toEqual([
     200,
     'text/plain; version=0.0.4; charset=utf-8',
@@ -71,6 +72,6 @@ describe('/metrics', () => {
 
   it('rejects POST', async () => {
     const [number = 1] = shop.numbers.filter((item) => shop.isRunning(item));
-    expect((await fetch(`${shop.url(number)}/metrics`, { method: 'POST' })).status).toBe(405);
+    expect((await fetchAsOwner(`${shop.url(number)}/metrics`, { method: 'POST' })).status).toBe(405);
   });
 });

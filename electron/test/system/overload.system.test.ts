@@ -17,6 +17,7 @@ import { SocketClient } from '../support/load/socket-client.ts';
 import { fetchMetrics } from '../support/metrics.ts';
 import { type ShopProcesses, startShop } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
+import { fetchAsOwner, ownerHeaders } from '../support/owner.ts';
 
 /** The maximum number of UI connections per workstation. */
 const UI_CONNECTIONS = 64;
@@ -59,13 +60,13 @@ async function load(): Promise<{ changes: number; memory: number }> {
 }
 
 async function read(consistency: 'linearizable' | 'local'): Promise<PostResult> {
-  const response = await fetch(`${url}/api/v2/printers?limit=1&consistency=${consistency}`);
+  const response = await fetchAsOwner(`${url}/api/v2/printers?limit=1&consistency=${consistency}`);
   await response.arrayBuffer();
   return { status: response.status, retryAfter: response.headers.get('retry-after') };
 }
 
 async function openRejectedConnection(): Promise<IncomingMessage> {
-  const socket = new WebSocket(`${url.replace('http', 'ws')}/console`, { origin: url });
+  const socket = new WebSocket(`${url.replace('http', 'ws')}/console`, { origin: url, headers: ownerHeaders(url) });
   const signal = AbortSignal.timeout(TIMEOUT_MS);
   const [, response] = (await once(socket, 'unexpected-response', { signal })) as [unknown, IncomingMessage];
   // ws emits an error if terminated before it opens.

@@ -8,6 +8,7 @@ import type { SingleInput } from '../../../shared/domain/commands.ts';
 import type { Job, Print, Printer, Spool } from '../../../shared/domain/model.ts';
 import { Random } from '../../raft/testing/random.ts';
 import { type ShopProcesses, startShop } from '../support/shop-processes.ts';
+import { fetchAsOwner } from '../support/owner.ts';
 
 const G = 1_000;
 const REEL = 250 * G;
@@ -34,7 +35,7 @@ class Operator {
     const key = `${this.name}-${++this.#sequence}-of-the-day`;
     for (let tries = 0; tries < 200; tries++) {
       try {
-        const response = await fetch(`${this.#shop.url(this.#node)}/api/v2/commands`, {
+        const response = await fetchAsOwner(`${this.#shop.url(this.#node)}/api/v2/commands`, {
           method: 'POST',
           headers: { 'content-type': 'application/json', 'idempotency-key': key, operator: this.name },
           body: JSON.stringify(command),
@@ -74,7 +75,7 @@ class Operator {
   async #get<T>(path: string): Promise<T> {
     for (let tries = 0; tries < 200; tries++) {
       try {
-        const response = await fetch(this.#shop.url(this.#node) + path, {
+        const response = await fetchAsOwner(this.#shop.url(this.#node) + path, {
           signal: AbortSignal.timeout(10_000),
         });
         if (response.ok) return (await response.json()) as T;

@@ -1,8 +1,8 @@
 /** The metrics charts on the Shop screen. */
 import { expect, it } from 'vitest';
-import { seedShop } from '../../../electron/demo/demo-fill.ts';
 import { setupBrowserE2e } from '../support/e2e-fixture.ts';
 import { goTo } from '../support/pages.ts';
+import { seedAsOwner } from '../../../electron/test/support/owner.ts';
 
 const fixture = setupBrowserE2e([]);
 
@@ -25,7 +25,7 @@ it('charts recent throughput, latency and memory', async () => {
   let created = 0;
   const afterAChange = async () => {
     const id = `P-${++created}`;
-    await seedShop(shop.url(1), [{ type: 'printer.create', id, maker: 'Prusa', model: 'MK4S', note: '' }]);
+    await seedAsOwner(shop.url(1), [{ type: 'printer.create', id, maker: 'Prusa', model: 'MK4S', note: '' }]);
     return peakOf('Changes applied');
   };
   await expect.poll(afterAChange, soon).toMatch(/[1-9][\d.]* per second/);

@@ -1,7 +1,6 @@
 /** Forms must submit what the user saw and intended, despite concurrent changes. */
 import type { Locator } from 'playwright-core';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { seedShop } from '../../../electron/demo/demo-fill.ts';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import {
@@ -18,6 +17,7 @@ import {
   spoolOf,
   submit,
 } from '../support/pages.ts';
+import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
 
 const printer = (id: string): CommandInput => ({ type: 'printer.create', id, maker: 'Prusa', model: 'MK4S' });
 const spool = (id: string): CommandInput => ({
@@ -49,7 +49,7 @@ const fixture = setupE2e([
   ...['S-old', 'S-mine', 'S-theirs'].map(spool),
 ]);
 
-const runElsewhere = (...commands: readonly CommandInput[]) => seedShop(fixture().shop.url(2), commands);
+const runElsewhere = (...commands: readonly CommandInput[]) => seedAsOwner(fixture().shop.url(2), commands);
 
 async function screen(name: 'Jobs' | 'Filament') {
   const page = await fixture().ui.open(1);
@@ -62,7 +62,7 @@ const editJob = async (id: string) =>
 const selectedOption = (dialog: Locator, label: string) => fieldOf(dialog, label).locator('option:checked');
 
 async function recordOf(path: string): Promise<unknown> {
-  return (await fetch(`${fixture().shop.url(1)}/api/v2/${path}`)).json();
+  return (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/${path}`)).json();
 }
 
 describe('concurrent changes', () => {

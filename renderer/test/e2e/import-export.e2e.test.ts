@@ -18,6 +18,7 @@ import {
   toastsOf,
   type ScreenName,
 } from '../support/pages.ts';
+import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
 
 const fixture = setupE2e([
   { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: 'By the door' },
@@ -222,7 +223,7 @@ it('applies an interrupted import exactly once when retried', async () => {
   await button(dialog, 'Done').click();
   await expectText(page.getByRole('main'), /Bambu Lab X1C/);
   // The screen does not render all 300 at once, so check the export.
-  const csv = await (await fetch(`${shop.url(3)}/api/v2/export/printers`)).text();
+  const csv = await (await fetchAsOwner(`${shop.url(3)}/api/v2/export/printers`)).text();
   expect(csv.match(/,Bambu Lab,X1C,/g)).toHaveLength(300);
   // The entries span several pages but still form one row.
   await goTo(page, 'Activity');

@@ -23,6 +23,7 @@ import {
   submitButton,
   valuesOf,
 } from '../support/pages.ts';
+import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
 
 /** The throttled workstation. */
 const SLOW = 1;
@@ -45,7 +46,7 @@ const fixture = setupE2e([], { prepare: seedHistory });
 
 /** Returns a workstation's CSV export as rows by id. */
 async function exportRows(number: number, sheet: string): Promise<ReadonlyMap<string, string>> {
-  const response = await fetch(`${fixture().shop.url(number)}/api/v2/export/${sheet}`);
+  const response = await fetchAsOwner(`${fixture().shop.url(number)}/api/v2/export/${sheet}`);
   expect(response.status).toBe(200);
   const rows = (await response.text()).trimEnd().split('\r\n').slice(1);
   const byId = new Map(rows.map((row) => [row.slice(0, row.indexOf(',')), row]));

@@ -16,6 +16,7 @@ import {
   submit,
   valuesOf,
 } from '../support/pages.ts';
+import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
 
 const fixture = setupE2e(
   [
@@ -34,7 +35,7 @@ const fixture = setupE2e(
 
 async function upload(name: string): Promise<string> {
   const body = await readFile(samplePath(name));
-  const response = await fetch(`${fixture().shop.url(1)}/api/v2/files?name=${name}`, {
+  const response = await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/files?name=${name}`, {
     method: 'POST',
     body,
   });

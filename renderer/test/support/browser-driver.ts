@@ -9,6 +9,7 @@ import { UI_TIMEOUT_MS } from './ui-driver.ts';
 import type { UiDriver, OpenOptions } from './ui-driver.ts';
 import { watchPages } from './page-faults.ts';
 import { clearDraftsOnce } from './clear-drafts.ts';
+import { signInAsOwner } from '../../../electron/test/support/owner.ts';
 
 export type BrowserDriver = UiDriver &
   Readonly<{
@@ -83,6 +84,7 @@ export async function createBrowserDriver(url: (number: number) => string): Prom
         ),
         origin,
       );
+      await signInAsOwner(page.context(), origin);
       await page.addInitScript(clearDraftsOnce);
       await page.goto(`${origin}/`);
       await page.getByRole('heading', { level: 1, name: heading }).waitFor();

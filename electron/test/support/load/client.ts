@@ -1,5 +1,6 @@
 /** A keep-alive REST client for one workstation that classifies failures. */
 import { Agent, request } from 'node:http';
+import { ownerHeaders } from '../owner.ts';
 
 /**
  * `unsent`: the connection was refused, so nothing happened. `broken`: it closed or timed out after sending,
@@ -24,6 +25,7 @@ const RESPONSE_TIMEOUT_MS = 15_000;
 export class Client {
   readonly url: string;
   readonly #agent = new Agent({ keepAlive: true });
+  #credentials: Record<string, string> | null = null;
 
   /** @param url the workstation's origin */
   constructor(url: string) {
@@ -34,6 +36,7 @@ export class Client {
   call({ method, path, body, key }: Call): Promise<Reply> {
     const text = body === undefined ? '' : JSON.stringify(body);
     const headers = {
+      ...(this.#credentials ??= ownerHeaders(this.url)),
       ...(body === undefined
         ? {}
         : { 'content-type': 'application/json', 'content-length': Buffer.byteLength(text) }),
@@ -52,9 +55,12 @@ export class Client {
         },
       );
       outgoing.on('timeout', () => outgoing.destroy(new Error('silent')));
-      outgoing.on('error', (cause) =>
-        codeOf(cause) === 'ECONNREFUSED' ? resolve({ kind: 'unsent' }) : broken(cause),
-      );
+      outgoing.on('error', (cause) => {
+// The workstation may not have started yet.
+this.#credentials = null;
+if (codeOf(cause) === 'ECONNREFUSED') resolve({ kind: 'unsent' });
+else broken(cause);
+});
       outgoing.end(text);
     });
   }

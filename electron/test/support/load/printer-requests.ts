@@ -2,6 +2,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { SocketClient } from './socket-client.ts';
 import type { CommandInput } from '../../../../shared/domain/commands.ts';
+import { fetchAsOwner } from '../owner.ts';
 
 export type PostResult = Readonly<{ status: number; retryAfter: string | null }>;
 
@@ -17,7 +18,7 @@ const keyOf = (model: string) => `printer ${model}`;
  * Creates a printer over REST, with an idempotency key derived from the model. Rejects on a network error.
  */
 export async function postPrinter(url: string, model: string): Promise<PostResult> {
-  const response = await fetch(`${url}/api/v2/commands`, {
+  const response = await fetchAsOwner(`${url}/api/v2/commands`, {
     method: 'POST',
     headers: { 'content-type': 'application/json', 'idempotency-key': keyOf(model) },
     body: JSON.stringify(printer(model)),

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { WebSocket } from 'ws';
 import { z } from 'zod';
 import { PROTOCOL_VERSION } from '../../../../shared/contract/protocol.ts';
+import { ownerHeaders } from '../owner.ts';
 
 const Reply = z.compile(
   z.object({
@@ -43,6 +44,7 @@ export class SocketClient {
     const origin = new URL(url);
     const socket = new WebSocket(`ws://${origin.host}/console`, {
       origin: url,
+headers: ownerHeaders(url),
       perMessageDeflate: false,
       skipUTF8Validation: true,
     });

@@ -1,0 +1,213 @@
+/** `open`, `users`, `tokens` and `lan`: who can use the shop, and from where. */
+import { Argument, type Command, Option } from 'commander';
+import { z } from 'zod';
+import { SignInLink } from '../../../shared/contract/access.ts';
+import { formatLanError, LAN_PATH, type LanChange, LanStatus } from '../../../shared/contract/lan.ts';
+import { Role, ROLES } from '../../../shared/domain/access/schema.ts';
+import { sameText } from '../../../shared/domain/text.ts';
+import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { integerParser } from '../../platform/flags.ts';
+import type { RestClient } from '../client.ts';
+import type { CliContext } from '../context.ts';
+import { escapeText, formatTable, formatTime } from '../format.ts';
+import { onlyMatch } from '../records-api.ts';
+import type { HttpRequest } from '../transport.ts';
+
+const Named = z.looseObject({ id: z.string(), name: z.string() });
+const User = Named.extend({ role: Role, hasPassword: z.boolean(), hasPin: z.boolean() });
+const Token = Named.extend({ scope: Role, createdAt: z.number() });
+const Changed = z.object({ id: z.string(), token: z.string().optional() });
+
+export function addAccessCommands(program: Command, context: CliContext): void {
+  addOpenCommand(program, context);
+  addUserCommands(program, context);
+  addTokenCommands(program, context);
+  addLanCommands(program, context);
+}
+
+function addOpenCommand(program: Command, { client, openInBrowser, print }: CliContext): void {
+  const createLink = () =>
+    client().query({ method: 'POST', path: '/api/v2/sign-in-links', confidential: true }, SignInLink);
+
+  program
+    .command('open')
+    .description('Sign a browser on this computer in as the owner.')
+    .option('--no-browser', 'only print the sign-in link')
+    .action(async ({ browser }: { browser: boolean }) => {
+      const link = await createLink();
+      // A link works once, so the browser gets its own.
+      const opened = browser && (await openInBrowser(async () => (await createLink()).url));
+      const intro = opened ? 'If your browser does not open, use this link.' : 'Open this link in a browser.';
+      print(link, `${intro} It works once.\n\n  ${escapeText(link.url)}\n`);
+    });
+}
+
+function collection<T extends z.infer<typeof Named>>(
+  client: () => RestClient,
+  kind: 'user' | 'token',
+  item: z.ZodType<T>,
+) {
+  const base = `/api/v2/${kind}s`;
+  const list = async () => (await client().read(base, z.object({ items: z.array(item) }))).items;
+  return {
+    list,
+    async find(text: string): Promise<T> {
+      const items = await list();
+      const named = items.filter(({ name }) => sameText(name, text));
+      return items.find(({ id }) => id === text) ?? onlyMatch(kind, text, named);
+    },
+    change: (method: HttpRequest['method'], path: readonly string[], body?: object) =>
+      client().writeWithoutRetry({
+        method,
+        path: [base, ...path.map(encodeURIComponent)].join('/'),
+        body,
+        confidential: true,
+        schema: Changed,
+        hint: `Check with "printraft ${kind}s list".`,
+      }),
+  };
+}
+
+function addUserCommands(program: Command, { client, readNewPassword, print, printSuccess }: CliContext): void {
+  const users = collection(client, 'user', User);
+  const command = program.command('users').description('Manage people and their roles.');
+
+  command
+    .command('list')
+    .description('List the people who can sign in.')
+    .action(async () => {
+      const items = await users.list();
+      const table = formatTable(
+        [
+          { title: 'ID', cell: ({ id }) => id },
+          { title: 'NAME', cell: ({ name }) => name },
+          { title: 'ROLE', cell: ({ role }) => role },
+          { title: 'PASSWORD', cell: ({ hasPassword }) => (hasPassword ? 'yes' : 'no') },
+          { title: 'PIN', cell: ({ hasPin }) => (hasPin ? 'yes' : 'no') },
+        ],
+        items,
+      );
+      print(items, items.length === 0 ? 'No people found. The app opens without signing in.\n' : table);
+    });
+
+  command
+    .command('add <name>')
+    .description('Add a person. Asks for a password, or reads it from stdin.')
+    .addOption(new Option('--role <role>', 'the first person must be an admin').choices(ROLES).makeOptionMandatory())
+    .action(async (name: string, { role }: { role: Role }) => {
+      const { id } = await users.change('POST', [], { name, role, password: await readNewPassword() });
+      printSuccess(`Added ${name} as ${role}.`, { id });
+    });
+
+  command
+    .command('role <name>')
+    .addArgument(new Argument('<role>', 'the new role').choices(ROLES))
+    .description("Change a person's role.")
+    .action(async (text: string, role: Role) => {
+      const { id, name } = await users.find(text);
+      await users.change('PATCH', [id], { role });
+      printSuccess(`Changed the role of ${name} to ${role}.`, { id });
+    });
+
+  command
+    .command('reset-password <name>')
+    .description("Set a person's password. Asks for it, or reads it from stdin.")
+    .action(async (text: string) => {
+      const { id, name } = await users.find(text);
+      await users.change('PUT', [id, 'password'], { password: await readNewPassword() });
+      printSuccess(`Changed the password of ${name}.`, { id });
+    });
+
+  command
+    .command('remove <name>')
+    .description('Remove a person and sign them out everywhere.')
+    .action(async (text: string) => {
+      const { id, name } = await users.find(text);
+      await users.change('DELETE', [id]);
+      printSuccess(`Removed ${name}.`, { id });
+    });
+}
+
+function addTokenCommands(program: Command, { client, print, printSuccess }: CliContext): void {
+  const tokens = collection(client, 'token', Token);
+  const command = program.command('tokens').description('Manage API tokens for scripts and tablets.');
+
+  command
+    .command('list')
+    .description("List the shop's tokens.")
+    .action(async () => {
+      const items = await tokens.list();
+      const table = formatTable(
+        [
+          { title: 'ID', cell: ({ id }) => id },
+          { title: 'NAME', cell: ({ name }) => name },
+          { title: 'SCOPE', cell: ({ scope }) => scope },
+          { title: 'CREATED', cell: ({ createdAt }) => formatTime(createdAt / 1000) },
+        ],
+        items,
+      );
+      print(items, items.length === 0 ? 'No tokens found.\n' : table);
+    });
+
+  command
+    .command('add <name>')
+    .description('Create a token and show it once.')
+    .addOption(new Option('--scope <role>', 'the role that the token acts in').choices(ROLES).makeOptionMandatory())
+    .action(async (name: string, { scope }: { scope: Role }) => {
+      // Read first: a failure afterwards would lose the token.
+      const { endpoint } = await client().read(LAN_PATH, LanStatus);
+      const { id, token = '' } = await tokens.change('POST', [], { name, scope });
+      const url = endpoint && `${endpoint.origins[0] ?? ''}/#token=${token}`;
+      const section = (title: string, value = '') => `${escapeText(title)}\n\n  ${escapeText(value)}\n`;
+      const sections = [section(`Created the ${scope} token ${name}. It is shown only once:`, token)];
+      if (url !== null) {
+        sections.push(
+          section('To pair a tablet, open this link on it:', url),
+          section('The browser will warn about the certificate. Check its SHA-256 fingerprint:', endpoint?.fingerprint),
+        );
+      }
+      print({ success: true, id, token, url }, sections.join('\n'));
+    });
+
+  command
+    .command('revoke <name>')
+    .alias('remove')
+    .description('Revoke a token on every workstation and close its connections.')
+    .action(async (text: string) => {
+      const { id, name } = await tokens.find(text);
+      await tokens.change('DELETE', [id]);
+      printSuccess(`Revoked token ${name}.`, { id });
+    });
+}
+
+function addLanCommands(program: Command, { client, print }: CliContext): void {
+  const show = (status: LanStatus) => print(status, formatLan(status));
+  const change = async (body: LanChange) => {
+    const hint = 'Check with "printraft lan".';
+    show(await client().writeWithoutRetry({ method: 'PUT', path: LAN_PATH, body, schema: LanStatus, hint }));
+  };
+  const command = program
+    .command('lan')
+    .description('Show or change whether other devices can reach this workstation.')
+    .action(async () => show(await client().read(LAN_PATH, LanStatus)));
+
+  command
+    .command('on')
+    .description('Serve HTTPS to the local network, now and after restarts.')
+    .option('--port <port>', 'port to listen on (default: the last one, or 5443)', integerParser('--port', 1, 65_535))
+    .action(({ port }: { port?: number }) => change({ enabled: true, port }));
+
+  command
+    .command('off')
+    .description('Stop serving the local network and disconnect all devices.')
+    .action(() => change({ enabled: false }));
+}
+
+function formatLan({ endpoint, error }: LanStatus): string {
+  if (error !== null) return `LAN access is not working. ${formatLanError(ENGLISH, error)}\n`;
+  if (endpoint === null) return 'LAN access is off. To turn it on, run "printraft lan on".\n';
+  return `LAN access is on.
+Address: ${escapeText(endpoint.origins.join(', '))}
+Certificate SHA-256: ${escapeText(endpoint.fingerprint)}
+`;
+}
