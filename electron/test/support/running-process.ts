@@ -9,6 +9,8 @@ export type ProcessOptions = Readonly<{
   /** Merged into this process's environment. `undefined` unsets a variable. */
   env?: Readonly<Record<string, string | undefined>>;
   cwd?: string;
+  /** Runs with this user and group ID. Needs root. */
+  user?: number;
   /** Keeps stdin open for `type`. */
   stdin?: boolean;
   /** Opens an IPC channel for `waitForMessage`. */
@@ -51,6 +53,8 @@ export class RunningProcess {
       stdio: [stdin ? 'pipe' : 'ignore', 'pipe', 'pipe', ...(ipc ? (['ipc'] as const) : [])],
       env: { ...process.env, ...env },
       ...(cwd === undefined ? {} : { cwd }),
+      uid: options.user,
+      gid: options.user,
       detached: isGroup,
     });
     this.#child = child;

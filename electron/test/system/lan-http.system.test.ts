@@ -3,11 +3,12 @@ import { readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { X509Certificate } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { DeviceAdded, DeviceList } from '../../../shared/contract/devices.ts';
+import { LanStatus } from '../../../shared/contract/lan.ts';
+import { runCli } from '../../cli/testing/run-cli.ts';
+import { addPrinterWithRetry } from '../support/add-printer.ts';
 import { freePorts } from '../support/free-ports.ts';
 import { callLan } from '../support/lan-server.ts';
 import { createTempDir, startEntry } from '../support/fixtures.ts';
-import { until } from '../support/until.ts';
 
 const at = (port: number) => `127.0.0.1:${port}`;
 
@@ -18,99 +19,84 @@ async function setup() {
   const baseArgs = ['--data', data, '--http', at(http), '--link', at(link)];
   const start = (args: readonly string[], env: Readonly<Record<string, string>> = {}) =>
     startEntry('headless', [...baseArgs, '--found', 'Lan', ...args], { env });
-  const cli = async (...args: string[]) => {
-    const entry = startEntry('printraft', args, { env: { PRINTRAFT_HTTP: at(http) } });
-    const { code } = await entry.ended;
-    return { code, stdout: entry.stdout, stderr: entry.stderr };
-  };
+  const ready = async (...args: Parameters<typeof start>) => {
+const entry = start(...args);
+await addPrinterWithRetry(`http://${at(http)}`, 'P1');
+return entry;
+};
+const cli = (line: string) => runCli(at(http), line.split(' '));
+const status = async () => LanStatus.parse(JSON.parse((await cli('lan --json')).stdout));
+const addToken = async () => {
+const { token } = JSON.parse((await cli('tokens add Tablet --scope admin --json')).stdout) as { token: string };
+return { token, bearer: { authorization: `Bearer ${token}` } };
+};
   const callable = async () => {
     const { cert } = JSON.parse(await readFile(join(data, 'lan-certificate.json'), 'utf8')) as {
       cert: string;
     };
     return { port: lan, cert };
   };
-  return { data, http, lan, start, cli, callable };
+  return { data, lan, start, ready, cli, status, addToken, callable };
 }
 
-describe('with --lan-http', () => {
-  it('accepts a device until it is removed, across restarts', async () => {
-    const { data, lan, start, cli, callable } = await setup();
-    const first = start(['--lan-http', at(lan)]);
-    const [, shown = ''] = await first.waitForOutput(
-      /Devices with a token can connect at .*; SHA-256 of the certificate: ([0-9A-F:]+)\./,
-    );
-    const added = await cli('devices', 'add', 'Tablet', '--json');
-    expect(added).toMatchObject({ code: 0, stderr: '' });
-    const { token, url, lan: listener } = DeviceAdded.parse(JSON.parse(added.stdout));
-    expect(url).toBe(`https://${at(lan)}/#token=${token}`);
-    const { cert } = await callable();
-    expect([shown, listener.fingerprint]).toEqual(Array(2).fill(new X509Certificate(cert).fingerprint256));
+describe('the saved setting', () => {
+it('accepts a token until it is revoked, across restarts', async () => {
+const { data, lan, ready, cli, status, addToken, callable } = await setup();
+const first = await ready([]);
+expect(await status()).toMatchObject({ enabled: false, endpoint: null });
+const { stdout } = await cli(`lan on --port ${lan}`);
+const server = await callable();
+expect(stdout).toContain(new X509Certificate(server.cert).fingerprint256);
+const { token, bearer } = await addToken();
+const get = async (path: string, headers = {}) => (await callLan(server, 'GET', path, headers)).status;
+for (const path of ['/peers', '/metrics']) expect([await get(path), await get(path, bearer)]).toEqual([401, 200]);
+expect((await stat(join(data, 'lan-certificate.json'))).mode & 0o777).toBe(0o600);
+expect(await first.kill('SIGTERM')).toEqual({ code: 0, signal: null });
 
-    const bearer = { authorization: `Bearer ${token}` };
-    const peers = async (headers = {}) => (await callLan(await callable(), 'GET', '/peers', headers)).status;
-    expect([await peers(), await peers(bearer)]).toEqual([401, 200]);
-    const metrics = async (headers = {}) =>
-      (await callLan(await callable(), 'GET', '/metrics', headers)).status;
-    expect([await metrics(), await metrics(bearer)]).toEqual([401, 200]);
-    for (const name of ['devices.json', 'lan-certificate.json'])
-      expect((await stat(join(data, name))).mode & 0o777).toBe(0o600);
-    expect(await first.kill('SIGTERM')).toEqual({ code: 0, signal: null });
-
-    const second = start([], { PRINTRAFT_LAN_HTTP: at(lan) });
-    await second.waitForOutput(/Devices with a token can connect/);
-    expect(await peers(bearer)).toBe(200);
-    const listed = await cli('devices', 'list');
-    expect(listed.stdout).toMatch(/^DEVICE +ADDED +LAST USED\nTablet .* \d{4}-\d\d-\d\d\n/);
-    expect(await cli('devices', 'remove', 'tablet')).toMatchObject({
-      code: 0,
-      stdout: 'Removed device tablet.\n',
-    });
-    expect(await peers(bearer)).toBe(401);
-    for (const entry of [first, second]) expect(entry.stdout + entry.stderr).not.toContain(token);
-  });
-
-  it('prints the device link and certificate fingerprint', async () => {
-    const { lan, start, cli } = await setup();
-    await start(['--lan-http', String(lan)]).waitForOutput(/Devices with a token/);
-    const { code, stdout } = await cli('devices', 'add', 'Tablet at the bench');
-    expect(code).toBe(0);
-    expect(stdout).toMatch(
-      /Added device Tablet at the bench\. Open this link on the device:\n\n {2}https:\/\/\S+\/#token=[\w-]{43}\n/,
-    );
-    expect(stdout).toMatch(/its SHA-256 fingerprint is:\n\n {2}([0-9A-F]{2}:){31}[0-9A-F]{2}\n/);
-    expect(await cli('devices', 'add', 'tablet at the bench')).toMatchObject({
-      code: 1,
-      stderr: 'printraft: A device named tablet at the bench already exists. Remove it first.\n',
-    });
-    expect(await cli('devices', 'remove', 'Phone')).toMatchObject({
-      code: 1,
-      stderr: 'printraft: Device Phone not found.\n',
-    });
-    expect((await cli('devices', 'add')).code).toBe(2);
-  });
+const second = await ready([]);
+expect(await get('/peers', bearer)).toBe(200);
+await cli('tokens revoke tablet');
+expect(await get('/peers', bearer)).toBe(401);
+for (const entry of [first, second]) expect(entry.stdout + entry.stderr).not.toContain(token);
 });
 
-describe('without --lan-http', () => {
-  it('does not listen or add devices, but can still remove them', async () => {
-    const { lan, start, cli, data } = await setup();
-    const opened = start(['--lan-http', at(lan)]);
-    await opened.waitForOutput(/Devices with a token/);
-    await cli('devices', 'add', 'Tablet');
-    await opened.kill('SIGTERM');
-    const entry = start([]);
-    await entry.waitForOutput(/Lan · /);
-    expect(entry.stderr).not.toContain('Devices');
-    await expect(callLan({ port: lan, cert: '' }, 'GET', '/peers')).rejects.toThrow(/ECONNREFUSED/);
-    const add = await cli('devices', 'add', 'Phone');
-    expect(add.code).toBe(1);
-    expect(add.stderr).toMatch(/Start the workstation with --lan-http HOST:PORT/);
-    expect(DeviceList.parse(JSON.parse((await cli('devices', 'list', '--json')).stdout))).toMatchObject({
-      lan: null,
-      devices: [{ name: 'Tablet' }],
-    });
-    expect((await cli('devices', 'remove', 'Tablet')).code).toBe(0);
-    expect(JSON.parse(await readFile(join(data, 'devices.json'), 'utf8'))).toMatchObject({ devices: [] });
-  });
+it('can be turned off from the LAN, and stays off', async () => {
+const { lan, ready, cli, status, addToken, callable } = await setup();
+const first = await ready([]);
+await cli(`lan on --port ${lan}`);
+const headers = { ...(await addToken()).bearer, 'content-type': 'application/json' };
+await expect(callLan(await callable(), 'PUT', '/api/v2/lan', headers, '{"enabled":false}')).rejects.toThrow();
+expect(await status()).toMatchObject({ enabled: false, port: lan });
+await first.kill();
+await ready([]);
+await expect(callLan(await callable(), 'GET', '/peers')).rejects.toThrow(/ECONNREFUSED/);
+});
+
+it('does not keep the workstation from starting if the file is damaged or the port is busy', async () => {
+const { data, lan, ready, cli, status } = await setup();
+await writeFile(join(data, 'lan.json'), '{"format":1');
+const first = await ready([]);
+await first.waitForOutput(/lan.json, so LAN access is off/);
+await cli(`lan on --port ${lan}`);
+await first.kill();
+
+const other = await (await setup()).ready(['--lan-http', String(lan)]);
+await ready([]);
+expect(await status()).toMatchObject({ enabled: true, endpoint: null, error: { code: 'portInUse' } });
+await other.kill();
+expect((await cli('lan on')).stdout).toContain('LAN access is on.');
+});
+
+it('is overridden for one run by PRINTRAFT_LAN_HTTP, which ignores --no-auth', async () => {
+const { lan, ready, cli, status, callable } = await setup();
+const first = await ready(['--no-auth'], { PRINTRAFT_LAN_HTTP: at(lan) });
+expect(await status()).toMatchObject({ overridden: true, endpoint: { origins: [`https://${at(lan)}`] } });
+expect((await cli('lan off')).stderr).toContain('is set by --lan-http');
+expect((await callLan(await callable(), 'GET', '/api/v2/printers')).status).toBe(401);
+await first.kill();
+await ready([]);
+expect(await status()).toMatchObject({ enabled: false, overridden: false });
+});
 });
 
 describe('startup errors', () => {
@@ -127,26 +113,13 @@ describe('startup errors', () => {
   it('reports a busy port and creates no shop', async () => {
     const { start, lan, data } = await setup();
     const other = await setup();
-    await other.start(['--lan-http', at(lan)]).waitForOutput(/Devices with a token/);
+    await other.start(['--lan-http', at(lan)]).waitForOutput(/LAN access is on/);
     const entry = start(['--lan-http', at(lan)]);
     expect((await entry.ended).code).toBe(1);
     expect(entry.stderr).toBe(
       `printraft: Port ${lan} on 127.0.0.1 is in use by another program; choose another with --lan-http HOST:PORT.\n`,
     );
     await expect(stat(join(data, 'shop.json'))).rejects.toThrow(/ENOENT/);
-  });
-
-  it('fails on a corrupt device list only if --lan-http is set', async () => {
-    const { start, lan, data, cli, http } = await setup();
-    await writeFile(join(data, 'devices.json'), '{"format":1}');
-    const entry = start(['--lan-http', at(lan)]);
-    expect((await entry.ended).code).toBe(1);
-    expect(entry.stderr).toMatch(/^printraft: .*devices\.json.* is damaged.*\.\n$/);
-    await start([]).waitForOutput(/Lan · /);
-    await until('an answer', async () => (await fetch(`http://${at(http)}/api/v1/jobs`)).ok);
-    const list = await cli('devices', 'list');
-    expect(list.code).toBe(3);
-    expect(list.stderr).toMatch(/is damaged: restore it from a backup/);
   });
 
   it('rejects an invalid PRINTRAFT_LAN_HTTP', async () => {
