@@ -13,6 +13,7 @@ import { ToApp } from './launch/messages.ts';
 import { formatFallback } from './launch/output-text.ts';
 import { catchStopSignals } from './launch/stop-signals.ts';
 import { die, NO_AUTH_NOTICE, runProcess, printError } from './node/process.ts';
+import { openInBrowser } from './platform/open-browser.ts';
 
 const print = (line: string) => process.stdout.write(`${line}\n`);
 
@@ -69,6 +70,8 @@ async function runHeadless(options: Options): Promise<void> {
   print(noAuth ? NO_AUTH_NOTICE : `Sign in: ${running.signInLink(running.http)}`);
   print(`Data is stored in ${directory}.`);
   print('Press Ctrl-C to stop.');
+  // Without a terminal, a script or service manager started this, and nobody is waiting for a browser.
+  if (process.stdout.isTTY) await openInBrowser(() => running.signInLink(running.http));
 }
 
 main().catch(die);

@@ -23,8 +23,10 @@ const ISOLATED = [
 
 /** Keeps test workstations away from the developer's own workstations and browser. */
 const env = {
- PRINTRAFT_RUNTIME_DIR: join(tmpdir(), `printraft-test-runtime-${process.getuid?.() ?? 0}`),
- PRINTRAFT_TOKEN: '', BROWSER: 'none' };
+  PRINTRAFT_RUNTIME_DIR: join(tmpdir(), `printraft-test-runtime-${process.getuid?.() ?? 0}`),
+  PRINTRAFT_TOKEN: '',
+  BROWSER: 'none',
+};
 
 const needsBuild = { globalSetup: ['build/tools/test/global-setup.ts'] };
 const inBrowser = { ...needsBuild, maxWorkers: 2, testTimeout: 120_000 };

@@ -29,11 +29,12 @@ export type RestClient = Readonly<{
   writeWithoutRetry: <S extends z.ZodType>(request: UnkeyedWrite<S>) => Promise<z.output<S>>;
 }>;
 
-type UnkeyedWrite<S extends z.ZodType> = Omit<HttpRequest, 'key'> & Readonly<{
-  schema: S;
-  /** Tells the user how to check an unknown outcome. */
-  hint: string;
-}>;
+type UnkeyedWrite<S extends z.ZodType> = Omit<HttpRequest, 'key'> &
+  Readonly<{
+    schema: S;
+    /** Tells the user how to check an unknown outcome. */
+    hint: string;
+  }>;
 
 export type ClientOptions = Readonly<{
   transport: Transport;

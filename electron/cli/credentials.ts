@@ -40,7 +40,9 @@ export function createAuthenticatedTransport(address: Address, credentials: Cred
     return async (call, signal) => {
       const response = await send({ ...call, token: credentials.token }, signal);
       if (response.status !== 401) return response;
-      throw unauthorized(`The workstation at ${target} rejected PRINTRAFT_TOKEN. It is wrong or has been revoked.`);
+      throw unauthorized(
+        `The workstation at ${target} rejected PRINTRAFT_TOKEN. It is wrong or has been revoked.`,
+      );
     };
   }
 
@@ -81,7 +83,10 @@ class PinnedAgent extends Agent {
     this.#address = address;
   }
 
-  override createConnection(_options: unknown, fail?: (error: Error, socket: never) => void): Socket | undefined {
+  override createConnection(
+    _options: unknown,
+    fail?: (error: Error, socket: never) => void,
+  ): Socket | undefined {
     if (this.#hasConnected) {
       fail?.(new Error('the verified connection was closed'), undefined as never);
       return undefined;

@@ -18,9 +18,6 @@ const EMPTY_API: ShopApi = {
   status: () => Promise.reject(new Error('not used by the menu')),
   leader: () => Promise.reject(new Error('not used by the menu')),
   peers: () => Promise.reject(new Error('not used by the menu')),
-  devices: () => Promise.reject(new Error('not used by the menu')),
-  addDevice: () => Promise.reject(new Error('not used by the menu')),
-  removeDevice: () => Promise.reject(new Error('not used by the menu')),
   membership: () => Promise.reject(new Error('not used by the menu')),
   manage: () => Promise.reject(new Error('not used by the menu')),
 };

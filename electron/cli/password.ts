@@ -23,7 +23,9 @@ export async function readNewPassword(
   try {
     const password = await ask('New password: ');
     if (!Password.safeParse(password).success)
-      throw new UsageError(`The password must have ${MIN_PASSWORD_LENGTH} to ${MAX_PASSWORD_LENGTH} characters.`);
+      throw new UsageError(
+        `The password must have ${MIN_PASSWORD_LENGTH} to ${MAX_PASSWORD_LENGTH} characters.`,
+      );
     if (prompter.interactive && (await ask('Repeat the password: ')) !== password)
       throw new UsageError('The passwords do not match.');
     return password;

@@ -41,6 +41,11 @@ export class RecordsApi {
     return items;
   }
 
+  /** Reads a list that has no pages. */
+  async unpaged<T>(name: string, item: z.ZodType<T>): Promise<T[]> {
+    return (await this.#read(`/api/v2/${name}`, z.object({ items: z.array(item) }))).items;
+  }
+
   /** Reads a whole list, keyed by id. */
   async table<T extends Readonly<{ id: string }>>(name: string, item: z.ZodType<T>): Promise<Map<string, T>> {
     return new Map((await this.list(name, item)).map((record) => [record.id, record]));
@@ -147,7 +152,11 @@ function withQuery(path: string, query: Query): string {
 }
 
 /** Throws CliError unless there is exactly one match. */
-export function onlyMatch<T extends Readonly<{ id: string }>>(kind: string, text: string, matches: readonly T[]): T {
+export function onlyMatch<T extends Readonly<{ id: string }>>(
+  kind: string,
+  text: string,
+  matches: readonly T[],
+): T {
   const [match, other] = matches;
   if (match === undefined) throw new CliError('refused', `There is no ${kind} ${text}.`);
   if (other === undefined) return match;

@@ -25,11 +25,15 @@ export function resolveTarget(
   const running = readAddress(directory);
   const chooseAddress = () => {
     if (http !== undefined) return parseTarget('--http', http);
-    if (data === undefined && env['PRINTRAFT_HTTP']) return parseTarget('PRINTRAFT_HTTP', env['PRINTRAFT_HTTP']);
+    if (data === undefined && env['PRINTRAFT_HTTP'])
+      return parseTarget('PRINTRAFT_HTTP', env['PRINTRAFT_HTTP']);
     if (running !== null) return running;
     if (data === undefined && !env['PRINTRAFT_DATA']) return parseTarget('--http', DEFAULT_HTTP);
     // The default port could belong to another shop.
-    throw new CliError('unavailable', `No workstation is running in ${directory}, or you cannot read that folder.`);
+    throw new CliError(
+      'unavailable',
+      `No workstation is running in ${directory}, or you cannot read that folder.`,
+    );
   };
   const address = chooseAddress();
 

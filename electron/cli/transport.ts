@@ -93,9 +93,9 @@ export function createTransport(address: Address, requestLimits: Limits = LIMITS
         return;
       }
       outgoing.once('socket', (socket) => {
- isConnected = !socket.pending;
- socket.once('connect', () => (isConnected = true));
-});
+        isConnected = !socket.pending;
+        socket.once('connect', () => (isConnected = true));
+      });
       outgoing.setTimeout(limits.idleTimeoutMs, () => timeOut('response', limits.idleTimeoutMs));
       outgoing.on('error', fail);
       // Covers upgrades and empty responses.

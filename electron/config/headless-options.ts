@@ -36,7 +36,7 @@ function workstationProgram(name: string): Command {
     )
     .option(
       '--lan-http <[host:]port>',
-      'also serve HTTPS to devices added with "printraft devices add" (default: PRINTRAFT_LAN_HTTP, or off)',
+      'serve HTTPS to other devices at this address (default: PRINTRAFT_LAN_HTTP, or as set in Settings)',
       (text) => parseLanAddress('--lan-http', text),
     )
     .option('--no-auth', 'let every user of this computer in without signing in; for throwaway data only')

@@ -10,6 +10,7 @@ import { registerAuthentication } from './plugins/authentication.ts';
 import type { Authenticator } from '../auth/authenticator.ts';
 import { requestHeadOf, loopbackSite, checkRequestOrigin, securityHeaders } from './plugins/security.ts';
 import { registerMembership } from './v2/membership.ts';
+import { registerProof } from './v2/proof.ts';
 import { rejectUnknownMethods } from './plugins/protocol.ts';
 import { HttpError } from './errors.ts';
 import { registerV1 } from './v1/routes.ts';
@@ -40,6 +41,8 @@ export type HttpOptions = Readonly<{
   auth: Authenticator;
   /** Treats every client as the owner. The Host and Origin checks still apply. */
   noAuth?: boolean;
+  /** Enables the route through which the CLI recognises this workstation. */
+  ownerToken?: string;
   /** Limit on concurrent imports, shared by all servers. */
   imports: ConcurrencyLimit;
   /** Returns the text for `/metrics`. Omit to disable the route. */
@@ -82,6 +85,7 @@ export async function startHttp(options: HttpOptions): Promise<HttpServer> {
   registerV1(app, workstation, build);
   registerV2(app, http, build, { log, imports: options.imports });
   registerMembership(app);
+  if (options.ownerToken !== undefined) registerProof(app, options.ownerToken);
   if (options.metrics !== undefined) registerMetrics(app, options.metrics);
   await registerWebUi(app, options.uiDirectory);
   const openSession = async (request: IncomingMessage) => {

@@ -1,35 +1,42 @@
-/**
- * Runs the LAN HTTPS server if `--lan-http` or PRINTRAFT_LAN_HTTP is set for this start.
- */
-import { thrownToReport } from '../../shared/contract/system-errors.ts';
+/** Starts and stops the LAN HTTPS server, as set in `lan.json` or overridden by `--lan-http`. */
+import { join } from 'node:path';
+import { z } from 'zod';
 import type { HealthWarning } from '../../shared/contract/health.ts';
-import type { Authenticator } from '../auth/authenticator.ts';
-import type { CertificateSource } from '../http/lan/certificate.ts';
-import { type LanServer, startLanServer } from '../http/lan/server.ts';
-import type { ConcurrencyLimit } from '../http/concurrency-limit.ts';
+import {
+  DEFAULT_LAN_PORT,
+  LanChange,
+  type LanError,
+  type LanResult,
+  type LanStatus,
+} from '../../shared/contract/lan.ts';
+import { thrownToReport } from '../../shared/contract/system-errors.ts';
+import type { LanControl } from '../api/workstation-interface.ts';
 import type { LanAddress } from '../config/lan-address.ts';
+import { ListenAddressError, probeLanAddress } from '../config/listen-addresses.ts';
+import type { LanServer } from '../http/lan/server.ts';
+import { ListenError } from '../http/server.ts';
 import type { Logger } from '../logging/logger.ts';
-import { probeLanAddress, ListenAddressError } from '../config/listen-addresses.ts';
-import type { Workstation } from '../api/workstation-interface.ts';
+import { parseChecksummed, withChecksum } from '../storage/checksum.ts';
+import { errorCode } from '../storage/errors.ts';
+import { readTextFile, SECRET_MODE, writeAtomically } from '../storage/files.ts';
 
-export type PreparedLan = Readonly<{
-  /** Null if the server is off. */
-  address: LanAddress | null;
-  /** Why the server is off despite being requested. */
-  warnings: readonly HealthWarning[];
-}>;
+const FORMAT = 1;
+const SavedSetting = z.object({ format: z.literal(FORMAT), ...LanChange.required().shape });
+type Setting = Readonly<{ enabled: boolean; port: number }>;
 
 /**
- * Checks the port before any shop is created. If `optional`, a failure becomes a health
- * warning; otherwise rejects with ListenError or ListenAddressError.
+ * Checks the address from `--lan-http` before any shop is created. If `optional`, a failure becomes a health warning;
+ * otherwise rejects with ListenAddressError.
  */
-export async function prepareLan(requested: LanAddress | null, optional: boolean): Promise<PreparedLan> {
-  if (requested === null) return { address: null, warnings: [] };
+export async function probeLanOverride(
+  requested: LanAddress | null,
+  optional: boolean,
+): Promise<Readonly<{ override: LanAddress | null; warnings: readonly HealthWarning[] }>> {
   try {
-    return { address: await probeLanAddress(requested), warnings: [] };
+    return { override: requested && (await probeLanAddress(requested)), warnings: [] };
   } catch (cause) {
     if (!optional || !(cause instanceof ListenAddressError)) throw cause;
-    return { address: null, warnings: [serverOffWarning('lanOff', cause)] };
+    return { override: requested, warnings: [serverOffWarning('lanOff', cause)] };
   }
 }
 
@@ -38,50 +45,118 @@ export function serverOffWarning(code: 'restOff' | 'lanOff', cause: unknown): He
   return { code, why: message, trouble: reason };
 }
 
-export type RunningLan = Readonly<{
-  lan: LanServer | null;
-  stop: () => Promise<void>;
+export type LanAccessOptions = Readonly<{
+  directory: string;
+  /** Replaces the saved setting for this run. */
+  override: LanAddress | null;
+  listen: (address: LanAddress) => Promise<LanServer>;
+  log: Logger;
 }>;
 
-/** Starts the server if it is enabled. Rejects if it cannot listen or load a certificate. */
-export async function openLan(
-  { address }: PreparedLan,
-  options: Readonly<{
-    workstation: Workstation;
-    uiDirectory: string | null;
-    auth: Authenticator;
-    build: string;
-    certificate: CertificateSource;
-    imports: ConcurrencyLimit;
-    metrics: () => Promise<string>;
-    log: Logger;
-  }>,
-): Promise<RunningLan> {
-  const { workstation, uiDirectory, build, certificate, imports, metrics, log } = options;
-  const lan =
-    address === null
-      ? null
-      : await startLanServer({
-          ...address,
-          workstation,
-          uiDirectory,
-          build,
-          certificate,
-          auth: options.auth,
-          imports,
-          metrics,
-          log,
-        });
-  if (lan !== null) {
-    const { origins, fingerprint } = lan.endpoint();
-    log.info(
-      `Devices with a token can connect at ${origins.join(', ')}; SHA-256 of the certificate: ${fingerprint}.`,
+/** Operations run one at a time, in the order of the calls. */
+export class LanAccess {
+  readonly #options: LanAccessOptions;
+  readonly #path: string;
+  #setting: Setting = { enabled: false, port: DEFAULT_LAN_PORT };
+  #server: LanServer | null = null;
+  #error: LanError | null = null;
+  #isStopped = false;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  constructor(options: LanAccessOptions) {
+    this.#options = options;
+    this.#path = join(options.directory, 'lan.json');
+  }
+
+  /** A busy port must not keep the workstation from starting, so it is reported in the status instead. */
+  start(): Promise<void> {
+    return this.#enqueue(async () => {
+      const { override } = this.#options;
+      this.#setting = override === null ? await this.#load() : { enabled: true, port: override.port };
+      if (!this.#setting.enabled) return;
+      const started = await this.#listen(this.#setting.port);
+      if ('code' in started) this.#error = started;
+      else await this.#replaceServer(started);
+    });
+  }
+
+  readonly control: LanControl = (change) =>
+    this.#enqueue(async (): Promise<LanResult> => {
+      const error = change && (await this.#apply({ ...change, port: change.port ?? this.#setting.port }));
+      return error ? { ok: false, error } : { ok: true, status: this.#status() };
+    });
+
+  /** Keeps the saved setting. */
+  stop(): Promise<void> {
+    this.#isStopped = true;
+    return this.#enqueue(async () => this.#server?.close());
+  }
+
+  #status(): LanStatus {
+    const { enabled, port } = this.#setting;
+    const overridden = this.#options.override !== null;
+    return { enabled, port, overridden, endpoint: this.#server?.endpoint() ?? null, error: this.#error };
+  }
+
+  /** The old server runs until the new one listens and the setting is saved. */
+  async #apply({ enabled, port }: Setting): Promise<LanError | null> {
+    if (enabled && this.#server?.port === port) return null;
+    if (this.#options.override !== null) return { code: 'overridden', port };
+    if (this.#isStopped) return { code: 'cannotStart', port };
+    const next = enabled ? await this.#listen(port) : null;
+    if (next !== null && 'code' in next) return next;
+    try {
+      await writeAtomically(
+        this.#path,
+        JSON.stringify(withChecksum({ format: FORMAT, enabled, port })),
+        SECRET_MODE,
+      );
+    } catch (cause) {
+      this.#options.log.warn({ err: cause }, 'Could not save the LAN setting.');
+      await next?.close();
+      return { code: 'notSaved', port };
+    }
+    this.#setting = { enabled, port };
+    await this.#replaceServer(next);
+    return null;
+  }
+
+  async #listen(port: number): Promise<LanServer | LanError> {
+    const { override, listen, log } = this.#options;
+    try {
+      return await listen({ host: override?.host ?? null, port });
+    } catch (cause) {
+      log.warn({ err: cause }, 'Could not start LAN access.');
+      const code = cause instanceof ListenError ? errorCode(cause.cause) : null;
+      if (code === 'EADDRINUSE') return { code: 'portInUse', port };
+      return { code: code === 'EACCES' ? 'portNotAllowed' : 'cannotStart', port };
+    }
+  }
+
+  async #replaceServer(next: LanServer | null): Promise<void> {
+    const previous = this.#server;
+    this.#server = next;
+    this.#error = null;
+    await previous?.close();
+    const endpoint = next?.endpoint();
+    this.#options.log.info(
+      endpoint === undefined
+        ? 'LAN access is off.'
+        : `LAN access is on at ${endpoint.origins.join(', ')}; SHA-256 of the certificate: ${endpoint.fingerprint}.`,
     );
   }
-  return {
-    lan,
-    stop: async () => {
-      await lan?.close();
-    },
-  };
+
+  async #load(): Promise<Setting> {
+    const text = await readTextFile(this.#path).catch(() => '');
+    if (text === null) return this.#setting;
+    const saved = SavedSetting.safeParse(parseChecksummed(text)).data;
+    if (saved === undefined) this.#options.log.warn(`Cannot read ${this.#path}, so LAN access is off.`);
+    return saved ?? this.#setting;
+  }
+
+  #enqueue<T>(operation: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(operation);
+    this.#queue = result.catch(() => undefined);
+    return result;
+  }
 }

@@ -27,7 +27,9 @@ import { startHttp } from '../http/server.ts';
 import { createConcurrencyLimit } from '../http/concurrency-limit.ts';
 import { resolveMembership, type StartupMode } from '../config/startup-mode.ts';
 import type { LanAddress } from '../config/lan-address.ts';
-import { serverOffWarning, openLan, prepareLan } from './lan-http.ts';
+import { LanAccess, probeLanOverride, serverOffWarning } from './lan-http.ts';
+import { startLanServer } from '../http/lan/server.ts';
+import { registerWorkstation } from '../platform/local-workstations.ts';
 import type { Address } from '../transport/types.ts';
 import { Metrics } from '../metrics/metrics.ts';
 import { createKeyStore } from '../membership/identity/key-store.ts';
@@ -62,7 +64,7 @@ export type NodeOptions = RequestedAddresses &
     startupMode: StartupMode;
     /** Archive the directory's existing member data first. */
     startOver?: boolean;
-    /** LAN HTTPS address. Off if null or undefined. */
+    /** LAN HTTPS address. Overrides the saved setting. */
     lanHttp?: LanAddress | null;
     /** Treat every loopback client as the owner. */
     noAuth?: boolean;
@@ -115,7 +117,7 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     const addresses = resolveListenAddresses(options, requested);
     const optional = options.httpOptional ?? false;
     const { http, warnings } = await resolveHttp(addresses.http, optional);
-    const prepared = await prepareLan(options.lanHttp ?? null, optional);
+    const prepared = await probeLanOverride(options.lanHttp ?? null, optional);
     const link = once(() => findPeerAddress(addresses, http ?? addresses.http));
     if (requested !== null || options.startupMode.kind === 'found') await link();
     const ownerToken = await retryWithReserve(directory, () =>
@@ -147,15 +149,19 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     cleanups.push(() => auth.close());
     const imports = createConcurrencyLimit();
     const metrics = () => meters.text(workstation.health());
-    const { stop: stopLan } = await openLan(prepared, {
-      ...options,
-      workstation,
-      auth,
-      certificate: createSelfSignedSource(directory),
-      imports,
-      metrics,
+    const { uiDirectory, build } = options;
+    const serving = { workstation, auth, uiDirectory, build, imports, metrics, log };
+    const lan = new LanAccess({
+      directory,
+      override: prepared.override,
+      listen: (address) =>
+        startLanServer({ ...serving, ...address, certificate: createSelfSignedSource(directory) }),
+      log,
     });
-    cleanups.push(stopLan);
+    // The LAN server both serves the workstation and is controlled through it.
+    Object.assign(workstation, { lan: lan.control } satisfies Partial<Workstation>);
+    cleanups.push(() => lan.stop());
+    await lan.start();
     const running = {
       workstation,
       windowSession: createWindowSession(auth, noAuth),
@@ -166,17 +172,8 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
       stop: () => runCleanups(cleanups),
     };
     if (http === null) return { ...running, http };
-    const server = await startHttp({
-      workstation,
-      ...http,
-      uiDirectory: options.uiDirectory,
-      build: options.build,
-      auth,
-      noAuth,
-      imports,
-      metrics,
-      log,
-    });
+    cleanups.push(await registerWorkstation(directory, http, log));
+    const server = await startHttp({ ...serving, ...http, noAuth, ownerToken });
     cleanups.push(() => server.close());
     return { ...running, http: server.address };
   } catch (cause) {

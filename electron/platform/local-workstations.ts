@@ -87,7 +87,8 @@ export const readAddress = (directory: string): Address | null =>
   orNull(() => parseAddress(ADDRESS_FILE, readLine(join(directory, ADDRESS_FILE)) ?? ''));
 
 /** Null if the file is missing, empty or unreadable. */
-export const readOwnerToken = (directory: string): string | null => readLine(join(directory, OWNER_TOKEN_FILE));
+export const readOwnerToken = (directory: string): string | null =>
+  readLine(join(directory, OWNER_TOKEN_FILE));
 
 const readLine = (path: string): string | null => orNull(() => readFileSync(path, 'utf8').trimEnd() || null);
 

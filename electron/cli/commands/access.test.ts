@@ -19,13 +19,15 @@ const host = '127.0.0.1';
 let directory: string;
 let url: string;
 
-const cli = (line: string, env: Record<string, string> = {}, input = '') => runCli(url, line.split(' '), input, env);
+const cli = (line: string, env: Record<string, string> = {}, input = '') =>
+  runCli(url, line.split(' '), input, env);
 const OK = { code: 0, stderr: '' };
 const failure = (code: number, text: string) => ({ code, stderr: expect.stringContaining(text) as string });
 
 async function signIn(body: object): Promise<number> {
   const headers = { 'content-type': 'application/json', origin: url };
-  return (await fetch(`${url}/api/v2/session`, { method: 'POST', headers, body: JSON.stringify(body) })).status;
+  return (await fetch(`${url}/api/v2/session`, { method: 'POST', headers, body: JSON.stringify(body) }))
+    .status;
 }
 
 beforeAll(async () => {
@@ -56,7 +58,9 @@ describe("the owner's token", () => {
     expect(await cli('members')).toMatchObject(OK);
     expect(await cli(`members --http ${url.replace(host, 'localhost')}/`)).toMatchObject(OK);
     const empty = await createTempDir();
-    expect(await cli('members', { PRINTRAFT_RUNTIME_DIR: empty })).toMatchObject(failure(1, 'Cannot find a token'));
+    expect(await cli('members', { PRINTRAFT_RUNTIME_DIR: empty })).toMatchObject(
+      failure(1, 'Cannot find a token'),
+    );
     const env = { PRINTRAFT_RUNTIME_DIR: empty, PRINTRAFT_HTTP: '' };
     expect(await cli(`members --data ${directory}`, env)).toMatchObject(OK);
     expect(await cli('members', { ...env, PRINTRAFT_DATA: directory })).toMatchObject(OK);
@@ -69,26 +73,38 @@ describe("the owner's token", () => {
     for (const line of ['status', 'peers', 'jobs list']) expect(await cli(line)).toMatchObject(OK);
   });
 
-  async function impostor(answer: (request: IncomingMessage) => Promise<string> | string, connection: string) {
+  async function impostor(
+    answer: (request: IncomingMessage) => Promise<string> | string,
+    connection: string,
+  ) {
     const seen: string[] = [];
     const server = createServer((request, response) => {
       seen.push(`${request.method} ${request.headers.authorization ?? 'anonymous'}`);
-      void Promise.resolve(answer(request)).then((body) => response.setHeader('connection', connection).end(body));
+      void Promise.resolve(answer(request)).then((body) =>
+        response.setHeader('connection', connection).end(body),
+      );
     });
     return { seen, flags: `--data ${directory} --http ${host}:${await listen(server)}` };
   }
 
   it('is not sent to a server that relays the proof, and nor is a password', async () => {
-    const { seen, flags } = await impostor(async (request) => (await fetch(url + request.url!)).text(), 'keep-alive');
+    const { seen, flags } = await impostor(
+      async (request) => (await fetch(url + request.url!)).text(),
+      'keep-alive',
+    );
     await cli(`members ${flags}`);
-    expect(await cli(`users add Eve --role admin ${flags}`, {}, 'long enough\n')).toMatchObject(failure(1, 'Cannot find a token'));
+    expect(await cli(`users add Eve --role admin ${flags}`, {}, 'long enough\n')).toMatchObject(
+      failure(1, 'Cannot find a token'),
+    );
     expect(new Set(seen)).toEqual(new Set(['GET anonymous']));
   });
 
   it('is sent only on the connection that gave the proof', async () => {
     const token = readOwnerToken(directory)!;
     const prove = ({ url = '', socket }: IncomingMessage) =>
-      JSON.stringify({ proof: ownerProof(token, url.split('=')[1] ?? '', { host, port: socket.localPort! }) });
+      JSON.stringify({
+        proof: ownerProof(token, url.split('=')[1] ?? '', { host, port: socket.localPort! }),
+      });
     const [staying, closing] = [await impostor(prove, 'keep-alive'), await impostor(prove, 'close')];
     await cli(`members ${staying.flags}`);
     expect(staying.seen).toEqual(['GET anonymous', `GET Bearer ${token}`]);
@@ -97,20 +113,28 @@ describe("the owner's token", () => {
   });
 });
 
-it.skipIf(process.platform === 'win32')('opens the browser with a private file instead of the link', async () => {
-  const runtime = await createTempDir();
-  const browser = join(runtime, 'browser');
-  await writeFile(browser, '#!/bin/sh\nprintf %s "$*" > "$0.args"\n', { mode: 0o700 });
-  const { stdout } = await cli(`open --data ${directory}`, { BROWSER: browser, PRINTRAFT_RUNTIME_DIR: runtime });
-  const page = join(runtime, 'sign-in.html');
-  await expect.poll(() => readFile(`${browser}.args`, 'utf8')).toBe(page);
-  expect((await stat(page)).mode & 0o777).toBe(0o600);
-  for (const text of [stdout, await readFile(page, 'utf8')])
-    expect(await signIn({ method: 'link', code: /#code=([\w-]+)/.exec(text)?.[1] })).toBe(200);
-});
+it.skipIf(process.platform === 'win32')(
+  'opens the browser with a private file instead of the link',
+  async () => {
+    const runtime = await createTempDir();
+    const browser = join(runtime, 'browser');
+    await writeFile(browser, '#!/bin/sh\nprintf %s "$*" > "$0.args"\n', { mode: 0o700 });
+    const { stdout } = await cli(`open --data ${directory}`, {
+      BROWSER: browser,
+      PRINTRAFT_RUNTIME_DIR: runtime,
+    });
+    const page = join(runtime, 'sign-in.html');
+    await expect.poll(() => readFile(`${browser}.args`, 'utf8')).toBe(page);
+    expect((await stat(page)).mode & 0o777).toBe(0o600);
+    for (const text of [stdout, await readFile(page, 'utf8')])
+      expect(await signIn({ method: 'link', code: /#code=([\w-]+)/.exec(text)?.[1] })).toBe(200);
+  },
+);
 
 it('limits a token to its scope until it is revoked', async () => {
-  const { token } = JSON.parse((await cli('tokens add Wall --scope viewer --json')).stdout) as { token: string };
+  const { token } = JSON.parse((await cli('tokens add Wall --scope viewer --json')).stdout) as {
+    token: string;
+  };
   const env = { PRINTRAFT_TOKEN: token };
   expect((await cli('tokens list')).stdout).toMatch(/T-0001 +Wall +viewer/);
   expect(await cli('printers list', env)).toMatchObject(OK);
@@ -118,6 +142,22 @@ it('limits a token to its scope until it is revoked', async () => {
   expect(await cli('lan on', env)).toMatchObject(failure(1, 'access.manage'));
   expect(await cli('tokens revoke wall')).toMatchObject(OK);
   expect(await cli('printers list', env)).toMatchObject(failure(1, 'rejected PRINTRAFT_TOKEN'));
+});
+
+it("approves and declines a submitter's jobs", async () => {
+  await cli('settings --approval on');
+  const { token } = JSON.parse((await cli('tokens add Kiosk --scope submitter --json')).stdout) as {
+    token: string;
+  };
+  for (const name of ['Hook', 'Sword'])
+    await cli(`jobs add --name ${name} --material PLA --grams 10`, { PRINTRAFT_TOKEN: token });
+  expect((await cli('jobs list')).stdout).toContain('awaiting approval');
+  await cli('jobs approve J-0001');
+  await cli('jobs decline J-0002 --reason Sharp');
+  expect(JSON.parse((await cli('jobs list --json')).stdout)).toMatchObject([
+    { approval: 'approved' },
+    { approval: 'declined' },
+  ]);
 });
 
 describe('users', () => {
@@ -137,7 +177,11 @@ describe('users', () => {
   it('asks twice at a terminal, without echo', async () => {
     const screen = new PassThrough();
     const type = (keys: string) =>
-      readNewPassword(Object.assign(new PassThrough().end(keys), { isTTY: true }), screen, new AbortController());
+      readNewPassword(
+        Object.assign(new PassThrough().end(keys), { isTTY: true }),
+        screen,
+        new AbortController(),
+      );
     expect(await type('long enough\rlong enough\r')).toBe('long enough');
     expect(String(screen.read())).toBe('New password: \nRepeat the password: \n');
     await expect(type('long enough\rlong enoguh\r')).rejects.toThrow('do not match');

@@ -3,19 +3,16 @@ import { Argument, type Command, Option } from 'commander';
 import { z } from 'zod';
 import { SignInLink } from '../../../shared/contract/access.ts';
 import { formatLanError, LAN_PATH, type LanChange, LanStatus } from '../../../shared/contract/lan.ts';
-import { Role, ROLES } from '../../../shared/domain/access/schema.ts';
+import { Token, User } from '../../../shared/contract/v2.ts';
+import { type Role, ROLES } from '../../../shared/domain/access/schema.ts';
 import { sameText } from '../../../shared/domain/text.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { integerParser } from '../../platform/flags.ts';
-import type { RestClient } from '../client.ts';
 import type { CliContext } from '../context.ts';
 import { escapeText, formatTable, formatTime } from '../format.ts';
 import { onlyMatch } from '../records-api.ts';
 import type { HttpRequest } from '../transport.ts';
 
-const Named = z.looseObject({ id: z.string(), name: z.string() });
-const User = Named.extend({ role: Role, hasPassword: z.boolean(), hasPin: z.boolean() });
-const Token = Named.extend({ scope: Role, createdAt: z.number() });
 const Changed = z.object({ id: z.string(), token: z.string().optional() });
 
 export function addAccessCommands(program: Command, context: CliContext): void {
@@ -42,17 +39,16 @@ function addOpenCommand(program: Command, { client, openInBrowser, print }: CliC
     });
 }
 
-function collection<T extends z.infer<typeof Named>>(
-  client: () => RestClient,
+function collection<T extends Readonly<{ id: string; name: string }>>(
+  { client, reader, writer }: CliContext,
   kind: 'user' | 'token',
   item: z.ZodType<T>,
 ) {
   const base = `/api/v2/${kind}s`;
-  const list = async () => (await client().read(base, z.object({ items: z.array(item) }))).items;
   return {
-    list,
+    list: () => reader().unpaged(`${kind}s`, item),
     async find(text: string): Promise<T> {
-      const items = await list();
+      const items = await writer().unpaged(`${kind}s`, item);
       const named = items.filter(({ name }) => sameText(name, text));
       return items.find(({ id }) => id === text) ?? onlyMatch(kind, text, named);
     },
@@ -68,8 +64,9 @@ function collection<T extends z.infer<typeof Named>>(
   };
 }
 
-function addUserCommands(program: Command, { client, readNewPassword, print, printSuccess }: CliContext): void {
-  const users = collection(client, 'user', User);
+function addUserCommands(program: Command, context: CliContext): void {
+  const { readNewPassword, print, printSuccess } = context;
+  const users = collection(context, 'user', User);
   const command = program.command('users').description('Manage people and their roles.');
 
   command
@@ -93,7 +90,9 @@ function addUserCommands(program: Command, { client, readNewPassword, print, pri
   command
     .command('add <name>')
     .description('Add a person. Asks for a password, or reads it from stdin.')
-    .addOption(new Option('--role <role>', 'the first person must be an admin').choices(ROLES).makeOptionMandatory())
+    .addOption(
+      new Option('--role <role>', 'the first person must be an admin').choices(ROLES).makeOptionMandatory(),
+    )
     .action(async (name: string, { role }: { role: Role }) => {
       const { id } = await users.change('POST', [], { name, role, password: await readNewPassword() });
       printSuccess(`Added ${name} as ${role}.`, { id });
@@ -128,8 +127,9 @@ function addUserCommands(program: Command, { client, readNewPassword, print, pri
     });
 }
 
-function addTokenCommands(program: Command, { client, print, printSuccess }: CliContext): void {
-  const tokens = collection(client, 'token', Token);
+function addTokenCommands(program: Command, context: CliContext): void {
+  const { client, print, printSuccess } = context;
+  const tokens = collection(context, 'token', Token);
   const command = program.command('tokens').description('Manage API tokens for scripts and tablets.');
 
   command
@@ -152,7 +152,9 @@ function addTokenCommands(program: Command, { client, print, printSuccess }: Cli
   command
     .command('add <name>')
     .description('Create a token and show it once.')
-    .addOption(new Option('--scope <role>', 'the role that the token acts in').choices(ROLES).makeOptionMandatory())
+    .addOption(
+      new Option('--scope <role>', 'the role that the token acts in').choices(ROLES).makeOptionMandatory(),
+    )
     .action(async (name: string, { scope }: { scope: Role }) => {
       // Read first: a failure afterwards would lose the token.
       const { endpoint } = await client().read(LAN_PATH, LanStatus);
@@ -163,7 +165,10 @@ function addTokenCommands(program: Command, { client, print, printSuccess }: Cli
       if (url !== null) {
         sections.push(
           section('To pair a tablet, open this link on it:', url),
-          section('The browser will warn about the certificate. Check its SHA-256 fingerprint:', endpoint?.fingerprint),
+          section(
+            'The browser will warn about the certificate. Check its SHA-256 fingerprint:',
+            endpoint?.fingerprint,
+          ),
         );
       }
       print({ success: true, id, token, url }, sections.join('\n'));
@@ -194,7 +199,11 @@ function addLanCommands(program: Command, { client, print }: CliContext): void {
   command
     .command('on')
     .description('Serve HTTPS to the local network, now and after restarts.')
-    .option('--port <port>', 'port to listen on (default: the last one, or 5443)', integerParser('--port', 1, 65_535))
+    .option(
+      '--port <port>',
+      'port to listen on (default: the last one, or 5443)',
+      integerParser('--port', 1, 65_535),
+    )
     .action(({ port }: { port?: number }) => change({ enabled: true, port }));
 
   command

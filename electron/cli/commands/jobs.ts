@@ -189,6 +189,15 @@ function addJobActions(jobs: Command, { api, writer, printSuccess }: CliContext)
     execute({ type: 'job.hold', id, held: false }),
   );
 
+  action('approve', 'Approve a submitted job.').action((id: string) =>
+    execute({ type: 'job.approve', id }, `Approved job ${id}.`),
+  );
+  action('decline', 'Decline a submitted job.')
+    .requiredOption('--reason <text>', 'shown to the submitter')
+    .action((id: string, { reason }: { reason: string }) =>
+      execute({ type: 'job.decline', id, reason }, `Declined job ${id}.`),
+    );
+
   action('set-status', 'Set a job to Printing, Done or Cancelled, as the original Python client does.')
     .argument('<status>')
     .action(async (id: string, status: string) => {
@@ -259,8 +268,12 @@ function perMaterial<T>(
 const formatProgress = ({ parts, goodParts, copies, done }: model.Job) =>
   parts === null ? `${done} of ${copies}` : `${goodParts} of ${parts} parts`;
 
-const formatStatus = ({ status, held, completedAt }: model.Job) =>
-  statusLabel(status) + (held && completedAt === null ? ', on hold' : '');
+function formatStatus({ status, held, approval, completedAt }: model.Job): string {
+  if (completedAt !== null) return statusLabel(status);
+  return (
+    statusLabel(status) + (approval === 'pending' ? ', awaiting approval' : '') + (held ? ', on hold' : '')
+  );
+}
 
 /** The API and --json call a printing job "Running". Both names are accepted as input. */
 const toApiStatus = (status: string) => status.replace(/^printing$/i, 'Running');

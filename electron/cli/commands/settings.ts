@@ -25,7 +25,9 @@ export function addSettingsCommand(program: Command, { reader, writer, print }: 
         approvalRequired: parseSwitch(flags.approval),
         v1Enabled: parseSwitch(flags.v1),
       };
-      const { timeZone, approvalRequired, v1Enabled } = Object.values(edit).some((value) => value !== undefined)
+      const { timeZone, approvalRequired, v1Enabled } = Object.values(edit).some(
+        (value) => value !== undefined,
+      )
         ? (await writer().execute({ type: 'settings.edit', ...edit }, Settings)).entity
         : await reader().settings();
       print(

@@ -8,7 +8,12 @@ import { run } from '../run.ts';
 export type CliResult = Readonly<{ code: number | null; stdout: string; stderr: string }>;
 
 /** Runs `printraft ...argv` with PRINTRAFT_HTTP set to `address` and `input` piped to stdin. */
-export async function runCli(address: string, argv: readonly string[], input = '', env: Readonly<Record<string, string | undefined>> = {}): Promise<CliResult> {
+export async function runCli(
+  address: string,
+  argv: readonly string[],
+  input = '',
+  env: Readonly<Record<string, string | undefined>> = {},
+): Promise<CliResult> {
   const output = { stdout: '', stderr: '' };
   const capture = (name: keyof typeof output) =>
     new Writable({

@@ -6,7 +6,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Server as TlsServer, ServerOptions } from 'node:https';
 import type { FastifyInstance } from 'fastify';
 import type { Logger } from '../../logging/logger.ts';
-import type { LanEndpoint } from '../../../shared/contract/devices.ts';
+import type { LanEndpoint } from '../../../shared/contract/lan.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { createCloser, createApp, MAX_CONNECTIONS, listeningPort } from '../app.ts';
 import { registerWebUi } from '../plugins/static-files.ts';

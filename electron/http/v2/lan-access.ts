@@ -1,5 +1,11 @@
 /** `/api/v2/lan`: turns this workstation's HTTPS server on and off. */
-import { formatLanError, LAN_PATH, LanChange, type LanResult, LanStatus } from '../../../shared/contract/lan.ts';
+import {
+  formatLanError,
+  LAN_PATH,
+  LanChange,
+  type LanResult,
+  LanStatus,
+} from '../../../shared/contract/lan.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { HttpError } from '../errors.ts';
 import type { ZodApp } from '../plugins/validation.ts';

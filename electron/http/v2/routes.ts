@@ -10,6 +10,7 @@ import { examples } from './examples.ts';
 import { registerExports } from './exports.ts';
 import { registerFiles } from './files.ts';
 import { registerImports } from './imports.ts';
+import { registerLanAccess } from './lan-access.ts';
 import { registerReads } from './reads.ts';
 import type { ConcurrencyLimit } from '../concurrency-limit.ts';
 import { registerWrites } from './writes.ts';
@@ -56,6 +57,7 @@ export function registerV2(
     });
     disableCaching(scope);
     registerHealth(scope);
+    registerLanAccess(scope);
     registerReads(scope, shared);
     registerWrites(scope);
     registerEvents(scope, shared, options);

@@ -25,6 +25,10 @@ export const seedAsOwner: typeof seedShop = (url, commands, options) =>
 export async function signInAsOwner(context: BrowserContext, origin: string): Promise<void> {
   const data = { method: 'token', token: ownerToken(origin) };
   // A pooled connection may belong to a workstation that has since been killed.
-  const response = await context.request.post(origin + SESSION_PATH, { data, headers: { origin }, maxRetries: 2 });
+  const response = await context.request.post(origin + SESSION_PATH, {
+    data,
+    headers: { origin },
+    maxRetries: 2,
+  });
   if (!response.ok()) throw new Error(`Cannot sign in at ${origin}: ${await response.text()}`);
 }

@@ -34,7 +34,8 @@ it("accepts an owner's token only on its own workstation", async () => {
 it('accepts a token everywhere, and closes its WebSocket when it is revoked elsewhere', async () => {
   const { token } = JSON.parse(await cli(1, 'tokens add Wall --scope viewer --json')) as { token: string };
   const headers = { authorization: `Bearer ${token}` };
-  for (const number of shop.numbers) await expect.poll(async () => (await listPrinters(number, headers)).status).toBe(200);
+  for (const number of shop.numbers)
+    await expect.poll(async () => (await listPrinters(number, headers)).status).toBe(200);
   const socket = new WebSocket(`${shop.url(2).replace('http', 'ws')}/console`, { headers });
   await once(socket, 'open');
 

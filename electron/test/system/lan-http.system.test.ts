@@ -20,16 +20,18 @@ async function setup() {
   const start = (args: readonly string[], env: Readonly<Record<string, string>> = {}) =>
     startEntry('headless', [...baseArgs, '--found', 'Lan', ...args], { env });
   const ready = async (...args: Parameters<typeof start>) => {
-const entry = start(...args);
-await addPrinterWithRetry(`http://${at(http)}`, 'P1');
-return entry;
-};
-const cli = (line: string) => runCli(at(http), line.split(' '));
-const status = async () => LanStatus.parse(JSON.parse((await cli('lan --json')).stdout));
-const addToken = async () => {
-const { token } = JSON.parse((await cli('tokens add Tablet --scope admin --json')).stdout) as { token: string };
-return { token, bearer: { authorization: `Bearer ${token}` } };
-};
+    const entry = start(...args);
+    await addPrinterWithRetry(`http://${at(http)}`, 'P1');
+    return entry;
+  };
+  const cli = (line: string) => runCli(at(http), line.split(' '));
+  const status = async () => LanStatus.parse(JSON.parse((await cli('lan --json')).stdout));
+  const addToken = async () => {
+    const { token } = JSON.parse((await cli('tokens add Tablet --scope admin --json')).stdout) as {
+      token: string;
+    };
+    return { token, bearer: { authorization: `Bearer ${token}` } };
+  };
   const callable = async () => {
     const { cert } = JSON.parse(await readFile(join(data, 'lan-certificate.json'), 'utf8')) as {
       cert: string;
@@ -40,63 +42,66 @@ return { token, bearer: { authorization: `Bearer ${token}` } };
 }
 
 describe('the saved setting', () => {
-it('accepts a token until it is revoked, across restarts', async () => {
-const { data, lan, ready, cli, status, addToken, callable } = await setup();
-const first = await ready([]);
-expect(await status()).toMatchObject({ enabled: false, endpoint: null });
-const { stdout } = await cli(`lan on --port ${lan}`);
-const server = await callable();
-expect(stdout).toContain(new X509Certificate(server.cert).fingerprint256);
-const { token, bearer } = await addToken();
-const get = async (path: string, headers = {}) => (await callLan(server, 'GET', path, headers)).status;
-for (const path of ['/peers', '/metrics']) expect([await get(path), await get(path, bearer)]).toEqual([401, 200]);
-expect((await stat(join(data, 'lan-certificate.json'))).mode & 0o777).toBe(0o600);
-expect(await first.kill('SIGTERM')).toEqual({ code: 0, signal: null });
+  it('accepts a token until it is revoked, across restarts', async () => {
+    const { data, lan, ready, cli, status, addToken, callable } = await setup();
+    const first = await ready([]);
+    expect(await status()).toMatchObject({ enabled: false, endpoint: null });
+    const { stdout } = await cli(`lan on --port ${lan}`);
+    const server = await callable();
+    expect(stdout).toContain(new X509Certificate(server.cert).fingerprint256);
+    const { token, bearer } = await addToken();
+    const get = async (path: string, headers = {}) => (await callLan(server, 'GET', path, headers)).status;
+    for (const path of ['/peers', '/metrics'])
+      expect([await get(path), await get(path, bearer)]).toEqual([401, 200]);
+    expect((await stat(join(data, 'lan-certificate.json'))).mode & 0o777).toBe(0o600);
+    expect(await first.kill('SIGTERM')).toEqual({ code: 0, signal: null });
 
-const second = await ready([]);
-expect(await get('/peers', bearer)).toBe(200);
-await cli('tokens revoke tablet');
-expect(await get('/peers', bearer)).toBe(401);
-for (const entry of [first, second]) expect(entry.stdout + entry.stderr).not.toContain(token);
-});
+    const second = await ready([]);
+    expect(await get('/peers', bearer)).toBe(200);
+    await cli('tokens revoke tablet');
+    expect(await get('/peers', bearer)).toBe(401);
+    for (const entry of [first, second]) expect(entry.stdout + entry.stderr).not.toContain(token);
+  });
 
-it('can be turned off from the LAN, and stays off', async () => {
-const { lan, ready, cli, status, addToken, callable } = await setup();
-const first = await ready([]);
-await cli(`lan on --port ${lan}`);
-const headers = { ...(await addToken()).bearer, 'content-type': 'application/json' };
-await expect(callLan(await callable(), 'PUT', '/api/v2/lan', headers, '{"enabled":false}')).rejects.toThrow();
-expect(await status()).toMatchObject({ enabled: false, port: lan });
-await first.kill();
-await ready([]);
-await expect(callLan(await callable(), 'GET', '/peers')).rejects.toThrow(/ECONNREFUSED/);
-});
+  it('can be turned off from the LAN, and stays off', async () => {
+    const { lan, ready, cli, status, addToken, callable } = await setup();
+    const first = await ready([]);
+    await cli(`lan on --port ${lan}`);
+    const headers = { ...(await addToken()).bearer, 'content-type': 'application/json' };
+    await expect(
+      callLan(await callable(), 'PUT', '/api/v2/lan', headers, '{"enabled":false}'),
+    ).rejects.toThrow();
+    expect(await status()).toMatchObject({ enabled: false, port: lan });
+    await first.kill();
+    await ready([]);
+    await expect(callLan(await callable(), 'GET', '/peers')).rejects.toThrow(/ECONNREFUSED/);
+  });
 
-it('does not keep the workstation from starting if the file is damaged or the port is busy', async () => {
-const { data, lan, ready, cli, status } = await setup();
-await writeFile(join(data, 'lan.json'), '{"format":1');
-const first = await ready([]);
-await first.waitForOutput(/lan.json, so LAN access is off/);
-await cli(`lan on --port ${lan}`);
-await first.kill();
+  it('does not keep the workstation from starting if the file is damaged or the port is busy', async () => {
+    const { data, lan, ready, cli, status } = await setup();
+    await writeFile(join(data, 'lan.json'), '{"format":1');
+    const first = await ready([]);
+    await first.waitForOutput(/lan.json, so LAN access is off/);
+    await cli(`lan on --port ${lan}`);
+    await first.kill();
 
-const other = await (await setup()).ready(['--lan-http', String(lan)]);
-await ready([]);
-expect(await status()).toMatchObject({ enabled: true, endpoint: null, error: { code: 'portInUse' } });
-await other.kill();
-expect((await cli('lan on')).stdout).toContain('LAN access is on.');
-});
+    const other = await (await setup()).ready(['--lan-http', String(lan)]);
+    await ready([]);
+    expect(await status()).toMatchObject({ enabled: true, endpoint: null, error: { code: 'portInUse' } });
+    await other.kill();
+    expect((await cli('lan on')).stdout).toContain('LAN access is on.');
+  });
 
-it('is overridden for one run by PRINTRAFT_LAN_HTTP, which ignores --no-auth', async () => {
-const { lan, ready, cli, status, callable } = await setup();
-const first = await ready(['--no-auth'], { PRINTRAFT_LAN_HTTP: at(lan) });
-expect(await status()).toMatchObject({ overridden: true, endpoint: { origins: [`https://${at(lan)}`] } });
-expect((await cli('lan off')).stderr).toContain('is set by --lan-http');
-expect((await callLan(await callable(), 'GET', '/api/v2/printers')).status).toBe(401);
-await first.kill();
-await ready([]);
-expect(await status()).toMatchObject({ enabled: false, overridden: false });
-});
+  it('is overridden for one run by PRINTRAFT_LAN_HTTP, which ignores --no-auth', async () => {
+    const { lan, ready, cli, status, callable } = await setup();
+    const first = await ready(['--no-auth'], { PRINTRAFT_LAN_HTTP: at(lan) });
+    expect(await status()).toMatchObject({ overridden: true, endpoint: { origins: [`https://${at(lan)}`] } });
+    expect((await cli('lan off')).stderr).toContain('is set by --lan-http');
+    expect((await callLan(await callable(), 'GET', '/api/v2/printers')).status).toBe(401);
+    await first.kill();
+    await ready([]);
+    expect(await status()).toMatchObject({ enabled: false, overridden: false });
+  });
 });
 
 describe('startup errors', () => {

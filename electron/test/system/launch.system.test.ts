@@ -21,8 +21,9 @@ const isRunning = (pid: number) => {
 async function expectFallback({ http, data }: Project, start: RunningProcess): Promise<string> {
   await start.waitForOutput(/Press Ctrl-C to stop/);
   expect(start.stdout).toContain(
-    `PrintRaft is running. Open http://127.0.0.1:${http} in a browser.\nData is stored in ${data}.\n`,
+    `Open http://127.0.0.1:${http} in a browser.\nSign in: http://127.0.0.1:${http}/#code=`,
   );
+  expect(start.stdout).toContain(`Data is stored in ${data}.\n`);
   const console = await fetch(`http://127.0.0.1:${http}/`, { headers: { accept: 'text/html' } });
   expect(await console.text()).toContain('<title>PrintRaft');
   const printers = await until('an empty list of printers', async () => {

@@ -66,7 +66,10 @@ async function read(consistency: 'linearizable' | 'local'): Promise<PostResult> 
 }
 
 async function openRejectedConnection(): Promise<IncomingMessage> {
-  const socket = new WebSocket(`${url.replace('http', 'ws')}/console`, { origin: url, headers: ownerHeaders(url) });
+  const socket = new WebSocket(`${url.replace('http', 'ws')}/console`, {
+    origin: url,
+    headers: ownerHeaders(url),
+  });
   const signal = AbortSignal.timeout(TIMEOUT_MS);
   const [, response] = (await once(socket, 'unexpected-response', { signal })) as [unknown, IncomingMessage];
   // ws emits an error if terminated before it opens.

@@ -94,9 +94,19 @@ describe.runIf(process.platform === 'linux' && process.getuid?.() === 0)('anothe
     const { text } = JSON.parse((await attacker.cli('invite', '--http', url)).stdout) as { text: string };
     const rogue = await freeAddresses();
     const data = join(home, 'data');
-    attacker.spawn(node, join(app, 'headless.js'), '--data', data, '--name', 'Rogue', '--join', text, ...rogue.flags);
+    attacker.spawn(
+      node,
+      join(app, 'headless.js'),
+      '--data',
+      data,
+      '--name',
+      'Rogue',
+      '--join',
+      text,
+      ...rogue.flags,
+    );
     await addPrinterWithRetry(rogue.url, 'P2');
-    expect(existsSync(join(data, 'identity'))).toBe(true);
+    await until('the CA key', () => existsSync(join(data, 'identity', 'authority.json')));
     await until('the removal of the owner', async () => {
       await attacker.cli('members', 'remove', 'Office', '--http', rogue.url);
       const { code, stdout } = await attacker.cli('members', '--http', rogue.url);

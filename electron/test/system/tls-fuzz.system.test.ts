@@ -12,7 +12,6 @@ import type { Duplex } from 'node:stream';
 import { connect as connectTls, createSecureContext, type TLSSocket } from 'node:tls';
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { DeviceAdded } from '../../../shared/contract/devices.ts';
 import { MAX_STREAMS } from '../../http/v2/events.ts';
 import { encodeFrame } from '../../transport/frames.ts';
 import { helloFrame } from '../../transport/hello.ts';
@@ -126,11 +125,13 @@ describe.runIf(process.platform === 'linux')(
     it('on the LAN HTTPS port, including authenticated file and event requests', async () => {
       const [port = 0] = await freePorts(1);
       const shop = await workstation('--lan-http', `127.0.0.1:${port}`);
-      await shop.process(1).waitForOutput(/Devices with a token/);
+      await shop.process(1).waitForOutput(/LAN access is on/);
       const env = { PRINTRAFT_HTTP: new URL(shop.url(1)).host };
-      const adding = startEntry('printraft', ['devices', 'add', 'Tablet', '--json'], { env });
+      const adding = startEntry('printraft', ['tokens', 'add', 'Tablet', '--scope', 'operator', '--json'], {
+        env,
+      });
       await adding.ended;
-      const { token } = DeviceAdded.parse(JSON.parse(adding.stdout));
+      const { token } = JSON.parse(adding.stdout) as { token: string };
       const dials = (['TLSv1.2', 'TLSv1.3'] as const).map((maxVersion) => {
         const secureContext = createSecureContext({ maxVersion, ca: [] });
         return (socket: Duplex) => connectTls({ socket, secureContext, rejectUnauthorized: false });

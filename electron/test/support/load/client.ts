@@ -56,11 +56,11 @@ export class Client {
       );
       outgoing.on('timeout', () => outgoing.destroy(new Error('silent')));
       outgoing.on('error', (cause) => {
-// The workstation may not have started yet.
-this.#credentials = null;
-if (codeOf(cause) === 'ECONNREFUSED') resolve({ kind: 'unsent' });
-else broken(cause);
-});
+        // The workstation may not have started yet.
+        this.#credentials = null;
+        if (codeOf(cause) === 'ECONNREFUSED') resolve({ kind: 'unsent' });
+        else broken(cause);
+      });
       outgoing.end(text);
     });
   }

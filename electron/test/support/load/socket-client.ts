@@ -44,7 +44,7 @@ export class SocketClient {
     const origin = new URL(url);
     const socket = new WebSocket(`ws://${origin.host}/console`, {
       origin: url,
-headers: ownerHeaders(url),
+      headers: ownerHeaders(url),
       perMessageDeflate: false,
       skipUTF8Validation: true,
     });
