@@ -5,7 +5,7 @@
 import { z } from 'zod';
 import { MaterialName } from '../filaments/schema.ts';
 import { MAX_TOOLS } from '../files/metadata.ts';
-import { Count, MAX_MG, PositiveMg, sumOf } from '../quantities.ts';
+import { MAX_MG, PositiveMg, sumOf } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import type { Job, JobMaterial } from './schema.ts';
 import type { Printer } from '../printers/schema.ts';
@@ -13,7 +13,10 @@ import { Id, requiredLine } from '../text.ts';
 import { variantFor } from './variants.ts';
 
 /** The slicer's extruder or filament number, counted from 0. It identifies a material within a job or print. */
-export const Tool = Count.max(MAX_TOOLS - 1, `must be at most ${MAX_TOOLS - 1}`);
+export const Tool = z
+  .int('must be a whole number')
+  .min(0, 'must be at least 0')
+  .max(MAX_TOOLS - 1, `must be at most ${MAX_TOOLS - 1}`);
 
 /** A list with at most one item per tool. An item without a tool gets its position. */
 export const perTool = <S extends z.ZodType<{ tool?: number | undefined }>>(item: S) =>
