@@ -45,3 +45,13 @@ it('closes the bulk connection together with the main one', async () => {
   await a!.until(() => a!.events.filter(isUp).length === 2);
   expect(canSendDuringBulk(a!, 'b')).toBe(false);
 });
+
+it('makes a sender wait instead of dropping bulk messages', async () => {
+  const sending = Array.from({ length: 100 }, () =>
+    a!.transport.sendWhenDrained('b', { type: 'large', data: 'x'.repeat(60_000) }),
+  );
+  expect(a!.transport.backlogs().get('b')).toBeLessThan(2 * 60_000);
+  await Promise.all(sending);
+  await b!.until(() => b!.messages.length === 100);
+  expect(backlogDrops(a!)).toBe(0);
+});
