@@ -14,7 +14,7 @@ import { KeyedLock } from './keyed-lock.ts';
 
 const MIB = 1024 * 1024;
 /** Bytes per read or write. Hashing this much takes about a millisecond. */
-const BLOCK_BYTES = MIB / 2;
+const BLOCK_BYTES = MIB;
 /** A sync of the log can wait for all unsynced data on the disk, so little of it may pile up. */
 const SYNC_BYTES = 8 * MIB;
 /** Space that is left for the log, because a workstation that cannot write its log stops. At most a quarter of the disk. */
@@ -157,8 +157,7 @@ export class BlobStore {
 
   /** Rejects unless `bytes` fit above the floor. */
   async requireSpace(bytes: number): Promise<void> {
-    const { freeBytes, floorBytes } = await this.space();
-    if (freeBytes - bytes < floorBytes) throw new LibraryError('diskFull');
+    assertFits(bytes, await this.space());
   }
 
   /** Durably appends `source` to a file and feeds it to `hash`. Returns the number of bytes. */
@@ -168,14 +167,20 @@ export class BlobStore {
     const sync = () => this.#syncs.run('sync', () => handle.datasync());
     try {
       let written = 0;
+      let syncing = Promise.resolve();
       for await (const block of inBlocks(source)) {
-        await this.requireSpace(block.length);
+        assertFits(block.length, await this.#measure(this.#directory));
         const writing = handle.writeFile(block);
         hash.update(block);
         await writing;
         written += block.length;
-        if (written % SYNC_BYTES === 0) await sync();
+        if (written % SYNC_BYTES !== 0) continue;
+        // Writing continues during one sync. Its error, if any, is thrown by the next `await syncing`.
+        await syncing;
+        syncing = sync();
+        syncing.catch(() => undefined);
       }
+      await syncing;
       await sync();
       return written;
     } finally {
@@ -196,6 +201,10 @@ export class BlobStore {
   #partialPath(name: string): string {
     return this.#path(`${name}.part`);
   }
+}
+
+function assertFits(bytes: number, { freeBytes, floorBytes }: DiskSpace): void {
+  if (freeBytes - bytes < floorBytes) throw new LibraryError('diskFull');
 }
 
 /** Regroups chunks into blocks of `BLOCK_BYTES`. Each block is valid only until the next is requested. */

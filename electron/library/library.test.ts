@@ -9,7 +9,7 @@ import { CHUNK_BYTES } from './peers.ts';
 import { gcode, sha256 } from './testing/gcode.ts';
 import { TestShop } from './testing/test-shop.ts';
 
-const BYTES = gcode('lid', 6 * CHUNK_BYTES);
+const BYTES = gcode('lid', 10 * CHUNK_BYTES);
 const ID = sha256(BYTES);
 const BOX = readFileSync(samplePath('parts-box.gcode.3mf'));
 
@@ -113,7 +113,7 @@ describe('fetching', () => {
     await a.add(BYTES);
     const b = await shop.start('b');
     shop.intercept = (message) =>
-      message.type === 'read' && message.offset >= 4 * CHUNK_BYTES
+      message.type === 'read' && message.offset >= 8 * CHUNK_BYTES
         ? { ...message, name: '0'.repeat(64) }
         : message;
     await expect(b.served(ID)).rejects.toMatchObject({ code: 'fileUnavailable' });
@@ -126,7 +126,7 @@ describe('fetching', () => {
       return message;
     };
     expect(await restarted.served(ID)).toBe(ID);
-    expect([chunks, await restarted.names()]).toEqual([[4, 5, 6], [ID]]);
+    expect([chunks, await restarted.names()]).toEqual([[8, 9, 10], [ID]]);
   });
 
   it('starts over if the earlier part is damaged', async () => {

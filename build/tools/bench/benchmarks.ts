@@ -7,6 +7,7 @@ import { fetchMetrics } from '../../../electron/test/support/metrics.ts';
 import type { Cluster, ClusterNode } from './cluster.ts';
 import { metadata } from './metadata.ts';
 import { executeAll } from './printraft.ts';
+import { replication } from './replication.ts';
 
 const CLIENTS = 16;
 const WARM_UP_SECONDS = 3;
@@ -40,6 +41,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   { name: 'latency', supportsEtcd: true, prepare: warmUp, round: latency },
   { name: 'throughput', supportsEtcd: true, prepare: warmUp, round: throughput },
   { name: 'metadata', supportsEtcd: false, inProcess: true, round: metadata },
+  { name: 'replication', supportsEtcd: false, round: replication },
   { name: 'failover', supportsEtcd: true, round: failover },
   { name: 'large-shop', supportsEtcd: false, prepare: fillShop, round: largeShop },
 ];

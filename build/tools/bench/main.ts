@@ -70,7 +70,7 @@ const program = new Command('npm run bench --')
   .addArgument(
     new Argument('[benchmarks...]', 'benchmarks to run')
       .choices(BENCHMARKS.map(({ name }) => name))
-      .default(['latency', 'throughput', 'metadata', 'failover']),
+      .default(['latency', 'throughput', 'metadata', 'replication', 'failover']),
   )
   .option('--against <dir>', 'compare with another built checkout')
   .option('--against-etcd', 'compare with the etcd on the PATH (except for large-shop)')

@@ -3,6 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import contentDisposition from 'content-disposition';
 import { z } from 'zod';
 import type { LibraryErrorCode } from '../../../shared/contract/library.ts';
+import { downloadName } from '../../../shared/contract/uploads.ts';
 import { LibraryFile } from '../../../shared/contract/v2.ts';
 import { Tags } from '../../../shared/domain/text.ts';
 import { type Library, LibraryError } from '../../api/library-interface.ts';
@@ -129,12 +130,13 @@ function registerDownloads(app: ZodApp, library: Library): void {
       const { file, stream } = await library.openContent(params.id);
       onResponseClosed(reply.raw, () => stream.destroy());
       abortWhenStalled(reply.raw);
-      const fallback = file.name.replace(/[^ -~]/g, '_');
+      const name = downloadName(file);
+      const fallback = name.replace(/[^ -~]/g, '_');
       return reply
         .type(BYTES)
         .headers({
           'content-length': file.sizeBytes,
-          'content-disposition': contentDisposition(file.name, { fallback }),
+          'content-disposition': contentDisposition(name, { fallback }),
         })
         .send(stream);
     },
