@@ -13,8 +13,8 @@ const RETRY_MS = 1_000;
 const IDLE_MS = 60_000;
 /** A long pass starts over this often, in case something more urgent has come up. */
 const REPLAN_MS = 2_000;
-/** How long a new file is left to the one peer that its upload is waiting for. */
-const HEAD_START_MS = 20_000;
+/** A new file is left to the one peer that its upload waits for, as long as a transfer takes at this rate. */
+const HEAD_START_BYTES_PER_MS = 10_000;
 /** The average rate at which stored copies are verified: 20 GB a day. */
 const SCRUB_BYTES_PER_MS = 230;
 
@@ -25,8 +25,8 @@ export type ReplicatorPorts = LibraryPorts &
 export const affectsFiles = ({ table, entity }: Change): boolean =>
   table === 'files' || (table === 'jobs' && entity !== null && fileIdsOf(entity).length > 0);
 
-const isUploading = ({ holders, createdAt }: LibraryFile) =>
-  holders.length < MIN_COPIES && Math.abs(Date.now() - createdAt) < HEAD_START_MS;
+const isUploading = ({ holders, createdAt, sizeBytes }: LibraryFile) =>
+  holders.length < MIN_COPIES && Math.abs(Date.now() - createdAt) < sizeBytes / HEAD_START_BYTES_PER_MS;
 
 export class Replicator {
   readonly #library: FileLibrary;

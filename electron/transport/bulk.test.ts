@@ -1,6 +1,7 @@
 /** Tests bulk connections over real sockets. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { tlsNet, type TestNode, type TlsNet } from './testing/nodes.ts';
+import { tlsNet, type TestMessage, type TestNode, type TlsNet } from './testing/nodes.ts';
+import type { TlsTransport } from './tls-transport.ts';
 
 let net: TlsNet;
 let [a, b]: TestNode[] = [];
@@ -48,7 +49,10 @@ it('closes the bulk connection together with the main one', async () => {
 
 it('makes a sender wait instead of dropping bulk messages', async () => {
   const sending = Array.from({ length: 100 }, () =>
-    a!.transport.sendWhenDrained('b', { type: 'large', data: 'x'.repeat(60_000) }),
+    (a!.transport as TlsTransport<TestMessage>).sendWhenDrained('b', {
+      type: 'large',
+      data: 'x'.repeat(60_000),
+    }),
   );
   expect(a!.transport.backlogs().get('b')).toBeLessThan(2 * 60_000);
   await Promise.all(sending);

@@ -93,7 +93,7 @@ describe('downloads', () => {
     const response = await get(LID, '/content');
     expect(sha256(Buffer.from(await response.arrayBuffer()))).toBe(sha256(LID));
     expect(response.headers.get('content-disposition')).toBe(
-      `attachment; filename="T_r \\"2\\".gcode"; filename*=UTF-8''T%C3%BCr%20%222%22.gcode`,
+      `attachment; filename="T_r _2_.gcode"; filename*=UTF-8''T%C3%BCr%20_2_.gcode`,
     );
     expect(
       (

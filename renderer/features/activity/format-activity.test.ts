@@ -4,6 +4,8 @@ import { CommandSchema, Commands } from '../../../shared/domain/commands.ts';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
 import type { Activity } from '../../../shared/domain/model.ts';
 import { Tables } from '../../../shared/domain/state/tables.ts';
+import { file, fileId } from '../../../shared/domain/testing/files.ts';
+import { ShopFixture } from '../../../shared/domain/testing/shop-fixture.ts';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
 import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
 import {
@@ -119,7 +121,28 @@ describe('formatActivity', () => {
     expect(descriptions).toEqual(CASES.map(([, text]) => `Ada ${text}`));
     const types = new Set(CASES.map(([{ type }]) => type as string));
     const rest = Object.keys(Commands).filter((type) => !types.has(type) && type !== 'settings.edit');
-    expect(rest).toEqual(['filament.retire', 'filament.restore', 'printer.retire', 'printer.restore']);
+    expect(rest).toEqual([
+      'filament.retire',
+      'filament.restore',
+      'printer.retire',
+      'printer.restore',
+      'file.edit',
+      'file.delete',
+    ]);
+  });
+
+  it('names a file instead of showing its hash', () => {
+    const id = fileId('lid.gcode');
+    const { activity } = new ShopFixture().do(
+      file('lid.gcode'),
+      { type: 'file.edit', id, name: 'cap.gcode' },
+      { type: 'file.delete', id },
+    ).archive;
+    expect(['1', '2', '3'].map((entry) => formatAction(ENGLISH, activity.get(entry)!))).toEqual([
+      'added file lid.gcode',
+      'edited file lid.gcode: name lid.gcode → cap.gcode',
+      'deleted file cap.gcode',
+    ]);
   });
 
   it('falls back to Someone if no operator was selected', () => {

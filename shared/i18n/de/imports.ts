@@ -206,7 +206,7 @@ export const imports: Translation<typeof english> = {
     notExport: 'Das ist kein Gesamtexport aus PrintRaft.',
     newerExport: 'Dieser Export stammt aus einem neueren PrintRaft: hier aktualisieren.',
     noHistory:
-      'Beendete Aufträge, Drucke und der Verlauf bleiben in der Datei. Laufende Aufträge warten wieder.',
+      'Beendete Aufträge, Drucke und der Verlauf bleiben in der Datei. Druckdateien werden nicht importiert. Laufende Aufträge warten wieder.',
     anotherHere: 'diese ID hat hier ein anderer Datensatz: die Datei in eine neue Werkstatt importieren',
     equalHere:
       'dieses Filament gibt es hier als {{id}}: erst die Beispieldaten entfernen, oder die Datei in eine neue Werkstatt importieren',

@@ -74,6 +74,8 @@ export const shop: Translation<typeof english> = {
     submit: 'Suchen',
     address: 'Adresse',
   },
+  onlyCopies_one: 'Eine Datei liegt nur auf diesem Arbeitsplatz und geht der Werkstatt verloren.',
+  onlyCopies_other: '{{count}} Dateien liegen nur auf diesem Arbeitsplatz und gehen der Werkstatt verloren.',
   remove: {
     title: '{{name}} entfernen',
     description:

@@ -208,7 +208,7 @@ export const imports = {
     notExport: 'This is not a full PrintRaft export.',
     newerExport: 'This export is from a newer version of PrintRaft. Update PrintRaft to import it.',
     noHistory:
-      'Finished jobs, prints and activity are not imported. Jobs that were printing are queued again.',
+      'Finished jobs, prints, library files and activity are not imported. Jobs that were printing are queued again.',
     anotherHere: 'this ID is already used by another record: import the file into a new shop',
     equalHere:
       'this filament already exists as {{id}}: remove the sample data first, or import the file into a new shop',

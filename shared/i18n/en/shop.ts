@@ -72,6 +72,8 @@ export const shop = {
     submit: 'Find',
     address: 'Address',
   },
+  onlyCopies_one: 'One file is stored only on this workstation. The shop will lose it.',
+  onlyCopies_other: '{{count}} files are stored only on this workstation. The shop will lose them.',
   remove: {
     title: 'Remove {{name}}',
     description:

@@ -2,10 +2,12 @@ import { formatAddress } from '../../../../shared/contract/address.ts';
 import type { Member } from '../../../../shared/contract/health.ts';
 import { closeDialog, type OpenDialog } from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
 import { useDraftFields } from '../../../store/drafts/draft-fields.ts';
 import { checkAddress, checkName } from '../../onboarding/format-onboarding.ts';
 import { selectedOrFirst } from '../format-membership.ts';
 import { ActionDialog } from './action-dialog.tsx';
+import { countOnlyCopies } from './only-copies.ts';
 
 export type MemberForms = Extract<OpenDialog['form'], `member.${string}`>;
 type MemberProps = Readonly<{ member: Member }>;
@@ -114,12 +116,25 @@ function TextInput({ name, label, text, error, onText }: TextInputProps) {
   );
 }
 
+/**
+ * Appends a warning if a workstation has the only copy of any file.
+ * @param id defaults to this workstation
+ */
+function useLossWarning(description: string, id?: string): string {
+  const { t } = useTranslator();
+  const count = useReplica(({ tables, health }) =>
+    health === null ? 0 : countOnlyCopies(tables.files, health.members, id ?? health.details.node),
+  );
+  return count === 0 ? description : `${description} ${t('shop.onlyCopies', { count })}`;
+}
+
 function Remove({ member }: MemberProps) {
   const { t } = useTranslator();
+  const description = useLossWarning(t('shop.remove.description'), member.id);
   return (
     <ActionDialog
       title={t('shop.remove.title', { name: member.name })}
-      description={t('shop.remove.description')}
+      description={description}
       submit={t('shop.remove.submit')}
       danger
       action={{ action: 'remove', id: member.id }}
@@ -130,10 +145,11 @@ function Remove({ member }: MemberProps) {
 
 export function LeaveShopDialog() {
   const { t } = useTranslator();
+  const description = useLossWarning(t('shop.leave.description'));
   return (
     <ActionDialog
       title={t('shop.leave.title')}
-      description={t('shop.leave.description')}
+      description={description}
       submit={t('shop.leave.submit')}
       danger
       action={{ action: 'leave' }}
@@ -144,12 +160,13 @@ export function LeaveShopDialog() {
 
 function Replace({ member, others }: MemberProps & Readonly<{ others: readonly Member[] }>) {
   const { t } = useTranslator();
+  const description = useLossWarning(t('shop.replace.description'), member.id);
   const [values, update] = useDraftFields({ by: others[0]?.id ?? '' });
   const by = selectedOrFirst(others, values.by);
   return (
     <ActionDialog
       title={t('shop.replace.title', { name: member.name })}
-      description={t('shop.replace.description')}
+      description={description}
       submit={t('shop.replace.submit')}
       danger
       action={by === '' ? null : { action: 'replace', id: member.id, by }}
