@@ -21,7 +21,7 @@ const LINES_PER_STEP = 256;
 const MAX_OPEN_JOBS = 20_000;
 
 /**
- * Strips what an import ignores: finished jobs, prints and activity. After a year these make up most of the
+ * Strips what an import ignores: finished jobs, prints, files and activity. After a year these make up most of the
  * file, which is then too large to upload or parse. A reformatted export is returned unchanged.
  */
 export function* withoutHistory(text: string): Generator<undefined, string> {

@@ -446,7 +446,8 @@ describe('undo', () => {
       // The fixed examples cover every command, however few random runs there are.
       { examples, numRuns: examples.length + 600 },
     );
-    const all = Object.keys(Commands);
+    // Clients cannot add files, so the generated logs have none. See files/handlers.test.ts.
+    const all = Object.keys(Commands).filter((type) => !type.startsWith('file.'));
     expect(all.filter((type) => !undone.has(type) && type !== 'settings.edit')).toEqual([]);
   });
 });

@@ -148,7 +148,7 @@ describe('restoring into a non-empty shop', () => {
 });
 
 describe('withoutHistory', () => {
-  it('removes only finished jobs, prints and activity', () => {
+  it('removes only finished jobs, prints, files and activity', () => {
     fc.assert(
       fc.property(anyShop, (shop) => {
         const whole = JSON.parse(exported(shop)) as Record<string, Job[]>;
@@ -157,6 +157,7 @@ describe('withoutHistory', () => {
           ...whole,
           jobs: whole['jobs']?.filter((item) => !isFinished(item)),
           prints: undefined,
+          files: undefined,
           activity: undefined,
         });
         expect(drain(withoutHistory(cut))).toBe(cut);

@@ -57,7 +57,8 @@ export const refusals: Translation<typeof english> = {
   oneWeight: 'Für {{spool}} entweder das Brutto- oder das Restgewicht angeben.',
   oneId: 'Eine Kennung reicht nicht für {{spools}} Spulen: leer lassen.',
   notInQueue: '{{job}} steht nicht mehr in der Warteschlange.',
-  fileInUse: '{{name}} wird noch von {{job}} gebraucht: den Auftrag erst abschließen oder abbrechen.',
+  fileInUse:
+    'Die Datei {{name}} wird noch von {{job}} gebraucht: den Auftrag erst abschließen oder abbrechen.',
   lastCopies: 'Zu wenige andere Arbeitsplätze haben eine Kopie von {{name}}.',
   notUndoable: 'Das lässt sich nicht rückgängig machen.',
   changedSince: '{{the}} {{id}} wurde seither wieder geändert.',

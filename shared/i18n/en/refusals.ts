@@ -51,7 +51,7 @@ export const refusals = {
   oneWeight: 'Enter either the gross or the remaining weight of {{spool}}.',
   oneId: 'Leave the ID blank when adding {{spools}} spools.',
   notInQueue: '{{job}} is no longer in the queue.',
-  fileInUse: '{{name}} cannot be deleted because {{job}} needs it. Finish or cancel that job first.',
+  fileInUse: 'The file {{name}} cannot be deleted because {{job}} needs it. Finish or cancel that job first.',
   lastCopies: 'Too few other workstations have a copy of {{name}}.',
   notUndoable: 'This cannot be undone.',
   changedSince: '{{the}} {{id}} has been changed since then.',
