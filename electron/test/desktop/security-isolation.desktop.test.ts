@@ -44,7 +44,7 @@ describe('renderer globals', () => {
     },
   );
 
-  it('exposes a frozen bridge with two functions', async () => {
+  it('exposes a frozen bridge with three functions', async () => {
     expect(await attack('Object.keys(printraft).sort()')).toEqual(['listen', 'send', 'upload']);
     expect(await attack('Object.isFrozen(printraft)')).toBe(true);
     expect(
