@@ -1,4 +1,4 @@
-/** Large files between the app window, the library and the disk. */
+/** Sliced files between the app window, the library and the disk. */
 import { createHash } from 'node:crypto';
 import { createReadStream, existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
@@ -10,6 +10,7 @@ import { startSolo, waitForShopUi } from '../../desktop/testing/solo-app.ts';
 import { samplePath } from '../../slicer/testing/files.ts';
 import { createTempDir } from '../support/fixtures.ts';
 import { until } from '../support/until.ts';
+import { dropFiles } from '../../../renderer/test/support/drop-files.ts';
 
 const MEGABYTES = 200;
 const TIMEOUT_MS = 90_000;
@@ -28,43 +29,40 @@ async function hashOf(path: string): Promise<string> {
   return hash.digest('hex');
 }
 
-it(
-  'streams a large file from the File menu into the library and back to disk',
-  { timeout: 3 * TIMEOUT_MS },
-  async () => {
-    const folder = await createTempDir();
-    const [original, copy] = [join(folder, 'large.gcode'), join(folder, 'copy.gcode')];
-    await writeLargeFile(original);
-    const { app } = await startSolo(await createTempDir());
-    const page = await waitForShopUi(app);
-    await page.getByRole('link', { name: 'Files' }).click();
-    const pick = async () => {
-      const opened = page.waitForEvent('filechooser');
-      // Playwright's own calls count as user gestures, so ask the main process when the last one has expired.
-      const hasGesture = `require('electron').webContents.getAllWebContents()[0].executeJavaScript('navigator.userActivation.isActive')`;
-      await until('the page has no user gesture', async () => (await evalInMain(app, hasGesture)) === false);
-      await evalInMain(
-        app,
-        `require('electron').Menu.getApplicationMenu().getMenuItemById('addFiles').click()`,
-      );
-      await (await opened).setFiles(original);
-    };
-    const before = Number(await evalInMain(app, 'process.memoryUsage.rss()'));
-    await evalInMain(
-      app,
-      'void setInterval(() => (globalThis.peak = Math.max(globalThis.peak ?? 0, process.memoryUsage.rss())), 20)',
-    );
+it('streams a large file into the library and back to disk', { timeout: 3 * TIMEOUT_MS }, async () => {
+  const folder = await createTempDir();
+  const [original, copy] = [join(folder, 'large.gcode'), join(folder, 'copy.gcode')];
+  await writeLargeFile(original);
+  const { app } = await startSolo(await createTempDir());
+  const page = await waitForShopUi(app);
+  await page.getByRole('link', { name: 'Files' }).click();
+  const before = Number(await evalInMain(app, 'process.memoryUsage.rss()'));
+  await evalInMain(
+    app,
+    'void setInterval(() => (globalThis.peak = Math.max(globalThis.peak ?? 0, process.memoryUsage.rss())), 20)',
+  );
 
-    await pick();
-    await page.getByText(/^[\d.]+ MB of 200/).waitFor();
-    await page.getByRole('button', { name: 'More actions for large.gcode' }).click({ timeout: TIMEOUT_MS });
-    const chosen = JSON.stringify({ canceled: false, filePath: copy });
-    await evalInMain(app, `void (require('electron').dialog.showSaveDialog = async () => (${chosen}))`);
-    await page.getByRole('menuitem', { name: 'Download' }).click();
-    await until('the copy is saved', () => existsSync(copy), TIMEOUT_MS);
+  await dropFiles(page, original);
+  await page.getByText(/^[\d.]+ MB of 200/).waitFor();
+  await page.getByRole('button', { name: 'More actions for large.gcode' }).click({ timeout: TIMEOUT_MS });
+  const chosen = JSON.stringify({ canceled: false, filePath: copy });
+  await evalInMain(app, `void (require('electron').dialog.showSaveDialog = async () => (${chosen}))`);
+  await page.getByRole('menuitem', { name: 'Download' }).click();
+  await until('the copy is saved', () => existsSync(copy), TIMEOUT_MS);
 
-    expect(await hashOf(copy)).toBe(await hashOf(original));
-    expect(Number(await evalInMain(app, 'globalThis.peak')) - before).toBeLessThan(0.75 * MEGABYTES * 1e6);
-    expect(app.stderr).not.toContain('Policy violation');
-  },
-);
+  expect(await hashOf(copy)).toBe(await hashOf(original));
+  expect(Number(await evalInMain(app, 'globalThis.peak')) - before).toBeLessThan(0.75 * MEGABYTES * 1e6);
+  expect(app.stderr).not.toContain('Policy violation');
+});
+
+it('opens the file picker from the app menu', async () => {
+  const { app } = await startSolo(await createTempDir());
+  const page = await waitForShopUi(app);
+  const opened = page.waitForEvent('filechooser');
+  // Playwright's own calls count as user gestures, so ask the main process when the last one has expired.
+  const hasGesture = `require('electron').webContents.getAllWebContents()[0].executeJavaScript('navigator.userActivation.isActive')`;
+  await until('the page has no user gesture', async () => (await evalInMain(app, hasGesture)) === false);
+  await evalInMain(app, `require('electron').Menu.getApplicationMenu().getMenuItemById('addFiles').click()`);
+  await (await opened).setFiles(samplePath('spacer.gcode'));
+  await page.getByText('Added to Files', { exact: true }).waitFor();
+});
