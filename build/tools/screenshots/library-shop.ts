@@ -22,7 +22,7 @@ async function seed(url: string): Promise<void> {
   const upload = async (name: string, ...tags: string[]) => {
     const query = new URLSearchParams([['name', name], ...tags.map((tag) => ['tag', tag])]);
     const body = await readFile(samplePath(name));
-    const response = await fetch(`${url}/api/v2/files?${query}`, { method: 'POST', body });
+    const response = await fetch(`${url}/api/v2/files?${query.toString()}`, { method: 'POST', body });
     return z.object({ id: z.string() }).parse(await response.json()).id;
   };
   const print = (id: string, fileId: string, printer: string, spool: string): CommandInput[] => [

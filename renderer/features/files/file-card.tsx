@@ -34,7 +34,7 @@ export const FileCard = memo(function FileCard({ file }: Readonly<{ file: Librar
           <Swatch hex={colour} more={moreColours} />
           {joinFacts(
             materials.length > 0 ? materials.join(', ') : t('files.unknownMaterial'),
-            weightMg !== null && grams(weightMg),
+            weightMg !== null && grams(Math.round(weightMg / 100) * 100),
             estimateSeconds !== null && duration(estimateSeconds * 1_000),
           )}
         </p>

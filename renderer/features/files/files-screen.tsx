@@ -87,7 +87,8 @@ function Library({ files }: Readonly<{ files: Shop['files'] }>) {
         </div>
       </div>
       {found.length > 0 ? (
-        <FileGrid files={found} />
+        // A new filter starts again with a few cards, however far the last one was scrolled.
+        <FileGrid key={JSON.stringify([search, tag, order])} files={found} />
       ) : (
         <EmptyState icon={<SearchX aria-hidden size={32} />} title={t('files.notFound.title')}>
           {t('files.notFound.text', { search })}

@@ -48,7 +48,7 @@ export const httpLibraryClient: LibraryClient = {
     new Promise((resolve) => {
       // `fetch` does not report upload progress.
       const request = new XMLHttpRequest();
-      request.open('POST', `/api/v2/files?${new URLSearchParams({ name: file.name })}`);
+      request.open('POST', `/api/v2/files?${new URLSearchParams({ name: file.name }).toString()}`);
       request.responseType = 'json';
       request.setRequestHeader('content-type', 'application/octet-stream');
       if (operator !== undefined) request.setRequestHeader('operator', encodeURIComponent(operator));

@@ -22,7 +22,7 @@ export const files: Translation<typeof english> = {
   more: 'Mehr zu {{name}}',
   unknownMaterial: 'Material unbekannt',
   plate: 'Platte {{number}}',
-  plateCount: '{{number}} Platten',
+  plateCount: '{{number}}\u00a0Platten',
   objects_one: '1 Objekt',
   objects_other: '{{count}} Objekte',
   holders: {
