@@ -16,7 +16,7 @@ function collectTexts(): string[] {
   const found: string[] = [];
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
-    const inside = node.parentElement?.closest('script, style, noscript, code[lang=en]');
+    const inside = node.parentElement?.closest('script, style, noscript, code[lang=en], [translate=no]');
     if (inside === null) found.push(node.textContent ?? '');
   }
   for (const name of [

@@ -1,6 +1,7 @@
 import { Clock } from 'lucide-react';
 import { useId, useState } from 'react';
 import type { ChangeEvent, ComponentProps, ReactNode } from 'react';
+import { flushSync } from 'react-dom';
 import { useFormContext, useWatch } from 'react-hook-form';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { systemTimeZone } from '../../../shared/i18n/zoned-time.ts';
@@ -168,8 +169,12 @@ export function DeadlineField(field: FieldProps) {
   const [hasTime, setHasTime] = useState(false);
   if (date !== '' && hasTime !== (time !== undefined)) setHasTime(!hasTime);
   const toggleTime = () => {
-    if (date === '') setHasTime(!hasTime);
-    else setValue(name, hasTime ? date : `${date}T12:00`, { shouldDirty: true });
+    // Each input type rejects the other's values, so the type changes while the input is empty.
+    flushSync(() => {
+      setValue(name, '');
+      setHasTime(!hasTime);
+    });
+    if (date !== '') setValue(name, hasTime ? date : `${date}T12:00`, { shouldDirty: true });
   };
   const type = hasTime ? 'datetime-local' : 'date';
   const action = t(hasTime ? 'forms.removeTime' : 'forms.addTime');

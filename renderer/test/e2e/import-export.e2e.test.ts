@@ -97,7 +97,7 @@ describe('CSV import', () => {
   it('maps an unknown column and asks for the date order, also across a reload', async () => {
     const page = await fixture().ui.open(1);
     const dialog = await openImport(page);
-    await selectFile(dialog, 'stock.csv', 'Material,Color,Total,Gone,Opened\nASA,Teal,750,200,4/3/26\n');
+    await selectFile(dialog, 'stock.csv', 'Material,Color,Total,Gone,Opened\nHIPS,Ivory,750,200,4/3/26\n');
     await expectText(dialog, /ignored: Gone/, /could be 2026-03-04 or 2026-04-03/);
     await dialog.locator('summary').click();
     await dialog.getByLabel('Import “Gone” as').selectOption('usedMg');
