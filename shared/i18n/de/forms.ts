@@ -190,7 +190,7 @@ export const forms: Translation<typeof english> = {
   printer: {
     add: 'Drucker hinzufügen',
     edit: 'Drucker {{printer}} bearbeiten',
-    nameHint: 'Leer lassen, um die ID zu verwenden.',
+    nameHint: 'Leer lassen, um die Kennung zu verwenden.',
     idHint: 'Für Skripte und Importe, später nicht änderbar. Leer lassen, um sie automatisch zu vergeben.',
     materialsHint: 'Etwa PLA, PETG. Leer: beliebig.',
     plateExample: 'PEI, rau',
