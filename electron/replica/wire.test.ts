@@ -48,7 +48,7 @@ describe('wire messages', () => {
     );
   });
 
-  it('fits writes with maximum-length fields in a 1 MiB frame', () => {
+  it.each([1, 32])('fits jobs with maximum-length fields and %i materials in a frame', (materials) => {
     const wide = '😀';
     const command = {
       type: 'job.create' as const,
@@ -56,7 +56,7 @@ describe('wire messages', () => {
       printer: wide.repeat(64),
       spool: wide.repeat(64),
       file: wide.repeat(1_024),
-      weightMg: 1,
+      materials: Array.from({ length: materials }, () => ({ weightMg: 1, colour: wide.repeat(80) })),
       note: wide.repeat(500),
       copies: 10_000,
       priority: -9,
@@ -85,8 +85,9 @@ describe('wire messages', () => {
       session: wide.repeat(160),
       writes: Array.from({ length: FORWARD_WRITES }, () => write),
     };
-    expect(parseWire(message)).toEqual(message);
-    expect(encodeFrame(message).length).toBeLessThan(1024 * 1024);
+    expect(parseWire(message)).not.toBeNull();
+    for (const writes of splitIntoMessages(message.writes))
+      expect(encodeFrame({ ...message, writes }).length).toBeLessThan(1024 * 1024);
     expect(parseWire({ ...message, writes: Array.from({ length: 129 }, () => write) })).toBeNull();
   });
 

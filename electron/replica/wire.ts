@@ -1,6 +1,5 @@
 /** Messages between replicas: Raft messages, forwarded writes, status and digests. */
 import { z } from 'zod';
-import { isInternalCommand } from '../../shared/domain/commands.ts';
 import { ControlMessage } from '../membership/control-messages.ts';
 import { parseRaftMessage } from '../transport/messages.ts';
 import type { Message } from '../raft/types.ts';
@@ -32,21 +31,14 @@ export function toProposal(session: string, { seq, low, command, key, operator }
   return { type: 'run', session, seq, low, command, key, operator };
 }
 
-/**
- * Maximum writes per message. Fits the largest frame even with maximum-length fields at four bytes per
- * character.
- */
+/** Maximum number of writes in one forward message. */
 export const FORWARD_WRITES = 80;
 
-/** A job cancellation may list 200 prints. Up to this many, it is smaller than the largest `job.create`. */
-const SHORT_PRINTS = 32;
+/** `FORWARD_WRITES` commands of this size fit in a 1 MiB frame, along with their keys and actors. */
+const SHORT_COMMAND_BYTES = 8 * 1024;
 
-/** Whether `FORWARD_WRITES` such commands could overflow a frame. */
 const isLong = (command: LogInput): boolean =>
-  command.type === 'batch' ||
-  isInternalCommand(command) ||
-  (command.type === 'activity.undo' && Array.isArray(command.id)) ||
-  (command.type === 'job.cancel' && (command.used?.length ?? 0) > SHORT_PRINTS);
+  command.type === 'batch' || Buffer.byteLength(JSON.stringify(command)) > SHORT_COMMAND_BYTES;
 
 /** Splits writes, in order, into groups that fit one message. A large write is sent alone. */
 export function* splitIntoMessages(due: readonly ForwardedWrite[]): Generator<readonly ForwardedWrite[]> {
