@@ -4,7 +4,7 @@ import { fuzzRuns } from '../../../shared/testing/depth.ts';
 import { z } from 'zod';
 import { CommandSchema, MAX_BATCH, SingleSchema } from '../../../shared/domain/commands.ts';
 import { commandLogs } from '../../../shared/domain/testing/commands.ts';
-import { truncateCommand, MAX_LIST_DEPTH, MAX_LIST_LENGTH } from './truncate-command.ts';
+import { truncateCommand, MAX_LIST_DEPTH, MAX_LIST_LENGTH, MAX_NESTED_LENGTH } from './truncate-command.ts';
 
 const many = (count: number, item: unknown): unknown[] => Array<unknown>(count).fill(item);
 const cancel = (used: unknown[]) => ({ type: 'job.cancel', id: 'J', used });
@@ -12,13 +12,17 @@ const batch = (commands: readonly unknown[]) => ({ type: 'batch', commands });
 const USED = { print: 'P', usedMg: 1 };
 
 /** The maximum length and object depth of every array in a JSON schema. */
-function listsIn(schema: unknown, depth = 0): { most: number; depth: number }[] {
+function listsIn(
+  schema: unknown,
+  depth = 0,
+  inList = false,
+): { most: number; depth: number; inList: boolean }[] {
   if (typeof schema !== 'object' || schema === null) return [];
   const { type, maxItems = Infinity } = schema as { type?: unknown; maxItems?: number };
   const nested = Object.entries(schema).flatMap(([key, part]) =>
-    listsIn(part, key === 'properties' ? depth + 1 : key === 'items' ? Infinity : depth),
+    listsIn(part, key === 'properties' || key === 'items' ? depth + 1 : depth, inList || key === 'items'),
   );
-  return type === 'array' ? [{ most: maxItems, depth }, ...nested] : nested;
+  return type === 'array' ? [{ most: maxItems, depth, inList }, ...nested] : nested;
 }
 
 describe('truncateCommand', () => {
@@ -47,6 +51,7 @@ describe('truncateCommand', () => {
   it.each([
     ['a list', cancel(many(600_000, {}))],
     ['a deep list', { type: 'spool.create', filament: { product: { moreHexes: many(600_000, 0) } } }],
+    ['a nested list', cancel([{ print: 'P', materials: many(600_000, {}) }])],
     ['a batch', batch(many(900_000, 0))],
     ['a batch of lists', batch(many(400, cancel(many(200, {}))))],
   ])('limits the validation issues of %s with very many', (_label, command) => {
@@ -63,5 +68,6 @@ describe('truncateCommand', () => {
     const lists = listsIn(z.toJSONSchema(SingleSchema, { io: 'input' }));
     expect(Math.max(...lists.map(({ most }) => most))).toBe(MAX_LIST_LENGTH);
     expect(Math.max(...lists.map(({ depth }) => depth))).toBe(MAX_LIST_DEPTH);
+    expect(Math.max(...lists.filter(({ inList }) => inList).map(({ most }) => most))).toBe(MAX_NESTED_LENGTH);
   });
 });

@@ -7,7 +7,9 @@ import { MAX_BATCH, SingleSchema } from '../../../shared/domain/commands.ts';
 
 /** Maximum length of any list in a single command. */
 export const MAX_LIST_LENGTH = 200;
-/** Maximum object depth of a list, reached by `filament.product.moreHexes` in `spool.create`. */
+/** Maximum length of a list within a list, such as the materials of each print in `job.cancel`. */
+export const MAX_NESTED_LENGTH = 32;
+/** Maximum depth of a list, reached by `filament.product.moreHexes` in `spool.create`. */
 export const MAX_LIST_DEPTH = 3;
 
 const isBatch = (value: unknown): value is Readonly<{ commands: readonly unknown[] }> =>
@@ -29,13 +31,14 @@ export function truncateCommand(command: unknown): unknown {
   return { ...(truncateLists(command) as JsonObject), commands };
 }
 
-function truncateLists(value: unknown, depth = 0): unknown {
+function truncateLists(value: unknown, depth = 0, limit = MAX_LIST_LENGTH): unknown {
+  if (depth > MAX_LIST_DEPTH) return value;
   if (Array.isArray(value))
-    return value.length > MAX_LIST_LENGTH ? value.slice(0, MAX_LIST_LENGTH + 1) : value;
-  if (depth === MAX_LIST_DEPTH || !isJsonObject(value)) return value;
+    return value.slice(0, limit + 1).map((item) => truncateLists(item, depth + 1, MAX_NESTED_LENGTH));
+  if (!isJsonObject(value)) return value;
   let copy: Record<string, unknown> | undefined;
   for (const name in value) {
-    const truncated = truncateLists(value[name], depth + 1);
+    const truncated = truncateLists(value[name], depth + 1, limit);
     if (truncated !== value[name]) (copy ??= { ...value })[name] = truncated;
   }
   return copy ?? value;
