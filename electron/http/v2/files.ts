@@ -3,6 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import contentDisposition from 'content-disposition';
 import { z } from 'zod';
 import type { LibraryErrorCode } from '../../../shared/contract/library.ts';
+import { downloadName } from '../../../shared/contract/uploads.ts';
 import { LibraryFile } from '../../../shared/contract/v2.ts';
 import { Tags } from '../../../shared/domain/text.ts';
 import { LibraryError } from '../../api/library-interface.ts';
@@ -130,12 +131,13 @@ function registerDownloads(app: ZodApp): void {
       const { file, stream } = await workstation.library.openContent(params.id);
       onResponseClosed(reply.raw, () => stream.destroy());
       abortWhenStalled(reply.raw);
-      const fallback = file.name.replace(/[^ -~]/g, '_');
+      const name = downloadName(file);
+      const fallback = name.replace(/[^ -~]/g, '_');
       return reply
         .type(BYTES)
         .headers({
           'content-length': file.sizeBytes,
-          'content-disposition': contentDisposition(file.name, { fallback }),
+          'content-disposition': contentDisposition(name, { fallback }),
         })
         .send(stream);
     },
