@@ -15,7 +15,7 @@ import { inQueueOrder } from './jobs/queue.ts';
 import type { Change, ArchiveAppend, Shop } from './model.ts';
 import { Tables } from './state/tables.ts';
 import { pacedMeta } from './testing/meta.ts';
-import { COLOURS, commandLogs, undoHeavyLogs } from './testing/commands.ts';
+import { COLOURS, commandLogs, undoHeavyLogs, withSetup } from './testing/commands.ts';
 import { partsLogs, runOutLogs, singleJobLogs } from './testing/single-job-logs.ts';
 import { overbooked, recount } from './testing/recount.ts';
 import { sumOf } from './quantities.ts';
@@ -402,6 +402,14 @@ describe('undo', () => {
 
   it('an immediate undo restores the previous state, and undoing that reapplies the command', () => {
     const examples = fc.sample(fc.tuple(commandLogs), { numRuns: 80, seed: 1 });
+    // Random logs seldom restore a filament.
+    examples.push([
+      withSetup([
+        { type: 'filament.create', id: 'F', material: 'ASA', colour: 'Red' },
+        { type: 'filament.retire', id: 'F' },
+        { type: 'filament.restore', id: 'F' },
+      ]),
+    ]);
     const undone = new Map<string, number>();
     fc.assert(
       fc.property(fc.oneof(commandLogs, runOutLogs, partsLogs), (log) => {

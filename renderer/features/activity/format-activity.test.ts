@@ -16,6 +16,8 @@ import {
   formatOwnUndo,
   formatActor,
 } from './format-activity.ts';
+import { job, ShopFixture } from '../../../shared/domain/testing/shop-fixture.ts';
+import { token, user } from '../../../shared/domain/testing/people.ts';
 
 /** Returns the activities that the state machine records for these commands. */
 function activitiesFor(commands: readonly CommandInput[]): readonly Activity[] {
@@ -96,6 +98,10 @@ const CASES: readonly (readonly [CommandInput, string])[] = [
   [{ type: 'activity.undo', id: '6' }, 'undid entry 6: spool S-1: note dry → none'],
   [{ type: 'spool.retire', id: 'S-0003' }, 'retired spool S-0003'],
   [{ type: 'spool.restore', id: 'S-0003' }, 'restored spool S-0003'],
+  [job('J-8', { approval: 'pending' }), 'added job J-8: J-8.gcode'],
+  [{ type: 'job.approve', id: 'J-8' }, 'approved job J-8'],
+  [job('J-9', { approval: 'pending' }), 'added job J-9: J-9.gcode'],
+  [{ type: 'job.decline', id: 'J-9', reason: 'too big' }, 'declined job J-9 (too big)'],
 ];
 
 const ALL = activitiesFor(CASES.map(([command]) => command));
@@ -148,6 +154,48 @@ describe('formatActivity', () => {
   it('falls back to Someone if no operator was selected', () => {
     expect(formatActor(ENGLISH, { operator: '', workstation: 'Office' })).toBe('Someone at Office');
     expect(formatActor(ENGLISH, { operator: '', workstation: '' })).toBe('Someone');
+  });
+
+  it('tells tokens, the owner and v1 clients from people', () => {
+    const at = { operator: '', workstation: 'Office' };
+    expect(formatActor(ENGLISH, { ...at, principal: { kind: 'owner' } })).toBe('The owner of Office');
+    expect(formatActor(ENGLISH, { ...at, principal: { kind: 'v1' } })).toBe('A v1 client at Office');
+    expect(formatActor(ENGLISH, { ...at, operator: 'Ada', principal: { kind: 'token', id: 'T-0001' } })).toBe(
+      'Ada (API token)',
+    );
+  });
+
+  it('describes every access event', () => {
+    const { activity } = new ShopFixture().do(
+      user('Ada', 'admin'),
+      user('Ben', 'viewer'),
+      { type: 'user.edit', id: 'U-0002', name: 'Bo', role: 'operator' },
+      { type: 'user.setCredentials', id: 'U-0002', passwordHash: 'a', pinHash: 'b' },
+      { type: 'user.remove', id: 'U-0002' },
+      { type: 'user.removeAll' },
+      token('Tablet', 'viewer'),
+      { type: 'token.revoke', id: 'T-0001' },
+      { type: 'settings.edit', approvalRequired: true, v1Enabled: false },
+      { type: 'settings.edit', approvalRequired: false, v1Enabled: true },
+    ).archive;
+    expect(Array.from({ length: activity.length }, (_, n) => formatAction(ENGLISH, activity.at(n)!))).toEqual(
+      [
+        'added Ada as Admin',
+        'added Ben as Viewer',
+        'renamed a person: Ben → Bo',
+        'changed the role of Bo to Operator',
+        'changed the password for Bo',
+        'changed the PIN for Bo',
+        'removed Bo from the shop',
+        'removed all people and turned off sign-in',
+        'created the API token Tablet with the scope Viewer',
+        'revoked the API token Tablet',
+        'turned on job approval',
+        'turned off the v1 API',
+        'turned off job approval',
+        'turned on the v1 API',
+      ],
+    );
   });
 
   it('describes unknown actions from a newer version', () => {

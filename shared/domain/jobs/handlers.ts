@@ -225,9 +225,9 @@ export const editJob = command('jobs.submit', JobEdit, (draft, { id, ...body }, 
   if ('code' in materials) return refuse(materials);
   const position = ordersQueue ? {} : { orderDueAt: job.orderDueAt };
   const result = updateJob(draft, job, { ...fields, ...materials, ...position }, meta);
-  const edited = draft.get('jobs', id);
-  const needsReview =
-    result.ok && edited !== job && edited?.completedAt === null && needsApproval(draft, meta);
+  const edited = draft.get('jobs', id) ?? job;
+  // This includes an edit that completes the job, since rejecting a part would reopen it.
+  const needsReview = result.ok && edited !== job && job.completedAt === null && needsApproval(draft, meta);
   return needsReview ? setApproval(draft, edited, 'pending') : result;
 });
 
@@ -324,7 +324,7 @@ function pendingJob(draft: Draft, id: Id): Job | CommandResult {
   return awaitsApproval(job) ? job : refuse({ code: 'notPending', params: { job: id } });
 }
 
-/** Changes an open job's approval, and reserves or releases its filament to match. */
+/** Changes a job's approval, and reserves or releases its filament to match. */
 export function setApproval(draft: Draft, job: Job, approval: Job['approval']): CommandResult {
   releaseWaiting(draft, job);
   return tryReserve(draft, { ...job, approval }) ?? edit(draft, 'jobs', job.id, { approval });

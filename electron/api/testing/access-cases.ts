@@ -1,0 +1,99 @@
+/**
+ * The lowest role that may send each command. It is written by hand, without reference to the declared permissions, so
+ * that a wrong declaration fails the tests. The types make it complete.
+ */
+import type { MembershipAction } from '../../../shared/contract/membership.ts';
+import type { InternalCommand, SingleInput } from '../../../shared/domain/commands.ts';
+import { file, fileId } from '../../../shared/domain/testing/files.ts';
+import { token, user } from '../../../shared/domain/testing/people.ts';
+
+const LEVELS = ['viewer', 'submitter', 'operator', 'admin', 'owner', 'nobody'] as const;
+export type Level = (typeof LEVELS)[number];
+export const reaches = (level: Level, lowest: Level) => LEVELS.indexOf(level) >= LEVELS.indexOf(lowest);
+
+type AnyCommand = SingleInput | InternalCommand;
+type Cases = { [C in AnyCommand as C['type']]: readonly [lowest: Level, body: Omit<C, 'type'>] };
+
+/** No such record exists, so most permitted commands are refused and leave the shop as it was. */
+const id = 'missing';
+const holdings = { holder: 'node-1', ids: [fileId(id)] };
+
+const CASES: Cases = {
+  'filament.create': ['operator', { material: 'PLA', colour: 'Red' }],
+  'filament.edit': ['operator', { id }],
+  'filament.retire': ['operator', { id }],
+  'filament.restore': ['operator', { id }],
+  'spool.create': ['operator', { filament: { id }, totalMg: 1, remainingMg: 1 }],
+  'spool.edit': ['operator', { id }],
+  'spool.weigh': ['operator', { id, remainingMg: 1 }],
+  'spool.move': ['operator', { id, printer: null }],
+  'spool.retire': ['operator', { id }],
+  'spool.restore': ['operator', { id }],
+  'printer.create': ['operator', { maker: 'Prusa', model: 'MK4S' }],
+  'printer.edit': ['operator', { id }],
+  'printer.clear': ['operator', { id }],
+  'printer.maintain': ['operator', { id, on: true }],
+  'printer.retire': ['operator', { id }],
+  'printer.restore': ['operator', { id }],
+  'job.create': ['submitter', { file: 'a.gcode', material: 'PLA', weightMg: 1 }],
+  'job.repeat': ['submitter', { job: id }],
+  'job.edit': ['submitter', { id }],
+  'job.cancel': ['submitter', { id }],
+  'job.move': ['operator', { id, before: null }],
+  'job.hold': ['operator', { id, held: false }],
+  'job.approve': ['operator', { id }],
+  'job.decline': ['operator', { id }],
+  'job.start': ['operator', { id }],
+  'job.changeSpool': ['operator', { id, spool: id }],
+  'job.finish': ['operator', { id }],
+  'job.fail': ['operator', { id }],
+  'job.reject': ['operator', { id, reason: 'Warped' }],
+  'file.add': ['submitter', file('a.gcode')],
+  'file.edit': ['operator', { id }],
+  'file.delete': ['operator', { id }],
+  'file.addHolder': ['nobody', holdings],
+  'file.removeHolder': ['nobody', holdings],
+  'file.evict': ['nobody', { holder: 'node-1', id: fileId(id) }],
+  'activity.undo': ['operator', { id }],
+  'settings.edit': ['admin', {}],
+  'user.create': ['admin', user('Eve', 'admin')],
+  'user.edit': ['admin', { id }],
+  'user.setCredentials': ['admin', { id }],
+  'user.remove': ['admin', { id }],
+  'user.removeAll': ['owner', {}],
+  'token.create': ['admin', token('Script', 'admin')],
+  'token.revoke': ['admin', { id }],
+};
+
+export const COMMAND_CASES = Object.entries(CASES).map(([type, [lowest, body]]) => ({
+  lowest,
+  command: { ...body, type } as AnyCommand,
+}));
+
+const name = 'Office';
+const address = { host: '127.0.0.1', port: 7100 };
+
+const ACTIONS: { [A in MembershipAction as A['action']]: Omit<A, 'action'> } = {
+  found: { shop: name, name },
+  join: { name, clusterId: id },
+  joinAt: { name, address },
+  joinWith: { name, invitation: id },
+  confirm: {},
+  cancel: {},
+  approve: { id },
+  decline: { id },
+  invite: { label: '', kind: 'invitation', uses: 1, hours: 1 },
+  revoke: { id },
+  rename: { id, name },
+  pin: { id, pinned: true },
+  find: { id, address },
+  remove: { id },
+  replace: { id, by: id },
+  leave: {},
+  startOver: {},
+};
+
+/** All of them need an admin. */
+export const MEMBERSHIP_ACTIONS = Object.entries(ACTIONS).map(
+  ([action, body]) => ({ ...body, action }) as MembershipAction,
+);
