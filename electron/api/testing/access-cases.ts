@@ -53,7 +53,7 @@ const CASES: Cases = {
   'file.delete': ['operator', { id }],
   'file.addHolder': ['nobody', holdings],
   'file.removeHolder': ['nobody', holdings],
-  'file.evict': ['nobody', { holder: 'node-1', id: fileId(id) }],
+  'file.evict': ['nobody', { holder: 'node-1', id: fileId(id), others: [] }],
   'activity.undo': ['operator', { id }],
   'settings.edit': ['admin', {}],
   'user.create': ['admin', user('Eve', 'admin')],

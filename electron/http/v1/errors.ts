@@ -53,6 +53,8 @@ export function refusalToHttpError(refusal: Refusal): HttpError {
       return new HttpError(400, 'Printer is currently busy with another job');
     case 'invalidTransition':
       return new HttpError(400, `Invalid status transition: ${refusal.params.from} → ${refusal.params.to}`);
+    case 'closedToV1':
+      return new HttpError(409, formatRefusal(ENGLISH, refusal));
     case 'unreadable':
       return new HttpError(400, 'The command cannot be read by this version');
     default:

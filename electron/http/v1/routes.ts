@@ -153,7 +153,7 @@ function registerWrites(app: ZodApp): void {
       params: schemas.JobParams,
       headers: schemas.WriteHeaders,
       body: schemas.StatusBody,
-      response: { 200: answers.Success, ...writeErrors(404) },
+      response: { 200: answers.Success, ...writeErrors(404, 409) },
     },
     handler: async ({ workstation, headers, params: { id }, body: { status } }) => {
       // Legacy clients know nothing of plates and slots, so those checks are skipped.

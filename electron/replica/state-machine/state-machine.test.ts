@@ -16,6 +16,8 @@ import {
 } from './envelope.ts';
 import { NewerEntryError } from '../errors.ts';
 import { type ApplyResult, StateMachine } from './state-machine.ts';
+import { ADMIN, PEOPLE, user, VIEWER } from '../../../shared/domain/testing/people.ts';
+import { toProposal } from '../wire.ts';
 
 const bootstrap: BootstrapRecord = {
   v: RULES_VERSION,
@@ -415,4 +417,18 @@ it('keeps the conflicts of an undo list across a snapshot', () => {
   for (const record of machine.freeze().records) restored.restore(record);
   restored.finishRestore();
   expect(restored.resultsByKeyPrefix('').get('undo')).toMatchObject({ conflicts: [{ activity: '7' }] });
+});
+
+it("checks a forwarded write against its principal's role, and keeps credentials across a snapshot", () => {
+  const writes = [
+    ...PEOPLE.map((command) => ({ command })),
+    { command: user('Eve', 'admin'), principal: VIEWER },
+    { command: user('Ben', 'viewer'), principal: ADMIN },
+  ];
+  const machine = new StateMachine();
+  const proposals = writes.map((write, n) => toProposal('a:1', { ...write, seq: n + 1, low: 1, attempt: 1 }));
+  applyAll(machine, logOf([{ type: 'open', node: 'a', session: 'a:1' }, ...proposals]));
+  const { shop } = throughSnapshot(machine);
+  expect(shop.credentials.size).toBe(5);
+  expect(shop.archive.activity.get('5')).toMatchObject({ note: 'Ben', role: 'viewer', principal: ADMIN });
 });
