@@ -156,7 +156,8 @@ it('hides hashes even from the owner', () => {
   client.watch({ changes, reset: vi.fn() });
   solo.report(user('Eve', 'viewer'));
   expect(inspect(solo.shop, { depth: null })).toContain('password-hash');
-  for (const seen of [client.shop, client.shop.readSnapshot(), changes.mock.calls]) {
+  expect(client.shop.readSnapshot().credentials.size).toBe(0);
+  for (const seen of [client.shop, changes.mock.calls]) {
     expect(inspect(seen, { depth: null })).toContain('Eve');
     expect(inspect(seen, { depth: null })).not.toContain('-hash');
   }

@@ -43,7 +43,7 @@ export async function runAccessAction(
     case 'removeUser':
       return execute({ type: 'user.remove', id: action.id });
     case 'removeAllUsers':
-      return execute({ type: 'user.removeAll' } as InternalCommand);
+      return execute({ type: 'user.removeAll' });
     case 'setPassword':
     case 'setPin': {
       const failure = isOwn ? await confirmIdentity(auth, caller, action) : null;

@@ -60,7 +60,7 @@ async function openWindow(role: Role) {
   const incoming = new EventEmitter();
   const port = {
     send: (text: string) => void incoming.emit('message', text),
-    backlog: () => 0,
+    unsent: () => 0,
     drained: () => Promise.resolve(),
   };
   const connection = createTextConnection(
@@ -114,10 +114,11 @@ it.each(ROLES)('agrees on what the %s role may do', async (role) => {
     ]);
   check('export', 'operator', [
     await rest('GET', '/api/v2/export'),
-    await rest('GET', '/api/v2/export/jobs.csv'),
+    await rest('GET', '/api/v2/export/jobs'),
   ]);
   const csv = 'Manufacturer,Model\nPrusa,XL';
   check('import', 'operator', [
+    ...(await both('plan', { kind: 'printers', file: btoa(csv) })),
     await rest('POST', '/api/v2/import/printers', csv, { 'content-type': 'text/csv' }),
   ]);
   expect(await both('read', { table: 'credentials', id: 'U-0001' })).toEqual(['invalid', 'invalid']);

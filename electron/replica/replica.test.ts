@@ -21,6 +21,14 @@ describe('a write', () => {
     expect(refused).toMatchObject({ ok: false, refusal: { code: 'notFound' } });
   });
 
+  it('keeps its principal when it is forwarded', async () => {
+    const shop = await openShop();
+    await shop.ready();
+    const { running } = shop.node(shop.followers()[0]!);
+    const write = running.submit(addPrinter('MK4'), { principal: { kind: 'token', id: 'revoked' } });
+    expect(await shop.settled(write)).toMatchObject({ refusal: { code: 'forbidden' } });
+  });
+
   it('is visible on every node after a read barrier', async () => {
     const shop = await openShop();
     await shop.ready();

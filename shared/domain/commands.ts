@@ -162,8 +162,10 @@ export const INTERNAL_COMMANDS = {
 export const ALL_COMMANDS = { ...COMMANDS, ...INTERNAL_COMMANDS };
 
 type InternalType = keyof typeof INTERNAL_COMMANDS;
+/** zod infers an empty body as a record of `never`, which would exclude `type`. */
+type BodyFields<B> = B extends Record<string, never> ? unknown : B;
 export type InternalCommand = {
-  [T in InternalType]: Readonly<{ type: T } & z.output<(typeof INTERNAL_COMMANDS)[T]['schema']>>;
+  [T in InternalType]: Readonly<{ type: T } & BodyFields<z.output<(typeof INTERNAL_COMMANDS)[T]['schema']>>>;
 }[InternalType];
 
 export const InternalCommand = z.discriminatedUnion(
