@@ -199,7 +199,7 @@ describe('writeWithoutRetry', () => {
   const changeOf = (response: HttpResponse | Error) => {
     const stub = stubClient([response]);
     const body = { name: 'Tablet' };
-    const hint = 'Check with "printraft devices list".';
+    const hint = 'Check with "printraft tokens list".';
     const done = stub.client.writeWithoutRetry({
       method: 'POST',
       path: '/api/v2/devices',
@@ -231,9 +231,9 @@ describe('writeWithoutRetry', () => {
       'a lost response',
       lost,
       'unknown',
-      /^The change may or may not have been applied: .*\. Check with "printraft devices list"\.$/,
+      /^The change may or may not have been applied: .*\. Check with "printraft tokens list"\.$/,
     ],
-    ['a 500', problem(500), 'unknown', /: reason 500\. Check with "printraft devices list"\.$/],
+    ['a 500', problem(500), 'unknown', /: reason 500\. Check with "printraft tokens list"\.$/],
   ])('reports %s without retrying', async (_, response, reason, message) => {
     const { calls, done } = changeOf(response);
     const failure = await failureOf(done);

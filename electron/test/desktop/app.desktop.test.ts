@@ -1,5 +1,6 @@
 import { chromium } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
+import { runCli } from '../../cli/testing/run-cli.ts';
 import { runApp } from '../support/app-process.ts';
 import { freePorts } from '../support/free-ports.ts';
 import { createTempDir } from '../support/fixtures.ts';
@@ -18,6 +19,7 @@ it('starts with a window and a workstation, and exits cleanly on SIGTERM', async
     const response = await fetch(`http://127.0.0.1:${http}/api/v1/printers`);
     return response.ok && (response.json() as Promise<unknown>);
   });
+  expect(await runCli(`127.0.0.1:${http}`, ['lan'])).toMatchObject({ code: 0, stderr: '' });
   expect(printers).toEqual([]);
 
   const browser = await chromium.connectOverCDP(await app.devTools());

@@ -1,5 +1,10 @@
 import type { Page } from 'playwright-core';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { runCli } from '../../../electron/cli/testing/run-cli.ts';
+import { createTempDir } from '../../../electron/test/support/fixtures.ts';
+import { signInAsOwner } from '../../../electron/test/support/owner.ts';
 import { setupBrowserE2e } from '../support/e2e-fixture.ts';
 import { fetchRecords } from '../support/rest-records.ts';
 import { serveThirdPartySite } from '../support/third-party-site.ts';
@@ -81,8 +86,27 @@ it("allows the UI's own origin to connect and read", async () => {
   expect(await fetchText(page, shop.url(1), READS[0]!)).toContain('MK4S-1');
 });
 
+it('signs in through the local file that `printraft open` gives the browser', async () => {
+  const { shop, ui } = fixture();
+  const runtime = await createTempDir();
+  await runCli('', ['open', '--data', shop.directory(1)], '', {
+    BROWSER: 'true',
+    PRINTRAFT_RUNTIME_DIR: runtime,
+  });
+  const page = await ui.openExternal('about:blank');
+  await page.context().clearCookies();
+  await page.goto(pathToFileURL(join(runtime, 'sign-in.html')).href, { waitUntil: 'commit' });
+  await page.getByRole('article', { name: 'Printer MK4S-1' }).waitFor();
+});
+
 describe.each(['127.0.0.1', 'localhost'])('a cross-origin page on %s', (host) => {
-  const open = () => fixture().ui.openExternal(`http://${host}:${site.port}/`);
+  /** The browser is signed in, so only the origin checks stand in the way. */
+  const open = async () => {
+    const { shop, ui } = fixture();
+    const page = await ui.openExternal(`http://${host}:${site.port}/`);
+    for (const number of shop.numbers) await signInAsOwner(page.context(), shop.url(number));
+    return page;
+  };
 
   it('cannot open the UI WebSocket', async () => {
     const page = await open();
