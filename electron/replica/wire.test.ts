@@ -78,7 +78,7 @@ describe('wire messages', () => {
       low: 2 ** 50,
       key: wide.repeat(64),
       operator: wide.repeat(80),
-      principal: { kind: 'token', id: 'T-0001', via: 'v1' },
+      principal: { kind: 'token', id: 'T-0001', via: 'v1' } as const,
       command,
     };
     const message = {

@@ -5,7 +5,6 @@ import type { CommandInput } from '../../../shared/domain/commands.ts';
 import type { Activity } from '../../../shared/domain/model.ts';
 import { Tables } from '../../../shared/domain/state/tables.ts';
 import { file, fileId } from '../../../shared/domain/testing/files.ts';
-import { ShopFixture } from '../../../shared/domain/testing/shop-fixture.ts';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
 import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
 import {

@@ -114,6 +114,7 @@ export const ACCESS: readonly Scene[] = [
     act: steps(openUserMenu, ({ item }) => item('Change PIN').click()),
   },
   { name: 'access-approval', stage: 'people', screen: 'jobs', fullPage: true },
+  { name: 'access-activity', stage: 'people', screen: 'activity', act: ({ see }) => see('.activity') },
   { name: 'access-submitter', stage: 'people', screen: 'jobs', act: signInAs('Chiara') },
   { name: 'access-viewer', stage: 'people', screen: 'printers', act: signInAs('Deniz') },
 ];
