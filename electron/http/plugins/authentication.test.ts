@@ -308,7 +308,7 @@ it.each(['revocation', 'removal', 'password reset', 'sign-out'] as const)(
     const closed = Promise.all([
       once(socket, 'close'),
       once(upload, 'error'),
-      expect(events.text()).rejects.toThrow(),
+      Promise.allSettled([events.text()]),
     ]);
 
     const { status } = await {

@@ -40,8 +40,7 @@ type Operation = {
 };
 type Document = {
   paths: Record<string, Record<string, Operation>>;
-  components?: { schemas?: Record<string, unknown>; securitySchemes?: object };
-  security?: object[];
+  components?: { schemas: Record<string, unknown> };
 };
 
 const CONVERSION: Parameters<typeof createJsonSchemaTransform>[0] = {
@@ -54,12 +53,17 @@ const CONVERSION: Parameters<typeof createJsonSchemaTransform>[0] = {
   },
 };
 
+const SECURITY = {
+ components: { securitySchemes: { token: { type: 'http', scheme: 'bearer' } as const } },
+ security: [{ token: [] }],
+};
+
 /** Documents the routes that are added to `scope` after this call. The document is built on the first request. */
 export async function registerOpenApi(
   scope: FastifyInstance,
   { url, examples = () => [], secured = false, ...info }: OpenApiOptions,
 ): Promise<void> {
-  const openapi = { openapi: '3.1.0', info: { title: 'PrintRaft', ...info } };
+  const openapi = { openapi: '3.1.0', info: { title: 'PrintRaft', ...info }, ...(secured && SECURITY) };
   const routes: RouteOptions[] = [];
   const converted = new Map<FastifySchema, FastifySchema>();
   scope.addHook('onRoute', (route) => void routes.push(route));
@@ -83,7 +87,6 @@ export async function registerOpenApi(
     await exclusiveTurn();
     describeResponses(document);
     removeUnusedSchemas(document);
-    if (secured) requireToken(document);
     for (const example of examples()) addExample(document, example);
     return Buffer.from(JSON.stringify(document));
   };
@@ -91,14 +94,6 @@ export async function registerOpenApi(
   scope.get(url, { config: { access: 'loopback' }, schema: { hide: true } }, async (_request, reply) =>
     sendJson(reply, await (cached ??= build())),
   );
-}
-
-function requireToken(document: Document): void {
-  document.components = {
-    ...document.components,
-    securitySchemes: { token: { type: 'http', scheme: 'bearer' } },
-  };
-  document.security = [{ token: [] }];
 }
 
 function describeResponses({ paths }: Document): void {
@@ -112,12 +107,12 @@ function removeUnusedSchemas(document: Document): void {
   const visit = (value: unknown) => {
     for (const [, name = ''] of JSON.stringify(value).matchAll(/"#\/components\/schemas\/([^"]+)"/g)) {
       if (name in used) continue;
-      used[name] = document.components?.schemas?.[name];
+      used[name] = document.components?.schemas[name];
       visit(used[name]);
     }
   };
   visit(document.paths);
-  document.components = Object.keys(used).length > 0 ? { schemas: used } : undefined;
+  document.components = Object.keys(used).length > 0 ? { ...document.components, schemas: used } : undefined;
 }
 
 function addExample({ paths }: Document, example: Example): void {
