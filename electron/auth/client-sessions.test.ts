@@ -1,5 +1,5 @@
 /** The app window's session, as its page sees it through the client protocol. */
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import {
   type Params,
   PROTOCOL_VERSION,
@@ -105,4 +105,16 @@ it('stays open when its user changes their PIN or password, and locks when someo
   expect(names()).toEqual([null, 'Ada']);
   await asOwner(auth, { type: 'setPin', id, pin: '9753' });
   expect(names()).toEqual([null, 'Ada', null]);
+});
+
+it('stays locked during a resync, and opens once everyone has been removed', async () => {
+  const { solo, auth, names } = await openWindow();
+  await addPerson(auth, 'Ada', 'admin');
+  const shop = vi.spyOn(solo, 'shop', 'get').mockReturnValue(createSolo().shop);
+  const index = vi.spyOn(solo, 'appliedIndex', 'get').mockReturnValue(0);
+  solo.replaceState();
+  expect(names().at(-1)).toBeNull();
+  for (const spy of [shop, index]) spy.mockRestore();
+  await asOwner(auth, { type: 'removeAllUsers' });
+  expect(names().at(-1)).toBe('');
 });

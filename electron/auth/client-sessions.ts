@@ -55,13 +55,14 @@ export function createSocketSession(auth: Authenticator, caller: Caller, noAuth:
 /** @param noAuth only reported, for the notice; the window asks for a PIN regardless */
 export function createWindowSession(auth: Authenticator, noAuth: boolean): WindowSession {
   const { workstation } = auth;
+  const needsSignIn = trackPeople(auth);
   const listeners = new Set<() => void>();
   let person: Caller | null = null;
   /** Keeps the window from locking between adding the first admin and signing them in. */
   let isAddingFirstAdmin = false;
 
   const current = (): Caller | null => {
-    if (isAddingFirstAdmin || !hasPeople(workstation.shop)) return ownerCaller('window');
+    if (isAddingFirstAdmin || !needsSignIn()) return ownerCaller('window');
     return person?.isValid() === true ? person : null;
   };
   const requireCaller = (): Caller => {
@@ -126,6 +127,21 @@ export function createWindowSession(auth: Authenticator, noAuth: boolean): Windo
       return { ok: true, session: state() };
     },
   };
+}
+
+/** Returns a function that tells whether the shop has people, even while a resync has emptied the local tables. */
+function trackPeople(auth: Authenticator): () => boolean {
+  const { workstation } = auth;
+  let seen: Readonly<{ clusterId: string; index: number }> | null = null;
+  const update = () => {
+    const { clusterId } = workstation.health().details;
+    const index = workstation.appliedIndex;
+    if (seen?.clusterId === clusterId && index < seen.index) return;
+    seen = hasPeople(workstation.shop) ? { clusterId, index } : null;
+  };
+  update();
+  auth.watch(update);
+  return () => seen !== null || hasPeople(workstation.shop);
 }
 
 /** Valid until the person is removed, or gets a password or PIN that was not set in this session. */

@@ -25,9 +25,10 @@ describe('valid arguments', () => {
     ['--lan-http=[::]:0', { lanHttp: { host: '::', port: 0 } }],
     ['--link [::1]:7200', { link: { host: '::1', port: 7200 } }],
     ['--found Northside --name Office', { found: 'Northside', name: 'Office' }],
+    ['--no-auth', { auth: false }],
     ['--cluster shop.json --node a', { cluster: 'shop.json', node: 'a' }],
   ])('%s', (line, options) => {
-    expect(parseOptions(line.split(' ').filter(Boolean))).toEqual(options);
+    expect(parseOptions(line.split(' ').filter(Boolean))).toEqual({ auth: true, ...options });
   });
 
   it('trims names and allows any printable character', () => {

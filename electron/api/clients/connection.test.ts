@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { testLogger } from '../../logging/testing/test-logger.ts';
 import { createSolo } from '../../test/support/solo.ts';
 import type { Solo } from '../../test/support/solo.ts';
-import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
+import { Envelope, PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
 import type { Page, Push, Reply } from '../../../shared/contract/protocol.ts';
 import type { Change } from '../../../shared/domain/model.ts';
 import { TABLES } from '../../../shared/domain/model.ts';
@@ -324,8 +324,7 @@ describe('ClientConnection', () => {
         id: 4,
         error: {
           code: 'badRequest',
-          message:
-            'request: must be one of hello, subscribe, execute, read, page, search, manage, plan, save, desktop',
+          message: `request: must be one of ${Envelope.shape.request.options.join(', ')}`,
         },
       },
     ]);

@@ -54,8 +54,8 @@ const CONVERSION: Parameters<typeof createJsonSchemaTransform>[0] = {
 };
 
 const SECURITY = {
- components: { securitySchemes: { token: { type: 'http', scheme: 'bearer' } as const } },
- security: [{ token: [] }],
+  components: { securitySchemes: { token: { type: 'http', scheme: 'bearer' } as const } },
+  security: [{ token: [] }],
 };
 
 /** Documents the routes that are added to `scope` after this call. The document is built on the first request. */

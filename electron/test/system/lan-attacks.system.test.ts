@@ -83,7 +83,17 @@ describe('without a token', () => {
       expect(response.text, path).not.toContain('node-1');
     }
     for (const method of ['POST', 'PATCH', 'PUT', 'DELETE', 'OPTIONS'])
-      expect((await callLan(served, method, '/api/v1/printers', JSON_TYPE, PRINTER)).status).toBe(401);
+      expect(
+        (
+          await callLan(
+            served,
+            method,
+            '/api/v1/printers',
+            { ...JSON_TYPE, 'content-length': String(PRINTER.length) },
+            PRINTER,
+          )
+        ).status,
+      ).toBe(401);
     await expectUnaffected();
   });
 
