@@ -109,7 +109,14 @@ function Page() {
   const unjoined = useReplica(({ health }) => health?.lobby ?? null);
   if (ended) return null;
   if (session?.identity === null) return <SignInPage people={session.people} />;
-  return unjoined === null ? <ShopApp /> : <OnboardingPage unjoined={unjoined} />;
+  return unjoined === null ? (
+    <ShopApp />
+  ) : (
+    <>
+      <NoAuthNotice />
+      <OnboardingPage unjoined={unjoined} />
+    </>
+  );
 }
 
 /** The UI of a joined workstation: the wall display or the regular screens. */

@@ -155,7 +155,12 @@ function Help({ topic }: Readonly<{ topic: 'link' | 'pair' | 'reset' }>) {
   const { t } = useTranslator();
   return (
     <p>
-      <Trans t={t} i18nKey={`account.signIn.help.${topic}`} components={{ code: <code lang="en" /> }} />
+      <Trans
+        t={t}
+        i18nKey={`account.signIn.help.${topic}`}
+        values={{ host: location.host }}
+        components={{ code: <code lang="en" /> }}
+      />
     </p>
   );
 }

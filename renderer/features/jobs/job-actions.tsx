@@ -40,7 +40,7 @@ export function JobActions({ job }: Readonly<{ job: Job }>) {
           </BusyButton>
         </Allowed>
       )}
-      {start && (
+      {start && !canReview && (
         <Allowed needs="job.start">
           <StartJob start={start} busy={pending === 'job.start'} isAdditionalCopy={running > 0} />
         </Allowed>

@@ -33,6 +33,7 @@ import {
   startOptions,
 } from './queue-selectors.ts';
 import { openStartForm, startOrReview } from './start-job.tsx';
+import { awaitsApproval } from '../../../shared/domain/jobs/schema.ts';
 
 const ICON_SIZE = 15;
 type Act = ReturnType<typeof useRunCommand>;
@@ -66,7 +67,7 @@ export function useJobMenu(job: Job): () => readonly MenuEntry[] {
     };
     return [
       edit,
-      ...startActions(translator, job, runCommand),
+      ...(awaitsApproval(job) ? [] : startActions(translator, job, runCommand)),
       hold,
       ...moveActions(translator, job, runCommand),
       ...printActions(translator, job),

@@ -25,6 +25,7 @@ import { JobTable } from './job-table.tsx';
 import { ArchivedJobs } from './archive/archived-jobs.tsx';
 import { PickFilesButton } from '../files/uploads/file-picker.tsx';
 import { Allowed } from '../../components/allowed.tsx';
+import { awaitsApproval } from '../../../shared/domain/jobs/schema.ts';
 
 /** All jobs, as a table grouped by status or as a board. */
 export function JobsScreen() {
@@ -46,11 +47,15 @@ function Jobs({ jobs }: Readonly<{ jobs: Shop['jobs'] }>) {
   const { status, search } = useDeferredValue(filter);
   const { view, from, to } = useJobsView();
   const counts = jobCounts(jobs);
+  const summary = t('jobs.summary', { running: number(counts.Running), waiting: number(counts.Queued) });
+  const unapproved = [...jobs.values()].filter(awaitsApproval).length;
   return (
     <>
       <ScreenHeader
         title={t('jobs.title')}
-        summary={t('jobs.summary', { running: number(counts.Running), waiting: number(counts.Queued) })}
+        summary={
+          unapproved === 0 ? summary : t('account.approval.summary', { summary, number: number(unapproved) })
+        }
       >
         <SearchBox
           label={t('jobs.search')}

@@ -27,10 +27,10 @@ export const account: Translation<typeof english> = {
     useToken: 'Token oder Link verwenden',
     forgotten: 'Passwort oder PIN vergessen?',
     help: {
-      link: 'An diesem Computer <code>printraft open</code> ausführen, um einen Anmeldelink zu erhalten, oder einen API-Token einfügen. Jeder Arbeitsplatz braucht eine eigene Anmeldung.',
+      link: 'An diesem Computer <code>printraft open</code> ausführen, um einen Anmeldelink zu erhalten, oder den Inhalt von <code>api-token</code> aus dem Datenordner einfügen. Laufen hier mehrere Arbeitsplätze, <code>--http {{host}}</code> anhängen.',
       pair: 'Am Arbeitsplatz die Einstellungen öffnen, „Tablet koppeln“ wählen und den QR-Code mit diesem Gerät scannen.',
       reset:
-        'Ein Admin kann beides in den Einstellungen unter „Personen und Rollen“ neu setzen. Kann sich kein Admin anmelden, an einem Arbeitsplatz <code>printraft open</code> ausführen und es im Browser ändern.',
+        'Ein Admin kann beides in den Einstellungen unter „Personen und Rollen“ neu setzen. Kann sich kein Admin anmelden, hilft ein Browser am Arbeitsplatz: <code>printraft open</code> ausführen oder mit dem Token aus <code>api-token</code> im Datenordner anmelden.',
     },
   },
   password: {
@@ -125,6 +125,7 @@ export const account: Translation<typeof english> = {
     name: 'Freigabe verlangen',
     description: 'Eingereichte Aufträge können erst starten, wenn sie freigegeben wurden.',
     pending: 'Wartet auf Freigabe',
+    summary: '{{summary}}, {{number}} zur Freigabe',
     declined: 'Abgelehnt',
     submittedBy: 'Eingereicht von {{name}}',
     approve: 'Freigeben',

@@ -24,10 +24,10 @@ export const account = {
     useToken: 'Use a token or link',
     forgotten: 'Forgot your password or PIN?',
     help: {
-      link: 'Run <code>printraft open</code> on this computer to get a sign-in link, or paste an API token. Each workstation needs its own sign-in.',
+      link: 'Run <code>printraft open</code> on this computer to get a sign-in link, or paste the contents of <code>api-token</code> from the data folder. If several workstations run here, add <code>--http {{host}}</code>.',
       pair: 'On the workstation, open Settings, choose “Pair a tablet” and scan the QR code with this device.',
       reset:
-        'An admin can set a new one in Settings, under People. If no admin can sign in, run <code>printraft open</code> on a workstation and set it in the browser.',
+        'An admin can set a new one in Settings, under People. If no admin can sign in, use a browser on the workstation: run <code>printraft open</code>, or sign in with the token in <code>api-token</code> in the data folder.',
     },
   },
   password: {
@@ -114,6 +114,7 @@ export const account = {
     name: 'Require approval',
     description: 'A submitter’s job cannot start until an operator or admin approves it.',
     pending: 'Awaiting approval',
+    summary: '{{summary}}, {{number}} awaiting approval',
     declined: 'Declined',
     submittedBy: 'Submitted by {{name}}',
     approve: 'Approve',

@@ -113,7 +113,12 @@ export const ACCESS: readonly Scene[] = [
     ...SETTINGS,
     act: steps(openUserMenu, ({ item }) => item('Change PIN').click()),
   },
-  { name: 'access-approval', stage: 'people', screen: 'jobs', fullPage: true },
+  {
+    name: 'access-approval',
+    stage: 'people',
+    screen: 'jobs',
+    act: ({ button }) => button('Approve').focus(),
+  },
   { name: 'access-activity', stage: 'people', screen: 'activity', act: ({ see }) => see('.activity') },
   { name: 'access-submitter', stage: 'people', screen: 'jobs', act: signInAs('Chiara') },
   { name: 'access-viewer', stage: 'people', screen: 'printers', act: signInAs('Deniz') },

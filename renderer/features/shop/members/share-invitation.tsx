@@ -6,6 +6,7 @@ import { invitationLink } from '../../onboarding/invitation-link.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { closeDialog } from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { copyText } from '../../../lib/clipboard.ts';
 
 /** Shows a new invitation as a QR code, as text and as a link. */
 export function ShareInvitation({ invitation }: Readonly<{ invitation: NewInvitation }>) {
@@ -15,16 +16,7 @@ export function ShareInvitation({ invitation }: Readonly<{ invitation: NewInvita
   // The submit button that had the focus has been unmounted.
   const first = useRef<HTMLButtonElement>(null);
   useEffect(() => first.current?.focus(), []);
-  const copy = async (value: string) => {
-    setCopied('');
-    try {
-      await navigator.clipboard.writeText(value);
-      setCopied(t('shop.add.copied'));
-    } catch {
-      // The clipboard needs a secure context, and the browser may deny access.
-      setCopied(t('shop.add.notCopied'));
-    }
-  };
+  const copy = (value: string) => setCopied(t(copyText(value) ? 'shop.add.copied' : 'shop.add.notCopied'));
   return (
     <div className="invitation">
       {qr !== null && (
@@ -35,12 +27,7 @@ export function ShareInvitation({ invitation }: Readonly<{ invitation: NewInvita
         />
       )}
       <ShareOption name={t('shop.add.text')} text={text}>
-        <BusyButton
-          ref={first}
-          busy={false}
-          icon={<Copy aria-hidden size={15} />}
-          onClick={() => void copy(text)}
-        >
+        <BusyButton ref={first} busy={false} icon={<Copy aria-hidden size={15} />} onClick={() => copy(text)}>
           {t('shop.add.copy')}
         </BusyButton>
       </ShareOption>
@@ -48,7 +35,7 @@ export function ShareInvitation({ invitation }: Readonly<{ invitation: NewInvita
         <BusyButton
           busy={false}
           icon={<Link aria-hidden size={15} />}
-          onClick={() => void copy(invitationLink(text))}
+          onClick={() => copy(invitationLink(text))}
         >
           {t('shop.add.copyLink')}
         </BusyButton>
