@@ -10,6 +10,7 @@ import { z } from 'zod';
 import { gcode } from '../../../electron/library/testing/gcode.ts';
 import { fsyncFile } from '../../../electron/storage/files.ts';
 import { fetchMetrics } from '../../../electron/test/support/metrics.ts';
+import { ownerToken } from '../../../electron/test/support/owner.ts';
 import { until } from '../../../electron/test/support/until.ts';
 import { type Cluster, type ClusterNode, START_TIMEOUT_MS } from './cluster.ts';
 
@@ -44,6 +45,8 @@ async function replicate(cluster: Cluster, node: ClusterNode, file: string): Pro
   const { stdout } = await run('curl', [
     '-fsS',
     '-XPOST',
+    '--oauth2-bearer',
+    ownerToken(node.url) ?? 'none',
     '-T',
     file,
     `${node.url}/api/v2/files?name=large.gcode`,

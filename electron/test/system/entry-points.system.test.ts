@@ -169,7 +169,7 @@ describe('npm run node', () => {
     const found = (name: string) => startEntry('headless', ['--data', data, '--found', name, ...args]);
     for (let run = 0; run < 2; run += 1) {
       const node = found('Northside');
-      await node.waitForOutput(/^Northside · http:\/\/127\.0\.0\.1:\d+\n$/);
+      await node.waitForOutput(/^Northside · http:\/\/127\.0\.0\.1:\d+\nSign in: \S+\n$/);
       await until('a written printer', async () => (await addPrinter(url, `P${run}`)) === 201);
       await node.kill('SIGTERM');
     }
@@ -466,10 +466,10 @@ describe('cluster file', () => {
   it('supplies the listen addresses', async () => {
     const { path, data, http } = await clusterFile();
     const first = startEntry('headless', ['--data', data, '--cluster', path, '--node', 'a']);
-    await first.waitForOutput(new RegExp(`^Two · http://127\\.0\\.0\\.1:${http}\\n$`));
+    await first.waitForOutput(new RegExp(`^Two · http://127\\.0\\.0\\.1:${http}\\n`));
     await first.kill('SIGTERM');
     const withoutFile = startEntry('headless', ['--data', data]);
-    await withoutFile.waitForOutput(new RegExp(`^Two · http://127\\.0\\.0\\.1:${http}\\n$`));
+    await withoutFile.waitForOutput(new RegExp(`^Two · http://127\\.0\\.0\\.1:${http}\\n`));
   });
 
   it('must list this node', async () => {

@@ -12,6 +12,7 @@ import { canMount, mount } from '../support/disks.ts';
 import { createTempDir, startEntry } from '../support/fixtures.ts';
 import { freePorts } from '../support/free-ports.ts';
 import { startShop } from '../support/shop-processes.ts';
+import { fetchAsOwner, ownerHeaders } from '../support/owner.ts';
 import { until } from '../support/until.ts';
 
 const BYTES = gcode('lid', 20_000_000);
@@ -19,7 +20,7 @@ const ID = sha256(BYTES);
 const UPLOAD = '/api/v2/files?name=lid.gcode';
 const FILE = `/api/v2/files/${ID}`;
 
-const upload = (url: string, body = BYTES) => fetch(url + UPLOAD, { method: 'POST', body });
+const upload = (url: string, body = BYTES) => fetchAsOwner(url + UPLOAD, { method: 'POST', body });
 
 it('keeps a file available through crashes and damage, and leaves nothing behind', async () => {
   const shop = await startShop();
@@ -27,12 +28,12 @@ it('keeps a file available through crashes and damage, and leaves nothing behind
   const directory = (number: number) => filesDir(shop.directory(number));
   const stored = (number: number) => listDirectory(directory(number));
   const served = async (number: number) =>
-    sha256(Buffer.from(await (await fetch(`${shop.url(number)}${FILE}/content`)).arrayBuffer()));
+    sha256(Buffer.from(await (await fetchAsOwner(`${shop.url(number)}${FILE}/content`)).arrayBuffer()));
   const holders = async (number: number) =>
-    LibraryFile.safeParse(await (await fetch(shop.url(number) + FILE)).json()).data?.holders;
+    LibraryFile.safeParse(await (await fetchAsOwner(shop.url(number) + FILE)).json()).data?.holders;
 
   // Workstation 3 crashes in the middle of an upload.
-  request(shop.url(3) + UPLOAD, { method: 'POST' })
+  request(shop.url(3) + UPLOAD, { headers: ownerHeaders(shop.url(3)), method: 'POST' })
     .on('error', () => undefined)
     .write(BYTES);
   await until('a partial upload', async () => (await stored(3)).length > 0);
@@ -61,7 +62,7 @@ it('keeps a file available through crashes and damage, and leaves nothing behind
   await shop.start(1);
   await until('the lost copy to return', async () => (await stored(1)).includes(ID));
 
-  await fetch(shop.url(1) + FILE, { method: 'DELETE', headers: { 'idempotency-key': 'delete-lid' } });
+  await fetchAsOwner(shop.url(1) + FILE, { method: 'DELETE', headers: { 'idempotency-key': 'delete-lid' } });
   for (const number of shop.numbers)
     await until('the copy to be deleted', async () => (await stored(number)).length === 0);
 });
