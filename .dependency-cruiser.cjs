@@ -19,6 +19,7 @@ const MODULES = {
   http: ['api', 'auth', 'storage/files'],
   api: [],
   library: ['api', 'slicer', 'storage/errors', 'storage/files', 'storage/retry-locked-file'],
+  secrets: ['api', 'membership/identity/permissions', 'storage/files'],
   metrics: ['replica/metrics'],
   replica: ['raft', 'storage', 'transport', 'membership/roster', 'membership/control-messages'],
   membership: ['raft/types', 'transport', 'storage/files'],
@@ -29,7 +30,18 @@ const MODULES = {
 };
 
 /** The modules that work with a shop's records. The others may import only the contract from shared/. */
-const USES_DOMAIN = ['cli', 'slicer', 'desktop', 'http', 'auth', 'api', 'library', 'replica', 'membership'];
+const USES_DOMAIN = [
+  'cli',
+  'slicer',
+  'desktop',
+  'http',
+  'auth',
+  'api',
+  'library',
+  'secrets',
+  'replica',
+  'membership',
+];
 
 /** Files in build/ that are started by path instead of being imported. */
 const TOOL_ENTRY_POINTS = [

@@ -6,6 +6,7 @@ import { resolveDataDir, resolveStartupMode } from './config/resolve-options.ts'
 import { writeCrashReport } from './node/crash.ts';
 import { parseDesktopArguments } from './config/desktop-options.ts';
 import { runDesktop } from './desktop/app.ts';
+import { systemKeychain } from './desktop/keychain.ts';
 import { createLogFile } from './desktop/logs/log-file.ts';
 import { temporaryProfileRoot } from './desktop/profile.ts';
 import { hasObsoleteFormat } from './data-dir/shop-file.ts';
@@ -60,6 +61,7 @@ function main(): void {
         startOver,
         noAuth: options.auth === false,
         httpOptional: true,
+        keychain: systemKeychain,
       };
       const running = await runNode({ ...nodeOptions, uiDirectory, build: __BUILD__, log, onFatal });
       notifyLauncher({ rest: running.http === null ? null : formatAddress(running.http) });

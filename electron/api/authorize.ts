@@ -14,7 +14,7 @@ import {
 } from '../../shared/domain/access/permissions.ts';
 import { isPublicTable, TABLES } from '../../shared/domain/entities.ts';
 import type { LiveState, Shop, State } from '../../shared/domain/model.ts';
-import type { Refusal } from '../../shared/domain/results.ts';
+import type { CommandResult, Refusal } from '../../shared/domain/results.ts';
 import { ENGLISH } from '../../shared/i18n/translator.ts';
 import { type LanControl, Unavailable, type Workstation } from './workstation-interface.ts';
 
@@ -38,6 +38,8 @@ export type AuthorizedWorkstation = Workstation &
   Readonly<{
     principal: Principal;
     lan: LanControl;
+    /** Sorted. @throws Forbidden, Unauthenticated */
+    secretNames: () => readonly string[];
     /**
      * Guards an action that is not a method of the workstation, such as an export.
      * @throws Forbidden, Unauthenticated
@@ -57,6 +59,11 @@ export function authorize(workstation: Workstation, principal: Principal): Autho
   const demand = (permission: Permission) => {
     if (!has(permission)) throw denial(permission);
   };
+  const unlessForbidden = (result: CommandResult) => {
+    const missing = result.ok ? null : permissionIn(result.refusal);
+    if (missing !== null) throw denial(missing);
+    return result;
+  };
   const author = (operator: string | undefined) => authorOf(workstation.shop, principal, operator);
   const redact = (health: Health) => (has('workstations.manage') ? health : withoutAdmission(health));
   // Clients' keys are printable, so none can imitate the prefix.
@@ -75,9 +82,7 @@ export function authorize(workstation: Workstation, principal: Principal): Autho
         ...author(operator),
         key: key === undefined ? undefined : keyPrefix + key,
       });
-      const missing = result.ok ? null : permissionIn(result.refusal);
-      if (missing !== null) throw denial(missing);
-      return result;
+      return unlessForbidden(result);
     },
     resultsByKeyPrefix: (prefix) => workstation.resultsByKeyPrefix(keyPrefix + prefix),
     async barrier() {
@@ -93,6 +98,14 @@ export function authorize(workstation: Workstation, principal: Principal): Autho
       demand('access.manage');
       if (workstation.lan === undefined) throw new Unavailable('LAN access is not available.');
       return workstation.lan(change);
+    },
+    async setSecret(name, value) {
+      demand('secrets.manage');
+      return unlessForbidden(await workstation.setSecret(name, value, author(undefined)));
+    },
+    secretNames() {
+      demand('secrets.manage');
+      return [...workstation.shop.secrets.keys()].sort();
     },
     library: {
       async add(name, source, options) {

@@ -68,6 +68,11 @@ export interface Workstation {
    */
   manage(action: MembershipAction, operator?: string, principal?: Principal): Promise<MembershipResult>;
   readonly library: Library;
+  /**
+   * Encrypts a secret and commits it. This interface deliberately has no way to read one. Refuses with `shopKeyMissing`;
+   * rejects with Unavailable or UnknownOutcome.
+   */
+  setSecret(name: string, value: string, author?: Author): Promise<CommandResult>;
   /** Absent if this workstation has no HTTP servers. */
   readonly lan?: LanControl;
   health(): Health;

@@ -1,5 +1,8 @@
 /** Wraps data directory operations with user-facing errors. */
+import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Logger } from '../logging/logger.ts';
+import { restrictDirectory } from '../membership/identity/permissions.ts';
 import { IdentityError } from '../membership/identity/key-store.ts';
 import { errorCode, FullError, toStorageError } from '../storage/errors.ts';
 import { releaseReserve } from '../storage/reserve.ts';
@@ -26,5 +29,17 @@ export async function withStorageErrors<T>(directory: string, work: () => Promis
   }
 }
 
+const STICKY_BIT = 0o1000;
+
+/** Closes the data directory, and so everything in it, to other OS users. Rejects with a StorageError. */
+export function restrictDataDir(directory: string, log: Logger): Promise<void> {
+  return withStorageErrors(directory, async () => {
+    // Closing a shared directory such as /tmp would break other programs.
+    if (((await stat(directory)).mode & STICKY_BIT) === 0) await restrictDirectory(directory);
+    else log.warn(`Other users can write to ${directory}. Give PrintRaft a data folder of its own.`);
+  });
+}
+
 export const recordsDir = (directory: string): string => join(directory, 'records');
 export const filesDir = (directory: string): string => join(directory, 'files');
+export const shopKeysDir = (directory: string): string => join(directory, 'identity', 'shop-keys');

@@ -7,7 +7,14 @@ import { type FileHandle, open, rename, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LibraryError } from '../api/library-interface.ts';
 import { errorCode } from '../storage/errors.ts';
-import { fileSize, fsyncDirectory, listDirectory, makeDirectory, removeFile } from '../storage/files.ts';
+import {
+  fileSize,
+  fsyncDirectory,
+  listDirectory,
+  makeDirectory,
+  removeFile,
+  SECRET_MODE,
+} from '../storage/files.ts';
 import { retryWhileLocked } from '../storage/retry-locked-file.ts';
 import { BlobName, type BlobRef, fileIdOf, hashOf } from './blobs.ts';
 import { KeyedLock } from './keyed-lock.ts';
@@ -163,7 +170,7 @@ export class BlobStore {
   /** Durably appends `source` to a file and feeds it to `hash`. Returns the number of bytes. */
   async #append(path: string, source: Chunks, hash: Hash): Promise<number> {
     await makeDirectory(this.#directory);
-    const handle = await open(path, 'a');
+    const handle = await open(path, 'a', SECRET_MODE);
     const sync = () => this.#syncs.run('sync', () => handle.datasync());
     try {
       let written = 0;

@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import type { HealthWarning } from '../../shared/contract/health.ts';
 import { Welcome } from '../cluster/admission.ts';
 import { computerName } from '../platform/computer-name.ts';
+import type { Keychain } from '../platform/keychain.ts';
 import { createDiscovery } from '../discovery/discovery.ts';
 import {
   type MembershipRecord,
@@ -20,7 +21,7 @@ import {
 } from '../data-dir/shop-file.ts';
 import { createSelfSignedSource } from '../http/lan/certificate.ts';
 import { saveIdentity } from '../cluster/bootstrap.ts';
-import { withStorageErrors, recordsDir, retryWithReserve } from '../data-dir/access.ts';
+import { withStorageErrors, recordsDir, restrictDataDir, retryWithReserve } from '../data-dir/access.ts';
 import type { Logger } from '../logging/logger.ts';
 import { startMember } from './start-member.ts';
 import { startHttp } from '../http/server.ts';
@@ -70,6 +71,8 @@ export type NodeOptions = RequestedAddresses &
     noAuth?: boolean;
     /** Continue if HTTP or HTTPS cannot start. Set by the desktop app, which has a window. */
     httpOptional?: boolean;
+    /** Protects the shop key at rest. Only the desktop app has one. */
+    keychain?: Keychain;
     /** Directory of the built web UI, or null to serve REST only. */
     uiDirectory: string | null;
     build: string;
@@ -108,6 +111,7 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
   const cleanups: Cleanups = [];
   try {
     await acquireDirectory(directory, cleanups);
+    await restrictDataDir(directory, log);
     const move = options.startOver === true ? archiveMemberData : resumeArchive;
     const archive = await withStorageErrors<string | null>(directory, () => move(directory));
     if (archive !== null) log.info(movedMessage(archive));

@@ -7,7 +7,13 @@ import type { HealthWarning } from '../../shared/contract/health.ts';
 import { watchFreeSpace } from '../data-dir/free-space.ts';
 import type { Discovery } from '../discovery/types.ts';
 import { type MembershipRecord, ShopFileError, writeShopFile } from '../data-dir/shop-file.ts';
-import { withStorageErrors, filesDir, recordsDir, retryWithReserve } from '../data-dir/access.ts';
+import {
+  withStorageErrors,
+  filesDir,
+  recordsDir,
+  retryWithReserve,
+  shopKeysDir,
+} from '../data-dir/access.ts';
 import type { Address } from '../transport/types.ts';
 import type { Logger } from '../logging/logger.ts';
 import type { Metrics } from '../metrics/metrics.ts';
@@ -15,6 +21,8 @@ import { createKeyStore, startBoot } from '../membership/identity/key-store.ts';
 import { RevocationCache } from '../membership/identity/revocations.ts';
 import { writeOwner, type Owner, readOwner } from '../data-dir/owner-file.ts';
 import { readBootstrapRecord } from '../replica/read-bootstrap.ts';
+import type { Keychain } from '../platform/keychain.ts';
+import { KeyFiles } from '../secrets/key-files.ts';
 import { storagePaths } from '../storage/files.ts';
 import { openStorage } from '../storage/open.ts';
 import type { Storage } from '../storage/types.ts';
@@ -23,6 +31,7 @@ import { type RunningWorkstation, startWorkstation, type MemberEvents } from './
 export type MemberOptions = Readonly<{
   directory: string;
   fileQuotaBytes: number;
+  keychain?: Keychain;
   http: Address | null;
   link: Address;
   /** Null if the node is restricted to this machine. */
@@ -70,6 +79,7 @@ export async function startMember(
     workstation = await startWorkstation({
       ...member,
       filesDirectory: filesDir(directory),
+      shopKeys: new KeyFiles(shopKeysDir(directory), options.keychain, log),
       flushWrites: () => pendingWrite,
     });
   } catch (cause) {

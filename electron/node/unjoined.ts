@@ -119,6 +119,7 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
     resultsByKeyPrefix: () => new Map(),
     barrier: refuse,
     library: { add: refuse, openContent: refuse, openThumbnail: refuse },
+    setSecret: refuse,
     manage,
     shop,
     appliedIndex: 0,

@@ -45,6 +45,7 @@ export function createWorkstationProxy(first: Workstation): WorkstationProxy {
     resultsByKeyPrefix: (prefix) => inner.resultsByKeyPrefix(prefix),
     barrier: () => inner.barrier(),
     manage: (...args) => inner.manage(...args),
+    setSecret: (...args) => inner.setSecret(...args),
     library: {
       add: (name, source, options) => inner.library.add(name, source, options),
       openContent: (id) => inner.library.openContent(id),

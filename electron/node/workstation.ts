@@ -27,6 +27,8 @@ import { waitForApplied } from './wait-applied.ts';
 import { initialConfiguration, restoreOrBootstrap } from './bootstrap-log.ts';
 import { Replica } from '../replica/replica.ts';
 import { parseWire } from '../replica/wire.ts';
+import type { KeyFiles } from '../secrets/key-files.ts';
+import { SecretStore } from '../secrets/secret-store.ts';
 import type { Storage } from '../storage/types.ts';
 import { MembershipService } from '../cluster/membership-service.ts';
 import {
@@ -61,6 +63,7 @@ export type WorkstationOptions = Readonly<{
   /** The latest CA keys that this node holds. */
   authorities: readonly AuthorityKey[];
   store: KeyStore;
+  shopKeys: KeyFiles;
   /** Known removals, including those that the log has not replayed yet. */
   removals: RevocationCache;
   storage: Storage;
@@ -173,10 +176,12 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       changes: (batch) => {
         for (const watcher of [...watchers]) watcher.changes(batch);
         if (batch.changes.some(affectsFiles)) replicator.wake();
+        if (batch.changes.some(({ table }) => table === 'secrets')) secrets.sync();
         healthChanged();
       },
       reset: () => {
         for (const watcher of [...watchers]) watcher.reset();
+        secrets.sync();
         replicator.wake();
       },
       status: healthChanged,
@@ -193,9 +198,11 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       },
       controlMessage: (from, message) => membershipService.onControlMessage(from, message),
       libraryMessage: (from, message) => library.receive(from, message),
+      shopKeyMessage: (from, message) => secrets.receive(from, message),
       up: (peer, hello, remoteAddress) => {
         handshakes.set(peer, { http: hello.http });
         membershipService.onPeerConnected(peer, hello, remoteAddress);
+        secrets.sync();
         replicator.wake();
       },
       refused: (peer, code) => membershipService.onRefused(peer, code),
@@ -212,6 +219,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   const submit = <C extends LogInput>(command: C, author?: Author) =>
     withApiErrors(() => replica.submit(command, author));
   const barrier = () => withApiErrors(() => replica.barrier());
+  let wasRemoved = false;
   const membershipService: MembershipService = new MembershipService({
     ...options,
     roster: () => roster,
@@ -220,6 +228,10 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     transport,
     submit,
     onChange: healthChanged,
+    onEnded: (reason) => {
+      wasRemoved ||= reason === 'removed';
+      options.onEnded(reason);
+    },
   });
   isQuitting = () => membershipService.quitting;
 
@@ -241,6 +253,15 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   };
   const library = new FileLibrary(libraryPorts);
   const replicator = new Replicator(library, libraryPorts);
+  const secrets = new SecretStore({
+    keys: options.shopKeys,
+    secrets: () => replica.shop.secrets,
+    submit,
+    barrier,
+    connected: () => transport.connected(),
+    send: (to, message) => transport.send(to, { type: 'shopKey', message }),
+    log: options.log,
+  });
 
   let cached = { digest: '', at: -Infinity };
   function health(): Health {
@@ -272,11 +293,13 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     failed,
   ]);
   await replicator.start();
+  secrets.start();
 
   return {
     link,
     execute: (command, meta) => withApiErrors(() => replica.submit(command, meta)),
     library,
+    setSecret: (...args) => secrets.set(...args),
     resultsByKeyPrefix: (prefix) => replica.resultsByKeyPrefix(prefix),
     manage: (action, operator, principal) => membershipService.manage(action, { operator, principal }),
     sleep: () => membershipService.sleep(),
@@ -299,7 +322,8 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       healthListeners.clear();
       await membershipService.drain(DRAIN_TIMEOUT_MS);
       await Promise.all([replicator.stop(), library.stop(), membershipService.stop(), replica.stop()]);
-      await Promise.all([removals.flush(), options.flushWrites()]);
+      await Promise.all([secrets.stop(), removals.flush(), options.flushWrites()]);
+      if (wasRemoved) await options.shopKeys.erase();
     },
   };
 }

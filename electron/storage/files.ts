@@ -24,19 +24,24 @@ export async function fsyncFile(path: string): Promise<void> {
   }
 }
 
-/** Owner-only permissions for files with secrets. Windows uses the folder's ACL instead. */
+/** Owner-only permissions for the files in a data directory. Windows uses the folder's ACL instead. */
 export const SECRET_MODE = 0o600;
+export const PRIVATE_DIRECTORY_MODE = 0o700;
 
 /**
  * Creates or replaces a file so that a crash leaves either the old or the new contents.
- * @param mode permissions set before any data is written, such as `SECRET_MODE`; the umask applies by default
+ * @param mode permissions set before any data is written
  */
-export async function writeAtomically(path: string, data: string | Uint8Array, mode?: number): Promise<void> {
+export async function writeAtomically(
+  path: string,
+  data: string | Uint8Array,
+  mode = SECRET_MODE,
+): Promise<void> {
   const temporary = `${path}.tmp`;
   const handle = await open(temporary, 'w', mode);
   try {
     // A temporary file left by a crash would keep its old permissions.
-    if (mode !== undefined) await handle.chmod(mode);
+    await handle.chmod(mode);
     await handle.writeFile(data);
     await handle.sync();
   } finally {
@@ -68,9 +73,9 @@ export async function removeFile(path: string): Promise<boolean> {
   }
 }
 
-/** Durably creates a directory and any missing parents. */
+/** Durably creates a directory and any missing parents, for the owner only. */
 export async function makeDirectory(directory: string): Promise<void> {
-  const first = await mkdir(directory, { recursive: true });
+  const first = await mkdir(directory, { recursive: true, mode: PRIVATE_DIRECTORY_MODE });
   if (first === undefined) return;
   // `first` is the topmost new directory. Sync the parent of each new one.
   for (let created = directory; ; created = dirname(created)) {

@@ -11,6 +11,7 @@ import type { SnapshotMeta } from '../raft/types.ts';
 import { withChecksum, parseChecksummed } from './checksum.ts';
 import { snapshotMeta } from './document.ts';
 import { DamagedSnapshotError, NewerFormatError, StorageError } from './errors.ts';
+import { SECRET_MODE } from './files.ts';
 import { LineWriter } from './line-writer.ts';
 import type { Chunk, SnapshotWriter } from './types.ts';
 
@@ -39,7 +40,7 @@ export async function createSnapshotFile(
   onCommit: () => Promise<void>,
   onAbort: () => Promise<void>,
 ): Promise<SnapshotWriter> {
-  const handle = await open(path, 'w');
+  const handle = await open(path, 'w', SECRET_MODE);
   const file = new LineWriter((bytes) => handle.writeFile(bytes));
   let count = 0;
   const { index, term, configuration } = meta;

@@ -5,7 +5,7 @@ import type { FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { SnapshotMeta } from '../raft/types.ts';
 import { DamagedSnapshotError, errorCode, isDiskFull, SnapshotTooLargeError } from './errors.ts';
-import { fsyncDirectory, storagePaths, listDirectory, removeFile } from './files.ts';
+import { fsyncDirectory, storagePaths, listDirectory, removeFile, SECRET_MODE } from './files.ts';
 import { type FreeBytes, releaseReserve } from './reserve.ts';
 import {
   createSnapshotFile,
@@ -228,7 +228,7 @@ export class Snapshots {
 
   async #begin(meta: SnapshotMeta): Promise<void> {
     await this.#stopReceiving();
-    this.#incoming = { meta, handle: await open(this.#incomingPath(), 'w'), size: 0, synced: 0 };
+    this.#incoming = { meta, handle: await open(this.#incomingPath(), 'w', SECRET_MODE), size: 0, synced: 0 };
   }
 
   async #install(meta: SnapshotMeta): Promise<'installed' | 'rejected'> {

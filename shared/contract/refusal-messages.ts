@@ -91,6 +91,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   duplicateName: ({ t }, { name }) => t('refusals.duplicateName', { name }),
   lastAdmin: ({ t }, { name }) => t('refusals.lastAdmin', { name }),
   noCredential: ({ t }, { name }) => t('refusals.noCredential', { name }),
+  shopKeyMissing: ({ t }) => t('refusals.shopKeyMissing'),
   notUndoable: ({ t }) => t('refusals.notUndoable'),
   changedSince: ({ t }, { kind, id }) => t('refusals.changedSince', { the: t(`kinds.the.${kind}`), id }),
   inBatch: (translator, { at, refusal }) =>

@@ -35,6 +35,7 @@ import {
   revokeToken,
   setCredentials,
 } from './access/handlers.ts';
+import { deleteAllSecrets, deleteSecret, setSecret } from './secrets/handlers.ts';
 
 export { MAX_MG } from './quantities.ts';
 
@@ -157,6 +158,9 @@ export const INTERNAL_COMMANDS = {
   'user.removeAll': removeAllUsers,
   'token.create': createToken,
   'token.revoke': revokeToken,
+  'secret.set': setSecret,
+  'secret.delete': deleteSecret,
+  'secret.deleteAll': deleteAllSecrets,
 } as const;
 
 export const ALL_COMMANDS = { ...COMMANDS, ...INTERNAL_COMMANDS };

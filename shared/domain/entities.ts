@@ -14,6 +14,7 @@ import { spoolFields } from './spools/schema.ts';
 import type { Id } from './text.ts';
 import { settingsFields } from './settings/schema.ts';
 import { credentialFields, tokenFields, userFields } from './access/schema.ts';
+import { secretFields } from './secrets/schema.ts';
 
 /** The entities that users see, by table. `kind` names one in refusals; `idPrefix` starts generated ids (`J-0042`). */
 export const ENTITIES = {
@@ -37,6 +38,7 @@ export type Counter = RecordOf<typeof counterFields>;
 /** Tables that are replicated but never reach a client: `authorize` hides them, and the activity log skips them. */
 const PRIVATE = {
   credentials: { fields: credentialFields },
+  secrets: { fields: secretFields },
 };
 
 /** Adds the tables whose changes the activity log does not list. */

@@ -8,7 +8,7 @@ import type { Id } from './text.ts';
 import type { Permission, Principal } from './access/permissions.ts';
 
 export type Kind =
-  'filament' | 'spool' | 'printer' | 'job' | 'print' | 'file' | 'activity' | 'user' | 'token';
+  'filament' | 'spool' | 'printer' | 'job' | 'print' | 'file' | 'activity' | 'user' | 'token' | 'secret';
 
 type RefusalOf<Code extends string, Params extends Readonly<Record<string, unknown>>> = Readonly<{
   code: Code;
@@ -77,6 +77,7 @@ export type Refusal =
   | RefusalOf<'firstAdmin', Readonly<Record<string, never>>>
   | RefusalOf<'lastAdmin', { name: string }>
   | RefusalOf<'noCredential', { name: string }>
+  | RefusalOf<'shopKeyMissing', Readonly<Record<string, never>>>
   | RefusalOf<'notUndoable', { activity: Id }>
   | RefusalOf<'changedSince', { kind: Kind; id: Id }>
   /** Command `at` (0-based) was refused, so the whole batch had no effect. */

@@ -18,6 +18,7 @@ const KIND_LABELS: Readonly<Record<Kind, string>> = {
   file: 'File',
   user: 'User',
   token: 'Token',
+  secret: 'Secret',
   activity: 'Activity',
 };
 

@@ -12,6 +12,7 @@ const STATUS: Readonly<Partial<Record<RefusalCode, 404 | 409>>> = {
   duplicateId: 409,
   duplicateName: 409,
   lastAdmin: 409,
+  shopKeyMissing: 409,
   duplicateProduct: 409,
   printerBusy: 409,
   slotTaken: 409,

@@ -16,6 +16,7 @@ import type { ConcurrencyLimit } from '../concurrency-limit.ts';
 import { registerWrites } from './writes.ts';
 import { registerHealth } from './health.ts';
 import { registerAccounts } from './accounts.ts';
+import { registerSecrets } from './secrets.ts';
 import { registerSession } from './session.ts';
 
 const DESCRIPTION = `Read and change the shop's filaments, spools, printers and jobs.
@@ -33,7 +34,7 @@ was read; \`/api/v2/events?after=INDEX\` streams later changes.
 **Errors.** Every error is an RFC 9457 problem with a \`code\`. An unknown or read-only field, or an unknown query
 parameter, is a 400 that names it in \`errors\`.
 
-**Retries.** Writes need an \`Idempotency-Key\` header, except for uploads, sessions, people and tokens.
+**Retries.** Writes need an \`Idempotency-Key\` header, except for uploads, sessions, people, tokens and secrets.
 A 503 means that nothing changed. After a 504 or a lost
 response, retry with the same key: the write is applied only once.
 
@@ -66,5 +67,6 @@ export function registerV2(
     registerImports(scope, imports);
     await registerSession(scope, http);
     registerAccounts(scope, http.auth);
+    registerSecrets(scope);
   });
 }

@@ -4,9 +4,7 @@ import { chmod, stat } from 'node:fs/promises';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { SECRET_MODE } from '../../storage/files.ts';
-
-export const PRIVATE_DIRECTORY_MODE = 0o700;
+import { PRIVATE_DIRECTORY_MODE, SECRET_MODE } from '../../storage/files.ts';
 
 /**
  * Returns the `icacls` arguments that restrict a directory and its contents to one user: inherited entries

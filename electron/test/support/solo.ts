@@ -2,10 +2,12 @@
  * A standalone in-memory workstation for API and UI tests: the real domain logic without disk, log or
  * network.
  */
-import { randomUUID } from 'node:crypto';
+import { randomBytes, randomUUID } from 'node:crypto';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Library } from '../../api/library-interface.ts';
+import { encrypt, KEY_BYTES } from '../../platform/aes-gcm.ts';
+import { keyIdOf } from '../../secrets/key-files.ts';
 import { type MembershipAction, DONE, type MembershipResult } from '../../../shared/contract/membership.ts';
 import { KeyReused, Unavailable } from '../../api/workstation-interface.ts';
 import type { ChangeBatch, Watcher, Workstation } from '../../api/workstation-interface.ts';
@@ -154,6 +156,7 @@ export function createSolo(): Solo {
     });
   };
   const getLibrary = () => (library ??= loadLibrary());
+  const shopKey = randomBytes(KEY_BYTES);
 
   return {
     execute: (command, options) =>
@@ -166,6 +169,11 @@ export function createSolo(): Solo {
       openContent: async (id) => (await getLibrary()).openContent(id),
       openThumbnail: async (...args) => (await getLibrary()).openThumbnail(...args),
     },
+    setSecret: (id, value, author) =>
+      new Promise((resolve) => {
+        const ciphertext = encrypt(shopKey, Buffer.from(value), id);
+        resolve(run({ type: 'secret.set', id, keyId: keyIdOf(shopKey), ciphertext }, undefined, author));
+      }),
     report: (command, operator) => run(command, undefined, { operator }),
     resultsByKeyPrefix: (prefix) =>
       new Map(

@@ -123,6 +123,7 @@ const CASES: {
   duplicateName: [[job, { code: 'duplicateName', params: { name: 'Ada' } }, null]],
   lastAdmin: [[job, { code: 'lastAdmin', params: { name: 'Ada' } }, null]],
   noCredential: [[job, { code: 'noCredential', params: { name: 'Ada' } }, null]],
+  shopKeyMissing: [[job, { code: 'shopKeyMissing', params: {} }, null]],
   notUndoable: [[job, { code: 'notUndoable', params: { activity: '7' } }, null]],
   changedSince: [[job, { code: 'changedSince', params: { kind: 'spool', id: 'S-1' } }, null]],
   inBatch: [[job, { code: 'inBatch', params: { at: 0, refusal: { code: 'unreadable', params: {} } } }, null]],

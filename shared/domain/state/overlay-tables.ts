@@ -14,6 +14,7 @@ export class OverlayTables implements Shop {
   readonly users;
   readonly tokens;
   readonly credentials;
+  readonly secrets;
 
   constructor(base: Shop) {
     this.settings = new OverlayMap(base.settings);
@@ -27,6 +28,7 @@ export class OverlayTables implements Shop {
     this.users = new OverlayMap(base.users);
     this.tokens = new OverlayMap(base.tokens);
     this.credentials = new OverlayMap(base.credentials);
+    this.secrets = new OverlayMap(base.secrets);
   }
 
   /** Returns a table with a widened type. The caller must write only records that belong in it. */

@@ -22,6 +22,7 @@ import { ReadSnapshot } from './read-snapshot.ts';
 import type { Id } from '../text.ts';
 import type { Settings } from '../settings/schema.ts';
 import type { Credential, Token, User } from '../access/schema.ts';
+import type { Secret } from '../secrets/schema.ts';
 
 export type AppendableArchive<T> = Archive<T> & Readonly<{ add: (record: T) => void }>;
 export type AppendableArchives = Readonly<{ [A in ArchiveName]: AppendableArchive<Archived[A]> }>;
@@ -39,6 +40,7 @@ export class ShopTables implements Shop {
   readonly users = new Map<Id, User>();
   readonly tokens = new Map<Id, Token>();
   readonly credentials = new Map<Id, Credential>();
+  readonly secrets = new Map<Id, Secret>();
 
   put({ table, id, entity }: Change): void {
     if (entity === null) this[table].delete(id);

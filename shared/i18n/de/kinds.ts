@@ -12,6 +12,7 @@ export const kinds: Translation<typeof english> = {
     activity: 'Der Eintrag',
     user: 'Die Person',
     token: 'Das Token',
+    secret: 'Das Secret',
   },
   a: {
     filament: 'ein Filament',
@@ -23,6 +24,7 @@ export const kinds: Translation<typeof english> = {
     activity: 'einen Eintrag',
     user: 'eine Person',
     token: 'ein Token',
+    secret: 'ein Secret',
   },
   no: {
     filament: 'kein Filament',
@@ -34,6 +36,7 @@ export const kinds: Translation<typeof english> = {
     activity: 'keinen Eintrag',
     user: 'keine Person',
     token: 'kein Token',
+    secret: 'kein Secret',
   },
   another: { printer: 'einen anderen Drucker', spool: 'eine andere Spule' },
   which: {

@@ -71,6 +71,8 @@ export const refusals: Translation<typeof english> = {
   firstAdmin: 'Die erste Person muss Admin sein.',
   lastAdmin: 'Nur {{name}} ist Admin: erst eine andere Person zum Admin machen.',
   noCredential: '{{name}} braucht zum Anmelden ein Passwort oder eine PIN.',
+  shopKeyMissing:
+    'Kein erreichbarer Arbeitsplatz hat den Schlüssel zu den gespeicherten Secrets. Einen starten, der ihn hat, oder den Schlüsselbund entsperren und PrintRaft neu starten. Ist der Schlüssel verloren, alle Secrets löschen und neu eingeben.',
   notUndoable: 'Das lässt sich nicht rückgängig machen.',
   changedSince: '{{the}} {{id}} wurde seither wieder geändert.',
   inBatch: 'Nichts wurde geändert, weil Eintrag {{number}} fehlschlug: {{why}}',

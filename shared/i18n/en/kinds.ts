@@ -11,6 +11,7 @@ export const kinds = {
     activity: 'Entry',
     user: 'Person',
     token: 'Token',
+    secret: 'Secret',
   },
   /** After *there is*. */
   a: {
@@ -23,6 +24,7 @@ export const kinds = {
     activity: 'an entry',
     user: 'a person',
     token: 'a token',
+    secret: 'a secret',
   },
   /** After *there is*. */
   no: {
@@ -35,6 +37,7 @@ export const kinds = {
     activity: 'no entry',
     user: 'no person',
     token: 'no token',
+    secret: 'no secret',
   },
   /** As the object of a verb. */
   another: { printer: 'a different printer', spool: 'a different spool' },

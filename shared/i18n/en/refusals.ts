@@ -62,6 +62,8 @@ export const refusals = {
   firstAdmin: 'The first person must be an admin.',
   lastAdmin: '{{name}} is the only admin. Make someone else an admin first.',
   noCredential: '{{name}} needs a password or a PIN to sign in.',
+  shopKeyMissing:
+    'No reachable workstation has the key to the stored secrets. Start one that has it, or unlock the keychain and restart PrintRaft. If the key is lost, delete all secrets and enter them again.',
   notUndoable: 'This cannot be undone.',
   changedSince: '{{the}} {{id}} has been changed since then.',
   inBatch: 'Nothing was changed because item {{number}} failed: {{why}}',

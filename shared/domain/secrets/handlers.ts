@@ -1,0 +1,37 @@
+/** The commands for secrets. They are internal, because only a workstation can encrypt a value. */
+import { z } from 'zod';
+import { logAccessEvent } from '../access/events.ts';
+import { accept, ById, command, NO_PARAMS, refuse } from '../handler.ts';
+import { byId } from '../text.ts';
+import { Ciphertext, KeyId, SecretName, shopKeyId } from './schema.ts';
+
+export const SHOP_KEY_MISSING = refuse({ code: 'shopKeyMissing', params: NO_PARAMS });
+
+/** The first secret decides the shop key, which settles a race between workstations that each made one. */
+export const setSecret = command(
+  'secrets.manage',
+  z.object({ id: SecretName, keyId: KeyId, ciphertext: Ciphertext }),
+  (draft, { id, keyId, ciphertext }, meta) => {
+    const current = shopKeyId(draft.all('secrets'));
+    if (current !== undefined && current !== keyId) return SHOP_KEY_MISSING;
+    draft.put('secrets', { id, keyId, ciphertext });
+    logAccessEvent(draft, meta, 'secret.set', id);
+    return accept(id);
+  },
+);
+
+export const deleteSecret = command('secrets.manage', ById, (draft, { id }, meta) => {
+  if (draft.get('secrets', id) === undefined)
+    return refuse({ code: 'notFound', params: { kind: 'secret', id } });
+  draft.remove('secrets', id);
+  logAccessEvent(draft, meta, 'secret.delete', id);
+  return accept(id);
+});
+
+/** Replaces a lost or exposed shop key, since the next secret gets a new one. */
+export const deleteAllSecrets = command('secrets.manage', z.object({}), (draft, _body, meta) => {
+  const ids = Array.from(draft.all('secrets'), ({ id }) => id).sort(byId);
+  for (const id of ids) draft.remove('secrets', id);
+  if (ids.length > 0) logAccessEvent(draft, meta, 'secret.deleteAll');
+  return { ok: true, id: ids[0] ?? '', ids };
+});
