@@ -25,6 +25,7 @@ export const TIERS = {
         'electron/test/system/demo.system.test.ts',
         'electron/test/system/access.system.test.ts',
         'electron/test/system/takeover.system.test.ts',
+        'electron/test/system/secrets.system.test.ts',
       ],
     },
     {

@@ -89,6 +89,7 @@ export class SecretStore {
         { type: 'secret.set', id: name, keyId: keyIdOf(key), ciphertext },
         author,
       );
+      if (key === this.#candidate) this.#candidate = undefined;
       // This refusal means that another workstation's key was committed first.
       if (result.ok || result.refusal.code !== 'shopKeyMissing') return result;
     }

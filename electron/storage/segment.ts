@@ -9,7 +9,7 @@ import Datastore from 'nedb-promises';
 import { errorDetail } from '../../shared/contract/system-errors.ts';
 import { escapeLineEnds, type LogDocument } from './document.ts';
 import { errorCode, StorageError } from './errors.ts';
-import { fsyncDirectory } from './files.ts';
+import { fsyncDirectory, PRIVATE_DIRECTORY_MODE, SECRET_MODE } from './files.ts';
 import { retryWhileLocked } from './retry-locked-file.ts';
 
 /** The segment being appended to. NeDB never syncs an insert, so this holds its own file handle for fdatasync. */
@@ -62,6 +62,7 @@ export async function readSegment(path: string): Promise<readonly LogDocument[]>
 function createDatastore(path: string): Datastore<LogDocument> {
   return Datastore.create({
     filename: path,
+    modes: { fileMode: SECRET_MODE, dirMode: PRIVATE_DIRECTORY_MODE },
     // By default NeDB silently drops up to 10% of the lines if it cannot parse them.
     corruptAlertThreshold: 0,
     afterSerialization: escapeLineEnds,

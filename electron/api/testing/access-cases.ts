@@ -63,6 +63,9 @@ const CASES: Cases = {
   'user.removeAll': ['owner', {}],
   'token.create': ['admin', token('Script', 'admin')],
   'token.revoke': ['admin', { id }],
+  'secret.set': ['admin', { id, keyId: '0'.repeat(64), ciphertext: 'AAAA' }],
+  'secret.delete': ['admin', { id }],
+  'secret.deleteAll': ['admin', {}],
 };
 
 export const COMMAND_CASES = Object.entries(CASES).map(([type, [lowest, body]]) => ({
