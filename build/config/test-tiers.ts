@@ -46,6 +46,7 @@ export const TIERS = {
       files: [
         'electron/test/desktop/app.desktop.test.ts',
         'electron/test/desktop/security-ipc.desktop.test.ts',
+        'electron/test/desktop/secrets.desktop.test.ts',
         'electron/test/desktop/tray.desktop.test.ts',
         'renderer/test/e2e/files.e2e.test.ts',
         'renderer/test/e2e/lock-screen.desktop.test.ts',

@@ -59,10 +59,13 @@ export async function readSegment(path: string): Promise<readonly LogDocument[]>
   return await store.find({}).sort({ _id: 1 });
 }
 
+/** A NeDB option that the types of nedb-promises omit. */
+const PERMISSIONS = { modes: { fileMode: SECRET_MODE, dirMode: PRIVATE_DIRECTORY_MODE } };
+
 function createDatastore(path: string): Datastore<LogDocument> {
   return Datastore.create({
     filename: path,
-    modes: { fileMode: SECRET_MODE, dirMode: PRIVATE_DIRECTORY_MODE },
+    ...PERMISSIONS,
     // By default NeDB silently drops up to 10% of the lines if it cannot parse them.
     corruptAlertThreshold: 0,
     afterSerialization: escapeLineEnds,

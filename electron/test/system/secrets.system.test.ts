@@ -134,7 +134,7 @@ it('leaks no credential to files or clients', async () => {
   await send(401, 'POST', '/session', { method: 'password', name: password, password: pin });
   await send(401, 'POST', '/session', { method: 'token', token: `${token}x` });
   await request('access', { action: { type: 'setPin', id: 'U-0001', pin: password } });
-  await send(201, 'POST', '/printers', { id: CONTROL, company: 'Prusa', model: 'MK4' });
+  await send(201, 'POST', '/printers', { id: CONTROL, maker: 'Prusa', model: 'MK4' });
 
   const openApi = (await (await fetch(`${url}/api/v2/openapi.json`)).json()) as {
     paths: Record<string, object>;

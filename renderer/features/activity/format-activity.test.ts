@@ -174,6 +174,11 @@ describe('formatActivity', () => {
       { type: 'user.removeAll' },
       token('Tablet', 'viewer'),
       { type: 'token.revoke', id: 'T-0001' },
+      ...['mk4', 'xl'].map(
+        (id) => ({ type: 'secret.set', id, keyId: '0'.repeat(64), ciphertext: 'AAAA' }) as const,
+      ),
+      { type: 'secret.delete', id: 'xl' },
+      { type: 'secret.deleteAll' },
       { type: 'settings.edit', approvalRequired: true, v1Enabled: false },
       { type: 'settings.edit', approvalRequired: false, v1Enabled: true },
     ).archive;
@@ -189,6 +194,10 @@ describe('formatActivity', () => {
         'removed all people and turned off sign-in',
         'created the API token Tablet with the scope Viewer',
         'revoked the API token Tablet',
+        'set the secret mk4',
+        'set the secret xl',
+        'deleted the secret xl',
+        'deleted all secrets',
         'turned on job approval',
         'turned off the v1 API',
         'turned off job approval',
