@@ -30,7 +30,7 @@ export const TRANSIENT_STATES: readonly Scene[] = [
     stage: 'busy',
     screen: 'printers',
     async act({ page }) {
-      for (let n = 0; n < 9; n += 1) await page.keyboard.press('Tab');
+      for (let n = 0; n < 10; n += 1) await page.keyboard.press('Tab');
     },
   },
   {
