@@ -30,6 +30,8 @@ export const TIERS = {
       files: [
         'renderer/test/e2e/first-run.e2e.test.ts',
         'renderer/test/e2e/shift.e2e.test.ts',
+        'renderer/test/e2e/materials.e2e.test.ts',
+        'renderer/test/e2e/parts.e2e.test.ts',
         'renderer/test/e2e/files.e2e.test.ts',
         'renderer/test/e2e/activity.e2e.test.ts',
         'renderer/test/e2e/outages.e2e.test.ts',

@@ -50,7 +50,7 @@ describe('settings', () => {
     const page = await fixture().ui.open(1);
     await goTo(page, 'Settings');
     await page.getByRole('region', { name: 'Appearance' }).waitFor();
-    const desktopSections = page.getByRole('region', { name: /^(Notifications|Start|About PrintRaft)$/ });
+    const desktopSections = page.getByRole('region', { name: /^(Notifications|Startup|About PrintRaft)$/ });
     if (!isApp) {
       await expectText(page.getByRole('region', { name: 'About PrintRaft' }), /Build/);
       expect(await desktopSections.count()).toBe(1);
