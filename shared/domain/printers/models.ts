@@ -12,7 +12,7 @@ const MAKERS =
 const REMARKS = /\([^)]*\)|(?:hf)?\d\.\d+ ?(?:mm)? nozzle|#\d+/g;
 /** Accessories and filler words, which do not make a different model. */
 const EXTRAS =
-  /\b(?:(?:with |plus )?(?:ams(?: lite| 2 pro)?|cfs|mmu ?\d?s?)|combo|input shaper|original|i3|kit|(?:3d )?printer)\b/g;
+  /\b(?:(?:with |w |plus )?(?:ams(?: lite| 2 pro)?|cfs|mmu ?\d?s?)|combo|input shaper|hyper speed|original|i3|kit|(?:3d )?printer)\b/g;
 /** Profiles that say nothing about the machine, such as OrcaSlicer's `Generic Klipper Printer`. */
 const GENERIC =
   /^(?:generic|custom|unknown|default|my(?:klipper|marlin|rrf|toolchanger)|(?:fdmprinter|fff|my)?$)/;
@@ -21,6 +21,7 @@ const GENERIC =
 const SYNONYMS: readonly (readonly [RegExp, string])[] = [
   // Prusa's profile ids add input shaping, the MMU and the XL's tool count to the model.
   [/^(mk\d+s?|mini|xl|coreonel?)(?:plus|is|mmu\d?s?|[125](?:t|tools?|toolheads?)?)*$/, '$1'],
+  [/^(?:i3|sidewinder)(?=.)|(?:bl|cr)touch$/, ''],
   [/^mk3s$/, 'mk3'],
   [/^x1carbon$/, 'x1c'],
   [/^a1m$/, 'a1mini'],
@@ -73,6 +74,9 @@ export function matchModel(
   if (slicedFor === null || GENERIC.test(modelOf(slicedFor).key)) return 'accepted';
   // An unlisted maker stays in the key, so try the model with and without it.
   const names = modelOf(maker).key === '' ? [`${maker} ${model}`] : [`${maker} ${model}`, model];
-  if (names.some((name) => isSameModel(slicedFor, name))) return 'same';
-  return slicerModels.some((name) => isSameModel(slicedFor, name)) ? 'accepted' : 'other';
+  // Some of Cura's profiles serve two models, such as `Creality Ender-3 / Ender-3 v2`.
+  const targets = [slicedFor, ...slicedFor.split('/')];
+  const isTarget = (name: string) => targets.some((target) => isSameModel(target, name));
+  if (names.some(isTarget)) return 'same';
+  return slicerModels.some(isTarget) ? 'accepted' : 'other';
 }
