@@ -5,7 +5,7 @@ import { colourDistance, colourHex, colourMatches, colourName, materialFamily } 
 describe('materialFamily', () => {
   it.each([
     ['PLA', 'pla, PLA+, PLA Plus, PLAplus, PLA Pro, PLA Basic, Matte PLA, PLA-Silk, Hyper PLA, PLA+ 2.0'],
-    ['PLA', "PolyTerra™ PLA, ePLA, Tough PLA, Bob's PLA"],
+    ['PLA', "PolyTerra™ PLA, ePLA, Tough PLA, Bob's PLA, EasyPLA, ecoPLA, ToughPLA"],
     ['PETG', 'PET-G, pet g, PETG HF, PETG+, rPETG'],
     ['ABS', 'ABS+, ABS Pro'],
     ['TPU', 'TPU 95A, TPU95A, TPU-95A HF, FLEX, Flexible TPU, TPU for AMS'],

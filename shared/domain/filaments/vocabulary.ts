@@ -43,7 +43,9 @@ export const VARIANTS = spellings({
 });
 
 /** Grades that are often written without a space, as in `PLAPLUS`. They do not change the family. */
-export const GRADES: ReadonlySet<string> = new Set(['PLUS', 'PRO', 'HF', 'HS', 'SILK', 'MATTE', 'HYPER']);
+export const GRADES: ReadonlySet<string> = new Set(
+  'PLUS PRO HF HS SILK MATTE MATT HYPER EASY ECO TOUGH RAPID BASIC PREMIUM'.split(' '),
+);
 
 /** Words that settle what colour a product is, whatever its hex value says. */
 export const BASIC_COLOURS = spellings({
