@@ -1,18 +1,26 @@
 /**
- * Record schemas for `/api/v2`, identical to the domain model. Amounts are integers in the unit that ends the
- * field's name; times are epoch milliseconds.
+ * Record schemas for `/api/v2`: the domain model plus `displayState`.
+ * Amounts are integers in the unit that ends the field's name; times are epoch milliseconds.
  */
 import { z } from 'zod';
 import { ENTITY_TABLES, SHAPES } from '../domain/entities.ts';
 import type * as model from '../domain/model.ts';
+import { SPOOL_STATES } from '../domain/spools/warning.ts';
 
 const text = z.string();
 const integer = z.int();
 const time = z.number().meta({ description: 'Epoch milliseconds.' });
 
+export const PRINTER_STATES = ['idle', 'printing', 'plate', 'maintenance', 'retired'] as const;
+const DISPLAY_STATE = { description: 'The state that the screens show and the `state` filter matches.' };
+
 export const Filament = z.object(SHAPES.filaments).meta({ id: 'Filament' });
-export const Spool = z.object(SHAPES.spools).meta({ id: 'Spool' });
-export const Printer = z.object(SHAPES.printers).meta({ id: 'Printer' });
+export const Spool = z
+  .object({ ...SHAPES.spools, displayState: z.enum(SPOOL_STATES).meta(DISPLAY_STATE) })
+  .meta({ id: 'Spool' });
+export const Printer = z
+  .object({ ...SHAPES.printers, displayState: z.enum(PRINTER_STATES).meta(DISPLAY_STATE) })
+  .meta({ id: 'Printer' });
 export const Job = z.object(SHAPES.jobs).meta({ id: 'Job' });
 export const Print = z.object(SHAPES.prints).meta({ id: 'Print' });
 export const LibraryFile = z.object(SHAPES.files).meta({ id: 'File' });

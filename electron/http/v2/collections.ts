@@ -2,6 +2,8 @@
 import type { KindName } from '../../../shared/contract/v2.ts';
 import type { Kind } from '../../../shared/domain/results.ts';
 import type { Activity, Entities, State } from '../../../shared/domain/model.ts';
+import { getPrinterState } from '../../../shared/domain/printers/state.ts';
+import { getSpoolState } from '../../../shared/domain/spools/warning.ts';
 
 /** The record type of each collection. */
 export type Records = Pick<Entities, Exclude<KindName, 'activity'>> & Readonly<{ activity: Activity }>;
@@ -22,16 +24,31 @@ export const KIND_OF = Object.fromEntries(Object.entries(PATH_OF).map(([kind, pa
   readonly [P in KindName]: Kind;
 };
 
-/** Also searches the archive. */
-export function findRecord(shop: State, kind: KindName, id: string): Records[KindName] | undefined {
+/** A printer's `displayState`. */
+export function printerDisplayState(printer: Records['printers']) {
+  const state = getPrinterState(printer);
+  return state === 'free' ? 'idle' : state;
+}
+
+/** Adds the fields that the API computes to a record of this kind. */
+export function present(kind: KindName, record: object): object {
+  if (kind === 'printers')
+    return { ...record, displayState: printerDisplayState(record as Records['printers']) };
+  return kind === 'spools' ? { ...record, displayState: getSpoolState(record as Records['spools']) } : record;
+}
+
+/** Returns a record as the API presents it. Also searches the archive. */
+export function findRecord(shop: State, kind: KindName, id: string): object | undefined {
   switch (kind) {
     case 'jobs':
     case 'prints':
       return shop[kind].get(id) ?? shop.archive[kind].get(id);
     case 'activity':
       return shop.archive.activity.get(id);
-    default:
-      return shop[kind].get(id);
+    default: {
+      const record = shop[kind].get(id);
+      return record && present(kind, record);
+    }
   }
 }
 

@@ -1,11 +1,10 @@
 /** List filters, one per field. An empty value matches an unset field. */
 import { z } from 'zod';
-import type { KindName } from '../../../shared/contract/v2.ts';
+import { type KindName, PRINTER_STATES } from '../../../shared/contract/v2.ts';
 import { ENTITY_TABLES } from '../../../shared/domain/entities.ts';
 import { JOB_STATUSES } from '../../../shared/domain/model.ts';
 import { sameText } from '../../../shared/domain/text.ts';
-import type { Records } from './collections.ts';
-import { type DisplayedState, getPrinterState } from '../../../shared/domain/printers/state.ts';
+import { printerDisplayState, type Records } from './collections.ts';
 import { getSpoolState, isLowStock, SPOOL_STATES } from '../../../shared/domain/spools/warning.ts';
 import { usageBySpool } from '../../../shared/domain/prints/usage.ts';
 
@@ -59,15 +58,6 @@ const timeRange = <E>(get: (record: E) => number): Record<'since' | 'until', Fie
   until: { schema: Timestamp, matches: (record, expected) => get(record) < parseTimestamp(expected) },
 });
 
-const PRINTER_STATES: Readonly<Record<string, DisplayedState>> = {
-  idle: 'free',
-  ready: 'free',
-  printing: 'printing',
-  plate: 'plate',
-  maintenance: 'maintenance',
-  retired: 'retired',
-};
-
 export const FILTERS: Filters = {
   filaments: {
     maker: caseInsensitive((filament) => filament.maker),
@@ -87,10 +77,11 @@ export const FILTERS: Filters = {
   printers: {
     name: caseInsensitive((printer) => printer.name),
     state: {
-      schema: z.enum(Object.keys(PRINTER_STATES)).meta({
+      schema: z.enum([...PRINTER_STATES, 'ready']).meta({
         description: 'The state shown on the Printers screen. `ready` is the same as `idle`.',
       }),
-      matches: (printer, expected) => getPrinterState(printer) === PRINTER_STATES[expected],
+      matches: (printer, expected) =>
+        printerDisplayState(printer) === (expected === 'ready' ? 'idle' : expected),
     },
     group: caseInsensitive((printer) => printer.group),
     tag: hasTag,

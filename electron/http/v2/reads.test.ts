@@ -59,7 +59,7 @@ describe('lists', () => {
   it('returns records as stored', async () => {
     await seedShop();
     const { items, index } = await page('/spools');
-    expect(items).toEqual([...served.solo.shop.spools.values()]);
+    expect(items).toMatchObject([...served.solo.shop.spools.values()]);
     expect(index).toBe(served.solo.appliedIndex);
     expect((await get('/spools')).headers.get('cache-control')).toBe('no-store');
   });
@@ -135,6 +135,16 @@ describe('lists', () => {
     expect(await idsOf('/printers?state=retired')).toEqual(['P2']);
     expect(await idsOf('/spools?state=low')).toEqual(['S1']);
     expect(await idsOf('/spools?lowStock=true')).toEqual(['S1']);
+  });
+
+  it('gives printers and spools the state that they are filtered by', async () => {
+    await seedShop();
+    expect((await page('/printers')).items).toMatchObject([
+      { displayState: 'printing' },
+      { displayState: 'idle' },
+    ]);
+    expect(await page('/printers/P1')).toMatchObject({ state: 'ready', displayState: 'printing' });
+    expect(await page('/spools/S1')).toMatchObject({ displayState: 'ok' });
   });
 
   it('honours the page size', async () => {

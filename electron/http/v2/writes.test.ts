@@ -22,7 +22,10 @@ describe('create', () => {
   it('returns the record and its Location', async () => {
     const { status, body, headers } = await post('/printers', { ...PRINTER, id: 'a/ü' });
     expect(status).toBe(201);
-    expect(body).toEqual({ id: 'a/ü', entity: served.solo.shop.printers.get('a/ü') });
+    expect(body).toEqual({
+      id: 'a/ü',
+      entity: { ...served.solo.shop.printers.get('a/ü'), displayState: 'idle' },
+    });
     expect(headers.get('location')).toBe('/api/v2/printers/a%2F%C3%BC');
     expect((await call(served, 'GET', headers.get('location') ?? '')).status).toBe(200);
   });

@@ -6,7 +6,7 @@ import { Consistency } from '../../consistency.ts';
 import { initialArchiveCursor, scanArchive } from './archive-scan.ts';
 import { type Cursor, decodeCursor, Page } from './page.ts';
 import { buildFilter, filterShape } from '../filters.ts';
-import type { Records } from '../collections.ts';
+import { present, type Records } from '../collections.ts';
 import { STAGES } from './order.ts';
 import { type TableScan, scanTable } from './table-scan.ts';
 
@@ -44,7 +44,8 @@ export type ListQuery = Readonly<{ limit?: number | undefined; cursor?: string |
 /**
  * Returns one page as JSON. If nothing changes, each record appears once across all pages. A record that
  * changes between pages may appear twice, but one that exists throughout is never skipped.
- * @param index the applied index of `shop`\n@throws HttpError 400 for an invalid cursor
+ * @param index the applied index of `shop`
+ * @throws HttpError 400 for an invalid cursor
  */
 export async function readPage(
   shop: State,
@@ -52,7 +53,7 @@ export async function readPage(
   kind: KindName,
   query: ListQuery,
 ): Promise<string> {
-  const page = new Page(query.limit ?? DEFAULT_PAGE_SIZE);
+  const page = new Page(query.limit ?? DEFAULT_PAGE_SIZE, (record) => present(kind, record));
   const cursor = query.cursor === undefined ? null : decodeCursor(kind, query.cursor);
   const { stages, rows, archive, matches } = listSource(shop, kind, query);
   const top = initialArchiveCursor(archive?.length ?? 0);

@@ -65,10 +65,13 @@ const SLICE_SIZE = 100;
 
 export class Page {
   readonly #limit: number;
+  readonly #present: (record: object) => object;
   readonly #items: string[] = [];
   #characters = 0;
 
-  constructor(limit: number) {
+  /** @param present converts a record to the item that is sent */
+  constructor(limit: number, present = (record: object) => record) {
+    this.#present = present;
     this.#limit = limit;
   }
 
@@ -78,7 +81,7 @@ export class Page {
   }
 
   add(record: object): void {
-    const text = JSON.stringify(record);
+    const text = JSON.stringify(this.#present(record));
     this.#items.push(text);
     this.#characters += text.length;
   }
