@@ -68,8 +68,9 @@ function Form({ dialog }: Readonly<{ dialog: OpenDialog }>) {
       return <WeighSpools ids={dialog.ids} />;
     case 'job.start':
       return <StartForm {...dialog} />;
-    case 'job.edit':
     case 'job.reject':
+      return <RejectForm {...dialog} />;
+    case 'job.edit':
     case 'job.cancel':
       return <JobForm form={dialog.form} id={dialog.id} />;
     case 'job.finish':
@@ -148,11 +149,15 @@ function SpoolForm({
   );
 }
 
-function JobForm({ form, id }: RecordFormProps<'job.edit' | 'job.reject' | 'job.cancel'>) {
+function JobForm({ form, id }: RecordFormProps<'job.edit' | 'job.cancel'>) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
   if (!job) return <NotFoundDialog kind="job" id={id} />;
-  if (form === 'job.reject') return <RejectParts job={job} />;
   return form === 'job.edit' ? <EditJob job={job} /> : <CancelJob job={job} />;
+}
+
+function RejectForm({ id, finished }: Extract<OpenDialog, { form: 'job.reject' }>) {
+  const job = useReplica(({ tables }) => tables.jobs.get(id)) ?? (finished && { id, ...finished });
+  return job ? <RejectParts job={job} /> : <NotFoundDialog kind="job" id={id} />;
 }
 
 function StartForm({ id, printer }: Readonly<{ id: string; printer: string }>) {

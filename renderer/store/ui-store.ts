@@ -20,6 +20,8 @@ export type OpenDialog =
       ids: readonly string[];
     }>
   | Readonly<{ form: 'spool.load'; printer: string; slot: number }>
+  // The replica has no archived jobs, so `finished` supplies what the form shows.
+  | Readonly<{ form: 'job.reject'; id: string; finished?: Readonly<{ file: string; goodParts: number }> }>
   | Readonly<{ form: 'job.start'; id: string; printer: string }>
   | Readonly<{ form: 'job.finish' | 'job.fail' | 'job.changeSpool'; id: string; print: string }>
   | Readonly<{
@@ -33,7 +35,6 @@ export type OpenDialog =
         | 'spool.move'
         | 'spool.retire'
         | 'job.edit'
-        | 'job.reject'
         | 'job.cancel'
         | 'member.rename'
         | 'member.find'

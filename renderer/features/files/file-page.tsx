@@ -13,7 +13,7 @@ import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
-import { PrintAgainButton } from '../jobs/archive/archive-section.tsx';
+import { FinishedJobActions } from '../jobs/archive/archive-section.tsx';
 import { JobActions } from '../jobs/job-actions.tsx';
 import { JobRowView } from '../jobs/job-row.tsx';
 import { JobTableHeader } from '../jobs/job-table.tsx';
@@ -159,7 +159,7 @@ function PrintHistory({ file: { id } }: FileProps) {
             {(job, position) => (
               <JobRowView
                 job={job}
-                actions={isOpen(job.status) ? JobActions : PrintAgainButton}
+                actions={isOpen(job.status) ? JobActions : FinishedJobActions}
                 {...position}
               />
             )}

@@ -116,9 +116,9 @@ function spoolHint({ t }: Translator, start: StartOption): string {
   return spool === '' ? formatSpools(start.spools) : t('jobs.toBePutIn', { spool });
 }
 
-/** Archived and cancelled jobs cannot be reopened. */
+/** Cancelled jobs cannot be reopened. */
 function rejectActions({ t }: Translator, { id, goodParts, status }: Job): readonly MenuAction[] {
-  if (goodParts === 0 || status === 'Cancelled' || !useReplica.getState().tables.jobs.has(id)) return [];
+  if (goodParts === 0 || status === 'Cancelled') return [];
   return [
     {
       label: t('parts.reject.action'),

@@ -47,7 +47,7 @@ const DIALOG_PARAMS: { [F in OpenDialog['form']]: z.ZodRawShape } = {
   'spools.retire': { ids: z.array(text) },
   'spools.weigh': { ids: z.array(text) },
   'job.edit': { id: text },
-  'job.reject': { id: text },
+  'job.reject': { id: text, finished: z.object({ file: text, goodParts: z.int() }).optional() },
   'job.cancel': { id: text },
   'operator.add': {},
   'shop.invite': {},

@@ -117,3 +117,13 @@ it('filters jobs by status and date', async () => {
   await expectText(older(page), 'One older job found.');
   await jobOf(page, 'J-1').waitFor();
 });
+
+it('rejects a part of an archived job and queues its replacement', async () => {
+  const page = await jobs();
+  await search(page).fill('ada & co');
+  await button(jobOf(page, 'J-1'), 'Reject parts…').click();
+  await page.getByRole('dialog').getByRole('combobox', { name: 'Reason' }).fill('Returned');
+  await button(page.getByRole('dialog'), 'Reject parts').click();
+  await expectText(page.getByRole('table', { name: 'Queued jobs' }), /gear-1/);
+  await button(jobOf(page, 'J-1'), 'Reject parts…').waitFor({ state: 'detached' });
+});

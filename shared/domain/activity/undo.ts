@@ -15,6 +15,7 @@ import type { Activity, Job, Print, Printer } from '../model.ts';
 import { setMaterials } from '../spools/weighing.ts';
 import { editPrinter, restorePrinter, retirePrinter } from '../printers/handlers.ts';
 import { cancelJob } from '../prints/handlers.ts';
+import { setArchivedRejects } from '../prints/rejects.ts';
 import { changesCompletion, isPrintAction, undoPrintActivity } from './undo-print.ts';
 import { accept, command, type CommandDefinition, edit, refuse, retired } from '../handler.ts';
 import {
@@ -75,11 +76,17 @@ export const undoActivity = command(Undo, (draft, { id }, meta) => {
   if (activity === undefined) return refuse({ code: 'notFound', params: { kind: 'activity', id } });
   const action = originalAction(activity, getActivity);
   if (!isUndoable(activity)) return refuse({ code: 'notUndoable', params: { activity: id } });
+  if (action === 'job.reject' && isArchivedRejection(activity))
+    return revertAll(draft, activity, action, meta) ?? accept(id);
   if (isPrintAction(action)) return undoPrintActivity(draft, activity, meta) ?? accept(id);
   // A job also ends when its copies are reduced or its creation is undone.
   if (changesCompletion(activity)) return undoCompletingEdit(draft, activity, meta) ?? accept(id);
   return revertAll(draft, activity, action, meta) ?? accept(id);
 });
+
+/** Rejecting parts of an archived job changes no print. It cannot be redone once its replacement job is cancelled. */
+const isArchivedRejection = (activity: Activity) =>
+  !changesCompletion(activity) && activity.changes.every(({ table }) => table !== 'prints');
 
 /** `undoPrintActivity` adjusts copies by a delta, so the same edit must not be undone twice. */
 function undoCompletingEdit(draft: Draft, activity: Activity, meta: Meta): CommandResult | null {
@@ -192,7 +199,10 @@ function revertFields(
       }
       return runHandler(editSpool);
     case 'jobs': {
-      const { held, rank, orderDueAt, priority } = before as Partial<Job>;
+      const { held, rank, orderDueAt, priority, rejectedParts } = before as Partial<Job>;
+      const archived = draft.getArchived('jobs', id);
+      if (archived !== undefined && rejectedParts !== undefined)
+        setArchivedRejects(draft, archived, rejectedParts);
       // Editing the due date resets the sort date, which a move may have set independently.
       const sortDate = draft.get('jobs', id)?.orderDueAt;
       const answer = revertJobEdit(draft, id, before, meta);

@@ -19,6 +19,7 @@ import { jobFields } from './schema.ts';
 import type { Job, JobStatus, Spool } from '../model.ts';
 import {
   assignedMg,
+  availableOn,
   releaseWaiting,
   tryReserve,
   waitingCopies,
@@ -36,6 +37,7 @@ import { resolveCopies } from './parts.ts';
 const FIRST_RANK = 2 ** 42;
 /** Gives each job in a batch its own rank. Must exceed `MAX_BATCH`. */
 const RANKS_PER_ENTRY = 1_024;
+const newRank = ({ index, position = 0 }: Meta) => FIRST_RANK + index + position / RANKS_PER_ENTRY;
 
 type JobInputs = Omit<NewRecord<typeof jobFields>, 'id' | 'createdAt' | 'rank'>;
 
@@ -60,12 +62,9 @@ const NewJob = createSchema(jobFields)
     }).shape,
   )
   .extend({
-    anyway: z
-      .boolean()
-      .optional()
-      .meta({
-        description: 'Reserves the assigned spools even if that leaves jobs ahead of this one short.',
-      }),
+    anyway: z.boolean().optional().meta({
+      description: 'Reserves the assigned spools even if that leaves jobs ahead of this one short.',
+    }),
   });
 
 export const createJob = command(NewJob, (draft, { id, anyway, ...body }, meta) => {
@@ -83,7 +82,7 @@ function addJob(
   draft: Draft,
   requestedId: Id | undefined,
   inputs: JobInputs,
-  { at, index, position = 0 }: Meta,
+  meta: Meta,
   anyway = false,
 ): CommandResult {
   const copies = resolveCopies(inputs);
@@ -92,9 +91,9 @@ function addJob(
     ...inputs,
     copies,
     id: '',
-    createdAt: at,
+    createdAt: meta.at,
     orderDueAt: inputs.dueAt,
-    rank: FIRST_RANK + index + position / RANKS_PER_ENTRY,
+    rank: newRank(meta),
   });
   const refusal = checkAssignment(draft, job) ?? tryReserve(draft, job, { anyway });
   if (refusal !== null) return refusal;
@@ -135,10 +134,11 @@ export const repeatJob = command(
     const copies = resolveCopies({ ...amount, parts }, job);
     if (typeof copies !== 'number') return refuse(copies);
     const inputs = { ...job, copies, parts, dueAt: null };
+    const queued = { ...job, id: '', orderDueAt: null, rank: newRank(meta) };
     const materials = unassignSpools(
       draft,
       job,
-      (spool, mg) => spool.retired || spool.remainingMg - spool.reservedMg < inputs.copies * mg,
+      (spool, mg) => spool.retired || availableOn(draft, spool, queued) < inputs.copies * mg,
     );
     const printer = job.printer === null ? undefined : draft.get('printers', job.printer);
     return addJob(

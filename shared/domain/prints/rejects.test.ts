@@ -126,11 +126,39 @@ describe('job.reject', () => {
     const undoFinish = undoLast(shop);
     expect(shop.do({ ...reject, parts: 1 }).refusal(undoFinish)).toMatchObject({ code: 'changedSince' });
   });
+});
 
-  it('refuses an archived job, whose parts can be ordered again', () => {
-    const shop = shopWith({ partsPerPlate: 4 }).do(start, finish);
+describe('job.reject on an archived job', () => {
+  function archived(fields: object) {
+    const shop = shopWith(fields).do(start, finish);
     for (let n = 0; n < RECENT_JOBS; n++) shop.do(job(`K${n}`), { type: 'job.cancel', id: `K${n}` });
-    expect(shop.refusal(reject)).toMatchObject({ code: 'archived' });
-    expect(shop.do({ type: 'job.repeat', job: 'J', id: 'R', parts: 5 }).job('R').copies).toBe(2);
+    expect(shop.jobs.has('J')).toBe(false);
+    return shop;
+  }
+  const queuedParts = (shop: ShopFixture) => [...shop.index.openJobs()].map((id) => shop.job(id).parts);
+
+  it('queues a new job for the parts that spares do not cover', () => {
+    const shop = archived({ ...CLIPS, parts: 10 });
+    expect(queuedParts(shop.do({ ...reject, parts: 1 }))).toEqual([]);
+    expect(queuedParts(shop.do({ ...reject, parts: 4 }))).toEqual([3]);
+    expect(queuedParts(shop.do({ ...reject, parts: 2 }))).toEqual([3, 2]);
+    expect(shop.job('J')).toMatchObject({ status: 'Done', goodParts: 5, rejectedParts: 7 });
+    expect(shop.spool('S')).toMatchObject({ remainingMg: 940 * G, reservedMg: 120 * G });
+    expect(shop.refusal({ ...reject, parts: 6 })).toMatchObject({ code: 'tooManyRejects' });
+    expect(shop.refusal({ ...reject, print: 'P-0001' })).toMatchObject({ code: 'archived' });
+  });
+
+  it('rejects one plate by default, and undo cancels the replacement', () => {
+    const shop = archived({ partsPerPlate: 4 });
+    const before = [shop.job('J'), shop.spool('S')];
+    expect(queuedParts(shop.do(reject))).toEqual([4]);
+    expect(shop.refusal(reject)).toMatchObject({ code: 'tooManyRejects' });
+    expect(queuedParts(shop.do(undoLast(shop)))).toEqual([]);
+    expect([shop.job('J'), shop.spool('S')]).toEqual(before);
+  });
+
+  it('gives up a spool that waiting jobs need', () => {
+    const shop = archived({}).do(job('W', { material: 'PLA', weightMg: 850 * G }), reject);
+    expect(shop.job('J-0001')).toMatchObject({ status: 'Queued', spool: null });
   });
 });

@@ -2,12 +2,12 @@
 import { z } from 'zod';
 import { accept, ById, command, notFound, refuse } from '../handler.ts';
 import { withoutDeletedFiles } from '../jobs/files.ts';
-import { adjustOpenJobs, unassignSpools } from '../jobs/handlers.ts';
+import { adjustOpenJobs, repeatJob, unassignSpools } from '../jobs/handlers.ts';
 import { countParts, expectedParts, finishedOutcome, goodPartsOn } from '../jobs/parts.ts';
 import { availableOn, releaseWaiting, reserveWaiting, waitingCopies } from '../jobs/reservations.ts';
 import type { Job, Print } from '../model.ts';
 import { Parts } from '../quantities.ts';
-import type { CommandResult } from '../results.ts';
+import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id, line, requiredLine } from '../text.ts';
 
@@ -27,18 +27,42 @@ export const rejectParts = command(
     parts: Parts.optional().meta({ description: 'By default, all good parts of one print.' }),
     reason: requiredLine(MAX_REASON),
   }),
-  (draft, { id, print, parts, reason }, { at }) => {
-    const job = draft.get('jobs', id);
-    if (job === undefined)
-      return draft.isTaken('jobs', id)
-        ? refuse({ code: 'archived', params: { job: id } })
-        : notFound('jobs', id);
+  (draft, { id, print, parts, reason }, meta) => {
+    const live = draft.get('jobs', id);
+    const job = live ?? draft.getArchived('jobs', id);
+    if (job === undefined) return notFound('jobs', id);
     if (job.status === 'Cancelled') return refuse({ code: 'over', params: { job: id } });
+    if (live === undefined)
+      return print === undefined
+        ? rejectArchived(draft, job, parts, meta)
+        : refuse({ code: 'archived', params: { job: id } });
     if (print !== undefined && draft.get('prints', print)?.job !== id)
       return refuse({ code: 'notOfJob', params: { job: id, kind: 'print', id: print } });
-    return reject(draft, job, { print, parts, reason }, at);
+    return reject(draft, job, { print, parts, reason }, meta.at);
   },
 );
+
+/**
+ * An archived job cannot return to the queue, so only its part counts change, and a new job replaces the parts that
+ * its spares do not cover. The reason is kept in the activity log.
+ */
+function rejectArchived(draft: Draft, job: Job, requested: number | undefined, meta: Meta): CommandResult {
+  const { id, goodParts, rejectedParts } = job;
+  const parts = requested ?? Math.min(job.partsPerPlate, goodParts);
+  if (goodParts === 0 || parts > goodParts)
+    return refuse({ code: 'tooManyRejects', params: { job: id, goodParts } });
+  setArchivedRejects(draft, job, rejectedParts + parts);
+  const spares = Math.max(0, goodParts - (job.parts ?? goodParts));
+  if (parts <= spares) return accept(id);
+  const replacement = repeatJob.handle(draft, { job: id, parts: parts - spares }, meta);
+  return replacement.ok ? { ...replacement, id, ids: [id, replacement.id] } : replacement;
+}
+
+/** Sets how many of an archived job's parts are bad. The rest are good. */
+export function setArchivedRejects(draft: Draft, job: Job, rejectedParts: number): void {
+  const goodParts = job.goodParts + job.rejectedParts - rejectedParts;
+  draft.updateArchived(job, { ...job, goodParts, rejectedParts });
+}
 
 /**
  * Counts the parts of a print that has just finished.

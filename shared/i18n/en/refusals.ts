@@ -29,7 +29,7 @@ export const refusals = {
   duplicateModel: 'A job can have only one file for each printer model and nozzle.',
   partsConflict: 'The number of copies ({{copies}}) follows from the parts wanted. Change the parts instead.',
   tooManyPlates: 'That would take {{copies}} plates. Split it into several jobs.',
-  archived: '{{job}} is archived and cannot be reopened. Print it again to replace bad parts.',
+  archived: '{{job}} is archived. Reject its parts without choosing a print.',
   noGoodParts: 'There are no finished parts of {{job}} to reject.',
   tooManyRejects_one: 'Only one part of {{job}} can be rejected here.',
   tooManyRejects_other: 'Only {{count}} parts of {{job}} can be rejected here.',

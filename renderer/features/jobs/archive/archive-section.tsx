@@ -1,4 +1,4 @@
-import { CopyPlus } from 'lucide-react';
+import { CopyPlus, PackageX } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Job } from '../../../../shared/domain/model.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
@@ -6,6 +6,7 @@ import { idOf, VirtualList } from '../../../components/virtual-list.tsx';
 import { useRunCommand } from '../../../store/commands/command-context.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { usePendingCommands } from '../../../store/commands/pending-store.ts';
+import { openDialog } from '../../../store/ui-store.ts';
 import { JobRowView } from '../job-row.tsx';
 import { JobTableHeader } from '../job-table.tsx';
 
@@ -40,7 +41,7 @@ export function ArchiveSection({ jobs, summary, progress = '', children }: Archi
         <table role="table" className="jobs" aria-label={t('jobs.olderJobs')} aria-rowcount={jobs.length + 1}>
           <JobTableHeader status="Done" />
           <VirtualList as="tbody" items={jobs} getKey={idOf} rowHeight={ROW_HEIGHT}>
-            {(job, position) => <JobRowView job={job} actions={PrintAgainButton} {...position} />}
+            {(job, position) => <JobRowView job={job} actions={FinishedJobActions} {...position} />}
           </VirtualList>
         </table>
       )}
@@ -49,19 +50,32 @@ export function ArchiveSection({ jobs, summary, progress = '', children }: Archi
   );
 }
 
-export function PrintAgainButton({ job }: Readonly<{ job: Job }>) {
+/** The actions that work on a finished job even if it is archived. */
+export function FinishedJobActions({ job }: Readonly<{ job: Job }>) {
   const { t } = useTranslator();
+  const { id, file, goodParts, status } = job;
   const runCommand = useRunCommand();
   const busy = usePendingCommands(({ byKey }) =>
-    [...byKey.values()].some((command) => command.type === 'job.repeat' && command.job === job.id),
+    [...byKey.values()].some((command) => command.type === 'job.repeat' && command.job === id),
   );
   return (
     <div className="actions">
+      {status === 'Done' && goodParts > 0 && (
+        <button
+          type="button"
+          className="button icon quiet"
+          aria-label={t('parts.reject.action')}
+          title={t('parts.reject.action')}
+          onClick={() => openDialog({ form: 'job.reject', id, finished: { file, goodParts } })}
+        >
+          <PackageX aria-hidden size={15} />
+        </button>
+      )}
       <BusyButton
         busy={busy}
         kind="quiet"
         icon={<CopyPlus aria-hidden size={14} />}
-        onClick={() => runCommand({ type: 'job.repeat', job: job.id }, `job:${job.id}`)}
+        onClick={() => runCommand({ type: 'job.repeat', job: id }, `job:${id}`)}
       >
         {t('jobs.again')}
       </BusyButton>

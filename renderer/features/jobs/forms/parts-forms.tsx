@@ -69,8 +69,10 @@ export function BadPartsFields({ of }: Readonly<{ of: number }>) {
   );
 }
 
+type RejectProps = Readonly<{ job: Pick<Job, 'id' | 'file' | 'goodParts'> }>;
+
 /** Records parts that turned out to be bad after their print finished. */
-export function RejectParts({ job }: Readonly<{ job: Job }>) {
+export function RejectParts({ job }: RejectProps) {
   const { t } = useTranslator();
   const { jobReject } = useSchemas();
   return (
@@ -87,7 +89,7 @@ export function RejectParts({ job }: Readonly<{ job: Job }>) {
   );
 }
 
-function RejectFields({ job }: Readonly<{ job: Job }>) {
+function RejectFields({ job }: RejectProps) {
   const { t, dateAndTime } = useTranslator();
   const prints = usePrintsOf(job.id)
     .filter(({ outcome }) => outcome === 'done')
