@@ -117,7 +117,9 @@ function addJobActions(jobs: Command, { api, writer, printSuccess }: CliContext)
     .option('--spool <ids>', 'one spool per material, separated by commas (default: the loaded spools)')
     .option('--cleared', 'confirm that the plate is clear')
     .option('--anyway', 'start even if the printer or filament does not match')
-    .action(async (id: string, options: StartOptions) => execute(await toStart(writer(), id, options)));
+    .action(async (id: string, options: StartOptions) =>
+      execute(await toStart(writer(), id, options)).catch(suggestStartOption),
+    );
 
   printAction('finish', 'Mark a print as done and deduct its filament.')
     .alias('done')
@@ -215,6 +217,16 @@ async function toStart(shop: RecordsApi, id: string, options: StartOptions): Pro
     cleared: options.cleared,
     anyway: options.anyway ?? isLegacy,
   };
+}
+
+function suggestStartOption(cause: unknown): never {
+  if (!(cause instanceof CliError) || cause.problem?.code !== 'unchosen') throw cause;
+  const { problem } = cause;
+  const hint =
+    problem.params?.['what'] === 'printer'
+      ? 'Use --printer.'
+      : 'Use --spool, or load one with "spools move".';
+  throw new CliError('refused', `${cause.message} ${hint}`, { cause, problem });
 }
 
 async function toUsage(shop: RecordsApi, job: string, { printer, grams = [] }: UsageOptions) {

@@ -83,6 +83,13 @@ describe('filament', () => {
 });
 
 describe('jobs', () => {
+  it('names the option that a start is missing', async () => {
+    await ok('printers add --name Empty --maker Prusa --model MK4S');
+    await ok('jobs add --name Hook --material PLA --grams 10');
+    expect(await cli('jobs start J-0001')).toEqual(failure(1, /Use --printer/));
+    expect(await cli('jobs start J-0001 --printer Empty')).toEqual(failure(1, /Use --spool/));
+  });
+
   it('records the usage of each material, once per key', async () => {
     await ok('jobs add --name Sign --material PLA,PETG --grams 80,20 --printer Goliath');
     await ok('jobs start J-0001 --spool S-0001,S-0003');
