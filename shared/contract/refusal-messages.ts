@@ -104,7 +104,10 @@ const MISMATCH_FORMATTERS: {
       wants: millimetres(wantsUm),
       has: `${hasUm.map((um) => number(um / 1_000)).join(', ')} mm`,
     }),
-  model: ({ t, andList }, { wants, has }) => t('mismatches.model', { wants: andList(wants), has }),
+  model: ({ t, andList }, { wants, has }) =>
+    has === null
+      ? t('mismatches.noSuchModel', { wants: andList(wants) })
+      : t('mismatches.model', { wants: andList(wants), has }),
   plateType: ({ t }, { wants, has }) => t('mismatches.plateType', { wants, has }),
   volume: ({ t }, { axis, wantsMm, hasMm }) =>
     t(`mismatches.volume.${axis}`, { wants: String(wantsMm), has: String(hasMm) }),

@@ -60,7 +60,13 @@ function toWaitingJob(
   { job, held, places, reasons, shortfalls }: JobSuggestions,
 ): z.input<typeof WaitingJob> {
   const toReason = (mismatch: Mismatch) => ({ ...mismatch, words: formatMismatch(translator, mismatch) });
-  const printers = places.map((place) => ({ ...place, obstacles: place.obstacles.map(toReason) }));
+  const printers = places.map(({ printer, spool, spools, changes, obstacles }) => ({
+    printer,
+    spool,
+    spools,
+    changes,
+    obstacles: obstacles.map(toReason),
+  }));
   return { job, held, waits: reasons.map(toReason), shortfalls, printers };
 }
 

@@ -33,6 +33,7 @@ export function FilamentScreen() {
       <>
         <ScreenHeader title={t('filament.title')} summary={t('filament.noneYet')} />
         {saving}
+        <ReorderList />
         <EmptyState
           icon={<Layers aria-hidden size={32} />}
           title={t('filament.empty.title')}

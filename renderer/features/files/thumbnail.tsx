@@ -34,7 +34,9 @@ export function Thumbnail({ file, plateIndex = null }: ThumbnailProps) {
 }
 
 /** The picture for a job. Renders nothing unless its file is in the library. */
-export function JobThumbnail({ job: { fileId, plateIndex } }: Readonly<{ job: Job }>) {
+export function JobThumbnail({
+  job: { fileId, plateIndex },
+}: Readonly<{ job: Pick<Job, 'fileId' | 'plateIndex'> }>) {
   const file = useReplica(({ tables }) => (fileId === null ? undefined : tables.files.get(fileId)));
   return file === undefined ? null : <Thumbnail file={file} plateIndex={plateIndex} />;
 }

@@ -1,7 +1,10 @@
-import type { Job } from '../../../shared/domain/model.ts';
+import { plateName } from '../../../shared/domain/jobs/files.ts';
+import { variantFor } from '../../../shared/domain/jobs/variants.ts';
+import type { Job, Print } from '../../../shared/domain/model.ts';
 import type { MappedMaterial } from '../../../shared/domain/jobs/spool-plan.ts';
 import { sumOf } from '../../../shared/domain/quantities.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
 import { formatJobProgress, formatRunOut } from '../../lib/format-job.ts';
 import { FileName } from '../../components/file-name.tsx';
 import { MaterialChips, type ShownMaterial } from './material-chips.tsx';
@@ -9,21 +12,31 @@ import { JobThumbnail } from '../files/thumbnail.tsx';
 
 type JobSummaryProps = Readonly<{
   job: Job;
+  printer: string;
+  /** The print in progress, if the job has started on this printer. */
+  print?: Print;
   /** The actual or proposed spools. If any is missing, the job's requirements are shown instead. */
   spools?: readonly MappedMaterial[];
 }>;
 
-/** A job's file, materials and weight. */
-export function JobSummary({ job, spools = [] }: JobSummaryProps) {
+/** A job's file, materials and weight on one printer. An alternate file is shown under its own name. */
+export function JobSummary({ job, printer: printerId, print, spools = [] }: JobSummaryProps) {
   const translator = useTranslator();
+  const printer = useReplica(({ tables }) => tables.printers.get(printerId));
+  const variant = printer === undefined ? job : variantFor(job, printer);
+  const { fileId, plateIndex } = print ?? variant;
+  const alternate = useReplica(({ tables }) =>
+    fileId === null || fileId === job.fileId ? undefined : tables.files.get(fileId),
+  );
+  const name = alternate === undefined ? job.file : plateName(alternate, plateIndex ?? 1);
   const materials: readonly ShownMaterial[] =
-    spools.length > 0 && spools.every(({ spool }) => spool !== null) ? spools : job.materials;
+    spools.length > 0 && spools.every(({ spool }) => spool !== null) ? spools : variant.materials;
   const runOut = formatRunOut(translator, spools);
   return (
     <div className="job-facts">
-      <JobThumbnail job={job} />
-      <p className="file" title={job.file}>
-        <FileName file={job.file} />
+      <JobThumbnail job={{ fileId, plateIndex }} />
+      <p className="file" title={name}>
+        <FileName file={name} />
       </p>
       <p className="job-spool">
         <MaterialChips materials={materials} />

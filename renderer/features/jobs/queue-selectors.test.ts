@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Job, Printer, Shop, Spool } from '../../../shared/domain/model.ts';
 import { ShopTables } from '../../../shared/domain/state/tables.ts';
+import * as commands from '../../../shared/domain/testing/shop-fixture.ts';
 import { aFilament, aJob, aPrint, aPrinter, aSpool, table } from '../../test/support/records.ts';
 import * as queue from './queue-selectors.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
@@ -27,6 +28,30 @@ const loaded = { loaded: ['S-0001'] };
 const any = { printer: null, spool: null, material: 'PLA' };
 
 describe('nextOn', () => {
+  it.each([
+    ['Red', false],
+    ['Black', true],
+  ])('checks the colours of a black and red job with Black and %s loaded', (loadedColour, needsReview) => {
+    const materials = ['#000000', '#ff0000'].map((colour) => ({
+      material: 'PLA',
+      colour,
+      colourRequired: false,
+      weightMg: 1_000,
+    }));
+    const shop = new commands.ShopFixture().do(
+      commands.printer('XL', { slots: 2 }),
+      commands.spool('A', {}, { material: 'PLA', colour: 'Black' }),
+      commands.spool('B', {}, { material: 'PLA', colour: loadedColour }),
+      { type: 'spool.move', id: 'A', printer: 'XL', slot: 1 },
+      { type: 'spool.move', id: 'B', printer: 'XL', slot: 2 },
+      { type: 'job.create', file: 'sign.gcode', materials },
+    );
+    expect(queue.nextOn(ENGLISH, shop, 'XL')).toMatchObject({
+      spools: [{ spool: 'A' }, { spool: 'B' }],
+      needsReview,
+    });
+  });
+
   it('returns the first job that could start on the printer, named or not', () => {
     const jobs = [aJob({ id: 'J-1', ...any, rank: 1 }), aJob({ id: 'J-2', rank: 2 })];
     const shop = shopOf(jobs, [aPrinter(loaded), aPrinter({ id: 'XL-1' })]);

@@ -95,12 +95,12 @@ const formatMismatches = (translator: Translator, reasons: readonly Mismatch[]) 
 function startAt(
   translator: Translator,
   job: string,
-  { printer, spools, changes, obstacles }: Placement,
+  { printer, spools, changes, otherColours, obstacles }: Placement,
 ): StartOption {
   const others = obstacles.filter(({ code }) => code !== 'plate');
   // Two materials on one spool would print in one colour.
   const sharesSpool = new Set(spools.map(({ spool }) => spool)).size < spools.length;
-  const isUncertain = sharesSpool || (changes > 0 && spools.length > 1);
+  const isUncertain = sharesSpool || (spools.length > 1 && (changes > 0 || otherColours > 0));
   const clearPlate = others.length < obstacles.length;
   return {
     job,

@@ -52,7 +52,7 @@ export function NextJob({ printer: { id: printer, state: storedState }, state }:
         <SavingIndicator subject="job" id={job.id} />
         <More count={others} />
       </p>
-      <JobSummary job={job} spools={start.spools} />
+      <JobSummary job={job} printer={printer} spools={start.spools} />
       {start.blocked !== '' && (
         <p className="mark card-why" data-mark="short">
           <CircleAlert aria-hidden size={13} />

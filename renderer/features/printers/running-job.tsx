@@ -25,7 +25,7 @@ export function RunningJob({ print: id }: Readonly<{ print: string }>) {
         <JobLabel job={job} />
         <SavingIndicator subject="job" id={job.id} />
       </p>
-      <JobSummary job={job} spools={print.materials} />
+      <JobSummary job={job} printer={print.printer} print={print} spools={print.materials} />
       <PrintProgress print={print} job={job} />
       <div className="card-actions">
         <BusyButton

@@ -13,6 +13,7 @@ import {
   jobOf,
   openByButton,
   openByMenu,
+  printerOf,
   submit,
   valuesOf,
 } from '../support/pages.ts';
@@ -67,7 +68,13 @@ it("fills in a job from a file, prints the printer's file and replaces rejected 
   const edit = await openByMenu(row, 'J-0001', 'Edit', 'Edit job J-0001');
   await fill(edit, { 'File for another printer model': `${fourForMk4}:1` });
   await submit(edit, 'Save');
-  await row.getByRole('button', { name: /^Start/ }).click();
+  await goTo(page, 'Printers');
+  const card = printerOf(page, 'MK4S-1');
+  await expectText(card, 'Idle', 'cable-clips.gcode');
+  await card.getByRole('button', { name: /^Start/ }).click();
+  await expectText(card, 'Printing', 'cable-clips.gcode');
+  expect(await card.locator('.thumbnail img').getAttribute('src')).toContain(fourForMk4);
+  await goTo(page, 'Jobs');
   await button(row, 'Finish').waitFor();
   const finish = await openByMenu(row, 'J-0001', 'Finish with details…', 'Finish J-0001 on MK4S-1');
   await fill(finish, { 'Bad parts': '1' });

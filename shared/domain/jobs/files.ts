@@ -48,10 +48,14 @@ export const filamentsOf = ({ filaments }: Plate) => (filaments.length > 0 ? fil
 export const findPlate = ({ plates }: LibraryFile, plateIndex?: number | null): Plate | undefined =>
   plates.find(({ index }) => index === (plateIndex ?? index));
 
+/** The file's name, with the plate number if it has several: `box.gcode.3mf #2`. */
+export const plateName = ({ name, plates }: LibraryFile, plateIndex: number): string =>
+  plates.length > 1 ? `${name} #${plateIndex}` : name;
+
 /** The job fields that a plate provides. There is at least one material, but its name and weight may be null. */
 export function jobFromFile(file: LibraryFile, plate: Plate) {
   return {
-    file: file.plates.length > 1 ? `${file.name} #${plate.index}` : file.name,
+    file: plateName(file, plate.index),
     fileId: file.id,
     plateIndex: plate.index,
     printerModel: file.printerModel,

@@ -18,7 +18,8 @@ export type Mismatch =
   | Readonly<{ code: 'plate' }>
   | Readonly<{ code: 'maintenance' }>
   | Readonly<{ code: 'retired' }>
-  | Readonly<{ code: 'model'; wants: readonly string[]; has: string }>
+  /** `has` is null if the mismatch applies to every printer. */
+  | Readonly<{ code: 'model'; wants: readonly string[]; has: string | null }>
   | Readonly<{ code: 'nozzle'; wantsUm: number; hasUm: readonly number[] }>
   | Readonly<{ code: 'plateType'; wants: string; has: string }>
   | Readonly<{ code: 'volume'; axis: 'width' | 'depth' | 'height'; wantsMm: number; hasMm: number }>

@@ -123,6 +123,18 @@ describe('suggestions for a job', () => {
     expect(codes(suggest(new ShopFixture().do(spool('S1'), job('A')), 'A'))).toEqual(['noPrinter']);
   });
 
+  it('names a wrong model only if the job is assigned to that printer', () => {
+    const shop = new ShopFixture().do(
+      { type: 'printer.create', id: 'P1', maker: 'Bambu Lab', model: 'X1C' },
+      { type: 'printer.create', id: 'P2', maker: 'Prusa', model: 'MK4S' },
+      spool('S1'),
+      job('A', { printerModel: 'K1' }),
+      job('B', { printerModel: 'K1', printer: 'P2' }),
+    );
+    expect(suggest(shop, 'A')).toMatchObject({ reasons: [{ code: 'model', has: null }] });
+    expect(suggest(shop, 'B')).toMatchObject({ reasons: [{ code: 'model', has: 'MK4S' }] });
+  });
+
   it('report the shortfall, or what is left on the assigned spool', () => {
     const fixture = new ShopFixture().do(
       printer('P1'),

@@ -18,6 +18,8 @@ export type Placement = Readonly<{
   spools: readonly MappedMaterial[];
   /** Number of spools to load first. */
   changes: number;
+  /** Number of materials that do not get their preferred colour. */
+  otherColours: number;
   /** Empty if the job can start now. */
   obstacles: readonly Mismatch[];
 }>;
@@ -55,7 +57,6 @@ type Compatibility = Readonly<{ compatible: readonly CompatiblePrinter[]; neares
 type ScoredPlacement = Readonly<{
   placement: Placement;
   weight: number;
-  otherColours: number;
   idleSince: number;
 }>;
 
@@ -119,14 +120,24 @@ class Matcher {
       const idleSince = this.#idleSince.get(printer.id) ?? 0;
       compatible.push({ printer, transient, idleSince });
     }
+    // If several printers are all the wrong model, naming one of them would be arbitrary.
+    if (job.printer === null && this.#printers.length > 1)
+      nearest = nearest.map((reason) => (reason.code === 'model' ? { ...reason, has: null } : reason));
     return { compatible, nearest };
   }
 
   #score(job: Job, { printer, transient, idleSince }: CompatiblePrinter): ScoredPlacement {
     const { spools, changes, otherColours, mismatches } = this.#planner.plan(job, printer, { shelf: true });
     const obstacles = mismatches.length === 0 ? transient : [...transient, ...mismatches];
-    const placement = { printer: printer.id, spool: spools[0]?.spool ?? null, spools, changes, obstacles };
-    return { placement, weight: weightOf(obstacles), otherColours, idleSince };
+    const placement = {
+      printer: printer.id,
+      spool: spools[0]?.spool ?? null,
+      spools,
+      changes,
+      otherColours,
+      obstacles,
+    };
+    return { placement, weight: weightOf(obstacles), idleSince };
   }
 }
 
@@ -134,7 +145,7 @@ function compareByScore(candidate: ScoredPlacement, other: ScoredPlacement): num
   return (
     candidate.weight - other.weight ||
     candidate.placement.changes - other.placement.changes ||
-    candidate.otherColours - other.otherColours ||
+    candidate.placement.otherColours - other.placement.otherColours ||
     // Two busy printers are both Infinity, and their difference would be NaN.
     (candidate.idleSince === other.idleSince ? 0 : candidate.idleSince - other.idleSince) ||
     (candidate.placement.printer < other.placement.printer ? -1 : 1)

@@ -8,6 +8,7 @@ export const mismatches: Translation<typeof english> = {
   maintenance: 'Wartung',
   retired: 'ausgemustert',
   nozzle: 'Düse {{wants}} verlangt, hat {{has}}',
+  noSuchModel: 'geslict für {{wants}}, kein Drucker passt dazu',
   model: 'geslict für {{wants}}, nicht für {{has}}',
   plateType: 'Platte {{wants}} verlangt, hat {{has}}',
   volume: {

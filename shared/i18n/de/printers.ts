@@ -68,7 +68,7 @@ export const printers: Translation<typeof english> = {
     maintenance: 'Wartung',
     untilBack: 'Nimmt nichts an, solange die Wartung dauert',
     nothing: 'Keine Aufträge',
-    nothingHere: 'Keine wartenden Aufträge.',
+    nothingHere: 'Kein Auftrag ist für diesen Drucker bereit.',
     more: '{{number}} weitere',
     putIn: 'Erst {{spool}} in den Drucker einlegen.',
   },

@@ -6,6 +6,7 @@ export const mismatches = {
   maintenance: 'maintenance',
   retired: 'retired',
   nozzle: 'needs a {{wants}} nozzle, has {{has}}',
+  noSuchModel: 'sliced for {{wants}}, which no printer matches',
   model: 'sliced for {{wants}}, not {{has}}',
   plateType: 'needs {{wants}} plate, has {{has}}',
   volume: {

@@ -70,7 +70,7 @@ export const printers = {
     maintenance: 'Maintenance',
     untilBack: 'No jobs can start during maintenance',
     nothing: 'No jobs queued',
-    nothingHere: 'No jobs queued.',
+    nothingHere: 'No job is ready for this printer.',
     more: '{{number}} more',
     putIn: 'Load {{spool}} first.',
   },

@@ -50,7 +50,7 @@ function QueuedJob({ id, printer }: Readonly<{ id: string; printer: string }>) {
           </span>
         )}
       </p>
-      <JobSummary job={job} />
+      <JobSummary job={job} printer={printer} />
     </li>
   );
 }
