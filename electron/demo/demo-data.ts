@@ -52,6 +52,8 @@ export async function prepareDemoData(url: string): Promise<readonly Event[]> {
     { type, id: 'J-0061', fileId: box, copies: 3 },
     { type: 'job.start', id: 'J-0061', printer: 'X1C-2', spool: 'S-0035', cleared: true },
     { type, id: 'J-0062', fileId: box, plateIndex: 2, copies: 3 },
+    { type: 'spool.move', id: 'S-0018', printer: 'XL-1', slot: 3 },
+    { type: 'spool.move', id: 'S-0007', printer: 'XL-1', slot: 4 },
     { type, id: 'J-0063', fileId: sign, copies: 2, priority: 1 },
     { type, id: 'J-0064', fileId: clips, parts: 50, priority: 1, customer: 'Hofmann Switchgear' },
     {

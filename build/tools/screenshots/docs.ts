@@ -3,7 +3,9 @@ import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import type { Language } from '../../../shared/i18n/language.ts';
-import { CAPTURE_MINUTE, sampleHistory } from '../../../electron/demo/sample-history.ts';
+import type { CommandInput } from '../../../shared/domain/commands.ts';
+import { prepareDemoData } from '../../../electron/demo/demo-data.ts';
+import { CAPTURE_MINUTE, type Event } from '../../../electron/demo/sample-history.ts';
 import { play } from './play.ts';
 import { createTranslate } from './translate.ts';
 import { press, type Scene } from './scenes/scene.ts';
@@ -22,7 +24,8 @@ type Screenshot = Readonly<{
 const WIDE = { width: 1440, height: 900 };
 const PHONE = { width: 390, height: 844 };
 const SCREENSHOTS: readonly Screenshot[] = [
-  { scene: { name: 'printers', stage: 'day', screen: 'printers' } },
+  { scene: { name: 'printers', stage: 'day', screen: 'printers' }, size: { ...WIDE, height: 1040 } },
+  { scene: { name: 'files', stage: 'day', screen: 'files' } },
   { scene: { name: 'jobs-dark', stage: 'day', screen: 'jobs' }, theme: 'dark' },
   { scene: { name: 'board-german', stage: 'day', screen: 'jobs', act: press('Board') }, language: 'de' },
   {
@@ -40,12 +43,28 @@ const SMALL = { width: 900, height: 460 };
 const AHEAD_DAYS = 4;
 const NAMES = ['Office', 'Workshop', 'Laser-PC'];
 
+/** The demo, with more printers working on library files so that their cards show thumbnails. */
+async function prepareHistory(url: string): Promise<readonly Event[]> {
+  const ago = 5 * 60_000;
+  const commands: CommandInput[] = [
+    { type: 'job.finish', id: 'J-0033' },
+    { type: 'job.start', id: 'J-0065', printer: 'MK4S-1', cleared: true },
+    { type: 'job.finish', id: 'J-0034' },
+    { type: 'job.start', id: 'J-0064', printer: 'MK4S-2', cleared: true },
+    { type: 'job.finish', id: 'J-0038' },
+  ];
+  return [
+    ...(await prepareDemoData(url)).map((event) => ({ ...event, ago: Math.max(event.ago, ago) })),
+    ...commands.map((command) => ({ ago, operator: 'Ada', command })),
+  ];
+}
+
 /** Saves the screenshots to `directory`. Returns the path and size of each. */
 export async function captureForDocs(browser: Browser, directory: string): Promise<readonly string[]> {
   const at = new Date();
   at.setDate(at.getDate() + AHEAD_DAYS);
   at.setHours(0, CAPTURE_MINUTE, 0, 0);
-  const shop = await startShopWithHistory(NAMES, sampleHistory(), at.getTime());
+  const shop = await startShopWithHistory(NAMES, prepareHistory, at.getTime());
   const saved: string[] = [];
   const capture = async (shot: Screenshot) => {
     const page = await openPage(browser, shot);

@@ -39,18 +39,19 @@ export async function startShop(
   names: readonly string[],
   commands: readonly CommandInput[],
 ): Promise<RunningShop> {
-  const shop = await startShopWithHistory(names, []);
+  const shop = await startShopWithHistory(names, () => Promise.resolve([]));
   if (commands.length > 0) await seedShop(shop.urls[0] ?? '', commands);
   return shop;
 }
 
 /**
- * Starts a shop and replays `events`, setting the clocks to each event's time and finally to `at`.
+ * Starts a shop and replays its history, setting the clocks to each event's time and finally to `at`.
+ * @param prepare receives a workstation's URL, for uploads, and returns the events
  * @param at Unix time in ms; must be far enough ahead that no event is in the past
  */
 export async function startShopWithHistory(
   names: readonly string[],
-  events: readonly Event[],
+  prepare: (url: string) => Promise<readonly Event[]>,
   at = Date.now(),
 ): Promise<ShopWithHistory> {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-screens-'));
@@ -75,6 +76,7 @@ export async function startShopWithHistory(
   );
   const urls = members.map(({ http }) => `http://${host}:${http.port}`);
   await Promise.all(urls.map(waitForHttp));
+  const events = await prepare(urls[0] ?? '');
   let clockOffsetMs = 0;
   const setClocks = async (ms: number) => {
     clockOffsetMs = ms;
