@@ -33,6 +33,8 @@ export const TIERS = {
       files: [
         'renderer/test/e2e/first-run.e2e.test.ts',
         'renderer/test/e2e/shift.e2e.test.ts',
+        'renderer/test/e2e/materials.e2e.test.ts',
+        'renderer/test/e2e/parts.e2e.test.ts',
         'renderer/test/e2e/files.e2e.test.ts',
         'renderer/test/e2e/sign-in.browser.test.ts',
         'renderer/test/e2e/activity.e2e.test.ts',

@@ -26,7 +26,7 @@ export function RunningJob({ print: id }: Readonly<{ print: string }>) {
         <JobLabel job={job} />
         <SavingIndicator subject="job" id={job.id} />
       </p>
-      <JobSummary job={job} spools={print.materials} />
+      <JobSummary job={job} printer={print.printer} print={print} spools={print.materials} />
       <PrintProgress print={print} job={job} />
       <Allowed needs="job.finish">
         <div className="card-actions">

@@ -19,6 +19,7 @@ import { awaitsApproval, jobFields } from './schema.ts';
 import type { Job, JobStatus, Spool } from '../model.ts';
 import {
   assignedMg,
+  availableOn,
   releaseWaiting,
   tryReserve,
   waitingCopies,
@@ -50,6 +51,7 @@ import { fileIdsOf } from '../files/handlers.ts';
 const FIRST_RANK = 2 ** 42;
 /** Gives each job in a batch its own rank. Must exceed `MAX_BATCH`. */
 const RANKS_PER_ENTRY = 1_024;
+const newRank = ({ index, position = 0 }: Meta) => FIRST_RANK + index + position / RANKS_PER_ENTRY;
 
 type JobInputs = Omit<NewRecord<typeof jobFields>, 'id' | 'createdAt' | 'rank'>;
 
@@ -105,7 +107,7 @@ function addJob(
   meta: Meta,
   anyway = false,
 ): CommandResult {
-  const { at, index, position = 0, actor } = meta;
+  const { at, actor } = meta;
   const { orderDueAt = inputs.dueAt } = inputs;
   const copies = resolveCopies(inputs);
   if (typeof copies !== 'number') return refuse(copies);
@@ -119,7 +121,7 @@ function addJob(
     recordOnly: isFromV1(meta) || inputs.recordOnly,
     // An early due date must not let a submitter jump the queue.
     orderDueAt: actorCan(draft, meta, 'jobs.manage') ? orderDueAt : null,
-    rank: FIRST_RANK + index + position / RANKS_PER_ENTRY,
+    rank: newRank(meta),
   });
   const refusal = checkAssignment(draft, job) ?? tryReserve(draft, job, { anyway });
   if (refusal !== null) return refusal;
@@ -162,10 +164,11 @@ export const repeatJob = command(
     const copies = resolveCopies({ ...amount, parts }, job);
     if (typeof copies !== 'number') return refuse(copies);
     const inputs = { ...job, copies, parts, priority, dueAt: null };
+    const queued = { ...job, priority, id: '', orderDueAt: null, rank: newRank(meta) };
     const materials = unassignSpools(
       draft,
       job,
-      (spool, mg) => spool.retired || spool.remainingMg - spool.reservedMg < inputs.copies * mg,
+      (spool, mg) => spool.retired || availableOn(draft, spool, queued) < inputs.copies * mg,
     );
     const printer = job.printer === null ? undefined : draft.get('printers', job.printer);
     return addJob(
