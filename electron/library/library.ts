@@ -230,7 +230,10 @@ export class FileLibrary implements Library {
   /** Also tries peers that are not holders: they keep thumbnails, and cannot record a copy without a majority. */
   async #download(file: LibraryFile, blob: BlobRef): Promise<void> {
     for (const peer of this.#holdersFirst(file)) {
-      if (await this.#downloadFrom(peer, blob)) return this.#ports.onStoreChanged();
+      if (await this.#downloadFrom(peer, blob)) {
+        this.#ports.onStoreChanged();
+        return;
+      }
       this.#signal.throwIfAborted();
       // The peer may not know that its copy is damaged or gone.
       void this.#peers.ask(peer, 'verify', blob.name);

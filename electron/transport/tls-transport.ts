@@ -190,9 +190,10 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
   async sendWhenDrained(to: NodeId, message: M): Promise<void> {
     for (;;) {
       const connection = this.#connectionTo(to, 'bulk');
-      if (connection === null || connection.isDrained) return this.send(to, message, 'bulk');
+      if (connection === null || connection.isDrained) break;
       await connection.nextDrain();
     }
+    this.send(to, message, 'bulk');
   }
 
   send(to: NodeId, message: M, channel?: 'bulk'): void {

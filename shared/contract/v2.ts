@@ -13,14 +13,15 @@ const integer = z.int();
 const time = z.number().meta({ description: 'Epoch milliseconds.' });
 
 export const PRINTER_STATES = ['idle', 'printing', 'plate', 'maintenance', 'retired'] as const;
-const DISPLAY_STATE = { description: 'The state that the screens show and the `state` filter matches.' };
+const displayState = <const T extends readonly string[]>(states: T) =>
+  z.enum(states).meta({ description: 'The state that the screens show and the `state` filter matches.' });
 
 export const Filament = z.object(SHAPES.filaments).meta({ id: 'Filament' });
 export const Spool = z
-  .object({ ...SHAPES.spools, displayState: z.enum(SPOOL_STATES).meta(DISPLAY_STATE) })
+  .object({ ...SHAPES.spools, displayState: displayState(SPOOL_STATES) })
   .meta({ id: 'Spool' });
 export const Printer = z
-  .object({ ...SHAPES.printers, displayState: z.enum(PRINTER_STATES).meta(DISPLAY_STATE) })
+  .object({ ...SHAPES.printers, displayState: displayState(PRINTER_STATES) })
   .meta({ id: 'Printer' });
 export const Job = z.object(SHAPES.jobs).meta({ id: 'Job' });
 export const Print = z.object(SHAPES.prints).meta({ id: 'Print' });

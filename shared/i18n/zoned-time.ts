@@ -30,8 +30,8 @@ export const knownZone = (timeZone: string): string => (isTimeZone(timeZone) ? t
 
 /** This computer's time zone, or UTC if it is not set to a valid one. */
 export function systemTimeZone(): string {
-  const { timeZone = 'UTC' }: { timeZone?: string } = Intl.DateTimeFormat().resolvedOptions();
-  return knownZone(timeZone);
+  // Despite its type, the zone is undefined if TZ is invalid.
+  return knownZone(Intl.DateTimeFormat().resolvedOptions().timeZone || 'UTC');
 }
 
 const ISO = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d)?)(?:\.(\d{1,9}))?\s?(Z|[+-]\d\d:?\d\d)?)?$/i;

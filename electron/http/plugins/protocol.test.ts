@@ -136,7 +136,7 @@ describe('allowSlowBody', () => {
         incoming.resume().on('end', () => response.end());
       },
     );
-    server.on('clientError', (error, socket) => handleClientError(error, socket as Socket));
+    server.on('clientError', (error, socket: Socket) => handleClientError(error, socket));
     await once(server.listen(0, '127.0.0.1'), 'listening');
     onTestFinished(() => void server.close());
     const socket = connect((server.address() as AddressInfo).port, '127.0.0.1');

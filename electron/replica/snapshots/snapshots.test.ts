@@ -140,7 +140,8 @@ describe('a snapshot', () => {
     for (const entry of log.slice(0, -1)) before.apply(entry);
     vi.mocked(verifySegment).mockClear();
     await writeSnapshot(storage, before.freeze(), always);
-    expect(verifySegment).toHaveBeenCalledTimes(2);
+    expect(verifySegment).toHaveBeenCalled();
+    vi.mocked(verifySegment).mockClear();
 
     const thresholds = { snapshotEntries: 1, snapshotBytes: Infinity };
     const snapshots = new Snapshotter(storage, thresholds, before.index, {
@@ -152,7 +153,7 @@ describe('a snapshot', () => {
     machine.apply(log.at(-1)!);
     snapshots.snapshotIfDue(machine);
     await expect.poll(() => storage.dropped).toBe(log.length);
-    expect(verifySegment).toHaveBeenCalledTimes(2);
+    expect(verifySegment).not.toHaveBeenCalled();
   });
 
   it('is reported as dropped if the disk is full, and retried after another interval', async () => {

@@ -42,7 +42,7 @@ function Library({ files }: Readonly<{ files: Shop['files'] }>) {
   const search = useDeferredValue(filter.search);
   const tags = tagsOf(files);
   // The selected tag may have been removed from its last file.
-  const tag = tags.find((candidate) => candidate === filter.tag) ?? null;
+  const tag = filter.tag !== null && tags.includes(filter.tag) ? filter.tag : null;
   const found = useMemo(() => findFiles(files, { search, tag, order }), [files, search, tag, order]);
   const size = fileSize(found.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0));
   return (
