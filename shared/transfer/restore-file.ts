@@ -14,7 +14,7 @@ import { MAX_ERRORS } from './limits.ts';
 /** An export may predate an optional field, which then gets its default. */
 function exportedRecord<T extends EntityTable>(table: T) {
   const shape = mapFields(ENTITIES[table].fields, (field) => {
-    const fallback = field.isInput ? defaultOf(field) : undefined;
+    const fallback = defaultOf(field);
     return fallback === undefined ? storedSchema(field) : storedSchema(field).default(fallback);
   });
   return z.object(shape) as z.ZodType as z.ZodType<Entities[T]>;

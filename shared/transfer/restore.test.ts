@@ -219,3 +219,14 @@ it('restores an export made before an optional field existed', () => {
   expect(restore(older, shop).errors).toEqual([]);
   expect(shop.jobs.get('J')?.customer).toBe('');
 });
+
+it('restores an export made before jobs had material lists, parts and approval', () => {
+  const text = exported(new ShopFixture().do(spool('S'), job('J', 1_000)));
+  const added = ['materials', 'alternateFiles', 'goodParts', 'rejectedParts', 'approval', 'recordOnly'];
+  const older = JSON.stringify(JSON.parse(text), (key, value: unknown) =>
+    added.includes(key) ? undefined : value,
+  );
+  const shop = new Tables();
+  expect(restore(older, shop).errors).toEqual([]);
+  expect(shop.jobs.get('J')?.materials).toMatchObject([{ spool: 'S', weightMg: 1_000 }]);
+});
