@@ -44,7 +44,7 @@ const suites: Record<string, TestProjectInlineConfiguration['test']> = {
   browser: {
     ...inBrowser,
     include: ['{renderer,build}/**/*.browser.test.ts'],
-    provide: { world: 'browser', hand: 'pointer' },
+    provide: { host: 'browser', input: 'pointer' },
   },
   // The end-to-end tests in Chromium, using only the keyboard.
   keyboard: {
@@ -55,14 +55,14 @@ const suites: Record<string, TestProjectInlineConfiguration['test']> = {
       'renderer/test/e2e/reconnect.browser.test.ts',
       'renderer/test/e2e/sign-in.browser.test.ts',
     ],
-    provide: { world: 'browser', hand: 'keyboard' },
+    provide: { host: 'browser', input: 'keyboard' },
   },
   // The Electron app, including the end-to-end tests with a pointer.
   desktop: {
     ...needsBuild,
     include: ['{electron,renderer,build}/**/*.{desktop,e2e}.test.ts'],
     maxWorkers: 1,
-    provide: { world: 'desktop', hand: 'pointer' },
+    provide: { host: 'desktop', input: 'pointer' },
   },
 };
 

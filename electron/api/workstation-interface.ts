@@ -32,7 +32,7 @@ export type ChangeBatch = Readonly<{
   to: number;
   changes: readonly Change[];
   /** Records appended to the archives. */
-  filings: readonly ArchiveAppend[];
+  appends: readonly ArchiveAppend[];
 }>;
 
 export type Watcher = Readonly<{

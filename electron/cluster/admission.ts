@@ -15,11 +15,11 @@ import { loadX509 } from '../platform/x509.ts';
 import type { Author } from '../../shared/domain/access/permissions.ts';
 
 /** Sent to a joiner so that it can authenticate peers before it has the log. */
-export const Welcome = z.strictObject({ founding: BootstrapRecord, roster: Roster });
+export const Welcome = z.strictObject({ bootstrap: BootstrapRecord, roster: Roster });
 export type Welcome = Readonly<z.output<typeof Welcome>>;
 
 export type AdmissionPorts = Readonly<{
-  founding: BootstrapRecord;
+  bootstrap: BootstrapRecord;
   roster: () => Roster;
   /** The latest CA key, or null if this node has not received it yet. */
   authority: () => AuthorityKey | null;
@@ -48,14 +48,14 @@ export async function admit(
 }
 
 async function grant(ports: AdmissionPorts, node: string, spki: Uint8Array): Promise<Admission> {
-  const { founding: bootstrap, roster, authority } = ports;
+  const { bootstrap, roster, authority } = ports;
   const signer = authority();
   const row = findMember(roster(), node);
   if (signer === null || row === null) return { ok: false, code: 'failed' };
   const { clusterId, epoch } = bootstrap;
   const publicKey = Buffer.from(spki).toString('base64');
   const leaf = await issueLeaf(signer, { clusterId, epoch, node, publicKey });
-  const welcome: Welcome = { founding: bootstrap, roster: roster() };
+  const welcome: Welcome = { bootstrap, roster: roster() };
   return {
     ok: true,
     grant: {
@@ -63,7 +63,7 @@ async function grant(ports: AdmissionPorts, node: string, spki: Uint8Array): Pro
       leaf,
       chain: roster().authorities.map(({ certificate }) => certificate),
       authorityKey: { generation: signer.generation, key: signer.privateKey },
-      founding: welcome,
+      bootstrap: welcome,
       members: roster().members.map(({ id, addresses }) => ({ id, addresses })),
     },
   };

@@ -15,7 +15,7 @@ const EPOCH = 0;
 export type InitialMember = Omit<MemberRecord, 'key'>;
 
 export type BootstrapResult = Readonly<{
-  founding: BootstrapRecord;
+  bootstrap: BootstrapRecord;
   /** In the same order as the members. */
   identities: readonly NodeIdentity[];
   authority: AuthorityKey;
@@ -44,7 +44,7 @@ export async function bootstrapCluster(
     }),
   );
   return {
-    founding: {
+    bootstrap: {
       clusterId,
       v: RULES_VERSION,
       epoch: EPOCH,

@@ -172,7 +172,7 @@ export class MembershipService {
   }
 
   manage(action: MembershipAction, author?: Author): Promise<MembershipResult> {
-    const { roster, replica, submit, founding: bootstrap } = this.#options;
+    const { roster, replica, submit, bootstrap } = this.#options;
     const { requests } = this.joinServer;
     return manageMember(
       {
@@ -284,7 +284,7 @@ export class MembershipService {
   }
 
   #createCaRotation(): CaRotation {
-    const { roster, replica, transport, store, founding: bootstrap, submit, log } = this.#options;
+    const { roster, replica, transport, store, bootstrap, submit, log } = this.#options;
     return new CaRotation({
       roster,
       isLeader: () => replica.core.role === 'leader',
@@ -308,7 +308,7 @@ export class MembershipService {
   }
 
   #createJoinServer(): JoinServer {
-    const { founding: bootstrap, roster, submit, onChange, log } = this.#options;
+    const { bootstrap, roster, submit, onChange, log } = this.#options;
     const { clusterId, shop } = bootstrap;
     const authority = () => this.#caRotation.signer();
     // Rate-limit the log, since anyone can send join requests.
@@ -326,7 +326,7 @@ export class MembershipService {
       },
       verifierOf: (id) => roster().invitations.find((invitation) => invitation.id === id)?.verifier ?? null,
       admit: (joiner, consent, publicKey, author) =>
-        admit({ founding: bootstrap, roster, authority, submit }, joiner, consent, publicKey, author),
+        admit({ bootstrap, roster, authority, submit }, joiner, consent, publicKey, author),
       changed: onChange,
       ended: (host, outcome) => {
         if (outcome.ok || !logLimiter.tryTake(host, performance.now())) return;

@@ -24,7 +24,7 @@ const DIAL_BACK_MS = 10_000;
 const FIND_MS = 5_000;
 
 export type PeerLocatorOptions = Readonly<{
-  founding: BootstrapRecord;
+  bootstrap: BootstrapRecord;
   identity: NodeIdentity;
   /** Null if the node is restricted to this machine. */
   discovery: Discovery | null;
@@ -141,7 +141,7 @@ export class PeerLocator {
   /** Makes `address` the next one dialled for this member. */
   preferAddress(peer: string, address: Address): void {
     if (findMember(this.#options.roster(), peer) === null) return;
-    this.#addressBook.set('told', peer, address);
+    this.#addressBook.set('reported', peer, address);
     this.#options.transport.prefer(peer, address);
   }
 
@@ -220,14 +220,14 @@ export class PeerLocator {
   }
 
   #announce(): void {
-    const { discovery, founding: bootstrap, roster } = this.#options;
+    const { discovery, bootstrap, roster } = this.#options;
     const { clusterId, shop } = bootstrap;
     const name = findMember(roster(), this.#node)?.name ?? this.#node;
     discovery?.announce({ clusterId, shop, node: this.#node, name, port: this.#bound?.port ?? 0 });
   }
 
   #onDiscovery(): void {
-    const { discovery, founding: bootstrap } = this.#options;
+    const { discovery, bootstrap } = this.#options;
     const shopPeers = (discovery?.peers() ?? []).filter(({ clusterId }) => clusterId === bootstrap.clusterId);
     this.#addressBook.replace(
       'seen',

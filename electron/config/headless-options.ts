@@ -29,10 +29,8 @@ export type Options = Readonly<{
 function workstationProgram(name: string): Command {
   return createProgram(name)
     .option('--data <dir>', 'data folder (default: PRINTRAFT_DATA, or your application data folder)')
-    .option(
-      '--http <host:port>',
-      'address of the web console and REST API (default: 127.0.0.1:5100)',
-      (text) => parseAddress('--http', text),
+    .option('--http <host:port>', 'address of the web UI and REST API (default: 127.0.0.1:5100)', (text) =>
+      parseAddress('--http', text),
     )
     .option(
       '--lan-http <[host:]port>',
@@ -97,7 +95,7 @@ export function parseOptions(argv: readonly string[]): Options {
 export function parseStartOptions(argv: readonly string[]): Options {
   return workstationProgram('npm start --')
     .description(
-      'Open PrintRaft. On first start, create a shop or join one on your network. If no window can be opened, use the web console instead. Press Ctrl-C to stop.',
+      'Open PrintRaft. On first start, create a shop or join one on your network. If no window can be opened, use the web UI instead. Press Ctrl-C to stop.',
     )
     .addHelpText('after', '\nTo run without a window or from a cluster file, see npm run node -- --help.')
     .parse(argv, { from: 'user' })

@@ -26,7 +26,7 @@ export function resolveListenAddresses(
   requested: RequestedAddresses,
   membership: MembershipRecord | null,
 ): ListenAddresses {
-  const members = membership?.founding.members ?? [];
+  const members = membership?.bootstrap.members ?? [];
   const self = members.length > 1 ? members.find(({ id }) => id === membership?.node) : undefined;
   return {
     http: requested.http ?? self?.http ?? DEFAULT_HTTP,

@@ -34,9 +34,9 @@ describe('resolveListenAddresses', () => {
   });
 
   it('uses the recorded addresses in a multi-node shop', () => {
-    const [first] = membership.founding.members;
+    const [first] = membership.bootstrap.members;
     const members = [first!, { ...first!, id: 'other' }];
-    const several = { ...membership, founding: { ...membership.founding, members } };
+    const several = { ...membership, bootstrap: { ...membership.bootstrap, members } };
     const addresses = resolveListenAddresses({ http: undefined, link: undefined }, several);
     expect(addresses).toEqual({ http, link, allowPeerPortFallback: false });
   });

@@ -31,20 +31,20 @@ export function resolveMembership(
     case 'key':
       return stored;
     case 'found':
-      if (stored !== null && stored.founding.shop !== mode.shop) {
-        throw new ShopFileError(errorDetail('holdsShop', { directory, shop: stored.founding.shop }));
+      if (stored !== null && stored.bootstrap.shop !== mode.shop) {
+        throw new ShopFileError(errorDetail('holdsShop', { directory, shop: stored.bootstrap.shop }));
       }
       return stored;
     case 'member': {
       const requested = membershipFromClusterFile(mode);
       if (stored === null) return requested;
-      if (stored.node === requested.node && isSameBootstrap(stored.founding, requested.founding))
+      if (stored.node === requested.node && isSameBootstrap(stored.bootstrap, requested.bootstrap))
         return stored;
       throw new ShopFileError(
         errorDetail('holdsMember', {
           directory,
           member: stored.node,
-          shop: stored.founding.shop,
+          shop: stored.bootstrap.shop,
           path: mode.path,
           asked: mode.node,
         }),
@@ -64,7 +64,7 @@ function membershipFromClusterFile({
     const ids = members.map(({ id }) => id).join(', ');
     throw new ShopFileError(errorDetail('noMember', { path, member: node, ids }));
   }
-  return { node, started: false, joined: null, founding: bootstrap };
+  return { node, started: false, joined: null, bootstrap };
 }
 
 /** Every member must have written the identical first log entry. */

@@ -38,8 +38,8 @@ describe('readShopFile', () => {
     ['half a file', '{"format":3,"node":"n-1"', /is damaged: it is not JSON\.$/],
     ['nothing', '', /is damaged: it is not JSON\.$/],
     ['no object', '7', /is damaged: /],
-    ['a missing part', '{"format":3,"node":"n-1","started":true}', /is damaged at founding: /],
-    ['an empty id', '{"format":3,"node":"","started":true,"founding":{}}', /is damaged at node: /],
+    ['a missing part', '{"format":3,"node":"n-1","started":true}', /is damaged at bootstrap: /],
+    ['an empty id', '{"format":3,"node":"","started":true,"bootstrap":{}}', /is damaged at node: /],
     [
       'a newer format',
       '{"format":4,"whatever":true}',
@@ -64,18 +64,18 @@ describe('readShopFile', () => {
 it('createSingleNodeShop creates a unique shop with this workstation as its only member', async () => {
   const [{ membership: one, founded: bootstrapped }, { membership: other }] = [await shop(), await shop()];
   const key = fingerprintOf(Buffer.from(publicKeyOf(bootstrapped.identities[0]!.key), 'base64'));
-  expect(one.founding.members).toEqual([
+  expect(one.bootstrap.members).toEqual([
     { id: one.node, name: 'Office', http: address(5100), link: address(7100), key },
   ]);
-  expect(one.founding).toMatchObject({ shop: 'Northside', epoch: 0 });
+  expect(one.bootstrap).toMatchObject({ shop: 'Northside', epoch: 0 });
   expect(one.started).toBe(false);
   expect(other.node).not.toBe(one.node);
-  expect(other.founding.clusterId).not.toBe(one.founding.clusterId);
+  expect(other.bootstrap.clusterId).not.toBe(one.bootstrap.clusterId);
 });
 
 it('the founder certificate verifies against the first log entry', async () => {
   const { membership, founded: bootstrapped } = await shop();
-  const { founding: bootstrap } = membership;
+  const { bootstrap } = membership;
   const [identity] = bootstrapped.identities;
   await saveIdentity(directory, identity!, bootstrapped.authority);
   const stored = await createKeyStore(directory).readNode();

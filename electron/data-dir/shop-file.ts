@@ -18,7 +18,7 @@ const Header = z.object({ format: z.number() });
 const MembershipRecord = z.object({
   format: z.literal(FORMAT),
   node: z.string().min(1).max(64),
-  founding: BootstrapRecord,
+  bootstrap: BootstrapRecord,
   /** Absent for an initial member. */
   joined: Roster.nullable().default(null),
   started: z.boolean(),
@@ -31,7 +31,7 @@ const MembershipRecord = z.object({
  */
 export type MembershipRecord = Readonly<{
   node: string;
-  founding: BootstrapRecord;
+  bootstrap: BootstrapRecord;
   /** The roster when this node joined, or null for an initial member. */
   joined: Roster | null;
   started: boolean;
@@ -114,7 +114,7 @@ export async function createSingleNodeShop(
   const node = newNodeId();
   const bootstrapped = await bootstrapCluster(shop, [{ id: node, ...member }]);
   return {
-    membership: { node, started: false, joined: null, founding: bootstrapped.founding },
+    membership: { node, started: false, joined: null, bootstrap: bootstrapped.bootstrap },
     founded: bootstrapped,
   };
 }

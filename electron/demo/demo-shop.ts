@@ -65,7 +65,7 @@ export class DemoShop {
       clusterFile: this.clusterFile,
       before: async (bootstrap) => {
         for (const number of NUMBERS) {
-          const membership = { node: this.idOf(number), founding: bootstrap, joined: null, started: false };
+          const membership = { node: this.idOf(number), bootstrap, joined: null, started: false };
           await writeShopFile(this.directory(number), membership);
         }
         if (filled) await this.saveSeedProgress(0);

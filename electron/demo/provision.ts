@@ -18,11 +18,7 @@ export type ProvisionOptions = Readonly<{
 
 export async function provisionShop(options: ProvisionOptions): Promise<void> {
   const { shop, members, directoryOf, clusterFile, before } = options;
-  const {
-    founding: bootstrap,
-    identities,
-    authority,
-  } = await bootstrapCluster(shop, members, options.clusterId);
+  const { bootstrap, identities, authority } = await bootstrapCluster(shop, members, options.clusterId);
   for (const identity of identities) await saveIdentity(directoryOf(identity.node), identity, authority);
   await before?.(bootstrap);
   await writeAtomically(clusterFile, formatClusterFile(bootstrap));

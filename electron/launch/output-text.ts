@@ -39,8 +39,8 @@ export const outputText = {
     'The PrintRaft window is open, but the workstation could not start. See the window for details.',
   rest: (address: string | null) =>
     address === null
-      ? 'The web console and REST API are off because their port is in use. See Details in the app.'
-      : `The web console and REST API are at http://${address}.`,
+      ? 'The web UI and REST API are off because their port is in use. See Details in the app.'
+      : `The web UI and REST API are at http://${address}.`,
   records: (directory: string) => `Data is stored in ${directory}.`,
   howToStop:
     'PrintRaft keeps running when you close the window. To stop it, choose Quit from its menu or press Ctrl-C here.',

@@ -30,7 +30,7 @@ describe('startup output', () => {
     expect(report.isOpen()).toBe(true);
     expect(printed).toEqual([
       'The PrintRaft window is open.',
-      'The web console and REST API are at http://127.0.0.1:5100.',
+      'The web UI and REST API are at http://127.0.0.1:5100.',
       'Data is stored in /data.',
       'PrintRaft keeps running when you close the window. To stop it, choose Quit from its menu or press Ctrl-C here.',
     ]);
@@ -39,7 +39,7 @@ describe('startup output', () => {
   it('reports that REST is off', () => {
     report.onMessage({ rest: null });
     report.onMessage('ready');
-    expect(printed[1]).toMatch(/^The web console and REST API are off/);
+    expect(printed[1]).toMatch(/^The web UI and REST API are off/);
   });
 
   it('refers to the window if startup failed, and prints the URL after recovery', () => {
@@ -49,7 +49,7 @@ describe('startup output', () => {
       'The PrintRaft window is open, but the workstation could not start. See the window for details.',
     );
     report.onMessage({ rest: '127.0.0.1:1' });
-    expect(printed.at(-1)).toBe('The web console and REST API are at http://127.0.0.1:1.');
+    expect(printed.at(-1)).toBe('The web UI and REST API are at http://127.0.0.1:1.');
   });
 });
 

@@ -8,7 +8,7 @@ it('trusts a host only from the roster or from a connection with a member', () =
   book.replace('roster', [['b', [at('10.0.0.1')]]]);
   book.set('connected', 'b', at('10.0.0.2'));
   book.replace('seen', [['b', [at('10.0.0.3')]]]);
-  book.set('told', 'b', at('10.0.0.4'));
+  book.set('reported', 'b', at('10.0.0.4'));
   book.set('connected', 'removed', at('10.0.0.5'));
   expect([1, 2, 3, 4, 5].filter((n) => book.isMembersHost(`10.0.0.${n}`))).toEqual([1, 2]);
 });
@@ -20,7 +20,7 @@ describe('AddressBook.peers', () => {
     book.replace('seen', [['b', [at('10.0.0.2'), at('10.0.0.3')]]]);
     expect(book.peers(['b'])[0]?.addresses[0]).toEqual(at('10.0.0.2'));
     book.set('connected', 'b', at('10.0.0.4'));
-    book.set('told', 'b', at('10.0.0.5'));
+    book.set('reported', 'b', at('10.0.0.5'));
     const [peer] = book.peers(['b']);
     expect(peer?.addresses.map(({ host }) => host)).toEqual([
       '10.0.0.4',

@@ -8,16 +8,16 @@ import type { NodeId } from '../raft/types.ts';
 /** Per member. */
 const MAX_ADDRESSES = 12;
 
-export type AddressSource = 'connected' | 'told' | 'seen' | 'roster';
+export type AddressSource = 'connected' | 'reported' | 'seen' | 'roster';
 /** Freshest source first. */
-const ORDER: readonly AddressSource[] = ['connected', 'told', 'seen', 'roster'];
+const ORDER: readonly AddressSource[] = ['connected', 'reported', 'seen', 'roster'];
 
 const keyOf = ({ host, port }: Address): string => `${host} ${port}`;
 
 export class AddressBook {
   readonly #sources: Record<AddressSource, Map<NodeId, readonly Address[]>> = {
     connected: new Map(),
-    told: new Map(),
+    reported: new Map(),
     seen: new Map(),
     roster: new Map(),
   };

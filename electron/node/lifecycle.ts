@@ -93,7 +93,7 @@ export class NodeLifecycle {
 
   /** The shop's name, or null if unjoined. */
   get shop(): string | null {
-    return this.#current.kind === 'member' ? this.#current.membership.founding.shop : null;
+    return this.#current.kind === 'member' ? this.#current.membership.bootstrap.shop : null;
   }
 
   /** Starts an unattended join if unjoined. */
@@ -252,10 +252,7 @@ export class NodeLifecycle {
   }
 }
 
-const toFormerShop = (
-  { founding: bootstrap }: MembershipRecord,
-  reason: EndReason,
-): UnjoinedStatus['former'] => ({
+const toFormerShop = ({ bootstrap }: MembershipRecord, reason: EndReason): UnjoinedStatus['former'] => ({
   shop: bootstrap.shop,
   ...membershipMessage('ended', { why: reason }),
 });

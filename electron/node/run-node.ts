@@ -295,8 +295,8 @@ function lifecyclePorts(
       return membership;
     },
     saveGrant: async (identity, grant) => {
-      const { founding: bootstrap, roster } = Welcome.parse(grant.founding);
-      const membership = { node: identity.node, founding: bootstrap, joined: roster, started: false };
+      const { bootstrap, roster } = Welcome.parse(grant.bootstrap);
+      const membership = { node: identity.node, bootstrap, joined: roster, started: false };
       await withStorageErrors(directory, () => saveGrant(createKeyStore(directory), identity, grant));
       await withStorageErrors(directory, () => writeShopFile(directory, membership));
       return membership;

@@ -49,7 +49,7 @@ export async function startMember(
   membership: MembershipRecord,
 ): Promise<RunningWorkstation> {
   const { directory, log, onFatal } = options;
-  const { clusterId, shop } = membership.founding;
+  const { clusterId, shop } = membership.bootstrap;
   // Check before modifying anything, since misplaced records may need to be moved back.
   const owner = await withStorageErrors(directory, () => readOwner(recordsDir(directory)));
   assertOwner(owner, membership, directory);
@@ -125,11 +125,7 @@ async function markStarted(
 }
 
 /** Another member's records contain that member's votes. */
-function assertOwner(
-  owner: Owner | null,
-  { node, founding: bootstrap }: MembershipRecord,
-  directory: string,
-): void {
+function assertOwner(owner: Owner | null, { node, bootstrap }: MembershipRecord, directory: string): void {
   if (owner === null) return;
   if (owner.clusterId !== bootstrap.clusterId) throw foreignShopError(directory, owner.shop, bootstrap.shop);
   if (owner.node === node) return;
@@ -141,7 +137,7 @@ function assertOwner(
 /** Rejects if the log was bootstrapped by a different shop. */
 async function assertOwnRecords(
   storage: Storage,
-  { founding: bootstrap, node, joined }: MembershipRecord,
+  { bootstrap, node, joined }: MembershipRecord,
   directory: string,
 ) {
   const stored = await readBootstrapRecord(storage);

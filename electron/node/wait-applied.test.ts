@@ -13,7 +13,7 @@ function fakeState() {
       return () => watchers.delete(watcher);
     },
     goTo(next: number, how: 'changes' | 'reset') {
-      const batch = { from: index, to: next, changes: [], filings: [] };
+      const batch = { from: index, to: next, changes: [], appends: [] };
       index = next;
       for (const watcher of [...watchers]) {
         if (how === 'reset') watcher.reset();

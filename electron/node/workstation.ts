@@ -55,7 +55,7 @@ export type MemberEvents = Readonly<{
 
 export type WorkstationOptions = Readonly<{
   node: string;
-  founding: BootstrapRecord;
+  bootstrap: BootstrapRecord;
   /** The roster when this node joined, or null for an initial member. */
   joined: Roster | null;
   /** The node's identity, including the current boot. */
@@ -108,7 +108,7 @@ const DRAIN_TIMEOUT_MS = 1_500;
  * never go back in time. Does not wait for a leader.
  */
 export async function startWorkstation(options: WorkstationOptions): Promise<RunningWorkstation> {
-  const { node, founding: bootstrap, storage, identity, joined, removals } = options;
+  const { node, bootstrap, storage, identity, joined, removals } = options;
   const restored = await restoreOrBootstrap(storage, bootstrap, joined !== null);
   const watchers = new Set<Watcher>();
   const healthListeners = new Set<(health: Health) => void>();

@@ -79,7 +79,7 @@ export type ReplicaOptions = Readonly<{
         from: Index;
         to: Index;
         changes: readonly Change[];
-        filings: readonly ArchiveAppend[];
+        appends: readonly ArchiveAppend[];
       }>,
     ) => void;
     /** The state was replaced by a snapshot. */

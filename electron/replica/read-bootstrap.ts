@@ -17,7 +17,7 @@ export async function readBootstrapRecord(
   }
   for await (const [first] of storage.readSnapshot()) {
     const record = first === undefined ? null : parseRecord(first);
-    return record?.kind === 'state' ? record.value.founding : null;
+    return record?.kind === 'state' ? record.value.bootstrap : null;
   }
   return null;
 }

@@ -10,15 +10,15 @@ export function InlineNotice({ scope }: Readonly<{ scope: string }>) {
   const runCommand = useRunCommand();
   const runUndo = useUndo();
   const { t } = useTranslator();
-  const { doubt = null, undo = [] } = notice ?? {};
+  const { unconfirmed = null, undo = [] } = notice ?? {};
   const retry = () => {
-    if (doubt !== null) runCommand(doubt.command, scope, doubt.key);
+    if (unconfirmed !== null) runCommand(unconfirmed.command, scope, unconfirmed.key);
     else {
       dismissNotice(scope);
       runUndo(undo, scope);
     }
   };
-  const onRetry = doubt !== null || undo.length > 0 ? retry : null;
+  const onRetry = unconfirmed !== null || undo.length > 0 ? retry : null;
   // Screen readers only announce a live region that existed before its content.
   return (
     <div role="status" className="notice-region">

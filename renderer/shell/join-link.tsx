@@ -12,7 +12,7 @@ export function JoinLink() {
   useEffect(() => {
     // Keep the invitation until we know that there is a shop.
     if (!isInvited || shop === '') return;
-    setNotice('page', { text: t('settings.join.member', { shop }), doubt: null });
+    setNotice('page', { text: t('settings.join.member', { shop }), unconfirmed: null });
     // An invitation is a secret, so remove it from the URL.
     location.replace('#/printers');
   }, [isInvited, shop, t]);

@@ -75,7 +75,7 @@ function formatToast(translator: Translator, subject: CompletedAction['subject']
   if ('nothing' in subject) return translator.t('shell.toasts.nothing');
   if ('original' in subject) return formatOwnUndo(translator, subject.original);
   if ('changes' in subject) return formatOwnAction(translator, subject);
-  return translator.t('activity.own', { deed: formatBatch(translator, subject) });
+  return translator.t('activity.own', { phrase: formatBatch(translator, subject) });
 }
 
 function ChangeToast({ done }: Readonly<{ done: CompletedAction }>) {

@@ -23,8 +23,8 @@ function setup(initialShop: string | null) {
 }
 function populateStores() {
   openDialog({ form: 'spool.edit', id: 'S-1' });
-  setNotice('page', { text: 'one', doubt: null });
-  queueNotice('page', { text: 'other', doubt: null });
+  setNotice('page', { text: 'one', unconfirmed: null });
+  queueNotice('page', { text: 'other', unconfirmed: null });
   reportCompleted({ id: '12', subject: { action: 'spool.edit', count: 2 }, undo: ['12'] });
 }
 const snapshot = () => {

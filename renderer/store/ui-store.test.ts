@@ -14,7 +14,7 @@ beforeEach(() => {
   vi.stubGlobal('sessionStorage', session);
 });
 
-const draft = { values: { maker: 'Prusa' }, doubt: null };
+const draft = { values: { maker: 'Prusa' }, unconfirmed: null };
 
 it('keeps the open dialog and its draft across a reload', async () => {
   const before = await load();
@@ -26,11 +26,11 @@ it('keeps the open dialog and its draft across a reload', async () => {
 });
 
 it('keeps an unconfirmed command and its key across a reload', async () => {
-  const doubt = { key: 'key-00000001', command: { type: 'job.start', id: 'J-1' } } as const;
+  const unconfirmed = { key: 'key-00000001', command: { type: 'job.start', id: 'J-1' } } as const;
   const before = await load();
   before.openDialog({ form: 'job.edit', id: 'J-1' });
-  before.saveDraft({ ...draft, doubt });
-  expect((await load()).useUiStore.getState().draft?.doubt).toEqual(doubt);
+  before.saveDraft({ ...draft, unconfirmed });
+  expect((await load()).useUiStore.getState().draft?.unconfirmed).toEqual(unconfirmed);
 });
 
 it('opens a dialog with no draft and discards the draft on close', async () => {
@@ -47,8 +47,8 @@ it('opens a dialog with no draft and discards the draft on close', async () => {
 
 it('keeps notices per scope and drops them on reload', async () => {
   const { useUiStore: useUiStore, setNotice } = await load();
-  setNotice('job:J-1', { text: 'MK4S-1 is still printing J-2.', doubt: null });
-  setNotice('page', { text: 'Not saved.', doubt: null });
+  setNotice('job:J-1', { text: 'MK4S-1 is still printing J-2.', unconfirmed: null });
+  setNotice('page', { text: 'Not saved.', unconfirmed: null });
   setNotice('page', null);
   expect(useUiStore.getState().notices['job:J-1']?.text).toContain('J-2');
   expect(useUiStore.getState().notices.page).toBeUndefined();

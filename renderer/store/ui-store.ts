@@ -50,7 +50,7 @@ export type UnconfirmedCommand = Readonly<{ key: string; command: CommandInput }
 /** `values` holds only the fields that differ from the form's initial values. */
 export type Draft = Readonly<{
   values: Readonly<Record<string, string>>;
-  doubt: UnconfirmedCommand | null;
+  unconfirmed: UnconfirmedCommand | null;
   /** The draft was submitted too long ago to look up the outcome. */
   lost?: true;
 }>;
@@ -58,17 +58,18 @@ export type Draft = Readonly<{
 /** The outcome of an action, shown next to the record it concerns. */
 export type Notice = Readonly<{
   text: string;
-  doubt: UnconfirmedCommand | null;
+  unconfirmed: UnconfirmedCommand | null;
   /** Activities whose undo has an unknown outcome and can be retried. */
   undo?: readonly string[];
 }>;
 
 /** Whether the notice offers a retry. Other notices never permanently replace such a notice. */
-const isUnconfirmed = ({ doubt, undo = [] }: Notice): boolean => doubt !== null || undo.length > 0;
+const isUnconfirmed = ({ unconfirmed, undo = [] }: Notice): boolean =>
+  unconfirmed !== null || undo.length > 0;
 /** Whether both notices concern the same unconfirmed command. */
-const isSameCommand = (current: Notice, { doubt, undo = [] }: Notice): boolean =>
-  current.doubt !== null
-    ? current.doubt.key === doubt?.key
+const isSameCommand = (current: Notice, { unconfirmed, undo = [] }: Notice): boolean =>
+  current.unconfirmed !== null
+    ? current.unconfirmed.key === unconfirmed?.key
     : current.undo?.some((id) => undo.includes(id)) === true;
 
 export type UiState = Readonly<{

@@ -28,7 +28,7 @@ export const DEFAULT_SETTINGS: DesktopSettings = DesktopSettings.parse({ notices
 /** A change to one setting. */
 export const SettingsChange = z.union([
   z.strictObject({ language: z.enum(LANGUAGE_CHOICES) }),
-  z.strictObject({ notice: z.enum(NOTICE_KINDS), told: z.boolean() }),
+  z.strictObject({ notice: z.enum(NOTICE_KINDS), enabled: z.boolean() }),
 ]);
 export type SettingsChange = z.output<typeof SettingsChange>;
 

@@ -24,7 +24,7 @@ type Step = Readonly<{
   command: Command | InternalCommand;
   answer: CommandResult;
   changes: readonly Change[];
-  filings: readonly ArchiveAppend[];
+  appends: readonly ArchiveAppend[];
   shop: Tables;
 }>;
 
@@ -43,9 +43,9 @@ function applyLog(
 ): Readonly<{ shop: Tables; answers: CommandResult[] }> {
   const shop = new Tables();
   const answers = log.map((command, n) => {
-    const { answer, changes, filings } = apply(shop, freeze(command), pacedMeta(n + 1));
-    shop.commit(freeze(changes), freeze(filings));
-    check({ command, answer, changes, filings, shop });
+    const { answer, changes, appends } = apply(shop, freeze(command), pacedMeta(n + 1));
+    shop.commit(freeze(changes), freeze(appends));
+    check({ command, answer, changes, appends, shop });
     return answer;
   });
   return { shop, answers };
@@ -211,8 +211,8 @@ describe('invariants after every command', () => {
   it('the activity log names the actor and replays to the current records', () => {
     assertInvariant(() => {
       const mirror = new Map<string, Record<string, unknown>>();
-      return ({ command, answer, filings, shop }) => {
-        const done = filings.filter(({ archive }) => archive === 'activity');
+      return ({ command, answer, appends, shop }) => {
+        const done = appends.filter(({ archive }) => archive === 'activity');
         if (!answer.ok) expect(done).toEqual([]);
         for (const append of done) {
           const activity = append.entity as Activity;
@@ -323,11 +323,11 @@ describe('determinism', () => {
       fc.property(fc.oneof(commandLogs, runOutLogs, partsLogs), (log) => {
         const reversed = new Tables();
         let n = 0;
-        const forward = applyLog(log, ({ command, answer, changes, filings }) => {
+        const forward = applyLog(log, ({ command, answer, changes, appends }) => {
           const again = apply(reversed, command, pacedMeta(n + 1));
           n += 1;
-          expect(canonical(again)).toBe(canonical({ answer, changes, filings }));
-          reversed.commit(changes, filings);
+          expect(canonical(again)).toBe(canonical({ answer, changes, appends }));
+          reversed.commit(changes, appends);
           for (const table of TABLES) {
             for (const entity of [...reversed[table].values()].reverse()) {
               reversed.commit([
@@ -385,8 +385,8 @@ describe('undo', () => {
       fc.property(commandLogs, (log) => {
         const [together, oneByOne] = [new Tables(), new Tables()];
         const run = (shop: Tables, command: Command, index = log.length + 1) => {
-          const { answer, changes, filings } = apply(shop, command, pacedMeta(index));
-          shop.commit(changes, filings);
+          const { answer, changes, appends } = apply(shop, command, pacedMeta(index));
+          shop.commit(changes, appends);
           return answer;
         };
         for (const shop of [together, oneByOne]) log.forEach((command, n) => run(shop, command, n + 1));
@@ -417,14 +417,14 @@ describe('undo', () => {
         log.forEach((command, n) => {
           const before = copyOf(shop);
           const archived = shop.archive.activity.length;
-          const { answer, changes, filings } = apply(shop, command, pacedMeta(n + 1));
-          shop.commit(changes, filings);
+          const { answer, changes, appends } = apply(shop, command, pacedMeta(n + 1));
+          shop.commit(changes, appends);
           const activity = shop.archive.activity.at(archived);
           if (!answer.ok || activity === undefined) return;
           const trial = copyOf(shop);
           const tryUndo = (id: string) => {
             const result = apply(trial, { type: 'activity.undo', id }, pacedMeta(n + 2));
-            trial.commit(result.changes, result.filings);
+            trial.commit(result.changes, result.appends);
             return result.answer.ok;
           };
           // Undo obeys the same rules as a manual change: a slot may be taken, or a reservation no longer

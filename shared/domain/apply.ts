@@ -24,7 +24,7 @@ import { missingPermission } from './access/check.ts';
 export type Applied = Readonly<{
   answer: CommandResult;
   changes: readonly Change[];
-  filings: readonly ArchiveAppend[];
+  appends: readonly ArchiveAppend[];
 }>;
 
 /** Applies a validated command under the rules of `meta.version`. Does not mutate `state`. */
@@ -45,7 +45,7 @@ export function* applyBatch(state: State, batch: Batch, meta: Meta): Generator<u
 function undoEach(state: State, activities: readonly Id[], meta: Meta): Applied {
   const overlay = new ShopOverlay(state);
   const changes = new Map<string, Change>();
-  const filings: ArchiveAppend[] = [];
+  const appends: ArchiveAppend[] = [];
   const ids: Id[] = [];
   const conflicts: UndoConflict[] = [];
   let records = 0;
@@ -55,22 +55,22 @@ function undoEach(state: State, activities: readonly Id[], meta: Meta): Applied 
     const step = apply(overlay, { type: 'activity.undo', id }, meta);
     if (step.answer.ok) ids.push(id);
     else conflicts.push({ activity: id, refusal: step.answer.refusal });
-    overlay.commit(step.changes, step.filings);
+    overlay.commit(step.changes, step.appends);
     for (const change of step.changes) changes.set(`${change.table}/${change.id}`, change);
-    filings.push(...step.filings);
+    appends.push(...step.appends);
   }
   // A row that one step added and a later one removed never existed in `state`.
   const net = [...changes.values()].filter(
     ({ table, id, entity }) => entity !== null || state[table].has(id),
   );
-  return { answer: { ok: true, id: activities[0] ?? '', ids, conflicts }, changes: net, filings };
+  return { answer: { ok: true, id: activities[0] ?? '', ids, conflicts }, changes: net, appends };
 }
 
 /** Collects the draft's changes, or discards them if the command was refused. */
 function finalise(draft: Draft, answer: CommandResult): Applied {
-  if (!answer.ok) return { answer, changes: [], filings: [] };
+  if (!answer.ok) return { answer, changes: [], appends: [] };
   archiveFinishedJobs(draft);
-  return { answer, changes: draft.changes(), filings: draft.archiveAppends() };
+  return { answer, changes: draft.changes(), appends: draft.archiveAppends() };
 }
 
 function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta: Meta): CommandResult {

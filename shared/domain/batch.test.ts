@@ -28,8 +28,8 @@ describe('batch', () => {
         for (const command of log) {
           const before = serialise(sequential);
           const position = accepted.length < splitAt ? accepted.length : accepted.length - splitAt;
-          const { answer, changes, filings } = apply(sequential, command, { ...meta, position });
-          sequential.commit(changes, filings);
+          const { answer, changes, appends } = apply(sequential, command, { ...meta, position });
+          sequential.commit(changes, appends);
           if (answer.ok) {
             accepted.push(command as SingleCommand);
             ids.push(answer.id);
@@ -39,10 +39,10 @@ describe('batch', () => {
         const done: string[] = [];
         for (const part of [accepted.slice(0, splitAt), accepted.slice(splitAt)]) {
           if (part.length === 0) continue;
-          const { answer, changes, filings } = apply(batched, { type: 'batch', commands: part }, meta);
+          const { answer, changes, appends } = apply(batched, { type: 'batch', commands: part }, meta);
           expect(answer).toMatchObject({ ok: true });
           if (answer.ok) done.push(...(answer.ids ?? []));
-          batched.commit(changes, filings);
+          batched.commit(changes, appends);
         }
         expect(done).toEqual(ids);
         expect(serialise(batched)).toBe(serialise(sequential));

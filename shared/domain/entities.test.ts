@@ -29,8 +29,8 @@ const regressions: readonly Log[] = Object.values(UNDO_REGRESSIONS).map((log) =>
 function* changesOf(log: Log): Generator<Change> {
   const shop = new Tables();
   for (const [n, command] of log.entries()) {
-    const { changes, filings } = apply(shop, command, pacedMeta(n + 1));
-    shop.commit(changes, filings);
+    const { changes, appends } = apply(shop, command, pacedMeta(n + 1));
+    shop.commit(changes, appends);
     yield* changes.filter(({ entity }) => entity !== null);
   }
 }

@@ -55,14 +55,14 @@ export class DryRun {
     const index = this.#commands.length + 1;
     // Timestamps are assigned in the real run.
     const meta = { at: 0, index, version: RULES_VERSION, actor: { operator: '', workstation: '' } };
-    const { answer, changes, filings } = apply(this.shop, parsed.data, meta);
+    const { answer, changes, appends } = apply(this.shop, parsed.data, meta);
     if (!answer.ok) {
       const { refusal } = answer;
       return { ok: false, errors: [{ path: [], issue: fileMessage('refusal', { refusal }), refusal }] };
     }
     // A dry run's activity is never read, and keeping it would add considerable GC pressure.
-    const appends = filings.filter(({ archive }) => archive !== 'activity');
-    this.shop.commit(changes, appends);
+    const kept = appends.filter(({ archive }) => archive !== 'activity');
+    this.shop.commit(changes, kept);
     this.#record(pinId ? ({ ...parsed.data, id: answer.id } as SingleCommand) : parsed.data);
     return { ok: true, id: answer.id };
   }

@@ -41,7 +41,7 @@ function open(solo: Solo, save?: Saver, log = testLogger()) {
       await new Promise(setImmediate);
     }
   };
-  return { viewer: client, told: output, ask: call };
+  return { viewer: client, output, ask: call };
 }
 
 let solo: Solo;
@@ -133,7 +133,7 @@ describe('an import preview', () => {
 });
 
 describe('request validation', () => {
-  const last = () => client.told.at(-1) ?? '';
+  const last = () => client.output.at(-1) ?? '';
 
   it('rejects an oversized multipart message and keeps the connection usable', async () => {
     for (let n = 0; n <= MAX_CHUNKED_LENGTH / MAX_MESSAGE_LENGTH; n += 1)
@@ -169,11 +169,11 @@ describe('request validation', () => {
 
     const logged: string[] = [];
     const closed = open(solo, undefined, testLogger(logged));
-    const before = closed.told.length;
+    const before = closed.output.length;
     void closed.ask('plan', { kind: null, file: base64(PRINTERS) });
     closed.viewer.close();
     for (let n = 0; n < 5; n += 1) await new Promise(setImmediate);
-    expect([closed.told.length, logged]).toEqual([before, []]);
+    expect([closed.output.length, logged]).toEqual([before, []]);
   });
 
   it('accepts long messages only for files and batches', async () => {

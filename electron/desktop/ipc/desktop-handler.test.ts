@@ -79,7 +79,7 @@ it('lets a locked window change only the language', async () => {
   expect((await ask({ ask: 'startAtLogin', on: false })).problem).toContain('settings.manage');
   await ask({ ask: 'copyDiagnosis' });
   await ask({ ask: 'openLogs' });
-  await ask({ ask: 'change', change: { notice: 'low', told: false } });
+  await ask({ ask: 'change', change: { notice: 'low', enabled: false } });
   await ask({ ask: 'change', change: { language: 'de' } });
   for (const service of [set, copyDiagnosis, openLogs]) expect(service).not.toHaveBeenCalled();
   expect(change.mock.calls).toEqual([[{ language: 'de' }]]);

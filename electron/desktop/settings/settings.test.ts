@@ -28,7 +28,7 @@ it('applies a change immediately, notifies listeners and persists it', async () 
   expect(settings.get().language).toBe('de');
   await saved;
   stop();
-  await settings.update({ notice: 'low', told: false });
+  await settings.update({ notice: 'low', enabled: false });
   expect(languages).toEqual(['de']);
   const reloaded = openSettings(file()).get();
   expect(reloaded).toEqual({ language: 'de', notices: { ...DEFAULT_SETTINGS.notices, low: false } });

@@ -15,7 +15,7 @@ export type Settings = Readonly<{
 
 export function applyChange(settings: DesktopSettings, change: SettingsChange): DesktopSettings {
   if ('language' in change) return { ...settings, language: change.language };
-  return { ...settings, notices: { ...settings.notices, [change.notice]: change.told } };
+  return { ...settings, notices: { ...settings.notices, [change.notice]: change.enabled } };
 }
 
 /** Loads the settings, falling back to the defaults if the file is unreadable. */

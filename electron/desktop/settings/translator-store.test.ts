@@ -39,7 +39,7 @@ it('notifies listeners only when the language changes', () => {
   const translator = createTranslatorStore(settings, () => ['en-GB']);
   const labels: string[] = [];
   translator.subscribe(({ t }) => labels.push(t('desktop.trouble.quit')));
-  settings.change({ notice: 'low', told: false });
+  settings.change({ notice: 'low', enabled: false });
   settings.change({ language: 'de' });
   settings.change({ language: 'de' });
   settings.change({ language: 'system' });

@@ -40,7 +40,7 @@ export class FakeWorkstation {
   commit(...changes: Change[]): void {
     this.shop.commit(changes);
     const from = this.#index++;
-    for (const watcher of this.#watchers) watcher.changes({ from, to: this.#index, changes, filings: [] });
+    for (const watcher of this.#watchers) watcher.changes({ from, to: this.#index, changes, appends: [] });
   }
 
   /** Simulates installing a snapshot. */

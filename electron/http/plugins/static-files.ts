@@ -14,7 +14,7 @@ export async function registerWebUi(app: FastifyInstance, directory: string | nu
     app.get('/', { config: { access: 'public' } }, (_request, reply) =>
       reply
         .type('text/plain; charset=utf-8')
-        .send('The web console has not been built. Run `npm run build` and restart the workstation.\n'),
+        .send('The web UI has not been built. Run `npm run build` and restart the workstation.\n'),
     );
     return;
   }

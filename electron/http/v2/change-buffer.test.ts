@@ -22,7 +22,7 @@ beforeEach(() => {
 });
 
 const batch = (from: number, to: number, count = 1): ChangeBatch => ({
-  ...{ from, to, filings: [] },
+  ...{ from, to, appends: [] },
   changes: Array.from({ length: count }, (_, n) => ({ table: 'jobs', id: `J${n}`, entity: job(`J${n}`) })),
 });
 const put = (...value: Parameters<typeof batch>) => {
@@ -188,7 +188,7 @@ it('gives late and live readers the same batches, including activity', async () 
   solo.watch({ changes: (value) => notified.push(value), reset: () => undefined });
   live.listen(() => live.next(live.index - 1));
   for (const command of [printer('P1'), spool('S1')]) await solo.execute(command);
-  expect(notified.map(({ filings: appends }) => appends.length)).toEqual([1, 1]);
+  expect(notified.map(({ appends }) => appends.length)).toEqual([1, 1]);
   for (const buffer of [live, later])
     expect(notified.map(({ from }) => dataOf(buffer.next(from)))).toEqual(notified);
 });

@@ -35,7 +35,7 @@ const encodeEvent = (to: number, data: string) => Buffer.from(`id: ${to}\nevent:
  */
 function* serialiseBatch(
   { from, to }: BufferEntry,
-  { changes, filings: appends }: ChangeBatch,
+  { changes, appends }: ChangeBatch,
   maxLength: number,
 ): Generator<undefined, string> {
   let data = `{"from":${from},"to":${to}`;
@@ -138,7 +138,7 @@ export class ChangeBuffer {
       return;
     }
     const { to } = batch;
-    const changes = Math.max(1, batch.changes.length + batch.filings.length);
+    const changes = Math.max(1, batch.changes.length + batch.appends.length);
     const frame: BufferEntry = { from: this.#index, to, changes, batch, bytes: null, isEvicted: false };
     this.#frames.push(frame);
     this.#changes += changes;

@@ -171,7 +171,7 @@ export function examples(): readonly Example[] {
     const meta = { at: START + position * MINUTE, index, version: RULES_VERSION, actor: ACTOR };
     if ('upload' in step) return { ...label, ...uploadExample(tables, meta, step) };
     const call = requestFor(step);
-    const { answer, changes, filings: appends } = apply(tables, call.command, meta);
+    const { answer, changes, appends } = apply(tables, call.command, meta);
     tables.commit(changes, appends);
     const { method, path, params, body } = call;
     const request = { ...label, method, path, params, body };
@@ -185,8 +185,8 @@ export function examples(): readonly Example[] {
 }
 
 function uploadExample(tables: Tables, meta: Meta, { upload: body }: UploadStep) {
-  const { changes, filings } = apply(tables, ADD_FILE, meta);
-  tables.commit(changes, filings);
+  const { changes, appends } = apply(tables, ADD_FILE, meta);
+  tables.commit(changes, appends);
   const response = { id: FILE, created: true, entity: tables.files.get(FILE) };
   return {
     method: 'POST',

@@ -194,8 +194,8 @@ describe('the grant', () => {
   it('is not sent if it exceeds the size limit', async () => {
     const handshake = startHandshake(shop.invite());
     const { grant } = await shop.admit(applicantOf(handshake));
-    const founding = 'x'.repeat(PART_BYTES * MAX_PARTS);
-    handshake.onHost({ type: 'admitted', admission: { ok: true, grant: { ...grant, founding } } });
+    const bootstrap = 'x'.repeat(PART_BYTES * MAX_PARTS);
+    handshake.onHost({ type: 'admitted', admission: { ok: true, grant: { ...grant, bootstrap } } });
     expect([handshake.host.refusal, handshake.joiner.refusal]).toEqual(['failed', 'failed']);
   });
 

@@ -68,7 +68,7 @@ async function join(address: Address, credential: JoinCredential) {
     addresses: [],
     credential,
     save: (grant) => {
-      recorded.saved.push(grant.founding);
+      recorded.saved.push(grant.bootstrap);
       return Promise.resolve();
     },
     showDigits: ({ digits }) => recorded.shown.push(digits),
@@ -85,14 +85,14 @@ describe('joining over TLS', () => {
   });
 
   it('delivers a grant of the maximum size', async () => {
-    const founding = 'x'.repeat(PART_BYTES * (MAX_PARTS - 1));
+    const bootstrap = 'x'.repeat(PART_BYTES * (MAX_PARTS - 1));
     const { address } = await startMember(async (applicant) => {
       const { grant } = await shop.admit(applicant);
-      return { ok: true, grant: { ...grant, founding } };
+      return { ok: true, grant: { ...grant, bootstrap } };
     });
     const { one, saved } = await join(address, shop.invite());
     expect((await one.outcome).ok).toBe(true);
-    expect(saved[0]).toHaveLength(founding.length);
+    expect(saved[0]).toHaveLength(bootstrap.length);
   });
 
   it('admits a joiner with digits', async () => {

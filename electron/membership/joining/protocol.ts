@@ -131,7 +131,7 @@ export const Grant = z
     /** The newest CA's private key: PKCS #8, base64. */
     authorityKey: z.strictObject({ generation: z.int().nonnegative(), key: z.string().min(1).max(1_024) }),
     /** The shop's bootstrap entry, with which the joiner starts its own log. */
-    founding: z.unknown(),
+    bootstrap: z.unknown(),
     /** Addresses of the current members. */
     members: z
       .array(z.strictObject({ id: z.string().min(1).max(64), addresses: Addresses }))

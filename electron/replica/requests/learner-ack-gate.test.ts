@@ -12,7 +12,7 @@ const peer = (match: number, fields: Partial<Progress> = {}): Progress => ({
 
 /** A single-voter leader with the given learners, a fake clock and a fake core view. */
 function setup(learners: Record<string, Progress>, voters = ['a'], role: CoreView['role'] = 'leader') {
-  const world = { now: 0, learners, told: [] as number[] };
+  const world = { now: 0, learners, acknowledged: [] as number[] };
   const view = () =>
     ({
       id: 'a',
@@ -21,7 +21,7 @@ function setup(learners: Record<string, Progress>, voters = ['a'], role: CoreVie
       progress: new Map(Object.entries(world.learners)),
     }) as unknown as CoreView;
   const gate = new LearnerAckGate(view, () => world.now);
-  const hold = (index: number) => gate.hold(index, () => world.told.push(index));
+  const hold = (index: number) => gate.hold(index, () => world.acknowledged.push(index));
   return { world, witness: gate, hold };
 }
 
@@ -31,13 +31,13 @@ describe('LearnerAckGate', () => {
     hold(4);
     hold(5);
     hold(6);
-    expect(world.told).toEqual([4]);
+    expect(world.acknowledged).toEqual([4]);
     world.learners = { b: peer(4), c: peer(5) };
     gate.releaseReady();
-    expect(world.told).toEqual([4, 5]);
+    expect(world.acknowledged).toEqual([4, 5]);
     world.learners = { b: peer(9) };
     gate.releaseReady();
-    expect(world.told).toEqual([4, 5, 6]);
+    expect(world.acknowledged).toEqual([4, 5, 6]);
   });
 
   it('waits at most half a second', () => {
@@ -45,10 +45,10 @@ describe('LearnerAckGate', () => {
     hold(5);
     world.now = MAX_ACK_DELAY_MS - 1;
     gate.releaseReady();
-    expect(world.told).toEqual([]);
+    expect(world.acknowledged).toEqual([]);
     world.now = MAX_ACK_DELAY_MS;
     gate.releaseReady();
-    expect(world.told).toEqual([5]);
+    expect(world.acknowledged).toEqual([5]);
   });
 
   it('releases when the learner is gone', () => {
@@ -56,7 +56,7 @@ describe('LearnerAckGate', () => {
     hold(5);
     world.learners = {};
     gate.releaseReady();
-    expect(world.told).toEqual([5]);
+    expect(world.acknowledged).toEqual([5]);
   });
 
   it.each([
@@ -67,6 +67,6 @@ describe('LearnerAckGate', () => {
     ['another leader', setup({ b: peer(4) }, ['a'], 'follower')],
   ])('does not wait with %s', (_, { world, hold }) => {
     hold(5);
-    expect(world.told).toEqual([5]);
+    expect(world.acknowledged).toEqual([5]);
   });
 });

@@ -71,7 +71,7 @@ const header = z.strictObject({
   }),
   age: z.number().nonnegative(),
   digest: text.regex(/^[0-9a-f]{64}$/),
-  founding: BootstrapRecord.nullable(),
+  bootstrap: BootstrapRecord.nullable(),
   roster: Roster,
 });
 

@@ -113,10 +113,10 @@ export class SnapshotVerifier {
 }
 
 /** Digest text of the singleton values. Must match what `StateMachine` adds. */
-function headerItems({ v, founding, roster }: Header): readonly string[] {
+function headerItems({ v, bootstrap, roster }: Header): readonly string[] {
   return [
     canonical(['version', v]),
-    ...(founding === null ? [] : [canonical(['founding', founding])]),
+    ...(bootstrap === null ? [] : [canonical(['bootstrap', bootstrap])]),
     canonical(['roster', roster]),
   ];
 }

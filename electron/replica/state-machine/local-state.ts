@@ -39,7 +39,7 @@ export class LocalState {
   #machine = new StateMachine();
   #reportedBehind = false;
   #reportedRoster: Roster = this.#machine.roster;
-  #batch: { from: Index; changes: Change[]; filings: ArchiveAppend[] } | null = null;
+  #batch: { from: Index; changes: Change[]; appends: ArchiveAppend[] } | null = null;
 
   constructor(storage: Storage, timing: StateTiming, newest: SnapshotMeta | null, on: LocalStateEvents) {
     this.#on = on;
@@ -111,10 +111,10 @@ export class LocalState {
     // A newer snapshot already covers this entry.
     if (entry.index <= this.#machine.index) return;
     this.#snapshots.applied(entryBytes(entry));
-    this.#batch ??= { from: this.#machine.index, changes: [], filings: [] };
-    const { changes, filings, answer } = this.#machine.apply(entry);
+    this.#batch ??= { from: this.#machine.index, changes: [], appends: [] };
+    const { changes, appends, answer } = this.#machine.apply(entry);
     for (const change of changes) this.#batch.changes.push(change);
-    for (const append of filings) this.#batch.filings.push(append);
+    for (const append of appends) this.#batch.appends.push(append);
     if (answer !== null) this.#on.outcome(answer.session, answer.seq, answer.outcome, entry.index);
     if (this.#isCheckpoint(entry)) this.#on.checkpoint({ index: entry.index, digest: this.#machine.digest });
   }
@@ -132,9 +132,9 @@ export class LocalState {
   #afterSlice(): void {
     const { index } = this.#machine;
     if (this.#batch !== null) {
-      const { from, changes, filings } = this.#batch;
+      const { from, changes, appends } = this.#batch;
       this.#batch = null;
-      this.#on.changes({ from, to: index, changes, filings });
+      this.#on.changes({ from, to: index, changes, appends });
     }
     if (this.#reportedRoster !== this.#machine.roster) {
       this.#reportedRoster = this.#machine.roster;

@@ -78,7 +78,7 @@ function recomputeDigest(machine: StateMachine): string {
   const positions = new Map<string, number>();
   for (const table of TABLES) for (const row of machine.shop[table].values()) add(canonical([table, row]));
   add(canonical(['version', machine.version]));
-  if (machine.bootstrap) add(canonical(['founding', machine.bootstrap]));
+  if (machine.bootstrap) add(canonical(['bootstrap', machine.bootstrap]));
   add(canonical(['roster', machine.roster]));
   for (const record of machine.freeze().records) {
     const [kind, value] = JSON.parse(record) as [string, never];
@@ -309,7 +309,7 @@ describe('StateMachine', () => {
     const machine = new StateMachine();
     const entry: Entry = { index: 3, term: 2, payload: { kind: 'command', data: '{"v":1,"at":' } };
     applyAll(machine, logOf([]));
-    expect(machine.apply(entry)).toEqual({ index: 3, changes: [], filings: [], answer: null });
+    expect(machine.apply(entry)).toEqual({ index: 3, changes: [], appends: [], answer: null });
   });
 
   it('throws on a newer command or configuration entry without applying it', () => {

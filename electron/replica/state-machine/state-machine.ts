@@ -51,7 +51,7 @@ import { type Outcome, Sessions } from './sessions.ts';
 export type ApplyResult = Readonly<{
   index: Index;
   changes: readonly Change[];
-  filings: readonly ArchiveAppend[];
+  appends: readonly ArchiveAppend[];
   answer: Readonly<{ session: string; seq: number; outcome: Outcome }> | null;
 }>;
 
@@ -68,7 +68,7 @@ type Precomputed = Readonly<{ done: Done; hash: string | undefined }>;
 /** An entry that was decoded, and possibly evaluated, ahead of `apply`. */
 type Prepared = Readonly<{ entry: Entry; envelope: Envelope | null; precomputed?: Precomputed }>;
 
-const NO_CHANGES: Pick<ApplyResult, 'changes' | 'filings'> = { changes: [], filings: [] };
+const NO_CHANGES: Pick<ApplyResult, 'changes' | 'appends'> = { changes: [], appends: [] };
 const emptyResult = ({ index }: Readonly<{ index: Index }>): ApplyResult => ({
   index,
   ...NO_CHANGES,
@@ -156,10 +156,10 @@ export class StateMachine {
     const meta = this.#metaOf(index, envelope.at, envelope.body);
     const done = yield* applyBatch(this.#tables, envelope.body.command, meta);
     for (const name of ARCHIVES) {
-      const records = done.filings.filter(({ archive }) => archive === name).map(({ entity }) => entity);
+      const records = done.appends.filter(({ archive }) => archive === name).map(({ entity }) => entity);
       yield* (this.#archives[name] as SegmentedArchive<ArchiveName>).write(records);
     }
-    yield* this.#digest.reserve(done.changes.length + done.filings.length);
+    yield* this.#digest.reserve(done.changes.length + done.appends.length);
     const { key, command } = envelope.body;
     const hash = key === undefined ? undefined : yield* batchHashSteps(command);
     this.#prepared = { entry, envelope, precomputed: { done, hash } };
@@ -225,24 +225,24 @@ export class StateMachine {
       const { command } = body;
       if (isRosterCommand(command)) {
         const { roster, answer } = applyRoster(this.#roster, command, this.#rosterContext());
-        const filings = answer.ok
+        const appends = answer.ok
           ? this.#recordMembershipEvent(roster, command, this.#metaOf(index, at, body))
           : [];
-        done = { changes: [], filings };
+        done = { changes: [], appends };
         this.#setRoster(roster);
         return answer;
       }
-      const { answer, changes, filings } =
+      const { answer, changes, appends } =
         precomputed?.done ?? applyCommand(this.#tables, command, this.#metaOf(index, at, body));
-      done = { changes, filings };
-      this.#commit(changes, filings);
+      done = { changes, appends };
+      this.#commit(changes, appends);
       return answer;
     };
     const outcome = this.#sessions.applyOnce(body.session, body.seq, body.low, this.#age, () =>
       this.#once(body, run, precomputed?.hash),
     );
-    const { changes, filings } = done;
-    return { index, changes, filings, answer: { session: body.session, seq: body.seq, outcome } };
+    const { changes, appends } = done;
+    return { index, changes, appends, answer: { session: body.session, seq: body.seq, outcome } };
   }
 
   #initialiseSettings(timeZone: string | undefined): readonly Change[] {
@@ -290,15 +290,15 @@ export class StateMachine {
     const author = workstation === undefined ? actor : { operator: '', workstation };
     const id = String(this.#tables.archive.activity.length + 1);
     const entity = { id, at, ...author, action, note: about, undoes: null, changes: [] };
-    const filings = [{ archive: 'activity', entity }] as const;
-    this.#commit([], filings);
-    return filings;
+    const appends = [{ archive: 'activity', entity }] as const;
+    this.#commit([], appends);
+    return appends;
   }
 
   /** @param changes at most one per row, as produced by a draft */
-  #commit(changes: readonly Change[], filings: readonly ArchiveAppend[] = []): void {
+  #commit(changes: readonly Change[], appends: readonly ArchiveAppend[] = []): void {
     for (const change of changes) this.#rows.update(change);
-    this.#tables.commit(changes, filings);
+    this.#tables.commit(changes, appends);
   }
 
   #setVersion(version: number): void {
@@ -308,7 +308,7 @@ export class StateMachine {
 
   #setBootstrap(bootstrap: BootstrapRecord): void {
     this.#bootstrap = bootstrap;
-    this.#digestSingleton('founding', bootstrap);
+    this.#digestSingleton('bootstrap', bootstrap);
     if (bootstrap.v > this.#version) this.#setVersion(bootstrap.v);
     this.#setRoster(initialRoster(bootstrap));
   }
@@ -324,7 +324,7 @@ export class StateMachine {
   }
 
   /** Replaces the digest item of a singleton value. */
-  #digestSingleton(name: 'version' | 'founding' | 'roster', value: unknown): void {
+  #digestSingleton(name: 'version' | 'bootstrap' | 'roster', value: unknown): void {
     const before = this.#singletons.get(name);
     if (before !== undefined) this.#digest.remove(before);
     const item = createDigestItem(() => canonical([name, value]));
@@ -344,7 +344,7 @@ export class StateMachine {
       configuration: this.#configuration,
       age: this.#age,
       digest: this.digest,
-      founding: this.#bootstrap,
+      bootstrap: this.#bootstrap,
       roster: this.#roster,
     };
     const tables = TABLES.map((table): readonly [TableName, readonly Entities[TableName][]] => {
@@ -376,7 +376,7 @@ export class StateMachine {
         this.#configuration = record.value.configuration;
         this.#age = record.value.age;
         if (record.value.v > this.#version) this.#setVersion(record.value.v);
-        if (record.value.founding !== null) this.#setBootstrap(record.value.founding);
+        if (record.value.bootstrap !== null) this.#setBootstrap(record.value.bootstrap);
         this.#setRoster(record.value.roster);
         this.#expectedDigest = record.value.digest;
         return;

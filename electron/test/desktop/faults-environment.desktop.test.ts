@@ -25,10 +25,10 @@ describe('default ports taken by another user', () => {
     const page = await waitForShopUi(second);
     await goTo(page, 'Shop');
     await expectText(page.getByRole('main'), /The REST API and browser access are unavailable\..*5100/);
-    const { founding } = JSON.parse(await readFile(join(data, 'shop.json'), 'utf8')) as {
-      founding: { members: { link: { port: number } }[] };
+    const { bootstrap } = JSON.parse(await readFile(join(data, 'shop.json'), 'utf8')) as {
+      bootstrap: { members: { link: { port: number } }[] };
     };
-    expect(founding.members[0]!.link.port).toBe(7101);
+    expect(bootstrap.members[0]!.link.port).toBe(7101);
   });
 });
 

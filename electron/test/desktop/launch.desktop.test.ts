@@ -28,7 +28,7 @@ describe.runIf(process.platform === 'linux')('npm start', () => {
     expect(npm.stdout).toContain(
       [
         'The PrintRaft window is open.',
-        `The web console and REST API are at http://127.0.0.1:${http}.`,
+        `The web UI and REST API are at http://127.0.0.1:${http}.`,
         `Data is stored in ${data}.`,
       ].join('\n'),
     );

@@ -129,16 +129,16 @@ export function createSolo(): Solo {
       return known.answer;
     }
     const batch = { from: index, to: index + 1 };
-    const { answer, changes, filings } = apply(tables, command, {
+    const { answer, changes, appends } = apply(tables, command, {
       at: Date.now(),
       index: index + 1,
       version: RULES_VERSION,
       actor: { operator, workstation: self.name, ...(principal && { principal }) },
     });
-    tables.commit(changes, filings);
+    tables.commit(changes, appends);
     index += 1;
     if (key !== undefined) answers.set(key, { command: text, answer });
-    const changeBatch: ChangeBatch = { ...batch, changes, filings };
+    const changeBatch: ChangeBatch = { ...batch, changes, appends };
     for (const watcher of watchers) watcher.changes(changeBatch);
     return answer;
   };

@@ -137,7 +137,7 @@ async function impersonate(directory: string, to: string) {
     shopFile.readShopFile(directory),
   ]);
   if (identity === null || authority === undefined || membership === null) throw new Error('not a member');
-  const { clusterId, epoch } = membership.founding;
+  const { clusterId, epoch } = membership.bootstrap;
   return async (at: Address, node = identity.node) => {
     const publicKey = publicKeyOf(identity.key);
     const certificate = await issueLeaf(authority, { clusterId, epoch, node, publicKey });

@@ -156,10 +156,13 @@ it('refuses to restart a workstation whose data is missing', async () => {
 });
 
 it.each([
-  { args: ['--quick'], says: "Unknown option '--quick'. See --help." },
-  { args: ['--only', '1'], says: 'There is no demo shop in .demo yet. Run without --only to create one.' },
-])('rejects $args with a one-line error', async ({ args, says }) => {
+  { args: ['--quick'], expected: "Unknown option '--quick'. See --help." },
+  {
+    args: ['--only', '1'],
+    expected: 'There is no demo shop in .demo yet. Run without --only to create one.',
+  },
+])('rejects $args with a one-line error', async ({ args, expected }) => {
   const { run, cwd } = await demo();
-  expect(await fatalMessage(run(...args))).toBe(says);
+  expect(await fatalMessage(run(...args))).toBe(expected);
   expect(existsSync(join(cwd, '.demo'))).toBe(false);
 });

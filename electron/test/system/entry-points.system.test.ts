@@ -97,8 +97,8 @@ describe('npm start without a window', () => {
     const founder = startEntry('headless', ['--data', data, '--found', 'Northside', ...args]);
     await founder.waitForOutput(/Northside · /);
     await founder.kill('SIGTERM');
-    const shop = JSON.parse(await readFile(join(data, 'shop.json'), 'utf8')) as { founding: object };
-    expect(shop.founding).toMatchObject({ shop: 'Northside' });
+    const shop = JSON.parse(await readFile(join(data, 'shop.json'), 'utf8')) as { bootstrap: object };
+    expect(shop.bootstrap).toMatchObject({ shop: 'Northside' });
     const start = startEntry('start', ['--data', data, ...args], { env: HEADLESS_ENV });
     await start.waitForOutput(/Press Ctrl-C to stop/);
 
@@ -217,20 +217,20 @@ describe('data directory', () => {
   });
 
   it.each([
-    { name: 'not JSON', text: '{"format":3,', says: /shop\.json is damaged: it is not JSON\.$/ },
-    { name: 'malformed', text: '{"format":3,"node":7}', says: /shop\.json is damaged at node: .*\.$/ },
+    { name: 'not JSON', text: '{"format":3,', expected: /shop\.json is damaged: it is not JSON\.$/ },
+    { name: 'malformed', text: '{"format":3,"node":7}', expected: /shop\.json is damaged at node: .*\.$/ },
     {
       name: 'from a newer version',
       text: '{"format":4}',
-      says: /newer version of PrintRaft: please update this workstation\.$/,
+      expected: /newer version of PrintRaft: please update this workstation\.$/,
     },
-  ])('is left untouched if shop.json is $name', async ({ text, says }) => {
+  ])('is left untouched if shop.json is $name', async ({ text, expected }) => {
     const data = await createTempDir();
     await writeFile(join(data, 'shop.json'), text);
     const before = await readTree(data);
     const { args } = await freeAddresses();
     expect(await fatalMessage(startEntry('headless', ['--data', data, '--found', 'A', ...args]))).toMatch(
-      says,
+      expected,
     );
     expect(await readTree(data)).toEqual(before);
     expect(existsSync(join(data, 'printraft.pid'))).toBe(false);
@@ -355,9 +355,9 @@ describe('ports', () => {
     const node = startEntry('headless', ['--data', data, '--found', 'A', '--http', at(http!)]);
     await node.waitForOutput(/A · /);
     const shop = JSON.parse(await readFile(join(data, 'shop.json'), 'utf8')) as {
-      founding: { members: [{ link: { port: number } }] };
+      bootstrap: { members: [{ link: { port: number } }] };
     };
-    const { port } = shop.founding.members[0].link;
+    const { port } = shop.bootstrap.members[0].link;
     expect(port).toBeGreaterThan(7100);
     const socket = connect(port, '127.0.0.1');
     await once(socket, 'connect');
@@ -405,12 +405,12 @@ describe('node identity', () => {
     const [data, backup] = [await createTempDir(), await createTempDir()];
     const identity = join(data, 'identity');
     /** Runs the node on new ports until its health contains the expected text. */
-    const run = async (says: (http: number) => string, ...more: readonly string[]) => {
+    const run = async (expected: (http: number) => string, ...more: readonly string[]) => {
       const { args, url, http } = await freeAddresses();
       const node = startEntry('headless', ['--data', data, ...more, ...args]);
       await node.waitForOutput(/ · http/);
       const health = async () => (await fetchAsOwner(`${url}/api/v2/membership`)).text();
-      await until(says(http), async () => (await health()).includes(says(http)));
+      await until(expected(http), async () => (await health()).includes(expected(http)));
       await node.kill('SIGTERM');
     };
     // The reported port comes from the log, where it is committed together with the boot counter.
@@ -498,17 +498,17 @@ describe('cluster file', () => {
   });
 
   it.each([
-    { name: 'has no members', change: { members: [] }, says: /does not describe a shop at members: / },
-    { name: 'is of a newer format', change: { format: 4 }, says: /has format 4, which is newer than/ },
+    { name: 'has no members', change: { members: [] }, expected: /does not describe a shop at members: / },
+    { name: 'is of a newer format', change: { format: 4 }, expected: /has format 4, which is newer than/ },
     {
       name: 'is of an earlier format',
       change: { format: 2 },
-      says: /is from an earlier version of PrintRaft/,
+      expected: /is from an earlier version of PrintRaft/,
     },
-  ])('is rejected if it $name', async ({ change, says }) => {
+  ])('is rejected if it $name', async ({ change, expected }) => {
     const { path, data } = await clusterFile(change);
     const node = startEntry('headless', ['--data', data, '--cluster', path, '--node', 'a']);
-    expect(await fatalMessage(node)).toMatch(says);
+    expect(await fatalMessage(node)).toMatch(expected);
     expect(existsSync(join(data, 'shop.json'))).toBe(false);
   });
 

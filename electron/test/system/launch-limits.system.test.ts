@@ -125,7 +125,7 @@ it('warns about a slow start but keeps waiting', async () => {
 
 it('kills an app that does not stop and exits with 1', async () => {
   const app = await launchFake(
-    `process.on('SIGTERM', () => require('node:fs').writeFileSync(__dirname + '/told', ''));
+    `process.on('SIGTERM', () => require('node:fs').writeFileSync(__dirname + '/signalled', ''));
      setInterval(() => {}, 1e6);
      require('node:fs').writeFileSync(__dirname + '/pid', String(process.pid));`,
     { stopMs: 3_000 },
@@ -135,6 +135,6 @@ it('kills an app that does not stop and exits with 1', async () => {
   app.signal('SIGTERM');
   expect(await app.ended).toEqual({ kind: 'ended', code: 1 });
   expect(app.said).toEqual(['The app did not stop within 3 s and was killed.']);
-  expect(await readdir(app.dist)).toContain('told');
+  expect(await readdir(app.dist)).toContain('signalled');
   expect(isRunning(pid)).toBe(false);
 });

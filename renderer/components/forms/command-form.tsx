@@ -69,7 +69,7 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
   const element = useRef<HTMLFormElement>(null);
   const { form, defaults, draft, getDirtyValues } = useDraftForm(schema, props.defaults);
   const [dialog] = useState(() => useUiStore.getState().dialog);
-  const [unconfirmed, setUnconfirmed] = useState<UnconfirmedCommand | null>(draft?.doubt ?? null);
+  const [unconfirmed, setUnconfirmed] = useState<UnconfirmedCommand | null>(draft?.unconfirmed ?? null);
   const [busy, setBusy] = useState(false);
   const [message, setMessage] = useState<string | null>(formatDraftWarning(translator, draft));
   const { getValues, setError } = form;
@@ -89,11 +89,11 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
   ) => {
     const next = outcome.kind === 'unknown' ? attempt : null;
     if (!isOpen()) {
-      notify('page', { text: formatNotice(outcome), doubt: next });
+      notify('page', { text: formatNotice(outcome), unconfirmed: next });
       return;
     }
     setUnconfirmed(next);
-    saveDraft({ values: getDirtyValues(), doubt: next });
+    saveDraft({ values: getDirtyValues(), unconfirmed: next });
     if (outcome.kind !== 'refused') {
       setMessage(formatOutcome(translator, outcome));
       return;
@@ -110,7 +110,7 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
     setBusy(true);
     setMessage(null);
     // After a reload the page must retry with this key instead of sending a new command.
-    saveDraft({ values: getDirtyValues(), doubt: attempt });
+    saveDraft({ values: getDirtyValues(), unconfirmed: attempt });
     const notify = createShopNotifier();
     const outcome = await commandClient.send(attempt.command, attempt.key);
     setBusy(false);

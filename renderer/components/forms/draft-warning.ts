@@ -4,6 +4,6 @@ import { formatOutcome } from '../../store/commands/format-outcome.ts';
 
 /** Returns a warning if the restored draft was submitted and its outcome is unknown. */
 export function formatDraftWarning(translator: Translator, draft: Draft | null): string | null {
-  if (draft?.doubt) return formatOutcome(translator, { kind: 'unknown' });
+  if (draft?.unconfirmed) return formatOutcome(translator, { kind: 'unknown' });
   return draft?.lost ? translator.t('forms.unfinished.lost') : null;
 }

@@ -30,7 +30,10 @@ export function useDraftForm<Body>(schema: z.ZodType<Body>, initialValues: Value
     return subscribe({
       formState: { values: true },
       callback: ({ values }) =>
-        saveDraft({ values: pickDirty(values, defaults), doubt: useUiStore.getState().draft?.doubt ?? null }),
+        saveDraft({
+          values: pickDirty(values, defaults),
+          unconfirmed: useUiStore.getState().draft?.unconfirmed ?? null,
+        }),
     });
   }, [draft, defaults, setValue, subscribe]);
   return { form, defaults, draft, getDirtyValues: () => pickDirty(getValues(), defaults) };

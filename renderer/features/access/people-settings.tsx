@@ -20,7 +20,7 @@ export function PeopleSettings() {
   const [open, setOpen] = useState<Open | null>(null);
   const state = people.length > 0 ? 'on' : 'off';
   return (
-    <SettingsGroup title={t('account.people.title')} description={t('settings.shop.says')}>
+    <SettingsGroup title={t('account.people.title')} description={t('settings.shop.description')}>
       <SettingsRow
         name={t(`account.people.${state}.name`)}
         description={t(`account.people.${state}.description`)}

@@ -15,7 +15,7 @@ export function TokenSettings() {
   const [creating, setCreating] = useState(false);
   const [revoking, setRevoking] = useState<Token | null>(null);
   return (
-    <SettingsGroup title={t('account.tokens.title')} description={t('settings.shop.says')}>
+    <SettingsGroup title={t('account.tokens.title')} description={t('settings.shop.description')}>
       <SettingsRow name={t('account.tokens.name')} description={t('account.tokens.description')}>
         <button type="button" className="button" onClick={() => setCreating(true)}>
           <Plus aria-hidden size={15} />

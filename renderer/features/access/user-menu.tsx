@@ -74,7 +74,7 @@ export function SignOutItem() {
   if (!hasSignedIn) return null;
   const signOut = async () => {
     const answer = await client.signOut();
-    if (!answer.ok) setNotice('page', { text: t('account.notSignedOut'), doubt: null });
+    if (!answer.ok) setNotice('page', { text: t('account.notSignedOut'), unconfirmed: null });
   };
   const Icon = inApp ? Lock : LogOut;
   return (

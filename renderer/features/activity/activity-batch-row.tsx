@@ -42,7 +42,7 @@ export function ActivityBatchRow({ activities, undoneIds }: ActivityBatchRowProp
                 i18nKey="activity.row"
                 components={{
                   who: <ActorName activity={newest} />,
-                  deed: (
+                  phrase: (
                     <span className="activity-description">
                       {formatBatch(translator, summariseBatch(activities))}
                     </span>

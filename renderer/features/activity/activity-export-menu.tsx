@@ -48,9 +48,10 @@ export function ActivityExportMenu({ filter }: Readonly<{ filter: ActivityFilter
       const rows = await rowsOf(translator, all, filter);
       if (!isMounted()) return;
       const failed = await files.saveActivity(rows);
-      if (failed !== null) setNotice('page', { text: formatExportError(translator, failed), doubt: null });
+      if (failed !== null)
+        setNotice('page', { text: formatExportError(translator, failed), unconfirmed: null });
     } catch {
-      setNotice('page', { text: formatExportError(translator, { code: 'unreached' }), doubt: null });
+      setNotice('page', { text: formatExportError(translator, { code: 'unreached' }), unconfirmed: null });
     }
   };
   return (

@@ -44,7 +44,7 @@ export const ActivityRow = memo(function ActivityRow({
           i18nKey="activity.row"
           components={{
             who: <ActorName activity={activity} />,
-            deed: <ActivityDescription activity={activity} />,
+            phrase: <ActivityDescription activity={activity} />,
           }}
         />
         {operator !== '' && workstation !== '' && <span className="muted"> · {workstation}</span>}

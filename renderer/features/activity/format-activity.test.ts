@@ -24,9 +24,9 @@ function activitiesFor(commands: readonly CommandInput[]): readonly Activity[] {
   commands.forEach((command, at) => {
     const actor = { operator: 'Ada', workstation: 'Office' };
     const meta = { at: at * 60_000, index: at + 1, version: RULES_VERSION, actor };
-    const { answer, changes, filings } = apply(tables, CommandSchema.parse(command), meta);
+    const { answer, changes, appends } = apply(tables, CommandSchema.parse(command), meta);
     expect(answer).toMatchObject({ ok: true });
-    tables.commit(changes, filings);
+    tables.commit(changes, appends);
   });
   const { activity } = tables.archive;
   return Array.from({ length: activity.length }, (_, at) => activity.at(at)!);

@@ -15,7 +15,7 @@ const NO_LOOKUP: ActivityLookup = () => undefined;
 /** Returns the full sentence, including the actor. */
 export function formatActivity(translator: Translator, activity: Activity, original = NO_LOOKUP): string {
   const [who, phrase] = [formatActor(translator, activity), formatAction(translator, activity, original)];
-  return translator.t('activity.sentence', { who, deed: phrase });
+  return translator.t('activity.sentence', { who, phrase });
 }
 
 /** Returns the operator, or names the workstation if there is none. A token is marked, so it cannot pass for a person. */
@@ -30,12 +30,12 @@ export function formatActor({ t }: Translator, who: Actor): string {
 
 /** Addresses the actor, in languages that do so: `You weighed spool S-0007: …`. */
 export function formatOwnAction(translator: Translator, activity: Activity): string {
-  return translator.t('activity.own', { deed: formatAction(translator, activity) });
+  return translator.t('activity.own', { phrase: formatAction(translator, activity) });
 }
 
 /** Describes the user's undo of an activity: `You undid “weighed spool S-0007: …”`. */
 export function formatOwnUndo(translator: Translator, original: Activity): string {
-  return translator.t('activity.ownUndo', { deed: formatAction(translator, original) });
+  return translator.t('activity.ownUndo', { phrase: formatAction(translator, original) });
 }
 
 /** Returns the verb phrase for `activity.sentence`. */
@@ -82,14 +82,14 @@ function phrase(context: FormatContext, activity: Activity): string {
   const access = accessActionKey(activity);
   if (access !== null) {
     const role = activity.role === undefined ? '' : t(`kinds.role.${activity.role}`);
-    return t(`activity.deeds.access.${access}`, { name: activity.note, role });
+    return t(`activity.phrases.access.${access}`, { name: activity.note, role });
   }
   const formatter = Object.hasOwn(FORMATTERS, activity.action) ? FORMATTERS[activity.action] : undefined;
   const message = (formatter ?? changed)(context, activity);
   // The note of a file activity is the file's name.
   return activity.note === '' || find(activity, 'files')
     ? message
-    : t('activity.noted', { deed: message, note: activity.note });
+    : t('activity.noted', { phrase: message, note: activity.note });
 }
 
 const find = ({ changes }: Activity, table: LoggedTable) => changes.find((change) => change.table === table);
@@ -110,21 +110,21 @@ const changes = ({ translator, printer }: FormatContext, activity: Activity) =>
 
 /** Fallback for actions from a newer version. */
 const changed: ActionFormatter = (context, activity) =>
-  context.translator.t('activity.deeds.changed', { changes: changes(context, activity) });
+  context.translator.t('activity.phrases.changed', { changes: changes(context, activity) });
 
 const edited =
   (table: 'filaments' | 'spools' | 'printers' | 'jobs'): ActionFormatter =>
   (context, activity) => {
     const { translator } = context;
     const change = find(activity, table);
-    const message = translator.t(`activity.deeds.edited.${table}`, { id: named(context, activity, table) });
+    const message = translator.t(`activity.phrases.edited.${table}`, { id: named(context, activity, table) });
     return withDetail(translator, message, change ? formatFieldChanges(translator, change) : '');
   };
 
 const lifecycleChange =
   (verb: 'retired' | 'broughtBack', table: 'filaments' | 'spools' | 'printers'): ActionFormatter =>
   (context, activity) =>
-    context.translator.t(`activity.deeds.${verb}.${table}`, { id: named(context, activity, table) });
+    context.translator.t(`activity.phrases.${verb}.${table}`, { id: named(context, activity, table) });
 
 const added =
   (
@@ -135,7 +135,7 @@ const added =
     const id = named(context, activity, table);
     return withDetail(
       context.translator,
-      context.translator.t(`activity.deeds.added.${table}`, { id }),
+      context.translator.t(`activity.phrases.added.${table}`, { id }),
       detail(activity),
     );
   };
@@ -152,8 +152,8 @@ const addedSpools: ActionFormatter = ({ translator: { t, number } }, activity) =
   );
   const [first = '', last = ''] = [ids[0], ids.at(-1)];
   return ids.length > 1
-    ? t('activity.deeds.addedSpools', { number: number(ids.length), first, last })
-    : t('activity.deeds.added.spools', { id: first });
+    ? t('activity.phrases.addedSpools', { number: number(ids.length), first, last })
+    : t('activity.phrases.added.spools', { id: first });
 };
 
 const weighed: ActionFormatter = ({ translator }, activity) => {
@@ -161,7 +161,7 @@ const weighed: ActionFormatter = ({ translator }, activity) => {
   const [was = '', is = ''] = [change?.before, change?.after].map((side) =>
     formatFieldValue(translator, 'remainingMg', side?.remainingMg),
   );
-  return translator.t('activity.deeds.weighed', { id: change?.id ?? '', was, is });
+  return translator.t('activity.phrases.weighed', { id: change?.id ?? '', was, is });
 };
 
 const moved: ActionFormatter = ({ translator, printer }, activity) => {
@@ -171,20 +171,22 @@ const moved: ActionFormatter = ({ translator, printer }, activity) => {
   const id = change?.id ?? '';
   const slot = formatFieldValue(translator, 'slot', is.slot ?? was.slot);
   if (text(is.printer) !== '')
-    return t('activity.deeds.put', { id, printer: printer(text(is.printer)), slot });
-  if (is.printer === undefined && 'slot' in is) return t('activity.deeds.toSlot', { id, slot });
+    return t('activity.phrases.put', { id, printer: printer(text(is.printer)), slot });
+  if (is.printer === undefined && 'slot' in is) return t('activity.phrases.toSlot', { id, slot });
   const [from, place] = [text(was.printer), text(is.location)];
   if (from === '')
-    return place === '' ? t('activity.deeds.toNoPlace', { id }) : t('activity.deeds.toPlace', { id, place });
+    return place === ''
+      ? t('activity.phrases.toNoPlace', { id })
+      : t('activity.phrases.toPlace', { id, place });
   return place === ''
-    ? t('activity.deeds.out', { id, printer: printer(from) })
-    : t('activity.deeds.outTo', { id, printer: printer(from), place });
+    ? t('activity.phrases.out', { id, printer: printer(from) })
+    : t('activity.phrases.outTo', { id, printer: printer(from), place });
 };
 
 const maintained: ActionFormatter = (context, activity) => {
   const into = after(activity, 'printers', 'state') === 'maintenance';
   const printer = named(context, activity, 'printers');
-  return context.translator.t(`activity.deeds.${into ? 'intoMaintenance' : 'backToWork'}`, { printer });
+  return context.translator.t(`activity.phrases.${into ? 'intoMaintenance' : 'backToWork'}`, { printer });
 };
 
 /** The spools in a print's logged `materials`. */
@@ -192,7 +194,7 @@ const spoolsOf = (materials: unknown = []) =>
   (materials as readonly PrintMaterial[]).map(({ spool }) => spool);
 
 const started: ActionFormatter = ({ translator, printer }, activity) =>
-  translator.t('activity.deeds.started', {
+  translator.t('activity.phrases.started', {
     // Starting another copy of a running job changes no job field.
     id: idOf(activity, 'jobs') || text(after(activity, 'prints', 'job')),
     printer: printer(text(after(activity, 'prints', 'printer'))),
@@ -207,8 +209,8 @@ const changedSpool: ActionFormatter = ({ translator: { t }, printer }, activity)
   // The new spool takes the old one's slot unless it was already loaded.
   const into = activity.changes.find(({ table, id }) => table === 'spools' && id === is)?.after?.printer;
   return text(into) === ''
-    ? t('activity.deeds.changedSpool', { was, is })
-    : t('activity.deeds.changedSpoolOn', { was, is, printer: printer(text(into)) });
+    ? t('activity.phrases.changedSpool', { was, is })
+    : t('activity.phrases.changedSpoolOn', { was, is, printer: printer(text(into)) });
 };
 
 function partsRejected(activity: Activity): number {
@@ -230,8 +232,8 @@ const ended =
     );
     const message =
       outcome === 'cancelled' || printerNames.length === 0
-        ? t(`activity.deeds.${outcome}`, { id })
-        : t(`activity.deeds.${outcome}On`, { id, printers: printerNames.join(', ') });
+        ? t(`activity.phrases.${outcome}`, { id })
+        : t(`activity.phrases.${outcome}On`, { id, printers: printerNames.join(', ') });
     const count = partsRejected(activity);
     const details = [
       ...(used > 0 ? [t('activity.used', { grams: translator.grams(used) })] : []),
@@ -243,34 +245,34 @@ const ended =
 const job =
   (phrase: (activity: Activity) => 'moved' | 'held' | 'goesOn' | 'approved' | 'declined'): ActionFormatter =>
   ({ translator: { t } }, activity) =>
-    t(`activity.deeds.${phrase(activity)}`, { id: idOf(activity, 'jobs') });
+    t(`activity.phrases.${phrase(activity)}`, { id: idOf(activity, 'jobs') });
 
 const fileChange =
   (verb: 'added' | 'edited' | 'deleted'): ActionFormatter =>
   ({ translator }, activity) => {
     const change = find(activity, 'files');
-    const message = translator.t(`activity.deeds.file.${verb}`, { name: activity.note });
+    const message = translator.t(`activity.phrases.file.${verb}`, { name: activity.note });
     return withDetail(translator, message, change?.before ? formatFieldChanges(translator, change) : '');
   };
 
-type MemberActionKey = keyof typeof catalogue.deeds.member;
+type MemberActionKey = keyof typeof catalogue.phrases.member;
 const isMemberActionKey = (name: string): name is MemberActionKey =>
-  Object.hasOwn(catalogue.deeds.member, name);
+  Object.hasOwn(catalogue.phrases.member, name);
 
 /** Formats a membership activity, whose note names its target. Returns null for other activities. */
 function formatMemberAction({ t }: Translator, { action, note: name }: Activity): string | null {
   const [kind, phrase = ''] = action.split('.');
   if (kind !== 'member') return null;
   const named = name !== '' && isMemberActionKey(`${phrase}For`) ? `${phrase}For` : phrase;
-  return isMemberActionKey(named) ? t(`activity.deeds.member.${named}`, { name }) : null;
+  return isMemberActionKey(named) ? t(`activity.phrases.member.${named}`, { name }) : null;
 }
 
-type AccessActionKey = keyof typeof catalogue.deeds.access;
+type AccessActionKey = keyof typeof catalogue.phrases.access;
 
 /** Returns the catalogue key of an access event, such as `userSetRole` for `user.setRole`, or null for other activities. */
 export function accessActionKey({ action }: Activity): AccessActionKey | null {
   const key = action.replace(/\.(.)/, (_, initial: string) => initial.toUpperCase());
-  return Object.hasOwn(catalogue.deeds.access, key) ? (key as AccessActionKey) : null;
+  return Object.hasOwn(catalogue.phrases.access, key) ? (key as AccessActionKey) : null;
 }
 
 const fileOf = (activity: Activity) => text(after(activity, 'jobs', 'file'));
@@ -289,13 +291,13 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'printer.create': added('printers'),
   'printer.edit': edited('printers'),
   'printer.clear': (context, activity) =>
-    context.translator.t('activity.deeds.cleared', { printer: named(context, activity, 'printers') }),
+    context.translator.t('activity.phrases.cleared', { printer: named(context, activity, 'printers') }),
   'printer.maintain': maintained,
   'printer.retire': lifecycleChange('retired', 'printers'),
   'printer.restore': lifecycleChange('broughtBack', 'printers'),
   'job.create': added('jobs', fileOf),
   'job.repeat': ({ translator: { t } }, activity) =>
-    t('activity.deeds.repeated', { file: fileOf(activity), id: idOf(activity, 'jobs') }),
+    t('activity.phrases.repeated', { file: fileOf(activity), id: idOf(activity, 'jobs') }),
   'job.edit': edited('jobs'),
   'job.move': job(() => 'moved'),
   'job.hold': job((activity) => (after(activity, 'jobs', 'held') === true ? 'held' : 'goesOn')),
@@ -306,7 +308,7 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'job.finish': ended('finished'),
   'job.fail': ended('failed'),
   'job.reject': ({ translator: { t } }, activity) =>
-    t('parts.deed', { id: idOf(activity, 'jobs'), count: partsRejected(activity) }),
+    t('parts.phrase', { id: idOf(activity, 'jobs'), count: partsRejected(activity) }),
   'job.cancel': ended('cancelled'),
   'file.add': fileChange('added'),
   'file.edit': fileChange('edited'),
@@ -316,10 +318,10 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
     const { depth = 0 } = context;
     const original = depth < MAX_DEPTH ? context.original(activity.undoes ?? '') : undefined;
     return original === undefined
-      ? t('activity.deeds.undone', {
+      ? t('activity.phrases.undone', {
           id: activity.undoes ?? '',
           changes: changes(context, { ...activity, changes: primaryChanges(activity.changes) }),
         })
-      : t('activity.deeds.tookBack', { deed: phrase({ ...context, depth: depth + 1 }, original) });
+      : t('activity.phrases.tookBack', { phrase: phrase({ ...context, depth: depth + 1 }, original) });
   },
 };

@@ -79,4 +79,4 @@ export function primaryChanges(changes: readonly ActivityChange[]): readonly Act
 
 /** Appends `detail` unless it is empty. */
 export const withDetail = ({ t }: Translator, phrase: string, detail: string): string =>
-  detail === '' ? phrase : t('activity.detailed', { deed: phrase, detail });
+  detail === '' ? phrase : t('activity.detailed', { phrase, detail });

@@ -53,7 +53,7 @@ export function FileMenu({ file }: Readonly<{ file: LibraryFile }>) {
   const download = async () => {
     clearMessage(`file:${id}`);
     const text = await trackSlowTask('files', library.download(file, translator));
-    if (text !== null) setNotice(`file:${id}`, { text, doubt: null });
+    if (text !== null) setNotice(`file:${id}`, { text, unconfirmed: null });
   };
   const actions = (): readonly MenuAction[] => [
     {

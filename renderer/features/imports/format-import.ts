@@ -156,7 +156,7 @@ function describeRow(translator: Translator, commands: readonly SingleInput[], i
       commands.map((command) => describeNewRecord(translator, command)).find((name) => name !== '') ?? ''
     );
   const labels = commands.flatMap(({ type, ...fields }) => {
-    if (hasChangeKey(type)) return [translator.t(`imports.deeds.${CHANGE_KEYS[type]}`)];
+    if (hasChangeKey(type)) return [translator.t(`imports.phrases.${CHANGE_KEYS[type]}`)];
     if (!type.endsWith('.edit')) return [];
     return Object.keys(fields)
       .filter((field) => field !== 'id')

@@ -64,7 +64,7 @@ function ImportStatus({ importer: { step } }: Readonly<{ importer: ImportControl
           </p>
         )}
       </div>
-      <FormError message={step.step === 'doubt' ? step.message : error} />
+      <FormError message={step.step === 'unconfirmed' ? step.message : error} />
     </>
   );
 }
@@ -80,13 +80,13 @@ function ImportFooter({ importer: { step, send, close } }: Readonly<{ importer: 
     <footer className="modal-foot">
       {!isDone && (
         <button type="button" className="button" onClick={close}>
-          {t(hasNothingToImport || step.step === 'doubt' ? 'imports.close' : 'imports.cancel')}
+          {t(hasNothingToImport || step.step === 'unconfirmed' ? 'imports.close' : 'imports.cancel')}
         </button>
       )}
       {/* The same button serves every step, so it keeps the focus. */}
-      {(isReady(step) || step.step === 'sending' || step.step === 'doubt' || isDone) && (
+      {(isReady(step) || step.step === 'sending' || step.step === 'unconfirmed' || isDone) && (
         <BusyButton kind="primary" busy={step.step === 'sending'} onClick={isDone ? close : send}>
-          {t(isDone ? 'imports.done' : step.step === 'doubt' ? 'imports.checkAgain' : submitKey)}
+          {t(isDone ? 'imports.done' : step.step === 'unconfirmed' ? 'imports.checkAgain' : submitKey)}
         </BusyButton>
       )}
     </footer>

@@ -15,7 +15,8 @@ export function useExport(): (name: ExportName) => void {
   return (name) => {
     clearMessage('page');
     void trackSlowTask('files', files.save(name)).then((failed) => {
-      if (failed !== null) setNotice('page', { text: formatExportError(translator, failed), doubt: null });
+      if (failed !== null)
+        setNotice('page', { text: formatExportError(translator, failed), unconfirmed: null });
     });
   };
 }

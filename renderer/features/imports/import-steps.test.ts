@@ -46,9 +46,12 @@ describe('after a reload', () => {
 
   it('starts over without a draft, or previews the saved file as its saved kind', () => {
     expect(afterLoad(ENGLISH, null)).toBe(INITIAL_STEP);
-    expect(afterLoad(ENGLISH, { values: {}, doubt: null })).toBe(INITIAL_STEP);
+    expect(afterLoad(ENGLISH, { values: {}, unconfirmed: null })).toBe(INITIAL_STEP);
     const chosen = { ...CHOSEN, kind: 'spools' } as const;
-    expect(afterLoad(ENGLISH, { values: draftOf(chosen), doubt: null })).toEqual({ step: 'looking', chosen });
+    expect(afterLoad(ENGLISH, { values: draftOf(chosen), unconfirmed: null })).toEqual({
+      step: 'looking',
+      chosen,
+    });
   });
 
   it('asks for the file again if it is missing', () => {
@@ -61,8 +64,11 @@ describe('after a reload', () => {
   });
 
   it('offers to check on an unconfirmed import', () => {
-    const doubt = { key: 'k', command: commandOf(planned) };
-    expect(afterLoad(ENGLISH, { values, doubt })).toMatchObject({ step: 'doubt', chosen: CHOSEN });
+    const unconfirmed = { key: 'k', command: commandOf(planned) };
+    expect(afterLoad(ENGLISH, { values, unconfirmed })).toMatchObject({
+      step: 'unconfirmed',
+      chosen: CHOSEN,
+    });
   });
 });
 
@@ -87,7 +93,7 @@ describe('afterSend', () => {
 
   it('offers a retry if the outcome is unknown', () => {
     expect(afterSend(ENGLISH, CHOSEN, planned, { kind: 'unknown' })).toMatchObject({
-      ...{ step: 'doubt', message: expect.stringMatching(/nothing will be imported twice/) as string },
+      ...{ step: 'unconfirmed', message: expect.stringMatching(/nothing will be imported twice/) as string },
     });
   });
 

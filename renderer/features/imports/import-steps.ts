@@ -33,7 +33,7 @@ export type ImportStep =
   | Readonly<{ step: 'looked'; chosen: SelectedFile; planned: ImportPreview; notice: string | null }>
   | Readonly<{ step: 'sending'; chosen: SelectedFile; planned: ImportPreview | null }>
   /** The outcome is unknown. Retrying with the same key resolves it. */
-  | Readonly<{ step: 'doubt'; chosen: SelectedFile; message: string }>
+  | Readonly<{ step: 'unconfirmed'; chosen: SelectedFile; message: string }>
   /** `partial`: some records were skipped. */
   | Readonly<{ step: 'done'; chosen: SelectedFile; message: string; partial?: true }>;
 
@@ -66,7 +66,7 @@ export function afterLoad(translator: Translator, draft: Draft | null): ImportSt
   if (name === undefined) return INITIAL_STEP;
   const kind = FILE_KINDS.find((candidate) => candidate === draft?.values['kind']) ?? null;
   const chosen = { name, file: null, kind, options: parseOptions(draft?.values['options']) };
-  return draft?.doubt
+  return draft?.unconfirmed
     ? afterSend(translator, chosen, null, { kind: 'unknown' })
     : { step: 'looking', chosen };
 }
@@ -120,7 +120,7 @@ export function afterSend(
         ...(planned?.leftOut !== undefined && { partial: true as const }),
       };
     case 'unknown':
-      return { step: 'doubt', chosen, message: translator.t('imports.unknown') };
+      return { step: 'unconfirmed', chosen, message: translator.t('imports.unknown') };
     default: {
       const message = formatImportFailure(translator, outcome);
       return planned === null

@@ -45,7 +45,7 @@ export function useImport(): ImportController {
   const files = useFiles();
   const commandClient = useCommandClient();
   const [{ dialog, draft, draftId }] = useState(() => useUiStore.getState());
-  const unconfirmed = useRef<UnconfirmedCommand | null>(draft?.doubt ?? null);
+  const unconfirmed = useRef<UnconfirmedCommand | null>(draft?.unconfirmed ?? null);
   /** The import may have been applied, and it is too late to check. */
   const lost = useRef(draft?.lost === true);
   const translator = useTranslator();
@@ -58,7 +58,11 @@ export function useImport(): ImportController {
 
   const preview = async (chosen: SelectedFile, reason: string | null = null, planned?: ImportPreview) => {
     if (chosen.file === null) return;
-    const nextDraft = { values: draftOf(chosen), doubt: null, ...(lost.current && { lost: true as const }) };
+    const nextDraft = {
+      values: draftOf(chosen),
+      unconfirmed: null,
+      ...(lost.current && { lost: true as const }),
+    };
     const message = reason ?? formatDraftWarning(translator, nextDraft);
     saveDraft(nextDraft);
     const previewId = ++latestPreviewId.current;
@@ -97,7 +101,7 @@ export function useImport(): ImportController {
 
   const send = async (chosen: SelectedFile, planned: ImportPreview | null, attempt: UnconfirmedCommand) => {
     unconfirmed.current = attempt;
-    saveDraft({ values: draftOf(chosen), doubt: attempt });
+    saveDraft({ values: draftOf(chosen), unconfirmed: attempt });
     setStep({ step: 'sending', chosen, planned });
     const notify = createShopNotifier();
     const outcome = await commandClient.send(attempt.command, attempt.key);
@@ -105,14 +109,14 @@ export function useImport(): ImportController {
       if (outcome.kind !== 'accepted')
         notify('page', {
           text: formatNotice(chosen, outcome),
-          doubt: outcome.kind === 'unknown' ? attempt : null,
+          unconfirmed: outcome.kind === 'unknown' ? attempt : null,
         });
       return;
     }
     if (outcome.kind !== 'unknown') {
       unconfirmed.current = null;
       lost.current = false;
-      saveDraft({ values: outcome.kind === 'accepted' ? {} : draftOf(chosen), doubt: null });
+      saveDraft({ values: outcome.kind === 'accepted' ? {} : draftOf(chosen), unconfirmed: null });
     }
     if (outcome.kind === 'accepted' && hasMoreParts(chosen, planned)) {
       if (chosen.file === null) setStep(afterFileLost(translator, chosen, null));
@@ -147,7 +151,7 @@ export function useImport(): ImportController {
         );
     },
     send: () => {
-      if (step.step === 'doubt' && unconfirmed.current !== null)
+      if (step.step === 'unconfirmed' && unconfirmed.current !== null)
         void send(step.chosen, null, unconfirmed.current);
       else if (isReady(step)) {
         const { chosen, planned } = step;
@@ -157,7 +161,7 @@ export function useImport(): ImportController {
       }
     },
     close() {
-      if (step.step === 'doubt')
+      if (step.step === 'unconfirmed')
         closeForm(unconfirmed.current, formatNotice(step.chosen, { kind: 'unknown' }));
       else closeDialog();
     },

@@ -18,8 +18,8 @@ export function formatPrintChanges(
     const ended = previous === null ? undefined : fileOf(before, previous);
     const started = print === null ? undefined : fileOf(after, print);
     return [
-      ...(ended === undefined ? [] : [t('shell.told.ended', { printer, file: ended })]),
-      ...(started === undefined ? [] : [t('shell.told.begun', { printer, file: started })]),
+      ...(ended === undefined ? [] : [t('shell.printUpdates.ended', { printer, file: ended })]),
+      ...(started === undefined ? [] : [t('shell.printUpdates.begun', { printer, file: started })]),
     ];
   });
 }

@@ -15,7 +15,7 @@ export function GettingStarted() {
   return (
     <>
       <ol className="first-steps">
-        <Step title={t('printers.steps.printers')} description={t('printers.steps.printersSays')}>
+        <Step title={t('printers.steps.printers')} description={t('printers.steps.printersDescription')}>
           <Allowed needs="printer.create">
             <button
               type="button"
@@ -30,7 +30,7 @@ export function GettingStarted() {
         </Step>
         <Step
           title={t('printers.steps.spools')}
-          description={t('printers.steps.spoolsSays')}
+          description={t('printers.steps.spoolsDescription')}
           done={hasSpools ? t('printers.steps.done') : null}
         >
           <Allowed needs="spool.create">
@@ -42,7 +42,7 @@ export function GettingStarted() {
         </Step>
         <Step
           title={t('printers.steps.jobs')}
-          description={t('printers.steps.jobsSays')}
+          description={t('printers.steps.jobsDescription')}
           done={hasJobs ? t('printers.steps.done') : null}
         >
           <a className="button" href="#/jobs">

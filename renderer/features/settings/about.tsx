@@ -52,7 +52,10 @@ export function AboutRows({ about, request }: AboutProps) {
         <dd className="settings-path">{records}</dd>
       </dl>
       <Allowed needs="settings.manage">
-        <SettingsRow name={t('settings.about.diagnosis')} description={t('settings.about.diagnosisSays')}>
+        <SettingsRow
+          name={t('settings.about.diagnosis')}
+          description={t('settings.about.diagnosisDescription')}
+        >
           <div className="settings-act">
             <button type="button" className="button" onClick={() => void copy()}>
               <ClipboardCopy aria-hidden size={15} />
@@ -68,7 +71,7 @@ export function AboutRows({ about, request }: AboutProps) {
             </p>
           </div>
         </SettingsRow>
-        <SettingsRow name={t('settings.about.logs')} description={t('settings.about.logsSays')}>
+        <SettingsRow name={t('settings.about.logs')} description={t('settings.about.logsDescription')}>
           <div className="settings-act">
             <button type="button" className="button" onClick={() => void request({ ask: 'openLogs' })}>
               <FolderOpen aria-hidden size={15} />

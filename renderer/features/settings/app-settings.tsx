@@ -10,14 +10,14 @@ type NotificationSettingsProps = Readonly<{ notices: DesktopSettings['notices'];
 export function NotificationSettings({ notices, request }: NotificationSettingsProps) {
   const { t } = useTranslator();
   return (
-    <SettingsGroup title={t('settings.notices.title')} description={t('settings.notices.says')}>
+    <SettingsGroup title={t('settings.notices.title')} description={t('settings.notices.description')}>
       {NOTICE_KINDS.map((notice) => (
         <Toggle
           key={notice}
           name={t(`settings.notices.${notice}`)}
-          description={t(`settings.notices.${notice}Says`)}
+          description={t(`settings.notices.${notice}Description`)}
           on={notices[notice]}
-          onChange={(enabled) => request({ ask: 'change', change: { notice, told: enabled } })}
+          onChange={(enabled) => request({ ask: 'change', change: { notice, enabled } })}
         />
       ))}
     </SettingsGroup>
@@ -35,7 +35,7 @@ export function StartAtLoginSetting({
     <SettingsGroup title={t('settings.login.title')}>
       <Toggle
         name={t('settings.login.name')}
-        description={fixed || sentence === null ? t('settings.login.says') : sentence}
+        description={fixed || sentence === null ? t('settings.login.description') : sentence}
         disabledReason={fixed ? (sentence ?? '') : null}
         on={on}
         onChange={(enabled) => request({ ask: 'startAtLogin', on: enabled })}

@@ -15,14 +15,14 @@ export function Appearance({ inApp, request }: Readonly<{ inApp: boolean; reques
     <SettingsGroup title={t('settings.look.title')}>
       <RadioSetting
         name={t('settings.look.theme')}
-        description={t('settings.look.themeSays')}
+        description={t('settings.look.themeDescription')}
         options={THEMES.map((value) => ({ value, label: t(`settings.look.${value}`) }))}
         value={theme}
         choose={setTheme}
       />
       <RadioSetting
         name={t('settings.look.language')}
-        description={t(inApp ? 'settings.look.languageSaysApp' : 'settings.look.languageSays')}
+        description={t(inApp ? 'settings.look.languageDescriptionApp' : 'settings.look.languageDescription')}
         options={languageOptions(translator)}
         value={choice}
         choose={(language) => changeLanguage(request, language)}

@@ -17,7 +17,7 @@ export function OperatorSettings() {
     list.current?.focus();
   };
   return (
-    <SettingsGroup title={t('settings.people.title')} description={t('settings.people.says')}>
+    <SettingsGroup title={t('settings.people.title')} description={t('settings.people.description')}>
       {known.length === 0 && <p className="muted settings-row">{t('settings.people.nobody')}</p>}
       <ul ref={list} tabIndex={-1} className="settings-people" aria-label={t('settings.people.title')}>
         {known.map((name) => (

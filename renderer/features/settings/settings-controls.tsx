@@ -65,13 +65,13 @@ export function RadioSetting<T extends string>({
       role="radiogroup"
       className="settings-row"
       aria-labelledby={`${id}-name`}
-      aria-describedby={`${id}-says`}
+      aria-describedby={`${id}-description`}
     >
       <div className="settings-text">
         <p className="settings-name" id={`${id}-name`}>
           {name}
         </p>
-        <p className="muted" id={`${id}-says`}>
+        <p className="muted" id={`${id}-description`}>
           {description}
         </p>
       </div>
@@ -121,7 +121,7 @@ export function Toggle({
     <div className="settings-row">
       <label className="settings-text" htmlFor={id}>
         <span className="settings-name">{name}</span>
-        <span className="muted" id={`${id}-says`}>
+        <span className="muted" id={`${id}-description`}>
           {description}
           {disabledReason !== null && <> {disabledReason}</>}
         </span>
@@ -132,7 +132,7 @@ export function Toggle({
         role="switch"
         className="switch"
         aria-label={name}
-        aria-describedby={`${id}-says`}
+        aria-describedby={`${id}-description`}
         // Not `disabled`, so keyboard users can still reach it and hear the reason.
         aria-disabled={disabledReason !== null}
         checked={optimistic ?? on}

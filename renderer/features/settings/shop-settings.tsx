@@ -23,8 +23,8 @@ export function ShopSettings() {
     [saved],
   );
   return (
-    <SettingsGroup title={t('settings.shop.title')} description={t('settings.shop.says')}>
-      <SettingsRow name={t('settings.shop.timeZone')} description={t('settings.shop.timeZoneSays')}>
+    <SettingsGroup title={t('settings.shop.title')} description={t('settings.shop.description')}>
+      <SettingsRow name={t('settings.shop.timeZone')} description={t('settings.shop.timeZoneDescription')}>
         <div className="settings-edit">
           <select
             aria-label={t('settings.shop.timeZone')}

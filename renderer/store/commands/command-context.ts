@@ -51,7 +51,8 @@ function useUndoMemberChange(): (change: MemberChange) => void {
     }
     clearMessage('page');
     void trackSlowTask('members', membershipClient.undo(change)).then((answer) => {
-      if (!answer.ok) setNotice('page', { text: formatMembershipMessage(translator, answer), doubt: null });
+      if (!answer.ok)
+        setNotice('page', { text: formatMembershipMessage(translator, answer), unconfirmed: null });
     });
   };
 }
@@ -67,7 +68,7 @@ export function useUndo(): (activities: readonly string[], scope?: string) => vo
     const notify = createShopNotifier();
     const result = await commandClient.undo(activities);
     const text = formatUndoFailure(translator, result, activities.length);
-    if (text !== null) notify(scope, { text, doubt: null, undo: result.unknown });
+    if (text !== null) notify(scope, { text, unconfirmed: null, undo: result.unknown });
   };
   return (activities, scope = 'page') => {
     const [first = ''] = activities;

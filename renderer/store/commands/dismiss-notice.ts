@@ -13,8 +13,8 @@ export function dismissNotice(
   retryKey: string | null = null,
   storage: Pick<UnconfirmedStorage, 'remove'> = unconfirmedCommands,
 ): void {
-  const { doubt = null, undo = [] } = useUiStore.getState().notices[scope] ?? {};
-  if (doubt !== null && doubt.key !== retryKey) storage.remove(doubt.key);
+  const { unconfirmed = null, undo = [] } = useUiStore.getState().notices[scope] ?? {};
+  if (unconfirmed !== null && unconfirmed.key !== retryKey) storage.remove(unconfirmed.key);
   if (undo.length > 0) storage.remove(undoKey(...undo));
   setNotice(scope, null);
 }

@@ -9,8 +9,8 @@ export async function reportOrphanedCommands(
   { claimOrphaned }: Pick<UnconfirmedStorage, 'claimOrphaned'>,
   translator: () => Translator,
 ): Promise<void> {
-  for (const { command, doubt } of await claimOrphaned()) {
+  for (const { command, unconfirmed } of await claimOrphaned()) {
     const { what } = formatPending(translator(), [command]);
-    queueNotice('page', { text: translator().t('shell.pending.left', { what }), doubt });
+    queueNotice('page', { text: translator().t('shell.pending.left', { what }), unconfirmed });
   }
 }

@@ -27,8 +27,11 @@ function setup() {
   return { act, unanswered: unconfirmedStorage, storedKeys: () => [...storedKeys] };
 }
 const noticeAt = (scope: string) => useUiStore.getState().notices[scope];
-const message = (text: string) => ({ text, doubt: null });
-const unconfirmedNotice = (key: string) => ({ text: `doubt ${key}`, doubt: { key, command: finish } });
+const message = (text: string) => ({ text, unconfirmed: null });
+const unconfirmedNotice = (key: string) => ({
+  text: `unconfirmed ${key}`,
+  unconfirmed: { key, command: finish },
+});
 
 beforeEach(() => useUiStore.setState({ shop: null, notices: {}, waiting: {} }));
 
@@ -47,7 +50,7 @@ describe('a command with an unknown outcome', () => {
     await act(start, 'job:J-1', 'one', UNKNOWN);
     await act(start, 'job:J-1', 'one', UNKNOWN);
     expect(storedKeys()).toEqual(['one']);
-    expect(noticeAt('job:J-1')?.doubt?.key).toBe('one');
+    expect(noticeAt('job:J-1')?.unconfirmed?.key).toBe('one');
     await act(start, 'job:J-1', 'one', ACCEPTED);
     expect(storedKeys()).toEqual([]);
     expect(noticeAt('job:J-1')).toBeUndefined();
@@ -57,9 +60,9 @@ describe('a command with an unknown outcome', () => {
     const { act, storedKeys } = setup();
     await act(start, 'page', 'one', UNKNOWN);
     await act(finish, 'page', 'other', { kind: 'unavailable' });
-    expect(noticeAt('page')?.doubt).toBeNull();
+    expect(noticeAt('page')?.unconfirmed).toBeNull();
     setNotice('page', null);
-    expect(noticeAt('page')?.doubt?.key).toBe('one');
+    expect(noticeAt('page')?.unconfirmed?.key).toBe('one');
     expect(storedKeys()).toEqual(['one']);
   });
 
@@ -89,7 +92,7 @@ describe('a plain notice', () => {
     setNotice('page', message('Nothing to undo.'));
     expect(noticeAt('page')?.text).toBe('Nothing to undo.');
     setNotice('page', null);
-    expect(noticeAt('page')?.text).toBe('doubt one');
+    expect(noticeAt('page')?.text).toBe('unconfirmed one');
   });
 
   it('replaces another plain notice', () => {
@@ -105,6 +108,6 @@ describe('a plain notice', () => {
     expect(noticeAt('page')).toBeUndefined();
     setNotice('page', unconfirmedNotice('one'));
     clearMessage('page');
-    expect(noticeAt('page')?.text).toBe('doubt one');
+    expect(noticeAt('page')?.text).toBe('unconfirmed one');
   });
 });

@@ -25,7 +25,7 @@ export async function runCommand(
 ): Promise<Outcome> {
   const current = useUiStore.getState().notices[scope];
   // A new command on a record supersedes its unconfirmed one.
-  if (scope === PAGE_SCOPE && current?.doubt?.key !== key) clearMessage(scope);
+  if (scope === PAGE_SCOPE && current?.unconfirmed?.key !== key) clearMessage(scope);
   else dismissNotice(scope, key, unconfirmedStorage);
   unconfirmedStorage.put(key, command);
   const notify = createShopNotifier();
@@ -34,7 +34,7 @@ export async function runCommand(
   if (outcome.kind !== 'accepted')
     notify(scope, {
       text: formatOutcome(translator, outcome),
-      doubt: outcome.kind === 'unknown' ? { key, command } : null,
+      unconfirmed: outcome.kind === 'unknown' ? { key, command } : null,
     });
   return outcome;
 }

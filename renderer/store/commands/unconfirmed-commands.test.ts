@@ -55,7 +55,9 @@ describe('an unconfirmed command', () => {
     await settle();
     first.end();
     const next = open();
-    expect(await next.claimOrphaned()).toEqual([{ command: finish, doubt: { key: 'key', command: finish } }]);
+    expect(await next.claimOrphaned()).toEqual([
+      { command: finish, unconfirmed: { key: 'key', command: finish } },
+    ]);
     next.remove('key');
     next.end();
     expect(await open().claimOrphaned()).toEqual([]);
@@ -77,7 +79,7 @@ describe('an unconfirmed command', () => {
     await settle();
     first.end();
     advanceTime(2 * HOUR_MS);
-    expect(await open().claimOrphaned()).toEqual([{ command: finish, doubt: null }]);
+    expect(await open().claimOrphaned()).toEqual([{ command: finish, unconfirmed: null }]);
   });
 
   it.each([
@@ -91,7 +93,7 @@ describe('an unconfirmed command', () => {
     first.end();
     advanceTime(hours * HOUR_MS);
     const [orphaned] = await open().claimOrphaned();
-    expect(orphaned?.doubt !== null).toBe(canRetry);
+    expect(orphaned?.unconfirmed !== null).toBe(canRetry);
   });
 
   it('is discarded if its stored data is corrupt', async () => {
@@ -114,7 +116,7 @@ describe('an unconfirmed command', () => {
     otherShopWindow.end();
     join('shop-a');
     const back = open();
-    expect(await back.claimOrphaned()).toMatchObject([{ doubt: { key: 'key' } }]);
+    expect(await back.claimOrphaned()).toMatchObject([{ unconfirmed: { key: 'key' } }]);
     back.end();
     join('shop-b');
     advanceTime(12 * HOUR_MS);
@@ -130,18 +132,18 @@ describe('reportOrphanedCommands', () => {
     const start: CommandInput = { type: 'job.start', id: 'J-2' };
     const orphaned = () =>
       Promise.resolve([
-        { command: finish, doubt: null },
-        { command: finish, doubt: { key: 'one', command: finish } },
-        { command: start, doubt: { key: 'other', command: start } },
+        { command: finish, unconfirmed: null },
+        { command: finish, unconfirmed: { key: 'one', command: finish } },
+        { command: start, unconfirmed: { key: 'other', command: start } },
       ]);
     await reportOrphanedCommands({ claimOrphaned: orphaned }, () => ENGLISH);
     const pageNotice = () => useUiStore.getState().notices.page;
-    expect(pageNotice()).toMatchObject({ doubt: null });
+    expect(pageNotice()).toMatchObject({ unconfirmed: null });
     expect(pageNotice()?.text).toContain('before this change was confirmed: job J-1.');
     setNotice('page', null);
-    expect(pageNotice()?.doubt?.key).toBe('one');
+    expect(pageNotice()?.unconfirmed?.key).toBe('one');
     setNotice('page', null);
-    expect(pageNotice()?.doubt?.key).toBe('other');
+    expect(pageNotice()?.unconfirmed?.key).toBe('other');
     expect(pageNotice()?.text).toContain('job J-2.');
     setNotice('page', null);
     expect(pageNotice()).toBeUndefined();

@@ -23,7 +23,7 @@ import { getCurrentShopId } from '../current-shop.ts';
 export type OrphanedCommand = Readonly<{
   command: CommandInput;
   /** Null if the command is too old to retry without applying it twice. */
-  doubt: UnconfirmedCommand | null;
+  unconfirmed: UnconfirmedCommand | null;
 }>;
 
 export type UnconfirmedStorage = Readonly<{
@@ -88,7 +88,7 @@ export function createUnconfirmedStorage(
         }
         const { at, command } = stored;
         const canRetry = !isTooOld(at);
-        found.push({ at, command, doubt: canRetry ? { key, command } : null });
+        found.push({ at, command, unconfirmed: canRetry ? { key, command } : null });
         if (!canRetry) remove(key);
       }
       return found.sort((a, b) => a.at - b.at).map(({ at: _, ...orphan }) => orphan);

@@ -10,5 +10,5 @@ export function closeForm(unconfirmed: UnconfirmedCommand | null, text: string):
   closeDialog();
   if (unconfirmed === null) return;
   unconfirmedCommands.put(unconfirmed.key, unconfirmed.command);
-  setNotice('page', { text, doubt: unconfirmed });
+  setNotice('page', { text, unconfirmed });
 }

@@ -23,9 +23,9 @@ export function withDraftFields<F extends FieldValues>(initial: F, saved: FieldV
 export function saveDraftFields(initial: FieldValues, patch: FieldValues): void {
   const texts = { ...useUiStore.getState().draft?.values, ...patch };
   const values = Object.fromEntries(Object.entries(texts).filter(([name, text]) => text !== initial[name]));
-  saveDraft({ values, doubt: null });
+  saveDraft({ values, unconfirmed: null });
 }
 
 export function clearDraftFields(): void {
-  saveDraft({ values: {}, doubt: null });
+  saveDraft({ values: {}, unconfirmed: null });
 }

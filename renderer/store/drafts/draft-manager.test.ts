@@ -41,7 +41,7 @@ function fakeBrowser() {
         uiStore.setState({ dialog, draft: null, draftId: id });
         await new Promise((resolve) => setTimeout(resolve, 0));
       },
-      type: (values: Record<string, string>) => uiStore.setState({ draft: { values, doubt: null } }),
+      type: (values: Record<string, string>) => uiStore.setState({ draft: { values, unconfirmed: null } }),
       cancel: () => uiStore.setState(closed),
       shown: () => uiStore.getState(),
       session: () => uiStore.getState(),
@@ -162,7 +162,7 @@ describe('draft storage', () => {
     of: `dialog:${JSON.stringify(edit)}`,
     at: 1_000_000_000_000,
     values: { note: 'n' },
-    doubt: null,
+    unconfirmed: null,
   };
 
   it('expires drafts after a week', async () => {
@@ -189,13 +189,13 @@ describe('draft storage', () => {
 
   it('keeps a valid unconfirmed command unchanged and drops an invalid one', () => {
     const { draftStorage } = fakeBrowser();
-    const doubt = { key: 'key-1', command: { type: 'job.start', id: 'J-1' } } as const;
-    draftStorage.put('d-1', { ...stored, doubt });
+    const unconfirmed = { key: 'key-1', command: { type: 'job.start', id: 'J-1' } } as const;
+    draftStorage.put('d-1', { ...stored, unconfirmed });
     draftStorage.put('d-2', {
       ...stored,
-      doubt: { key: 'key-2', command: { type: 'job.nothing' } as never },
+      unconfirmed: { key: 'key-2', command: { type: 'job.nothing' } as never },
     });
-    expect(draftStorage.all()).toEqual([['d-1', { ...stored, doubt }]]);
+    expect(draftStorage.all()).toEqual([['d-1', { ...stored, unconfirmed }]]);
   });
 
   it('does not update the timestamp when a draft is restored', async () => {
@@ -211,14 +211,14 @@ describe('draft storage', () => {
 
   it('stops offering a retry before the idempotency key can expire', async () => {
     const { open, draftStorage, advanceTime } = fakeBrowser();
-    const doubt = { key: 'key-1', command: { type: 'spool.edit', id: 'S-1', note: 'n' } } as const;
-    draftStorage.put('d-1', { ...stored, doubt });
+    const unconfirmed = { key: 'key-1', command: { type: 'spool.edit', id: 'S-1', note: 'n' } } as const;
+    draftStorage.put('d-1', { ...stored, unconfirmed });
     advanceTime(DAY_MS / 2 - 1);
     const window = await open();
-    expect(window.shown().draft).toMatchObject({ doubt });
+    expect(window.shown().draft).toMatchObject({ unconfirmed });
     window.end();
     advanceTime(1);
-    expect((await open()).shown().draft).toEqual({ values: { note: 'n' }, doubt: null, lost: true });
+    expect((await open()).shown().draft).toEqual({ values: { note: 'n' }, unconfirmed: null, lost: true });
   });
 
   it.each([
@@ -237,10 +237,14 @@ describe('draft storage', () => {
 
   it('offers no retry after the clock is set back by days', () => {
     const { draftStorage, advanceTime } = fakeBrowser();
-    const doubt = { key: 'key-1', command: { type: 'spool.edit', id: 'S-1', note: 'n' } } as const;
-    draftStorage.put('d-1', { ...stored, doubt });
+    const unconfirmed = { key: 'key-1', command: { type: 'spool.edit', id: 'S-1', note: 'n' } } as const;
+    draftStorage.put('d-1', { ...stored, unconfirmed });
     advanceTime(-2 * DAY_MS);
-    expect(draftStorage.all()[0]?.[1]).toMatchObject({ values: stored.values, doubt: null, lost: true });
+    expect(draftStorage.all()[0]?.[1]).toMatchObject({
+      values: stored.values,
+      unconfirmed: null,
+      lost: true,
+    });
   });
 
   it('evicts the oldest drafts and rejects oversized ones', () => {
@@ -256,8 +260,8 @@ describe('draft storage', () => {
     const printer = { type: 'printer.create', maker: 'Bambu Lab', model: 'X1C' } as const;
     const command = { type: 'batch', commands: Array.from({ length: 600 }, () => printer) } as const;
     draftStorage.put('d-1', stored);
-    draftStorage.put('d-1', { ...stored, doubt: { key: 'k', command } });
-    expect(draftStorage.all()[0]?.[1]).toMatchObject({ doubt: null, lost: true });
+    draftStorage.put('d-1', { ...stored, unconfirmed: { key: 'k', command } });
+    expect(draftStorage.all()[0]?.[1]).toMatchObject({ unconfirmed: null, lost: true });
   });
 
   it('never stores credentials', () => {
@@ -313,7 +317,12 @@ describe('drafts and shops', () => {
 
   it('assigns a legacy draft without a shop id to the current shop', () => {
     const { draftStorage, storage } = fakeBrowser();
-    const stored = { of: `dialog:${JSON.stringify(edit)}`, at: 1_000_000_000_000, values: {}, doubt: null };
+    const stored = {
+      of: `dialog:${JSON.stringify(edit)}`,
+      at: 1_000_000_000_000,
+      values: {},
+      unconfirmed: null,
+    };
     storage.setItem('printraft.draft.d-1', JSON.stringify(stored));
     expect(draftStorage.all()).toEqual([['d-1', stored]]);
   });
@@ -325,7 +334,7 @@ describe('drafts and shops', () => {
       of: 'dialog:{"form":"shop.enter"}',
       at: 1_000_000_000_000,
       values: {},
-      doubt: null,
+      unconfirmed: null,
     });
     join('shop-a');
     expect(draftStorage.all()).toEqual([]);
@@ -338,7 +347,7 @@ it('does not persist drafts without Web Locks', async () => {
   const draftStorage = createDraftStorage(memoryStorage(), () => 'shop-a');
   const uiStore = createStore<UiState>()(() => ({ ...closed, shop: null, notices: {}, waiting: {} }));
   await persistDrafts({ draftStorage, locks: createWindowLocks(null) }, uiStore);
-  uiStore.setState({ dialog: edit, draftId: 'd-1', draft: { values: { note: 'n' }, doubt: null } });
+  uiStore.setState({ dialog: edit, draftId: 'd-1', draft: { values: { note: 'n' }, unconfirmed: null } });
   await Promise.resolve();
   expect(draftStorage.all()).toEqual([]);
 });

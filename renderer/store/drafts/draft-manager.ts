@@ -98,9 +98,10 @@ async function adopt(
 }
 
 const draftOf = ({ of: _, at: __, ...draft }: StoredDraft): Draft => draft;
-const isSame = (stored: StoredDraft | undefined, { values, doubt, lost }: Draft) =>
+const isSame = (stored: StoredDraft | undefined, { values, unconfirmed, lost }: Draft) =>
   stored !== undefined &&
-  JSON.stringify([stored.values, stored.doubt, stored.lost]) === JSON.stringify([values, doubt, lost]);
+  JSON.stringify([stored.values, stored.unconfirmed, stored.lost]) ===
+    JSON.stringify([values, unconfirmed, lost]);
 
 type UiStore = Pick<typeof useUiStore, 'getState' | 'setState' | 'subscribe'>;
 
@@ -114,7 +115,7 @@ export async function persistDrafts(
   const put = () => {
     const { dialog, draft, draftId } = ui.getState();
     if (dialog === null || draftId === null || !locks.has(draftId)) return;
-    const isEmpty = draft === null || (draft.doubt === null && Object.keys(draft.values).length === 0);
+    const isEmpty = draft === null || (draft.unconfirmed === null && Object.keys(draft.values).length === 0);
     if (isEmpty) draftStorage.remove(draftId);
     // Restoring a draft must not update its timestamp.
     else if (!isSame(draftStorage.all().find(([id]) => id === draftId)?.[1], draft))

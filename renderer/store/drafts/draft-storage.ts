@@ -24,7 +24,7 @@ export type StoredDraft = Readonly<{
   /** Time of the last edit, in epoch ms. */
   at: number;
   values: DraftValues;
-  doubt: UnconfirmedCommand | null;
+  unconfirmed: UnconfirmedCommand | null;
   /** The draft was submitted too long ago to look up the outcome. */
   lost?: true;
 }>;
@@ -54,7 +54,7 @@ const StoredDraftSchema = z.object({
   of: z.string().min(1),
   at: z.number(),
   values: z.record(z.string(), z.string()),
-  doubt: z.object({ key: z.string().min(1), command: SentCommand }).nullable(),
+  unconfirmed: z.object({ key: z.string().min(1), command: SentCommand }).nullable(),
   lost: z.literal(true).optional(),
   ...ShopScoped,
 });
@@ -62,7 +62,7 @@ const StoredDraftSchema = z.object({
 const withoutShop = ({ shop: _, ...draft }: StoredDraft & ShopScoped): StoredDraft => draft;
 
 /** Marks a submitted draft whose outcome can no longer be looked up. */
-const markLost = <D extends StoredDraft>(draft: D): D => ({ ...draft, doubt: null, lost: true });
+const markLost = <D extends StoredDraft>(draft: D): D => ({ ...draft, unconfirmed: null, lost: true });
 
 /** @param storage `localStorage`, or null if it is unavailable */
 export function createDraftStorage(
@@ -73,7 +73,7 @@ export function createDraftStorage(
   /** Resets a timestamp that is a day or more in the future, which means that the clock was set back. */
   const clampTimestamp = <D extends StoredDraft>(name: string, draft: D): D => {
     if (draft.at - now() < DAY_MS) return draft;
-    const clamped = { ...(draft.doubt === null ? draft : markLost(draft)), at: now() };
+    const clamped = { ...(draft.unconfirmed === null ? draft : markLost(draft)), at: now() };
     storage?.setItem(name, JSON.stringify(clamped));
     return clamped;
   };
@@ -89,7 +89,7 @@ export function createDraftStorage(
       }
       if (!belongsToShop(clamped, shop())) continue;
       const draft = withoutShop(clamped);
-      const isLost = draft.doubt !== null && now() - draft.at >= MAX_RETRY_AGE_MS;
+      const isLost = draft.unconfirmed !== null && now() - draft.at >= MAX_RETRY_AGE_MS;
       drafts.push([id, isLost ? markLost(draft) : draft]);
     }
     return drafts.sort(([, a], [, b]) => b.at - a.at);
@@ -108,7 +108,7 @@ export function createDraftStorage(
       const safeEntries = Object.entries(draft.values).filter(([name]) => !SECRET.test(name));
       const stored = { ...draft, values: Object.fromEntries(safeEntries) };
       // If the command is too large to store, still record that it was sent.
-      if (!writeStored(storage, PREFIX + id, stored, shop()) && draft.doubt !== null)
+      if (!writeStored(storage, PREFIX + id, stored, shop()) && draft.unconfirmed !== null)
         writeStored(storage, PREFIX + id, markLost(stored), shop());
       for (const [oldest] of all().slice(MAX_DRAFTS)) remove(oldest);
     },

@@ -167,7 +167,7 @@ describe('under arbitrary delivery faults', () => {
       const shop = this.at(this.index);
       const from = this.index;
       const applied = apply(this.whole, CommandSchema.parse(command), metaOf(from + 1));
-      this.whole.commit(applied.changes, applied.filings);
+      this.whole.commit(applied.changes, applied.appends);
       this.states.push(withChanges(shop, applied.changes));
       if (this.subscribed) this.outbox.push(changes(from, from + 1, ...applied.changes));
     }

@@ -369,7 +369,7 @@ async function expectRestored(
   return dialog;
 }
 
-const isApp = inject('world') === 'desktop';
+const isApp = inject('host') === 'desktop';
 
 beforeEach(async () => {
   await fixture().shop.startAll();

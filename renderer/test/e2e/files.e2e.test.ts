@@ -126,7 +126,7 @@ it('only stores a file dropped on Files, where it can be renamed, found, downloa
   await waitForDetached(fileOf(page, 'first-aid-sign.gcode'));
   const card = fileOf(page, 'Cup');
   // The app's native dialog is covered by files.desktop.test.ts.
-  if (inject('world') === 'browser') {
+  if (inject('host') === 'browser') {
     await button(card, 'More actions for Cup').click();
     const item = page.getByRole('menuitem', { name: 'Download' });
     const [download] = await Promise.all([page.waitForEvent('download'), item.click()]);

@@ -231,7 +231,7 @@ it('applies an interrupted import exactly once when retried', async () => {
 });
 
 // The desktop app shows a save dialog, which has its own test.
-it.runIf(inject('world') === 'browser')('exports records that re-import without changes', async () => {
+it.runIf(inject('host') === 'browser')('exports records that re-import without changes', async () => {
   const page = await fixture().ui.open(3);
   const download = async (press: () => Promise<void>) => {
     const [file] = await Promise.all([page.waitForEvent('download'), press()]);

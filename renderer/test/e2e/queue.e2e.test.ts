@@ -78,7 +78,7 @@ async function choose(page: Page, id: string, item: string): Promise<void> {
 }
 
 /** Keyboard-only runs use menus instead of dragging. */
-const isKeyboardOnly = inject('hand') === 'keyboard';
+const isKeyboardOnly = inject('input') === 'keyboard';
 
 describe('queue', () => {
   it('reorders by keyboard and announces each step', async () => {

@@ -3,7 +3,7 @@ import { setupE2e } from '../support/e2e-fixture.ts';
 import { button, dialogOf, fieldOf, waitForDetached, goTo, expectText } from '../support/pages.ts';
 
 const fixture = setupE2e([], { workstations: 1 });
-const isApp = inject('world') === 'desktop';
+const isApp = inject('host') === 'desktop';
 
 describe('settings', () => {
   it('apply theme and language immediately and persist them', async () => {

@@ -148,7 +148,7 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
   await expect.poll(() => card.innerText()).not.toContain('By the door');
 
   // The desktop app shows a save dialog, which has its own test.
-  if (inject('world') === 'browser') {
+  if (inject('host') === 'browser') {
     await goTo(page, 'Activity');
     await button(main, 'Import and export').click();
     const item = page.getByRole('menuitem', { name: 'Export as CSV' });

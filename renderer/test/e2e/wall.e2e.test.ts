@@ -167,7 +167,7 @@ describe('paginated wall', () => {
 
   it('toggles full screen, or shows the F11 hint on desktop', async () => {
     await openWall(TELEVISION, 'light');
-    if (inject('world') === 'desktop') {
+    if (inject('host') === 'desktop') {
       await expectText(page.getByRole('main'), 'F11');
       return;
     }

@@ -54,7 +54,7 @@ export async function createBrowserDriver(url: (number: number) => string): Prom
   const newPage = async (context: BrowserContext, origin: string | null = null) => {
     const page = await blank(context, origin);
     pages.add(page);
-    if (inject('hand') === 'keyboard') enforceKeyboardOnly(page);
+    if (inject('input') === 'keyboard') enforceKeyboardOnly(page);
     return page;
   };
 

@@ -28,7 +28,7 @@ export type E2eOptions = Pick<ShopOptions, 'names' | 'workstations'> &
  * apps.
  */
 export function setupE2e(records: readonly CommandInput[] = [], options: E2eOptions = {}): () => E2eContext {
-  const isDesktop = inject('world') === 'desktop';
+  const isDesktop = inject('host') === 'desktop';
   return registerFixture(records, { ...options, apps: () => isDesktop }, (shop) =>
     isDesktop ? Promise.resolve(createDesktopDriver((number) => shop.app(number))) : openInBrowser(shop),
   );
@@ -79,6 +79,6 @@ function registerFixture<C extends UiDriver>(
  * Closes the window and reopens it. The desktop app is restarted, because closing its window only hides it.
  */
 export async function closeAndReopen({ shop, ui }: E2eContext, number: number, page: Page): Promise<Page> {
-  if (inject('world') === 'desktop') await shop.restart(number, 'SIGTERM');
+  if (inject('host') === 'desktop') await shop.restart(number, 'SIGTERM');
   return ui.reopen(number, page);
 }

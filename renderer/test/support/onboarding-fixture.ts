@@ -32,7 +32,7 @@ type Workstation = Readonly<{ url: string; args: readonly string[] }> & { proces
 
 /** Call once per test file. */
 export function setupOnboarding(): OnboardingFixture {
-  const isDesktop = inject('world') === 'desktop';
+  const isDesktop = inject('host') === 'desktop';
   const workstations: Workstation[] = [];
   const getWorkstation = (number: number): Workstation => {
     const workstation = workstations[number];

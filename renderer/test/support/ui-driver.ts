@@ -33,7 +33,7 @@ export type UiHost = 'browser' | 'desktop';
 declare module 'vitest' {
   interface ProvidedContext {
     /** Provided by the Vitest project. */
-    world: UiHost;
+    host: UiHost;
   }
 }
 

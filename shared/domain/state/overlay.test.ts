@@ -34,8 +34,8 @@ it('behaves like the real shop for any commands and leaves the base unchanged', 
       const splitAt = Math.floor(fraction * log.length);
       for (const [n, command] of log.slice(0, splitAt).entries())
         for (const tables of [shop, base]) {
-          const { changes, filings } = apply(tables, command, metaOf(n + 1));
-          tables.commit(changes, filings);
+          const { changes, appends } = apply(tables, command, metaOf(n + 1));
+          tables.commit(changes, appends);
         }
       const before = serialise(base);
       const overlay = new ShopOverlay(base);
@@ -43,8 +43,8 @@ it('behaves like the real shop for any commands and leaves the base unchanged', 
         const meta = metaOf(splitAt + n + 1);
         const [real, overlaid] = [apply(shop, command, meta), apply(overlay, command, meta)];
         expect(overlaid.answer).toEqual(real.answer);
-        shop.commit(real.changes, real.filings);
-        overlay.commit(overlaid.changes, overlaid.filings);
+        shop.commit(real.changes, real.appends);
+        overlay.commit(overlaid.changes, overlaid.appends);
       }
       expect(serialise(overlay)).toBe(serialise(shop));
       expect(queryIndexes(overlay)).toEqual(queryIndexes(shop));
@@ -64,9 +64,9 @@ it('tracks finished jobs when one is reopened in the overlay', () => {
     );
   const overlay = new ShopOverlay(base);
   const undo = { type: 'activity.undo', id: String(base.archive.activity.length) } as const;
-  const { answer, changes, filings } = apply(overlay, undo, metaOf(100));
+  const { answer, changes, appends } = apply(overlay, undo, metaOf(100));
   expect(answer.ok).toBe(true);
-  overlay.commit(changes, filings);
+  overlay.commit(changes, appends);
   expect([overlay.index.finishedCount(), overlay.index.oldestFinished(2)]).toEqual([1, ['A']]);
   expect([base.index.finishedCount(), base.index.oldestFinished(2)]).toEqual([2, ['A', 'B']]);
 });

@@ -24,8 +24,8 @@ it('keeps each snapshot unchanged as the shop changes', () => {
       const snapshots: { snapshot: State; expected: string }[] = [];
       for (const [n, command] of log.entries()) {
         if (n % 5 === 0) snapshots.push({ snapshot: shop.readSnapshot(), expected: serialise(shop) });
-        const { changes, filings } = apply(shop, command, metaOf(n + 1));
-        shop.commit(changes, filings);
+        const { changes, appends } = apply(shop, command, metaOf(n + 1));
+        shop.commit(changes, appends);
       }
       for (const { snapshot, expected } of snapshots) expect(serialise(snapshot)).toBe(expected);
     }),

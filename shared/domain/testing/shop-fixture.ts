@@ -28,12 +28,12 @@ export class ShopFixture extends Tables {
     const command = (isInternalCommand(input) ? InternalCommand : CommandSchema).parse(input);
     const meta = metaOf(++this.#index);
     const actor = { ...meta.actor, ...(this.#principal && { principal: this.#principal }) };
-    const { answer, changes, filings } = apply(this, command, {
+    const { answer, changes, appends } = apply(this, command, {
       ...meta,
       actor,
       at: meta.at + this.#elapsedMs,
     });
-    this.commit(changes, filings);
+    this.commit(changes, appends);
     return answer;
   }
 

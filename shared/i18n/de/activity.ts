@@ -48,12 +48,12 @@ export const activity: Translation<typeof english> = {
     token: '{{name}} (API-Token)',
     v1: 'Ein v1-Client an {{workstation}}',
   },
-  sentence: '{{who}} hat {{deed}}',
-  row: '<who/> hat <deed/>',
-  own: '{{deed}}',
-  ownUndo: 'Rückgängig gemacht: „{{deed}}“',
-  noted: '{{deed}} ({{note}})',
-  detailed: '{{deed}}: {{detail}}',
+  sentence: '{{who}} hat {{phrase}}',
+  row: '<who/> hat <phrase/>',
+  own: '{{phrase}}',
+  ownUndo: 'Rückgängig gemacht: „{{phrase}}“',
+  noted: '{{phrase}} ({{note}})',
+  detailed: '{{phrase}}: {{detail}}',
   together: {
     filaments: '{{number}} Filamente auf einmal hinzugefügt',
     spools: '{{number}} Spulen auf einmal hinzugefügt',
@@ -69,7 +69,7 @@ export const activity: Translation<typeof english> = {
     entries: 'Einträge {{first}} bis {{last}}',
   },
   // Used both after “Ada hat” and alone, so each starts with its object and ends with the participle.
-  deeds: {
+  phrases: {
     added: {
       filaments: 'Filament {{id}} hinzugefügt',
       spools: 'Spule {{id}} hinzugefügt',
@@ -122,7 +122,7 @@ export const activity: Translation<typeof english> = {
       edited: 'Datei {{name}} bearbeitet',
       deleted: 'Datei {{name}} gelöscht',
     },
-    tookBack: '„{{deed}}“ rückgängig gemacht',
+    tookBack: '„{{phrase}}“ rückgängig gemacht',
     member: {
       join: 'Arbeitsplatz {{name}} mit einer Einladung hinzugefügt',
       admit: 'Arbeitsplatz {{name}} aufgenommen',

@@ -117,7 +117,7 @@ export const imports: Translation<typeof english> = {
   failed: 'Nichts wurde importiert: {{message}}',
   unknown: 'Der Import wurde nicht bestätigt. Bitte erneut prüfen; nichts wird doppelt importiert.',
   notice: 'Import von {{file}}: {{what}}',
-  deeds: {
+  phrases: {
     left: 'Rest',
     place: 'Ort',
     retired: 'ausgemustert',

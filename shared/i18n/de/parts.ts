@@ -31,8 +31,8 @@ export const parts: Translation<typeof english> = {
     option_one: '{{printer}}, {{when}} (1 gutes Teil)',
     option_other: '{{printer}}, {{when}} ({{count}} gute Teile)',
   },
-  deed_one: '1 Teil von Auftrag {{id}} aussortiert',
-  deed_other: '{{count}} Teile von Auftrag {{id}} aussortiert',
+  phrase_one: '1 Teil von Auftrag {{id}} aussortiert',
+  phrase_other: '{{count}} Teile von Auftrag {{id}} aussortiert',
   badCount_one: '1 Teil Ausschuss',
   badCount_other: '{{count}} Teile Ausschuss',
 };

@@ -6,9 +6,9 @@ export const settings: Translation<typeof english> = {
   summary: 'Sofern nicht anders angegeben, gilt alles nur für diesen Computer.',
   shop: {
     title: 'Werkstatt-Einstellungen',
-    says: 'Gelten für alle Arbeitsplätze.',
+    description: 'Gelten für alle Arbeitsplätze.',
     timeZone: 'Zeitzone',
-    timeZoneSays:
+    timeZoneDescription:
       'Ein Auftrag mit Fälligkeitsdatum ist nach Mitternacht in dieser Zeitzone überfällig. Bestehende Termine verschieben sich nicht.',
     save: 'Speichern',
     saved: 'Gespeichert',
@@ -16,19 +16,19 @@ export const settings: Translation<typeof english> = {
   look: {
     title: 'Darstellung',
     theme: 'Farben',
-    themeSays: 'Hell oder dunkel, oder wie im System.',
+    themeDescription: 'Hell oder dunkel, oder wie im System.',
     system: 'Systemstandard',
     light: 'Hell',
     dark: 'Dunkel',
     language: 'Sprache',
-    languageSays: 'Die Sprache dieses Fensters.',
-    languageSaysApp: 'Die Sprache des Fensters, seiner Menüs, des Infobereichs und der Mitteilungen.',
+    languageDescription: 'Die Sprache dieses Fensters.',
+    languageDescriptionApp: 'Die Sprache des Fensters, seiner Menüs, des Infobereichs und der Mitteilungen.',
     en: 'English',
     de: 'Deutsch',
   },
   people: {
     title: 'Personen',
-    says: 'Namen, die an diesem Computer benutzt wurden; im Verlauf bleiben sie stehen.',
+    description: 'Namen, die an diesem Computer benutzt wurden; im Verlauf bleiben sie stehen.',
     nobody: 'Noch keine Personen. Über „Person wählen“ lässt sich ein Name hinzufügen.',
     picked: 'arbeitet gerade hier',
     remove: '{{name}} entfernen',
@@ -36,23 +36,23 @@ export const settings: Translation<typeof english> = {
   },
   notices: {
     title: 'Mitteilungen',
-    says: 'Erscheinen, wenn PrintRaft im Hintergrund läuft.',
+    description: 'Erscheinen, wenn PrintRaft im Hintergrund läuft.',
     finished: 'Fertige Drucke',
-    finishedSays: 'Wenn ein Druck fertig ist, wer auch immer das eingetragen hat.',
+    finishedDescription: 'Wenn ein Druck fertig ist, wer auch immer das eingetragen hat.',
     low: 'Knappe Spulen',
-    lowSays: 'Wenn auf einer Spule nur noch wenig ist.',
+    lowDescription: 'Wenn auf einer Spule nur noch wenig ist.',
     asks: 'Beitrittsanfragen',
-    asksSays: 'Wenn ein anderer Computer in die Werkstatt aufgenommen werden möchte.',
+    asksDescription: 'Wenn ein anderer Computer in die Werkstatt aufgenommen werden möchte.',
     majority: 'Schreibschutz',
-    majoritySays:
+    majorityDescription:
       'Wenn nichts geändert werden kann, weil zu wenige Arbeitsplätze laufen, und wenn es wieder geht.',
     summary: 'Zusammenfassungen',
-    summarySays: 'Viele Drucke und Spulen auf einmal, in einer Mitteilung.',
+    summaryDescription: 'Viele Drucke und Spulen auf einmal, in einer Mitteilung.',
   },
   login: {
     title: 'Start',
     name: 'Beim Anmelden starten',
-    says: 'Der Arbeitsplatz läuft, sobald sich jemand anmeldet, im Infobereich und ohne Fenster.',
+    description: 'Der Arbeitsplatz läuft, sobald sich jemand anmeldet, im Infobereich und ohne Fenster.',
     sources:
       'Nur ein installiertes PrintRaft kann beim Anmelden starten; dieses wurde aus dem Quelltext gestartet.',
     everybody:
@@ -66,12 +66,12 @@ export const settings: Translation<typeof english> = {
     versionIs: '{{version}} (Build {{build}})',
     records: 'Datenordner',
     diagnosis: 'Diagnose',
-    diagnosisSays:
+    diagnosisDescription:
       'Version, Zustand und die letzten Protokollzeilen zur Fehlersuche. Schlüssel, Einladungen und Adressen sind nicht enthalten.',
     copy: 'Diagnose kopieren',
     copied: 'In die Zwischenablage kopiert.',
     logs: 'Protokoll',
-    logsSays:
+    logsDescription:
       'Was PrintRaft zuletzt gemeldet hat: bis zu 5 MB in einem Ordner, ohne Schlüssel und Einladungen.',
     open: 'Protokoll öffnen',
   },

@@ -2,7 +2,7 @@ import type { Translation } from '../language.ts';
 import type { shell as english } from '../en/shell.ts';
 
 export const shell: Translation<typeof english> = {
-  told: {
+  printUpdates: {
     begun: '{{printer}} druckt {{file}}.',
     ended: '{{printer}} druckt {{file}} nicht mehr.',
   },

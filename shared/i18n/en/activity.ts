@@ -47,14 +47,14 @@ export const activity = {
     v1: 'A v1 client at {{workstation}}',
   },
   /** An action with its actor. `row` is the same, with each part rendered separately. */
-  sentence: '{{who}} {{deed}}',
-  row: '<who/> <deed/>',
+  sentence: '{{who}} {{phrase}}',
+  row: '<who/> <phrase/>',
   /** The current user's own action. */
-  own: 'You {{deed}}',
+  own: 'You {{phrase}}',
   /** The current user's own undo. A long description is truncated. */
-  ownUndo: 'You undid “{{deed}}”',
-  noted: '{{deed}} ({{note}})',
-  detailed: '{{deed}}: {{detail}}',
+  ownUndo: 'You undid “{{phrase}}”',
+  noted: '{{phrase}} ({{note}})',
+  detailed: '{{phrase}}: {{detail}}',
   /** Batches, such as imports. */
   together: {
     filaments: 'added {{number}} filaments at once',
@@ -71,7 +71,7 @@ export const activity = {
     entries: 'Entries {{first}} to {{last}}',
   },
   /** Verb phrases that follow the actor's name. */
-  deeds: {
+  phrases: {
     added: {
       filaments: 'added filament {{id}}',
       spools: 'added spool {{id}}',
@@ -120,7 +120,7 @@ export const activity = {
     failedOn: 'recorded a failed print of job {{id}} on {{printers}}',
     cancelled: 'cancelled job {{id}}',
     file: { added: 'added file {{name}}', edited: 'edited file {{name}}', deleted: 'deleted file {{name}}' },
-    tookBack: 'undid “{{deed}}”',
+    tookBack: 'undid “{{phrase}}”',
     /** Membership events. `name` is a workstation name or an invitation label. */
     member: {
       join: 'added workstation {{name}} with an invitation',

@@ -117,7 +117,7 @@ export const imports = {
   unknown: 'The import could not be confirmed. Check again to find out; nothing will be imported twice.',
   notice: 'Import of {{file}}: {{what}}',
   /** Changes to a record other than field edits. */
-  deeds: {
+  phrases: {
     left: 'remaining',
     place: 'location',
     retired: 'retired',

@@ -29,8 +29,8 @@ export const parts = {
     option_other: '{{printer}}, {{when}} ({{count}} good parts)',
   },
   /** For the activity log. */
-  deed_one: 'rejected 1 part of job {{id}}',
-  deed_other: 'rejected {{count}} parts of job {{id}}',
+  phrase_one: 'rejected 1 part of job {{id}}',
+  phrase_other: 'rejected {{count}} parts of job {{id}}',
   badCount_one: '1 bad part',
   badCount_other: '{{count}} bad parts',
 } as const;

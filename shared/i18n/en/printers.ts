@@ -10,12 +10,12 @@ export const printers = {
   /** Setup steps for a new shop, in order. */
   steps: {
     printers: 'Add your printers',
-    printersSays: 'All you need is the manufacturer and model. You can also import a list.',
+    printersDescription: 'All you need is the manufacturer and model. You can also import a list.',
     spools: 'Add your spools',
-    spoolsSays: 'Enter how much filament is left on each spool and where it is.',
+    spoolsDescription: 'Enter how much filament is left on each spool and where it is.',
     addSpool: 'Add spool',
     jobs: 'Queue your first job',
-    jobsSays: 'Each printer then suggests its next job and a spool with enough filament.',
+    jobsDescription: 'Each printer then suggests its next job and a spool with enough filament.',
     openJobs: 'Open Jobs',
     done: 'Started',
   },

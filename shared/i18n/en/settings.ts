@@ -4,9 +4,9 @@ export const settings = {
   summary: 'These apply to this computer only, unless they are marked as shared.',
   shop: {
     title: 'Shop settings',
-    says: 'Shared by all workstations.',
+    description: 'Shared by all workstations.',
     timeZone: 'Time zone',
-    timeZoneSays:
+    timeZoneDescription:
       'A job that is due on a date is late after midnight in this time zone. Existing deadlines do not move.',
     save: 'Save',
     saved: 'Saved',
@@ -14,20 +14,20 @@ export const settings = {
   look: {
     title: 'Appearance',
     theme: 'Theme',
-    themeSays: 'Choose light or dark, or follow the system setting.',
+    themeDescription: 'Choose light or dark, or follow the system setting.',
     system: 'System default',
     light: 'Light',
     dark: 'Dark',
     language: 'Language',
-    languageSays: 'The language of this window.',
-    languageSaysApp: 'The language of the window, its menus, the tray and notifications.',
+    languageDescription: 'The language of this window.',
+    languageDescriptionApp: 'The language of the window, its menus, the tray and notifications.',
     /** Each language is listed by its own name, so that its speakers can find it. */
     en: 'English',
     de: 'Deutsch',
   },
   people: {
     title: 'Operators',
-    says: 'Names used on this computer. Removing a name does not change past activity.',
+    description: 'Names used on this computer. Removing a name does not change past activity.',
     nobody: 'No operators yet. Choose “Select operator” to add your name.',
     picked: 'current operator',
     remove: 'Remove {{name}}',
@@ -35,23 +35,23 @@ export const settings = {
   },
   notices: {
     title: 'Notifications',
-    says: 'Shown when PrintRaft is in the background.',
+    description: 'Shown when PrintRaft is in the background.',
     finished: 'Finished prints',
-    finishedSays: 'When anyone marks a print as done.',
+    finishedDescription: 'When anyone marks a print as done.',
     low: 'Low spools',
-    lowSays: 'When a spool is running low.',
+    lowDescription: 'When a spool is running low.',
     asks: 'Join requests',
-    asksSays: 'When another computer asks to join the shop.',
+    asksDescription: 'When another computer asks to join the shop.',
     majority: 'Read-only status',
-    majoritySays:
+    majorityDescription:
       'When the shop becomes read-only because too few workstations are online, and when it recovers.',
     summary: 'Summaries',
-    summarySays: 'Combine several print and spool updates into one notification.',
+    summaryDescription: 'Combine several print and spool updates into one notification.',
   },
   login: {
     title: 'Startup',
     name: 'Start at login',
-    says: 'Start PrintRaft in the system tray when you log in.',
+    description: 'Start PrintRaft in the system tray when you log in.',
     sources: 'Only available when PrintRaft is installed. This copy is running from source.',
     everybody:
       'The installer turned this on for all users. Change it in the system settings under Apps > Startup.',
@@ -64,12 +64,12 @@ export const settings = {
     buildIs: 'Build {{build}}',
     records: 'Data folder',
     diagnosis: 'Diagnostics',
-    diagnosisSays:
+    diagnosisDescription:
       'Version, status and recent log lines for troubleshooting. Keys, invitations and addresses are not included.',
     copy: 'Copy diagnostics',
     copied: 'Copied to clipboard.',
     logs: 'Logs',
-    logsSays: 'Up to 5 MB of recent logs. Keys and invitations are not included.',
+    logsDescription: 'Up to 5 MB of recent logs. Keys and invitations are not included.',
     open: 'Open logs',
   },
   join: {

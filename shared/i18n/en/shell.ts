@@ -1,7 +1,7 @@
 /** The app shell: banners, toasts and the operator picker. */
 export const shell = {
   /** Screen reader announcements of changes made on other workstations. */
-  told: {
+  printUpdates: {
     begun: '{{printer}} is printing {{file}}.',
     ended: '{{printer}} is no longer printing {{file}}.',
   },

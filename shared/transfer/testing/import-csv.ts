@@ -20,9 +20,9 @@ export const csvOf = (name: SheetName, shop: State, includeArchived = false): st
 /** Applies planned commands, throwing if one is refused. */
 export function applyCommands(commands: readonly Command[], shop: Tables): void {
   for (const [n, command] of commands.entries()) {
-    const { answer, changes, filings } = apply(shop, command, metaOf(10_000 + n));
+    const { answer, changes, appends } = apply(shop, command, metaOf(10_000 + n));
     if (!answer.ok) throw new Error(`${JSON.stringify(command)}: ${JSON.stringify(answer.refusal)}`);
-    shop.commit(changes, filings);
+    shop.commit(changes, appends);
   }
 }
 

@@ -20,8 +20,8 @@ import {
 export function shopOf(inputs: readonly CommandInput[]): Tables {
   const shop = new Tables();
   for (const [n, input] of inputs.entries()) {
-    const { changes, filings } = apply(shop, CommandSchema.parse(input), metaOf(n + 1));
-    shop.commit(changes, filings);
+    const { changes, appends } = apply(shop, CommandSchema.parse(input), metaOf(n + 1));
+    shop.commit(changes, appends);
   }
   return shop;
 }

@@ -113,7 +113,7 @@ export class TestShop {
       leaf,
       chain: this.authorities.map(({ certificate }) => certificate),
       authorityKey: { generation: newest.generation, key: newest.privateKey },
-      founding: { clusterId, shop: this.name },
+      bootstrap: { clusterId, shop: this.name },
       members: Array.from({ length: members }, (_, n) => ({
         id: `n-${n}`,
         addresses: Array.from({ length: 8 }, () => ({ host: 'h'.repeat(255), port: 7100 })),

@@ -33,7 +33,7 @@ export async function writeDataDirectories(
   for (const { node, directory } of members) {
     const membership = resolveMembership(directory, null, { kind: 'member', path: directory, cluster, node });
     if (membership === null) throw new Error(`${node} has no membership record.`);
-    const { clusterId, shop } = membership.founding;
+    const { clusterId, shop } = membership.bootstrap;
     await writeOwner(recordsDir(directory), { node, clusterId, shop });
     await writeShopFile(directory, { ...membership, started: true });
   }

@@ -39,7 +39,7 @@ export function useWeighing(ids: readonly string[]): WeighingController {
   const { spoolWeight } = useSchemas();
   const [{ dialog, draft }] = useState(() => useUiStore.getState());
   const [weighing, setWeighing] = useState(() => fromDraftValues(draft?.values ?? {}));
-  const [unconfirmed, setUnconfirmed] = useState<UnconfirmedCommand | null>(draft?.doubt ?? null);
+  const [unconfirmed, setUnconfirmed] = useState<UnconfirmedCommand | null>(draft?.unconfirmed ?? null);
   const [busy, setBusy] = useState(false);
   const [errorMessage, setErrorMessage] = useState<string | null>(() =>
     formatDraftWarning(translator, draft),
@@ -49,7 +49,7 @@ export function useWeighing(ids: readonly string[]): WeighingController {
   const update = (next: Weighing, nextUnconfirmed: UnconfirmedCommand | null = null) => {
     setWeighing(next);
     setUnconfirmed(nextUnconfirmed);
-    saveDraft({ values: toDraftValues(next), doubt: nextUnconfirmed });
+    saveDraft({ values: toDraftValues(next), unconfirmed: nextUnconfirmed });
   };
 
   /** Ignores input while saving, since it would be lost on advancing to the next spool. */
@@ -60,7 +60,7 @@ export function useWeighing(ids: readonly string[]): WeighingController {
   const send = async (id: string, attempt: UnconfirmedCommand) => {
     setBusy(true);
     setErrorMessage(null);
-    saveDraft({ values: toDraftValues(weighing), doubt: attempt });
+    saveDraft({ values: toDraftValues(weighing), unconfirmed: attempt });
     const notify = createShopNotifier();
     const outcome = await commandClient.send(attempt.command, attempt.key);
     setBusy(false);
@@ -75,7 +75,10 @@ export function useWeighing(ids: readonly string[]): WeighingController {
     const text = formatOutcome(translator, outcome);
     const nextUnconfirmed = outcome.kind === 'unknown' ? attempt : null;
     if (!isOpen) {
-      notify('page', { text: `${t('filament.spool.weighIt', { id })}: ${text}`, doubt: nextUnconfirmed });
+      notify('page', {
+        text: `${t('filament.spool.weighIt', { id })}: ${text}`,
+        unconfirmed: nextUnconfirmed,
+      });
       return;
     }
     setErrorMessage(text);

@@ -33,7 +33,7 @@ export function useRestore(): readonly [boolean, (ids: readonly string[]) => voi
             why: formatRefusal(translator, refusal.params.refusal),
           })
         : formatOutcome(translator, outcome);
-    notify(RESTORE_SCOPE, { text, doubt: outcome.kind === 'unknown' ? attempt : null });
+    notify(RESTORE_SCOPE, { text, unconfirmed: outcome.kind === 'unknown' ? attempt : null });
   };
   return [busy, (ids) => void restore(ids)];
 }

@@ -24,7 +24,7 @@ export function WindowDrop() {
     if (opened !== undefined) openImport(opened);
     if (tables.length === 0) return;
     const names = tables.map(({ name }) => name).join(', ');
-    setNotice('page', { text: t('files.drop.notImported', { names }), doubt: null });
+    setNotice('page', { text: t('files.drop.notImported', { names }), unconfirmed: null });
   });
   if (!isDragOver) return null;
   return (

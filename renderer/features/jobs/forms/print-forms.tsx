@@ -220,7 +220,7 @@ function usePrintsToCancel(job: Job): readonly Print[] {
     useReplica(({ tables }) => tables),
     job,
   );
-  const isSent = useUiStore(({ draft }) => (draft?.doubt ?? null) !== null);
+  const isSent = useUiStore(({ draft }) => (draft?.unconfirmed ?? null) !== null);
   const [prints, setPrints] = useState(running);
   const started = running.filter(({ id }) => !prints.some((known) => known.id === id));
   if (started.length > 0 && !isSent) setPrints([...prints, ...started]);

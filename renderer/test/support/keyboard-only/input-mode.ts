@@ -11,7 +11,7 @@ export type InputMode = 'pointer' | 'keyboard';
 declare module 'vitest' {
   interface ProvidedContext {
     /** Provided by the Vitest project. */
-    hand: InputMode;
+    input: InputMode;
   }
 }
 
