@@ -16,7 +16,9 @@ function collectTexts(): string[] {
   const found: string[] = [];
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
-    const inside = node.parentElement?.closest('script, style, noscript, code[lang=en], [translate=no]');
+    const inside = node.parentElement?.closest(
+      'script, style, noscript, code[lang=en], .fingerprint, [translate=no]',
+    );
     if (inside === null) found.push(node.textContent ?? '');
   }
   for (const name of [
