@@ -183,13 +183,12 @@ it('leaks no credential to files or clients', async () => {
   const stored = privateValues(files);
   const key = Buffer.from((await readKeyFile(shop.directory(2)))!.key, 'base64');
 
-  expect(findLeaks({ ...CANARIES, token, cookie }, everywhere)).toEqual([]);
-  expect(findLeaks(stored, seen)).toEqual([]);
-  expect(findLeaks({ owner }, everywhere)).toEqual([expect.stringMatching(/api-token$/)]);
-  expect(findLeaks({ key: key.toString('latin1') }, everywhere)).toEqual([
-    expect.stringContaining('shop-keys'),
-    expect.stringContaining('shop-keys'),
-  ]);
+  expect.soft(findLeaks({ ...CANARIES, token, cookie }, everywhere)).toEqual([]);
+  expect.soft(findLeaks(stored, seen)).toEqual([]);
+  expect.soft(findLeaks({ owner }, everywhere)).toEqual([expect.stringMatching(/api-token$/)]);
+  expect
+    .soft(findLeaks({ key: key.toString('latin1') }, everywhere))
+    .toEqual([expect.stringContaining('shop-keys'), expect.stringContaining('shop-keys')]);
 
   const controls = findLeaks({ control: CONTROL }, everywhere).join('\n');
   for (const place of [
