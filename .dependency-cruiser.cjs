@@ -52,6 +52,7 @@ const TOOL_ENTRY_POINTS = [
   'build/package/hooks.mjs',
   'build/tools/mutants/worker.ts',
   'build/tools/test/global-setup.ts',
+  'build/tools/test/seed-setup.ts',
 ];
 
 const inElectron = (paths) => paths.map((path) => `electron/${path}`);

@@ -35,6 +35,7 @@ const suites: Record<string, TestProjectInlineConfiguration['test']> = {
   unit: {
     include: ['{electron,renderer,shared,build}/**/*.test.{ts,tsx}'],
     exclude: [...NOT_UNIT, ...ISOLATED],
+    setupFiles: ['build/tools/test/seed-setup.ts'],
   },
   'unit-isolated': { include: ISOLATED, exclude: NOT_UNIT, isolate: true },
   mutants: { include: [MUTANTS], maxConcurrency: availableParallelism(), testTimeout: 900_000 },

@@ -128,12 +128,15 @@ describe.each(['/api/v1/jobs', '/api/v2/jobs', '/api/v2/queue', '/api/v2/stock']
     for (const request of requests) request.destroy();
     // After this round trip the server has seen the disconnects.
     await call(served, 'GET', '/peers');
-    const { shop } = served.solo;
-    const getShop = vi.fn(() => shop);
-    Object.defineProperty(served.solo, 'shop', { get: getShop });
+    const scan = vi.spyOn(served.solo.shop.jobs, 'values');
+    const snapshot = vi.spyOn(served.solo.shop, 'readSnapshot');
+    const reads = () => scan.mock.calls.length + snapshot.mock.calls.length;
+    await call(served, 'GET', `${path}?consistency=local`);
+    const readsPerList = reads();
+    expect(readsPerList).toBeGreaterThan(0);
     for (const release of barriers) release();
     expect((await call(served, 'GET', `${path}?consistency=local`)).status).toBe(200);
-    expect(getShop).toHaveBeenCalledOnce();
+    expect(reads()).toBe(2 * readsPerList);
     expect(served.logged).toEqual([]);
   });
 });

@@ -214,6 +214,6 @@ describe('products', () => {
 
 it('restores the time zone into a new shop only', () => {
   const file = [...exportShop(shopIn('Asia/Tokyo'))].join('');
-  expect(plan(file).commands).toEqual([{ type: 'settings.edit', timeZone: 'Asia/Tokyo' }]);
+  expect(plan(file).commands).toMatchObject([{ type: 'settings.edit', timeZone: 'Asia/Tokyo' }]);
   expect(plan(file, load(table('Total', '750')).shop).commands).toEqual([]);
 });

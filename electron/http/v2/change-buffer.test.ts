@@ -32,7 +32,8 @@ const put = (...value: Parameters<typeof batch>) => {
 const dataOf = (frame: Frame | null | 'gone') => {
   if (frame === null || frame === 'gone') return frame;
   const [, data = ''] = /^id: \d+\nevent: change\ndata: (.*)\n\n$/.exec(frame.bytes.toString()) ?? [];
-  return JSON.parse(data) as ChangeBatch;
+  const { filings, ...rest } = JSON.parse(data) as Omit<ChangeBatch, 'appends'> & { filings: unknown };
+  return { ...rest, appends: filings };
 };
 
 describe('ChangeBuffer', () => {

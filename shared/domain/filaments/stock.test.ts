@@ -66,7 +66,7 @@ describe('stockOf', () => {
         for (const command of log) fixture.try(command);
         const stock = stockOf(fixture);
         const wanted = [...fixture.jobs.values()]
-          .filter(({ completedAt }) => completedAt === null)
+          .filter(({ completedAt, approval }) => completedAt === null && approval !== 'pending')
           .flatMap((open) =>
             open.materials.map((one) => ({
               mg: one.spool === null ? waitingCopies(open) * one.weightMg : 0,

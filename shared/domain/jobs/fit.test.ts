@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { apply } from '../apply.ts';
 import { CommandSchema } from '../commands.ts';
 import { type MismatchCode, OVERRIDABLE, printerMismatches } from './fit.ts';
+import { awaitsApproval } from './schema.ts';
 import { SpoolPlanner } from './spool-plan.ts';
 import { waitingCopies } from './reservations.ts';
 import { commandLogs } from '../testing/commands.ts';
@@ -17,7 +18,7 @@ it('a forced start ignores exactly the overridable mismatches', () => {
       const fixture = new ShopFixture();
       for (const command of log) fixture.try(command);
       for (const job of fixture.jobs.values()) {
-        if (job.completedAt !== null || waitingCopies(job) === 0 || job.held) continue;
+        if (job.completedAt !== null || waitingCopies(job) === 0 || job.held || awaitsApproval(job)) continue;
         for (const printer of fixture.printers.values())
           for (const spool of fixture.spools.values()) {
             const chosen = job.materials.map(({ tool }) => ({ tool, spool: spool.id }));
