@@ -2,7 +2,7 @@
 import type { RecordMatch } from './record-search.ts';
 import { getRecordRoute } from './palette-selectors.ts';
 import { setFilter } from '../features/filters-store.ts';
-import { setDateRange } from '../features/jobs/view-store.ts';
+import { setDateRange, setJobSubset } from '../features/jobs/view-store.ts';
 import { NO_FILTER, setListFilter } from '../features/filament/spool-list-store.ts';
 
 export function showRecord(found: RecordMatch): void {
@@ -14,6 +14,7 @@ export function showRecord(found: RecordMatch): void {
   if (search === 'jobs') {
     setFilter('jobs', { status: 'All', search: found.id });
     setDateRange({ from: '', to: '' });
+    setJobSubset(null);
   }
   location.hash = address;
 }

@@ -11,7 +11,7 @@ import { formatBatch } from '../lib/activity-batches.ts';
 import { formatOwnAction, formatOwnUndo } from '../features/activity/format-activity.ts';
 import { formatUndoHint } from '../store/undo/format-undo.ts';
 import { useCountdown } from './use-countdown.ts';
-import { Allowed } from '../components/allowed.tsx';
+import { useAllows } from '../store/access/auth-store.ts';
 
 /** The change remains available on the Activity screen afterwards. */
 const TOAST_DURATION_MS = 12_000;
@@ -86,7 +86,8 @@ function ChangeToast({ done }: Readonly<{ done: CompletedAction }>) {
   const paused = useContext(PausedContext);
   // Some of the changes may already have been undone.
   const undo = useUndoStore(({ toasts }) => toasts.find((item) => item.id === id)?.undo) ?? done.undo;
-  const undoable = undo.length > 0 && done.member?.inverse !== null;
+  const allows = useAllows();
+  const undoable = allows('activity.undo') && undo.length > 0 && done.member?.inverse !== null;
   const action = 'changes' in subject ? subject.action : null;
   const removal = undoable && action !== null ? formatUndoHint(translator, action) : null;
   useCountdown(TOAST_DURATION_MS, paused, () => dismissToast(id));
@@ -110,19 +111,17 @@ function ChangeToast({ done }: Readonly<{ done: CompletedAction }>) {
       </div>
       <div className="toast-actions">
         {undoable && (
-          <Allowed needs="activity.undo">
-            <button
-              type="button"
-              className="button small"
-              onClick={() => {
-                runUndo(undo);
-                close();
-              }}
-            >
-              <Undo2 aria-hidden size={13} />
-              {t('shell.toasts.undo')}
-            </button>
-          </Allowed>
+          <button
+            type="button"
+            className="button small"
+            onClick={() => {
+              runUndo(undo);
+              close();
+            }}
+          >
+            <Undo2 aria-hidden size={13} />
+            {t('shell.toasts.undo')}
+          </button>
         )}
         <button
           type="button"

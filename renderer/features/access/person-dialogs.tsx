@@ -6,7 +6,8 @@ import { Role, ROLES, type User } from '../../../shared/domain/access/schema.ts'
 import { CredentialField, SelectField, TextField } from '../../components/forms/fields.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { useAccessClient } from '../../store/access/access-client.ts';
-import { useHasPeople, useIdentity } from '../../store/access/auth-store.ts';
+import { useAuth, useHasPeople, useIdentity } from '../../store/access/auth-store.ts';
+import { useDesktopClient } from '../../store/desktop/desktop-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { AccessForm } from './access-form.tsx';
 import { credentialForm, newPersonForm, PersonForm } from './schemas.ts';
@@ -17,10 +18,20 @@ type PersonProps = DialogProps & Readonly<{ person: User }>;
 /** Adds a person. The first one is an admin, and turns signing in on. */
 export function AddPerson({ onClose }: DialogProps) {
   const { t } = useTranslator();
-  const { manage } = useAccessClient();
+  const { manage, signIn } = useAccessClient();
+  const inBrowser = useDesktopClient() === null;
+  const hasSession = useAuth(({ session }) => session?.noAuth === false);
   // The new record arrives just before the dialog closes.
   const [isFirst] = useState(!useHasPeople());
   const text = isFirst ? 'first' : 'add';
+  const send = async (person: z.output<ReturnType<typeof newPersonForm>>) => {
+    const answer = await manage({ type: 'createUser', ...person });
+    const { name, password } = person;
+    // Continue as the new admin, as the app window does. If this fails, the current session remains.
+    if (answer.ok && isFirst && inBrowser && hasSession && password !== undefined)
+      await signIn({ method: 'password', name, password });
+    return answer;
+  };
   return (
     <Modal
       title={t(`account.people.${text}.title`)}
@@ -31,7 +42,7 @@ export function AddPerson({ onClose }: DialogProps) {
         submit={t(`account.people.${text}.submit`)}
         schema={newPersonForm(isFirst)}
         defaults={{ role: isFirst ? 'admin' : 'operator' }}
-        send={(person) => manage({ type: 'createUser', ...person })}
+        send={send}
         onClose={onClose}
       >
         <TextField name="name" label={t('account.name')} />

@@ -1,6 +1,9 @@
 import { LayoutDashboard, Rows3, X } from 'lucide-react';
+import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+import { useAllows, useHasPeople, useIdentity } from '../../store/access/auth-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
 import { setFilter } from '../filters-store.ts';
-import { setDateRange, setJobView, JOB_VIEWS, useJobsView } from './view-store.ts';
+import { setDateRange, setJobSubset, setJobView, JOB_SUBSETS, JOB_VIEWS, useJobsView } from './view-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { JOB_FILTERS } from './selectors.ts';
 import type { JobFilter } from './selectors.ts';
@@ -18,6 +21,7 @@ export function JobToolbar({ counts, chosen }: JobToolbarProps) {
     <div className="jobs-bar">
       <ViewSwitch />
       {view === 'table' && <StateFilter counts={counts} chosen={chosen} />}
+      {view === 'table' && <SubsetFilter />}
       {view === 'table' && chosen !== 'Queued' && chosen !== 'Running' && <DateRangeFilter />}
     </div>
   );
@@ -66,6 +70,37 @@ function StateFilter({ counts, chosen }: JobToolbarProps) {
               {number(counts[filter])}
             </span>
           )}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+/** Toggles for one's own jobs and for those that await approval. */
+function SubsetFilter() {
+  const { t } = useTranslator();
+  const subset = useJobsView((state) => state.subset);
+  const allows = useAllows();
+  const isOwner = useIdentity()?.id === null;
+  const hasPeople = useHasPeople();
+  const approvalRequired = useReplica(({ tables }) => settingsOf(tables).approvalRequired);
+  const applies = {
+    mine: hasPeople && !isOwner && allows('job.create'),
+    unapproved: approvalRequired && allows('job.approve'),
+  };
+  // An active filter stays visible, so that it can be turned off.
+  const options = JOB_SUBSETS.filter((option) => applies[option] || option === subset);
+  if (options.length === 0) return null;
+  return (
+    <div role="group" aria-label={t('account.jobSubsets.label')} className="segments">
+      {options.map((option) => (
+        <button
+          key={option}
+          type="button"
+          aria-pressed={option === subset}
+          onClick={() => setJobSubset(option === subset ? null : option)}
+        >
+          {t(`account.jobSubsets.${option}.name`)}
         </button>
       ))}
     </div>

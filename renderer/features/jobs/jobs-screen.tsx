@@ -11,7 +11,8 @@ import { ScreenHeader } from '../../components/screen-header.tsx';
 import { SearchBox } from '../../components/search-box.tsx';
 import { openDialog } from '../../store/ui-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
-import { useJobsView } from './view-store.ts';
+import { useIdentity } from '../../store/access/auth-store.ts';
+import { type JobSubset, useJobsView } from './view-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { toTimeRange } from '../../lib/dates.ts';
@@ -45,7 +46,8 @@ function Jobs({ jobs }: Readonly<{ jobs: Shop['jobs'] }>) {
   const { t, number } = useTranslator();
   const filter = useFilters((filters) => filters.jobs);
   const { status, search } = useDeferredValue(filter);
-  const { view, from, to } = useJobsView();
+  const { view, subset, from, to } = useJobsView();
+  const listed = useSubset(jobs, subset);
   const counts = jobCounts(jobs);
   const summary = t('jobs.summary', { running: number(counts.Running), waiting: number(counts.Queued) });
   const unapproved = [...jobs.values()].filter(awaitsApproval).length;
@@ -66,15 +68,25 @@ function Jobs({ jobs }: Readonly<{ jobs: Shop['jobs'] }>) {
         <NewJob />
         <ImportExportMenu exports={{ jobs: t('jobs.export') }} />
       </ScreenHeader>
-      <JobToolbar counts={knownCounts(counts)} chosen={filter.status} />
+      <JobToolbar counts={knownCounts(jobCounts(listed))} chosen={filter.status} />
       <PendingRecords subject="job" />
       {view === 'board' ? (
         <Board jobs={jobs} search={search} />
       ) : (
-        <JobList jobs={jobs} filter={status} search={search} from={from} to={to} />
+        <JobList jobs={listed} subset={subset} filter={status} search={search} from={from} to={to} />
       )}
     </>
   );
+}
+
+function useSubset(jobs: Shop['jobs'], subset: JobSubset | null): Shop['jobs'] {
+  const self = useIdentity()?.id;
+  return useMemo(() => {
+    if (subset === null) return jobs;
+    return new Map(
+      [...jobs].filter(([, job]) => (subset === 'mine' ? job.submittedBy === self : awaitsApproval(job))),
+    );
+  }, [jobs, subset, self]);
 }
 
 function Board({ jobs, search }: Readonly<{ jobs: Shop['jobs']; search: string }>) {
@@ -93,6 +105,8 @@ function Board({ jobs, search }: Readonly<{ jobs: Shop['jobs']; search: string }
 
 type JobListProps = Readonly<{
   jobs: Shop['jobs'];
+  /** The subset that `jobs` is limited to. */
+  subset: JobSubset | null;
   filter: JobFilter;
   search: string;
   /** Date range, as entered in the filter. */
@@ -101,7 +115,7 @@ type JobListProps = Readonly<{
 }>;
 
 /** Jobs grouped by status, followed by archived jobs. */
-function JobList({ jobs, filter, search, from, to }: JobListProps) {
+function JobList({ jobs, subset, filter, search, from, to }: JobListProps) {
   const { t } = useTranslator();
   // The date filter applies only while it is visible.
   const isOpenOnly = filter === 'Queued' || filter === 'Running';
@@ -112,17 +126,22 @@ function JobList({ jobs, filter, search, from, to }: JobListProps) {
     [jobs, filter, search, dateRange, related],
   );
   const counts = jobCounts(jobs);
-  const endedCount = counts.Done + counts.Cancelled;
+  // The archive cannot be filtered by subset, so it is left out.
+  const endedCount = subset !== null ? 0 : counts.Done + counts.Cancelled;
   const searchesArchive = mayHaveArchivedJobs(endedCount, filter) && isSearch(search, dateRange);
   return (
     <>
-      {sections.length > 0 && <JobTable sections={sections} filtered={search.trim() !== ''} />}
+      {sections.length > 0 && (
+        <JobTable sections={sections} filtered={subset !== null || search.trim() !== ''} />
+      )}
       {sections.length === 0 && searchesArchive && (
         <p className="muted not-recent">{t('jobs.empty.notRecent')}</p>
       )}
       {sections.length === 0 && !searchesArchive && (
         <EmptyState icon={<SearchX aria-hidden size={32} />} title={t('jobs.empty.found')}>
-          {formatNoResults(t, filter, search, dateRange)}
+          {subset !== null && jobs.size === 0
+            ? t(`account.jobSubsets.${subset}.empty`)
+            : formatNoResults(t, filter, search, dateRange)}
         </EmptyState>
       )}
       <ArchivedJobs endedCount={endedCount} filter={filter} search={search} dateRange={dateRange} />

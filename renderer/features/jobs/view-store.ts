@@ -1,11 +1,15 @@
-/** The jobs screen's layout (table or board, persisted) and its completion date range. */
+/** The jobs screen's layout (table or board, persisted), its subset and its completion date range. */
 import { create } from 'zustand';
 
 export const JOB_VIEWS = ['table', 'board'] as const;
 export type JobView = (typeof JOB_VIEWS)[number];
 
+/** Filters for shops with people. They apply in addition to the status filter. */
+export const JOB_SUBSETS = ['mine', 'unapproved'] as const;
+export type JobSubset = (typeof JOB_SUBSETS)[number];
+
 /** `from` and `to` are inclusive dates such as `2026-11-28`; empty means unbounded. */
-export type JobsView = Readonly<{ view: JobView; from: string; to: string }>;
+export type JobsView = Readonly<{ view: JobView; subset: JobSubset | null; from: string; to: string }>;
 
 const KEY = 'printraft.jobs';
 
@@ -18,7 +22,7 @@ function loadView(): JobView {
   }
 }
 
-export const useJobsView = create<JobsView>()(() => ({ view: loadView(), from: '', to: '' }));
+export const useJobsView = create<JobsView>()(() => ({ view: loadView(), subset: null, from: '', to: '' }));
 
 export function setJobView(view: JobView): void {
   useJobsView.setState({ view });
@@ -27,6 +31,10 @@ export function setJobView(view: JobView): void {
   } catch {
     // Storage is unavailable, so the setting lasts until the page closes.
   }
+}
+
+export function setJobSubset(subset: JobSubset | null): void {
+  useJobsView.setState({ subset });
 }
 
 export function setDateRange(days: Partial<Pick<JobsView, 'from' | 'to'>>): void {

@@ -52,7 +52,7 @@ async function bypassUi(page: Page): Promise<unknown> {
 
 it('opens without signing in, then locks and switches users once there are people', async () => {
   let page = await fixture().ui.open(1);
-  await setUpPeople(page, 'Ada');
+  await setUpPeople(page);
   const token = await openByButton(page, 'New token', 'New token');
   await fill(token, { Name: 'Script' });
   await button(token, 'Create token').click();

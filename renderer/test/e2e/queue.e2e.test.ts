@@ -155,7 +155,7 @@ describe('queue', () => {
     await expect.poll(() => handlesIn(page).count()).toBe(1);
     const handle = handleOf(page, 'J-C');
     expect(await handle.getAttribute('aria-disabled')).toBe('true');
-    expect(await handle.getAttribute('title')).toBe('Clear the search to reorder the queue');
+    expect(await handle.getAttribute('title')).toBe('Clear the search and filters to reorder the queue');
   });
 });
 

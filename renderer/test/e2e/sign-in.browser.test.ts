@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { freePorts } from '../../../electron/test/support/free-ports.ts';
-import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
+import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
 import { SignInLink } from '../../../shared/contract/access.ts';
 import {
   chooseFromUserMenu,
@@ -30,7 +30,7 @@ const fixture = setupBrowserE2e([{ type: 'printer.create', id: 'MK4S-1', maker: 
 it('signs in once with a link, and removes it from the address', async () => {
   const { shop, ui } = fixture();
   const page = await ui.openExternal(shop.url(1));
-  await expectText(page.getByRole('main'), 'printraft open');
+  await expectText(page.getByRole('main'), 'npm run printraft -- open');
   const response = await fetchAsOwner(`${shop.url(1)}/api/v2/sign-in-links`, { method: 'POST' });
   const { url } = SignInLink.parse(await response.json());
   await page.evaluate((link) => location.assign(link), url);
@@ -72,7 +72,7 @@ it('pairs a tablet, and clears its page when the token is revoked', async () => 
 it("approves a submitter's job, keeps drafts apart and signs in while read-only", async () => {
   const { shop, ui } = fixture();
   const owner = await ui.open(1);
-  await setUpPeople(owner, 'Owner');
+  await setUpPeople(owner);
   await owner.getByRole('switch', { name: 'Require approval' }).check();
 
   const page = await ui.openExternal(`${shop.url(2)}/#/jobs`);
@@ -86,11 +86,24 @@ it("approves a submitter's job, keeps drafts apart and signs in while read-only"
   await submit(form, 'Create job');
   const row = jobOf(page, 'J-0001');
   await expectText(row, 'Awaiting approval', 'Submitted by Sam');
-  await toastOf(page, 'J-0001').waitFor();
+  expect(await toastOf(page, 'J-0001').innerText()).not.toContain('Undo');
   expect(await page.getByRole('button', { name: /Approve|Start|Undo/ }).count()).toBe(0);
 
   await goTo(owner, 'Jobs');
+  await seedAsOwner(shop.url(1), [
+    { type: 'job.create', id: 'other', file: 'hook.gcode', material: 'PLA', weightMg: 1000 },
+  ]);
+  for (const [user, filter] of [
+    [page, 'My jobs'],
+    [owner, 'Awaiting approval'],
+  ] as const) {
+    await jobOf(user, 'other').waitFor();
+    await button(user, filter).click();
+    await jobOf(user, 'other').waitFor({ state: 'detached' });
+    await jobOf(user, 'J-0001').waitFor();
+  }
   await button(jobOf(owner, 'J-0001'), 'Approve').click();
+  await expectText(owner.getByRole('main'), 'No jobs are awaiting approval.');
   await row.getByText('Awaiting approval').waitFor({ state: 'detached' });
 
   // The session ends while a form is open, and someone else signs in.

@@ -10,17 +10,14 @@ export const signInHeading = (page: Page) => page.getByRole('heading', { name: '
 /** Everything that the page has stored. */
 export const storedText = (page: Page) => page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
 
-/**
- * Adds the admin Ada and the submitter Sam.
- * @param becomes whom the page is signed in as once there are people
- */
-export async function setUpPeople(page: Page, becomes: string): Promise<void> {
+/** Adds the admin Ada, who is then signed in, and the submitter Sam. */
+export async function setUpPeople(page: Page): Promise<void> {
   const password = { Password: PASSWORD, 'Repeat password': PASSWORD };
   await goTo(page, 'Settings');
   const first = await openByButton(page, 'Set up people', 'Create the first admin');
   await fill(first, { Name: 'Ada', ...password, PIN: PINS.Ada });
   await submit(first, 'Create admin');
-  await button(page, `Signed in as ${becomes}`).waitFor();
+  await button(page, 'Signed in as Ada').waitFor();
   const second = await openByButton(page, 'Add person', 'Add a person');
   await fill(second, { Name: 'Sam', Role: 'submitter', ...password, PIN: PINS.Sam });
   await submit(second, 'Add person');

@@ -27,10 +27,10 @@ export const account: Translation<typeof english> = {
     useToken: 'Token oder Link verwenden',
     forgotten: 'Passwort oder PIN vergessen?',
     help: {
-      link: 'An diesem Computer <code>printraft open</code> ausführen, um einen Anmeldelink zu erhalten, oder den Inhalt von <code>api-token</code> aus dem Datenordner einfügen. Laufen hier mehrere Arbeitsplätze, <code>--http {{host}}</code> anhängen.',
+      link: 'Im Projektordner <code>npm run printraft -- open</code> ausführen, um einen Anmeldelink zu erhalten, oder den Inhalt von <code>api-token</code> aus dem Datenordner einfügen. Laufen hier mehrere Arbeitsplätze, <code>--http {{host}}</code> anhängen.',
       pair: 'Am Arbeitsplatz die Einstellungen öffnen, „Tablet koppeln“ wählen und den QR-Code mit diesem Gerät scannen.',
       reset:
-        'Ein Admin kann beides in den Einstellungen unter „Personen und Rollen“ neu setzen. Kann sich kein Admin anmelden, hilft ein Browser am Arbeitsplatz: <code>printraft open</code> ausführen oder mit dem Token aus <code>api-token</code> im Datenordner anmelden.',
+        'Ein Admin kann beides in den Einstellungen unter „Personen und Rollen“ neu setzen. Kann sich kein Admin anmelden, hilft ein Browser am Arbeitsplatz: <code>npm run printraft -- open</code> ausführen oder mit dem Token aus <code>api-token</code> im Datenordner anmelden.',
     },
   },
   password: {
@@ -59,7 +59,7 @@ export const account: Translation<typeof english> = {
     shop: { view: 'die Werkstatt ansehen' },
     account: { edit: 'das eigene Passwort oder die PIN ändern' },
     jobs: {
-      submit: 'Aufträge einreichen',
+      submit: 'Aufträge anlegen oder ändern',
       manage: 'die Warteschlange oder fremde Aufträge verwalten',
       approve: 'Aufträge freigeben',
     },
@@ -120,6 +120,11 @@ export const account: Translation<typeof english> = {
     description:
       'Die Person wird überall abgemeldet. Ihre Aufträge, ihr Verlauf und von ihr erstellte Tokens bleiben erhalten.',
     submit: 'Person entfernen',
+  },
+  jobSubsets: {
+    label: 'Nur anzeigen',
+    mine: { name: 'Meine Aufträge', empty: 'Es gibt keine eigenen Aufträge aus letzter Zeit.' },
+    unapproved: { name: 'Wartet auf Freigabe', empty: 'Kein Auftrag wartet auf Freigabe.' },
   },
   approval: {
     name: 'Freigabe verlangen',

@@ -94,7 +94,7 @@ export const jobs: Translation<typeof english> = {
     handle: '{{job}} verschieben',
     kind: 'verschiebbar',
     hint: 'Zum Sortieren ziehen, oder Leertaste drücken und Pfeiltasten benutzen',
-    parted: 'Zum Sortieren die Suche leeren: nur ein Teil der Warteschlange ist zu sehen',
+    parted: 'Zum Sortieren Suche und Filter zurücksetzen: nur ein Teil der Warteschlange ist zu sehen',
     how: 'Die Leertaste nimmt einen Auftrag auf. Pfeiltasten verschieben ihn, die Leertaste legt ihn ab, Escape bricht ab. Verschieben geht auch über sein Menü.',
     pickedUp: 'Auftrag {{job}} aufgenommen, Stelle {{place}} von {{all}}.',
     over: 'Stelle {{place}} von {{all}}, vor {{before}}.',

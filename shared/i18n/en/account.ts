@@ -24,10 +24,10 @@ export const account = {
     useToken: 'Use a token or link',
     forgotten: 'Forgot your password or PIN?',
     help: {
-      link: 'Run <code>printraft open</code> on this computer to get a sign-in link, or paste the contents of <code>api-token</code> from the data folder. If several workstations run here, add <code>--http {{host}}</code>.',
+      link: 'Run <code>npm run printraft -- open</code> in the project folder to get a sign-in link, or paste the contents of <code>api-token</code> from the data folder. If several workstations run here, add <code>--http {{host}}</code>.',
       pair: 'On the workstation, open Settings, choose “Pair a tablet” and scan the QR code with this device.',
       reset:
-        'An admin can set a new one in Settings, under People. If no admin can sign in, use a browser on the workstation: run <code>printraft open</code>, or sign in with the token in <code>api-token</code> in the data folder.',
+        'An admin can set a new one in Settings, under People. If no admin can sign in, use a browser on the workstation: run <code>npm run printraft -- open</code>, or sign in with the token in <code>api-token</code> in the data folder.',
     },
   },
   password: {
@@ -57,7 +57,7 @@ export const account = {
     shop: { view: 'view the shop' },
     account: { edit: 'change your password or PIN' },
     jobs: {
-      submit: 'submit jobs',
+      submit: 'add or change jobs',
       manage: 'manage the queue or other people’s jobs',
       approve: 'approve jobs',
     },
@@ -109,6 +109,11 @@ export const account = {
     description:
       'They will be signed out everywhere. Their jobs, their activity and any tokens they created are kept.',
     submit: 'Remove person',
+  },
+  jobSubsets: {
+    label: 'Show only',
+    mine: { name: 'My jobs', empty: 'You have no recent jobs.' },
+    unapproved: { name: 'Awaiting approval', empty: 'No jobs are awaiting approval.' },
   },
   approval: {
     name: 'Require approval',

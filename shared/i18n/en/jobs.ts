@@ -84,7 +84,7 @@ export const jobs = {
     handle: 'Move {{job}}',
     kind: 'sortable',
     hint: 'Drag to reorder the queue, or press Space and use the arrow keys',
-    parted: 'Clear the search to reorder the queue',
+    parted: 'Clear the search and filters to reorder the queue',
     how: 'Press Space to pick up a job. Use the arrow keys to move it, Space to drop it, or Escape to cancel. You can also move it from its menu.',
     pickedUp: 'Job {{job}} picked up, position {{place}} of {{all}}.',
     over: 'Position {{place}} of {{all}}, before {{before}}.',
