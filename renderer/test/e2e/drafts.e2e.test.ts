@@ -58,6 +58,8 @@ type Fields = Readonly<Record<string, string>>;
 
 /** Distinctive values, by field name. */
 const INPUTS: Fields = {
+  // Choosing a library file would overwrite the other fields.
+  fileId: '',
   ...{
     maker: 'Creality',
     model: 'K1 <b>Max</b>',
