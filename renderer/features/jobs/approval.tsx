@@ -1,5 +1,7 @@
 import { Ban, Check, Hourglass } from 'lucide-react';
+import { useEffect, useState } from 'react';
 import { z } from 'zod';
+import { ReviewedJob } from '../../../shared/domain/jobs/handlers.ts';
 import { awaitsApproval } from '../../../shared/domain/jobs/schema.ts';
 import type { Job } from '../../../shared/domain/model.ts';
 import { Note } from '../../../shared/domain/text.ts';
@@ -38,15 +40,32 @@ export function ApprovalBadges({ job }: JobProps) {
   );
 }
 
-export function ApprovalButtons({ job: { id }, busy }: JobProps & Readonly<{ busy: boolean }>) {
+/** An edit that appears this shortly before a click has not been read. */
+const READING_MS = 1_500;
+
+/** Returns the latest version of the job that has been on screen long enough to be read. */
+function useReviewed(job: Job): Job {
+  const [reviewed, setReviewed] = useState(job);
+  useEffect(() => {
+    const timer = setTimeout(() => setReviewed(job), READING_MS);
+    return () => clearTimeout(timer);
+  }, [job]);
+  return reviewed.id === job.id ? reviewed : job;
+}
+
+export function ApprovalButtons({ job, busy }: JobProps & Readonly<{ busy: boolean }>) {
   const { t } = useTranslator();
   const runCommand = useRunCommand();
+  const reviewed = useReviewed(job);
+  const { id } = job;
   return (
     <>
       <BusyButton
         busy={busy}
         icon={<Check aria-hidden size={14} />}
-        onClick={() => runCommand({ type: 'job.approve', id }, `job:${id}`)}
+        onClick={() =>
+          runCommand({ type: 'job.approve', id, reviewed: ReviewedJob.parse(reviewed) }, `job:${id}`)
+        }
       >
         {t('account.approval.approve')}
       </BusyButton>

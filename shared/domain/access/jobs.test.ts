@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../testing/depth.ts';
 import type { CommandInput } from '../commands.ts';
 import { stockOf } from '../filaments/stock.ts';
+import { ReviewedJob } from '../jobs/handlers.ts';
 import { waitingJob, waitingJobs } from '../jobs/suggest.ts';
 import { undoHeavyLogs } from '../testing/commands.ts';
 import { file, fileId } from '../testing/files.ts';
@@ -79,6 +80,21 @@ describe('approval', () => {
       expect(freeMg(fixture)).toBe(1_000_000);
       expect(freeMg(fixture.do(approve))).toBe(900_000);
       expect(fixture.refusal(start('J'))).toBe('accepted');
+    },
+  );
+
+  it.each([{ fileId: FILE }, { file: 'other.gcode' }, { copies: 2 }, { weightMg: 5_000 }, { printer: 'P' }])(
+    'is refused if the submitter set %o after the review',
+    (edit) => {
+      const fixture = submitted();
+      const review = () => ReviewedJob.parse(fixture.job('J'));
+      const reviewed = review();
+      fixture
+        .as(SUBMITTER)
+        .do({ type: 'job.edit', id: 'J', ...edit })
+        .as(OPERATOR);
+      expect(fixture.refusal({ ...approve, reviewed })).toMatchObject({ code: 'changedSince' });
+      expect(fixture.refusal({ ...approve, reviewed: review() })).toBe('accepted');
     },
   );
 

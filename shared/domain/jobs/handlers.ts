@@ -5,6 +5,7 @@
  */
 import { z } from 'zod';
 import type { CommandResult, Meta } from '../results.ts';
+import { canonical } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import {
   createSchema,
@@ -15,7 +16,7 @@ import {
   newRecord,
   omitUndefined,
 } from '../fields.ts';
-import { awaitsApproval, jobFields } from './schema.ts';
+import { awaitsApproval, jobFields, JobMaterial } from './schema.ts';
 import type { Job, JobStatus, Spool } from '../model.ts';
 import {
   assignedMg,
@@ -26,7 +27,7 @@ import {
   waitingReservations,
 } from './reservations.ts';
 import { type MaterialFields, MaterialsInput, resolveMaterials, withMaterials } from './materials.ts';
-import { Copies, Parts, Timestamp } from '../quantities.ts';
+import { Copies, Count, Parts, Timestamp } from '../quantities.ts';
 import {
   accept,
   ById,
@@ -45,6 +46,7 @@ import { AlternateFilesInput, checkFilesExist, resolveFiles, withoutDeletedFiles
 import { resolveCopies } from './parts.ts';
 import { actorCan, canUseJob, checkJobAccess, isFromV1, needsApproval } from '../access/jobs.ts';
 import { OWNER } from '../access/permissions.ts';
+import { MAX_TOOLS } from '../files/metadata.ts';
 import { fileIdsOf } from '../files/handlers.ts';
 
 /** Base of the ranks given to new jobs, which follow the order of the log. */
@@ -301,10 +303,30 @@ export const holdJob = command('jobs.manage', ById.extend({ held: z.boolean() })
   return edit(draft, 'jobs', id, { held });
 });
 
+/** The fields that decide what is printed, where and how often. Parsing a job picks them. */
+export const ReviewedJob = z.object({
+  file: z.string(),
+  fileId: z.string().nullable(),
+  plateIndex: Count.nullable(),
+  alternateFiles: AlternateFilesInput,
+  materials: z.array(JobMaterial).max(MAX_TOOLS),
+  copies: Count,
+  printer: z.string().nullable(),
+});
+
+const Approval = ById.extend({
+  reviewed: ReviewedJob.optional().meta({
+    description: 'The job as the approver saw it. The approval is refused if these fields have changed.',
+  }),
+});
+
 /** Approving reserves the job's assigned spools, and is refused if they have too little left. */
-export const approveJob = command('jobs.approve', ById, (draft, { id }) => {
+export const approveJob = command('jobs.approve', Approval, (draft, { id, reviewed }) => {
   const job = pendingJob(draft, id);
-  return isResult(job) ? job : setApproval(draft, job, 'approved');
+  if (isResult(job)) return job;
+  if (reviewed !== undefined && canonical(reviewed) !== canonical(ReviewedJob.safeParse(job).data ?? null))
+    return refuse({ code: 'changedSince', params: { kind: 'job', id } });
+  return setApproval(draft, job, 'approved');
 });
 
 /** Cancels the job. Its submitter can repeat it to ask again. */

@@ -32,7 +32,7 @@ const AlternateFile = z.strictObject({
 export type AlternateFile = Readonly<z.output<typeof AlternateFile>>;
 
 /** One filament that a job needs. It names a material, a spool or both. */
-const JobMaterial = z.strictObject({
+export const JobMaterial = z.strictObject({
   tool: Count.meta({ description: "The slicer's extruder or filament number, counted from 0." }),
   material: z.string().nullable(),
   colour: z.string().nullable().meta({ description: 'A name or #rrggbb.' }),
