@@ -10,8 +10,10 @@ import {
   type Permission,
   type Principal,
   principalId,
+  ROLE_PERMISSIONS,
   usesV1,
 } from '../../shared/domain/access/permissions.ts';
+import { ALL_COMMANDS } from '../../shared/domain/commands.ts';
 import { isPublicTable, TABLES } from '../../shared/domain/entities.ts';
 import type { LiveState, Shop, State } from '../../shared/domain/model.ts';
 import type { CommandResult, Refusal } from '../../shared/domain/results.ts';
@@ -51,8 +53,13 @@ export type AuthorizedWorkstation = Workstation &
  * Returns the workstation as `principal` may use it. Its asynchronous methods also reject with Forbidden or
  * Unauthenticated, writes are attributed to the principal, and private tables appear empty. Once the principal is
  * revoked, its watchers are no longer called; closing its connections is up to the transport.
+ * @param confirmAdmin awaited before a change to the shop that only admins may make; rejects to prevent it
  */
-export function authorize(workstation: Workstation, principal: Principal): AuthorizedWorkstation {
+export function authorize(
+  workstation: Workstation,
+  principal: Principal,
+  confirmAdmin?: () => Promise<void>,
+): AuthorizedWorkstation {
   const has = (permission: Permission) => can(workstation.shop, principal, permission);
   const denial = (permission: Permission) =>
     has('shop.view') ? new Forbidden(permission) : new Unauthenticated('This credential is no longer valid.');
@@ -73,11 +80,13 @@ export function authorize(workstation: Workstation, principal: Principal): Autho
     principal,
     require: demand,
     async execute(command, { key, operator } = {}) {
+      const commands = command.type === 'batch' ? command.commands : [command];
       // `apply` checks again, in log order. Checking here keeps forbidden commands out of the log.
-      for (const { type } of command.type === 'batch' ? command.commands : [command]) {
+      for (const { type } of commands) {
         const missing = missingPermission(workstation.shop, principal, type);
         if (missing !== null) throw denial(missing);
       }
+      if (confirmAdmin && commands.some(({ type }) => needsAdmin(type))) await confirmAdmin();
       const result = await workstation.execute(command, {
         ...author(operator),
         key: key === undefined ? undefined : keyPrefix + key,
@@ -91,6 +100,8 @@ export function authorize(workstation: Workstation, principal: Principal): Autho
     },
     async manage(action, operator) {
       demand('workstations.manage');
+      // Finding a member is how a workstation regains its majority.
+      if (confirmAdmin && action.action !== 'find') await confirmAdmin();
       const by = author(operator);
       return workstation.manage(action, by.operator, by.principal);
     },
@@ -101,6 +112,7 @@ export function authorize(workstation: Workstation, principal: Principal): Autho
     },
     async setSecret(name, value) {
       demand('secrets.manage');
+      await confirmAdmin?.();
       return unlessForbidden(await workstation.setSecret(name, value, author(undefined)));
     },
     secretNames() {
@@ -144,6 +156,9 @@ export function authorize(workstation: Workstation, principal: Principal): Autho
       }),
   };
 }
+
+const needsAdmin = (type: keyof typeof ALL_COMMANDS) =>
+  ROLE_PERMISSIONS.operator.every((permission) => permission !== ALL_COMMANDS[type].permission);
 
 /** @param claimed the name that the client supplied, which counts only in a shop without people */
 function authorOf(shop: Shop, principal: Principal, claimed: string | undefined): Author {

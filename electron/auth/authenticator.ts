@@ -19,6 +19,8 @@ export type Caller = Readonly<{
   channel: Channel;
   /** False once the credential has been revoked or changed, or the session has ended. */
   isValid: () => boolean;
+  /** See `authorize`. */
+  confirmAdmin?: () => Promise<void>;
   /** Keeps this client signed in when it changes its own password or PIN to `hash`. */
   keepSignedIn?: (hash: string) => void;
 }>;

@@ -118,3 +118,29 @@ it('stays locked during a resync, and opens once everyone has been removed', asy
   await asOwner(auth, { type: 'removeAllUsers' });
   expect(names().at(-1)).toBe('');
 });
+
+it.each<[RequestName, Params<RequestName>]>([
+  ['access', { action: { type: 'createUser', name: 'Eve', role: 'admin', pin: PIN } }],
+  ['access', { action: { type: 'createToken', name: 'Mine', scope: 'admin' } }],
+  ['access', { action: { type: 'removeAllUsers' } }],
+  ['manage', { action: { action: 'invite', label: '', kind: 'invitation', uses: 1, hours: 1 } }],
+  ['execute', { key: 'a-unique-key', command: { type: 'settings.edit', approvalRequired: true } }],
+])('refuses %s %j on a workstation that has not received the people yet', async (request, params) => {
+  const { solo, auth, ask } = await openWindow();
+  vi.spyOn(solo, 'barrier').mockImplementationOnce(async () => {
+    await addPerson(auth, 'Ada', 'admin');
+  });
+  expect(await ask(request, params)).toMatchObject({ code: 'unauthorized' });
+  expect([solo.appliedIndex, solo.managed]).toEqual([1, []]);
+});
+
+it('creates a shop and looks for a member without a majority', async () => {
+  const { solo, ask } = await openWindow();
+  solo.setMode('noShop');
+  await ask('manage', { action: { action: 'found', shop: 'Shop', name: 'Desk' } });
+  solo.setMode('readingOnly');
+  await ask('manage', {
+    action: { action: 'find', id: 'node-2', address: { host: '10.0.0.2', port: 7100 } },
+  });
+  expect(solo.managed).toHaveLength(2);
+});

@@ -61,8 +61,16 @@ export function createWindowSession(auth: Authenticator, noAuth: boolean): Windo
   /** Keeps the window from locking between adding the first admin and signing them in. */
   let isAddingFirstAdmin = false;
 
+  const owner: Caller = {
+    ...ownerCaller('window'),
+    // A workstation that has just joined, lost its log or been switched off may not have received the people yet.
+    async confirmAdmin() {
+      if (workstation.health().mode !== 'noShop') await workstation.barrier();
+      if (needsSignIn()) throw new Unauthenticated('Sign in to continue.');
+    },
+  };
   const current = (): Caller | null => {
-    if (isAddingFirstAdmin || !needsSignIn()) return ownerCaller('window');
+    if (isAddingFirstAdmin || !needsSignIn()) return owner;
     return person?.isValid() === true ? person : null;
   };
   const requireCaller = (): Caller => {
