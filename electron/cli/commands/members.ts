@@ -351,6 +351,7 @@ function formatInvitation({ text }: NewInvitation): string {
 ${renderUnicodeCompact(text)}
 
 On the other computer, paste this under Invitation or start PrintRaft with --join.
+Other users of that computer can read --join in the process list, so use a key file if it is shared.
 It is shown only once. Use "printraft invitations" to list or revoke invitations.
 `;
 }
