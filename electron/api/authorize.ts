@@ -53,7 +53,7 @@ export type AuthorizedWorkstation = Workstation &
  * Returns the workstation as `principal` may use it. Its asynchronous methods also reject with Forbidden or
  * Unauthenticated, writes are attributed to the principal, and private tables appear empty. Once the principal is
  * revoked, its watchers are no longer called; closing its connections is up to the transport.
- * @param confirmAdmin awaited before a change to the shop that only admins may make; rejects to prevent it
+ * @param confirmAdmin awaited before a change that only admins may make; rejects to prevent it
  */
 export function authorize(
   workstation: Workstation,
@@ -107,6 +107,7 @@ export function authorize(
     },
     async lan(change) {
       demand('access.manage');
+      if (confirmAdmin && change !== undefined) await confirmAdmin();
       if (workstation.lan === undefined) throw new Unavailable('LAN access is not available.');
       return workstation.lan(change);
     },
