@@ -12,6 +12,8 @@ describe('materialFamily', () => {
     ['PA', 'Nylon, PA6, PA12, Nylon (PA), CoPA'],
     ['PC', 'Polycarbonate, PC Blend'],
     ['PLA-CF', 'PLA CF, PLACF, CF-PLA, Carbon Fiber PLA, PLA+ CF10'],
+    ['PLA', 'PLA Carbon Black, Carbon-Black PLA, PLA Carbon Schwarz'],
+    ['PLA-CF', 'PLA Carbon, PLA-CF Carbon Black, PLA Carbon Fiber Black'],
     ['PETG-CF', 'PET-G CF, PETGCF'],
     ['PET-GF', 'PET GF15'],
     ['PA-CF', 'PA6-CF, PAHT-CF, Nylon Carbon Fibre'],

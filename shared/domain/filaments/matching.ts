@@ -51,7 +51,11 @@ export const materialFamily = memoize((name): string => {
   const polymers = unique(words.flatMap((word) => POLYMERS.get(word) ?? []))
     .sort()
     .reverse();
-  const variants = unique(words.flatMap((word) => VARIANTS.get(word) ?? [])).sort();
+  // Carbon black is a colour, not a fibre.
+  const fillers = words.filter(
+    (word, i) => !(word === 'CARBON' && /^(BLACK|SCHWARZ)$/.test(words[i + 1] ?? '')),
+  );
+  const variants = unique(fillers.flatMap((word) => VARIANTS.get(word) ?? [])).sort();
   // PrusaSlicer calls TPU "FLEX".
   if (polymers.length === 0 && variants.includes('FLEX')) polymers.push('TPU');
   if (polymers.length === 0) return words.join('-') || text;
