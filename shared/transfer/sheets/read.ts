@@ -3,6 +3,7 @@ import { type FileMessage, fileMessage } from '../../contract/file-issues.ts';
 import { type CsvSyntaxError, type CsvPosition, type CsvRow, unescapeFormula } from '../csv.ts';
 import { type FileColumn, type ImportOptions, MAX_COLUMNS } from '../../contract/files.ts';
 import type { CellFormat, CellResult } from './cell-format.ts';
+import { amount } from './codecs.ts';
 import { FormatDetector } from './format-detector.ts';
 import { cleanHeader, findColumn, headerKey, matchHeaders } from './headers.ts';
 import { type Column, type Fields, mappableColumns, type TableLayout } from './sheet.ts';
@@ -80,7 +81,7 @@ export function* readSheet(
   const formats = detector.formats(options, timeZone);
   for (let batch = sample; batch.length > 0; batch = yield* take(iterator, 1))
     for (const row of batch)
-      yield* row.kind === 'fault' ? [syntaxError(row)] : readRow(columns, formats, row);
+      yield* row.kind === 'fault' ? [syntaxError(row)] : readRow(sheet, columns, formats, row);
 }
 
 const PAUSE = { kind: 'pause' } as const;
@@ -158,7 +159,10 @@ function cellText(cell: string, { field, quantity }: Column): string {
   return field === 'note' ? text.replace(/[\r\n]+/g, ' ') : text;
 }
 
+const PERCENT = amount('percent');
+
 function* readRow(
+  { percentFields }: TableLayout,
   columns: readonly (Column | undefined)[],
   formats: readonly CellFormat[],
   { line, cells, positionOf: cellPosition }: CsvRow,
@@ -176,11 +180,13 @@ function* readRow(
   for (const [i, cell] of cells.entries()) {
     const [column, format] = [columns[i], formats[i]];
     if (column === undefined || format === undefined || column.computed) continue;
+    const percentField = cell.trimEnd().endsWith('%') ? percentFields?.[column.field] : undefined;
+    const codec = percentField === undefined ? column : PERCENT;
     const read: CellResult<unknown> =
       cell.length > MAX_CELL
         ? { ok: false, ...fileMessage('longCell', { has: cell.length, most: MAX_CELL }) }
-        : column.read(cellText(cell, column), format);
-    if (read.ok) given[column.field] = read.value;
+        : codec.read(cellText(cell, column), format);
+    if (read.ok) given[percentField ?? column.field] ??= read.value;
     else yield error(cellPosition(i), column.header, { message: read.message, why: read.why });
     hasErrors ||= !read.ok;
   }

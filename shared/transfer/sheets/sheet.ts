@@ -43,6 +43,8 @@ export type TableLayout = Readonly<{
   columns: readonly Column[];
   /** Columns that are read but never written. */
   importColumns?: readonly Column[];
+  /** Maps a column's field to the field that takes its cell instead if that is a percentage, such as `50%`. */
+  percentFields?: Readonly<Record<string, string>>;
   /** A file must have all the columns of at least one of these sets. */
   requiredColumns: readonly (readonly string[])[];
 }>;

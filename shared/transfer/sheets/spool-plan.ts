@@ -19,8 +19,9 @@ export type SpoolRow = Partial<Spool> &
   Readonly<{
     usedMg?: number;
     grossMg?: number;
-    /** In thousandths of a percent. */
+    /** Both in thousandths of a percent. */
     remainingPercent?: number;
+    usedPercent?: number;
     spoolName?: string;
   }>;
 
@@ -76,12 +77,13 @@ function remainingOf(
   reelMg: number | null,
   issues: RowIssue[],
 ): number | undefined {
-  const { remainingMg, grossMg, usedMg, remainingPercent } = row;
+  const { remainingMg, grossMg, usedMg, remainingPercent, usedPercent } = row;
   if (remainingMg !== undefined) return remainingMg;
   if (grossMg !== undefined && reelMg !== null) return grossMg - reelMg;
   if (totalMg === undefined) return undefined;
   if (usedMg !== undefined) return Math.max(0, totalMg - usedMg);
   if (remainingPercent !== undefined) return Math.round((totalMg * remainingPercent) / 100_000);
+  if (usedPercent !== undefined) return Math.max(0, totalMg - Math.round((totalMg * usedPercent) / 100_000));
   if (grossMg !== undefined) issues.push({ field: 'emptyReelMg', ...fileMessage('missing') });
   return undefined;
 }

@@ -87,6 +87,7 @@ export const spoolSheet: Sheet = {
   table: 'spools',
   columns,
   importColumns,
+  percentFields: { remainingMg: 'remainingPercent', usedMg: 'usedPercent' },
   requiredColumns: [
     ['id'],
     ['filament'],
