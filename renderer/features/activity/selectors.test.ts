@@ -1,6 +1,7 @@
 import { job, ShopFixture, printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
 import { expect, it } from 'vitest';
 import type { Activity } from '../../../shared/domain/model.ts';
+import { RECENT_JOBS } from '../../../shared/domain/state/archive-append.ts';
 import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
 import * as view from './selectors.ts';
 import { groupBatches, summariseBatch, formatBatch } from '../../lib/activity-batches.ts';
@@ -150,6 +151,18 @@ it('offers to undo clearing a plate until the printer prints again', () => {
     return view.shouldOfferUndo(cleared, shop);
   };
   expect([isOffered(), isOffered('B')]).toEqual([true, false]);
+});
+
+it('offers to undo a reject on an archived job until its replacement starts', () => {
+  const shop = new ShopFixture().do(printer('P'), spool('S'), job('A'));
+  const start = { type: 'job.start', printer: 'P', spool: 'S' } as const;
+  shop.do({ ...start, id: 'A' }, { type: 'job.finish', id: 'A' }, { type: 'printer.clear', id: 'P' });
+  for (let n = 0; n < RECENT_JOBS; n++) shop.do(job(`K${n}`), { type: 'job.cancel', id: `K${n}` });
+  expect(shop.jobs.has('A')).toBe(false);
+  shop.do({ type: 'job.reject', id: 'A', reason: 'Warped' });
+  const rejected = shop.archive.activity.at(shop.archive.activity.length - 1)!;
+  expect(view.shouldOfferUndo(rejected, shop)).toBe(true);
+  expect(view.shouldOfferUndo(rejected, shop.do({ ...start, id: 'J-0001' }))).toBe(false);
 });
 
 it('offers to undo a spool change while its print is running', () => {

@@ -1,7 +1,7 @@
 /** Selectors for the activity screen. */
 import type { Activity, Shop } from '../../../shared/domain/model.ts';
 import { isUnchangedSince, isPrintAction } from '../../../shared/domain/activity/undo-print.ts';
-import { isUnchanged, isUndoable } from '../../../shared/domain/activity/undo.ts';
+import { isArchivedRejection, isUnchanged, isUndoable } from '../../../shared/domain/activity/undo.ts';
 import { withoutIsolates } from '../../../shared/i18n/bidi.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { accessActionKey, formatActivity, formatAction, type ActivityLookup } from './format-activity.ts';
@@ -114,6 +114,9 @@ export function isCurrent({ changes }: Activity, shop: Shop): boolean {
 /** Whether to show the Undo button. Only a hint: the state machine decides when the command is applied. */
 export function shouldOfferUndo(activity: Activity, shop: Shop): boolean {
   const { action, at, changes } = activity;
+  // The page has no archived jobs, so only the replacement job, if any, can be checked.
+  if (action === 'job.reject' && isArchivedRejection(activity))
+    return isCurrent({ ...activity, changes: changes.filter(({ before }) => before === null) }, shop);
   if (!isPrintAction(action)) {
     const isEdit = changes.every(({ before }) => before !== null && !('retired' in before));
     return isEdit || isCurrent(activity, shop);

@@ -101,7 +101,7 @@ function undoApproval(draft: Draft, { changes }: Activity): CommandResult | null
 }
 
 /** Rejecting parts of an archived job changes no print. It cannot be redone once its replacement job is cancelled. */
-const isArchivedRejection = (activity: Activity) =>
+export const isArchivedRejection = (activity: Activity) =>
   !changesCompletion(activity) && activity.changes.every(({ table }) => table !== 'prints');
 
 /** `undoPrintActivity` adjusts copies by a delta, so the same edit must not be undone twice. */
