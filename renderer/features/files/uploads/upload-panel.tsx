@@ -3,9 +3,12 @@ import { memo, useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Tone } from '../../../../shared/contract/health-messages.ts';
 import type { TransferError } from '../../../../shared/contract/uploads.ts';
+import { settingsOf } from '../../../../shared/domain/settings/schema.ts';
 import type { Translator } from '../../../../shared/i18n/translator.ts';
 import { ToneIcon } from '../../../components/tone-icon.tsx';
+import { useAllows } from '../../../store/access/auth-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
 import { formatTransferError } from '../library-client.ts';
 import { addFiles, askForDetails, useUploader } from './upload-context.ts';
 import type { Upload, UploadStatus } from './uploader.ts';
@@ -36,12 +39,19 @@ const RETRYABLE: ReadonlySet<TransferError> = new Set([
 /** How long successful uploads stay listed. Problems stay until they are dismissed. */
 const SUCCESS_MS = 6_000;
 
+/** Whether the jobs that this page creates must wait for approval. */
+function useNeedsApproval(): boolean {
+  const allows = useAllows();
+  return useReplica(({ tables }) => settingsOf(tables).approvalRequired) && !allows('jobs.approve');
+}
+
 /** The progress and outcome of this window's uploads. */
 export function UploadPanel() {
   const translator = useTranslator();
   const { t } = translator;
   const { store, remove } = useUploader();
   const { uploads } = useStore(store);
+  const needsApproval = useNeedsApproval();
   const isBusy = uploads.some(isActive);
 
   useEffect(() => {
@@ -69,7 +79,9 @@ export function UploadPanel() {
         {uploads
           .filter((upload) => !isActive(upload))
           .map((upload) => (
-            <p key={upload.key}>{`${upload.file.name}: ${formatStatus(translator, upload)}`}</p>
+            <p
+              key={upload.key}
+            >{`${upload.file.name}: ${formatStatus(translator, upload, needsApproval)}`}</p>
           ))}
       </div>
       {uploads.length > 0 && (
@@ -95,6 +107,7 @@ const UploadRow = memo(function UploadRow({ upload }: Readonly<{ upload: Upload 
   const translator = useTranslator();
   const { t } = translator;
   const uploader = useUploader();
+  const needsApproval = useNeedsApproval();
   const { key, file, target, status } = upload;
   const { name, size } = file;
   const percent =
@@ -116,7 +129,7 @@ const UploadRow = memo(function UploadRow({ upload }: Readonly<{ upload: Upload 
           </div>
         )}
         <p className={status.state === 'failed' ? 'field-error' : 'hint numeric'}>
-          {formatStatus(translator, upload)}
+          {formatStatus(translator, upload, needsApproval)}
         </p>
         {status.state === 'incomplete' && (
           <button type="button" className="button small" onClick={() => askForDetails(uploader, upload)}>
@@ -141,7 +154,7 @@ const UploadRow = memo(function UploadRow({ upload }: Readonly<{ upload: Upload 
   );
 });
 
-function formatStatus(translator: Translator, { file, status }: Upload): string {
+function formatStatus(translator: Translator, { file, status }: Upload, needsApproval: boolean): string {
   const { t, fileSize } = translator;
   switch (status.state) {
     case 'sending':
@@ -151,7 +164,9 @@ function formatStatus(translator: Translator, { file, status }: Upload): string 
     case 'failed':
       return formatTransferError(translator, status.error);
     case 'queued':
-      return t('files.uploads.queued', { count: status.record.plates.length });
+      return t(needsApproval ? 'files.uploads.submitted' : 'files.uploads.queued', {
+        count: status.record.plates.length,
+      });
     case 'known':
       return t('files.uploads.known', { name: status.record.name });
     default:

@@ -15,8 +15,13 @@ export function WindowDrop() {
   const form = useUiStore(({ dialog }) => dialog?.form);
   // Jobs must not appear unnoticed behind a dialog.
   const target = useScreen() === 'files' || form !== undefined ? 'library' : 'queue';
+  const canUpload = allows('files.upload');
   // The import dialog takes its own drops.
-  const isDragOver = useWindowDrop(form !== 'import' && allows('files.upload'), (files) => {
+  const isDragOver = useWindowDrop(form !== 'import', (files) => {
+    if (!canUpload) {
+      setNotice('page', { text: t('files.errors.forbidden'), unconfirmed: null });
+      return;
+    }
     const sliced = files.filter((file) => !isImportable(file));
     void addFiles(uploader, sliced, target);
     const tables = files.filter(isImportable);
@@ -26,7 +31,7 @@ export function WindowDrop() {
     const names = tables.map(({ name }) => name).join(', ');
     setNotice('page', { text: t('files.drop.notImported', { names }), unconfirmed: null });
   });
-  if (!isDragOver) return null;
+  if (!isDragOver || !canUpload) return null;
   return (
     <div className="drop-hint" aria-hidden>
       <div>

@@ -1,0 +1,110 @@
+import { expect, it } from 'vitest';
+import { samplePath } from '../../../electron/slicer/testing/files.ts';
+import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
+import {
+  chooseFromUserMenu,
+  PASSWORD,
+  setUpPeople,
+  signIn,
+  signInHeading,
+  storedText,
+} from '../support/access.ts';
+import { dropFiles } from '../support/drop-files.ts';
+import { setupBrowserE2e } from '../support/e2e-fixture.ts';
+import {
+  button,
+  dialogOf,
+  expectText,
+  fill,
+  goTo,
+  jobOf,
+  openByButton,
+  openByMenu,
+  submit,
+  waitForDetached,
+} from '../support/pages.ts';
+import { UI_TIMEOUT_MS } from '../support/ui-driver.ts';
+
+const fixture = setupBrowserE2e([{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' }]);
+
+async function openAsSam(workstation: number) {
+  const { shop, ui } = fixture();
+  const page = await ui.openExternal(`${shop.url(workstation)}/#/jobs`);
+  await signIn(page, { Name: 'Sam', Password: PASSWORD });
+  await button(page, 'Signed in as Sam').waitFor();
+  return page;
+}
+
+/** Opens Settings as the admin Ada, and Jobs as the submitter Sam on another workstation. */
+async function openBoth() {
+  const { shop, ui } = fixture();
+  // The tests share one shop.
+  await fetchAsOwner(`${shop.url(1)}/api/v2/users`, { method: 'DELETE' });
+  const ada = await ui.open(1);
+  await setUpPeople(ada);
+  return { ada, sam: await openAsSam(2) };
+}
+
+it("declines a submitter's upload and shows them the reason", async () => {
+  const { ada, sam } = await openBoth();
+  await ada.getByRole('switch', { name: 'Require approval' }).check();
+  await goTo(ada, 'Jobs');
+  await dropFiles(sam, samplePath('corner-bracket.gcode'));
+  await expectText(sam.getByRole('region', { name: 'Uploads' }), 'Job submitted for approval');
+
+  const form = await openByButton(jobOf(ada, 'J-0001'), 'Decline job', 'Decline job J-0001?');
+  await fill(form, { Reason: 'Needs supports' });
+  await submit(form, 'Decline job');
+  await expectText(jobOf(sam, 'J-0001'), 'Declined', 'Needs supports');
+});
+
+it('renames, demotes and removes a person who is signed in', async () => {
+  const { ada, sam } = await openBoth();
+  const people = ada.getByRole('list', { name: 'People' });
+  const form = await openByMenu(people, 'Sam', 'Edit', 'Edit Sam');
+  await fill(form, { Name: 'Samira', Role: 'viewer' });
+  await submit(form, 'Save');
+  await expectText(people, /Samira\s+Viewer/);
+  await button(sam, 'Signed in as Samira').waitFor();
+  await dropFiles(sam, samplePath('corner-bracket.gcode'));
+  await sam.getByText('Your role does not allow you to upload').waitFor();
+
+  await submit(await openByMenu(people, 'Samira', 'Remove person', 'Remove Samira?'), 'Remove person');
+  await waitForDetached(people.getByText('Samira'));
+  await signIn(sam, { Name: 'Samira', Password: PASSWORD });
+  await expectText(sam.getByRole('main'), 'The name or password is incorrect.');
+});
+
+it("changes one's own password, and signs out only the other browsers", async () => {
+  const { sam } = await openBoth();
+  const other = await openAsSam(3);
+  const next = 'purple monkey dishwasher';
+  await chooseFromUserMenu(sam, 'Change password');
+  const form = dialogOf(sam, 'Change password');
+  await fill(form, { 'Current password': 'not the password', 'New password': next, 'Repeat password': next });
+  await button(form, 'Save').click();
+  await expectText(form, 'incorrect');
+  await fill(form, { 'Current password': PASSWORD });
+  await submit(form, 'Save');
+  expect(await storedText(sam)).not.toContain(next);
+  await signInHeading(other).waitFor();
+  await sam.reload();
+  await button(sam, 'Signed in as Sam').waitFor();
+
+  await signIn(other, { Name: 'Sam', Password: PASSWORD });
+  await expectText(other.getByRole('main'), 'The name or password is incorrect.');
+  await signIn(other, { Password: next });
+  await button(other, 'Signed in as Sam').waitFor();
+});
+
+it('closes and reopens the original API on another workstation', async () => {
+  const { shop, ui } = fixture();
+  const page = await ui.open(1);
+  await goTo(page, 'Settings');
+  const toggle = page.getByRole('switch', { name: 'Original API' });
+  const status = async () => (await fetch(`${shop.url(2)}/api/v1/printers`)).status;
+  await toggle.uncheck();
+  await expect.poll(status, { timeout: UI_TIMEOUT_MS }).toBe(401);
+  await toggle.check();
+  await expect.poll(status, { timeout: UI_TIMEOUT_MS }).toBe(200);
+});
