@@ -57,7 +57,9 @@ async function setup(...extraFlags: string[]) {
   const spawn = (file: string, ...args: string[]) => {
     const env = { HOME: home, PRINTRAFT_RUNTIME_DIR: undefined, NODE_EXTRA_CA_CERTS: undefined, LC_ALL: 'C' };
     const child = new RunningProcess(file, args, { user: NOBODY, cwd: home, env });
-    onTestFinished(() => child.kill());
+    onTestFinished(async () => {
+      await child.kill();
+    });
     return child;
   };
   const run = async (file: string, ...args: string[]) => {
