@@ -19,7 +19,7 @@ async function corruptPrinters(page: Page): Promise<() => void> {
   let isCorrupting = true;
   await page.routeWebSocket(/console$/, (socket) => {
     socket.connectToServer().onMessage((message) => {
-      socket.send(isCorrupting ? message.toString().replaceAll('"loaded":', '"lost":') : message);
+      socket.send(isCorrupting ? message.toString().replaceAll('"name":"P-1"', '"name":{}') : message);
     });
   });
   await page.reload();
