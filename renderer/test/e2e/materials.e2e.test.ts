@@ -28,9 +28,10 @@ it('queues two materials before one is in stock, then prints them and deducts fr
   await goTo(page, 'Jobs');
   const form = await openByButton(page.getByRole('main'), 'New job', 'New job');
   await fill(form, { File: 'sign.gcode', Material: 'PLA', Colour: 'Grey', 'Filament needed (g)': '80' });
-  await button(form, 'Add material').click();
-  expect(await form.locator(':focus').getAttribute('name')).toBe('tool1_material');
-  await button(form, 'Add material').click();
+  for (const field of ['tool1_material', 'tool2_material']) {
+    await button(form, 'Add material').click();
+    await expect.poll(() => form.locator(':focus').getAttribute('name')).toBe(field);
+  }
   await button(form, 'Remove material 3').click();
   const second = form.getByRole('group', { name: 'Material 2' });
   await fill(second, { Material: 'PETG', Colour: 'Red', 'Filament needed (g)': '20' });
