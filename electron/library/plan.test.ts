@@ -27,7 +27,7 @@ it('fetches the files of open jobs, then those with one copy, then the newest, w
   expect(stepsFor(files, { spareBytes: 1_000 })).toEqual(['fetch queued']);
 });
 
-it('evicts the oldest spare copy to make room, and then rests', () => {
+it('evicts the oldest spare copy to make room, and then stops', () => {
   const quota = { quotaBytes: 3_000 };
   expect(stepsFor({ queued: 'bc', pair: 'ab', old: 'abc', recent: 'abc' }, quota)).toEqual([
     'evict old',

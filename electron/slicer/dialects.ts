@@ -21,7 +21,7 @@ function slic3rSettings(fields: Fields, gcode: string) {
 
 /**
  * Bambu Studio lists amounts only for the filaments in use, in ascending order. Version 2 names them in the
- * header. In older files they can only be told from the AMS commands. Undefined if they are not all found.
+ * header. In older files they can only be inferred from the AMS commands. Undefined if they are not all found.
  */
 function bambuTools(fields: Fields, gcode: string, count: number): number[] | undefined {
   const named = perTool(fields.first('filament')).map((number) => Number(number) - 1);

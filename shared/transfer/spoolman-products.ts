@@ -2,7 +2,7 @@
 import { upperCase } from '../domain/letter-case.ts';
 import type { Filament } from '../domain/model.ts';
 import {
-  activeNamesakes,
+  activeFilamentsNamed,
   findIdentical,
   findProduct,
   missingTraits,
@@ -123,11 +123,11 @@ export class SpoolmanProducts {
 
   /** Spoolman's own filaments stay apart unless nothing distinguishes them. */
   #findExisting(product: ProductDescription): Filament | undefined {
-    const namesakes = activeNamesakes(this.#builder.dryRun.shop, product);
+    const sameName = activeFilamentsNamed(this.#builder.dryRun.shop, product);
     return (
-      findIdentical(namesakes, product) ??
+      findIdentical(sameName, product) ??
       findProduct(
-        namesakes.filter(({ id }) => !id.startsWith(ID_PREFIX)),
+        sameName.filter(({ id }) => !id.startsWith(ID_PREFIX)),
         product,
       )
     );

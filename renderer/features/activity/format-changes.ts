@@ -6,7 +6,7 @@ import { fieldName, isVisibleField, formatFieldValue } from '../../lib/format-fi
 /** The fields of jobs and prints that repeat part of `materials`. */
 const SUMMARY_FIELDS = ['weightMg', 'material', 'colour', 'spool'];
 
-/** A change of materials is told once: by the summary if there is one material, or else by the list. */
+/** A change of materials is shown once: by the summary if there is one material, or else by the list. */
 function redundantFields(
   translator: Translator,
   { table, before, after }: ActivityChange,

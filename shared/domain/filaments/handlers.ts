@@ -24,7 +24,7 @@ import {
 } from '../handler.ts';
 import type { Id } from '../text.ts';
 
-function namesakes(draft: Draft, product: ProductDescription): readonly Filament[] {
+function filamentsNamed(draft: Draft, product: ProductDescription): readonly Filament[] {
   return [...draft.filamentsByProduct(productKey(product))].filter(({ retired }) => !retired);
 }
 
@@ -36,7 +36,7 @@ function create(draft: Draft, id: Id, product: Product, at: number): Filament {
 
 /** Returns the filament that a description means, completed from the description, or a new one. */
 export function findOrCreate(draft: Draft, product: Product, at: number): Filament {
-  const existing = findProduct(namesakes(draft, product), product);
+  const existing = findProduct(filamentsNamed(draft, product), product);
   if (existing === undefined) return create(draft, draft.newId('filaments'), product, at);
   const completed = { ...existing, ...missingTraits(existing, product) };
   draft.put('filaments', completed);
@@ -48,8 +48,11 @@ export const createFilament = command(
   createSchema(filamentFields),
   (draft, { id, ...product }, { at }) => {
     if (id !== undefined && draft.get('filaments', id)) return duplicateId('filaments', id);
-    // An id says that this is a product of its own, even if less is known about it than about a namesake.
-    const existing = (id === undefined ? findProduct : findIdentical)(namesakes(draft, product), product);
+    // An explicit id creates a separate product, even if a more detailed one has the same name.
+    const existing = (id === undefined ? findProduct : findIdentical)(
+      filamentsNamed(draft, product),
+      product,
+    );
     if (existing) return refuse({ code: 'duplicateProduct', params: { id: existing.id } });
     return accept(create(draft, id ?? draft.newId('filaments'), product, at).id);
   },
@@ -62,7 +65,7 @@ export const editFilament = command(
     const result = edit(draft, 'filaments', id, fields);
     const edited = draft.get('filaments', id);
     if (edited === undefined || edited.retired) return result;
-    const others = namesakes(draft, edited).filter((other) => other.id !== id);
+    const others = filamentsNamed(draft, edited).filter((other) => other.id !== id);
     const existing = findIdentical(others, edited);
     return existing === undefined
       ? result
@@ -83,7 +86,7 @@ export const restoreFilament = command('filament.manage', ById, (draft, { id }) 
   const filament = draft.get('filaments', id);
   if (filament === undefined) return notFound('filaments', id);
   if (!filament.retired) return notRetired('filaments', id);
-  const existing = findIdentical(namesakes(draft, filament), filament);
+  const existing = findIdentical(filamentsNamed(draft, filament), filament);
   if (existing) return refuse({ code: 'duplicateProduct', params: { id: existing.id } });
   draft.put('filaments', { ...filament, retired: false });
   return accept(id);

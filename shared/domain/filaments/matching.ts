@@ -80,7 +80,7 @@ function colourWords(name: string): string[] {
     .map((word) => BASIC_COLOURS.get(word) ?? SHADES.get(word) ?? (word === 'matt' ? 'matte' : word));
 }
 
-/** "Navy Blue" says no more than "Navy". */
+/** "Navy Blue" is equivalent to "Navy". */
 const REDUNDANT = /\b(?:(navy|sky) blue|(olive|lime|mint) green|(anthracite|charcoal) grey)\b/;
 
 const keyOf = (words: readonly string[]) =>
@@ -131,7 +131,7 @@ export const normalizeColour = (colour: string): string => parseName(colour).key
 /** Describes `#rrggbb` with the nearest everyday English name, such as `Dark Blue`. */
 export const colourName = (hex: string) => parseHex(hex).nearest.name as keyof typeof PALETTE;
 
-/** Returns a typical `#rrggbb` for a name or hex value, or null if the name says nothing known. */
+/** Returns a typical `#rrggbb` for a name or hex value, or null if the name is unknown. */
 export const colourHex = (colour: string): string | null =>
   isHex(colour) ? lowerCase(colour) : (parseName(colour).named?.hex ?? null);
 

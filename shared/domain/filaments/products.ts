@@ -21,28 +21,26 @@ function traitOf(product: ProductDescription, trait: Trait): string | number {
 }
 
 /** The active filaments with the product's `productKey`. */
-export function activeNamesakes({ filaments, index }: State, product: ProductName): readonly Filament[] {
+export function activeFilamentsNamed({ filaments, index }: State, product: ProductName): readonly Filament[] {
   return [...new Set(index.filamentsByProduct(productKey(product)))]
     .flatMap((id) => filaments.get(id) ?? [])
     .filter(({ retired }) => !retired);
 }
 
-/** Finds the namesake with exactly the product's traits. A shop never has two active ones. */
+/** Finds the filament with the same name and traits. A shop never has two active ones. */
 export function findIdentical(
-  namesakes: readonly Filament[],
+  sameName: readonly Filament[],
   product: ProductDescription,
 ): Filament | undefined {
-  return namesakes.find((other) =>
-    TRAITS.every((trait) => traitOf(other, trait) === traitOf(product, trait)),
-  );
+  return sameName.find((other) => TRAITS.every((trait) => traitOf(other, trait) === traitOf(product, trait)));
 }
 
-/** Finds the namesake that a description means: the identical one, or else the only one that it does not contradict. */
+/** Among filaments with the same name, finds the exact match, or else the only compatible one. */
 export function findProduct(
-  namesakes: readonly Filament[],
+  sameName: readonly Filament[],
   product: ProductDescription,
 ): Filament | undefined {
-  const compatible = namesakes.filter((other) =>
+  const compatible = sameName.filter((other) =>
     TRAITS.every((trait) => {
       const [a, b] = [traitOf(other, trait), traitOf(product, trait)];
       return a === b || a === '' || b === '';

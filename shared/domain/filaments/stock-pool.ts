@@ -5,7 +5,7 @@
  */
 import type { Id } from '../text.ts';
 
-/** The filaments that a demand accepts. Demands are told apart by identity. */
+/** The filaments that a demand accepts. Demands are compared by reference. */
 export type Demand = readonly Id[];
 
 /** A step on an augmenting path: `demand` takes from `filament`, and gives up as much of the previous step's. */

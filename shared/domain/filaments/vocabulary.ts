@@ -47,7 +47,7 @@ export const GRADES: ReadonlySet<string> = new Set(
   'PLUS PRO HF HS SILK MATTE MATT HYPER EASY ECO TOUGH RAPID BASIC PREMIUM'.split(' '),
 );
 
-/** Words that settle what colour a product is, whatever its hex value says. */
+/** Colour words that take precedence over a product's hex value. */
 export const BASIC_COLOURS = spellings({
   black: 'schwarz noir negro nero zwart',
   white: 'weiss blanc blanco bianco wit',
@@ -110,7 +110,7 @@ export const PALETTE = {
   Beige: '#e3d3b0 #d2b48c',
 };
 
-/** Names with a typical value that are never used to describe one: no hex value says that it is metallic. */
+/** Names that map to a hex value but not back, because a hex value cannot express a metallic finish. */
 export const OTHER_COLOURS: Readonly<Record<string, string>> = {
   Silver: '#c0c0c0 #a6a9aa',
   Gold: '#d4af37 #ffd700',

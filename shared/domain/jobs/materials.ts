@@ -96,7 +96,7 @@ function expand(body: Partial<Shorthand>, job?: MaterialFields): GivenMaterials 
   return [{ tool: old?.tool, material, colour, colourRequired, weightMg, spool }];
 }
 
-/** Whether the shorthand says everything about these materials. */
+/** Whether the shorthand can fully represent these materials. */
 export const fitsShorthand = (materials: readonly JobMaterial[]) =>
   materials.every(({ tool, colour, colourRequired }) => tool === 0 && (colourRequired || colour === null));
 

@@ -93,7 +93,7 @@ export class SpoolPlanner {
 }
 
 type Part = Readonly<{ spool: Spool; mg: number }>;
-/** One way to supply a material: its spools in order of use, and what speaks against it. */
+/** One way to supply a material: its spools in order of use, and its mismatches. */
 type Option = Readonly<{ entry: JobMaterial; parts: readonly Part[]; mismatches: readonly Mismatch[] }>;
 
 /** A plan under construction. Each material is checked against what the ones before it have left. */
@@ -160,7 +160,7 @@ class Mapping {
     }
   }
 
-  /** Maps a material to the least troublesome spool, or records why there is none. */
+  /** Maps a material to the spool with the lowest mismatch cost, or records why there is none. */
   #mapRemaining(entry: JobMaterial, shelf: boolean): void {
     const { finder } = this.#planner;
     const inShop = shelf ? finder.inShop(entry).slice(0, MAX_SHELF_CANDIDATES) : [];

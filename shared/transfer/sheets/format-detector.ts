@@ -12,7 +12,7 @@ import type { MatchedHeader } from './headers.ts';
 /** The decimal mark that spreadsheets use with each delimiter. */
 const USUAL_MARK = { ',': 'point', ';': 'comma', '\t': 'point' } as const;
 
-/** Takes the first source that says anything, and returns its answer unless it contradicts itself. */
+/** Returns the value from the first non-empty source, unless that source has conflicting values. */
 function decide<T>(...sources: readonly Iterable<T | undefined>[]): T | undefined {
   for (const source of sources) {
     const [answer, other] = new Set([...source].filter((value) => value !== undefined));

@@ -3,7 +3,7 @@
  * colour. The filament and total weight cannot be changed. A retired spool's printer and slot are ignored, so
  * users can set `Retired` without clearing other cells.
  */
-import { activeNamesakes, findProduct } from '../../domain/filaments/products.ts';
+import { activeFilamentsNamed, findProduct } from '../../domain/filaments/products.ts';
 import { MaterialName, Product } from '../../domain/filaments/schema.ts';
 import type { Filament, Spool, State } from '../../domain/model.ts';
 import { sameText } from '../../domain/text.ts';
@@ -108,11 +108,11 @@ function describedProduct(row: SpoolRow, shop: State, issues: RowIssue[]) {
     if (product[field] === undefined) issues.push({ field, ...fileMessage('missing') });
   const valid = Product.safeParse(product).data;
   if (valid === undefined) return { product };
-  const namesakes = activeNamesakes(shop, valid);
+  const sameName = activeFilamentsNamed(shop, valid);
   // Without a diameter, the row means the one that the shop has.
-  const [only, other] = new Set(namesakes.map((filament) => filament.diameterUm));
+  const [only, other] = new Set(sameName.map((filament) => filament.diameterUm));
   product.diameterUm ??= (other === undefined ? only : undefined) ?? valid.diameterUm;
-  return { product, filament: findProduct(namesakes, { ...valid, diameterUm: product.diameterUm }) };
+  return { product, filament: findProduct(sameName, { ...valid, diameterUm: product.diameterUm }) };
 }
 
 const USUAL_SPOOL_MG = 1_000_000;

@@ -94,7 +94,7 @@ export function FileFields() {
   );
 }
 
-/** Says what to do if no printer goes by the slicer's name for it. */
+/** Shows a hint if no printer matches the model that the file was sliced for. */
 function ModelField() {
   const { t } = useTranslator();
   const model = useWatch<Values>({ name: 'printerModel' });
