@@ -228,3 +228,8 @@ export function parseJson<T>(body: Buffer | string, schema: z.ZodType<T>): T {
   if (!result.success) throw new DriverError('badResponse', '', { cause: result.error });
   return result.data;
 }
+
+/** Reads a resource that a printer need not have. Returns null unless it arrived and matches `schema`. */
+export function optionalJson<T>(response: HttpResponse, schema: z.ZodType<T>): T | null {
+  return response.status === 200 ? (schema.safeParse(readJson(response.body)).data ?? null) : null;
+}

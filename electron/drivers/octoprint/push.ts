@@ -1,0 +1,58 @@
+/** OctoPrint's push socket. It only makes reports arrive sooner, so its failures are not reported. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { WebSocket } from 'ws';
+import { guardedHost } from '../address.ts';
+import type { ConnectOptions } from '../driver.ts';
+import { DEFAULT_TIMEOUT_MS, type HttpClient, parseJson, readJson } from '../http.ts';
+import { Login, Push } from './messages.ts';
+
+const RETRY_MS = 30_000;
+/** A connected printer's temperatures are pushed every few seconds. */
+const SILENCE_MS = 120_000;
+const MAX_MESSAGE_BYTES = 2 * 1024 * 1024;
+/** OctoPrint sends a few messages a second. A flood would hold up the other printers. */
+const MAX_BYTES_PER_SECOND = 2 * MAX_MESSAGE_BYTES;
+const MIN_MESSAGE_COST = 8192;
+
+/** Delivers pushed messages until the signal aborts, and reopens the socket if it closes. Never rejects. */
+export async function watchPushes(http: HttpClient, options: ConnectOptions, onPush: (push: Push) => void) {
+  const { signal } = options;
+  while (!signal.aborted) {
+    await listen(http, options, onPush).catch(() => undefined);
+    await sleep(RETRY_MS, undefined, { signal }).catch(() => undefined);
+  }
+}
+
+async function listen(http: HttpClient, options: ConnectOptions, onPush: (push: Push) => void) {
+  const { signal, loopbackOnly, timeoutMs = DEFAULT_TIMEOUT_MS } = options;
+  const response = await http.request('POST', '/api/login', { json: { passive: true } });
+  const { name, session } = parseJson(http.check(response).body, Login);
+  signal.throwIfAborted();
+
+  const url = http.url('/sockjs/websocket');
+  const socket = new WebSocket(url, {
+    ...guardedHost(url.hostname, loopbackOnly),
+    handshakeTimeout: timeoutMs,
+    maxPayload: MAX_MESSAGE_BYTES,
+    perMessageDeflate: false,
+  });
+  const close = () => socket.terminate();
+  const silence = setTimeout(close, SILENCE_MS);
+  let received = { since: 0, bytes: 0 };
+  signal.addEventListener('abort', close);
+  socket.on('error', close);
+  socket.on('open', () => socket.send(JSON.stringify({ auth: `${name}:${session}` })));
+  socket.on('message', (data: Buffer) => {
+    silence.refresh();
+    const now = performance.now();
+    if (now - received.since > 1000) received = { since: now, bytes: 0 };
+    received.bytes += Math.max(data.length, MIN_MESSAGE_COST);
+    if (received.bytes > MAX_BYTES_PER_SECOND) return close();
+    const push = Push.safeParse(readJson(data)).data;
+    if (push?.reauthRequired !== undefined) close();
+    else if (push) onPush(push);
+  });
+  await new Promise((resolve) => socket.once('close', resolve));
+  clearTimeout(silence);
+  signal.removeEventListener('abort', close);
+}

@@ -1,0 +1,77 @@
+/** Authenticates requests to PrusaLink and sends them one at a time, because a printer's web server is small. */
+import { randomBytes } from 'node:crypto';
+import {
+  HttpClient,
+  type HttpMethod,
+  type HttpOptions,
+  type HttpRequest,
+  type HttpResponse,
+} from '../http.ts';
+import { type Challenge, answerChallenge, parseChallenge } from './digest.ts';
+
+const DEFAULT_USER = 'maker';
+
+/** The secret is an API key, the password of the user `maker`, or `USER:PASSWORD`. */
+export class PrusaLinkClient extends HttpClient {
+  readonly #secret: string;
+  #scheme: 'unknown' | 'key' | 'digest';
+  #nonce: { challenge: Challenge; cnonce: string; count: number } | null = null;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  constructor(options: HttpOptions) {
+    super(options, { Accept: 'application/json' });
+    this.#secret = options.secret;
+    this.#scheme = /^[!-~]+$/.test(options.secret) ? 'unknown' : 'digest';
+  }
+
+  override request(method: HttpMethod, path: string, request: HttpRequest = {}): Promise<HttpResponse> {
+    const response = this.#queue.then(() => this.#authenticate(method, path, request));
+    this.#queue = response.catch(() => undefined);
+    return response;
+  }
+
+  async #authenticate(method: HttpMethod, path: string, request: HttpRequest): Promise<HttpResponse> {
+    const send = (headers: Record<string, string>) =>
+      super.request(method, path, { ...request, headers: { ...request.headers, ...headers } });
+
+    if (this.#scheme !== 'digest') {
+      const response = await send({ 'X-Api-Key': this.#secret });
+      if (response.status !== 401 && response.status !== 403) this.#scheme = 'key';
+      if (this.#scheme === 'key') return response;
+      // Only a request without a key is sure to get a digest challenge.
+      this.#scheme = 'digest';
+    }
+    // Buddy's nonces last five seconds, and a challenge that interrupts an upload can be lost with the connection.
+    if (request.file) this.#acceptChallenge(await super.request('GET', '/api/version'));
+    const response = await send(this.#authorization(method, path));
+    // A request that was challenged has had no effect, so even a command can be sent again.
+    return this.#acceptChallenge(response) ? send(this.#authorization(method, path)) : response;
+  }
+
+  #acceptChallenge({ status, headers }: HttpResponse): boolean {
+    const challenge = status === 401 ? parseChallenge(headers['www-authenticate']) : null;
+    if (challenge === null) return false;
+    if (challenge.nonce !== this.#nonce?.challenge.nonce) {
+      this.#nonce = { challenge, cnonce: randomBytes(8).toString('hex'), count: 0 };
+    }
+    return true;
+  }
+
+  #authorization(method: HttpMethod, path: string): Record<string, string> {
+    if (this.#nonce === null) return {};
+    this.#nonce.count += 1;
+    const { challenge, cnonce, count } = this.#nonce;
+    const [, username = DEFAULT_USER, password = this.#secret] = /^([^:]+):(.*)$/.exec(this.#secret) ?? [];
+    const { pathname, search } = this.url(path);
+    return {
+      Authorization: answerChallenge(challenge, {
+        username,
+        password,
+        method,
+        uri: pathname + search,
+        count,
+        cnonce,
+      }),
+    };
+  }
+}
