@@ -9,6 +9,7 @@ export interface RawFilament {
   tool: number;
   material?: string;
   colour?: string;
+  profileId?: string;
   grams?: number;
   lengthMm?: number;
   volumeMm3?: number;
@@ -75,6 +76,7 @@ function toFilament(raw: RawFilament): PlateFilament {
     valid(shape.weightMg, round(raw.grams, 1000)) ??
     valid(shape.weightMg, density && round(volume, density)) ??
     weightOf({ weightMg: null, lengthMm, volumeMm3 }, material);
+  const profileId = valid(shape.profileId, raw.profileId);
   return {
     tool: raw.tool,
     material,
@@ -82,6 +84,7 @@ function toFilament(raw: RawFilament): PlateFilament {
     weightMg,
     lengthMm,
     ...(weightMg === null && volumeMm3 !== undefined && { volumeMm3 }),
+    ...(profileId && { profileId }),
   };
 }
 

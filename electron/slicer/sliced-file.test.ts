@@ -323,6 +323,18 @@ describe('packages', () => {
     expect([...thumbnails]).toEqual([[2, { type: 'image/png', bytes: png(8) }]]);
   });
 
+  it('reads the filament profiles that a 3MF names', async () => {
+    const { plates } = await read(
+      zip({
+        'Metadata/slice_info.config': summary
+          .replace('id="2"', 'id="2" tray_info_idx="GFG02"')
+          .replace('id="4"', 'id="4" tray_info_idx=""'),
+        'Metadata/plate_2.gcode': BAMBU,
+      }),
+    );
+    expect(plates[0]?.filaments.map(({ profileId }) => profileId)).toEqual(['GFG02', undefined]);
+  });
+
   it('falls back on the end of the G-code if a 3MF has no summary', async () => {
     const file = zip({
       [PLATE_1]: orca('OrcaSlicer 2.4.2', MANY_MOVES),

@@ -38,6 +38,7 @@ function mergeFilaments(summary: Summary | undefined, fromGcode: RawFilament[]):
       tool,
       material: filament.type ?? same?.material,
       colour: filament.color ?? same?.colour,
+      profileId: filament.tray_info_idx,
       grams: decimal(filament.used_g) ?? same?.grams,
       lengthMm: same?.lengthMm ?? lengthMm,
       nozzleMm: decimal(filament.nozzle_diameter) ?? same?.nozzleMm,

@@ -29,6 +29,8 @@ export const PlateFilament = z.strictObject({
   lengthMm: z.number().nonnegative().nullable(),
   /** Present if the volume is known but the weight is not. See `weightOf`. */
   volumeMm3: z.number().positive().optional(),
+  /** Bambu Lab's id of the filament profile (`tray_info_idx`), such as `GFA00`. */
+  profileId: requiredLine(40).optional(),
 });
 export type PlateFilament = z.output<typeof PlateFilament>;
 
