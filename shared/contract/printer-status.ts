@@ -25,6 +25,9 @@ export const Temperature = z.object({
 });
 export type Temperature = z.output<typeof Temperature>;
 
+/** How the label of a spool holder outside an AMS begins. */
+export const EXTERNAL_TRAY = 'Ext';
+
 /** A filament tray. `slot` counts from 1, like a printer's slots. `material` is null if the tray is empty. */
 export const Tray = z.object({
   slot: z.int().min(1),

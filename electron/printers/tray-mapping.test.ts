@@ -1,0 +1,80 @@
+import { expect, it } from 'vitest';
+import type { Tray } from '../../shared/contract/printer-status.ts';
+import { chooseTrays, type TrayNeed } from './tray-mapping.ts';
+
+const spool = (id: string, colour = 'White') => ({
+  id,
+  material: 'PLA',
+  colour,
+  hex: null,
+  remainingMg: 100,
+});
+const [WHITE, MATTE, BLACK] = [spool('white'), spool('matte'), spool('black', 'Black')];
+const need = (fields: Partial<TrayNeed> = {}): TrayNeed => ({
+  tool: 0,
+  weightMg: 10,
+  spool: WHITE,
+  assigned: false,
+  colour: '#ffffff',
+  colourRequired: false,
+  profileId: null,
+  ...fields,
+});
+const trays = (...list: Partial<Tray>[]): Tray[] =>
+  list.map((fields, i) => ({
+    slot: i + 1,
+    label: `A${i + 1}`,
+    material: 'PLA',
+    colourHex: '#ffffff',
+    profileId: 'GFA00',
+    ...fields,
+  }));
+const EMPTY = { material: null, colourHex: null };
+const DARK = { colourHex: '#000000' };
+const MISSING = { ok: false, missing: 'PLA White' };
+const uses = (slot: number, id: string) => ({ ok: true, trays: [{ tool: 0, slot, spool: id }] });
+
+it('uses the recorded slot among equal trays', () => {
+  expect(chooseTrays([need()], [MATTE, WHITE], trays({}, {}))).toEqual(uses(2, 'white'));
+});
+
+it('prefers the sliced profile and charges that spool, unless it is too light or the job names another', () => {
+  const choose = (fields = {}) =>
+    chooseTrays([need({ profileId: 'GFA01', ...fields })], [WHITE, MATTE], trays({}, { profileId: 'GFA01' }));
+  expect(choose()).toEqual(uses(2, 'matte'));
+  expect(choose({ weightMg: 101 })).toEqual(uses(1, 'white'));
+  expect(choose({ assigned: true })).toEqual(uses(1, 'white'));
+});
+
+it('follows spools that were swapped without being recorded', () => {
+  const needs = [need(), need({ tool: 3, spool: BLACK, colour: 'Black' })];
+  expect(chooseTrays(needs, [WHITE, BLACK], trays(DARK, {}))).toEqual({
+    ok: true,
+    trays: [
+      { tool: 0, slot: 2, spool: 'white' },
+      { tool: 3, slot: 1, spool: 'black' },
+    ],
+  });
+});
+
+it('names a filament that has no tray', () => {
+  expect(
+    chooseTrays([need()], [WHITE], trays(EMPTY, { material: 'PETG' }, { material: 'PLA-CF' }, DARK)),
+  ).toEqual(MISSING);
+});
+
+it('trusts the recorded slot over its colour only if the colour is optional', () => {
+  expect(chooseTrays([need()], [WHITE], trays(DARK))).toEqual(uses(1, 'white'));
+  expect(chooseTrays([need({ colourRequired: true })], [WHITE], trays(DARK))).toEqual(MISSING);
+});
+
+it('does not feed two spools from one tray', () => {
+  expect(chooseTrays([need(), need({ tool: 1, spool: MATTE })], [WHITE], trays({}))).toEqual(MISSING);
+});
+
+it('uses the external holder only if the spool is recorded there or there is no AMS', () => {
+  const withAms = trays(EMPTY, { label: 'Ext' });
+  expect(chooseTrays([need()], [WHITE], withAms)).toEqual(MISSING);
+  expect(chooseTrays([need()], [undefined, WHITE], withAms)).toEqual(uses(2, 'white'));
+  expect(chooseTrays([need()], [WHITE], trays({ label: 'Ext', ...EMPTY }))).toEqual(uses(1, 'white'));
+});
