@@ -134,6 +134,29 @@ export function authorize(
         return workstation.library.openThumbnail(id, plateIndex);
       },
     },
+    printers: {
+      statuses: () => (has('shop.view') ? workstation.printers.statuses() : new Map()),
+      watch: (listener) =>
+        workstation.printers.watch((ids) => {
+          if (has('shop.view')) listener(ids);
+        }),
+      temperatures(id) {
+        demand('shop.view');
+        return workstation.printers.temperatures(id);
+      },
+      async setConnection(id, input, by) {
+        demand('printers.manage');
+        return unlessForbidden(await workstation.printers.setConnection(id, input, author(by?.operator)));
+      },
+      async test(input, id) {
+        demand('printers.manage');
+        return workstation.printers.test(input, id);
+      },
+      async control(id, request, by) {
+        demand('prints.control');
+        return workstation.printers.control(id, request, author(by?.operator));
+      },
+    },
     get shop() {
       return publicView(workstation.shop);
     },

@@ -6,6 +6,7 @@ import type { Health } from '../../shared/contract/health.ts';
 import type { LanChange, LanResult } from '../../shared/contract/lan.ts';
 import type { MembershipAction, MembershipResult } from '../../shared/contract/membership.ts';
 import type { Library } from './library-interface.ts';
+import type { Printers } from './printers-interface.ts';
 import type { Author, Principal } from '../../shared/domain/access/permissions.ts';
 
 /**
@@ -68,6 +69,7 @@ export interface Workstation {
    */
   manage(action: MembershipAction, operator?: string, principal?: Principal): Promise<MembershipResult>;
   readonly library: Library;
+  readonly printers: Printers;
   /**
    * Encrypts a secret and commits it. This interface deliberately has no way to read one. Refuses with `shopKeyMissing`;
    * rejects with Unavailable or UnknownOutcome.

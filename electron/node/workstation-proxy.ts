@@ -3,6 +3,7 @@
  * member without dropping connections.
  */
 import { type Watcher, type Workstation } from '../api/workstation-interface.ts';
+import type { StatusListener } from '../api/printers-interface.ts';
 import type { Health } from '../../shared/contract/health.ts';
 
 export type WorkstationProxy = Workstation & Readonly<{ connect: (inner: Workstation) => void }>;
@@ -22,6 +23,11 @@ export function createWorkstationProxy(first: Workstation): WorkstationProxy {
       },
     });
   let unsubscribe = subscribe();
+  const statusListeners = new Set<StatusListener>();
+  const emitStatuses: StatusListener = (ids) => {
+    for (const listener of [...statusListeners]) listener(ids);
+  };
+  let unsubscribeStatuses = inner.printers.watch(emitStatuses);
   const emitHealth = (health: Health) => {
     for (const listener of [...listeners]) listener(health);
   };
@@ -35,7 +41,9 @@ export function createWorkstationProxy(first: Workstation): WorkstationProxy {
   return {
     connect(next) {
       unsubscribe();
+      unsubscribeStatuses();
       inner = next;
+      unsubscribeStatuses = inner.printers.watch(emitStatuses);
       unsubscribe = subscribe();
       resubscribeHealth();
       for (const watcher of [...watchers]) watcher.reset();
@@ -50,6 +58,17 @@ export function createWorkstationProxy(first: Workstation): WorkstationProxy {
       add: (name, source, options) => inner.library.add(name, source, options),
       openContent: (id) => inner.library.openContent(id),
       openThumbnail: (id, plateIndex) => inner.library.openThumbnail(id, plateIndex),
+    },
+    printers: {
+      statuses: () => inner.printers.statuses(),
+      watch(listener) {
+        statusListeners.add(listener);
+        return () => statusListeners.delete(listener);
+      },
+      temperatures: (id) => inner.printers.temperatures(id),
+      setConnection: (...args) => inner.printers.setConnection(...args),
+      test: (...args) => inner.printers.test(...args),
+      control: (...args) => inner.printers.control(...args),
     },
     get shop() {
       return inner.shop;

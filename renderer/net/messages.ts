@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { PageActionSchema } from '../../shared/contract/actions.ts';
 import { HashRoute } from '../../shared/contract/desktop.ts';
 import { Health } from '../../shared/contract/health.ts';
+import { PrinterStatus } from '../../shared/contract/printer-status.ts';
 import type { Failure, Push } from '../../shared/contract/protocol.ts';
 import { PUBLIC_TABLES } from '../../shared/domain/model.ts';
 import type { Change } from '../../shared/domain/model.ts';
@@ -30,6 +31,10 @@ const PushMessage = z.discriminatedUnion('push', [
   }),
   z.object({ push: z.literal('reset'), body: z.object({ reason: z.enum(['behind', 'snapshot']) }) }),
   z.object({ push: z.literal('health'), body: Health }),
+  z.object({
+    push: z.literal('printers'),
+    body: z.object({ statuses: z.array(PrinterStatus), removed: z.array(z.string()) }),
+  }),
   z.object({
     push: z.literal('session'),
     body: z.object({

@@ -34,6 +34,14 @@ import { type ImportPreview, PlanParams, type SaveResult, SaveParams } from './f
 import type { Health } from './health.ts';
 import { LanChange, type LanResult } from './lan.ts';
 import { MembershipAction, type MembershipResult } from './membership.ts';
+import {
+  ConnectionInput,
+  type ConnectionTest,
+  ControlRequest,
+  type ControlResult,
+  type TemperatureSample,
+} from './printer-control.ts';
+import type { PrinterStatus } from './printer-status.ts';
 
 /** Incremented on incompatible protocol changes. */
 export const PROTOCOL_VERSION = 1;
@@ -118,6 +126,18 @@ export const Requests = {
   desktop: DesktopParams,
   /** Reads or changes this workstation's LAN access. Failures to listen are results. */
   lan: z.object({ change: LanChange.optional() }),
+  /** Saves or removes a printer's connection. It is not a command, because it carries a secret. */
+  setConnection: z.object({
+    printer: Id,
+    connection: ConnectionInput.nullable(),
+    operator: line(80).optional(),
+  }),
+  /** Tries a connection. With `printer` and no secret, it uses the stored key if the address is unchanged. */
+  testConnection: z.object({ printer: Id.optional(), connection: ConnectionInput }),
+  /** Pauses, resumes or cancels a print. Needs no majority. */
+  control: ControlRequest.extend({ printer: Id, operator: line(80).optional() }),
+  /** Returns a printer's recent temperatures, oldest first. */
+  temperatures: z.object({ printer: Id }),
 } as const;
 export type RequestName = keyof typeof Requests;
 /** Request parameters as the client sends them. */
@@ -138,6 +158,10 @@ export type Results = {
   save: SaveResult;
   desktop: DesktopStatus;
   lan: LanResult;
+  setConnection: CommandResult;
+  testConnection: ConnectionTest;
+  control: ControlResult;
+  temperatures: Readonly<{ samples: readonly TemperatureSample[] }>;
 };
 
 /** Request errors. Refusals are not errors. */
@@ -163,6 +187,11 @@ export type Pushes = {
   /** The stream was interrupted and the client must resubscribe. */
   reset: Readonly<{ reason: 'behind' | 'snapshot' }>;
   health: Health;
+  /**
+   * Printer statuses, after the state: first all of them (if any), then those that changed. A slow client skips
+   * intermediate values.
+   */
+  printers: Readonly<{ statuses: readonly PrinterStatus[]; removed: readonly string[] }>;
   /** The session changed. Locking ends the subscription, and a different user or role resets it. */
   session: SessionState;
   /** The desktop app's menu or tray triggered a page action. */
@@ -190,6 +219,10 @@ export const Envelope = z.object({
     'save',
     'desktop',
     'lan',
+    'setConnection',
+    'testConnection',
+    'control',
+    'temperatures',
   ]),
   params: z.unknown(),
 });

@@ -158,6 +158,18 @@ export function createClientConnection(
     },
     access: (id, { action }) => runRequest<'access'>(id, () => session.access(action)),
     lan: (id, { change }) => runRequest<'lan'>(id, () => workstation().lan(change)),
+    setConnection: (id, { printer, connection, operator }) =>
+      runRequest<'setConnection'>(id, () =>
+        workstation().printers.setConnection(printer, connection, { operator }),
+      ),
+    testConnection: (id, { printer, connection }) =>
+      runRequest<'testConnection'>(id, () => workstation().printers.test(connection, printer)),
+    control: (id, { printer, operator, ...request }) =>
+      runRequest<'control'>(id, () => workstation().printers.control(printer, request, { operator })),
+    temperatures: (id, { printer }) =>
+      runRequest<'temperatures'>(id, () =>
+        enqueueRead(() => Promise.resolve({ samples: workstation().printers.temperatures(printer) })),
+      ),
     plan: (id, params) => {
       if (plans >= MAX_PLANS) fail(id, 'unavailable', 'Too many import previews are in progress.');
       else

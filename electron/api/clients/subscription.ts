@@ -1,6 +1,7 @@
 /** Streams the state and all later changes to one client. */
 import type { Logger } from '../../logging/logger.ts';
 import type { ChangeBatch, Workstation } from '../workstation-interface.ts';
+import type { Printers } from '../printers-interface.ts';
 import type { Push, Reply } from '../../../shared/contract/protocol.ts';
 import { PUBLIC_TABLES } from '../../../shared/domain/model.ts';
 import type { Change, Shop } from '../../../shared/domain/model.ts';
@@ -26,6 +27,11 @@ export const MAX_UNSENT_BYTES = 1024 * 1024;
 export const WAIT_AT_BYTES = MAX_UNSENT_BYTES / 2;
 /** Maximum number of changes buffered while the initial state is sent. */
 const MAX_BUFFERED_CHANGES = 20_000;
+
+/** Statuses wait above this backlog, so that they never cause a reset. */
+const STATUS_BACKLOG_BYTES = WAIT_AT_BYTES;
+const STATUSES_PER_PUSH = 50;
+const STATUS_RETRY_MS = 100;
 
 /** One client's subscription. */
 export type Subscription = Readonly<{
@@ -116,6 +122,7 @@ function streamShop(workstation: Workstation, port: StreamPort, log: Logger): St
       if (!live) return;
     }
     following = true;
+    unsubscribers.push(streamStatuses(workstation.printers, port));
     for (const batch of buffered.splice(0)) {
       if (batch.to <= index) continue;
       push({ push: 'changes', body: { ...batch, from: Math.max(batch.from, index) } });
@@ -126,6 +133,30 @@ function streamShop(workstation: Workstation, port: StreamPort, log: Logger): St
     log.error({ err: error }, 'Could not stream updates to a client.');
   });
   return { stop, sent };
+}
+
+/** Sends printer statuses until the returned function is called. While the client is behind, only ids accumulate. */
+function streamStatuses(printers: Printers, port: StreamPort): () => void {
+  const changed = new Set<string>();
+  let retry: NodeJS.Timeout | undefined;
+  const send = (ids: Iterable<string>) => {
+    for (const id of ids) changed.add(id);
+    clearTimeout(retry);
+    const all = printers.statuses();
+    while (changed.size > 0 && port.unsent() <= STATUS_BACKLOG_BYTES) {
+      const batch = [...changed].slice(0, STATUSES_PER_PUSH);
+      for (const id of batch) changed.delete(id);
+      const statuses = batch.flatMap((id) => all.get(id) ?? []);
+      port.send({ push: 'printers', body: { statuses, removed: batch.filter((id) => !all.has(id)) } });
+    }
+    if (changed.size > 0) retry = setTimeout(send, STATUS_RETRY_MS, []);
+  };
+  const unwatch = printers.watch(send);
+  send(printers.statuses().keys());
+  return () => {
+    unwatch();
+    clearTimeout(retry);
+  };
 }
 
 type Slice = Readonly<{ rows: readonly Change[]; done: boolean }>;

@@ -5,6 +5,7 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createFakePrinters, type FakePrinters } from './fake-printers.ts';
 import type { Library } from '../../api/library-interface.ts';
 import { encrypt, KEY_BYTES } from '../../platform/aes-gcm.ts';
 import { keyIdOf } from '../../secrets/key-files.ts';
@@ -44,6 +45,7 @@ export type Solo = Workstation & {
   replaceState(): void;
   /** The temporary directory of uploaded files. The first upload creates it. */
   readonly filesDirectory: string;
+  readonly printers: FakePrinters;
   /** Number of change watchers. */
   readonly watchers: number;
   /** Number of health watchers. */
@@ -169,6 +171,7 @@ export function createSolo(): Solo {
       openContent: async (id) => (await getLibrary()).openContent(id),
       openThumbnail: async (...args) => (await getLibrary()).openThumbnail(...args),
     },
+    printers: createFakePrinters(),
     setSecret: (id, value, author) =>
       new Promise((resolve) => {
         const ciphertext = encrypt(shopKey, Buffer.from(value), id);

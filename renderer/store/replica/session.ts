@@ -70,6 +70,7 @@ export function startSession(
   };
 
   const handlePush = (push: Push) => {
+    if (push.push === 'printers') return;
     if (push.push === 'health') {
       store.setState({ health: push.body });
       return;

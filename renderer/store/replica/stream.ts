@@ -27,7 +27,7 @@ const nothing: StreamEffect = { kind: 'nothing' };
 const resubscribe: Step = { stream: AWAITING, effect: { kind: 'resubscribe' } };
 
 /** The pushes that make up the stream. The session handles the others. */
-export type StreamPush = Exclude<Push, { push: 'health' | 'action' | 'go' | 'session' }>;
+export type StreamPush = Exclude<Push, { push: 'health' | 'printers' | 'action' | 'go' | 'session' }>;
 
 /** Processes one push. A loading stream owns its staged tables and mutates them in place. */
 export function reduceStream(stream: Stream, push: StreamPush): Step {

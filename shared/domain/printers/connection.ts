@@ -22,5 +22,8 @@ export const PRINTER_PROBLEMS = [
   'fileMissing',
   'trayMissing',
   'refused',
+  'notConnected',
+  'notPrinting',
+  'controlOff',
 ] as const;
 export type PrinterProblemCode = (typeof PRINTER_PROBLEMS)[number];

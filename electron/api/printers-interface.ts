@@ -1,0 +1,36 @@
+/** Live access to connected printers, from any workstation. Their records are in the `printers` table. */
+import type {
+  ConnectionInput,
+  ConnectionTest,
+  ControlRequest,
+  ControlResult,
+  TemperatureSample,
+} from '../../shared/contract/printer-control.ts';
+import type { PrinterStatus } from '../../shared/contract/printer-status.ts';
+import type { Author } from '../../shared/domain/access/permissions.ts';
+import type { CommandResult } from '../../shared/domain/results.ts';
+
+/** Receives the ids of printers whose status has changed, appeared or been removed. */
+export type StatusListener = (ids: readonly string[]) => void;
+
+/** Only `setConnection` needs a majority. */
+export interface Printers {
+  /** The latest status of every printer that has a connection, by printer id. Do not retain the map. */
+  statuses(): ReadonlyMap<string, PrinterStatus>;
+  /** Subscribes to batched changes. Returns an unsubscribe function. */
+  watch(listener: StatusListener): () => void;
+  /** Recent temperatures, oldest first. */
+  temperatures(id: string): readonly TemperatureSample[];
+  /**
+   * Saves a connection, or removes it if `input` is null. The printer need not be online. Rejects with Unavailable or
+   * UnknownOutcome; retrying is safe.
+   */
+  setConnection(id: string, input: ConnectionInput | null, author?: Author): Promise<CommandResult>;
+  /**
+   * Tries a connection without saving it.
+   * @param id the printer whose stored key to use, if `input` has no secret and has that printer's kind and address
+   */
+  test(input: ConnectionInput, id?: string): Promise<ConnectionTest>;
+  /** Sends a command through the workstation that holds the connection. `cancel` also stops an upload. */
+  control(id: string, request: ControlRequest, author?: Author): Promise<ControlResult>;
+}

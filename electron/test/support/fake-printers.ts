@@ -1,0 +1,44 @@
+/** Printers whose statuses a test sets by hand. Use `vi.spyOn` to observe or change the other methods. */
+import { OFFLINE_REPORT, type PrinterStatus } from '../../../shared/contract/printer-status.ts';
+import type { Printers, StatusListener } from '../../api/printers-interface.ts';
+
+export type FakePrinters = Printers &
+  Readonly<{
+    /** Changes some fields of a status, or removes it. */
+    set: (id: string, fields: Partial<PrinterStatus> | null) => void;
+  }>;
+
+const IDLE = {
+  ...OFFLINE_REPORT,
+  state: 'idle',
+  owner: null,
+  stale: false,
+  uploadProgress: null,
+  camera: false,
+  simulated: false,
+} as const;
+
+export function createFakePrinters(): FakePrinters {
+  const statuses = new Map<string, PrinterStatus>();
+  const listeners = new Set<StatusListener>();
+  return {
+    set(id, fields) {
+      if (fields === null) statuses.delete(id);
+      else statuses.set(id, { ...IDLE, ...statuses.get(id), printer: id, updatedAt: Date.now(), ...fields });
+      for (const listener of [...listeners]) listener([id]);
+    },
+    statuses: () => statuses,
+    watch(listener) {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+    temperatures: () => [],
+    setConnection: (id) =>
+      Promise.resolve({ ok: false, refusal: { code: 'notFound', params: { kind: 'printer', id } } }),
+    test: () => Promise.resolve({ ok: false, problem: { code: 'unreachable', detail: '' } }),
+    control: (id) =>
+      Promise.resolve(
+        statuses.has(id) ? { ok: true } : { ok: false, problem: { code: 'notConnected', detail: '' } },
+      ),
+  };
+}

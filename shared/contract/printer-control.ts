@@ -1,0 +1,91 @@
+/** Requests that configure or command a connected printer. */
+import { z } from 'zod';
+import { CONNECTION_KINDS, type ConnectionKind } from '../domain/printers/connection.ts';
+import {
+  MAX_STATUS_TEXT,
+  PrinterInfo,
+  PrinterProblem,
+  PrinterReport,
+  Temperature,
+} from './printer-status.ts';
+
+const ADDRESS = /^(?:([a-z]+):\/\/)?([\w.-]+|\[[\da-f:.]+\])(?::(\d{1,5}))?(\/[\w./~%-]*)?(\?[\w=&]*)?$/i;
+
+/**
+ * Returns the canonical URL for a typed address such as `voron.local` or `http://10.0.0.5:7125/`, or null if it is not
+ * valid for this kind of printer. An address cannot contain a password, because everyone can read it.
+ */
+export function printerUrl(kind: ConnectionKind, address: string): string | null {
+  const [, typedScheme, host, port, path = '', query = ''] =
+    ADDRESS.exec(address.trim().replace(/#.*/, '')) ?? [];
+  if (host === undefined) return null;
+  const scheme = typedScheme?.toLowerCase() ?? (kind === 'bambu' ? 'mqtts' : 'http');
+  if (!(kind === 'bambu' ? ['mqtts'] : ['http', 'https']).includes(scheme)) return null;
+  const origin = `${scheme}://${host.toLowerCase()}${port === undefined ? '' : `:${port}`}`;
+  const url = origin + (kind === 'bambu' ? query : path.replace(/\/+$/, ''));
+  return z.url().safeParse(url).success ? url : null;
+}
+
+export const ConnectionInput = z
+  .strictObject({
+    kind: z.enum(CONNECTION_KINDS),
+    url: z.string().max(200).meta({ description: 'A URL, or a host with an optional port.' }),
+    secret: z
+      .string()
+      .max(256)
+      .regex(/^[\x20-\x7e]*$/, 'must be printable ASCII')
+      .nullish()
+      .meta({
+        description:
+          'The API key, password or access code; empty for none. If omitted, the stored one is kept unless the kind or address changes.',
+      }),
+    serial: z
+      .string()
+      .regex(/^[\w-]{0,64}$/, 'must be up to 64 letters and digits')
+      .nullish()
+      .meta({ description: "Bambu Lab only. By default it is read from the printer's certificate." }),
+    cameraUrl: z
+      .url({ protocol: /^https?$/ })
+      .max(200)
+      .regex(/^\w+:\/\/[^/@]+(\/|$)/, 'must not contain a user name or password')
+      .nullish()
+      .meta({
+        description: 'A snapshot or MJPEG URL to use instead of the camera that the printer reports.',
+      }),
+  })
+  .refine(({ kind, url }) => printerUrl(kind, url) !== null, {
+    path: ['url'],
+    error: 'must be a host, or an http or https URL (mqtts for Bambu Lab) without a password',
+  });
+export type ConnectionInput = z.output<typeof ConnectionInput>;
+
+const Failed = z.object({ ok: z.literal(false), problem: PrinterProblem });
+
+/** A printer that answers can still have a `report.problem`, such as Developer Mode being off. */
+export const ConnectionTest = z.union([
+  z.object({ ok: z.literal(true), info: PrinterInfo, report: PrinterReport }),
+  Failed,
+]);
+export type ConnectionTest = z.output<typeof ConnectionTest>;
+
+export const CONTROL_ACTIONS = ['pause', 'resume', 'cancel'] as const;
+export type ControlAction = (typeof CONTROL_ACTIONS)[number];
+
+export const ControlRequest = z.object({
+  action: z.enum(CONTROL_ACTIONS),
+  file: z.string().max(MAX_STATUS_TEXT).nullish().meta({
+    description: "The status's `file`. If the printer has moved on to another print, nothing is sent.",
+  }),
+});
+export type ControlRequest = z.output<typeof ControlRequest>;
+
+/** `ok` means that the printer accepted the command. Its status shows the effect. */
+export const ControlResult = z.union([z.object({ ok: z.literal(true) }), Failed]);
+export type ControlResult = z.output<typeof ControlResult>;
+
+/** Each workstation keeps one sample per interval, in memory. There are none while a printer is offline. */
+export const TEMPERATURE_INTERVAL_MS = 5_000;
+export const TEMPERATURE_HISTORY_MS = 20 * 60_000;
+
+export const TemperatureSample = z.object({ at: z.number(), temperatures: z.array(Temperature) });
+export type TemperatureSample = z.output<typeof TemperatureSample>;
