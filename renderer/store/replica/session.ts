@@ -8,6 +8,7 @@ import type { Replica } from './replica-store.ts';
 import { AWAITING, reduceStream } from './stream.ts';
 import type { Stream } from './stream.ts';
 import { withChanges } from './tables.ts';
+import { applyStatuses, markStatusesStale } from '../live/live-store.ts';
 
 /** Changes are batched because copying a large table takes milliseconds. */
 const FLUSH_INTERVAL_MS = 50;
@@ -70,7 +71,10 @@ export function startSession(
   };
 
   const handlePush = (push: Push) => {
-    if (push.push === 'printers') return;
+    if (push.push === 'printers') {
+      applyStatuses(push.body);
+      return;
+    }
     if (push.push === 'health') {
       store.setState({ health: push.body });
       return;
@@ -113,6 +117,7 @@ export function startSession(
       subscribe();
     },
     disconnected(reason) {
+      markStatusesStale();
       flush();
       stream = AWAITING;
       store.setState(({ connection }) => ({

@@ -16,6 +16,7 @@ import { materials } from './materials.ts';
 import { kinds } from './kinds.ts';
 import { lanErrors } from './lan-errors.ts';
 import { libraryErrors } from './library-errors.ts';
+import { live } from './live.ts';
 import { onboarding } from './onboarding.ts';
 import { membership } from './membership.ts';
 import { mismatches } from './mismatches.ts';
@@ -47,6 +48,7 @@ export const de = {
   kinds,
   lanErrors,
   libraryErrors,
+  live,
   onboarding,
   membership,
   mismatches,

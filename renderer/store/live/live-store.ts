@@ -1,0 +1,29 @@
+/** The latest status of each connected printer. It is separate from the replica because it changes every second. */
+import { create } from 'zustand';
+import type { PrinterStatus } from '../../../shared/contract/printer-status.ts';
+import type { Pushes } from '../../../shared/contract/protocol.ts';
+import { shareStructure } from '../../lib/structural-sharing.ts';
+
+/** By printer id. Unchanged statuses, and unchanged parts of a status, keep their identity. */
+export type Statuses = ReadonlyMap<string, PrinterStatus>;
+
+export const useLive = create<Readonly<{ statuses: Statuses }>>()(() => ({ statuses: new Map() }));
+
+/** Re-renders on each of this printer's reports, so use it in small components. */
+export function useLiveStatus(printer: string): PrinterStatus | undefined {
+  return useLive(({ statuses }) => statuses.get(printer));
+}
+
+export function applyStatuses({ statuses: changed, removed }: Pushes['printers']): void {
+  const statuses = new Map(useLive.getState().statuses);
+  for (const id of removed) statuses.delete(id);
+  for (const status of changed)
+    statuses.set(status.printer, shareStructure(statuses.get(status.printer), status));
+  useLive.setState({ statuses });
+}
+
+/** Call when the window loses its workstation. Each status stays stale until a new one replaces it. */
+export function markStatusesStale(): void {
+  const statuses = [...useLive.getState().statuses.values()].map((status) => ({ ...status, stale: true }));
+  applyStatuses({ statuses, removed: [] });
+}
