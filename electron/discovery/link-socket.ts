@@ -1,10 +1,13 @@
-/** The mDNS socket of one network link. Operating system errors go to the handlers and are never thrown. */
+/** A multicast socket on one network link. Operating system errors go to the handlers and are never thrown. */
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { GROUP, MDNS_PORT } from './dns.ts';
 import type { Link } from './interfaces.ts';
 
-/** IP TTL, which lets a receiver verify that the packet crossed no router (RFC 6762 §11). */
-const MULTICAST_TTL = 255;
+/** Where to send, with which IP TTL, and the port to listen on (0 for any). */
+export type Multicast = Readonly<{ group: string; port: number; localPort: number; ttl: number }>;
+
+/** This TTL lets a receiver verify that the packet crossed no router (RFC 6762 §11). */
+export const MDNS: Multicast = { group: GROUP, port: MDNS_PORT, localPort: MDNS_PORT, ttl: 255 };
 
 export type LinkSocketHandlers = Readonly<{
   open: () => void;
@@ -17,11 +20,13 @@ export type LinkSocketHandlers = Readonly<{
 export class LinkSocket {
   readonly link: Link;
   readonly #handlers: LinkSocketHandlers;
+  readonly #multicast: Multicast;
   readonly #socket: Socket;
   readonly #closed: Promise<void>;
   #state: 'opening' | 'open' | 'closed' = 'opening';
 
-  constructor(link: Link, handlers: LinkSocketHandlers) {
+  constructor(link: Link, handlers: LinkSocketHandlers, multicast = MDNS) {
+    this.#multicast = multicast;
     this.link = link;
     this.#handlers = handlers;
     this.#socket = createSocket({ type: 'udp4', reuseAddr: true });
@@ -29,7 +34,7 @@ export class LinkSocket {
     this.#socket.on('error', () => this.#fail());
     this.#socket.on('message', handlers.datagram);
     // A socket bound to the link's address would not receive multicast.
-    this.#socket.bind(MDNS_PORT, '0.0.0.0', () => this.#joinGroup());
+    this.#socket.bind(multicast.localPort, '0.0.0.0', () => this.#joinGroup());
     this.#socket.unref();
   }
 
@@ -41,7 +46,7 @@ export class LinkSocket {
   send(bytes: Buffer): Promise<void> {
     if (this.#state !== 'open') return Promise.resolve();
     return new Promise((resolve) => {
-      this.#socket.send(bytes, MDNS_PORT, GROUP, (cause) => {
+      this.#socket.send(bytes, this.#multicast.port, this.#multicast.group, (cause) => {
         if (cause) this.#handlers.sendFailed();
         resolve();
       });
@@ -55,7 +60,7 @@ export class LinkSocket {
   probe(): void {
     if (this.#state !== 'open' || process.platform !== 'linux') return;
     try {
-      this.#socket.addMembership(GROUP, this.link.address);
+      this.#socket.addMembership(this.#multicast.group, this.link.address);
     } catch {
       // EADDRINUSE means we are still a member. Any other error means the link is down, which the next poll
       // detects.
@@ -77,9 +82,9 @@ export class LinkSocket {
     if (this.#state !== 'opening') return;
     try {
       // Name the interface explicitly, since there may be no route to the group.
-      this.#socket.addMembership(GROUP, this.link.address);
+      this.#socket.addMembership(this.#multicast.group, this.link.address);
       this.#socket.setMulticastInterface(this.link.address);
-      this.#socket.setMulticastTTL(MULTICAST_TTL);
+      this.#socket.setMulticastTTL(this.#multicast.ttl);
       // Other workstations on this machine must receive the packets too.
       this.#socket.setMulticastLoopback(true);
     } catch {

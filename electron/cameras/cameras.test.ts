@@ -1,0 +1,129 @@
+import { once } from 'node:events';
+import { createServer, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { Readable } from 'node:stream';
+import { setImmediate } from 'node:timers/promises';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { resolveCamera } from './address.ts';
+import { type CameraRoute, Cameras } from './cameras.ts';
+import { MAX_FRAME_BYTES, splitMjpeg } from './jpeg.ts';
+import { CameraMessage } from './messages.ts';
+
+const WAIT = { timeout: 4_000 };
+const jpeg = (size: number) =>
+  Buffer.concat([Buffer.of(0xff, 0xd8, 0xff), Buffer.alloc(size, 'abc\r\n\r\n')]);
+const part = (image: Buffer, header = `Content-Length: ${image.length}`) =>
+  Buffer.concat([Buffer.from(`--edge\r\n${header}\r\n\r\n`), image, Buffer.from('\r\n')]);
+const stream = (bytes: Buffer) => (response: ServerResponse) =>
+  response.writeHead(200, { 'content-type': 'multipart/x-mixed-replace;boundary=edge' }).write(bytes);
+
+/** A camera, the workstation that reads it, and another one. */
+async function setUp(answer: (response: ServerResponse) => unknown, timing = {}) {
+  const requests = { total: 0, open: 0 };
+  const server = createServer((_, response) => {
+    requests.total += 1;
+    requests.open += 1;
+    answer(response.on('close', () => (requests.open -= 1)));
+  }).listen(0, '127.0.0.1');
+  onTestFinished(() => server.close().closeAllConnections());
+  await once(server, 'listening');
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const routes: Record<string, CameraRoute> = {
+    owner: { key: '1', source: { kind: 'mjpeg', url }, configuredUrl: url },
+    viewer: { key: '1', peer: 'owner' },
+  };
+  const errors: unknown[] = [];
+  const start = (self: string): Cameras => {
+    const cameras = new Cameras(
+      {
+        route: () => routes[self] ?? null,
+        send: async (to, message) => {
+          await setImmediate();
+          (to === 'owner' ? owner : viewer).receive(self, CameraMessage.parse(message));
+        },
+        loopbackOnly: true,
+        onError: (_, error) => errors.push(error),
+      },
+      timing,
+    );
+    onTestFinished(() => cameras.stop());
+    return cameras;
+  };
+  const [owner, viewer] = [start('owner'), start('viewer')];
+  return { owner, viewer, requests, routes, errors };
+}
+
+describe('Cameras', () => {
+  it('shares one connection between all viewers, and closes it when they leave', async () => {
+    const image = jpeg(300_000);
+    const { owner, viewer, requests } = await setUp(stream(part(image)), { idleMs: 200 });
+    const frames = await Promise.all([owner, viewer, viewer].map((node) => node.frame('P', WAIT.timeout)));
+    expect(frames.map((frame) => image.equals(frame!.jpeg))).toEqual([true, true, true]);
+    await expect.poll(() => requests, WAIT).toEqual({ total: 1, open: 0 });
+  });
+
+  it('releases the camera when the printer moves to another workstation', async () => {
+    const { owner, requests, routes } = await setUp(stream(part(jpeg(9))));
+    await owner.frame('P', WAIT.timeout);
+    routes.owner = { key: '2', peer: 'viewer' };
+    expect(await owner.frame('P', 0)).toBeNull();
+    await expect.poll(() => requests, WAIT).toEqual({ total: 1, open: 0 });
+  });
+
+  it("relays a driver's frames, and reports their age once they stop", async () => {
+    const { viewer, routes } = await setUp(() => undefined, { retryMs: 60_000 });
+    routes.owner = {
+      key: '1',
+      configuredUrl: '',
+      source: { kind: 'frames', open: () => Readable.from([jpeg(9)]) },
+    };
+    expect((await viewer.frame('P', WAIT.timeout))?.jpeg).toEqual(jpeg(9));
+    await expect.poll(async () => (await viewer.frame('P', 0))?.ageMs, WAIT).toBeGreaterThan(50);
+  });
+
+  it('reopens a camera that hangs', async () => {
+    let count = 0;
+    const { owner } = await setUp((response) => count++ > 0 && response.end(jpeg(9)), {
+      silenceMs: 200,
+      retryMs: 1,
+    });
+    expect((await owner.frame('P', WAIT.timeout))?.jpeg).toEqual(jpeg(9));
+  });
+
+  it.each<[string, (response: ServerResponse) => unknown]>([
+    ['another format', (response) => response.writeHead(200, { 'content-type': 'image/jpeg' }).end('<svg/>')],
+    ['a redirect', (response) => response.writeHead(302, { location: '/other' }).end(jpeg(9))],
+    ['an endless snapshot', (response) => response.write(jpeg(2 * MAX_FRAME_BYTES))],
+    ['an endless part', stream(part(jpeg(2 * MAX_FRAME_BYTES), 'Content-Type: image/jpeg'))],
+  ])('rejects %s', async (_, answer) => {
+    const { owner, errors, requests } = await setUp(answer, { retryMs: 60_000 });
+    await owner.frame('P', 0);
+    await expect.poll(() => errors, WAIT).toMatchObject([{ code: 'badResponse' }]);
+    await expect.poll(() => requests, WAIT).toEqual({ total: 1, open: 0 });
+    expect(await owner.frame('P', 0)).toBeNull();
+  });
+});
+
+it.each([1, 7, 1000])('splits MJPEG with and without lengths, in chunks of %i bytes', async (size) => {
+  const body = Buffer.concat([part(jpeg(30)), part(jpeg(40), 'Content-Type: image/jpeg'), part(jpeg(50))]);
+  const chunks = Array.from({ length: Math.ceil(body.length / size) }, (_, n) =>
+    body.subarray(n * size, (n + 1) * size),
+  );
+  const images = await Readable.from(splitMjpeg(Readable.from(chunks), '--edge')).toArray();
+  expect(images).toEqual([30, 40, 50].map(jpeg));
+});
+
+describe('resolveCamera', () => {
+  const resolve = (host: string, loopbackOnly = false) =>
+    resolveCamera(new URL(`http://${host}`), { configuredUrl: 'http://voron.local', loopbackOnly });
+
+  it.each(['localhost', '127.1', '0.0.0.0', '[::1]', '[::]', '[::ffff:127.0.0.1]', '169.254.169.254'])(
+    'does not let a printer point at %s',
+    (host) => expect(resolve(host)).rejects.toMatchObject({ code: 'refused' }),
+  );
+
+  it('allows other devices, unless restricted to loopback', async () => {
+    expect(await resolve('203.0.113.7')).toBe('203.0.113.7');
+    await expect(resolve('203.0.113.7', true)).rejects.toMatchObject({ code: 'loopbackOnly' });
+  });
+});

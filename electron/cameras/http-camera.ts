@@ -1,0 +1,53 @@
+import http, { type IncomingMessage } from 'node:http';
+import https from 'node:https';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { DriverError } from '../drivers/driver.ts';
+import { type AddressPolicy, resolveCamera } from './address.ts';
+import { MAX_FRAME_BYTES, splitMjpeg } from './jpeg.ts';
+
+const SNAPSHOT_INTERVAL_MS = 1_000;
+
+/**
+ * Yields a camera's images until `signal` aborts or the stream ends. The response shows whether the address is an
+ * MJPEG stream or a snapshot to poll. Redirects are not followed, and the printer's key is not sent.
+ */
+export async function* readHttpCamera(
+  address: string,
+  policy: AddressPolicy,
+  signal: AbortSignal,
+): AsyncGenerator<Uint8Array> {
+  const url = new URL(address);
+  const hostname = await resolveCamera(url, policy);
+  const client = url.protocol === 'https:' ? https : http;
+  for (;;) {
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      client
+        .get(url, { hostname, headers: { host: url.host }, agent: false, signal }, resolve)
+        .on('error', reject);
+    });
+    try {
+      if (response.statusCode !== 200)
+        throw new DriverError('badResponse', `HTTP ${response.statusCode ?? 0}`);
+      const boundary = /^multipart\/.*boundary="?([^";]+)/i.exec(response.headers['content-type'] ?? '')?.[1];
+      if (boundary !== undefined) {
+        yield* splitMjpeg(response, boundary);
+        return;
+      }
+      yield await readSnapshot(response);
+    } finally {
+      response.destroy();
+    }
+    await sleep(SNAPSHOT_INTERVAL_MS, undefined, { signal });
+  }
+}
+
+async function readSnapshot(body: AsyncIterable<Buffer>): Promise<Buffer> {
+  const chunks: Buffer[] = [];
+  let size = 0;
+  for await (const chunk of body) {
+    size += chunk.length;
+    if (size > MAX_FRAME_BYTES) throw new DriverError('badResponse');
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks);
+}

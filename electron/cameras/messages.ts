@@ -1,0 +1,26 @@
+/** Camera messages between workstations. A lost one is made up for by the viewer's next request. */
+import { z } from 'zod';
+import { MAX_FRAME_BYTES } from './jpeg.ts';
+
+/** Small, so that Raft messages never wait behind a whole image. */
+export const CHUNK_BYTES = 64 * 1024;
+const MAX_CHUNKS = MAX_FRAME_BYTES / CHUNK_BYTES;
+const Id = z.string().max(200);
+
+export const CameraMessage = z.discriminatedUnion('kind', [
+  /** Asks for the latest image, unless it is `known`. */
+  z.object({ kind: z.literal('cameraRequest'), printer: Id, known: Id.nullable() }),
+  z.object({
+    kind: z.literal('cameraChunk'),
+    printer: Id,
+    frame: Id,
+    ageMs: z.number().nonnegative(),
+    index: z
+      .int()
+      .min(0)
+      .max(MAX_CHUNKS - 1),
+    count: z.int().min(1).max(MAX_CHUNKS),
+    bytes: z.custom<Uint8Array>((bytes) => bytes instanceof Uint8Array && bytes.length <= CHUNK_BYTES),
+  }),
+]);
+export type CameraMessage = z.output<typeof CameraMessage>;

@@ -1,0 +1,14 @@
+import { z } from 'zod';
+import { CONNECTION_KINDS } from '../domain/printers/connection.ts';
+
+/** A printer that announced itself. Announcements are not authenticated, so this only prefills a form. */
+export const DiscoveredPrinter = z.object({
+  kind: z.enum(CONNECTION_KINDS),
+  url: z.string().max(200),
+  name: z.string().max(80).meta({ description: 'Empty if the printer announces none.' }),
+  serial: z
+    .string()
+    .regex(/^[\w-]{1,40}$/)
+    .nullable(),
+});
+export type DiscoveredPrinter = z.output<typeof DiscoveredPrinter>;
