@@ -65,11 +65,11 @@ export class BlobStore {
   }
 
   async has(name: string): Promise<boolean> {
-    return (await fileSize(this.#path(name))) !== null;
+    return (await fileSize(this.path(name))) !== null;
   }
 
   open(name: string): Promise<FileHandle> {
-    return open(this.#path(name));
+    return open(this.path(name));
   }
 
   /** Reads up to `length` bytes, without verifying them. */
@@ -84,7 +84,7 @@ export class BlobStore {
   /** Reads a whole blob and compares it with its hash. */
   async verify(name: string, signal: AbortSignal): Promise<'intact' | 'damaged' | 'missing'> {
     try {
-      return (await hashFile(this.#path(name), signal)).digest('hex') === hashOf(name) ? 'intact' : 'damaged';
+      return (await hashFile(this.path(name), signal)).digest('hex') === hashOf(name) ? 'intact' : 'damaged';
     } catch (error) {
       if (errorCode(error) === 'ENOENT') return 'missing';
       if (errorCode(error) === 'EIO') return 'damaged';
@@ -95,7 +95,7 @@ export class BlobStore {
   /** Writes `source` to a temporary file, which is deleted after `use` unless it was kept. */
   async withUpload<T>(source: Chunks, use: (upload: Upload) => Promise<T>): Promise<T> {
     const temporary = `${randomUUID()}.upload`;
-    const path = this.#path(temporary);
+    const path = this.path(temporary);
     this.#uploads.add(temporary);
     try {
       const hash = createHash('sha256');
@@ -143,7 +143,7 @@ export class BlobStore {
   }
 
   async remove(name: string): Promise<void> {
-    await retryWhileLocked(() => removeFile(this.#path(name)));
+    await retryWhileLocked(() => removeFile(this.path(name)));
   }
 
   /** Removes a file's contents, thumbnails and partial downloads. */
@@ -196,17 +196,17 @@ export class BlobStore {
   }
 
   async #publish(path: string, name: string): Promise<void> {
-    await retryWhileLocked(() => rename(path, this.#path(name)));
+    await retryWhileLocked(() => rename(path, this.path(name)));
     await removeFile(this.#partialPath(name));
     await this.#syncs.run('sync', () => fsyncDirectory(this.#directory));
   }
 
-  #path(name: string): string {
+  path(name: string): string {
     return join(this.#directory, name);
   }
 
   #partialPath(name: string): string {
-    return this.#path(`${name}.part`);
+    return this.path(`${name}.part`);
   }
 }
 

@@ -15,6 +15,7 @@ import { isDiskFull } from '../storage/errors.ts';
 import type { BlobStore, Upload } from './blob-store.ts';
 import { type BlobRef, contentBlob, thumbnailBlob } from './blobs.ts';
 import { KeyedLock } from './keyed-lock.ts';
+import { openPlateGcode } from '../slicer/plate-gcode.ts';
 import { type Network, Peers, TransferError } from './peers.ts';
 import { checkedSource, checkSize, parseFileName, parseUpload } from './upload.ts';
 import type { Author } from '../../shared/domain/access/permissions.ts';
@@ -82,6 +83,15 @@ export class FileLibrary implements Library {
     const file = await this.#find(id);
     const handle = await this.#withBlob(file, contentBlob(file), () => this.#store.open(id));
     return { file, stream: handle.createReadStream() };
+  }
+
+  /** Like `openContent`, but unpacks one plate's G-code from a 3MF or UFP. Other formats are returned as they are. */
+  async openGcode(id: string, plateIndex: number) {
+    const { file, stream } = await this.openContent(id);
+    const { format } = file.metadata;
+    if (format !== '3mf' && format !== 'ufp') return { sizeBytes: file.sizeBytes, stream };
+    stream.destroy();
+    return openPlateGcode(this.#store.path(id), format, plateIndex);
   }
 
   async openThumbnail(id: string, plateIndex?: number) {

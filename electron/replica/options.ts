@@ -97,6 +97,8 @@ export type ReplicaOptions = Readonly<{
     controlMessage: (from: NodeId, message: ControlMessage) => void;
     /** A peer sent an unvalidated message for the file library. */
     libraryMessage?: (from: NodeId, message: unknown) => void;
+    /** A peer sent an unvalidated message for the printer service. */
+    printersMessage?: (from: NodeId, message: unknown) => void;
     /** A peer sent an unvalidated message for the secret store. */
     shopKeyMessage?: (from: NodeId, message: unknown) => void;
     /** A stalled write (`timing.stalledDisk`) has finished after `ms`. */

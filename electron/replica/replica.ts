@@ -290,6 +290,8 @@ export class Replica {
         return on.controlMessage(from, message.aside);
       case 'library':
         return on.libraryMessage?.(from, message.message);
+      case 'printers':
+        return on.printersMessage?.(from, message.message);
       case 'shopKey':
         return on.shopKeyMessage?.(from, message.message);
       case 'digest':

@@ -106,6 +106,8 @@ const Wire = z.discriminatedUnion('type', [
   z.object({ type: z.literal('aside'), aside: ControlMessage }),
   /** For the file library, which validates it. */
   z.object({ type: z.literal('library'), message: z.unknown() }),
+  /** For the printer service, which validates it. */
+  z.object({ type: z.literal('printers'), message: z.unknown() }),
   /** For the secret store, which validates it. */
   z.object({ type: z.literal('shopKey'), message: z.unknown() }),
 ]);

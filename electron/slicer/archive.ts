@@ -79,12 +79,12 @@ export class Archive {
     }
   }
 
-  #size(name: string): number {
+  size(name: string): number {
     return this.#entries.get(name)?.uncompressedSize ?? 0;
   }
 
   /** Fails as soon as the entry exceeds its declared size, and at the end if the checksum is wrong. */
-  async *#chunks(name: string): AsyncGenerator<Buffer> {
+  async *chunks(name: string): AsyncGenerator<Buffer> {
     const entry = this.#entries.get(name);
     if (!entry) return;
     let checksum = 0;
@@ -99,7 +99,7 @@ export class Archive {
   async head(name: string, limit: number): Promise<Buffer> {
     const chunks: Buffer[] = [];
     let length = 0;
-    for await (const chunk of this.#chunks(name)) {
+    for await (const chunk of this.chunks(name)) {
       chunks.push(chunk);
       length += chunk.length;
       if (length > limit) break;
@@ -109,14 +109,14 @@ export class Archive {
 
   /** The whole entry, or nothing if it is larger than `limit`. */
   async read(name: string, limit: number): Promise<Buffer> {
-    return this.#size(name) > limit ? Buffer.alloc(0) : this.head(name, limit);
+    return this.size(name) > limit ? Buffer.alloc(0) : this.head(name, limit);
   }
 
   /** Attributes become string properties. The elements named in `lists` are always arrays. */
   async xml(name: string, lists: readonly string[] = []): Promise<unknown> {
     const text = (await this.head(name, MAX_XML_BYTES)).toString();
     if (/<!(?:DOCTYPE|ENTITY)/i.test(text)) throw unsafe('It declares XML entities.');
-    if (this.#size(name) > MAX_XML_BYTES) return undefined;
+    if (this.size(name) > MAX_XML_BYTES) return undefined;
     return new XMLParser({
       ignoreAttributes: false,
       attributeNamePrefix: '',
@@ -127,14 +127,14 @@ export class Archive {
 
   /** Reaching the tail means inflating the whole entry, so for a large one that is done only on request. */
   async gcode(name: string, { needsTail }: { needsTail: boolean }): Promise<Excerpt> {
-    const size = this.#size(name);
+    const size = this.size(name);
     if (!needsTail && size > HEAD_BYTES + TAIL_BYTES)
       return toExcerpt(await this.head(name, HEAD_BYTES), null, size);
     const tailStart = Math.max(HEAD_BYTES, size - TAIL_BYTES);
     const head: Buffer[] = [];
     const tail: Buffer[] = [];
     let offset = 0;
-    for await (const chunk of this.#chunks(name)) {
+    for await (const chunk of this.chunks(name)) {
       if (offset < HEAD_BYTES) head.push(chunk.subarray(0, HEAD_BYTES - offset));
       if (offset + chunk.length > tailStart) tail.push(chunk.subarray(Math.max(0, tailStart - offset)));
       offset += chunk.length;

@@ -9,6 +9,7 @@ import { isUsed, type RawFilament, type RawFile, type RawPlate } from './raw.ts'
 import { bestThumbnail, embeddedImages, MAX_IMAGE_BYTES } from './thumbnails.ts';
 
 const MODEL = '3d/3dmodel.model';
+export const plateEntry = (index: number) => `metadata/plate_${index}.gcode`;
 const PLATE_GCODE = /^metadata\/plate_([1-9]\d{0,3})\.gcode$/;
 const MAX_SETTINGS_BYTES = 1024 * 1024;
 
@@ -50,7 +51,7 @@ function mergeFilaments(summary: Summary | undefined, fromGcode: RawFilament[]):
 async function readPlate(archive: Archive, index: number, summary: Summary | undefined): Promise<RawPlate> {
   const seconds = positive(property(summary, 'prediction'));
   const needsTail = seconds === undefined || mergeFilaments(summary, []).length === 0;
-  const excerpt = await archive.gcode(`metadata/plate_${index}.gcode`, { needsTail });
+  const excerpt = await archive.gcode(plateEntry(index), { needsTail });
   const print = readGcode(excerpt);
   const picture = await archive.read(`metadata/plate_${index}.png`, MAX_IMAGE_BYTES);
   const objects = summary?.object.filter(({ skipped }) => skipped !== 'true') ?? [];

@@ -7,7 +7,7 @@ import { readGcode } from './gcode.ts';
 import type { RawFilament, RawFile } from './raw.ts';
 import { bestThumbnail, embeddedImages, MAX_IMAGE_BYTES } from './thumbnails.ts';
 
-const GCODE = '3d/model.gcode';
+export const UFP_GCODE = '3d/model.gcode';
 
 const Text = z.string().optional().catch(undefined);
 const Profile = z
@@ -35,7 +35,7 @@ function candidates({ guid, tool }: RawFilament, toolCount: number, profiles: Pr
   return profiles.length === toolCount ? profiles.slice(tool, tool + 1) : profiles;
 }
 
-export const isUfp = (archive: Archive) => archive.names.includes(GCODE);
+export const isUfp = (archive: Archive) => archive.names.includes(UFP_GCODE);
 
 export async function readUfp(archive: Archive): Promise<RawFile> {
   const profiles: Profile[] = [];
@@ -43,7 +43,7 @@ export async function readUfp(archive: Archive): Promise<RawFile> {
     const { data } = Profile.safeParse(await archive.xml(name));
     if (data) profiles.push(data);
   }
-  const excerpt = await archive.gcode(GCODE, { needsTail: true });
+  const excerpt = await archive.gcode(UFP_GCODE, { needsTail: true });
   const print = readGcode(excerpt);
   const filaments = print.filaments.map((filament): RawFilament => {
     const possible = candidates(filament, print.filaments.length, profiles);

@@ -3,7 +3,11 @@ import { z } from 'zod';
 import { PRINTER_PROBLEMS } from '../domain/printers/connection.ts';
 
 export const MAX_STATUS_TEXT = 300;
-const Text = z.string().max(MAX_STATUS_TEXT);
+/** Unpaired surrogates are replaced, because a peer closes a connection that carries one. */
+const Text = z
+  .string()
+  .max(MAX_STATUS_TEXT)
+  .overwrite((text) => text.replace(/\p{Surrogate}/gu, '\ufffd'));
 const Amount = z.number().nonnegative().nullable();
 
 /**

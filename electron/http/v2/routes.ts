@@ -11,6 +11,7 @@ import { registerExports } from './exports.ts';
 import { registerFiles } from './files.ts';
 import { registerImports } from './imports.ts';
 import { registerLanAccess } from './lan-access.ts';
+import { registerPrinters } from './printers.ts';
 import { registerReads } from './reads.ts';
 import type { ConcurrencyLimit } from '../concurrency-limit.ts';
 import { registerWrites } from './writes.ts';
@@ -34,8 +35,8 @@ was read; \`/api/v2/events?after=INDEX\` streams later changes.
 **Errors.** Every error is an RFC 9457 problem with a \`code\`. An unknown or read-only field, or an unknown query
 parameter, is a 400 that names it in \`errors\`.
 
-**Retries.** Writes need an \`Idempotency-Key\` header, except for uploads, sessions, people, tokens and secrets.
-A 503 means that nothing changed. After a 504 or a lost
+**Retries.** Writes need an \`Idempotency-Key\` header, except for uploads, sessions, people, tokens, secrets,
+and printer connections and control. A 503 means that nothing changed. After a 504 or a lost
 response, retry with the same key: the write is applied only once.
 
 **Examples.** Run them in order (step01, step02, ...) against an empty shop to get the responses shown.`;
@@ -63,6 +64,7 @@ export function registerV2(
     registerWrites(scope);
     registerEvents(scope, shared, options);
     registerFiles(scope);
+    registerPrinters(scope);
     registerExports(scope);
     registerImports(scope, imports);
     await registerSession(scope, http);

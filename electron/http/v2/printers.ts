@@ -1,0 +1,209 @@
+/** Connections, live status and control of printers. Their records have the same routes as any other collection. */
+import type { FastifyRequest, preValidationHookHandler } from 'fastify';
+import { z } from 'zod';
+import {
+  ConnectionInput,
+  ConnectionTest,
+  CONTROL_ACTIONS,
+  type ControlAction,
+  ControlRequest,
+  TemperatureSample,
+} from '../../../shared/contract/printer-control.ts';
+import { formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
+import {
+  OFFLINE_REPORT,
+  type PrinterProblem,
+  PrinterStatus,
+} from '../../../shared/contract/printer-status.ts';
+import { RECORDS, writeResponseSchema } from '../../../shared/contract/v2.ts';
+import type { CommandResult } from '../../../shared/domain/results.ts';
+import { Id } from '../../../shared/domain/text.ts';
+import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { Unavailable } from '../../api/workstation-interface.ts';
+import { HttpError } from '../errors.ts';
+import type { ZodApp } from '../plugins/validation.ts';
+import { findRecord } from './collections.ts';
+import { refusalToHttpError, translatorFor } from './errors.ts';
+import { IdParams, OperatorHeaders, problems, ReadQuery } from './schemas.ts';
+
+const PATH = '/api/v2/printers/:id';
+const LOCAL = 'This is always a local read, so it works while the shop is read-only.';
+const Status = PrinterStatus.meta({ id: 'PrinterStatus' });
+
+const NOT_CONNECTED = {
+  ...OFFLINE_REPORT,
+  problem: { code: 'notConnected', detail: '' },
+  owner: null,
+  updatedAt: null,
+  stale: false,
+  uploadProgress: null,
+  camera: false,
+  simulated: false,
+} as const;
+
+const SUMMARIES: Readonly<Record<ControlAction, string>> = {
+  pause: 'Pause the current print.',
+  resume: 'Resume a paused print.',
+  cancel: 'Cancel the current print, or its upload.',
+};
+
+export function registerPrinters(app: ZodApp): void {
+  registerConnections(app);
+  registerStatuses(app);
+  for (const action of CONTROL_ACTIONS) registerControl(app, action);
+}
+
+function registerConnections(app: ZodApp): void {
+  const config = { permission: 'printers.manage' } as const;
+  const write = {
+    params: IdParams,
+    headers: OperatorHeaders,
+    response: { 200: writeResponseSchema(RECORDS.printers), ...problems(404, 409, 422, 504) },
+  };
+  app.put(`${PATH}/connection`, {
+    config,
+    schema: {
+      summary: 'Connect a printer, or change its connection.',
+      description: 'The printer need not be online. Its plate counts as occupied until someone clears it.',
+      body: ConnectionInput,
+      ...write,
+    },
+    handler: async (request) => {
+      const { workstation, params, body, headers } = request;
+      return toResponse(
+        request,
+        await workstation.printers.setConnection(params.id, body, { operator: headers.operator }),
+      );
+    },
+  });
+  app.delete(`${PATH}/connection`, {
+    config,
+    schema: { summary: 'Disconnect a printer and delete its key.', ...write },
+    handler: async (request) => {
+      const { workstation, params, headers } = request;
+      return toResponse(
+        request,
+        await workstation.printers.setConnection(params.id, null, { operator: headers.operator }),
+      );
+    },
+  });
+  app.post('/api/v2/connection-tests', {
+    config,
+    schema: {
+      summary: 'Try a printer connection from this workstation without saving it.',
+      description: 'A failed test is a 200 with `ok: false`.',
+      body: ConnectionInput.safeExtend({
+        printer: Id.optional().meta({
+          description:
+            "Without `secret`, uses this printer's stored key if the kind and address are the same.",
+        }),
+      }),
+      response: { 200: ConnectionTest, ...problems() },
+    },
+    handler: ({ workstation, body: { printer, ...input } }) => workstation.printers.test(input, printer),
+  });
+}
+
+function registerStatuses(app: ZodApp): void {
+  const read = { description: LOCAL, querystring: ReadQuery };
+  app.get('/api/v2/printer-statuses', {
+    schema: {
+      summary: 'List the live status of all connected printers.',
+      ...read,
+      response: { 200: z.object({ items: z.array(Status) }), ...problems() },
+    },
+    handler: ({ workstation }) => ({ items: [...workstation.printers.statuses().values()] }),
+  });
+  app.get(`${PATH}/status`, {
+    schema: {
+      summary: "Get a printer's live status.",
+      ...read,
+      params: IdParams,
+      response: { 200: Status, ...problems(404) },
+    },
+    handler: async (request) => {
+      const { id } = request.params;
+      await requirePrinter(request, id);
+      return request.workstation.printers.statuses().get(id) ?? { ...NOT_CONNECTED, printer: id };
+    },
+  });
+  app.get(`${PATH}/temperatures`, {
+    schema: {
+      summary: "List a printer's temperatures over the last 20 minutes, oldest first.",
+      ...read,
+      params: IdParams,
+      response: { 200: z.object({ items: z.array(TemperatureSample) }), ...problems(404) },
+    },
+    handler: async (request) => {
+      await requirePrinter(request, request.params.id);
+      return { items: [...request.workstation.printers.temperatures(request.params.id)] };
+    },
+  });
+}
+
+const allowEmptyBody: preValidationHookHandler = (request, _reply, done) => {
+  request.body ??= {};
+  done();
+};
+
+function registerControl(app: ZodApp, action: ControlAction): void {
+  app.post(`${PATH}/${action}`, {
+    config: { permission: 'prints.control' },
+    schema: {
+      summary: SUMMARIES[action],
+      description:
+        'Works while the shop is read-only. The status shows the effect. After a 502 or 504, the printer may still have received the command.',
+      params: IdParams,
+      headers: OperatorHeaders,
+      body: z.strictObject({ file: ControlRequest.shape.file }),
+      response: { 204: z.undefined(), ...problems(404, 409, 502, 504) },
+    },
+    preValidation: allowEmptyBody,
+    handler: async (request, reply) => {
+      const { workstation, params, body, headers } = request;
+      await requirePrinter(request, params.id);
+      const result = await workstation.printers.control(
+        params.id,
+        { action, ...body },
+        { operator: headers.operator },
+      );
+      if (!result.ok) throw problemToHttpError(result.problem);
+      return reply.code(204).send();
+    },
+  });
+}
+
+const PROBLEM_STATUS: Readonly<Partial<Record<PrinterProblem['code'], number>>> = {
+  notConnected: 409,
+  notPrinting: 409,
+  controlOff: 409,
+  notReady: 409,
+  busy: 409,
+  refused: 409,
+  timeout: 504,
+};
+
+function problemToHttpError(problem: PrinterProblem): HttpError {
+  const { code, detail } = problem;
+  return new HttpError(PROBLEM_STATUS[code] ?? 502, formatPrinterProblem(ENGLISH, problem), {}, code, {
+    params: { detail },
+  });
+}
+
+/** Catches up before it reports a 404, in case the printer was just added on another workstation. */
+async function requirePrinter(
+  { workstation }: Pick<FastifyRequest, 'workstation'>,
+  id: string,
+): Promise<void> {
+  if (workstation.shop.printers.has(id)) return;
+  await workstation.barrier().catch((cause: unknown) => {
+    if (!(cause instanceof Unavailable)) throw cause;
+  });
+  if (!workstation.shop.printers.has(id))
+    throw refusalToHttpError({ code: 'notFound', params: { kind: 'printer', id } });
+}
+
+function toResponse({ workstation: { shop } }: Pick<FastifyRequest, 'workstation'>, result: CommandResult) {
+  if (!result.ok) throw refusalToHttpError(result.refusal, translatorFor(shop));
+  return { id: result.id, entity: findRecord(shop, 'printers', result.id) ?? null };
+}

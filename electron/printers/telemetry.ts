@@ -1,0 +1,171 @@
+/**
+ * Shares printer readings between workstations, outside the log. Each one sends only what has changed, in numbered
+ * batches that also serve as heartbeats. A receiver that misses a batch asks for everything again.
+ */
+import { z } from 'zod';
+import { PrinterReport } from '../../shared/contract/printer-status.ts';
+import { Id } from '../../shared/domain/text.ts';
+
+export const TICK_MS = 250;
+/** Ticks stop while this process is frozen, so it does not blame its peers for the silence. */
+const HEARTBEAT_TICKS = 3;
+const SILENT_TICKS = 12;
+const BATCH_MS = 40;
+/** Keeps a batch of the largest possible reports within one frame. */
+const BATCH_SIZE = 16;
+
+/** What one workstation knows about a printer. If it failed to connect, `report.problem` says why. */
+const Reading = z.object({
+  connected: z.boolean(),
+  report: PrinterReport,
+  uploadProgress: z.number().min(0).max(1).nullable(),
+  camera: z.boolean(),
+  simulated: z.boolean(),
+});
+export type Reading = z.output<typeof Reading>;
+
+export const TelemetryMessage = z.discriminatedUnion('type', [
+  z.object({
+    type: z.literal('readings'),
+    /** Batch 0 replaces all earlier ones. */
+    sequence: z.int().nonnegative(),
+    available: z.boolean(),
+    readings: z.array(z.tuple([Id, Reading.nullable()])).max(BATCH_SIZE),
+  }),
+  z.object({ type: z.literal('resend') }),
+]);
+export type TelemetryMessage = z.output<typeof TelemetryMessage>;
+
+export type TelemetryPorts = Readonly<{
+  self: string;
+  connected: () => ReadonlySet<string>;
+  /** Messages may be lost. */
+  send: (to: string, message: TelemetryMessage) => void;
+  /** Called when `readingsOf` may have changed for these printers. */
+  onChange: (ids: Iterable<string>) => void;
+}>;
+
+type Peer = {
+  readonly readings: Map<string, Reading>;
+  nextToSend: number;
+  nextToReceive: number;
+  silentTicks: number;
+  available: boolean;
+};
+
+export class Telemetry {
+  readonly #ports: TelemetryPorts;
+  readonly #own = new Map<string, Reading>();
+  readonly #peers = new Map<string, Peer>();
+  readonly #unsent = new Set<string>();
+  #available = true;
+  #idleTicks = 0;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(ports: TelemetryPorts) {
+    this.#ports = ports;
+  }
+
+  /** The workstations that can hold connections, including this one. */
+  available(): string[] {
+    const peers = [...this.#ports.connected()].filter((id) => this.#peer(id).available);
+    return this.#available ? [this.#ports.self, ...peers] : peers;
+  }
+
+  /** Tells the peers at once whether this workstation can hold connections. */
+  setAvailable(available: boolean): void {
+    this.#available = available;
+    this.#flush();
+  }
+
+  /** A printer's current readings, by workstation. */
+  readingsOf(id: string): Map<string, Reading> {
+    const found = new Map<string, Reading>();
+    const own = this.#own.get(id);
+    if (own !== undefined) found.set(this.#ports.self, own);
+    for (const [node, { readings, available }] of this.#peers) {
+      const reading = readings.get(id);
+      if (reading !== undefined && available) found.set(node, reading);
+    }
+    return found;
+  }
+
+  /** Sets or withdraws this workstation's reading. */
+  publish(id: string, reading: Reading | null): void {
+    if (reading === null) this.#own.delete(id);
+    else this.#own.set(id, reading);
+    this.#unsent.add(id);
+    this.#timer ??= setTimeout(() => this.#flush(), BATCH_MS);
+    this.#ports.onChange([id]);
+  }
+
+  /** Call every `TICK_MS`. */
+  tick(): void {
+    const connected = this.#ports.connected();
+    for (const [node, peer] of this.#peers) {
+      if (connected.has(node) && ++peer.silentTicks !== SILENT_TICKS) continue;
+      if (!connected.has(node)) this.#peers.delete(node);
+      peer.available = false;
+      this.#ports.onChange(peer.readings.keys());
+    }
+    if (++this.#idleTicks >= HEARTBEAT_TICKS) this.#flush();
+  }
+
+  receive(from: string, message: TelemetryMessage): void {
+    const peer = this.#peer(from);
+    if (message.type === 'resend') {
+      peer.nextToSend = 0;
+      this.#timer ??= setTimeout(() => this.#flush(), BATCH_MS);
+      return;
+    }
+    const { sequence, available, readings } = message;
+    const changed = new Set(sequence === 0 || available !== peer.available ? peer.readings.keys() : []);
+    peer.silentTicks = 0;
+    peer.available = available;
+    if (sequence === 0) peer.readings.clear();
+    if (sequence === 0 || sequence === peer.nextToReceive) peer.nextToReceive = sequence + 1;
+    else {
+      // Keep asking until batch 0 arrives.
+      peer.nextToReceive = 0;
+      this.#ports.send(from, { type: 'resend' });
+    }
+    for (const [id, reading] of readings) {
+      if (reading === null) peer.readings.delete(id);
+      else peer.readings.set(id, reading);
+      changed.add(id);
+    }
+    this.#ports.onChange(changed);
+  }
+
+  /** A new peer counts as available, so that it keeps its printers until its first heartbeat. */
+  #peer(node: string): Peer {
+    const peer = this.#peers.get(node) ?? {
+      readings: new Map(),
+      nextToSend: 0,
+      nextToReceive: 0,
+      silentTicks: 0,
+      available: true,
+    };
+    this.#peers.set(node, peer);
+    return peer;
+  }
+
+  #flush(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    this.#idleTicks = 0;
+    for (const node of this.#ports.connected()) {
+      const peer = this.#peer(node);
+      const ids = [...(peer.nextToSend === 0 ? this.#own.keys() : this.#unsent)];
+      do {
+        this.#ports.send(node, {
+          type: 'readings',
+          sequence: peer.nextToSend++,
+          available: this.#available,
+          readings: ids.splice(0, BATCH_SIZE).map((id) => [id, this.#own.get(id) ?? null]),
+        });
+      } while (ids.length > 0);
+    }
+    this.#unsent.clear();
+  }
+}
