@@ -88,7 +88,7 @@ export class FileLibrary implements Library {
   /** Like `openContent`, but unpacks one plate's G-code from a 3MF or UFP. Other formats are returned as they are. */
   async openGcode(id: string, plateIndex: number) {
     const { file, stream } = await this.openContent(id);
-    const { format } = file.metadata;
+    const { format } = file;
     if (format !== '3mf' && format !== 'ufp') return { sizeBytes: file.sizeBytes, stream };
     stream.destroy();
     return openPlateGcode(this.#store.path(id), format, plateIndex);
