@@ -19,6 +19,7 @@ export const TIERS = {
         'electron/test/faults/quorum-loss.system.test.ts',
         'electron/test/faults/restart.system.test.ts',
         'electron/test/faults/storage-power-cut.system.test.ts',
+        'electron/test/system/bambu-transports.system.test.ts',
         'electron/test/system/full-disk.system.test.ts',
         'electron/test/system/joining.system.test.ts',
         'electron/test/system/library.system.test.ts',

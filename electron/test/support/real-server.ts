@@ -35,6 +35,7 @@ const isListening = (port: number) =>
 export async function startRealServer(
   name: ServerName,
   configure: (location: Location) => string[] | Promise<string[]>,
+  env: (location: Location) => NodeJS.ProcessEnv = () => ({}),
 ): Promise<RealServer> {
   const program = findProgram(name);
   if (program === undefined) throw new Error(`${name} is not installed. Run: apt-get install ${name}`);
@@ -44,7 +45,7 @@ export async function startRealServer(
   // Some servers drop their privileges.
   await chmod(dir, 0o755);
 
-  const child = spawn(program, await configure({ port, dir }), { cwd: dir });
+  const child = spawn(program, await configure({ port, dir }), { cwd: dir, env: { ...process.env, ...env({ port, dir }) } });
   let output = '';
   for (const stream of [child.stdout, child.stderr])
     stream.on('data', (chunk: Buffer) => (output = (output + chunk.toString()).slice(-4000)));
