@@ -1,10 +1,11 @@
 /** Starts simulated printers that speak the real protocols. */
 import { randomBytes } from 'node:crypto';
 import type { ConnectionKind } from '../../shared/domain/printers/connection.ts';
+import { serveBambu } from './bambu/bambu.ts';
 import { type PrinterSettings, SimulatedPrinter } from './printer.ts';
 import type { PrinterServer, Serve, ServerOptions } from './server.ts';
 
-const SERVERS: Partial<Record<ConnectionKind, Serve>> = {};
+const SERVERS: Partial<Record<ConnectionKind, Serve>> = { bambu: serveBambu };
 
 export type SimulationOptions = Partial<
   ServerOptions &

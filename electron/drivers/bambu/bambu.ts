@@ -111,6 +111,7 @@ class Control {
       session.close(networkError(error));
       throw error;
     }
+    if (session.failure) throw session.failure;
     // An idle A1 or P1 may have nothing to say for minutes.
     this.silence = setTimeout(() => {
       this.ping().catch((error: unknown) => session.close(networkError(error)));
@@ -197,7 +198,7 @@ function parseAddress(address: string) {
 }
 
 export const connectBambu: Connect = async (options) => {
-  if (options.secret === '') throw new DriverError('wrongKey');
+  if (options.secret === '') throw new DriverError('keyMissing');
   const { hostname, ports } = parseAddress(options.url);
   const endpoint = { ...options, hostname, port: ports.mqtt, timeoutMs: options.timeoutMs ?? TIMEOUT_MS };
   const connection = await openTls(endpoint);

@@ -30,7 +30,8 @@ export class Session {
   private readonly options: SessionOptions;
   private readonly client: MqttClient;
   private readonly waiters = new Set<(event: Message | DriverError) => void>();
-  private failure: DriverError | null = null;
+  /** Why the session ended. */
+  failure: DriverError | null = null;
   /** Every client sees all answers, so each numbers its requests from a different start. */
   private sequenceId = randomInt(100_000, 1_000_000_000);
 

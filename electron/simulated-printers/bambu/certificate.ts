@@ -10,7 +10,11 @@ export type Certificate = Readonly<{ key: string; cert: string }>;
 export async function createCertificate(serial: string): Promise<Certificate> {
   const { X509CertificateGenerator } = await loadX509();
   const keys = await webcrypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify']);
-  const certificate = await X509CertificateGenerator.createSelfSigned({ keys, name: `CN=${serial}`, signingAlgorithm: ALGORITHM });
+  const certificate = await X509CertificateGenerator.createSelfSigned({
+    keys,
+    name: `CN=${serial}`,
+    signingAlgorithm: ALGORITHM,
+  });
   return {
     key: KeyObject.from(keys.privateKey).export({ format: 'pem', type: 'pkcs8' }).toString(),
     cert: certificate.toString('pem'),

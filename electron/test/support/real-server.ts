@@ -45,7 +45,10 @@ export async function startRealServer(
   // Some servers drop their privileges.
   await chmod(dir, 0o755);
 
-  const child = spawn(program, await configure({ port, dir }), { cwd: dir, env: { ...process.env, ...env({ port, dir }) } });
+  const child = spawn(program, await configure({ port, dir }), {
+    cwd: dir,
+    env: { ...process.env, ...env({ port, dir }) },
+  });
   let output = '';
   for (const stream of [child.stdout, child.stderr])
     stream.on('data', (chunk: Buffer) => (output = (output + chunk.toString()).slice(-4000)));

@@ -37,11 +37,22 @@ describe.skipIf(lacksServer('mosquitto'))('mosquitto', () => {
     const server = await startRealServer('mosquitto', async ({ port, dir }) => {
       const pem = await write(dir, 'printer.pem', key, cert);
       execFileSync('mosquitto_passwd', ['-b', '-c', join(dir, 'passwords'), 'bblp', SECRET]);
-      const config = [`user ${userInfo().username}`, `password_file ${dir}/passwords`, `listener ${port} 127.0.0.1`, `certfile ${pem}`, `keyfile ${pem}`];
+      const config = [
+        `user ${userInfo().username}`,
+        `password_file ${dir}/passwords`,
+        `listener ${port} 127.0.0.1`,
+        `certfile ${pem}`,
+        `keyfile ${pem}`,
+      ];
       return ['-c', await write(dir, 'mosquitto.conf', ...config)];
     });
     const url = `mqtts://127.0.0.1:${server.port}`;
-    const firmware = await connectAsync(url, { username: 'bblp', password: SECRET, rejectUnauthorized: false, reconnectPeriod: 0 });
+    const firmware = await connectAsync(url, {
+      username: 'bblp',
+      password: SECRET,
+      rejectUnauthorized: false,
+      reconnectPeriod: 0,
+    });
     onTestFinished(() => void firmware.end(true));
     const publish = (message: object) => firmware.publish(`device/${SERIAL}/report`, JSON.stringify(message));
     const commands: object[] = [];
@@ -56,7 +67,17 @@ describe.skipIf(lacksServer('mosquitto'))('mosquitto', () => {
     await firmware.subscribeAsync(`device/${SERIAL}/request`, { qos: 1 });
     const [onReport, onLost] = [vi.fn(), vi.fn()];
     const connect = (options: Partial<ConnectOptions> = {}) =>
-      connectBambu({ url, secret: SECRET, identity: null, fingerprint: null, loopbackOnly: true, signal: testSignal(), onReport, onLost, ...options });
+      connectBambu({
+        url,
+        secret: SECRET,
+        identity: null,
+        fingerprint: null,
+        loopbackOnly: true,
+        signal: testSignal(),
+        onReport,
+        onLost,
+        ...options,
+      });
     return { server, publish, commands, connect, onReport, onLost };
   }
 
@@ -67,7 +88,9 @@ describe.skipIf(lacksServer('mosquitto'))('mosquitto', () => {
     await driver.start({ name: NAME, plateIndex: 2, trays: [] });
     publish({ print: { msg: 1, gcode_state: 'RUNNING', subtask_name: NAME } });
     await until('the delta arrives', () => onReport.mock.calls.length === 2);
-    expect(onReport.mock.lastCall).toMatchObject([{ state: 'printing', file: NAME, temperatures: [{ actual: 21 }] }]);
+    expect(onReport.mock.lastCall).toMatchObject([
+      { state: 'printing', file: NAME, temperatures: [{ actual: 21 }] },
+    ]);
     await driver.cancel();
     expect(commands).toMatchObject([
       { command: 'project_file', url: `ftp:///${NAME}`, param: 'Metadata/plate_2.gcode', qos: 0 },
@@ -81,7 +104,9 @@ describe.skipIf(lacksServer('mosquitto'))('mosquitto', () => {
   it('tells a wrong access code, certificate and serial number apart', async () => {
     const { connect } = await setUp();
     await expect(connect({ secret: 'wrong' })).rejects.toMatchObject({ code: 'wrongKey' });
-    await expect(connect({ secret: 'wrong', fingerprint: 'AA' })).rejects.toMatchObject({ code: 'certificateChanged' });
+    await expect(connect({ secret: 'wrong', fingerprint: 'AA' })).rejects.toMatchObject({
+      code: 'certificateChanged',
+    });
     await expect(connect({ identity: '01P00A000000002' })).rejects.toMatchObject({ code: 'identityChanged' });
   });
 
@@ -89,7 +114,9 @@ describe.skipIf(lacksServer('mosquitto'))('mosquitto', () => {
     const { connect, publish, onLost } = await setUp();
     await connect();
     publish({ padding: 'x'.repeat(2_000_000) });
-    expect(await until('the connection is lost', () => onLost.mock.lastCall)).toMatchObject([{ code: 'badResponse' }]);
+    expect(await until('the connection is lost', () => onLost.mock.lastCall)).toMatchObject([
+      { code: 'badResponse' },
+    ]);
   });
 });
 
@@ -103,7 +130,14 @@ const skipFtp = lacksServer('vsftpd') || (!canLogIn && process.env.CI === undefi
 
 describe.skipIf(skipFtp)('vsftpd with session reuse required', () => {
   const content = randomBytes(12_000_000);
-  const file = (): Upload => ({ name: NAME, format: '3mf', sizeBytes: content.length, open: () => Promise.resolve(Readable.from([content])), onProgress: vi.fn(), signal: testSignal() });
+  const file = (): Upload => ({
+    name: NAME,
+    format: '3mf',
+    sizeBytes: content.length,
+    open: () => Promise.resolve(Readable.from([content])),
+    onProgress: vi.fn(),
+    signal: testSignal(),
+  });
 
   async function setUp(...settings: string[]) {
     if (PAM_MODULE === undefined) throw new Error('Run: apt-get install libpam-wrapper');
@@ -118,13 +152,29 @@ describe.skipIf(skipFtp)('vsftpd with session reuse required', () => {
         const config = `listen=YES listen_address=127.0.0.1 listen_port=${port}
           seccomp_sandbox=NO isolate=NO isolate_network=NO anonymous_enable=NO local_enable=YES write_enable=YES
           pam_service_name=vsftpd delay_failed_login=0 ssl_enable=YES implicit_ssl=YES require_ssl_reuse=YES
-          ssl_ciphers=HIGH guest_enable=YES guest_username=nobody virtual_use_local_privs=YES`.split(/\s+/);
-        config.push(`secure_chroot_dir=${dir}/pam`, `local_root=${dir}/card`, `rsa_cert_file=${await write(dir, 'printer.pem', key, cert)}`);
+          ssl_ciphers=HIGH guest_enable=YES guest_username=daemon virtual_use_local_privs=YES`.split(/\s+/);
+        config.push(
+          `secure_chroot_dir=${dir}/pam`,
+          `local_root=${dir}/card`,
+          `rsa_cert_file=${await write(dir, 'printer.pem', key, cert)}`,
+        );
         return [await write(dir, 'vsftpd.conf', ...config, ...settings)];
       },
-      ({ dir }) => ({ LD_PRELOAD: 'libpam_wrapper.so', PAM_WRAPPER: '1', PAM_WRAPPER_SERVICE_DIR: join(dir, 'pam') }),
+      ({ dir }) => ({
+        LD_PRELOAD: 'libpam_wrapper.so',
+        PAM_WRAPPER: '1',
+        PAM_WRAPPER_SERVICE_DIR: join(dir, 'pam'),
+      }),
     );
-    const endpoint = { ...PIN, hostname: '127.0.0.1', port: server.port, secret: SECRET, loopbackOnly: true, signal: testSignal(), timeoutMs: 20_000 };
+    const endpoint = {
+      ...PIN,
+      hostname: '127.0.0.1',
+      port: server.port,
+      secret: SECRET,
+      loopbackOnly: true,
+      signal: testSignal(),
+      timeoutMs: 20_000,
+    };
     return { endpoint, card: join(server.dir, 'card') };
   }
 
@@ -140,7 +190,9 @@ describe.skipIf(skipFtp)('vsftpd with session reuse required', () => {
   it('checks the certificate before it logs in', async () => {
     const endpoint = { ...(await setUp()).endpoint, secret: 'wrong' };
     await expect(removeFile(endpoint, NAME)).rejects.toMatchObject({ code: 'wrongKey' });
-    await expect(removeFile({ ...endpoint, fingerprint: 'AA' }, NAME)).rejects.toMatchObject({ code: 'certificateChanged' });
+    await expect(removeFile({ ...endpoint, fingerprint: 'AA' }, NAME)).rejects.toMatchObject({
+      code: 'certificateChanged',
+    });
   });
 
   it('does not take a protected file for a deleted one', async () => {
