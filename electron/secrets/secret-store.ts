@@ -10,6 +10,11 @@ import { Unavailable } from '../api/workstation-interface.ts';
 import type { Logger } from '../logging/logger.ts';
 import { decrypt, encrypt, KEY_BYTES } from '../platform/aes-gcm.ts';
 import { type KeyFiles, keyIdOf } from './key-files.ts';
+import { isResult } from '../../shared/domain/handler.ts';
+import {
+  type ConnectionSettings,
+  normaliseSettings,
+} from '../../shared/domain/printers/connection-handlers.ts';
 
 const PEER_TIMEOUT_MS = 3_000;
 /** How often to ask for a missing key, in case a message was lost. */
@@ -77,7 +82,36 @@ export class SecretStore {
   }
 
   /** See `Workstation.setSecret`. */
-  async set(name: string, value: string, author?: Author): Promise<CommandResult> {
+  set(name: string, value: string, author?: Author): Promise<CommandResult> {
+    return this.#commit(name, value, (secret) =>
+      this.#ports.submit({ type: 'secret.set', ...secret }, author),
+    );
+  }
+
+  /**
+   * Saves a printer's connection and its key in one command. An empty key removes the stored one. Each key gets a new
+   * name, so a reader can never pair it with another revision's address.
+   */
+  async setConnection(
+    { secret: value, ...given }: ConnectionSettings & Readonly<{ secret?: string | undefined }>,
+    author?: Author,
+  ): Promise<CommandResult> {
+    // Refused commands are logged too, and a bad address may contain a password.
+    const settings = normaliseSettings(given);
+    if (isResult(settings)) return settings;
+    const command = { ...settings, type: 'printer.connect' } as const;
+    if (value === undefined) return this.#ports.submit(command, author);
+    const submit = (secret: Secret | null) => this.#ports.submit({ ...command, secret }, author);
+    return value === ''
+      ? submit(null)
+      : this.#commit(`printer.${randomBytes(12).toString('hex')}`, value, submit);
+  }
+
+  async #commit(
+    name: string,
+    value: string,
+    submit: (secret: Secret) => Promise<CommandResult>,
+  ): Promise<CommandResult> {
     await this.#ports.barrier();
     for (;;) {
       const id = this.#keyId();
@@ -85,10 +119,7 @@ export class SecretStore {
       if (key === null) return SHOP_KEY_MISSING;
       await this.#replicate(key);
       const ciphertext = encrypt(key, Buffer.from(value), name);
-      const result = await this.#ports.submit(
-        { type: 'secret.set', id: name, keyId: keyIdOf(key), ciphertext },
-        author,
-      );
+      const result = await submit({ id: name, keyId: keyIdOf(key), ciphertext });
       if (key === this.#candidate) this.#candidate = undefined;
       // This refusal means that another workstation's key was committed first.
       if (result.ok || result.refusal.code !== 'shopKeyMissing') return result;

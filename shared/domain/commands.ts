@@ -36,6 +36,16 @@ import {
   setCredentials,
 } from './access/handlers.ts';
 import { deleteAllSecrets, deleteSecret, setSecret } from './secrets/handlers.ts';
+import {
+  assignOwners,
+  connectPrinter,
+  disconnectPrinter,
+  dismissFailure,
+  identifyPrinter,
+  recordFileRemoved,
+  recordRun,
+} from './printers/connection-handlers.ts';
+import { advanceAttempt, endAttempt, releaseAttempt, requeuePrint, stopPrint } from './prints/attempts.ts';
 
 export { MAX_MG } from './quantities.ts';
 
@@ -55,6 +65,8 @@ export const COMMANDS = {
   'printer.edit': editPrinter,
   'printer.clear': clearPrinter,
   'printer.maintain': maintainPrinter,
+  'printer.disconnect': disconnectPrinter,
+  'printer.dismiss': dismissFailure,
   'printer.retire': retirePrinter,
   'printer.restore': restorePrinter,
   'job.create': createJob,
@@ -68,6 +80,8 @@ export const COMMANDS = {
   'job.changeSpool': changeSpool,
   'job.finish': finishJob,
   'job.fail': failJob,
+  'job.stop': stopPrint,
+  'job.requeue': requeuePrint,
   'job.reject': rejectParts,
   'job.cancel': cancelJob,
   'file.edit': editFile,
@@ -151,6 +165,14 @@ export const INTERNAL_COMMANDS = {
   'file.addHolder': addHolder,
   'file.removeHolder': removeHolder,
   'file.evict': evictFile,
+  'printer.connect': connectPrinter,
+  'printer.assign': assignOwners,
+  'printer.identify': identifyPrinter,
+  'printer.run': recordRun,
+  'printer.fileRemoved': recordFileRemoved,
+  'print.advance': advanceAttempt,
+  'print.release': releaseAttempt,
+  'print.end': endAttempt,
   'user.create': createUser,
   'user.edit': editUser,
   'user.setCredentials': setCredentials,

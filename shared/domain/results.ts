@@ -64,6 +64,15 @@ export type Refusal =
   | RefusalOf<'noSuchSlot', { printer: Id; slots: number }>
   | RefusalOf<'printing', { kind: 'printer' | 'spool'; id: Id }>
   | RefusalOf<'plateClear', { printer: Id }>
+  | RefusalOf<'badAddress', { field: 'url' | 'cameraUrl' }>
+  | RefusalOf<'duplicatePrinter', { printer: Id }>
+  | RefusalOf<'staleReport', Readonly<Record<string, never>>>
+  | RefusalOf<'controlOff', Readonly<Record<string, never>>>
+  | RefusalOf<'printerReports', { printer: Id }>
+  | RefusalOf<'manualPrint', { job: Id }>
+  | RefusalOf<'wrongFormat', { printer: Id; format: string }>
+  | RefusalOf<'connectedToV1', { printer: Id }>
+  | RefusalOf<'undoClearsPlate', { printer: Id }>
   | RefusalOf<'reelUnknown', { spool: Id }>
   | RefusalOf<'underReel', { spool: Id; emptyReelMg: number }>
   | RefusalOf<'oneWeight', { spool: Id }>

@@ -70,6 +70,7 @@ class RestorePlanner {
     const settings = {
       ...exported,
       approvalRequired: exported.approvalRequired || current.approvalRequired,
+      printerControl: exported.printerControl && current.printerControl,
       v1Enabled: exported.v1Enabled && current.v1Enabled,
     };
     if (isNew && file.settings.size > 0 && canonical(settings) !== canonical(current))

@@ -55,6 +55,7 @@ export function refusalToHttpError(refusal: Refusal): HttpError {
     case 'invalidTransition':
       return new HttpError(400, `Invalid status transition: ${refusal.params.from} → ${refusal.params.to}`);
     case 'closedToV1':
+    case 'connectedToV1':
       return new HttpError(409, formatRefusal(ENGLISH, refusal));
     case 'unreadable':
       return new HttpError(400, 'The command cannot be read by this version');

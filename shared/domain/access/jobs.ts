@@ -14,6 +14,8 @@ import {
   principalId,
   usesV1,
 } from './permissions.ts';
+import { isConnected } from '../printers/connected.ts';
+import { byId } from '../text.ts';
 
 export const actorCan = (draft: Draft, { actor }: Meta, permission: Permission): boolean =>
   can(draft.access, actor.principal ?? OWNER, permission);
@@ -41,6 +43,13 @@ export function checkJobAccess(draft: Draft, job: Job, { actor }: Meta): Command
   const { principal = OWNER } = actor;
   if (usesV1(principal) && !isOpenToV1(draft, job))
     return refuse({ code: 'closedToV1', params: { job: job.id } });
+  const connected =
+    usesV1(principal) &&
+    [...draft.printsOf(job.id)]
+      .filter(({ outcome, printer }) => outcome === 'running' && isConnected(draft.get('printers', printer)))
+      .map(({ printer }) => printer)
+      .sort(byId)[0];
+  if (connected) return refuse({ code: 'connectedToV1', params: { printer: connected } });
   const missing = principal.kind === 'v1' ? null : missingJobPermission(draft.access, principal, job);
   return missing === null ? null : forbidden(missing);
 }

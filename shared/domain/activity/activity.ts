@@ -61,10 +61,10 @@ export function diffRecord(
   return differs ? [{ after: newValues, before: oldValues, id, table }] : [];
 }
 
-/** Compares two field values, which may be scalars or lists. Key order is ignored, since snapshots change it. */
+/** Compares two field values, which may be scalars, lists or objects. Key order is ignored, since snapshots change it. */
 export function isSameValue(a: unknown, b: unknown): boolean {
   if (a === b) return true;
-  return Array.isArray(a) && Array.isArray(b) && canonical(a) === canonical(b);
+  return typeof a === 'object' && typeof b === 'object' && canonical(a) === canonical(b);
 }
 
 export const getField = (entity: object, name: string): unknown => (entity as Fields)[name];

@@ -27,6 +27,8 @@ import {
   weighSpool,
 } from '../spools/handlers.ts';
 import { Id } from '../text.ts';
+import { isConnected } from '../printers/connected.ts';
+import { isPrinterAction } from '../printers/connection.ts';
 
 /** Maximum number of activities in one undo list. */
 export const MAX_UNDO = 200;
@@ -46,15 +48,30 @@ const Undo = z.object({
     }),
 });
 
-/** False for membership and access events, which change no records, and for adding or deleting a file, whose contents are not in the log. */
-export const isUndoable = ({ changes }: Activity) =>
-  changes.length > 0 &&
-  changes.every(({ table, before, after }) => table !== 'files' || (before !== null && after !== null));
+/** Whether the activity commanded a printer, or recorded what one did. */
+const involvesMachine = ({ action, changes }: Activity) =>
+  isPrinterAction(action) ||
+  changes.some(({ table, after }) => table === 'prints' && Boolean(after?.attempt));
+
+/**
+ * False for membership and access events, which change no records; for adding or deleting a file, whose contents are
+ * not in the log; and for what a machine has done.
+ */
+export const isUndoable = (activity: Activity) =>
+  activity.changes.length > 0 &&
+  !involvesMachine(activity) &&
+  activity.changes.every(
+    ({ table, before, after }) => table !== 'files' || (before !== null && after !== null),
+  );
 
 /** Whether `record` exists and still has the values that `change` gave it. */
 export const isUnchanged = (change: ActivityChange, record: object | undefined) =>
   record !== undefined &&
   valuesAfter(change).every(([name, value]) => isSameValue(getField(record, name), value));
+
+/** Whether reverting the change would mark the plate of a connected printer as clear. */
+export const clearsConnectedPlate = ({ table, before }: ActivityChange, printer: Printer | undefined) =>
+  table === 'printers' && before?.state === 'ready' && isConnected(printer);
 
 type ActivityLookup = (activity: Id) => Activity | undefined;
 
@@ -76,6 +93,10 @@ export const undoActivity = command('activity.undo', Undo, (draft, { id }, meta)
   if (activity === undefined) return refuse({ code: 'notFound', params: { kind: 'activity', id } });
   const action = originalAction(activity, getActivity);
   if (!isUndoable(activity)) return refuse({ code: 'notUndoable', params: { activity: id } });
+  const cleared = activity.changes.find((change) =>
+    clearsConnectedPlate(change, draft.get('printers', change.id)),
+  );
+  if (cleared !== undefined) return refuse({ code: 'undoClearsPlate', params: { printer: cleared.id } });
   if (action === 'job.reject' && isArchivedRejection(activity))
     return revertAll(draft, activity, action, meta) ?? accept(id);
   if (isPrintAction(action)) return undoPrintActivity(draft, activity, meta) ?? accept(id);

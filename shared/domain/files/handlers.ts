@@ -8,6 +8,7 @@ import type { Draft } from '../state/draft.ts';
 import { byId, type Id, Tags, unique } from '../text.ts';
 import { FileMetadata } from './metadata.ts';
 import { fileFields, FileName, Sha256, Thumbnails } from './schema.ts';
+import { hasLiveAttempt } from '../prints/schema.ts';
 
 /** Eviction never leaves fewer copies than this. */
 export const MIN_COPIES = 2;
@@ -27,8 +28,11 @@ export const editFile = command('files.manage', editSchema(fileFields), (draft, 
 export const deleteFile = command('files.manage', ById, (draft, { id }) => {
   const file = draft.get('files', id);
   if (file === undefined) return notFound('files', id);
+  // A job can drop an alternate file while it is being sent or printed.
+  const isSent = (job: Job) =>
+    [...draft.printsOf(job.id)].some((print) => hasLiveAttempt(print) && print.fileId === id);
   const [job] = [...draft.openJobs()]
-    .filter((open) => fileIdsOf(open).includes(id))
+    .filter((open) => fileIdsOf(open).includes(id) || isSent(open))
     .map((open) => open.id)
     .sort(byId);
   if (job !== undefined) return refuse({ code: 'fileInUse', params: { name: file.name, job } });

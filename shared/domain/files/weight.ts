@@ -30,7 +30,7 @@ const DENSITIES = new Map(
     TPU: 1.21,
   }),
 );
-const FALLBACK_DENSITY = 1.24;
+export const FALLBACK_DENSITY = 1.24;
 const USUAL_DIAMETER_MM = 1.75;
 
 /** The density in g/cm³ of the polymer in a name such as `Silk PLA+` or `PA6-CF`, if it is a known one. */

@@ -53,6 +53,12 @@ export const OVERRIDABLE: Readonly<Record<MismatchCode, boolean>> = {
   ...{ slots: true, runsOut: true, neededLater: true },
 };
 
+const DAMAGING: ReadonlySet<MismatchCode> = new Set(['plate', 'maintenance', 'model']);
+
+/** A connected printer really starts, so `anyway` does not override what could damage it or hurt someone. */
+export const isOverridable = (code: MismatchCode, { connection }: Pick<Printer, 'connection'>): boolean =>
+  OVERRIDABLE[code] && (connection === null || !DAMAGING.has(code));
+
 const AXES = [
   ['width', 'widthMm'],
   ['depth', 'depthMm'],
@@ -65,7 +71,7 @@ export function printerMismatches(job: Job, printer: Printer): Mismatch[] {
   if (job.printer !== null && job.printer !== printer.id)
     reasons.push({ code: 'otherPrinter', printer: job.printer });
   if (printer.retired) reasons.push({ code: 'retired' });
-  if (printer.print !== null) reasons.push({ code: 'busy' });
+  if (printer.print !== null || printer.connection?.external) reasons.push({ code: 'busy' });
   if (printer.state !== 'ready') reasons.push({ code: printer.state });
   const { plate } = job;
   const { printerModel, nozzleUm } = variantFor(job, printer);

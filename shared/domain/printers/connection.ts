@@ -1,4 +1,7 @@
 /** How PrintRaft reaches a printer. */
+import { z } from 'zod';
+import type { FileMetadata } from '../files/metadata.ts';
+import { Count } from '../quantities.ts';
 
 export const CONNECTION_KINDS = ['moonraker', 'octoprint', 'prusalink', 'bambu'] as const;
 export type ConnectionKind = (typeof CONNECTION_KINDS)[number];
@@ -27,3 +30,87 @@ export const PRINTER_PROBLEMS = [
   'controlOff',
 ] as const;
 export type PrinterProblemCode = (typeof PRINTER_PROBLEMS)[number];
+
+/** The files that each kind of printer can be sent. */
+export const ACCEPTED_FORMATS: Readonly<Record<ConnectionKind, readonly FileMetadata['format'][]>> = {
+  moonraker: ['gcode'],
+  octoprint: ['gcode'],
+  prusalink: ['gcode', 'bgcode'],
+  bambu: ['3mf'],
+};
+
+/** Text from a printer. Lone surrogates are replaced, because they would not survive the log's UTF-8. */
+export const reportedText = (maximum = 300) =>
+  z
+    .string()
+    .max(maximum)
+    .overwrite((text) => text.toWellFormed());
+
+export const ATTEMPT_REASONS = [
+  ...PRINTER_PROBLEMS,
+  'notStarted',
+  'wrongFile',
+  'endUnseen',
+  'plateOccupied',
+  'disconnected',
+  'printFailed',
+] as const;
+
+/** Why a print did not start, failed or has an unknown outcome. `detail` is the printer's own text, or empty. */
+export const AttemptReason = z.object({ code: z.enum(ATTEMPT_REASONS), detail: reportedText() });
+export type AttemptReason = Readonly<z.output<typeof AttemptReason>>;
+
+const ExternalPrint = z.strictObject({
+  file: z.string().nullable(),
+  startedAt: z.number(),
+  recorded: z.boolean().meta({ description: "A job's print already accounts for its filament." }),
+});
+
+export const Connection = z.strictObject({
+  kind: z.enum(CONNECTION_KINDS),
+  url: z.string(),
+  cameraUrl: z.string().nullable(),
+  secretName: z.string().nullable().meta({ description: 'The name of the stored key, if there is one.' }),
+  identity: z.string().nullable().meta({ description: 'The pinned serial number or other id.' }),
+  fingerprint: z.string().nullable().meta({ description: 'The SHA-256 of the pinned certificate.' }),
+  identified: z.boolean().meta({ description: 'The printer has described itself at this address.' }),
+  revision: Count.meta({ description: 'Increases whenever a person saves the connection.' }),
+  owner: z.string().nullable().meta({ description: 'The id of the workstation that talks to the printer.' }),
+  generation: Count.meta({ description: 'Increases with each owner and each revision.' }),
+  owedFiles: z.array(z.string()).readonly().meta({ description: 'Uploads that have yet to be deleted.' }),
+  lastRun: z.string().nullable().meta({ description: 'An opaque key of the last run that was recorded.' }),
+  external: ExternalPrint.nullable().meta({
+    description: 'A running print that was started at the printer.',
+  }),
+  failure: AttemptReason.extend({ job: z.string() })
+    .nullable()
+    .meta({ description: 'Why the last print failed or did not start.' }),
+});
+export type Connection = Readonly<z.output<typeof Connection>>;
+
+type Pins = Pick<Connection, 'identity' | 'fingerprint'>;
+
+/** Whether `printer.identify` would record anything. */
+export const needsIdentifying = (connection: Connection, reported: Pins): boolean =>
+  !connection.identified ||
+  (connection.identity === null && reported.identity !== null) ||
+  (connection.fingerprint === null && reported.fingerprint !== null);
+
+/** The activities of connected printers. None can be undone. Their note is the file's name or the address. */
+export const PRINTER_ACTIONS = [
+  'printer.connect',
+  'printer.disconnect',
+  'printer.runStart',
+  'printer.runEnd',
+  'print.release',
+  'print.unknown',
+  'print.done',
+  'print.cancelled',
+  'print.failed',
+  'job.stop',
+  'job.requeue',
+] as const;
+export type PrinterAction = (typeof PRINTER_ACTIONS)[number];
+
+export const isPrinterAction = (action: string): action is PrinterAction =>
+  PRINTER_ACTIONS.some((one) => one === action);

@@ -15,6 +15,8 @@ import {
   retired,
 } from '../handler.ts';
 import { unload } from './slots.ts';
+import { editConnection } from './connected.ts';
+import { removeConnection } from './connection-handlers.ts';
 
 export const createPrinter = command(
   'printers.manage',
@@ -53,11 +55,13 @@ export const clearPrinter = command('prints.control', ById, (draft, { id }) => {
   const printer = draft.get('printers', id);
   if (printer === undefined) return notFound('printers', id);
   if (printer.state !== 'plate') return refuse({ code: 'plateClear', params: { printer: id } });
+  if (printer.connection?.external) return refuse({ code: 'printing', params: { kind: 'printer', id } });
   draft.put('printers', { ...printer, state: 'ready' });
+  editConnection(draft, id, { failure: null });
   return accept(id);
 });
 
-/** Ending maintenance implies that the plate is clear. A running print is not affected. */
+/** Ending maintenance implies that the plate is clear, unless the printer is connected. A running print is not affected. */
 export const maintainPrinter = command(
   'printers.manage',
   ById.extend({ on: z.boolean() }),
@@ -66,15 +70,17 @@ export const maintainPrinter = command(
     if (printer === undefined) return notFound('printers', id);
     if (printer.retired) return retired('printers', id);
     if (on) return edit(draft, 'printers', id, { state: 'maintenance' });
-    return printer.state === 'maintenance' ? edit(draft, 'printers', id, { state: 'ready' }) : accept(id);
+    const state = printer.connection === null ? 'ready' : 'plate';
+    return printer.state === 'maintenance' ? edit(draft, 'printers', id, { state }) : accept(id);
   },
 );
 
-export const retirePrinter = command('printers.manage', ById, (draft, { id }) => {
+export const retirePrinter = command('printers.manage', ById, (draft, { id }, meta) => {
   const printer = draft.get('printers', id);
   if (printer === undefined) return notFound('printers', id);
   if (printer.retired) return retired('printers', id);
   if (printer.openJobs > 0 || printer.print !== null) return inUse('printers', id, 'jobs');
+  removeConnection(draft, printer, meta);
   for (const spool of printer.loaded) if (spool !== null) unload(draft, spool, '');
   draft.put('printers', { ...(draft.get('printers', id) ?? printer), retired: true });
   return accept(id);

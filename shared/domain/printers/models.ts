@@ -56,6 +56,9 @@ function modelOf(name: string): Model {
   return model;
 }
 
+/** Whether the name is a placeholder, such as `Unknown`. */
+export const isGenericModel = (name: string) => GENERIC.test(modelOf(name).key);
+
 const agree = (a: string | undefined, b: string | undefined) => a === undefined || b === undefined || a === b;
 
 export function isSameModel(name: string, other: string): boolean {
@@ -71,7 +74,7 @@ export function matchModel(
   slicedFor: string | null,
   { maker, model, slicerModels }: Pick<Printer, 'maker' | 'model' | 'slicerModels'>,
 ): 'same' | 'accepted' | 'other' {
-  if (slicedFor === null || GENERIC.test(modelOf(slicedFor).key)) return 'accepted';
+  if (slicedFor === null || isGenericModel(slicedFor)) return 'accepted';
   // An unlisted maker stays in the key, so try the model with and without it.
   const names = modelOf(maker).key === '' ? [`${maker} ${model}`] : [`${maker} ${model}`, model];
   // Some of Cura's profiles serve two models, such as `Creality Ender-3 / Ender-3 v2`.

@@ -3,6 +3,7 @@ import { input, managed, type RecordOf } from '../fields.ts';
 import { MaterialName } from '../filaments/schema.ts';
 import { Count, Length, Nozzle, Slots } from '../quantities.ts';
 import { line, Note, requiredLine, Tags, unique } from '../text.ts';
+import { Connection } from './connection.ts';
 
 export const PRINTER_STATES = ['ready', 'plate', 'maintenance'] as const;
 /** `plate` means that the build plate must be cleared before the next print. */
@@ -54,6 +55,10 @@ export const printerFields = {
     derived: true,
   }),
   print: managed(z.string().nullable().default(null), { description: 'The running print.', derived: true }),
+  connection: managed(Connection.nullable().default(null), {
+    description: 'Null if prints are recorded by hand.',
+    derived: true,
+  }),
   /** Number of queued or running jobs assigned to this printer. */
   openJobs: managed(Count.default(0), { derived: true, csv: ['Open jobs'], exportOnly: true }),
   createdAt: managed(z.number(), { unit: 'epochMs', csv: ['Created (UTC)', 'created'], exportOnly: true }),

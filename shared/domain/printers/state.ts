@@ -5,8 +5,10 @@ import type { Printer } from './schema.ts';
 export const DISPLAYED_STATES = ['printing', 'free', 'plate', 'maintenance', 'retired'] as const;
 export type DisplayedState = (typeof DISPLAYED_STATES)[number];
 
-export function getPrinterState(printer: Pick<Printer, 'state' | 'print' | 'retired'>): DisplayedState {
+export function getPrinterState(
+  printer: Pick<Printer, 'state' | 'print' | 'retired' | 'connection'>,
+): DisplayedState {
   if (printer.retired) return 'retired';
-  if (printer.print !== null) return 'printing';
+  if (printer.print !== null || printer.connection?.external) return 'printing';
   return printer.state === 'ready' ? 'free' : printer.state;
 }

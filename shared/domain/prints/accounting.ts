@@ -40,6 +40,8 @@ export function reattachJob(draft: Draft, next: Job, before: JobWithPrints): Com
   const running = prints.length;
   const isOpen = next.completedAt === null;
   if (!isOpen && running > 0) return refuse({ code: 'over', params: { job: next.id } });
+  if (prints.some(({ attempt }) => attempt?.cancelsJob))
+    return refuse({ code: 'over', params: { job: next.id } });
   const status = running > 0 ? 'Running' : next.status === 'Running' ? 'Queued' : next.status;
   const job: Job = { ...next, status, running, print: lastPrintOf(draft, next.id)?.id ?? null };
   if (waitingCopies(job) < 0) return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });
@@ -67,8 +69,12 @@ function checkResumable(draft: Draft, print: Print): CommandResult | null {
     const other = draft.get('prints', printer.print);
     return refuse({ code: 'printerBusy', params: { printer: printer.id, job: other?.job ?? '' } });
   }
-  // The printer has run another print since.
-  if (printer.state === 'plate' || lastPrintOn(draft, printer.id)?.id !== print.id)
+  // The printer has run another print since, or may have if it is connected.
+  if (
+    printer.connection !== null ||
+    printer.state === 'plate' ||
+    lastPrintOn(draft, printer.id)?.id !== print.id
+  )
     return refuse({ code: 'changedSince', params: { kind: 'printer', id: printer.id } });
   return null;
 }

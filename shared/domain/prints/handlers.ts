@@ -15,6 +15,8 @@ import { slotOf } from '../printers/slots.ts';
 import { byId, Id } from '../text.ts';
 import { expectedUsageMg, split, summarise, weighedMg } from './usage.ts';
 import { BadParts, finishParts, recountParts } from './rejects.ts';
+import { CONTROL_OFF, editConnection, hasPrinterControl, occupyPlate } from '../printers/connected.ts';
+import { type Attempt, type AttemptedPrint, hasLiveAttempt } from './schema.ts';
 
 /** The job's running prints, in start order. */
 export function runningPrints(draft: Draft, job: Job): readonly Print[] {
@@ -84,7 +86,7 @@ function usageByTool(
 }
 
 /** Ends a print: deducts its usage, releases its reservations and frees the printer. Returns a refusal or null. */
-function endPrint(
+export function endPrint(
   draft: Draft,
   print: Print,
   outcome: Outcome,
@@ -98,14 +100,44 @@ function endPrint(
     const unrecordedMg = Math.max(0, (usage.get(material.tool) ?? 0) - weighedMg(material));
     return consume(draft, print.printer, material, unrecordedMg);
   });
-  const printer = draft.get('printers', print.printer);
-  if (printer !== undefined) {
-    // The plate now needs clearing, but maintenance takes precedence.
-    const state = printer.state === 'ready' ? 'plate' : printer.state;
-    draft.put('printers', { ...printer, print: null, state });
-  }
-  draft.put('prints', { ...print, ...summarise(materials), endedAt: at, outcome });
+  occupyPlate(draft, print.printer);
+  closePrint(draft, { ...print, ...summarise(materials), endedAt: at, outcome });
   return null;
+}
+
+/** Ends a print that never started, like an undone start. It leaves the plate and the spools' weights as they are. */
+export function discardPrint(draft: Draft, print: Print): void {
+  releasePrint(draft, print);
+  const unused = print.materials.map((material) => ({
+    ...material,
+    usedMg: 0,
+    plannedMg: 0,
+    earlier: [],
+    next: [],
+  }));
+  closePrint(draft, { ...print, ...summarise(unused), endedAt: print.startedAt, outcome: 'cancelled' });
+}
+
+/** Bounds the record of a printer that refuses every deletion. */
+const MAX_OWED_FILES = 100;
+
+function closePrint(draft: Draft, print: Print): void {
+  const { attempt, printer } = print;
+  edit(draft, 'printers', printer, { print: null });
+  draft.put('prints', { ...print, attempt: attempt && { ...attempt, state: 'ended' } });
+  if (attempt === null) return;
+  const owed = draft.get('printers', printer)?.connection?.owedFiles ?? [];
+  editConnection(draft, printer, { owedFiles: [...owed, attempt.fileName].slice(-MAX_OWED_FILES) });
+}
+
+export function editAttempt(draft: Draft, { id, attempt }: AttemptedPrint, fields: Partial<Attempt>): void {
+  edit(draft, 'prints', id, { attempt: { ...attempt, ...fields } });
+}
+
+/** Returns a refusal if it is for the printer, not a person, to say how the print ended. */
+export function checkSettleable(draft: Draft, { attempt, printer }: Print): CommandResult | null {
+  if (attempt === null || attempt.state === 'unknown' || !hasPrinterControl(draft)) return null;
+  return refuse({ code: 'printerReports', params: { printer } });
 }
 
 /** Deducts `mg` from a material's spool and, as each runs out, from the next. Returns its final state. */
@@ -135,6 +167,44 @@ function updateJobStatus(draft: Draft, job: Job, at: number): void {
   else draft.put('jobs', { ...job, status: job.running > 0 ? 'Running' : 'Queued' });
 }
 
+/** Counts the copy of a print that has just finished. */
+export function finishCopy(
+  draft: Draft,
+  job: Job,
+  print: Print,
+  bad: z.output<typeof BadParts>,
+  at: number,
+): CommandResult {
+  updateJobStatus(draft, { ...job, done: job.done + 1, running: job.running - 1 }, at);
+  const result = finishParts(draft, print, job.held, bad, at);
+  completeCancellation(draft, print, at);
+  return result;
+}
+
+/** Returns the copy of a print that has just ended to the queue. It gets its reservation back even if that overbooks. */
+export function requeueCopy(draft: Draft, job: Job, print: Print, at: number): CommandResult {
+  const next = {
+    ...job,
+    ...unassignSpools(draft, job, ({ retired }) => retired),
+    running: job.running - 1,
+    print: lastPrintOf(draft, job.id)?.id ?? null,
+  };
+  releaseWaiting(draft, job);
+  reserveWaiting(draft, next);
+  updateJobStatus(draft, next, at);
+  const result = recountParts(draft, job.id, at);
+  completeCancellation(draft, print, at);
+  return result;
+}
+
+/** Closes a job whose cancellation was waiting for this print to stop. */
+function completeCancellation(draft: Draft, print: Print, at: number): void {
+  const job = draft.get('jobs', print.job);
+  if (print.attempt?.cancelsJob !== true || job?.status !== 'Queued') return;
+  releaseWaiting(draft, job);
+  closeJob(draft, job, 'Cancelled', at);
+}
+
 /** Identifies a job's running print. `print` is required if several are running. */
 export const ByPrint = ById.extend({ print: Id.optional() });
 
@@ -149,10 +219,9 @@ export const finishJob = command(
     if (isResult(job)) return job;
     const print = runningPrint(draft, job, body.print);
     if (isResult(print)) return print;
-    const refusal = endPrint(draft, print, 'done', body, meta);
+    const refusal = checkSettleable(draft, print) ?? endPrint(draft, print, 'done', body, meta);
     if (refusal !== null) return refusal;
-    updateJobStatus(draft, { ...job, done: job.done + 1, running: job.running - 1 }, meta.at);
-    return finishParts(draft, print, job.held, body, meta.at);
+    return finishCopy(draft, job, print, body, meta.at);
   },
 );
 
@@ -168,24 +237,34 @@ export const failJob = command(
     if (isResult(job)) return job;
     const print = runningPrint(draft, job, body.print);
     if (isResult(print)) return print;
-    const refusal = endPrint(draft, print, 'failed', body, meta);
+    const refusal = checkSettleable(draft, print) ?? endPrint(draft, print, 'failed', body, meta);
     if (refusal !== null) return refusal;
+    if (body.retry || print.attempt?.cancelsJob)
+      return requeueCopy(draft, { ...job, failed: job.failed + 1 }, print, meta.at);
     const after = { ...job, failed: job.failed + 1, running: job.running - 1 };
-    if (!body.retry && job.copies === 1) {
+    if (job.copies === 1) {
       closeJob(draft, after, 'Cancelled', meta.at);
       return accept(job.id);
     }
-    const next = body.retry
-      ? { ...after, ...unassignSpools(draft, job, ({ retired }) => retired) }
-      : { ...after, copies: job.copies - 1 };
-    // A retried copy had a reservation, so it gets it back even if that overbooks.
+    const next = { ...after, copies: job.copies - 1 };
     releaseWaiting(draft, job);
     reserveWaiting(draft, next);
     updateJobStatus(draft, next, meta.at);
-    return recountParts(draft, job.id, meta.at, !body.retry);
+    return recountParts(draft, job.id, meta.at, true);
   },
 );
 
+/** Ends a print of a cancelled job, or asks its printer to stop. Returns a refusal or null. */
+function cancelPrint(draft: Draft, print: Print, usage: Usage, meta: Meta): CommandResult | null {
+  if (!hasLiveAttempt(print) || print.attempt.state === 'unknown')
+    return endPrint(draft, print, 'cancelled', usage, meta);
+  if (print.attempt.state === 'uploading') discardPrint(draft, print);
+  else if (hasPrinterControl(draft)) editAttempt(draft, print, { cancelRequested: true, cancelsJob: true });
+  else return CONTROL_OFF;
+  return null;
+}
+
+/** A job on connected printers stays Running until they have all stopped. */
 export const cancelJob = command(
   'jobs.submit',
   ById.extend({
@@ -204,11 +283,22 @@ export const cancelJob = command(
       return refuse({ code: 'notOfJob', params: { job: job.id, kind: 'print', id: unknownPrint.print } });
     for (const print of running) {
       const usage = body.used.find((used) => used.print === print.id) ?? {};
-      const refusal = endPrint(draft, print, 'cancelled', usage, meta);
+      const refusal = cancelPrint(draft, print, usage, meta);
       if (refusal !== null) return refusal;
     }
     releaseWaiting(draft, job);
-    closeJob(draft, { ...job, running: 0 }, 'Cancelled', meta.at);
-    return accept(job.id);
+    const next = {
+      ...job,
+      running: runningPrints(draft, job).length,
+      print: lastPrintOf(draft, job.id)?.id ?? null,
+    };
+    if (next.running === 0) {
+      closeJob(draft, next, 'Cancelled', meta.at);
+      return accept(job.id);
+    }
+    const stopping = { ...next, ...unassignSpools(draft, job, ({ retired }) => retired), held: true };
+    reserveWaiting(draft, stopping);
+    draft.put('jobs', stopping);
+    return recountParts(draft, job.id, meta.at);
   },
 );

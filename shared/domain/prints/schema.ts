@@ -1,6 +1,9 @@
 import { z } from 'zod';
 import { managed, type RecordOf } from '../fields.ts';
 import { Count } from '../quantities.ts';
+import { AttemptReason } from '../printers/connection.ts';
+
+export type { AttemptReason };
 
 const SpoolUsage = z.strictObject({ spool: z.string(), usedMg: Count }).readonly();
 export type SpoolUsage = z.output<typeof SpoolUsage>;
@@ -20,6 +23,20 @@ const PrintMaterial = z.strictObject({
   next: z.array(SpoolReservation).readonly().meta({ description: 'Reserved for when `spool` runs out.' }),
 });
 export type PrintMaterial = Readonly<z.output<typeof PrintMaterial>>;
+
+export const ATTEMPT_STATES = ['uploading', 'starting', 'printing', 'unknown', 'ended'] as const;
+
+/** How far a print on a connected printer has got. */
+const Attempt = z.strictObject({
+  state: z.enum(ATTEMPT_STATES),
+  fileName: z.string().meta({ description: 'The unique name of the upload.' }),
+  runId: z.string().nullable().meta({ description: "The printer's own id for the print." }),
+  began: z.boolean().meta({ description: 'The printer has reported the print.' }),
+  cancelRequested: z.boolean(),
+  cancelsJob: z.boolean().meta({ description: 'The job is cancelled once its prints have stopped.' }),
+  reason: AttemptReason.nullable().meta({ description: 'Why it did not start, or its outcome is unknown.' }),
+});
+export type Attempt = Readonly<z.output<typeof Attempt>>;
 
 export const printFields = {
   id: managed(z.string()),
@@ -48,6 +65,9 @@ export const printFields = {
     description:
       'The print was recorded without a library file. Starting or ending it never commands a printer.',
   }),
+  attempt: managed(Attempt.nullable().default(null), {
+    description: 'Null if the print is recorded by hand.',
+  }),
   /** Null means the job's estimate. */
   estimateSeconds: managed(Count.nullable().default(null)),
   /** The number of parts on the plate, good or bad. */
@@ -58,3 +78,8 @@ export const printFields = {
 
 /** One attempt to print one copy of a job. */
 export type Print = RecordOf<typeof printFields>;
+
+export type AttemptedPrint = Print & Readonly<{ attempt: Attempt }>;
+
+export const hasLiveAttempt = (print: Print | undefined): print is AttemptedPrint =>
+  print?.outcome === 'running' && print.attempt !== null;

@@ -6,11 +6,11 @@ import { z } from 'zod';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { newRecord } from '../fields.ts';
-import { OVERRIDABLE, printerMismatches } from '../jobs/fit.ts';
+import { isOverridable, printerMismatches } from '../jobs/fit.ts';
 import { jobForTransition } from '../jobs/handlers.ts';
 import { materialsFor, perTool, Tool } from '../jobs/materials.ts';
-import type { Job, Printer, PrintMaterial } from '../model.ts';
-import { printFields } from './schema.ts';
+import type { Job, LibraryFile, Printer, PrintMaterial } from '../model.ts';
+import { type Attempt, printFields } from './schema.ts';
 import {
   insufficient,
   inventoryOf,
@@ -28,6 +28,10 @@ import { plateOf } from '../jobs/variants.ts';
 import { recountParts } from './rejects.ts';
 import { isFromV1 } from '../access/jobs.ts';
 import { awaitsApproval } from '../jobs/schema.ts';
+import { CONTROL_OFF, editConnection, hasPrinterControl } from '../printers/connected.ts';
+import { ACCEPTED_FORMATS } from '../printers/connection.ts';
+import { matchModel } from '../printers/models.ts';
+import { runningPrints } from './handlers.ts';
 
 const Choice = z.object({ tool: Tool, spool: Id });
 type Choice = z.output<typeof Choice>;
@@ -52,9 +56,13 @@ export const startJob = command(
     if (waitingCopies(job) === 0)
       return refuse({ code: 'invalidTransition', params: { job: job.id, from: job.status, to: 'Running' } });
     if (awaitsApproval(job)) return refuse({ code: 'unapproved', params: { job: job.id } });
+    if (runningPrints(draft, job).some(({ attempt }) => attempt?.cancelsJob))
+      return refuse({ code: 'over', params: { job: job.id } });
     if (job.held) return refuse({ code: 'held', params: { job: job.id } });
     const printer = choosePrinter(draft, job, body.printer);
     if (isResult(printer)) return printer;
+    const refusal = checkConnection(draft, job, printer, meta);
+    if (refusal !== null) return refusal;
     if (printer.print !== null) {
       const running = draft.get('prints', printer.print);
       return refuse({ code: 'printerBusy', params: { printer: printer.id, job: running?.job ?? '' } });
@@ -76,6 +84,47 @@ function choosePrinter(draft: Draft, job: Job, requested: Id | undefined): Print
   const printer = draft.get('printers', id);
   if (printer === undefined) return notFound('printers', id);
   return printer.retired ? retired('printers', id) : printer;
+}
+
+/** Returns a refusal if a connected printer cannot take the job. A job without a library file is only recorded. */
+function checkConnection(draft: Draft, job: Job, printer: Printer, meta: Meta): CommandResult | null {
+  const { id, connection } = printer;
+  if (connection === null) return null;
+  if (isFromV1(meta)) return refuse({ code: 'connectedToV1', params: { printer: id } });
+  const { fileId } = plateOf(job, printer);
+  if (fileId === null) return null;
+  if (!hasPrinterControl(draft)) return CONTROL_OFF;
+  const file = draft.get('files', fileId);
+  if (file === undefined) return refuse({ code: 'fileDeleted', params: { job: job.id } });
+  // The job's copy of the model can be edited, so ask the file.
+  if (file.printerModel !== null && matchModel(file.printerModel, printer) === 'other') {
+    const reasons = [{ code: 'model', wants: [file.printerModel], has: printer.model }] as const;
+    return refuse({ code: 'doesNotFit', params: { job: job.id, printer: id, reasons } });
+  }
+  if (ACCEPTED_FORMATS[connection.kind].includes(file.format)) return null;
+  return refuse({ code: 'wrongFormat', params: { printer: id, format: file.format } });
+}
+
+/**
+ * The upload is named like `Bracket-P-0042-m5d4ruo0.gcode`. The time keeps the name unique when a restored backup
+ * reuses print ids.
+ */
+function newAttempt({ name, format }: LibraryFile, print: Id, at: number): Attempt {
+  const words =
+    name
+      .replace(/(?:\.gcode)?\.\w+$/i, '')
+      .slice(0, 24)
+      .match(/[A-Za-z0-9]+/g) ?? [];
+  const fileName = `${[...words, print, Math.floor(at).toString(36)].join('-')}.${format}`;
+  return {
+    state: 'uploading',
+    fileName,
+    runId: null,
+    began: false,
+    cancelRequested: false,
+    cancelsJob: false,
+    reason: null,
+  };
 }
 
 /** Returns the requested spools, or a refusal if one is unusable or contradicts the job. */
@@ -113,7 +162,7 @@ function checkPlan(
   if (reasons.some(({ code }) => code === 'shortfall')) return doesNotFit;
   if (spools.some(({ spool }) => spool === null))
     return refuse({ code: 'unchosen', params: { job: job.id, what: 'spool' } });
-  if (reasons.some(({ code }) => !anyway || !OVERRIDABLE[code])) return doesNotFit;
+  if (reasons.some(({ code }) => !anyway || !isOverridable(code, printer))) return doesNotFit;
   const short = mismatches.find((mismatch) => mismatch.code === 'grams');
   return short === undefined ? null : insufficient(short.spool, short.freeMg, short.wantsMg);
 }
@@ -141,7 +190,9 @@ function createPrint(draft: Draft, job: Job, printer: Printer, plan: SpoolPlan, 
   // Keeping a record must not put a printer back into service.
   const state = isFromV1(meta) && printer.state === 'maintenance' ? 'maintenance' : 'ready';
   draft.put('printers', { ...printer, print: id, state });
+  editConnection(draft, printer.id, { failure: null });
   const plate = plateOf(job, printer);
+  const upload = printer.connection && draft.get('files', plate.fileId ?? '');
   const materials = mountSpools(draft, printer.id, plan);
   draft.put(
     'prints',
@@ -152,6 +203,7 @@ function createPrint(draft: Draft, job: Job, printer: Printer, plan: SpoolPlan, 
       ...summarise(materials),
       ...plate,
       recordOnly: plate.fileId === null,
+      attempt: upload ? newAttempt(upload, id, meta.at) : null,
       startedAt: meta.at,
       operator,
       workstation,

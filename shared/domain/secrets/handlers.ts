@@ -3,22 +3,26 @@ import { z } from 'zod';
 import { logAccessEvent } from '../access/events.ts';
 import { accept, ById, command, NO_PARAMS, refuse } from '../handler.ts';
 import { byId } from '../text.ts';
-import { Ciphertext, KeyId, SecretName, shopKeyId } from './schema.ts';
+import { Ciphertext, KeyId, type Secret, SecretName, shopKeyId } from './schema.ts';
+import type { CommandResult } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
 
 export const SHOP_KEY_MISSING = refuse({ code: 'shopKeyMissing', params: NO_PARAMS });
 
+export const EncryptedSecret = z.object({ id: SecretName, keyId: KeyId, ciphertext: Ciphertext });
+
 /** The first secret decides the shop key, which settles a race between workstations that each made one. */
-export const setSecret = command(
-  'secrets.manage',
-  z.object({ id: SecretName, keyId: KeyId, ciphertext: Ciphertext }),
-  (draft, { id, keyId, ciphertext }, meta) => {
-    const current = shopKeyId(draft.all('secrets'));
-    if (current !== undefined && current !== keyId) return SHOP_KEY_MISSING;
-    draft.put('secrets', { id, keyId, ciphertext });
-    logAccessEvent(draft, meta, 'secret.set', id);
-    return accept(id);
-  },
-);
+export function storeSecret(draft: Draft, secret: Secret): CommandResult | null {
+  const current = shopKeyId(draft.all('secrets'));
+  if (current !== undefined && current !== secret.keyId) return SHOP_KEY_MISSING;
+  draft.put('secrets', secret);
+  return null;
+}
+
+export const setSecret = command('secrets.manage', EncryptedSecret, (draft, secret, meta) => {
+  logAccessEvent(draft, meta, 'secret.set', secret.id);
+  return storeSecret(draft, secret) ?? accept(secret.id);
+});
 
 export const deleteSecret = command('secrets.manage', ById, (draft, { id }, meta) => {
   if (draft.get('secrets', id) === undefined)

@@ -15,6 +15,8 @@ export const editSettings = command(
       logAccessEvent(draft, meta, next.approvalRequired ? 'approval.enable' : 'approval.disable');
     if (next.v1Enabled !== current.v1Enabled)
       logAccessEvent(draft, meta, next.v1Enabled ? 'v1.enable' : 'v1.disable');
+    if (next.printerControl !== current.printerControl)
+      logAccessEvent(draft, meta, next.printerControl ? 'control.enable' : 'control.disable');
     return accept(current.id);
   },
 );

@@ -16,6 +16,10 @@ export const settingsFields = {
   approvalRequired: input(z.boolean().default(false), {
     description: "Whether submitters' jobs wait for an operator's approval.",
   }),
+  printerControl: input(z.boolean().default(true), {
+    description:
+      'If false, connected printers are only monitored: nothing is uploaded, started, stopped or deleted.',
+  }),
   v1Enabled: input(z.boolean().default(true), {
     description: 'Whether /api/v1 and the welcome endpoints answer on loopback, without a credential.',
   }),

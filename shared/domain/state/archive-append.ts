@@ -16,17 +16,22 @@ export function logActivity(
   command: SingleCommand | InternalCommand,
   { at, actor }: Meta,
 ): void {
-  const changes = collectChanges(draft);
+  const { event } = draft;
+  if (event === 'unlogged') return;
+  const changes = [...collectChanges(draft)];
+  // An empty change puts the event in the printer's history.
+  if (event !== null && !changes.some(({ table }) => table === 'printers'))
+    changes.push({ after: {}, before: {}, id: event.printer, table: 'printers' });
   if (changes.length === 0) return;
   draft.appendToArchive({
     archive: 'activity',
     // The keys are already in canonical order.
     entity: {
-      action: command.type,
+      action: event?.action ?? command.type,
       at,
       changes,
       id: String(draft.archiveLength('activity') + 1),
-      note: noteOf(command) ?? fileNameIn(draft, changes),
+      note: event?.note ?? noteOf(command) ?? fileNameIn(draft, changes),
       operator: actor.operator,
       ...(actor.principal && { principal: actor.principal }),
       undoes: command.type === 'activity.undo' && typeof command.id === 'string' ? command.id : null,
@@ -44,7 +49,7 @@ function fileNameIn(draft: Draft, [change]: readonly ActivityChange[]): string {
 /** What the operator wrote, for the commands that ask. */
 function noteOf(command: SingleCommand | InternalCommand): string | null {
   if (command.type === 'spool.weigh') return command.note;
-  return 'reason' in command ? command.reason : null;
+  return 'reason' in command && typeof command.reason === 'string' ? command.reason : null;
 }
 
 /** Archives the oldest finished jobs along with their prints. */

@@ -16,6 +16,7 @@ import { productKey, ProductIndex } from '../filaments/products.ts';
 import { reservationsOf } from '../prints/usage.ts';
 import type { Id } from '../text.ts';
 import type { AccessTables } from '../access/permissions.ts';
+import type { PrinterAction } from '../printers/connection.ts';
 
 /** A record that a command changed, with its previous value if it existed. */
 export type Touched = {
@@ -26,7 +27,13 @@ type TableChanges = Readonly<{ table: TableName; changes: Map<Id, Change> }>;
 
 const NONE: readonly never[] = [];
 
+/** Something that happened to a printer. It is logged even if no logged field changed. */
+export type PrinterEvent = Readonly<{ action: PrinterAction; printer: Id; note: string }>;
+
 export class Draft {
+  /** Set by a handler to replace the current command's usual entry in the activity log. */
+  event: PrinterEvent | 'unlogged' | null = null;
+
   readonly #state: State;
   /** In `TABLES` order. Filled lazily, since every command needs a draft and most touch one table. */
   #pending: readonly TableChanges[] = NONE;
@@ -51,6 +58,7 @@ export class Draft {
 
   /** Starts tracking the next command of a batch. */
   beginCommand(): void {
+    this.event = null;
     if (this.#touched.length > 0) this.#touched = [];
   }
 

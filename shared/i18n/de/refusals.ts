@@ -56,6 +56,19 @@ export const refusals: Translation<typeof english> = {
   noSuchSlot_other: '{{printer}} hat {{count}} Spulenplätze.',
   printing: '{{the}} {{id}} druckt gerade.',
   plateClear: 'Die Platte von {{printer}} ist schon frei.',
+  badAddress:
+    'Eine Adresse wie 192.168.1.20 oder drucker.local angeben, ohne Benutzername, Passwort oder Schlüssel.',
+  duplicatePrinter:
+    'Dieser Drucker ist schon als {{printer}} verbunden. Haben sich die Adressen geändert, erst dort die Verbindung trennen.',
+  staleReport: 'Diese Meldung des Druckers ist veraltet.',
+  controlOff: 'Die Druckersteuerung ist ausgeschaltet. Ein Admin kann sie einschalten.',
+  printerReports:
+    '{{printer}} meldet das Ende dieses Drucks selbst. Zum vorzeitigen Beenden den Druck stoppen.',
+  manualPrint: 'Dieser Druck von {{job}} wird von Hand erfasst: als fertig oder fehlgeschlagen markieren.',
+  wrongFormat: '{{printer}} kann keine .{{format}}-Dateien drucken: das Modell für diesen Drucker slicen.',
+  connectedToV1: '{{printer}} ist verbunden, daher kann /api/v1 dort keine Drucke starten oder beenden.',
+  undoClearsPlate:
+    'Rückgängig kann die Platte von {{printer}} nicht freigeben: am Drucker nachsehen und selbst bestätigen.',
   reelUnknown:
     'Das Leergewicht von {{spool}} fehlt. An der Spule eintragen (Bearbeiten) oder nur das Filamentgewicht angeben.',
   underReel: '{{spool}} wiegt leer {{reel}}. Das Bruttogewicht kann nicht niedriger sein.',

@@ -49,6 +49,17 @@ export const refusals = {
   noSuchSlot_other: '{{printer}} has {{count}} slots.',
   printing: '{{the}} {{id}} is printing now.',
   plateClear: 'The plate on {{printer}} is already clear.',
+  badAddress: 'Enter an address such as 192.168.1.20 or printer.local, without a user name, password or key.',
+  duplicatePrinter:
+    'This printer is already connected as {{printer}}. If the addresses have changed, disconnect that one first.',
+  staleReport: 'This report from the printer is out of date.',
+  controlOff: 'Printer control is turned off for this shop. An admin can turn it on.',
+  printerReports: '{{printer}} reports when this print ends. To end it early, stop the print.',
+  manualPrint: 'This print of {{job}} is recorded by hand. Mark it as finished or failed.',
+  wrongFormat: '{{printer}} cannot print .{{format}} files. Slice the model for this printer.',
+  connectedToV1: '{{printer}} is connected, so /api/v1 cannot start or end its prints.',
+  undoClearsPlate:
+    'Undo cannot mark the plate on {{printer}} as clear. Check the printer and confirm it yourself.',
   reelUnknown:
     'The empty spool weight of {{spool}} is not set. Edit the spool to add it, or enter the filament weight only.',
   underReel: '{{spool}} weighs {{reel}} when empty. The gross weight cannot be lower.',

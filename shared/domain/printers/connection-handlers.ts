@@ -1,0 +1,257 @@
+/** Command handlers for a printer's connection, its owner, and what the owner reports about the printer. */
+import { z } from 'zod';
+import { accept, ById, command, edit, isResult, notFound, refuse, retired } from '../handler.ts';
+import type { Printer } from '../model.ts';
+import { abandonAttempt, attemptOn, FilamentUsedMm, RunKey } from '../prints/attempts.ts';
+import { deduct } from '../prints/handlers.ts';
+import { mgPerMm } from '../prints/reported-usage.ts';
+import { Count, Nozzle, Slots } from '../quantities.ts';
+import type { CommandResult, Meta } from '../results.ts';
+import { EncryptedSecret, storeSecret } from '../secrets/handlers.ts';
+import type { Draft } from '../state/draft.ts';
+import { byId, Id, requiredLine } from '../text.ts';
+import { isSameEndpoint, MAX_ADDRESS, normaliseAddress, normaliseCameraAddress } from './address.ts';
+import { type ConnectedPrinter, editConnection, occupyPlate, printerAt, STALE_REPORT } from './connected.ts';
+import { type Connection, CONNECTION_KINDS, reportedText } from './connection.ts';
+import { isGenericModel } from './models.ts';
+import { printerFields } from './schema.ts';
+
+/** What a person enters, apart from the key. */
+export const ConnectionSettings = ById.extend({
+  kind: z.enum(CONNECTION_KINDS),
+  url: requiredLine(MAX_ADDRESS),
+  serial: requiredLine(64).nullish(),
+  /** Null removes it. If omitted, it is kept. */
+  cameraUrl: requiredLine(MAX_ADDRESS).nullish(),
+  /** Forgets the pinned identity and certificate, for a printer that was replaced or reset. */
+  retrust: z.boolean().optional(),
+});
+export type ConnectionSettings = z.output<typeof ConnectionSettings>;
+
+/** Returns the settings with normalised addresses, or a refusal. */
+export function normaliseSettings(settings: ConnectionSettings): ConnectionSettings | CommandResult {
+  const url = normaliseAddress(settings.kind, settings.url);
+  if (url === null) return refuse({ code: 'badAddress', params: { field: 'url' } });
+  if (typeof settings.cameraUrl !== 'string') return { ...settings, url };
+  const cameraUrl = normaliseCameraAddress(settings.cameraUrl);
+  if (cameraUrl === null) return refuse({ code: 'badAddress', params: { field: 'cameraUrl' } });
+  return { ...settings, url, cameraUrl };
+}
+
+const UNPINNED = { identity: null, fingerprint: null };
+const UNSEEN = { ...UNPINNED, identified: false, lastRun: null, external: null, failure: null };
+const NEW_CONNECTION = {
+  ...UNSEEN,
+  cameraUrl: null,
+  secretName: null,
+  owner: null,
+  generation: 0,
+  owedFiles: [],
+};
+
+/** Follows the log index, so that a generation is not reused after the printer was disconnected. */
+const nextGeneration = (generation: number, { index }: Meta) => Math.max(generation + 1, index);
+
+/** Saves a connection together with its key. An omitted key is kept only if the address stays the same. */
+export const connectPrinter = command(
+  'printers.manage',
+  ConnectionSettings.extend({ secret: EncryptedSecret.nullish() }),
+  (draft, { secret, ...body }, meta) => {
+    const { id } = body;
+    const printer = draft.get('printers', id);
+    if (printer === undefined) return notFound('printers', id);
+    if (printer.retired) return retired('printers', id);
+    const settings = normaliseSettings(body);
+    if (isResult(settings)) return settings;
+    const isPrinting = attemptOn(draft, printer) !== undefined;
+    if (isPrinting && printer.connection !== null && printer.connection.kind !== settings.kind)
+      return refuse({ code: 'printing', params: { kind: 'printer', id } });
+
+    const { connection, isNewMachine } = revise(printer.connection, settings, isPrinting, meta);
+    const secretName = secret === undefined ? connection.secretName : (secret?.id ?? null);
+    if (secretName !== printer.connection?.secretName) deleteKey(draft, printer);
+    const refusal = checkUnique(draft, id, connection) ?? (secret ? storeSecret(draft, secret) : null);
+    if (refusal !== null) return refusal;
+    draft.put('printers', { ...printer, connection: { ...connection, secretName } });
+    if (isNewMachine) occupyPlate(draft, id);
+    draft.event = { action: 'printer.connect', printer: id, note: connection.url };
+    return accept(id);
+  },
+);
+
+/** In mid-print, a new address must lead to the same machine, so the pins stay. */
+function revise(old: Connection | null, settings: ConnectionSettings, isPrinting: boolean, meta: Meta) {
+  const base = old ?? NEW_CONNECTION;
+  const { kind, url, serial, cameraUrl = base.cameraUrl } = settings;
+  const hasMoved = old?.kind !== kind || old.url !== url;
+  const isReplaced = settings.retrust === true || (serial ?? base.identity) !== base.identity;
+  const isNewMachine = (hasMoved || isReplaced) && !isPrinting;
+  const generation = nextGeneration(base.generation, meta);
+  const connection: Connection = {
+    ...base,
+    ...(isReplaced && UNPINNED),
+    ...(isNewMachine && UNSEEN),
+    ...(hasMoved && { secretName: null }),
+    ...(serial && { identity: serial }),
+    ...{ kind, url, cameraUrl, generation, revision: generation },
+  };
+  return { connection, isNewMachine };
+}
+
+/** Two records for one machine would each believe that they know the state of its plate. */
+function checkUnique(draft: Draft, id: Id, { kind, url, identity }: Connection): CommandResult | null {
+  // The other kinds report ids from their software, which cloned SD cards share.
+  const hasSerial = identity !== null && (kind === 'bambu' || kind === 'prusalink');
+  const isSame = (other: Connection) =>
+    isSameEndpoint(other.url, url) || (hasSerial && other.identity === identity);
+  const [printer] = [...draft.all('printers')]
+    .filter((other) => other.id !== id && other.connection !== null && isSame(other.connection))
+    .map((other) => other.id)
+    .sort(byId);
+  return printer === undefined ? null : refuse({ code: 'duplicatePrinter', params: { printer } });
+}
+
+function deleteKey(draft: Draft, { connection }: Printer): void {
+  const name = connection?.secretName;
+  if (name && draft.get('secrets', name) !== undefined) draft.remove('secrets', name);
+}
+
+/** Returns the printer to the manual workflow. It works in mid-print too, since the printer may be gone for good. */
+export function removeConnection(draft: Draft, printer: Printer, meta: Meta): void {
+  const print = attemptOn(draft, printer);
+  if (print !== undefined) abandonAttempt(draft, print, meta);
+  deleteKey(draft, printer);
+  edit(draft, 'printers', printer.id, { connection: null });
+}
+
+export const disconnectPrinter = command('printers.manage', ById, (draft, { id }, meta) => {
+  const printer = draft.get('printers', id);
+  if (printer === undefined) return notFound('printers', id);
+  if (printer.connection === null) return accept(id);
+  removeConnection(draft, printer, meta);
+  draft.event = { action: 'printer.disconnect', printer: id, note: '' };
+  return accept(id);
+});
+
+export const dismissFailure = command('prints.control', ById, (draft, { id }) => {
+  if (draft.get('printers', id) === undefined) return notFound('printers', id);
+  editConnection(draft, id, { failure: null });
+  return accept(id);
+});
+
+const AtGeneration = z.object({ printer: Id, generation: Count });
+
+export const MAX_ASSIGNMENTS = 500;
+const Assignment = AtGeneration.extend({ owner: z.string().min(1).max(64).nullable() });
+
+/** Skips printers whose generation has changed. The result's `ids` are the others. */
+export const assignOwners = command(
+  null,
+  z.object({ assignments: z.array(Assignment).max(MAX_ASSIGNMENTS).readonly() }),
+  (draft, { assignments }, meta) => {
+    const ids: Id[] = [];
+    for (const { printer, generation, owner } of assignments) {
+      if (printerAt(draft, printer, generation) === undefined) continue;
+      editConnection(draft, printer, { owner, generation: nextGeneration(generation, meta) });
+      ids.push(printer);
+    }
+    return { ok: true, id: ids[0] ?? '', ids };
+  },
+);
+
+const Reported = reportedText().nullable();
+const Description = AtGeneration.extend({
+  identity: Reported,
+  fingerprint: Reported,
+  maker: Reported,
+  model: Reported,
+  nozzleUm: Count.nullable(),
+  slots: Count.nullable(),
+});
+
+/** Pins what is not pinned yet. On first contact, it also fills in the printer's details. */
+export const identifyPrinter = command(null, Description, (draft, body) => {
+  const printer = printerAt(draft, body.printer, body.generation);
+  if (printer === undefined) return STALE_REPORT;
+  const { identity, fingerprint, identified } = printer.connection;
+  const connection = {
+    ...printer.connection,
+    identity: identity ?? body.identity,
+    fingerprint: fingerprint ?? body.fingerprint,
+    identified: true,
+  };
+  return (
+    checkUnique(draft, printer.id, connection) ??
+    edit(draft, 'printers', printer.id, { connection, ...(!identified && missingDetails(printer, body)) })
+  );
+});
+
+/** What a person entered wins, because a printer's profile is often left at its defaults. */
+function missingDetails(printer: Printer, reported: z.output<typeof Description>): Partial<Printer> {
+  const nozzleUm = Nozzle.safeParse(reported.nozzleUm).data;
+  return {
+    ...(isGenericModel(printer.model) && {
+      maker: printerFields.maker.schema.safeParse(reported.maker).data,
+      model: printerFields.model.schema.safeParse(reported.model).data,
+    }),
+    ...(printer.nozzlesUm.length === 0 && nozzleUm !== undefined && { nozzlesUm: [nozzleUm] }),
+    slots: Math.max(printer.slots, Slots.safeParse(reported.slots).data ?? 1),
+  };
+}
+
+/** Records the start or the end of a print that was started at the printer. */
+export const recordRun = command(
+  null,
+  AtGeneration.extend({
+    run: RunKey,
+    file: Reported,
+    active: z.boolean(),
+    filamentUsedMm: FilamentUsedMm.optional(),
+  }),
+  (draft, { printer: id, generation, run, file, active, filamentUsedMm }, { at }) => {
+    const printer = printerAt(draft, id, generation);
+    if (printer === undefined) return STALE_REPORT;
+    const { external, lastRun } = printer.connection;
+    editConnection(draft, id, { lastRun: run });
+    // The first report only says what the printer did before it was connected.
+    if (!active && lastRun === null) return accept(id);
+    occupyPlate(draft, id);
+    const isSame = external !== null && (external.file ?? file) === file;
+    if (active) {
+      const begun = isSame ? external : { startedAt: at, recorded: isRecorded(draft, printer, file) };
+      editConnection(draft, id, { external: { ...begun, file } });
+      if (!isSame) draft.event = { action: 'printer.runStart', printer: id, note: file ?? '' };
+    } else {
+      if (isSame && !external.recorded) deductLength(draft, printer, filamentUsedMm ?? 0);
+      editConnection(draft, id, { external: null });
+      draft.event = { action: 'printer.runEnd', printer: id, note: file ?? external?.file ?? '' };
+    }
+    return accept(id);
+  },
+);
+
+/** Whether the run is a print that a person records by hand, or an attempt that they have already settled. */
+function isRecorded(draft: Draft, { print, connection }: ConnectedPrinter, file: string | null): boolean {
+  const isManual = print !== null && draft.get('prints', print)?.attempt === null;
+  return isManual || (file !== null && connection.owedFiles.includes(file));
+}
+
+/** With several spools loaded, there is no telling which was used. */
+function deductLength(draft: Draft, { loaded }: Printer, lengthMm: number): void {
+  const [spool, another] = loaded.filter((id) => id !== null);
+  if (spool !== undefined && another === undefined)
+    deduct(draft, spool, Math.round(lengthMm * mgPerMm(draft, spool)));
+}
+
+export const recordFileRemoved = command(
+  null,
+  AtGeneration.extend({ name: reportedText() }),
+  (draft, body) => {
+    const printer = printerAt(draft, body.printer, body.generation);
+    if (printer === undefined) return STALE_REPORT;
+    editConnection(draft, printer.id, {
+      owedFiles: printer.connection.owedFiles.filter((name) => name !== body.name),
+    });
+    return accept(printer.id);
+  },
+);

@@ -1,0 +1,225 @@
+/**
+ * Command handlers for prints on connected printers. The owner's reports apply only at the generation and in the
+ * state that they name, so a repeated or late report changes nothing.
+ */
+import { z } from 'zod';
+import { accept, command, isResult, refuse } from '../handler.ts';
+import { jobForTransition } from '../jobs/handlers.ts';
+import { Tool } from '../jobs/materials.ts';
+import { releasePrint, reservePrint } from '../jobs/reservations.ts';
+import { MAX_TOOLS } from '../files/metadata.ts';
+import type { Job, Printer } from '../model.ts';
+import {
+  CONTROL_OFF,
+  editConnection,
+  hasPrinterControl,
+  isConnected,
+  occupyPlate,
+  printerAt,
+  STALE_REPORT,
+} from '../printers/connected.ts';
+import { AttemptReason, type PrinterAction, reportedText } from '../printers/connection.ts';
+import { Count } from '../quantities.ts';
+import type { CommandResult, Meta } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import { Id } from '../text.ts';
+import {
+  ByPrint,
+  checkSettleable,
+  discardPrint,
+  editAttempt,
+  endPrint,
+  finishCopy,
+  requeueCopy,
+  runningPrint,
+} from './handlers.ts';
+import { BadParts } from './rejects.ts';
+import { reportedUsage } from './reported-usage.ts';
+import { type Attempt, ATTEMPT_STATES, type AttemptedPrint, hasLiveAttempt } from './schema.ts';
+import { expectedUsageMg, summarise, weighedMg } from './usage.ts';
+
+export const RunKey = reportedText(2_000);
+export const FilamentUsedMm = z.number().nonnegative().nullable();
+const State = z.enum(ATTEMPT_STATES);
+const Report = z.object({ print: Id, generation: Count });
+
+/** The print whose attempt holds the printer. */
+export function attemptOn(draft: Draft, printer: Printer): AttemptedPrint | undefined {
+  const print = printer.print === null ? undefined : draft.get('prints', printer.print);
+  return hasLiveAttempt(print) ? print : undefined;
+}
+
+/** Returns the records that a report is about, or undefined if it is out of date. */
+function subjectOf(draft: Draft, report: z.output<typeof Report>) {
+  const print = draft.get('prints', report.print);
+  if (!hasLiveAttempt(print)) return undefined;
+  const [printer, job] = [printerAt(draft, print.printer, report.generation), draft.get('jobs', print.job)];
+  return printer && job && { print, printer, job };
+}
+
+/** Nothing leads back to `starting`, which is what limits an attempt to one start. */
+const NEXT_STATES: Readonly<Record<Attempt['state'], readonly Attempt['state'][]>> = {
+  uploading: ['starting'],
+  starting: ['printing', 'unknown'],
+  printing: ['unknown'],
+  unknown: ['printing'],
+  ended: [],
+};
+
+const Trays = z
+  .array(z.object({ tool: Tool, slot: Count.min(1), spool: Id }))
+  .max(MAX_TOOLS)
+  .readonly();
+
+export const advanceAttempt = command(
+  null,
+  Report.extend({
+    from: State,
+    to: State,
+    runId: reportedText().nullish(),
+    reason: AttemptReason.nullish(),
+    /** With `starting`: the trays that the printer will be told to use. */
+    trays: Trays.optional(),
+  }),
+  (draft, { from, to, runId, reason = null, trays = [], ...report }) => {
+    const subject = subjectOf(draft, report);
+    if (subject?.print.attempt.state !== from || !NEXT_STATES[from].includes(to)) return STALE_REPORT;
+    const { print, printer, job } = subject;
+    if (to === 'starting') {
+      if (!hasPrinterControl(draft)) return CONTROL_OFF;
+      if (printer.state !== 'ready')
+        return refuse({
+          code: 'doesNotFit',
+          params: { job: job.id, printer: printer.id, reasons: [{ code: printer.state }] },
+        });
+      assignTrays(draft, print, trays);
+    }
+    const began = print.attempt.began || to === 'printing';
+    editAttempt(draft, print, { state: to, began, reason, runId: runId ?? print.attempt.runId });
+    draft.event =
+      to === 'unknown' ? { action: 'print.unknown', printer: printer.id, note: job.file } : 'unlogged';
+    return accept(print.id);
+  },
+);
+
+/** Moves each material's reservation to the spool that will really be used. */
+function assignTrays(draft: Draft, print: AttemptedPrint, trays: z.output<typeof Trays>): void {
+  if (trays.length === 0) return;
+  const materials = print.materials.map((material) => {
+    const tray = trays.find(({ tool }) => tool === material.tool);
+    if (tray === undefined) return material;
+    const { slot, spool } = tray;
+    if (spool === material.spool || draft.get('spools', spool)?.printer !== print.printer)
+      return { ...material, slot };
+    const weighed = { spool: material.spool, usedMg: weighedMg(material) };
+    const earlier = weighed.usedMg > 0 ? [...material.earlier, weighed] : material.earlier;
+    return {
+      ...material,
+      slot,
+      spool,
+      earlier,
+      plannedMg: expectedUsageMg(material) - weighed.usedMg,
+      next: [],
+    };
+  });
+  releasePrint(draft, print);
+  reservePrint(draft, { materials });
+  draft.put('prints', { ...print, ...summarise(materials) });
+}
+
+function release(draft: Draft, job: Job, print: AttemptedPrint, meta: Meta): CommandResult {
+  discardPrint(draft, print);
+  return requeueCopy(draft, { ...job, held: job.held || print.attempt.cancelRequested }, print, meta.at);
+}
+
+/** The print certainly did not start. Nothing is deducted, and the reason stays on the printer. */
+export const releaseAttempt = command(
+  null,
+  Report.extend({ from: State, reason: AttemptReason }),
+  (draft, { from, reason, ...report }, meta) => {
+    const subject = subjectOf(draft, report);
+    if (subject?.print.attempt.state !== from || (from !== 'uploading' && from !== 'starting'))
+      return STALE_REPORT;
+    const { print, printer, job } = subject;
+    if (!print.attempt.cancelRequested)
+      editConnection(draft, printer.id, { failure: { ...reason, job: job.id } });
+    draft.event = { action: 'print.release', printer: printer.id, note: job.file };
+    return release(draft, job, { ...print, attempt: { ...print.attempt, reason } }, meta);
+  },
+);
+
+/** A stopped or failed print puts its job on hold, so that it is not printed again until a person asks. */
+export const endAttempt = command(
+  null,
+  Report.extend({
+    outcome: z.enum(['done', 'cancelled', 'failed']),
+    progress: z.number().min(0).max(1).nullable(),
+    filamentUsedMm: FilamentUsedMm,
+    /** Epoch ms, for an ending that could not be committed when it was seen. */
+    endedAt: z.number().optional(),
+    run: RunKey.nullish(),
+  }),
+  (draft, ending, meta) => {
+    const subject = subjectOf(draft, ending);
+    if (subject === undefined || subject.print.attempt.state === 'uploading') return STALE_REPORT;
+    const { printer, job } = subject;
+    const print = { ...subject.print, attempt: { ...subject.print.attempt, began: true, reason: null } };
+    // Some printers report a cancellation as a failure.
+    const outcome =
+      ending.outcome === 'failed' && print.attempt.cancelRequested ? 'cancelled' : ending.outcome;
+    // The owner's clock may be wrong, and a print without a duration counts as never started.
+    const at = Math.max(print.startedAt + 1, Math.min(Math.round(ending.endedAt ?? meta.at), meta.at));
+    const refusal = endPrint(
+      draft,
+      print,
+      outcome,
+      { materials: reportedUsage(draft, print, ending) },
+      { ...meta, at },
+    );
+    if (refusal !== null) return refusal;
+    editConnection(draft, printer.id, {
+      lastRun: ending.run ?? printer.connection.lastRun,
+      failure: outcome === 'failed' ? { job: job.id, code: 'printFailed', detail: '' } : null,
+    });
+    draft.event = { action: `print.${outcome}`, printer: printer.id, note: job.file };
+    if (outcome === 'done') return finishCopy(draft, job, print, BadParts.parse({}), meta.at);
+    const failed = job.failed + Number(outcome === 'failed');
+    return requeueCopy(draft, { ...job, failed, held: true }, print, meta.at);
+  },
+);
+
+/** For a printer that is being disconnected. A person must settle a print that may have started. */
+export function abandonAttempt(draft: Draft, print: AttemptedPrint, meta: Meta): void {
+  const job = draft.get('jobs', print.job);
+  if (job !== undefined && print.attempt.state === 'uploading') release(draft, job, print, meta);
+  else editAttempt(draft, print, { state: 'unknown', reason: { code: 'disconnected', detail: '' } });
+}
+
+/** Declares a person's command on a job's attempt. */
+function attemptCommand(action: PrinterAction, handle: typeof release) {
+  return command('prints.control', ByPrint, (draft, body, meta) => {
+    const job = jobForTransition(draft, body.id, ['Running'], 'Queued', meta);
+    if (isResult(job)) return job;
+    const print = runningPrint(draft, job, body.print);
+    if (isResult(print)) return print;
+    if (!hasLiveAttempt(print)) return refuse({ code: 'manualPrint', params: { job: job.id } });
+    draft.event = { action, printer: print.printer, note: job.file };
+    return handle(draft, job, print, meta);
+  });
+}
+
+/** Asks the owner to stop a print. It keeps running in the records until the printer confirms. */
+export const stopPrint = attemptCommand('job.stop', (draft, job, print, meta) => {
+  if (print.attempt.state === 'uploading') return release(draft, { ...job, held: true }, print, meta);
+  if (!isConnected(draft.get('printers', print.printer)))
+    return refuse({ code: 'manualPrint', params: { job: job.id } });
+  if (!hasPrinterControl(draft)) return CONTROL_OFF;
+  editAttempt(draft, print, { cancelRequested: true });
+  return accept(job.id);
+});
+
+/** A person says that a print with an unknown outcome never started. They still have to confirm the plate. */
+export const requeuePrint = attemptCommand('job.requeue', (draft, job, print, meta) => {
+  occupyPlate(draft, print.printer);
+  return checkSettleable(draft, print) ?? release(draft, job, print, meta);
+});
