@@ -1,6 +1,6 @@
 /** Requests that configure or command a connected printer. */
 import { z } from 'zod';
-import { CONNECTION_KINDS, type ConnectionKind } from '../domain/printers/connection.ts';
+import { CONNECTION_KINDS } from '../domain/printers/connection.ts';
 import {
   MAX_STATUS_TEXT,
   PrinterInfo,
@@ -8,23 +8,7 @@ import {
   PrinterReport,
   Temperature,
 } from './printer-status.ts';
-
-const ADDRESS = /^(?:([a-z]+):\/\/)?([\w.-]+|\[[\da-f:.]+\])(?::(\d{1,5}))?(\/[\w./~%-]*)?(\?[\w=&]*)?$/i;
-
-/**
- * Returns the canonical URL for a typed address such as `voron.local` or `http://10.0.0.5:7125/`, or null if it is not
- * valid for this kind of printer. An address cannot contain a password, because everyone can read it.
- */
-export function printerUrl(kind: ConnectionKind, address: string): string | null {
-  const [, typedScheme, host, port, path = '', query = ''] =
-    ADDRESS.exec(address.trim().replace(/#.*/, '')) ?? [];
-  if (host === undefined) return null;
-  const scheme = typedScheme?.toLowerCase() ?? (kind === 'bambu' ? 'mqtts' : 'http');
-  if (!(kind === 'bambu' ? ['mqtts'] : ['http', 'https']).includes(scheme)) return null;
-  const origin = `${scheme}://${host.toLowerCase()}${port === undefined ? '' : `:${port}`}`;
-  const url = origin + (kind === 'bambu' ? query : path.replace(/\/+$/, ''));
-  return z.url().safeParse(url).success ? url : null;
-}
+import { normaliseAddress } from '../domain/printers/address.ts';
 
 export const ConnectionInput = z
   .strictObject({
@@ -53,7 +37,7 @@ export const ConnectionInput = z
         description: 'A snapshot or MJPEG URL to use instead of the camera that the printer reports.',
       }),
   })
-  .refine(({ kind, url }) => printerUrl(kind, url) !== null, {
+  .refine(({ kind, url }) => normaliseAddress(kind, url) !== null, {
     path: ['url'],
     error: 'must be a host, or an http or https URL (mqtts for Bambu Lab) without a password',
   });

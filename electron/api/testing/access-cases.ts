@@ -17,6 +17,8 @@ type Cases = { [C in AnyCommand as C['type']]: readonly [lowest: Level, body: Om
 /** No such record exists, so most permitted commands are refused and leave the shop as it was. */
 const id = 'missing';
 const holdings = { holder: 'node-1', ids: [fileId(id)] };
+const aboutPrinter = { printer: id, generation: 1 };
+const aboutPrint = { print: id, generation: 1 };
 
 const CASES: Cases = {
   'filament.create': ['operator', { material: 'PLA', colour: 'Red' }],
@@ -58,6 +60,25 @@ const CASES: Cases = {
   'file.addHolder': ['nobody', holdings],
   'file.removeHolder': ['nobody', holdings],
   'file.evict': ['nobody', { holder: 'node-1', id: fileId(id), others: [] }],
+  'printer.connect': ['operator', { id, kind: 'moonraker', url: 'voron.local' }],
+  'printer.assign': ['nobody', { assignments: [] }],
+  'printer.identify': [
+    'nobody',
+    {
+      ...aboutPrinter,
+      identity: null,
+      fingerprint: null,
+      maker: null,
+      model: null,
+      nozzleUm: null,
+      slots: null,
+    },
+  ],
+  'printer.run': ['nobody', { ...aboutPrinter, run: '', file: null, active: false }],
+  'printer.fileRemoved': ['nobody', { ...aboutPrinter, name: id }],
+  'print.advance': ['nobody', { ...aboutPrint, from: 'uploading', to: 'starting' }],
+  'print.release': ['nobody', { ...aboutPrint, from: 'uploading', reason: { code: 'busy', detail: '' } }],
+  'print.end': ['nobody', { ...aboutPrint, outcome: 'done', progress: 1, filamentUsedMm: null }],
   'activity.undo': ['operator', { id }],
   'settings.edit': ['admin', {}],
   'user.create': ['admin', user('Eve', 'admin')],

@@ -7,6 +7,7 @@ import type { Translator } from '../../../shared/i18n/translator.ts';
 import { formatChanges, withDetail, formatFieldChanges, primaryChanges } from './format-changes.ts';
 import { formatFieldValue } from '../../lib/format-field.ts';
 import type { Actor } from '../../../shared/domain/results.ts';
+import { isPrinterAction, type PrinterAction } from '../../../shared/domain/printers/connection.ts';
 
 /** Looks up an undone activity, if it is loaded. */
 export type ActivityLookup = (id: string) => Activity | undefined;
@@ -18,8 +19,12 @@ export function formatActivity(translator: Translator, activity: Activity, origi
   return translator.t('activity.sentence', { who, phrase });
 }
 
+/** Activities that come from a printer's reports, not from a person. */
+const AUTOMATIC = /^(?:print\.|printer\.(?:run|identify))/;
+
 /** Returns the operator, or names the workstation if there is none. A token is marked, so it cannot pass for a person. */
-export function formatActor({ t }: Translator, who: Actor): string {
+export function formatActor({ t }: Translator, who: Actor & Partial<Pick<Activity, 'action'>>): string {
+  if (AUTOMATIC.test(who.action ?? '')) return t('activity.who.app');
   const { operator, workstation, principal } = who;
   if (principal?.kind === 'token') return t('activity.who.token', { name: operator });
   if (operator !== '') return operator;
@@ -84,6 +89,7 @@ function phrase(context: FormatContext, activity: Activity): string {
     const role = activity.role === undefined ? '' : t(`kinds.role.${activity.role}`);
     return t(`activity.phrases.access.${access}`, { name: activity.note, role });
   }
+  if (isPrinterAction(activity.action)) return formatPrinterEvent(context, activity, activity.action);
   const formatter = Object.hasOwn(FORMATTERS, activity.action) ? FORMATTERS[activity.action] : undefined;
   const message = (formatter ?? changed)(context, activity);
   // The note of a file activity is the file's name.
@@ -226,7 +232,7 @@ const ended =
     const used = activity.changes
       .filter(({ table }) => table === 'prints')
       .reduce((sum, change) => sum + Number(change.after?.usedMg ?? 0), 0);
-    const id = idOf(activity, 'jobs');
+    const id = idOf(activity, 'jobs') || idOf(activity, 'prints');
     const printerNames = activity.changes.flatMap((change) =>
       change.table === 'printers' ? [printer(change.id)] : [],
     );
@@ -275,6 +281,19 @@ export function accessActionKey({ action }: Activity): AccessActionKey | null {
   return Object.hasOwn(catalogue.phrases.access, key) ? (key as AccessActionKey) : null;
 }
 
+function formatPrinterEvent(context: FormatContext, activity: Activity, action: PrinterAction): string {
+  const { t, grams } = context.translator;
+  const message = t(`activity.phrases.connected.${action}`, {
+    printer: named(context, activity, 'printers'),
+    name: activity.note || t('activity.phrases.connected.unnamed'),
+  });
+  const used = activity.changes.reduce(
+    (sum, change) => sum + Number(change.before?.remainingMg ?? 0) - Number(change.after?.remainingMg ?? 0),
+    0,
+  );
+  return withDetail(context.translator, message, used > 0 ? t('activity.used', { grams: grams(used) }) : '');
+}
+
 const fileOf = (activity: Activity) => text(after(activity, 'jobs', 'file'));
 
 const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
@@ -290,6 +309,7 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'spool.restore': lifecycleChange('broughtBack', 'spools'),
   'printer.create': added('printers'),
   'printer.edit': edited('printers'),
+  'printer.identify': edited('printers'),
   'printer.clear': (context, activity) =>
     context.translator.t('activity.phrases.cleared', { printer: named(context, activity, 'printers') }),
   'printer.maintain': maintained,

@@ -1,7 +1,12 @@
 /** Selectors for the activity screen. */
 import type { Activity, Shop } from '../../../shared/domain/model.ts';
 import { isUnchangedSince, isPrintAction } from '../../../shared/domain/activity/undo-print.ts';
-import { isArchivedRejection, isUnchanged, isUndoable } from '../../../shared/domain/activity/undo.ts';
+import {
+  clearsConnectedPlate,
+  isArchivedRejection,
+  isUnchanged,
+  isUndoable,
+} from '../../../shared/domain/activity/undo.ts';
 import { withoutIsolates } from '../../../shared/i18n/bidi.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { accessActionKey, formatActivity, formatAction, type ActivityLookup } from './format-activity.ts';
@@ -60,7 +65,9 @@ export function findActivities(
 }
 
 const isOfKind = (activity: Activity, kind: ActivityKind) =>
-  kind === 'access' ? accessActionKey(activity) !== null : activity.action.startsWith(`${kind}.`);
+  kind === 'access'
+    ? accessActionKey(activity) !== null
+    : activity.action.replace(/^print\./, 'job.').startsWith(`${kind}.`);
 
 /** Cached because every keystroke searches every activity. */
 const searchTextCache = new WeakMap<Translator, WeakMap<Activity, string>>();
@@ -114,6 +121,7 @@ export function isCurrent({ changes }: Activity, shop: Shop): boolean {
 /** Whether to show the Undo button. Only a hint: the state machine decides when the command is applied. */
 export function shouldOfferUndo(activity: Activity, shop: Shop): boolean {
   const { action, at, changes } = activity;
+  if (changes.some((change) => clearsConnectedPlate(change, shop.printers.get(change.id)))) return false;
   // The page has no archived jobs, so only the replacement job, if any, can be checked.
   if (action === 'job.reject' && isArchivedRejection(activity))
     return isCurrent({ ...activity, changes: changes.filter(({ before }) => before === null) }, shop);

@@ -14,7 +14,7 @@ export { getPrinterState, type PrinterState, STATES };
 /** A printer's operational fields, without descriptive ones such as its note. */
 export type PrinterStatus = Pick<
   Printer,
-  'id' | 'state' | 'print' | 'slots' | 'loaded' | 'retired' | 'createdAt'
+  'id' | 'state' | 'print' | 'slots' | 'loaded' | 'retired' | 'createdAt' | 'connection'
 >;
 
 export function toPrinterStatus({
@@ -25,8 +25,9 @@ export function toPrinterStatus({
   loaded,
   retired,
   createdAt,
+  connection,
 }: Printer): PrinterStatus {
-  return { id, state, print, slots, loaded, retired, createdAt };
+  return { id, state, print, slots, loaded, retired, createdAt, connection };
 }
 
 /** Printers by name, with retired ones last. */

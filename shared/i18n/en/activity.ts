@@ -44,6 +44,7 @@ export const activity = {
     at: 'Someone at {{workstation}}',
     owner: 'The owner of {{workstation}}',
     token: '{{name}} (API token)',
+    app: 'PrintRaft',
     v1: 'A v1 client at {{workstation}}',
   },
   /** An action with its actor. `row` is the same, with each part rendered separately. */
@@ -103,6 +104,26 @@ export const activity = {
     outTo: 'unloaded spool {{id}} from {{printer}} to {{place}}',
     out: 'unloaded spool {{id}} from {{printer}}',
     cleared: 'cleared the plate on {{printer}}',
+    connected: {
+      unnamed: 'a print',
+      printer: {
+        connect: 'connected {{printer}} at {{name}}',
+        disconnect: 'disconnected {{printer}}',
+        runStart: 'detected that {{name}} was started directly on {{printer}}',
+        runEnd: 'detected that {{name}} ended on {{printer}}',
+      },
+      print: {
+        release: 'could not start {{name}} on {{printer}}',
+        unknown: 'could not tell what happened to {{name}} on {{printer}}',
+        done: 'detected that {{name}} finished on {{printer}}',
+        cancelled: 'detected that {{name}} was stopped on {{printer}}',
+        failed: 'detected that {{name}} failed on {{printer}}',
+      },
+      job: {
+        stop: 'asked {{printer}} to stop {{name}}',
+        requeue: 'confirmed that {{name}} never started on {{printer}}',
+      },
+    },
     intoMaintenance: 'started maintenance on {{printer}}',
     backToWork: 'ended maintenance on {{printer}}',
     repeated: 'queued {{file}} again as job {{id}}',
@@ -152,6 +173,8 @@ export const activity = {
       secretDeleteAll: 'deleted all secrets',
       approvalEnable: 'turned on job approval',
       approvalDisable: 'turned off job approval',
+      controlEnable: 'turned on printer control',
+      controlDisable: 'turned off printer control',
       v1Enable: 'turned on the v1 API',
       v1Disable: 'turned off the v1 API',
     },
