@@ -157,12 +157,17 @@ export class SimulatedPrinter {
 
   /** Cycles the power, without an `ended` event. Only the files and the history remain. */
   reboot(): void {
+    this.resetFirmware();
+    this.#emit('rebooted');
+  }
+
+  /** Like `reboot`, but the server and its connections stay up. */
+  resetFirmware(): void {
     const run = this.active;
     if (run) this.#stop(run, 'interrupted');
     this.run = null;
     this.fault = null;
     this.halted = false;
-    this.#emit('rebooted');
   }
 
   advance(ms: number): void {

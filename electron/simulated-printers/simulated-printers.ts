@@ -2,10 +2,14 @@
 import { randomBytes } from 'node:crypto';
 import type { ConnectionKind } from '../../shared/domain/printers/connection.ts';
 import { serveBambu } from './bambu/bambu.ts';
+import { serveMoonraker } from './moonraker/moonraker.ts';
 import { type PrinterSettings, SimulatedPrinter } from './printer.ts';
 import type { PrinterServer, Serve, ServerOptions } from './server.ts';
 
-const SERVERS: Partial<Record<ConnectionKind, Serve>> = { bambu: serveBambu };
+const SERVERS: Partial<Record<ConnectionKind, Serve>> = {
+  moonraker: serveMoonraker,
+  bambu: serveBambu,
+};
 
 export type SimulationOptions = Partial<
   ServerOptions &

@@ -1,0 +1,74 @@
+/** The parts of Moonraker's API that PrintRaft reads. See https://moonraker.readthedocs.io/en/latest/web_api/. */
+import { z } from 'zod';
+import { Degrees, Nozzle, Seconds, Text, orNull } from '../fields.ts';
+
+const result = <T>(schema: z.ZodType<T>) => z.object({ result: schema }).transform((body) => body.result);
+const Amount = orNull(z.number().nonnegative());
+/** A retraction before the first extrusion makes the length negative. */
+const Length = orNull(z.number().transform((mm) => Math.max(mm, 0)));
+const Heater = z.object({ temperature: Degrees, target: Degrees });
+
+const OBJECTS = {
+  webhooks: z.object({ state: Text, state_message: Text }),
+  print_stats: z.object({
+    state: Text,
+    filename: Text,
+    message: Text,
+    print_duration: Seconds,
+    filament_used: Length,
+    info: orNull(z.object({ current_layer: Amount, total_layer: Amount })),
+  }),
+  virtual_sdcard: z.object({ progress: Amount }),
+  extruder: Heater,
+  heater_bed: Heater,
+  'heater_generic chamber': Heater,
+  'temperature_sensor chamber': Heater,
+};
+
+/** The fields to subscribe to, by object. Klipper answers with nulls for an object that it does not have. */
+export const FIELDS = Object.fromEntries(
+  Object.entries(OBJECTS).map(([name, schema]) => [name, Object.keys(schema.shape)]),
+);
+export const Status = z.object(OBJECTS).partial();
+export type Status = z.output<typeof Status>;
+
+export const RawStatus = z.record(z.string(), z.record(z.string(), z.unknown()).catch({}));
+export type RawStatus = z.output<typeof RawStatus>;
+export const QueryResult = z.object({ status: RawStatus });
+
+export const Job = z.object({ job_id: Text, filename: Text, status: Text, filament_used: Length });
+export type Job = z.output<typeof Job>;
+export const HistoryChange = z.object({ job: Job });
+export const History = result(z.object({ jobs: z.array(Job) }));
+
+export const ServerInfo = result(z.object({ klippy_state: z.string(), moonraker_version: Text }));
+export const KlipperInfo = result(z.object({ hostname: Text }));
+export const DatabaseItem = result(z.object({ value: Text }));
+export const Metadata = result(z.object({ estimated_time: Seconds }));
+
+const Settings = z.object({ extruder: z.object({ nozzle_diameter: Nozzle }) });
+export const Config = result(
+  z.object({ status: z.object({ configfile: z.object({ settings: Settings }) }) }),
+);
+export const ObjectList = result(z.object({ objects: z.array(z.string()) }));
+
+const Webcam = z.object({
+  enabled: orNull(z.boolean()),
+  service: Text,
+  stream_url: Text,
+  snapshot_url: Text,
+});
+export type Webcam = z.output<typeof Webcam>;
+export const Webcams = result(z.object({ webcams: z.array(Webcam) }));
+
+const Stored = z.object({ item: z.object({ path: z.string(), size: Amount }) });
+export const Uploaded = z.union([Stored, result(Stored)]);
+
+export const RpcMessage = z.object({
+  id: orNull(z.number()),
+  result: z.unknown().optional(),
+  error: orNull(z.object({ message: Text })),
+  method: Text,
+  params: z.array(z.unknown()).default([]).catch([]),
+});
+export type RpcMessage = z.output<typeof RpcMessage>;

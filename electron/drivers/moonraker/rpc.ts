@@ -1,0 +1,85 @@
+/** JSON-RPC over Moonraker's WebSocket. */
+import { once } from 'node:events';
+import { WebSocket } from 'ws';
+import { guardedHost, networkError } from '../address.ts';
+import { type ConnectOptions, DriverError } from '../driver.ts';
+import { DEFAULT_TIMEOUT_MS, readJson } from '../http.ts';
+import { RpcMessage } from './messages.ts';
+
+const MAX_MESSAGE_BYTES = 1024 * 1024;
+/** A flood would hold up the other printers. These leave room for a chatty macro. */
+const MAX_BYTES_PER_SECOND = 4 * MAX_MESSAGE_BYTES;
+const MIN_MESSAGE_COST = 1024;
+
+/** Resolves with the answer, which may hold an `error`. Rejects only if the connection is lost. */
+export type Call = (method: string, params: object) => Promise<RpcMessage>;
+
+/** Opens the socket. Any failure, including a late answer, closes it and goes to `options.onLost`. */
+export async function openRpc(
+  url: URL,
+  options: ConnectOptions,
+  onNotification: (method: string, param: unknown) => void,
+): Promise<Call> {
+  const { signal, secret, loopbackOnly, timeoutMs = DEFAULT_TIMEOUT_MS } = options;
+  if (signal.aborted) throw new DriverError('unreachable');
+  const socket = new WebSocket(url, {
+    ...guardedHost(url.hostname, loopbackOnly),
+    headers: secret === '' ? {} : { 'X-Api-Key': secret },
+    maxPayload: MAX_MESSAGE_BYTES,
+    perMessageDeflate: false,
+    // Lets a caller handle its answer before the notification that follows it.
+    allowSynchronousEvents: false,
+  });
+  const pending = new Map<number | null, (answer: RpcMessage | DriverError) => void>();
+  let failure: DriverError | undefined;
+  let lastId = 0;
+  let received = { since: 0, bytes: 0 };
+
+  const fail = (error: DriverError) => {
+    if (failure) return;
+    failure = error;
+    socket.terminate();
+    for (const settle of pending.values()) settle(error);
+    options.onLost(error);
+  };
+  const startTimer = () => setTimeout(() => fail(new DriverError('timeout')), timeoutMs);
+  signal.addEventListener('abort', () => fail(new DriverError('unreachable')), { once: true });
+  socket.on('close', () => fail(new DriverError('unreachable')));
+  socket.on('error', (error) => fail(networkError(error)));
+  socket.on('unexpected-response', (_request, { headers }) =>
+    fail(new DriverError(headers.location === undefined ? 'badResponse' : 'redirected')),
+  );
+  socket.on('message', (data: Buffer) => {
+    if (failure) return;
+    const now = performance.now();
+    if (now - received.since > 1000) received = { since: now, bytes: 0 };
+    received.bytes += Math.max(data.length, MIN_MESSAGE_COST);
+    const message = RpcMessage.safeParse(readJson(data)).data;
+    if (message === undefined || received.bytes > MAX_BYTES_PER_SECOND) fail(new DriverError('badResponse'));
+    else if (message.method === null) pending.get(message.id)?.(message);
+    else onNotification(message.method, message.params[0]);
+  });
+
+  const handshake = startTimer();
+  try {
+    await once(socket, 'open');
+  } catch (error) {
+    throw failure ?? networkError(error);
+  } finally {
+    clearTimeout(handshake);
+  }
+
+  return (method, params) =>
+    new Promise((resolve, reject) => {
+      if (failure) throw failure;
+      const id = ++lastId;
+      const timer = startTimer();
+      pending.set(id, (answer) => {
+        clearTimeout(timer);
+        pending.delete(id);
+        if (answer instanceof DriverError) reject(answer);
+        else resolve(answer);
+      });
+      socket.send(JSON.stringify({ jsonrpc: '2.0', method, params, id }));
+    });
+}
