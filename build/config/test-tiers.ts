@@ -21,6 +21,7 @@ export const TIERS = {
         'electron/test/faults/storage-power-cut.system.test.ts',
         'electron/test/system/bambu-transports.system.test.ts',
         'electron/test/system/full-disk.system.test.ts',
+        'electron/test/system/prusalink-digest.system.test.ts',
         'electron/test/system/joining.system.test.ts',
         'electron/test/system/library.system.test.ts',
         'electron/test/system/demo.system.test.ts',

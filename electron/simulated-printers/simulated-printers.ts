@@ -3,11 +3,15 @@ import { randomBytes } from 'node:crypto';
 import type { ConnectionKind } from '../../shared/domain/printers/connection.ts';
 import { serveBambu } from './bambu/bambu.ts';
 import { serveMoonraker } from './moonraker/moonraker.ts';
+import { serveOctoPrint } from './octoprint/octoprint.ts';
 import { type PrinterSettings, SimulatedPrinter } from './printer.ts';
+import { servePrusaLink } from './prusalink/prusalink.ts';
 import type { PrinterServer, Serve, ServerOptions } from './server.ts';
 
-const SERVERS: Partial<Record<ConnectionKind, Serve>> = {
+const SERVERS: Record<ConnectionKind, Serve> = {
   moonraker: serveMoonraker,
+  octoprint: serveOctoPrint,
+  prusalink: servePrusaLink,
   bambu: serveBambu,
 };
 
@@ -32,9 +36,7 @@ export function startSimulatedPrinter(
   kind: ConnectionKind,
   options: SimulationOptions = {},
 ): Promise<RunningPrinter> {
-  const serve = SERVERS[kind];
-  if (serve === undefined) throw new Error(`There is no simulated ${kind} printer.`);
-  return servePrinter(serve, options);
+  return servePrinter(SERVERS[kind], options);
 }
 
 /** Like `startSimulatedPrinter`, for callers that need the controls of a particular server. */

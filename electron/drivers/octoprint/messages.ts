@@ -82,5 +82,8 @@ const PushedEvent = z.object({
 });
 export type PushedEvent = z.output<typeof PushedEvent>;
 
-export const Push = z.object({ current: Current, event: PushedEvent, reauthRequired: z.unknown() }).partial();
+/** `history` is the first `current` after the socket opens. */
+export const Push = z
+  .object({ history: Current, current: Current, event: PushedEvent, reauthRequired: z.unknown() })
+  .partial();
 export type Push = z.output<typeof Push>;

@@ -32,7 +32,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
     return tracker.report;
   });
   await poller.status();
-  void watchPushes(http, options, ({ current, event }) => {
+  void watchPushes(http, options, ({ history, current = history, event }) => {
     if (current && tracker.push(current)) poller.publish(tracker.report);
     else if (current || (event && tracker.event(event))) poller.refresh();
   });

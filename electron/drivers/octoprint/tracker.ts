@@ -129,10 +129,12 @@ export class Tracker {
 
   async #lastRun({ job, progress }: Job, state: ReportedState): Promise<Run | null> {
     const selected = state === 'idle' ? (job?.file ?? null) : null;
-    if (selected !== null && progress?.completion === 1) {
-      return { file: selected, outcome: 'done', progress: 1, elapsedSeconds: progress.printTime };
-    }
     const run = this.#run;
+    if (selected !== null && progress?.completion === 1) {
+      // Just after a file is selected, the progress may still be that of the previous print.
+      const isDone = run === null || run.file === selected || (await this.#history(selected)) === true;
+      if (isDone) return { file: selected, outcome: 'done', progress: 1, elapsedSeconds: progress.printTime };
+    }
     if (run?.outcome === null) {
       const outcome = await this.#outcomeOf(run.file, selected, state);
       if (outcome !== null) return { ...run, outcome, progress: outcome === 'done' ? 1 : run.progress };

@@ -8,6 +8,8 @@ export type Tolerance = Readonly<{
   varying?: RegExp;
   /** Fields that are not compared at all. */
   ignored?: RegExp;
+  /** If set, the simulation may leave out any field but these. */
+  required?: RegExp;
 }>;
 
 const typeOf = (value: unknown) => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value);
@@ -22,6 +24,7 @@ export function differences(
   path = '',
 ): string[] {
   if (actual === recorded || tolerance.ignored?.test(path)) return [];
+  if (actual === undefined && tolerance.required?.test(path) === false) return [];
   if (typeOf(actual) === typeOf(recorded)) {
     if (tolerance.varying?.test(path) || (typeof recorded === 'string' && /<[\w-]+>/.test(recorded)))
       return [];
