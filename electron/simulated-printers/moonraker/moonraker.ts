@@ -77,6 +77,7 @@ class Moonraker {
   readonly #options: ServerOptions;
   readonly #clients = new Map<WebSocket, Client>();
   #klipperRuns = true;
+  #discarding = false;
 
   constructor(printer: SimulatedPrinter, options: ServerOptions) {
     this.#printer = printer;
@@ -131,7 +132,7 @@ class Moonraker {
   /** Tells the clients what has changed. */
   push(event: PrinterEvent): void {
     for (const [socket, { subscription }] of this.#clients) {
-      if (subscription === null) continue;
+      if (subscription === null || this.#discarding) continue;
       const { status, eventtime } = this.#query(subscription.objects);
       const changes = changedFields(subscription.sent, status);
       subscription.sent = status;
@@ -225,8 +226,10 @@ class Moonraker {
       case 'printer.objects.query':
         return this.#query(objects);
       case 'printer.print.start': {
-        // Klipper throws a paused print away.
-        if (printer.run?.state === 'paused') printer.cancel();
+        // Klipper throws a paused print away, and only the history tells.
+        this.#discarding = printer.run?.state === 'paused';
+        if (this.#discarding) printer.cancel();
+        this.#discarding = false;
         const result = printer.start(filename);
         if (result !== 'started' && result !== 'ignored') throw new ApiError(400, START_ERRORS[result]);
         return 'ok';
