@@ -51,6 +51,7 @@ export const ATTEMPT_REASONS = [
   'notStarted',
   'wrongFile',
   'endUnseen',
+  'fileUnavailable',
   'plateOccupied',
   'disconnected',
   'printFailed',

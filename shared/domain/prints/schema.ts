@@ -3,8 +3,6 @@ import { managed, type RecordOf } from '../fields.ts';
 import { Count } from '../quantities.ts';
 import { AttemptReason } from '../printers/connection.ts';
 
-export type { AttemptReason };
-
 const SpoolUsage = z.strictObject({ spool: z.string(), usedMg: Count }).readonly();
 export type SpoolUsage = z.output<typeof SpoolUsage>;
 

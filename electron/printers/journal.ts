@@ -1,0 +1,97 @@
+/** Keeps the endings that this workstation has seen until they are committed. Printers soon forget them. */
+import { z } from 'zod';
+import type { InternalCommand } from '../../shared/domain/commands.ts';
+import type { LiveState } from '../../shared/domain/model.ts';
+import { hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
+import type { CommandResult } from '../../shared/domain/results.ts';
+
+/** Access to replicated state. `submit` and `barrier` reject if there is no majority. */
+export type ShopAccess = Readonly<{
+  shop: () => LiveState;
+  /** Resolves once the command is applied locally. After a rejection, it may still be applied. */
+  submit: (command: InternalCommand) => Promise<CommandResult>;
+  /** Resolves once `shop` holds every write that was committed before the call. */
+  barrier: () => Promise<void>;
+}>;
+
+export const JournalEntry = z.object({
+  print: z.string(),
+  /** Identifies the attempt, even if a restored backup reuses the print's id. */
+  fileName: z.string(),
+  outcome: z.enum(['done', 'cancelled', 'failed']),
+  progress: z.number().min(0).max(1).nullable(),
+  filamentUsedMm: z.number().nonnegative().nullable(),
+  run: z.string().nullable(),
+  endedAt: z.number(),
+});
+export type JournalEntry = Readonly<z.output<typeof JournalEntry>>;
+
+export class Journal {
+  readonly #entries: Map<string, JournalEntry>;
+  readonly #commits = new Map<string, Promise<void>>();
+  readonly #write: (entries: readonly JournalEntry[]) => Promise<void>;
+  readonly #wallClock: () => number;
+  #saved = Promise.resolve();
+  #isSaveQueued = false;
+
+  /** @param write replaces the stored entries, and must not reject */
+  constructor(
+    entries: readonly JournalEntry[],
+    write: (entries: readonly JournalEntry[]) => Promise<void>,
+    wallClock: () => number,
+  ) {
+    this.#entries = new Map(entries.map((entry) => [entry.fileName, entry]));
+    this.#write = write;
+    this.#wallClock = wallClock;
+  }
+
+  has(fileName: string): boolean {
+    return this.#entries.has(fileName);
+  }
+
+  /** Stores an attempt's first ending, in the background. */
+  add(ending: Omit<JournalEntry, 'endedAt'>): void {
+    if (this.has(ending.fileName)) return;
+    this.#entries.set(ending.fileName, { ...ending, endedAt: this.#wallClock() });
+    this.#save();
+  }
+
+  /** Tries to commit every entry. Never rejects: what fails stays for the next call. */
+  async flush(access: ShopAccess): Promise<void> {
+    await Promise.allSettled(
+      [...this.#entries].map(([name, entry]) => {
+        const commit =
+          this.#commits.get(name) ?? this.#commit(entry, access).finally(() => this.#commits.delete(name));
+        this.#commits.set(name, commit);
+        return commit;
+      }),
+    );
+  }
+
+  /** Resolves once every change so far has been written. */
+  saved(): Promise<void> {
+    return this.#saved;
+  }
+
+  async #commit({ fileName, ...ending }: JournalEntry, { shop, submit, barrier }: ShopAccess): Promise<void> {
+    await barrier();
+    const print = shop().prints.get(ending.print);
+    const connection = print && shop().printers.get(print.printer)?.connection;
+    if (connection && hasLiveAttempt(print) && print.attempt.fileName === fileName) {
+      // An ending stays true when the owner changes, so it is reported at the current generation.
+      const result = await submit({ type: 'print.end', generation: connection.generation, ...ending });
+      if (!result.ok) return;
+    }
+    this.#entries.delete(fileName);
+    this.#save();
+  }
+
+  #save(): void {
+    if (this.#isSaveQueued) return;
+    this.#isSaveQueued = true;
+    this.#saved = this.#saved.then(() => {
+      this.#isSaveQueued = false;
+      return this.#write([...this.#entries.values()]);
+    });
+  }
+}

@@ -1,0 +1,378 @@
+/** Performs the reconciler's actions for one printer, one at a time. It has no timers and no I/O of its own. */
+import {
+  MAX_STATUS_TEXT,
+  OFFLINE_REPORT,
+  type PrinterProblem,
+  type PrinterReport,
+} from '../../shared/contract/printer-status.ts';
+import type { InternalCommand } from '../../shared/domain/commands.ts';
+import type { AttemptReason, PrinterProblemCode } from '../../shared/domain/printers/connection.ts';
+import { type AttemptedPrint, hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
+import { DEFAULT_SETTINGS } from '../../shared/domain/settings/schema.ts';
+import { type Library, LibraryError } from '../api/library-interface.ts';
+import { type Driver, DriverError } from '../drivers/driver.ts';
+import type { Journal, ShopAccess } from './journal.ts';
+import {
+  type Action,
+  type AttemptMemory,
+  endingOf,
+  type Facts,
+  matchRun,
+  newAttemptMemory,
+  reconcile,
+  TIMING,
+  usesFile,
+  whyNotSend,
+} from './reconciler.ts';
+import { matchesKey, type Run, runKey, trackRun } from './runs.ts';
+import { mapTrays } from './tray-mapping.ts';
+
+export type LoopPorts = ShopAccess &
+  Readonly<{
+    printer: string;
+    /** This workstation's id. Unless it is the owner, the loop only journals endings. */
+    self: string;
+    library: Pick<Library, 'openContent'>;
+    journal: Journal;
+    /** Monotonic ms. */
+    now: () => number;
+    /** From 0 to 1, then null when the upload is over. */
+    onUpload: (fraction: number | null) => void;
+    /** Receives unexpected errors. The loop carries on. */
+    onError: (cause: unknown) => void;
+  }>;
+
+type Context = Facts & Readonly<{ print: AttemptedPrint | null; memory: AttemptMemory }>;
+
+/** A command was refused, or there is no majority. */
+class NotCommitted extends Error {}
+
+/** The pause after a failed action. */
+const BACKOFF_MS = 500;
+/** See `Driver.start`. */
+const START_REFUSALS: readonly PrinterProblemCode[] = [
+  'busy',
+  'notReady',
+  'fileMissing',
+  'trayMissing',
+  'wrongKey',
+  'refused',
+];
+
+const toReason = ({ code, detail }: AttemptReason): AttemptReason => ({
+  code,
+  detail: detail.slice(0, MAX_STATUS_TEXT),
+});
+
+export class PrintLoop {
+  readonly #ports: LoopPorts;
+  #driver: Driver | null = null;
+  #report = OFFLINE_REPORT;
+  #latestRun: Run | null = null;
+  #recordedRun = 0;
+  #memory: AttemptMemory;
+  #previous: Pick<Facts, 'attempt' | 'connection'> | null = null;
+  #upload: AbortController | null = null;
+  #failedRemoval: Facts['failedRemoval'] = null;
+  #isBusy = false;
+  #isStopped = false;
+  #resumeAt = -Infinity;
+
+  constructor(ports: LoopPorts) {
+    this.#ports = ports;
+    this.#memory = newAttemptMemory(ports.now());
+  }
+
+  /** Must receive every report, because an outcome may appear in only one. */
+  report(report: PrinterReport): void {
+    if (report.state !== this.#report.state || report.file !== this.#report.file)
+      this.#memory.changedAt = this.#ports.now();
+    this.#report = report;
+    this.#latestRun = trackRun(this.#latestRun, report);
+    this.wake();
+  }
+
+  connected(driver: Driver): void {
+    this.#driver = driver;
+    this.#failedRemoval = null;
+    this.wake();
+  }
+
+  disconnected(problem: PrinterProblem | null): void {
+    this.#driver = null;
+    this.report({ ...OFFLINE_REPORT, problem });
+  }
+
+  /** Call it when the printer's or its print's record changes, and about once a second. */
+  wake(): void {
+    const { now, onError } = this.#ports;
+    const context = this.#observe();
+    if (context === null || this.#isBusy || now() < this.#resumeAt || reconcile(context) === null) return;
+    this.#isBusy = true;
+    void this.#step()
+      .catch((cause: unknown) => {
+        this.#resumeAt = now() + BACKOFF_MS;
+        if (!(cause instanceof DriverError || cause instanceof NotCommitted)) onError(cause);
+      })
+      .then(() => {
+        this.#isBusy = false;
+        this.wake();
+      });
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#upload?.abort();
+  }
+
+  /** Brings memory and the journal up to date. Returns null unless this workstation is the owner. */
+  #observe(): Context | null {
+    if (this.#isStopped) return null;
+    const { self, journal } = this.#ports;
+    const [shop, now] = [this.#ports.shop(), this.#ports.now()];
+    const printer = shop.printers.get(this.#ports.printer);
+    if (!printer?.connection) return null;
+    const { connection } = printer;
+    const running = shop.prints.get(printer.print ?? '');
+    const print = hasLiveAttempt(running) ? running : null;
+    const attempt = print?.attempt ?? null;
+    const { printerControl } = shop.settings.get(DEFAULT_SETTINGS.id) ?? DEFAULT_SETTINGS;
+    if (!printerControl) this.#upload?.abort();
+    const [memory, latestRun] = [this.#memoryFor({ attempt, connection }, now), this.#latestRun];
+
+    Object.assign(memory, matchRun({ connection, attempt, latestRun, memory }));
+    const isExternal =
+      connection.external !== null && latestRun !== null && matchesKey(latestRun, connection.lastRun ?? '');
+    if (latestRun !== null && (latestRun === memory.run || isExternal)) this.#recordedRun = latestRun.number;
+    const ending = endingOf(memory);
+    if (print !== null && ending !== null) {
+      const run = latestRun !== null && latestRun === memory.run ? runKey(latestRun) : null;
+      journal.add({ print: print.id, fileName: print.attempt.fileName, run, ...ending });
+    }
+    if (connection.owner !== self) return null;
+    return {
+      ...{ now, connection, print, attempt, printerControl, latestRun, memory },
+      report: this.#driver === null ? { ...OFFLINE_REPORT, problem: this.#report.problem } : this.#report,
+      isRecorded: latestRun?.number === this.#recordedRun,
+      hasEnding: attempt !== null && journal.has(attempt.fileName),
+      failedRemoval: this.#failedRemoval,
+    };
+  }
+
+  /** Replaces the memory when it no longer applies, so that an action still in flight cannot affect its successor. */
+  #memoryFor(current: Pick<Facts, 'attempt' | 'connection'>, now: number): AttemptMemory {
+    const previous = this.#previous ?? current;
+    this.#previous = current;
+    const isSameAttempt = previous.attempt?.fileName === current.attempt?.fileName;
+    if (!isSameAttempt || previous.connection.generation !== current.connection.generation) {
+      const { run, doubtedRun } = this.#memory;
+      this.#memory = { ...newAttemptMemory(now), ...(isSameAttempt && { run, doubtedRun }) };
+      this.#upload?.abort();
+    } else if (previous.attempt?.state !== current.attempt?.state) {
+      this.#memory.enteredAt = now;
+      this.#memory.changedAt = now;
+    }
+    return this.#memory;
+  }
+
+  async #step(): Promise<void> {
+    // After a restart or a freeze, local state may still name this workstation as the owner of an attempt long over.
+    await this.#ports.barrier().catch(notCommitted);
+    const context = this.#observe();
+    const action = context && reconcile(context);
+    if (action && context) await this.#perform(action, context);
+  }
+
+  async #perform(action: Action, context: Context): Promise<void> {
+    const { print, memory, now } = context;
+    const { generation } = context.connection;
+    if (action.type === 'remove') return this.#remove(action.name, context);
+    if (action.type === 'recordRun') return this.#recordRun(action.run, action.active, generation);
+    if (print === null) return;
+    const { state: from, fileName } = print.attempt;
+    const subject = { print: print.id, generation, from };
+    switch (action.type) {
+      case 'upload':
+        return this.#uploadFile(print, memory);
+      case 'start':
+        return this.#start(print, context);
+      case 'cancel':
+        memory.cancelledAt = now;
+        return this.#requireDriver().cancel();
+      case 'lookUp':
+        return this.#lookUp(fileName, memory);
+      case 'withdraw':
+        return this.#withdraw(fileName, memory);
+      case 'markPrinting':
+        return this.#commit({ type: 'print.advance', ...subject, to: 'printing', runId: memory.run?.runId });
+      case 'markUnknown':
+        return this.#commit({
+          type: 'print.advance',
+          ...subject,
+          to: 'unknown',
+          reason: toReason(action.reason),
+        });
+      case 'release':
+        return this.#commit({ type: 'print.release', ...subject, reason: toReason(action.reason) });
+      case 'end':
+        await this.#ports.journal.flush(this.#ports);
+        if (this.#ports.journal.has(fileName)) throw new NotCommitted();
+    }
+  }
+
+  async #uploadFile(print: AttemptedPrint, memory: AttemptMemory): Promise<void> {
+    const { shop, library, onUpload, now } = this.#ports;
+    const name = print.attempt.fileName;
+    const file = shop().files.get(print.fileId ?? '');
+    if (file === undefined) memory.failure = { code: 'fileUnavailable', detail: '' };
+    if (file === undefined || this.#mapTrays(print, memory) === null) return;
+    this.#upload = new AbortController();
+    const { signal } = this.#upload;
+    memory.uploads += 1;
+    memory.uploadProblem = null;
+    const open = () =>
+      library.openContent(file.id).then(
+        ({ stream }) => stream,
+        (cause: unknown) => {
+          // Drivers would report this as a problem of the printer.
+          memory.uploadProblem = { code: 'fileUnavailable', detail: '' };
+          throw cause;
+        },
+      );
+    const { format, sizeBytes } = file;
+    const onProgress = (sent: number) => onUpload(Math.min(1, sent / sizeBytes));
+    try {
+      onUpload(0);
+      await this.#requireDriver().upload({ name, format, sizeBytes, open, onProgress, signal });
+      memory.uploaded = true;
+    } catch (cause) {
+      if (signal.aborted) return;
+      if (cause instanceof DriverError) memory.uploadProblem ??= cause;
+      throw cause instanceof LibraryError ? new DriverError('fileMissing') : cause;
+    } finally {
+      this.#upload = null;
+      memory.enteredAt = now();
+      onUpload(null);
+    }
+  }
+
+  /** The only place that starts a print. The right to send lives in this call, so no later call or process has it. */
+  async #start(print: AttemptedPrint, { connection, memory }: Context): Promise<void> {
+    const { submit, now } = this.#ports;
+    const driver = this.#requireDriver();
+    await this.#refresh().catch((cause: unknown) => {
+      if (cause instanceof DriverError && now() - memory.enteredAt >= TIMING.ready) memory.failure = cause;
+      throw cause;
+    });
+    const before = this.#observe();
+    if (before?.memory !== memory || reconcile(before)?.type !== 'start') return;
+    const trays = this.#mapTrays(print, memory);
+    if (trays === null) return;
+
+    const proposedAt = now();
+    memory.unsent = true;
+    const subject = { print: print.id, generation: connection.generation };
+    const result = await submit({
+      type: 'print.advance',
+      ...subject,
+      from: 'uploading',
+      to: 'starting',
+      trays,
+    }).catch(notCommitted);
+    if (!result.ok) {
+      const { refusal } = result;
+      if (refusal.code === 'doesNotFit')
+        memory.failure = {
+          code: refusal.params.reasons[0]?.code === 'plate' ? 'plateOccupied' : 'notReady',
+          detail: '',
+        };
+      throw new NotCommitted();
+    }
+
+    await this.#refresh();
+    // Nothing may be awaited between this check and the start.
+    const after = this.#observe();
+    if (after?.memory !== memory) return;
+    memory.failure = whyNotSend(after, before.latestRun, proposedAt);
+    if (memory.failure !== null) return;
+    memory.unsent = false;
+    try {
+      await driver.start({ name: print.attempt.fileName, plateIndex: print.plateIndex ?? 1, trays });
+    } catch (cause) {
+      if (cause instanceof DriverError && START_REFUSALS.includes(cause.code)) memory.failure = cause;
+      else throw cause;
+    }
+  }
+
+  #mapTrays(print: AttemptedPrint, memory: AttemptMemory) {
+    const mapping = mapTrays(this.#ports.shop(), print, this.#report.trays);
+    if (mapping.ok) return mapping.trays;
+    memory.failure = { code: 'trayMissing', detail: mapping.missing };
+    return null;
+  }
+
+  async #lookUp(name: string, memory: AttemptMemory): Promise<void> {
+    memory.lookedUpAt = this.#ports.now();
+    memory.history = (await this.#requireDriver().findRun(name)) ?? memory.history;
+  }
+
+  /** Makes a late start impossible, then checks that none arrived first. */
+  async #withdraw(name: string, memory: AttemptMemory): Promise<void> {
+    memory.withdrawalAt = this.#ports.now();
+    await this.#refresh();
+    // OctoPrint keeps a file's history with the file.
+    await this.#lookUp(name, memory);
+    if (usesFile(this.#report, name) || endingOf(memory) !== null) return;
+    await this.#requireDriver().remove(name);
+    await this.#refresh();
+    await this.#lookUp(name, memory);
+    memory.withdrawn = true;
+  }
+
+  async #remove(name: string, { connection }: Context): Promise<void> {
+    const { printer, now } = this.#ports;
+    try {
+      await this.#requireDriver().remove(name);
+    } catch (cause) {
+      this.#failedRemoval = { name, at: now() };
+      throw cause;
+    }
+    await this.#commit({ type: 'printer.fileRemoved', printer, generation: connection.generation, name });
+  }
+
+  async #recordRun(run: Run | null, active: boolean, generation: number): Promise<void> {
+    const { printer } = this.#ports;
+    const { file = null, filamentUsedMm = null, number = 0 } = run ?? {};
+    await this.#commit({
+      type: 'printer.run',
+      printer,
+      generation,
+      run: runKey(run),
+      file,
+      active,
+      filamentUsedMm,
+    });
+    this.#recordedRun = Math.max(this.#recordedRun, number);
+  }
+
+  async #refresh(): Promise<void> {
+    const previous = this.#report;
+    const report = await this.#requireDriver().status();
+    // Drivers report every change, so one that came meanwhile is at least as new.
+    if (this.#report === previous) this.report(report);
+  }
+
+  async #commit(command: InternalCommand): Promise<void> {
+    const result = await this.#ports.submit(command).catch(notCommitted);
+    if (!result.ok) throw new NotCommitted();
+  }
+
+  #requireDriver(): Driver {
+    if (this.#driver === null || this.#isStopped) throw new DriverError('unreachable');
+    return this.#driver;
+  }
+}
+
+function notCommitted(cause: unknown): never {
+  throw new NotCommitted('', { cause });
+}

@@ -1,0 +1,266 @@
+/**
+ * Decides what a printer's owner does next. It is pure: `PrintLoop` supplies the facts and performs the action.
+ * See docs/development/printers.md.
+ */
+import type { PrinterProblem, PrinterReport } from '../../shared/contract/printer-status.ts';
+import type { AttemptReason, Connection } from '../../shared/domain/printers/connection.ts';
+import type { Attempt } from '../../shared/domain/prints/schema.ts';
+import type { PastRun } from '../drivers/driver.ts';
+import { isInProgress, isRunning, matchesKey, mayBeSameRun, type Run } from './runs.ts';
+
+/** In ms. */
+export const TIMING = {
+  /** How long an attempt waits for an offline or busy printer before anything is started. */
+  ready: 30_000,
+  /** From proposing `starting` to sending the start. A process that took longer may have been replaced. */
+  send: 10_000,
+  /** From the start to a report of it. */
+  start: 60_000,
+  /** A Bambu Lab H2D can report its previous state for 210 s. */
+  bambuStart: 300_000,
+  /** How long reports must contradict an attempt, since their fields do not all change at once. */
+  settle: 3_000,
+  /** How long a printer may be out of sight in mid-print before a person is asked. */
+  offline: 600_000,
+  /** Between history lookups, cancel commands and failed deletions. */
+  retry: 10_000,
+} as const;
+
+const MAX_UPLOADS = 3;
+const TRANSIENT: readonly AttemptReason['code'][] = ['unreachable', 'timeout', 'busy', 'fileUnavailable'];
+
+/** What this process knows about the current attempt. Losing it is always safe. Times are monotonic ms. */
+export type AttemptMemory = {
+  /** When the attempt's state or the printer's activity last changed. */
+  changedAt: number;
+  /** When the attempt entered its state, or its upload finished. */
+  enteredAt: number;
+  uploads: number;
+  uploaded: boolean;
+  /** Why the last upload failed. */
+  uploadProblem: AttemptReason | null;
+  /** Why the print definitely did not and will not start. */
+  failure: AttemptReason | null;
+  /** This process proposed `starting` and did not send the start, so nobody has. */
+  unsent: boolean;
+  /** The attempt's run, once the printer has reported it. */
+  run: Run | null;
+  /** The number of a run that has the attempt's file name but may be an earlier print. */
+  doubtedRun: number | null;
+  history: PastRun | 'interrupted' | null;
+  lookedUpAt: number;
+  /** The file was deleted, and the status and history were read afterwards. */
+  withdrawn: boolean;
+  withdrawalAt: number;
+  cancelledAt: number;
+};
+
+export const newAttemptMemory = (now: number): AttemptMemory => ({
+  changedAt: now,
+  enteredAt: now,
+  uploads: 0,
+  uploaded: false,
+  uploadProblem: null,
+  failure: null,
+  unsent: false,
+  run: null,
+  doubtedRun: null,
+  history: null,
+  lookedUpAt: -Infinity,
+  withdrawn: false,
+  withdrawalAt: -Infinity,
+  cancelledAt: -Infinity,
+});
+
+export type Facts = Readonly<{
+  now: number;
+  connection: Connection;
+  /** The attempt that holds the printer. */
+  attempt: Attempt | null;
+  printerControl: boolean;
+  /** `offline` until the first complete report. */
+  report: PrinterReport;
+  latestRun: Run | null;
+  /** Whether replicated state is known to account for `latestRun`. */
+  isRecorded: boolean;
+  /** Whether the journal holds the attempt's ending. */
+  hasEnding: boolean;
+  failedRemoval: Readonly<{ name: string; at: number }> | null;
+  memory: Readonly<AttemptMemory>;
+}>;
+
+export type Action = Readonly<
+  | { type: 'upload' | 'start' | 'cancel' | 'lookUp' | 'withdraw' | 'markPrinting' | 'end' }
+  | { type: 'markUnknown' | 'release'; reason: AttemptReason }
+  | { type: 'recordRun'; run: Run | null; active: boolean }
+  | { type: 'remove'; name: string }
+>;
+
+export type Ending = PastRun & Readonly<{ progress: number | null }>;
+
+/** Finds the attempt's run. Only the first run of its file counts: a later one is a reprint. */
+export function matchRun(
+  facts: Pick<Facts, 'connection' | 'attempt' | 'latestRun' | 'memory'>,
+): Pick<AttemptMemory, 'run' | 'doubtedRun'> {
+  const { connection, attempt, latestRun: latest } = facts;
+  const { run, doubtedRun } = facts.memory;
+  if (attempt === null || attempt.state === 'uploading' || latest === null) return { run, doubtedRun };
+  if (run !== null) return { run: run.number === latest.number ? latest : run, doubtedRun };
+  const isNamed = latest.file !== null || (latest.runId !== null && attempt.runId !== null);
+  const matches = isNamed && mayBeSameRun(latest, { file: attempt.fileName, runId: attempt.runId });
+  if (!matches || latest.number === doubtedRun) return { run, doubtedRun };
+  // During a slow start, Bambu Lab printers report the previous result under the new name.
+  const isDoubtful = connection.kind === 'bambu' && latest.seen === 'result' && !attempt.began;
+  return isDoubtful ? { run, doubtedRun: latest.number } : { run: latest, doubtedRun };
+}
+
+/** Returns how the attempt ended, if known. A report outranks the history, which can be wrong after a crash. */
+export function endingOf({ run, history }: Readonly<AttemptMemory>): Ending | null {
+  const progress = run?.progress ?? null;
+  if (run?.outcome) return { outcome: run.outcome, progress, filamentUsedMm: run.filamentUsedMm };
+  return history === null || history === 'interrupted' ? null : { ...history, progress };
+}
+
+/** Returns why a printer cannot take a print now, or null if it can. */
+function whyNotIdle({ state, problem }: PrinterReport): PrinterProblem | null {
+  if (state === 'idle') return null;
+  return (
+    problem ?? {
+      code: state === 'offline' ? 'unreachable' : state === 'error' ? 'notReady' : 'busy',
+      detail: '',
+    }
+  );
+}
+
+/**
+ * The last check before a committed start is sent. Returns null if it may be.
+ * @param runBefore the latest run at `proposedAt`, when `starting` was proposed
+ */
+export function whyNotSend(facts: Facts, runBefore: Run | null, proposedAt: number): AttemptReason | null {
+  const { now, attempt, printerControl, report, latestRun } = facts;
+  if (!printerControl) return because('controlOff');
+  if (attempt?.cancelRequested !== false || now - proposedAt > TIMING.send) return because('notStarted');
+  return whyNotIdle(report) ?? (latestRun?.number === runBefore?.number ? null : because('plateOccupied'));
+}
+
+/** Returns the next action, or null if there is nothing to do until the facts change. */
+export function reconcile(facts: Facts): Action | null {
+  const { attempt, memory } = facts;
+  if (facts.hasEnding) return { type: 'end' };
+  const other = recordOtherRun(facts);
+  if (other !== null) return other;
+  if (attempt === null) return cleanUp(facts);
+  // Earlier files go first, so that a late start of one cannot land on this print.
+  if (attempt.state === 'uploading') return (memory.uploads === 0 ? cleanUp(facts) : null) ?? prepare(facts);
+  if (isActive(facts)) return follow(facts, attempt) ?? cleanUp(facts);
+  const began = attempt.began || memory.run !== null;
+  return (began ? findEnding(facts, attempt) : awaitStart(facts, attempt)) ?? cleanUp(facts);
+}
+
+const because = (code: AttemptReason['code'], detail = ''): AttemptReason => ({ code, detail });
+
+const mayCommand = ({ printerControl, report }: Facts) => printerControl && report.state !== 'offline';
+
+export const usesFile = (report: PrinterReport, name: string): boolean =>
+  report.file === name && isInProgress(report);
+
+/** An error has stopped a print that may yet continue. */
+const isHalted = ({ state, file, outcome }: PrinterReport) =>
+  state === 'error' && file !== null && outcome === null;
+
+const isActive = ({ report, latestRun, memory }: Facts) =>
+  isInProgress(report) && memory.run !== null && memory.run.number === latestRun?.number;
+
+/** Keeps replicated state in step with prints that were started at the printer. */
+function recordOtherRun(facts: Facts): Action | null {
+  const { connection, attempt, report, latestRun: run, isRecorded, memory } = facts;
+  if (report.state === 'offline') return null;
+  const isOther = run !== null && run.number !== memory.run?.number && run.number !== memory.doubtedRun;
+  const isKnown = run !== null && matchesKey(run, connection.lastRun ?? '');
+  if (isOther && isRunning(report)) {
+    // A run without a name may yet turn out to be the attempt's.
+    if (run.file === null && attempt !== null && attempt.state !== 'uploading') return null;
+    return connection.external !== null && isKnown ? null : { type: 'recordRun', run, active: true };
+  }
+  const hasEnded = connection.external !== null && report.state !== 'busy' && !isHalted(report);
+  const wasMissed = isOther && !isRecorded && !isInProgress(report) && (run.seen === 'running' || !isKnown);
+  const needsBaseline = connection.lastRun === null;
+  return hasEnded || wasMissed || needsBaseline ? { type: 'recordRun', run, active: false } : null;
+}
+
+function cleanUp(facts: Facts): Action | null {
+  const { now, connection, report, failedRemoval } = facts;
+  if (failedRemoval !== null && now - failedRemoval.at < TIMING.retry) return null;
+  const files = connection.owedFiles.filter((file) => !usesFile(report, file));
+  // Files take turns, so that one that cannot be deleted does not block the rest.
+  const name = files[files.indexOf(failedRemoval?.name ?? '') + 1] ?? files[0];
+  return name !== undefined && mayCommand(facts) ? { type: 'remove', name } : null;
+}
+
+/** Nothing can have been started in `uploading`, so the attempt can be released at any time. */
+function prepare({ now, printerControl, report, memory }: Facts): Action | null {
+  if (!printerControl) return { type: 'release', reason: because('controlOff') };
+  if (memory.failure !== null) return { type: 'release', reason: memory.failure };
+  const problem = whyNotIdle(report);
+  if (problem !== null) {
+    const mayPass = report.state === 'offline' || report.state === 'busy';
+    return mayPass && now - memory.enteredAt < TIMING.ready ? null : { type: 'release', reason: problem };
+  }
+  if (memory.uploaded) return { type: 'start' };
+  const reason = memory.uploadProblem ?? because('unreachable');
+  return memory.uploads < MAX_UPLOADS && TRANSIENT.includes(reason.code)
+    ? { type: 'upload' }
+    : { type: 'release', reason };
+}
+
+function follow(facts: Facts, attempt: Attempt): Action | null {
+  if (attempt.state !== 'printing') return { type: 'markPrinting' };
+  const isDue = attempt.cancelRequested && facts.now - facts.memory.cancelledAt >= TIMING.retry;
+  return isDue && mayCommand(facts) ? { type: 'cancel' } : null;
+}
+
+const ask = (attempt: Attempt, reason: AttemptReason): Action | null =>
+  attempt.state === 'unknown' ? null : { type: 'markUnknown', reason };
+
+/** The start may have been sent, and the printer has not reported it. */
+function awaitStart(facts: Facts, attempt: Attempt): Action | null {
+  const { now, connection, report, memory } = facts;
+  const isOverdue =
+    now - memory.enteredAt >= (connection.kind === 'bambu' ? TIMING.bambuStart : TIMING.start);
+  if (report.state === 'offline')
+    return isOverdue ? ask(attempt, report.problem ?? because('unreachable')) : null;
+  const isSettled = now - memory.changedAt >= TIMING.settle;
+  const failure = memory.failure ?? (memory.unsent ? because('notStarted') : null);
+  let doubt = isOverdue ? (report.problem ?? because('notStarted')) : null;
+  if ((memory.history === 'interrupted' && isSettled) || (memory.doubtedRun !== null && isOverdue))
+    doubt = because('endUnseen');
+  if (isRunning(report) && report.file !== null && isSettled) doubt = because('wrongFile', report.file);
+
+  const isUnwanted =
+    failure !== null || doubt !== null || attempt.cancelRequested || attempt.state === 'unknown';
+  if (isUnwanted && !memory.withdrawn && mayCommand(facts) && now - memory.withdrawalAt >= TIMING.retry)
+    return { type: 'withdraw' };
+  if (failure !== null && memory.withdrawn && memory.history === null && attempt.state === 'starting')
+    return { type: 'release', reason: failure };
+  if (doubt !== null && attempt.state !== 'unknown') return ask(attempt, doubt);
+  return isSettled && now - memory.lookedUpAt >= TIMING.retry ? { type: 'lookUp' } : null;
+}
+
+/** The print began, and the printer reports neither it nor its outcome. */
+function findEnding({ now, report, latestRun, memory }: Facts, attempt: Attempt): Action | null {
+  if (!attempt.began) return { type: 'markPrinting' };
+  const waited = now - memory.changedAt;
+  const mayContinue =
+    report.state === 'offline' ||
+    report.state === 'busy' ||
+    isHalted(report) ||
+    (isRunning(report) && report.file === null);
+  if (mayContinue)
+    return waited < TIMING.offline ? null : ask(attempt, report.problem ?? because('endUnseen'));
+  if (waited < TIMING.settle) return null;
+  // After a reprint, the history's last entry for the file is not the attempt's.
+  const wasReprinted = latestRun?.file === attempt.fileName && latestRun.number !== memory.run?.number;
+  const isFresh = memory.lookedUpAt > memory.changedAt;
+  if (attempt.state !== 'unknown' && (isFresh || wasReprinted)) return ask(attempt, because('endUnseen'));
+  return !wasReprinted && (!isFresh || now - memory.lookedUpAt >= TIMING.retry) ? { type: 'lookUp' } : null;
+}

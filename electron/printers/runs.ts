@@ -1,0 +1,58 @@
+/** Turns a printer's reports into runs. A run is one print as the printer tells it, whoever started it. */
+import type { PrinterReport } from '../../shared/contract/printer-status.ts';
+
+type RunIdentity = Pick<PrinterReport, 'file' | 'runId'>;
+
+export type Run = Readonly<
+  RunIdentity &
+    Pick<PrinterReport, 'outcome' | 'progress' | 'filamentUsedMm'> & {
+      /** Counts the runs that this process has seen on the printer, from 1. */
+      number: number;
+      /** The best evidence of it. A `result` alone may be old. */
+      seen: 'result' | 'preparing' | 'running';
+    }
+>;
+
+export const isRunning = ({ state }: PrinterReport): boolean => state === 'printing' || state === 'paused';
+
+/** Whether the printer is preparing, running or finishing a print. */
+export const isInProgress = (report: PrinterReport): boolean =>
+  isRunning(report) || (report.state === 'busy' && report.file !== null && report.outcome === null);
+
+const agree = (a: string | null, b: string | null) => a === null || b === null || a === b;
+
+/** Printers omit the name or the id at times, so only a contradiction tells two runs apart. */
+export const mayBeSameRun = (a: RunIdentity, b: RunIdentity): boolean =>
+  agree(a.file, b.file) && agree(a.runId, b.runId);
+
+/** Returns the latest run after `report`. A run keeps its first outcome, and values that the printer resets at the end. */
+export function trackRun(last: Run | null, report: PrinterReport): Run | null {
+  const running = isInProgress(report);
+  if (!running && report.outcome === null) return last;
+  const isSame = last !== null && mayBeSameRun(last, report);
+  if (isSame && last.outcome !== null && !running) return last;
+  const earlier = isSame && last.outcome === null ? last : null;
+  return {
+    number: earlier?.number ?? (last?.number ?? 0) + 1,
+    seen: isRunning(report) ? 'running' : (earlier?.seen ?? (running ? 'preparing' : 'result')),
+    file: report.file ?? earlier?.file ?? null,
+    runId: report.runId ?? earlier?.runId ?? null,
+    outcome: running ? null : report.outcome,
+    progress: latest(report.progress, earlier?.progress, running),
+    filamentUsedMm: latest(report.filamentUsedMm, earlier?.filamentUsedMm, running),
+  };
+}
+
+const latest = (value: number | null, earlier: number | null | undefined, running: boolean) =>
+  value === null || (value === 0 && !running) ? (earlier ?? value) : value;
+
+/** Identifies a run in replicated state. The key of no run is empty. */
+export const runKey = (run: RunIdentity | null): string =>
+  run === null ? '' : `${run.runId ?? ''}\n${run.file ?? ''}`.toWellFormed();
+
+export function matchesKey(run: RunIdentity, key: string): boolean {
+  if (key === runKey(run)) return true;
+  if (key === '' || (key.endsWith('\n') && run.file !== null)) return false;
+  const at = key.indexOf('\n');
+  return mayBeSameRun(run, { runId: key.slice(0, at) || null, file: key.slice(at + 1) || null });
+}
