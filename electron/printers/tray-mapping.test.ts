@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Tray } from '../../shared/contract/printer-status.ts';
-import { chooseTrays, type TrayNeed } from './tray-mapping.ts';
+import { file, fileId, plate } from '../../shared/domain/testing/files.ts';
+import { printer, ShopFixture, spool as addSpool } from '../../shared/domain/testing/shop-fixture.ts';
+import { chooseTrays, mapTrays, type TrayNeed } from './tray-mapping.ts';
 
 const spool = (id: string, colour = 'White') => ({
   id,
@@ -77,4 +79,28 @@ it('uses the external holder only if the spool is recorded there or there is no 
   expect(chooseTrays([need()], [WHITE], withAms)).toEqual(MISSING);
   expect(chooseTrays([need()], [undefined, WHITE], withAms)).toEqual(uses(2, 'white'));
   expect(chooseTrays([need()], [WHITE], trays({ label: 'Ext', ...EMPTY }))).toEqual(uses(1, 'white'));
+});
+
+it("takes a print's tools and profiles from its file", () => {
+  const filament = {
+    tool: 2,
+    material: 'PLA',
+    colourHex: '#ffffff',
+    weightMg: 10,
+    lengthMm: 3,
+    profileId: 'GFA01',
+  };
+  const state = new ShopFixture().do(
+    printer('P'),
+    addSpool('S'),
+    file('part', { plates: [plate({ filaments: [filament] })] }),
+    { type: 'job.create', id: 'J', fileId: fileId('part') },
+    { type: 'job.start', id: 'J', printer: 'P', spool: 'S', anyway: true },
+  );
+  const print = state.prints.get(state.printers.get('P')!.print!)!;
+  expect(mapTrays(state, print, trays({}, { profileId: 'GFA01' }))).toEqual({
+    ok: true,
+    trays: [{ tool: 2, slot: 2, spool: 'S' }],
+  });
+  expect(mapTrays(state, print, [])).toEqual({ ok: true, trays: [] });
 });

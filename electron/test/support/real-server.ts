@@ -31,11 +31,12 @@ const isListening = (port: number) =>
  * Starts a server on a free loopback port, and stops it when the current test ends.
  * @param configure writes any files into the temporary `dir`, and returns arguments that keep the server in the
  * foreground
+ * @param env returns arguments for `env`, which starts the server
  */
 export async function startRealServer(
   name: ServerName,
   configure: (location: Location) => string[] | Promise<string[]>,
-  env: (location: Location) => NodeJS.ProcessEnv = () => ({}),
+  env: (location: Location) => string[] = () => [],
 ): Promise<RealServer> {
   const program = findProgram(name);
   if (program === undefined) throw new Error(`${name} is not installed. Run: apt-get install ${name}`);
@@ -45,9 +46,8 @@ export async function startRealServer(
   // Some servers drop their privileges.
   await chmod(dir, 0o755);
 
-  const child = spawn(program, await configure({ port, dir }), {
+  const child = spawn('env', [...env({ port, dir }), program, ...(await configure({ port, dir }))], {
     cwd: dir,
-    env: { ...process.env, ...env({ port, dir }) },
   });
   let output = '';
   for (const stream of [child.stdout, child.stderr])

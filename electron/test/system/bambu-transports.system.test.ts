@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { randomBytes, X509Certificate } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
-import { chmod, mkdir, readdir, readFile, symlink, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
@@ -129,8 +129,9 @@ const canLogIn = PAM_MODULE !== undefined && process.getuid?.() === 0;
 const skipFtp = lacksServer('vsftpd') || (!canLogIn && process.env.CI === undefined);
 
 describe.skipIf(skipFtp)('vsftpd with session reuse required', () => {
-  const content = randomBytes(12_000_000);
-  const file = (): Upload => ({
+  const CARD_BYTES = 1_000_000;
+  const part = randomBytes(CARD_BYTES / 2);
+  const file = (content = part): Upload => ({
     name: NAME,
     format: '3mf',
     sizeBytes: content.length,
@@ -160,11 +161,11 @@ describe.skipIf(skipFtp)('vsftpd with session reuse required', () => {
         );
         return [await write(dir, 'vsftpd.conf', ...config, ...settings)];
       },
-      ({ dir }) => ({
-        LD_PRELOAD: 'libpam_wrapper.so',
-        PAM_WRAPPER: '1',
-        PAM_WRAPPER_SERVICE_DIR: join(dir, 'pam'),
-      }),
+      ({ dir }) => [
+        // Writing more than `CARD_BYTES` fails, as on a full card.
+        ...['--ignore-signal=XFSZ', 'prlimit', `--fsize=${CARD_BYTES}`],
+        ...['env', 'LD_PRELOAD=libpam_wrapper.so', 'PAM_WRAPPER=1', `PAM_WRAPPER_SERVICE_DIR=${dir}/pam`],
+      ],
     );
     const endpoint = {
       ...PIN,
@@ -181,7 +182,7 @@ describe.skipIf(skipFtp)('vsftpd with session reuse required', () => {
   it.each(['PASV', 'EPSV'])('stores and deletes a file without %s', async (command) => {
     const { endpoint, card } = await setUp(`cmds_denied=${command}`);
     await uploadFile(endpoint, file());
-    expect(content.equals(await readFile(join(card, NAME)))).toBe(true);
+    expect(part.equals(await readFile(join(card, NAME)))).toBe(true);
     await removeFile(endpoint, NAME);
     expect(await readdir(card)).toEqual([]);
     await removeFile(endpoint, NAME);
@@ -201,9 +202,10 @@ describe.skipIf(skipFtp)('vsftpd with session reuse required', () => {
     await expect(removeFile(endpoint, NAME)).rejects.toMatchObject({ code: 'refused' });
   });
 
-  it('reports a card that fills up during the transfer', async () => {
-    const { endpoint, card } = await setUp();
-    await symlink('/dev/full', join(card, NAME));
-    await expect(uploadFile(endpoint, file())).rejects.toMatchObject({ code: 'storageFull' });
+  it.each([1.01, 3, 30])('reports a full card for a file %s times its size', async (factor) => {
+    const { endpoint } = await setUp();
+    await expect(uploadFile(endpoint, file(Buffer.alloc(CARD_BYTES * factor)))).rejects.toMatchObject({
+      code: 'storageFull',
+    });
   });
 });
