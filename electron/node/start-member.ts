@@ -22,6 +22,7 @@ import { RevocationCache } from '../membership/identity/revocations.ts';
 import { writeOwner, type Owner, readOwner } from '../data-dir/owner-file.ts';
 import { readBootstrapRecord } from '../replica/read-bootstrap.ts';
 import type { Keychain } from '../platform/keychain.ts';
+import { openJournal } from '../printers/journal-file.ts';
 import { KeyFiles } from '../secrets/key-files.ts';
 import { storagePaths } from '../storage/files.ts';
 import { openStorage } from '../storage/open.ts';
@@ -31,6 +32,7 @@ import { type RunningWorkstation, startWorkstation, type MemberEvents } from './
 export type MemberOptions = Readonly<{
   directory: string;
   fileQuotaBytes: number;
+  noAuth?: boolean;
   keychain?: Keychain;
   http: Address | null;
   link: Address;
@@ -79,6 +81,7 @@ export async function startMember(
     workstation = await startWorkstation({
       ...member,
       filesDirectory: filesDir(directory),
+      journal: await openJournal(directory, log),
       shopKeys: new KeyFiles(shopKeysDir(directory), options.keychain, log),
       flushWrites: () => pendingWrite,
     });

@@ -9,6 +9,9 @@ import { computeHealth } from './health.ts';
 import { createTlsTransport } from '../transport/tls-transport.ts';
 import type { Address } from '../transport/types.ts';
 import type { Discovery } from '../discovery/types.ts';
+import { DRIVERS } from '../drivers/drivers.ts';
+import type { Journal } from '../printers/journal.ts';
+import { PrinterService } from '../printers/service.ts';
 import { BlobStore } from '../library/blob-store.ts';
 import { FileLibrary } from '../library/library.ts';
 import { affectsFiles, Replicator, type ReplicatorPorts } from '../library/replicator.ts';
@@ -70,6 +73,10 @@ export type WorkstationOptions = Readonly<{
   /** Where library files are stored, and how many bytes of them to fetch in the background. */
   filesDirectory: string;
   fileQuotaBytes: number;
+  /** Print endings that were seen but not committed yet. */
+  journal: Journal;
+  /** Anyone on this computer may use the workstation, so it connects only to printers on loopback. */
+  noAuth?: boolean;
   /** Resolves once the caller's pending writes for this member are durable. `stop` waits for it. */
   flushWrites: () => Promise<void>;
   /** Null if the node is restricted to this machine. */
@@ -177,10 +184,12 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
         for (const watcher of [...watchers]) watcher.changes(batch);
         if (batch.changes.some(affectsFiles)) replicator.wake();
         if (batch.changes.some(({ table }) => table === 'secrets')) secrets.sync();
+        printers.changed(batch.changes);
         healthChanged();
       },
       reset: () => {
         for (const watcher of [...watchers]) watcher.reset();
+        printers.reset();
         secrets.sync();
         replicator.wake();
       },
@@ -198,6 +207,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       },
       controlMessage: (from, message) => membershipService.onControlMessage(from, message),
       libraryMessage: (from, message) => library.receive(from, message),
+      printersMessage: (from, message) => printers.receive(from, message),
       shopKeyMessage: (from, message) => secrets.receive(from, message),
       up: (peer, hello, remoteAddress) => {
         handshakes.set(peer, { http: hello.http });
@@ -262,6 +272,24 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     send: (to, message) => transport.send(to, { type: 'shopKey', message }),
     log: options.log,
   });
+  const printers = new PrinterService({
+    self: node,
+    shop: () => replica.shop,
+    submit,
+    barrier,
+    library,
+    journal: options.journal,
+    drivers: DRIVERS,
+    loopbackOnly: options.noAuth === true,
+    readSecret: (name) => secrets.read(name),
+    saveConnection: (...args) => secrets.setConnection(...args),
+    leader: () => replica.core.leader,
+    isHealthy: (peer) => peer === node || replica.healthyPeers.has(peer),
+    connected: () => transport.connected(),
+    send: (to, message) => transport.send(to, { type: 'printers', message }),
+    sendBulk: (to, message) => transport.sendWhenDrained(to, { type: 'printers', message }),
+    log: options.log,
+  });
 
   let cached = { digest: '', at: -Infinity };
   function health(): Health {
@@ -294,24 +322,24 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   ]);
   await replicator.start();
   secrets.start();
+  printers.start();
 
   return {
     link,
     execute: (command, meta) => withApiErrors(() => replica.submit(command, meta)),
     library,
-    printers: {
-      statuses: () => new Map(),
-      watch: () => () => undefined,
-      temperatures: () => [],
-      setConnection: () => Promise.reject(new Unavailable('Printers are not available.')),
-      test: () => Promise.reject(new Unavailable('Printers are not available.')),
-      control: () => Promise.reject(new Unavailable('Printers are not available.')),
-    },
+    printers,
     setSecret: (...args) => secrets.set(...args),
     resultsByKeyPrefix: (prefix) => replica.resultsByKeyPrefix(prefix),
     manage: (action, operator, principal) => membershipService.manage(action, { operator, principal }),
-    sleep: () => membershipService.sleep(),
-    wake: () => membershipService.wake(),
+    sleep() {
+      printers.suspend();
+      membershipService.sleep();
+    },
+    wake() {
+      membershipService.wake();
+      printers.start();
+    },
     barrier,
     get shop() {
       return replica.shop;
@@ -328,9 +356,10 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     async stop() {
       if (timer !== null) clearTimeout(timer);
       healthListeners.clear();
+      printers.stop();
       await membershipService.drain(DRAIN_TIMEOUT_MS);
       await Promise.all([replicator.stop(), library.stop(), membershipService.stop(), replica.stop()]);
-      await Promise.all([secrets.stop(), removals.flush(), options.flushWrites()]);
+      await Promise.all([secrets.stop(), removals.flush(), options.journal.saved(), options.flushWrites()]);
       if (wasRemoved) await options.shopKeys.erase();
     },
   };

@@ -34,7 +34,7 @@ export class StatusStore {
    */
   update(printer: string, owner: string | null, reading: Reading | undefined): void {
     if (reading?.connected) {
-      const { connected, report, ...rest } = reading;
+      const { revision, connected, report, ...rest } = reading;
       this.#statuses.set(printer, {
         printer,
         owner,

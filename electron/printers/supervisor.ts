@@ -12,7 +12,7 @@ const STABLE_MS = 10_000;
 export type Dial = (options: Pick<ConnectOptions, 'signal' | 'onReport' | 'onLost'>) => Promise<Driver>;
 
 /** An open connection. `signal` aborts when it closes. */
-export type Session = Readonly<{ driver: Driver; signal: AbortSignal }>;
+export type Session = Readonly<{ driver: Driver; signal: AbortSignal; close: (cause: DriverError) => void }>;
 
 export type SupervisorEvents = Readonly<{
   /** Receives valid reports only, the first just before `connected`. */
@@ -38,11 +38,13 @@ export class Supervisor {
   constructor(dial: Dial, events: SupervisorEvents) {
     this.#dial = dial;
     this.#events = events;
+    void this.#connect();
   }
 
-  /** Connects at once, closing any current connection without an event. */
-  start(): void {
-    this.stop();
+  /** Skips the backoff. Do not call it after `stop`. */
+  retry(): void {
+    if (!this.#attempt.signal.aborted) return;
+    clearTimeout(this.#timer);
     void this.#connect();
   }
 
@@ -83,7 +85,7 @@ export class Supervisor {
       if (signal.aborted) return;
       connectedAt = performance.now();
       if (first !== undefined) this.#events.report(first);
-      this.#events.connected({ driver, signal });
+      this.#events.connected({ driver, signal, close: onLost });
     } catch (cause) {
       onLost(cause);
     }

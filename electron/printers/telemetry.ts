@@ -16,6 +16,8 @@ const BATCH_SIZE = 16;
 
 /** What one workstation knows about a printer. If it failed to connect, `report.problem` says why. */
 const Reading = z.object({
+  /** The revision of the connection's settings that was used. */
+  revision: z.int(),
   connected: z.boolean(),
   report: PrinterReport,
   uploadProgress: z.number().min(0).max(1).nullable(),

@@ -12,7 +12,7 @@ import type { Draft } from '../state/draft.ts';
 import { byId, Id, requiredLine } from '../text.ts';
 import { isSameEndpoint, MAX_ADDRESS, normaliseAddress, normaliseCameraAddress } from './address.ts';
 import { type ConnectedPrinter, editConnection, occupyPlate, printerAt, STALE_REPORT } from './connected.ts';
-import { type Connection, CONNECTION_KINDS, reportedText } from './connection.ts';
+import { type Connection, CONNECTION_KINDS, hasUniqueIdentity, reportedText } from './connection.ts';
 import { isGenericModel } from './models.ts';
 import { printerFields } from './schema.ts';
 
@@ -100,8 +100,7 @@ function revise(old: Connection | null, settings: ConnectionSettings, isPrinting
 
 /** Two records for one machine would each believe that they know the state of its plate. */
 function checkUnique(draft: Draft, id: Id, { kind, url, identity }: Connection): CommandResult | null {
-  // The other kinds report ids from their software, which cloned SD cards share.
-  const hasSerial = identity !== null && (kind === 'bambu' || kind === 'prusalink');
+  const hasSerial = identity !== null && hasUniqueIdentity(kind);
   const isSame = (other: Connection) =>
     isSameEndpoint(other.url, url) || (hasSerial && other.identity === identity);
   const [printer] = [...draft.all('printers')]

@@ -28,8 +28,12 @@ export const PRINTER_PROBLEMS = [
   'notConnected',
   'notPrinting',
   'controlOff',
+  'duplicate',
 ] as const;
 export type PrinterProblemCode = (typeof PRINTER_PROBLEMS)[number];
+
+/** The other kinds report ids from their software, which cloned SD cards share. */
+export const hasUniqueIdentity = (kind: ConnectionKind): boolean => kind === 'bambu' || kind === 'prusalink';
 
 /** The files that each kind of printer can be sent. */
 export const ACCEPTED_FORMATS: Readonly<Record<ConnectionKind, readonly FileMetadata['format'][]>> = {

@@ -13,6 +13,7 @@ export const live: Translation<typeof english> = {
   problems: {
     unreachable: 'Der Drucker ist nicht erreichbar. Bitte Strom, Netzwerk und Adresse prüfen.',
     timeout: 'Der Drucker hat nicht rechtzeitig geantwortet.',
+    duplicate: 'Dieser Drucker ist bereits unter einem anderen Namen verbunden.',
     wrongKey: 'Der Drucker hat den API-Schlüssel, das Passwort oder den Zugangscode abgelehnt.',
     keyMissing:
       'API-Schlüssel, Passwort oder Zugangscode fehlt. Bitte in den Verbindungseinstellungen eingeben.',

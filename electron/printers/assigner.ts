@@ -1,0 +1,90 @@
+/** Runs the ownership policy on the leader, and finds out who can reach a printer that its owner cannot. */
+import type { InternalCommand } from '../../shared/domain/commands.ts';
+import type { Connection } from '../../shared/domain/printers/connection.ts';
+import { MAX_ASSIGNMENTS } from '../../shared/domain/printers/connection-handlers.ts';
+import { assignOwners } from './ownership.ts';
+
+const MIN_PROBE_MS = 500;
+const MAX_PROBE_MS = 15_000;
+/** Each move doubles the wait before the next, so that an unreliable printer does not fill the log. */
+const MAX_HOLD_MS = 30 * 60_000;
+
+export type AssignerPorts = Readonly<{
+  /** Whether `node` has reported that it cannot connect to the printer. */
+  hasFailed: (node: string, printer: string) => boolean;
+  /** Tries to connect from `node`. Rejects if the workstation does not answer. */
+  probe: (node: string, printer: string, revision: number) => Promise<boolean>;
+  submit: (command: InternalCommand) => Promise<unknown>;
+}>;
+
+/** The search for a better owner during one generation. Times are monotonic milliseconds. */
+type Search = { generation: number; probes: number; nextAt: number; reachedBy: string[] };
+
+export class Assigner {
+  readonly #ports: AssignerPorts;
+  #searches = new Map<string, Search>();
+  readonly #lastMoves = new Map<string, Readonly<{ at: number; holdMs: number }>>();
+  #isSubmitting = false;
+
+  constructor(ports: AssignerPorts) {
+    this.#ports = ports;
+  }
+
+  /** Call a few times a second while leading. */
+  tick(connections: ReadonlyMap<string, Connection>, available: readonly string[]): void {
+    const previous = this.#searches;
+    this.#searches = new Map();
+    const printers = [...connections].map(([id, { owner, generation, revision }]) => {
+      if (owner === null || !this.#ports.hasFailed(owner, id)) return { id, owner, reachedBy: [] };
+      const known = previous.get(id);
+      const search = known?.generation === generation ? known : this.#newSearch(id, generation);
+      this.#searches.set(id, search);
+      if (performance.now() >= search.nextAt) void this.#probe(id, revision, owner, available, search);
+      return { id, owner, reachedBy: search.reachedBy };
+    });
+    if (this.#isSubmitting) return;
+    const assignments = assignOwners(printers, available)
+      .slice(0, MAX_ASSIGNMENTS)
+      .map(({ id, owner }) => ({ printer: id, owner, generation: connections.get(id)?.generation ?? 0 }));
+    if (assignments.length === 0) return;
+    this.#isSubmitting = true;
+    // After a failure, the next tick decides again.
+    const done = () => (this.#isSubmitting = false);
+    this.#ports.submit({ type: 'printer.assign', assignments }).then(done, done);
+  }
+
+  #newSearch(id: string, generation: number): Search {
+    const { at = 0, holdMs = 0 } = this.#lastMoves.get(id) ?? {};
+    return {
+      generation,
+      probes: 0,
+      nextAt: Math.max(performance.now() + MIN_PROBE_MS, at + holdMs),
+      reachedBy: [],
+    };
+  }
+
+  /** Asks the other workstations in turn, and backs off after each round. */
+  async #probe(
+    id: string,
+    revision: number,
+    owner: string,
+    available: readonly string[],
+    search: Search,
+  ): Promise<void> {
+    const others = available.filter((node) => node !== owner).sort();
+    const candidate = others[search.probes % others.length];
+    if (candidate === undefined) return;
+    search.nextAt = Infinity;
+    const reaches = (node: string) => this.#ports.probe(node, id, revision).catch(() => null);
+    // The owner tries afterwards, because the printer may just have been switched on.
+    const isBetter = (await reaches(candidate)) === true && (await reaches(owner)) === false;
+    const now = performance.now();
+    const rounds = Math.floor(++search.probes / others.length);
+    search.nextAt = now + Math.min(MIN_PROBE_MS * 2 ** rounds, MAX_PROBE_MS);
+    search.reachedBy = isBetter ? [candidate] : [];
+    if (!isBetter) return;
+    const last = this.#lastMoves.get(id);
+    const holdMs = last !== undefined && now - last.at < 2 * MAX_HOLD_MS ? last.holdMs : MIN_PROBE_MS;
+    this.#lastMoves.set(id, { at: now, holdMs: Math.min(2 * holdMs, MAX_HOLD_MS) });
+  }
+}

@@ -1,0 +1,107 @@
+/** Opens connections to printers. This is the only place that reads their stored keys. */
+import type { ConnectionInput, ConnectionTest } from '../../shared/contract/printer-control.ts';
+import { OFFLINE_REPORT, PrinterInfo, PrinterReport } from '../../shared/contract/printer-status.ts';
+import type { Shop } from '../../shared/domain/model.ts';
+import { normaliseAddress } from '../../shared/domain/printers/address.ts';
+import {
+  type Connection,
+  type ConnectionKind,
+  hasUniqueIdentity,
+} from '../../shared/domain/printers/connection.ts';
+import { type Connect, DriverError } from '../drivers/driver.ts';
+import { type Dial, toProblem } from './supervisor.ts';
+
+export type DialerPorts = Readonly<{
+  shop: () => Pick<Shop, 'printers'>;
+  drivers: Readonly<Record<ConnectionKind, Connect>>;
+  /** Must look the secret up before its first `await`, so that it matches the address that was read with it. */
+  readSecret: (name: string) => Promise<string | null>;
+  loopbackOnly: boolean;
+}>;
+
+export type Pins = Pick<Connection, 'identity' | 'fingerprint'>;
+export const UNPINNED: Pins = { identity: null, fingerprint: null };
+
+type Target = Pins & Pick<Connection, 'kind' | 'url'> & Readonly<{ secret: string }>;
+
+/**
+ * Connects as the printer's record says.
+ * @param seen what the printer has reported, for as long as that is not recorded
+ */
+export function dialPrinter(ports: DialerPorts, id: string, seen = UNPINNED): Dial {
+  return async (options) => {
+    const stored = ports.shop().printers.get(id)?.connection;
+    if (!stored) throw new DriverError('notConnected');
+    const target = {
+      kind: stored.kind,
+      url: stored.url,
+      identity: stored.identity ?? seen.identity,
+      fingerprint: stored.fingerprint ?? seen.fingerprint,
+      secret: await readKey(ports, stored),
+    };
+    return connect(ports, id, target, options);
+  };
+}
+
+/** Connects as a person has typed. The key and pins of printer `id` apply only at its stored address. */
+export function dialInput(ports: DialerPorts, input: ConnectionInput, id?: string): Dial {
+  return async (options) => {
+    const { kind } = input;
+    const url = normaliseAddress(kind, input.url);
+    if (url === null) throw new DriverError('unreachable');
+    const current = id === undefined ? null : ports.shop().printers.get(id)?.connection;
+    const stored = current?.kind === kind && current.url === url ? current : null;
+    const serial = serialOf(input);
+    const isSame = stored !== null && !input.retrust && (serial ?? stored.identity) === stored.identity;
+    const { identity, fingerprint } = isSame ? stored : { ...UNPINNED, identity: serial };
+    const secret = input.secret ?? (stored === null ? '' : await readKey(ports, stored));
+    return connect(ports, id, { kind, url, identity, fingerprint, secret }, options);
+  };
+}
+
+export const serialOf = ({ kind, serial }: ConnectionInput): string | null =>
+  kind === 'bambu' && serial ? serial : null;
+
+/** Connects once and disconnects. Never rejects. */
+export async function tryConnection(dial: Dial, signal: AbortSignal): Promise<ConnectionTest> {
+  const attempt = new AbortController();
+  const abort = () => attempt.abort();
+  signal.addEventListener('abort', abort);
+  try {
+    signal.throwIfAborted();
+    let report = OFFLINE_REPORT;
+    const { info } = await dial({
+      signal: attempt.signal,
+      onReport: (next) => (report = next),
+      onLost: abort,
+    });
+    return { ok: true, info: PrinterInfo.parse(info), report: PrinterReport.parse(report) };
+  } catch (cause) {
+    return { ok: false, problem: toProblem(cause) };
+  } finally {
+    signal.removeEventListener('abort', abort);
+    abort();
+  }
+}
+
+async function readKey({ readSecret }: DialerPorts, { secretName }: Connection): Promise<string> {
+  const key = secretName === null ? '' : await readSecret(secretName).catch(() => null);
+  if (key === null) throw new DriverError('keyMissing');
+  return key;
+}
+
+async function connect(
+  { drivers, shop, loopbackOnly }: DialerPorts,
+  id: string | undefined,
+  { kind, ...target }: Target,
+  options: Parameters<Dial>[0],
+) {
+  options.signal.throwIfAborted();
+  const driver = await drivers[kind]({ ...target, ...options, loopbackOnly });
+  const { identity } = driver.info;
+  // Two records for one machine would each believe that they know the state of its plate.
+  if (identity !== null && hasUniqueIdentity(kind))
+    for (const other of shop().printers.values())
+      if (other.id !== id && other.connection?.identity === identity) throw new DriverError('duplicate');
+  return driver;
+}

@@ -1,0 +1,338 @@
+/** Connects to the printers that this workstation owns, and serves all printers to its clients. See docs/development/printers.md. */
+import { setMaxListeners } from 'node:events';
+import { z } from 'zod';
+import {
+  type ConnectionInput,
+  type ConnectionTest,
+  ControlRequest,
+  type ControlResult,
+  TEMPERATURE_INTERVAL_MS,
+} from '../../shared/contract/printer-control.ts';
+import type { Author } from '../../shared/domain/access/permissions.ts';
+import type { CommandInput, InternalCommand } from '../../shared/domain/commands.ts';
+import type { Change } from '../../shared/domain/model.ts';
+import type { Connection } from '../../shared/domain/printers/connection.ts';
+import type { ConnectionSettings } from '../../shared/domain/printers/connection-handlers.ts';
+import { hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
+import type { CommandResult } from '../../shared/domain/results.ts';
+import { settingsOf } from '../../shared/domain/settings/schema.ts';
+import type { Printers, StatusListener } from '../api/printers-interface.ts';
+import { Unavailable } from '../api/workstation-interface.ts';
+import { DriverError } from '../drivers/driver.ts';
+import { Assigner } from './assigner.ts';
+import { dialInput, dialPrinter, serialOf, tryConnection } from './dialer.ts';
+import { Link, type LinkPorts } from './link.ts';
+import { monitorDelay } from './ownership.ts';
+import { PeerRequests, RequestMessage } from './peer-requests.ts';
+import { StatusStore } from './status-store.ts';
+import { type Session, toProblem } from './supervisor.ts';
+import { type Reading, Telemetry, TelemetryMessage, TICK_MS } from './telemetry.ts';
+
+const WAKE_MS = 1_000;
+/** How long a request waits for a failover to finish. */
+const FAILOVER_MS = 5_000;
+/** A cancellation that takes longer to commit is sent to the printer directly. */
+const COMMIT_MS = 1_000;
+const MAX_TESTS = 16;
+
+const Message = z.discriminatedUnion('type', [...TelemetryMessage.options, ...RequestMessage.options]);
+type Message = z.output<typeof Message>;
+
+export type ServicePorts = Omit<LinkPorts, 'submit'> &
+  Readonly<{
+    submit: (command: CommandInput | InternalCommand, author?: Author) => Promise<CommandResult>;
+    saveConnection: (
+      settings: ConnectionSettings & { secret?: string },
+      author?: Author,
+    ) => Promise<CommandResult>;
+    leader: () => string | null;
+    /** Whether a workstation can keep up with the log. One with a stalled disk cannot. */
+    isHealthy: (node: string) => boolean;
+    connected: () => ReadonlySet<string>;
+    /** Messages may be lost. */
+    send: (to: string, message: Message) => void;
+    sendBulk: (to: string, message: Message) => Promise<void>;
+  }>;
+
+/** An open connection on this workstation. */
+export type Held = Session & Readonly<{ link: Link; connection: Connection }>;
+
+const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms).unref());
+
+export class PrinterService implements Printers {
+  readonly #ports: ServicePorts;
+  readonly #store = new StatusStore();
+  readonly #telemetry: Telemetry;
+  readonly #requests: PeerRequests;
+  readonly #assigner: Assigner;
+  readonly #sendControl: (id: string, request: ControlRequest) => Promise<null>;
+  /** All of the shop's connections, by printer. */
+  readonly #connections = new Map<string, Connection>();
+  readonly #links = new Map<string, Link>();
+  /** How long each printer has needed a monitor. */
+  readonly #unattendedMs = new Map<string, number>();
+  readonly #stopping = new AbortController();
+  #timers: NodeJS.Timeout[] = [];
+  #isRunning = false;
+  #tests = 0;
+
+  constructor(ports: ServicePorts) {
+    this.#ports = ports;
+    setMaxListeners(0, this.#stopping.signal);
+    this.#telemetry = new Telemetry({
+      ...ports,
+      onChange: (ids) => {
+        for (const id of ids) this.#refreshStatus(id);
+      },
+    });
+    this.#requests = new PeerRequests(ports);
+    this.#assigner = new Assigner({
+      submit: ports.submit,
+      hasFailed: (node, id) => this.#telemetry.readingsOf(id).get(node)?.connected === false,
+      probe: this.#requests.define('probe', z.int(), z.boolean(), (id, revision) =>
+        this.#probe(id, revision),
+      ),
+    });
+    this.#sendControl = this.#onHolder(
+      'control',
+      ControlRequest,
+      z.null(),
+      async ({ link, driver }, request) => {
+        this.#requireControl();
+        await link.control(driver, request);
+        return null;
+      },
+    );
+  }
+
+  /** Call once the log has been replayed, so that old entries cause no connections, and again after `suspend`. */
+  start(): void {
+    if (this.#isRunning || this.#stopping.signal.aborted) return;
+    this.#isRunning = true;
+    this.#timers = [
+      setInterval(() => this.#tick(), TICK_MS),
+      setInterval(() => this.#wake(), WAKE_MS),
+      setInterval(() => this.#store.sampleTemperatures(), TEMPERATURE_INTERVAL_MS),
+    ].map((timer) => timer.unref());
+    this.#telemetry.setAvailable(true);
+    this.reset();
+  }
+
+  /** Closes all connections and asks the other workstations to take over. */
+  suspend(): void {
+    this.#isRunning = false;
+    for (const timer of this.#timers) clearInterval(timer);
+    for (const id of this.#links.keys()) this.#close(id);
+    this.#telemetry.setAvailable(false);
+    this.#requests.retain([]);
+  }
+
+  stop(): void {
+    this.#stopping.abort();
+    this.suspend();
+  }
+
+  /** Call with each batch of applied changes. */
+  changed(changes: readonly Change[]): void {
+    if (!this.#isRunning) return;
+    for (const { table, id } of changes) if (table === 'printers') this.#sync(id);
+    for (const change of changes)
+      if (change.table === 'prints' && change.entity) this.#links.get(change.entity.printer)?.wake();
+  }
+
+  /** Call when a snapshot has replaced the state. */
+  reset(): void {
+    if (!this.#isRunning) return;
+    for (const id of new Set([...this.#connections.keys(), ...this.#ports.shop().printers.keys()]))
+      this.#sync(id);
+  }
+
+  /** Handles a message from an authenticated peer. A malformed one is ignored. */
+  receive(from: string, value: unknown): void {
+    const message = Message.safeParse(value).data;
+    if (message === undefined || this.#stopping.signal.aborted) return;
+    if (message.type === 'readings' || message.type === 'resend') this.#telemetry.receive(from, message);
+    else this.#requests.receive(from, message);
+  }
+
+  statuses() {
+    return this.#store.statuses;
+  }
+
+  watch(listener: StatusListener) {
+    return this.#store.watch(listener);
+  }
+
+  temperatures(id: string) {
+    return this.#store.temperatures(id);
+  }
+
+  setConnection(id: string, input: ConnectionInput | null, author?: Author): Promise<CommandResult> {
+    if (input === null) return this.#ports.submit({ type: 'printer.disconnect', id }, author);
+    return this.#ports.saveConnection(
+      { ...input, id, serial: serialOf(input), secret: input.secret ?? undefined },
+      author,
+    );
+  }
+
+  async test(input: ConnectionInput, id?: string): Promise<ConnectionTest> {
+    if (this.#tests >= MAX_TESTS) throw new Unavailable('Too many connection tests are in progress.');
+    this.#tests += 1;
+    return tryConnection(dialInput(this.#ports, input, id), this.#stopping.signal).finally(
+      () => (this.#tests -= 1),
+    );
+  }
+
+  async control(id: string, request: ControlRequest, author?: Author): Promise<ControlResult> {
+    const status = this.#store.statuses.get(id);
+    const isActive = status?.state === 'printing' || status?.state === 'paused';
+    // Naming the print keeps a delayed request from affecting the next one.
+    const file = request.file ?? (isActive ? status.file : null);
+    try {
+      if (request.action === 'cancel' && (await this.#commitCancel(id, file, isActive, author)))
+        return { ok: true };
+      this.#requireControl();
+      await this.#sendControl(id, { ...request, file });
+      return { ok: true };
+    } catch (cause) {
+      if (!(cause instanceof DriverError)) throw cause;
+      return { ok: false, problem: toProblem(cause) };
+    }
+  }
+
+  /**
+   * Cancels a job's print through the log, which records who did it and survives a failover.
+   * @returns false if the command has to go to the printer directly
+   */
+  async #commitCancel(id: string, file: string | null, isActive: boolean, author?: Author): Promise<boolean> {
+    const { printers, prints } = this.#ports.shop();
+    const print = prints.get(printers.get(id)?.print ?? '');
+    if (!hasLiveAttempt(print) || this.#ports.leader() === null) return false;
+    const { state, fileName, cancelRequested } = print.attempt;
+    // Until a print starts, the status names the previous one.
+    const isMeant = isActive
+      ? file === fileName && !cancelRequested
+      : state === 'uploading' || state === 'starting';
+    if (!isMeant) return false;
+    const stopping = this.#ports.submit({ type: 'job.stop', id: print.job, print: print.id }, author);
+    if (!isActive) return (await stopping).ok;
+    return (await Promise.race([stopping.catch(() => undefined), sleep(COMMIT_MS)]))?.ok === true;
+  }
+
+  #requireControl(): void {
+    if (!settingsOf(this.#ports.shop()).printerControl) throw new DriverError('controlOff');
+  }
+
+  /** Defines a request that runs on whichever workstation is connected to the printer. It rejects with DriverError. */
+  #onHolder<P, R>(
+    name: string,
+    Params: z.ZodType<P>,
+    Result: z.ZodType<R>,
+    handler: (held: Held, params: P) => Promise<R>,
+    options?: Readonly<{ bulk: boolean }>,
+  ): (id: string, params: P) => Promise<R> {
+    const run = (id: string, params: P) => {
+      const [link, connection] = [this.#links.get(id), this.#connections.get(id)];
+      if (!link?.session || connection === undefined) throw new DriverError('unreachable');
+      return handler({ ...link.session, link, connection }, params);
+    };
+    const ask = this.#requests.define(name, Params, Result, run, options);
+    return async (id, params) => ask(await this.#findHolder(id), id, params);
+  }
+
+  async #findHolder(id: string): Promise<string> {
+    for (let waited = 0; waited < FAILOVER_MS; waited += TICK_MS) {
+      if (!this.#connections.has(id)) throw new DriverError('notConnected');
+      const [node, reading] = this.#bestReading(id) ?? [];
+      if (node !== undefined && reading?.connected && this.#telemetry.available().includes(node)) return node;
+      const problem = reading?.connected === false && reading.report.problem;
+      if (problem) throw new DriverError(problem.code, problem.detail);
+      await sleep(TICK_MS);
+    }
+    throw new DriverError('unreachable');
+  }
+
+  /** Prefers a workstation that is connected, and then the owner. */
+  #bestReading(id: string): readonly [node: string, reading: Reading] | undefined {
+    const owner = this.#connections.get(id)?.owner;
+    const rank = ([node, { connected }]: [string, Reading]) => 2 * Number(connected) + Number(node === owner);
+    return [...this.#telemetry.readingsOf(id)].sort((a, b) => rank(b) - rank(a))[0];
+  }
+
+  #refreshStatus(id: string): void {
+    const connection = this.#connections.get(id);
+    if (connection === undefined) return;
+    const [, reading] = this.#bestReading(id) ?? [];
+    this.#store.update(id, connection.owner, reading?.revision === connection.revision ? reading : undefined);
+  }
+
+  /** Follows a change of a printer's record. */
+  #sync(id: string): void {
+    const { self, shop } = this.#ports;
+    const [old, connection] = [this.#connections.get(id), shop().printers.get(id)?.connection];
+    if (connection) this.#connections.set(id, connection);
+    else this.#connections.delete(id);
+    if (old?.url !== connection?.url) this.#store.remove(id);
+    if (old?.revision !== connection?.revision || (old?.owner === self && connection?.owner !== self))
+      this.#close(id);
+    if (connection?.owner === self) this.#open(id, connection);
+    this.#links.get(id)?.wake();
+    this.#refreshStatus(id);
+  }
+
+  #open(id: string, { revision }: Connection): void {
+    if (this.#links.has(id)) return;
+    this.#links.set(
+      id,
+      new Link(id, this.#ports, (reading) =>
+        this.#telemetry.publish(id, reading && { ...reading, revision }),
+      ),
+    );
+  }
+
+  #close(id: string): void {
+    this.#links.get(id)?.stop();
+    this.#links.delete(id);
+    this.#unattendedMs.delete(id);
+  }
+
+  async #probe(id: string, revision: number): Promise<boolean> {
+    if (this.#connections.get(id)?.revision !== revision) throw new DriverError('notConnected');
+    if (this.#links.get(id)?.session) return true;
+    const { ok } = await tryConnection(dialPrinter(this.#ports, id), this.#stopping.signal);
+    if (ok) this.#links.get(id)?.retry();
+    return ok;
+  }
+
+  #tick(): void {
+    if (this.#connections.size === 0) return;
+    const { self, leader, isHealthy } = this.#ports;
+    this.#telemetry.tick();
+    const available = this.#telemetry.available();
+    this.#requests.retain(available);
+    if (leader() === self) this.#assigner.tick(this.#connections, available.filter(isHealthy));
+    this.#monitor(available, leader() !== null);
+  }
+
+  /** Stands in for owners that are gone and have not been replaced. */
+  #monitor(available: readonly string[], hasLeader: boolean): void {
+    const { self } = this.#ports;
+    for (const [id, connection] of this.#connections) {
+      const { owner } = connection;
+      if (owner === self) continue;
+      const connected = [...this.#telemetry.readingsOf(id)].flatMap(([node, reading]) =>
+        reading.connected ? node : [],
+      );
+      const delay = monitorDelay({ self, owner, available, hasLeader, connected });
+      const waited = this.#unattendedMs.get(id) ?? 0;
+      if (delay === null) this.#close(id);
+      else if (waited >= delay) this.#open(id, connection);
+      else this.#unattendedMs.set(id, waited + TICK_MS);
+    }
+  }
+
+  #wake(): void {
+    for (const link of this.#links.values()) link.wake();
+    void this.#ports.journal.flush(this.#ports);
+  }
+}
