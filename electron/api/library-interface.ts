@@ -27,6 +27,11 @@ export type AddOptions = Author &
 /** `created` is false if the library already had these contents. The file then keeps its name and tags. */
 export type AddedFile = Readonly<{ file: LibraryFile; created: boolean }>;
 
+export interface PrintableFiles extends Pick<Library, 'openContent'> {
+  /** Like `openContent`, for the plain G-code of one plate of a 3MF or UFP. */
+  openGcode(id: string, plateIndex: number): Promise<Readonly<{ sizeBytes: number; stream: Readable }>>;
+}
+
 export interface Library {
   /**
    * Stores, parses and registers a sliced file. Resolves once it is on disk here and, if one is reachable, on another

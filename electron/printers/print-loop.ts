@@ -6,10 +6,14 @@ import {
   type PrinterReport,
 } from '../../shared/contract/printer-status.ts';
 import type { InternalCommand } from '../../shared/domain/commands.ts';
-import type { AttemptReason, PrinterProblemCode } from '../../shared/domain/printers/connection.ts';
+import {
+  type AttemptReason,
+  type PrinterProblemCode,
+  uploadFormat,
+} from '../../shared/domain/printers/connection.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
 import { DEFAULT_SETTINGS } from '../../shared/domain/settings/schema.ts';
-import { type Library, LibraryError } from '../api/library-interface.ts';
+import { LibraryError, type PrintableFiles } from '../api/library-interface.ts';
 import { type Driver, DriverError } from '../drivers/driver.ts';
 import type { Journal, ShopAccess } from './journal.ts';
 import {
@@ -32,7 +36,7 @@ export type LoopPorts = ShopAccess &
     printer: string;
     /** This workstation's id. Unless it is the owner, the loop only journals endings. */
     self: string;
-    library: Pick<Library, 'openContent'>;
+    library: PrintableFiles;
     journal: Journal;
     /** Monotonic ms. */
     now: () => number;
@@ -193,7 +197,7 @@ export class PrintLoop {
     const subject = { print: print.id, generation, from };
     switch (action.type) {
       case 'upload':
-        return this.#uploadFile(print, memory);
+        return this.#uploadFile(print, context);
       case 'start':
         return this.#start(print, context);
       case 'cancel':
@@ -220,7 +224,7 @@ export class PrintLoop {
     }
   }
 
-  async #uploadFile(print: AttemptedPrint, memory: AttemptMemory): Promise<void> {
+  async #uploadFile(print: AttemptedPrint, { connection, memory }: Context): Promise<void> {
     const { shop, library, onUpload, now } = this.#ports;
     const name = print.attempt.fileName;
     const file = shop().files.get(print.fileId ?? '');
@@ -230,19 +234,21 @@ export class PrintLoop {
     const { signal } = this.#upload;
     memory.uploads += 1;
     memory.uploadProblem = null;
-    const open = () =>
-      library.openContent(file.id).then(
-        ({ stream }) => stream,
-        (cause: unknown) => {
-          // Drivers would report this as a problem of the printer.
-          memory.uploadProblem = { code: 'fileUnavailable', detail: '' };
-          throw cause;
-        },
-      );
-    const { format, sizeBytes } = file;
-    const onProgress = (sent: number) => onUpload(Math.min(1, sent / sizeBytes));
+    const unavailable = (cause: unknown): never => {
+      // Drivers would report this as a problem of the printer.
+      memory.uploadProblem = { code: 'fileUnavailable', detail: '' };
+      throw cause;
+    };
+    const format = uploadFormat(connection.kind, file.format) ?? file.format;
+    const unpack = () => library.openGcode(file.id, print.plateIndex ?? 1).catch(unavailable);
+    const open = async () =>
+      (await (format === file.format ? library.openContent(file.id).catch(unavailable) : unpack())).stream;
     try {
       onUpload(0);
+      const unpacked = format === file.format ? null : await unpack();
+      unpacked?.stream.destroy();
+      const { sizeBytes } = unpacked ?? file;
+      const onProgress = (sent: number) => onUpload(Math.min(1, sent / sizeBytes));
       await this.#requireDriver().upload({ name, format, sizeBytes, open, onProgress, signal });
       memory.uploaded = true;
     } catch (cause) {

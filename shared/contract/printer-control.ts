@@ -28,12 +28,9 @@ export const ConnectionInput = z
       .regex(/^[\w-]{0,64}$/, 'must be up to 64 letters and digits')
       .nullish()
       .meta({ description: "Bambu Lab only. By default it is read from the printer's certificate." }),
-    retrust: z
-      .boolean()
-      .optional()
-      .meta({
-        description: 'Forgets the pinned identity and certificate of a printer that was replaced or reset.',
-      }),
+    retrust: z.boolean().optional().meta({
+      description: 'Forgets the pinned identity and certificate of a printer that was replaced or reset.',
+    }),
     cameraUrl: z
       .url({ protocol: /^https?$/ })
       .max(200)

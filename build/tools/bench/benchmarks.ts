@@ -6,6 +6,7 @@ import { history } from '../../../electron/test/support/large-shop/history.ts';
 import { fetchMetrics } from '../../../electron/test/support/metrics.ts';
 import type { Cluster, ClusterNode } from './cluster.ts';
 import { metadata } from './metadata.ts';
+import { printers } from './printers.ts';
 import { executeAll } from './printraft.ts';
 import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
 import { replication } from './replication.ts';
@@ -23,7 +24,7 @@ const IDLE_SNAPSHOT_ENTRIES = 2_500;
 const IDLE_MS = 10_000;
 const IMPORT_ROWS = 1_000;
 
-export type Settings = Readonly<{ seconds: number; jobs: number }>;
+export type Settings = Readonly<{ seconds: number; jobs: number; printers: number }>;
 
 /** One round's values by label. Labels include the unit. */
 export type Measurements = Readonly<Record<string, number>>;
@@ -44,6 +45,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   { name: 'metadata', supportsEtcd: false, inProcess: true, round: metadata },
   { name: 'replication', supportsEtcd: false, round: replication },
   { name: 'failover', supportsEtcd: true, round: failover },
+  { name: 'printers', supportsEtcd: false, round: printers },
   { name: 'large-shop', supportsEtcd: false, prepare: fillShop, round: largeShop },
 ];
 

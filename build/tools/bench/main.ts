@@ -77,6 +77,7 @@ const program = new Command('npm run bench --')
   .option('--rounds <n>', 'rounds per benchmark', positiveInteger, 5)
   .option('--seconds <n>', 'length of a latency or throughput round', positiveInteger, 2)
   .option('--jobs <n>', 'finished jobs in the large shop', positiveInteger, 100_000)
+  .option('--printers <n>', 'connected printers in the printers benchmark', positiveInteger, 200)
   .action(run);
 
 // Exit explicitly so that the exit handlers kill the nodes and remove their data.

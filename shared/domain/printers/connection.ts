@@ -35,13 +35,14 @@ export type PrinterProblemCode = (typeof PRINTER_PROBLEMS)[number];
 /** The other kinds report ids from their software, which cloned SD cards share. */
 export const hasUniqueIdentity = (kind: ConnectionKind): boolean => kind === 'bambu' || kind === 'prusalink';
 
-/** The files that each kind of printer can be sent. */
-export const ACCEPTED_FORMATS: Readonly<Record<ConnectionKind, readonly FileMetadata['format'][]>> = {
-  moonraker: ['gcode'],
-  octoprint: ['gcode'],
-  prusalink: ['gcode', 'bgcode'],
-  bambu: ['3mf'],
-};
+type Format = FileMetadata['format'];
+
+/** The format in which a file is sent to a printer, or null if it cannot be. Packages are unpacked where necessary. */
+export function uploadFormat(kind: ConnectionKind, format: Format): Format | null {
+  if (kind === 'bambu') return format === '3mf' ? format : null;
+  if (format === 'bgcode') return kind === 'prusalink' ? format : null;
+  return 'gcode';
+}
 
 /** Text from a printer. Lone surrogates are replaced, because they would not survive the log's UTF-8. */
 export const reportedText = (maximum = 300) =>

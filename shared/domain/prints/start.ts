@@ -29,7 +29,7 @@ import { recountParts } from './rejects.ts';
 import { isFromV1 } from '../access/jobs.ts';
 import { awaitsApproval } from '../jobs/schema.ts';
 import { CONTROL_OFF, editConnection, hasPrinterControl } from '../printers/connected.ts';
-import { ACCEPTED_FORMATS } from '../printers/connection.ts';
+import { type ConnectionKind, uploadFormat } from '../printers/connection.ts';
 import { matchModel } from '../printers/models.ts';
 import { runningPrints } from './handlers.ts';
 
@@ -101,7 +101,7 @@ function checkConnection(draft: Draft, job: Job, printer: Printer, meta: Meta): 
     const reasons = [{ code: 'model', wants: [file.printerModel], has: printer.model }] as const;
     return refuse({ code: 'doesNotFit', params: { job: job.id, printer: id, reasons } });
   }
-  if (ACCEPTED_FORMATS[connection.kind].includes(file.format)) return null;
+  if (uploadFormat(connection.kind, file.format) !== null) return null;
   return refuse({ code: 'wrongFormat', params: { printer: id, format: file.format } });
 }
 
@@ -109,13 +109,13 @@ function checkConnection(draft: Draft, job: Job, printer: Printer, meta: Meta): 
  * The upload is named like `Bracket-P-0042-m5d4ruo0.gcode`. The time keeps the name unique when a restored backup
  * reuses print ids.
  */
-function newAttempt({ name, format }: LibraryFile, print: Id, at: number): Attempt {
+function newAttempt({ name, format }: LibraryFile, kind: ConnectionKind, print: Id, at: number): Attempt {
   const words =
     name
       .replace(/(?:\.gcode)?\.\w+$/i, '')
       .slice(0, 24)
       .match(/[A-Za-z0-9]+/g) ?? [];
-  const fileName = `${[...words, print, Math.floor(at).toString(36)].join('-')}.${format}`;
+  const fileName = `${[...words, print, Math.floor(at).toString(36)].join('-')}.${uploadFormat(kind, format) ?? format}`;
   return {
     state: 'uploading',
     fileName,
