@@ -12,7 +12,7 @@ export type Reply =
   | Readonly<{ kind: 'broken'; reason: string }>;
 
 export type Call = Readonly<{
-  method: 'GET' | 'POST' | 'PATCH';
+  method: 'GET' | 'POST' | 'PATCH' | 'PUT';
   path: string;
   body?: unknown;
   /** The Idempotency-Key. */

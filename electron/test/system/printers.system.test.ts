@@ -1,0 +1,198 @@
+/** Real workstation processes and simulated printers of every kind. */
+import { randomUUID } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { expect, it, onTestFinished } from 'vitest';
+import { z } from 'zod';
+import { PrinterStatus } from '../../../shared/contract/printer-status.ts';
+import { RECORDS } from '../../../shared/contract/v2.ts';
+import { CONNECTION_KINDS, type ConnectionKind } from '../../../shared/domain/printers/connection.ts';
+import { startFaultyLink } from '../../drivers/testing/faulty-link.ts';
+import { gcode } from '../../library/testing/gcode.ts';
+import { startSimulatedPrinter } from '../../simulated-printers/simulated-printers.ts';
+import { samplePath, zip } from '../../slicer/testing/files.ts';
+import { fetchAsOwner } from '../support/owner.ts';
+import { type ShopOptions, startShop } from '../support/shop-processes.ts';
+import { until } from '../support/until.ts';
+
+const PATIENT = { timeout: 30_000 };
+const SPOOL_MG = 1_000_000;
+const PLATE = Buffer.concat([Buffer.from('; filament used [g] = 3\n; filament_type = PLA\n'), gcode('lid')]);
+const Written = z.object({ id: z.string() });
+
+async function openShop(options?: ShopOptions) {
+  const shop = await startShop(options);
+  onTestFinished(() => shop.stopAll());
+  const frozen = new Set<number>();
+  const running = () => shop.numbers.filter((number) => shop.isRunning(number) && !frozen.has(number));
+
+  /** Retries while there is no leader. */
+  async function send(method: string, path: string, body?: object, at = running()[0]!): Promise<unknown> {
+    const headers = {
+      'content-type': 'application/json',
+      ...(path === '/commands' && { 'idempotency-key': randomUUID() }),
+    };
+    const init = {
+      method,
+      ...(body && { headers, body: body instanceof Buffer ? new Uint8Array(body) : JSON.stringify(body) }),
+    };
+    const response = await until(`${method} ${path}`, async () => {
+      const answer = await fetchAsOwner(`${shop.url(at)}/api/v2${path}`, init);
+      return answer.status < 503 && answer;
+    });
+    const text = await response.text();
+    expect(response.ok, `${path}: ${text}`).toBe(true);
+    return text && JSON.parse(text);
+  }
+  const execute = async (command: object) => Written.parse(await send('POST', '/commands', command)).id;
+  const status = async (id: string, at?: number) =>
+    PrinterStatus.parse(await send('GET', `/printers/${id}/status`, undefined, at));
+  const expectRecord = (path: string, fields: object) =>
+    expect.poll(() => send('GET', path), PATIENT).toMatchObject(fields);
+  const expectStatus = async (id: string, fields: object) => {
+    for (const at of running()) await expect.poll(() => status(id, at), PATIENT).toMatchObject(fields);
+  };
+  const ownerOf = async (id: string) => {
+    const { owner } = await status(id);
+    return shop.numbers.find((number) => shop.id(number) === owner)!;
+  };
+  async function connect(kind: ConnectionKind, url: string, secret: string) {
+    const id = await execute({ type: 'printer.create', maker: 'Test', model: 'Box' });
+    await send('PUT', `/printers/${id}/connection`, { kind, url, secret });
+    return id;
+  }
+
+  async function startPrint(kind: ConnectionKind, bytes = zip({ 'Metadata/plate_1.gcode': PLATE })) {
+    const { url, secret, printer } = await simulate(kind);
+    const id = await connect(kind, url, secret);
+    await expectStatus(id, { state: 'idle', simulated: true });
+    const product = { maker: 'Test', material: 'PLA', colour: 'Black' };
+    const spool = await execute({
+      type: 'spool.create',
+      filament: { product },
+      totalMg: SPOOL_MG,
+      remainingMg: SPOOL_MG,
+    });
+    await execute({ type: 'spool.move', id: spool, printer: id });
+    await execute({ type: 'printer.clear', id });
+    const fileId = Written.parse(await send('POST', '/files?name=lid', bytes)).id;
+    const job = await execute({ type: 'job.create', fileId, spool });
+    await execute({ type: 'job.start', id: job, printer: id });
+    await expectStatus(id, { state: 'printing' });
+    const { print } = RECORDS.printers.parse(await send('GET', `/printers/${id}`));
+    await expectRecord(`/prints/${print!}`, { attempt: { state: 'printing' } });
+
+    async function expectEnding(outcome: string) {
+      await expectRecord(`/prints/${print!}`, { outcome });
+      const { usedMg } = RECORDS.prints.parse(await send('GET', `/prints/${print!}`));
+      if (outcome === 'done') expect(usedMg).toBeGreaterThan(0);
+      await expectRecord(`/spools/${spool}`, { remainingMg: SPOOL_MG - usedMg });
+      await expectRecord(`/printers/${id}`, { state: 'plate' });
+      expect(printer.starts).toHaveLength(1);
+    }
+    return { id, printer, expectEnding };
+  }
+  return { shop, frozen, running, send, connect, expectStatus, ownerOf, startPrint };
+}
+
+async function simulate(kind: ConnectionKind) {
+  const simulated = await startSimulatedPrinter(kind, { printMs: 600_000 });
+  onTestFinished(() => simulated.close());
+  return simulated;
+}
+
+it('finishes a print on every kind of printer although each workstation fails in turn', async () => {
+  const { shop, frozen, running, expectStatus, startPrint } = await openShop();
+  const prints = await Promise.all(CONNECTION_KINDS.map((kind) => startPrint(kind)));
+  expect(prints[0]!.printer.run?.file.sizeBytes).toBe(PLATE.length);
+  const expectLive = async () => {
+    const owner: unknown = expect.toBeOneOf(running().map((number) => shop.id(number)));
+    for (const { id } of prints) await expectStatus(id, { state: 'printing', stale: false, owner });
+  };
+  const leader = await shop.waitForLeader();
+  const [second, third] = shop.numbers.filter((number) => number !== leader) as [number, number];
+
+  await shop.kill(leader);
+  await expectLive();
+  await shop.start(leader);
+
+  shop.signal(second, 'SIGSTOP');
+  frozen.add(second);
+  await expectLive();
+  shop.signal(second, 'SIGCONT');
+  frozen.clear();
+
+  expect(await shop.kill(third, 'SIGTERM')).toMatchObject({ code: 0 });
+  await expectLive();
+
+  for (const { printer } of prints) printer.finish();
+  for (const { printer, expectEnding } of prints) {
+    await expectEnding('done');
+    await expect.poll(() => printer.files.size, PATIENT).toBe(0);
+  }
+});
+
+it('monitors, pauses and cancels without a majority or an owner, and records the ending later', async () => {
+  const { shop, send, expectStatus, ownerOf, startPrint } = await openShop();
+  const { id, printer, expectEnding } = await startPrint(
+    'moonraker',
+    await readFile(samplePath('pen-cup.ufp')),
+  );
+  const owner = await ownerOf(id);
+  const [survivor, other] = shop.numbers.filter((number) => number !== owner) as [number, number];
+  await shop.kill(other);
+  await send('POST', `/printers/${id}/pause`, undefined, survivor);
+  await expectStatus(id, { state: 'paused' });
+
+  await shop.kill(owner);
+  printer.resume();
+  await expectStatus(id, { state: 'printing', stale: false });
+  await send('POST', `/printers/${id}/pause`);
+
+  await shop.restart(survivor);
+  await expectStatus(id, { state: 'paused', stale: false });
+  await send('POST', `/printers/${id}/cancel`);
+  await expectStatus(id, { state: 'idle', outcome: 'cancelled' });
+
+  // Now only the survivor's disk knows how the print ended.
+  await shop.kill(survivor, 'SIGTERM');
+  printer.history.length = 0;
+  printer.reboot();
+  await Promise.all([shop.start(survivor), shop.start(other)]);
+  await expectEnding('cancelled');
+});
+
+it('confines misbehaving printers to their own status, and stays on loopback without authentication', async () => {
+  const { send, connect, expectStatus, startPrint } = await openShop({
+    workstations: 1,
+    flags: () => ['--no-auth'],
+  });
+  const cases = [
+    ['moonraker', 'garbage'],
+    ['moonraker', 'redirect'],
+    ['octoprint', 'endless'],
+    ['prusalink', 'malformed'],
+    ['bambu', 'endless'],
+  ] as const;
+  const faulty = await Promise.all(
+    cases.map(async ([kind, fault]) => {
+      const { url, secret } = await simulate(kind);
+      const link = await startFaultyLink(url, fault);
+      return { link, id: await connect(kind, link.url, secret) };
+    }),
+  );
+  await connect('octoprint', (await startFaultyLink((await simulate('octoprint')).url, 'hang')).url, '');
+  await expectStatus(await connect('moonraker', '192.0.2.1', ''), { problem: { code: 'loopbackOnly' } });
+  expect(
+    await send('POST', '/connection-tests', { kind: 'bambu', url: '192.0.2.1', secret: '12345678' }),
+  ).toMatchObject({ problem: { code: 'loopbackOnly' } });
+
+  const healthy = await startPrint('moonraker', PLATE);
+  await send('POST', `/printers/${healthy.id}/cancel`);
+  await healthy.expectEnding('cancelled');
+
+  for (const { id, link } of faulty) {
+    await expectStatus(id, { state: 'offline', problem: expect.anything() as unknown });
+    link.fault = null;
+  }
+  for (const { id } of faulty) await expectStatus(id, { state: 'idle' });
+});
