@@ -40,6 +40,7 @@ import { createDesktopLibraryClient, httpLibraryClient } from './features/files/
 import { createUploader } from './features/files/uploads/uploader.ts';
 import { createAccessClient, withBrowserSignIn } from './store/access/access-client.ts';
 import { acceptSession, getOperator } from './store/access/auth-store.ts';
+import { createPrinterClient } from './store/live/printer-client.ts';
 import './styles/index.css';
 
 initTrans();
@@ -109,6 +110,7 @@ createRoot(root).render(
     files={files}
     library={library}
     uploader={uploader}
+    printers={createPrinterClient(transport)}
     desktop={desktop}
     access={createAccessClient(transport, bridge !== null)}
   />,

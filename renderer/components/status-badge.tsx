@@ -2,18 +2,25 @@ import {
   Archive,
   CircleCheck,
   CircleDashed,
+  CircleHelp,
+  CirclePause,
   CirclePlay,
   CircleSlash,
+  CircleStop,
   Clock,
+  Hourglass,
   SquareStack,
   TriangleAlert,
+  Upload,
+  Wifi,
+  WifiOff,
   Wrench,
 } from 'lucide-react';
 import type { JobStatus } from '../../shared/domain/model.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
-import type { PrinterState } from '../store/replica/printer-selectors.ts';
+import type { LiveState } from '../store/live/live-state.ts';
 
-type Status = JobStatus | PrinterState;
+type Status = JobStatus | LiveState;
 
 const ICONS = {
   Queued: Clock,
@@ -26,6 +33,16 @@ const ICONS = {
   maintenance: Wrench,
   retired: Archive,
   failed: TriangleAlert,
+  connecting: Wifi,
+  offline: WifiOff,
+  error: TriangleAlert,
+  busy: Hourglass,
+  uploading: Upload,
+  starting: Hourglass,
+  paused: CirclePause,
+  stopping: Hourglass,
+  ended: CircleStop,
+  unknown: CircleHelp,
 } as const;
 
 type StatusBadgeProps = Readonly<{

@@ -46,6 +46,7 @@ import { NoAuthNotice } from '../features/access/no-auth-notice.tsx';
 import { SignInPage } from '../features/access/sign-in-page.tsx';
 import { type AccessClient, AccessClientContext } from '../store/access/access-client.ts';
 import { useAuth } from '../store/access/auth-store.ts';
+import { type PrinterClient, PrinterClientContext } from '../store/live/printer-client.ts';
 
 const SCREENS: Readonly<Record<Screen, () => React.ReactNode>> = {
   printers: PrintersScreen,
@@ -64,6 +65,7 @@ type AppProps = Readonly<{
   files: FileClient;
   library: LibraryClient;
   uploader: Uploader;
+  printers: PrinterClient;
   desktop: DesktopClient | null;
   access: AccessClient;
 }>;
@@ -76,6 +78,7 @@ export function App({
   files,
   library,
   uploader,
+  printers,
   desktop,
   access,
 }: AppProps) {
@@ -90,9 +93,11 @@ export function App({
               <LibraryContext value={library}>
                 <UploaderContext value={uploader}>
                   <AccessClientContext value={access}>
-                    <PageBoundary address={address}>
-                      <Page />
-                    </PageBoundary>
+                    <PrinterClientContext value={printers}>
+                      <PageBoundary address={address}>
+                        <Page />
+                      </PageBoundary>
+                    </PrinterClientContext>
                   </AccessClientContext>
                 </UploaderContext>
               </LibraryContext>

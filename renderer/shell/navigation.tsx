@@ -1,10 +1,11 @@
 import { FileBox, History, Layers, ListChecks, MonitorCheck, Printer, SlidersHorizontal } from 'lucide-react';
 import { useTranslator } from '../store/preferences/language-store.ts';
-import { useReplica } from '../store/replica/replica-store.ts';
 import { jobCounts } from '../features/jobs/selectors.ts';
 import { freePrinters } from '../store/replica/printer-selectors.ts';
 import { SCREENS } from './route.ts';
 import type { Screen } from './route.ts';
+import { summaryIn } from '../store/live/live-state.ts';
+import { useLiveShop } from '../store/live/use-live-shop.ts';
 
 const ICONS = {
   printers: Printer,
@@ -37,12 +38,12 @@ export function Navigation({ screen }: Readonly<{ screen: Screen }>) {
 /** Count badge. Hidden from screen readers because each screen states the same numbers. */
 function Count({ screen }: Readonly<{ screen: Screen }>) {
   const { t, number } = useTranslator();
-  const text = useReplica(({ tables, index }) => {
-    if (index === null) return '';
+  const text = useLiveShop((shop) => {
+    const { tables } = shop;
     if (screen === 'printers')
       return tables.printers.size === 0
         ? ''
-        : t('shell.free', { number: number(freePrinters(tables.printers)) });
+        : t('shell.free', { number: number(freePrinters(tables.printers, summaryIn(shop))) });
     if (screen === 'jobs')
       return jobCounts(tables.jobs).Queued > 0 ? number(jobCounts(tables.jobs).Queued) : '';
     return '';

@@ -1,11 +1,13 @@
 /** Puts what a printer reports into words. The printer's own text follows in parentheses, untranslated. */
 import type { Translator } from '../i18n/translator.ts';
-import type { PrinterFault, PrinterProblem } from './printer-status.ts';
+import type { PrinterFault } from './printer-status.ts';
+import type { AttemptReason } from '../domain/printers/connection.ts';
 
 const withDetail = ({ t }: Translator, message: string, detail: string): string =>
   detail === '' ? message : t('live.withDetail', { message, detail });
 
-export function formatPrinterProblem(translator: Translator, { code, detail }: PrinterProblem): string {
+/** Formats a `PrinterProblem`, or the reason why a print did not go as planned. */
+export function formatPrinterProblem(translator: Translator, { code, detail }: AttemptReason): string {
   return withDetail(translator, translator.t(`live.problems.${code}`), detail);
 }
 

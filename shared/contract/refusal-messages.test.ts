@@ -104,6 +104,8 @@ const MISMATCHES: { [C in MismatchCode]: Extract<Mismatch, { code: C }> } = {
   notAllowed: { code: 'notAllowed', material: 'TPU' },
   unapproved: { code: 'unapproved' },
   noPrinter: { code: 'noPrinter' },
+  offline: { code: 'offline' },
+  notReady: { code: 'notReady' },
   noSpool: { code: 'noSpool' },
   otherSpool: { code: 'otherSpool', spool: 'S-1' },
   material: { code: 'material', wants: 'PETG', has: 'PLA' },

@@ -134,6 +134,8 @@ const MISMATCH_FORMATTERS: {
   tag: ({ t }, { wants }) => t('mismatches.tag', { wants }),
   notAllowed: ({ t }, { material }) => t('mismatches.notAllowed', { material }),
   unapproved: ({ t }) => t('mismatches.unapproved'),
+  offline: ({ t }) => t('mismatches.offline'),
+  notReady: ({ t }) => t('mismatches.notReady'),
   noPrinter: ({ t }) => t('mismatches.noPrinter'),
   noSpool: ({ t }) => t('mismatches.noSpool'),
   otherSpool: ({ t }, { spool }) => t('mismatches.otherSpool', { spool }),

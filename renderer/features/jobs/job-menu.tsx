@@ -34,6 +34,9 @@ import {
 } from './queue-selectors.ts';
 import { openStartForm, startOrReview } from './start-job.tsx';
 import { awaitsApproval } from '../../../shared/domain/jobs/schema.ts';
+import { isOverridable, printerMismatches } from '../../../shared/domain/jobs/fit.ts';
+import { endsByHand } from '../../store/replica/printer-selectors.ts';
+import { useQueueShop } from './queue-store.ts';
 
 const ICON_SIZE = 15;
 type Act = ReturnType<typeof useRunCommand>;
@@ -78,19 +81,24 @@ export function useJobMenu(job: Job): () => readonly MenuEntry[] {
 }
 
 /** One start action per compatible printer, with any blockers, plus the start form. */
-function startActions(translator: Translator, { id }: Job, runCommand: Act): readonly MenuEntry[] {
-  const { tables } = useReplica.getState();
+function startActions(translator: Translator, job: Job, runCommand: Act): readonly MenuEntry[] {
+  const { id } = job;
+  const { tables } = useQueueShop.getState();
   const { t } = translator;
   const best = bestStart(translator, tables, id);
   if (best === null) return [];
   const actions = startOptions(translator, tables, id).map((start): MenuAction => {
     const { blocked } = start;
-    const isFree = tables.printers.get(start.printer ?? '')?.print === null;
+    const printer = tables.printers.get(start.printer ?? '');
+    const isFree =
+      printer !== undefined &&
+      !tables.unavailable?.has(printer.id) &&
+      printerMismatches(job, printer).every(({ code }) => code === 'plate' || isOverridable(code, printer));
     return {
       label: formatPrinterLabel(translator, start, isFree),
       icon: <Play aria-hidden size={ICON_SIZE} />,
       hint: blocked === '' ? spoolHint(translator, start) : obstacles(translator, start),
-      // A busy printer cannot be overridden; other blockers can, after confirmation.
+      // On a free printer, the blockers can be overridden after confirmation.
       disabled: blocked !== '' && !isFree,
       run: () => (blocked === '' ? startOrReview(runCommand, start, `job:${id}`) : openStartForm(start)),
     };
@@ -169,10 +177,11 @@ function moveActions({ t }: Translator, { id }: Job, runCommand: Act): readonly 
 
 /** Actions for each running print, naming the printer if there are several. */
 function printActions({ t }: Translator, job: Job): readonly MenuAction[] {
-  const running = runningPrints(useReplica.getState().tables, job);
-  return running.flatMap(({ id: print, printer }): MenuAction[] => {
+  const { tables } = useReplica.getState();
+  const running = runningPrints(tables, job);
+  return running.flatMap(({ id: print, printer, attempt }): MenuAction[] => {
     const several = running.length > 1;
-    return [
+    const endings: MenuAction[] = [
       {
         label: several ? t('jobs.finishDetailsOn', { printer }) : t('jobs.finishDetails'),
         icon: <Check aria-hidden size={ICON_SIZE} />,
@@ -185,6 +194,9 @@ function printActions({ t }: Translator, job: Job): readonly MenuAction[] {
         needs: 'job.fail',
         run: () => openDialog({ form: 'job.fail', id: job.id, print }),
       },
+    ];
+    return [
+      ...(endsByHand(tables, { attempt }) ? endings : []),
       {
         label: several ? t('jobs.changeSpoolOn', { printer }) : t('jobs.changeSpool'),
         icon: <RefreshCcw aria-hidden size={ICON_SIZE} />,

@@ -6,7 +6,7 @@ import { type Placement, type JobSuggestions, waitingJobs } from '../../../share
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import type { MappedMaterial } from '../../../shared/domain/jobs/spool-plan.ts';
 import { unique } from '../../../shared/domain/text.ts';
-import { chosenSpools } from './start-plan.ts';
+import { chosenSpools, type QueueShop } from './start-plan.ts';
 import { assignNextJobs } from './assign-next-jobs.ts';
 import { formatRunOut } from '../../lib/format-job.ts';
 import { weakMemo } from '../../lib/collections.ts';
@@ -17,7 +17,7 @@ export type StartOption = Readonly<{
   printer: string | null;
   /** One per material; empty if the job fits nowhere. */
   spools: readonly MappedMaterial[];
-  /** Whether the operator should check the spools in the start form first. */
+  /** Whether the operator should check the spools or warnings in the start form first. */
   needsReview: boolean;
   /** Whether the plate must be cleared first. */
   clearPlate: boolean;
@@ -34,13 +34,19 @@ type Queue = Readonly<{
 type Next = Readonly<{ candidate: Candidate; count: number }>;
 
 /** Temporary obstacles. A job blocked only by these can still be next. */
-const TRANSIENT_OBSTACLES: ReadonlySet<Mismatch['code']> = new Set(['busy', 'plate', 'maintenance']);
+const TRANSIENT_OBSTACLES: ReadonlySet<Mismatch['code']> = new Set([
+  'busy',
+  'plate',
+  'maintenance',
+  'offline',
+  'notReady',
+]);
 
 /** Obstacles that an operator resolves by confirming or changing the spools. */
 const SPOOL_WARNINGS: ReadonlySet<Mismatch['code']> = new Set(['runsOut', 'neededLater', 'slots']);
 
-const queueOf = weakMemo((shop: Shop): Queue => {
-  const queue = new Map([...waitingJobs(shop)].map((item) => [item.job, item] as const));
+const queueOf = weakMemo((shop: QueueShop): Queue => {
+  const queue = new Map([...waitingJobs(shop, shop.unavailable)].map((item) => [item.job, item] as const));
   return { waiting: queue, order: [...queue.keys()], next: nextJobs(shop, queue) };
 });
 
@@ -101,12 +107,16 @@ function startAt(
   // Two materials on one spool would print in one colour.
   const sharesSpool = new Set(spools.map(({ spool }) => spool)).size < spools.length;
   const isUncertain = sharesSpool || (spools.length > 1 && (changes > 0 || otherColours > 0));
+  // The rules cannot see the live status, so they would not refuse this start.
+  const isUnavailable = others.some(({ code }) => code === 'offline' || code === 'notReady');
   const clearPlate = others.length < obstacles.length;
   return {
     job,
     printer,
     spools,
-    needsReview: others.length === 0 ? isUncertain : others.every(({ code }) => SPOOL_WARNINGS.has(code)),
+    needsReview:
+      isUnavailable ||
+      (others.length === 0 ? isUncertain : others.every(({ code }) => SPOOL_WARNINGS.has(code))),
     clearPlate,
     blocked: formatMismatches(translator, others),
   };
@@ -129,18 +139,18 @@ function unplacedStart(
 }
 
 /** Returns the printer's next job, or null if none is waiting. */
-export function nextOn(translator: Translator, shop: Shop, printer: string): StartOption | null {
+export function nextOn(translator: Translator, shop: QueueShop, printer: string): StartOption | null {
   const next = queueOf(shop).next.get(printer);
   return next === undefined ? null : startOf(translator, next.candidate);
 }
 
 /** Counts the waiting jobs that name or fit the printer. */
-export function countFor(shop: Shop, printer: string): number {
+export function countFor(shop: QueueShop, printer: string): number {
   return queueOf(shop).next.get(printer)?.count ?? 0;
 }
 
 /** Returns the jobs that name or fit the printer, in queue order. */
-export function jobsFor(shop: Shop, printer: string): readonly string[] {
+export function jobsFor(shop: QueueShop, printer: string): readonly string[] {
   const { waiting, order } = queueOf(shop);
   return order.filter((id) => {
     if (shop.jobs.get(id)?.printer === printer) return true;
@@ -151,7 +161,7 @@ export function jobsFor(shop: Shop, printer: string): readonly string[] {
 }
 
 /** Returns the best start option, or null if the job is held or has no waiting copies. */
-export function bestStart(translator: Translator, shop: Shop, job: string): StartOption | null {
+export function bestStart(translator: Translator, shop: QueueShop, job: string): StartOption | null {
   const found = queueOf(shop).waiting.get(job);
   if (found === undefined || found.held) return null;
   const [best] = found.places;
@@ -161,7 +171,7 @@ export function bestStart(translator: Translator, shop: Shop, job: string): Star
 }
 
 /** Returns all start options, best first. */
-export function startOptions(translator: Translator, shop: Shop, job: string): readonly StartOption[] {
+export function startOptions(translator: Translator, shop: QueueShop, job: string): readonly StartOption[] {
   const found = queueOf(shop).waiting.get(job);
   if (found === undefined || found.held) return [];
   return found.places.map((place) => startAt(translator, job, place));
@@ -176,7 +186,7 @@ export const formatSpoolsToLoad = ({ spools }: StartOption): string =>
   formatSpools(spools.filter(({ slot }) => slot === null));
 
 /** The texts under a job in the queue. Each is empty if it does not apply. */
-export function queueNotes(translator: Translator, shop: Shop, job: Job) {
+export function queueNotes(translator: Translator, shop: QueueShop, job: Job) {
   const { shortfalls = [], reasons = [] } = queueOf(shop).waiting.get(job.id) ?? {};
   const start = bestStart(translator, shop, job.id);
   const blocked = formatMismatches(

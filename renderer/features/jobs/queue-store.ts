@@ -7,14 +7,16 @@ import { useRef } from 'react';
 import { create, type StoreApi, useStore } from 'zustand';
 import { type Shop, TABLES } from '../../../shared/domain/model.ts';
 import { shareStructure } from '../../lib/structural-sharing.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { unavailablePrinters } from '../../store/live/live-state.ts';
+import { getLiveShop, subscribeToLiveShop } from '../../store/live/use-live-shop.ts';
+import type { QueueShop } from './start-plan.ts';
 
 /** Below this cost, updates are not throttled. */
 const CHEAP_MS = 8;
 /** Maximum fraction of main-thread time spent on the queue. */
 const TIME_BUDGET = 0.2;
 
-type TablesState = Readonly<{ tables: Shop }>;
+type TablesState = Readonly<{ tables: QueueShop }>;
 
 /**
  * Mirrors the tables, throttled in proportion to the cost of computing the queue.
@@ -41,7 +43,8 @@ export function throttleTables(
 }
 
 /** Whether the queue may have changed. No rule reads `note`. */
-export function mayAffectQueue(before: Shop, after: Shop): boolean {
+export function mayAffectQueue(before: QueueShop, after: QueueShop): boolean {
+  if (before.unavailable !== after.unavailable) return true;
   return TABLES.some((table) => before[table] !== after[table] && differ(before[table], after[table]));
 }
 
@@ -78,7 +81,21 @@ function timed<T>(tables: Shop, select: (tables: Shop) => T): T {
   return selected;
 }
 
-const current = throttleTables(useReplica, () => costMs);
+let records = getLiveShop().tables;
+
+/** Unthrottled. A printer's report changes it only if that printer becomes available or unavailable. */
+export const useQueueShop = create<TablesState>()(() => ({ tables: records }));
+
+subscribeToLiveShop(() => {
+  const shop = getLiveShop();
+  const [before, after] = [useQueueShop.getState().tables.unavailable, unavailablePrinters(shop)];
+  const isSame = before?.size === after.size && [...after].every(([id, code]) => before.get(id) === code);
+  if (isSame && shop.tables === records) return;
+  records = shop.tables;
+  useQueueShop.setState({ tables: { ...records, unavailable: isSame ? before : after } });
+});
+
+const current = throttleTables(useQueueShop, () => costMs);
 
 /** Runs a queue selector on the throttled tables. Re-renders only if its result, which is plain data, differs. */
 export function useQueue<T>(select: (tables: Shop) => T): T {

@@ -6,20 +6,22 @@ import { pendingFor, usePendingCommands } from '../../store/commands/pending-sto
 import { Allowed } from '../../components/allowed.tsx';
 
 /** Marks the build plate as clear so the printer can start again. */
-export function ClearPlate({ printer }: Readonly<{ printer: string }>) {
+export function ClearPlate({ printer, iconOnly = false }: Readonly<{ printer: string; iconOnly?: boolean }>) {
   const { t } = useTranslator();
   const runCommand = useRunCommand();
   const busy = usePendingCommands(
     (pendingCommands) => pendingFor(pendingCommands, 'printer', printer)?.type === 'printer.clear',
   );
+  const label = t('printers.actions.clear');
   return (
     <Allowed needs="printer.clear">
       <BusyButton
         busy={busy}
+        {...(iconOnly && { kind: 'quiet', title: label, 'aria-label': label })}
         icon={<SquareCheck aria-hidden size={15} />}
         onClick={() => runCommand({ type: 'printer.clear', id: printer }, `printer:${printer}`)}
       >
-        {t('printers.actions.clear')}
+        {!iconOnly && label}
       </BusyButton>
     </Allowed>
   );

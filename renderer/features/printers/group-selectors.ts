@@ -1,17 +1,14 @@
 /** Filters printers and arranges them in user-defined groups, such as rooms. */
 import type { Printer, Shop } from '../../../shared/domain/model.ts';
 import { groupBy, weakMemo } from '../../lib/collections.ts';
-import {
-  printersInOrder,
-  type PrinterState,
-  getPrinterState,
-} from '../../store/replica/printer-selectors.ts';
+import { printersInOrder, getPrinterState } from '../../store/replica/printer-selectors.ts';
+import type { SummaryOf, SummaryState } from '../../store/live/live-state.ts';
 
 /** A null `group` or `state` matches all. The group `''` holds ungrouped printers. */
 export type PrinterFilter = Readonly<{
   retired: boolean;
   group: string | null;
-  state: PrinterState | null;
+  state: SummaryState | null;
 }>;
 export type PrinterGroup = Readonly<{ group: string; ids: readonly string[] }>;
 
@@ -27,13 +24,14 @@ export const groupNames = weakMemo((printers: Shop['printers']): readonly string
 export function findPrinters(
   printers: Shop['printers'],
   { retired, group, state }: PrinterFilter,
+  stateOf: SummaryOf = getPrinterState,
 ): readonly Printer[] {
   const activeGroup = group !== null && groupNames(printers).includes(group) ? group : null;
   return printersInOrder(printers).filter(
     (printer) =>
       (retired || !printer.retired) &&
       (activeGroup === null || printer.group === activeGroup) &&
-      (state === null || getPrinterState(printer) === state),
+      (state === null || stateOf(printer) === state),
   );
 }
 

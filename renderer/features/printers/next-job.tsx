@@ -9,38 +9,50 @@ import { pendingFor, usePendingCommands } from '../../store/commands/pending-sto
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useQueue } from '../jobs/queue-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import type { PrinterStatus, PrinterState } from '../../store/replica/printer-selectors.ts';
+import type { PrinterStatus } from '../../store/replica/printer-selectors.ts';
 import { countFor, formatSpools, formatSpoolsToLoad, nextOn, startLabel } from '../jobs/queue-selectors.ts';
 import { startOrReview } from '../jobs/start-job.tsx';
 import type { StartOption } from '../jobs/queue-selectors.ts';
 import { ClearPlate } from './clear-plate.tsx';
 import { Allowed } from '../../components/allowed.tsx';
+import { canClearPlate, type LiveState } from '../../store/live/live-state.ts';
+import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 
-type NextJobProps = Readonly<{ printer: PrinterStatus; state: PrinterState }>;
+type NextJobProps = Readonly<{ printer: PrinterStatus; state: LiveState }>;
 
 /** A printer's next job: in full if the printer can start it, otherwise on one line. */
-export function NextJob({ printer: { id: printer, state: storedState }, state }: NextJobProps) {
+export function NextJob({ printer: { id: printer, state: storedState, connection }, state }: NextJobProps) {
   const translator = useTranslator();
   const { t } = translator;
   const start = useQueue((tables) => nextOn(translator, tables, printer));
   const job = useReplica(({ tables }) => tables.jobs.get(start?.job ?? ''));
   const others = useQueue((tables) => countFor(tables, printer) - 1);
+  const canClear = useLivePrinter(printer, canClearPlate);
   const ready = state === 'free' || state === 'plate';
   if (!ready) {
     return (
-      <p className="card-next">
-        <span className="card-label">{t('printers.next.label')}</span>
-        {storedState === 'maintenance' ? (
-          <span className="muted">
-            {t(state === 'printing' ? 'printers.next.maintenance' : 'printers.next.untilBack')}
-          </span>
-        ) : (
-          <span className={job ? 'truncate' : 'muted'} title={job?.file}>
-            {job ? job.file : t('printers.next.nothing')}
-          </span>
+      <>
+        {canClear && (
+          <div className="card-part">
+            <div className="card-actions">
+              <ClearPlate printer={printer} />
+            </div>
+          </div>
         )}
-        {job && storedState !== 'maintenance' && <More count={others} />}
-      </p>
+        <p className="card-next">
+          <span className="card-label">{t('printers.next.label')}</span>
+          {storedState === 'maintenance' ? (
+            <span className="muted">
+              {t(state !== 'maintenance' ? 'printers.next.maintenance' : 'printers.next.untilBack')}
+            </span>
+          ) : (
+            <span className={job ? 'truncate' : 'muted'} title={job?.file}>
+              {job ? job.file : t('printers.next.nothing')}
+            </span>
+          )}
+          {job && storedState !== 'maintenance' && <More count={others} />}
+        </p>
+      </>
     );
   }
   if (!start || !job) return <NoNextJob printer={printer} state={state} />;
@@ -61,6 +73,7 @@ export function NextJob({ printer: { id: printer, state: storedState }, state }:
         </p>
       )}
       {toLoad !== '' && <p className="muted">{t('printers.next.putIn', { spool: toLoad })}</p>}
+      {connection !== null && job.fileId === null && <p className="muted">{t('live.manual')}</p>}
       <Actions printer={printer} start={start} job={job} />
     </div>
   );
@@ -110,7 +123,7 @@ function More({ count }: Readonly<{ count: number }>) {
   return <span className="card-more">{t('printers.next.more', { number: number(count) })}</span>;
 }
 
-function NoNextJob({ printer, state }: Readonly<{ printer: string; state: PrinterState }>) {
+function NoNextJob({ printer, state }: Readonly<{ printer: string; state: LiveState }>) {
   const { t } = useTranslator();
   return (
     <div role="group" className="card-part" aria-label={t('printers.next.label')}>

@@ -5,15 +5,32 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { progressOf, formatProgress } from './progress-selectors.ts';
 import type { Progress } from './progress-selectors.ts';
 
-type PrintProgressProps = Readonly<{ print: Print; job: Job }>;
+type PrintProgressProps = Readonly<{ print: Print; job: Job; compact?: boolean }>;
 
 /** Estimated print progress as a bar and as text. Hidden if the job has no estimate. */
-export function PrintProgress({ print, job }: PrintProgressProps) {
+export function PrintProgress({ print, job, compact = false }: PrintProgressProps) {
   const translator = useTranslator();
   const now = useNow();
   const progress = progressOf(print, job, now);
   if (progress === null) return null;
   const valueText = formatProgress(translator, progress, now);
+  const { t, number, duration } = translator;
+  if (compact)
+    return (
+      <div className="progress">
+        <p className="live-figures">
+          {progress.overMs === null ? (
+            <>
+              <span>{t('printers.wall.percent', { percent: number(progress.percent) })}</span>
+              <span>{t('printers.wall.left', { time: duration(progress.leftMs) })}</span>
+            </>
+          ) : (
+            valueText
+          )}
+        </p>
+        <ProgressBar progress={progress} job={job.id} valueText={valueText} />
+      </div>
+    );
   return (
     <div className="progress" data-over={progress.overMs !== null}>
       <ProgressBar progress={progress} job={job.id} valueText={valueText} />

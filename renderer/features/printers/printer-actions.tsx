@@ -6,7 +6,7 @@ import { useRunCommand } from '../../store/commands/command-context.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import type { PrinterStatus } from '../../store/replica/printer-selectors.ts';
+import { endsByHand, type PrinterStatus } from '../../store/replica/printer-selectors.ts';
 import { Allowed } from '../../components/allowed.tsx';
 
 /** A printer's action menu. */
@@ -14,6 +14,9 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
   const { t } = useTranslator();
   const { id, state, print, retired } = printer;
   const job = useReplica(({ tables }) => tables.prints.get(print ?? '')?.job);
+  const byHand = useReplica(({ tables }) =>
+    endsByHand(tables, tables.prints.get(print ?? '') ?? { attempt: null }),
+  );
   const runCommand = useRunCommand();
   const getRecordActions = useRecordActions('printer', printer);
   const actions = () => {
@@ -34,6 +37,7 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
               label: t('jobs.finishDetails'),
               icon: <Check aria-hidden size={15} />,
               needs: 'job.finish',
+              disabled: !byHand,
               run: () => openDialog({ form: 'job.finish', id: job, print }),
             },
             {

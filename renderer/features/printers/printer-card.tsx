@@ -7,12 +7,19 @@ import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { useDeepSelector } from '../../store/replica/use-deep-selector.ts';
-import { toPrinterStatus, getPrinterState } from '../../store/replica/printer-selectors.ts';
+import {
+  toPrinterStatus,
+  type PrinterStatus as PrinterFields,
+} from '../../store/replica/printer-selectors.ts';
 import { NextJob } from './next-job.tsx';
 import { PrinterActions } from './printer-actions.tsx';
 import { PrinterStatus } from './printer-status.tsx';
-import { RunningJob } from './running-job.tsx';
+import { ExternalPrint, RunningJob } from './running-job.tsx';
 import { SlotList } from './slot-list.tsx';
+import { useLivePrinter } from '../../store/live/use-live-shop.ts';
+import { type LiveState, liveStateOf } from '../../store/live/live-state.ts';
+import { PrinterAlerts } from './live/printer-alerts.tsx';
+import { LiveReadings } from './live/readings.tsx';
 
 type PrinterCardProps = Readonly<{
   id: string;
@@ -30,8 +37,8 @@ export const PrinterCard = memo(function PrinterCard({ id, level }: PrinterCardP
     const found = tables.printers.get(id);
     return found && toPrinterStatus(found);
   });
-  if (!printer) return null;
-  const state = getPrinterState(printer);
+  const state = useLivePrinter(id, liveStateOf);
+  if (!printer || !state) return null;
   const Heading = level === 2 ? 'h2' : 'h3';
   return (
     <article className="card printer" data-state={state} aria-label={t('printers.card', { printer: id })}>
@@ -45,14 +52,32 @@ export const PrinterCard = memo(function PrinterCard({ id, level }: PrinterCardP
         <SavingIndicator subject="printer" id={id} />
         <PrinterActions printer={printer} />
       </header>
-      <PrinterStatus printer={printer} />
-      {!printer.retired && <SlotList printer={printer} />}
-      {printer.print !== null && <RunningJob print={printer.print} />}
-      {!printer.retired && <NextJob printer={printer} state={state} />}
-      <InlineNotice scope={`printer:${id}`} />
+      <PrinterBody printer={printer} state={state} />
     </article>
   );
 });
+
+/** What a printer's card and its page have in common. Each top-level element takes a row of the card's grid. */
+export function PrinterBody({ printer, state }: Readonly<{ printer: PrinterFields; state: LiveState }>) {
+  const { id, print, retired } = printer;
+  const isConnected = printer.connection !== null;
+  return (
+    <>
+      <PrinterStatus printer={printer} state={state} />
+      <div className="printer-equipment">
+        {isConnected && <LiveReadings printer={id} />}
+        {!retired && <SlotList printer={printer} />}
+      </div>
+      <div className="printer-work">
+        {isConnected && <PrinterAlerts printer={id} />}
+        {print !== null && <RunningJob print={print} />}
+        {print === null && isConnected && <ExternalPrint printer={id} />}
+        {!retired && <NextJob printer={printer} state={state} />}
+      </div>
+      <InlineNotice scope={`printer:${id}`} />
+    </>
+  );
+}
 
 function Subtitle({ id, level }: PrinterCardProps) {
   const subtitle = useReplica(({ tables }) => {

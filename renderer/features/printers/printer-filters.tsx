@@ -12,6 +12,13 @@ export function PrinterFilters() {
   const { t } = useTranslator();
   const { group, state, retired } = useFilters((filters) => filters.printers);
   const groups = useDeepSelector(({ tables }) => groupNames(tables.printers));
+  const anyConnected = useDeepSelector(({ tables }) =>
+    [...tables.printers.values()].some(({ connection }) => connection !== null),
+  );
+  const states = [
+    ...(['attention', 'offline'] as const).filter((option) => anyConnected || option === state),
+    ...STATES,
+  ];
   const chosen = group !== null && groups.includes(group) ? `=${group}` : ALL;
   return (
     <>
@@ -37,15 +44,17 @@ export function PrinterFilters() {
         aria-label={t('printers.filter.state')}
         value={state ?? ALL}
         onChange={({ target: { value } }) =>
-          setFilter('printers', { state: STATES.find((option) => option === value) ?? null })
+          setFilter('printers', { state: states.find((option) => option === value) ?? null })
         }
       >
         <option value={ALL}>{t('printers.filter.allStates')}</option>
-        {STATES.filter((option) => retired || option !== 'retired' || option === state).map((option) => (
-          <option key={option} value={option}>
-            {t(`components.states.${option}`)}
-          </option>
-        ))}
+        {states
+          .filter((option) => retired || option !== 'retired' || option === state)
+          .map((option) => (
+            <option key={option} value={option}>
+              {t(`components.states.${option}`)}
+            </option>
+          ))}
       </select>
     </>
   );

@@ -2,9 +2,10 @@ import { ChevronDown, ChevronRight } from 'lucide-react';
 import { type ReactNode, useId } from 'react';
 import { setGroupCollapsed } from './collapsed-groups-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
 import { formatPrinterCounts } from '../../store/replica/printer-selectors.ts';
 import type { PrinterGroup as Group } from './group-selectors.ts';
+import { summaryIn } from '../../store/live/live-state.ts';
+import { useLiveShop } from '../../store/live/use-live-shop.ts';
 
 type PrinterGroupProps = Readonly<{ group: Group; collapsed: boolean; children: ReactNode }>;
 
@@ -12,10 +13,11 @@ type PrinterGroupProps = Readonly<{ group: Group; collapsed: boolean; children: 
 export function PrinterGroup({ group: { group, ids }, collapsed, children }: PrinterGroupProps) {
   const translator = useTranslator();
   const name = group === '' ? translator.t('printers.filter.noGroup') : group;
-  const summary = useReplica(({ tables: { printers } }) =>
+  const summary = useLiveShop((shop) =>
     formatPrinterCounts(
       translator,
-      ids.flatMap((id) => printers.get(id) ?? []),
+      ids.flatMap((id) => shop.tables.printers.get(id) ?? []),
+      summaryIn(shop),
     ),
   );
   const cardsId = useId();

@@ -10,18 +10,22 @@ import {
   hasFailedPrint,
   getPrinterState,
 } from '../../store/replica/printer-selectors.ts';
+import type { LiveState } from '../../store/live/live-state.ts';
 
 /** A printer's state and how long it has been in it. */
-export function PrinterStatus({ printer }: Readonly<{ printer: PrinterStatusValue }>) {
+export function PrinterStatus({
+  printer,
+  state,
+}: Readonly<{ printer: PrinterStatusValue; state: LiveState }>) {
   const { t } = useTranslator();
   const failed = useReplica(({ tables }) => hasFailedPrint(tables.prints, printer));
   return (
     <div className="printer-state">
       <p className="printer-does">
-        <StatusBadge state={getPrinterState(printer)} />
-        <StateDuration printer={printer} />
+        <StatusBadge state={state} />
+        {(state === getPrinterState(printer) || state === 'paused') && <StateDuration printer={printer} />}
       </p>
-      {failed && (
+      {failed && !printer.connection?.failure && (
         <p className="printer-failed">
           <TriangleAlert aria-hidden size={14} />
           {t('printers.lastFailed')}
@@ -35,7 +39,7 @@ function StateDuration({ printer }: Readonly<{ printer: PrinterStatusValue }>) {
   const { t } = useTranslator();
   const at = useReplica(({ tables }) =>
     printer.print === null
-      ? freeSince(tables.prints, printer)
+      ? (printer.connection?.external?.startedAt ?? freeSince(tables.prints, printer))
       : (tables.prints.get(printer.print)?.startedAt ?? null),
   );
   if (at === null || printer.retired) return null;
@@ -43,7 +47,7 @@ function StateDuration({ printer }: Readonly<{ printer: PrinterStatusValue }>) {
     <span className="printer-since">
       <Trans
         t={t}
-        i18nKey={printer.print === null ? 'printers.lasting' : 'printers.elapsed'}
+        i18nKey={getPrinterState(printer) === 'printing' ? 'printers.elapsed' : 'printers.lasting'}
         components={{ since: <Elapsed at={at} /> }}
       />
     </span>

@@ -1,4 +1,4 @@
-import { Plus, Printer, SearchX, Tv } from 'lucide-react';
+import { LayoutGrid, Plus, Printer, Rows3, SearchX, Tv } from 'lucide-react';
 import { CheckBox } from '../../components/check-box.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { ImportExportMenu } from '../imports/import-export-menu.tsx';
@@ -9,7 +9,6 @@ import { openDialog } from '../../store/ui-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { useDeepSelector } from '../../store/replica/use-deep-selector.ts';
 import { activePrinters, formatPrinterCounts } from '../../store/replica/printer-selectors.ts';
 import { findPrinters, groupNames, groupPrinters } from './group-selectors.ts';
 import { GettingStarted } from './getting-started.tsx';
@@ -17,6 +16,10 @@ import { PrinterCards } from './printer-cards.tsx';
 import { PrinterFilters } from './printer-filters.tsx';
 import { PrinterPage } from './page/printer-page.tsx';
 import { Allowed } from '../../components/allowed.tsx';
+import { summaryIn } from '../../store/live/live-state.ts';
+import { useLiveShop } from '../../store/live/use-live-shop.ts';
+import { PRINTER_VIEWS, usePrinterView } from './list/list-store.ts';
+import { PrinterList } from './list/printer-list.tsx';
 
 /** The printer overview, or a single printer's page. */
 export function PrintersScreen() {
@@ -31,22 +34,26 @@ export function PrintersScreen() {
  */
 function AllPrinters() {
   const filter = useFilters((filters) => filters.printers);
-  const groups = useDeepSelector(({ tables: { printers } }) =>
-    groupPrinters(groupNames(printers), findPrinters(printers, filter)),
+  const groups = useLiveShop((shop) =>
+    groupPrinters(
+      groupNames(shop.tables.printers),
+      findPrinters(shop.tables.printers, filter, summaryIn(shop)),
+    ),
   );
+  const isList = usePrinterView(({ view }) => view === 'list');
   const noneInUse = useReplica(({ tables }) => activePrinters(tables.printers).length === 0);
   const showHeadings = useReplica(({ tables }) => groupNames(tables.printers).length > 1);
   return (
     <>
       <Header />
       <PendingRecords subject="printer" />
-      {groups.length > 0 ? (
-        <PrinterCards groups={groups} showHeadings={showHeadings} />
-      ) : noneInUse ? (
-        <NoPrinters />
-      ) : (
-        <NoResults />
-      )}
+      {groups.length === 0 && (noneInUse ? <NoPrinters /> : <NoResults />)}
+      {groups.length > 0 &&
+        (isList ? (
+          <PrinterList ids={groups.flatMap(({ ids }) => ids)} />
+        ) : (
+          <PrinterCards groups={groups} showHeadings={showHeadings} />
+        ))}
     </>
   );
 }
@@ -55,8 +62,8 @@ function Header() {
   const translator = useTranslator();
   const { t } = translator;
   const filter = useFilters((filters) => filters.printers);
-  const summary = useReplica(({ tables }) =>
-    formatPrinterCounts(translator, activePrinters(tables.printers)),
+  const summary = useLiveShop((shop) =>
+    formatPrinterCounts(translator, activePrinters(shop.tables.printers), summaryIn(shop)),
   );
   const anyRetired = useReplica(
     ({ tables: { printers } }) => printers.size > activePrinters(printers).length,
@@ -74,6 +81,7 @@ function Header() {
         />
       )}
       <PrinterFilters />
+      <ViewSwitch />
       <a className="button" href={wallHref(wall)} title={t('printers.wall.openTitle')}>
         <Tv aria-hidden size={16} />
         {t('printers.wall.open')}
@@ -81,6 +89,27 @@ function Header() {
       <AddPrinter />
       <ImportExportMenu exports={{ printers: t('printers.exportCsv') }} />
     </ScreenHeader>
+  );
+}
+
+function ViewSwitch() {
+  const { t } = useTranslator();
+  const current = usePrinterView(({ view }) => view);
+  return (
+    <div className="segments" role="group" aria-label={t('filament.views.label')}>
+      {PRINTER_VIEWS.map((view) => (
+        <button
+          key={view}
+          type="button"
+          aria-label={t(`live.list.views.${view}`)}
+          title={t(`live.list.views.${view}`)}
+          aria-pressed={view === current}
+          onClick={() => usePrinterView.setState({ view })}
+        >
+          {view === 'cards' ? <LayoutGrid aria-hidden size={15} /> : <Rows3 aria-hidden size={15} />}
+        </button>
+      ))}
+    </div>
   );
 }
 

@@ -1,8 +1,9 @@
-/** Estimates a print's progress, filament use and end time from its job's time estimate. */
+/** A print's progress, filament use and end time: estimated from its job, or reported by its printer. */
 import type { Job, Print, PrintMaterial } from '../../../shared/domain/model.ts';
 import { expectedUsageMg, weighedMg } from '../../../shared/domain/prints/usage.ts';
 import { estimatedProgress } from '../../../shared/domain/spools/weighing.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
+import { type LivePrinter, runStatusOf } from '../../store/live/live-state.ts';
 
 type Running = Pick<Print, 'startedAt' | 'estimateSeconds'>;
 type Estimated = Pick<Job, 'estimateSeconds'>;
@@ -67,4 +68,36 @@ export function formatProgress(
   if (overMs !== null) return t('printers.progress.over', { time: span(overMs) });
   const part = t('printers.progress.part', { percent: number(percent) });
   return `${part} · ${t('printers.progress.done', { moment: moment(progress.doneAt, now) })}`;
+}
+
+/** Null fields are not reported. */
+export type ReportedProgress = Readonly<{
+  /** If true, `percent` is that of the upload. */
+  uploading: boolean;
+  percent: number | null;
+  leftMs: number | null;
+  layer: number | null;
+  layers: number | null;
+  paused: boolean;
+  stale: boolean;
+}>;
+
+/** Returns null unless a connected printer has a print. */
+export function reportedProgressOf(live: LivePrinter): ReportedProgress | null {
+  const run = runStatusOf(live);
+  const step = live.print?.attempt?.state;
+  if (run === undefined && (step === undefined || step === 'unknown')) return null;
+  const uploading = step === 'uploading';
+  const { progress = null, remainingSeconds = null, layer = null, layers = null } = run ?? {};
+  const fraction = uploading ? (live.status?.uploadProgress ?? 0) : progress;
+  return {
+    uploading,
+    // Without the margin, 0.29 would become 28%.
+    percent: fraction === null ? null : Math.floor(fraction * 100 + 1e-6),
+    leftMs: remainingSeconds === null || run?.state === 'idle' ? null : remainingSeconds * 1_000,
+    layer,
+    layers,
+    paused: run?.state === 'paused',
+    stale: live.status?.stale ?? true,
+  };
 }

@@ -1,24 +1,32 @@
-import { Check } from 'lucide-react';
+import { Check, CircleHelp } from 'lucide-react';
+import { formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
+import type { Print } from '../../../shared/domain/model.ts';
+import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
-import { JobSummary, JobLabel } from '../jobs/job-summary.tsx';
+import { FileName } from '../../components/file-name.tsx';
 import { SavingIndicator } from '../../components/saving-indicator.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
-import { openDialog } from '../../store/ui-store.ts';
-import { useTranslator } from '../../store/preferences/language-store.ts';
 import { pendingFor, usePendingCommands } from '../../store/commands/pending-store.ts';
+import { liveStateOf } from '../../store/live/live-state.ts';
+import { useLivePrinter } from '../../store/live/use-live-shop.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { endsByHand } from '../../store/replica/printer-selectors.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
+import { openDialog } from '../../store/ui-store.ts';
+import { JobSummary, JobLabel } from '../jobs/job-summary.tsx';
+import { formatRunName } from './live/format-live.ts';
+import { LiveProgress } from './live/live-progress.tsx';
+import { PrintControls } from './live/print-controls.tsx';
 import { PrintProgress } from './print-progress.tsx';
-import { Allowed } from '../../components/allowed.tsx';
+import { reportedProgressOf } from './progress-selectors.ts';
 
-/** The current print with its progress and its finish, fail and cancel buttons. */
+/** The current print with its progress, and the buttons that control it or record its end. */
 export function RunningJob({ print: id }: Readonly<{ print: string }>) {
   const { t } = useTranslator();
   const print = useReplica(({ tables }) => tables.prints.get(id));
   const job = useReplica(({ tables }) => tables.jobs.get(print?.job ?? ''));
-  const pending = usePendingCommands(
-    (pendingCommands) => job && pendingFor(pendingCommands, 'job', job.id)?.type,
-  );
-  const runCommand = useRunCommand();
+  const byHand = useReplica(({ tables }) => print && endsByHand(tables, print));
+  const isReported = useLivePrinter(print?.printer ?? '', (live) => reportedProgressOf(live) !== null);
   if (!print || !job) return <p className="muted">{t('printers.now.unknown')}</p>;
   return (
     <div role="group" className="card-part" aria-label={t('printers.now.printing', { job: job.id })}>
@@ -27,33 +35,96 @@ export function RunningJob({ print: id }: Readonly<{ print: string }>) {
         <SavingIndicator subject="job" id={job.id} />
       </p>
       <JobSummary job={job} printer={print.printer} print={print} spools={print.materials} />
-      <PrintProgress print={print} job={job} />
-      <Allowed needs="job.finish">
-        <div className="card-actions">
-          <BusyButton
-            busy={pending === 'job.finish'}
-            icon={<Check aria-hidden size={15} />}
-            onClick={() =>
-              runCommand({ type: 'job.finish', id: job.id, print: id }, `printer:${print.printer}`)
-            }
-          >
-            {t('printers.actions.finish')}
-          </BusyButton>
-          <BusyButton
-            busy={pending === 'job.fail'}
-            onClick={() => openDialog({ form: 'job.fail', id: job.id, print: id })}
-          >
-            {t('printers.actions.failed')}
-          </BusyButton>
+      {isReported && <ReportedRun printer={print.printer} />}
+      {!isReported && print.attempt === null && <PrintProgress print={print} job={job} />}
+      {print.attempt?.state === 'unknown' && <OutcomeQuestion print={print} />}
+      {byHand && <EndButtons print={print} />}
+    </div>
+  );
+}
+
+/** A print that belongs to no job. Renders nothing if there is none. */
+export function ExternalPrint({ printer }: Readonly<{ printer: string }>) {
+  const translator = useTranslator();
+  const { t } = translator;
+  const name = useLivePrinter(printer, (live, tables) => formatRunName(translator, live, tables));
+  if (typeof name !== 'string') return null;
+  return (
+    <div role="group" className="card-part" aria-label={t('live.external')}>
+      <p className="card-label">{t('live.external')}</p>
+      <div className="job-facts">
+        <p className="file" title={name}>
+          <FileName file={name} />
+        </p>
+      </div>
+      <ReportedRun printer={printer} />
+    </div>
+  );
+}
+
+function ReportedRun({ printer }: Readonly<{ printer: string }>) {
+  const { t } = useTranslator();
+  const state = useLivePrinter(printer, liveStateOf);
+  return (
+    <>
+      <LiveProgress printer={printer} detailed />
+      {state === 'ended' && <p className="muted">{t('live.unrecorded')}</p>}
+      <div className="card-actions">
+        <PrintControls printer={printer} />
+      </div>
+    </>
+  );
+}
+
+function OutcomeQuestion({ print: { attempt } }: Readonly<{ print: Print }>) {
+  const translator = useTranslator();
+  return (
+    <p className="printer-alert">
+      <CircleHelp aria-hidden size={14} />
+      <span>
+        {attempt?.reason && formatPrinterProblem(translator, attempt.reason)}{' '}
+        <strong>{translator.t('live.outcome.question')}</strong>
+      </span>
+    </p>
+  );
+}
+
+function EndButtons({ print: { id, job, printer, attempt } }: Readonly<{ print: Print }>) {
+  const { t } = useTranslator();
+  const pending = usePendingCommands((pendingCommands) => pendingFor(pendingCommands, 'job', job)?.type);
+  const runCommand = useRunCommand();
+  const end = (type: 'job.finish' | 'job.requeue') =>
+    runCommand({ type, id: job, print: id }, `printer:${printer}`);
+  return (
+    <Allowed needs="job.finish">
+      <div className="card-actions">
+        <BusyButton
+          busy={pending === 'job.finish'}
+          icon={<Check aria-hidden size={15} />}
+          onClick={() => end('job.finish')}
+        >
+          {t(attempt === null ? 'printers.actions.finish' : 'live.outcome.done')}
+        </BusyButton>
+        <BusyButton
+          busy={pending === 'job.fail'}
+          onClick={() => openDialog({ form: 'job.fail', id: job, print: id })}
+        >
+          {t('printers.actions.failed')}
+        </BusyButton>
+        {attempt === null && (
           <BusyButton
             busy={pending === 'job.cancel'}
-            kind="plain"
-            onClick={() => openDialog({ form: 'job.cancel', id: job.id })}
+            onClick={() => openDialog({ form: 'job.cancel', id: job })}
           >
             {t('printers.actions.cancelJob')}
           </BusyButton>
-        </div>
-      </Allowed>
-    </div>
+        )}
+        {attempt?.began === false && (
+          <BusyButton busy={pending === 'job.requeue'} onClick={() => end('job.requeue')}>
+            {t('live.outcome.notStarted')}
+          </BusyButton>
+        )}
+      </div>
+    </Allowed>
   );
 }

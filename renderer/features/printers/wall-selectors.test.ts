@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { ShopTables } from '../../../shared/domain/state/tables.ts';
 import { aJob, aPrint, aPrinter, table } from '../../test/support/records.ts';
 import { wallLayout, wallOrder, wallPages, wallStateOf } from './wall-selectors.ts';
+import { livePrinter } from '../../store/live/live-state.ts';
 
 const TELEVISION = { width: 1880, height: 990 };
 
@@ -24,9 +25,11 @@ const shop = Object.assign(new ShopTables(), {
   ),
 });
 
+const live = { tables: shop, statuses: new Map<string, never>() };
+
 describe('wallOrder', () => {
   it('puts printers that need attention first and omits retired ones', () => {
-    expect(wallOrder(shop, null, 20_000)).toEqual([
+    expect(wallOrder(live, null, 20_000)).toEqual([
       'F-failed',
       'E-plate',
       'D-is-over',
@@ -37,13 +40,13 @@ describe('wallOrder', () => {
   });
 
   it('filters by group and ignores an unknown group', () => {
-    expect(wallOrder(shop, 'Hall', 0)).toEqual(['C-prints', 'A-mends']);
-    expect(wallOrder(shop, 'Cellar', 0)).toHaveLength(6);
+    expect(wallOrder(live, 'Hall', 0)).toEqual(['C-prints', 'A-mends']);
+    expect(wallOrder(live, 'Cellar', 0)).toHaveLength(6);
   });
 
   it('detects a failed print on the plate', () => {
-    expect(wallStateOf(shop, shop.printers.get('F-failed')!)).toBe('failed');
-    expect(wallStateOf(shop, shop.printers.get('E-plate')!)).toBe('plate');
+    expect(wallStateOf(livePrinter(live, shop.printers.get('F-failed')!), shop)).toBe('failed');
+    expect(wallStateOf(livePrinter(live, shop.printers.get('E-plate')!), shop)).toBe('plate');
   });
 });
 

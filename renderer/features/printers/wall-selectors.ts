@@ -2,50 +2,61 @@
 import type { Printer, Shop } from '../../../shared/domain/model.ts';
 import { byName } from '../../lib/collections.ts';
 import { groupNames } from './group-selectors.ts';
-import { hasFailedPrint, type PrinterState, getPrinterState } from '../../store/replica/printer-selectors.ts';
+import { hasFailedPrint } from '../../store/replica/printer-selectors.ts';
 import { doneAt } from './progress-selectors.ts';
+import {
+  type LivePrinter,
+  type LiveShop,
+  type LiveState,
+  liveStateOf,
+  summaryIn,
+} from '../../store/live/live-state.ts';
 
-export type WallState = PrinterState | 'failed';
+export type WallState = LiveState | 'failed';
 
 /** The printer's state, or `failed` if a failed print is still on its plate. */
-export function wallStateOf({ prints }: Pick<Shop, 'prints'>, printer: Printer): WallState {
-  return hasFailedPrint(prints, printer) ? 'failed' : getPrinterState(printer);
+export function wallStateOf(live: LivePrinter, { prints }: Pick<Shop, 'prints'>): WallState {
+  const state = liveStateOf(live);
+  return state === 'plate' && hasFailedPrint(prints, live.printer) ? 'failed' : state;
 }
 
 /**
- * Returns the active printers, most urgent first: failed, plate to clear, over estimate, printing, idle,
- * maintenance. Ties are sorted by name so that printers are easy to find.
+ * Returns the active printers, most urgent first. Ties are sorted by name so that printers are easy to find.
  * @param group null for all
  */
-export function wallOrder(shop: Shop, group: string | null, now: number): readonly string[] {
-  const activeGroup = group !== null && groupNames(shop.printers).includes(group) ? group : null;
-  return [...shop.printers.values()]
+export function wallOrder(shop: LiveShop, group: string | null, now: number): readonly string[] {
+  const activeGroup = group !== null && groupNames(shop.tables.printers).includes(group) ? group : null;
+  return [...shop.tables.printers.values()]
     .filter((printer) => !printer.retired && (activeGroup === null || printer.group === activeGroup))
-    .map((printer) => ({ id: printer.id, name: printer.name, rank: rankOf(shop, printer, now) }))
+    .map((printer) => ({ id: printer.id, name: printer.name, rank: urgencyOf(shop, printer, now) }))
     .sort((a, b) => a.rank - b.rank || byName(a, b))
     .map(({ id }) => id);
 }
 
-function rankOf(shop: Shop, printer: Printer, now: number): number {
-  switch (wallStateOf(shop, printer)) {
-    case 'failed':
-      return 0;
-    case 'plate':
-      return 1;
-    case 'printing':
-      return isOverEstimate(shop, printer, now) ? 2 : 3;
-    case 'free':
-      return 4;
-    case 'maintenance':
-    case 'retired':
-      return 5;
-  }
+const BY_URGENCY = [
+  'attention',
+  'plate',
+  'overdue',
+  'printing',
+  'free',
+  'offline',
+  'maintenance',
+  'retired',
+] as const;
+
+/** Lower is more urgent. */
+export function urgencyOf(shop: LiveShop, printer: Printer, now: number): number {
+  if (hasFailedPrint(shop.tables.prints, printer)) return 0;
+  const state = summaryIn(shop)(printer);
+  return BY_URGENCY.indexOf(
+    state === 'printing' && isOverEstimate(shop.tables, printer, now) ? 'overdue' : state,
+  );
 }
 
 function isOverEstimate({ prints, jobs }: Shop, printer: Printer, now: number): boolean {
   const print = prints.get(printer.print ?? '');
   const job = jobs.get(print?.job ?? '');
-  const at = print && job ? doneAt(print, job) : null;
+  const at = print?.attempt === null && job ? doneAt(print, job) : null;
   return at !== null && now >= at;
 }
 

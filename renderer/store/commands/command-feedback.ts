@@ -9,6 +9,7 @@ import type { ArchiveReader } from '../archive/archive-reader.ts';
 import { undoActivities, undoResult } from '../undo/undo-activities.ts';
 import type { UndoSummary } from '../undo/undo-activities.ts';
 import { unconfirmedCommands } from './unconfirmed-commands.ts';
+import { isUndoable } from '../../../shared/domain/activity/undo.ts';
 
 type FeedbackSink = Readonly<{
   report: (done: CompletedAction) => void;
@@ -118,8 +119,7 @@ async function describeCommand(
     (activity) => activity.action === command.type && affectsRecord(activity, recordId),
   );
   if (found === null || found === 'unread') return found;
-  // A deleted file's contents are gone for good.
-  return { id: found.id, subject: found, undo: command.type === 'file.delete' ? [] : [found.id] };
+  return { id: found.id, subject: found, undo: isUndoable(found) ? [found.id] : [] };
 }
 
 /** @param id the record id in the command's response */

@@ -8,6 +8,8 @@ import {
   type DisplayedState as PrinterState,
   getPrinterState,
 } from '../../../shared/domain/printers/state.ts';
+import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+import type { SummaryOf, SummaryState } from '../live/live-state.ts';
 
 export { getPrinterState, type PrinterState, STATES };
 
@@ -73,18 +75,25 @@ export function hasFailedPrint(prints: Shop['prints'], printer: PrinterStatus): 
 }
 
 /** How many printers could start a job now. */
-export const freePrinters = weakMemo((printers: Shop['printers']): number => {
-  let free = 0;
-  for (const printer of printers.values()) if (getPrinterState(printer) === 'free') free += 1;
-  return free;
-});
+export function freePrinters(printers: Shop['printers'], stateOf: SummaryOf = getPrinterState): number {
+  return activePrinters(printers).filter((printer) => stateOf(printer) === 'free').length;
+}
+
+/** Whether a person, rather than the printer, says how the print ended. */
+export function endsByHand(shop: Shop, { attempt }: Pick<Print, 'attempt'>): boolean {
+  return attempt === null || attempt.state === 'unknown' || !settingsOf(shop).printerControl;
+}
 
 /** Returns, for example, `3 printing, 2 idle, 1 to clear`. */
-export function formatPrinterCounts({ t, number }: Translator, printers: readonly Printer[]): string {
-  const count = (state: PrinterState) =>
-    printers.filter((printer) => getPrinterState(printer) === state).length;
+export function formatPrinterCounts(
+  { t, number }: Translator,
+  printers: readonly Printer[],
+  stateOf: SummaryOf = getPrinterState,
+): string {
+  const states = printers.map(stateOf);
+  const count = (state: SummaryState) => states.filter((other) => other === state).length;
   // Printing and idle counts always appear; the others only if non-zero.
-  return (['printing', 'free', 'plate', 'maintenance'] as const)
+  return (['printing', 'free', 'plate', 'attention', 'offline', 'maintenance'] as const)
     .map((state) => ({ state, many: count(state) }))
     .filter(({ state, many }) => many > 0 || state === 'printing' || state === 'free')
     .map(({ state, many }) => t(`printers.counts.${state}`, { number: number(many) }))

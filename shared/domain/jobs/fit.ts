@@ -18,6 +18,9 @@ export type Mismatch =
   | Readonly<{ code: 'plate' }>
   | Readonly<{ code: 'maintenance' }>
   | Readonly<{ code: 'retired' }>
+  /** These two come from the live status, so they appear only in suggestions. */
+  | Readonly<{ code: 'offline' }>
+  | Readonly<{ code: 'notReady' }>
   /** `has` is null if the mismatch applies to every printer. */
   | Readonly<{ code: 'model'; wants: readonly string[]; has: string | null }>
   | Readonly<{ code: 'nozzle'; wantsUm: number; hasUm: readonly number[] }>
@@ -50,7 +53,7 @@ export const OVERRIDABLE: Readonly<Record<MismatchCode, boolean>> = {
   ...{ notAllowed: true, material: true, colour: true, spoolElsewhere: true },
   ...{ otherPrinter: false, busy: false, retired: false, noPrinter: false, unapproved: false },
   ...{ noSpool: false, otherSpool: false, grams: false, shortfall: false },
-  ...{ slots: true, runsOut: true, neededLater: true },
+  ...{ slots: true, runsOut: true, neededLater: true, offline: true, notReady: true },
 };
 
 const DAMAGING: ReadonlySet<MismatchCode> = new Set(['plate', 'maintenance', 'model']);

@@ -35,6 +35,9 @@ export type JobSuggestions = Readonly<{
   shortfalls: readonly Shortfall[];
 }>;
 
+/** Connected printers that cannot start a print now, according to their live status. */
+export type Unavailable = ReadonlyMap<Id, 'offline' | 'notReady'>;
+
 /** Mismatches that clear up without editing the job or the printer. */
 const TRANSIENT: ReadonlySet<Mismatch['code']> = new Set(['busy', 'plate', 'maintenance']);
 
@@ -42,8 +45,8 @@ const TRANSIENT: ReadonlySet<Mismatch['code']> = new Set(['busy', 'plate', 'main
  * Yields suggestions for each job with waiting copies, in queue order.
  * @param shop read once, on the first iteration
  */
-export function* waitingJobs(shop: Shop): Generator<JobSuggestions> {
-  const matcher = new Matcher(shop);
+export function* waitingJobs(shop: Shop, unavailable?: Unavailable): Generator<JobSuggestions> {
+  const matcher = new Matcher(shop, unavailable);
   const jobs = [...shop.jobs.values()].filter((job) => job.completedAt === null && waitingCopies(job) > 0);
   for (const job of jobs.sort(inQueueOrder)) yield matcher.suggest(job);
 }
@@ -64,11 +67,13 @@ type ScoredPlacement = Readonly<{
 class Matcher {
   readonly #planner: SpoolPlanner;
   readonly #printers: readonly Printer[];
+  readonly #unavailable: Unavailable;
   readonly #idleSince = new Map<Id, number>();
   /** Cached by requirements, since many jobs differ only in weight. */
   readonly #cache = new Map<string, Compatibility>();
 
-  constructor(shop: Shop) {
+  constructor(shop: Shop, unavailable: Unavailable = new Map()) {
+    this.#unavailable = unavailable;
     this.#planner = new SpoolPlanner({
       filaments: new Map(shop.filaments),
       spools: new Map(shop.spools),
@@ -120,6 +125,8 @@ class Matcher {
         if (nearest.length === 0 || distanceOf(permanent) < distanceOf(nearest)) nearest = permanent;
         continue;
       }
+      const code = this.#unavailable.get(printer.id);
+      if (code !== undefined) transient.push({ code });
       const idleSince = this.#idleSince.get(printer.id) ?? 0;
       compatible.push({ printer, transient, idleSince });
     }

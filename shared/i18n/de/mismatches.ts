@@ -19,6 +19,8 @@ export const mismatches: Translation<typeof english> = {
   tag: '„{{wants}}“ verlangt',
   notAllowed: 'druckt kein {{material}}',
   unapproved: 'die Freigabe fehlt',
+  offline: 'offline',
+  notReady: 'nicht bereit',
   noPrinter: 'es gibt keinen Drucker',
   noSpool: 'keine passende Spule eingelegt',
   otherSpool: 'nur für Spule {{spool}}',

@@ -17,6 +17,8 @@ export const mismatches = {
   tag: 'needs tag "{{wants}}"',
   notAllowed: 'does not print {{material}}',
   unapproved: 'needs approval',
+  offline: 'offline',
+  notReady: 'not ready',
   noPrinter: 'no printer available',
   noSpool: 'no matching spool loaded',
   otherSpool: 'for spool {{spool}} only',

@@ -27,6 +27,8 @@ export const printers = {
     printing: '{{number}} printing',
     free: '{{number}} idle',
     plate: '{{number}} to clear',
+    attention: '{{number}} to check',
+    offline: '{{number}} offline',
     maintenance: '{{number}} in maintenance',
   },
   /** How long the printer has been in its current state. */
@@ -94,7 +96,7 @@ export const printers = {
     goOn: 'Resume',
     previous: 'Previous page',
     next: 'Next page',
-    estimated: 'Percentages and time left are estimated.',
+    estimated: 'Times and values marked ≈ are estimated.',
     maintenance: 'Maintenance',
     left: '{{time}} left',
     over: '{{time}} over estimate',

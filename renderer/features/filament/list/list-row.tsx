@@ -10,6 +10,7 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useSpoolList } from '../spool-list-store.ts';
 import { freeMg, formatSpoolLocation } from '../selectors.ts';
 import { SpoolActions } from '../spool-actions.tsx';
+import { SelectRow } from '../../../components/table-controls.tsx';
 
 /** Called when a row's checkbox is toggled. `range` extends the selection from the previous one. */
 export type SelectHandler = (id: string, range: boolean) => void;
@@ -37,13 +38,10 @@ export const ListRow = memo(function ListRow({
       data-selected={selected}
     >
       <td role="cell" className="list-check">
-        <input
-          type="checkbox"
-          aria-label={t('filament.list.select', { id })}
+        <SelectRow
+          label={t('filament.list.select', { id })}
           checked={selected}
-          onChange={(event) =>
-            choose(id, event.nativeEvent instanceof MouseEvent && event.nativeEvent.shiftKey)
-          }
+          onToggle={(range) => choose(id, range)}
         />
       </td>
       <td role="cell" className="list-product">

@@ -12,6 +12,7 @@ import { DueDate, JobBadges } from '../job-badges.tsx';
 import { JobPrinters, JobSpool, JobTime } from '../job-row.tsx';
 import { type SortableJob, useSortableJob } from '../queue/use-sortable-job.tsx';
 import { JobThumbnail } from '../../files/thumbnail.tsx';
+import { JobPrints } from '../job-prints.tsx';
 
 /** A job on the board. Subscribes only to its own record. */
 export const JobCard = memo(function JobCard({ id, ...position }: Readonly<{ id: string }> & RowPosition) {
@@ -72,6 +73,7 @@ const CardBody = memo(function CardBody({ job }: Readonly<{ job: Job }>) {
       </p>
       {job.note !== '' && <p className="muted job-card-note">{job.note}</p>}
       <JobBadges job={job} />
+      <JobPrints job={job} />
       <DueDate job={job} />
       <p className="job-card-place">
         <span className="job-card-printer">

@@ -227,12 +227,16 @@ function usePrintsToCancel(job: Job): readonly Print[] {
   return prints;
 }
 
+const isStoppedRemotely = ({ attempt }: Print) => attempt !== null && attempt.state !== 'unknown';
+
 /** Confirms cancellation and asks how much filament each running print used. */
 export function CancelJob({ job }: Readonly<{ job: Job }>) {
   const translator = useTranslator();
   const { t } = translator;
   const { jobCancel } = useSchemas();
-  const prints = usePrintsToCancel(job);
+  const running = usePrintsToCancel(job);
+  // Connected printers report their own usage.
+  const prints = running.filter((print) => !isStoppedRemotely(print));
   const estimate = useEstimatedUsage(job);
   const estimates = Object.fromEntries(
     prints.flatMap((print, index) => Object.entries(estimate(print, `used${index}`))),
@@ -240,7 +244,7 @@ export function CancelJob({ job }: Readonly<{ job: Job }>) {
   return (
     <CommandForm
       title={t('forms.job.cancel.title', { id: job.id })}
-      description={formatCancelDescription(translator, job, prints)}
+      description={formatCancelDescription(translator, job, running)}
       submit={t('forms.job.cancel.submit')}
       danger
       schema={jobCancel(prints)}
@@ -268,11 +272,17 @@ function formatCancelDescription(
   { file, printer, weightMg, copies }: Job,
   running: readonly Print[],
 ): string {
-  if (running.length > 0)
-    return t('forms.job.cancel.printing', {
-      file,
-      where: all(running.map((print) => printerName(print.printer))),
-    });
+  if (running.length > 0) {
+    const names = (prints: readonly Print[]) => all(prints.map((print) => printerName(print.printer)));
+    const where = names(running.filter((print) => !isStoppedRemotely(print)));
+    const printers = names(running.filter(isStoppedRemotely));
+    return [
+      where && t('forms.job.cancel.printing', { file, where }),
+      printers && t('live.cancelStops', { printers }),
+    ]
+      .join(' ')
+      .trim();
+  }
   const params = { file, grams: grams(weightMg) };
   if (printer === null)
     return t(copies > 1 ? 'forms.job.cancel.queueCopies' : 'forms.job.cancel.queue', params);

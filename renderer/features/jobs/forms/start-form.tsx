@@ -18,6 +18,7 @@ import { SpoolLabel } from '../../filament/spool-label.tsx';
 import { MaterialChips } from '../material-chips.tsx';
 import { chosenSpools, planStart } from '../start-plan.ts';
 import { PrinterOptions, SpoolOptions } from './record-options.tsx';
+import { useQueueShop } from '../queue-store.ts';
 
 /** The other fields are the spools, which depend on the printer. */
 const schema = z.object({ printer: Id }).catchall(z.string().optional());
@@ -57,22 +58,26 @@ export function StartPrint({ job, printer }: JobProps & Readonly<{ printer: stri
 }
 
 function usePlan(job: Job) {
-  const tables = useReplica((replica) => replica.tables);
-  return planStart(tables, job, useWatch<Values>());
+  const { tables } = useQueueShop();
+  const values = useWatch<Values>();
+  const isConnected = Boolean(tables.printers.get(values.printer ?? '')?.connection);
+  return { ...planStart(tables, job, values), isConnected };
 }
 
 function SubmitLabel({ job }: JobProps) {
   const { t } = useTranslator();
-  const { warnings, clearPlate } = usePlan(job);
-  if (warnings.length > 0) return t('forms.job.start.submit');
+  const { warnings, clearPlate, isConnected } = usePlan(job);
+  if (warnings.length > 0)
+    return t(clearPlate && isConnected ? 'live.startClearAnyway' : 'forms.job.start.submit');
   return t(clearPlate ? 'jobs.startClear' : 'jobs.start');
 }
 
 function PlanFields({ job }: JobProps) {
   const { t, number } = useTranslator();
-  const { materials, spools, clearPlate, warnings, blockers } = usePlan(job);
+  const { materials, spools, clearPlate, warnings, blockers, isConnected } = usePlan(job);
   // "Start anyway" does not mention the plate, so the list must.
-  const ignored = clearPlate && warnings.length > 0 ? [{ code: 'plate' } as const, ...warnings] : warnings;
+  const ignored =
+    clearPlate && !isConnected && warnings.length > 0 ? [{ code: 'plate' } as const, ...warnings] : warnings;
   return (
     <>
       <div role="status" className="reasons-overruled">
@@ -84,6 +89,7 @@ function PlanFields({ job }: JobProps) {
         />
         <ReasonList title={t('forms.job.start.final')} icon={CircleAlert} reasons={blockers} blocking />
       </div>
+      {isConnected && job.fileId === null && <p className="hint">{t('live.manual')}</p>}
       {materials.map((material) => (
         <SpoolField
           key={material.tool}

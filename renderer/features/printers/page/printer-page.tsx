@@ -2,21 +2,18 @@ import { ArrowLeft, SearchX } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import type { Printer } from '../../../../shared/domain/model.ts';
 import { EmptyState } from '../../../components/empty-state.tsx';
-import { InlineNotice } from '../../../components/inline-notice.tsx';
 import { SavingIndicator } from '../../../components/saving-indicator.tsx';
 import { routeHref } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
-import { getPrinterState } from '../../../store/replica/printer-selectors.ts';
-import { NextJob } from '../next-job.tsx';
 import { PrinterActions } from '../printer-actions.tsx';
-import { formatPrinterSubtitle } from '../printer-card.tsx';
+import { formatPrinterSubtitle, PrinterBody } from '../printer-card.tsx';
 import { PrinterDetails } from './printer-details.tsx';
 import { PrinterHistory } from './printer-history.tsx';
 import { PrinterQueue } from './printer-queue.tsx';
-import { PrinterStatus } from '../printer-status.tsx';
-import { RunningJob } from '../running-job.tsx';
-import { SlotList } from '../slot-list.tsx';
+import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
+import { liveStateOf } from '../../../store/live/live-state.ts';
+import { TemperatureChart } from './temperature-chart.tsx';
 
 /** A printer's status, queue, specifications and history. */
 export function PrinterPage({ id }: Readonly<{ id: string }>) {
@@ -41,7 +38,7 @@ function BackLink() {
 function PrinterPageContent({ printer }: Readonly<{ printer: Printer }>) {
   const { t } = useTranslator();
   const { id } = printer;
-  const state = getPrinterState(printer);
+  const state = useLivePrinter(id, liveStateOf) ?? 'free';
   return (
     <>
       <BackLink />
@@ -61,13 +58,12 @@ function PrinterPageContent({ printer }: Readonly<{ printer: Printer }>) {
           data-state={state}
           aria-label={t('printers.page.state', { printer: id })}
         >
-          <PrinterStatus printer={printer} />
-          {!printer.retired && <SlotList printer={printer} />}
-          {printer.print !== null && <RunningJob print={printer.print} />}
-          {!printer.retired && <NextJob printer={printer} state={state} />}
-          <InlineNotice scope={`printer:${id}`} />
+          <PrinterBody printer={printer} state={state} />
         </section>
-        <PrinterQueue printer={id} />
+        <div className="page-side">
+          {printer.connection !== null && <TemperatureChart printer={id} />}
+          <PrinterQueue printer={id} />
+        </div>
         <PrinterDetails printer={printer} />
         <PrinterHistory printer={id} />
       </div>

@@ -12,7 +12,7 @@ export function PrinterQueue({ printer }: Readonly<{ printer: string }>) {
   const { t } = useTranslator();
   const jobs = useQueue((tables) => jobsFor(tables, printer));
   return (
-    <section className="card page-part page-jobs" aria-labelledby="printer-queue">
+    <section className="card page-part" aria-labelledby="printer-queue">
       <h2 id="printer-queue">{t('printers.page.queue')}</h2>
       <p className="muted">{t(jobs.length === 0 ? 'printers.page.queueEmpty' : 'printers.page.queueNote')}</p>
       {jobs.length > 0 && (

@@ -1,11 +1,12 @@
 import { ChevronLeft, ChevronRight, Maximize, Minimize, Pause, Play, X } from 'lucide-react';
 import { routeHref } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
-import { activePrinters, formatPrinterCounts } from '../../../store/replica/printer-selectors.ts';
+import { formatPrinterCounts } from '../../../store/replica/printer-selectors.ts';
 import { findPrinters } from '../group-selectors.ts';
 import type { FullScreen } from './use-full-screen.ts';
 import type { PageRotation } from './use-page-rotation.ts';
+import { summaryIn } from '../../../store/live/live-state.ts';
+import { useLiveShop } from '../../../store/live/use-live-shop.ts';
 
 type WallHeaderProps = Readonly<{
   group: string | null;
@@ -18,12 +19,11 @@ type WallHeaderProps = Readonly<{
 export function WallHeader({ group, pages, rotation, fullScreen }: WallHeaderProps) {
   const translator = useTranslator();
   const { t } = translator;
-  const summary = useReplica(({ tables: { printers } }) =>
+  const summary = useLiveShop((shop) =>
     formatPrinterCounts(
       translator,
-      group === null
-        ? activePrinters(printers)
-        : findPrinters(printers, { retired: false, group, state: null }),
+      findPrinters(shop.tables.printers, { retired: false, group, state: null }),
+      summaryIn(shop),
     ),
   );
   const name = group === null ? t('printers.title') : group === '' ? t('printers.filter.noGroup') : group;

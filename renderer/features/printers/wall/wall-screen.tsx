@@ -1,5 +1,4 @@
 import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react';
-import { useShallow } from 'zustand/react/shallow';
 import { useNow } from '../../../components/time.tsx';
 import { usePageFocus } from '../../../shell/use-page-focus.ts';
 import { routeHref, wallHref } from '../../../shell/route.ts';
@@ -13,6 +12,7 @@ import { useSize } from './use-size.ts';
 import { type PageRotation, usePageRotation } from './use-page-rotation.ts';
 import { WallHeader } from './wall-header.tsx';
 import { WallTile } from './wall-tile.tsx';
+import { useLiveShop } from '../../../store/live/use-live-shop.ts';
 
 type WallScreenProps = Readonly<{
   /** The printer group to show, or null for all. */
@@ -29,7 +29,7 @@ export function WallScreen({ group, banner }: WallScreenProps) {
   const tiles = useRef<HTMLDivElement>(null);
   const now = useNow();
   const size = useSize(tiles);
-  const ids = useReplica(useShallow(({ tables }) => wallOrder(tables, group, now)));
+  const ids = useLiveShop((shop) => wallOrder(shop, group, now));
   const layout = wallLayout(ids.length, size ?? { width: 0, height: 0 });
   const pages = wallPages(ids, layout);
   const rotation = usePageRotation(pages.length);

@@ -11,21 +11,29 @@ import { useQueue } from '../../jobs/queue-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { freeSince, lastPrintOn } from '../../../store/replica/printer-selectors.ts';
 import { wallStateOf } from '../wall-selectors.ts';
-import { progressOf, formatProgress } from '../progress-selectors.ts';
+import { progressOf, formatProgress, reportedProgressOf } from '../progress-selectors.ts';
 import { nextOn } from '../../jobs/queue-selectors.ts';
 import { ProgressBar } from '../print-progress.tsx';
+import { liveStateOf } from '../../../store/live/live-state.ts';
+import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
+import { formatAlerts, formatFailure, formatRunName } from '../live/format-live.ts';
+import { Layer, LiveProgress } from '../live/live-progress.tsx';
+import { SimulatedMark, StaleMark, Temperatures } from '../live/readings.tsx';
 
 /** A printer on the wall. Subscribes only to its own records. */
 export const WallTile = memo(function WallTile({ id }: Readonly<{ id: string }>) {
   const { t, printerName } = useTranslator();
   const printer = useReplica(({ tables }) => tables.printers.get(id));
-  const state = useReplica(({ tables }) => (printer ? wallStateOf(tables, printer) : 'free'));
-  if (!printer) return null;
+  const state = useLivePrinter(id, wallStateOf);
+  if (!printer || !state) return null;
   return (
     <article className="tile" data-state={state} aria-label={t('printers.card', { printer: id })}>
-      <h2 className="truncate">
-        <a href={routeHref('printers', id)}>{printerName(id)}</a>
-      </h2>
+      <div className="tile-head">
+        <h2 className="truncate">
+          <a href={routeHref('printers', id)}>{printerName(id)}</a>
+        </h2>
+        {printer.connection !== null && <SimulatedMark printer={id} />}
+      </div>
       <p className="tile-state">
         {state === 'maintenance' ? (
           <StatusBadge state={state}>{t('printers.wall.maintenance')}</StatusBadge>
@@ -33,10 +41,51 @@ export const WallTile = memo(function WallTile({ id }: Readonly<{ id: string }>)
           <StatusBadge state={state} />
         )}
       </p>
-      {printer.print === null ? <Idle printer={printer} /> : <Printing print={printer.print} />}
+      {printer.connection === null ? <Recorded printer={printer} /> : <Reported printer={printer} />}
     </article>
   );
 });
+
+function Recorded({ printer }: Readonly<{ printer: Printer }>) {
+  return printer.print === null ? <Idle printer={printer} /> : <Printing print={printer.print} />;
+}
+
+/** A tile has room for one text, so a problem replaces the file name. */
+function Reported({ printer }: Readonly<{ printer: Printer }>) {
+  const translator = useTranslator();
+  const { id } = printer;
+  const alert = useLivePrinter(id, (live) => {
+    const state = liveStateOf(live);
+    if (state === 'unknown') return translator.t('live.outcome.question');
+    const isHindered = state === 'offline' || state === 'error' || state === 'paused';
+    return (isHindered ? formatAlerts(translator, live).at(-1) : null) ?? formatFailure(translator, live);
+  });
+  const file = useLivePrinter(
+    id,
+    (live, tables) => reportedProgressOf(live) && formatRunName(translator, live, tables),
+  );
+  const isStale = useLivePrinter(id, ({ status }) => status?.stale);
+  return (
+    <>
+      {alert && <p className="tile-file tile-alert">{alert}</p>}
+      {!alert &&
+        (file ? (
+          <p className="tile-file">
+            <FileName file={file} />
+          </p>
+        ) : (
+          <Recorded printer={printer} />
+        ))}
+      <div className="tile-live">
+        <LiveProgress printer={id} />
+        <div className="tile-readings">
+          {isStale ? <StaleMark printer={id} /> : <Temperatures printer={id} compact />}
+          <Layer printer={id} />
+        </div>
+      </div>
+    </>
+  );
+}
 
 /** The current file and the remaining time. */
 function Printing({ print: id }: Readonly<{ print: string }>) {

@@ -1,0 +1,137 @@
+import { SquareCheck, Wrench, X } from 'lucide-react';
+import { useState } from 'react';
+import type { SingleInput } from '../../../../shared/domain/commands.ts';
+import { Allowed } from '../../../components/allowed.tsx';
+import { BusyButton } from '../../../components/busy-button.tsx';
+import { newKey } from '../../../store/commands/command-client.ts';
+import { useCommandClient } from '../../../store/commands/command-context.ts';
+import { runCommand } from '../../../store/commands/run-command.ts';
+import { unconfirmedCommands } from '../../../store/commands/unconfirmed-commands.ts';
+import { usePrinterClient } from '../../../store/live/printer-client.ts';
+import { useLiveShop } from '../../../store/live/use-live-shop.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { ConfirmAction, type ConfirmedAction, CONTROL_ICONS } from '../live/print-controls.tsx';
+import { type BulkAction, type BulkPlan, planBulkActions } from './list-selectors.ts';
+import { clearMessage } from '../../../store/ui-store.ts';
+
+const ICONS = { ...CONTROL_ICONS, clear: SquareCheck, maintain: Wrench, endMaintenance: Wrench } as const;
+
+type BulkActionsProps = Readonly<{ ids: readonly string[]; onDeselect: () => void }>;
+
+/** Actions for the selected printers. One printer's failure does not hold up the others, and is shown in its row. */
+export function BulkActions({ ids, onDeselect }: BulkActionsProps) {
+  const { t, number, andList, printerName } = useTranslator();
+  const plans = useLiveShop((shop) => planBulkActions(shop, ids));
+  const perform = usePerform();
+  const [asking, setAsking] = useState<(BulkPlan & Readonly<{ action: ConfirmedAction }>) | null>(null);
+  const [running, setRunning] = useState<BulkAction | null>(null);
+  const [result, setResult] = useState('');
+  if (ids.length === 0) {
+    if (result !== '') setResult('');
+    if (asking !== null) setAsking(null);
+    return null;
+  }
+  const run = async (plan: BulkPlan) => {
+    setRunning(plan.action);
+    setResult('');
+    const failed = await perform(plan);
+    const counts = { done: number(plan.targets.length - failed.length), total: number(plan.targets.length) };
+    setResult(
+      failed.length === 0
+        ? t('live.list.succeeded', counts)
+        : t('live.list.failed', { ...counts, printers: andList(failed.map(printerName)) }),
+    );
+    setRunning(null);
+  };
+  const choose = ({ action, targets }: BulkPlan) => {
+    if (action === 'resume' || action === 'cancel' || action === 'clear') setAsking({ action, targets });
+    else void run({ action, targets });
+  };
+  return (
+    <section className="selected-bar" aria-label={t('live.list.bar')}>
+      <p role="status" className="selected-count">
+        <strong>{t('live.list.selected', { count: ids.length })}</strong>
+        {result}
+      </p>
+      <button
+        type="button"
+        className="button icon quiet"
+        aria-label={t('filament.many.clear')}
+        title={t('filament.many.clear')}
+        onClick={onDeselect}
+      >
+        <X aria-hidden size={16} />
+      </button>
+      <div className="selected-actions">
+        {plans.map((plan) => {
+          const { action, targets } = plan;
+          const Icon = ICONS[action];
+          return (
+            <Allowed
+              key={action}
+              needs={
+                action === 'maintain' || action === 'endMaintenance' ? 'printer.maintain' : 'prints.control'
+              }
+            >
+              <BusyButton
+                busy={running === action}
+                icon={<Icon aria-hidden size={15} />}
+                onClick={() => choose(plan)}
+              >
+                {t(`live.actions.${action}`)} ({number(targets.length)})
+              </BusyButton>
+            </Allowed>
+          );
+        })}
+      </div>
+      {asking && (
+        <ConfirmAction
+          action={asking.action}
+          printers={asking.targets.map(({ printer }) => printer)}
+          onConfirm={() => void run(asking)}
+          onClose={() => setAsking(null)}
+        />
+      )}
+    </section>
+  );
+}
+
+/** Returns a function that carries out a plan and resolves with the printers on which it failed. */
+function usePerform(): (plan: BulkPlan) => Promise<readonly string[]> {
+  const printerClient = usePrinterClient();
+  const deps = {
+    commandClient: useCommandClient(),
+    translator: useTranslator(),
+    unconfirmedStorage: unconfirmedCommands,
+  };
+  return async ({ action, targets }) => {
+    const ids = targets.map(({ printer }) => printer);
+    const except = (succeeded: readonly boolean[]) => ids.filter((_, index) => !succeeded[index]);
+    if (action === 'pause' || action === 'resume' || action === 'cancel')
+      return except(
+        await inChunks(targets, (target) =>
+          printerClient.control(target, action, `printer:${target.printer}`),
+        ),
+      );
+    const commandFor = (id: string): SingleInput =>
+      action === 'clear'
+        ? { type: 'printer.clear', id }
+        : { type: 'printer.maintain', id, on: action === 'maintain' };
+    // A batch gives one toast and one undo. It is all or nothing, so after a refusal each printer is tried alone.
+    const batch = await runCommand(deps, { type: 'batch', commands: ids.map(commandFor) }, 'page', newKey());
+    if (batch.kind !== 'refused') return batch.kind === 'accepted' ? [] : ids;
+    clearMessage('page');
+    const outcomes = await inChunks(ids, (id) => runCommand(deps, commandFor(id), `printer:${id}`, newKey()));
+    return except(outcomes.map(({ kind }) => kind === 'accepted'));
+  };
+}
+
+/** A workstation accepts 100 pending requests from one window. */
+const CHUNK_SIZE = 64;
+
+async function inChunks<T, R>(items: readonly T[], send: (item: T) => Promise<R>): Promise<readonly R[]> {
+  const results: R[] = [];
+  for (let start = 0; start < items.length; start += CHUNK_SIZE)
+    results.push(...(await Promise.all(items.slice(start, start + CHUNK_SIZE).map(send))));
+  return results;
+}

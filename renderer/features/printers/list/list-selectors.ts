@@ -1,0 +1,71 @@
+/** The printer list's order, and which printers each bulk action applies to. */
+import type { Printer } from '../../../../shared/domain/model.ts';
+import { byName } from '../../../lib/collections.ts';
+import {
+  canClearPlate,
+  type ControlTarget,
+  controlTargetOf,
+  type LivePrinter,
+  livePrinter,
+  type LiveShop,
+} from '../../../store/live/live-state.ts';
+import { groupNames } from '../group-selectors.ts';
+import { progressOf, reportedProgressOf } from '../progress-selectors.ts';
+import { urgencyOf } from '../wall-selectors.ts';
+
+export type Column = 'name' | 'group' | 'state' | 'left';
+export type PrinterOrder = Readonly<{ column: Column; descending: boolean }>;
+
+/** Printers without a value come last in either direction. Ties are sorted by name. */
+export function sortPrinters(
+  shop: LiveShop,
+  ids: readonly string[],
+  { column, descending }: PrinterOrder,
+  now: number,
+): readonly string[] {
+  const { printers } = shop.tables;
+  const keys: Record<Column, (printer: Printer, position: number) => number | null> = {
+    name: (_printer, position) => position,
+    group: ({ group }) => (group === '' ? null : groupNames(printers).indexOf(group)),
+    state: (printer) => urgencyOf(shop, printer, now),
+    left: (printer) => timeLeftMs(shop, printer, now),
+  };
+  return ids
+    .flatMap((id) => printers.get(id) ?? [])
+    .sort(byName)
+    .map((printer, position) => ({ id: printer.id, key: keys[column](printer, position) }))
+    .sort(({ key: a }, { key: b }) =>
+      a === null || b === null ? Number(a === null) - Number(b === null) : descending ? b - a : a - b,
+    )
+    .map(({ id }) => id);
+}
+
+function timeLeftMs(shop: LiveShop, printer: Printer, now: number): number | null {
+  const live = livePrinter(shop, printer);
+  const job = shop.tables.jobs.get(live.print?.job ?? '');
+  const estimated = job && live.print?.attempt === null ? progressOf(live.print, job, now) : null;
+  return (reportedProgressOf(live) ?? estimated)?.leftMs ?? null;
+}
+
+const BULK_ACTIONS = ['pause', 'resume', 'cancel', 'clear', 'maintain', 'endMaintenance'] as const;
+export type BulkAction = (typeof BULK_ACTIONS)[number];
+export type BulkPlan = Readonly<{ action: BulkAction; targets: readonly ControlTarget[] }>;
+
+/** Returns each action that applies to any of the printers, with those it applies to. */
+export function planBulkActions(shop: LiveShop, ids: readonly string[]): readonly BulkPlan[] {
+  const printers = ids
+    .flatMap((id) => shop.tables.printers.get(id) ?? [])
+    .filter(({ retired }) => !retired)
+    .map((printer) => livePrinter(shop, printer));
+  return BULK_ACTIONS.map((action) => ({
+    action,
+    targets: printers.filter((live) => applies(action, live)).map(controlTargetOf),
+  })).filter(({ targets }) => targets.length > 0);
+}
+
+function applies(action: BulkAction, live: LivePrinter): boolean {
+  if (action === 'clear') return canClearPlate(live);
+  if (action === 'maintain') return live.printer.state !== 'maintenance';
+  if (action === 'endMaintenance') return live.printer.state === 'maintenance';
+  return controlTargetOf(live).actions.includes(action);
+}

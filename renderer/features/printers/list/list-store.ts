@@ -1,0 +1,21 @@
+/** Whether printers are shown as cards or as a list, and the list's order. The browser remembers both. */
+import { create } from 'zustand';
+import { persist } from 'zustand/middleware';
+import type { Column, PrinterOrder } from './list-selectors.ts';
+
+export const PRINTER_VIEWS = ['cards', 'list'] as const;
+
+type PrinterView = Readonly<{ view: (typeof PRINTER_VIEWS)[number]; order: PrinterOrder }>;
+
+export const usePrinterView = create<PrinterView>()(
+  persist((): PrinterView => ({ view: 'cards', order: { column: 'name', descending: false } }), {
+    name: 'printraft.printerView',
+  }),
+);
+
+/** Sorting by the same column again reverses the order. */
+export function sortBy(column: Column): void {
+  usePrinterView.setState(({ order }) => ({
+    order: { column, descending: order.column === column && !order.descending },
+  }));
+}

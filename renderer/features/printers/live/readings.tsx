@@ -1,0 +1,114 @@
+/** A connected printer's measurements. Each component subscribes to one printer's status. */
+import { Box, Heater, History, Thermometer } from 'lucide-react';
+import { useNow } from '../../../components/time.tsx';
+import { Swatch } from '../../../components/swatch.tsx';
+import { useLive, useLiveStatus } from '../../../store/live/live-store.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+import { formatHeater, formatTemperature } from './format-live.ts';
+
+type Props = Readonly<{ printer: string }>;
+
+const HEATER_ICONS = { nozzle: Thermometer, bed: Heater, chamber: Box } as const;
+
+const useIsStale = (printer: string) => useLive(({ statuses }) => statuses.get(printer)?.stale ?? false);
+
+/** Temperatures, trays, and where the values come from. */
+export function LiveReadings({ printer }: Props) {
+  return (
+    <div className="readings">
+      <Temperatures printer={printer} />
+      <Trays printer={printer} />
+      <p className="readings-source">
+        <StaleMark printer={printer} />
+        <Owner printer={printer} />
+        <SimulatedMark printer={printer} />
+      </p>
+    </div>
+  );
+}
+
+/** @param compact shows icons instead of names, and omits the targets */
+export function Temperatures({ printer, compact = false }: Props & Readonly<{ compact?: boolean }>) {
+  const translator = useTranslator();
+  const temperatures = useLive(({ statuses }) => statuses.get(printer)?.temperatures) ?? [];
+  const stale = useIsStale(printer);
+  if (temperatures.length === 0) return null;
+  return (
+    <dl className="temperatures" data-compact={compact} data-stale={stale}>
+      {temperatures.map(({ heater, actual, target }, index) => {
+        const Icon = HEATER_ICONS[heater];
+        const name = formatHeater(translator, temperatures, index);
+        return (
+          <div key={name} title={name} data-heating={Boolean(target) && !stale}>
+            <dt>
+              <Icon aria-hidden size={13} />
+              <span className={compact ? 'sr-only' : undefined}>{name}</span>
+            </dt>
+            <dd>{compact ? `${Math.round(actual)}°` : formatTemperature(translator, actual, target)}</dd>
+          </div>
+        );
+      })}
+    </dl>
+  );
+}
+
+function Trays({ printer }: Props) {
+  const { t } = useTranslator();
+  const trays = useLive(({ statuses }) => statuses.get(printer)?.trays) ?? [];
+  const stale = useIsStale(printer);
+  if (trays.length === 0) return null;
+  return (
+    <ul className="trays" data-stale={stale} aria-label={t('live.trays')}>
+      {trays.map(({ slot, label, material, colourHex }) => (
+        <li key={slot} data-empty={material === null}>
+          <span className="muted">
+            {material !== null && <Swatch hex={colourHex} />} {label}
+          </span>
+          <span className="truncate">{material ?? t('printers.slots.empty')}</span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Owner({ printer }: Props) {
+  const { t } = useTranslator();
+  const status = useLiveStatus(printer);
+  const workstation = useReplica(
+    ({ health }) => health?.members.find(({ id }) => id === status?.owner)?.name,
+  );
+  if (workstation === undefined || !status || (status.stale && status.updatedAt !== null)) return null;
+  return (
+    <span className="truncate">
+      {t(status.state === 'offline' ? 'live.connecting' : 'live.owner', { workstation })}
+    </span>
+  );
+}
+
+/** Says how old the values are, if they are not current. */
+export function StaleMark({ printer }: Props) {
+  const { t, timestamp } = useTranslator();
+  const now = useNow();
+  const at = useLive(({ statuses }) => {
+    const status = statuses.get(printer);
+    return status?.stale ? status.updatedAt : null;
+  });
+  if (at === null) return null;
+  return (
+    <span className="mark" data-mark="low">
+      <History aria-hidden size={13} />
+      {t('live.stale', { moment: timestamp(at, now) })}
+    </span>
+  );
+}
+
+export function SimulatedMark({ printer }: Props) {
+  const { t } = useTranslator();
+  const simulated = useLive(({ statuses }) => statuses.get(printer)?.simulated);
+  return simulated ? (
+    <span className="mark" data-mark="simulated">
+      {t('live.simulated')}
+    </span>
+  ) : null;
+}

@@ -1,0 +1,68 @@
+import { useEffect, useState } from 'react';
+import {
+  TEMPERATURE_INTERVAL_MS,
+  type TemperatureSample,
+} from '../../../../shared/contract/printer-control.ts';
+import { LineChart } from '../../../components/charts/line-chart.tsx';
+import { usePrinterClient } from '../../../store/live/printer-client.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { formatTemperature } from '../live/format-live.ts';
+import { StaleMark } from '../live/readings.tsx';
+import { temperatureSeries } from './temperature-series.ts';
+
+const MINUTE_MS = 60_000;
+
+/** A connected printer's recent temperatures. */
+export function TemperatureChart({ printer }: Readonly<{ printer: string }>) {
+  const translator = useTranslator();
+  const { t, timeOfDay } = translator;
+  const samples = useSamples(printer);
+  const series = temperatureSeries(translator, samples);
+  const max = samples.at(-1)?.at ?? 0;
+  const min = Math.min(samples[0]?.at ?? max, max - 2 * MINUTE_MS);
+  return (
+    <section className="card page-part" aria-labelledby="printer-temperatures">
+      <h2 id="printer-temperatures">{t('live.chart.title')}</h2>
+      {series.length === 0 ? (
+        <p className="muted">{t('live.chart.empty')}</p>
+      ) : (
+        <>
+          <LineChart
+            label={t('live.chart.label', { printer })}
+            series={series}
+            x={{ min, max, step: MINUTE_MS, format: timeOfDay }}
+            formatY={(value) => formatTemperature(translator, value)}
+          />
+          <p className="temperature-legend">
+            {series
+              .filter(({ dashed }) => !dashed)
+              .map(({ label, colour }) => (
+                <span key={label}>
+                  <i style={{ borderColor: colour }} />
+                  {label}
+                </span>
+              ))}
+            <span>
+              <i data-dashed />
+              {t('live.chart.targets')}
+            </span>
+            <StaleMark printer={printer} />
+          </p>
+        </>
+      )}
+    </section>
+  );
+}
+
+function useSamples(printer: string): readonly TemperatureSample[] {
+  const client = usePrinterClient();
+  const [samples, setSamples] = useState<readonly TemperatureSample[]>([]);
+  useEffect(() => {
+    // While the window is disconnected, the last samples stay and are marked as stale.
+    const load = () => void client.temperatures(printer).then(setSamples, () => undefined);
+    load();
+    const timer = setInterval(load, TEMPERATURE_INTERVAL_MS);
+    return () => clearInterval(timer);
+  }, [client, printer]);
+  return samples;
+}

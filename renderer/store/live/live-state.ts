@@ -1,0 +1,121 @@
+/** Combines a printer's records with its live status. The status wins, because it also changes in a read-only shop. */
+import { attentionOf } from '../../../shared/contract/attention.ts';
+import type { ControlAction } from '../../../shared/contract/printer-control.ts';
+import type { PrinterStatus } from '../../../shared/contract/printer-status.ts';
+import type { Unavailable } from '../../../shared/domain/jobs/suggest.ts';
+import type { Print, Printer, Shop } from '../../../shared/domain/model.ts';
+import { type DisplayedState, getPrinterState } from '../../../shared/domain/printers/state.ts';
+import type { Statuses } from './live-store.ts';
+
+export type LiveShop = Readonly<{ tables: Shop; statuses: Statuses }>;
+
+/** A printer with its running print and, if it is connected, its status. */
+export type LivePrinter = Readonly<{
+  printer: Printer;
+  print: Print | undefined;
+  status: PrinterStatus | undefined;
+}>;
+
+export function livePrinter({ tables, statuses }: LiveShop, printer: Printer): LivePrinter {
+  return {
+    printer,
+    print: tables.prints.get(printer.print ?? ''),
+    status: printer.connection === null ? undefined : statuses.get(printer.id),
+  };
+}
+
+/** `ended`: the printer has stopped, but that is not recorded yet. `unknown`: a person must say how a print ended. */
+export type LiveState =
+  | DisplayedState
+  | 'connecting'
+  | 'offline'
+  | 'error'
+  | 'busy'
+  | 'uploading'
+  | 'starting'
+  | 'paused'
+  | 'stopping'
+  | 'ended'
+  | 'unknown';
+
+const isRunning = (status: PrinterStatus | undefined) =>
+  status?.state === 'printing' || status?.state === 'paused';
+
+export function liveStateOf({ printer, print, status }: LivePrinter): LiveState {
+  const recorded = getPrinterState(printer);
+  const attempt = print?.attempt;
+  if (attempt?.state === 'unknown') return 'unknown';
+  if (printer.connection === null || (recorded === 'maintenance' && !isRunning(status))) return recorded;
+  if (status === undefined) return 'connecting';
+  const { state } = status;
+  if (state === 'offline') return status.problem === null ? 'connecting' : 'offline';
+  if (state === 'error') return state;
+  if (state === 'idle' && (attempt?.began || printer.connection.external)) return 'ended';
+  if (attempt?.cancelRequested) return 'stopping';
+  if (!isRunning(status) && (attempt?.state === 'uploading' || attempt?.state === 'starting'))
+    return attempt.state;
+  return state === 'idle' ? recorded : state;
+}
+
+/** The coarser states by which printers are counted and filtered. */
+export type SummaryState = DisplayedState | 'attention' | 'offline';
+export type SummaryOf = (printer: Printer) => SummaryState;
+
+const SUMMARIES: Readonly<Record<LiveState, SummaryState>> = {
+  ...{ free: 'free', plate: 'plate', ended: 'plate', maintenance: 'maintenance', retired: 'retired' },
+  ...{ printing: 'printing', busy: 'printing', uploading: 'printing', starting: 'printing' },
+  ...{ stopping: 'printing', connecting: 'offline', offline: 'offline' },
+  ...{ error: 'attention', paused: 'attention', unknown: 'attention' },
+};
+
+export function summaryIn(shop: LiveShop): SummaryOf {
+  return (printer) => {
+    const live = livePrinter(shop, printer);
+    return attentionOf(printer, live.print, live.status) === null
+      ? SUMMARIES[liveStateOf(live)]
+      : 'attention';
+  };
+}
+
+/** The connected printers that would not accept a print now, although their records allow one. */
+export function unavailablePrinters({ tables, statuses }: LiveShop): Unavailable {
+  const found = new Map<string, 'offline' | 'notReady'>();
+  for (const { id, connection, print } of tables.printers.values()) {
+    if (connection === null || connection.external !== null || print !== null) continue;
+    const state = statuses.get(id)?.state ?? 'offline';
+    if (state !== 'idle') found.set(id, state === 'offline' ? state : 'notReady');
+  }
+  return found;
+}
+
+/** Returns the status if its progress belongs to the print being shown, and not to an earlier or a different one. */
+export function runStatusOf({ printer, print, status }: LivePrinter): PrinterStatus | undefined {
+  if (print?.attempt && print.attempt.state !== 'unknown')
+    return status?.file === print.attempt.fileName ? status : undefined;
+  return printer.connection?.external || isRunning(status) ? status : undefined;
+}
+
+/** A run that can be commanded. `file` keeps a late command from reaching the next print. */
+export type ControlTarget = Readonly<{
+  printer: string;
+  file: string | null;
+  actions: readonly ControlAction[];
+}>;
+
+export function controlTargetOf(live: LivePrinter): ControlTarget {
+  const { printer, print, status } = live;
+  const target = (file: string | null, ...actions: ControlAction[]) => ({
+    printer: printer.id,
+    file,
+    actions,
+  });
+  if (status?.state === 'printing') return target(status.file, 'pause', 'cancel');
+  if (status?.state === 'paused') return target(status.file, 'resume', 'cancel');
+  const state = liveStateOf(live);
+  if (state === 'ended' || state === 'unknown') return target(null);
+  if (print?.attempt) return target(print.attempt.fileName, 'cancel');
+  return printer.connection?.external ? target(printer.connection.external.file, 'cancel') : target(null);
+}
+
+export const canClearPlate = ({ printer, status }: LivePrinter): boolean =>
+  getPrinterState(printer) === 'plate' && !isRunning(status);

@@ -1,0 +1,49 @@
+/** Requests to connected printers. They are not commands, so they also work while the shop is read-only. */
+import { createContext, useContext } from 'react';
+import type { ControlAction, TemperatureSample } from '../../../shared/contract/printer-control.ts';
+import { formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
+import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
+import { RequestFailure, type Transport } from '../../net/transport.ts';
+import { getOperator } from '../access/auth-store.ts';
+import { useLanguage } from '../preferences/language-store.ts';
+import { clearMessage, createShopNotifier } from '../ui-store.ts';
+import type { ControlTarget } from './live-state.ts';
+
+export type PrinterClient = Readonly<{
+  /** Resolves with whether the printer accepted. Shows any failure at `scope`; never rejects. */
+  control: (target: ControlTarget, action: ControlAction, scope: string) => Promise<boolean>;
+  temperatures: (printer: string) => Promise<readonly TemperatureSample[]>;
+}>;
+
+export function createPrinterClient(transport: Pick<Transport, 'request'>): PrinterClient {
+  /** Returns the failure in words, or null. */
+  const send = async ({ printer, file }: ControlTarget, action: ControlAction) => {
+    const { translator } = useLanguage.getState();
+    try {
+      const result = await transport.request('control', { printer, file, action, operator: getOperator() });
+      return result.ok ? null : formatPrinterProblem(translator, result.problem);
+    } catch (error) {
+      return error instanceof RequestFailure && error.permission !== undefined
+        ? formatRefusal(translator, { code: 'forbidden', params: { permission: error.permission } })
+        : translator.t('live.unconfirmed');
+    }
+  };
+  return {
+    async control(target, action, scope) {
+      clearMessage(scope);
+      const notify = createShopNotifier();
+      const text = await send(target, action);
+      if (text !== null) notify(scope, { text, unconfirmed: null });
+      return text === null;
+    },
+    temperatures: async (printer) => (await transport.request('temperatures', { printer })).samples,
+  };
+}
+
+export const PrinterClientContext = createContext<PrinterClient | null>(null);
+
+export function usePrinterClient(): PrinterClient {
+  const client = useContext(PrinterClientContext);
+  if (!client) throw new Error('Missing PrinterClientContext provider.');
+  return client;
+}
