@@ -1,0 +1,24 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { openJournal } from './journal-file.ts';
+
+it('replaces a damaged journal, and keeps endings across a restart', async () => {
+  const directory = await mkdtemp(join(tmpdir(), 'printraft-journal-'));
+  onTestFinished(() => rm(directory, { recursive: true, force: true }));
+  await writeFile(join(directory, 'print-endings.json'), '{"version":');
+  const log = { warn: vi.fn() };
+  const journal = await openJournal(directory, log);
+  journal.add({
+    print: 'P-1',
+    fileName: 'a.gcode',
+    outcome: 'done',
+    progress: 1,
+    filamentUsedMm: null,
+    run: null,
+  });
+  await journal.saved();
+  expect((await openJournal(directory, log)).has('a.gcode')).toBe(true);
+  expect(log.warn).toHaveBeenCalledOnce();
+});

@@ -1,0 +1,420 @@
+import { describe, expect, it } from 'vitest';
+import type { Tray } from '../../shared/contract/printer-status.ts';
+import { CONNECTION_KINDS, type PrinterProblemCode } from '../../shared/domain/printers/connection.ts';
+import { LibraryError } from '../api/library-interface.ts';
+import { DriverError } from '../drivers/driver.ts';
+import { FILE_MM } from './testing/memory-driver.ts';
+import { LoopFixture } from './testing/loop-fixture.ts';
+
+const STARTING = { job: 'Running', attempt: 'starting', reason: null, grams: 0, starts: 1 };
+const PRINTING = { ...STARTING, attempt: 'printing' };
+const UNKNOWN = { ...STARTING, attempt: 'unknown' };
+const DONE = { job: 'Done', attempt: null, reason: null, printer: 'plate', grams: 100, starts: 1 };
+const RELEASED = { job: 'Queued', attempt: null, grams: 0, starts: 0 };
+
+const failWith = (code: PrinterProblemCode) => () => Promise.reject(new DriverError(code));
+const tray = (slot: number, material: string): Tray => ({
+  slot,
+  label: `A${slot}`,
+  material,
+  colourHex: '#000000',
+  profileId: null,
+});
+
+it.each(CONNECTION_KINDS)('prints on %s with no log entries or requests from telemetry', async (kind) => {
+  const farm = new LoopFixture(kind);
+  await farm.start();
+  await farm.wait(200);
+  expect(farm.summary).toEqual(DONE);
+  expect(farm.calls.join(' ')).toBe(
+    'printer.run upload status starting status start printing print.end remove printer.fileRemoved',
+  );
+});
+
+describe('how dispatching has gone wrong in other farms', () => {
+  it('1. a slow start taken for a lost one', async () => {
+    const farm = new LoopFixture('bambu');
+    farm.intercept('start', () => undefined);
+    const name = await farm.start();
+    await farm.wait(100);
+    farm.reported = { file: name, outcome: 'done', progress: 1 };
+    farm.failOver();
+    await farm.wait(110);
+    expect(farm.summary).toMatchObject(STARTING);
+    farm.reported = {};
+    farm.machine.settings.prepareMs = 5_000;
+    expect(farm.machine.start(name)).toBe('started');
+    await farm.wait(3);
+    expect(farm.summary).toMatchObject(PRINTING);
+    await farm.wait(110);
+    expect(farm.summary).toEqual(DONE);
+  });
+
+  describe.each(['upload', 'starting'] as const)(
+    '2. a start lands on a live print, begun during %s',
+    (call) => {
+      it.each(['preparing', 'printing', 'paused'])('and %s', async (state) => {
+        const farm = new LoopFixture();
+        farm.intercept(call, (perform) => {
+          if (state === 'preparing') farm.machine.settings.prepareMs = 60_000;
+          farm.startAtPanel('other.gcode');
+          if (state === 'paused') farm.machine.pause();
+          return perform();
+        });
+        await farm.start();
+        await farm.wait(65);
+        expect(farm.summary).toEqual({ ...RELEASED, reason: 'busy', printer: 'plate' });
+      });
+    },
+  );
+
+  it('3. sent, never started', async () => {
+    const farm = new LoopFixture();
+    farm.machine.settings.ignoreStarts = true;
+    await farm.start();
+    farm.reported = { state: 'busy' };
+    await farm.wait(30);
+    expect(farm.summary).toMatchObject(STARTING);
+    farm.reported = {};
+    await farm.wait(30);
+    expect(farm.calls.slice(-5)).toEqual(['findRun', 'remove', 'status', 'findRun', 'unknown']);
+    await farm.wait(1_000);
+    expect(farm.summary).toMatchObject({ ...UNKNOWN, reason: 'notStarted' });
+  });
+
+  it.each(['cancel', 'fail', 'halt'] as const)('4. onto a full plate after a %s', async (ending) => {
+    const farm = new LoopFixture();
+    await farm.start();
+    await farm.wait(2);
+    farm.machine[ending]();
+    await farm.wait(1);
+    farm.shop.do({ type: 'job.hold', id: 'J', held: false });
+    expect(farm.shop.refusal({ type: 'job.start', id: 'J', printer: 'P', anyway: true })).toMatchObject({
+      params: { reasons: [{ code: 'plate' }] },
+    });
+  });
+
+  it.each([
+    ['moonraker', DONE],
+    ['octoprint', DONE],
+    ['prusalink', { ...UNKNOWN, reason: 'endUnseen' }],
+    ['bambu', { ...UNKNOWN, reason: 'endUnseen' }],
+  ] as const)('5. idle taken for cleared (%s)', async (kind, expected) => {
+    const farm = new LoopFixture(kind);
+    await farm.start();
+    farm.kill('a');
+    await farm.wait(100);
+    farm.machine.reboot();
+    farm.boot('a');
+    await farm.wait(5);
+    expect(farm.summary).toMatchObject(expected);
+  });
+
+  it('6. an old FINISH counted again', async () => {
+    const farm = new LoopFixture('bambu');
+    farm.shop.do({ type: 'job.edit', id: 'J', copies: 2 });
+    await farm.start();
+    await farm.wait(100);
+    farm.shop.do({ type: 'printer.clear', id: 'P' });
+    farm.boot('a');
+    await farm.wait(5);
+    farm.machine.settings.ignoreStarts = true;
+    await farm.start();
+    farm.failOver();
+    await farm.wait(30);
+    expect(farm.summary).toEqual({ ...STARTING, printer: 'ready', grams: 100, starts: 2 });
+    expect(farm.shop.job('J').done).toBe(1);
+  });
+
+  it.each(['restart', 'failover'])('7. %s in mid-print', async (event) => {
+    const farm = new LoopFixture();
+    await farm.start();
+    if (event === 'restart') farm.boot('a');
+    else farm.failOver();
+    farm.isReachable = false;
+    await farm.wait(80);
+    expect(farm.summary).toMatchObject(PRINTING);
+    farm.isReachable = true;
+    await farm.wait(20);
+    expect(farm.summary).toEqual(DONE);
+  });
+
+  it('8. grams booked twice', async () => {
+    const farm = new LoopFixture();
+    farm.boot('b');
+    await farm.start();
+    farm.reported = { filamentUsedMm: 1.1 * FILE_MM };
+    await farm.wait(110);
+    expect(farm.calls.filter((call) => call === 'print.end')).toHaveLength(2);
+    expect(farm.summary).toEqual({ ...DONE, grams: 110 });
+  });
+
+  it('9. ghost prints', async () => {
+    const farm = new LoopFixture('bambu');
+    farm.machine.store('theirs.3mf');
+    const name = await farm.start();
+    farm.isReachable = false;
+    await farm.wait(120);
+    farm.isReachable = true;
+    farm.intercept('remove', failWith('timeout'));
+    await farm.wait(2);
+    expect(farm.connection.owedFiles).toEqual([name]);
+    farm.failOver();
+    farm.intercept('remove', failWith('timeout'));
+    await farm.wait(12);
+    expect([...farm.machine.files.keys()]).toEqual(['theirs.3mf']);
+    expect(farm.connection.owedFiles).toEqual([]);
+  });
+
+  it('10. wrong AMS slot', async () => {
+    const farm = new LoopFixture('bambu');
+    farm.reported = { trays: [tray(1, 'PETG')] };
+    await farm.start();
+    expect(farm.summary).toMatchObject({ ...RELEASED, reason: 'trayMissing' });
+    expect(farm.connection.failure?.detail).toContain('PLA');
+
+    farm.reported = { trays: [tray(1, 'PLA')] };
+    farm.intercept('upload', (perform) => {
+      farm.reported = { trays: [tray(1, 'PETG'), tray(3, 'PLA')] };
+      return perform();
+    });
+    await farm.start();
+    expect(farm.startRequests).toMatchObject([{ trays: [{ tool: 0, slot: 3 }] }]);
+  });
+
+  it('11. one cancel, several endings', async () => {
+    const farm = new LoopFixture('bambu');
+    await farm.start();
+    await farm.wait(40);
+    farm.machine.cancel();
+    farm.hasMajority = false;
+    for (const outcome of ['cancelled', 'cancelled', 'failed'] as const) {
+      farm.reported = { outcome, progress: 0 };
+      await farm.wait(1);
+    }
+    farm.hasMajority = true;
+    await farm.wait(60);
+    expect(farm.summary).toEqual({ ...DONE, job: 'Queued', grams: 40 });
+    expect(farm.shop.job('J')).toMatchObject({ held: true, failed: 0 });
+  });
+
+  it('12. the wrong file', async () => {
+    const farm = new LoopFixture();
+    farm.intercept('start', () => farm.startAtPanel('earlier.gcode'));
+    const name = await farm.start();
+    expect(farm.startRequests).toMatchObject([{ name }]);
+    await farm.wait(5);
+    expect(farm.attempt?.reason).toEqual({ code: 'wrongFile', detail: 'earlier.gcode' });
+    await farm.wait(120);
+    expect(farm.summary).toEqual({ ...UNKNOWN, reason: 'wrongFile', printer: 'plate' });
+  });
+});
+
+describe('starting', () => {
+  it.each([
+    [true, { ...RELEASED, reason: 'notStarted' }],
+    [false, PRINTING],
+  ])('sends nothing for a commit whose outcome is unknown (applied: %s)', async (isApplied, expected) => {
+    const farm = new LoopFixture();
+    farm.intercept('starting', (perform) => {
+      if (isApplied) perform();
+      throw new Error('unknown outcome');
+    });
+    await farm.start();
+    await farm.wait(5);
+    expect(farm.summary).toMatchObject(expected);
+  });
+
+  it('sends nothing after a freeze between the commit and the start', async () => {
+    const farm = new LoopFixture();
+    const resume = farm.hold('starting', 'after');
+    await farm.start();
+    await farm.wait(11);
+    resume();
+    await farm.wait(1);
+    expect(farm.summary).toMatchObject(RELEASED);
+  });
+
+  it('leaves no file for a late start from a former owner', async () => {
+    const farm = new LoopFixture();
+    const resume = farm.hold('start', 'before');
+    await farm.start();
+    farm.failOver();
+    await farm.wait(62);
+    farm.shop.do({ type: 'job.requeue', id: 'J' });
+    resume();
+    await farm.wait(1);
+    expect(farm.machine.starts).toMatchObject([{ result: 'fileMissing' }]);
+  });
+
+  it('follows a start that arrives just before the deletion', async () => {
+    const farm = new LoopFixture();
+    farm.intercept('start', failWith('refused'));
+    farm.intercept('remove', () => farm.machine.start(farm.attempt!.fileName));
+    await farm.start();
+    expect(farm.summary).toMatchObject(PRINTING);
+  });
+
+  it('releases a refused start only after deleting the file', async () => {
+    const farm = new LoopFixture();
+    farm.intercept('start', failWith('notReady'));
+    farm.intercept('remove', failWith('timeout'));
+    await farm.start();
+    await farm.wait(5);
+    expect(farm.summary).toMatchObject(STARTING);
+    await farm.wait(6);
+    expect(farm.summary).toEqual({ ...RELEASED, reason: 'notReady', printer: 'ready', starts: 1 });
+  });
+
+  it('records a print whose answer was lost and that ended between two reports', async () => {
+    const farm = new LoopFixture('prusalink');
+    farm.intercept('start', (perform) => {
+      perform();
+      farm.machine.finish();
+      throw new DriverError('timeout');
+    });
+    await farm.start();
+    await farm.wait(1);
+    expect(farm.summary).toEqual(DONE);
+  });
+
+  it('uploads again after a failover or a broken upload', async () => {
+    const farm = new LoopFixture();
+    farm.hold('upload', 'before');
+    await farm.start();
+    farm.intercept('upload', failWith('timeout'));
+    farm.failOver();
+    await farm.wait(3);
+    expect(farm.summary).toMatchObject(PRINTING);
+  });
+
+  const library = { openContent: () => Promise.reject(new LibraryError('fileUnavailable')) };
+  it.each<[string, (farm: LoopFixture) => unknown]>([
+    ['storageFull', (farm) => (farm.machine.settings.capacityBytes = 0)],
+    ['unreachable', (farm) => (farm.isReachable = false)],
+    ['notReady', (farm) => farm.machine.halt()],
+    ['fileUnavailable', (farm) => farm.boot('a', { library })],
+  ])('returns the job to the queue with the reason %s', async (reason, arrange) => {
+    const farm = new LoopFixture();
+    arrange(farm);
+    await farm.start();
+    await farm.wait(31);
+    expect(farm.summary).toEqual({ ...RELEASED, reason, printer: 'ready' });
+  });
+
+  it('sends no command once printer control is off', async () => {
+    const farm = new LoopFixture();
+    const resume = farm.hold('starting', 'after');
+    await farm.start();
+    farm.shop.do({ type: 'settings.edit', printerControl: false });
+    resume();
+    await farm.wait(100);
+    expect(farm.summary).toMatchObject({ attempt: 'unknown', starts: 0 });
+    expect(farm.calls).not.toContain('remove');
+  });
+});
+
+describe('cancelling', () => {
+  it.each([
+    ['upload', 'before', []],
+    ['starting', 'after', []],
+    ['start', 'before', ['cancelled']],
+  ] as const)('during %s', async (call, when, runs) => {
+    const farm = new LoopFixture();
+    const resume = farm.hold(call, when);
+    await farm.start();
+    farm.shop.do({ type: 'job.stop', id: 'J' });
+    await farm.wait(1);
+    resume();
+    await farm.wait(3);
+    expect(farm.summary).toMatchObject({ job: 'Queued', attempt: null, reason: null });
+    expect(farm.machine.history.map(({ state }) => state)).toEqual(runs);
+    expect(farm.machine.files.size).toBe(0);
+  });
+});
+
+describe('endings', () => {
+  it.each(['owner', 'monitor'])(
+    'survive a restart of the %s that saw them without a majority',
+    async (role) => {
+      const farm = new LoopFixture('bambu');
+      await farm.start();
+      const witness = role === 'owner' ? 'a' : 'c';
+      farm.hasMajority = false;
+      farm.kill('a');
+      farm.boot(witness);
+      await farm.wait(101);
+      farm.kill(witness);
+      farm.machine.reboot();
+      farm.hasMajority = true;
+      farm.failOver();
+      await farm.wait(10);
+      expect(farm.summary).toMatchObject({ ...UNKNOWN, reason: 'endUnseen' });
+      farm.boot(witness);
+      await farm.wait(1);
+      expect(farm.summary).toEqual(DONE);
+    },
+  );
+
+  it('are unknown while the printer stays away, until it returns', async () => {
+    const farm = new LoopFixture();
+    await farm.start();
+    farm.machine.pause();
+    farm.isReachable = false;
+    await farm.wait(601);
+    expect(farm.summary).toMatchObject({ ...UNKNOWN, reason: 'unreachable' });
+    farm.isReachable = true;
+    await farm.wait(1);
+    expect(farm.summary).toMatchObject(PRINTING);
+  });
+});
+
+describe('prints started at the printer', () => {
+  it('are tracked, and leave the plate occupied', async () => {
+    const farm = new LoopFixture();
+    farm.startAtPanel('other.gcode');
+    await farm.wait(50);
+    expect(farm.connection.external).toMatchObject({ file: 'other.gcode' });
+    farm.failOver();
+    await farm.wait(60);
+    expect(farm.shop.printer('P')).toMatchObject({ state: 'plate', connection: { external: null } });
+    expect(farm.calls).toEqual(['printer.run', 'printer.run']);
+  });
+
+  it('prevent a start even if they began and ended unseen', async () => {
+    const farm = new LoopFixture();
+    farm.intercept('upload', (perform) => {
+      farm.startAtPanel('other.gcode');
+      farm.machine.finish();
+      return perform();
+    });
+    await farm.start();
+    await farm.wait(2);
+    expect(farm.summary).toEqual({ ...RELEASED, reason: 'plateOccupied', printer: 'plate' });
+  });
+
+  it('include a reprint of the same file, which is kept until it ends', async () => {
+    const farm = new LoopFixture('bambu');
+    const name = await farm.start();
+    farm.hasMajority = false;
+    await farm.wait(100);
+    farm.startAtPanel(name);
+    farm.hasMajority = true;
+    await farm.wait(50);
+    expect(farm.connection.external).toMatchObject({ file: name });
+    expect(farm.calls).not.toContain('remove');
+    await farm.wait(50);
+    expect(farm.summary).toEqual(DONE);
+    expect(farm.machine.files.size).toBe(0);
+  });
+
+  it("do not lend their outcome to a job's print of the same file", async () => {
+    const farm = new LoopFixture();
+    const name = await farm.start();
+    farm.machine.cancel();
+    farm.startAtPanel(name);
+    await farm.wait(130);
+    // The reprint's own filament is deducted.
+    expect(farm.summary).toMatchObject({ ...UNKNOWN, reason: 'endUnseen', grams: 100 });
+  });
+});

@@ -1,0 +1,182 @@
+/** Real print loops and real shop rules around one simulated printer, on a virtual clock. */
+import { setImmediate as turn } from 'node:timers/promises';
+import type { PrinterReport } from '../../../shared/contract/printer-status.ts';
+import type { InternalCommand } from '../../../shared/domain/commands.ts';
+import type { ConnectionKind } from '../../../shared/domain/printers/connection.ts';
+import { file, fileId } from '../../../shared/domain/testing/files.ts';
+import { printer, ShopFixture, spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import type { StartRequest } from '../../drivers/driver.ts';
+import { SimulatedPrinter } from '../../simulated-printers/printer.ts';
+import { Journal, type JournalEntry, type ShopAccess } from '../journal.ts';
+import { type LoopPorts, PrintLoop } from '../print-loop.ts';
+import { MEMORY_LIBRARY, memoryDriver, type Operation, reportOf } from './memory-driver.ts';
+
+/** A request to the printer, or a command. `print.advance` goes by the state that it leads to. */
+type Call = Operation | InternalCommand['type'] | 'uploading' | 'starting' | 'printing' | 'unknown' | 'ended';
+type Interceptor = (perform: () => unknown) => unknown;
+
+/** The shop has printer `P`, spool `S` and job `J`, which takes 100 s and 100 g. */
+export class LoopFixture {
+  readonly shop = new ShopFixture();
+  readonly machine = new SimulatedPrinter({ printMs: 100_000 });
+  readonly calls: Call[] = [];
+  readonly startRequests: StartRequest[] = [];
+  /** Overrides fields of every report. */
+  reported: Partial<PrinterReport> = {};
+  hasMajority = true;
+  isReachable = true;
+  readonly #kind: ConnectionKind;
+  readonly #interceptors = new Map<Call, Interceptor>();
+  readonly #disks = new Map<string, readonly JournalEntry[]>();
+  readonly #nodes = new Map<string, { loop: PrintLoop; journal: Journal; isConnected: boolean }>();
+  readonly #access: ShopAccess = {
+    shop: () => this.shop,
+    barrier: () => (this.hasMajority ? Promise.resolve() : Promise.reject(new Error('no majority'))),
+    submit: async (command) => {
+      await this.#access.barrier();
+      return this.#call(command.type === 'print.advance' ? command.to : command.type, () =>
+        this.shop.try(command),
+      );
+    },
+  };
+
+  constructor(kind: ConnectionKind = 'moonraker') {
+    this.#kind = kind;
+    this.shop.do(
+      printer('P', { slots: 4 }),
+      spool('S'),
+      file('part', { format: kind === 'bambu' ? '3mf' : 'gcode' }),
+      { type: 'job.create', id: 'J', fileId: fileId('part') },
+      { type: 'printer.connect', id: 'P', kind, url: '127.0.0.1' },
+      { type: 'printer.clear', id: 'P' },
+    );
+    this.assign('a');
+    this.boot('a');
+  }
+
+  get connection() {
+    const { connection } = this.shop.printer('P');
+    if (connection === null) throw new Error('not connected');
+    return connection;
+  }
+  get attempt() {
+    return this.shop.prints.get(this.shop.printer('P').print ?? '')?.attempt ?? null;
+  }
+  /** What a person sees. */
+  get summary() {
+    return {
+      job: this.shop.job('J').status,
+      attempt: this.attempt?.state ?? null,
+      reason: (this.attempt?.reason ?? this.connection.failure)?.code ?? null,
+      printer: this.shop.printer('P').state,
+      grams: Math.round(1_000 - this.shop.spool('S').remainingMg / 1_000),
+      starts: this.startRequests.length,
+    };
+  }
+
+  /** Presses Start, and returns the upload's name. */
+  async start(): Promise<string> {
+    this.shop.do({ type: 'job.start', id: 'J', printer: 'P', spool: 'S' });
+    const name = this.attempt?.fileName ?? '';
+    await this.#tick();
+    await this.#tick();
+    return name;
+  }
+
+  async wait(seconds: number): Promise<void> {
+    for (let second = 0; second < seconds; second++) {
+      this.machine.advance(1_000);
+      await this.#tick();
+    }
+  }
+
+  startAtPanel(name: string): void {
+    if (!this.machine.files.has(name)) this.machine.store(name, { filamentMm: 0 });
+    this.machine.start(name);
+  }
+
+  /** Replaces the next such call. */
+  intercept(call: Call, interceptor: Interceptor): void {
+    this.#interceptors.set(call, interceptor);
+  }
+
+  /** Suspends the next such call before or after it takes effect. Returns a function that resumes it. */
+  hold(call: Call, when: 'before' | 'after'): () => void {
+    let resume: () => void;
+    const resumed = new Promise<void>((resolve) => (resume = resolve));
+    this.intercept(call, async (perform) => {
+      if (when === 'before') await resumed;
+      const result = perform();
+      await resumed;
+      return result;
+    });
+    return () => resume();
+  }
+
+  assign(owner: string): void {
+    this.shop.do({
+      type: 'printer.assign',
+      assignments: [{ printer: 'P', generation: this.connection.generation, owner }],
+    });
+  }
+
+  /** Starts or restarts a workstation. It connects with the next tick. */
+  boot(self: string, ports: Partial<LoopPorts> = {}): void {
+    this.kill(self);
+    const now = () => this.machine.now;
+    const write = (entries: readonly JournalEntry[]) => Promise.resolve(void this.#disks.set(self, entries));
+    const journal = new Journal(this.#disks.get(self) ?? [], write, now);
+    const onError = (cause: unknown) => {
+      throw cause;
+    };
+    const loop = new PrintLoop({
+      ...this.#access,
+      printer: 'P',
+      self,
+      library: MEMORY_LIBRARY,
+      journal,
+      now,
+      onUpload: () => undefined,
+      onError,
+      ...ports,
+    });
+    this.#nodes.set(self, { loop, journal, isConnected: false });
+  }
+
+  kill(node: string): void {
+    this.#nodes.get(node)?.loop.stop();
+    this.#nodes.delete(node);
+  }
+
+  failOver(): void {
+    this.kill('a');
+    this.assign('b');
+    this.boot('b');
+  }
+
+  async #tick(): Promise<void> {
+    const driver = memoryDriver(this.machine, this.#kind, (call, perform) => this.#call(call, perform));
+    const report = () => ({ ...reportOf(this.machine, this.#kind), ...this.reported });
+    const start = (request: StartRequest) => {
+      this.startRequests.push(request);
+      return driver.start(request);
+    };
+    for (const node of this.#nodes.values()) {
+      if (this.isReachable) {
+        node.loop.report(report());
+        if (!node.isConnected)
+          node.loop.connected({ ...driver, start, status: () => this.#call('status', report) });
+      } else node.loop.disconnected({ code: 'unreachable', detail: '' });
+      node.isConnected = this.isReachable;
+      void node.journal.flush(this.#access);
+    }
+    await turn();
+  }
+
+  async #call<T>(call: Call, perform: () => T): Promise<T> {
+    this.calls.push(call);
+    const interceptor = this.#interceptors.get(call);
+    this.#interceptors.delete(call);
+    return interceptor === undefined ? perform() : ((await interceptor(perform)) as T);
+  }
+}

@@ -1,0 +1,84 @@
+/** A driver that calls a simulated printer directly, and tells as little as a real printer of its kind does. */
+import { Readable } from 'node:stream';
+import { OFFLINE_REPORT, type PrinterReport } from '../../../shared/contract/printer-status.ts';
+import type { ConnectionKind } from '../../../shared/domain/printers/connection.ts';
+import { fileRecord } from '../../../shared/domain/testing/files.ts';
+import type { Library } from '../../api/library-interface.ts';
+import { type Driver, DriverError } from '../../drivers/driver.ts';
+import type { Run, SimulatedPrinter } from '../../simulated-printers/printer.ts';
+
+export type Operation = Exclude<keyof Driver, 'info' | 'camera'>;
+
+/** Carries a request to the printer, where `perform` runs, and its answer back. Faults are injected here. */
+export type Wire = <T>(operation: Operation, perform: () => T) => Promise<T>;
+
+/** The length of the 100 g that a test file uses. */
+export const FILE_MM = 33_500;
+
+export const MEMORY_LIBRARY: Pick<Library, 'openContent'> = {
+  openContent: () => Promise.resolve({ file: fileRecord('part'), stream: Readable.from([]) }),
+};
+
+const outcomeOf = ({ state }: Run) =>
+  state === 'done' || state === 'cancelled' || state === 'failed' ? state : null;
+
+export function reportOf({ run, halted }: SimulatedPrinter, kind: ConnectionKind): PrinterReport {
+  const resting = halted ? 'error' : 'idle';
+  if (run === null) return { ...OFFLINE_REPORT, state: resting };
+  const { state } = run;
+  return {
+    ...OFFLINE_REPORT,
+    state: state === 'printing' || state === 'paused' ? state : state === 'preparing' ? 'busy' : resting,
+    file: run.file.name,
+    runId: kind === 'moonraker' || kind === 'prusalink' ? String(run.id) : null,
+    outcome: outcomeOf(run),
+    progress: run.progress,
+    filamentUsedMm: kind === 'moonraker' ? run.filamentUsedMm : null,
+  };
+}
+
+export function memoryDriver(printer: SimulatedPrinter, kind: ConnectionKind, wire: Wire): Driver {
+  return {
+    info: {
+      identity: null,
+      fingerprint: null,
+      name: null,
+      maker: null,
+      model: null,
+      version: null,
+      nozzleUm: null,
+      slots: null,
+    },
+    camera: null,
+    status: () => wire('status', () => reportOf(printer, kind)),
+    upload: async ({ name, open, signal }) => {
+      await open();
+      await wire('upload', () => {
+        if (signal.aborted) throw new DriverError('unreachable');
+        const result = printer.store(name, { filamentMm: FILE_MM });
+        if (result !== 'stored') throw new DriverError(result === 'inUse' ? 'busy' : result);
+      });
+    },
+    start: ({ name }) =>
+      wire('start', () => {
+        const result = printer.start(name);
+        if (result !== 'started' && result !== 'ignored') throw new DriverError(result);
+      }),
+    pause: () => wire('pause', () => void printer.pause()),
+    resume: () => wire('resume', () => void printer.resume()),
+    cancel: () => wire('cancel', () => void printer.cancel()),
+    remove: (name) =>
+      wire('remove', () => {
+        if (printer.remove(name) === 'inUse') throw new DriverError('busy');
+      }),
+    findRun: (name) =>
+      wire('findRun', () => {
+        const hasHistory = kind === 'moonraker' || (kind === 'octoprint' && printer.files.has(name));
+        const run = printer.history.findLast(({ file }) => file.name === name);
+        if (!hasHistory || run === undefined) return null;
+        const outcome = outcomeOf(run);
+        if (kind === 'octoprint') return outcome && { outcome, filamentUsedMm: null };
+        return outcome === null ? 'interrupted' : { outcome, filamentUsedMm: run.filamentUsedMm };
+      }),
+  };
+}
