@@ -63,8 +63,8 @@ mac:
   entitlements: build/package/entitlements.mac.plist
   entitlementsInherit: build/package/entitlements.mac.plist
   extendInfo:
-    NSLocalNetworkUsageDescription: PrintRaft keeps the records of your shop the same on all its workstations, which talk to each other on the local network.
-    NSBonjourServices: [_printraft._tcp]
+    NSLocalNetworkUsageDescription: PrintRaft keeps the records of your shop the same on all its workstations, which talk to each other and to your printers on the local network.
+    NSBonjourServices: [_printraft._tcp, _moonraker._tcp, _octoprint._tcp, _prusalink._tcp]
 
 linux:
   executableName: printraft

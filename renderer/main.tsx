@@ -41,6 +41,7 @@ import { createUploader } from './features/files/uploads/uploader.ts';
 import { createAccessClient, withBrowserSignIn } from './store/access/access-client.ts';
 import { acceptSession, getOperator } from './store/access/auth-store.ts';
 import { createPrinterClient } from './store/live/printer-client.ts';
+import { createDeviceClient } from './store/live/device-client.ts';
 import './styles/index.css';
 
 initTrans();
@@ -108,6 +109,7 @@ createRoot(root).render(
     membershipClient={membershipClient}
     reader={reader}
     files={files}
+    devices={createDeviceClient(transport)}
     library={library}
     uploader={uploader}
     printers={createPrinterClient(transport)}

@@ -3,6 +3,7 @@
 
 !define PRINTRAFT_RULE_LINKS "PrintRaft: other workstations (TCP 7100)"
 !define PRINTRAFT_RULE_MDNS "PrintRaft: finding other workstations (UDP 5353)"
+!define PRINTRAFT_RULE_SSDP "PrintRaft: finding Bambu Lab printers (UDP 2021)"
 !define PRINTRAFT_LINK_KEY "Software\Classes\printraft"
 !define PRINTRAFT_RUN_KEY "Software\Microsoft\Windows\CurrentVersion\Run"
 
@@ -10,6 +11,8 @@
   nsExec::ExecToLog '"$SYSDIR\netsh.exe" advfirewall firewall delete rule name="${PRINTRAFT_RULE_LINKS}"'
   Pop $0
   nsExec::ExecToLog '"$SYSDIR\netsh.exe" advfirewall firewall delete rule name="${PRINTRAFT_RULE_MDNS}"'
+  Pop $0
+  nsExec::ExecToLog '"$SYSDIR\netsh.exe" advfirewall firewall delete rule name="${PRINTRAFT_RULE_SSDP}"'
   Pop $0
 !macroend
 
@@ -25,6 +28,11 @@
   Pop $0
   ${If} $0 != 0
     DetailPrint "Could not add a firewall rule for UDP 5353: Windows will ask when PrintRaft first starts."
+  ${EndIf}
+  nsExec::ExecToLog '"$SYSDIR\netsh.exe" advfirewall firewall add rule name="${PRINTRAFT_RULE_SSDP}" dir=in action=allow program="$INSTDIR\${APP_EXECUTABLE_FILENAME}" protocol=UDP localport=2021 profile=private,domain'
+  Pop $0
+  ${If} $0 != 0
+    DetailPrint "Could not add a firewall rule for UDP 2021: Windows will ask when PrintRaft first starts."
   ${EndIf}
   ; Invitation links. The -- keeps a crafted link from being read as a command-line switch.
   WriteRegStr HKLM "${PRINTRAFT_LINK_KEY}" "" "URL:PrintRaft invitation"

@@ -74,7 +74,7 @@ describe('Windows installer', () => {
     }));
     const rule = (protocol: string, port: number) =>
       `dir=in action=allow program="$INSTDIR\\\${APP_EXECUTABLE_FILENAME}" protocol=${protocol} localport=${port} profile=private,domain`;
-    expect(added.map(({ rest }) => rest)).toEqual([rule('TCP', 7100), rule('UDP', 5353)]);
+    expect(added.map(({ rest }) => rest)).toEqual([rule('TCP', 7100), rule('UDP', 5353), rule('UDP', 2021)]);
     const dropped = [...script.matchAll(/delete rule name="\$\{(\w+)\}"/g)].map(([, name]) => name);
     expect(dropped).toEqual(added.map(({ name }) => name));
     for (const macro of ['customInstall', 'customUnInstall']) {
@@ -89,7 +89,7 @@ describe('macOS app', () => {
     expect(config.mac).toMatchObject({ hardenedRuntime: true });
     expect(config.mac?.extendInfo).toMatchObject({
       NSLocalNetworkUsageDescription: expect.stringContaining('local network') as unknown,
-      NSBonjourServices: ['_printraft._tcp'],
+      NSBonjourServices: ['_printraft._tcp', '_moonraker._tcp', '_octoprint._tcp', '_prusalink._tcp'],
     });
     const plist = await readFile(join(ROOT, String(config.mac?.entitlements)), 'utf8');
     const keys = [...plist.matchAll(/<key>(.*)<\/key>/g)].map(([, key]) => key);

@@ -152,6 +152,14 @@ export function authorize(
         demand('printers.manage');
         return workstation.printers.test(input, id);
       },
+      async discover() {
+        demand('printers.manage');
+        return workstation.printers.discover();
+      },
+      async camera(id, waitMs) {
+        demand('shop.view');
+        return workstation.printers.camera(id, waitMs);
+      },
       async control(id, request, by) {
         demand('prints.control');
         return workstation.printers.control(id, request, author(by?.operator));

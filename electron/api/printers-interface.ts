@@ -6,6 +6,8 @@ import type {
   ControlResult,
   TemperatureSample,
 } from '../../shared/contract/printer-control.ts';
+import type { CameraFrame } from '../../shared/contract/camera.ts';
+import type { DiscoveredPrinter } from '../../shared/contract/printer-discovery.ts';
 import type { PrinterStatus } from '../../shared/contract/printer-status.ts';
 import type { Author } from '../../shared/domain/access/permissions.ts';
 import type { CommandResult } from '../../shared/domain/results.ts';
@@ -33,4 +35,8 @@ export interface Printers {
   test(input: ConnectionInput, id?: string): Promise<ConnectionTest>;
   /** Sends a command through the workstation that holds the connection. `cancel` also stops an upload. */
   control(id: string, request: ControlRequest, author?: Author): Promise<ControlResult>;
+  /** Starts or extends a search of this workstation's networks, and returns the printers found so far. */
+  discover(): Promise<readonly DiscoveredPrinter[]>;
+  /** Waits up to `waitMs` for a fresh camera image, then returns the latest, or null if there is none. */
+  camera(id: string, waitMs: number): Promise<CameraFrame | null>;
 }

@@ -10,8 +10,8 @@ import { readHttpCamera } from './http-camera.ts';
 import { isJpegFrame } from './jpeg.ts';
 import { type CameraMessage, CHUNK_BYTES } from './messages.ts';
 
-/** `key` changes whenever the images must come from somewhere else. */
-export type CameraRoute = Readonly<{ key: string }> & (LocalRoute | Readonly<{ peer: string }>);
+/** `key` is compared by identity, and changes whenever the images must come from somewhere else. */
+export type CameraRoute = Readonly<{ key: unknown }> & (LocalRoute | Readonly<{ peer: string }>);
 type LocalRoute = Readonly<{ source: CameraSource; configuredUrl: string }>;
 
 export type CameraPorts = Readonly<{
@@ -71,7 +71,7 @@ export class Cameras {
       const arrival = nextFrame(feed, waitMs);
       if ('peer' in route && feed.requestedAt < freshSince) {
         feed.requestedAt = performance.now();
-        void this.#ports.send(route.peer, { kind: 'cameraRequest', printer, known: latest?.id ?? null });
+        void this.#ports.send(route.peer, { type: 'cameraRequest', printer, known: latest?.id ?? null });
       }
       await arrival;
     }
@@ -81,7 +81,7 @@ export class Cameras {
   }
 
   receive(from: string, message: CameraMessage): void {
-    if (message.kind === 'cameraRequest') return void this.#reply(from, message.printer, message.known);
+    if (message.type === 'cameraRequest') return void this.#reply(from, message.printer, message.known);
     const { printer, frame: id, ageMs, index, count, bytes } = message;
     const feed = this.#feeds.get(printer);
     if (feed === undefined || !('peer' in feed.route) || feed.route.peer !== from) return;
@@ -183,7 +183,7 @@ export class Cameras {
       const count = Math.ceil(jpeg.length / CHUNK_BYTES);
       for (let index = 0; index < count; index += 1) {
         const bytes = jpeg.subarray(index * CHUNK_BYTES, (index + 1) * CHUNK_BYTES);
-        await this.#ports.send(peer, { kind: 'cameraChunk', printer, frame: id, ageMs, index, count, bytes });
+        await this.#ports.send(peer, { type: 'cameraChunk', printer, frame: id, ageMs, index, count, bytes });
       }
     }
     feed.replying.delete(peer);

@@ -7,11 +7,11 @@ export const CHUNK_BYTES = 64 * 1024;
 const MAX_CHUNKS = MAX_FRAME_BYTES / CHUNK_BYTES;
 const Id = z.string().max(200);
 
-export const CameraMessage = z.discriminatedUnion('kind', [
+export const CameraMessage = z.discriminatedUnion('type', [
   /** Asks for the latest image, unless it is `known`. */
-  z.object({ kind: z.literal('cameraRequest'), printer: Id, known: Id.nullable() }),
+  z.object({ type: z.literal('cameraRequest'), printer: Id, known: Id.nullable() }),
   z.object({
-    kind: z.literal('cameraChunk'),
+    type: z.literal('cameraChunk'),
     printer: Id,
     frame: Id,
     ageMs: z.number().nonnegative(),

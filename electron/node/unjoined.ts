@@ -126,6 +126,8 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
       setConnection: refuse,
       test: refuse,
       control: refuse,
+      discover: refuse,
+      camera: refuse,
     },
     setSecret: refuse,
     manage,

@@ -69,6 +69,8 @@ export function createWorkstationProxy(first: Workstation): WorkstationProxy {
       setConnection: (...args) => inner.printers.setConnection(...args),
       test: (...args) => inner.printers.test(...args),
       control: (...args) => inner.printers.control(...args),
+      discover: () => inner.printers.discover(),
+      camera: (...args) => inner.printers.camera(...args),
     },
     get shop() {
       return inner.shop;

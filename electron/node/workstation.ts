@@ -8,6 +8,7 @@ import { systemTimeZone } from '../../shared/i18n/zoned-time.ts';
 import { computeHealth } from './health.ts';
 import { createTlsTransport } from '../transport/tls-transport.ts';
 import type { Address } from '../transport/types.ts';
+import { PrinterDiscovery } from '../discovery/printers/printer-discovery.ts';
 import type { Discovery } from '../discovery/types.ts';
 import { DRIVERS } from '../drivers/drivers.ts';
 import type { Journal } from '../printers/journal.ts';
@@ -272,6 +273,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     send: (to, message) => transport.send(to, { type: 'shopKey', message }),
     log: options.log,
   });
+  const printerDiscovery = new PrinterDiscovery({ loopbackOnly: options.noAuth === true });
   const printers = new PrinterService({
     self: node,
     shop: () => replica.shop,
@@ -280,6 +282,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     library,
     journal: options.journal,
     drivers: DRIVERS,
+    discover: () => printerDiscovery.search(),
     loopbackOnly: options.noAuth === true,
     readSecret: (name) => secrets.read(name),
     saveConnection: (...args) => secrets.setConnection(...args),
@@ -357,6 +360,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       if (timer !== null) clearTimeout(timer);
       healthListeners.clear();
       printers.stop();
+      void printerDiscovery.stop();
       await membershipService.drain(DRAIN_TIMEOUT_MS);
       await Promise.all([replicator.stop(), library.stop(), membershipService.stop(), replica.stop()]);
       await Promise.all([secrets.stop(), removals.flush(), options.journal.saved(), options.flushWrites()]);

@@ -8,7 +8,7 @@ import { toProblem } from './supervisor.ts';
 
 /** A driver's own time limit normally expires first. */
 const TIMEOUT_MS = 60_000;
-/** Per printer and kind of request, so that a slow camera cannot hold up a cancel. */
+/** Per printer and kind of request, so that a slow probe cannot hold up a cancel. */
 const MAX_RUNNING = 64;
 
 export const RequestMessage = z.discriminatedUnion('type', [
@@ -22,11 +22,9 @@ export type RequestPorts = Readonly<{
   self: string;
   /** Messages may be lost. */
   send: (to: string, message: RequestMessage) => void;
-  /** Waits until the bulk connection has room. */
-  sendBulk: (to: string, message: RequestMessage) => Promise<void>;
 }>;
 
-type Method = Readonly<{ run: (printer: string, params: unknown) => Promise<unknown>; bulk: boolean }>;
+type Method = (printer: string, params: unknown) => Promise<unknown>;
 type Pending = Readonly<{
   peer: string;
   resolve: (result: unknown) => void;
@@ -44,16 +42,12 @@ export class PeerRequests {
     this.#ports = ports;
   }
 
-  /**
-   * Registers a handler, and returns a function that runs it on any workstation, including this one.
-   * @param options `bulk` sends the result over the bulk connection, so that it cannot delay heartbeats
-   */
+  /** Registers a handler, and returns a function that runs it on any workstation, including this one. */
   define<P, R>(
     name: string,
     Params: z.ZodType<P>,
     Result: z.ZodType<R>,
     handler: (printer: string, params: P) => Promise<R>,
-    { bulk = false } = {},
   ): (node: string, printer: string, params: P) => Promise<R> {
     const running = new Map<string, number>();
     const count = (printer: string, change: number) => {
@@ -70,7 +64,7 @@ export class PeerRequests {
         count(printer, -1);
       }
     };
-    this.#methods.set(name, { run, bulk });
+    this.#methods.set(name, run);
     return async (node, printer, params) =>
       node === this.#ports.self
         ? run(printer, params)
@@ -108,13 +102,11 @@ export class PeerRequests {
     peer: string,
     { ref, name, printer, params }: Extract<RequestMessage, { type: 'request' }>,
   ): Promise<void> {
-    const { send, sendBulk } = this.#ports;
+    const { send } = this.#ports;
     try {
       const method = this.#methods.get(name);
       if (method === undefined) throw new DriverError('refused');
-      const reply = { type: 'reply', ref, result: await method.run(printer, params) } as const;
-      if (method.bulk) await sendBulk(peer, reply);
-      else send(peer, reply);
+      send(peer, { type: 'reply', ref, result: await method(printer, params) });
     } catch (cause) {
       send(peer, { type: 'failure', ref, problem: toProblem(cause) });
     }

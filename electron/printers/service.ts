@@ -18,6 +18,9 @@ import type { CommandResult } from '../../shared/domain/results.ts';
 import { settingsOf } from '../../shared/domain/settings/schema.ts';
 import type { Printers, StatusListener } from '../api/printers-interface.ts';
 import { Unavailable } from '../api/workstation-interface.ts';
+import { type CameraRoute, Cameras } from '../cameras/cameras.ts';
+import { CameraMessage } from '../cameras/messages.ts';
+import { networkError } from '../drivers/address.ts';
 import { DriverError } from '../drivers/driver.ts';
 import { Assigner } from './assigner.ts';
 import { dialInput, dialPrinter, serialOf, tryConnection } from './dialer.ts';
@@ -35,7 +38,11 @@ const FAILOVER_MS = 5_000;
 const COMMIT_MS = 1_000;
 const MAX_TESTS = 16;
 
-const Message = z.discriminatedUnion('type', [...TelemetryMessage.options, ...RequestMessage.options]);
+const Message = z.discriminatedUnion('type', [
+  ...TelemetryMessage.options,
+  ...RequestMessage.options,
+  ...CameraMessage.options,
+]);
 type Message = z.output<typeof Message>;
 
 export type ServicePorts = Omit<LinkPorts, 'submit'> &
@@ -45,6 +52,7 @@ export type ServicePorts = Omit<LinkPorts, 'submit'> &
       settings: ConnectionSettings & { secret?: string },
       author?: Author,
     ) => Promise<CommandResult>;
+    discover: Printers['discover'];
     leader: () => string | null;
     /** Whether a workstation can keep up with the log. One with a stalled disk cannot. */
     isHealthy: (node: string) => boolean;
@@ -64,6 +72,7 @@ export class PrinterService implements Printers {
   readonly #store = new StatusStore();
   readonly #telemetry: Telemetry;
   readonly #requests: PeerRequests;
+  readonly #cameras: Cameras;
   readonly #assigner: Assigner;
   readonly #sendControl: (id: string, request: ControlRequest) => Promise<null>;
   /** All of the shop's connections, by printer. */
@@ -86,6 +95,13 @@ export class PrinterService implements Printers {
       },
     });
     this.#requests = new PeerRequests(ports);
+    this.#cameras = new Cameras({
+      route: (id) => this.#cameraRoute(id),
+      send: ports.sendBulk,
+      loopbackOnly: ports.loopbackOnly,
+      onError: (printer, cause) =>
+        ports.log.warn({ printer, problem: toProblem(networkError(cause)) }, 'Could not read a camera.'),
+    });
     this.#assigner = new Assigner({
       submit: ports.submit,
       hasFailed: (node, id) => this.#telemetry.readingsOf(id).get(node)?.connected === false,
@@ -129,6 +145,7 @@ export class PrinterService implements Printers {
 
   stop(): void {
     this.#stopping.abort();
+    this.#cameras.stop();
     this.suspend();
   }
 
@@ -152,6 +169,8 @@ export class PrinterService implements Printers {
     const message = Message.safeParse(value).data;
     if (message === undefined || this.#stopping.signal.aborted) return;
     if (message.type === 'readings' || message.type === 'resend') this.#telemetry.receive(from, message);
+    else if (message.type === 'cameraRequest' || message.type === 'cameraChunk')
+      this.#cameras.receive(from, message);
     else this.#requests.receive(from, message);
   }
 
@@ -165,6 +184,14 @@ export class PrinterService implements Printers {
 
   temperatures(id: string) {
     return this.#store.temperatures(id);
+  }
+
+  discover() {
+    return this.#ports.discover();
+  }
+
+  camera(id: string, waitMs: number) {
+    return this.#cameras.frame(id, waitMs);
   }
 
   setConnection(id: string, input: ConnectionInput | null, author?: Author): Promise<CommandResult> {
@@ -229,14 +256,13 @@ export class PrinterService implements Printers {
     Params: z.ZodType<P>,
     Result: z.ZodType<R>,
     handler: (held: Held, params: P) => Promise<R>,
-    options?: Readonly<{ bulk: boolean }>,
   ): (id: string, params: P) => Promise<R> {
     const run = (id: string, params: P) => {
       const [link, connection] = [this.#links.get(id), this.#connections.get(id)];
       if (!link?.session || connection === undefined) throw new DriverError('unreachable');
       return handler({ ...link.session, link, connection }, params);
     };
-    const ask = this.#requests.define(name, Params, Result, run, options);
+    const ask = this.#requests.define(name, Params, Result, run);
     return async (id, params) => ask(await this.#findHolder(id), id, params);
   }
 
@@ -257,6 +283,17 @@ export class PrinterService implements Printers {
     const owner = this.#connections.get(id)?.owner;
     const rank = ([node, { connected }]: [string, Reading]) => 2 * Number(connected) + Number(node === owner);
     return [...this.#telemetry.readingsOf(id)].sort((a, b) => rank(b) - rank(a))[0];
+  }
+
+  #cameraRoute(id: string): CameraRoute | null {
+    const connection = this.#connections.get(id);
+    const [node, reading] = this.#bestReading(id) ?? [];
+    if (connection === undefined || node === undefined || !reading?.connected || !reading.camera) return null;
+    if (node !== this.#ports.self) return { key: `${node} ${connection.revision}`, peer: node };
+    const { url, cameraUrl } = connection;
+    const driver = this.#links.get(id)?.session?.driver;
+    const source = cameraUrl === null ? driver?.camera : ({ kind: 'snapshot', url: cameraUrl } as const);
+    return driver && source ? { key: driver, source, configuredUrl: cameraUrl ?? url } : null;
   }
 
   #refreshStatus(id: string): void {

@@ -42,6 +42,7 @@ import { UploaderContext } from '../features/files/uploads/upload-context.ts';
 import { UploadPanel } from '../features/files/uploads/upload-panel.tsx';
 import type { Uploader } from '../features/files/uploads/uploader.ts';
 import { WindowDrop } from '../features/files/uploads/window-drop.tsx';
+import { type DeviceClient, DeviceClientContext } from '../store/live/device-client.ts';
 import { NoAuthNotice } from '../features/access/no-auth-notice.tsx';
 import { SignInPage } from '../features/access/sign-in-page.tsx';
 import { type AccessClient, AccessClientContext } from '../store/access/access-client.ts';
@@ -62,6 +63,7 @@ type AppProps = Readonly<{
   commandClient: UndoableCommandClient;
   membershipClient: UndoableMembershipClient;
   reader: ArchiveReader & ArchiveSearcher;
+  devices: DeviceClient;
   files: FileClient;
   library: LibraryClient;
   uploader: Uploader;
@@ -76,6 +78,7 @@ export function App({
   membershipClient,
   reader,
   files,
+  devices,
   library,
   uploader,
   printers,
@@ -94,9 +97,11 @@ export function App({
                 <UploaderContext value={uploader}>
                   <AccessClientContext value={access}>
                     <PrinterClientContext value={printers}>
-                      <PageBoundary address={address}>
-                        <Page />
-                      </PageBoundary>
+                      <DeviceClientContext value={devices}>
+                        <PageBoundary address={address}>
+                          <Page />
+                        </PageBoundary>
+                      </DeviceClientContext>
                     </PrinterClientContext>
                   </AccessClientContext>
                 </UploaderContext>

@@ -15,6 +15,7 @@ import { EditSpools, MoveSpools, RetireSpools } from '../features/filament/forms
 import { OperatorForm } from './operator-form.tsx';
 import { LoadSlot, MoveSpool } from '../features/filament/forms/move-spool-forms.tsx';
 import { CancelJob, ChangeSpool, FailJob, FinishPrint } from '../features/jobs/forms/print-forms.tsx';
+import { ConnectPrinter, DisconnectPrinter } from '../features/printers/connect/connect-printer.tsx';
 import { AddPrinter, EditPrinter } from '../features/printers/printer-forms.tsx';
 import { AddSpool, EditSpool, WeighSpool } from '../features/filament/forms/spool-forms.tsx';
 import { StartPrint } from '../features/jobs/forms/start-form.tsx';
@@ -46,6 +47,9 @@ function Form({ dialog }: Readonly<{ dialog: OpenDialog }>) {
       return <AddSpool filament={dialog.filament} />;
     case 'job.create':
       return <NewJob {...dialog} />;
+    case 'printer.disconnect':
+      return <DisconnectPrinter id={dialog.id} />;
+    case 'printer.connect':
     case 'printer.edit':
     case 'printer.retire':
       return <PrinterForm form={dialog.form} id={dialog.id} />;
@@ -101,10 +105,11 @@ function Form({ dialog }: Readonly<{ dialog: OpenDialog }>) {
 
 type RecordFormProps<F extends string> = Readonly<{ form: F; id: string }>;
 
-function PrinterForm({ form, id }: RecordFormProps<'printer.edit' | 'printer.retire'>) {
+function PrinterForm({ form, id }: RecordFormProps<'printer.edit' | 'printer.connect' | 'printer.retire'>) {
   const { t } = useTranslator();
   const printer = useReplica(({ tables }) => tables.printers.get(id));
   if (!printer) return <NotFoundDialog kind="printer" id={id} />;
+  if (form === 'printer.connect') return <ConnectPrinter printer={printer} />;
   if (form === 'printer.edit') return <EditPrinter printer={printer} />;
   return (
     <ConfirmForm

@@ -7,7 +7,7 @@ import { persist, createJSONStorage } from 'zustand/middleware';
 import type { CommandInput } from '../../shared/domain/commands.ts';
 import { newKey } from './commands/command-client.ts';
 
-/** Identifies a form. Input in any of these is saved as a draft. */
+/** Identifies a form. Its input is saved as a draft, except for a printer's connection. */
 export type OpenDialog =
   | Readonly<{ form: 'printer.create' | 'filament.create' | 'import' }>
   | Readonly<{ form: 'file.edit' | 'file.delete' | 'file.queue'; id: string; plateIndex?: number }>
@@ -27,6 +27,8 @@ export type OpenDialog =
   | Readonly<{
       form:
         | 'printer.edit'
+        | 'printer.connect'
+        | 'printer.disconnect'
         | 'printer.retire'
         | 'filament.edit'
         | 'filament.retire'

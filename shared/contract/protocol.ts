@@ -41,6 +41,8 @@ import {
   type ControlResult,
   type TemperatureSample,
 } from './printer-control.ts';
+import type { CameraReply } from './camera.ts';
+import type { DiscoveredPrinter } from './printer-discovery.ts';
 import type { PrinterStatus } from './printer-status.ts';
 
 /** Incremented on incompatible protocol changes. */
@@ -138,6 +140,10 @@ export const Requests = {
   control: ControlRequest.extend({ printer: Id, operator: line(80).optional() }),
   /** Returns a printer's recent temperatures, oldest first. */
   temperatures: z.object({ printer: Id }),
+  /** Starts or extends a search for printers, and returns those found so far. */
+  discover: z.object({}),
+  /** Returns the latest camera image, without waiting for a camera that is still connecting. */
+  camera: z.object({ printer: Id, known: z.string().max(200).optional() }),
 } as const;
 export type RequestName = keyof typeof Requests;
 /** Request parameters as the client sends them. */
@@ -161,6 +167,8 @@ export type Results = {
   setConnection: CommandResult;
   testConnection: ConnectionTest;
   control: ControlResult;
+  discover: Readonly<{ printers: readonly DiscoveredPrinter[] }>;
+  camera: Readonly<{ frame: CameraReply | null }>;
   temperatures: Readonly<{ samples: readonly TemperatureSample[] }>;
 };
 
@@ -223,6 +231,8 @@ export const Envelope = z.object({
     'testConnection',
     'control',
     'temperatures',
+    'discover',
+    'camera',
   ]),
   params: z.unknown(),
 });

@@ -1,5 +1,6 @@
 /** Every screen, dialog and UI state that is captured and checked. */
 import { ACCESS } from './scenes/access.ts';
+import { CONNECT } from './scenes/connect.ts';
 import { DIALOGS } from './scenes/dialogs.ts';
 import { FILES } from './scenes/files.ts';
 import { FORMS } from './scenes/forms.ts';
@@ -21,6 +22,7 @@ export const SCENES: readonly Scene[] = [
   ...IMPORTS,
   ...Object.values(FORMS),
   ...DIALOGS,
+  ...CONNECT,
   ...MEMBERSHIP,
   ...TRANSIENT_STATES,
   ...EMPTY,

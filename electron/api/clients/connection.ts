@@ -42,6 +42,8 @@ export type ClientConnection = Readonly<{
 const MAX_PENDING = 100;
 /** Maximum number of pending import previews per client. Each may hold megabytes. */
 const MAX_PLANS = 2;
+/** Enough to fetch an image from a peer. Clients poll, so a slow camera must not hold up the others. */
+const CAMERA_WAIT_MS = 250;
 
 /** Requests that are handled asynchronously. */
 type AsyncRequest = Exclude<RequestName, 'hello' | 'subscribe'>;
@@ -170,6 +172,18 @@ export function createClientConnection(
       runRequest<'temperatures'>(id, () =>
         enqueueRead(() => Promise.resolve({ samples: workstation().printers.temperatures(printer) })),
       ),
+    discover: (id) =>
+      runRequest<'discover'>(id, async () => ({ printers: await workstation().printers.discover() })),
+    camera: (id, { printer, known }) =>
+      runRequest<'camera'>(id, async () => {
+        const frame = await workstation().printers.camera(printer, CAMERA_WAIT_MS);
+        // A client that is behind skips images, so that they do not delay its changes.
+        if (frame === null || port.unsent() > WAIT_AT_BYTES / 2) return { frame: null };
+        const { jpeg, ...rest } = frame;
+        return {
+          frame: { ...rest, base64: frame.id === known ? null : Buffer.from(jpeg).toString('base64') },
+        };
+      }),
     plan: (id, params) => {
       if (plans >= MAX_PLANS) fail(id, 'unavailable', 'Too many import previews are in progress.');
       else

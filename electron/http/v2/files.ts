@@ -13,12 +13,11 @@ import { allowSlowBody } from '../plugins/protocol.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { abortWhenStalled, onResponseClosed } from '../responses.ts';
 import { locationOf } from './collections.ts';
-import { IdParams, mediaResponse, OperatorHeaders, problems } from './schemas.ts';
+import { Binary, IdParams, mediaResponse, OperatorHeaders, problems } from './schemas.ts';
 
 /** Per server. Each upload holds a buffer and an open file. */
 const MAX_UPLOADS = 64;
 const BYTES = 'application/octet-stream';
-const Binary = z.unknown().meta({ type: 'string', format: 'binary' });
 
 const STATUS: Readonly<Record<LibraryErrorCode, number>> = {
   badFileName: 400,

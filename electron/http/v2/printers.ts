@@ -9,6 +9,8 @@ import {
   ControlRequest,
   TemperatureSample,
 } from '../../../shared/contract/printer-control.ts';
+import { CAMERA_STALE_MS } from '../../../shared/contract/camera.ts';
+import { DiscoveredPrinter } from '../../../shared/contract/printer-discovery.ts';
 import { formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
 import {
   OFFLINE_REPORT,
@@ -24,10 +26,11 @@ import { HttpError } from '../errors.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { findRecord } from './collections.ts';
 import { refusalToHttpError, translatorFor } from './errors.ts';
-import { IdParams, OperatorHeaders, problems, ReadQuery } from './schemas.ts';
+import { Binary, IdParams, mediaResponse, OperatorHeaders, problems, ReadQuery } from './schemas.ts';
 
 const PATH = '/api/v2/printers/:id';
 const LOCAL = 'This is always a local read, so it works while the shop is read-only.';
+const CAMERA_WAIT_MS = 5_000;
 const Status = PrinterStatus.meta({ id: 'PrinterStatus' });
 
 const NOT_CONNECTED = {
@@ -50,6 +53,7 @@ const SUMMARIES: Readonly<Record<ControlAction, string>> = {
 export function registerPrinters(app: ZodApp): void {
   registerConnections(app);
   registerStatuses(app);
+  registerCamera(app);
   for (const action of CONTROL_ACTIONS) registerControl(app, action);
 }
 
@@ -86,6 +90,15 @@ function registerConnections(app: ZodApp): void {
         await workstation.printers.setConnection(params.id, null, { operator: headers.operator }),
       );
     },
+  });
+  app.get('/api/v2/discovered-printers', {
+    config,
+    schema: {
+      summary: "Search this workstation's networks for printers, by mDNS and SSDP.",
+      description: 'The search continues for 20 seconds. Ask again for printers that answer late.',
+      response: { 200: z.object({ items: z.array(DiscoveredPrinter) }), ...problems() },
+    },
+    handler: async ({ workstation }) => ({ items: [...(await workstation.printers.discover())] }),
   });
   app.post('/api/v2/connection-tests', {
     config,
@@ -137,6 +150,31 @@ function registerStatuses(app: ZodApp): void {
     handler: async (request) => {
       await requirePrinter(request, request.params.id);
       return { items: [...request.workstation.printers.temperatures(request.params.id)] };
+    },
+  });
+}
+
+function registerCamera(app: ZodApp): void {
+  app.get(`${PATH}/camera`, {
+    schema: {
+      summary: "Get the latest picture from a printer's camera.",
+      description:
+        'The `Age` header is its age in seconds. Returns 404 if there is no camera, and 502 if it sends no pictures.',
+      params: IdParams,
+      response: { 200: mediaResponse('image/jpeg', Binary), ...problems(404, 502) },
+    },
+    handler: async (request, reply) => {
+      const { workstation, params } = request;
+      await requirePrinter(request, params.id);
+      if (workstation.printers.statuses().get(params.id)?.camera !== true)
+        throw new HttpError(404, 'This printer reports no camera.', {}, 'noCamera');
+      const frame = await workstation.printers.camera(params.id, CAMERA_WAIT_MS);
+      if (frame === null || frame.ageMs > CAMERA_STALE_MS)
+        throw new HttpError(502, ENGLISH.t('connect.camera.none'), {}, 'noPicture');
+      return reply
+        .type('image/jpeg')
+        .headers({ 'cache-control': 'no-store', age: Math.floor(frame.ageMs / 1000) })
+        .send(Buffer.from(frame.jpeg));
     },
   });
 }

@@ -56,3 +56,5 @@ export const problems = (...statuses: number[]): object =>
   Object.fromEntries([400, 401, 403, 503, ...statuses].map((status) => [status, PROBLEM]));
 
 export const WRITE_PROBLEMS = problems(404, 409, 413, 415, 422, 428, 504);
+
+export const Binary = z.unknown().meta({ type: 'string', format: 'binary' });

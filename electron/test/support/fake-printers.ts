@@ -33,6 +33,8 @@ export function createFakePrinters(): FakePrinters {
       return () => listeners.delete(listener);
     },
     temperatures: () => [],
+    discover: () => Promise.resolve([]),
+    camera: () => Promise.resolve(null),
     setConnection: (id) =>
       Promise.resolve({ ok: false, refusal: { code: 'notFound', params: { kind: 'printer', id } } }),
     test: () => Promise.resolve({ ok: false, problem: { code: 'unreachable', detail: '' } }),

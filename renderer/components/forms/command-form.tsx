@@ -38,6 +38,8 @@ type CommandFormProps<Body> = Readonly<{
   edits?: boolean;
   /** Builds the command from the validated body. `changed` reports whether a field was edited. */
   command: (body: Body, changed: (field: string) => boolean) => CommandInput;
+  /** Handles input that must stay out of the command and the draft. Each step returns whether it succeeded. */
+  followUp?: Readonly<{ validate: () => Promise<boolean>; send: (id: string) => Promise<boolean> }>;
   children?: ReactNode;
 }>;
 
@@ -113,13 +115,16 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
     saveDraft({ values: getDirtyValues(), unconfirmed: attempt });
     const notify = createShopNotifier();
     const outcome = await commandClient.send(attempt.command, attempt.key);
+    const isComplete = outcome.kind === 'accepted' && (await props.followUp?.send(outcome.id)) !== false;
     setBusy(false);
     if (outcome.kind !== 'accepted') showFailure(outcome, attempt, notify);
-    else if (isOpen()) closeDialog();
+    else if (isComplete && isOpen()) closeDialog();
   };
 
-  const onValid = (body: Body) =>
-    send({ key: newKey(), command: command(body, (field) => getValues(field) !== defaults[field]) });
+  const onValid = async (body: Body) => {
+    if (props.followUp && !(await props.followUp.validate())) return;
+    await send({ key: newKey(), command: command(body, (field) => getValues(field) !== defaults[field]) });
+  };
 
   return (
     <Modal title={title} {...(description === undefined ? {} : { description })} onClose={close}>

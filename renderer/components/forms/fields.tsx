@@ -97,14 +97,16 @@ const CREDENTIAL_INPUTS = {
   newPassword: { type: 'password', autoComplete: 'new-password' },
   pin: { type: 'password', inputMode: 'numeric', autoComplete: 'one-time-code' },
   token: { type: 'password' },
+  // Browsers ignore `off`, and would fill in the user's PrintRaft password.
+  deviceKey: { type: 'password', autoComplete: 'new-password' },
 } as const;
 
 type CredentialFieldProps = FieldProps &
-  Readonly<{ kind: keyof typeof CREDENTIAL_INPUTS; autoFocus?: boolean }>;
+  Readonly<{ kind: keyof typeof CREDENTIAL_INPUTS; autoFocus?: boolean; placeholder?: string }>;
 
-/** Never use it in a `CommandForm`, which stores its input. */
-export function CredentialField({ kind, autoFocus, ...field }: CredentialFieldProps) {
-  const inputProps = { name: field.name, autoFocus, ...CREDENTIAL_INPUTS[kind] };
+/** Never register it with a `CommandForm`, which stores its input. */
+export function CredentialField({ kind, autoFocus, placeholder, ...field }: CredentialFieldProps) {
+  const inputProps = { name: field.name, autoFocus, placeholder, ...CREDENTIAL_INPUTS[kind] };
   return <Field {...field}>{(control) => <TextInput control={control} {...inputProps} />}</Field>;
 }
 

@@ -16,7 +16,7 @@ const Params = z.discriminatedUnion('reason', [
     reason: z.enum(['empty', 'duration', 'moment', 'date', 'controls', 'illFormed', 'path', 'reserved']),
   }),
   z.object({ reason: z.enum(['number', 'numbers']), example: z.enum(EXAMPLES) }),
-  z.object({ reason: z.enum(['pin', 'mismatch']) }),
+  z.object({ reason: z.enum(['pin', 'mismatch', 'printerAddress', 'cameraAddress', 'addressInUse']) }),
   z.object({ reason: z.literal('password') }),
   z.object({ reason: z.literal('twoWays'), typed: z.string() }),
 ]);

@@ -8,11 +8,12 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 type MoreFieldsProps = Readonly<{
   /** Names of the contained fields. The section expands if one is invalid. */
   names: readonly string[];
+  label?: string;
   children: ReactNode;
 }>;
 
 /** Collapsible section for rarely changed fields. */
-export function MoreFields({ names, children }: MoreFieldsProps) {
+export function MoreFields({ names, label, children }: MoreFieldsProps) {
   const { t } = useTranslator();
   // Start expanded if the draft has input for any of these fields.
   const [open, setOpen] = useState(() =>
@@ -33,7 +34,7 @@ export function MoreFields({ names, children }: MoreFieldsProps) {
     >
       <summary>
         <ChevronRight aria-hidden size={15} />
-        {t('forms.more')}
+        {label ?? t('forms.more')}
       </summary>
       <div className="fields">{children}</div>
     </details>

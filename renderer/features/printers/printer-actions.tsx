@@ -1,4 +1,4 @@
-import { Check, RefreshCcw, Wrench } from 'lucide-react';
+import { Check, Plug, RefreshCcw, Wrench } from 'lucide-react';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import type { MenuAction } from '../../components/action-menu.tsx';
 import { useRecordActions } from '../../components/record-actions.tsx';
@@ -23,6 +23,12 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
     const common = getRecordActions();
     if (retired) return common;
     const inMaintenance = state === 'maintenance';
+    const connect: MenuAction = {
+      label: t(printer.connection ? 'connect.menuEdit' : 'connect.menuConnect'),
+      icon: <Plug aria-hidden size={15} />,
+      needs: 'printers.manage',
+      run: () => openDialog({ form: 'printer.connect', id }),
+    };
     const maintain: MenuAction = {
       label: t(inMaintenance ? 'printers.actions.backToWork' : 'printers.actions.intoMaintenance'),
       icon: <Wrench aria-hidden size={15} />,
@@ -47,7 +53,7 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
               run: () => openDialog({ form: 'job.changeSpool', id: job, print }),
             },
           ];
-    return [...common.slice(0, -1), ...printActions, maintain, ...common.slice(-1)];
+    return [...common.slice(0, -1), ...printActions, maintain, connect, ...common.slice(-1)];
   };
   return (
     <Allowed needs="job.create">

@@ -20,6 +20,7 @@ import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { type LiveState, liveStateOf } from '../../store/live/live-state.ts';
 import { PrinterAlerts } from './live/printer-alerts.tsx';
 import { LiveReadings } from './live/readings.tsx';
+import { PrinterCamera } from './camera/printer-camera.tsx';
 
 type PrinterCardProps = Readonly<{
   id: string;
@@ -50,6 +51,7 @@ export const PrinterCard = memo(function PrinterCard({ id, level }: PrinterCardP
           <Subtitle id={id} level={level} />
         </div>
         <SavingIndicator subject="printer" id={id} />
+        {printer.connection !== null && <PrinterCamera printer={id} place="card" />}
         <PrinterActions printer={printer} />
       </header>
       <PrinterBody printer={printer} state={state} />

@@ -1,3 +1,5 @@
+import { useRef, useState } from 'react';
+import type { ConnectionInput } from '../../../shared/contract/printer-control.ts';
 import type { Printer } from '../../../shared/domain/model.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { pickChanged } from '../../components/forms/pick-changed.ts';
@@ -7,10 +9,39 @@ import { TextField } from '../../components/forms/fields.tsx';
 import { MoreFields } from '../../components/forms/more-fields.tsx';
 import { formatNumberListInput } from '../../components/forms/format-input.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
+import { clearDraftFields } from '../../store/drafts/draft-fields.ts';
+import { useDeviceClient } from '../../store/live/device-client.ts';
+import { setNotice, useUiStore } from '../../store/ui-store.ts';
+import { ConnectionDialog } from './connect/connect-printer.tsx';
+import { readConnection, useConnectionForm } from './connect/connection-form.ts';
+import { NewConnection } from './connect/new-connection.tsx';
 
 export function AddPrinter() {
   const { t } = useTranslator();
   const { printerCreate, decimal } = useSchemas();
+  const client = useDeviceClient();
+  const form = useConnectionForm();
+  const connection = useRef<ConnectionInput | null>(null);
+  const [dialog] = useState(() => useUiStore.getState().dialog);
+  const [failure, setFailure] = useState<Readonly<{ id: string; error: string }> | null>(null);
+  const validate = async () => {
+    const isManual = form.getValues('kind') === '';
+    connection.current = isManual ? null : await readConnection(form);
+    return isManual || connection.current !== null;
+  };
+  const send = async (id: string) => {
+    if (connection.current === null) return true;
+    const answer = await client.connect(id, connection.current);
+    if (answer.ok) return true;
+    const error = t('connect.notSaved', { reason: answer.message });
+    if (useUiStore.getState().dialog === dialog) {
+      clearDraftFields();
+      setFailure({ id, error });
+    } else setNotice('page', { text: error, unconfirmed: null });
+    return false;
+  };
+  // The printer exists now, so only its connection is left to retry.
+  if (failure !== null) return <ConnectionDialog form={form} {...failure} />;
   return (
     <CommandForm
       title={t('forms.printer.add')}
@@ -18,7 +49,9 @@ export function AddPrinter() {
       schema={printerCreate}
       defaults={{ ...printerDefaults(decimal, null), id: '' }}
       command={(body) => ({ type: 'printer.create', ...body })}
+      followUp={{ validate, send }}
     >
+      <NewConnection form={form} />
       <TextField name="maker" label={t('forms.fields.maker')} width={3} placeholder="Prusa" />
       <TextField name="model" label={t('forms.fields.model')} width={3} placeholder="MK4S" />
       <TextField name="name" label={t('forms.fields.name')} width={3} hint={t('forms.printer.nameHint')} />

@@ -45,7 +45,7 @@ function formatFailure(failure: AuthFailure | null): string {
     : formatAuthError(translator(), error);
 }
 
-function requestFailed(error: unknown): Answer<never> {
+export function requestFailed(error: unknown): Answer<never> {
   const outcome = errorToOutcome(error);
   return failed(
     outcome.kind === 'unknown'

@@ -35,6 +35,8 @@ const DIALOG_PARAMS: { [F in OpenDialog['form']]: z.ZodRawShape } = {
   'job.fail': { id: text, print: text },
   'job.changeSpool': { id: text, print: text },
   'printer.edit': { id: text },
+  'printer.connect': { id: text },
+  'printer.disconnect': { id: text },
   'printer.retire': { id: text },
   'filament.edit': { id: text },
   'filament.retire': { id: text },

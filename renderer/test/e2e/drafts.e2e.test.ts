@@ -123,13 +123,16 @@ async function fileCard(page: Page): Promise<Locator> {
 }
 
 /** Confirmations and the import dialog have no text input. */
-type FormsWithoutInput = 'import' | `${string}.retire` | 'file.delete' | 'member.remove' | 'shop.leave';
+type FormsWithoutInput =
+  'import' | 'printer.disconnect' | `${string}.retire` | 'file.delete' | 'member.remove' | 'shop.leave';
 /** The onboarding page, which the first-run tests cover. */
 type OnboardingForm = 'shop.enter';
+/** It contains a key, so it has no draft. */
+type ConnectionForm = 'printer.connect';
 
 /** The type requires an entry for every form with fields. */
 const FORMS: {
-  [F in Exclude<OpenDialog['form'], FormsWithoutInput | OnboardingForm>]: Form;
+  [F in Exclude<OpenDialog['form'], FormsWithoutInput | OnboardingForm | ConnectionForm>]: Form;
 } & Readonly<Record<string, Form>> = {
   'printer.create': {
     title: 'Add printer',

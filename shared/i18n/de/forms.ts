@@ -35,6 +35,9 @@ export const forms: Translation<typeof english> = {
   issues: {
     password: 'Mindestens {{least}} Zeichen verwenden.',
     pin: '{{field}} muss aus 4 bis 8 Ziffern bestehen.',
+    printerAddress: 'Eine IP-Adresse oder einen Hostnamen eingeben, etwa 192.168.1.50.',
+    cameraAddress: 'Eine Adresse mit http:// oder https:// und ohne Passwort eingeben.',
+    addressInUse: 'Ein anderer Drucker verwendet diese Adresse bereits.',
     mismatch: 'Die beiden Eingaben stimmen nicht überein.',
     wrong: '{{field}} ist ungültig.',
     empty: '{{field}} darf nicht leer sein.',

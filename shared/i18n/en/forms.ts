@@ -36,6 +36,9 @@ export const forms = {
   issues: {
     password: 'Use at least {{least}} characters.',
     pin: '{{field}} must be 4 to 8 digits.',
+    printerAddress: 'Enter an IP address or host name, such as 192.168.1.50.',
+    cameraAddress: 'Enter an http:// or https:// address without a password.',
+    addressInUse: 'Another printer already uses this address.',
     mismatch: 'The two entries do not match.',
     wrong: '{{field}} is not valid.',
     empty: '{{field}} must not be empty.',

@@ -20,6 +20,7 @@ import { live } from './live.ts';
 import { onboarding } from './onboarding.ts';
 import { membership } from './membership.ts';
 import { mismatches } from './mismatches.ts';
+import { connect } from './connect.ts';
 import { components } from './components.ts';
 import { parts } from './parts.ts';
 import { printers } from './printers.ts';
@@ -53,6 +54,7 @@ export const en = {
   membership,
   mismatches,
   components,
+  connect,
   parts,
   printers,
   refusals,

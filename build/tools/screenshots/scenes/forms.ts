@@ -1,6 +1,7 @@
 /** Every form in its initial state. The type requires a scene for each form. */
 import type { OpenDialog } from '../../../../renderer/store/ui-store.ts';
 import type { PageDriver } from '../page-driver.ts';
+import { CONNECT_FORMS, withFoundPrinters } from './connect.ts';
 import { FILE_FORMS } from './files.ts';
 import { menu, press, type Scene } from './scene.ts';
 import { selectSpools } from './selected.ts';
@@ -20,12 +21,14 @@ const withSelected = (name: string) => async (driver: PageDriver) => {
 };
 
 export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
+  ...CONNECT_FORMS,
   ...FILE_FORMS,
   'job.decline': DECLINE_JOB,
   'printer.create': {
     name: 'dialog-add-printer',
     stage: 'busy',
     screen: 'printers',
+    before: withFoundPrinters,
     act: press('Add printer'),
   },
   'printer.edit': {

@@ -17,10 +17,14 @@ export const dropCommands = intercept((route, server) =>
 
 /** Stubs a request. It never reaches the workstation, whose shop other scenes share. */
 export const stubRequest = <R extends RequestName>(request: R, result: Results[R]) =>
+  stubRequests({ [request]: result });
+
+export const stubRequests = (results: Partial<Results>) =>
   intercept((route, server) =>
     route.onMessage((message) => {
-      const [, id] = new RegExp(`^\\{"id":(\\d+),"request":"${request}"`).exec(String(message)) ?? [];
-      if (id === undefined) server.send(message);
+      const [, id, request] = /^\{"id":(\d+),"request":"(\w+)"/.exec(String(message)) ?? [];
+      const result = results[request as RequestName];
+      if (result === undefined) server.send(message);
       else route.send(JSON.stringify({ id: Number(id), result }));
     }),
   );

@@ -14,6 +14,7 @@ import { PrinterQueue } from './printer-queue.tsx';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { liveStateOf } from '../../../store/live/live-state.ts';
 import { TemperatureChart } from './temperature-chart.tsx';
+import { PrinterCamera } from '../camera/printer-camera.tsx';
 
 /** A printer's status, queue, specifications and history. */
 export function PrinterPage({ id }: Readonly<{ id: string }>) {
@@ -61,6 +62,7 @@ function PrinterPageContent({ printer }: Readonly<{ printer: Printer }>) {
           <PrinterBody printer={printer} state={state} />
         </section>
         <div className="page-side">
+          <PrinterCamera printer={id} place="page" />
           {printer.connection !== null && <TemperatureChart printer={id} />}
           <PrinterQueue printer={id} />
         </div>

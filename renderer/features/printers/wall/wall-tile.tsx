@@ -19,6 +19,7 @@ import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { formatAlerts, formatFailure, formatRunName } from '../live/format-live.ts';
 import { Layer, LiveProgress } from '../live/live-progress.tsx';
 import { SimulatedMark, StaleMark, Temperatures } from '../live/readings.tsx';
+import { PrinterCamera } from '../camera/printer-camera.tsx';
 
 /** A printer on the wall. Subscribes only to its own records. */
 export const WallTile = memo(function WallTile({ id }: Readonly<{ id: string }>) {
@@ -67,15 +68,20 @@ function Reported({ printer }: Readonly<{ printer: Printer }>) {
   const isStale = useLivePrinter(id, ({ status }) => status?.stale);
   return (
     <>
-      {alert && <p className="tile-file tile-alert">{alert}</p>}
-      {!alert &&
-        (file ? (
-          <p className="tile-file">
-            <FileName file={file} />
-          </p>
-        ) : (
-          <Recorded printer={printer} />
-        ))}
+      <div className="tile-body">
+        <div className="tile-text">
+          {alert && <p className="tile-file tile-alert">{alert}</p>}
+          {!alert &&
+            (file ? (
+              <p className="tile-file">
+                <FileName file={file} />
+              </p>
+            ) : (
+              <Recorded printer={printer} />
+            ))}
+        </div>
+        <PrinterCamera printer={id} place="wall" />
+      </div>
       <div className="tile-live">
         <LiveProgress printer={id} />
         <div className="tile-readings">

@@ -1,0 +1,81 @@
+/** Finding and connecting printers. The search is stubbed, so that scenes do not depend on the network. */
+import type { ConnectionTest } from '../../../../shared/contract/printer-control.ts';
+import { OFFLINE_REPORT } from '../../../../shared/contract/printer-status.ts';
+import type { PageDriver } from '../page-driver.ts';
+import { stubRequests } from './intercept.ts';
+import { menu, type Scene } from './scene.ts';
+
+const discover = {
+  printers: [
+    { kind: 'bambu', url: 'mqtts://192.168.1.52', name: 'P1S by the window', serial: '01P00A412345678' },
+    { kind: 'moonraker', url: 'http://192.168.1.60:7125', name: 'Voron Trident', serial: null },
+    { kind: 'octoprint', url: 'http://192.168.1.71', name: '', serial: null },
+  ],
+} as const;
+
+export const withFoundPrinters = stubRequests({ discover });
+
+const PASSED: ConnectionTest = {
+  ok: true,
+  info: {
+    identity: null,
+    fingerprint: null,
+    name: null,
+    maker: 'Bambu Lab',
+    model: 'P1S',
+    version: '01.08.02.00',
+    nozzleUm: 400,
+    slots: 5,
+  },
+  report: { ...OFFLINE_REPORT, state: 'idle' },
+};
+
+async function runTest({ press, see }: PageDriver): Promise<void> {
+  await press('Test connection');
+  await see('.connection-result');
+}
+
+export const CONNECT_FORMS = {
+  'printer.connect': {
+    name: 'dialog-connect',
+    stage: 'busy',
+    screen: 'printers',
+    before: withFoundPrinters,
+    act: menu('MK4S-1', 'Connect'),
+  },
+  'printer.disconnect': {
+    name: 'dialog-disconnect',
+    stage: 'connected',
+    screen: 'printers',
+    async act(driver) {
+      await driver.menu('MK4S-6', 'Edit connection');
+      await driver.press('Disconnect');
+    },
+  },
+} satisfies Record<string, Scene>;
+
+export const CONNECT: readonly Scene[] = [
+  {
+    name: 'dialog-connect-new',
+    stage: 'busy',
+    screen: 'printers',
+    before: stubRequests({ discover, testConnection: PASSED }),
+    async act(driver) {
+      await driver.press('Add printer');
+      await driver.dialog().getByText('P1S by the window').click();
+      await driver.field('Access code').fill('12345678');
+      await runTest(driver);
+    },
+  },
+  {
+    name: 'dialog-connect-replaced',
+    stage: 'connected',
+    screen: 'printers',
+    before: stubRequests({ testConnection: { ok: false, problem: { code: 'identityChanged', detail: '' } } }),
+    async act(driver) {
+      await driver.menu('MK4S-6', 'Edit connection');
+      await driver.dialog().locator('summary').click();
+      await runTest(driver);
+    },
+  },
+];

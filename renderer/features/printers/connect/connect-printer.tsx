@@ -1,0 +1,91 @@
+import { useState } from 'react';
+import { useWatch } from 'react-hook-form';
+import type { Printer } from '../../../../shared/domain/model.ts';
+import { BusyButton } from '../../../components/busy-button.tsx';
+import { ConfirmForm } from '../../../components/forms/confirm-form.tsx';
+import { FormError } from '../../../components/forms/form-error.tsx';
+import { Modal } from '../../../components/modal.tsx';
+import { useDeviceClient } from '../../../store/live/device-client.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { closeDialog, openDialog, setNotice, useUiStore } from '../../../store/ui-store.ts';
+import { ConnectionFields } from './connection-fields.tsx';
+import { type ConnectionForm, readConnection, useConnectionForm } from './connection-form.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+
+export function ConnectPrinter({ printer }: Readonly<{ printer: Printer }>) {
+  return <ConnectionDialog id={printer.id} form={useConnectionForm(printer)} />;
+}
+
+type ConnectionDialogProps = Readonly<{ id: string; form: ConnectionForm; error?: string }>;
+
+export function ConnectionDialog({ id, form, error }: ConnectionDialogProps) {
+  const { t } = useTranslator();
+  const client = useDeviceClient();
+  const printer = useReplica(({ tables }) => tables.printers.get(id));
+  const [busy, setBusy] = useState(false);
+  const [message, setMessage] = useState(error ?? null);
+  const hasChosen = useWatch({ control: form.control, name: 'kind' }) !== '';
+  const title = t('connect.title', { printer: id });
+  const save = async () => {
+    const connection = await readConnection(form);
+    if (connection === null) return;
+    const { dialog } = useUiStore.getState();
+    setBusy(true);
+    setMessage(null);
+    const answer = await client.connect(id, connection);
+    setBusy(false);
+    const isOpen = useUiStore.getState().dialog === dialog;
+    if (answer.ok) {
+      if (isOpen) closeDialog();
+    } else if (isOpen) setMessage(answer.message);
+    else
+      setNotice('page', { text: t('forms.outcome', { title, outcome: answer.message }), unconfirmed: null });
+  };
+  return (
+    <Modal title={title} onClose={closeDialog}>
+      <form
+        noValidate
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (!busy) void save();
+        }}
+      >
+        <fieldset className="fields">
+          <ConnectionFields form={form} printer={printer} />
+        </fieldset>
+        <FormError message={message} />
+        <footer className="modal-foot">
+          {printer?.connection && (
+            <button
+              type="button"
+              className="button connection-remove"
+              onClick={() => openDialog({ form: 'printer.disconnect', id })}
+            >
+              {t('connect.disconnect')}
+            </button>
+          )}
+          <button type="button" className="button" onClick={closeDialog}>
+            {t('forms.cancel')}
+          </button>
+          {hasChosen && (
+            <BusyButton type="submit" kind="primary" busy={busy}>
+              {t('forms.save')}
+            </BusyButton>
+          )}
+        </footer>
+      </form>
+    </Modal>
+  );
+}
+
+export function DisconnectPrinter({ id }: Readonly<{ id: string }>) {
+  const { t } = useTranslator();
+  return (
+    <ConfirmForm
+      title={t('connect.disconnectTitle', { printer: id })}
+      description={t('connect.disconnectHelp')}
+      submit={t('connect.disconnect')}
+      command={{ type: 'printer.disconnect', id }}
+    />
+  );
+}

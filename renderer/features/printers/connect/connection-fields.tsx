@@ -1,0 +1,181 @@
+import { CircleAlert, CircleCheck } from 'lucide-react';
+import { useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { FormProvider, useWatch } from 'react-hook-form';
+import type { ConnectionTest } from '../../../../shared/contract/printer-control.ts';
+import { formatPrinterProblem } from '../../../../shared/contract/printer-messages.ts';
+import type { PrinterInfo } from '../../../../shared/contract/printer-status.ts';
+import type { Printer } from '../../../../shared/domain/model.ts';
+import { normaliseAddress } from '../../../../shared/domain/printers/address.ts';
+import { CONNECTION_KINDS, type ConnectionKind } from '../../../../shared/domain/printers/connection.ts';
+import type { Translator } from '../../../../shared/i18n/translator.ts';
+import { BusyButton } from '../../../components/busy-button.tsx';
+import { CheckboxField, CredentialField, SelectField, TextField } from '../../../components/forms/fields.tsx';
+import { MoreFields } from '../../../components/forms/more-fields.tsx';
+import type { Values } from '../../../components/forms/resolver.ts';
+import { useDeviceClient } from '../../../store/live/device-client.ts';
+import { useLive } from '../../../store/live/live-store.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { type ConnectionForm, NO_CONNECTION, readConnection } from './connection-form.ts';
+import { FoundPrinters } from './found-printers.tsx';
+
+const EXAMPLES: Readonly<Record<ConnectionKind, string>> = {
+  moonraker: 'voron.local:7125',
+  octoprint: 'octopi.local',
+  prusalink: '192.168.1.50',
+  bambu: '192.168.1.50',
+};
+
+type ConnectionFieldsProps = Readonly<{
+  form: ConnectionForm;
+  printer?: Printer;
+  /** Receives the name of the chosen printer, or an empty one if the user chose none. */
+  onPick?: (name: string) => void;
+  /** Receives what the printer says about itself in a test. */
+  onInfo?: (info: PrinterInfo) => void;
+}>;
+
+/** Lists the printers on the network, and then asks for the address and key. */
+export function ConnectionFields(props: ConnectionFieldsProps) {
+  const { form, onPick } = props;
+  const { t } = useTranslator();
+  const element = useRef<HTMLDivElement>(null);
+  const value = useWatch({ control: form.control, name: 'kind' });
+  const kind = CONNECTION_KINDS.find((candidate) => candidate === value);
+  /** Also clears the key, which belongs to the previous choice. */
+  const choose = (values: Values, name: string, focus: string) => {
+    flushSync(() => form.reset({ ...NO_CONNECTION, ...values }));
+    onPick?.(name);
+    element.current?.querySelector<HTMLElement>(focus)?.focus();
+  };
+  return (
+    <div ref={element} className="connection-fields">
+      {kind === undefined ? (
+        <>
+          <FoundPrinters
+            onPick={({ name, serial, ...found }) =>
+              choose({ ...found, serial: serial ?? '' }, name, '[name=secret]')
+            }
+          />
+          <button
+            type="button"
+            className="button"
+            onClick={() => choose({ kind: 'moonraker' }, '', 'select')}
+          >
+            {t('connect.enterAddress')}
+          </button>
+        </>
+      ) : (
+        <FormProvider {...form}>
+          <AddressFields {...props} kind={kind} onBack={() => choose({}, '', 'button')} />
+        </FormProvider>
+      )}
+    </div>
+  );
+}
+
+type AddressFieldsProps = ConnectionFieldsProps & Readonly<{ kind: ConnectionKind; onBack: () => void }>;
+
+function AddressFields({ form, printer, kind, onInfo, onBack }: AddressFieldsProps) {
+  const { t } = useTranslator();
+  const client = useDeviceClient();
+  const { url = '', retrust } = useWatch({ control: form.control });
+  const [busy, setBusy] = useState(false);
+  const [tested, setTested] = useState<Readonly<{ input: string; result: ConnectionTest | null }>>();
+  const currentInput = () => JSON.stringify(form.getValues());
+  // A result applies only to the input that was tested.
+  const result = tested?.input === currentInput() ? tested.result : undefined;
+  const test = async () => {
+    const connection = await readConnection(form);
+    if (connection === null) return;
+    const input = currentInput();
+    setTested(undefined);
+    setBusy(true);
+    const answer = await client.test(connection, printer?.id);
+    setBusy(false);
+    setTested({ input, result: answer });
+    if (answer?.ok === true && input === currentInput()) onInfo?.(answer.info);
+  };
+
+  const saved = printer?.connection ?? null;
+  const hasKey = saved !== null && saved.secretName !== null;
+  const hasMoved = saved?.kind !== kind || saved.url !== normaliseAddress(kind, url);
+  const keyHelp = t(`connect.keyHelp.${kind}`);
+  const liveProblem = useLive(({ statuses }) => statuses.get(printer?.id ?? '')?.problem?.code);
+  const isReplaced = [liveProblem, tested?.result?.ok === false && tested.result.problem.code].some(
+    (code) => code === 'identityChanged' || code === 'certificateChanged',
+  );
+  return (
+    <>
+      <div className="fields">
+        <SelectField name="kind" label={t('connect.kind')} width={3}>
+          {CONNECTION_KINDS.map((option) => (
+            <option key={option} value={option}>
+              {t(`connect.kinds.${option}`)}
+            </option>
+          ))}
+        </SelectField>
+        <TextField name="url" label={t('connect.address')} width={3} placeholder={EXAMPLES[kind]} />
+        <CredentialField
+          kind="deviceKey"
+          name="secret"
+          label={t(`connect.keys.${kind}`)}
+          hint={hasKey && hasMoved ? `${t('connect.keyCleared')} ${keyHelp}` : keyHelp}
+          placeholder={hasKey && !hasMoved ? t('connect.keyKept') : undefined}
+        />
+        {saved !== null && (isReplaced || retrust !== '') && (
+          <CheckboxField name="retrust" label={t('connect.retrust')} />
+        )}
+      </div>
+      <MoreFields names={['serial', 'cameraUrl']} label={t('connect.advanced')}>
+        {kind === 'bambu' && (
+          <TextField
+            name="serial"
+            label={t('connect.serial')}
+            placeholder={(hasMoved ? null : saved.identity) ?? t('connect.automatic')}
+          />
+        )}
+        <TextField
+          name="cameraUrl"
+          label={t('connect.cameraUrl')}
+          placeholder={t('connect.automatic')}
+          hint={t('connect.cameraHelp')}
+        />
+      </MoreFields>
+      <div className="connection-actions">
+        <BusyButton busy={busy} onClick={() => void test()}>
+          {t('connect.test')}
+        </BusyButton>
+        <button type="button" className="button quiet" onClick={onBack}>
+          {t('connect.back')}
+        </button>
+      </div>
+      <div role="status">{result !== undefined && <TestResult result={result} />}</div>
+    </>
+  );
+}
+
+function TestResult({ result }: Readonly<{ result: ConnectionTest | null }>) {
+  const [tone, text] = describeTest(useTranslator(), result);
+  const Icon = tone === 'good' ? CircleCheck : CircleAlert;
+  return (
+    <p className="connection-result" data-result={tone}>
+      <Icon aria-hidden size={15} />
+      {text}
+    </p>
+  );
+}
+
+function describeTest(
+  translator: Translator,
+  result: ConnectionTest | null,
+): ['good' | 'warning' | 'bad', string] {
+  const { t } = translator;
+  if (result === null) return ['bad', t('account.unreachable')];
+  if (!result.ok) return ['bad', formatPrinterProblem(translator, result.problem)];
+  const { info, report } = result;
+  if (report.problem !== null)
+    return ['warning', `${t('connect.works')} ${formatPrinterProblem(translator, report.problem)}`];
+  const description = [info.model ?? info.name, info.version].filter(Boolean).join(', ');
+  return ['good', description === '' ? t('connect.works') : t('connect.worksWith', { description })];
+}

@@ -1,0 +1,43 @@
+import { useEffect, useState } from 'react';
+import type { DiscoveredPrinter } from '../../../../shared/contract/printer-discovery.ts';
+import { poll } from '../../../lib/poll.ts';
+import { useDeviceClient } from '../../../store/live/device-client.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+import { isAddressOf } from './connection-form.ts';
+
+const SEARCH_INTERVAL_MS = 2_000;
+
+/** Searches while it is shown, and lists the printers that are not connected yet. */
+export function FoundPrinters({ onPick }: Readonly<{ onPick: (printer: DiscoveredPrinter) => void }>) {
+  const { t } = useTranslator();
+  const client = useDeviceClient();
+  const printers = [...useReplica(({ tables }) => tables.printers).values()];
+  const [found, setFound] = useState<readonly DiscoveredPrinter[] | null>(null);
+  useEffect(() => poll(() => client.discover().then(setFound), SEARCH_INTERVAL_MS), [client]);
+  const choices = (found ?? []).filter(({ url }) => !printers.some((printer) => isAddressOf(printer, url)));
+  return (
+    <>
+      <p className="hint" aria-live="polite">
+        {choices.length > 0
+          ? t('connect.found', { count: choices.length })
+          : t(found === null ? 'connect.searching' : 'connect.noneFound')}
+      </p>
+      {choices.length > 0 && (
+        <ul className="found-printers">
+          {choices.map((printer) => (
+            <li key={printer.url}>
+              <button type="button" onClick={() => onPick(printer)}>
+                <bdi>{printer.name || t(`connect.kinds.${printer.kind}`)}</bdi>{' '}
+                <span className="hint">
+                  {printer.name !== '' && `${t(`connect.kinds.${printer.kind}`)} · `}
+                  {printer.url.replace(/^\w+:\/\//, '')}
+                </span>
+              </button>
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}

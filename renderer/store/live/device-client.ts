@@ -1,0 +1,63 @@
+/** Finds and connects printers, and reads their cameras. Unlike commands, these requests are never stored. */
+import { createContext, useContext } from 'react';
+import type { CameraReply } from '../../../shared/contract/camera.ts';
+import type { ConnectionInput, ConnectionTest } from '../../../shared/contract/printer-control.ts';
+import type { DiscoveredPrinter } from '../../../shared/contract/printer-discovery.ts';
+import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
+import type { Transport } from '../../net/transport.ts';
+import { type Answer, requestFailed } from '../access/access-client.ts';
+import { getOperator } from '../access/auth-store.ts';
+import { useLanguage } from '../preferences/language-store.ts';
+
+/** No method rejects. */
+export type DeviceClient = Readonly<{
+  discover: () => Promise<readonly DiscoveredPrinter[]>;
+  /** Returns null if the workstation did not answer. */
+  test: (connection: ConnectionInput, printer?: string) => Promise<ConnectionTest | null>;
+  connect: (printer: string, connection: ConnectionInput) => Promise<Answer>;
+  /** @param known the id of the frame that is already shown */
+  frame: (printer: string, known: string | undefined, signal: AbortSignal) => Promise<CameraReply | null>;
+}>;
+
+/** A wall of cameras must leave room on the connection for commands. */
+const MAX_FRAME_REQUESTS = 4;
+
+export function createDeviceClient(transport: Pick<Transport, 'request'>): DeviceClient {
+  const queues = Array.from({ length: MAX_FRAME_REQUESTS }, (): Promise<unknown> => Promise.resolve());
+  return {
+    discover: () =>
+      transport.request('discover', {}).then(
+        ({ printers }) => printers,
+        () => [],
+      ),
+    test: (connection, printer) =>
+      transport.request('testConnection', { printer, connection }).catch(() => null),
+    connect: (printer, connection) =>
+      transport
+        .request('setConnection', { printer, connection, operator: getOperator() || undefined })
+        .then(
+          (result) =>
+            result.ok
+              ? result
+              : { ok: false, message: formatRefusal(useLanguage.getState().translator, result.refusal) },
+          requestFailed,
+        ),
+    frame(printer, known, signal) {
+      const reply = Promise.resolve(queues.shift())
+        .then(async () =>
+          signal.aborted ? null : (await transport.request('camera', { printer, known })).frame,
+        )
+        .catch(() => null);
+      queues.push(reply);
+      return reply;
+    },
+  };
+}
+
+export const DeviceClientContext = createContext<DeviceClient | null>(null);
+
+export function useDeviceClient(): DeviceClient {
+  const client = useContext(DeviceClientContext);
+  if (!client) throw new Error('Missing DeviceClientContext provider.');
+  return client;
+}

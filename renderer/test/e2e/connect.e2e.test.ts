@@ -1,0 +1,153 @@
+/** Connecting simulated printers through the UI. */
+import type { Page } from 'playwright-core';
+import { expect, it, onTestFinished } from 'vitest';
+import { startSimulatedPrinter } from '../../../electron/simulated-printers/simulated-printers.ts';
+import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
+import { setupE2e } from '../support/e2e-fixture.ts';
+import { hasFocus, tabTo } from '../support/keyboard.ts';
+import {
+  button,
+  dialogOf,
+  expectFieldError,
+  expectText,
+  fieldOf,
+  fill,
+  openByButton,
+  openByMenu,
+  printerOf,
+  submit,
+  valuesOf,
+  waitForDetached,
+} from '../support/pages.ts';
+
+const fixture = setupE2e([{ type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL' }]);
+const WAIT = { timeout: 20_000 };
+
+const simulate: typeof startSimulatedPrinter = async (...args) => {
+  const printer = await startSimulatedPrinter(...args);
+  onTestFinished(() => printer.close());
+  return printer;
+};
+
+const expectStatus = (id: string, expected: object) =>
+  expect
+    .poll(
+      async (): Promise<unknown> =>
+        (await fetchAsOwner(`${fixture().shop.url(2)}/api/v2/printers/${id}/status`)).json(),
+      WAIT,
+    )
+    .toMatchObject(expected);
+
+/** Returns a function that reads everything the page has written to its storage since. */
+async function recordStorage(page: Page): Promise<() => Promise<string>> {
+  const writes = await page.evaluateHandle(() => {
+    const texts: string[] = [];
+    for (const [prototype, name] of [
+      [Storage.prototype, 'setItem'],
+      [IDBObjectStore.prototype, 'put'],
+    ] as const) {
+      const original = Reflect.get(prototype, name) as (...args: unknown[]) => unknown;
+      Reflect.set(prototype, name, function (this: unknown, ...args: unknown[]) {
+        texts.push(JSON.stringify(args));
+        return original.apply(this, args);
+      });
+    }
+    return texts;
+  });
+  return async () => (await writes.jsonValue()).join();
+}
+
+it('adds a connected printer by keyboard, never stores its key, and shows its camera', async () => {
+  const page = await fixture().ui.open(1);
+  const jpeg = await page.screenshot({ type: 'jpeg' });
+  const { url, secret } = await simulate('bambu', { model: 'P1S', camera: () => jpeg });
+  const stored = await recordStorage(page);
+  const { keyboard } = page;
+  const activate = async (name: string) => {
+    await tabTo(page, name);
+    await keyboard.press('Enter');
+  };
+  await activate('Add printer');
+  const dialog = dialogOf(page, 'Add printer');
+  await fill(dialog, { Name: 'Panda', ID: 'P1S-1' });
+  await activate('Enter an address');
+  await hasFocus(fieldOf(dialog, 'Connection type'));
+  for (const text of ['Bambu', url, 'wrong']) {
+    await keyboard.type(text);
+    await keyboard.press('Tab');
+  }
+  await activate('Test connection');
+  await expectText(dialog, 'The printer rejected');
+
+  await keyboard.press('Shift+Tab');
+  await keyboard.press('Shift+Tab');
+  await keyboard.type(secret);
+  await activate('Test connection');
+  await expectText(dialog, 'The connection works');
+  expect(await valuesOf(dialog, ['Manufacturer', 'Model', 'Name'])).toEqual({
+    Manufacturer: 'Bambu Lab',
+    Model: 'P1S',
+    Name: 'Panda',
+  });
+  await activate('Add printer');
+  await waitForDetached(dialog);
+  await expectStatus('P1S-1', { state: 'idle' });
+  expect(await stored()).toContain('Panda');
+  expect(await stored()).not.toContain(secret);
+
+  await printerOf(page, 'Panda').getByRole('link', { name: 'Panda' }).click();
+  await page.locator('.camera[data-place=page]').scrollIntoViewIfNeeded();
+  const picture = page.getByRole('img', { name: 'Camera picture of Panda' });
+  await expect
+    .poll(() => picture.evaluate((image: HTMLImageElement) => image.naturalWidth), WAIT)
+    .toBeGreaterThan(0);
+});
+
+it('connects an existing printer, trusts its replacement and disconnects it', async () => {
+  const original = await startSimulatedPrinter('prusalink');
+  const { url, secret } = original;
+  const page = await fixture().ui.open(1);
+  const open = (item: string) => openByMenu(printerOf(page, 'XL-1'), 'XL-1', item, 'Connection for XL-1');
+  const dialog = await open('Connect');
+  await button(dialog, 'Enter an address').click();
+  await fill(dialog, { 'Connection type': 'prusalink', Address: 'not an address', Password: secret });
+  await button(dialog, 'Save').click();
+  await expectFieldError(dialog, 'Address', 'Enter an IP address or host name');
+  await fill(dialog, { Address: url });
+  await submit(dialog, 'Save');
+  await expectStatus('XL-1', { state: 'idle' });
+
+  await original.close();
+  await simulate('prusalink', { port: Number(new URL(url).port), secret });
+  await open('Edit connection');
+  await button(dialog, 'Test connection').click();
+  await expectText(dialog, 'A different printer');
+  await dialog.getByRole('checkbox', { name: 'I replaced or reset this printer' }).check();
+  await expectStatus('XL-1', { state: 'offline' });
+  await submit(dialog, 'Save');
+  await expectStatus('XL-1', { state: 'idle' });
+
+  await open('Edit connection');
+  await submit(await openByButton(dialog, 'Disconnect', 'Disconnect XL-1?'), 'Disconnect');
+  await expectStatus('XL-1', { problem: { code: 'notConnected' } });
+});
+
+it('keeps the connection for another try if only the printer could be saved', async () => {
+  const page = await fixture().ui.open(1);
+  const add = async (id: string, address: string) => {
+    const dialog = await openByButton(page, 'Add printer', 'Add printer');
+    await button(dialog, 'Enter an address').click();
+    await dialog.getByText('Advanced connection settings').click();
+    await fill(dialog, { 'Connection type': 'bambu', Address: address, 'Access code': '12345678' });
+    await fill(dialog, { 'Serial number': 'SAME', Manufacturer: 'Bambu Lab', Model: 'A1', ID: id });
+    await submit(dialog, 'Add printer');
+  };
+  await add('A1-1', '127.0.0.1:1');
+  await add('A1-2', '127.0.0.1:2');
+  const dialog = dialogOf(page, 'Connection for A1-2');
+  await expectText(dialog, 'The printer was added, but', 'A1-1');
+  expect(await fieldOf(dialog, 'Access code').inputValue()).toBe('12345678');
+  await fill(dialog, { 'Serial number': 'OTHER' });
+  await submit(dialog, 'Save');
+  await expectStatus('A1-2', { problem: { code: 'unreachable' } });
+});
