@@ -1,0 +1,42 @@
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { call, serveSolo, type TestServer } from '../../test/support/http.ts';
+
+let server: TestServer;
+const send = (method: string, path: string, body?: object) => call(server, method, `/api/v2${path}`, body);
+
+beforeAll(async () => {
+  server = await serveSolo();
+  for (const id of ['live', 'manual'])
+    await server.solo.execute({ type: 'printer.create', id, maker: 'Prusa', model: 'MK4S' });
+  server.solo.printers.set('live', { state: 'printing', progress: 0.5 });
+  server.solo.setMode('readingOnly');
+});
+afterAll(() => server.http.close());
+
+it.each([
+  ['GET', '/printer-statuses', 200, { items: [{ printer: 'live' }] }],
+  ['GET', '/printers/live/status', 200, { state: 'printing', progress: 0.5 }],
+  ['GET', '/printers/live/temperatures', 200, { items: [] }],
+  ['GET', '/printers/manual/status', 200, { state: 'offline', problem: { code: 'notConnected' } }],
+  ['GET', '/printers/missing/status', 404, { code: 'notFound' }],
+  ['POST', '/printers/live/pause', 204, ''],
+  ['POST', '/printers/manual/cancel', 409, { code: 'notConnected' }],
+])('answers %s %s with %i in a read-only shop', async (method, path, status, body) => {
+  expect(await send(method, path)).toMatchObject({ status, body });
+});
+
+it.each([
+  { url: 'http://ada:hunter2@voron' },
+  { url: 'file:///hunter2' },
+  { secret: 'hunter2\r\nHost: x' },
+  { kind: 'duet' },
+])('refuses a connection with %j without repeating it', async (fields) => {
+  const save = vi.spyOn(server.solo.printers, 'setConnection');
+  const { status, body } = await send('PUT', '/printers/live/connection', {
+    kind: 'moonraker',
+    url: 'voron',
+    ...fields,
+  });
+  expect([status, save.mock.calls]).toEqual([400, []]);
+  expect(JSON.stringify(body)).not.toContain('hunter2');
+});

@@ -1,0 +1,286 @@
+/** Three services on one state, with an in-memory network, fake drivers and a fake clock. */
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { OFFLINE_REPORT, type PrinterReport } from '../../shared/contract/printer-status.ts';
+import { Unavailable } from '../api/workstation-interface.ts';
+import { type Connect, type ConnectOptions, DriverError } from '../drivers/driver.ts';
+import { testLogger } from '../logging/testing/test-logger.ts';
+import { createSolo } from '../test/support/solo.ts';
+import { Journal } from './journal.ts';
+import { PrinterService } from './service.ts';
+
+const NODES = ['a', 'b', 'c'];
+const ID = 'P';
+const ADDRESS = { kind: 'prusalink', url: 'http://mk4.local' } as const;
+const INFO = {
+  identity: 'SN1',
+  fingerprint: null,
+  name: null,
+  maker: null,
+  model: null,
+  version: null,
+  nozzleUm: null,
+  slots: null,
+};
+const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+/** `a` owns the printer and `c` leads. */
+async function setUp() {
+  const solo = createSolo();
+  const world = {
+    leader: 'c' as string | null,
+    muted: '',
+    keyless: '',
+    blocked: [] as string[],
+    messages: 0,
+  };
+  const dials: (ConnectOptions & { node: string })[] = [];
+  const open = () => dials.filter(({ signal }) => !signal.aborted);
+  const pause = vi.fn(() => Promise.resolve());
+  const unused = () => Promise.reject(new Error('unexpected call'));
+  const barrier = () => (world.leader === null ? Promise.reject(new Unavailable()) : Promise.resolve());
+  let report: PrinterReport = {
+    ...OFFLINE_REPORT,
+    state: 'printing',
+    file: 'lid.gcode',
+    progress: 0.1,
+    temperatures: [{ heater: 'bed', actual: 60, target: 60 }],
+  };
+
+  const services = NODES.map((self): PrinterService => {
+    const connect: Connect = (options) => {
+      dials.push({ ...options, node: self });
+      if (world.blocked.includes(self)) return Promise.reject(new DriverError('unreachable'));
+      options.onReport(report);
+      const status = () => Promise.resolve(report);
+      return Promise.resolve({
+        info: INFO,
+        camera: null,
+        status,
+        pause,
+        resume: unused,
+        cancel: unused,
+        upload: unused,
+        start: unused,
+        remove: unused,
+        findRun: unused,
+      });
+    };
+    const send = (to: string, message: unknown) => {
+      world.messages += 1;
+      if (world.muted !== self) setTimeout(() => services[NODES.indexOf(to)]!.receive(self, message), 1);
+    };
+    const service = new PrinterService({
+      self,
+      shop: () => solo.shop,
+      submit: (command) => barrier().then(() => solo.execute(command)),
+      barrier,
+      library: { openContent: unused, openGcode: unused },
+      journal: new Journal([], unused, Date.now),
+      drivers: { moonraker: connect, octoprint: connect, prusalink: connect, bambu: connect },
+      loopbackOnly: false,
+      readSecret: () => (world.keyless === self ? Promise.reject(new Unavailable()) : Promise.resolve('key')),
+      saveConnection: ({ secret, ...settings }) =>
+        solo.execute({
+          ...settings,
+          type: 'printer.connect',
+          ...(secret && { secret: { id: 'printer.1', keyId: '0'.repeat(64), ciphertext: 'AAAA' } }),
+        }),
+      leader: () => world.leader,
+      isHealthy: () => true,
+      connected: () => new Set(NODES.filter((node) => node !== self)),
+      send,
+      sendBulk: unused,
+      log: testLogger([]),
+    });
+    solo.watch({ changes: ({ changes }) => service.changed(changes), reset: () => service.reset() });
+    service.start();
+    return service;
+  });
+  const [a, , c] = services as [PrinterService, PrinterService, PrinterService];
+  await solo.execute({ type: 'printer.create', id: ID, maker: 'Prusa', model: 'MK4S' });
+  await c.setConnection(ID, { ...ADDRESS, secret: 'key' });
+  await pass(500);
+  const status = () => c.statuses().get(ID);
+  expect(status()).toMatchObject({ owner: 'a', state: 'printing', stale: false });
+
+  const push = (fields: Partial<PrinterReport>) => {
+    report = { ...report, ...fields };
+    for (const { onReport } of open()) onReport(report);
+  };
+  /** Breaks the open connections, and lets only the other workstations connect again. */
+  const block = (...nodes: string[]) => {
+    world.blocked = nodes;
+    for (const { onLost } of open()) onLost(new DriverError('unreachable'));
+  };
+  return {
+    solo,
+    world,
+    a,
+    c,
+    dials,
+    pause,
+    status,
+    push,
+    block,
+    holders: () => open().map(({ node }) => node),
+  };
+}
+
+describe('ownership', () => {
+  it('moves to the one workstation that has the key and can reach the printer', async () => {
+    const { world, block, status, holders } = await setUp();
+    world.keyless = 'a';
+    block('b');
+    await pass(3_000);
+    expect(status()).toMatchObject({ owner: 'c', state: 'printing', stale: false });
+    expect(holders()).toEqual(['c']);
+  });
+
+  it('backs off and writes nothing while the printer is off, or when it returns', async () => {
+    const { solo, world, dials, block, status } = await setUp();
+    const index = solo.appliedIndex;
+    for (const offMs of [5_000, 21_000, 33_000, 60_000]) {
+      const before = dials.length;
+      block(...NODES);
+      await pass(offMs);
+      expect(dials.length - before).toBeLessThan(30);
+      expect(status()).toMatchObject({
+        state: 'offline',
+        stale: true,
+        progress: 0.1,
+        problem: { code: 'unreachable' },
+      });
+      world.blocked = [];
+      await pass(10_100);
+      expect(status()).toMatchObject({ owner: 'a', state: 'printing', stale: false });
+    }
+    expect(solo.appliedIndex).toBe(index);
+  });
+
+  it('moves an unreliable printer less and less often', async () => {
+    const { solo, block, status } = await setUp();
+    const generations = new Set<number>();
+    for (let second = 0; second < 120; second++) {
+      block(status()!.owner!);
+      await pass(1_000);
+      generations.add(solo.shop.printers.get(ID)!.connection!.generation);
+    }
+    expect(generations.size).toBeGreaterThan(3);
+    expect(generations.size).toBeLessThan(10);
+  });
+
+  it('moves at once when the owner sleeps, within 4 s when it falls silent, and does not move back', async () => {
+    const { world, a, status, holders } = await setUp();
+    a.suspend();
+    await pass(400);
+    expect(status()).toMatchObject({ owner: 'b', stale: false });
+    a.start();
+    await pass(5_000);
+    expect(holders()).toEqual(['b']);
+    world.muted = 'b';
+    await pass(4_000);
+    expect([status()?.owner, holders()]).toEqual(['a', ['a']]);
+  });
+
+  it('has one monitor without a leader, until the owner returns', async () => {
+    const { world, a, c, status, holders } = await setUp();
+    world.leader = null;
+    a.suspend();
+    await pass(100);
+    expect(status()).toMatchObject({ state: 'printing', stale: true });
+    const pausing = c.control(ID, { action: 'pause' });
+    await pass(5_000);
+    expect([await pausing, status()?.stale, holders()]).toEqual([{ ok: true }, false, ['b']]);
+    a.start();
+    await pass(500);
+    expect(holders()).toEqual(['a']);
+  });
+});
+
+describe('telemetry', () => {
+  it('batches a flood of reports outside the log', async () => {
+    const { solo, world, c, push, status } = await setUp();
+    const [index, listener] = [solo.appliedIndex, vi.fn()];
+    c.watch(listener);
+    world.messages = 0;
+    for (let layer = 1; layer <= 100; layer++) push({ layer });
+    await pass(100);
+    expect([status()?.layer, listener.mock.calls, world.messages, solo.appliedIndex]).toEqual([
+      100,
+      [[[ID]]],
+      2,
+      index,
+    ]);
+  });
+
+  it('recovers a lost report although the printer sends no other', async () => {
+    const { world, push, status } = await setUp();
+    world.muted = 'a';
+    push({ state: 'paused' });
+    await pass(100);
+    world.muted = '';
+    await pass(1_000);
+    expect(status()?.state).toBe('paused');
+  });
+
+  it('passes on neither ill-formed text nor an invalid report', async () => {
+    const { push, status } = await setUp();
+    push({ file: 'lid\ud83d' });
+    await pass(100);
+    push({ progress: NaN });
+    await pass(100);
+    expect(status()).toMatchObject({ file: 'lid\ufffd', progress: 0.1, problem: { code: 'badResponse' } });
+  });
+
+  it('keeps temperatures only while they are live and recent', async () => {
+    const { c, block } = await setUp();
+    await pass(10_000);
+    block(...NODES);
+    await pass(10_000);
+    expect(c.temperatures(ID)).toHaveLength(3);
+    vi.setSystemTime(Date.now() + 20 * 60_000);
+    expect(c.temperatures(ID)).toEqual([]);
+  });
+});
+
+describe('connections', () => {
+  it('uses the stored key and identity only at the stored address', async () => {
+    const { c, dials, block, status } = await setUp();
+    const [stored, none] = [
+      { secret: 'key', identity: 'SN1' },
+      { secret: '', identity: null },
+    ];
+    block();
+    await pass(300);
+    await c.test({ ...ADDRESS, url: 'MK4.local/' }, ID);
+    await c.test({ ...ADDRESS, url: 'evil.local' }, ID);
+    await c.test({ ...ADDRESS, kind: 'octoprint' }, ID);
+    await c.setConnection(ID, { ...ADDRESS, url: 'evil.local' });
+    expect(status()).toMatchObject({ state: 'offline', file: null });
+    await pass(100);
+    expect(dials.slice(1)).toMatchObject([stored, stored, none, none, none]);
+  });
+
+  it('refuses a second address of a connected printer, until that is disconnected', async () => {
+    const { c, status, holders } = await setUp();
+    const test = () => c.test({ ...ADDRESS, url: '10.0.0.5' });
+    expect(await test()).toMatchObject({ problem: { code: 'duplicate' } });
+    await c.setConnection(ID, null);
+    expect([(await test()).ok, status(), holders()]).toEqual([true, undefined, []]);
+  });
+});
+
+it('sends a command only for the print that it names, and only while printer control is on', async () => {
+  const { solo, c, pause, push } = await setUp();
+  const ask = async () => (await Promise.all([c.control(ID, { action: 'pause' }), pass(100)]))[0];
+  push({ file: 'next.gcode' });
+  expect(await ask()).toMatchObject({ problem: { code: 'notPrinting' } });
+  pause.mockRejectedValueOnce(new DriverError('refused', 'Homing'));
+  expect(await ask()).toEqual({ ok: false, problem: { code: 'refused', detail: 'Homing' } });
+  await solo.execute({ type: 'settings.edit', printerControl: false });
+  expect(await ask()).toMatchObject({ problem: { code: 'controlOff' } });
+  expect(pause).toHaveBeenCalledOnce();
+});
