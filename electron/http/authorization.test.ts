@@ -112,6 +112,22 @@ it.each(ROLES)('agrees on what the %s role may do', async (role) => {
       ...(await both('manage', { action })),
       await rest('POST', '/api/v2/membership', action),
     ]);
+  const [printer, connection] = ['missing', { kind: 'moonraker', url: 'voron.local' }];
+  check('connect', 'operator', [
+    ...(await both('setConnection', { printer, connection })),
+    ...(await both('testConnection', { connection })),
+    await rest('PUT', '/api/v2/printers/missing/connection', connection),
+    await rest('DELETE', '/api/v2/printers/missing/connection'),
+    await rest('POST', '/api/v2/connection-tests', connection),
+  ]);
+  check('control', 'operator', [
+    ...(await both('control', { printer, action: 'cancel' })),
+    await rest('POST', '/api/v2/printers/missing/cancel'),
+  ]);
+  check('status', 'viewer', [
+    ...(await both('temperatures', { printer })),
+    await rest('GET', '/api/v2/printer-statuses'),
+  ]);
   check('export', 'operator', [
     await rest('GET', '/api/v2/export'),
     await rest('GET', '/api/v2/export/jobs'),

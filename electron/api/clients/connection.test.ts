@@ -164,6 +164,24 @@ describe('ClientConnection', () => {
     expect(mirror(pushes().slice(-1)).tables).toEqual(stateOf(solo));
   });
 
+  it('sends a slow client only the latest printer statuses, without a reset', async () => {
+    const solo = createSolo();
+    for (const id of ['a', 'b']) solo.printers.set(id, {});
+    const client = open(solo);
+    client.hello();
+    client.subscribe();
+    expect(await client.until(isPush('printers'))).toMatchObject({
+      body: { statuses: [{ printer: 'a' }, { printer: 'b' }] },
+    });
+    client.messages.length = 0;
+    client.setUnsent(MAX_UNSENT_BYTES + 1);
+    for (const layer of [1, 2]) solo.printers.set('a', { layer });
+    solo.printers.set('b', null);
+    client.setUnsent(0);
+    await client.until(isPush('printers'));
+    expect(client.messages).toMatchObject([{ body: { statuses: [{ layer: 2 }], removed: ['b'] } }]);
+  });
+
   it('pauses the initial state for a slow client', async () => {
     const solo = createSolo();
     for (let n = 0; n < 1200; n += 1) await addPrinter(solo, `P${n}`);

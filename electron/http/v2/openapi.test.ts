@@ -92,6 +92,7 @@ describe('OpenAPI document', () => {
       'Job',
       'Print',
       'Printer',
+      'PrinterStatus',
       'Problem',
       'Reason',
       'Shortage',

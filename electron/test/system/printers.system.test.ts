@@ -139,6 +139,8 @@ it('monitors, pauses and cancels without a majority or an owner, and records the
   );
   const owner = await ownerOf(id);
   const [survivor, other] = shop.numbers.filter((number) => number !== owner) as [number, number];
+  // A linearizable read brings the survivor up to date.
+  await send('GET', `/printers/${id}`, undefined, survivor);
   await shop.kill(other);
   await send('POST', `/printers/${id}/pause`, undefined, survivor);
   await expectStatus(id, { state: 'paused' });
