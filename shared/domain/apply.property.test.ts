@@ -19,6 +19,7 @@ import { COLOURS, commandLogs, undoHeavyLogs, withSetup } from './testing/comman
 import { partsLogs, runOutLogs, singleJobLogs } from './testing/single-job-logs.ts';
 import { overbooked, recount } from './testing/recount.ts';
 import { sumOf } from './quantities.ts';
+import { connectedLogs } from './testing/connected.ts';
 
 type Step = Readonly<{
   command: Command | InternalCommand;
@@ -51,12 +52,12 @@ function applyLog(
   return { shop, answers };
 }
 
-const assertInvariant = (check: () => (step: Step) => void) =>
+const manualLogs = fc.oneof(commandLogs, undoHeavyLogs, singleJobLogs, runOutLogs, partsLogs);
+const allLogs = fc.oneof({ weight: 4, arbitrary: manualLogs }, connectedLogs);
+
+const assertInvariant = (check: () => (step: Step) => void, logs = allLogs) =>
   fc.assert(
-    fc.property(
-      fc.oneof(commandLogs, undoHeavyLogs, singleJobLogs, runOutLogs, partsLogs),
-      (log) => void applyLog(log, check()),
-    ),
+    fc.property(logs, (log) => void applyLog(log, check())),
     { numRuns: fuzzRuns(150) },
   );
 
@@ -105,7 +106,7 @@ describe('invariants after every command', () => {
         }
         overdrawn = now;
       };
-    });
+    }, manualLogs);
   });
 
   it('the summary fields of jobs and prints match their materials', () => {
@@ -233,7 +234,7 @@ describe('invariants after every command', () => {
             if (entity?.[name] !== value) expect([key, name, entity?.[name]]).toEqual([key, name, value]);
         }
       };
-    });
+    }, manualLogs);
   });
 
   it('a printer has at most one running print and references it', () => {
@@ -242,9 +243,40 @@ describe('invariants after every command', () => {
       for (const printer of shop.printers.values()) {
         expect(counted.running.get(printer.id) ?? []).toEqual(printer.print === null ? [] : [printer.print]);
         expect(printer.openJobs).toBe(counted.openJobs.get(printer.id) ?? 0);
-        if (printer.print !== null) expect(printer.state).not.toBe('plate');
       }
     });
+  });
+
+  it('an unconnected printer never prints on an occupied plate', () => {
+    assertInvariant(
+      () =>
+        ({ shop }) => {
+          for (const { print, state } of shop.printers.values())
+            if (print !== null) expect(state).not.toBe('plate');
+        },
+      manualLogs,
+    );
+  });
+
+  it('an attempt starts at most once and stays ended, and only a person clears a connected plate', () => {
+    assertInvariant(() => {
+      const states = new Map<string, string | undefined>();
+      return ({ command, shop }) => {
+        for (const { id, state, connection } of shop.printers.values()) {
+          if (connection !== null && state === 'ready' && states.get(id) !== 'ready')
+            expect(['printer.clear', 'job.start']).toContain(command.type);
+          states.set(id, state);
+        }
+        for (const { id, attempt, printer } of shop.prints.values()) {
+          const before = states.get(id);
+          if (before === attempt?.state) continue;
+          expect(before).not.toBe('ended');
+          if (attempt?.state === 'starting')
+            expect([before, states.get(printer)]).toEqual(['uploading', 'ready']);
+          states.set(id, attempt?.state);
+        }
+      };
+    }, connectedLogs);
   });
 
   it('no retired record is in use, and active filaments are unique', () => {
@@ -456,14 +488,20 @@ describe('undo', () => {
     );
     // Clients cannot add files, so the generated logs have none. See files/handlers.test.ts.
     const all = Object.keys(Commands).filter((type) => !type.startsWith('file.'));
-    expect(all.filter((type) => !undone.has(type) && type !== 'settings.edit')).toEqual([]);
+    const permanent = ['settings.edit', 'printer.disconnect', 'printer.dismiss', 'job.stop', 'job.requeue'];
+    expect(all.filter((type) => !undone.has(type) && !permanent.includes(type))).toEqual([]);
   });
 });
 
 it('the generated logs cover every command outcome', () => {
   const reached = new Map<string, number>();
   const sample = (logs: typeof partsLogs, numRuns: number) => fc.sample(logs, { numRuns, seed: 1 });
-  for (const log of [...sample(commandLogs, 1_500), ...sample(runOutLogs, 100), ...sample(partsLogs, 100)]) {
+  for (const log of [
+    ...sample(commandLogs, 1_500),
+    ...sample(runOutLogs, 100),
+    ...sample(partsLogs, 100),
+    ...sample(connectedLogs, 100),
+  ]) {
     applyLog(log, ({ command, answer }) => {
       const outcome = `${command.type} ${answer.ok ? 'ok' : answer.refusal.code}`;
       reached.set(outcome, (reached.get(outcome) ?? 0) + 1);
@@ -505,5 +543,10 @@ const ALL_OUTCOMES = Object.entries({
   'job.reject': 'ok notOfJob tooManyRejects',
   'job.fail': 'ok notFound notOfJob invalidTransition',
   'job.cancel': 'ok notFound notOfJob invalidTransition',
-  'activity.undo': 'ok notFound changedSince',
+  'job.stop': 'ok',
+  'job.requeue': 'printerReports',
+  'print.advance': 'ok staleReport',
+  'print.release': 'ok staleReport',
+  'print.end': 'ok staleReport',
+  'activity.undo': 'ok notFound changedSince notUndoable',
 }).flatMap(([type, outcomes]) => outcomes.split(' ').map((outcome) => `${type} ${outcome}`));

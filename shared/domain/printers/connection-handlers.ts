@@ -63,7 +63,7 @@ export const connectPrinter = command(
     if (printer.retired) return retired('printers', id);
     const settings = normaliseSettings(body);
     if (isResult(settings)) return settings;
-    const isPrinting = attemptOn(draft, printer) !== undefined;
+    const isPrinting = (attemptOn(draft, printer)?.attempt.state ?? 'uploading') !== 'uploading';
     if (isPrinting && printer.connection !== null && printer.connection.kind !== settings.kind)
       return refuse({ code: 'printing', params: { kind: 'printer', id } });
 

@@ -1,0 +1,89 @@
+import { beforeEach, expect, it } from 'vitest';
+import { connect, CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
+import { printer, ShopFixture } from '../testing/shop-fixture.ts';
+import { normaliseAddress, normaliseCameraAddress } from './address.ts';
+
+let shop: ShopFixture;
+beforeEach(() => void (shop = new ShopFixture().do(...CONNECTED_SETUP)));
+
+const secret = { id: 'printer.1', keyId: '0'.repeat(64), ciphertext: 'AAAA' };
+const connection = () => shop.printer('P1').connection;
+const identify = (info: object, id = 'P1') => reportsOf(shop, id).identify(info);
+
+it.each([
+  ['moonraker', ' Voron.local:80/ ', 'http://voron.local'],
+  ['octoprint', 'HTTPS://[::1]:5000/Octo/#temp', 'https://[::1]:5000/Octo'],
+  ['bambu', '10.0.0.5:8883?ftp=9990', 'mqtts://10.0.0.5?ftp=9990'],
+  ['bambu', 'http://10.0.0.5', null],
+  ['prusalink', 'http://maker:secret@mk4', null],
+  ['octoprint', 'octopi?apikey=1', null],
+  ['moonraker', 'voron:70000', null],
+  ['moonraker', 'file:///etc/passwd', null],
+] as const)('normalises the %s address %s to %s', (kind, text, url) => {
+  expect(normaliseAddress(kind, text)).toBe(url);
+});
+
+it("keeps a camera's query unless it has a password", () => {
+  expect(normaliseCameraAddress('cam/webcam/?action=stream')).toBe('http://cam/webcam/?action=stream');
+  expect(normaliseCameraAddress('cam/snap?user=a&pwd=b')).toBeNull();
+});
+
+it('keeps the key, the pins and a clear plate only while the address stays the same', () => {
+  shop.do(identify({ identity: 'A' }), connect('P1', { secret }), connect('P1', { url: 'http://p1.local/' }));
+  expect(shop.printer('P1')).toMatchObject({
+    state: 'ready',
+    connection: { secretName: secret.id, identity: 'A' },
+  });
+  shop.do(connect('P1', { url: 'elsewhere' }));
+  expect(shop.printer('P1')).toMatchObject({
+    state: 'plate',
+    connection: { secretName: null, identity: null },
+  });
+  expect(shop.secrets.size).toBe(0);
+});
+
+it.each(['printer.disconnect', 'printer.retire'] as const)('%s deletes the key', (type) => {
+  shop.do(connect('P1', { secret }), { type, id: 'P1' });
+  expect([connection(), shop.secrets.size]).toEqual([null, 0]);
+});
+
+it('keeps the attempt and the identity when the address is corrected in mid-print', () => {
+  shop.do(identify({ identity: 'A' }), fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
+  shop.do(reportsOf(shop, 'P1').advance('starting'), connect('P1', { url: 'elsewhere' }));
+  expect(connection()?.identity).toBe('A');
+  expect(shop.do(reportsOf(shop, 'P1').end('done')).job('J').status).toBe('Done');
+});
+
+it('does not carry a clear plate over to a new address during an upload', () => {
+  shop.do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' }, connect('P1', { url: 'elsewhere' }));
+  expect(shop.refusal(reportsOf(shop, 'P1').advance('starting'))).toMatchObject({ code: 'doesNotFit' });
+});
+
+it('replaces a pin only after a person trusts the printer again', () => {
+  shop.do(identify({ fingerprint: 'A' }), identify({ fingerprint: 'B' }));
+  expect(connection()?.fingerprint).toBe('A');
+  shop.do(connect('P1', { retrust: true })).do(identify({ fingerprint: 'B' }));
+  expect(connection()?.fingerprint).toBe('B');
+});
+
+it('refuses a second record with the same address or serial number', () => {
+  const duplicate = { code: 'duplicatePrinter', params: { printer: 'P1' } };
+  expect(shop.refusal(connect('P2', { url: 'https://P1.local' }))).toEqual(duplicate);
+  shop.do(connect('P1', { kind: 'bambu', serial: 'A' }), connect('P2', { kind: 'bambu' }));
+  expect(shop.refusal(identify({ identity: 'A' }, 'P2'))).toEqual(duplicate);
+});
+
+it('fills in only the details that are missing', () => {
+  const info = { maker: 'Bambu Lab', model: 'P1S', nozzleUm: 400, slots: 5 };
+  shop.do(printer('P3', { model: 'Unknown' }), connect('P3')).do(identify(info), identify(info, 'P3'));
+  expect(shop.printer('P3')).toMatchObject({ model: 'P1S', nozzlesUm: [400], slots: 5 });
+  expect(shop.printer('P1').model).toBe('MK4S');
+});
+
+it('assigns owners without an activity, and skips assignments from before a reconnection', () => {
+  const stale = reportsOf(shop, 'P1').assign('node-1');
+  const { length } = shop.do({ type: 'printer.disconnect', id: 'P1' }, connect('P1')).archive.activity;
+  expect(shop.try(stale)).toMatchObject({ ids: [] });
+  shop.do(reportsOf(shop, 'P1').assign('node-2'));
+  expect([connection()?.owner, shop.archive.activity.length]).toEqual(['node-2', length]);
+});

@@ -1,0 +1,170 @@
+/** Commands and random logs for connected printers. */
+import fc from 'fast-check';
+import { type CommandInput, CommandSchema, InternalCommand, isInternalCommand } from '../commands.ts';
+import type { Shop } from '../model.ts';
+import type { Attempt } from '../prints/schema.ts';
+import { type } from './commands.ts';
+import { file, fileId } from './files.ts';
+import { printer, ShopFixture, spool } from './shop-fixture.ts';
+
+type AnyInput = CommandInput | InternalCommand;
+
+export const connect = (id: string, overrides: object = {}): InternalCommand => ({
+  type: 'printer.connect',
+  id,
+  kind: 'moonraker',
+  url: `${id}.local`,
+  ...overrides,
+});
+
+/** A job for the file in `CONNECTED_SETUP`. */
+export const fileJob = (id: string, overrides: object = {}): CommandInput => ({
+  type: 'job.create',
+  id,
+  fileId: fileId('Würfel 2.gcode'),
+  ...overrides,
+});
+
+/** Connected printers P1 and P2 with clear plates and spools S1 and S2, and a file that uses 100 g or 33.5 m. */
+export const CONNECTED_SETUP: readonly AnyInput[] = [
+  file('Würfel 2.gcode'),
+  ...[1, 2].flatMap((n): AnyInput[] => [
+    printer(`P${n}`, { slots: 2 }),
+    spool(`S${n}`),
+    { type: 'spool.move', id: `S${n}`, printer: `P${n}`, slot: 1 },
+    connect(`P${n}`),
+    { type: 'printer.clear', id: `P${n}` },
+  ]),
+];
+
+/** Builds the reports that a printer's owner would send in the shop's current state. */
+export function reportsOf(shop: Shop, id: string) {
+  const record = shop.printers.get(id);
+  const print = record?.print ?? 'none';
+  const from = shop.prints.get(print)?.attempt?.state ?? 'ended';
+  const subject = { printer: id, print, generation: record?.connection?.generation ?? 0 };
+  const unreported = {
+    identity: null,
+    fingerprint: null,
+    maker: null,
+    model: null,
+    nozzleUm: null,
+    slots: null,
+  };
+  return {
+    advance: (to: Attempt['state'], more: object = {}): InternalCommand => ({
+      type: 'print.advance',
+      ...subject,
+      from,
+      to,
+      ...more,
+    }),
+    release: (): InternalCommand => ({
+      type: 'print.release',
+      ...subject,
+      from,
+      reason: { code: 'storageFull', detail: '' },
+    }),
+    end: (outcome: 'done' | 'cancelled' | 'failed', more: object = {}): InternalCommand => ({
+      type: 'print.end',
+      ...subject,
+      outcome,
+      progress: null,
+      filamentUsedMm: null,
+      ...more,
+    }),
+    run: (active: boolean, more: object = {}): InternalCommand => ({
+      type: 'printer.run',
+      ...subject,
+      run: '1',
+      file: 'own.gcode',
+      active,
+      ...more,
+    }),
+    identify: (more: object): InternalCommand => ({
+      type: 'printer.identify',
+      ...subject,
+      ...unreported,
+      ...more,
+    }),
+    removed: (name: string): InternalCommand => ({ type: 'printer.fileRemoved', ...subject, name }),
+    assign: (owner: string): InternalCommand => ({
+      type: 'printer.assign',
+      assignments: [{ ...subject, owner }],
+    }),
+  };
+}
+
+/** A step sees the state, since a report with a random generation would almost never apply. */
+type Step = (shop: ShopFixture, printer: string) => AnyInput;
+
+const jobId = fc.constantFrom('A', 'B', 'C');
+const start = jobId.map((id): Step => (_, printer) => ({
+  type: 'job.start',
+  id,
+  printer,
+  cleared: true,
+  anyway: true,
+}));
+const advance = fc.constantFrom<Attempt['state']>('starting', 'printing', 'unknown').map(
+  (to): Step =>
+    (shop, id) =>
+      reportsOf(shop, id).advance(to),
+);
+const end = fc.tuple(fc.constantFrom('done', 'cancelled', 'failed'), fc.option(fc.nat(50_000))).map(
+  ([outcome, filamentUsedMm]): Step =>
+    (shop, id) =>
+      reportsOf(shop, id).end(outcome, { progress: 0.3, filamentUsedMm }),
+);
+const onPrint = type(
+  'job.stop',
+  'job.requeue',
+  'job.finish',
+  'job.fail',
+  'job.cancel',
+  'job.changeSpool',
+).map((type): Step => (shop, id) => {
+  const print = shop.prints.get(shop.printer(id).print ?? '');
+  return { type, id: print?.job ?? 'none', print: print?.id, spool: 'S3' };
+});
+const other = fc.constantFrom<Step>(
+  (_, id) => connect(id),
+  (_, id) => connect(id, { url: `${id}.example` }),
+  (_, id) => ({ type: 'printer.disconnect', id }),
+  (_, id) => ({ type: 'printer.clear', id }),
+  (shop, id) => ({ type: 'printer.maintain', id, on: shop.printer(id).state === 'ready' }),
+  (shop, id) => reportsOf(shop, id).run(shop.printer(id).state === 'ready'),
+  (shop, id) => reportsOf(shop, id).release(),
+  (shop, id) => reportsOf(shop, id).assign('node-2'),
+  (shop, id) => reportsOf(shop, id).advance('starting', { trays: [{ tool: 0, slot: 2, spool: 'S3' }] }),
+  (shop) => ({ type: 'spool.weigh', id: 'S1', remainingMg: Math.floor(shop.spool('S1').remainingMg * 0.98) }),
+);
+const resume = jobId.map((id): Step => () => ({ type: 'job.hold', id, held: false }));
+const undo = fc
+  .nat(3)
+  .map((back): Step => (shop) => ({
+    type: 'activity.undo',
+    id: String(shop.archive.activity.length - back),
+  }));
+const step = fc.oneof(start, { weight: 3, arbitrary: advance }, end, onPrint, other, resume, undo);
+
+/** Random logs in which people and owners act on the same prints. */
+export const connectedLogs = fc
+  .array(fc.tuple(step, fc.constantFrom('P1', 'P2')), { maxLength: 120, size: 'max' })
+  .map((steps) => {
+    const log: AnyInput[] = [
+      ...CONNECTED_SETUP,
+      spool('S3'),
+      { type: 'spool.move', id: 'S3', printer: 'P1', slot: 2 },
+      fileJob('A'),
+      fileJob('B', { copies: 3, spool: 'S1' }),
+      fileJob('C', { parts: 5, partsPerPlate: 2 }),
+    ];
+    const shop = new ShopFixture().do(...log);
+    for (const [build, id] of steps) {
+      const input = build(shop, id);
+      shop.try(input);
+      log.push(input);
+    }
+    return log.map((input) => (isInternalCommand(input) ? InternalCommand : CommandSchema).parse(input));
+  });
