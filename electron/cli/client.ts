@@ -144,7 +144,7 @@ function classifyResponse<S extends z.ZodType>(
   address: string,
   read: (text: string) => unknown,
 ): Settled<z.output<S>> | Unsettled {
-  if (status === 200 || status === 201) {
+  if (status === 200 || status === 201 || status === 204) {
     const parsed = schema.safeParse(read(text), { reportInput: true });
     if (parsed.success) return { kind: 'done', value: parsed.data };
     if (!parsed.error.issues.every(isUnknownEnumValue)) return failed(notPrintRaft(address, parsed.error));

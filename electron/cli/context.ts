@@ -15,6 +15,7 @@ export type CliContext = Readonly<{
   reader: () => RecordsApi;
   /** The records, for a command that changes them. Reads are always up to date. */
   writer: () => RecordsApi;
+  readSecret: () => Promise<string>;
   readNewPassword: () => Promise<string>;
   /** Resolves with whether a browser was started, which it never is with --json. */
   openInBrowser: (createLink: () => Promise<string>) => Promise<boolean>;

@@ -1,16 +1,15 @@
-/** Reads a new password. It is never an argument, because other users can read a command line. */
+/** Reads passwords and keys. They are never arguments, because other users can read a command line. */
 import { Writable } from 'node:stream';
 import { MAX_PASSWORD_LENGTH, MIN_PASSWORD_LENGTH, Password } from '../../shared/contract/access.ts';
 import { UsageError } from '../platform/flags.ts';
 import { CliError } from './errors.ts';
 import { createPrompter } from './menu.ts';
 
-/** Asks twice at a terminal, without echo, or takes the first line of a pipe. Rejects with UsageError or CliError. */
-export async function readNewPassword(
+function openHiddenPrompt(
   stdin: NodeJS.ReadableStream & { isTTY?: boolean },
   stderr: NodeJS.WritableStream,
   interruption: AbortController,
-): Promise<string> {
+) {
   const muted = Object.assign(new Writable({ write: (_chunk, _encoding, done) => done() }), { isTTY: true });
   const prompter = createPrompter(stdin, muted, interruption.signal, () => interruption.abort());
   const ask = async (question: string) => {
@@ -20,6 +19,20 @@ export async function readNewPassword(
     if (interruption.signal.aborted) throw new CliError('interrupted', 'Interrupted.');
     return answer ?? '';
   };
+  return { prompter, ask };
+}
+
+type Terminal = Parameters<typeof openHiddenPrompt>;
+
+/** Asks for a printer's key without echo, or takes the first line of a pipe. */
+export function readSecret(...terminal: Terminal): Promise<string> {
+  const { prompter, ask } = openHiddenPrompt(...terminal);
+  return ask('API key, password or access code: ').finally(() => prompter.close());
+}
+
+/** Asks twice at a terminal, without echo, or takes the first line of a pipe. Rejects with UsageError or CliError. */
+export async function readNewPassword(...terminal: Terminal): Promise<string> {
+  const { prompter, ask } = openHiddenPrompt(...terminal);
   try {
     const password = await ask('New password: ');
     if (!Password.safeParse(password).success)

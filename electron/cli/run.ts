@@ -30,7 +30,7 @@ import { createPrompter, runMenu } from './menu.ts';
 import { createShopApi } from './api.ts';
 import { escapeText, toSafeJson } from './format.ts';
 import { createClient } from './client.ts';
-import { readNewPassword } from './password.ts';
+import { readNewPassword, readSecret } from './password.ts';
 import { DEFAULT_HTTP, resolveTarget, type TargetFlags } from './target.ts';
 import { startProgress } from './progress.ts';
 import { RecordsApi } from './records-api.ts';
@@ -114,6 +114,7 @@ function buildProgram({ env, stdin, stdout, stderr, interruption }: CliEnvironme
     client: connect,
     reader: () => new RecordsApi(connect(), () => context.warn(STALE_WARNING)),
     writer: () => new RecordsApi(connect()),
+    readSecret: () => readSecret(stdin, stderr, interruption),
     readNewPassword: () => readNewPassword(stdin, stderr, interruption),
     openInBrowser: async (createLink) => !globals().json && openInBrowser(createLink, env),
     warn: (message) => void stderr.write(`printraft: ${escapeText(message)}\n`),

@@ -9,7 +9,7 @@ import { LANGUAGE_CHOICES } from '../i18n/language.ts';
  * Notification categories that can be turned off. `majority`: the shop became read-only, or writable again.
  * `summary`: many print and spool events at once.
  */
-export const NOTICE_KINDS = ['finished', 'low', 'asks', 'majority', 'summary'] as const;
+export const NOTICE_KINDS = ['finished', 'attention', 'low', 'asks', 'majority', 'summary'] as const;
 export type NoticeKind = (typeof NOTICE_KINDS)[number];
 
 /** Invalid values in the settings file fall back to the default. */
@@ -18,8 +18,15 @@ const enabled = z.boolean().catch(true);
 export const DesktopSettings = z.object({
   language: z.enum(LANGUAGE_CHOICES).catch('system'),
   notices: z
-    .object({ finished: enabled, low: enabled, asks: enabled, majority: enabled, summary: enabled })
-    .catch({ finished: true, low: true, asks: true, majority: true, summary: true }),
+    .object({
+      finished: enabled,
+      attention: enabled,
+      low: enabled,
+      asks: enabled,
+      majority: enabled,
+      summary: enabled,
+    })
+    .catch({ finished: true, attention: true, low: true, asks: true, majority: true, summary: true }),
 });
 export type DesktopSettings = Readonly<z.output<typeof DesktopSettings>>;
 

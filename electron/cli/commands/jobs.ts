@@ -109,7 +109,8 @@ function addJobActions(jobs: Command, { api, writer, printSuccess }: CliContext)
   const execute = async (command: SingleInput, message?: string) => {
     const { id, entity: job } = await writer().execute(command, Job);
     const progress = job.copies > 1 || job.parts !== null ? ` (${formatProgress(job)} done)` : '';
-    printSuccess(message ?? `Job ${id} is now ${formatStatus(job)}${progress}.`, { id, job });
+    const status = command.type === 'job.cancel' && job.running > 0 ? 'stopping' : formatStatus(job);
+    printSuccess(message ?? `Job ${id} is now ${status}${progress}.`, { id, job });
   };
 
   action('start', 'Start printing a copy.')

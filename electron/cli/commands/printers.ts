@@ -6,6 +6,7 @@ import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { formatList, NONE } from '../format.ts';
 import { aliasOf, countOption, millimetresOption } from '../options.ts';
+import { addConnectionCommands } from './connections.ts';
 
 const STATES = ['idle', 'ready', 'printing', 'plate', 'maintenance', 'retired'];
 
@@ -19,13 +20,9 @@ type AddOptions = Readonly<{
   group?: string;
 }>;
 
-export function addPrinterCommands(
-  program: Command,
-  { reader, writer, print, printSuccess }: CliContext,
-): void {
-  const printers = program
-    .command('printers')
-    .description('List, add and rename printers, and clear their plates.');
+export function addPrinterCommands(program: Command, context: CliContext): void {
+  const { reader, writer, print, printSuccess } = context;
+  const printers = program.command('printers').description('List, add, connect and control printers.');
 
   printers
     .command('list')
@@ -116,4 +113,6 @@ export function addPrinterCommands(
       await shop.execute({ type: 'printer.maintain', id, on: mode === 'on' }, Printer);
       printSuccess(`Maintenance mode is ${mode} for ${name}.`, { id });
     });
+
+  addConnectionCommands(printers, context);
 }

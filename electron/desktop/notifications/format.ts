@@ -6,6 +6,7 @@ import type { Translator } from '../../../shared/i18n/translator.ts';
 import { sanitiseLine } from '../native-text.ts';
 import type { AppNotification } from './types.ts';
 import { printerNames } from '../../../shared/domain/printers/names.ts';
+import { formatAlert } from '../printer-alerts.ts';
 
 export type NotificationText = Readonly<{ title: string; body: string }>;
 
@@ -46,6 +47,11 @@ function formatRaw(
       return {
         title: t('desktop.notices.asks'),
         body: t('desktop.notices.asksText', { name: sanitiseName(notification.name) }),
+      };
+    case 'attention':
+      return {
+        title: t('desktop.attention.title', { count: notification.alerts.length }),
+        body: notification.alerts.map((alert) => formatAlert(translator, alert)).join(' '),
       };
     case 'finished': {
       const { id, file, printer } = notification.job;

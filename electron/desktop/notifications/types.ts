@@ -2,6 +2,7 @@
 import type { NoticeKind } from '../../../shared/contract/desktop.ts';
 import type { Health } from '../../../shared/contract/health.ts';
 import type { Job, Spool } from '../../../shared/domain/model.ts';
+import type { PrinterAlert } from '../printer-alerts.ts';
 
 export type RecordNotification =
   Readonly<{ kind: 'finished'; job: Job }> | Readonly<{ kind: 'low'; spool: Spool }>;
@@ -12,8 +13,10 @@ export type SummaryNotification = Readonly<{ kind: 'summary'; finished: number; 
 /** A join request. `name` is chosen by the joiner. */
 export type JoinNotification = Readonly<{ kind: 'asks'; name: string }>;
 
+export type AttentionNotification = Readonly<{ kind: 'attention'; alerts: readonly PrinterAlert[] }>;
+
 export type AppNotification =
-  RecordNotification | QuorumNotification | SummaryNotification | JoinNotification;
+  RecordNotification | QuorumNotification | SummaryNotification | JoinNotification | AttentionNotification;
 
 /** Returns the setting that controls a notification. */
 export function settingFor({ kind }: AppNotification): NoticeKind {

@@ -4,6 +4,7 @@ import type { Translator } from '../../../shared/i18n/translator.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { NotificationRules } from './rules.ts';
 import { formatNotification, type NotificationText } from './format.ts';
+import { type AlertSource, watchPrinterAlerts } from '../printer-alerts.ts';
 
 export type NotificationOptions = Readonly<{
   notify: (text: NotificationText) => void;
@@ -14,9 +15,9 @@ export type NotificationOptions = Readonly<{
   isEnabled: (kind: NoticeKind) => boolean;
 }>;
 
-/** Notifies of future changes only, not of the current state. Returns a function that stops watching. */
+/** Notifies of future changes, and of printers that need attention. Returns a function that stops watching. */
 export function watchNotifications(
-  workstation: Pick<Workstation, 'shop' | 'watch' | 'watchHealth' | 'health'>,
+  workstation: Pick<Workstation, 'shop' | 'watch' | 'watchHealth' | 'health'> & AlertSource,
   { notify, isFocused, translator, isEnabled }: NotificationOptions,
 ): () => void {
   const rules = new NotificationRules(isEnabled);
@@ -49,6 +50,10 @@ export function watchNotifications(
         schedule();
       },
       reset: () => rules.reset(workstation.shop),
+    }),
+    watchPrinterAlerts(workstation, (_all, alerts) => {
+      if (alerts.length > 0 && isEnabled('attention') && !isFocused())
+        notify(formatNotification(translator(), { kind: 'attention', alerts }, workstation.shop));
     }),
     workstation.watchHealth((health) => {
       rules.onHealth(health, now());

@@ -16,7 +16,7 @@ afterEach(() => rm(folder, { recursive: true, force: true }));
 it('defaults to the system language with all notifications on', () => {
   expect(openSettings(file()).get()).toEqual({
     language: 'system',
-    notices: { finished: true, low: true, asks: true, majority: true, summary: true },
+    notices: { finished: true, attention: true, low: true, asks: true, majority: true, summary: true },
   });
 });
 

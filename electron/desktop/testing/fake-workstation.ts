@@ -4,9 +4,12 @@ import { makeRecord } from '../../../shared/domain/testing/records.ts';
 import { Tables } from '../../../shared/domain/state/tables.ts';
 import type { Change, Job, Spool } from '../../../shared/domain/model.ts';
 import type { Watcher } from '../../api/workstation-interface.ts';
+import type { PrinterStatus } from '../../../shared/contract/printer-status.ts';
 
 export class FakeWorkstation {
   shop = new Tables();
+  readonly statuses = new Map<string, PrinterStatus>();
+  readonly printers = { statuses: () => this.statuses };
   #health: Health;
   readonly #watchers = new Set<Watcher>();
   readonly #listeners = new Set<(health: Health) => void>();

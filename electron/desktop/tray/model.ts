@@ -1,4 +1,4 @@
-/** The tray's view model, a pure function of health and job counts. */
+/** The tray's view model, a pure function of health, job counts and printer alerts. */
 import { requirementOf, type TrayActionId } from '../../../shared/contract/actions.ts';
 import type { Health, Mode } from '../../../shared/contract/health.ts';
 import {
@@ -11,6 +11,7 @@ import { escapeMenuLabel, sanitiseLine } from '../native-text.ts';
 import type { JobCounts } from './counts.ts';
 import type { TrayState } from './icon-files.ts';
 import type { Allows } from '../../../shared/contract/requirements.ts';
+import { formatAlert, type PrinterAlert } from '../printer-alerts.ts';
 
 export type TrayAction = TrayActionId;
 export type TrayItem =
@@ -26,6 +27,7 @@ const MAX_TOOLTIP_LENGTH = 127;
 const MAX_LABEL_LENGTH = 100;
 const ALLOW_ALL: Allows = () => true;
 const MAX_WARNINGS = 2;
+const MAX_ALERTS = 5;
 const SEPARATOR = { kind: 'separator' } as const;
 
 const ICON: Readonly<Record<Mode, TrayState>> = {
@@ -64,6 +66,7 @@ export function trayView(
   rawHealth: Health,
   counts: JobCounts,
   allows: Allows = ALLOW_ALL,
+  alerts: readonly PrinterAlert[] = [],
 ): TrayView {
   const { t } = translator;
   const health = sanitiseNames(rawHealth);
@@ -73,10 +76,19 @@ export function trayView(
   const warnings = health.findings
     .slice(0, MAX_WARNINGS)
     .map((warning) => formatHealthWarning(translator, warning).sentence);
+  const needsAttention = alerts.length > 0 && allows('shop.view');
+  const attention = t('desktop.attention.title', { count: alerts.length });
+  const alertLines = [
+    attention,
+    ...alerts.slice(0, MAX_ALERTS).map((alert) => formatAlert(translator, alert)),
+  ];
+  // A problem with the shop itself keeps the icon and the tooltip.
+  const leadsWithAlerts = needsAttention && (health.mode === 'well' || health.mode === 'alone');
+  const sentence = leadsWithAlerts ? attention : message;
   return {
-    icon: ICON[health.mode],
+    icon: leadsWithAlerts ? 'degraded' : ICON[health.mode],
     tooltip: sanitiseLine(
-      health.shop === '' ? message : t('actions.tray.inShop', { shop: health.shop, sentence: message }),
+      health.shop === '' ? sentence : t('actions.tray.inShop', { shop: health.shop, sentence }),
       MAX_TOOLTIP_LENGTH,
     ),
     menu: [
@@ -86,6 +98,7 @@ export function trayView(
         textItem(t('actions.tray.wantsToJoin', { name: sanitiseLine(name, MAX_NAME_LENGTH) })),
       ),
       ...warnings.map(textItem),
+      ...(needsAttention ? [SEPARATOR, ...alertLines.map(textItem)] : []),
       ...(health.mode === 'noShop' || !allows('shop.view')
         ? []
         : [SEPARATOR, textItem(formatJobCounts(translator, counts))]),

@@ -50,12 +50,17 @@ export function ShopSettings() {
         </div>
       </SettingsRow>
       <InlineNotice scope={SCOPE} />
+      <ShopToggle
+        setting="printerControl"
+        name={t('settings.shop.printerControl')}
+        description={t('settings.shop.printerControlDescription')}
+      />
     </SettingsGroup>
   );
 }
 
 type ShopToggleProps = Readonly<{
-  setting: 'approvalRequired' | 'v1Enabled';
+  setting: 'approvalRequired' | 'v1Enabled' | 'printerControl';
   name: string;
   description: string;
 }>;

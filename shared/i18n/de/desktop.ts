@@ -23,6 +23,15 @@ export const desktop: Translation<typeof english> = {
     both: '{{prints}}, {{spools}}.',
     only: '{{what}}.',
   },
+  attention: {
+    title_one: '1 Drucker braucht Aufmerksamkeit',
+    title_other: '{{count}} Drucker brauchen Aufmerksamkeit',
+    unknown: 'Nachsehen, was aus dem Druck auf {{name}} wurde.',
+    failed: 'Ein Druck auf {{name}} ist fehlgeschlagen oder nicht gestartet.',
+    error: '{{name}} meldet einen Fehler.',
+    paused: '{{name}} ist pausiert.',
+    offline: '{{name}} ist offline.',
+  },
   trouble: {
     title: 'PrintRaft wurde angehalten',
     safe: 'Die gespeicherten Daten liegen sicher auf diesem Computer und den anderen Arbeitsplätzen.',

@@ -7,6 +7,9 @@ export const settings: Translation<typeof english> = {
   shop: {
     title: 'Werkstatt-Einstellungen',
     description: 'Gelten für alle Arbeitsplätze.',
+    printerControl: 'Druckersteuerung',
+    printerControlDescription:
+      'Ist sie aus, werden verbundene Drucker nur überwacht. Nichts wird hochgeladen, gestartet oder gestoppt.',
     timeZone: 'Zeitzone',
     timeZoneDescription:
       'Ein Auftrag mit Fälligkeitsdatum ist nach Mitternacht in dieser Zeitzone überfällig. Bestehende Termine verschieben sich nicht.',
@@ -41,6 +44,7 @@ export const settings: Translation<typeof english> = {
     finishedDescription: 'Wenn ein Druck fertig ist, wer auch immer das eingetragen hat.',
     low: 'Knappe Spulen',
     lowDescription: 'Wenn auf einer Spule nur noch wenig ist.',
+    attention: 'Drucker, die Aufmerksamkeit brauchen',
     asks: 'Beitrittsanfragen',
     asksDescription: 'Wenn ein anderer Computer in die Werkstatt aufgenommen werden möchte.',
     majority: 'Schreibschutz',

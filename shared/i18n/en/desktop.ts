@@ -20,6 +20,15 @@ export const desktop = {
     both: '{{prints}}, {{spools}}.',
     only: '{{what}}.',
   },
+  attention: {
+    title_one: '1 printer needs attention',
+    title_other: '{{count}} printers need attention',
+    unknown: 'Check what happened to the print on {{name}}.',
+    failed: 'A print on {{name}} failed or did not start.',
+    error: '{{name}} reports an error.',
+    paused: '{{name}} is paused.',
+    offline: '{{name}} is offline.',
+  },
   trouble: {
     title: 'PrintRaft has stopped',
     safe: 'Your saved data is safe on this computer and on the other workstations.',

@@ -5,6 +5,9 @@ export const settings = {
   shop: {
     title: 'Shop settings',
     description: 'Shared by all workstations.',
+    printerControl: 'Printer control',
+    printerControlDescription:
+      'When off, connected printers are only monitored. Nothing is uploaded, started or stopped.',
     timeZone: 'Time zone',
     timeZoneDescription:
       'A job that is due on a date is late after midnight in this time zone. Existing deadlines do not move.',
@@ -40,6 +43,7 @@ export const settings = {
     finishedDescription: 'When anyone marks a print as done.',
     low: 'Low spools',
     lowDescription: 'When a spool is running low.',
+    attention: 'Printers that need attention',
     asks: 'Join requests',
     asksDescription: 'When another computer asks to join the shop.',
     majority: 'Read-only status',

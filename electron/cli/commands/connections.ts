@@ -1,0 +1,117 @@
+/** The `printers` commands for connected printers. */
+import { Argument, type Command } from 'commander';
+import { z } from 'zod';
+import { CONTROL_ACTIONS } from '../../../shared/contract/printer-control.ts';
+import { formatPrinterFault, formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
+import { PrinterStatus } from '../../../shared/contract/printer-status.ts';
+import { Print, Printer } from '../../../shared/contract/v2.ts';
+import { CONNECTION_KINDS } from '../../../shared/domain/printers/connection.ts';
+import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { type CliContext, keyOption } from '../context.ts';
+import { formatList, NONE } from '../format.ts';
+import type { RecordsApi } from '../records-api.ts';
+
+type ConnectOptions = Readonly<{ askSecret?: true; serial?: string; cameraUrl?: string; retrust?: true }>;
+
+const pathOf = (id: string, endpoint: string) => `/api/v2/printers/${encodeURIComponent(id)}/${endpoint}`;
+
+export function addConnectionCommands(printers: Command, context: CliContext): void {
+  const { client, reader, writer, readSecret, printSuccess } = context;
+  printers
+    .command('connect <printer>')
+    .addArgument(new Argument('<kind>', 'kind of printer').choices(CONNECTION_KINDS))
+    .argument('<address>', 'host name, IP address or URL')
+    .description('Connect a printer, or change its address.')
+    .option('--ask-secret', 'ask for the API key, password or access code, or read it from stdin')
+    .option('--serial <serial>', 'serial number of a Bambu Lab printer')
+    .option('--camera-url <url>', 'snapshot or MJPEG URL')
+    .option('--retrust', 'accept a printer whose identity or certificate has changed')
+    .action(async (printer: string, kind: string, url: string, { askSecret, ...options }: ConnectOptions) => {
+      const { id, name } = await writer().findPrinter(printer);
+      const { entity } = await client().writeWithoutRetry({
+        method: 'PUT',
+        path: pathOf(id, 'connection'),
+        body: { kind, url, ...options, ...(askSecret && { secret: await readSecret() }) },
+        schema: z.object({ entity: Printer }),
+        hint: 'It is safe to run the command again.',
+      });
+      const next = entity.state === 'plate' ? ' Check its plate, then run "printers clear".' : '';
+      printSuccess(`Saved the connection to ${name}.${next}`, { id });
+    });
+
+  printers
+    .command('disconnect <printer>')
+    .description('Remove the connection and its key. A running print is not stopped.')
+    .addOption(keyOption())
+    .action(async (printer: string) => {
+      const shop = writer();
+      const { id, name } = await shop.findPrinter(printer);
+      await shop.execute({ type: 'printer.disconnect', id }, Printer);
+      printSuccess(`Disconnected ${name}.`, { id });
+    });
+
+  printers
+    .command('status [printer]')
+    .description('Show the live status of one printer, or of all connected ones.')
+    .action((printer: string | undefined) => printStatus(context, printer));
+
+  for (const action of CONTROL_ACTIONS)
+    printers
+      .command(`${action} <printer>`)
+      .description(`Tell a connected printer to ${action} its print.`)
+      .action(async (printer: string) => {
+        // These must also work while the shop is read-only.
+        const { id, name } = await reader().findPrinter(printer);
+        await client().writeWithoutRetry({
+          method: 'POST',
+          path: pathOf(id, action),
+          body: {},
+          schema: z.undefined(),
+          hint: 'Check with "printers status".',
+        });
+        printSuccess(`Told ${name} to ${action}.`, { id });
+      });
+}
+
+async function printStatus({ client, reader, print }: CliContext, only: string | undefined): Promise<void> {
+  const shop = reader();
+  const statuses =
+    only === undefined
+      ? await shop.unpaged('printer-statuses', PrinterStatus)
+      : [await client().read(pathOf((await shop.findPrinter(only)).id, 'status'), PrinterStatus)];
+  const printers = await shop.table('printers', Printer);
+  const rows = [];
+  for (const status of statuses) {
+    const printer = printers.get(status.printer);
+    if (printer)
+      rows.push({ ...status, name: printer.name, notes: await formatNotes(shop, printer, status) });
+  }
+  print(
+    only === undefined ? statuses : statuses[0],
+    formatList('connected printers', rows, [
+      { title: 'NAME', cell: ({ name }) => name },
+      { title: 'STATE', cell: ({ state, stale }) => (stale ? `${state} (stale)` : state) },
+      {
+        title: 'PROGRESS',
+        cell: ({ progress }) => (progress === null ? NONE : `${Math.round(progress * 100)}%`),
+      },
+      { title: 'LEFT', cell: ({ remainingSeconds: left }) => (left ? ENGLISH.duration(left * 1_000) : NONE) },
+      { title: 'FILE', cell: ({ file }) => file ?? NONE },
+      { title: 'NOTES', cell: ({ notes }) => notes || NONE },
+    ]),
+  );
+}
+
+async function formatNotes(
+  shop: RecordsApi,
+  { print, connection }: z.output<typeof Printer>,
+  { problem, faults }: PrinterStatus,
+): Promise<string> {
+  const attempt = print === null ? null : (await shop.get('prints', Print, print)).attempt;
+  return [
+    ...[problem, connection?.failure, attempt?.reason].flatMap((one) =>
+      one ? formatPrinterProblem(ENGLISH, one) : [],
+    ),
+    ...faults.map((fault) => formatPrinterFault(ENGLISH, fault)),
+  ].join(' ');
+}

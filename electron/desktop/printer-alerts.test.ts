@@ -1,0 +1,71 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { OFFLINE_REPORT, type PrinterReport } from '../../shared/contract/printer-status.ts';
+import { CONNECTED_SETUP, fileJob, reportsOf } from '../../shared/domain/testing/connected.ts';
+import { ShopFixture } from '../../shared/domain/testing/shop-fixture.ts';
+import { ENGLISH } from '../../shared/i18n/translator.ts';
+import { watchNotifications } from './notifications/watcher.ts';
+import { FakeWorkstation } from './testing/fake-workstation.ts';
+import { syncTray } from './tray/watcher.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+/** P1 is starting a print, and P2 is idle. */
+function setup({ isLocked = false } = {}) {
+  const shop = new ShopFixture().do(...CONNECTED_SETUP, fileJob('J'), {
+    type: 'job.start',
+    id: 'J',
+    printer: 'P1',
+  });
+  shop.do(reportsOf(shop, 'P1').advance('starting'));
+  const workstation = Object.assign(new FakeWorkstation(), { shop });
+  const seen = { tray: '', notices: [] as string[] };
+  syncTray(ENGLISH, workstation, { show: (view) => (seen.tray = JSON.stringify(view)) }, () => !isLocked);
+  watchNotifications(workstation, {
+    notify: ({ title, body }) => seen.notices.push(`${title}: ${body}`),
+    isFocused: () => false,
+    translator: () => ENGLISH,
+    isEnabled: () => true,
+  });
+  const report = (fields: Partial<PrinterReport>, forMs = 5_000) => {
+    const rest = {
+      owner: null,
+      updatedAt: 0,
+      stale: false,
+      uploadProgress: null,
+      camera: false,
+      simulated: false,
+    };
+    for (const printer of ['P1', 'P2'])
+      workstation.statuses.set(printer, { ...OFFLINE_REPORT, ...rest, ...fields, printer });
+    vi.advanceTimersByTime(forMs);
+  };
+  return { shop, seen, report };
+}
+
+it('notifies once of several printers, and lists them in the tray until they recover', () => {
+  const { seen, report } = setup();
+  report({ state: 'paused' }, 60_000);
+  expect(seen.notices).toEqual(['2 printers need attention: P1 is paused. P2 is paused.']);
+  expect(seen.tray).toContain('P2 is paused.');
+  report({ state: 'printing' });
+  expect(seen.tray).not.toMatch(/paused|attention/);
+});
+
+it('reports an unreachable printer only in mid-print, and not at once', () => {
+  const { seen, report } = setup();
+  report({ problem: { code: 'unreachable', detail: '' } });
+  expect(seen.notices).toEqual([]);
+  vi.advanceTimersByTime(60_000);
+  expect(seen.notices).toEqual(['1 printer needs attention: P1 is offline.']);
+});
+
+it('reports an unknown outcome and a failure, but not in the tray of a locked window', () => {
+  const { shop, seen, report } = setup({ isLocked: true });
+  shop.do(reportsOf(shop, 'P1').advance('unknown'));
+  report({ state: 'idle' });
+  shop.do(reportsOf(shop, 'P1').end('failed'));
+  report({ state: 'idle' });
+  expect(seen.notices.join()).toMatch(/Check what happened.*failed/);
+  expect(seen.tray).not.toContain('P1');
+});

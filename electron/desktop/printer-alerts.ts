@@ -1,0 +1,45 @@
+/** Tracks the printers that need attention, for the tray and notifications. */
+import { type Attention, attentionOf } from '../../shared/contract/attention.ts';
+import type { Translator } from '../../shared/i18n/translator.ts';
+import type { Printers } from '../api/printers-interface.ts';
+import type { Workstation } from '../api/workstation-interface.ts';
+import { sanitiseLine } from './native-text.ts';
+
+export type PrinterAlert = Readonly<{ name: string; reason: Attention }>;
+export type AlertSource = Pick<Workstation, 'shop'> & Readonly<{ printers: Pick<Printers, 'statuses'> }>;
+
+/** Statuses change many times a second, so sampling them is cheaper than following them. */
+const SAMPLE_MS = 2_000;
+/** Wi-Fi often drops for a moment, and the print carries on. */
+const OFFLINE_GRACE_MS = 30_000;
+const MAX_NAME_LENGTH = 24;
+
+export const formatAlert = ({ t }: Translator, { name, reason }: PrinterAlert): string =>
+  t(`desktop.attention.${reason}`, { name: sanitiseLine(name, MAX_NAME_LENGTH) });
+
+/** Calls `onChange` with all alerts and the new ones among them. Returns a function that stops watching. */
+export function watchPrinterAlerts(
+  source: AlertSource,
+  onChange: (all: readonly PrinterAlert[], added: readonly PrinterAlert[]) => void,
+): () => void {
+  let alerts = new Map<string, PrinterAlert>();
+  const offlineMs = new Map<string, number>();
+  const timer = setInterval(() => {
+    const { printers, prints } = source.shop;
+    const statuses = source.printers.statuses();
+    const previous = alerts;
+    alerts = new Map();
+    for (const [id, printer] of printers) {
+      const reason = attentionOf(printer, prints.get(printer.print ?? ''), statuses.get(id));
+      const waitedMs = reason === 'offline' ? (offlineMs.get(id) ?? 0) + SAMPLE_MS : 0;
+      offlineMs.set(id, waitedMs);
+      const shown = reason === 'offline' && waitedMs < OFFLINE_GRACE_MS ? previous.get(id)?.reason : reason;
+      if (shown) alerts.set(id, { name: printer.name, reason: shown });
+    }
+    const added = [...alerts].flatMap(([id, alert]) =>
+      previous.get(id)?.reason === alert.reason ? [] : [alert],
+    );
+    if (added.length > 0 || alerts.size !== previous.size) onChange([...alerts.values()], added);
+  }, SAMPLE_MS);
+  return () => clearInterval(timer);
+}
