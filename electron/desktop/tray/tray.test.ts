@@ -162,12 +162,12 @@ describe('syncTray', () => {
     const degraded = aHealth({ mode: 'degraded', members: members('Laser-PC') });
     workstation.setHealth(degraded);
     expect(shown).toHaveLength(1);
-    vi.runAllTimers();
+    vi.runOnlyPendingTimers();
     expect(shown.slice(1)).toEqual([trayView(ENGLISH, degraded, { printing: 0, waiting: 50 })]);
 
     workstation.setHealth(aHealth());
     stop();
-    vi.runAllTimers();
+    vi.runOnlyPendingTimers();
     expect(shown).toHaveLength(2);
     expect(workstation.listenerCount).toBe(0);
   });

@@ -17,6 +17,7 @@ import {
 } from './format-activity.ts';
 import { job, ShopFixture } from '../../../shared/domain/testing/shop-fixture.ts';
 import { token, user } from '../../../shared/domain/testing/people.ts';
+import { CONNECTED_SETUP, fileJob, reportsOf } from '../../../shared/domain/testing/connected.ts';
 
 /** Returns the activities that the state machine records for these commands. */
 function activitiesFor(commands: readonly CommandInput[]): readonly Activity[] {
@@ -129,10 +130,36 @@ describe('formatActivity', () => {
     expect(rest).toEqual([
       'filament.retire',
       'filament.restore',
+      'printer.disconnect',
+      'printer.dismiss',
       'printer.retire',
       'printer.restore',
+      'job.stop',
+      'job.requeue',
       'file.edit',
       'file.delete',
+    ]);
+  });
+
+  it('attributes what a printer reports to PrintRaft, and commands to the person', () => {
+    const shop = new ShopFixture().do(...CONNECTED_SETUP, fileJob('J', { file: 'lid' }), {
+      type: 'job.start',
+      id: 'J',
+      printer: 'P1',
+    });
+    const { activity } = shop.archive;
+    const first = activity.length;
+    const owner = reportsOf(shop, 'P1');
+    shop.do(
+      owner.advance('starting'),
+      { type: 'job.stop', id: 'J' },
+      owner.end('cancelled', { progress: 0.5 }),
+      { type: 'printer.disconnect', id: 'P1' },
+    );
+    expect([0, 1, 2].map((n) => formatActivity(ENGLISH, activity.at(first + n)!))).toEqual([
+      'Ada asked P1 to stop lid',
+      'PrintRaft detected that lid was stopped on P1: 50 g used',
+      'Ada disconnected P1',
     ]);
   });
 

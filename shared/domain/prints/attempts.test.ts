@@ -102,7 +102,7 @@ describe('ending', () => {
   it('allows for spool changes and weighings', () => {
     start('starting', 'printing');
     shop.do(spool('S3'), { type: 'job.changeSpool', id: 'J', spool: 'S3', usedMg: 30_000 });
-    shop.do({ type: 'spool.weigh', id: 'S3', remainingMg: 980_000 }, owner().end('done'));
+    shop.advance(1_800_000).do({ type: 'spool.weigh', id: 'S3', remainingMg: 980_000 }, owner().end('done'));
     expect([usedGrams(), usedGrams('S3')]).toEqual([30, 70]);
   });
 

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { accept, command, isResult, refuse } from '../handler.ts';
 import { jobForTransition } from '../jobs/handlers.ts';
 import { Tool } from '../jobs/materials.ts';
-import { releasePrint, reservePrint } from '../jobs/reservations.ts';
+import { setMaterials } from '../spools/weighing.ts';
 import { MAX_TOOLS } from '../files/metadata.ts';
 import type { Job, Printer } from '../model.ts';
 import {
@@ -36,7 +36,7 @@ import {
 import { BadParts } from './rejects.ts';
 import { reportedUsage } from './reported-usage.ts';
 import { type Attempt, ATTEMPT_STATES, type AttemptedPrint, hasLiveAttempt } from './schema.ts';
-import { expectedUsageMg, summarise, weighedMg } from './usage.ts';
+import { expectedUsageMg, weighedMg } from './usage.ts';
 
 export const RunKey = reportedText(2_000);
 export const FilamentUsedMm = z.number().nonnegative().nullable();
@@ -122,9 +122,7 @@ function assignTrays(draft: Draft, print: AttemptedPrint, trays: z.output<typeof
       next: [],
     };
   });
-  releasePrint(draft, print);
-  reservePrint(draft, { materials });
-  draft.put('prints', { ...print, ...summarise(materials) });
+  setMaterials(draft, print, materials);
 }
 
 function release(draft: Draft, job: Job, print: AttemptedPrint, meta: Meta): CommandResult {

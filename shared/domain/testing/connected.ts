@@ -140,12 +140,10 @@ const other = fc.constantFrom<Step>(
   (shop) => ({ type: 'spool.weigh', id: 'S1', remainingMg: Math.floor(shop.spool('S1').remainingMg * 0.98) }),
 );
 const resume = jobId.map((id): Step => () => ({ type: 'job.hold', id, held: false }));
-const undo = fc
-  .nat(3)
-  .map((back): Step => (shop) => ({
-    type: 'activity.undo',
-    id: String(shop.archive.activity.length - back),
-  }));
+const undo = fc.nat(3).map((back): Step => (shop) => ({
+  type: 'activity.undo',
+  id: String(shop.archive.activity.length - back),
+}));
 const step = fc.oneof(start, { weight: 3, arbitrary: advance }, end, onPrint, other, resume, undo);
 
 /** Random logs in which people and owners act on the same prints. */

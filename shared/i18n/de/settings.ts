@@ -45,6 +45,7 @@ export const settings: Translation<typeof english> = {
     low: 'Knappe Spulen',
     lowDescription: 'Wenn auf einer Spule nur noch wenig ist.',
     attention: 'Drucker, die Aufmerksamkeit brauchen',
+    attentionDescription: 'Ein Druck schlägt fehl oder pausiert, oder sein Drucker geht offline.',
     asks: 'Beitrittsanfragen',
     asksDescription: 'Wenn ein anderer Computer in die Werkstatt aufgenommen werden möchte.',
     majority: 'Schreibschutz',

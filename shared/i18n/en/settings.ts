@@ -44,6 +44,7 @@ export const settings = {
     low: 'Low spools',
     lowDescription: 'When a spool is running low.',
     attention: 'Printers that need attention',
+    attentionDescription: 'A print fails or pauses, or its printer goes offline.',
     asks: 'Join requests',
     asksDescription: 'When another computer asks to join the shop.',
     majority: 'Read-only status',

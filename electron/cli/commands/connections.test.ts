@@ -1,0 +1,45 @@
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { serveSolo, type TestServer } from '../../test/support/http.ts';
+import { runCli } from '../testing/run-cli.ts';
+
+let served: TestServer;
+const cli = (line: string, input = '') =>
+  runCli(`127.0.0.1:${served.http.address.port}`, ['printers', ...line.split(' ')], input);
+
+beforeEach(async () => {
+  served = await serveSolo();
+  onTestFinished(() => served.http.close());
+  await cli('add --maker Prusa --model XL --name Goliath --id P1');
+});
+
+it('connects a printer with a key from stdin', async () => {
+  const save = vi.spyOn(served.solo.printers, 'setConnection').mockResolvedValue({ ok: true, id: 'P1' });
+  expect(await cli('connect goliath prusalink xl.local --ask-secret', 'hunter2\n')).toEqual({
+    code: 0,
+    stdout: 'Saved the connection to Goliath.\n',
+    stderr: '',
+  });
+  expect(save.mock.lastCall?.slice(0, 2)).toEqual([
+    'P1',
+    { kind: 'prusalink', url: 'xl.local', secret: 'hunter2' },
+  ]);
+});
+
+it("shows the status without the printer's control characters", async () => {
+  served.solo.printers.set('P1', { state: 'printing', progress: 0.42, stale: true, file: 'lid\u001b[2J' });
+  const { stdout } = await cli('status');
+  expect(stdout).toMatch(/Goliath +printing \(stale\) +42% .*lid/);
+  expect(stdout).not.toContain('\u001b');
+  expect(JSON.parse((await cli('status goliath --json')).stdout)).toMatchObject({ progress: 0.42 });
+});
+
+it.each(['pause', 'resume', 'cancel'])(
+  'sends %s, and fails if the printer is not connected',
+  async (action) => {
+    expect((await cli(`${action} goliath`)).code).toBe(1);
+    served.solo.printers.set('P1', { state: 'printing' });
+    const control = vi.spyOn(served.solo.printers, 'control');
+    expect((await cli(`${action} goliath`)).code).toBe(0);
+    expect(control.mock.lastCall?.slice(0, 2)).toEqual(['P1', { action }]);
+  },
+);
